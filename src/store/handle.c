@@ -11,7 +11,7 @@
 #include "store/replica.h"
 #include "store/schema.h"
 
-/* Return the path of the database, or of its replica if this user may not read it. Caller frees. */
+/* Return the database's path, or the replica's if the database is not readable. Caller frees. */
 static char *readable_path(const char *dir)
 {
 	char *path = path_join(dir, STORE_DB_NAME);
@@ -134,7 +134,7 @@ static int load_seq(struct store *s, struct err *e)
 	return db_one_int(&s->seq, 0, s->db, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e);
 }
 
-/* End the sweep that a killed server was running. */
+/* Mark as ended any sweep that a killed server left running. */
 static int close_sweeps(struct store *s, struct err *e)
 {
 	return db_run(s->db, "UPDATE sweep SET ended_ms=max(started_ms, ?) WHERE ended_ms=0",
@@ -211,7 +211,7 @@ static int begin_transaction(struct store *s, struct err *e)
 	return 0;
 }
 
-/* Increment the sequence number and commit the transaction, unless it changed nothing. */
+/* Increment the sequence number and commit the transaction, unless nothing was written. */
 static int commit_transaction(struct store *s, struct err *e)
 {
 	if (!db_in_transaction(s->db))
@@ -345,7 +345,7 @@ enum finding_state row_state(struct db_rows *q, int col)
 {
 	enum finding_state state;
 
-	/* "waived" is the old name of "excepted"; mirrors can still receive it. */
+	/* "waived" is the old name of "excepted", which older sites can still send. */
 	if (str_eq(db_col_text(q, col), "waived"))
 		return FINDING_EXCEPTED;
 	return finding_state_parse(db_col_text(q, col), &state) ? state : FINDING_UNKNOWN;

@@ -18,28 +18,29 @@
 
 struct reader {
 	char *dir, *path;
-	struct db *db; /* NULL while there is no store */
+	struct db *db; /* the database; NULL while there is no store */
 };
 
 /* Return the database, reopened if the store was replaced. NULL on error. A single statement sees a
- * consistent state; put db_begin and db_rollback around several. The reader owns it. */
+ * consistent state; put db_begin and db_rollback around several statements. The reader owns the
+ * handle. */
 struct db *reader_db(struct reader *r, struct err *e) WARN_UNUSED;
 
 struct replica;
 
 struct store {
 	struct db *db;
-	struct replica *replica; /* copy that other users read; may be NULL */
+	struct replica *replica; /* the store's copy that other users read; may be NULL */
 	const struct log *log;	 /* where state changes are logged; may be NULL */
 	const struct clock *clock;
 	char *dir;
 	int lock_fd, seq_fd;
-	int64_t seq;		    /* sequence number of the last commit */
+	int64_t seq;		    /* sequence number of the last committed transaction */
 	int64_t announced;	    /* last sequence number published to readers */
 	int64_t tended;		    /* the store's sequence number at the last maintenance run */
 	int64_t changes_before;	    /* db_total_changes when the transaction began */
 	int64_t folds, fold_minute; /* hosts downsampled in this transaction, and in which minute */
-	bool in_group;		    /* between store_begin and store_commit */
+	bool in_group;		    /* true between store_begin and store_commit */
 };
 
 /* Begin a write: a transaction, or a savepoint inside a group. */
@@ -52,7 +53,7 @@ int write_run(struct store *s, const char *sql, const struct db_arg *args, size_
 
 /* The functions below are called between write_begin and write_end. */
 
-/* Increment a counter and return it; the first value is 1. */
+/* Increment a counter and put the new value, which starts at 1, in *out. */
 int write_count(struct store *s, const char *counter, int64_t *out, struct err *e) WARN_UNUSED;
 /* Like store_set, but within a write that has already begun. */
 int write_value(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
@@ -63,7 +64,7 @@ int write_value(struct store *s, const char *key, const char *value, struct err 
 #define TRANSITIONS_MS ((int64_t)180 * 86400 * 1000)
 #define TRANSITIONS_MAX 200000
 
-/* Update a host's state from its findings and its error. Does nothing for an unknown host. */
+/* Recompute a host's state from the findings and any connection error. Ignores an unknown host. */
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
 /* Return the id for a new row of `finding`. */
 int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e) WARN_UNUSED;
@@ -84,7 +85,7 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
 
-/* Apply the exceptions in force to the current finding. `cause` explains a change of its state. */
+/* Apply the exceptions in force to the current finding. `cause` explains any change of state. */
 int write_excepted(struct store *s, const char *host, const char *check, const char *cause,
 	struct err *e) WARN_UNUSED;
 
@@ -95,20 +96,18 @@ int read_silences(struct db *d, struct silence **out, size_t *n, struct err *e) 
 int read_silence(struct db *d, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 /* Recompute which hosts and checks the silences and exceptions cover, after a fleet change. */
 int write_silenced(struct store *s, struct err *e) WARN_UNUSED;
-/* Mark a silence as ended, and detach it from its findings without changing their states. */
+/* Mark a silence as ended and as covering nothing. The findings' states stay unchanged. */
 int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* Mark the hosts that a silence covers as changed, so that readers reload them. */
 int write_silence_stamp(struct store *s, int64_t id, struct err *e) WARN_UNUSED;
-/* End the silence of a finding, if it has one. */
+/* End a finding's silence, if any. */
 int write_finding_silence_end(struct store *s, const char *host, const char *check, const char *why,
 	struct err *e) WARN_UNUSED;
-/*
- * Update a finding's silence: end it if there are new causes, or shorten it if the finding is ok.
- */
+/* End a finding's silence if there are new causes, or shorten the silence if the finding is ok. */
 int update_finding_silence(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
 /*
  * Apply the active exceptions to a finding's state. Set *covered (caller frees) to the finding's
- * problems that they accept, or NULL.
+ * problems that the exceptions accept, or NULL.
  */
 int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e) WARN_UNUSED;
 
@@ -163,7 +162,7 @@ enum finding_state row_state(struct db_rows *q, int col);
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
 	"j.excepted, " SQL_SILENCED ", " SQL_HOST_SILENCED ", " SQL_CAUSES ", " SQL_DIFFERS        \
 	", j.host_values"
-/* Read a finding from a row, without facts and diff. The caller frees it with finding_finish. */
+/* Read a finding from a row, without facts and diff. Free *out with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 
 #define SNAP_PROPOSAL_COL_COUNT 13
@@ -173,7 +172,7 @@ void row_finding(struct db_rows *q, struct finding *out);
 /* Read a proposal from a row. The caller frees the members of *out. */
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
 
-/* The number n of an id P-n; -1 if it is not such an id. */
+/* Return the number in a proposal id such as "P-12", or -1 for an invalid id. */
 long long proposal_number(const char *id);
 
 #endif

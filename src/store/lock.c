@@ -121,7 +121,7 @@ void seq_write(int fd, int64_t seq)
 	char text[SEQ_WIDTH + 2];
 	int n = snprintf(text, sizeof text, "%0*" PRId64 "\n", SEQ_WIDTH, seq);
 
-	/* The sequence number has a fixed width, so readers see either the old or the new one.
+	/* The sequence number has a fixed width, so readers see either the old or the new number.
 	 * Ignore errors: the commit is done, and the next commit writes the file again. */
 	(void)!pwrite(fd, text, (size_t)n, 0);
 }

@@ -13,18 +13,17 @@
 #define STORE_LOCK_NAME "store.lock"
 #define STORE_SEQ_NAME "store.seq"
 
-/* Create the directory with mode 2750, so that new files get its group and the group may read them.
- * ERR_REFUSED if it exists and belongs to another user. */
+/* Create the directory with mode 2750, so that new files belong to, and can be read by, the
+ * directory's group. ERR_REFUSED if the directory exists and belongs to another user. */
 int make_store_dir(const char *dir, struct err *e) WARN_UNUSED;
 
-/* Take the lock; closing *fd releases it. ERR_BUSY names the process that holds it. */
+/* Take the store's lock until *fd is closed. ERR_BUSY names the process that holds the lock. */
 int lock_take(int *fd, const char *dir, struct err *e) WARN_UNUSED;
 
-/* Open the file of the sequence number, or create it. The caller closes *fd, which is -1 after a
- * failure. */
+/* Open or create the sequence number's file. The caller closes *fd, which is -1 on failure. */
 int seq_open(int *fd, const char *dir, struct err *e) WARN_UNUSED;
 void seq_write(int fd, int64_t seq);
-/* Return the store's sequence number, or -1 if its file cannot be read. */
+/* Return the store's sequence number, or -1 if the number's file cannot be read. */
 int64_t seq_read(const char *dir);
 
 #endif

@@ -3,13 +3,13 @@
  * has the tables, and only the server writes them: read write.h next. The code of both headers is
  * in findings/ and changes/.
  *
- * These functions read the store. Any number of processes may do this, with or without a running
- * server, and never block it. The caller frees each result with the function of its type
+ * These functions read the store. Any number of processes may read, with or without a running
+ * server, and never block the server. The caller frees each result with the function of its type
  * (finding_finish, samples_free, ...).
  *
- * They fail with ERR_MISSING if there is no store yet, ERR_CONFLICT if it has another schema, and
- * otherwise if the database does (io/db/db.h). Unless a function says otherwise, a failure leaves
- * nothing to free, but a list of strings may have grown.
+ * The functions fail with ERR_MISSING if there is no store yet, ERR_CONFLICT if the store has
+ * another schema, and otherwise if the database does (io/db/db.h). Unless a function says
+ * otherwise, a failure leaves nothing to free, but a list of strings may have grown.
  */
 #ifndef OPSDECK_STORE_READ_H
 #define OPSDECK_STORE_READ_H
@@ -22,12 +22,12 @@
 #include "model/finding/sample.h"
 #include "model/finding/series.h"
 #include "model/snapshot.h"
-#include "store/write.h" /* for struct proposal_row and struct commit_row */
+#include "store/write.h"
 
 struct reader;
 
 /* `dir` is the store's directory. ERR_MISSING if there is no store yet. If the store is deleted and
- * created again later, the reader reopens it by itself. */
+ * created again later, the reader opens the new store automatically. */
 int reader_open(struct reader **out, const char *dir, struct err *e) WARN_UNUSED;
 void reader_close(struct reader *r);
 DEFINE_CLEANUP(struct reader, reader_close)
@@ -35,13 +35,13 @@ DEFINE_CLEANUP(struct reader, reader_close)
 /* Return the sequence number of the last write, or -1. This is a cheap test for changes. */
 int64_t reader_seq(const struct reader *r);
 
-/* Read a consistent snapshot of the store. Its findings have no facts or diffs. */
+/* Read a consistent snapshot of the store. The findings lack facts and diffs. */
 int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e) WARN_UNUSED;
 /*
  * Replace *snap, which may be NULL, by the current state. Only the hosts that were written since
  * are read, unless the fleet, the catalogue or the store itself was replaced. One call reads the
  * details of at most `hosts` hosts for the first time; call again while hosts_pending is not 0.
- * After an error *snap can still be shown. Either way, pointers into it become invalid.
+ * After an error *snap can still be shown. Either way, pointers into *snap become invalid.
  */
 int reader_update(
 	struct reader *r, struct snapshot **snap, size_t hosts, struct err *e) WARN_UNUSED;
@@ -55,8 +55,9 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
 /*
- * Read the hourly points of one metric, with their last values: enough to cover a day. The last 6
- * hours may lack changes below 1% of the metric's limit. Call series_finish, also after an error.
+ * Read the hourly points of one metric, with each hour's last value: enough to cover a day. The
+ * last 6 hours may lack changes below 1% of the metric's limit. Call series_finish, also after an
+ * error.
  */
 int reader_day(struct reader *r, const char *host, const char *check, const char *name,
 	struct series *out, struct err *e) WARN_UNUSED;
@@ -68,8 +69,8 @@ int reader_transitions(struct reader *r, const char *host, const char *check, si
 int reader_proposal(
 	struct reader *r, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
 /*
- * List the changes whose first command ran after since_ms, with the hosts that they reached. Free
- * with applied_changes_free.
+ * List the changes whose first command ran after since_ms, with the hosts that each change reached.
+ * Free with applied_changes_free.
  */
 int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **out, size_t *n,
 	struct err *e) WARN_UNUSED;
@@ -77,23 +78,23 @@ int reader_applied(struct reader *r, int64_t since_ms, struct applied_change **o
 int reader_step_runs(struct reader *r, const char *id, struct step_run **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 
-/* The silences in force for a finding; for a host if `check` is NULL; all of them if `host` is NULL
- * too. They are sorted by their end. Free with silences_free. */
+/* List the silences in force for a finding; for a host if `check` is NULL; for all hosts if `host`
+ * is NULL too. The list is sorted by end time. Free with silences_free. */
 int reader_silences(struct reader *r, const char *host, const char *check, struct silence **out,
 	size_t *n, struct err *e) WARN_UNUSED;
 /* Read a silence by its id. ERR_MISSING if it does not exist or has ended. */
 int reader_silence(struct reader *r, int64_t id, struct silence *out, struct err *e) WARN_UNUSED;
 
-/* Append "NAME: TEXT" for each note in force on a finding. With `check` NULL, for each that names
- * the host or one of its groups. Names have no colon. */
+/* Append "NAME: TEXT" for each note in force on a finding. With `check` NULL, for each note that
+ * names the host or one of its groups. Names have no colon. */
 int reader_notes(struct reader *r, const char *host, const char *check, int64_t now_ms,
 	struct strs *out, struct err *e) WARN_UNUSED;
 
-/* The last question that the agent was asked about a finding, and its answer. */
+/* The last question that the agent was asked about a finding, and the agent's answer. */
 struct agent_answer {
 	char *host, *check;
-	char *who, *question; /* who asked, and the question, which may be "" */
-	char *text;	      /* the untrusted answer; NULL while the agent is working */
+	char *who, *question; /* who asked the agent, and the question, which may be "" */
+	char *text;	      /* the agent's untrusted answer; NULL while the agent is working */
 	char *problem;	      /* why the answer is missing or incomplete; or NULL */
 	int64_t at_ms;	      /* time of the answer, or else of the question */
 };
@@ -128,7 +129,7 @@ int reader_audit_restart(
 int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e) WARN_UNUSED;
 /*
  * Set *seq to the audit row with this hash, or to 0. Commits record such a hash, which reveals an
- * audit log that was truncated or replaced by an older one.
+ * audit log that was truncated or replaced by an older copy.
  */
 int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct err *e) WARN_UNUSED;
 
@@ -136,8 +137,8 @@ int reader_audit_find(struct reader *r, const char *hash, int64_t *seq, struct e
 bool store_exists(const char *dir);
 /* Fail if the database in the directory is damaged, or of an unusable version (ERR_CONFLICT). */
 int store_verify(const char *dir, struct err *e) WARN_UNUSED;
-/* Write the store in the directory `from`, as it is at this moment, into the directory `to`. A
- * server may be running. ERR_MISSING if there is no store. */
+/* Make a consistent copy of the store in the directory `from` in the directory `to`. A server may
+ * be running. ERR_MISSING if there is no store. */
 int store_back_up(const char *from, const char *to, struct err *e) WARN_UNUSED;
 
 #endif

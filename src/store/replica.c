@@ -19,8 +19,8 @@
 
 #define WHAT "the readers' replica of the store"
 #define PREFIX "readers-"
-#define REPLACE_MS 10000 /* minimum interval between full copies, which are expensive */
-/* A reader that never ends its transaction makes the -wal file grow. */
+#define REPLACE_MS 10000 /* minimum interval between full copies of the store */
+/* Maximum bytes of the replica's -wal file, which grows if a reader never ends a transaction. */
 #define WAL_MAX ((off_t)64 << 20)
 
 struct replica {
@@ -28,15 +28,15 @@ struct replica {
 	const struct clock *clock;
 	struct db *from;
 	char *path;		    /* file of the current replica, or of the copy in progress */
-	struct db *db;		    /* NULL while the replica is outdated */
-	struct db_copy *copy;	    /* the copy in progress, or NULL */
-	struct db_changes *changes; /* changes of the current transaction */
-	int64_t made_ms;	    /* monotonic time of the last attempt to copy */
+	struct db *db;		    /* the replica's database; NULL while the replica is outdated */
+	struct db_copy *copy;	    /* the store copy in progress, or NULL */
+	struct db_changes *changes; /* database changes of the current transaction */
+	int64_t made_ms;	    /* monotonic time of the last attempt to copy the store */
 	struct err why;		    /* an error that has not been reported yet */
 };
 
-/* Free the blocks of a file that some reader may hold open for ever. The -shm file keeps its size,
- * because readers map it into memory. */
+/* Free the blocks of a file that some reader may hold open for ever. The -shm file must not shrink,
+ * because readers have that file mapped into memory. */
 static void empty_file(const char *path, bool is_mapped)
 {
 	int fd = open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
@@ -51,7 +51,6 @@ static void empty_file(const char *path, bool is_mapped)
 	close(fd);
 }
 
-/* Delete all replicas of the store except the current one. */
 static void delete_others(const struct replica *c)
 {
 	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME);
@@ -70,7 +69,7 @@ static void delete_others(const struct replica *c)
 	}
 }
 
-/* Point the symbolic link readers.db at the new replica, which makes readers switch to it. */
+/* Switch readers to the new replica, by replacing the symbolic link readers.db. */
 static int put_link(const struct replica *c, struct err *e)
 {
 	CLEANUP_FREE char *link = path_join(c->dir, REPLICA_DB_NAME),
@@ -96,8 +95,8 @@ static int start_copy(struct replica *c, struct err *e)
 	return db_copy_start(&c->copy, c->from, c->path, WHAT, e);
 }
 
-/* Open and configure the new replica before making it readable, or a reader's lock could block
- * that. It is not synced to disk, because the next server makes a new replica anyway. */
+/* Open and configure the new replica before readers get access, since a reader's lock could block
+ * the setup. The replica is not synced to disk, because the next server makes a new copy anyway. */
 static int publish_copy(struct replica *c, struct err *e)
 {
 	int64_t seq;

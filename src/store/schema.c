@@ -16,7 +16,7 @@ static const char schema[] =
 #include "store/schema.sql.inc"
 	;
 
-/* Each script raises the version by one, starting from OLDEST_VERSION. */
+/* Each SQL script raises the schema version by one, starting from OLDEST_VERSION. */
 static const char *const migrations[] = {
 #include "store/migrations/20.sql.inc"
 	,
@@ -81,7 +81,7 @@ enum err_code schema_check_file(const char *path, struct err *e)
 }
 
 /* Run the scripts and set the version, in one transaction. Foreign keys are off meanwhile, so that
- * a script can replace a table without deleting the rows that refer to it. */
+ * a script can replace a table without deleting the rows that refer to the table. */
 static int run_scripts(struct db *d, const char *const *scripts, struct err *e)
 {
 	CLEANUP_FREE char *set_version = xasprintf(

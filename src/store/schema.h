@@ -25,8 +25,8 @@ int schema_check(struct db *d, struct err *e) WARN_UNUSED;
 enum err_code schema_check_file(const char *path, struct err *e);
 
 /* Create the tables in an empty database, or migrate an older store in one transaction, after
- * copying it from `path` to PATH.vN. After a failure or a crash, the store is unchanged. The caller
- * holds the store's lock. */
+ * copying the store from `path` to PATH.vN. After a failure or a crash, the store is unchanged. The
+ * caller holds the store's lock. */
 int schema_update(struct db *d, const char *path, struct err *e) WARN_UNUSED;
 
 #endif

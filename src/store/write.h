@@ -1,11 +1,11 @@
 /*
- * Write the store: the current state of all hosts, its history, and the proposals. Only the server
+ * Write the store: the current state of all hosts, the history, and the proposals. Only the server
  * writes. Every function is one short transaction that also raises the sequence number by which
- * readers detect changes; it is on disk when the function returns. A file such as
+ * readers detect changes; the data is on disk when the function returns. A file such as
  * findings/finding.c holds both the reading and the writing of its tables.
  *
- * These fail if the database does (io/db/db.h has the codes), and as each one says. A write that
- * fails changes nothing in the store.
+ * The functions fail if the database does (io/db/db.h has the codes), and as noted for each
+ * function. A write that fails changes nothing in the store.
  */
 #ifndef OPSDECK_STORE_WRITE_H
 #define OPSDECK_STORE_WRITE_H
@@ -29,18 +29,18 @@ struct clock;
 
 /*
  * Open or create dir/store.db, and lock it against other servers (ERR_BUSY names the holder's pid).
- * ERR_CONFLICT if it is too new; an older store is migrated (schema.h). `clock` must outlive the
- * store. Close it with store_close; after a failure *out is NULL.
+ * ERR_CONFLICT if the schema is too new; an older store is migrated (schema.h). `clock` must
+ * outlive the store. Close *out with store_close; after a failure *out is NULL.
  */
 int store_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 void store_close(struct store *s);
 /* The sequence number after the last commit. */
 int64_t store_seq(const struct store *s);
-/* The latest sequence number visible to readers. It lags while the replica is locked. */
+/* Return the latest sequence number visible to readers, which lags while the replica is locked. */
 int64_t store_announced(const struct store *s);
 
-/* Keep a copy for readers of other users (see replica.h). Without it, only this user can read. */
+/* Keep a copy of the store that other users can read (see replica.h); by default they cannot. */
 void store_share(struct store *s);
 /* Log each change of state of a finding, a proposal or a step. `log` must outlive the store. */
 void store_set_log(struct store *s, const struct log *log);
@@ -64,22 +64,23 @@ void store_rollback(struct store *s);
 /* The value of "server_error" after a clean shutdown. */
 #define STORE_STOPPED "the server was stopped, so nothing is watched: sudo systemctl start opsdeck"
 
-/* Set a value about the server or the repo that headers show: "estate", "repo", "branch",
+/* Set a value about the server or the repo for clients to show: "estate", "repo", "branch",
  * "accepted", "unconfirmed", "incoming", "incoming_rewritten", "edits", "unpushed_ms",
  * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",
- * "channel_error", "no_channel", "sweep_every_ms" or "sweep_next_ms". NULL removes it. */
+ * "channel_error", "no_channel", "sweep_every_ms" or "sweep_next_ms". A NULL value removes the
+ * key. */
 int store_set(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 /* Return a value written by store_set, or NULL if it is not set. Caller frees. */
 char *store_get(struct store *s, const char *key);
 
 /* Put a new fleet and check catalogue in force. Hosts that left are deleted with their findings;
- * each check that now applies to a host starts with a finding "not checked yet". `unchanged` may be
- * NULL; it is true for each host whose settings and checks are as before. */
+ * each check that now applies to a host starts with a finding "not checked yet". `unchanged` is
+ * NULL, or an array that is true for each host whose settings and checks are as before. */
 int store_put_fleet(struct store *s, const struct fleet *f, const struct catalogue *c,
 	const bool *unchanged, struct err *e) WARN_UNUSED;
 
 /* Store a document of the accepted commit. `type` is "runbook" (name without .md), "memory",
- * "reference" (path below refs/), "policy" or "fleet". NULL text deletes it. */
+ * "reference" (path below refs/), "policy" or "fleet". NULL text deletes the document. */
 int store_put_doc(struct store *s, const char *type, const char *name, const char *text, size_t n,
 	struct err *e) WARN_UNUSED;
 /* Delete all documents of a type except `names`. */
@@ -97,7 +98,7 @@ int store_put_log(
 
 int store_sweep_start(struct store *s, int hosts, struct err *e) WARN_UNUSED;
 int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;
-/* Record the end of the sweep, which releases the notifications that were waiting for it. */
+/* Record the end of the sweep, which releases the notifications held back during the sweep. */
 int store_sweep_end(struct store *s, int done, struct err *e) WARN_UNUSED;
 
 /* Record that a host answered (`error` NULL) or why it could not be reached. ERR_MISSING if the
@@ -110,40 +111,39 @@ int store_put_host(struct store *s, const char *host, int64_t at_ms, const char 
  * with `cause` (may be NULL). Sets f->since_ms: since when the current state holds. ERR_MISSING if
  * the fleet has no such host.
  *
- * A worse state must be seen `fail_after` times in a row before it replaces the current finding, a
- * better one `recover_after` times. Until then the new finding is only pending. The first finding
- * ever replaces "not checked yet" immediately.
+ * A worse state must be seen `fail_after` times in a row to replace the current finding, a better
+ * state `recover_after` times. Until then the new finding is only pending. The first finding ever
+ * replaces "not checked yet" immediately.
  */
 int store_put_finding(struct store *s, struct finding *f, int fail_after, int recover_after,
 	const char *cause, const struct sample *samples, size_t sample_count,
 	struct err *e) WARN_UNUSED;
 /*
  * Update a finding that stays ok, but skip the costly rewrite of its command output (samples).
- * Returns 1, and sets *until_ms to when the stored samples will be an hour old. Returns 0 if they
- * are too old, or store_put_finding is needed for another reason.
+ * Returns 1, and sets *until_ms to when the stored samples will be an hour old. Returns 0 if the
+ * samples are too old, or store_put_finding is needed for another reason.
  */
 int store_refresh_finding(
 	struct store *s, struct finding *f, int64_t *until_ms, struct err *e) WARN_UNUSED;
 /*
- * If the finding is a drift or lacks a reference, give it CONDITION_CHECKING and this summary. The
- * next finding replaces it immediately.
+ * Mark a finding that is a drift or lacks a reference as being rechecked (CONDITION_CHECKING), with
+ * this summary. The check's next result then takes effect immediately.
  */
 int store_put_checking(struct store *s, const char *host, const char *check, const char *summary,
 	struct err *e) WARN_UNUSED;
-/* Confirm findings whose samples have not changed: update their time, and count one more occurrence
- * of any pending finding. A NULL `checks` means all checks of the host. */
+/* Confirm findings whose samples have not changed: set the findings' time to `at_ms`, and count one
+ * more occurrence of any pending finding. A NULL `checks` means all checks of the host. */
 int store_touch_findings(struct store *s, const char *host, const char *const *checks, size_t n,
 	int64_t at_ms, struct err *e) WARN_UNUSED;
 
-/* A proposal with everything that may be shown. The bytes of its plan are not in here: they lie in
- * dir/plans/HASH, readable by the server only. Members are empty until their stage is reached.
- */
+/* A proposal with everything that may be shown. The plan itself is kept in dir/plans/HASH, readable
+ * by the server only. Members are empty until the proposal reaches the stage that sets them. */
 struct proposal_row {
 	struct snap_proposal p; /* p.id is NULL for a proposal that is not stored yet */
 	long proposer_uid;
 	char *reason;
 	char *source;  /* the submitted proposal as JSON, with secrets replaced by their hash */
-	char *review;  /* the review as JSON */
+	char *review;  /* the proposal's review as JSON */
 	char *shown;   /* SHA-256 of the review's text, in hex */
 	char *verdict; /* the policy's verdict as JSON */
 	struct binding binding;
@@ -151,8 +151,8 @@ struct proposal_row {
 	struct outcome outcome;
 };
 void proposal_row_finish(struct proposal_row *r);
-/* Write all fields. A new proposal gets the next id, P-n. ERR_CONFLICT if its state may not follow
- * the stored one (proposal_may_move). */
+/* Write all fields of a proposal. A new proposal gets the next id, P-n. ERR_CONFLICT if the new
+ * state may not follow the stored state (proposal_may_move). */
 int store_put_proposal(struct store *s, struct proposal_row *r, struct err *e) WARN_UNUSED;
 /* Read a proposal; the caller finishes *out. ERR_MISSING if it does not exist. */
 int store_get_proposal(
@@ -168,30 +168,30 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e) 
 int store_expire_proposals(struct store *s, struct err *e) WARN_UNUSED;
 /*
  * Delete the large texts (proposal_text) of withdrawn and expired proposals, except for the newest
- * `keep`. Their titles and plan hashes remain.
+ * `keep`. Titles and plan hashes remain.
  */
 int store_drop_closed_texts(struct store *s, int keep, struct err *e) WARN_UNUSED;
-/* The hashes of all plans but those of withdrawn and expired proposals, sorted. */
+/* List the plan hashes, sorted, of all proposals that are neither withdrawn nor expired. */
 int store_plans(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
 /*
  * Measure the space used by a uid's proposals that are waiting, or were created after since_ms and
- * closed without a decision. Sets *bytes to the size of their texts and appends their plan hashes.
- * `by_agent` selects either the proposals made as an agent, or all others.
+ * closed without a decision. Sets *bytes to the size of the proposals' texts and appends the plan
+ * hashes. `by_agent` selects either the proposals made as an agent, or all others.
  */
 int store_undecided(struct store *s, long uid, bool by_agent, int64_t since_ms, int64_t *bytes,
 	struct strs *plans, struct err *e) WARN_UNUSED;
-/* Add the run of a step, or update it. ERR_MISSING if there is no such proposal. */
+/* Add or update the result of a step. ERR_MISSING if there is no such proposal. */
 int store_put_step_run(
 	struct store *s, const char *proposal, const struct step_run *r, struct err *e) WARN_UNUSED;
 
-/* Append a row to the audit chain (see changes/audit.h) and set its seq and hash. The caller frees
- * the hash. */
+/* Append a row to the audit chain (see changes/audit.h) and set the row's seq and hash. The caller
+ * frees the hash. */
 int store_audit(struct store *s, struct audit_row *r, struct err *e) WARN_UNUSED;
 /* Return the hash of the last audit row, or "" if there is none. Caller frees. */
 char *store_audit_head(struct store *s);
 
 /* Delete old transitions, sweeps, series and finished proposals, but never audit rows. One call
- * deletes a limited number of rows; call it once an hour. */
+ * deletes a limited number of rows; call once an hour. */
 int store_prune(struct store *s, struct err *e) WARN_UNUSED;
 
 #endif

@@ -185,7 +185,7 @@ static int check_rows(struct db *d, int64_t *rows, char prev[SHA256_HEX], struct
 	return rc;
 }
 
-/* Check the end of the chain against the counter and hash that are kept outside of it. */
+/* Check the audit log's end against the row count and last hash, which are stored separately. */
 static int check_end(struct db *d, int64_t rows, const char *last, struct err *e)
 {
 	int64_t count;

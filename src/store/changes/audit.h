@@ -18,8 +18,8 @@
 struct audit_row;
 
 /*
- * Request names of the audit rows that record a lost or restored store. Their subject is the last
- * commit at that time; after a restore, it is preceded by the time of the backup.
+ * Request names of the audit rows that record a lost or restored store. The column `subject` holds
+ * the last commit at that time, preceded after a restore by the time of the backup.
  */
 #define AUDIT_STORE_LOST "store-lost"
 #define AUDIT_STORE_RESTORED "store-restored"

@@ -17,7 +17,7 @@ enum case_type {
 	CASE_APPROVED, /* a person approved the step as proposed */
 	CASE_REJECTED,
 	CASE_CORRECTED, /* an operator approved a different change to the same file */
-	CASE_ASKED,	/* left to a person, because the auto rule is stopped */
+	CASE_ASKED,	/* the decision was left to a person, because the auto rule is stopped */
 	CASE_AUTOMATIC,
 	CASE_TYPE_COUNT
 };
@@ -31,8 +31,7 @@ struct auto_case {
 	int64_t moved_ms;	   /* when the proposal entered its state; ignored when writing */
 };
 
-/* The approval of an auto rule. It is in force once its proposal is committed, until it is
- * stopped. */
+/* The approval of an auto rule; in force from the proposal's commit until the rule is stopped. */
 struct auto_grant {
 	char *proposal, *rule_name, *basis;
 	int64_t at_ms;
@@ -55,7 +54,7 @@ void auto_history_finish(struct auto_history *h);
 /* Store a decision, replacing any with the same proposal, host and file or unit. */
 int store_put_case(struct store *s, const struct auto_case *c, struct err *e) WARN_UNUSED;
 int store_put_grant(struct store *s, const struct auto_grant *g, struct err *e) WARN_UNUSED;
-/* Stop the auto rule that `proposal` approved, or all if NULL. Stopped rules keep their reason. */
+/* Stop the auto rule that `proposal` approved (NULL: all rules). An earlier stop reason is kept. */
 int store_stop_grants(
 	struct store *s, const char *proposal, const char *why, struct err *e) WARN_UNUSED;
 

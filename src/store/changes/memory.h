@@ -1,8 +1,6 @@
 /*
- * What is written about hosts and findings: the accepted notes, and the agent's answers.
- * store/read.h reads them.
- *
- * These fail only if the database does.
+ * Store the accepted notes and the agent's answers about hosts and findings; store/read.h has the
+ * readers. The functions fail only if the database does.
  */
 #ifndef OPSDECK_STORE_CHANGES_MEMORY_H
 #define OPSDECK_STORE_CHANGES_MEMORY_H
@@ -24,13 +22,13 @@ int store_clear_notes(struct store *s, struct err *e) WARN_UNUSED;
 int store_add_note(struct store *s, const struct note_row *n, struct err *e) WARN_UNUSED;
 
 int store_put_answer(struct store *s, const struct agent_answer *a, struct err *e) WARN_UNUSED;
-/* Close the questions that a server left open when it stopped. */
+/* Close the questions to the agent that a stopped server left unanswered. */
 int store_abandon_questions(struct store *s, struct err *e) WARN_UNUSED;
 
 /* A finding for which a rule has started the agent. All strings are borrowed. */
 struct agent_start {
 	const char *host, *check, *cause;
-	bool counts; /* charge the agent's budget; set for only one finding of each run */
+	bool counts; /* true to charge the agent's daily limit; set for one finding per run */
 };
 /* Record that the agent was started for a finding. The record is kept for 30 days. */
 int store_put_start(struct store *s, const struct agent_start *a, struct err *e) WARN_UNUSED;

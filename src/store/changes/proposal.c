@@ -50,7 +50,7 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out)
 		.commit = db_col_dup(q, 11),
 		.question = db_col_int(q, 12),
 	};
-	/* Hold a proposal for the operator if its state is unknown to this version. */
+	/* A state that this version does not know is read as held, so that an operator decides. */
 	if (!proposal_state_parse(db_col_text(q, 5), &out->state))
 		out->state = PROPOSAL_HELD;
 	if (!db_col_null(q, 6))
@@ -64,7 +64,7 @@ static void from_json(const struct field_info *table, void *object, const char *
 	fields_from_doc(table, object, d);
 }
 
-/* Serialize a struct as JSON, or return NULL if it is empty. Caller frees. */
+/* Serialize a struct as JSON, or return NULL for an empty struct. Caller frees. */
 static char *to_json(const struct field_info *table, const void *object)
 {
 	CLEANUP(doc_freep) struct doc *d = fields_to_doc(table, object);

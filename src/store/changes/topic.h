@@ -14,7 +14,7 @@ struct store;
 
 struct topic {
 	char *agent;	      /* login name of the proposing agent's account, or NULL */
-	char *steps;	      /* a hash of the steps */
+	char *steps;	      /* a hash of the proposal's steps */
 	struct strs findings; /* "HOST CHECK" for each finding that the proposal concerns */
 };
 void topic_finish(struct topic *t);
@@ -28,8 +28,8 @@ int reader_rejections(
 /* Record that an operator was notified of the proposal, or has opened it. */
 int store_set_announced(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /*
- * List the reviewable proposals of agents or the server that no operator was notified of, with
- * their findings, oldest first. Free them with snap_proposals_free, also after a failure.
+ * List the reviewable proposals of agents or the server that no operator was notified of, with the
+ * related findings, oldest first. Free the list with snap_proposals_free, also after a failure.
  */
 int store_get_unannounced(
 	struct store *s, struct snap_proposal **out, size_t *n, struct err *e) WARN_UNUSED;

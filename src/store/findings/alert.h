@@ -14,8 +14,8 @@ struct store;
 
 /*
  * Like reader_update, but without proposals, and with only the findings that are not ok or have a
- * stored alert. *snap is NULL or from an earlier call; after an error it is NULL. The caller frees
- * it with snapshot_free.
+ * stored alert. *snap is NULL or from an earlier call; an error sets *snap to NULL. The caller
+ * frees *snap with snapshot_free.
  */
 int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
 
@@ -25,20 +25,21 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e) WAR
 int store_put_alerts(struct store *s, const struct alert_list *l, struct err *e) WARN_UNUSED;
 
 /*
- * Record a period in which findings are expected to change, or update the end of an existing one.
- * State changes during the period are attributed to c->cause, unless they already have a cause.
+ * Record a period in which findings are expected to change, or update the end of an existing
+ * period. State changes during the period are attributed to c->cause, unless another cause is
+ * known.
  */
 int store_expect(struct store *s, const struct expected_change *c, struct err *e) WARN_UNUSED;
 /* End the periods in which a proposal is expected to change findings. */
 int store_end_expected(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /*
  * List the periods of expected change that are open or ended in the last hour, sorted by host, then
- * by their end. Call expected_changes_free, also after an error.
+ * by end time. Call expected_changes_free, also after an error.
  */
 int store_get_expected(
 	struct store *s, struct expected_change **out, size_t *n, struct err *e) WARN_UNUSED;
-/* Host, check and at_ms of each bad result after since_ms that has not been seen often enough to
- * replace its finding, sorted by host. Call findings_free, also after an error. */
+/* List host, check and at_ms of each bad result after since_ms that has not been seen often enough
+ * to replace the current finding, sorted by host. Call findings_free, also after an error. */
 int store_get_suspects(struct store *s, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 

@@ -23,8 +23,9 @@ struct reader;
 int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 /*
- * Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of its
- * free capacity within 14 days, and has changed since since_ms. Only these are worth a forecast.
+ * Add "HOST CHECK" for the `limit` findings with a metric that has used up the largest share of the
+ * free capacity within 14 days, and has changed since since_ms. Only such findings are worth a
+ * forecast.
  */
 int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out,
 	struct err *e) WARN_UNUSED;

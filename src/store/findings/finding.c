@@ -13,12 +13,13 @@
 #include "store/internal.h"
 
 /*
- * A check of a host has up to two rows in `finding`: the current finding, and a pending one that
- * has not been seen often enough yet to replace it. The column `held` tells them apart.
+ * A check of a host has up to two rows in `finding`: the current finding, and a pending finding
+ * that has not been seen often enough yet to become current. The column `held` tells the rows
+ * apart.
  */
 enum held { CURRENT = 0, PENDING = 1 };
 
-#define SAMPLES_MS 3600000 /* age at which the samples of an ok finding are rewritten */
+#define SAMPLES_MS 3600000 /* age at which an ok finding's raw output is stored again */
 
 /* Mark an item as excepted. A suggestion becomes ok instead, because it never was a problem. */
 static void except_item(struct finding_item *item)
@@ -54,7 +55,7 @@ static unsigned char count_rules(const char *causes)
 	return n;
 }
 
-/* The causes that no exception covers. Caller frees. */
+/* Return the causes of a finding that no exception covers. Caller frees. */
 static char *open_causes(const char *causes, const char *covered)
 {
 	struct buf open = {0};
@@ -99,8 +100,8 @@ void row_finding(struct db_rows *q, struct finding *out)
 	except_items(out, db_col_text(q, 14));
 }
 
-/* Read a check's current finding or, depending on `held`, the pending one if that is due to replace
- * it. Returns 1, or 0 if there is none. `cause` may be NULL. */
+/* Read a check's current finding or, depending on `held`, a pending finding that is due to become
+ * current. Returns 1, or 0 if there is none. `cause` may be NULL. */
 static int read_finding(struct db *d, const char *host, const char *check, enum held held,
 	struct finding *out, char **cause, struct err *e)
 {
@@ -139,7 +140,7 @@ int reader_finding(
 	return rc < 0 ? -1 : 0;
 }
 
-/* Make reader_update read this host again. Every write to a host or its findings needs this. */
+/* Make reader_update read this host again. Call after every write to a host's row or findings. */
 static int stamp_host(struct store *s, const char *host, struct err *e)
 {
 	return db_run(s->db, "UPDATE host SET seq=?2 WHERE name=?1 AND seq<>?2",
@@ -211,13 +212,13 @@ int store_put_host(
 
 /* What is stored for a check of a host. */
 struct stored_finding {
-	int64_t ids[2];		  /* row ids, indexed by enum held; 0 = no such row */
-	enum finding_state state; /* state before exceptions are applied */
-	enum finding_state shown; /* state after exceptions are applied */
+	int64_t ids[2];		  /* row ids of the current and pending finding; 0 = none */
+	enum finding_state state; /* the finding's state before exceptions are applied */
+	enum finding_state shown; /* the finding's state after exceptions are applied */
 	enum finding_condition condition;
 	int64_t since_ms;
 	int streak;	       /* how often the pending finding was seen in a row; 0 = none */
-	int pending_direction; /* 1 if the pending state is worse, -1 if it is better */
+	int pending_direction; /* 1 if the pending state is worse than the current, -1 if better */
 	char *metrics;	       /* packed metrics of the last result, or NULL */
 };
 
@@ -226,7 +227,7 @@ static void stored_finish(struct stored_finding *old)
 	free(old->metrics);
 }
 
-/* 1 if `to` is worse than `from`, -1 if it is better, else 0. */
+/* Return 1 if state `to` is worse than `from`, -1 if better, else 0. */
 static int direction(enum finding_state from, enum finding_state to)
 {
 	int a = finding_state_rank(from), b = finding_state_rank(to);
@@ -268,7 +269,7 @@ static int load_stored(struct store *s, const char *host, const char *check,
 #define ROW_ARGS "?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20"
 
 /* A finding's row id begins with a hash of the check's name. This keeps the rows that a sweep
- * writes together on few database pages, apart from those of checks that seldom run. */
+ * writes together on few database pages, apart from the rows of checks that seldom run. */
 int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e)
 {
 	unsigned char hash[SHA256_BYTES];
@@ -317,7 +318,7 @@ static int delete_pending(struct store *s, const char *host, const char *check, 
 		DB_ARGS(db_text(host), db_text(check)), e);
 }
 
-/* Store a finding's state before exceptions (`judged`) and after them, and what they cover. */
+/* Store a finding's state without (`judged`) and with exceptions, and the excepted causes. */
 static int put_excepted(struct store *s, const struct finding *f, enum finding_state judged,
 	const char *covered, struct err *e)
 {
@@ -329,7 +330,7 @@ static int put_excepted(struct store *s, const struct finding *f, enum finding_s
 		e);
 }
 
-/* Replace the current finding, drop a pending one, and write a transition if the state changes. */
+/* Replace the current finding, drop any pending finding, and record a change of state. */
 static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
 	const char *cause, struct err *e)
 {
@@ -392,7 +393,7 @@ static int touch_current(
 		DB_ARGS(db_text(host), db_text(check), db_int(at_ms)), e);
 }
 
-/* Record, for the briefing, a failure that ended before it reached `fail_after`. */
+/* Record, for the briefing, a failure that was seen too few times (`fail_after`) to be reported. */
 static int put_blip(struct store *s, const struct finding *f, struct err *e)
 {
 	return db_run(s->db,

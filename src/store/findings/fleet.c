@@ -5,7 +5,7 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
-/* Insert or update a host. Stagger the times at which the hosts' metrics are downsampled. */
+/* Insert or update a host. Stagger the downsampling of hosts' metrics, to spread the load. */
 static int put_host(struct store *s, const struct host *h, size_t pos, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, "\n"), *groups = strs_join(&h->groups, "\n");
@@ -41,7 +41,7 @@ static int put_placeholder(
 		e);
 }
 
-/* Delete all data of a host's check. If it had a problem, record "no longer watched" as history. */
+/* Delete all data of a host's check. An open problem ends as "no longer watched" in the history. */
 static int delete_finding(
 	struct store *s, const char *host, const char *check, int64_t now, struct err *e)
 {
@@ -66,8 +66,8 @@ static int delete_finding(
 	return write_finding_silence_end(s, host, check, "no longer watched", e);
 }
 
-/* Add, update and delete a host's findings to match the checks that apply to it. `h` is NULL if the
- * host has left the fleet. */
+/* Add, update and delete a host's findings to match the applicable checks. `h` is NULL if the host
+ * has left the fleet. */
 static int put_findings(struct store *s, const char *name, const struct host *h,
 	const struct catalogue *all, int64_t now, struct err *e)
 {

@@ -20,7 +20,7 @@ int store_sweep_progress(struct store *s, int done, struct err *e)
 
 int store_sweep_end(struct store *s, int done, struct err *e)
 {
-	/* max() keeps ended_ms above 0 ("still running") even if the clock was set back. */
+	/* max() avoids ended_ms = 0 ("still running"), even if the clock was set back. */
 	return write_run(s,
 		"UPDATE sweep SET ended_ms=max(?, started_ms, 1), hosts_done=? WHERE ended_ms=0",
 		DB_ARGS(db_int(clock_wall(s->clock)), db_int(done)), e);
@@ -30,7 +30,7 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 #define PRUNE_MAX 20000 /* maximum rows deleted per call, since the server is blocked meanwhile */
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)
-#define PROPOSALS_MIN 500	/* the newest proposals are kept regardless of age */
+#define PROPOSALS_MIN 500	/* number of newest proposals that are kept regardless of age */
 #define SERIES_MS (90 * DAY_MS) /* retention of a metric after its last value */
 
 /* Run a DELETE on the rows of old, finished proposals. `delete` is the statement up to "IN". */
@@ -47,7 +47,7 @@ static int delete_proposals(struct store *s, const char *delete, int64_t now, st
 		s->db, sql.data, DB_ARGS(db_int(now - PROPOSALS_MS), db_int(PROPOSALS_MIN)), e);
 }
 
-/* The newest transition stays, so that its id is not given out again. */
+/* Delete old history, but keep the newest state change, so that SQLite does not reuse the id. */
 static int prune(struct store *s, int64_t now, struct err *e)
 {
 	if (db_run(s->db,

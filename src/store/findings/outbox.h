@@ -29,8 +29,8 @@ int store_outbox_channels(struct store *s, struct strs *out, struct err *e) WARN
 struct channel_status {
 	int failures;	  /* number of consecutive failures */
 	char *error;	  /* message of the last failure */
-	char *refused;	  /* hash of the channel's configuration when it refused a message */
-	int64_t until_ms; /* do not retry before this time */
+	char *refused;	  /* hash of the channel's configuration at the last refused message */
+	int64_t until_ms; /* earliest time at which to retry the delivery */
 };
 void channel_status_finish(struct channel_status *c);
 int store_put_channel(struct store *s, const char *channel, const struct channel_status *c,

@@ -35,7 +35,7 @@ static void add_field(struct buf *out, const char *s, char end)
 	buf_addc(out, end);
 }
 
-/* Replace the decimal point: it is stored as a dot, but printf and strtod use the locale's. */
+/* Replace the decimal point: the store uses a dot, but printf and strtod follow the locale. */
 static void set_point(char *s, char from, char to)
 {
 	char *p = strchr(s, from);
@@ -79,7 +79,7 @@ void pack_columns(struct buf *out, const struct columns *c)
 	}
 }
 
-/* Return the next field of *s (caller frees) and move *s behind it. *end is TAB, newline or NUL. */
+/* Return the next field (caller frees) and advance *s. *end gets the delimiter: TAB, LF or NUL. */
 static char *take_field(const char **s, char *end)
 {
 	const char *p = *s;
@@ -103,8 +103,8 @@ static char *take_field(const char **s, char *end)
 	return out;
 }
 
-/* Split the next line of *s into its fields. Return false, and no fields, if their number is wrong.
- */
+/* Split the next line of *s into `count` fields. Return false, and no fields, for any other
+ * count. */
 static bool take_line(const char **s, char **fields, size_t count)
 {
 	char end = '\t', *extra;

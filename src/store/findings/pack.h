@@ -1,8 +1,7 @@
 /*
- * A finding's metrics and items, and a check's columns, each as one text: one a line, fields
- * separated by TAB, and
- * \\ \t \n escaped inside a field. Faster to parse than JSON, which matters because a snapshot
- * reads them for every finding.
+ * Pack a finding's metrics or items, or a check's columns, into a text: one entry per line, fields
+ * separated by TAB, and \\ \t \n escaped inside a field. Faster to parse than JSON, which matters
+ * because a snapshot parses these texts for every finding.
  */
 #ifndef OPSDECK_STORE_FINDINGS_PACK_H
 #define OPSDECK_STORE_FINDINGS_PACK_H

@@ -1,12 +1,12 @@
 /*
  * The history of a metric: a point a minute for 6 hours, one an hour for 14 days, and one a day for
  * two years. A value is only written when it changed. A point has the lowest, highest and last
- * value of its time. NAN, stored as NULL, means that the value is unknown from then on.
+ * value of the period. NAN, stored as NULL, means that the value is unknown from then on.
  *
- * Hours and days are rows of `point`, where those of a series lie together. Adding to them writes
- * some pages for each series, which is too much for every minute. So new values are appended to
- * `reading`, which has a row for each minute and host, in that order. Every 6 hours, a host's
- * readings are folded into its points; `folded` is the minute up to which that was done.
+ * Hours and days are rows of `point`, where the rows of a series lie together. Adding rows there
+ * writes some pages for each series, which is too much for every minute. So new values are appended
+ * to `reading`, which has a row for each minute and host, in that order. Every 6 hours, a host's
+ * readings are folded into the points; `folded` is the minute up to which that was done.
  */
 #include "config.h"
 
@@ -28,9 +28,9 @@ static const struct tier {
 	int64_t seconds, keep_s;
 } tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
-#define SERIES_MAX 4000 /* limit per host, since metric names may come from changing data */
-#define FOLDS_MAX 4	/* hosts downsampled per transaction; after downtime all are due */
-#define STEP 0.01	/* store a point immediately if a metric moves by this share of its limit */
+#define SERIES_MAX 4000 /* maximum time series per host, since metric names may keep changing */
+#define FOLDS_MAX 4	/* maximum hosts downsampled per transaction; after downtime all are due */
+#define STEP 0.01	/* share of a metric's limit by which a change forces a new point */
 
 /* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
 struct __attribute__((packed)) value {
@@ -92,7 +92,7 @@ static int load_series(
 	return db_end(q);
 }
 
-/* Merge a point into the series' last one if both lie in the same period, else append it. */
+/* Append a point to a series, or merge with the last point if both lie in the same period. */
 static void add_point(struct series *s, struct series_point p, size_t tier)
 {
 	struct series_point *last = s->point_count ? &s->points[s->point_count - 1] : NULL;
@@ -172,7 +172,7 @@ static int put_tier(struct store *s, int64_t id, const struct series_point *poin
 			    e) != 0)
 			return -1;
 	}
-	/* Keep the newest of the expired points: it is the value at the start of the period. */
+	/* Keep the newest expired point: the retained period starts with that value. */
 	return db_run(s->db,
 		"DELETE FROM point WHERE series=?1 AND tier=?2 AND at<(SELECT max(at) FROM point"
 		" WHERE series=?1 AND tier=?2 AND at<=?3)",
@@ -228,7 +228,7 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e)
 	s->folds += host != NULL;
 	if (host != NULL && fold_host(s, host, minute, e) != 0)
 		return -1;
-	/* Delete a few expired per-minute rows, faster than new ones are added. */
+	/* Delete a few expired per-minute rows, faster than new rows are added. */
 	return db_run(s->db,
 		"DELETE FROM reading WHERE id IN (SELECT id FROM reading"
 		" WHERE id < (" SQL_KEPT_FROM(
@@ -245,7 +245,7 @@ static struct stored_series *find_series(struct series_list *l, const char *name
 	return NULL;
 }
 
-/* Return the value of a finding's metric, or NAN if it has none of that name. */
+/* Return the value of a finding's metric, or NAN if there is no such metric. */
 static double value_of(const struct finding *f, const char *name)
 {
 	for (size_t i = 0; i < f->metric_count; i++)
@@ -254,8 +254,8 @@ static double value_of(const struct finding *f, const char *name)
 	return NAN;
 }
 
-/* Create an empty time series for a metric, unless the host has too many. Ids are never reused,
- * because stored values can outlive their series. */
+/* Create an empty time series for a metric, unless the host has too many series. Ids are never
+ * reused, because stored values can outlive their series. */
 static int create_series(struct store *s, struct series_list *l, const struct finding *f,
 	const struct metric *m, struct err *e)
 {
@@ -346,7 +346,7 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
 }
 
-/* Prepend older points to a series: those of one resolution (`tier`), from `from_s` on. */
+/* Prepend to a series the older points of one resolution (`tier`), from `from_s` on. */
 static int prepend_tier(
 	struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s, struct err *e)
 {

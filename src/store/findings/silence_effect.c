@@ -1,4 +1,4 @@
-/* Reads silences and applies them to findings. silence_scope.c starts and ends them. */
+/* Read silences and apply them to findings. silence_scope.c starts and ends silences. */
 #include "config.h"
 
 #include <inttypes.h>

@@ -65,7 +65,7 @@ static int apply_exception(struct store *s, const struct silence *what, const st
 	return 0;
 }
 
-/* Replace what a silence covers, and update the findings that it covered or covers now. */
+/* Replace what a silence covers, and update the findings that were or now are covered. */
 static int apply_silence(struct store *s, const struct silence *what, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -128,7 +128,7 @@ int store_silence(struct store *s, struct silence *what, struct err *e)
 	return write_begin(s, e) != 0 ? -1 : write_end(s, start_silence(s, what, e), e);
 }
 
-/* End a silence. If `why` is NULL, it has expired or its finding has stayed ok. */
+/* End a silence. `why` is NULL if the silence has expired or the finding has stayed ok. */
 static int end_silence(struct store *s, int64_t id, const char *why, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -177,7 +177,7 @@ static int find_key(struct store *s, const char *key, int64_t *id, struct err *e
 		id, 0, s->db, "SELECT id FROM silence WHERE key=?", DB_ARGS(db_text(key)), e);
 }
 
-/* End and delete a silence that was removed from the ops repo, so that it can be added again. */
+/* End and delete a silence that was removed from the ops repo, to allow adding it again. */
 static int remove_planned(struct store *s, const char *key, struct err *e)
 {
 	int64_t id;

@@ -1,8 +1,8 @@
 /*
- * Start and end silences and exceptions (model/finding/silence.h). Their effect
- * is part of every finding that is read; store/read.h lists them.
+ * Start and end silences and exceptions (model/finding/silence.h). Both affect every finding that
+ * is read, and are listed through store/read.h.
  *
- * These fail as the functions of store/write.h do.
+ * Errors are as in store/write.h.
  */
 #ifndef OPSDECK_STORE_FINDINGS_SILENCE_SCOPE_H
 #define OPSDECK_STORE_FINDINGS_SILENCE_SCOPE_H
@@ -17,19 +17,19 @@ struct store;
 
 /*
  * Put a silence in force and set its id. SILENCE_FINDING has one host and one check, covers the
- * present causes of that finding, and replaces an earlier one. SILENCE_HOSTS for all checks also
- * covers the check "reachable" of the hosts behind the named ones.
+ * present causes of that finding, and replaces an earlier silence. SILENCE_HOSTS for all checks
+ * also covers the check "reachable" of the hosts behind the named hosts.
  */
 int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNUSED;
 /* End a silence early. ERR_MISSING if it is not in force. */
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* End the expired silences. *next_ms is when the next silence expires; 0 = never. */
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
-/* Replace the silences that the ops repo defines. Those that were ended early stay ended. */
+/* Replace the silences that the ops repo defines. Silences that were ended early stay ended. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
 /*
- * One line about the last silence or exception of a finding that ended, with its reason. Caller
- * frees; NULL if there was none.
+ * Describe in one line, with the reason, a finding's most recently ended silence or exception.
+ * Caller frees; NULL if there was none.
  */
 char *store_silence_ended(struct store *s, const char *host, const char *check);
 

@@ -10,7 +10,7 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
-#define FINISHED_MAX 200 /* newest finished proposals in a snapshot */
+#define FINISHED_MAX 200 /* maximum number of finished proposals in a snapshot */
 
 /* Copy one of the store's key-value settings into the matching member of the snapshot. */
 static void set_field(struct snapshot *s, const char *key, const char *value)
@@ -135,7 +135,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 	return db_end(q);
 }
 
-/* Read the address, transport, tags and groups of the next `count` hosts that lack them. */
+/* Read the address, transport, tags and groups of the next `count` hosts not yet read. */
 static int read_details(struct db *d, struct snapshot *s, size_t count, struct err *e)
 {
 	size_t at = s->host_count - s->hosts_pending;
@@ -362,7 +362,6 @@ static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 	return 0;
 }
 
-/* Read the parts of a snapshot other than hosts, findings and checks. */
 static int read_server(struct db *d, struct snapshot *s, struct err *e)
 {
 	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0 ||
@@ -376,7 +375,7 @@ static bool can_reuse_fleet(const struct snapshot *s, const struct snapshot *old
 	return old != NULL && old->seq != 0 && s->seq >= old->seq && s->fleet_seq == old->fleet_seq;
 }
 
-/* Refresh the old snapshot's hosts and move them to the new one. Returns 1 if it cannot. */
+/* Refresh the hosts and move them from the old snapshot to the new. Returns 1 if impossible. */
 static int reuse_fleet(
 	struct db *d, struct snapshot *s, struct snapshot *old, size_t hosts, struct err *e)
 {
@@ -438,7 +437,7 @@ int reader_snapshot(struct reader *r, struct snapshot **out, struct err *e)
 	return reader_update(r, out, SIZE_MAX, e);
 }
 
-/* Read the problems of the hosts marked in `written`, or of all if it is NULL; keep the others. */
+/* Reload the problems of only the hosts marked in `written`; NULL means all hosts. */
 static int merge_problems(struct db *d, struct snapshot *s, const bool *written, struct err *e)
 {
 	struct snapshot old = *s;

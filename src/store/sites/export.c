@@ -28,7 +28,7 @@ void export_set_finish(struct export_set *x)
 	*x = (struct export_set){0};
 }
 
-/* Append a record to the current batch, or to a new batch if that is full. Values may be NULL. */
+/* Append a record to the export, starting a new batch if the last is full. Values may be NULL. */
 static void add_record(struct export_set *x, enum record_type type, const char *const *values)
 {
 	const struct record_row *row = &record_table[type];
@@ -95,7 +95,7 @@ static void add_finding(struct export_set *x, const struct finding *f, int64_t s
 			NUMBER(f->host_silenced)});
 }
 
-/* The hosts that were written after `seq`, with their findings. */
+/* Export the hosts that changed after sequence number `seq`, including the findings. */
 static int add_hosts(
 	struct export_set *x, struct db *d, int64_t seq, int64_t every_ms, struct err *e)
 {
@@ -119,7 +119,7 @@ static int add_hosts(
 	return db_end(q);
 }
 
-/* Export the newest proposals and hash them: they have no sequence number to show changes. */
+/* Export the newest proposals. Proposals lack sequence numbers, so a hash detects changes. */
 static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf all = {0};
@@ -153,7 +153,7 @@ static int add_transitions(struct export_set *x, struct db *d, int64_t after, st
 struct position {
 	int64_t created; /* creation time, which identifies the store */
 	int64_t seq, fleet_seq;
-	int64_t transition, transition_ms; /* id and time of the last transition */
+	int64_t transition, transition_ms; /* id and time of the last change of a finding's state */
 	int64_t proposals;		   /* hash of the exported proposals */
 };
 
@@ -175,7 +175,7 @@ static struct position parse_position(const char *text)
 
 /*
  * Read the store's current export position into *to, and the server's status into `head`. Set *gap
- * if history since the previous export (`from`) is missing. Ignore incomplete sweeps and those
+ * if history since the previous export (`from`) is missing. Ignore incomplete sweeps and sweeps
  * dated in the future.
  */
 static int read_state(struct position *to, bool *gap, struct doc *head, struct db *d,

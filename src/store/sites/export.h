@@ -2,7 +2,7 @@
  * What a site publishes of its store: hosts with their findings, transitions, hourly points, titles
  * and states of proposals, and the last sweep. No samples, facts, diffs or plans.
  *
- * These fail as the functions of store/read.h do. The caller finishes *out either way.
+ * Errors are as in store/read.h. The caller finishes *out either way.
  */
 #ifndef OPSDECK_STORE_SITES_EXPORT_H
 #define OPSDECK_STORE_SITES_EXPORT_H
@@ -32,24 +32,24 @@ struct export_set {
 void export_set_finish(struct export_set *x);
 
 /*
- * Read the changes in one transaction. `position` is that of the last head that was published, or
- * "". The head has:
+ * Export what changed in the store, in one transaction. `position` comes from the last published
+ * status (`head`), or is "". The status has:
  *
- *   position      for the next call
+ *   position      the value to pass to the next call
  *   fleet         true if all checks, hosts and findings follow, and replace the earlier ones
  *   proposals     the same for proposals
  *   gap           true if the store no longer has all that followed `position`; every transition
- *                 that it has is then exported again, and is known by its id and time
+ *                 in the store is then exported again, and is known by its id and time
  *   sweep_age_ms  time since the last sweep; null if there was none
  *   every_ms      the interval of sweeps
- *   problem       of the server, in a few fixed words; or ""
+ *   problem       the server's problem, in a few fixed words; or ""
  */
 int export_changes(struct export_set *out, struct reader *r, const char *position, int64_t now_ms,
 	struct err *e) WARN_UNUSED;
 
 /*
  * Export hourly metrics since the full hour `from_s`, for the next batch of hosts. *after (caller
- * frees) is the last host exported: pass NULL at first; it is NULL again when no host is left.
+ * frees) is the last host exported: pass NULL at first; *after is NULL again when no host is left.
  */
 int export_points(struct export_set *out, struct reader *r, int64_t from_s, char **after,
 	struct err *e) WARN_UNUSED;

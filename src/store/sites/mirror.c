@@ -14,7 +14,7 @@
 #include "store/lock.h"
 #include "store/schema.h"
 
-#define MARK_FILE "mirror" /* this file marks a store as a mirror, which is safe to delete */
+#define MARK_FILE "mirror" /* name of the file that marks a store as a disposable mirror */
 #define SIZE_PRAGMA "PRAGMA max_page_count=1048576"
 #define COUNT_MAX 999999999
 #define YEAR_MS ((int64_t)366 * 86400 * 1000)
@@ -87,7 +87,7 @@ static int to_arg(
 	return 0;
 }
 
-/* The functions below each store a record: v[0] is its site's name, followed by its fields. */
+/* The functions below each store a record: v[0] is the site's name; the record's fields follow. */
 
 static int put_check(struct store *s, const struct db_arg *v, struct err *e)
 {
@@ -140,7 +140,7 @@ static int put_silenced(
 #define FINDING_VALUES                                                                             \
 	"?4, ?5, ?6, ?7, ?8, nullif(?9, ''), ?10, ?11, ?1||'/'||nullif(?12, ''), ?13, ?14, ?15"
 
-/* Store a finding. Its fingerprint gets the site as a prefix, so drift is grouped per site. */
+/* Store a finding. Prefix the fingerprint with the site, so that drift is grouped per site. */
 static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 {
 	struct db_arg row[16];
@@ -164,7 +164,7 @@ static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 	return put_silenced(s, v, SILENCE_HOSTS, v[18].i, e);
 }
 
-/* Store a proposal. Readers sort by `n`, so its high bits hold the creation time. */
+/* Store a proposal. The creation time goes into the high bits of column `n`, the sort key. */
 static int put_proposal(struct store *s, const struct db_arg *v, struct err *e)
 {
 	static const char topic[] = "INSERT OR IGNORE INTO topic VALUES(?, ?, ?)";
@@ -200,7 +200,7 @@ static int put_proposal(struct store *s, const struct db_arg *v, struct err *e)
 	return 0;
 }
 
-/* Store a transition. One without a host marks a gap in the history, and gets the site's name. */
+/* Store a state change. A record without a host marks a gap in the history of the whole site. */
 static int put_transition(struct store *s, const struct db_arg *v, struct err *e)
 {
 	return db_run(s->db,

@@ -1,13 +1,13 @@
 /*
- * A mirror is an ordinary store that holds the records of several sites, so the cockpit reads it
- * like any other. Hosts are called SITE/HOST, and proposals SITE/ID. It is only a copy: a mirror
- * that is damaged, or of another version, is made again. It has no history of metrics, which would
- * multiply its size.
+ * A mirror is an ordinary store that holds the records of several sites, so the cockpit needs no
+ * special reader. Hosts are called SITE/HOST, and proposals SITE/ID. Being only a copy, a mirror
+ * that is damaged, or of another version, is made again. The history of metrics is left out, to
+ * keep the mirror small.
  *
- * Records are hostile. Names are checked, numbers are kept in range, no time lies in the future,
+ * Records are untrusted. Names are checked, numbers are kept in range, no time lies in the future,
  * and the whole mirror cannot grow beyond 1 GiB.
  *
- * These fail as the database does.
+ * The functions fail as the database does.
  */
 #ifndef OPSDECK_STORE_SITES_MIRROR_H
 #define OPSDECK_STORE_SITES_MIRROR_H
@@ -19,8 +19,8 @@
 /* How far a site's records have been copied, as numbered by the sites' shared database. */
 struct mirror_mark {
 	int64_t version, fleet_version, proposals_version;
-	int64_t transition;		      /* number of the last copied transition */
-	int64_t transition_id, transition_ms; /* the last transition's id and time at its site */
+	int64_t transition; /* number of the last state change that was mirrored */
+	int64_t transition_id, transition_ms; /* the last state change's original id and time */
 };
 
 /* Open a mirror, with a replica for other users. ERR_REFUSED if `dir` has a server's store. */
@@ -37,7 +37,7 @@ int mirror_mark(
 
 /* ---- between store_begin and store_commit ---- */
 
-/* Delete a site's records of one type. Checks are shared by all sites, so those in use stay. */
+/* Delete a site's records of one type. Checks are shared by all sites, so checks in use stay. */
 int mirror_clear(
 	struct store *s, const char *site, enum record_type type, struct err *e) WARN_UNUSED;
 /* Add a record, or replace the host or finding of the same name. ERR_INPUT if a value is invalid.
@@ -46,10 +46,9 @@ int mirror_put(struct store *s, const char *site, enum record_type type, const c
 	size_t n, struct err *e) WARN_UNUSED;
 /* Number all transitions by their time, after a site's whole history was added. */
 int mirror_sort_history(struct store *s, struct err *e) WARN_UNUSED;
-/* Store a site's status and copy position, after its records were written. */
+/* Store a site's status and copy position, after the site's records were written. */
 int mirror_put_site(struct store *s, const struct snap_site *site, const struct mirror_mark *mark,
 	struct err *e) WARN_UNUSED;
-/* Delete a site with all its records. */
 int mirror_remove_site(struct store *s, const char *site, struct err *e) WARN_UNUSED;
 
 #endif

@@ -1,9 +1,10 @@
 /*
  * src/store/sites/ decides what of a store other sites may see (export.h), and how a mirror keeps
- * what they have sent (mirror.h).
+ * what other sites have sent (mirror.h).
  *
- * Both deal in records. A record is a row of texts, one for each field of its type; "" stands for a
- * missing value. The database has a table of the type's name, with a column for each field.
+ * Both deal in records. A record is a row of texts, one for each field of the record's type; ""
+ * stands for a missing value. The database has a table of the type's name, with a column for each
+ * field.
  */
 #ifndef OPSDECK_STORE_SITES_RECORD_H
 #define OPSDECK_STORE_SITES_RECORD_H
@@ -28,12 +29,12 @@ enum record_field_type {
 };
 
 #define RECORD_FIELDS_MAX 20
-#define RECORD_TEXT_MAX 250000 /* maximum characters; exports truncate at this many bytes */
+#define RECORD_TEXT_MAX 250000 /* maximum characters of a field; exports cut at as many bytes */
 
 struct record_row {
 	const char *name;
 	struct {
-		const char *name; /* NULL ends the list */
+		const char *name; /* the field's name; NULL ends the list of fields */
 		enum record_field_type type;
 	} fields[RECORD_FIELDS_MAX];
 };
