@@ -37,7 +37,7 @@
 struct question {
 	struct server_core *core;
 	struct agent_answer answer;
-	struct strs findings; /* the findings to diagnose, if a rule started the agent */
+	struct strs findings; /* the findings to diagnose, if an alarm started the agent */
 	struct child *child;
 	struct req *waiting; /* the client request that waits for the agent's answer; or NULL */
 	struct question *next;
@@ -153,7 +153,7 @@ static void end_asking(struct question *a)
 	free(a);
 }
 
-/* Store a copy of the agent's answer for each finding listed. With none listed, store it as is. */
+/* Store the agent's answer once for each of `findings`, or just once if there are none. */
 static int put_answer(struct server_core *core, const struct agent_answer *answer,
 	const struct strs *findings, struct err *e)
 {
@@ -170,7 +170,7 @@ static int put_answer(struct server_core *core, const struct agent_answer *answe
 	return findings->n ? 0 : store_put_answer(core->store, answer, e);
 }
 
-/* Return a copy without secrets and trailing newlines. The caller frees the result. */
+/* Return a copy of the text without secrets and trailing newlines. The caller frees the result. */
 static char *redact_and_trim(const char *text)
 {
 	char *out = redact_str(&redact_keyless, text);

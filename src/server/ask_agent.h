@@ -1,10 +1,10 @@
 /*
  * The operator asks the agent about a finding, or a rule does (ask_agent_rules.c). The server
- * starts the program that serve.yml names, with the finding on its standard input, and stores what
- * it prints (store/changes/memory.h).
+ * starts the program that serve.yml names, with the finding on its standard input, and stores the
+ * program's output (store/changes/memory.h).
  *
  * serve.yml names a login, and the server builds the sudo or ssh command. From a free command line,
- * it could not tell whether the agent would run with the server's keys.
+ * the server could not tell whether the agent would run with the server's keys.
  */
 #ifndef OPSDECK_SERVER_ASK_AGENT_H
 #define OPSDECK_SERVER_ASK_AGENT_H
@@ -27,9 +27,9 @@ void ask_note_refusal(struct server_core *core, const struct strs *findings, con
 
 /* True while the agent works on a question. */
 bool ask_is_busy(const struct server_core *core);
-/* Kill the running agents, and mark their questions as abandoned. */
+/* Kill the running agents, and mark the questions put to them as abandoned. */
 void ask_stop(struct server_core *core);
-/* True if ask.user in serve.yml has the role of an agent, and is neither root nor this user. */
+/* True if ask.user in serve.yml has an agent's role, and is neither root nor the server's user. */
 bool ask_user_is_agent(const struct server_config *config);
 
 #endif

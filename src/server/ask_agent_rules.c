@@ -15,7 +15,7 @@
 #include "store/read.h"
 
 #define HOUR_MS ((int64_t)3600 * 1000)
-#define FINDINGS_MAX 50 /* findings that one run of the agent diagnoses */
+#define FINDINGS_MAX 50 /* maximum number of findings for one run of the agent */
 
 static bool list_matches(const struct strs *list, const char *word)
 {
@@ -54,7 +54,7 @@ static bool has_waiting_proposal(const struct snapshot *snap, const struct findi
 	return false;
 }
 
-/* True if the proposal changes this host, or no host but fleet.yml, a check or a reference. */
+/* True if the proposal changes this host, or changes only fleet.yml, a check or a reference. */
 static bool affects_host(
 	const struct server_core *core, const struct snap_proposal *p, const char *host)
 {
@@ -74,8 +74,8 @@ static bool affects_host(
 }
 
 /*
- * Return the agent's change that may have caused the alarm, or NULL. A check sees a change of a
- * host only at its next run.
+ * Return the agent's change that may have caused the alarm, or NULL. The alarm can come as late as
+ * the check's first run after the change.
  */
 static const struct snap_proposal *own_change(
 	const struct server_core *core, const struct snapshot *snap, const struct alarm *a)
@@ -106,8 +106,8 @@ static char *cause_of(const struct alarm *a)
 		"%s %.300s", a->finding->check, a->finding->summary ? a->finding->summary : "");
 }
 
-/* True if the alarm is new to the agent: it was not started for this problem, nor in the last hour
- * for the same cause. A problem that returns within an hour does not count as new. */
+/* True if the agent was started neither for this problem nor, in the last hour, for the same cause.
+ * A problem that returns within an hour counts as the same problem. */
 static bool is_new(struct server_core *core, const struct alarm *a, int64_t now, struct err *e)
 {
 	CLEANUP_FREE char *cause = cause_of(a);
@@ -161,7 +161,7 @@ static void add_finding(struct strs *findings, const char *host, const char *che
 		strs_add(findings, name);
 }
 
-/* True if the agent should diagnose this alarm. It is not started for its own change's effects. */
+/* True if the agent should diagnose this alarm. Effects of the agent's own changes are excluded. */
 static bool is_chosen(
 	struct server_core *core, const struct snapshot *snap, const struct alarm *a, struct err *e)
 {

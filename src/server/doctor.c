@@ -33,7 +33,7 @@ struct host_test {
 	struct doctor *doctor;
 	const struct host *host;
 	enum identity identity; /* which of the server's SSH keys is being tested */
-	struct doc *result;	/* this host's entry in the list of test results, which owns it */
+	struct doc *result;	/* this host's test result; owned by the list of results */
 };
 
 static struct doc *add_test(struct doc *tests, const char *name)
@@ -45,7 +45,7 @@ static struct doc *add_test(struct doc *tests, const char *name)
 	return test;
 }
 
-/* Set a test result. `fix` is advice, or NULL; it is trusted, so it must not quote a host. */
+/* Set a test result. `fix` is advice, or NULL. Advice is trusted, and so must not quote a host. */
 static void set_result(struct doc *test, const char *state, const char *text, const char *fix)
 {
 	CLEANUP_FREE char *redacted = redact_str(&redact_keyless, text);
@@ -110,7 +110,7 @@ static char *connection_fix(const struct host_test *t, const struct transport_re
 		identity_name(t->identity));
 }
 
-/* `sums` has the lines of sha256sum. Compare them with what an enrolment would install now. */
+/* Compare a host's sha256sum output, `sums`, with the files that enrolment would install now. */
 static int compare_files(const struct host_test *t, const struct strs *sums, struct err *e)
 {
 	CLEANUP(strmap_finish) struct strmap files = {0};
@@ -143,13 +143,13 @@ static int check_gate(const struct host_test *t, const struct transport_result *
 			t->host->user[t->identity]);
 	if (!runner_answer(&sums, t->host, r, e))
 		return compare_files(t, &sums, e);
-	/* An outdated gate rejects the request for its checksums as invalid input. */
+	/* An outdated gate rejects the request for checksums as invalid input. */
 	return e->code == ERR_INPUT
 		       ? err_prefix(e, "the host's SSH command gate is out of date or damaged")
 		       : -1;
 }
 
-/* Record the result of a host's login test. Return true if its gate answered and is up to date. */
+/* Record the result of a host's login test. Return true if the gate answered and is up to date. */
 static bool judge_login(const struct host_test *t, const struct transport_result *r)
 {
 	const struct host *h = t->host;
@@ -208,7 +208,7 @@ static void start_login(struct host_test *t)
 	const struct transport_spec spec = {.host = t->host,
 		.identity = t->identity,
 		.purpose = "doctor",
-		.new_login = true, /* an open connection would work even if its key was removed */
+		.new_login = true, /* an open connection would hide a removed key */
 		.to_gate = true,
 		.script = script,
 		.input = request,
@@ -275,7 +275,7 @@ static void on_bastion(void *arg, struct transport_result *r)
 	start_hosts(d);
 }
 
-/* Under the systemd unit, the checks with `from: bastion` need sudo and an account of their own. */
+/* Under the systemd unit, the checks with `from: bastion` need sudo and a separate account. */
 static void test_bastion(struct doctor *d)
 {
 	static char name[] = "this machine";

@@ -173,11 +173,11 @@ static void test_logins(struct req *r, const struct fleet *f)
 
 /*
  * Handle the enrolment's requests about SSH keys. An empty request returns the server's public keys
- * as {read, apply}, if it has any. {name, port, add?, host?} returns the {keys} that known_hosts
- * had for that name; if there were none, it trusts those in `add`, but it never replaces a key.
- * `host` ends that host's back-off after a refused login. {name, port, forget: true} removes the
- * name's keys. {hosts} logs in again with each key, and returns {HOST: {gate?, shell?, error?}}:
- * whether the gate answered, and whether a key got a shell.
+ * as {read, apply}, if any. {name, port, add?, host?} returns the {keys} that known_hosts had for
+ * that name; if there were none, the keys in `add` become trusted. A key is never replaced. `host`
+ * ends that host's back-off after a refused login. {name, port, forget: true} removes the name's
+ * keys. {hosts} logs in again with each key, and returns {HOST: {gate?, shell?, error?}}: whether
+ * the gate answered, and whether a key got a shell.
  */
 int handle_keys(struct req *r, struct err *e)
 {

@@ -38,7 +38,7 @@ int handle_hello(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Subscribe the client: it gets the store's sequence number whenever the store changes. */
+/* Subscribe the client to the store's sequence number, which is sent after every change. */
 int handle_subscribe(struct req *r, struct err *e)
 {
 	(void)e;
@@ -124,7 +124,7 @@ int handle_sweep(struct req *r, struct err *e)
 	return sweep_now(r->core->sweep, &hosts, on_swept, r, e);
 }
 
-#define FETCH_AGE_MS 3000 /* a git fetch this recent is reused, except before a new commit */
+#define FETCH_AGE_MS 3000 /* maximum age of a reusable git fetch, except before a new commit */
 
 static req_handler *const handlers[REQUEST_COUNT] = {
 #define X(id, name, handler, roles, flags) [REQUEST_##id] = handler,

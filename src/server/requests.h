@@ -4,7 +4,7 @@
 
 #include "server/state/core.h"
 
-/* Pass a request to its handler, which answers and frees it, now or later. */
+/* Call the handler of a request. The handler answers and frees the request, now or later. */
 void request_dispatch(struct req *r);
 
 #endif

@@ -59,7 +59,7 @@
 #define KEY_TEXT_MAX 256
 #define LOCK_WAIT_MS 5000
 #define LOCK_POLL_MS 20
-#define LONG_ROUND_MS 20 /* after a loop iteration this long, housekeeping is postponed */
+#define LONG_ROUND_MS 20 /* length of a loop iteration after which housekeeping is postponed */
 
 struct server {
 	struct server_core core;
@@ -67,7 +67,7 @@ struct server {
 	struct watchdog *watchdog;
 	struct log log;
 	struct loop_timer *linger;
-	int64_t linger_ms; /* on demand: exit this long after the last client left */
+	int64_t linger_ms; /* how long an on-demand server stays after the last client left */
 	int64_t idle_ms;   /* monotonic time when the last client left */
 	int64_t tend_ms;   /* time until the store's next housekeeping; -1 = after the next event */
 	bool listening;
@@ -202,7 +202,7 @@ static void make_local(struct server_core *core)
 	CLEANUP(buf_finish) struct buf rules = {0};
 
 	if (!core->on_demand) {
-		/* Earlier versions ran checks as opsdeck-read; do so while sudoers names it. */
+		/* Earlier versions ran checks as opsdeck-read; keep that user if in sudoers. */
 		bool is_old = !file_read(&rules, SETUP_SUDOERS_COPY, BUF_MAX_DEFAULT, NULL) &&
 			      strstr(buf_str(&rules), "=(opsdeck-read)");
 
@@ -218,7 +218,7 @@ static void make_local(struct server_core *core)
 
 /* ---- starting ---- */
 
-/* After a restore from backup, expire proposals and stop auto rules: their state may be stale. */
+/* After a restore from backup, expire proposals and stop auto rules, since both may be stale. */
 static int note_restore(struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *mark = path_join(core->paths.state, STATE_BACKUP_MARK);
@@ -247,7 +247,7 @@ static int store_startup_state(struct server_core *core, struct err *e)
 	return agent_start(core, e);
 }
 
-/* A previous server that is just stopping may still hold the store's lock: wait for it. */
+/* Open the store, waiting for the lock, which a server that is just stopping may still hold. */
 static int open_store(struct server_core *core, struct err *e)
 {
 	const struct timespec nap = {.tv_nsec = LOCK_POLL_MS * 1000000L};
@@ -298,8 +298,8 @@ static int listen_on(struct server *s, struct err *e)
 		.idle = on_idle,
 		.arg = s};
 
-	/* Under systemd, the socket is world-writable: its directory's mode limits who can connect,
-	 * and each user's role limits what they can do. */
+	/* Under systemd, the socket is world-writable: the directory's mode limits who can connect,
+	 * and each user's role limits the requests. */
 	if (sock_listen(&spec.listen_fd, core->paths.socket, core->on_demand ? 0600 : 0666, e))
 		return -1;
 	core->socket = socket_server_new(&spec);
@@ -308,7 +308,7 @@ static int listen_on(struct server *s, struct err *e)
 	return 0;
 }
 
-/* Each host keeps a connection open, and the usual soft limit is 1,024 descriptors. */
+/* Raise the limit on open files (usually 1,024), since each host keeps a connection open. */
 static void allow_many_files(void)
 {
 	struct rlimit limit;
@@ -350,7 +350,7 @@ static int start_server(struct server *s, const struct serve_spec *spec, struct 
 	return 0;
 }
 
-/* Mark the server as stopped, so that clients do not take its last results for current ones. */
+/* Mark the server as stopped, so that clients do not mistake the last results as current. */
 static void record_stop(struct server_core *core)
 {
 	struct err e;
@@ -408,7 +408,7 @@ static void report_ready(const struct serve_spec *spec, const char *text)
 		return;
 	line = xasprintf("%s\n", text);
 	if (write(spec->ready_fd, line, strlen(line)) < 0)
-		errno = 0; /* the parent process has exited */
+		errno = 0; /* ignore the error: the parent process has exited */
 	free(line);
 	close(spec->ready_fd);
 }
@@ -449,7 +449,7 @@ bool server_step(struct server *s, int64_t max_ms)
 		max_ms = s->tend_ms;
 	if ((core->stopping && !core->holds) || !loop_step(core->loop, max_ms))
 		return false;
-	/* After each event, report what it changed in the store. */
+	/* After each event, report any changes of the store. */
 	alerts_store_changed(s->alerts);
 	heartbeat_send(core);
 	late = loop_busy_ms(core->loop) >= LONG_ROUND_MS;

@@ -229,7 +229,7 @@ static int commit_text(struct silence_request *a, const char *file, const char *
 	return 0;
 }
 
-/* Add the exceptions of the request, or remove one. */
+/* Commit the exceptions that the request adds, or the removal of exception `remove`. */
 static int commit_exceptions(struct silence_request *a, const struct silence *remove, struct err *e)
 {
 	const struct exceptions_edit edit = {.add = a->list,
@@ -275,8 +275,8 @@ static struct silence *exception_for(struct silence_request *a, const char *chec
 	return s;
 }
 
-/* List what an exception for this finding can cover: its causes and, if the finding is ok or an
- * item is named, its hardening suggestions. Caller frees. */
+/* List what an exception for this finding can cover: the finding's causes and, if the finding is ok
+ * or an item is named, the hardening suggestions. Caller frees. */
 static char *exceptable_causes(const struct finding *f, const char *item)
 {
 	struct buf causes = {0};
@@ -387,8 +387,8 @@ int handle_silence(struct req *r, struct err *e)
 }
 
 /* Add an exception. Request: {targets, reason, for?, item?, tag?}. Response: {count, until?,
- * commit}. The exception covers the present causes, or only `item`; with `tag`, on all hosts that
- * have it. */
+ * commit}. The exception covers the present causes, or only `item`; with `tag`, on all hosts with
+ * that tag. */
 int handle_except(struct req *r, struct err *e)
 {
 	return handle_request(r, start_exceptions, e);

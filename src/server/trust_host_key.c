@@ -1,4 +1,4 @@
-/* Fetch a host's SSH key and, once an operator approves, add it to the server's known_hosts. */
+/* Fetch a host's SSH key and, once an operator approves, add the key to known_hosts. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -160,7 +160,7 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 			host);
 	d = doc_new_map();
 	doc_set_str(d, "fingerprint", fingerprint);
-	doc_set_str(d, "line", t->line); /* shows whose key it is, which may be a jump host */
+	doc_set_str(d, "line", t->line); /* names the key's host, which may be a jump host */
 	if (req_audit(r, "trusted", host, d, e) ||
 		host_keys_replace(core, t->key_name, t->port, t->line, e))
 		return -1;
@@ -172,8 +172,8 @@ static int accept_key(struct server_core *core, struct req *r, const char *host,
 	return 0;
 }
 
-/* Request {host} returns a review of its key, with {fingerprint, algorithm, line, known, waits}.
- * Request {host, fingerprint} trusts that key, and returns its known_hosts {line}. */
+/* Request {host} returns a review of the host's key, with {fingerprint, algorithm, line, known,
+ * waits}. Request {host, fingerprint} trusts that key, and returns the known_hosts {line}. */
 int handle_trust(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;

@@ -20,12 +20,12 @@
 #include "server/repo/remote.h"
 
 #define UPKEEP_MS 60000
-#define REASON_MAX 2000 /* bytes; the reason is copied into the audit log */
+#define REASON_MAX 2000 /* maximum bytes of a reason, which is copied into the audit log */
 
 /* Approve a proposal. Request: {id, review_hash, reason or taken, typed?, ticked?, nonce?}.
  * Response: see change_answer; sent when the change has ended. If permits are needed, the response
- * asks for them instead, and nothing is stored. The client then repeats the request with their
- * nonce. */
+ * asks for them instead, and nothing is stored. The client then repeats the request with the
+ * permits' nonce. */
 int handle_approve(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -53,7 +53,7 @@ int handle_approve(struct req *r, struct err *e)
 	return 0;
 }
 
-/* True if the sender made the proposal. An operator and an agent with one uid count as two. */
+/* True if the sender made the proposal. An agent and an operator differ even with the same uid. */
 static bool is_own(const struct proposal_row *row, const struct req *r)
 {
 	return row->proposer_uid == r->uid && !(r->lowered && str_eq(row->p.proposer, r->user));
@@ -86,7 +86,6 @@ static int store_closed(const struct req *r, struct proposal_row *row, enum prop
 	return store_commit(store, e);
 }
 
-/* Close a proposal that has not been applied. */
 static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
@@ -167,8 +166,8 @@ int handle_resolve(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Only a change that has ended is recorded: git must not hold the record of one that may still be
- * approved again. */
+/* Only a change that has ended is recorded: git must not hold the record of a change that may still
+ * be approved again. */
 static bool may_commit(const struct snap_proposal *p)
 {
 	return proposal_state_needs_record(p->state) && str_empty(p->commit);
@@ -212,7 +211,7 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 	log_failure(core, p->id, rc, &e);
 }
 
-/* Resume an unfinished change: retry its commit, or ask the hosts for the state of its jobs. */
+/* Resume an unfinished change: retry the commit, or ask the hosts for the state of the jobs. */
 static void resume_change(struct server_core *core, const struct snap_proposal *p)
 {
 	CLEANUP(change_finish) struct change c = {0};
@@ -231,8 +230,8 @@ static void resume_change(struct server_core *core, const struct snap_proposal *
 }
 
 /*
- * Expire a proposal, or resume one that is stored as running but is not. That happens when the
- * server was killed, or a full disk kept it from storing the result.
+ * Expire a proposal, or resume a change that is stored as running but is not. That happens when the
+ * server was killed, or a full disk prevented storing the result.
  */
 static void check_proposal(struct server_core *core, const struct snap_proposal *p)
 {

@@ -15,8 +15,8 @@
 int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
 
 /*
- * Call once at startup, when store, repo and configuration are loaded. It resumes unfinished
- * changes, expires old proposals, and repeats both every minute.
+ * Call once at startup, when store, repo and configuration are loaded. Resumes unfinished changes,
+ * expires old proposals, and repeats both every minute.
  */
 void changes_start(struct server_core *core);
 

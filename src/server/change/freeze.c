@@ -1,4 +1,4 @@
-/* A freeze stops all changes until an operator ends it. */
+/* A freeze stops all changes until an operator lifts the freeze. */
 #include "config.h"
 
 #include "base/codec/doc.h"

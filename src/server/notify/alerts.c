@@ -27,7 +27,7 @@
 #define MIN_WAIT_MS 1000  /* minimum interval between two evaluations of the alerts */
 #define SUSPECT_MS 300000 /* how long an unconfirmed bad result keeps being rechecked */
 #define RETRY_MS 10000
-#define IDLE_MS 60000 /* longest wait: rules depend on the hour, and the clock can jump */
+#define IDLE_MS 60000 /* longest wait between evaluations of alerts; the clock can jump */
 
 struct alerts {
 	struct server_core *core;
@@ -35,14 +35,15 @@ struct alerts {
 	struct strs channels;
 	struct snapshot *snap;
 	struct alert_list list;
-	bool loaded; /* the cached alerts match the store */
+	bool loaded; /* true if the cached alerts match the store */
 	bool busy;
 	struct fillings fillings; /* forecasts of what fills up, for the next briefing */
 	struct snapshot *briefed; /* the last briefing's findings, waiting to be freed */
 	struct loop_timer *timer;
-	int64_t timer_ms, decided_ms, suspects_ms; /* monotonic timestamps */
-	int64_t started_ms;			   /* wall-clock time when alerting started */
-	int64_t seq; /* the store's sequence number when alerts were last evaluated */
+	/* Monotonic times of the next and last evaluation of alerts, and of the next recheck. */
+	int64_t timer_ms, decided_ms, suspects_ms;
+	int64_t started_ms; /* wall-clock time when alerting started */
+	int64_t seq;	    /* the store's sequence number when alerts were last evaluated */
 };
 
 static void add_notes(struct alerts *a)
@@ -67,8 +68,8 @@ static bool is_never_reported(void *arg, const struct finding *f)
 	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
 }
 
-/* Queue the daily briefing. Returns 1 when done, or 0 to be called again. If the briefing cannot be
- * built, queue an error message instead, so that alarms are not held up. */
+/* Queue the daily briefing. Returns 1 when done, or 0 if another call is needed. If the briefing
+ * cannot be built, queue an error message instead, so that alarms are not held up. */
 static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct err *e)
 {
 	struct briefing_spec spec = {.since_ms = since_ms,
@@ -116,7 +117,7 @@ static int brief_if_due(struct alerts *a, int64_t now, struct err *e)
 	return store_set(a->core->store, "briefed_ms", text, e);
 }
 
-/* End the silences of findings that became an emergency, or they would stop its reminders. */
+/* End the silences of findings that became an emergency, so that reminders are sent. */
 static int end_silences(struct server_core *core, const struct message *m, struct err *e)
 {
 	int rc = 0;
@@ -138,7 +139,7 @@ static int end_silences(struct server_core *core, const struct message *m, struc
 	return rc;
 }
 
-/* Queue the messages and mark their problems as reported. Call this within one transaction. */
+/* Queue the messages and mark the problems as reported. Call within one store transaction. */
 static int write_output(
 	struct alerts *a, struct alert_output *out, const struct alert_input *in, struct err *e)
 {
@@ -167,7 +168,7 @@ static int store_output(
 	return store_commit(a->core->store, e);
 }
 
-/* Drop the cached alerts if a host was renamed: the store has them under the new name. */
+/* Drop the cached alerts if a host was renamed, because the cache still has the old name. */
 static void forget_if_renamed(struct alerts *a)
 {
 	const struct fleet *f = a->core->estate->fleet;
@@ -210,8 +211,8 @@ static int decide_and_store(struct alerts *a, struct alert_output *out, int64_t 
 }
 
 /*
- * Rerun the checks whose bad result is still hidden by `fail_after`, instead of waiting for their
- * next interval. Return true if there are any.
+ * Rerun the checks whose bad result is still hidden by `fail_after`, instead of waiting for the
+ * next regular run. Return true if there are such checks.
  */
 static bool recheck_suspects(struct alerts *a, int64_t now)
 {

@@ -1,9 +1,9 @@
 /*
  * src/server/notify/ decides when a finding becomes a message (read decide.h next), and raises
- * alarms about opsdeck itself (watchdog.h). Whenever the store changes, this passes the findings to
- * decide.h, stores its messages in the outbox (deliver/outbox.h) and has the sweep run the checks
- * that it asks for. It also sends the daily briefing, and says which proposals wait
- * (waiting_proposals.h).
+ * alarms about opsdeck itself (watchdog.h). Whenever the store changes, this module passes the
+ * findings to decide.h, stores the resulting messages in the outbox (deliver/outbox.h) and has the
+ * sweep run any requested rechecks. The module also sends the daily briefing, and says which
+ * proposals wait (waiting_proposals.h).
  */
 #ifndef OPSDECK_SERVER_NOTIFY_ALERTS_H
 #define OPSDECK_SERVER_NOTIFY_ALERTS_H

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "model/outage.h"
 
-#define NAMES_MAX 30 /* host names in one line of a message */
+#define NAMES_MAX 30 /* maximum number of host names in one line of a message */
 #define LINES_MAX 30
 
 static int compare_texts(const char *a, const char *b)
@@ -23,7 +23,7 @@ static bool is_about_host(const struct topic *t)
 	return str_eq(t->finding->check, "reachable");
 }
 
-/* Sort the worst findings first. Return 0 if the two can share a line of the message. */
+/* Sort the worst findings first. Return 0 if both findings can share a line of the message. */
 static int compare_lines(const struct topic *a, const struct topic *b)
 {
 	int c = finding_state_rank(b->state) - finding_state_rank(a->state);
@@ -42,7 +42,7 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 	return c ? c : compare_texts(a->note, b->note);
 }
 
-/* Sort the findings of a message. A host that caused an outage precedes the hosts behind it. */
+/* Sort the findings of a message. The host that caused an outage precedes the affected hosts. */
 static int compare_topics(const void *x, const void *y)
 {
 	const struct topic *a = x, *b = y;

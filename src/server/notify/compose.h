@@ -7,7 +7,7 @@
 #include "model/finding/alert.h"
 #include "model/finding/message.h"
 
-/* One finding that a message reports. The struct owns none of its pointers. */
+/* One finding that a message reports. All pointers are borrowed. */
 struct topic {
 	const struct finding *finding;
 	enum finding_state state;    /* the state that the message reports */

@@ -31,7 +31,7 @@ struct round {
 	const struct alert_input *in;
 	struct alert_output *out;
 	int64_t now;
-	int64_t reminders_ms; /* reminders wait until this time for checks that are being rerun */
+	int64_t reminders_ms; /* time until which reminders wait for checks that are being rerun */
 	bool quiet, reaches_nothing;
 	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
 	/* The time of the latest alarm, indexed by check and state. */
@@ -45,7 +45,7 @@ static int64_t later_time(int64_t a, int64_t b)
 	return a > b ? a : b;
 }
 
-/* True if `at_ms` has passed. Otherwise schedule the next evaluation no later than that. */
+/* True if `at_ms` has passed. Otherwise schedule the next evaluation no later than `at_ms`. */
 static bool is_due(struct round *r, int64_t at_ms)
 {
 	if (at_ms > r->now && at_ms < r->out->next_ms)
@@ -172,8 +172,8 @@ static void follow_trend(struct problem *p)
 }
 
 /*
- * True if the finding is from `at_ms` or later, or its host is down and cannot give a newer one.
- * Otherwise have the check run again at that time.
+ * True if the finding is from `at_ms` or later, or if the host is down and cannot give a newer
+ * result. Otherwise have the check run again at `at_ms`.
  */
 static bool has_result_from(struct round *r, const struct problem *p, int64_t at_ms)
 {
@@ -316,7 +316,7 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 	const struct alert *a = p->alert;
 	int64_t due = a->confirmed_ms + rules->group_wait_ms;
 
-	if (p->remind) /* problems that were reported together share their reminder */
+	if (p->remind) /* problems that were reported together share one reminder */
 		return r->reminders_ms;
 	if (type == MESSAGE_EMERGENCY)
 		return r->now;
@@ -331,7 +331,7 @@ static bool same_group(const struct group *a, const struct group *b)
 	       strs_equal(&a->message.channels, &b->message.channels);
 }
 
-/* A message goes out when the first of its problems is due. */
+/* Add a problem to a shared message, which is sent as soon as any problem in it is due. */
 static void join_group(struct round *r, struct problem *p)
 {
 	struct group own = {.message = {.type = type_of(r, p), .at_ms = r->now}}, *g = NULL;
@@ -358,7 +358,7 @@ static void join_group(struct round *r, struct problem *p)
 static void note_state(const struct round *r, const struct problem *p, const struct message *m)
 {
 	struct alert *a = p->alert;
-	char *outage = xstrdup(p->outage); /* copied, since the original may be freed below */
+	char *outage = xstrdup(p->outage); /* copy the name, which may be freed below */
 
 	if (finding_state_rank(p->state) > finding_state_rank(a->reported) && m->channels.n) {
 		memmove(a->alarm_ms + 1, a->alarm_ms, sizeof a->alarm_ms - sizeof *a->alarm_ms);
@@ -492,7 +492,7 @@ static void send_due(struct round *r, struct problem *problems, size_t n)
 	free(r->groups);
 }
 
-/* A resolved alert is kept for as long as its alarm can count towards flapping. */
+/* Keep a resolved alert for as long as is needed to detect flapping. */
 static void conclude_alert(struct round *r, const struct problem *p)
 {
 	struct alert *a = p->alert;

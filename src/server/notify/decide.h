@@ -1,10 +1,9 @@
 /*
- * Decides which messages go out, and when. It uses no clock, store or network: alerts.h does that.
- *
- * Each finding is compared with what was last reported about it. A difference, its trend, must be
- * confirmed by a later result; then it waits briefly for others that can share its message. A trend
- * that ends before that is forgotten. So whatever holds messages back (a silence, a host that is
- * down, a stopped server) leaves no backlog: afterwards only the difference is reported.
+ * Decides which messages go out, and when; alerts.h handles the clock, store and network. Each
+ * finding is compared with the state last reported. A difference, called a trend, must be confirmed
+ * by a later result, and then waits briefly to share a message with other trends. A trend that ends
+ * sooner is forgotten. So whatever holds messages back (a silence, a host that is down, a stopped
+ * server) leaves no backlog: afterwards only the difference is reported.
  */
 #ifndef OPSDECK_SERVER_NOTIFY_DECIDE_H
 #define OPSDECK_SERVER_NOTIFY_DECIDE_H
@@ -20,7 +19,7 @@
 #define EMERGENCY_CONFIRM_MS 20000
 #define EMERGENCY_REMIND_MS ((int64_t)15 * 60 * 1000)
 
-/* A new or worse problem, even one for which no message is sent because of quiet hours. */
+/* A new or worse problem, even if quiet hours suppress the message. */
 struct alarm {
 	const struct finding *finding; /* the alarm's finding; owned by the snapshot */
 	enum finding_state state;
@@ -34,10 +33,10 @@ struct alert_output {
 	size_t alarm_count, alarm_cap;
 	struct message *messages;
 	size_t message_count, message_cap;
-	const struct finding **rechecks; /* findings of the snapshot to check again now */
+	const struct finding **rechecks; /* findings whose checks must run again now */
 	size_t recheck_count, recheck_cap;
 	int64_t next_ms; /* when alerts must next be evaluated; INT64_MAX if never */
-	bool busy;	 /* a message may be due within minutes: the server should not exit */
+	bool busy;	 /* true if the server should stay, as a message may soon be due */
 };
 
 /* Decide which messages to send, and update the alerts. The caller must store both together, call

@@ -57,8 +57,8 @@ bool problem_is_emergency(const struct problem *p)
 }
 
 /*
- * True for an emergency that is recognized by the finding's text. It overrides silences and
- * exceptions, because it is worse than the state that they accepted.
+ * True for an emergency that is recognized by the finding's text. Such an emergency overrides
+ * silences and exceptions, being worse than the state that the operator accepted.
  */
 static bool breaks_silence(const struct notify_rule *rule)
 {
@@ -66,7 +66,8 @@ static bool breaks_silence(const struct notify_rule *rule)
 }
 
 /* Look for an emergency that an exception hides. For example, an exception for a degraded ZFS pool
- * also covers a faulted pool. Report it only once, since its reminders could not be silenced. */
+ * also covers a faulted pool. Report the emergency only once, since reminders could not be
+ * silenced. */
 static void find_excepted_emergency(
 	struct problem *p, const struct alert_input *in, const struct snap_host *h)
 {
@@ -105,7 +106,7 @@ static void keep_emergency(struct problem *p)
 	}
 }
 
-/* Describe an unreachable host. It counts as silenced if the host that caused the outage is. */
+/* Describe an unreachable host. A silence of the host that caused the outage also applies. */
 static void describe_down(struct problem *p, const struct snapshot *s, const struct snap_host *h,
 	bool reaches_nothing)
 {
@@ -129,15 +130,15 @@ static bool is_held(const struct problem *p)
 
 	if (f->host_silenced && !urgent)
 		return true;
-	/* Report an emergency even if its host is now down: an empty UPS may be the cause. */
+	/* Report an emergency even if the host is now down: an empty UPS may be the cause. */
 	if (p->host_lost && !(problem_is_emergency(p) && p->alert->trend == TREND_EMERGENCY))
 		return true;
 	return f->condition == CONDITION_CHECKING || f->condition == CONDITION_NOT_CHECKED;
 }
 
 /*
- * Find a finding's notification rule. A check that stays unknown too long may hide a problem, so it
- * gets the next, more urgent rule, unless it merely lacks a reference.
+ * Find a finding's notification rule. A check that stays unknown too long may hide a problem, and
+ * so gets the next, more urgent rule, unless only a reference is missing.
  */
 static const struct notify_rule *find_rule(
 	const struct alert_input *in, const struct snap_host *h, const struct finding *f)
@@ -171,7 +172,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	/* A finding that became less severe has not improved if another of its items now fails. */
+	/* A finding that became less severe has not improved if another item now fails. */
 	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
 	if (p.rule && !a->emergency &&
 		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))
@@ -193,7 +194,7 @@ enum trend problem_trend(const struct problem *p)
 		return TREND_NONE;
 	if (!p->rule)
 		return a->reported != FINDING_OK ? TREND_OK : TREND_NONE;
-	/* A problem that becomes unknown has not improved. Report it like any other unknown. */
+	/* A problem whose state becomes unknown has not improved, so report it as unknown. */
 	if (step < 0 && p->state == FINDING_UNKNOWN && !problem_is_emergency(p))
 		return problem_may_alarm(p) ? TREND_AGAIN : TREND_NONE;
 	if (problem_may_alarm(p)) {

@@ -13,7 +13,7 @@ struct notify_rules;
 struct snap_host;
 struct snapshot;
 
-/* The input for deciding on alerts. The struct owns none of its pointers. */
+/* The input for deciding on alerts. All pointers are borrowed. */
 struct alert_input {
 	const struct snapshot *snap;
 	const struct notify_rules *rules;
@@ -21,10 +21,10 @@ struct alert_input {
 	const struct expected_change *expected; /* expected changes, sorted by host and end time */
 	size_t expected_count;
 	int64_t now_ms;
-	int minute; /* now_ms as a minute of the week, in local time */
+	int minute; /* the current local time, as a minute of the week */
 };
 
-/* An alert with the current facts about its finding. The struct owns none of its pointers. */
+/* An alert and the current facts about the alert's finding. All pointers are borrowed. */
 struct problem {
 	struct alert *alert;
 	const struct finding *finding;
@@ -34,7 +34,7 @@ struct problem {
 	const char *outage;
 	/* An item that became crit, or has drifted, since the finding was reported; or empty. */
 	char new_item[CAUSE_NAME_MAX];
-	bool host_lost; /* the host is down, so the check cannot run again */
+	bool host_lost; /* true if the host is down, so the check cannot run again */
 	bool silenced, held, remind;
 };
 
@@ -44,7 +44,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 bool problem_is_emergency(const struct problem *p);
 bool problem_may_alarm(const struct problem *p);
 enum trend problem_trend(const struct problem *p);
-/* Note in the alert that the finding's items were reported at this time. */
+/* Note in the alert that the finding's items were reported at `now_ms`. */
 void problem_note_items(const struct problem *p, int64_t now_ms);
 
 #endif

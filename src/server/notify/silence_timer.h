@@ -4,7 +4,7 @@
 
 struct server_core;
 
-/* Start and end the silences that are due, and set a timer to repeat this. Errors are logged. */
+/* Start and end the silences that are due, and set a timer for the next call. Errors are logged. */
 void planned_enforce(struct server_core *core);
 
 #endif

@@ -13,8 +13,8 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define NAMED_MAX 5   /* a message names at most this many proposals, and findings of each */
-#define QUIET_GAPS 12 /* in quiet hours, the gap between messages is this many times longer */
+#define NAMED_MAX 5   /* maximum proposals named in a message, and findings per proposal */
+#define QUIET_GAPS 12 /* factor by which quiet hours lengthen the gap between messages */
 #define LAST_SENT "announced_ms"
 
 struct announcement {

@@ -59,10 +59,10 @@ struct watchdog {
 	enum own_fault reported;
 	int64_t started_ms, reported_ms;
 	int64_t fault_ms;   /* when a failure of opsdeck itself was last seen */
-	int64_t overdue_ms; /* since when checks are overdue; 0 = they are not */
+	int64_t overdue_ms; /* time since which checks are overdue; 0 if none are */
 };
 
-/* Return the worst current failure of opsdeck itself, and describe it in `text`. */
+/* Return the worst current failure of opsdeck itself, with a description in `text`. */
 static enum own_fault find_fault(struct buf *text, struct watchdog *w, int64_t now)
 {
 	const struct server_core *core = w->core;

@@ -15,10 +15,10 @@ struct watchdog;
 struct watchdog *watchdog_new(struct server_core *core);
 /* Free the watchdog, dropping any undelivered messages. */
 void watchdog_free(struct watchdog *w);
-/* True until each channel has had one attempt at the latest message. */
+/* True until delivery of the latest watchdog message has been tried on every channel. */
 bool watchdog_is_busy(const struct watchdog *w);
 
-/* Report that the server could not start, if its disk is full. Waits for one attempt on each
+/* Report that the server could not start, if the disk is full. Waits for one attempt on each
  * channel; failures are logged. Uses only the paths, settings, clock and log of `core`. */
 void watchdog_failed_start(const struct server_core *core, const struct err *why);
 

@@ -14,7 +14,7 @@
 #include "server/repo/incoming.h"
 #include "client/wire.h"
 
-/* Cache of the last review, because any client may request it, and a large one takes seconds. */
+/* Cache of the last review of incoming commits, which is slow and open to any client. */
 struct cached_review {
 	char *key; /* cache key: the commit ids and flags that the review was made for */
 	struct doc *answer;
@@ -55,7 +55,7 @@ static const struct cached_review *review_of(
 	return c;
 }
 
-/* Fast-forward the branch to the remote's tip, or merge the two, as the review showed. */
+/* Fast-forward the branch to the remote's tip, or merge that tip, as the review showed. */
 static int take_remote(
 	struct commit_result *out, struct req *r, const struct incoming_tip *t, struct err *e)
 {

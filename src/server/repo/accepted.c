@@ -26,14 +26,14 @@
 #include "store/write.h"
 #include "server/sweep/sweep.h"
 
-#define HISTORY_MAX 1000 /* how many commits to search for one that a server has made */
+#define HISTORY_MAX 1000 /* maximum commits to search for a commit made by a server */
 
 static void commit_data_forget(void *state)
 {
 	commit_data_finish(state);
 }
 
-/* Cache of the last commit read, so that validating and then accepting it reads it only once. */
+/* Cache of the last commit read, so that validating and accepting need only one read. */
 CORE_PART(loaded_of, struct commit_data, commit_data_forget)
 
 /* Read what a commit changes. The result is borrowed; NULL on failure. */
@@ -117,7 +117,7 @@ static void replace_estate(
 	core_retire(core, was);
 }
 
-/* Make a loaded commit the active configuration. On failure the old one stays active. */
+/* Make a loaded commit the active configuration. On failure the old configuration stays. */
 static int activate_commit(struct server_core *core, struct commit_data *l, struct err *e)
 {
 	CLEANUP(affected_checks_finish) struct affected_checks concern = {0};
@@ -238,9 +238,9 @@ static bool had_server(struct repo *repo, const char *tip)
 	return found;
 }
 
-/* Find the accepted commit for a new store. If the repo remembers one, the old store was lost or
- * moved. Start from that commit, not from the tip of the branch, which no operator may have
- * reviewed. */
+/* Find the accepted commit for a new store. If the repo records an accepted commit, the old store
+ * was lost or moved. Start from that commit, not from the tip of the branch, which no operator may
+ * have reviewed. */
 static int first_accepted(struct server_core *core, struct err *e)
 {
 	CLEANUP(repo_head_finish) struct repo_head head = {0};

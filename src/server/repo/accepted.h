@@ -1,6 +1,6 @@
 /*
- * The accepted commit of the ops repo: opsdeck works by its fleet.yml, policy.yml, checks and
- * references. It moves when an operator accepts what was pushed, and with every commit of our own.
+ * The accepted commit of the ops repo supplies the fleet.yml, policy.yml, checks and references in
+ * force. A commit becomes accepted when an operator approves it, or when the server has made it.
  */
 #ifndef OPSDECK_SERVER_REPO_ACCEPTED_H
 #define OPSDECK_SERVER_REPO_ACCEPTED_H
@@ -9,8 +9,8 @@
 #include "server/state/core.h"
 
 /*
- * Load the accepted commit at startup; the first time that is the tip of the branch. If it has an
- * error, the store's "server_error" says so and core->estate stays NULL.
+ * Load the accepted commit at startup; the first time that is the tip of the branch. If the commit
+ * has an error, the store's "server_error" says so and core->estate stays NULL.
  */
 int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;
 void accepted_finish(struct server_core *core);
@@ -22,11 +22,12 @@ int accepted_is_tip(struct server_core *core, struct err *e) WARN_UNUSED;
 int accepted_advance(
 	struct server_core *core, struct req *r, const char *commit, struct err *e) WARN_UNUSED;
 
-/* Give no new proposal the number of a change that the accepted commit records. The store may not
- * know it, if the commit came from elsewhere or after a backup. Fails as git or the store does. */
+/* Keep new proposals from reusing the ids of changes recorded in the accepted commit. The store
+ * lacks those ids if the commit came from elsewhere or after a backup. Fails on git or store
+ * errors. */
 int accepted_reserve_ids(struct server_core *core, struct err *e) WARN_UNUSED;
 
-/* Fail with ERR_INPUT if a commit has an error that the accepted one does not have. */
+/* Fail with ERR_INPUT if a commit has an error that the accepted commit does not have. */
 int accepted_validate(struct server_core *core, const char *commit, struct err *e) WARN_UNUSED;
 /* Record that an operator has confirmed the accepted commit after the store was lost. */
 int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;

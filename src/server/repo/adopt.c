@@ -36,7 +36,7 @@ struct adopted {
 struct adopt {
 	struct server_core *core;
 	struct req *r; /* the request to answer when all hosts have been read */
-	adopt_fn *fn;  /* receives the adoption's steps if no client is waiting */
+	adopt_fn *fn;  /* callback for the adoption's steps if no client is waiting */
 	void *arg;
 	struct adopted *files;
 	size_t file_count, file_cap;
@@ -49,7 +49,7 @@ struct adopt {
 	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
 	char *parent;		 /* the commit that was in force when the hosts were read */
-	int64_t holds_taken;	 /* core_hold calls so far, to detect a concurrent change */
+	int64_t holds_taken;	 /* count of core_hold calls, to detect a concurrent change */
 };
 
 static void adopt_free(struct adopt *a)
@@ -78,7 +78,7 @@ static void forget_shown(void *state)
 	adopt_free(*(struct adopt **)state);
 }
 
-/* The adoption that was shown to an operator last, or NULL. Only that one can be committed. */
+/* The adoption last shown to an operator, or NULL. No other adoption can be committed. */
 CORE_PART(last_shown, struct adopt *, forget_shown)
 
 /* ---- the reference files that an adoption would change ---- */
@@ -136,7 +136,7 @@ static void add_paths(struct review *v, const struct adopt *a)
 	}
 }
 
-/* Add a reference file to the adoption, unless it is unchanged. NULL `data` removes the file. */
+/* Add a reference file to the adoption, unless unchanged. NULL `data` removes the file. */
 static void add_file(
 	struct adopt *a, const char *host, const char *below, const char *data, size_t len)
 {
@@ -294,7 +294,6 @@ static void add_contents(struct review *v, const struct adopt *a)
 	review_add_detail(v, "Contents", SAFE_ASCII, "%.32s", hash);
 }
 
-/* Send the client the review of an adoption, and remember the adoption for a later commit. */
 static void answer_review(struct adopt *a)
 {
 	CLEANUP(review_finish) struct review v = {0};
@@ -393,7 +392,7 @@ static char *named_path(const struct doc *args)
 	return path ? xasprintf("/%s", path + (*path == '/')) : NULL;
 }
 
-/* True if adopting this path adds it to the watched files, because no check covers it yet. */
+/* True if no check covers this path yet, so that the adoption must start watching the path. */
 static bool starts_watching(const struct server_core *core, const char *path, const struct host *h)
 {
 	const struct catalogue *all = core->estate->catalogue;

@@ -1,6 +1,6 @@
 /*
- * Make the present state of hosts their reference: first show what would change, then commit it
- * with the operator's reason.
+ * Adoption makes the present state of hosts the reference: first show what would change, then
+ * commit the new references with the operator's reason.
  */
 #ifndef OPSDECK_SERVER_REPO_ADOPT_H
 #define OPSDECK_SERVER_REPO_ADOPT_H
@@ -13,8 +13,8 @@ typedef void adopt_fn(void *arg, const struct doc *result, const struct err *e);
  * the steps that write the new references, and the paths that could not be adopted. */
 int adopt_steps(struct server_core *core, const struct doc *args, adopt_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
-/* Expand {adopt: CHECK, host or hosts, path?} into a title and steps, and pass them to `fn`, now or
- * later. `name` labels error messages. */
+/* Expand {adopt: CHECK, host or hosts, path?} into a title and steps, and pass the result to `fn`,
+ * now or later. `name` labels error messages. */
 void adopt_as_proposal(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
 

@@ -18,7 +18,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-#define MOVE_FILES_MAX 1000000 /* limit on the files listed when a path is renamed */
+#define MOVE_FILES_MAX 1000000 /* maximum number of files listed when a path is renamed */
 
 #define NAME_MAX_BYTES 200
 
@@ -145,8 +145,8 @@ static int check_now(struct server_core *core, const struct commit_spec *spec, s
 /* ---- committing ---- */
 
 /*
- * Use the signed commit that came with the request. If there is none, or it was for a commit that
- * cannot be made any more, ask the client to sign a new one.
+ * Use the signed commit that came with the request. If that commit is missing or out of date, ask
+ * the client to sign a new commit.
  */
 static int write_signed(
 	struct commit_result *out, struct req *r, const struct commit_spec *spec, struct err *e)
@@ -211,7 +211,7 @@ int commit_begin(struct commit_result *out, struct server_core *core, struct req
 int commit_end(
 	const struct commit_result *result, struct server_core *core, struct req *r, struct err *e)
 {
-	/* Accept the commit only if it adds nothing but this change to the accepted commit. */
+	/* Accept the new commit only if nothing else differs from the accepted commit. */
 	if (result->made.alone && accepted_advance(core, r, result->made.commit, e))
 		return err_prefix(e, "commit %.12s was made, but", result->made.commit);
 	return 0;
@@ -361,7 +361,7 @@ static int read_changes(struct file_changes *out, const struct req *r, struct er
 /*
  * Commit an operator's edits on top of commit `parent`. Request: {parent, files: {PATH: TEXT},
  * moves?: {PATH: NEW}, title, reason}. Response: see commit_answer. A move renames a file or
- * directory in place; the name "" removes it.
+ * directory in place; the name "" removes the path.
  */
 int handle_edit(struct req *r, struct err *e)
 {

@@ -15,7 +15,7 @@ struct req;
 struct server_core;
 
 /* Read an operator's decision from a request: sender, time, git identity, reason, and the runbook
- * steps ticked off. ERR_INPUT if one is malformed. The caller always finishes *out. */
+ * steps ticked off. ERR_INPUT if any is malformed. The caller always finishes *out. */
 int decision_from_request(struct decision *out, const struct req *r, struct err *e) WARN_UNUSED;
 
 /* Fail unless the steps that the operator ticked off are in the runbook, in that order. */
@@ -28,7 +28,7 @@ int commit_check_ticked(struct server_core *core, const char *runbook, const str
 int commit_check(struct server_core *core, struct commit_spec spec, struct err *e) WARN_UNUSED;
 
 struct commit_result {
-	struct commit_written made; /* the new commit; its id is "" if nothing was committed */
+	struct commit_written made; /* the new commit; the id is "" if nothing was committed */
 	struct doc *offer; /* the response that asks the operator to sign the commit; or NULL */
 };
 void commit_result_finish(struct commit_result *r);
@@ -37,9 +37,9 @@ void commit_result_finish(struct commit_result *r);
  * Validate, commit, accept and push. ERR_BUSY while a change is being applied, except for a
  * proposal's record; ERR_CONFLICT if the remote has new commits. If the remote must be fetched
  * first, this fails and the request is handled again, so handlers must change nothing before this
- * call. If the author signs commits, the first call returns the commit for their client to sign;
- * ERR_REFUSED unless the request `r` is theirs. The caller finishes *out even on error: the commit
- * may exist without being accepted.
+ * call. If the author signs commits, the first call returns the commit for the client to sign;
+ * ERR_REFUSED unless the request `r` is the author's. The caller finishes *out even on error: the
+ * commit may exist without being accepted.
  */
 int commit_make(struct commit_result *out, struct server_core *core, struct req *r,
 	struct commit_spec spec, struct err *e) WARN_UNUSED;
@@ -51,7 +51,7 @@ int commit_begin(struct commit_result *out, struct server_core *core, struct req
 int commit_end(const struct commit_result *result, struct server_core *core, struct req *r,
 	struct err *e) WARN_UNUSED;
 
-/* Commit one file on top of the accepted commit, with the request's sender as its author. The
+/* Commit one file on top of the accepted commit, with the request's sender as the author. The
  * caller finishes *out, also after an error. */
 int commit_file(struct commit_result *out, struct req *r, const char *path, const char *content,
 	const char *title, const char *reason, struct err *e) WARN_UNUSED;

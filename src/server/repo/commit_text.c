@@ -21,13 +21,13 @@
 #include "server/repo/record.h"
 
 #define SUBJECT_MAX 72
-#define FILES_MAX 100 /* "File:" trailers in one commit message */
+#define FILES_MAX 100 /* maximum number of "File:" trailers in a commit message */
 
 static const char *const trailer_keys[] = {"Proposal", "Plan", "Proposed-by", "Approved-by",
 	"Reason-by", "Identity", "Permit", "Host", "File", "Runbook", "Runbook-step", "Verified",
 	"Audit", "Rule", "Rule-commit"};
 
-/* The length of the key if git would read the line as a trailer, else 0. */
+/* If git would read the line as a trailer, return the length of the trailer's key; otherwise 0. */
 static size_t key_length(const char *line, size_t n)
 {
 	size_t i = 0, end;
@@ -144,7 +144,7 @@ static void add_trailer(struct buf *out, const char *key, const char *value)
 	buf_addc(out, '\n');
 }
 
-/* Replace secrets in a command's output, which must not prevent the commit. */
+/* Redact a command's output, because a secret there would prevent the commit. */
 static char *without_secrets(const char *s, size_t n)
 {
 	struct buf b = {0};
@@ -312,8 +312,8 @@ static bool is_committed(const struct commit_spec *spec, const char *path, const
 }
 
 /*
- * Copy a step for the record. If the same commit contains the step's content, keep only its hash,
- * since even a one-line edit of fleet.yml holds the whole file.
+ * Copy a step for the record. If the same commit contains the step's content, keep only the
+ * content's hash, since even a one-line edit of fleet.yml holds the whole file.
  */
 static struct doc *recorded_step(const struct commit_spec *spec, const struct doc *step)
 {

@@ -24,7 +24,7 @@
 #define DOC_MAX ((size_t)1 << 20)
 #define ENTRIES_MAX 100000
 #define LOG_MAX 300
-#define LOG_PATHS_MAX ((size_t)128 << 10) /* bytes of changed paths stored for each commit */
+#define LOG_PATHS_MAX ((size_t)128 << 10) /* maximum bytes of paths stored per commit */
 /* Limits the git tree entries that are visited to list the changed paths of all commits. */
 #define LOG_ENTRIES_MAX 500000
 
@@ -66,7 +66,7 @@ static int put_shipped_runbooks(const struct doc_loading *in, struct strs *seen)
 	return 0;
 }
 
-/* Store every *.md below `directory` as a document of `type`. Skip unreadable ones. */
+/* Store every *.md below `directory` as a document of `type`. Skip unreadable files. */
 static int put_notes(
 	const struct doc_loading *in, const char *type, const char *directory, struct strs *seen)
 {
@@ -248,8 +248,8 @@ static int put_agent_files(const struct doc_loading *in)
 }
 
 /*
- * Return the paths that a commit changed, with a limit on the git tree entries visited; NULL if its
- * parent is missing, as in a shallow clone. The caller frees the result.
+ * Return the paths that a commit changed, with a limit on the git tree entries visited; NULL if the
+ * parent commit is missing, as in a shallow clone. The caller frees the result.
  */
 static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *budget)
 {
@@ -263,7 +263,7 @@ static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *bu
 	return rc ? NULL : buf_take(&paths);
 }
 
-/* Reuse the changed paths that the store already has for a commit; NULL if it has none. */
+/* Take a commit's changed paths from the stored log; NULL if the paths are not stored. */
 static char *take_paths(struct commit_row *known, size_t n, const char *id)
 {
 	for (size_t i = 0; i < n; i++)
@@ -288,7 +288,7 @@ static int put_log(const struct doc_loading *in)
 	for (size_t i = 0; i < n; i++) {
 		const struct repo_commit *c = &commits[i];
 
-		/* A date in the future would keep the commit above all later ones. */
+		/* A date in the future would keep the commit above all later commits. */
 		latest = c->at_ms <= now ? c->at_ms : latest;
 		rows[i] = (struct commit_row){.id = xstrdup(c->id),
 			.author = xstrdup(c->author),
@@ -308,7 +308,8 @@ static int put_log(const struct doc_loading *in)
 
 /*
  * Store the runbooks and their paths. The directory named in fleet.yml overrides runbooks/, which
- * overrides the shipped runbooks. Those get the path at which an edited copy would be saved.
+ * overrides the shipped runbooks. A shipped runbook gets the path at which an edited copy would be
+ * saved.
  */
 static int put_runbooks(const struct doc_loading *in)
 {

@@ -23,9 +23,9 @@
 
 #define CONTEXT 3
 #define COMMITS_MAX 5
-#define EDITS_HOSTS 50 /* hosts whose references one search for uncommitted edits covers */
-#define PATCH_MAX ((size_t)900 << 10) /* bytes of JSON; must fit into a response to a viewer */
-#define PATCH_CONTEXT 100	      /* context lines; the client chooses how many to show */
+#define EDITS_HOSTS 50 /* maximum hosts covered by one search for uncommitted references */
+#define PATCH_MAX ((size_t)900 << 10) /* maximum bytes of JSON; must fit a viewer's response */
+#define PATCH_CONTEXT 100	      /* lines of context in a diff; the client may show fewer */
 
 /* Selects how a changed file is redacted. An approver must see all that takes effect, so
  * FOR_APPROVAL hides nothing that could be a command or a rule, and nothing in checks/. FOR_PATCH
@@ -127,7 +127,7 @@ static int add_last(struct review *v, struct server_core *core, struct err *e)
 	return 0;
 }
 
-/* Name the newest commits, as their authors describe them. */
+/* List the newest incoming commits in the review, in the words of the commits' authors. */
 static int add_commits(struct review *v, struct server_core *core, const char *tip, struct err *e)
 {
 	struct repo_commit *log;
@@ -223,7 +223,7 @@ void incoming_tip_finish(struct incoming_tip *t)
 	repo_head_finish(&t->head);
 }
 
-/* Describe one changed file with its diff, if that fits into the remaining `room` bytes. */
+/* Describe one changed file. Include the diff only if it fits into the remaining `room` bytes. */
 static struct doc *patch_of(const struct server_core *core, const struct repo_delta *d,
 	enum purpose purpose, size_t *room)
 {
@@ -284,7 +284,7 @@ int incoming_patch(struct doc **out, struct server_core *core, const char *commi
 
 /* ---- errors and counts for the cockpit's header ---- */
 
-/* The id of the last commit that could not be accepted, while its error is shown; or NULL. */
+/* The id of the last commit that could not be accepted, while the error is shown; or NULL. */
 CORE_PART(refused_of, char *, freep)
 
 int incoming_show_problem(struct server_core *core, const struct estate *in, struct err *e)
@@ -322,7 +322,7 @@ static int count_incoming(
 	*rewritten = false;
 	if (str_eq(tip, core->accepted))
 		return 0;
-	/* Count a malformed commit as incoming too; its review will explain the error. */
+	/* Count a malformed commit as incoming too; the review will explain the error. */
 	if ((repo_count_changes(core->repo, core->accepted, tip, n, e) && e->code != ERR_INPUT) ||
 		repo_descends(core->repo, tip, core->accepted, &descends, e))
 		return -1;

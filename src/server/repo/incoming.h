@@ -1,6 +1,6 @@
 /*
- * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. Only reads;
- * src/server/repo/accept_requests.c accepts them.
+ * Incoming changes: commits on the ops repo's branch that no operator has accepted yet. This module
+ * only reads; accept_requests.c accepts the commits.
  */
 #ifndef OPSDECK_SERVER_REPO_INCOMING_H
 #define OPSDECK_SERVER_REPO_INCOMING_H
@@ -15,21 +15,21 @@ struct estate;
 struct server_core;
 struct review;
 
-/* The commit to accept next: the local tip, the remote's tip if it is ahead, or their merge. */
+/* The commit to accept next: the local tip, a remote tip that is ahead, or a merge of both. */
 struct incoming_tip {
 	struct repo_head head;
-	char theirs[REPO_ID_HEX]; /* the remote's tip if it has new commits; otherwise "" */
-	bool fork; /* the local and remote branches have diverged; `tip` is their merge */
+	char theirs[REPO_ID_HEX]; /* the remote's tip; "" if the remote has no new commits */
+	bool fork; /* true if the local and remote branches have diverged, and need a merge */
 	char tip[REPO_ID_HEX];
 };
-/* ERR_CONFLICT if local and remote commits change one file. The caller always finishes *out. */
+/* Find the commit to accept. ERR_CONFLICT if both sides changed a file. Always finish *out. */
 int incoming_find_tip(
 	struct incoming_tip *out, struct server_core *core, struct err *e) WARN_UNUSED;
 
 void incoming_tip_finish(struct incoming_tip *t);
 
-/* Append a redacted review of the commits that wait to be accepted, and count their files. The
- * caller finishes *out, also after an error. */
+/* Append a redacted review of the commits that wait to be accepted, and count the changed files.
+ * The caller finishes *out, also after an error. */
 int incoming_review(struct review *out, size_t *files, struct server_core *core,
 	const struct incoming_tip *t, struct err *e) WARN_UNUSED;
 /* Append one changed file of the ops repo to a review. `also` names other hosts with the same
@@ -41,9 +41,8 @@ void incoming_add_risk(struct review *v, const char *path);
 
 /*
  * What a commit changed, without secrets: {paths: [{path, status, diff}], more}, where `more` says
- * that large files were left out. The caller frees it. ERR_MISSING unless the commit is the
- * accepted one or an ancestor of it. Files that the callback rejects get no diff. A failure leaves
- * *out alone.
+ * that large files were left out. The caller frees *out. ERR_MISSING unless the commit is in the
+ * accepted history. Files that the callback rejects get no diff. A failure leaves *out alone.
  */
 int incoming_patch(struct doc **out, struct server_core *core, const char *commit,
 	bool (*may_show)(const struct server_core *core, const char *path),

@@ -17,9 +17,8 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 #define ENTRIES_MAX 100000
-#define CHANGES_MAX 2000000 /* changed files per commit: 100 for each host of the largest fleet */
+#define CHANGES_MAX 2000000 /* maximum changed files per commit: 100 per host of a huge fleet */
 
-/* A commit with changes applied to it. */
 struct changed_tree {
 	struct repo *repo;
 	const char *commit;
@@ -45,7 +44,6 @@ static int tree_read(void *arg, const char *path, struct buf *out, struct err *e
 	return repo_read(t->repo, t->commit, path, FILE_MAX, out, e);
 }
 
-/* Add the names that the changes create in a directory. */
 static void list_changes(const struct changed_tree *t, const char *path, struct strs *names)
 {
 	size_t skip = *path ? strlen(path) + 1 : 0;
@@ -61,7 +59,6 @@ static void list_changes(const struct changed_tree *t, const char *path, struct 
 	}
 }
 
-/* List the files and directories directly in `path`. */
 static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
 	const struct changed_tree *t = arg;
@@ -100,7 +97,7 @@ int opsrepo_check_path(const char *path, struct err *e)
 	return 0;
 }
 
-/* True if loading the configuration may read this file, or would reject its name. */
+/* True if loading the configuration may read this file, or would reject the file's name. */
 static bool affects_config(const char *path)
 {
 	return is_config_file(path) || str_starts(path, "memory/") ||
@@ -120,8 +117,8 @@ static int load_tree(
 	return estate_load(out, &src, NULL, e);
 }
 
-/* Validate changes to the ops repo. If they affect the configuration, load the new one into *out,
- * which the caller frees even on error. */
+/* Validate changes to the ops repo. If the configuration is affected, load the new configuration
+ * into *out, which the caller frees even on error. */
 static int validate_changes(
 	struct estate **out, struct changed_tree *t, const char *datadir, struct err *e)
 {

@@ -1,4 +1,4 @@
-/* Read one commit of the ops repo: its fleet, policy and checks. */
+/* Read the fleet, policy and checks from one commit of the ops repo. */
 #ifndef OPSDECK_SERVER_REPO_LOAD_H
 #define OPSDECK_SERVER_REPO_LOAD_H
 
@@ -28,7 +28,7 @@ int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, con
 /* The parts of a commit that differ from the accepted commit. */
 struct commit_data {
 	char *commit;
-	struct estate *estate; /* the new configuration; NULL if the commit does not change it */
+	struct estate *estate; /* the commit's configuration; NULL if unchanged */
 	struct refs *refs;     /* the references that the commit changes */
 	struct strs paths;     /* changed paths outside refs/, sorted; empty at the first load */
 };

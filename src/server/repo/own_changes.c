@@ -14,8 +14,8 @@
 #include "judge/judge.h"
 
 /*
- * Append the lines of an authorized_keys that are not the server's. The server's lines are those in
- * `only` or, if that is NULL, those with opsdeck's key comment.
+ * Append the lines of an authorized_keys that are not the server's. The server's lines are listed
+ * in `only` or, if `only` is NULL, have opsdeck's key comment.
  */
 static void add_other_keys(struct buf *out, const char *text, const struct strs *only)
 {
@@ -45,7 +45,7 @@ static bool differs_by_keys(
 	return str_eq(buf_str(&before), buf_str(&after));
 }
 
-/* True if the file is root-owned and in the home of an opsdeck account, as enrolment leaves it. */
+/* True if the file is root-owned and in the home of an opsdeck account, as after enrolment. */
 static bool is_in_new_home(const struct manifest_entry *e)
 {
 	return strstr(e->path, "/opsdeck-") && !e->uid && !e->gid && e->mode == 0644;

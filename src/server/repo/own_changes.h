@@ -1,7 +1,7 @@
 /*
- * Finds drift that opsdeck itself has caused: its keys in an authorized_keys file, or placeholders
- * for secrets that changed because the redaction key was lost. The enrolment adopts only this
- * drift.
+ * Finds drift that opsdeck itself has caused: the server's keys in an authorized_keys file, or
+ * placeholders for secrets that changed because the redaction key was lost. The enrolment adopts
+ * only this drift.
  */
 #ifndef OPSDECK_SERVER_REPO_OWN_CHANGES_H
 #define OPSDECK_SERVER_REPO_OWN_CHANGES_H
@@ -13,7 +13,7 @@ struct strs;
 
 /*
  * Map the path (below refs/HOST/) of each file that opsdeck itself changed, and of the MANIFEST, to
- * its new text, or to NULL if it was removed. `key_lines` are the authorized_keys lines that the
+ * the new text, or to NULL for a removed file. `key_lines` are the authorized_keys lines that the
  * enrolment writes.
  */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,

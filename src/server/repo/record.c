@@ -11,7 +11,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/refuse_secrets.h"
 
-#define HISTORY 1000 /* commits to search for an existing record of the proposal */
+#define HISTORY 1000 /* number of commits to search for an existing record of the proposal */
 #define CHANGES_MAX 1000000
 
 /* A commit that is prepared but not made. */
@@ -20,7 +20,7 @@ struct commit_draft {
 	struct repo_change *changes; /* the changed files, then the record in changes/ */
 	size_t change_count;
 	struct buf message, yaml;
-	char *path; /* path of the record; NULL without a proposal */
+	char *path; /* path of the change's record in changes/; NULL without a proposal */
 	struct repo_head head;
 	struct repo_person author; /* the default author, from the git config */
 	struct repo_commit_spec commit;
@@ -103,7 +103,7 @@ static int make_draft(
 	return 0;
 }
 
-/* Scan each command for secrets as one line, because `--password hunter2` would be missed if its
+/* Scan each command for secrets as one line, because `--password hunter2` would be missed if the
  * words were scanned separately. */
 int record_scan_commands(const struct doc *d, struct err *e)
 {
@@ -121,8 +121,8 @@ int record_scan_commands(const struct doc *d, struct err *e)
 }
 
 /*
- * Scan the record for secrets, except for the hosts' output. That is already redacted, and a false
- * positive there would keep an applied change from ever being committed.
+ * Scan the record for secrets, except for the hosts' output. The output is already redacted, and a
+ * false positive there would keep an applied change from ever being committed.
  */
 static int scan_record(const struct commit_draft *m, struct err *e)
 {
@@ -158,7 +158,7 @@ static int scan_secrets(const struct commit_draft *m, struct err *e)
 	return record_scan_commands(m->spec->proposal_doc, e);
 }
 
-/* Do not overwrite the record of another change. */
+/* Refuse to overwrite the record of another change. */
 static int check_new(struct repo *r, const struct commit_draft *m, struct err *e)
 {
 	char id[REPO_ID_HEX];
@@ -344,7 +344,7 @@ void commit_written_finish(struct commit_written *r)
 
 /* ---- ids ---- */
 
-/* 12 for "changes/2026/P-12.yml", 0 for other names. */
+/* Return a record's proposal number: 12 for "changes/2026/P-12.yml", and 0 for other paths. */
 static int64_t id_of(const char *path)
 {
 	const char *name = strrchr(path, '/');

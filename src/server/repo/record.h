@@ -1,7 +1,6 @@
 /*
- * Write a commit to the ops repo: the files it changes, the record changes/YYYY/ID.yml, and a
- * message with trailers. The server calls this only through commit.h, which decides whether it may
- * commit.
+ * Write a commit to the ops repo: the changed files, the record changes/YYYY/ID.yml, and a message
+ * with trailers. The server uses this module only through commit.h, which decides when to commit.
  */
 #ifndef OPSDECK_SERVER_REPO_RECORD_H
 #define OPSDECK_SERVER_REPO_RECORD_H
@@ -17,16 +16,16 @@
 
 struct doc;
 
-/* What to commit. The struct owns none of its pointers. NULL members produce no trailer. */
+/* What to commit. All pointers are borrowed. NULL members produce no trailer. */
 struct commit_spec {
-	const char *title;		 /* the subject of the commit */
+	const char *title;
 	const struct decision *decision; /* who decided and why; only a merge may lack the reason */
 	const char *runbook;
 	const struct strs *hosts;
-	const char *parent; /* commit only if the branch is still at this commit */
+	const char *parent; /* id of the commit at which the branch must still be */
 	const struct repo_change *paths;
 	size_t path_count;
-	const char *take, *merge; /* unaccepted commits to include in the new one; or NULL */
+	const char *take, *merge; /* ids of unaccepted commits to include; or NULL */
 
 	/* These members are set only when committing the record of a proposal. */
 	const char *proposal; /* the proposal's id, such as "P-12" */
@@ -36,23 +35,23 @@ struct commit_spec {
 	const struct doc *proposal_doc; /* the proposal's steps of all types, without secrets */
 	enum proposal_state state;
 	const char *verified;	       /* result of the verification, such as "3 of 3" */
-	const struct outcome *outcome; /* the change's results; NULL if it is not applied yet */
+	const struct outcome *outcome; /* the change's results; NULL before applying */
 
-	/* Callers leave the members below unset; commit_make fills them in. */
-	const char *audit; /* head of the audit chain */
+	/* Callers leave the members below for commit_make to set. */
+	const char *audit; /* the latest hash in the audit log's chain */
 	int64_t at_ms;
-	const struct repo_person *author; /* NULL means user.name and user.email from git config */
-	bool must_sign;			  /* the commit needs its author's signature */
+	const struct repo_person *author; /* the author; NULL for the user in git's config */
+	bool must_sign;			  /* true if the commit needs its author's signature */
 	const char *signed_commit;	  /* the commit as signed by the client; or NULL */
 	size_t signed_len;
 };
 
 struct commit_written {
 	char commit[REPO_ID_HEX];
-	bool needs_signature; /* nothing was committed: the author must sign first */
-	bool already;	      /* the proposal was committed before, so no new commit was made */
-	bool alone;	  /* the commit has the expected parent, and contains only this change */
-	struct strs left; /* "PATH: why": files not updated in the work tree or index */
+	bool needs_signature; /* true if nothing was committed, as the author must sign first */
+	bool already;	      /* true if the proposal was committed before, so no commit was made */
+	bool alone;	      /* true if the commit has the expected parent, and only this change */
+	struct strs left;     /* "PATH: why": files not updated in the work tree or index */
 };
 void commit_written_finish(struct commit_written *r);
 
@@ -66,15 +65,15 @@ int commit_preflight(struct repo *r, const struct commit_spec *spec, struct err 
 
 /*
  * Commit at most once: if one of the last 1000 commits has the same Proposal and Plan trailers and
- * content, return that one. ERR_CONFLICT if it has another plan or content. The caller finishes
- * *out; after a failure it is empty.
+ * content, return that commit. ERR_CONFLICT if the proposal was committed with another plan or
+ * content. The caller finishes *out, which is empty after a failure.
  */
 int commit_write(struct repo *r, const struct commit_spec *spec, struct commit_written *out,
 	struct err *e) WARN_UNUSED;
 
 /*
  * Build the commit object for its author to sign. Then call commit_write with the same spec and the
- * signed one. Also ERR_CONFLICT if the commit exists already: then it needs no signature. The
+ * signed commit. Also ERR_CONFLICT if the commit exists already, and so needs no signature. The
  * caller finishes *out, but only after success.
  */
 int commit_unsigned(struct repo *r, const struct commit_spec *spec, struct repo_unsigned *out,
@@ -85,10 +84,10 @@ int record_highest_id(struct repo *r, const char *commit, int64_t *out, struct e
 
 /* ---- commit_text.c ---- */
 
-/* Append subject, reason and trailers. A line of the reason that could pass for one of our
- * trailers, or end the message early, is quoted with "> ". */
+/* Append a commit message: subject, reason and trailers. A line of the reason that could pass for
+ * one of our trailers, or end the message early, is quoted with "> ". */
 void commit_message(struct buf *out, const struct commit_spec *spec);
-/* Append the record. The same change always gives the same bytes: commit_write compares them. */
+/* Append a change's record. The output must be reproducible, since commit_write compares bytes. */
 void record_yaml(struct buf *out, const struct commit_spec *spec);
 /* Return a path like "changes/2026/P-12.yml", with the decision's year in UTC. Caller frees. */
 char *record_path(const struct commit_spec *spec);

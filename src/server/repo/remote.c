@@ -22,7 +22,7 @@
 #define GIT "/usr/bin/git"
 #define FETCH_MS 15000
 #define PUSH_MS 60000
-#define FAILED_MS 60000	     /* after a failed fetch, do not try again for this long */
+#define FAILED_MS 60000	     /* delay before a failed fetch is retried */
 #define EVERY_MS (5 * 60000) /* interval between background fetches */
 
 struct fetch_waiter {
@@ -38,7 +38,7 @@ struct remote {
 	struct fetch_waiter *waiters; /* callbacks to run when the fetch ends */
 	size_t waiter_count, waiter_cap;
 	bool fetched, failed;
-	int64_t fetched_ms; /* monotonic: the end of the last fetch */
+	int64_t fetched_ms; /* monotonic time when the last fetch ended */
 };
 
 /* Kill git without calling the waiting callbacks. */
@@ -60,7 +60,7 @@ static struct remote *remote_of(struct server_core *core)
 	return state_of(core);
 }
 
-/* Find the branch and its remote; false if there is none. */
+/* Find the current branch and the remote to push to. Return false if there is no remote. */
 static bool find_remote(struct remote *m)
 {
 	struct repo_head head;
@@ -117,7 +117,7 @@ static int start_git(struct remote *m, const char *verb, const char *option, con
 		fn, m, e);
 }
 
-/* True if the remote lacks the accepted commit and could take it without force. */
+/* True if the remote lacks the accepted commit and a push would need no force. */
 static bool may_push(struct remote *m, bool *lacks)
 {
 	const char *accepted = m->core->accepted;

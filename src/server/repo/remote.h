@@ -1,7 +1,7 @@
 /*
  * The remote that the ops repo shares with others: fetched before opsdeck commits, and pushed to
- * afterwards, never by force. git does both in a process of its own, so that no slow network can
- * hold up the server. New commits on the remote are incoming (incoming.h).
+ * afterwards, never by force. git runs as a child process, so that no slow network can hold up the
+ * server. New commits on the remote are incoming (incoming.h).
  */
 #ifndef OPSDECK_SERVER_REPO_REMOTE_H
 #define OPSDECK_SERVER_REPO_REMOTE_H
@@ -18,7 +18,7 @@ typedef void remote_fn(void *arg);
 void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg);
 /* Push the accepted commit, if the remote lacks it. */
 void remote_push(struct server_core *core);
-/* Fetch now and then, and push what could not be pushed. Call it every minute. */
+/* Fetch periodically, and retry a failed push. Call every minute. */
 void remote_upkeep(struct server_core *core);
 
 #endif

@@ -14,7 +14,7 @@
 
 #define OFFERS_MAX 16
 
-/* A commit that was sent out for signing, with the values needed to build it again. */
+/* A commit that was sent out for signing, with the values needed to rebuild the commit. */
 struct offer {
 	char hash[SHA256_HEX]; /* SHA-256 of the unsigned commit */
 	int64_t at_ms;

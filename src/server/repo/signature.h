@@ -1,6 +1,6 @@
 /*
  * Commits that wait for the signature of an operator. The client of a request gets the commit in
- * the answer, signs it with the operator's git, and sends the request again with it.
+ * the answer, signs it with the operator's git, and repeats the request with the signed commit.
  */
 #ifndef OPSDECK_SERVER_REPO_SIGNATURE_H
 #define OPSDECK_SERVER_REPO_SIGNATURE_H
@@ -16,8 +16,8 @@ struct req;
 struct server_core;
 
 /*
- * Return the response that asks a client to sign a commit; the caller frees it. The time and the
- * audit log's hash are remembered, so that the same commit can be built again.
+ * Return the response that asks a client to sign a commit. Caller frees. The time and the audit
+ * log's hash are remembered, so that the same commit can be built again.
  */
 struct doc *signature_offer(
 	struct server_core *core, const struct repo_unsigned *u, int64_t at_ms, const char *audit);

@@ -1,5 +1,5 @@
 /*
- * The checks before a client's request reaches its handler. Every refusal, and every request that
+ * Check a client's permissions before a request is handled. Every refusal, and every request that
  * does more than read, becomes an audit row.
  */
 #ifndef OPSDECK_SERVER_SOCKET_CHECK_PERMISSIONS_H
@@ -15,7 +15,7 @@ struct req;
 /* Fail if the request's sender lacks permission or has too many unanswered requests, or if the
  * request cannot be written to the audit log. */
 int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct err *e) WARN_UNUSED;
-/* Record a failed request in the audit log, if it failed because it was refused. */
+/* Record a refused request in the audit log. Other failures are not recorded. */
 void admit_failed(struct ratelimit *f, const struct req *r, const struct err *why);
 
 #endif

@@ -13,7 +13,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 
-#define REST_FACTOR 3 /* a user waits 3 ms for each ms of server time used */
+#define REST_FACTOR 3 /* ms that a user must wait for each ms of server time used */
 #define ROWS_A_MINUTE 20
 #define MINUTE_MS 60000
 #define SEVERAL (-1) /* uid in an audit row that summarizes several users */
@@ -30,8 +30,8 @@ struct tally {
 	long uid;
 	char *user, *what;
 	bool allowed;
-	int rows;     /* audit log rows written so far */
-	int64_t more; /* audit log rows suppressed as repeats */
+	int rows;     /* number of audit log rows written this minute */
+	int64_t more; /* number of audit log rows suppressed as repeats */
 };
 
 struct ratelimit {
@@ -130,8 +130,8 @@ void ratelimit_free(struct ratelimit *f)
 	free(f);
 }
 
-/* Find the counter for similar audit rows. All users without a role share one, since one person can
- * have very many uids (user_namespaces(7)). */
+/* Find the counter for similar audit rows. All users without a role share a counter, since one
+ * person can have very many uids (user_namespaces(7)). */
 static struct tally *tally_of(
 	struct ratelimit *f, const struct req *r, const char *what, bool allowed)
 {

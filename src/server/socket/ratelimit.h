@@ -22,15 +22,15 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
 /* Write the pending summary rows to the audit log, and free `f`, which may be NULL. */
 void ratelimit_free(struct ratelimit *f);
 
-/* Charge a user for server time, which delays their next request. */
+/* Charge a user for server time, which delays that user's next request. */
 void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
-/* How long to leave the user's next request unread; 0 = take it now. */
+/* Return how long the user's next request must wait; 0 for no delay. */
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);
 
 /*
- * Append an audit row for r, or count it if the same user sent the same request many times within a
- * minute. At the end of that minute one row says how many more there were. `why` (may be NULL) is
- * the reason for a refusal. Fails only if the row cannot be written.
+ * Append an audit row for a request, or only count the request if the same user sent the same
+ * request many times within a minute. At the end of that minute one row says how many more there
+ * were. `why` (may be NULL) is the reason for a refusal. Fails only if the row cannot be written.
  */
 int ratelimit_audit(struct ratelimit *f, const struct req *r, const char *what, const char *subject,
 	bool allowed, const char *why, struct err *e) WARN_UNUSED;

@@ -21,14 +21,14 @@
 #include "server/socket/check_permissions.h"
 #include "client/wire.h"
 
-#define CONNS_MAX 128	    /* limit on connections; operators may always connect */
-#define CONNS_OF_UID_MAX 48 /* keeps one user from using up all connections */
+#define CONNS_MAX 128	    /* maximum number of connections; operators may always connect */
+#define CONNS_OF_UID_MAX 48 /* maximum number of connections per user */
 #define ACCEPTS_A_TURN 16
-#define LINES_A_TURN 8 /* requests read from one connection before others are served */
+#define LINES_A_TURN 8 /* maximum requests read from one connection before others are served */
 #define READ_CHUNK 16384
 #define OUT_LAG                                                                                    \
 	((size_t)256 << 10) /* unsent bytes beyond which progress and updates are withheld */
-/* Unsent bytes; beyond this, the connection is closed. A user can have many connections. */
+/* Maximum unsent bytes before a connection is closed; low, as a user can have many connections. */
 #define OUT_MAX ((size_t)2 << 20)
 #define OUT_MAX_OPERATOR (WIRE_ANSWER_MAX + OUT_MAX)
 
@@ -36,21 +36,21 @@ struct server_conn {
 	struct socket_server *server;
 	int fd;
 	struct loop_io *io;
-	struct loop_timer *again; /* set while buffered requests wait to be handled */
+	struct loop_timer *again; /* timer for handling buffered requests; or NULL */
 	struct wire_in in;
 	struct buf out;
-	size_t sent; /* bytes at the start of `out` that are already sent */
+	size_t sent; /* number of bytes of the output buffer that are already sent */
 	enum role role;
 	bool lowered;
 	long uid;
 	char *user;
 	struct req **open;
 	size_t open_count, open_cap;
-	bool until_exit; /* keep the connection open until the server exits */
+	bool until_exit; /* true to keep the connection open until the server exits */
 	bool subscribed;
 	int64_t sent_seq;
-	bool ending; /* read nothing more, and close once all output is sent */
-	bool dead;   /* the connection has ended, and will be freed */
+	bool ending; /* true to stop reading, and close the connection once all is sent */
+	bool dead;   /* true if the connection has ended, and will be freed */
 };
 
 struct socket_server {
@@ -269,7 +269,7 @@ static size_t count_open(const struct req *r)
 
 /* ---- requests ---- */
 
-/* `hello` with {as: agent} takes an operator's rights from the connection until it ends. */
+/* A `hello` request with {as: agent} permanently reduces an operator's connection to an agent's. */
 static void drop_to_agent_role(struct server_conn *c, const struct doc *hello)
 {
 	if (c->role != ROLE_OPERATOR || !str_eq(doc_get_str(hello, "as", NULL), "agent"))

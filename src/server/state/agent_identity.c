@@ -14,7 +14,7 @@
 #include "store/write.h"
 
 #define UNNAMED "agent"
-#define SHARED "agent_shared" /* store key: an agent that ran with an operator's uid */
+#define SHARED "agent_shared" /* store key for the name of an agent with an operator's uid */
 
 static int store_agent_state(struct server_core *core, bool seen, bool separated, struct err *e)
 {
@@ -35,7 +35,7 @@ int agent_start(struct server_core *core, struct err *e)
 	bool separated = has_separate_account(core);
 	int rc = 0;
 
-	/* Stop warning of a shared account once serve.yml gives the agent its own. */
+	/* Stop warning of a shared account once serve.yml gives the agent a separate account. */
 	if (shared && separated &&
 		(strs_has(agents, shared) || (agents->n && str_eq(shared, UNNAMED))))
 		rc = store_set(core->store, SHARED, NULL, e);

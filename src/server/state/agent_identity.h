@@ -1,7 +1,7 @@
 /*
- * Tracks whether the agent has a uid of its own. If it shares one with an operator, it could
- * approve its own proposals, so the cockpit warns. Unless noted otherwise, the functions fail only
- * if the store does.
+ * Tracks whether the agent has a uid of its own. An agent with an operator's uid could approve its
+ * own proposals, so the cockpit warns. Unless noted otherwise, the functions fail only if the store
+ * does.
  */
 #ifndef OPSDECK_SERVER_STATE_AGENT_IDENTITY_H
 #define OPSDECK_SERVER_STATE_AGENT_IDENTITY_H
@@ -11,7 +11,7 @@
 struct req;
 struct server_core;
 
-/* At startup, store whether an agent is known, and whether it has an account of its own. */
+/* At startup, store whether an agent is known, and whether the agent has a separate account. */
 int agent_start(struct server_core *core, struct err *e) WARN_UNUSED;
 
 /*
@@ -21,7 +21,7 @@ int agent_start(struct server_core *core, struct err *e) WARN_UNUSED;
 int agent_named(const struct req *r, const char **out, struct err *e) WARN_UNUSED;
 /* Return the proposer's name: "LOGIN", or "AGENT (by LOGIN)" for a named agent. Caller frees. */
 char *agent_proposer(const struct req *r, const char *agent);
-/* Record that an agent runs under an operator's uid, even if it has not proposed anything. */
+/* Record that an agent runs under an operator's uid, even before any proposal. */
 int agent_runs_as_operator(struct server_core *core, struct err *e) WARN_UNUSED;
 /* After a proposal, record whether it came from an agent that shares an operator's account. */
 int agent_proposed(const struct req *r, const char *agent, struct err *e) WARN_UNUSED;

@@ -14,9 +14,9 @@
 #include "base/codec/redact/redact.h"
 #include "store/write.h"
 
-#define SUBJECT_MAX 200 /* bytes; an audit row's subject is truncated to this length */
+#define SUBJECT_MAX 200 /* maximum bytes of an audit row's subject, such as a host name */
 
-/* Copy the subject, truncating a long one at a character boundary. The caller frees the result. */
+/* Copy an audit row's subject, truncated at a character boundary if too long. Caller frees. */
 static char *short_subject(const char *s)
 {
 	size_t n = s ? strlen(s) : 0, end = 0;

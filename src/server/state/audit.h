@@ -1,4 +1,4 @@
-/* Append rows to the audit log: who asked for what, and whether it was allowed. */
+/* Append rows to the audit log: who asked for what, and whether the request was allowed. */
 #ifndef OPSDECK_SERVER_STATE_AUDIT_H
 #define OPSDECK_SERVER_STATE_AUDIT_H
 

@@ -35,34 +35,34 @@ struct server_paths {
 	char *repo;
 	char *state; /* the store's directory */
 	char *socket;
-	char *config;	   /* the serve.yml that was read; or NULL */
+	char *config;	   /* path of the serve.yml that was read; or NULL */
 	char *plans;	   /* directory of the plan files, with mode 0700 */
-	char *known_hosts; /* opsdeck's own file, not ~/.ssh/known_hosts */
-	char *data;	   /* installed checks/, runbooks/, themes/ */
+	char *known_hosts; /* path of opsdeck's own known_hosts, not ~/.ssh/known_hosts */
+	char *data;	   /* directory of the installed checks/, runbooks/ and themes/ */
 	char *self;	   /* path of this executable, for starting worker processes */
 };
 
 /* Selects the alarms for which the agent is started. An empty list matches everything. */
 struct ask_rule {
-	struct strs checks, hosts, states; /* groups may be given in place of hosts */
+	struct strs checks, hosts, states; /* names to match; `hosts` may also name groups */
 };
 
 /* How to start the agent for a question. */
 struct ask_config {
 	struct strs run; /* the agent's command; empty if none is configured */
-	char *user;	 /* run the agent through sudo as this user; or NULL */
-	char *ssh;	 /* run the agent through ssh at this LOGIN@HOST; or NULL */
+	char *user;	 /* the user as whom sudo runs the agent; or NULL */
+	char *ssh;	 /* the LOGIN@HOST at which ssh runs the agent; or NULL */
 	char *key;	 /* private key file for the ssh login; or NULL */
 	int64_t timeout_ms;
 	struct ask_rule *rules;
 	size_t rule_count, rule_cap;
-	int64_t per_day; /* how often the rules may start the agent in 24 hours */
+	int64_t per_day; /* maximum number of automatic starts of the agent in 24 hours */
 };
 
 /* The settings of serve.yml. All lists may be empty. */
 struct server_config {
-	struct strs roles[ROLE_COUNT]; /* user names, @group names, or decimal uids */
-	char *key[IDENTITY_COUNT];     /* private key file; NULL = agent or the default keys */
+	struct strs roles[ROLE_COUNT]; /* each role's members: user names, @groups or uids */
+	char *key[IDENTITY_COUNT];     /* private key files; NULL = SSH agent or default keys */
 	char *deploy; /* private key file for the ops repo's remote; NULL = git's default */
 	char *agent;  /* socket of an SSH agent; NULL = see ssh_agents.h */
 	struct notify_channel *channels;
@@ -77,11 +77,11 @@ struct server_core {
 	const struct clock *clock;
 	struct log *log;
 	struct store *store;
-	struct reader *reader; /* the same store, opened for reading */
+	struct reader *reader; /* read-only handle of the store */
 	struct repo *repo;
 	/*
-	 * The configuration of the accepted commit; NULL until one could be loaded. To keep
-	 * pointers into it across callbacks, use core_hold or core_borrow.
+	 * The configuration of the accepted commit; NULL until a commit has been loaded. To keep
+	 * pointers into the configuration across callbacks, use core_hold or core_borrow.
 	 */
 	struct estate *estate;
 	struct estate **retired; /* replaced configurations that may still be in use */
@@ -92,9 +92,9 @@ struct server_core {
 	struct worker_pool *pool;
 	struct server_paths paths;
 	struct server_config config;
-	char *accepted;	  /* hex id of the accepted commit; NULL before the first */
-	bool unconfirmed; /* the store was lost: `accepted` is from refs/opsdeck/accepted, and
-			   * an operator must confirm it before anything is approved */
+	char *accepted;	  /* hex id of the accepted commit; NULL if there is none yet */
+	bool unconfirmed; /* true if the store was lost, and an operator must confirm the accepted
+			     commit (from refs/opsdeck/accepted) before anything is approved */
 	unsigned char estate_key[32]; /* key for the tokens that replace secrets */
 	bool on_demand;
 	int holds;	     /* number of unreleased core_hold calls */
@@ -107,7 +107,7 @@ struct server_core {
 	struct err store_error; /* the store's last failure; cleared when a sweep was stored */
 };
 
-/* A module's private state in the server. `finish` frees what it owns, and may be NULL. */
+/* A module's private state in the server. `finish` frees the state's members, and may be NULL. */
 struct core_part {
 	size_t size;
 	void (*finish)(void *state);
@@ -126,8 +126,8 @@ void *core_part(const struct server_core *core, const struct core_part *part);
 /* Finish and free the state of all modules, the newest first. */
 void core_free_parts(struct server_core *core);
 
-/* Keep the server running: with at least one hold it neither exits by itself nor obeys `stop`. Used
- * while a change is applied or committed. */
+/* Keep the server running: until core_release, the server neither exits when idle nor obeys `stop`.
+ * Used while a change is applied or committed. */
 void core_hold(struct server_core *core);
 void core_release(struct server_core *core);
 
@@ -145,23 +145,23 @@ void core_return(struct server_core *core);
 /* Free a replaced configuration as soon as nothing uses it. NULL is allowed. */
 void core_retire(struct server_core *core, struct estate *old);
 
-/* Return the settings for replacing secrets with tokens. They point to the key in `core`. */
+/* Return the settings for replacing secrets with tokens. The result points to the key in `core`. */
 struct redact core_redact(const struct server_core *core);
 
 /* ---- requests ---- */
 
-/* A request is freed by req_answer or req_fail. It outlives its client's connection. */
+/* A client's request. Stays valid, even after a disconnect, until req_answer or req_fail. */
 struct req {
 	struct server_core *core;
 	enum request request;
 	enum role role;
-	bool lowered; /* an operator's connection that asked for the role of an agent */
+	bool lowered; /* true if an operator's connection has asked for the role of an agent */
 	long uid;
-	const char *user;	  /* login name, or the decimal uid; owned by the request */
-	const struct doc *args;	  /* the arguments as a map; untrusted */
-	struct server_conn *conn; /* NULL after the client disconnected */
-	bool fetched;		  /* the git remote has been fetched for this request */
-	bool must_fetch;	  /* fetch the git remote, then call the handler again */
+	const char *user;	  /* the sender's login name or decimal uid; owned by the request */
+	const struct doc *args;	  /* the request's arguments as a map; untrusted */
+	struct server_conn *conn; /* the client's connection; NULL after a disconnect */
+	bool fetched;		  /* true if the git remote has been fetched for this request */
+	bool must_fetch;	  /* true to fetch the git remote, then call the handler again */
 	int64_t id;
 	int64_t received_ms;	     /* monotonic time when the request arrived */
 	void (*deferred)(void *arg); /* continues the request in a later event loop iteration */
@@ -181,17 +181,16 @@ void req_answer(struct req *r, struct doc *result);
 void req_fail(struct req *r, const struct err *e);
 /* Send and free a progress message. It is dropped if the client is too slow or has left. */
 void req_progress(struct req *r, struct doc *progress);
-/* Go on with fn(arg) in a later round of the loop; its time counts towards the sender's rate limit.
- * Do not answer r or defer it again before fn runs. */
+/* Continue request `r` with fn(arg) in a later event loop iteration. The time spent there counts
+ * towards the sender's rate limit. Do not answer or defer `r` before `fn` runs. */
 void req_defer(struct req *r, void (*fn)(void *arg), void *arg);
 
-/* Get a string argument, borrowed from the request. NULL with ERR_INPUT if it is missing. */
+/* Get a string argument, borrowed from the request. NULL with ERR_INPUT if missing. */
 const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UNUSED;
 
 /*
- * Append an audit row for the request's sender. The request itself was already audited before its
- * handler ran; this is for what happened because of it. Takes ownership of detail, which may be
- * NULL. Fails only if the store does.
+ * Append an audit row for an effect of a request, in the sender's name. The request itself is
+ * already audited. Takes ownership of `detail`, which may be NULL. Fails only if the store does.
  */
 int req_audit(const struct req *r, const char *what, const char *subject, struct doc *detail,
 	struct err *e) WARN_UNUSED;

@@ -11,7 +11,7 @@
 #include "config/references.h"
 #include "store/write.h"
 
-#define NAME "lost_tokens" /* store key under which the lost key's tokens are saved */
+#define NAME "lost_tokens" /* store key for the secret tokens made with a lost estate.key */
 #define NOT_NOTED "?"
 
 static void free_text(void *state)

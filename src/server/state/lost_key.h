@@ -1,7 +1,7 @@
 /*
  * If estate.key is lost and created again, the secret tokens in the references no longer match any
- * secret. This module remembers those tokens in the store, so that their references are reported as
- * needing adoption, and not as drift.
+ * secret. This module remembers those tokens in the store, so that the affected references are
+ * reported as needing adoption, and not as drift.
  */
 #ifndef OPSDECK_SERVER_STATE_LOST_KEY_H
 #define OPSDECK_SERVER_STATE_LOST_KEY_H

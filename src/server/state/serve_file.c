@@ -125,7 +125,7 @@ static int read_keys(
 	return read_path(&out->agent, d, "agent", name, e);
 }
 
-/* The error does not quote the value, which may be the secret itself. */
+/* Read the path of a secret file. Errors omit the value, in case a user wrote the secret there. */
 static int read_secret(
 	char **out, const struct doc *map, const char *key, const char *name, struct err *e)
 {
@@ -300,7 +300,7 @@ int serve_file_read(
 	return rc;
 }
 
-/* True if the group is the user's private group: it has the user's name and no other member. */
+/* True if the group is the user's private group: named after the user, with no other member. */
 static bool is_private_group(gid_t gid, uid_t uid)
 {
 	const struct passwd *user = getpwuid(uid);

@@ -13,7 +13,7 @@
 
 #define UNIT_USER "opsdeck" /* the account of the systemd unit */
 #define UNIT_SSH_CONFIG "/etc/opsdeck/ssh_config"
-/* This file marks a restored state directory until the server starts. It has the backup's time. */
+/* Name of a file with the backup's time, which marks a restored state directory until startup. */
 #define STATE_BACKUP_MARK "backup-time"
 #define SERVE_FILE_SYSTEM "/etc/opsdeck/serve.yml"
 
@@ -24,15 +24,15 @@ struct serve_file {
 };
 
 /*
- * Parse serve.yml (see opsdeck-serve(5)). Errors name line and column. The caller finishes *out;
- * after a failure (ERR_INPUT) it is empty.
+ * Parse serve.yml (see opsdeck-serve(5)). Errors name line and column. The caller finishes *out,
+ * which is empty after a failure (ERR_INPUT).
  */
 int serve_file_read(struct serve_file *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 /*
  * Read serve.yml from a file, which must belong to this user or root and be writable by its owner
- * only; else ERR_REFUSED. ERR_MISSING if there is none. The caller finishes *out. After a failure
- * it is empty.
+ * only; else ERR_REFUSED. ERR_MISSING if there is no such file. The caller finishes *out, which is
+ * empty after a failure.
  */
 int serve_file_load(struct serve_file *out, const char *path, struct err *e) WARN_UNUSED;
 void config_finish(struct server_config *c);

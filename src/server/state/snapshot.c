@@ -12,7 +12,7 @@
 #define STEP_MS 250 /* interval between snapshot updates while the store keeps changing */
 
 struct kept {
-	struct snapshot *snap; /* NULL until the first snapshot is read */
+	struct snapshot *snap; /* the store's snapshot; NULL until first read */
 	int64_t next_ms;       /* monotonic time of the next snapshot update */
 	int put_off;	       /* how often updating the snapshot has been postponed */
 };

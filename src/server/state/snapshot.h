@@ -1,7 +1,7 @@
 /*
  * The server keeps a snapshot of the store up to date, a little at a time, because reading all
- * findings in one step would stop it for a tenth of a second with a thousand hosts. The functions
- * fail if the store cannot be read.
+ * findings in one step would block the server for a tenth of a second with a thousand hosts. The
+ * functions fail if the store cannot be read.
  */
 #ifndef OPSDECK_SERVER_STATE_SNAPSHOT_H
 #define OPSDECK_SERVER_STATE_SNAPSHOT_H

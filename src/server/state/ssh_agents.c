@@ -15,7 +15,7 @@
 #include "io/ssh/ssh.h"
 
 #define AGENTS_MAX 8
-#define ANSWER_MS 5000 /* a forwarded agent hangs while its login's network is down */
+#define ANSWER_MS 5000 /* timeout for an SSH agent, which can hang if forwarded */
 #define REFRESH_MS 60000
 
 struct waiter {
@@ -28,8 +28,8 @@ struct ssh_agents {
 	struct strs sockets; /* paths of the SSH agents' sockets, newest first */
 	char *current;
 	char keys[SHA256_HEX]; /* hash of the last non-empty list of keys from an SSH agent */
-	size_t asking;	       /* index of the socket that is being queried */
-	bool foreign_socket;   /* the newest SSH agent is another user's, and must not be used */
+	size_t asking;	       /* index of the SSH agent socket that is being queried */
+	bool foreign_socket;   /* true if the newest SSH agent is another user's, so is unusable */
 	struct agent_call *call;
 	struct loop_timer *timer; /* timeout of the query to an SSH agent, or the next refresh */
 	struct waiter *waiters;
@@ -52,8 +52,8 @@ static void set_timer(struct ssh_agents *a, int64_t ms, loop_timer_fn *fn)
 }
 
 /*
- * Switch to an SSH agent. `keys` is its key list, or NULL. Hosts that refused a login are tried
- * again only when the list changes, because they count failures.
+ * Switch to an SSH agent. `keys` is the agent's key list, or NULL. Hosts that refused a login are
+ * tried again only when the list changes, because hosts count failed logins.
  */
 static void use_agent(struct ssh_agents *a, const char *socket, const struct buf *keys)
 {
@@ -110,7 +110,7 @@ static void refresh(void *arg)
 	request_keys(a);
 }
 
-/* Put an SSH agent's socket first in the list, and drop deleted ones. False if nothing changed. */
+/* Put an SSH agent's socket first in the list, and drop deleted sockets. False if unchanged. */
 static bool add_socket(struct ssh_agents *a, const char *socket)
 {
 	CLEANUP(strs_finish) struct strs old = {0};

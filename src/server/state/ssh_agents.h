@@ -1,6 +1,6 @@
 /*
- * Which SSH agent the server uses. An agent ends with the login that it belongs to, so a server
- * that runs on demand learns the agents of its clients, and uses the newest that has a key.
+ * Choose the server's SSH agent. SSH agents end at logout, so an on-demand server remembers each
+ * client's SSH agent, and uses the newest agent that has a key.
  */
 #ifndef OPSDECK_SERVER_STATE_SSH_AGENTS_H
 #define OPSDECK_SERVER_STATE_SSH_AGENTS_H
@@ -12,8 +12,9 @@ void ssh_agents_start(struct server_core *core);
 /* Free the state of the SSH agents. Waiting requests are not answered. */
 void ssh_agents_stop(struct server_core *core);
 
-/* Remember the SSH agent that the request names, if its sender may choose one. If the sender is an
- * operator, refresh the agents' key lists. Then pass the request to the callback. */
+/* Remember the SSH agent that the request names, if the sender may choose the server's SSH agent.
+ * If the sender is an operator, refresh the agents' key lists. Then pass the request to the
+ * callback. */
 void ssh_agents_refresh(struct req *r, void (*then)(struct req *r));
 
 /* The socket of the agent in use, or NULL. */

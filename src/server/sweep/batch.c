@@ -27,7 +27,7 @@
 
 #define SETUP_SUDOERS_MAX ((size_t)1 << 20)
 
-#define PENDING_HOSTS_MAX 64 /* hosts whose output waits in memory for the workers */
+#define PENDING_HOSTS_MAX 64 /* maximum hosts whose output waits in memory for the workers */
 
 /*
  * Transactions are costly, so findings are stored for several hosts together: when GROUP_HOSTS
@@ -177,7 +177,7 @@ static char *previous_facts(struct server_core *core, const char *host, const st
 	return facts;
 }
 
-/* True if the deadline cut off a command of the check, or came before it started. */
+/* True if the host's deadline interrupted or prevented a command of the check. */
 static bool was_cut(const struct host_run *h, const char *check)
 {
 	bool cut = false;
@@ -190,7 +190,7 @@ static bool was_cut(const struct host_run *h, const char *check)
 }
 
 /* Add opsdeck's expected sudoers files to the host's references: the enrolment's and, on the
- * bastion, that of `opsdeck setup`. The caller keeps their texts in *needed and `setups`. */
+ * bastion, that of `opsdeck setup`. The caller keeps the files' texts in *needed and `setups`. */
 static void add_own_sudoers(const struct host_run *h, char **needed, struct buf *setups,
 	struct reference_file **refs, size_t *n)
 {

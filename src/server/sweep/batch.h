@@ -1,6 +1,6 @@
 /*
- * Run given checks on given hosts: collect samples, have them judged, and store the findings if
- * asked to. The findings of a host are stored together, within two seconds.
+ * Run given checks on given hosts: collect the commands' output, have the workers evaluate it, and
+ * store the findings if asked to. The findings of a host are stored together, within two seconds.
  */
 #ifndef OPSDECK_SERVER_SWEEP_BATCH_H
 #define OPSDECK_SERVER_SWEEP_BATCH_H
@@ -13,7 +13,7 @@
  */
 int batch_find(const struct host **h, const struct check **c, const struct server_core *core,
 	const char *host, const char *check, struct err *e) WARN_UNUSED;
-/* Allocate an item for one check of one host. batch_start takes ownership of it. */
+/* Allocate a batch item for one check of one host. batch_start takes ownership of the item. */
 struct batch_item *batch_one(const struct host *host, const struct check *check);
 
 /* Start a batch. Callbacks only run later; the hosts and checks stay valid until on_done. */

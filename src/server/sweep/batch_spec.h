@@ -18,13 +18,13 @@ struct batch_item {
 	const struct host *host;
 	const struct check **checks; /* the checks to run; batch_start takes the array over */
 	size_t check_count;
-	bool routine; /* a routine run, whose raw command output need not be stored */
+	bool routine; /* true for a routine run, whose raw command output need not be stored */
 };
 
 struct check_result {
 	const struct check *check;
 	bool judged; /* false if the host was unreachable: the old finding stays and ages */
-	bool cut;    /* the host's deadline passed before the check's commands ended */
+	bool cut;    /* true if the host's deadline passed before the check's commands ended */
 	struct judge_answer answer; /* the check's result; callbacks may take over its members */
 };
 
@@ -32,7 +32,7 @@ struct check_result {
 struct host_result {
 	const struct host *host;
 	bool reachable;
-	bool lost;	  /* the host's findings could not be stored */
+	bool lost;	  /* true if the host's findings could not be stored */
 	struct err error; /* set if the host was unreachable or its run was cut short */
 	struct check_result *checks;
 	size_t check_count;
@@ -45,15 +45,15 @@ struct batch_spec {
 	struct worker_pool *pool; /* the processes that evaluate checks; NULL = the server's own */
 	struct batch_item *items; /* the hosts, in fleet order; batch_start takes ownership */
 	size_t item_count;
-	/* Compare hosts with the references as this plan would leave them. Borrowed; or NULL. */
+	/* A plan whose reference updates the checks treat as committed. Borrowed; or NULL. */
 	const struct proposal *proposed;
-	/* For an adoption: the file that an operator asked to see (no leading slash; "" if they
-	 * named none, NULL if no operator asked), and an extra path to watch, or NULL. Both are
+	/* For an adoption: the file that an operator asked to see (no leading slash; "" if no file
+	 * was named, NULL if no operator asked), and an extra path to watch, or NULL. Both are
 	 * borrowed. */
 	const char *release, *also_watch;
-	bool fresh;   /* evaluate the rules even if the output is unchanged */
-	bool explain; /* also return how the finding came about */
-	bool adopt;   /* also return the host's current state as new reference files */
+	bool fresh;   /* true to evaluate a check's rules even if the output is unchanged */
+	bool explain; /* true to also return how the finding came about */
+	bool adopt;   /* true to also return the host's current state as new reference files */
 	bool store;
 	const char *cause; /* cause to record with state changes; copied; may be NULL */
 	/* Both callbacks are optional. */

@@ -11,10 +11,10 @@
 #include "store/write.h"
 #include "server/sweep/package_log.h"
 
-#define GROUP_WORK_MS 20 /* after this time, no further host is added to a transaction */
+#define GROUP_WORK_MS 20 /* time after which no further host is added to a transaction */
 
 /* Mark a result as outdated if a run of the same check that started later is already stored.
- * Findings' timestamps cannot show this: they are end times, from a clock that can go back. */
+ * Findings' timestamps cannot show the order, being end times, from a clock that can go back. */
 static void mark_overtaken(struct host_run *h)
 {
 	for (size_t i = 0; i < h->batch->other_count; i++) {
@@ -110,7 +110,7 @@ static void cache_answers(struct worker_pool *pool, const struct host_run *h)
 			pool_stored(pool, &h->g.checks[i].answer, h->tickets[i].unsampled_ms);
 }
 
-/* Discard the results of checks that were disabled meanwhile: nothing would ever replace them. */
+/* Discard results of checks that were disabled meanwhile, or the findings would stay forever. */
 static void drop_disabled_checks(struct host_run *h, const struct estate *in)
 {
 	const struct host *now = fleet_host(in->fleet, h->g.host->name);

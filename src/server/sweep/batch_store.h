@@ -14,11 +14,11 @@
 struct ticket {
 	struct host_run *host_run;
 	size_t index;
-	bool overtaken;	      /* a newer result of this check is already stored */
+	bool overtaken;	      /* true if a newer result of this check is already stored */
 	int64_t unsampled_ms; /* deadline for storing raw output, if that was skipped; else 0 */
 };
 
-/* One host whose samples are being judged. */
+/* The state of one host while the checks' output is evaluated. */
 struct host_run {
 	struct check_batch *batch;
 	struct host_result g;
@@ -26,9 +26,9 @@ struct host_run {
 	int64_t started_ms, at_ms, connect_ms; /* the host's start, end and connection times */
 	struct collect_access access;
 	char *params;	/* the host's params as JSON */
-	size_t waiting; /* checks that the workers have not judged yet */
-	bool routine;	/* the commands' raw output need not be stored */
-	bool removed;	/* the host is no longer in the fleet */
+	size_t waiting; /* number of checks that the workers have not evaluated yet */
+	bool routine;	/* true if the commands' raw output need not be stored */
+	bool removed;	/* true if the host is no longer in the fleet */
 };
 
 /* Findings of one host that another batch has stored. */
@@ -53,8 +53,8 @@ struct check_batch {
 	size_t other_count, other_cap;
 };
 
-/* Store the results of one or more judged hosts, and return their number. A failure is logged, and
- * marks the results as `lost`. `all` is the list of running batches. */
+/* Store the results of one or more judged hosts, and return the number of hosts. A failure is
+ * logged, and marks the results as `lost`. `all` is the list of running batches. */
 size_t batch_store(struct check_batch *g, struct check_batch *all);
 
 #endif

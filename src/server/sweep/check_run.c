@@ -1,6 +1,6 @@
 /*
- * `opsdeck check run`: run one check on one host now and return everything it produced. Can also
- * run a check from the work tree that is not accepted yet. Stores nothing.
+ * `opsdeck check run`: run one check on one host now and return the raw output and the finding. Can
+ * also run a check from the work tree that is not accepted yet. Stores nothing.
  */
 #include "config.h"
 
@@ -46,7 +46,7 @@ struct trial {
 	bool failed;
 };
 
-/* Append a command line as it was sent to the host. `item` is its `each` value, or NULL. */
+/* Append a command line as sent to the host. `item` is the list item to run it for, or NULL. */
 static void add_sent(
 	struct doc *list, const struct host *h, const struct check_command *cmd, const char *item)
 {
@@ -125,7 +125,7 @@ static void trial_end(void *arg)
 	} else {
 		req_answer(t->r, t->result);
 	}
-	/* Free the worker pool later, because one of its callbacks may be calling us. */
+	/* Free the worker pool later, because the caller may be a callback of that pool. */
 	loop_timer_add(t->core->loop, 0, trial_free, t);
 }
 

@@ -18,8 +18,8 @@
 #include "server/sweep/frame.h"
 
 #define DEADLINE_DEFAULT_MS 30000
-#define SILENT_MS 1000	 /* a host that is silent this long no longer makes other hosts wait */
-#define STARTS_A_ROUND 4 /* hosts started per loop iteration, to keep the server responsive */
+#define SILENT_MS 1000	 /* time after which a silent host no longer makes other hosts wait */
+#define STARTS_A_ROUND 4 /* maximum hosts started per loop iteration, to stay responsive */
 #define NOISE_SHOWN 160
 
 /* Commands run on the host, or on the bastion for checks with `from: bastion`. */
@@ -38,8 +38,8 @@ struct part {
 	struct collect_job *job;
 	enum place place;
 	enum frame_form form;
-	bool switched;	     /* the host was already tried both with and without the gate */
-	bool unlisted;	     /* now retrying the commands that the host's gate does not list */
+	bool switched;	     /* true if the host was already tried both with and without the gate */
+	bool unlisted;	     /* true while retrying commands that the host's gate does not list */
 	struct frame *frame; /* the request to the host; NULL if there are no commands to run */
 	struct task **tasks;
 	size_t count;
@@ -54,8 +54,8 @@ struct collect_job {
 	struct task *tasks;		 /* the commands to run, in the order of their outputs */
 	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
-	int left;    /* groups of commands still running, on the host or on the bastion */
-	bool silent; /* the host has not answered within SILENT_MS */
+	int left;    /* number of command groups still running, on the host or on the bastion */
+	bool silent; /* true if the host has not answered within SILENT_MS */
 	struct loop_timer *timer;
 	struct collect_result result;
 };
@@ -63,8 +63,8 @@ struct collect_job {
 struct collect {
 	struct collect_spec spec;
 	size_t next_item;
-	int started; /* jobs started in this iteration of the event loop */
-	int active;  /* hosts being checked, not counting unresponsive ones */
+	int started; /* number of hosts started in this iteration of the event loop */
+	int active;  /* number of hosts being checked, not counting unresponsive hosts */
 	struct collect_job *jobs;
 	struct loop_timer *timer;
 	bool in_callback, cancelled, paused;
@@ -163,7 +163,7 @@ static void on_nothing_to_run(void *arg)
 
 /* ---- results ---- */
 
-/* A login without a usable shell usually prints why: quote its first line. */
+/* Quote the first line of output, where a login without a usable shell usually gives the reason. */
 static void explain_no_frame(struct err *e, const struct host *h, struct frame *f, int exit_status)
 {
 	const char *noise = frame_noise(f);
@@ -268,7 +268,7 @@ static bool switch_form(struct part *p, const struct transport_result *r)
 	return true;
 }
 
-/* If commands that the gate does not list can be sent as a script, select them and return true. */
+/* Select the commands that the gate does not list, to send as a script. False if not possible. */
 static bool select_unlisted(struct part *p)
 {
 	const struct host *h = p->job->result.host;
@@ -299,7 +299,7 @@ static bool select_unlisted(struct part *p)
 	return true;
 }
 
-/* Record whether the login has a shell, and its gate's checksums. Only output from before the first
+/* Record whether the login has a shell, and the gate's checksums. Only output from before the first
  * command is trusted, since any account on the host may influence the rest. */
 static void note_access(struct collect_access *out, const struct part *p)
 {
@@ -493,7 +493,7 @@ static void start_commands(struct collect_job *j)
 		start_part(&j->parts[PLACE_BASTION]);
 }
 
-/* Give the slot of an unresponsive host to the next, so that hosts that are down delay nobody. */
+/* Start another host in place of an unresponsive host, so that outages delay no other host. */
 static void on_slow(void *arg)
 {
 	struct collect_job *j = arg;

@@ -1,9 +1,9 @@
 /*
  * Run the commands of due checks on their hosts and collect the output as samples. Each host gets
  * one request; hosts run in parallel. If a host is cut off, the samples received so far are kept,
- * and the checks after the one at fault get a new request.  The read key names the commands to the
- * host's gate. Those that are not listed there yet, and need no privileges, are then sent with the
- * apply key. A host without a gate gets a script.
+ * and the checks after the check at fault get a new request. The read key names the commands to the
+ * host's gate. Commands that are not listed there yet, and need no privileges, are then sent with
+ * the apply key. A host without a gate gets a script.
  */
 #ifndef OPSDECK_SERVER_SWEEP_COLLECT_H
 #define OPSDECK_SERVER_SWEEP_COLLECT_H
@@ -25,17 +25,17 @@ struct collect;
 struct doc;
 struct loop;
 
-#define COLLECT_DEADLINES 4 /* all requests to a host may take this many times its deadline */
+#define COLLECT_DEADLINES 4 /* total time for a host's requests, in multiples of its deadline */
 
 struct collect_access {
-	bool has_shell;			    /* the server's read key can run any shell script */
+	bool has_shell;			    /* true if the server's read key gets a shell */
 	char sums[2 * GATE_SUM_DIGITS + 1]; /* checksums of the gate's files; empty if none */
 };
 
 struct collect_result {
 	const struct host *host;
-	bool asked;	/* false if only `from: bastion` checks were due: no login was tried */
-	bool reachable; /* the login worked and started the script */
+	bool asked;	/* true if a login was tried; false if all due checks run on the bastion */
+	bool reachable; /* true if the login worked and started the script */
 	struct collect_access access;
 	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
 	struct sample *samples; /* each command's output; set to NULL to take ownership */
@@ -45,9 +45,9 @@ struct collect_result {
 	int64_t connect_ms;
 };
 
-/* Called once for each item when its host is done; never from within collect_start. */
+/* Called once for each host when all commands have ended; never from within collect_start. */
 typedef void collect_host_fn(void *arg, struct collect_result *r);
-/* Called once after the last host. The struct collect is freed when this returns. */
+/* Called once after the last host. The struct collect is freed when the callback returns. */
 typedef void collect_done_fn(void *arg);
 
 /* A check's command in the form that is sent to the host. */
@@ -63,7 +63,7 @@ struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
 	struct transport *const *transports; /* the ways to reach hosts, by enum transport_type */
-	int parallel; /* hosts to check in parallel, not counting unresponsive ones */
+	int parallel; /* maximum hosts to check in parallel, not counting unresponsive hosts */
 	const struct batch_item *items; /* what to check; borrowed until the collection ends */
 	size_t item_count;
 	/* Remembers which hosts have no gate, to save a round trip. If NULL, no gate is used. */

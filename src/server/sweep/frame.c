@@ -12,11 +12,11 @@
 
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 4096
-#define MARK_MAX 96   /* longest separator between commands' outputs, without its random part */
+#define MARK_MAX 96   /* maximum bytes of a separator between outputs, without the random part */
 #define OVERHEAD 8192 /* bytes allowed for login output before the first command */
 #define PID_MAX 4194304
 #define UPTIME_MAX_DIGITS 12
-#define AGE_MAX_MS 600000 /* a command's output is dated back by at most this much */
+#define AGE_MAX_MS 600000 /* maximum time by which a command's output is backdated */
 
 /*
  * Markers that the script writes between the commands' output, on stdout and (without UPTIME) on
@@ -24,10 +24,9 @@
  *   "\nBOUNDARY s [UPTIME]\n"               the script started
  *   "\nBOUNDARY e INDEX STATUS [UPTIME]\n"  a command ended
  *   "\nBOUNDARY a INDEX - [UPTIME]\n"       a command was skipped
- *   "\nBOUNDARY h INDEX PID [UPTIME]\n"     it was skipped because an earlier run still hangs
- *   "\nBOUNDARY u INDEX - [UPTIME]\n"       it is not listed
- * The leading newline belongs to the marker, so output that does not end in a newline stays as it
- * is.
+ *   "\nBOUNDARY h INDEX PID [UPTIME]\n"     a command was skipped: an earlier run still hangs
+ *   "\nBOUNDARY u INDEX - [UPTIME]\n"       the gate does not list the command
+ * The leading newline belongs to the marker, so output without a final newline is preserved.
  */
 struct result {
 	char *check, *command, *item;
@@ -64,7 +63,7 @@ static const char prologue[] =
 #include "host/without_gate.sh.inc"
 	;
 
-/* Add a command to the request. Its standard input is escaped as one line, for printf's %b. */
+/* Add a command to the request. The command's stdin is escaped as one line, for printf's %b. */
 static void write_command(struct buf *out, const struct frame_command *c, enum frame_form form)
 {
 	CLEANUP(buf_finish) struct buf input = {0};
@@ -167,7 +166,7 @@ static void keep_output(struct frame *f, enum frame_stream s, const char *p, siz
 		buf_add(&f->results[st->at].out[s], p, n);
 }
 
-/* Parse "12345.67" into milliseconds; -1 if it is something else. */
+/* Parse an uptime such as "12345.67" into milliseconds; -1 if malformed. */
 static int64_t read_uptime(const char *p, const char *end)
 {
 	int64_t ms = 0;
@@ -188,7 +187,7 @@ static int64_t read_uptime(const char *p, const char *end)
 	return digits ? ms : -1;
 }
 
-/* Parse a decimal number up to `max` and skip one blank after it. */
+/* Parse a decimal number up to `max`, and skip one following blank. */
 static bool read_number(const char **p, const char *end, size_t max, size_t *out)
 {
 	const char *start = *p;
@@ -250,7 +249,7 @@ static bool mark_end(struct frame *f, struct stream *st, char type, const char *
 	return true;
 }
 
-/* Parse the rest of a marker line. Return false if it is not a marker but output. */
+/* Parse the rest of a separator between commands' outputs. Return false for ordinary output. */
 static bool read_mark(struct frame *f, struct stream *st, const char *p, const char *end)
 {
 	char type;
@@ -323,8 +322,8 @@ static void time_sample(struct sample *out, const struct frame *f, size_t i, int
 		out->duration_ms = r->uptime_ms - before;
 }
 
-/* timeout(1) exits with 124, or with 137 if it had to kill the command; that of BusyBox with 143. A
- * command may also exit like that by itself, so compare the duration too. */
+/* timeout(1) exits with 124, or with 137 if it had to kill the command; BusyBox's timeout exits
+ * with 143. A command may also exit like that by itself, so compare the duration too. */
 static bool timed_out(const struct result *r, const struct sample *s)
 {
 	if (!r->limit_ms ||

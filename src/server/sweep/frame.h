@@ -1,7 +1,7 @@
 /*
  * Packs many commands into one request for a host's gate, or into one shell script, and splits the
  * output into samples again. Markers with a random boundary separate the commands; output cannot
- * forge them, since no command learns the boundary.
+ * forge a marker, since no command learns the boundary.
  */
 #ifndef OPSDECK_SERVER_SWEEP_FRAME_H
 #define OPSDECK_SERVER_SWEEP_FRAME_H
@@ -15,16 +15,16 @@
 
 struct frame;
 
-#define FRAME_BOUNDARY 33		 /* 32 hex digits and a NUL: random_hex(b, 16) */
-#define FRAME_ERR_CAP ((size_t)16 << 10) /* bytes kept of one command's stderr */
+#define FRAME_BOUNDARY 33		 /* size of a random separator: 32 hex digits and a NUL */
+#define FRAME_ERR_CAP ((size_t)16 << 10) /* maximum bytes kept of one command's stderr */
 
 /* A command to run. The pointers need to stay valid only during frame_new. */
 struct frame_command {
-	const char *check, *command, *item; /* labels for the output; only the last may be NULL */
+	const char *check, *command, *item; /* labels for the output; only `item` may be NULL */
 	const char *entry;		    /* the command line, as made by gate_entry */
 	const char *input;		    /* the command's standard input, or NULL */
-	int64_t timeout_ms;		    /* must equal the time limit in the command line */
-	size_t cap;			    /* bytes kept of stdout */
+	int64_t timeout_ms;		    /* the time limit that is also in the command line */
+	size_t cap;			    /* maximum bytes kept of the command's stdout */
 };
 
 enum frame_form {
@@ -35,15 +35,15 @@ enum frame_form {
 
 enum frame_stream { FRAME_OUT, FRAME_ERR, FRAME_STREAM_COUNT };
 
-/* Build the request that runs the commands on a host; with none, it only tests the login. The sudo
- * mode matters only if the request is a shell script, not a call to the gate. */
+/* Build the request that runs the commands on a host; without commands, the request only tests the
+ * login. The sudo mode matters only if the request is a shell script, not a call to the gate. */
 struct frame *frame_new(const struct frame_command *commands, size_t n, enum frame_form form,
 	enum sudo_mode sudo, const char boundary[FRAME_BOUNDARY]);
 void frame_free(struct frame *f);
 
-/* Return the text to send to the host. The frame owns it. */
+/* Return the text to send to the host, borrowed from `f`. */
 const char *frame_text(const struct frame *f);
-/* Return how many bytes of stdout or stderr to keep, so that each command can use its limit. */
+/* Return how many bytes of stdout or stderr to keep: enough for every command's output limit. */
 size_t frame_stream_max(const struct frame *f, enum frame_stream s);
 
 /* Read the complete output of one stream. The streams may come in any order. */
@@ -54,8 +54,8 @@ bool frame_began(const struct frame *f);
 /* True if all commands have ended. */
 bool frame_complete(const struct frame *f);
 /*
- * The first output before the script started ("account not available"), stderr first. The frame
- * owns it. Control characters are not escaped.
+ * Return what the login printed before the script started ("account not available"), preferring
+ * stderr. The text is borrowed from `f`. Control characters are not escaped.
  */
 const char *frame_noise(struct frame *f);
 

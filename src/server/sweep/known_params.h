@@ -8,8 +8,8 @@ struct server_core;
 
 /*
  * Return the parameters for a host's checks as JSON, extended with what the server knows, such as
- * opsdeck's own logins and the secret and watched files. `release` may be NULL; struct batch_spec
- * describes it. The caller frees the result.
+ * opsdeck's own logins and the secret and watched files. `release` may be NULL; see struct
+ * batch_spec. The caller frees the result.
  */
 char *known_params(const struct server_core *core, const struct host *host, const char *release);
 /*

@@ -12,7 +12,7 @@
 
 #define CAUSE_MAX 300
 
-/* Convert a host's time to ms, but never beyond now: its clock may be ahead, or it may lie. */
+/* Convert a host's timestamp to ms, capped at now: the host may lie or have a fast clock. */
 static int64_t time_of(const struct doc *seconds, int64_t now_ms)
 {
 	double ms = doc_real(seconds) * 1000;

@@ -1,6 +1,6 @@
 /*
  * The built-in check `reachable`, which is judged from the connection itself. One failure makes a
- * host unreachable; server/notify/decide.h decides when that becomes a message.
+ * host unreachable; server/notify/decide.h decides when to send an alarm.
  */
 #ifndef OPSDECK_SERVER_SWEEP_REACHABLE_H
 #define OPSDECK_SERVER_SWEEP_REACHABLE_H
@@ -14,7 +14,7 @@ struct err;
 struct finding;
 struct host;
 
-/* Make a host's `reachable` finding; `error` is NULL if it answered. The caller finishes *f. */
+/* Make a host's `reachable` finding; `error` is NULL on success. The caller finishes *f. */
 void reachable_judge(struct finding *f, const struct host *host, const struct check *check,
 	const struct err *error, int64_t at_ms, int64_t connect_ms);
 /*

@@ -13,13 +13,13 @@
 
 #define AGAIN_SWEEPS 4
 #define OVERDUE_INTERVALS 3
-#define NEVER INT64_MAX /* the check does not apply to the host */
+#define NEVER INT64_MAX /* due time of a check that does not apply to the host */
 
 struct due {
 	const struct estate *in;
-	int64_t *at;	/* next run, indexed by host, then by check */
+	int64_t *at;	/* time of the next run, indexed by host, then by check */
 	int64_t *ended; /* end of the last run, indexed by host, then by check */
-	bool *settled;	/* per host and check: has it run since a commit last affected it? */
+	bool *settled;	/* per host and check, true if run since the last relevant commit */
 	bool *running;	/* for each host, whether its checks are running */
 };
 
@@ -53,7 +53,6 @@ static int64_t *of_host(const struct due *d, int64_t *table, const struct host *
 	return table + (size_t)(h - d->in->fleet->hosts) * d->in->catalogue->check_count;
 }
 
-/* Return the table's entry for a host and check, or NULL if the schedule has no such entry. */
 static int64_t *find_slot(const struct due *d, int64_t *table, const char *host, const char *check)
 {
 	const struct host *h = fleet_host(d->in->fleet, host);
@@ -114,7 +113,6 @@ void due_reference(struct due *d, const char *path)
 			due_now(d, host, all->checks[i].name);
 }
 
-/* The sum of the check's timeouts. */
 static int64_t total_timeout(const struct check *c)
 {
 	int64_t all = 0;

@@ -25,7 +25,7 @@
 #include "server/sweep/batch.h"
 #include "server/sweep/schedule.h"
 
-#define FIRST_MS 300	/* delay of the first sweep, so that an early request can join it */
+#define FIRST_MS 300	/* delay of the first sweep, so that an early request can share the sweep */
 #define PROGRESS_MS 250 /* minimum interval between two writes of the sweep's progress */
 #define PRUNE_MS 3600000
 
@@ -52,15 +52,15 @@ struct sweep {
 	struct waiters joined;	      /* requests that the running sweep will answer */
 	struct waiters queue;	      /* requests that wait for the next sweep */
 	int64_t pruned_ms;
-	int64_t next_ms;     /* monotonic time when the timer fires */
+	int64_t next_ms;     /* monotonic time when the sweep timer fires */
 	int64_t watching_ms; /* monotonic time when the schedule was made, or last paused */
 	void (*on_end)(struct server_core *core, bool current);
-	bool outdated; /* another commit was accepted since this run started */
-	bool loaded;   /* the workers have compiled all accepted checks */
-	bool lost;     /* some findings of this run could not be stored */
-	bool owed;     /* sweep once even if no client is connected */
-	bool regular;  /* the current sweep covers the whole fleet */
-	bool late;     /* a scheduled sweep waits for the current one to end, or for a client */
+	bool outdated; /* true if another commit was accepted since this sweep started */
+	bool loaded;   /* true if the workers have compiled all accepted checks */
+	bool lost;     /* true if some findings of this sweep could not be stored */
+	bool owed;     /* true if one sweep must run even if no client is connected */
+	bool regular;  /* true if the current sweep covers the whole fleet */
+	bool late;     /* true if a due sweep waits for the current sweep to end, or for a client */
 };
 
 static void start_sweep(struct sweep *s, bool regular);
@@ -366,7 +366,7 @@ static struct batch_spec plan_batch(struct sweep *s, const struct waiters *waite
 	return spec;
 }
 
-/* While a sweep waits for a few slow hosts, run the checks that become due on the others. */
+/* While a sweep waits for a few slow hosts, run the checks that become due on other hosts. */
 static void check_idle_hosts(struct sweep *s)
 {
 	struct batch_spec spec;

@@ -16,7 +16,7 @@
 #include "config/references.h"
 #include "config/gate/gate.h"
 
-#define KNOWN_MAX ((size_t)64 << 10) /* bytes of file hashes; they must fit on a command line */
+#define KNOWN_MAX ((size_t)64 << 10) /* maximum bytes of file hashes on a command line */
 
 /*
  * List the file contents that the server already knows, so that the host need not send them.

@@ -10,9 +10,9 @@
 #include "server/change/apply/internal.h"
 #include "server/change/apply/rollback_timer.h"
 
-#define REPORT_MS 15000 /* the runner waits up to ten seconds for new events */
+#define REPORT_MS 15000 /* timeout of a poll; the runner waits up to 10 s for new events */
 #define RETRY_MS 2000
-#define REFUSED_RETRY_MS 10000 /* many refused logins would get us banned */
+#define REFUSED_RETRY_MS 10000 /* pause after a refused login, to avoid being banned */
 #define REFUSALS_MAX 3
 #define REBOOT_MS 900000
 #define SELF_UNDO_MS 8000 /* time that a host needs to roll back after its timer expires */
@@ -98,7 +98,7 @@ static void fail_job(struct apply *a, enum apply_end end, const char *why)
 	end_job(a, end, xasprintf("%s: %s", current_job(a)->job.host, why));
 }
 
-/* Decide from the last event in its log whether a job that is no longer running has succeeded. */
+/* Decide whether an ended job has succeeded, from the last event in the job's log. */
 static void judge_job(struct apply *a, const char *last)
 {
 	struct progress *p = &a->progress[a->at];
@@ -140,8 +140,8 @@ static void send_later(struct apply *a, const char *request, int64_t pause_ms)
 }
 
 /*
- * Return the delay after a refused login or sudo. If the job caused the refusal, it lasts until the
- * rollback timer expires. Frequent attempts could get the server's address banned.
+ * Return the delay after a refused login or sudo. If the job caused the refusal, the refusal lasts
+ * until the rollback timer expires. Frequent attempts could get the server's address banned.
  */
 static int64_t refused_pause_ms(const struct apply *a)
 {
@@ -270,7 +270,7 @@ static void send_request(void *arg)
 
 /* ---- running all jobs of a phase ---- */
 
-/* Return the runner request that this phase sends for the current job, or NULL to skip the job. */
+/* Return the first request to send to the runner for the current job, or NULL to skip the job. */
 static const char *first_request(const struct apply *a)
 {
 	const struct progress *p = &a->progress[a->at];
@@ -335,7 +335,7 @@ static void next_job(void *arg)
 	}
 	why = TAKE(a->why);
 	a->on_end = NULL;
-	fn(a->spec.arg, a->end, why); /* the callback may free this state */
+	fn(a->spec.arg, a->end, why); /* the callback may free the struct apply */
 }
 
 void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_fn *fn)

@@ -31,11 +31,11 @@ struct apply_spec {
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
-	int first_index; /* step results are numbered from this value */
+	int first_index; /* the number to give to the first step result */
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
-void apply_free(struct apply *a); /* not allowed while jobs are being run or undone */
+void apply_free(struct apply *a); /* must not be called while jobs run or are being undone */
 /* After a restart, mark all jobs up to this wave of hosts as started, so that none runs twice. */
 void apply_assume_started(struct apply *a, size_t wave);
 /*

@@ -22,11 +22,11 @@ long long events_seen(const struct apply *a)
 	return count ? strtoll(count, NULL, 10) : 0;
 }
 
-/* What the log of a job says about a step: "NAME STEP STATUS MILLISECONDS". */
+/* The types of step events in a job's log. An event reads "NAME STEP STATUS MILLISECONDS". */
 static const struct event_type {
 	const char *name, *phase;
 	const char *prefix;  /* text to put before the step's title */
-	bool quiet;	     /* hide the event if it succeeded without output */
+	bool quiet;	     /* true if a successful event without output is hidden */
 	const char *skipped; /* why the step did not run; or NULL */
 } event_types[] = {
 	{"compare", "compare", "", true, NULL},
@@ -212,7 +212,7 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Cut the "result" line from the output of a file, path or package step, and save it separately. */
+/* Move the "result" line of a file, path or package step from the output into spec.results. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);

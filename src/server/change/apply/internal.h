@@ -5,26 +5,26 @@
 #include "server/change/apply/apply.h"
 
 struct progress {
-	bool started;	  /* the job may have reached its host */
-	bool undone;	  /* the runner has tried to undo the job */
-	char *failure;	  /* the first step that failed, in words; or NULL */
-	bool outdated;	  /* the job failed because the host changed after the review */
+	bool started;	  /* true if the job may have reached its host */
+	bool undone;	  /* true if the runner has tried to undo the job */
+	char *failure;	  /* description of the first step that failed; or NULL */
+	bool outdated;	  /* true if the job failed because the host changed after the review */
 	char *not_undone; /* why the rollback failed; or NULL */
 	struct lease *lease;
 };
 
 struct apply {
 	struct apply_spec spec;
-	struct progress *progress; /* the progress of each job in spec.jobs */
+	struct progress *progress;
 	char *stopped;
 	int next_index;
-	struct step_run running; /* a step that has begun; its title is NULL if there is none */
+	struct step_run running; /* the running step; the title is NULL if no step runs */
 
 	/* State of the running phase (start, keep, undo or revoke): */
 	enum apply_phase phase;
 	size_t wave;
-	apply_end_fn *on_end; /* called when the running phase of a change ends; else NULL */
-	size_t visited;	      /* jobs handled so far in the current phase of the change */
+	apply_end_fn *on_end; /* callback for the end of a change's phase; NULL between phases */
+	size_t visited;	      /* number of jobs handled in the change's current phase */
 	enum apply_end end;
 	char *why;
 
@@ -34,8 +34,8 @@ struct apply {
 	struct transport_run *run;
 	struct loop_timer *timer;
 	int64_t began_ms, answered_ms; /* monotonic times of the first request and last answer */
-	int failures, refusals;	       /* failed and refused requests since the last answer */
-	bool warned;		       /* the host has been reported as unreachable */
+	int failures, refusals;	       /* counts of failed and refused requests in a row */
+	bool warned;		       /* true if the host has been reported as unreachable */
 };
 
 static inline const struct planned_job *current_job(const struct apply *a)

@@ -80,7 +80,7 @@ struct maker {
 	size_t first; /* index of the first job of the current wave */
 };
 
-/* True if the plan runs a command on the host. Any command might reboot it. */
+/* True if the plan runs a command on the host. Any command might reboot the host. */
 static bool runs_command(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->step_count; i++)
@@ -141,7 +141,7 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 	return out;
 }
 
-/* True if an earlier job changes the same object, so that its reviewed state no longer applies. */
+/* True if an earlier job changes the step's file or unit, making the reviewed state obsolete. */
 static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
 {
 	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
@@ -188,9 +188,9 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 }
 
 /*
- * Add the jobs of a wave. A rollback step is appended to the job of the step that it undoes. Plans
- * from earlier versions may have rollback steps that name no step. Those go into the host's first
- * job, or a job before all others, so that jobs running during an upgrade keep their names.
+ * Add the jobs of a wave. A rollback step is appended to the job of the step to be undone. Plans
+ * from earlier versions may have rollback steps that name no step. Such steps go into the host's
+ * first job, or a job before all others, so that jobs running during an upgrade keep their names.
  */
 static void add_wave(const struct maker *m, const struct plan_part *part)
 {

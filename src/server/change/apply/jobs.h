@@ -8,7 +8,7 @@
 
 enum permit {
 	PERMIT_NONE,	 /* the host's boundary allows the step */
-	PERMIT_SERVER,	 /* the server leaves the permit, since the job runs under its account */
+	PERMIT_SERVER,	 /* the job runs under the server's account, so the server permits it */
 	PERMIT_APPROVER, /* the approver's own login must leave a permit on the host */
 };
 
@@ -19,15 +19,15 @@ int64_t confirm_seconds(const struct host *h);
 /* True if the host's timer can roll this step back. All jobs on that host then get a timer. */
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);
 /*
- * True if the change must be confirmed by a new login of the approver: they grant a permit on this
- * host, and a step there can lock people out. `targets` has one entry for each step.
+ * True if the change must be confirmed by a new login of the approver: the approver grants a permit
+ * on this host, and a step there can lock people out. `targets` has one entry for each step.
  */
 bool proposal_needs_own_login(
 	const struct proposal *p, const struct host *h, const struct target *targets);
 
 /*
- * Derive the salt for the hashes of this host's file contents. It is not stored, so readers of the
- * store cannot test guesses of a secret.
+ * Derive the salt for the hashes of this host's file contents. The salt is not stored, so readers
+ * of the store cannot test guesses of a secret.
  */
 void text_salt(char out[SHA256_HEX], const struct apply_env *env, const char *host);
 
@@ -37,10 +37,10 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
-	bool access; /* a step of the job could break logins to the host */
+	bool access; /* true if a step of the job could break logins to the host */
 };
 
-/* The jobs of a plan, in the order in which they start. */
+/* The jobs of a plan, in starting order. */
 struct job_list {
 	struct planned_job *v;
 	size_t n, cap;

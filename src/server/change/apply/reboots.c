@@ -7,7 +7,7 @@
 
 #include "base/file.h"
 
-/* True if the command reboots its own host within ten minutes. */
+/* True if the command reboots the host on which it runs within ten minutes. */
 static bool is_reboot(const struct strs *argv)
 {
 	const char *program = path_base(argv->v[0]), *first = "", *last = "";

@@ -6,7 +6,7 @@
 
 #include "model/proposal/proposal.h"
 
-/* True if this host has a reboot step, or a command that is known to reboot it. */
+/* True if the plan reboots this host, by a reboot step or by a well-known command. */
 bool proposal_reboots(const struct proposal *p, const char *host);
 /* Like proposal_reboots, but ignore steps that reboot the host only if needed. */
 bool proposal_must_reboot(const struct proposal *p, const char *host);

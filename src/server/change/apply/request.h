@@ -1,4 +1,4 @@
-/* Send one request to a host's runner, and check the start of its answer. */
+/* Send one request to a host's runner, and validate the beginning of the runner's answer. */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
 #define OPSDECK_SERVER_CHANGE_APPLY_REQUEST_H
 
@@ -24,7 +24,7 @@ struct apply_env {
 	const struct proposal *plan;
 	const struct strmap *secrets; /* values of the secrets that steps need; may be NULL */
 	struct redact redact;	      /* hides secrets in all output of the hosts */
-	bool for_operator;	      /* an operator has asked or approved; see file_find_secrets */
+	bool for_operator;	      /* true on an operator's behalf; see file_find_secrets */
 };
 
 struct runner_request {
@@ -40,9 +40,9 @@ struct runner_request {
 struct transport_run *runner_send(const struct apply_env *env, const struct runner_request *r,
 	transport_done_fn *fn, void *arg);
 /*
- * Append the lines that the runner printed; also those before a failure. ERR_INPUT if the runner
- * refused the request, and ERR_MISSING if it was not run at all. With any other code, it is not
- * known what it did. The message is redacted.
+ * Append the lines that the runner printed, even after a failure. ERR_INPUT if the runner refused
+ * the request, and ERR_MISSING if the runner never started. After any other error, the effect on
+ * the host is unknown. The error message is redacted.
  */
 int runner_answer(struct strs *lines, const struct host *h, const struct transport_result *r,
 	struct err *e) WARN_UNUSED;

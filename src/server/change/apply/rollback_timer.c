@@ -13,7 +13,7 @@ struct lease {
 	const struct host *host;
 	struct loop_timer *timer;
 	struct transport_run *run;
-	bool lost; /* the last renewal of the rollback timer did not reach the host */
+	bool lost; /* true if the last renewal of the rollback timer did not reach the host */
 };
 
 static void on_renewed(void *arg, struct transport_result *r)

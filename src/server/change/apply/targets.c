@@ -18,11 +18,11 @@
 #include "config/runner/boundary.h"
 #include "config/runner/runner.h"
 
-#define PREVIEW_MS 120000 /* generous, because apt can be slow */
+#define PREVIEW_MS 120000 /* timeout for previewing steps; long, because apt can be slow */
 #define CONTENT_MAX ((size_t)1 << 20)
-#define TEXT_MAX ((size_t)100 << 10) /* bytes of a host's preview of one step */
+#define TEXT_MAX ((size_t)100 << 10) /* maximum bytes of a host's preview of one step */
 
-/* Whether the reference of a file allows its text to be shown; UNDECIDED without a reference. */
+/* Whether a file's reference allows showing the file's text; UNDECIDED without a reference. */
 enum privacy { UNDECIDED, RELEASED, PRIVATE };
 
 /* All hosts are queried in parallel. If several fail, the earliest step's error is reported. */
@@ -42,8 +42,8 @@ struct preview {
 	const struct host *host;
 	size_t step; /* index of the step whose lines are being parsed */
 	bool in_step;
-	size_t next_key; /* enforces the order of the keys in the runner's answer */
-	bool is_public;	 /* the host's answer marks the file as public */
+	size_t next_key; /* index of the next key allowed in the runner's answer */
+	bool is_public;	 /* true if the host's answer marks the file as public */
 };
 
 void targets_free(struct target *t, size_t n)
@@ -119,8 +119,8 @@ static int take_state(struct target *t, struct buf *text, struct err *e)
 	return 0;
 }
 
-/* True if the inverse step acts on the same object as `s`. A package step is exempt, because its
- * revert also covers the other packages that apt has added or removed. */
+/* True if the step that reverts `s` acts on the same object as `s`. Package steps are exempt,
+ * because a revert also covers the other packages that apt has added or removed. */
 static bool reverts_own_object(const struct step *s, const char *inverse)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -216,8 +216,9 @@ static char *removed_lines(const struct review *v, const char *old)
 }
 
 /*
- * Record which lines of a file change, so that the review may hide the others. Skip this if the
- * host could not verify it: when redaction alters the lines, or an earlier step writes the file.
+ * Record which lines of a file change, so that the review may hide the rest. Skip this if the host
+ * could not verify those lines: when redaction alters the lines, or an earlier step writes the
+ * file.
  */
 static void bind_changed(
 	const struct preview *l, struct target *t, const struct step *s, const struct buf *text)
@@ -376,7 +377,7 @@ static bool is_needed(const struct proposal *p, const struct step *s, const stru
 
 /* True if the plan has the reload or command that makes step `s` take effect. `need` holds the
  * words of the host's requirement: "needs[-if-started] VERB,... UNIT...", or just "needs" for a
- * command. The reload must follow the step in the same job, or a rollback would not repeat it. */
+ * command. The reload must follow the step in the same job, or a rollback would skip the reload. */
 static bool is_met(const struct proposal *p, const struct step *s, const struct strs *need)
 {
 	bool keeps_order = waves_keep_order(p);
@@ -459,7 +460,7 @@ static enum privacy privacy_of(const struct apply_env *env, const struct step *s
 	return redact_is_whole(f->data, f->len) ? PRIVATE : RELEASED;
 }
 
-/* Query one host about all its steps. `first` is the index of the host's first step. */
+/* Ask a host to preview all steps planned there. `first` is the index of the first such step. */
 static int query_host(struct targets_read *r, size_t first, struct err *e)
 {
 	const struct proposal *p = r->env.plan;

@@ -8,8 +8,8 @@ struct doc;
 
 /*
  * Called once, from the event loop, with the current state of each step's file or unit. The callee
- * frees that with targets_free. It is NULL on error: ERR_CONFLICT if a host's runner refuses a
- * step, or the runner's files differ from those in the ops repo.
+ * frees `targets` with targets_free. `targets` is NULL on error: ERR_CONFLICT if a host's runner
+ * refuses a step, or the runner's files differ from those in the ops repo.
  */
 typedef void targets_done_fn(void *arg, struct target *targets, const struct err *e);
 void targets_read_start(const struct apply_env *env, targets_done_fn *fn, void *arg);

@@ -10,7 +10,7 @@
 #include "config/proposal/proposal.h"
 #include "model/fleet/check.h"
 
-/* What the plan does on a host, without the contents of files. The caller frees the result. */
+/* Describe what the plan does on a host, omitting the contents of files. Caller frees. */
 static char *outline_steps(const struct proposal *p, const char *host)
 {
 	struct buf b = {.max = (size_t)-1};
@@ -190,7 +190,7 @@ bool waves_passed(enum proposal_state state)
 	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
 }
 
-/* True if the host has a step result with the given phase or, if that is NULL, the given state. */
+/* True if the host has a step result with this phase or, if `phase` is NULL, this state. */
 static bool has_step(
 	const struct outcome *o, const char *host, const char *phase, const char *state)
 {

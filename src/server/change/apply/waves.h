@@ -14,9 +14,9 @@
 
 struct catalogue;
 
-/* Add the waves of a plan to `out`, in the order in which the steps name the
- * hosts. A host that has a quorum check or is rebooted is a wave by itself. A plan that goes back
- * and forth between hosts with different steps depends on its order, and is a single wave. */
+/* Add the waves of a plan to `out`, in the order in which the steps name the hosts. A host that has
+ * a quorum check or is rebooted is a wave by itself. A plan that goes back and forth between hosts
+ * with different steps is a single wave, to preserve the order of the steps. */
 void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
 	const struct catalogue *c);
 
@@ -29,10 +29,10 @@ size_t waves_find(const struct waves *waves, const char *host);
 /* Describe the waves, as in "web1, then web2 web3". The caller frees the result. */
 char *waves_text(const struct waves *waves);
 
-/* A part of a plan, as a plan of its own. It borrows from the whole plan and its targets. */
+/* Some steps of a plan, in the form of a complete plan. The members borrow from the original. */
 struct plan_part {
 	struct proposal plan;
-	struct target *targets; /* the reviewed state of each step's object */
+	struct target *targets; /* the reviewed state of each step's file or unit */
 };
 
 /* Extract the part of a plan for waves `from` to `to` - 1. The last wave includes the edits of the

@@ -67,7 +67,7 @@ static char *permits_text(const struct verdict *v, const char *approver)
 	return all.n ? strs_join(&all, ", ") : NULL;
 }
 
-/* Validate an approval without contacting the hosts; change_run_start checks those later. */
+/* Validate an approval without contacting the hosts; change_run_start checks the hosts later. */
 static int check_approval(struct server_core *core, const struct decision *a,
 	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
 {
@@ -115,7 +115,8 @@ static char *visible_characters(const char *text)
 
 /*
  * Return the authors of the approval's reason: "PROPOSER", "PROPOSER, APPROVER" if the approver
- * edited it, or NULL if the approver wrote it alone. The caller frees the result.
+ * edited the proposer's text, or NULL if the approver is the only author. The caller frees the
+ * result.
  */
 static char *written_by(const struct decision *a, const struct change *c, const struct req *r)
 {

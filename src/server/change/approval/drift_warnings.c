@@ -13,7 +13,7 @@
 #include "config/references.h"
 #include "model/fleet/check.h"
 
-#define QUOTED_MAX 6 /* lines of a diff that a warning quotes */
+#define QUOTED_MAX 6 /* maximum number of diff lines that a warning quotes */
 
 static void quote_diff(struct buf *out, const struct diff *d)
 {
@@ -115,7 +115,7 @@ static void warn_of_file(struct strs *warnings, const struct server_core *core,
 			s->host, s->object, what.data);
 }
 
-/* Warn if the step makes a private file public by writing its text to refs/HOST/CHECK/PATH. */
+/* Warn if the step makes a private file public by writing the text to refs/HOST/CHECK/PATH. */
 static void warn_of_release(
 	struct strs *warnings, const struct server_core *core, const struct step *s)
 {
@@ -143,7 +143,7 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 	}
 }
 
-/* Quote the diff in the failure message, because the rollback removes it from the host. */
+/* Quote a finding's diff for a failure message, because the rollback will erase the evidence. */
 char *drift_explain(const struct finding *f, const struct check *check)
 {
 	CLEANUP(diff_freep) struct diff *diff = diff_from_json(f->diff);

@@ -29,7 +29,7 @@ static void add_machine(struct doc *route, const struct known_hosts *known, cons
 	doc_push(route, d);
 }
 
-/* Return the SSH route: the jump hosts, then the host itself. It is empty for the local host. */
+/* Return the SSH route: the jump hosts, then the host itself. The local host's route is empty. */
 static struct doc *route_to(
 	const struct host *h, const struct fleet *f, const struct known_hosts *known)
 {

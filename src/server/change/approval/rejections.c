@@ -42,7 +42,7 @@ static char *hash_steps(const struct proposal *p)
 	return xstrdup(hash);
 }
 
-/* Add the text up to the first of the characters `stop`, unless the list has it. */
+/* Add the part of `text` before any character of `stop` to the list, avoiding duplicates. */
 static void add_once(struct strs *list, const char *text, const char *stop)
 {
 	CLEANUP_FREE char *part = xstrndup(text, strcspn(text, stop));
@@ -50,7 +50,7 @@ static void add_once(struct strs *list, const char *text, const char *stop)
 	strs_add_once(list, part);
 }
 
-/* The hosts of the plan, and those whose references it changes. */
+/* List the hosts that the plan changes, and the hosts whose references the plan changes. */
 static void add_hosts(struct strs *hosts, const struct proposal *p)
 {
 	strs_copy(hosts, &p->hosts);
@@ -94,7 +94,6 @@ int rejections_topic(
 	return 0;
 }
 
-/* Append a rejection as a sentence. */
 static void add_rejection(struct strs *lines, const struct proposal_row *row)
 {
 	char when[TIME_RFC3339];
@@ -122,7 +121,7 @@ static int read_rejections(
 	return 0;
 }
 
-/* Refuse to repeat a rejected proposal, unless its `what_changed` field has a new explanation. */
+/* Refuse a repeat of a rejected proposal, unless the field `what_changed` has a new explanation. */
 static int check_rejections(
 	struct server_core *core, const char *changed, const struct topic *t, struct err *e)
 {

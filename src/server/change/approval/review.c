@@ -66,7 +66,7 @@ int change_verdict(
 
 /* ---- the review ---- */
 
-/* For each step, append the current text of the ops repo file that it writes, or "". */
+/* For each step, append the current text of the ops repo file that the step writes, or "". */
 static int read_references(
 	struct strs *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -85,7 +85,7 @@ static int read_references(
 	return 0;
 }
 
-/* Refuse to restore from a reference that has changed since: the old text would overwrite it. */
+/* Refuse a restore whose reference changed after it was proposed: the newer text would be lost. */
 static int check_restores(struct server_core *core, const struct proposal *p, struct err *e)
 {
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
@@ -125,7 +125,7 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
-/* Build a proposal's review, its hash, the verdict, and the state that an approval depends on. */
+/* Build a proposal's review, review hash and verdict, and the state that an approval depends on. */
 static int make_review(
 	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
 {
@@ -177,7 +177,7 @@ static int make_review(
 
 /* ---- a review: read the hosts, then make the review ---- */
 
-/* A review in progress. It must not mark the server as busy, or a proposer could block it. */
+/* A review in progress. Reviews never mark the server as busy, which a proposer could abuse. */
 struct review_run {
 	struct server_core *core;
 	const struct estate *estate; /* the configuration when the review started */
@@ -186,12 +186,12 @@ struct review_run {
 	reviewed_fn *fn;
 	void *arg;
 	bool by_operator;
-	bool trial;	  /* the change is not in the store */
+	bool trial;	  /* true if the change is not in the store */
 	struct err early; /* an error while starting, which the event loop reports later */
 };
 
 /*
- * Reload the row, because other requests may have changed it while the hosts were read. Return
+ * Reload the proposal, which other requests may have changed while the hosts were read. Return
  * false if this is an automatic review and another review has finished first.
  */
 static bool reload_row(struct review_run *v)
@@ -226,7 +226,7 @@ static void store_error(struct review_run *v, const struct err *e)
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, failed.msg);
 }
 
-/* Refusals are normally audited with their request, but an automatic review has none. */
+/* Audit a refusal during an automatic review, where there is no client request to be audited. */
 static void audit_refusal(const struct review_run *v, const struct err *why)
 {
 	const struct proposal_row *row = &v->c.row;
@@ -402,7 +402,7 @@ void change_try(struct change *c, struct req *r)
 	read_hosts(v);
 }
 
-/* Review a proposal, reading its hosts again. Request: {id}. Response: the review and its hash. */
+/* Review a proposal, reading the hosts again. Request: {id}. Response: the review and its hash. */
 int handle_review(struct req *r, struct err *e)
 {
 	const char *id = req_str(r, "id", e);

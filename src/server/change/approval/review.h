@@ -1,6 +1,6 @@
 /*
- * What an operator sees before approving a proposal, and what the policy says about it. A review
- * reads the hosts, and stores the text and the binding that an approval must match. Read
+ * What an operator sees before approving a proposal, including the policy's verdict. A review reads
+ * the hosts, and stores the text and the hosts' state that an approval must match. Read
  * rejections.h next, for what earlier rejections mean.
  */
 #ifndef OPSDECK_SERVER_CHANGE_APPROVAL_REVIEW_H
@@ -11,7 +11,7 @@
 /* ---- drift_warnings.c ---- */
 
 /*
- * Add a warning for each file whose drift the change would copy into its reference, and for each
+ * Add a warning for each file whose drift the change would copy into the reference, and for each
  * private file whose text a reference step would make public.
  */
 void drift_warn(struct strs *warnings, const struct server_core *core, const struct proposal *p,
@@ -22,8 +22,8 @@ char *drift_explain(const struct finding *f, const struct check *check);
 /* ---- review.c ---- */
 
 /*
- * Judge the plan by the policy and boundaries of the accepted commit. The caller finishes
- * *out. A failure may leave it untouched or filled, so begin with {0}.
+ * Judge the plan by the policy and boundaries of the accepted commit. The caller finishes *out. A
+ * failure may leave *out untouched or filled, so begin with {0}.
  */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
 	struct err *e) WARN_UNUSED;
@@ -44,13 +44,13 @@ void change_review_start(
 /* ---- permits.c ---- */
 
 /*
- * Return the response that asks the approver to leave permits on the hosts with their own login, or
- * NULL if none are needed. The caller frees the result.
+ * Return the response that asks the approver to log in to the hosts and leave permits there, or
+ * NULL if no permits are needed. The caller frees the result.
  */
 struct doc *change_ask_permits(struct server_core *core, const struct change *c);
 /*
  * Copy the secret values that the plan needs from the request's `secrets`. If some are missing,
- * return the answer that asks for them, which the caller frees; otherwise NULL.
+ * return the answer that asks for the missing values, which the caller frees; otherwise NULL.
  */
 struct doc *change_ask_secrets(struct change *c, const struct req *r);
 
@@ -61,11 +61,11 @@ char *change_new_nonce(void);
 
 /* Validate an operator's approval and attach it to the change, in memory only. An overdue proposal
  * is stored as expired. ERR_CONFLICT if the approval does not match the review, ERR_REFUSED if the
- * policy does not allow it. */
+ * policy does not allow the approval. */
 int change_take_approval(struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
 
 /*
- * Store a change's approval, with its audit row and its entry in the history of the auto rules. The
+ * Store a change's approval, with an audit row and an entry in the history of the auto rules. The
  * request `r` is NULL for an automatic approval. The change becomes approved unless it needs a
  * second person. On failure nothing is stored, but the change is still modified in memory.
  */

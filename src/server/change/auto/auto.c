@@ -20,7 +20,7 @@
 #include "server/repo/accepted.h"
 #include "server/repo/remote.h"
 
-#define PLANS_MAX 50 /* limit per auto rule and sweep, since making plans blocks the server */
+#define PLANS_MAX 50 /* maximum plans per auto rule and sweep; planning blocks the server */
 
 static const char holds_secret[] = "the file now holds a secret, which only a person may take out";
 
@@ -191,7 +191,7 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 
 /* ---- approving the proposal ---- */
 
-/* An automatic change between its proposal and its approval. It keeps the server from exiting. */
+/* An automatic change that is proposed but not yet approved. The server does not exit meanwhile. */
 struct attempt {
 	struct server_core *core;
 	char *id, *rule_name;
@@ -328,7 +328,7 @@ static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 	for (size_t i = 0; rc == 0 && i < fleet->host_count && plans < PLANS_MAX; i++) {
 		const struct auto_job j = {a, k, &fleet->hosts[i]};
 		CLEANUP(proposal_finish) struct proposal p = {0};
-		struct err why; /* this error is ignored; `opsdeck policy explain` shows it */
+		struct err why; /* an ignored error; `opsdeck policy explain` shows the same */
 
 		if (changes_of(a->core)->attempting)
 			break;

@@ -1,9 +1,9 @@
 /*
  * Automatic changes. An auto rule restores one file to its reference, or restarts one unit, on the
- * hosts of one group. An operator starts it by approving a proposal with the word "auto".  The
+ * hosts of one group. An operator starts a rule by approving a proposal with the word "auto". The
  * policy approves only proposals that the server wrote itself, so no text of an agent or a host
- * gets into a plan. It needs both a rule in policy.yml and a grant (the stored approval of the
- * rule): the server can end the grant, and a lost store allows nothing.  Read
+ * gets into a plan. An automatic change needs both a rule in policy.yml and a grant (the stored
+ * approval of the rule): the server can end the grant, and a lost store allows nothing. Read
  * server/change/auto_rule/auto_rule.h next (what can be automatic), then auto.c.
  */
 #ifndef OPSDECK_SERVER_CHANGE_AUTO_AUTO_H

@@ -1,8 +1,8 @@
 /*
  * src/server/change/auto_rule/ decides what an auto rule may cover, and what stops the rule;
- * server/change/auto/auto.h acts on it. An object is an absolute path or the name of a unit. Read
- * object.c next, then history.c and stop.c. For src/server/change/ only.  The functions fail only
- * if the store does, or if they load the rules while no fleet is in force.
+ * server/change/auto/auto.h acts on these decisions. An object is an absolute path or the name of a
+ * unit. Read object.c next, then history.c and stop.c. For src/server/change/ only. The functions
+ * fail only on a store error, or if the rules are loaded before any fleet.yml is accepted.
  */
 #ifndef OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
 #define OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
@@ -18,21 +18,21 @@
 /* Return the check that watches this file or unit on the host, or NULL. */
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object);
-/* Return why no auto rule may fix this file or unit on the host, or NULL if one may. */
+/* Return why no auto rule may fix this file or unit on the host, or NULL if a rule may. */
 const char *auto_unfit(const struct server_core *core, const struct host *h, const char *object);
 
 enum fault {
 	FAULT_NONE,
 	FAULT_ALONE,
 	FAULT_AMONG_OTHERS, /* the check would still fail after this file or unit is fixed */
-	FAULT_WITH_SECRET   /* the present content would not be kept for a rollback */
+	FAULT_WITH_SECRET   /* the file's present content would not be kept for a rollback */
 };
 /* Look up in the stored finding whether the file or unit is faulty. */
 enum fault auto_fault(struct server_core *core, const struct host *h, const char *object);
 
 /*
  * Return the concatenated hashes of the object's reference, check, runbook and boundary. An auto
- * rule stops when they change. The string is valid until another commit is accepted.
+ * rule stops when any hash changes. The string is valid until another commit is accepted.
  */
 #define BASIS_PARTS 4
 #define BASIS_DIGITS 32
@@ -41,13 +41,13 @@ const char *auto_basis(struct server_core *core, const struct host *h, const cha
 /* ---- history.c ---- */
 
 struct auto_rule {
-	char *name; /* FILE_OR_UNIT@GROUP or FILE_OR_UNIT@host:HOST */
+	char *name; /* the rule's name: FILE_OR_UNIT@GROUP or FILE_OR_UNIT@host:HOST */
 	const char *object, *group, *host;
 	const struct policy_rule *in_policy; /* the rule in policy.yml; NULL if only proposed */
 	struct auto_grant *grant;	     /* the rule's latest committed approval; or NULL */
 };
 
-/* A snapshot of all auto rules. It points into core->estate, so do not keep it across callbacks. */
+/* A snapshot of all auto rules. Not valid across callbacks: members point into core->estate. */
 struct autonomy {
 	struct server_core *core;
 	int64_t now_ms;
@@ -62,13 +62,13 @@ struct autonomy {
 int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) WARN_UNUSED;
 void autonomy_finish(struct autonomy *a);
 struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name);
-/* Return the auto rule named OBJECT@GROUP or OBJECT@[host:]HOST, adding it to *a if policy.yml
- * lacks it. Call this only once for each *a. NULL with ERR_MISSING for an unknown group or host. */
+/* Return the auto rule named OBJECT@GROUP or OBJECT@[host:]HOST, adding to *a a rule that is not in
+ * policy.yml. Call only once for each *a. NULL with ERR_MISSING for an unknown group or host. */
 struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e);
 bool auto_rule_has(const struct auto_rule *k, const struct host *h);
 bool auto_rule_has_case(
 	const struct autonomy *a, const struct auto_rule *k, const struct auto_case *c);
-/* Hash what the auto rule's approval depends on, across all its hosts. Caller frees. */
+/* Hash what the auto rule's approval depends on, across all the rule's hosts. Caller frees. */
 char *auto_rule_basis(const struct autonomy *a, const struct auto_rule *k);
 /* Return the finding of the check that watches this file or unit, or NULL. */
 const struct finding *auto_finding(
@@ -104,7 +104,7 @@ int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- server/change/auto/auto.c ---- */
 
-/* Append one line for each automatic rule: why it does not act on the host. */
+/* Append one line for each auto rule, saying why the rule does not act on the host. */
 int auto_explain(
 	struct strs *out, struct server_core *core, const char *host, struct err *e) WARN_UNUSED;
 

@@ -1,4 +1,4 @@
-/* Load the auto rules, and store the decisions that count against their budgets or stop them. */
+/* Load the auto rules, and store the decisions that use up a rule's budget or stop a rule. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -34,7 +34,6 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 	return rc;
 }
 
-/* True if all steps of the proposal act on the same file or unit. */
 static bool has_one_object(const struct proposal *p)
 {
 	for (size_t i = 1; i < p->step_count; i++)
@@ -76,7 +75,7 @@ int auto_note_approval(struct server_core *core, const struct change *c, struct 
 int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 {
 	CLEANUP(change_finish) struct change c = {0};
-	struct err damaged; /* never read: a damaged proposal can still be rejected */
+	struct err damaged; /* an ignored error, so that a damaged proposal can be rejected */
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
@@ -138,7 +137,7 @@ static void find_rules(struct autonomy *a)
 struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e)
 {
 	const struct fleet *fleet = a->core->estate->fleet;
-	const char *at = strrchr(name, '@'); /* the name of a unit can have an @ too */
+	const char *at = strrchr(name, '@'); /* use the last @: a unit's name may have an @ */
 	struct auto_rule k = {0};
 	const char *target = "";
 

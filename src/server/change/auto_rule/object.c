@@ -1,4 +1,4 @@
-/* Decide which files and units an auto rule may fix, and hash what its approval depends on. */
+/* Decide which files and units an auto rule may fix, and hash what a rule's approval depends on. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -59,7 +59,7 @@ static struct manifest_entry attributes_of(const struct server_core *core, const
 	return out;
 }
 
-/* True if `word`, taken from a configuration file, could refer to `path` or one of its parents. */
+/* True if `word`, taken from a configuration file, could refer to `path` or a parent directory. */
 static bool may_mean(char *word, const char *path)
 {
 	char *token = strchr(word, '%');

@@ -1,6 +1,6 @@
 /*
  * When an auto rule may start, and when it stops. A stopped rule needs a new approval. The
- * functions that detect a stop return its reason on the heap, or NULL.
+ * functions that detect a stop return the reason as an allocated string, or NULL.
  */
 #include "config.h"
 
@@ -77,7 +77,7 @@ static bool fault_has_returned(const struct autonomy *a, const struct auto_case 
 	const struct host *h = fleet_host(a->core->estate->fleet, c->host);
 	const struct finding *f;
 
-	/* Ignore a sweep that began before the change ended: it may have seen the old state. */
+	/* Ignore a sweep that began before the change ended, and so may show the old state. */
 	if (c->state != PROPOSAL_COMMITTED || swept < c->moved_ms ||
 		swept - c->moved_ms >= AUTO_DAY_MS)
 		return false;
@@ -98,7 +98,7 @@ static bool has_failed(const struct auto_case *c)
 	       s == PROPOSAL_REJECTED;
 }
 
-/* What went wrong with a change, or NULL. */
+/* Describe what went wrong with an automatic change, or return NULL. */
 static const char *trouble_of(const struct autonomy *a, const struct auto_case *c)
 {
 	if (c->type == CASE_REJECTED)
@@ -146,7 +146,7 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 	return estate_stop(a);
 }
 
-/* Return a reason if the auto rule has used up its changes on `host` (NULL: on all hosts). */
+/* Return a reason to stop if the auto rule's budget for `host` (NULL: all hosts) is used up. */
 static char *budget_stop(const struct autonomy *a, const struct auto_rule *k,
 	const struct budget *b, const char *host)
 {

@@ -9,7 +9,7 @@
 
 #define HELD_MAX ((size_t)1 << 20)
 
-/* The file name begins with the plan's hash, so that it is deleted with the plan. Caller frees. */
+/* Return the output file's path, named after the plan so as to be deleted with it. Caller frees. */
 static char *path_of(const struct server_core *core, const struct snap_proposal *p)
 {
 	return xasprintf("%s/%s.%s.output", core->paths.plans, p->plan, p->id);

@@ -1,7 +1,7 @@
 /*
- * The output of a change's commands can hold any secret, so it stays out of the store and git. The
- * server keeps it in a file beside the plan. Operators fetch it from there, and can release it to
- * the agent by answering a question.
+ * The output of a change's commands can hold any secret, and so is kept out of the store and git,
+ * in a file beside the plan. Operators can fetch the output, and can release it when the agent
+ * asks.
  */
 #ifndef OPSDECK_SERVER_CHANGE_INSPECT_HELD_OUTPUT_H
 #define OPSDECK_SERVER_CHANGE_INSPECT_HELD_OUTPUT_H
@@ -9,8 +9,8 @@
 #include "server/change/state/state.h"
 
 /*
- * Store a step's result, and save its operator-only output, up to 1 MiB for each change. Fails if
- * the store or the file cannot be written.
+ * Store a step's result, and save the output that only operators may read, up to 1 MiB for each
+ * change. Fails if the store or the file cannot be written.
  */
 int held_put_step(const struct server_core *core, const struct snap_proposal *p,
 	const struct step_run *step, struct err *e) WARN_UNUSED;

@@ -20,7 +20,7 @@
 #define CONCURRENT_MAX 8
 #define OBJECT_MAX 1024
 #define MATCH_MAX 200
-#define ANSWER_MAX ((size_t)256 << 10) /* must equal the output limit in inspect.sh */
+#define ANSWER_MAX ((size_t)256 << 10) /* maximum bytes of output; must match inspect.sh */
 #define LACKS_LINE "lacks-line\n"      /* a host's answer if its boundary forbids the request */
 #define ANSWER_MS 45000
 #define LOG_LINES 60
@@ -42,7 +42,6 @@ struct inspection {
 	void *arg;
 };
 
-/* The parsed answer of one host's runner. */
 struct host_answer {
 	struct inspection *of;
 	const struct host *host;
@@ -75,7 +74,7 @@ static bool is_open(const struct host_answer *a)
 	       file_stays_open(path, a->is_public, text, a->data.len);
 }
 
-/* Append an inspected file's text. If it is refused as private, set `is_private` in `answer`. */
+/* Append an inspected file's text. If the file is private, set `is_private` in `answer`. */
 static int take_file(
 	struct buf *out, struct doc *answer, const struct host_answer *a, struct err *e)
 {
@@ -135,7 +134,7 @@ static int take_text(
 	return 0;
 }
 
-/* Secrets are replaced before lines are picked, so that a caller cannot search for one. */
+/* Redact before filtering the lines, so that a caller cannot use the filter to guess a secret. */
 static void set_lines(struct doc *answer, const struct inspection *x, struct buf *text)
 {
 	bool is_log = x->topic && x->topic->is_log;
@@ -211,7 +210,7 @@ static int read_answer(struct host_answer *a, const struct transport_result *r, 
 	return e->code ? -1 : 0;
 }
 
-/* Move the answers into a list, merging those of hosts that answered the same. */
+/* Move the hosts' answers into a list, merging identical answers. */
 static struct doc *group_answers(struct inspection *x)
 {
 	struct doc *list = doc_new_list();

@@ -1,6 +1,6 @@
 /*
- * The logs behind a finding. A check names them under `logs`, and each is fetched by an inspection.
- * The host's boundary therefore decides what is shown, whoever asks.
+ * Fetch the logs that explain a finding, as listed in the check's `logs` key. Each log is read by
+ * an inspection, so the host's boundary decides what is shown, whoever asks.
  */
 #include "config.h"
 
@@ -14,7 +14,7 @@
 #include "store/read.h"
 #include "server/sweep/batch.h"
 
-#define PARTS_MAX 6 /* logs per request; below the limit of concurrent inspections */
+#define PARTS_MAX 6 /* maximum logs per request; below the limit of concurrent inspections */
 
 struct log_request {
 	struct req *r;
@@ -24,7 +24,7 @@ struct log_request {
 
 struct log_part {
 	struct log_request *of;
-	struct doc *doc; /* this log's excerpt; owned by the response */
+	struct doc *doc; /* the excerpt from one log; owned by the response */
 };
 
 static void add_failing_items(

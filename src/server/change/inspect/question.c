@@ -22,11 +22,11 @@
 #include "store/changes/topic.h"
 
 #define HOSTS_MAX 32
-#define WAITING_MAX 5 /* unanswered questions per user */
+#define WAITING_MAX 5 /* maximum number of unanswered questions per user */
 #define HOURLY_MAX 30
 #define HOUR_MS ((int64_t)3600 * 1000)
 #define COMMAND_MAX 2000
-#define TEXT_MAX ((size_t)32 << 10) /* bytes per host, since an operator must read them all */
+#define TEXT_MAX ((size_t)32 << 10) /* maximum bytes per host for an operator to read */
 #define FILE_MAX ((size_t)16 << 20)
 #define RUNNING "the command was started"
 #define HAS_RUN "it has run: read the answer, then release or reject it"
@@ -115,7 +115,7 @@ bool question_is_named(const struct req *r)
 
 /* ---- the review ---- */
 
-/* Return the question's command in shell syntax, or "" if it has none. Caller frees. */
+/* Return the command that the agent asks to run, in shell syntax, or "". Caller frees. */
 static char *command_of(const struct question *q)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -190,7 +190,7 @@ static void make_review(struct review *v, const struct question *q)
 	review_add(v, REVIEW_END, "(end of question)");
 }
 
-/* Build the verdict for clients. Its key `question` says what approving would do. */
+/* Build the verdict on an agent's question. The key `question` says what approving would do. */
 static struct doc *verdict_of(const struct question *q)
 {
 	struct doc *d = doc_new_map();
@@ -234,7 +234,7 @@ static int audit_question(const struct question *q, const char *what, struct err
 	return req_audit(q->r, what, q->row.p.id, detail, e);
 }
 
-/* Store the output of an agent's command, unless its request was closed while the command ran. */
+/* Store the output of an agent's command, unless the question was closed while the command ran. */
 static void on_run(void *arg, struct doc *answers)
 {
 	struct req *r = arg;
@@ -250,7 +250,7 @@ static void on_run(void *arg, struct doc *answers)
 		change_answer(r, &q.row);
 }
 
-/* Run a question's command. It is marked as running first, so that it can never run twice. */
+/* Run the command that an agent asked for. Store the state first, to rule out a second run. */
 static int run_command(struct question *q, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
@@ -372,7 +372,7 @@ static int store_question(struct question *q, const struct doc *answers, struct 
 	return store_put_proposal(core->store, &q->row, e) ? -1 : audit_question(q, "asked", e);
 }
 
-/* Store the question and answer the request. Frees `answers`, which is NULL for a command. */
+/* Store an agent's question, and respond. Frees `answers`, which is NULL for a command to run. */
 static void end_asking(void *arg, struct doc *answers)
 {
 	CLEANUP_FREE struct question *q = arg;
@@ -460,7 +460,7 @@ static int read_file(struct question *q, const char *path, struct err *e)
 	return inspect_hosts(&q->row.p.hosts, q->r, HOSTS_MAX, e);
 }
 
-/* Parse the request. If it asks for the output of a change, set *answers to that output. */
+/* Parse an agent's question. If the agent asks for a change's output, put that in *answers. */
 static int read_question(struct doc **answers, struct question *q, struct err *e)
 {
 	static const struct load_text why = {

@@ -1,8 +1,8 @@
 /*
  * A question asks an operator for what an agent cannot inspect: the output of a command, the text
- * of a private file, or the output of a change. It waits among the proposals, and is reviewed,
- * approved, rejected and withdrawn by the same requests. But it changes nothing, and is not
- * committed.
+ * of a private file, or the output of a change. A question waits among the proposals, and is
+ * reviewed, approved, rejected and withdrawn by the same requests. But a question changes nothing,
+ * and is not committed.
  *
  * A command is approved twice: first to run it, then to release its output. Until the release, the
  * answer is in a file that only the server can read, and not even its hash is in the store.

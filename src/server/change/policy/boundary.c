@@ -5,7 +5,7 @@
 #include "server/change/policy/internal.h"
 #include "config/runner/boundary.h"
 
-/* Explain why the boundary does not allow the step, and which line would. Caller frees. */
+/* Explain why the boundary does not allow the step, and which line to add. Caller frees. */
 static char *explain_outside(const struct host *h, const struct step *s, const struct catalogue *c)
 {
 	CLEANUP_FREE char *words = step_words(s), *line = xasprintf("may %s", words);

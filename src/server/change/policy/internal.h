@@ -9,7 +9,7 @@
 
 /* ---- step.c ---- */
 
-/* Make the verdict at least as strict as `to`. Return true if this rule is now the deciding one. */
+/* Make the verdict at least as strict as `to`. Return true if `rule` now decides the verdict. */
 bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
 /*
  * Iterate over all that a proposal runs: steps, rollback steps, then verify entries. act_at sets
@@ -30,13 +30,13 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 
 /* ---- boundary.c ---- */
 
-/* Find the steps that leave their host's boundary, and who must permit them. */
+/* Find the steps that a host's boundary does not allow, and who must permit those steps. */
 void judge_boundary(struct verdict *v, const struct decide_input *in);
 
 /* ---- review_summary.c ---- */
 
-/* Summarize for the review what the change does and why, its risks, how it is verified, and what
- * happens if that fails. `steps` is the part of the review that details the steps. */
+/* Summarize for the review what the change does and why, the risks, the verification, and what
+ * happens if verification fails. `steps` is the part of the review that details the steps. */
 void review_summary(struct review *v, const struct decide_review *in, const struct review *steps);
 /* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
 const char *shown_with_tag(const char *line, const char *tag);

@@ -8,7 +8,7 @@
 #include "config/proposal/review.h"
 #include "model/fleet/hours.h"
 
-/* Collect the hosts of the steps that the limit applies to. Return false if it applies to none. */
+/* Collect the hosts of the steps that the limit applies to. Return false if there are none. */
 static bool hosts_in_scope(
 	struct strs *hosts, const struct policy_limit *l, const struct decide_input *in)
 {
@@ -40,7 +40,7 @@ static char *check_window(const struct policy_limit *l, const struct decide_inpu
 	return xasprintf("changes are allowed only during %s", hours);
 }
 
-/* Count recent changes on `host` or, if that is NULL, on all hosts. */
+/* Check the number of recent changes on `host` (NULL: on all hosts) against the budget. */
 static char *check_budget(const struct budget *b, const struct decide_input *in, const char *host)
 {
 	int64_t since = in->now_ms - b->in_ms, oldest = in->now_ms;
@@ -89,7 +89,7 @@ static char *check_backup(int64_t limit_ms, const struct decide_input *in, const
 	return xasprintf("the last backup of %s is %s old, and the limit is %s", host, age, limit);
 }
 
-/* Findings do not name their cluster, so this counts all members as one cluster. */
+/* Sum the hosts' quorum votes. Findings do not name a cluster, so assume a single cluster. */
 static int votes_of(const struct decide_input *in, const struct strs *hosts)
 {
 	int votes = 0;
@@ -100,7 +100,7 @@ static int votes_of(const struct decide_input *in, const struct strs *hosts)
 	return votes;
 }
 
-/* True if the cluster can spare this host, but not all the hosts that the plan changes with it. */
+/* True if the cluster can spare this host alone, but not all hosts that are changed together. */
 static bool takes_too_many(
 	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
 {
@@ -110,7 +110,7 @@ static bool takes_too_many(
 	       waves_keep_order(in->p) && h->spare - votes_of(in, hosts) < keep;
 }
 
-/* Check the keep_quorum limit, assuming that a host leaves its cluster while it is changed. */
+/* Check the keep_quorum limit, assuming that a host is out of the cluster during a change. */
 static char *check_quorum(
 	int keep, const struct decide_input *in, const struct strs *hosts, const char *host)
 {

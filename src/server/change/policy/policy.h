@@ -1,8 +1,8 @@
 /*
  * src/server/change/policy/ decides whether a proposal needs a typed word or two persons, or is
- * forbidden. It judges by policy.yml, by built-in rules, and by the boundaries; then it writes the
- * text that the operator reads and approves. Works on its arguments alone: no I/O. Read policy.c
- * next, then limits.c and review_summary.c.
+ * forbidden. The code judges by policy.yml, by built-in rules, and by the boundaries, and then
+ * writes the text that the operator reads and approves. There is no I/O. Read policy.c next, then
+ * limits.c and review_summary.c.
  */
 #ifndef OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
 #define OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
@@ -25,8 +25,8 @@ struct decide_host {
 	const char *host;
 	int64_t backup_age_ms; /* age of the oldest backup; -1 if a backup is missing */
 	bool in_cluster;
-	bool is_out; /* the host has already lost quorum, so a repair cannot make that worse */
-	int spare;   /* votes that the cluster can lose; -1 if unknown */
+	bool is_out; /* true if the host has already lost quorum, so a repair cannot do harm */
+	int spare;   /* number of votes that the cluster can lose; -1 if unknown */
 	int votes;   /* the host's own quorum votes */
 };
 
@@ -44,7 +44,7 @@ struct decide_input {
 	const char *proposer;
 	const char *frozen; /* why changes are frozen; or NULL */
 	int64_t now_ms;
-	int week_minute; /* the local time, see model/fleet/hours.h */
+	int week_minute; /* local time as a minute of the week; see model/fleet/hours.h */
 	const struct decide_host *hosts;
 	size_t host_count;
 	const struct applied_change *applied; /* recent changes, for the policy's limits */
@@ -76,8 +76,8 @@ struct decide_review {
 	const char *proposer;
 	int64_t created_ms, expires_ms;
 	const struct verdict *verdict;
-	const struct target *targets;  /* the current state of each step's object */
-	const struct strs *references; /* for each step: the present text in the ops repo, or "" */
+	const struct target *targets;  /* the current state of each step's file or unit */
+	const struct strs *references; /* current text of each step's ops repo file, or "" */
 	const struct doc *programs;    /* fingerprints of the programs to run; may be NULL */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;

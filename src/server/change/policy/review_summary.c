@@ -1,6 +1,6 @@
 /*
- * The summary at the top of a review. It is generated from the plan, so the proposer cannot word
- * it. Statements that apply to several hosts or steps are merged.
+ * The summary at the top of a review. The text is generated from the plan, not worded by the
+ * proposer. Statements that apply to several hosts or steps are merged.
  */
 #include "config.h"
 
@@ -17,7 +17,7 @@
 #include "config/proposal/review.h"
 #include "config/runner/boundary.h"
 
-#define NAMES_MAX 3 /* longer lists of names are abbreviated */
+#define NAMES_MAX 3 /* maximum number of names in a list before it is abbreviated */
 
 const char *shown_with_tag(const char *line, const char *tag)
 {
@@ -90,8 +90,8 @@ static char *verb_of(const struct decide_review *in, const struct step *s, size_
 }
 
 /*
- * Return the command in backquotes, escaping any inside it. Otherwise its arguments could be
- * mistaken for the rest of the review's sentence. The caller frees the result.
+ * Return the command in backquotes, with embedded backquotes escaped. Otherwise the arguments could
+ * be mistaken for the rest of the review's sentence. The caller frees the result.
  */
 static char *command_of(const struct step *s)
 {
@@ -123,8 +123,8 @@ static char *command_of(const struct step *s)
 }
 
 /*
- * Describe what a step acts on, with its parameters, such as the target of a link. The id of a
- * saved copy is omitted. The caller frees the result.
+ * Describe what a step acts on, with the step's parameters, such as the target of a link. The id of
+ * a saved copy is omitted. The caller frees the result.
  */
 static char *object_of(const struct step *s)
 {
@@ -296,8 +296,8 @@ static void warn_of_boundary_lines(
 }
 
 /*
- * Describe the safeguard against a lock-out on this host, or return NULL if no step can cause one.
- * A host without a safeguard is added to `unprotected`. The caller frees the result.
+ * Describe the safeguard against a lock-out on this host, or return NULL if no step risks a
+ * lock-out. A host without a safeguard is added to `unprotected`. The caller frees the result.
  */
 static char *lockout_text(
 	struct strs *unprotected, const struct decide_review *in, const struct host *h)
@@ -460,8 +460,8 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 }
 
 /*
- * Append a label for some of a plan's steps: the file or unit that only they act on, or else their
- * numbers. Append nothing if they make up the whole plan.
+ * Append a label for some of a plan's steps: the file or unit that only these steps act on, or else
+ * the step numbers. Append nothing if the steps make up the whole plan.
  */
 static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
 {

@@ -96,7 +96,7 @@ static void add_secret_warnings(struct review *v, const struct step *s, const st
 			"the proposer says that this text has no secret; everybody can read it");
 }
 
-/* Add a step to the review. For a rollback step, `number` is that of the step that it undoes. */
+/* Add a step to the review. For a rollback step, `number` identifies the step to be undone. */
 static void add_step(struct review *v, bool rollback, size_t number, const struct step *s,
 	const struct target *was)
 {

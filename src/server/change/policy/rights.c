@@ -48,7 +48,7 @@ static enum action judge_line(const struct rights *r, const struct step *s, cons
 	return action;
 }
 
-/* List each verb of the boundary line "may TYPE VERB OBJECT [PARAM...]" under its verdict. */
+/* List the verbs of the boundary line "may TYPE VERB OBJECT [PARAM...]", grouped by verdict. */
 static void add_steps(struct rights *r, const struct strs *words)
 {
 	const struct step_type *type = catalogue_type(r->in.catalogue, words->v[1]);

@@ -103,7 +103,7 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return strs_match(patterns, text, FNM_PATHNAME | FNM_PERIOD);
 }
 
-/* True if the patterns match exceptions.yml only by a name that it had in earlier versions. */
+/* True if the patterns match exceptions.yml only by that file's name in earlier versions. */
 static bool matches_old_name(const struct strs *patterns, const char *path)
 {
 	bool old = matches_one(patterns, "waivers.yml") || matches_one(patterns, "maintenance.yml");
@@ -233,7 +233,7 @@ static const struct policy_rule *find_rule(
 	return found;
 }
 
-/* Raise the verdict because of a built-in rule. `s` is the step that causes this, or NULL. */
+/* Raise the verdict because of a built-in rule. `s` is the step that triggers the rule, or NULL. */
 static void apply_builtin_rule(
 	struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
@@ -247,7 +247,7 @@ static void apply_builtin_rule(
 	raise_action(v, to, "built in", named ? named : reason);
 }
 
-/* Apply the policy to one step. Set `restores` if it only restores a file to its reference. */
+/* Apply the policy to one step. Set `restores` if the step only resets a file to the reference. */
 static void judge_step(
 	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
 {

@@ -17,7 +17,7 @@
 #include "config/runner/runner.h"
 #include "config/gate/gate.h"
 
-#define IMAGES_MAX 64 /* limits the time that one proposal can take from other clients */
+#define IMAGES_MAX 64 /* maximum number of container images, so as not to stall the server */
 
 static bool writes_boundary(const struct proposal *p, const char *host)
 {
@@ -27,7 +27,7 @@ static bool writes_boundary(const struct proposal *p, const char *host)
 	return false;
 }
 
-/* Insert the step at the end, or before its host's reboot. The proposal then owns its strings. */
+/* Insert the step last, or before the host's reboot. The proposal takes over the step's strings. */
 static void insert_step(struct proposal *p, const struct step *s)
 {
 	size_t at = 0;
@@ -40,7 +40,7 @@ static void insert_step(struct proposal *p, const struct step *s)
 	p->steps[at] = *s;
 }
 
-/* For each boundary file that the proposal changes, add a step that copies it to its host. */
+/* For each boundary file that the proposal changes, add a step that copies the file to the host. */
 static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
@@ -91,8 +91,8 @@ static void put_root_list(struct proposal *p, const struct host *h, const char *
 }
 
 /*
- * If the proposal changes a host's checks or params, also update the commands that its gate may run
- * as root. An invalid fleet.yml is ignored here and refused later, with a better message.
+ * If the proposal changes a host's checks or params, also update the commands that the host's gate
+ * may run as root. An invalid fleet.yml is ignored here and refused later, with a better message.
  */
 static void follow_root_list(struct proposal *p, const struct estate *in)
 {
@@ -129,7 +129,6 @@ static void find_images(struct strs *out, const char *text)
 	}
 }
 
-/* Append the container images that a step adds to a compose file. */
 static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s)
 {
 	const struct reference_file *ref =

@@ -30,7 +30,6 @@ static void on_steps(void *arg, const struct doc *result, const struct err *erro
 	doc_free(s->proposal);
 }
 
-/* Parse an `adopt` step into the hosts, check and path to adopt. */
 static int read_step(
 	struct doc *args, const struct fleet *fleet, const struct load *l, const struct doc *step)
 {

@@ -15,7 +15,7 @@
 #include "config/proposal/proposal.h"
 #include "config/runner/boundary.h"
 
-/* Computing a verdict reads the store, so options beyond this number are listed without one. */
+/* Maximum number of suggested steps that get a verdict, since each verdict reads the store. */
 #define VERDICTS_MAX 40
 
 struct options {
@@ -53,7 +53,7 @@ static void add_option(struct options *o, struct doc *step, struct proposal *p, 
 	proposal_finish(p);
 }
 
-/* Offer an abbreviated step for proposing, judged by its expanded form. Takes ownership of both. */
+/* Suggest the shorthand `step`, with the verdict on its expansion `steps`. Takes over both. */
 static void add_steps(struct options *o, struct doc *step, struct doc *steps)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
@@ -80,7 +80,7 @@ static void add_step(struct options *o, struct doc *step)
 	add_steps(o, step, steps);
 }
 
-/* Add an option for a `may` line of the boundary. A name with a wildcard gets no verdict. */
+/* Suggest the step that a boundary's `may` line allows. A name with a wildcard gets no verdict. */
 static void add_line(struct options *o, const struct strs *words, const char *verb)
 {
 	struct doc *step = new_step(o, words->v[1], words->v[3]), *option;
@@ -125,7 +125,7 @@ static void add_restore(struct options *o)
 	add_option(o, step, &p, &e);
 }
 
-/* Add a step that writes a reference file; `file` is NULL if the check has only one. */
+/* Add a step that writes a reference file; `file` is NULL if the check has a single reference. */
 static void push_reference(struct doc *steps, const struct options *o, const char *file)
 {
 	CLEANUP_FREE char *path = xasprintf(
@@ -162,7 +162,7 @@ static void add_adopt(struct options *o)
 	add_steps(o, new_step(o, "adopt", o->check->name), steps);
 }
 
-/* Offer to restart a unit only if the boundary names it literally, since agents trust the offer. */
+/* Suggest a restart only for a unit named literally in the boundary: agents trust suggestions. */
 static void add_item(struct options *o, const struct finding_item *item)
 {
 	bool is_unit = str_ends(item->name, ".service");

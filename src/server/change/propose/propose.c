@@ -30,7 +30,7 @@
 
 #define WAITING_MAX 200
 #define WAITING_PER_USER_MAX 50
-#define HOURLY_PER_USER_MAX 100 /* limits proposals, since each leaves a row in the store */
+#define HOURLY_PER_USER_MAX 100 /* maximum proposals per user and hour, to bound the store */
 #define HOUR_MS ((int64_t)3600 * 1000)
 
 static const char *name_of(const struct req *r)
@@ -203,8 +203,8 @@ static int try_fleet(struct server_core *core, const struct proposal *p, struct 
 
 /*
  * Refuse a duplicate of a waiting proposal, and more proposals than anybody can review. An agent's
- * proposals do not count against the operator whose login it uses. For its own plans, the server
- * passes NULL as `replaced`; agents' proposals then cannot block them.
+ * proposals do not count against the operator whose login the agent uses. `replaced` is NULL for
+ * the server's own plans, which agents' proposals must not block.
  */
 static int check_waiting(struct server_core *core, const char *plan, const char *runbook,
 	const char *user, bool by_agent, const struct strs *replaced, struct err *e)
@@ -312,7 +312,7 @@ static int store_new(const struct req *r, struct proposal_row *row, const struct
 	return -1;
 }
 
-/* Refuse a proposal that the policy will never allow, so that it wastes no operator's time. */
+/* Refuse a proposal that the policy will never allow, to save the operator's time. */
 static int check_allowed(struct server_core *core, const struct proposal_row *row,
 	const struct proposal *p, struct err *e)
 {
@@ -480,7 +480,7 @@ static void on_expanded(struct req *r, const struct doc *full)
 }
 
 /* Submit a proposal. Request: {proposal, name?, agent?, replaces?, try?, brief?}. Response: see
- * change_answer; with `try`, the review (with `brief`, only its verdict), and nothing is stored. */
+ * change_answer; with `try`, the review (with `brief`, only the verdict), and nothing is stored. */
 int handle_propose(struct req *r, struct err *e)
 {
 	bool by_agent = r->role != ROLE_OPERATOR || doc_get(r->args, "agent");

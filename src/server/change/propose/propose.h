@@ -1,6 +1,6 @@
 /*
- * What may be proposed. This directory expands shorthand steps into full ones, checks a proposal
- * against fleet.yml and the limits of its proposer, and stores it. Read propose.c next, then
+ * What may be proposed. This directory expands shorthand steps into full steps, checks a proposal
+ * against fleet.yml and the proposer's limits, and stores the proposal. Read propose.c next, then
  * shorthand.c.
  */
 #ifndef OPSDECK_SERVER_CHANGE_PROPOSE_PROPOSE_H
@@ -12,7 +12,7 @@
 /* ---- propose.c ---- */
 
 /* Store `rest`, the part of `c` that was not carried out, as a new proposal by the same proposer.
- * Call it within a store transaction. *id is on the heap. It is NULL after a failure. */
+ * Call within a store transaction. The caller frees *id, which is NULL after a failure. */
 int change_propose_rest(char **id, struct server_core *core, const struct change *c,
 	const struct proposal *rest, struct err *e) WARN_UNUSED;
 
@@ -24,7 +24,7 @@ int change_propose_own(struct proposal_row *row, struct server_core *core, struc
 	const char *proposer, long uid, struct err *e) WARN_UNUSED;
 
 /* Read the content of each step with `from_reference` from the accepted commit. Fails as repo_read
- * does; the steps before that one stay filled. */
+ * does; steps that were already read keep their content. */
 int change_fill_references(struct server_core *core, struct proposal *p, struct err *e) WARN_UNUSED;
 
 /* ---- add_implied_steps.c ---- */
@@ -39,8 +39,8 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 typedef void expanded_fn(struct req *r, const struct doc *full);
 /*
  * Expand the abbreviated steps of proposal `given`, which may be just one such step, and take
- * ownership of it. Then call `fn` or fail the request, now or later. `name` labels errors, and must
- * live as long as the request.
+ * ownership of `given`. Then call `fn` or fail the request, now or later. `name` labels errors, and
+ * must live as long as the request.
  */
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn);
 
@@ -52,7 +52,7 @@ struct load;
 bool repo_step_is(const struct doc *step);
 /*
  * Apply a step to pending edits of the ops repo; `texts` maps paths to contents. *prose receives a
- * copy of the step with a title and a reason added, or NULL on error; the caller frees it.
+ * copy of the step with a title and a reason added, or NULL on error; the caller frees *prose.
  */
 int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core *core,
 	const struct doc *step, const struct load *l) WARN_UNUSED;
@@ -78,21 +78,21 @@ void edit_as_proposal(struct server_core *core, const struct doc *step, const ch
 int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
 
-/* After a change is committed, show the drift findings of its files as awaiting a new check. */
+/* After a change is committed, show the changed files' drift findings as awaiting a new check. */
 void change_expect_fixed(struct server_core *core, const struct proposal *p);
 
 /* ---- revert.c ---- */
 
 /*
- * Before a change is applied, save the old contents of its files beside its plan. Private files are
- * saved only on their host. Fails as file_write does.
+ * Before a change is applied, save the old contents of the affected files beside the plan. Private
+ * files are saved only on their host. Fails as file_write does.
  */
 int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
 /*
- * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. Its reason
- * names later changes of the same files, and what cannot be reverted. `name` labels error messages.
- * ERR_REFUSED unless an operator asks. The caller finishes *out.
+ * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. The proposal's
+ * reason names later changes of the same files, and what cannot be reverted. `name` labels error
+ * messages. ERR_REFUSED unless an operator asks. The caller finishes *out.
  */
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;
@@ -100,9 +100,9 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 /* ---- options.c ---- */
 
 /*
- * List the steps that `proposer` can propose for a finding, or with `check` NULL all that its
- * boundary allows: [{step, verdict or problem}]. Asks no host. The caller frees *out. ERR_MISSING
- * for an unknown host or check; after a failure *out is NULL.
+ * List the steps that `proposer` can propose for a finding, or with `check` NULL all that the
+ * host's boundary allows: [{step, verdict or problem}]. Asks no host. The caller frees *out.
+ * ERR_MISSING for an unknown host or check; after a failure *out is NULL.
  */
 int change_options(struct doc **out, struct server_core *core, const char *host, const char *check,
 	const char *proposer, struct err *e) WARN_UNUSED;

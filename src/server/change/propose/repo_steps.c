@@ -1,6 +1,6 @@
 /*
  * Shorthand steps that edit a file of the ops repo: a boundary, fleet.yml, a runbook or a note.
- * Each works on the text that the steps before it have left.
+ * Each step sees the edits of the earlier steps.
  */
 #include "config.h"
 
@@ -38,7 +38,7 @@ struct editing {
 	char *title, *reason; /* default title and reason of the proposal */
 };
 
-/* Return the file's text with the edits so far, or NULL. It is valid until the next edit. */
+/* Return the file's text with the edits so far, or NULL. The next edit invalidates the result. */
 static const char *text_of(struct editing *x, const char *path)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -309,7 +309,7 @@ int repo_step_apply(struct doc **prose, struct strmap *texts, struct server_core
 	return rc;
 }
 
-/* Each step records the file version that it edited, so that it cannot overwrite a newer one. */
+/* Each step records the file version that was edited, so that no newer version is overwritten. */
 int repo_steps_add(
 	struct doc *steps, const struct strmap *texts, struct server_core *core, struct err *e)
 {

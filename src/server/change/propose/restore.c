@@ -18,7 +18,7 @@
 #include "config/sudo/sudoers.h"
 #include "server/sweep/sweep.h"
 
-/* A reason why a file cannot be restored, and the hosts that it applies to. */
+/* A reason why a file cannot be restored, and the affected hosts. */
 struct obstacle {
 	char *text;
 	struct strs hosts;
@@ -65,8 +65,8 @@ static char *id_text(int64_t id)
 }
 
 struct drift {
-	bool sets_owner;  /* the file is missing, or its owner or mode differs */
-	bool lost_secret; /* the file lacks a secret that its reference has */
+	bool sets_owner;  /* true if the file is missing, or its owner or mode differs */
+	bool lost_secret; /* true if the file lacks a secret that its reference has */
 };
 
 /*
@@ -113,7 +113,7 @@ static struct drift read_drift(const struct diff *d, size_t at)
 	return how;
 }
 
-/* Add a step that restores a file, or record why none can. `name` lacks the leading slash. */
+/* Add a step that restores a file, or record the obstacle. `name` lacks the leading slash. */
 static void add_file(struct restore *b, const struct host *h, const struct manifest *m,
 	const char *name, struct drift how)
 {
@@ -156,7 +156,7 @@ static void add_host(struct restore *b, const char *host)
 				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
 				files++;
 			}
-	/* Verify with the check only if no file was skipped; otherwise it would still fail. */
+	/* Verify with the drift check only if no file was skipped: a skipped file still differs. */
 	if (b->left_out.n == left_out) {
 		struct doc *verify = doc_new_map();
 

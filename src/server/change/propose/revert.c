@@ -1,6 +1,6 @@
 /*
  * A revert is an ordinary proposal. The server keeps the old text of open files beside the plan.
- * Other files come from the copy on their host.
+ * Private files are restored from a copy that the host has saved.
  */
 #include "config.h"
 
@@ -23,9 +23,9 @@
 #include "server/repo/record.h"
 
 #define HISTORY 1000 /* number of commits to search for the change to revert */
-#define NOTES_MAX 30 /* limits the remarks in a revert's reason, which has a maximum length */
+#define NOTES_MAX 30 /* maximum number of remarks in a revert's reason */
 
-/* Return the path for a step's old text. It is named after the plan, and deleted with it. */
+/* Return the path for a step's old text. The file is named after the plan, and deleted with it. */
 static char *kept_path(const struct server_core *core, const struct change *c, size_t step)
 {
 	return xasprintf("%s/%s.%s-%zu", core->paths.plans, c->row.p.plan, c->row.p.id, step + 1);
@@ -59,12 +59,12 @@ struct revert {
 	struct change c;	 /* the change to revert; empty if the commit is an adoption */
 	struct doc *steps;
 	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
-	bool destroys;		  /* a step is destructive, so the revert needs a runbook */
+	bool destroys;		  /* true if a step is destructive, so the revert needs a runbook */
 	struct strs notes;	  /* warnings for the approver */
 	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
 };
 
-/* Restore owner, group and mode only if the step changed them; the boundary may not allow more. */
+/* Restore owner, group and mode only where the step changed them; the boundary may forbid more. */
 static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
 	static const char *const names[] = {"owner", "group", "mode"};
@@ -120,8 +120,8 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 }
 
 /*
- * True if the step created a file that is now a conffile of a package in the same change. If it
- * were removed, dpkg would not recreate it, and the package could fail to install.
+ * True if the step created a file that is now a conffile of a package in the same change. If the
+ * file were removed, dpkg would not recreate it, and the package could fail to install.
  */
 static bool became_conffile(const struct revert *u, const struct step *s, const struct target *old)
 {
@@ -170,7 +170,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 		doc_push(u->steps, step);
 }
 
-/* True for a step like a restart, which is reverted by doing it again after the others. */
+/* True for a step like a restart, which a revert repeats after undoing the other steps. */
 static bool is_repeated(const struct step *s, const struct target *old)
 {
 	CLEANUP_FREE char *text = step_words(s);
@@ -207,7 +207,7 @@ static struct doc *without_link(const struct doc *step)
 	return copy;
 }
 
-/* Keep the order of the runner: undo the steps, repeat the restarts, run the rollback steps. */
+/* Revert a job in the runner's order: undo the steps, repeat restarts, run rollback steps. */
 static int add_job(struct revert *u, size_t job, const struct doc *rollback, struct err *e)
 {
 	const struct proposal *p = &u->c.p;
@@ -237,7 +237,7 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 		if (job_of(p, &p->steps[i], keep_order) == job &&
 			is_repeated(&p->steps[i], &old[i]))
 			add_inverse(u, &p->steps[i], old[i].revert);
-	/* The change ran completely, so its revert must run all of its rollback steps. */
+	/* The change ran completely, so the revert must run every rollback step. */
 	for (size_t i = 0; i < p->rollback_count; i++)
 		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
 			doc_push(u->steps, without_link(doc_at(rollback, i)));
@@ -256,7 +256,7 @@ static int add_host_steps(struct revert *u, struct err *e)
 	return 0;
 }
 
-/* If the file has changed since the reverted commit, note the first commit that changed it. */
+/* If the file has changed since the reverted commit, note the first such later commit. */
 static int note_later_commit(struct revert *u, const char *path, struct err *e)
 {
 	char then[REPO_ID_HEX], now[REPO_ID_HEX];
@@ -276,7 +276,7 @@ static int note_later_commit(struct revert *u, const char *path, struct err *e)
 	return 0;
 }
 
-/* True if the change updated this reference as a side effect, as its revert will do too. */
+/* True if the change updated this reference as a side effect, as the revert will do too. */
 static bool is_updated_automatically(const struct revert *u, const char *path)
 {
 	const struct proposal *p = &u->c.p;
@@ -301,7 +301,7 @@ static int add_references(struct revert *u, struct err *e)
 	size_t count, n = 0;
 	int rc;
 
-	/* Look up the parent commit, since the next one in the log may be from another branch. */
+	/* Look up the parent, since the next commit in the log may be from another branch. */
 	if (repo_log(u->core->repo, u->log[u->at].id, 2, &two, &count, e))
 		return -1;
 	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);

@@ -1,6 +1,6 @@
 /*
- * Shorthand steps, such as {restore: files, host: web1}: the server replaces each by the full steps
- * that it stands for, before it reads the proposal.
+ * Expand shorthand steps, such as {restore: files, host: web1}, into full steps before the proposal
+ * is parsed.
  */
 #include "config.h"
 
@@ -30,8 +30,8 @@ struct expansion {
 	const char *name; /* the proposal's name in error messages */
 	struct doc *given;
 	size_t next;		    /* index of the next step to expand */
-	struct doc *full;	    /* the expanded proposal */
-	struct doc *steps, *verify; /* the expanded proposal's lists; it owns them */
+	struct doc *full;	    /* the proposal with shorthand steps expanded */
+	struct doc *steps, *verify; /* lists that the expanded proposal owns */
 	struct doc *repo_steps; /* edits of the ops repo, applied after all hosts have answered */
 	expanded_fn *fn;
 };
@@ -58,8 +58,9 @@ static void push_once(struct doc *list, struct doc *step)
 		doc_push(list, step);
 }
 
-/* Finish a proposal that restores files: after each host's files, add the service reloads that they
- * need. Errors in reading the hosts are ignored here, because the review reports them. */
+/* Finish a proposal that restores files: after each host's files, add the service reloads that the
+ * files need. Errors in reading the hosts are ignored here, because the review reports such
+ * errors. */
 static void end_restoring(void *arg, struct target *targets, const struct err *ignored)
 {
 	CLEANUP_FREE struct restoring *x = arg;
@@ -72,7 +73,7 @@ static void end_restoring(void *arg, struct target *targets, const struct err *i
 		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
 		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
 
-		/* Tie the step to the file's current content, so it cannot undo a later edit. */
+		/* Tie the step to the file's current content, so as not to undo a later edit. */
 		if (id && step_copy(&p->steps[i]))
 			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
 		doc_push(steps, step);
@@ -161,10 +162,9 @@ static const struct {
 	{"note", expand_note},
 };
 
-/* A proposal that lacks one of these keys takes its value from an abbreviated step. */
+/* Keys whose default values a proposal takes from a shorthand step. */
 static const char *const default_keys[] = {"title", "reason", "runbook", "expires"};
 
-/* Return the function that expands a shorthand step, or NULL for other steps. */
 static expand_fn *expander_of(const struct doc *step)
 {
 	for (size_t i = 0; i < sizeof short_steps / sizeof *short_steps; i++)
@@ -225,7 +225,7 @@ static void expand_next(struct expansion *x);
 
 static void take_prose(struct expansion *x, const struct doc *part)
 {
-	/* A proposal with several steps does not inherit the title of one of them. */
+	/* A proposal with several steps does not inherit a single step's title. */
 	for (size_t i = doc_len(doc_get(x->given, "steps")) > 1;
 		i < sizeof default_keys / sizeof *default_keys; i++)
 		if (!doc_get(x->full, default_keys[i]) && doc_get(part, default_keys[i]))
@@ -309,7 +309,7 @@ static bool has_short_steps(const struct doc *given)
 	return false;
 }
 
-/* Replace the group names among a step's hosts with their members, unless the step adds a note. */
+/* Replace the groups among a step's hosts with the member hosts, unless the step adds a note. */
 static void expand_group(struct doc *step, const struct fleet *f)
 {
 	const struct doc *given = doc_get(step, "hosts");

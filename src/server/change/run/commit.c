@@ -14,7 +14,7 @@
 #include "server/repo/remote.h"
 #include "server/sweep/sweep.h"
 
-/* The description of a commit to make, and the memory that it points to. */
+/* The description of a commit to make, with the memory that the description points to. */
 struct commit_input {
 	struct commit_spec spec;
 	struct proposal references;
@@ -64,7 +64,7 @@ static bool has_succeeded(enum proposal_state state)
 	return state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
 }
 
-/* Describe the change's outcome for its commit. The text must not claim a full verification if the
+/* Describe the change's outcome for the commit. The text must not claim a full verification if the
  * commands on some host were not verified, or if the change stopped after an earlier wave. */
 static void set_outcome(struct commit_input *m, const struct change *c)
 {
@@ -93,7 +93,7 @@ static void set_outcome(struct commit_input *m, const struct change *c)
 	m->spec.outcome = o;
 }
 
-/* Return why the change failed, plus the labelled text `left` unless it is NULL. Caller frees. */
+/* Return why the change failed, followed by `label` and `left` if `left` is set. Caller frees. */
 static char *make_note(const struct proposal_row *row, const char *label, const char *left)
 {
 	CLEANUP_FREE char *why = outcome_note(&row->outcome, row->p.state);

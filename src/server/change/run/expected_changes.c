@@ -8,7 +8,7 @@
 #include "config/references.h"
 #include "store/findings/alert.h"
 
-/* Return the proposal's id followed by the packages that it changes on the host. Caller frees. */
+/* Return the proposal's id followed by the packages changed on the host. Caller frees. */
 static char *cause_on(const char *id, const struct plan_part *wave, const char *host)
 {
 	struct buf cause = {0};

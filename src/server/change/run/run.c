@@ -15,7 +15,7 @@
 #include "server/change/inspect/held_output.h"
 #include "base/codec/doc.h"
 
-/* After a restart, step results are numbered from here, so that earlier ones are not replaced. */
+/* The first number for step results after a server restart; high, to keep the earlier results. */
 #define RESUMED_INDEX 2000
 
 /* Carry out an approved change. Each function starts one asynchronous phase, and the callback
@@ -32,16 +32,16 @@ struct change_run {
 	struct change c;
 	struct req *req;	   /* request to answer when the change ends; NULL after restart */
 	const struct waves *waves; /* the approved order of the hosts; borrowed from the change */
-	struct outcome *outcome;   /* the results so far; borrowed from the change */
-	size_t done;		   /* number of waves that are verified */
-	struct plan_part wave;	   /* the current wave */
-	struct job_list jobs;	   /* the jobs of all waves */
+	struct outcome *outcome;   /* the change's results so far; borrowed */
+	size_t done;		   /* number of waves of hosts that are verified */
+	struct plan_part wave;	   /* the part of the plan for the current wave of hosts */
+	struct job_list jobs;	   /* the jobs for all hosts of the change */
 	struct apply *apply;
-	bool resumed;		/* the change was interrupted, and is now being resumed */
-	bool may_have_verified; /* an earlier run may have begun to verify the current wave */
+	bool resumed;		/* true if the change was interrupted, and is now being resumed */
+	bool may_have_verified; /* true if the current wave's verification may have begun earlier */
 	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
-	bool lost_login;	/* the verification could not log in */
-	bool lost_own_login;	/* the approver could not log in */
+	bool lost_login;	/* true if the verification could not log in */
+	bool lost_own_login;	/* true if the approver could not log in */
 	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
 	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
 	struct err error; /* if set, the client's request fails with this error */
@@ -77,8 +77,8 @@ static void end_run(struct change_run *run, const struct err *e)
 	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
 }
 
-/* End the run because its state cannot be stored. upkeep() later resumes the change from the last
- * stored state. */
+/* Stop applying a change whose state cannot be stored. upkeep() later resumes the change from the
+ * last stored state. */
 static void abort_run(struct change_run *run, const struct err *e)
 {
 	log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e->msg);
@@ -180,7 +180,7 @@ static void select_wave(struct change_run *run, size_t i)
 
 /* ---- commit ---- */
 
-/* End the run successfully. A failed commit shows only as the proposal state `uncommitted`. */
+/* End the run successfully. If the commit failed, the proposal's state is `uncommitted`. */
 static void on_committed(void *arg)
 {
 	end_run(arg, NULL);
@@ -191,7 +191,7 @@ static void commit_and_end(struct change_run *run)
 	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
-/* Stop the change between two waves, and record it as partly done. */
+/* Stop between two waves of hosts, and record the change as partly done. */
 static void end_partial(struct change_run *run, const char *why)
 {
 	str_set(&run->outcome->failed, why);
@@ -230,7 +230,7 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	if (set_state(run, to, note)) {
 		if (proposal_state_needs_record(to))
 			commit_and_end(run);
-		else /* a held change is recorded after a person has resolved it */
+		else /* a held change is committed only once an operator resolves it */
 			end_run(run, NULL);
 	}
 }
@@ -279,7 +279,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 
 /* ---- verify and keep ---- */
 
-/* Return a verify command that was skipped because it may have run before the restart, or NULL. */
+/* Return a verify command that was skipped after a restart so as not to run twice, or NULL. */
 static const struct verify *skipped_verify_command(const struct change_run *run)
 {
 	for (size_t i = 0; run->may_have_verified && i < run->wave.plan.verify_count; i++)
@@ -429,7 +429,7 @@ static void end_outdated(struct change_run *run, const struct err *why)
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct change_run *run = arg;
-	size_t count = run->c.p.step_count; /* saved now, since the plan may be freed below */
+	size_t count = run->c.p.step_count; /* copy the count, since the plan may be freed below */
 	struct err e = {0};
 
 	if (error) {
@@ -456,7 +456,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	targets_free(targets, count);
 }
 
-/* Check that the hosts still match the review: all before the first wave, later only the wave's. */
+/* Check that the hosts still match the review: all hosts at first, then those of each new wave. */
 static void on_programs(void *arg, struct doc *programs, const struct err *error)
 {
 	struct change_run *run = arg;
@@ -481,7 +481,7 @@ static void on_quorum(void *arg, const struct err *e)
 		programs_read_start(&env, on_programs, arg);
 }
 
-/* Check again: the cluster may have lost a member during the earlier waves. */
+/* Start the next wave of hosts after checking quorum: a cluster may have lost a member by now. */
 static void start_next_wave(struct change_run *run)
 {
 	select_wave(run, run->done);
@@ -561,7 +561,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 	}
 }
 
-/* When an operator keeps a change, it is resolved even if its hosts cannot be reached. */
+/* A change that an operator decides to keep is resolved even if the hosts cannot be reached. */
 static void on_resolved(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;

@@ -14,8 +14,8 @@ int change_preflight(struct server_core *core, const struct change *c, struct er
 /*
  * Commit the record of a change, and accept that commit. A verified change moves to state
  * `committed`, or `uncommitted` on failure. The audit log names the sender of `r`, which may be
- * NULL. If that sender must sign the commit, *offer becomes the response that asks them to; the
- * caller frees it. `e` must not be NULL.
+ * NULL. If that sender must sign the commit, *offer becomes the response that asks for the
+ * signature; the caller frees *offer. `e` must not be NULL.
  */
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
 	struct err *e) WARN_UNUSED;
@@ -23,8 +23,8 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 typedef void committed_fn(void *arg);
 /*
  * Fetch the remote, then commit as change_commit does; a failure is logged. The work is spread over
- * several turns of the event loop, since it is slow in a large fleet. The caller must hold the
- * server (core_hold) and keep `c` until `fn` is called.
+ * several turns of the event loop, since committing is slow in a large fleet. The caller must hold
+ * the server (core_hold) and keep `c` until `fn` is called.
  */
 void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg);
 
@@ -34,13 +34,13 @@ struct plan_part;
 
 /*
  * Build the reference updates that follow from the first `waves` groups of changed hosts. If
- * `with_own` is set, add those that the proposal lists explicitly. The caller finishes *out.
+ * `with_own` is set, add the updates that the proposal lists explicitly. The caller finishes *out.
  */
 void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
 	size_t waves, bool with_own);
 
 /*
- * Run the checks whose references a change may update as a side effect. Before the change, this
+ * Run the checks whose references a change may update as a side effect. Before the change, the run
  * records the existing drift; afterwards, the differences that the change explains. `fn` is called
  * once, from the event loop. All pointers must stay valid until then.
  */
@@ -63,16 +63,16 @@ const char *follow_missing(
 /* ---- verify_login.c ---- */
 
 /*
- * Verify that an SSH host is up, is not shutting down, and admits new logins and their sudo, the
- * read login first. A connection that is already open would outlive a lock-out. All pointers must
- * stay valid until on_end.
+ * Verify that an SSH host is up, is not shutting down, and admits new logins and sudo, testing the
+ * read-only login first. A connection that is already open would outlive a lock-out. All pointers
+ * must stay valid until on_end.
  */
 struct login_spec {
 	struct server_core *core;
 	struct apply_env env;
 	const struct host *host;
 	const char *nonce;  /* identifies jobs that must still be applied; NULL after a rollback */
-	bool may_reboot;    /* wait for a reboot to finish, unless changes are frozen */
+	bool may_reboot;    /* true to wait for a reboot to finish, unless changes are frozen */
 	int64_t applied_ms; /* monotonic time of the change; only later reboots count */
 	/* Called once, from the event loop. `failed` (borrowed) is NULL on success. */
 	void (*on_end)(void *arg, const char *failed);
@@ -88,8 +88,9 @@ typedef void own_login_fn(void *arg, const char *failed, bool lost_login);
 
 /*
  * A change can lock its approver out while opsdeck's logins still work, so after a risky change the
- * approver's client tests its own login. The server asks for that in its response to *req, and then
- * stores the client's `confirm` request in *req. All pointers must stay valid until the test ends.
+ * approver's client tests the approver's login. The server asks for the test in the response to
+ * *req, and then stores the client's `confirm` request in *req. All pointers must stay valid until
+ * the test ends.
  */
 struct own_login_spec {
 	struct server_core *core;
@@ -115,10 +116,10 @@ void own_login_start(const struct own_login_spec *spec);
 struct verify_spec {
 	struct server_core *core;
 	const struct change *change;
-	struct apply_env env; /* the plan, reduced to the current wave of hosts, and its context */
-	int64_t applied_ms;   /* monotonic time when the wave began */
-	bool resumed; /* the server restarted: skip verify commands, which may have run already */
-	bool after_rollback;	 /* after a rollback, verify only that the logins work */
+	struct apply_env env; /* the plan and context for the current wave of hosts */
+	int64_t applied_ms;   /* monotonic time when the current wave of hosts began */
+	bool resumed;	     /* true after a server restart, so that no verify command runs twice */
+	bool after_rollback; /* true to verify only that the logins work */
 	struct outcome *outcome; /* receives the result of each verify entry */
 	void (*on_step)(void *arg, const struct step_run *r);
 	/* Called once. `failed` is NULL on success; `lost_login` is true if a login failed. */
@@ -146,8 +147,8 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 void change_run_stop(struct server_core *core, const char *why);
 /* After a restart: find out how the jobs have ended, and go on from there. Starts no job. */
 void change_run_resume(struct server_core *core, struct change *c);
-/* Resolve an interrupted or held change: `rollback` has its jobs undone; the record is
- * committed. */
+/* Resolve an interrupted or held change, and commit the record. `rollback` first undoes the
+ * jobs. */
 void change_run_resolve(struct server_core *core, struct change *c, bool rollback,
 	const char *reason, struct req *r);
 

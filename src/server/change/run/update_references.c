@@ -1,4 +1,4 @@
-/* Update the references after a change, so that its intended effects do not show as drift. */
+/* Update the references after a change, so that the intended effects do not show as drift. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -25,8 +25,8 @@
 /* ---- files, directories and links that a change has written or removed ---- */
 
 /*
- * The result line of a file or path step: "absent", or "TYPE MODE UID GID". A link adds its target,
- * and a file step "ID public|readable|closed".
+ * The result line of a file or path step: "absent", or "TYPE MODE UID GID". For a link, the target
+ * follows; for a file step, "ID public|readable|closed".
  */
 enum { RESULT_TYPE, RESULT_MODE, RESULT_UID, RESULT_GID, RESULT_ID, RESULT_ACCESS, RESULT_WORDS };
 
@@ -36,7 +36,7 @@ struct written {
 	const struct step *step;
 	const struct host *host;
 	struct manifest_entry entry; /* the file's new attributes; the strings are borrowed */
-	bool readable;		     /* the boundary lets the server read the file */
+	bool readable;		     /* true if the boundary lets the server read the file */
 };
 
 static struct step *find_step(const struct proposal *refs, const char *path)
@@ -62,7 +62,7 @@ static void follow_put(struct proposal *refs, const char *path, const char *data
 	s->content_len = n;
 }
 
-/* Return a reference file's text, including pending updates, or NULL. Do not free it. */
+/* Return a reference file's text, including pending updates, or NULL. The text is borrowed. */
 static const char *current_text(const struct written *w, const char *below)
 {
 	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", w->host->name, below);
@@ -83,8 +83,8 @@ static void put_reference(const struct written *w, const char *below, const char
 }
 
 /*
- * Make the new reference of a written file: its text if the file is public and the check can read
- * it, and otherwise a token for its content. Return false if no reference can be made.
+ * Make the new reference of a written file: the text if the file is public and readable by the
+ * check, and otherwise a token for the content. Return false if no reference can be made.
  */
 static bool make_text(
 	struct buf *out, const struct written *w, const struct check *c, const char *old)
@@ -168,7 +168,7 @@ static void follow_check(const struct written *w, const struct check *c)
 	CLEANUP(manifest_finish) struct manifest m = {0};
 	CLEANUP(buf_finish) struct buf before = {0}, after = {0};
 
-	/* If the host's watched files have no references yet, do not create one for this file. */
+	/* Do not create a partial set of references if the watched files were never adopted. */
 	if (old ? manifest_read(&m, old, strlen(old), name, NULL) : w->host->watch.n > 0)
 		return;
 	buf_adds(&before, MANIFEST_HEAD);
@@ -336,7 +336,7 @@ static bool any_pattern_matches(const struct strs *patterns, const char *change,
 }
 
 /* True if the change explains this difference from the reference. A line that may have drifted
- * earlier counts only if a step names it exactly. */
+ * earlier counts only if a step names that exact line. */
 static bool is_explained(
 	const struct follow_spec *spec, const char *host, const struct check *c, const char *change)
 {
@@ -474,7 +474,7 @@ static void follow_lines(
 	follow_put(out, path, buf_str(&text), text.len);
 }
 
-/* True if the host is done after this many waves. A host without steps is done after the last. */
+/* True if the host is finished after `waves` waves. Hosts without steps finish in the last. */
 static bool is_done(const struct change *c, const char *host, size_t waves)
 {
 	const struct waves *all = &c->row.binding.waves;

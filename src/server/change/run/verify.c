@@ -24,12 +24,12 @@
 #define KILLED_STATUS 137
 #define OUTPUT_MAX 65536
 #define SHOWN_MAX 2000
-#define FIRST_INDEX 1000 /* verify steps are numbered after the steps of the change */
+#define FIRST_INDEX 1000 /* number of the first verify step; above those of the plan's steps */
 #define AFTER_ROLLBACK_INDEX 3000
 
 /* One verify entry of the plan. Times are monotonic. */
 struct probe {
-	bool has_output; /* the last verification result includes a command's output */
+	bool has_output; /* true if the last verification result includes a command's output */
 	const struct verify *entry;
 	struct patience patience;
 	struct step_run step;
@@ -37,8 +37,8 @@ struct probe {
 	int64_t began_ms, ok_since_ms;
 };
 
-/* Log in to each changed host, then run the probes in rounds until each has been ok for long
- * enough. If that took more than one round, run the checks and log in once more. */
+/* Log in to each changed host, then run the verify entries in rounds until each has been ok for
+ * long enough. If that took more than one round, run the checks and log in once more. */
 struct verify_run {
 	struct verify_spec spec;
 	char *failed;
@@ -49,17 +49,17 @@ struct verify_run {
 	size_t next_host;
 	struct step_run login;
 
-	struct fleet *new_fleet; /* the proposed fleet.yml; NULL if it does not change */
+	struct fleet *new_fleet; /* the proposed fleet.yml; NULL if unchanged */
 	struct host checked;	 /* a shallow copy of the host, with the proposed parameters */
 
 	struct proposal references; /* the reference updates that the change would commit */
-	bool followed;		    /* this verification round has computed the new references */
+	bool followed;		    /* true once this round has computed the new references */
 
 	struct probe *probes;
 	size_t probe_count, next;
-	bool blocked; /* a verification has failed in this round, so the later ones wait */
+	bool blocked; /* true if a verify entry failed in this round, so later entries wait */
 	bool waited;
-	bool confirming; /* the last round, which repeats the checks that have passed */
+	bool confirming; /* true in the last verification round, which repeats passed checks */
 };
 
 static void verify_next(void *arg);
@@ -207,7 +207,7 @@ static void on_checked(void *arg, struct host_result *g)
 	on_result(v, entry->lines.n ? !missing : f->state == FINDING_OK, 0, text);
 }
 
-/* Return the host with its proposed params. Its address and logins stay as they were approved. */
+/* Return the host with the proposed params, but with the accepted address and logins. */
 static const struct host *with_new_params(struct verify_run *v, const struct host *host)
 {
 	const struct host *proposed = v->new_fleet ? fleet_host(v->new_fleet, host->name) : NULL;
@@ -240,7 +240,7 @@ static void run_check(struct verify_run *v, const struct verify *c)
 		.store = true,
 		.cause = cause,
 		.on_host = on_checked,
-		.on_done = schedule_next, /* the checked host must stay valid until this call */
+		.on_done = schedule_next, /* the checked host must outlive this callback */
 		.arg = v});
 }
 

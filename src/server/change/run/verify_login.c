@@ -11,7 +11,7 @@
 #include "server/change/run/run.h"
 #include "io/transport.h"
 
-#define CONFIRM_KEY_MS 30000 /* the operator may have to confirm the use of a key */
+#define CONFIRM_KEY_MS 30000 /* time for the operator to confirm the use of an SSH key */
 #define WITHIN_MS 30000	     /* time allowed for a login; enough for a restart of sshd */
 #define REBOOT_MS 900000     /* time allowed for a reboot, even of a hypervisor with guests */
 #define PAUSE_MS 2000
@@ -21,8 +21,8 @@ struct login_run {
 	struct login_spec spec;
 	enum identity identity;
 	int64_t began_ms; /* monotonic time when the login test began */
-	bool must_reboot; /* the plan reboots the host, or a shutdown was scheduled */
-	bool rebooting;	  /* a reboot is possible or under way, so wait longer */
+	bool must_reboot; /* true if the plan reboots the host, or a shutdown was scheduled */
+	bool rebooting;	  /* true if a reboot may be under way, so the login may take long */
 };
 
 /* Ask the runner for the system's state. An answer proves that both the login and sudo work. */
@@ -60,7 +60,7 @@ static void notice_reboot(struct login_run *l, const struct transport_result *r)
 	l->rebooting = l->rebooting || l->must_reboot || is_stopping(r);
 }
 
-/* Why the host is not ready, or NULL. */
+/* Return why the host is not yet ready after a change, or NULL. */
 static const char *not_ready_reason(
 	const struct login_run *l, const struct transport_result *r, struct err *e)
 {

@@ -13,9 +13,9 @@
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 
-#define WAIT_MS 120000 /* the approver may have to touch a key, or type a passphrase */
+#define WAIT_MS 120000 /* time for the approver to log in, perhaps with a passphrase */
 #define PER_HOST_MS 15000
-#define FIRST_INDEX 4000 /* the approver's login tests are numbered from here as steps */
+#define FIRST_INDEX 4000 /* step number of the approver's first login test */
 #define SHOWN_MAX 500
 #define TITLE "the approver's new login"
 
@@ -42,7 +42,7 @@ static void report_login(const struct own_login *o, const char *host, const char
 	step_run_finish(&step);
 }
 
-/* `why` is NULL on success; otherwise the login on hosts[at] has failed. */
+/* End the approver's login test. `why` says why the login to hosts[at] failed, or is NULL. */
 static void end_own_login(struct own_login *o, struct req *r, size_t at, const char *why)
 {
 	CLEANUP_FREE char *failed = why ? xasprintf(TITLE " on %s: %s", o->hosts.v[at], why) : NULL;
@@ -66,7 +66,7 @@ static void on_timeout(void *arg)
 }
 
 /* Receive the result of the approver's login test. Request: {id, host?, error?}; `error` means that
- * it stopped at `host`. Response: see change_answer, or a request for another login. */
+ * the login to `host` failed. Response: see change_answer, or a request for another login. */
 int handle_confirm(struct req *r, struct err *e)
 {
 	struct own_login *o = changes_of(r->core)->own_login;

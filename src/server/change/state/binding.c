@@ -107,7 +107,7 @@ static int add_blobs(
 	return runbook ? add_blob(blobs, core, runbook, e) : 0;
 }
 
-/* For each host, hash its trusted keys, address and login, and those of its jump hosts. */
+/* Hash the trusted keys, address and login of each host, and of the jump hosts on the route. */
 static int add_hostkeys(
 	struct strmap *keys, struct server_core *core, const struct proposal *p, struct err *e)
 {

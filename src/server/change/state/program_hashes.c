@@ -37,7 +37,7 @@ static void end_read(struct programs_read *r, struct err *e)
 	free(r);
 }
 
-/* Summarize the runner's answer to a `program` request; NULL if it is invalid. Caller frees. */
+/* Summarize the runner's answer to a `program` request; NULL if invalid. Caller frees. */
 static char *describe_program(const struct programs_read *r, const struct strs *lines)
 {
 	const char *first = lines->n ? lines->v[0] : "", *content = lines->n > 1 ? lines->v[1] : "";
@@ -51,7 +51,7 @@ static char *describe_program(const struct programs_read *r, const struct strs *
 	if (first[strspn(first, "0123456789 :")] ||
 		(!str_starts(content, "sum ") && !str_starts(content, "unread ")))
 		return NULL;
-	/* Use a keyed hash: a plain one would let readers test guesses of a script's secrets. */
+	/* Use a keyed hash: a plain hash would let readers guess a script's secrets. */
 	hmac_sha256_hex(hash, r->env.redact.key, r->env.redact.key_len, facts, strlen(facts));
 	return xasprintf("%.26s, keyed hash %.16s%s", first, hash,
 		str_starts(content, "sum ") ? "" : " of its size and time");
@@ -96,7 +96,7 @@ static bool is_system_program(const char *path)
 	return found;
 }
 
-/* Go to the next program that was not read yet; false if there is none. */
+/* Advance to the next program that has no fingerprint yet. Return false if there is none. */
 static bool next_program(struct programs_read *r)
 {
 	struct step s;

@@ -10,8 +10,8 @@
 struct doc;
 
 /*
- * Called once, from the event loop. `programs` belongs to the callee, and is NULL on an error. It
- * maps "HOST:PATH" to one line of text that changes when the program does.
+ * Called once, from the event loop. `programs` belongs to the callee, and is NULL on an error.
+ * `programs` maps "HOST:PATH" to one line of text that changes when the program does.
  */
 typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
 

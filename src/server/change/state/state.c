@@ -129,7 +129,7 @@ static int read_plan(
 	return plan_decode(out, buf_str(&bytes), bytes.len, e);
 }
 
-/* Load the title, reason and runbook from the stored proposal, since the plan file lacks them. */
+/* Load the title, reason and runbook, which the plan file lacks, from the stored proposal. */
 static int add_prose(struct change *c, struct err *e)
 {
 	const char *text = c->row.source;
@@ -145,7 +145,7 @@ static int add_prose(struct change *c, struct err *e)
 	return 0;
 }
 
-/* Refuse requests for data, and withdrawn or expired proposals: they have no plan file. */
+/* Refuse what has no plan file: an agent's question, or a withdrawn or expired proposal. */
 static int check_open(const struct snap_proposal *p, struct err *e)
 {
 	if (p->question)

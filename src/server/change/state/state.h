@@ -1,6 +1,6 @@
 /*
- * Load and store proposals, the state that an approval depends on (its binding), and the facts that
- * the policy needs. The other directories of change/ build on this. Read binding.c next.
+ * Load and store proposals, the state that an approval depends on (the binding), and the facts that
+ * the policy needs. The other directories of change/ use this module. Read binding.c next.
  */
 #ifndef OPSDECK_SERVER_CHANGE_STATE_STATE_H
 #define OPSDECK_SERVER_CHANGE_STATE_STATE_H
@@ -24,12 +24,12 @@ struct repo_change;
 /* ---- state.c ---- */
 
 struct changes {
-	struct change_run *run;	     /* the change that is being applied, or NULL: one at a time */
-	struct own_login *own_login; /* set while a change waits for its approver to log in */
+	struct change_run *run;	     /* the only change that is being applied, or NULL */
+	struct own_login *own_login; /* the approver's pending login test, or NULL */
 	struct loop_timer *upkeep;
-	bool attempting;   /* a proposal made by an auto rule is being reviewed */
-	bool by_policy;	   /* the running change was approved by an auto rule */
-	bool halted;	   /* an operator has stopped the running automatic change */
+	bool attempting;   /* true if a proposal made by an auto rule is being reviewed */
+	bool by_policy;	   /* true if the running change was approved by an auto rule */
+	bool halted;	   /* true if an operator has stopped the running automatic change */
 	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
 };
 #define AUTO_HALTED "an operator ended all automatic changes"
@@ -47,9 +47,9 @@ struct change {
 		*programs; /* program fingerprints (program_hashes.h); set only during a review */
 };
 /*
- * Read a proposal from the store, and its plan file, whose hash must match the row. The caller
- * finishes *out; after a failure it is empty. ERR_MISSING if either does not exist, ERR_CONFLICT if
- * the plan was modified or the proposal is withdrawn or expired.
+ * Read a proposal from the store, and the plan file, which must match the stored hash. The caller
+ * finishes *out, which is empty after a failure. ERR_MISSING if the proposal or file does not
+ * exist, ERR_CONFLICT if the plan was modified or the proposal is withdrawn or expired.
  */
 int change_load(
 	struct server_core *core, const char *id, struct change *out, struct err *e) WARN_UNUSED;
@@ -60,18 +60,18 @@ int change_put_plan(struct server_core *core, const void *bytes, size_t n, const
 	struct err *e) WARN_UNUSED;
 /*
  * Delete the plan files of withdrawn and expired proposals, and files that no proposal names. Call
- * this only from the event loop, never between the writing of a plan and of its row. Stops at the
- * first failure; the next call deletes the rest.
+ * this only from the event loop, never between the writing of a plan and of the proposal's row.
+ * Stops at the first failure; the next call deletes the rest.
  */
 int change_drop_plans(struct server_core *core, struct err *e) WARN_UNUSED;
-/* Parse a JSON column of the row; an empty map when it is NULL or broken. Caller frees. */
+/* Parse a JSON column of a proposal. NULL or invalid text gives an empty map. Caller frees. */
 struct doc *change_json(const char *text);
-/* Return the drift that this check last found on the host, or NULL. The caller frees it. */
+/* Return the drift that this check last found on the host, or NULL. Caller frees. */
 struct diff *change_read_drift(struct server_core *core, const char *host, const char *check);
 
 /* True if the first of two persons has approved this plan and review. */
 bool change_has_first_approval(const struct change *c);
-/* Set a waiting proposal's note to name its first approver, or clear the note if there is none. */
+/* Name the first approver in a waiting proposal's note; clear the note if nobody has approved. */
 void change_note_approvals(struct change *c);
 /* True if the commit that records the change still needs the approver's signature. */
 bool change_is_unsigned(const struct proposal_row *row);
@@ -108,7 +108,7 @@ int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
 /* Fail with ERR_CONFLICT unless the review recorded the state of each step's file or unit. */
 int binding_check_size(const struct change *c, struct err *e) WARN_UNUSED;
-/* Compare n targets with their state at the review; ERR_CONFLICT names the first difference. */
+/* Compare n files or units with the reviewed state; ERR_CONFLICT names the first difference. */
 int binding_compare_targets(
 	const struct target *bound, const struct target *now, size_t n, struct err *e) WARN_UNUSED;
 
@@ -133,9 +133,9 @@ void change_risks(struct review *out, const struct server_core *core, const stru
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 
 /*
- * If the policy has keep_quorum and `wave` changes a member of a cluster, count its votes again.
- * `fn` is called once, perhaps immediately, with the refusal or NULL. Borrows `c` and `wave` until
- * then.
+ * If the policy has keep_quorum and `wave` changes a member of a cluster, count the cluster's votes
+ * again. `fn` is called once, perhaps immediately, with the refusal or NULL. Borrows `c` and `wave`
+ * until then.
  */
 typedef void quorum_fn(void *arg, const struct err *e);
 void change_check_quorum(struct server_core *core, const struct change *c,
@@ -143,7 +143,7 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 
 /* ---- restores.c ---- */
 
-/* For each step, return whether it restores a file exactly to its reference. Caller frees. */
+/* For each step, return whether the step restores a file exactly to the reference. Caller frees. */
 bool *change_restores(const struct server_core *core, const struct proposal *p);
 
 #endif

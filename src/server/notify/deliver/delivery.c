@@ -30,8 +30,8 @@ struct delivery {
 	struct child *child;
 	char *channel;
 	int64_t started_ms;	  /* monotonic time when the delivery began */
-	struct loop_timer *timer; /* reports a failure to start the program */
-	struct buf secret;	  /* a custom program's secret, to remove it from error messages */
+	struct loop_timer *timer; /* timer that reports a failure to start the program */
+	struct buf secret;	  /* a custom program's secret, to be hidden in error messages */
 	struct delivery_result result;
 	struct err error;
 	delivery_fn *fn;

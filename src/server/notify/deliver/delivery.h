@@ -1,6 +1,6 @@
 /*
- * One attempt to deliver a message. Every channel is a program that reads the document on stdin and
- * exits with 0 (delivered), 75 (try again) or anything else (refused).
+ * One attempt to deliver a message. Every channel is a program that reads the message as JSON on
+ * stdin and exits with 0 (delivered), 75 (try again) or anything else (refused).
  */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_DELIVERY_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_DELIVERY_H
@@ -30,8 +30,8 @@ struct delivery *delivery_start(struct server_core *core, const struct notify_ch
 void delivery_cancel(struct delivery *d);
 
 /*
- * Return a hash that changes with the channel's settings, its secret file or its program, but says
- * nothing about the secret. The caller frees the result.
+ * Return a hash that changes with the channel's settings, secret file or program, but says nothing
+ * about the secret. The caller frees the result.
  */
 char *delivery_config_hash(const struct notify_channel *c);
 

@@ -78,7 +78,7 @@ int64_t document_time(const char *json)
 
 struct digest {
 	struct message m;
-	struct doc *index; /* maps "HOST CHECK" to its index in the message's list of findings */
+	struct doc *index; /* position of each "HOST CHECK" in the message's list of findings */
 	char *estate;
 };
 

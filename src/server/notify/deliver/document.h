@@ -12,13 +12,13 @@
 struct message;
 struct redact;
 
-/* Return one line of JSON with a new id. Its texts are redacted and safe to show. Caller frees. */
+/* Return the message as a line of JSON, redacted, safe to show and with a new id. Caller frees. */
 char *document_write(const struct message *m, const char *estate, const struct redact *r);
-/* Return when the message (for a digest, its oldest) was written, or 0 if it cannot be parsed. */
+/* Return when a message, or the oldest message of a digest, was written; 0 for invalid JSON. */
 int64_t document_time(const char *json);
 /*
  * Condense a queue of documents into `out`: a digest that lists the open and the resolved problems,
- * and the newest briefing. A single document stays as it is, with its id.
+ * and the newest briefing. A single document is kept unchanged, including the id.
  */
 void documents_merge(struct strs *out, const struct strs *queue);
 

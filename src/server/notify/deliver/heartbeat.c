@@ -9,7 +9,7 @@
 #include "model/finding/channel.h"
 #include "server/notify/deliver/delivery.h"
 
-#define PAUSE_MS 12000 /* Healthchecks.io accepts five pings a minute */
+#define PAUSE_MS 12000 /* pause between pings; Healthchecks.io accepts five a minute */
 #define TRIES 3
 
 struct heartbeat {

@@ -1,7 +1,6 @@
 /*
  * Pings a URL after each sweep of the whole fleet that was stored, so that an outside service
- * notices when opsdeck no longer works. Only sweeps cause pings: a timer would go on while they
- * hang.
+ * notices when opsdeck no longer works. Only sweeps cause pings: a timer would hide a hung sweep.
  */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H

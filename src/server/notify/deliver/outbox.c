@@ -31,11 +31,11 @@ struct sender {
 	struct channel_status status;
 	struct delivery *delivery, *test;
 	struct loop_timer *timer;
-	int64_t next_ms; /* monotonic time of the next attempt */
-	bool unsaved;	 /* the channel's delivery status has yet to be stored */
-	bool delivered;	 /* the first queued message was delivered, but is still in the store */
-	bool reported;	 /* this channel's failure has been reported on the other channels */
-	bool tested;	 /* the channel takes part in the current round of test messages */
+	int64_t next_ms; /* monotonic time of the next delivery attempt */
+	bool unsaved;	 /* true if the channel's delivery status has yet to be stored */
+	bool delivered;	 /* true if the first queued message was delivered, but is still stored */
+	bool reported;	 /* true once this channel's failure is reported on other channels */
+	bool tested;	 /* true if the channel takes part in the current round of test messages */
 	char *test_error;
 };
 
@@ -223,7 +223,7 @@ static int replace_queue(
 	return -1;
 }
 
-/* Merge a backlog into a digest. It is stored before it is sent, so its id survives a crash. */
+/* Merge a backlog into a digest. Store the digest before sending, so the id survives a crash. */
 static int merge_queue(const struct sender *s, struct err *e)
 {
 	const struct server_core *core = s->outbox->core;
@@ -239,8 +239,8 @@ static int merge_queue(const struct sender *s, struct err *e)
 }
 
 /*
- * Return the time to wait before trying a channel. One that refused a message is retried when its
- * configuration changes, and also hourly, since a proxy's 404 can be temporary. Discord gets no
+ * Return the time to wait before trying a channel. A channel that refused a message is retried when
+ * the configuration changes, and also hourly, since a proxy's 404 can be temporary. Discord gets no
  * hourly retries, because it blocks addresses that keep trying a dead URL.
  */
 static int64_t time_to_wait(const struct sender *s)
@@ -383,7 +383,7 @@ int handle_notify_test(struct req *r, struct err *e)
 
 /* ---- starting and stopping ---- */
 
-/* Warn the other channels if a removed channel had undelivered messages, as these are lost. */
+/* Warn the other channels if a removed channel had undelivered messages, which are now lost. */
 static int report_removed(struct server_core *core, const char *name, struct err *e)
 {
 	CLEANUP(message_finish)

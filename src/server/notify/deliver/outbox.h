@@ -1,10 +1,9 @@
 /*
- * src/server/notify/deliver/ decides how a message reaches a channel, and when it is tried again;
- * it also sends the heartbeat. Read delivery.h next, which makes one attempt.
+ * src/server/notify/deliver/ decides how a message reaches a channel, retries failed deliveries,
+ * and sends the heartbeat. Read delivery.h next, which makes one attempt.
  *
  * The outbox delivers messages at least once. Each channel has a queue in the store, which is sent
- * in order; a message leaves it only after it was delivered, or when a summary of the queue
- * replaces it.
+ * in order; a message leaves the queue only when delivered, or when replaced by a digest.
  */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
@@ -17,9 +16,8 @@
 struct message;
 
 /*
- * Queue a message for its channels, or for all if it names none. This only writes to the store:
- * call it between store_begin and store_commit, together with the note that it was reported. Fails
- * only if the store does.
+ * Queue a message for the channels that it names, by default all. Only writes to the store: call
+ * within the transaction that marks the problem as reported. Fails only if the store does.
  */
 int outbox_add(struct server_core *core, const struct message *m, struct err *e) WARN_UNUSED;
 /* Append the names of the channels in serve.yml. */

@@ -31,7 +31,7 @@
 #define MAIL_COLUMNS 72
 #define MAIL_WORD_BYTES 36
 
-/* What replaces an ASCII character in a service's markup; NULL keeps it. */
+/* The escape sequence for each ASCII character in a service's markup; NULL if none is needed. */
 struct escapes {
 	const char *of[128];
 };
@@ -46,7 +46,7 @@ static const struct escapes discord_title = {{['\\'] = "\\\\",
 	['['] = "\\[",
 	['<'] = "\\<"}};
 static const struct escapes discord_code = {{['`'] = "'"}};
-/* Mattermost and Rocket.Chat take a plain @all as a mention, and [text](URL) as a link. */
+/* Escape @ and links too: Mattermost and Rocket.Chat interpret a plain @all and [text](URL). */
 static const struct escapes slack = {{
 	['&'] = "&amp;",
 	['<'] = "&lt;",
@@ -90,7 +90,7 @@ static char *get_title(const struct doc *m, const struct escapes *escapes)
 	return escape_and_truncate(&one_line, TITLE_MAX, escapes);
 }
 
-/* Return the escaped body of a message, or its title if it has none: most services need a body. */
+/* Return a message's escaped body. Most services need a body, so the title is the fallback. */
 static char *get_text(const struct doc *m, bool brief, size_t max, const struct escapes *escapes)
 {
 	const char *text = doc_get_str(m, "text", "");
@@ -159,7 +159,7 @@ static struct doc *for_discord(struct http_request *out, const struct payload_sp
 {
 	struct doc *d = doc_new_map(), *mentions = doc_new_map();
 
-	/* Without `wait`, Discord does not report a message that it failed to save. */
+	/* Add the URL parameter `wait`, without which Discord does not report lost messages. */
 	if (!strstr(s->to->url, "wait="))
 		out->url =
 			xasprintf("%s%cwait=true", s->to->url, strchr(s->to->url, '?') ? '&' : '?');
@@ -277,7 +277,7 @@ void payload_http(struct http_request *out, const struct payload_spec *spec)
 		sign_request(out, spec->to->token, spec->now_ms / 1000);
 }
 
-/* RFC 2047. Text that looks encoded is encoded too, because it could decode to a line break. */
+/* Encode a mail's subject (RFC 2047), even if it looks encoded: that could hide a line break. */
 static void add_subject(struct buf *out, const char *s)
 {
 	bool encode = strstr(s, "=?");
@@ -330,7 +330,7 @@ static void add_date(struct buf *out, const struct doc *m)
 		buf_addf(out, "Date: %s\n", text);
 }
 
-/* All mails about a problem refer to the same id, which puts them into one thread. */
+/* All mails about a problem refer to the same id, so that mail clients show one thread. */
 static void add_thread(struct buf *out, const struct doc *finding)
 {
 	CLEANUP_FREE char *key = xasprintf("%s %s %s", doc_get_str(finding, "host", ""),

@@ -1,7 +1,6 @@
 /*
  * Turns a message's document into what each service expects. Text is cut to the service's limits,
- * and escaped so that it cannot mention people, become markup or add a header. Nothing is sent
- * here.
+ * and escaped to prevent mentions of people, markup and injected headers. Nothing is sent here.
  */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
@@ -20,7 +19,7 @@ struct payload_spec {
 	enum channel_type type; /* the notification service; must be one that uses HTTP */
 	const struct endpoint *to;
 	const struct doc *message;
-	bool brief; /* send only the title, because the full message was rejected */
+	bool brief; /* true to send only the title, after the full message was rejected */
 	int64_t now_ms;
 };
 

@@ -1,11 +1,11 @@
-/* Read the file that holds a channel's URL or token. Errors never quote its content. */
+/* Read the file that holds a channel's URL or token. Errors never quote the content. */
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_SECRET_FILE_H
 
 #include "base/buf.h"
 #include "base/err.h"
 
-/* Append the file's content to `out`. ERR_REFUSED if anybody but its owner has access to it. */
+/* Append the file's content to `out`. ERR_REFUSED if anybody but the owner has access. */
 int secret_file_read(struct buf *out, const char *path, struct err *e) WARN_UNUSED;
 
 struct endpoint {
