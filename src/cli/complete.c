@@ -145,7 +145,5 @@ const struct cmd_row cmd_complete = {
 	.args = "WORD...",
 	.help = "complete a command line for a shell",
 	.group = GROUP_HIDDEN,
-	.min_args = 1,
-	.max_args = ANY_ARGS,
 	.run = run_complete,
 };

@@ -183,11 +183,10 @@ static int run_help(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_help = {
 	.name = "help",
-	.args = "[COMMAND]",
+	.args = "[COMMAND...]",
 	.help = "show how a command is used",
 	.description = "Without COMMAND, it lists all commands. -h and --help do the same.",
 	.example = "opsdeck help proposal review",
 	.group = GROUP_MANAGE,
-	.max_args = ANY_ARGS,
 	.run = run_help,
 };

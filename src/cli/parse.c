@@ -1,6 +1,7 @@
 #include "config.h"
 
 #include <getopt.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -289,15 +290,35 @@ static int check_group(const struct cmd *c, struct err *e)
 		c->args[depth], buf_str(&group));
 }
 
+/* Find how many arguments a synopsis such as "HOST [CHECK] -m REASON" allows. Options come last. */
+static void count_args(const char *synopsis, int *min, int *max)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	*min = *max = 0;
+	strs_split(&words, synopsis, ' ');
+	for (size_t i = 0; i < words.n && !strchr(words.v[i], '-'); i++) {
+		if (words.v[i][0] != '[')
+			++*min;
+		++*max;
+	}
+	if (strstr(synopsis, "..."))
+		*max = INT_MAX;
+	if (strstr(synopsis, " | -")) /* an option can replace the arguments */
+		*min = 0;
+}
+
 static int check_args(const struct cmd *c, struct err *e)
 {
 	const struct cmd_row *row = c->row;
+	int min, max;
 
 	if (!row || cmd_option(c, &opt_help))
 		return 0;
-	if (c->arg_count < row->min_args)
+	count_args(row->args, &min, &max);
+	if (c->arg_count < min)
 		return err_set(e, ERR_INPUT, "usage: opsdeck %s %s", row->name, row->args);
-	if (c->arg_count > row->max_args)
+	if (c->arg_count > max)
 		return err_set(e, ERR_INPUT, "too many arguments%s: usage: opsdeck %s %s",
 			cmd_option(c, &opt_reason) ? " (put the reason in quotes)" : "", row->name,
 			row->args);

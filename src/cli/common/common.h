@@ -62,12 +62,10 @@ enum cmd_group {
 	GROUP_COUNT
 };
 
-#define ANY_ARGS 1000000 /* a max_args value that means no limit */
-
 struct cmd_row {
 	const char *name;	    /* one word or several, such as "check run" */
 	const char *const *aliases; /* aliases of the command, ending with NULL; or NULL */
-	const char *args;	    /* argument synopsis, such as "HOST CHECK" */
+	const char *args;	    /* synopsis such as "HOST [CHECK]", which the parser enforces */
 	const char *help;	    /* one line, in lower case and without a full stop */
 	const char *description;    /* paragraph that --help prints below the one-line summary */
 	const char *example;	    /* an example command line */
@@ -75,7 +73,6 @@ struct cmd_row {
 	enum cmd_group group;
 	const struct cmd_option *const *options;  /* the command's own options; see OPTIONS */
 	const struct cmd_option *const *required; /* the mandatory options */
-	int min_args, max_args;
 	bool needs_paths;
 	bool as_agent; /* connect with the agent's role, even for an operator */
 	cmd_run_fn *run;

@@ -167,7 +167,6 @@ static void every_row_is_whole(void **state)
 		assert_non_null(row->run);
 		assert_non_null(row->args);
 		assert_true(strlen(row->help) > 5);
-		assert_true(row->min_args <= row->max_args);
 		assert_options_differ(row);
 		for (int j = 0; j < i; j++)
 			assert_string_not_equal(row->name, cmd_table[j]->name);

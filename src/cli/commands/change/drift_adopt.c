@@ -91,7 +91,6 @@ const struct cmd_row cmd_drift_adopt = {
 	.example = "opsdeck drift adopt web1 sudoers",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_path, &opt_review_hash, &opt_reason),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_adopt,
 };

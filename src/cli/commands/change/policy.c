@@ -109,8 +109,6 @@ const struct cmd_row cmd_policy_explain = {
 	.example = "opsdeck policy explain P-4",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_explain,
 };
@@ -137,8 +135,6 @@ const struct cmd_row cmd_policy_auto_add = {
 	.example = "opsdeck policy auto add web1 nginx.service",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_add,
 };

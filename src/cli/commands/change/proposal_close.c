@@ -95,8 +95,6 @@ const struct cmd_row cmd_proposal_withdraw = {
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_reason),
 	.required = OPTIONS(&opt_reason),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_withdraw,
 };
@@ -110,8 +108,6 @@ const struct cmd_row cmd_proposal_retry = {
 	.example = "opsdeck proposal retry P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_retry,
 };

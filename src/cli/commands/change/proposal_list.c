@@ -216,8 +216,6 @@ const struct cmd_row cmd_proposal_show = {
 	.example = "opsdeck proposal show P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_unfold),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_show,
 };

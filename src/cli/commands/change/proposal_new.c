@@ -78,8 +78,6 @@ const struct cmd_row cmd_proposal_new = {
 	.example = "opsdeck proposal new restart-nginx.yml",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_agent),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_propose,
 };
@@ -93,8 +91,6 @@ const struct cmd_row cmd_proposal_revert = {
 	.example = "opsdeck proposal revert P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_revert,
 };
@@ -108,8 +104,6 @@ const struct cmd_row cmd_drift_restore = {
 	.example = "opsdeck drift restore web1 sudoers",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_reason),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_restore,
 };

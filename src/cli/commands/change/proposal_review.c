@@ -373,8 +373,6 @@ const struct cmd_row cmd_proposal_review = {
 	.example = "opsdeck proposal review P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_unfold, &opt_note),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_review,
 };
@@ -393,8 +391,6 @@ const struct cmd_row cmd_proposal_approve = {
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason, &opt_fingerprint,
 		&opt_keep),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_approve,
 };
@@ -409,8 +405,6 @@ const struct cmd_row cmd_proposal_reject = {
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_reason, &opt_note, &opt_roll_back),
 	.required = OPTIONS(&opt_reason),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_reject,
 };
@@ -423,8 +417,6 @@ const struct cmd_row cmd_proposal_output = {
 		       "only operators can read it.",
 	.example = "opsdeck proposal output P-4",
 	.group = GROUP_CHANGE,
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_output,
 };

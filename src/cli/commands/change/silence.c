@@ -157,7 +157,6 @@ const struct cmd_row cmd_silence = {
 	.example = "opsdeck silence nas zpool --for 3d -m \"disk is ordered\"",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_reason),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_silence,
 };
@@ -173,8 +172,6 @@ const struct cmd_row cmd_except = {
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_for, &opt_item, &opt_tag, &opt_reason),
 	.required = OPTIONS(&opt_reason),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_except,
 };
@@ -187,7 +184,6 @@ const struct cmd_row cmd_silence_list = {
 	.example = "opsdeck silence list",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json),
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_list,
 };
@@ -202,8 +198,6 @@ const struct cmd_row cmd_silence_end = {
 	.example = "opsdeck silence end S-3 -m \"done early\"",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json, &opt_reason),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_end,
 };

@@ -36,6 +36,5 @@ const struct cmd_row cmd_check_lint = {
 	.example = "opsdeck check lint open-files",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
-	.max_args = ANY_ARGS,
 	.run = run_check_lint,
 };

@@ -118,8 +118,6 @@ const struct cmd_row cmd_check_show = {
 	.description = "Params and intervals are set in fleet.yml; see opsdeck-fleet(5).",
 	.example = "opsdeck check show restic",
 	.group = GROUP_MANAGE,
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_check_show,
 };

@@ -75,7 +75,5 @@ const struct cmd_row cmd_check_new = {
 	.example = "opsdeck check new open-files",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
-	.min_args = 1,
-	.max_args = 1,
 	.run = run_check_new,
 };

@@ -133,8 +133,6 @@ const struct cmd_row cmd_check_run = {
 	.example = "opsdeck check run web1 disk --explain",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_worktree, &opt_explain, &opt_record),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_check_run,
 };

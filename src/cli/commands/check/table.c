@@ -28,6 +28,5 @@ const struct cmd_row cmd_check_table = {
 	.example = "opsdeck check table --dir checks",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_dir),
-	.max_args = ANY_ARGS,
 	.run = run_check_table,
 };

@@ -57,6 +57,5 @@ const struct cmd_row cmd_check_test = {
 	.example = "opsdeck check test disk",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_dir, &opt_repo),
-	.max_args = ANY_ARGS,
 	.run = run_check_test,
 };

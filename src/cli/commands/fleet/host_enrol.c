@@ -83,7 +83,6 @@ const struct cmd_row cmd_host_enrol = {
 	.example = "opsdeck host enrol web1 nas",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_all, &opt_no_sudo, &opt_from_ssh_config, &opt_yes, &opt_json),
-	.max_args = ANY_ARGS,
 	.needs_paths = true,
 	.run = run_enrol,
 };
@@ -113,8 +112,6 @@ const struct cmd_row cmd_host_rename = {
 	.example = "opsdeck host rename web1 shop",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_reason, &opt_from_ssh_config, &opt_yes),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_rename_or_remove,
 };
@@ -131,8 +128,6 @@ const struct cmd_row cmd_host_remove = {
 	.example = "opsdeck host remove web1 -m retired",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_reason, &opt_from_ssh_config, &opt_yes),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_rename_or_remove,
 };

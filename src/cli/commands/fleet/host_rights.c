@@ -36,8 +36,6 @@ const struct cmd_row cmd_host_rights = {
 	.example = "opsdeck host rights web1",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_rights,
 };

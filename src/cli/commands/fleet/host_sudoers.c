@@ -101,8 +101,6 @@ const struct cmd_row cmd_host_sudoers = {
 	.example = "opsdeck host sudoers web1 --script",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_installer, &opt_worktree),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_sudoers,
 };

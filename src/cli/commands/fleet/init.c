@@ -109,6 +109,5 @@ const struct cmd_row cmd_init = {
 	.group = GROUP_START,
 	.options = OPTIONS(&opt_from_ansible, &opt_run, &opt_from_ssh_config, &opt_known_hosts,
 		&opt_yes, &opt_state),
-	.max_args = 2,
 	.run = run_init,
 };

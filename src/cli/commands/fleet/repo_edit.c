@@ -231,7 +231,6 @@ const struct cmd_row cmd_repo_edit = {
 	.example = "opsdeck repo edit notify.yml",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_reason, &opt_yes),
-	.max_args = ANY_ARGS,
 	.needs_paths = true,
 	.run = run_edit,
 };

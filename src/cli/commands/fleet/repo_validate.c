@@ -176,6 +176,5 @@ const struct cmd_row cmd_repo_validate = {
 	.example = "opsdeck repo validate ~/ops",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json, &opt_repo, &opt_state, &opt_config),
-	.max_args = 1,
 	.run = run_validate,
 };

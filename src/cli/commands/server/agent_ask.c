@@ -37,8 +37,6 @@ const struct cmd_row cmd_agent_ask = {
 	.example = "opsdeck agent ask web1 disk \"what is growing?\"",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 3,
 	.needs_paths = true,
 	.run = run_ask,
 };

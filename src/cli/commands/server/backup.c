@@ -76,8 +76,6 @@ const struct cmd_row cmd_server_backup = {
 		"Under the systemd unit, run it with sudo.",
 	.example = "sudo opsdeck server backup /root/opsdeck.tar.gz",
 	.group = GROUP_MANAGE,
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_backup,
 };
@@ -145,7 +143,5 @@ const struct cmd_row cmd_server_restore = {
 	.example = "sudo opsdeck server restore opsdeck.tar.gz",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_yes, &opt_repo, &opt_state),
-	.min_args = 1,
-	.max_args = 1,
 	.run = run_restore,
 };

@@ -180,7 +180,6 @@ const struct cmd_row cmd_doctor = {
 	.example = "opsdeck doctor -v web1",
 	.group = GROUP_START,
 	.options = OPTIONS(&opt_json, &opt_channel),
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_doctor,
 };

@@ -46,8 +46,6 @@ const struct cmd_row cmd_server_notify_explain = {
 	.example = "opsdeck server notify explain nas zpool",
 	.group = GROUP_MANAGE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_notify_explain,
 };

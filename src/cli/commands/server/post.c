@@ -189,7 +189,5 @@ const struct cmd_row cmd_post = {
 		"mail the recipients. The exit status is 75 if a later try may work.",
 	.example = "opsdeck post ntfy /etc/opsdeck/ntfy",
 	.group = GROUP_HIDDEN,
-	.min_args = 2,
-	.max_args = 3,
 	.run = run_post,
 };

@@ -114,8 +114,6 @@ const struct cmd_row cmd_site_add = {
 	.example = "sudo -u postgres opsdeck site add home vps",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_admin, &opt_reader, &opt_new_password),
-	.min_args = 1,
-	.max_args = ANY_ARGS,
 	.run = run_add,
 };
 
@@ -139,8 +137,6 @@ const struct cmd_row cmd_site_remove = {
 	.example = "sudo -u postgres opsdeck site remove vps",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_admin),
-	.min_args = 1,
-	.max_args = 1,
 	.run = run_remove,
 };
 
@@ -173,8 +169,6 @@ const struct cmd_row cmd_site_join = {
 	.example = "sudo opsdeck site join postgresql://opsdeck_home@db1/opsdeck",
 	.group = GROUP_MORE,
 	.options = OPTIONS(&opt_password_stdin, &opt_yes),
-	.min_args = 1,
-	.max_args = 1,
 	.run = run_join,
 };
 

@@ -104,7 +104,6 @@ const struct cmd_row cmd_diff = {
 	.example = "opsdeck diff web1 sudoers",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_diff,
 };

@@ -124,8 +124,6 @@ const struct cmd_row cmd_get = {
 	.example = "opsdeck get containers --sort memory",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_sort, &opt_reverse, &opt_filter, &opt_json, &opt_csv, &opt_sites),
-	.min_args = 1,
-	.max_args = 1,
 	.needs_paths = true,
 	.run = run_get,
 };

@@ -85,7 +85,6 @@ const struct cmd_row cmd_history = {
 	.example = "opsdeck history web1 disk --limit 10",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_limit, &opt_sites),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_history,
 };

@@ -37,8 +37,6 @@ const struct cmd_row cmd_logs = {
 	.example = "opsdeck logs web1 services nginx.service",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),
-	.min_args = 2,
-	.max_args = 3,
 	.needs_paths = true,
 	.run = run_logs,
 };

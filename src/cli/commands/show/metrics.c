@@ -131,7 +131,6 @@ const struct cmd_row cmd_metrics = {
 	.example = "opsdeck metrics nas disk",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_prometheus),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_metrics,
 };

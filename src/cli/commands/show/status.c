@@ -250,7 +250,6 @@ const struct cmd_row cmd_status = {
 	.example = "opsdeck status web1",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_all, &opt_only, &opt_sites),
-	.max_args = 2,
 	.needs_paths = true,
 	.run = run_status,
 };

@@ -172,7 +172,6 @@ const struct cmd_row cmd_sweep = {
 	.example = "opsdeck sweep --changes --fail-on crit",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json, &opt_changes, &opt_fail_on),
-	.max_args = ANY_ARGS,
 	.needs_paths = true,
 	.run = run_sweep,
 };
