@@ -260,6 +260,14 @@ void store_rollback(struct store *s)
 	db_rollback(s->db);
 }
 
+int store_end(struct store *s, int rc, struct err *e)
+{
+	if (rc == 0)
+		return store_commit(s, e);
+	store_rollback(s);
+	return -1;
+}
+
 int write_begin(struct store *s, struct err *e)
 {
 	if (!s->in_group)

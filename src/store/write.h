@@ -60,6 +60,8 @@ bool store_checkpoint_due(struct store *s);
 int store_begin(struct store *s, struct err *e) WARN_UNUSED;
 int store_commit(struct store *s, struct err *e) WARN_UNUSED;
 void store_rollback(struct store *s);
+/* Commit the group if `rc`, the result of its writes, is 0. Otherwise roll back and return -1. */
+int store_end(struct store *s, int rc, struct err *e) WARN_UNUSED;
 
 /* The value of "server_error" after a clean shutdown. */
 #define STORE_STOPPED "the server was stopped, so nothing is watched: sudo systemctl start opsdeck"

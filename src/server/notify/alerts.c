@@ -161,11 +161,7 @@ static int store_output(
 {
 	if (store_begin(a->core->store, e))
 		return -1;
-	if (write_output(a, out, in, e)) {
-		store_rollback(a->core->store);
-		return -1;
-	}
-	return store_commit(a->core->store, e);
+	return store_end(a->core->store, write_output(a, out, in, e), e);
 }
 
 /* Drop the cached alerts if a host was renamed, because the cache still has the old name. */

@@ -148,10 +148,8 @@ static int store_group(struct check_batch *g, struct check_batch *all, size_t *n
 	do
 		rc = put_host_run(g->runs[count++], e);
 	while (!rc && count < *n && clock_mono(core->clock) < until);
-	if (rc || store_commit(core->store, e)) {
-		store_rollback(core->store);
+	if (store_end(core->store, rc, e))
 		return -1;
-	}
 	for (size_t i = 0; i < count; i++)
 		if (!g->runs[i]->removed) {
 			cache_answers(core->pool, g->runs[i]);

@@ -387,10 +387,7 @@ static int put_start(struct sweep *s, struct err *e)
 		schedule_sweep(s, interval_ms(s));
 	if (rc)
 		return -1;
-	if (!store_sweep_start(store, (int)s->total, e))
-		return store_commit(store, e);
-	store_rollback(store);
-	return -1;
+	return store_end(store, store_sweep_start(store, (int)s->total, e), e);
 }
 
 static void start_sweep(struct sweep *s, bool regular)

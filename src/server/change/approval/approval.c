@@ -208,9 +208,5 @@ int change_store_approval(
 	/* All or nothing: the audit log must name the approver of every approved change. */
 	if (store_begin(core->store, e))
 		return -1;
-	if (write_approval(core, c, r, e)) {
-		store_rollback(core->store);
-		return -1;
-	}
-	return store_commit(core->store, e);
+	return store_end(core->store, write_approval(core, c, r, e), e);
 }

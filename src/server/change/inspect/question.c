@@ -315,11 +315,7 @@ int question_approve(struct req *r, struct err *e)
 		return run_command(&q, e);
 	if (store_begin(r->core->store, e))
 		return -1;
-	if (store_release(&q, e)) {
-		store_rollback(r->core->store);
-		return -1;
-	}
-	if (store_commit(r->core->store, e))
+	if (store_end(r->core->store, store_release(&q, e), e))
 		return -1;
 	change_answer(r, &q.row);
 	return 0;

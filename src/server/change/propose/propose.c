@@ -306,10 +306,7 @@ static int store_new(const struct req *r, struct proposal_row *row, const struct
 	rc = store_put_proposal(store, row, e) ? -1 : store_put_topic(store, row->p.id, t, e);
 	for (size_t i = 0; rc == 0 && i < replaced->n; i++)
 		rc = withdraw_replaced(r, replaced->v[i], row->p.id, e);
-	if (rc == 0)
-		return store_commit(store, e);
-	store_rollback(store);
-	return -1;
+	return store_end(store, rc, e);
 }
 
 /* Refuse a proposal that the policy will never allow, to save the operator's time. */

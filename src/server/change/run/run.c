@@ -127,11 +127,8 @@ static bool set_state(struct change_run *run, enum proposal_state to, const char
 	row->p.rolled_back = run->outcome->undone.n > 0;
 	row->p.moved_ms = clock_wall(run->core->clock);
 	str_set(&row->p.note, note);
-	if (store_begin(store, &e) == 0) {
-		if (store_run(run, &e) == 0 && store_commit(store, &e) == 0)
-			return true;
-		store_rollback(store);
-	}
+	if (store_begin(store, &e) == 0 && store_end(store, store_run(run, &e), &e) == 0)
+		return true;
 	row->p.state = from;
 	abort_run(run, &e);
 	return false;

@@ -217,10 +217,7 @@ static int replace_queue(
 	rc = store_outbox_remove(store, channel, -1, e);
 	for (size_t i = 0; i < queue->n && !rc; i++)
 		rc = store_outbox_add(store, channel, queue->v[i], e);
-	if (!rc && !store_commit(store, e))
-		return 0;
-	store_rollback(store);
-	return -1;
+	return store_end(store, rc, e);
 }
 
 /* Merge a backlog into a digest. Store the digest before sending, so the id survives a crash. */
