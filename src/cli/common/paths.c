@@ -67,26 +67,19 @@ char *paths_state(const char *repo)
 
 char *paths_around(void)
 {
-	char *dir = getcwd(NULL, 0);
+	CLEANUP_FREE char *dir = getcwd(NULL, 0);
 
 	while (dir) {
-		char *git = path_join(dir, ".git"), *fleet = path_join(dir, "fleet.yml");
-		bool found = file_exists(git) && file_exists(fleet);
-		char *up;
+		CLEANUP_FREE char *git = path_join(dir, ".git"),
+				  *fleet = path_join(dir, "fleet.yml");
+		CLEANUP_FREE char *up = path_dir(dir);
 
-		free(git);
-		free(fleet);
-		if (found)
-			return dir;
-		up = path_dir(dir);
-		if (str_eq(up, dir)) {
-			free(up);
+		if (file_exists(git) && file_exists(fleet))
+			return TAKE(dir);
+		if (str_eq(up, dir))
 			break;
-		}
-		free(dir);
-		dir = up;
+		str_set(&dir, up);
 	}
-	free(dir);
 	return NULL;
 }
 
@@ -128,14 +121,11 @@ static int read_serve_file(struct paths *out, const char *path, struct err *e)
 static int find_repo(struct paths *out, const char *hint, struct err *e)
 {
 	const char *env = getenv("OPSDECK_REPO");
-	char *around;
 
 	if (!hint && !out->repo) {
-		around = paths_around();
-		if (around) {
-			out->repo = around;
+		out->repo = paths_around();
+		if (out->repo)
 			return 0;
-		}
 		hint = str_empty(env) ? NULL : env;
 	}
 	if (hint) {

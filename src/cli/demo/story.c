@@ -145,8 +145,9 @@ static void finish_requests(struct story *s)
 
 static int start_server(struct story *s, struct err *e)
 {
-	char *repo = path_join(s->spec->directory, DIR_REPO);
-	char *state = path_join(s->spec->directory, DIR_STATE), *socket = path_join(state, "sock");
+	CLEANUP_FREE char *repo = path_join(s->spec->directory, DIR_REPO);
+	CLEANUP_FREE char *state = path_join(s->spec->directory, DIR_STATE),
+			  *socket = path_join(state, "sock");
 	struct transport **replay;
 
 	s->server = server_new(&(struct serve_spec){.repo = repo,
@@ -155,9 +156,6 @@ static int start_server(struct story *s, struct err *e)
 				       .clock = s->clock,
 				       .on_demand = true},
 		e);
-	free(socket);
-	free(state);
-	free(repo);
 	if (!s->server)
 		return -1;
 	umask(022); /* give demo hosts' files normal modes; their parent directory is private */

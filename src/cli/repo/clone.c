@@ -239,8 +239,6 @@ int clone_confirm(const struct buf *text, const char *question, const char *word
 		console_ask_word(question, word))
 		return 0;
 	if (!console_is_terminal())
-		return err_set(e, ERR_INPUT,
-			"there is no terminal to ask for confirmation: review the changes, then "
-			"use --yes");
+		return console_confirm(question, "", e); /* fails, and suggests --yes */
 	return err_set(e, ERR_REFUSED, "nothing was changed");
 }

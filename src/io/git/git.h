@@ -39,6 +39,8 @@ int git_fail(struct err *e, int rc, const char *fmt, ...) __attribute__((format(
 
 int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;
 void git_hex(char out[REPO_ID_HEX], const git_oid *id);
+/* Return a value from git's configuration, or NULL. Caller frees. */
+char *git_setting(struct repo *r, const char *key);
 
 /* Look up a commit by its hex id. The caller frees *out. */
 int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;

@@ -6,19 +6,14 @@
 char *repo_remote(struct repo *r, const char *branch)
 {
 	CLEANUP_FREE char *key = xasprintf("branch.%s.remote", branch);
-	char *name = NULL;
-	git_config *config = NULL;
-	git_remote *remote = NULL;
-	const char *value;
+	CLEANUP_FREE char *configured = git_setting(r, key);
+	const char *name = configured ? configured : "origin";
+	git_remote *remote;
 
-	if (git_repository_config_snapshot(&config, r->git) != 0 ||
-		git_config_get_string(&value, config, key) != 0)
-		value = "origin";
-	if (git_remote_lookup(&remote, r->git, value) == 0)
-		name = xstrdup(value);
+	if (git_remote_lookup(&remote, r->git, name) != 0)
+		return NULL;
 	git_remote_free(remote);
-	git_config_free(config);
-	return name;
+	return xstrdup(name);
 }
 
 void repo_remote_tip(struct repo *r, const char *remote, const char *branch, char out[REPO_ID_HEX])

@@ -222,7 +222,7 @@ void repo_head_finish(struct repo_head *h)
 	*h = (struct repo_head){0};
 }
 
-static char *config_text(struct repo *r, const char *key)
+char *git_setting(struct repo *r, const char *key)
 {
 	git_config *config = NULL;
 	const char *value;
@@ -237,8 +237,8 @@ static char *config_text(struct repo *r, const char *key)
 
 int repo_author(struct repo *r, struct repo_person *out, struct err *e)
 {
-	out->name = config_text(r, "user.name");
-	out->email = config_text(r, "user.email");
+	out->name = git_setting(r, "user.name");
+	out->email = git_setting(r, "user.email");
 	if (!str_empty(out->name) && !str_empty(out->email))
 		return 0;
 	err_set(e, ERR_MISSING, "git does not know who you are: set %s with  git -C %s config ...",

@@ -78,8 +78,7 @@ static void judge_rules(struct verdict_list *l, const struct doc *check, const s
 			state == FINDING_OK)
 			state = FINDING_UNKNOWN;
 		l->unread |= state == FINDING_UNKNOWN;
-		id = doc_get_str(rule, "id", NULL) ? xstrdup(doc_get_str(rule, "id", NULL))
-						   : xasprintf("rule:%d", (int)number);
+		id = xasprintf("rule:%d", (int)number);
 		text = compare_one_line(str_empty(say) ? "a rule fired, and has no text" : say);
 		verdict_add(l, state, id, "%s", text);
 	}

@@ -122,65 +122,47 @@ static int approve(const struct review_cmd *r, const char *shown, const char *re
 
 static int reject(const struct review_cmd *r, const char *reason, struct err *e)
 {
-	struct doc *args = doc_new_map(), *result;
-	int rc;
+	struct doc *args = doc_new_map();
+	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	doc_set_str(args, "id", r->id);
 	doc_set_str(args, "reason", reason);
 	doc_set_bool(args, "note", cmd_option(r->cmd, &opt_note));
 	if (sign_call(r->client, REQUEST_REJECT, args, cmd_clone(r->cmd), NULL, NULL, &result, e))
 		return -1;
-	rc = print_result(r, result, e);
-	doc_free(result);
-	return rc;
-}
-
-/* Prompt for the reason; "." selects the proposer's reason. NULL if cancelled. Caller frees. */
-static char *ask_reason(void)
-{
-	char *words =
-		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
-			    "says so; an empty answer cancels):");
-
-	if (!words || !words[strspn(words, " \t")]) {
-		free(words);
-		return NULL;
-	}
-	return words;
+	return print_result(r, result, e);
 }
 
 static int ask_approval(const struct review_cmd *r, struct err *e)
 {
 	const struct doc *verdict = doc_get(r->shown, "verdict");
 	const char *confirm = doc_get_str(verdict, "confirm", NULL);
-	CLEANUP_FREE char *reason = ask_reason();
+	CLEANUP_FREE char *reason =
+		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
+			    "says so; an empty answer cancels):");
 	const char *word = confirm ? confirm : "approve";
-	int rc = 0;
 
-	if (!reason) {
+	if (str_blank(reason)) {
 		out_printf("left as it is\n");
 		return 0;
 	}
 	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
 	out_printf("type %s to approve and apply it now;", word);
 	if (console_ask_word(" anything else cancels:", word))
-		rc = approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
-	else
-		out_printf("left as it is\n");
-	return rc;
+		return approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
+	out_printf("left as it is\n");
+	return 0;
 }
 
 static int ask_reject(const struct review_cmd *r, struct err *e)
 {
 	CLEANUP_FREE char *reason =
 		console_ask("reason (goes back to the proposer; an empty answer cancels):");
-	int rc = 0;
 
-	if (reason && reason[strspn(reason, " \t")])
-		rc = reject(r, reason, e);
-	else
-		out_printf("left as it is\n");
-	return rc;
+	if (!str_blank(reason))
+		return reject(r, reason, e);
+	out_printf("left as it is\n");
+	return 0;
 }
 
 /* Ask the operator about an agent's question: whether to run its command, or release the output. */

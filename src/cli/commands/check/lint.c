@@ -14,10 +14,8 @@ static int write_report(const struct cmd *c, FILE *out)
 			  *repo = check_dir_repo(c);
 	const struct check_lint_spec spec = {
 		.dir = dir, .runbooks = runbooks, .repo = repo, .datadir = estate_datadir()};
-	CLEANUP(strs_finish) struct strs names = {0};
+	const struct strs names = {.v = c->args, .n = (size_t)c->arg_count};
 
-	for (int i = 0; i < c->arg_count; i++)
-		strs_add(&names, c->args[i]);
 	return check_lint_main(&names, &spec, out);
 }
 

@@ -102,13 +102,11 @@ static int run_check_show(struct cmd *c, struct err *e)
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
-	for (size_t i = 0; i < s->check_count; i++)
-		if (str_eq(s->checks[i].name, c->args[0])) {
-			print_check(s, &s->checks[i]);
-			return 0;
-		}
-	return err_set(
-		e, ERR_MISSING, "there is no check %s: see `opsdeck check list`", c->args[0]);
+	if (!snapshot_check(s, c->args[0]))
+		return err_set(e, ERR_MISSING, "there is no check %s: see `opsdeck check list`",
+			c->args[0]);
+	print_check(s, snapshot_check(s, c->args[0]));
+	return 0;
 }
 
 const struct cmd_row cmd_check_show = {

@@ -13,10 +13,8 @@ static int run_check_table(struct cmd *c, struct err *e)
 {
 	CLEANUP_FREE char *dir = check_dir_shipped(c), *above = path_dir(dir);
 	CLEANUP_FREE char *lab = path_join(above, "tests/lab/tools");
-	CLEANUP(strs_finish) struct strs names = {0};
+	const struct strs names = {.v = c->args, .n = (size_t)c->arg_count};
 
-	for (int i = 0; i < c->arg_count; i++)
-		strs_add(&names, c->args[i]);
 	return check_table(stdout, &names, dir, lab, e);
 }
 

@@ -33,11 +33,9 @@ static char *choose_directory(const struct cmd *c, const struct strs *names)
 
 static int write_report(const struct cmd *c, FILE *out)
 {
-	CLEANUP(strs_finish) struct strs names = {0};
+	const struct strs names = {.v = c->args, .n = (size_t)c->arg_count};
 	CLEANUP_FREE char *dir = NULL;
 
-	for (int i = 0; i < c->arg_count; i++)
-		strs_add(&names, c->args[i]);
 	dir = choose_directory(c, &names);
 	return check_test_main(&names, dir, out);
 }

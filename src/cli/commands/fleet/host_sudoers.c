@@ -21,18 +21,15 @@ static const struct cmd_option opt_installer = {
 /* Return the id of the accepted commit, or NULL on error. Caller frees. */
 static char *accepted_commit(struct cmd *c, struct err *e)
 {
-	struct snapshot *snap;
-	char *commit;
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 
 	if (cmd_snapshot(c, &snap, e))
 		return NULL;
-	commit = xstrdup(snap->accepted);
-	snapshot_free(snap);
-	if (!commit)
+	if (!snap->accepted)
 		err_set(e, ERR_MISSING,
 			"no commit is accepted yet: run `opsdeck sweep` or `opsdeck proposal "
 			"review commits`");
-	return commit;
+	return xstrdup(snap->accepted);
 }
 
 static int load_commit(const char *dir, const char *commit, struct estate **out, struct err *e)

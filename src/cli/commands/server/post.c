@@ -66,7 +66,7 @@ static int ping(const char *path, struct err *e)
 {
 	struct http_request request = {0};
 	struct http_answer answer;
-	struct endpoint to;
+	CLEANUP(endpoint_finish) struct endpoint to = {0};
 	int rc;
 
 	if (endpoint_read(&to, path, e))
@@ -76,7 +76,6 @@ static int ping(const char *path, struct err *e)
 		strs_addf(&request.headers, "Authorization: Bearer %s", to.token);
 	rc = http_post(&answer, &request, e);
 	strs_finish(&request.headers);
-	endpoint_finish(&to);
 	return rc ? -1 : check_answer(&answer, path, e);
 }
 
@@ -129,26 +128,11 @@ static int post_mail(
 			      "write mail addresses plainly, like max@example.org,root");
 }
 
-static struct doc *read_message(struct err *e)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct doc *d;
-
-	if (file_read_stdin(&text, BUF_MAX_DEFAULT, e) ||
-		json_read(&d, buf_str(&text), text.len, "standard input", e)) {
-		d = NULL;
-	} else if (str_empty(doc_get_str(d, "title", NULL))) {
-		err_set(e, ERR_INPUT, "the message on standard input needs a title");
-		doc_free(d);
-		d = NULL;
-	}
-	return d;
-}
-
 static int post(const struct cmd *c, struct err *e)
 {
 	const char *target = c->args[1], *from = c->arg_count > 2 ? c->args[2] : NULL;
 	enum channel_type type = 0;
+	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(doc_freep) struct doc *message = NULL;
 
 	while (type < CHANNEL_PROGRAM && !str_eq(channel_types[type], c->args[0]))
@@ -163,9 +147,11 @@ static int post(const struct cmd *c, struct err *e)
 	if (type == CHANNEL_PROGRAM)
 		return err_set(e, ERR_INPUT,
 			"TYPE must be discord, ntfy, gotify, slack, json, mail or ping");
-	message = read_message(e);
-	if (!message)
+	if (file_read_stdin(&text, BUF_MAX_DEFAULT, e) ||
+		json_read(&message, buf_str(&text), text.len, "standard input", e))
 		return -1;
+	if (str_empty(doc_get_str(message, "title", NULL)))
+		return err_set(e, ERR_INPUT, "the message on standard input needs a title");
 	return type == CHANNEL_MAIL ? post_mail(target, from, message, e)
 				    : post_http(type, target, message, e);
 }

@@ -1,17 +1,16 @@
 /* Build the responses that ask the approver's client for secrets and for permits. */
 #include "config.h"
 
-#include "base/file.h"
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/approval/review.h"
+#include "server/state/host_keys.h"
 #include "base/codec/doc.h"
 #include "config/estate.h"
 #include "config/fleet/fleet.h"
 #include "config/runner/runner.h"
 #include "io/ssh/hostkey/known_hosts.h"
 
-#define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 #define SPARE_MS 900000 /* extra lifetime of a permit, for logins and other delays */
 
 static void add_machine(struct doc *route, const struct known_hosts *known, const struct hop *at)
@@ -73,13 +72,10 @@ static int64_t permit_seconds(
 
 static struct doc *list_jobs(struct server_core *core, const struct job_list *jobs)
 {
-	CLEANUP(known_hosts_freep) struct known_hosts *known = known_hosts_new();
-	CLEANUP(buf_finish) struct buf keys = {0};
+	CLEANUP(known_hosts_freep) struct known_hosts *known = host_keys_load(core);
 	const struct fleet *fleet = core->estate->fleet;
 	struct doc *list = doc_new_list();
 
-	if (!file_read(&keys, core->paths.known_hosts, KNOWN_HOSTS_MAX, NULL))
-		known_hosts_read(known, buf_str(&keys), keys.len, "known_hosts", NULL);
 	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++) {
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct doc *d;
