@@ -149,7 +149,7 @@ static int open_log(const char *state, struct err *e)
 
 static int spawn_server(const struct client_start *how, int log, int ready, struct err *e)
 {
-	struct strs argv = {0}, env = {0};
+	CLEANUP(strs_finish) struct strs argv = {0}, env = {0};
 	int status;
 	pid_t pid;
 
@@ -158,8 +158,6 @@ static int spawn_server(const struct client_start *how, int log, int ready, stru
 	pid = fork();
 	if (pid == 0)
 		become_server(&argv, &env, log, ready);
-	strs_finish(&argv);
-	strs_finish(&env);
 	if (pid < 0)
 		return err_sys(e, errno, "cannot start the server");
 	while (waitpid(pid, &status, 0) < 0 && errno == EINTR)

@@ -67,7 +67,7 @@ static bool is_ours(const struct doc *head)
 static int read_head(struct note *n, const char **content, const char *path, struct err *e)
 {
 	const char *start = *content, *end = strstr(start, "\n---");
-	struct doc *head;
+	CLEANUP(doc_freep) struct doc *head = NULL;
 	int rc = 0;
 
 	if (!str_starts(start, "---"))
@@ -82,7 +82,6 @@ static int read_head(struct note *n, const char **content, const char *path, str
 		rc = err_set(e, ERR_INPUT, "%s: invalid file name: give the note " NAME_WANT, path);
 	else if (n->has_head && doc_type(head) != DOC_NULL)
 		rc = read_keys(n, head, &(struct load){.name = path, .e = e});
-	doc_free(head);
 	*content = end + strlen("\n---");
 	return rc;
 }

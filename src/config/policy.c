@@ -310,7 +310,7 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 {
 	struct policy_reader r = {
 		.l = {.name = name, .e = e}, .fleet = fleet, .catalogue = catalogue};
-	struct doc *top;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 	int rc;
 
 	*out = NULL;
@@ -318,7 +318,6 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 		return -1;
 	r.p = xcalloc(1, sizeof *r.p);
 	rc = read_top(&r, top);
-	doc_free(top);
 	if (rc) {
 		policy_free(r.p);
 		return -1;

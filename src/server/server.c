@@ -115,13 +115,12 @@ static void on_signal(void *arg, int signo)
 
 static int load_config(struct server *s, const struct serve_spec *spec, struct err *e)
 {
-	char *beside = path_join(spec->state, "serve.yml");
+	CLEANUP_FREE char *beside = path_join(spec->state, "serve.yml");
 	const char *path = !spec->config && file_exists(beside) ? beside : spec->config;
 	struct serve_file file = {.config.log_level = LOG_LEVEL_INFO};
 	int rc = path ? serve_file_load(&file, path, e) : 0;
 
 	s->core.paths.config = path ? realpath(path, NULL) : NULL;
-	free(beside);
 	if (rc)
 		return -1;
 	s->core.config = file.config;

@@ -116,7 +116,7 @@ static void propose(const struct call *c)
 	struct step_dialog *p = c->state;
 	struct doc *steps = NULL, *proposal, *args;
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	char *title, *why;
+	CLEANUP_FREE char *title = NULL, *why = NULL;
 	struct err e;
 
 	if (p->sent)
@@ -139,8 +139,6 @@ static void propose(const struct call *c)
 	doc_set_str(proposal, "reason", why);
 	doc_set_str(proposal, "runbook", p->runbook);
 	doc_set(proposal, "steps", steps);
-	free(title);
-	free(why);
 	args = doc_new_map();
 	doc_set(args, "proposal", proposal);
 	p->sent = true;

@@ -312,7 +312,7 @@ static int read_map(struct yaml_reader *r, struct doc *d, int depth)
 	for (;;) {
 		struct doc *v;
 		yaml_mark_t at;
-		char *k = NULL;
+		CLEANUP_FREE char *k = NULL;
 
 		if (next_event(r))
 			return -1;
@@ -321,10 +321,8 @@ static int read_map(struct yaml_reader *r, struct doc *d, int depth)
 		at = r->event.start_mark;
 		if (read_key(r, d, &k))
 			return -1;
-		if (next_event(r) || read_value(r, &v, depth)) {
-			free(k);
+		if (next_event(r) || read_value(r, &v, depth))
 			return -1;
-		}
 		if (r->foreign && str_eq(k, "<<") && doc_len(v)) {
 			merge_keys(d, v);
 			doc_free(v);
@@ -333,7 +331,6 @@ static int read_map(struct yaml_reader *r, struct doc *d, int depth)
 			doc_set_key_position(
 				d, doc_len(d) - 1, (int)at.line + 1, (int)at.column + 1);
 		}
-		free(k);
 	}
 }
 

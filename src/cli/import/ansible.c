@@ -210,7 +210,7 @@ int ansible_hosts(
 	struct import_hosts *out, const char *text, size_t n, const char *name, struct err *e)
 {
 	struct inventory inv = {.name = name};
-	struct doc *top;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 	int rc;
 
 	if (json_read_foreign(&top, text, n, name, NULL)) /* parse errors may quote a secret */
@@ -229,7 +229,6 @@ int ansible_hosts(
 	free(inv.members);
 	free(inv.filled);
 	strs_finish(&inv.hosts);
-	doc_free(top);
 	return rc;
 }
 

@@ -319,17 +319,13 @@ static int read_hosts(struct import_hosts *out, struct config_run *a, struct err
 
 int import_from_ssh_config(struct import_hosts *out, const char *file, struct err *e)
 {
-	struct config_run a = {.ssh = tool_find("ssh")};
-	int rc;
+	CLEANUP(config_run_finish) struct config_run a = {.ssh = tool_find("ssh")};
 
 	if (file)
 		/* ssh would take `-F none` to mean no configuration file. */
 		a.file = str_eq(file, "none") ? "./none" : file;
 	if (!a.ssh)
-		rc = err_set(
+		return err_set(
 			e, ERR_MISSING, "--from-ssh-config needs ssh, which is not installed here");
-	else
-		rc = read_hosts(out, &a, e);
-	config_run_finish(&a);
-	return rc;
+	return read_hosts(out, &a, e);
 }

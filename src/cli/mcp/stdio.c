@@ -57,7 +57,7 @@ static int answer_lines(struct mcp *m, struct wire_in *in, struct buf *out, stru
 int mcp_serve(const struct call_env *env, struct err *e)
 {
 	struct mcp *m = mcp_new(env);
-	struct wire_in in = {0};
+	CLEANUP(wire_in_finish) struct wire_in in = {0};
 	CLEANUP(buf_finish) struct buf out = {0};
 	bool is_open = true, waiting = false;
 	int rc = 0;
@@ -71,7 +71,6 @@ int mcp_serve(const struct call_env *env, struct err *e)
 		if (rc == 0)
 			rc = send_all(&out, e);
 	}
-	wire_in_finish(&in);
 	mcp_free(m);
 	return rc;
 }

@@ -245,7 +245,7 @@ int setup_roles_take_over(struct setup_roles *r, const char *old_text, const cha
 	static const char keys[] = "\nkeys: {";
 	const char *at = deploy && !r->file.config.deploy ? strstr(r->text, keys) : NULL;
 	CLEANUP(doc_freep) struct doc *old = NULL;
-	struct doc *now = NULL;
+	CLEANUP(doc_freep) struct doc *now = NULL;
 	struct serve_file valid;
 	struct buf text = {0};
 
@@ -260,7 +260,6 @@ int setup_roles_take_over(struct setup_roles *r, const char *old_text, const cha
 			r->text, keys);
 	buf_adds(&text, at ? at + strlen(keys) : r->text);
 	add_settings(&text, r, old, now);
-	doc_free(now);
 	free(r->text);
 	r->text = buf_take(&text);
 	serve_file_finish(&r->file);

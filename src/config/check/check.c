@@ -526,7 +526,7 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	struct check_reader r = {.l = {.name = source, .e = e}, .c = out, .file = file, .arg = arg};
 	struct buf body = {0};
 	char digest[SHA256_HEX];
-	struct doc *top;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 	int rc;
 
 	*out = (struct check){0};
@@ -548,7 +548,6 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	sha256_hex(digest, buf_str(&r.hashed), r.hashed.len);
 	out->digest = xstrdup(digest);
 	buf_finish(&r.hashed);
-	doc_free(top);
 	if (rc)
 		check_finish(out);
 	return rc;

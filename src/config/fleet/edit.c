@@ -346,9 +346,8 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	const struct doc *changes, struct err *e)
 {
 	struct edit x = {.text = text, .n = n};
-	struct doc *top;
+	CLEANUP(doc_freep) struct doc *top = NULL;
 	CLEANUP(doc_freep) struct doc *want = NULL, *patch = NULL;
-	int rc = 0;
 
 	if (yaml_read(&top, text, n, name, e))
 		return -1;
@@ -359,11 +358,10 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 		edit_map(&x, top, want);
 	write_result(out, &x);
 	if (!reads_as(out, want))
-		rc = doc_err(e, name, doc_get(top, "hosts"),
+		return doc_err(e, name, doc_get(top, "hosts"),
 			"cannot edit the hosts in this YAML layout automatically: give each key a "
 			"line of its own");
-	doc_free(top);
-	return rc;
+	return 0;
 }
 
 /* ---- renaming ---- */

@@ -29,26 +29,24 @@ static void commit_build_finish(struct commit_build *m)
 
 static int check_head(struct repo *r, const struct repo_commit_spec *spec, struct err *e)
 {
-	struct repo_head head;
-	int rc = 0;
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
 
 	if (repo_head(r, &head, e) != 0)
 		return -1;
 	if (!str_eq(head.ref, spec->ref))
-		rc = err_set(e, ERR_CONFLICT, "the repository is on branch %s now, not on %s",
+		return err_set(e, ERR_CONFLICT, "the repository is on branch %s now, not on %s",
 			head.branch, spec->ref);
-	else if (head.tip[0] == '\0' && spec->parent[0] != '\0')
-		rc = err_set(e, ERR_CONFLICT, "branch %s has no commit yet", head.branch);
-	else if (!str_eq(head.tip, spec->parent))
-		rc = err_set(e, ERR_CONFLICT, "branch %s has moved to %.12s, expected %.12s",
+	if (head.tip[0] == '\0' && spec->parent[0] != '\0')
+		return err_set(e, ERR_CONFLICT, "branch %s has no commit yet", head.branch);
+	if (!str_eq(head.tip, spec->parent))
+		return err_set(e, ERR_CONFLICT, "branch %s has moved to %.12s, expected %.12s",
 			head.branch, head.tip, spec->parent);
-	else if (git_repository_state(r->git) != GIT_REPOSITORY_STATE_NONE)
-		rc = err_set(e, ERR_CONFLICT,
+	if (git_repository_state(r->git) != GIT_REPOSITORY_STATE_NONE)
+		return err_set(e, ERR_CONFLICT,
 			"a merge, rebase or similar is not finished in %s: finish or abort it "
 			"first",
 			r->path);
-	repo_head_finish(&head);
-	return rc;
+	return 0;
 }
 
 static int fill_update(struct path_update *u, const char *path, git_tree *old_tree,
@@ -191,7 +189,7 @@ static int new_signature(
 static int write_buffer(git_buf *out, const struct commit_build *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
-	git_signature *author = NULL, *committer = NULL;
+	CLEANUP(git_signature_freep) git_signature *author = NULL, *committer = NULL;
 	const git_commit *list[] = {m->parent, m->merge};
 	/* Use void *, because libgit2 versions declare the list of parents differently. */
 	void *parents = (void *)list;
@@ -205,8 +203,6 @@ static int write_buffer(git_buf *out, const struct commit_build *m, struct err *
 		if (rc != 0)
 			git_fail(e, rc, "cannot write the commit");
 	}
-	git_signature_free(author);
-	git_signature_free(committer);
 	return rc == 0 ? 0 : -1;
 }
 
@@ -260,13 +256,12 @@ static int write_commit(git_oid *out, struct commit_build *m, struct err *e)
  * commit creates the branch. */
 static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 {
-	git_reference *ref = NULL;
+	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	CLEANUP_FREE char *log = xasprintf(
 		"commit (opsdeck): %.*s", (int)strcspn(m->spec->message, "\n"), m->spec->message);
 	int rc = git_reference_create_matching(&ref, m->r->git, m->spec->ref, id, m->parent != NULL,
 		m->parent != NULL ? git_commit_id(m->parent) : NULL, log);
 
-	git_reference_free(ref);
 	if (rc == GIT_EMODIFIED || rc == GIT_EEXISTS)
 		return err_set(e, ERR_CONFLICT,
 			"the branch %s has moved in the meantime: nothing was committed",
@@ -389,23 +384,19 @@ static int update_all(
 
 int repo_update_worktree(struct repo *r, const char *commit, struct strs *skipped, struct err *e)
 {
-	struct repo_head head;
-	git_commit *c;
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
+	CLEANUP(git_commit_freep) git_commit *c = NULL;
 	char parent[REPO_ID_HEX] = "";
-	bool is_tip;
 
 	if (r->worktree == NULL)
 		return 0;
 	if (repo_head(r, &head, e) != 0)
 		return -1;
-	is_tip = str_eq(head.tip, commit);
-	repo_head_finish(&head);
-	if (!is_tip)
+	if (!str_eq(head.tip, commit))
 		return 0;
 	if (git_commit_of(&c, r, commit, e) != 0)
 		return -1;
 	if (git_commit_parentcount(c) > 0)
 		git_hex(parent, git_commit_parent_id(c, 0));
-	git_commit_free(c);
 	return update_all(r, parent, commit, skipped, e);
 }

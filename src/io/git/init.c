@@ -60,7 +60,7 @@ static int commit_files(struct repo *r, struct repo_commit_spec *spec,
 	size_t n = spec->change_count;
 	CLEANUP_FREE struct repo_change *changes = xcalloc(n, sizeof *changes);
 	CLEANUP_FREE struct buf *texts = xcalloc(n, sizeof *texts);
-	struct strs skipped = {0};
+	CLEANUP(strs_finish) struct strs skipped = {0};
 	char id[REPO_ID_HEX];
 	int rc = 0;
 
@@ -73,7 +73,6 @@ static int commit_files(struct repo *r, struct repo_commit_spec *spec,
 		rc = repo_commit(r, spec, id, &skipped, e);
 	if (rc == 0 && skipped.n > 0)
 		rc = err_set(e, ERR_FAIL, "%s", skipped.v[0]);
-	strs_finish(&skipped);
 	for (size_t i = 0; i < n; i++)
 		buf_finish(&texts[i]);
 	return rc;

@@ -12,14 +12,13 @@
 
 static int object_size(struct repo *r, const git_oid *id, size_t *size, struct err *e)
 {
-	git_odb *odb;
+	CLEANUP(git_odb_freep) git_odb *odb = NULL;
 	git_object_t type;
 	int rc = git_repository_odb(&odb, r->git);
 
 	if (rc != 0)
 		return git_fail(e, rc, "cannot read git objects");
 	rc = git_odb_read_header(size, &type, odb, id);
-	git_odb_free(odb);
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot read a git object");
 }
 
@@ -51,23 +50,20 @@ static int is_file(git_filemode_t mode)
 static int find_entry(
 	git_tree_entry **out, struct repo *r, const char *commit, const char *path, struct err *e)
 {
-	git_tree *tree;
-	int rc;
+	CLEANUP(git_tree_freep) git_tree *tree = NULL;
 
 	*out = NULL;
 	if (!path_is_clean_relative(path))
 		return err_set(e, ERR_INPUT, "not a clean relative path: %s", path);
 	if (git_tree_of(&tree, r, commit, e) != 0)
 		return -1;
-	rc = git_entry_of(out, tree, path, e);
-	git_tree_free(tree);
-	return rc;
+	return git_entry_of(out, tree, path, e);
 }
 
 int repo_read(struct repo *r, const char *commit, const char *path, size_t max, struct buf *out,
 	struct err *e)
 {
-	git_tree_entry *entry;
+	CLEANUP(git_tree_entry_freep) git_tree_entry *entry = NULL;
 	int rc;
 
 	if (find_entry(&entry, r, commit, path, e) != 0)
@@ -78,7 +74,6 @@ int repo_read(struct repo *r, const char *commit, const char *path, size_t max, 
 		rc = read_blob(r, git_tree_entry_id(entry), max, out, e);
 	else
 		rc = err_set(e, ERR_INPUT, NOT_A_FILE);
-	git_tree_entry_free(entry);
 	return rc == 0 ? 0 : err_prefix(e, "%s", path);
 }
 
@@ -95,19 +90,18 @@ int repo_read_entry(
 int repo_blob(
 	struct repo *r, const char *commit, const char *path, char out[REPO_ID_HEX], struct err *e)
 {
-	git_tree_entry *entry;
+	CLEANUP(git_tree_entry_freep) git_tree_entry *entry = NULL;
 	int rc = find_entry(&entry, r, commit, path, e);
 
 	out[0] = '\0';
 	if (entry != NULL && git_tree_entry_type(entry) == GIT_OBJECT_BLOB)
 		git_hex(out, git_tree_entry_id(entry));
-	git_tree_entry_free(entry);
 	return rc;
 }
 
 int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *under, struct err *e)
 {
-	git_tree_entry *entry;
+	CLEANUP(git_tree_entry_freep) git_tree_entry *entry = NULL;
 	int rc = 0;
 
 	*out = NULL;
@@ -117,7 +111,6 @@ int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *u
 		return -1;
 	if (entry != NULL && git_tree_entry_type(entry) == GIT_OBJECT_TREE)
 		rc = git_tree_lookup(out, r->git, git_tree_entry_id(entry));
-	git_tree_entry_free(entry);
 	return rc == 0 ? 0 : git_fail(e, rc, "%s", under);
 }
 

@@ -74,7 +74,7 @@ int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct e
 
 int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e)
 {
-	git_commit *c;
+	CLEANUP(git_commit_freep) git_commit *c = NULL;
 	int rc;
 
 	*out = NULL;
@@ -83,7 +83,6 @@ int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *
 	if (git_commit_of(&c, r, commit, e) != 0)
 		return -1;
 	rc = git_commit_tree(out, c);
-	git_commit_free(c);
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot read the tree of commit %s", commit);
 }
 
@@ -186,7 +185,7 @@ const char *repo_worktree(const struct repo *r)
 
 int repo_head(struct repo *r, struct repo_head *out, struct err *e)
 {
-	git_reference *head;
+	CLEANUP(git_reference_freep) git_reference *head = NULL;
 	git_oid tip;
 	const char *target;
 	int rc;
@@ -196,15 +195,12 @@ int repo_head(struct repo *r, struct repo_head *out, struct err *e)
 	if (rc != 0)
 		return git_fail(e, rc, "cannot read HEAD of %s", r->path);
 	target = git_reference_symbolic_target(head);
-	if (target == NULL || strncmp(target, "refs/heads/", 11) != 0) {
-		git_reference_free(head);
+	if (target == NULL || strncmp(target, "refs/heads/", 11) != 0)
 		return err_set(e, ERR_INPUT,
 			"%s is not on a branch (detached HEAD): change to one with git switch",
 			r->path);
-	}
 	out->ref = xstrdup(target);
 	out->branch = xstrdup(target + 11);
-	git_reference_free(head);
 	rc = git_reference_name_to_id(&tip, r->git, out->ref);
 	if (rc == 0)
 		git_hex(out->tip, &tip);
@@ -259,18 +255,16 @@ void repo_person_finish(struct repo_person *p)
 
 int repo_pin(struct repo *r, const char *commit, struct err *e)
 {
-	git_commit *c;
-	git_reference *ref;
+	CLEANUP(git_commit_freep) git_commit *c = NULL;
+	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	int rc;
 
 	if (git_commit_of(&c, r, commit, e) != 0)
 		return -1;
 	rc = git_reference_create(
 		&ref, r->git, "refs/opsdeck/accepted", git_commit_id(c), 1, "opsdeck: accept");
-	git_commit_free(c);
 	if (rc != 0)
 		return git_fail(e, rc, "cannot set refs/opsdeck/accepted");
-	git_reference_free(ref);
 	return 0;
 }
 
@@ -287,7 +281,7 @@ void repo_pinned(struct repo *r, char out[REPO_ID_HEX])
 
 int repo_set_frozen(struct repo *r, const char *why, struct err *e)
 {
-	git_reference *ref = NULL;
+	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	git_oid id;
 	int rc;
 
@@ -300,7 +294,6 @@ int repo_set_frozen(struct repo *r, const char *why, struct err *e)
 	rc = git_blob_create_from_buffer(&id, r->git, why, strlen(why));
 	if (rc == 0)
 		rc = git_reference_create(&ref, r->git, FROZEN_REF, &id, 1, "opsdeck: freeze");
-	git_reference_free(ref);
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot set " FROZEN_REF);
 }
 

@@ -287,14 +287,13 @@ static int read_all(struct serve_file *out, const struct doc *d, const char *nam
 int serve_file_read(
 	struct serve_file *out, const char *text, size_t n, const char *name, struct err *e)
 {
-	struct doc *d;
+	CLEANUP(doc_freep) struct doc *d = NULL;
 	int rc;
 
 	*out = (struct serve_file){0};
 	if (upgrade_read(&d, "serve.yml", text, n, name, e))
 		return -1;
 	rc = read_all(out, d, name, e);
-	doc_free(d);
 	if (rc)
 		serve_file_finish(out);
 	return rc;

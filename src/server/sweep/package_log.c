@@ -44,8 +44,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	struct expected_change window = {.host = f->host};
 	const char *packages;
 	CLEANUP(buf_finish) struct buf cause = {0};
-	struct doc *facts;
-	int rc = 0;
+	CLEANUP(doc_freep) struct doc *facts = NULL;
 
 	if (!str_eq(f->check, "package-log") || !f->facts ||
 		json_read(&facts, f->facts, strlen(f->facts), "facts", NULL))
@@ -59,7 +58,6 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
 	if (cause.len && window.from_ms)
-		rc = expect_unless_proposed(s, &window, e);
-	doc_free(facts);
-	return rc;
+		return expect_unless_proposed(s, &window, e);
+	return 0;
 }

@@ -27,7 +27,7 @@ static struct doc *local_info(const struct cmd *c)
 /* Add information from the server, if one is running. */
 static void add_server_info(const struct cmd *c, struct doc *out)
 {
-	struct client *client;
+	CLEANUP(client_closep) struct client *client = NULL;
 	struct doc *info, *hello;
 	struct err e;
 
@@ -47,7 +47,6 @@ static void add_server_info(const struct cmd *c, struct doc *out)
 			doc_set(out, "server", info);
 		}
 	}
-	client_close(client);
 }
 
 static void print_map(const struct doc *d, const char *indent)

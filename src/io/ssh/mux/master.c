@@ -80,7 +80,7 @@ static void add_default_keys(struct strs *args)
 
 static int add_keys(struct strs *args, struct master *m, const struct master_spec *spec)
 {
-	struct key_choice choice = {0};
+	CLEANUP(key_choice_finish) struct key_choice choice = {0};
 	int rc = 0;
 
 	if (spec->key) {
@@ -93,7 +93,6 @@ static int add_keys(struct strs *args, struct master *m, const struct master_spe
 	} else if (!spec->to->has_key) {
 		add_default_keys(args);
 	}
-	key_choice_finish(&choice);
 	return rc;
 }
 

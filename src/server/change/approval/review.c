@@ -32,10 +32,10 @@
 int change_verdict(
 	struct verdict *out, struct server_core *core, const struct change *c, struct err *e)
 {
-	bool *restores = change_restores(core, &c->p);
-	char *frozen = change_frozen(core);
+	CLEANUP_FREE bool *restores = change_restores(core, &c->p);
+	CLEANUP_FREE char *frozen = change_frozen(core);
 	int64_t now = clock_wall(core->clock);
-	struct change_facts facts;
+	CLEANUP(change_facts_finish) struct change_facts facts = {0};
 	CLEANUP_FREE char *runbook = NULL;
 	int rc = change_facts_read(&facts, core, &c->p, e);
 
@@ -58,9 +58,6 @@ int change_verdict(
 					    .applied_count = facts.applied_count});
 	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
 		rc = auto_judge_grant(out, core, c->row.p.id, e);
-	change_facts_finish(&facts);
-	free(restores);
-	free(frozen);
 	return rc;
 }
 

@@ -243,12 +243,11 @@ static int judge_grant(
 
 int auto_judge_grant(struct verdict *v, struct server_core *core, const char *id, struct err *e)
 {
-	struct auto_history h;
+	CLEANUP(auto_history_finish) struct auto_history h = {0};
 	int rc = store_auto_history(core->store, INT64_MAX, &h, e);
 
 	for (size_t i = 0; rc == 0 && i < h.grant_count; i++)
 		if (str_eq(h.grants[i].proposal, id))
 			rc = judge_grant(v, core, &h.grants[i], e);
-	auto_history_finish(&h);
 	return rc;
 }
