@@ -29,10 +29,7 @@ void checklist_finish(struct checklist *t)
 
 static bool tick_applies(const struct tick *tick, const char *runbook, const struct strs *scope)
 {
-	for (size_t i = 0; str_eq(tick->runbook, runbook) && i < scope->n; i++)
-		if (strs_has(&tick->scope, scope->v[i]))
-			return true;
-	return false;
+	return str_eq(tick->runbook, runbook) && strs_overlap(scope, &tick->scope);
 }
 
 bool checklist_has(

@@ -75,10 +75,8 @@ void trail_note(struct app *a)
 	if (!l)
 		return;
 	s = &t->stops[t->at];
-	free(s->filter);
-	free(s->selected);
-	s->filter = xstrdup(l->filter.text);
-	s->selected = xstrdup(l->selected);
+	str_set(&s->filter, l->filter.text);
+	str_set(&s->selected, l->selected);
 	s->order = l->order;
 }
 

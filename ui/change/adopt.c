@@ -79,12 +79,11 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 {
 	struct adopt_page *p = state;
 	struct doc *args = doc_new_map();
-	struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (subject->hosts) {
 		strs_split(&hosts, subject->hosts, ' ');
 		doc_set_strs(args, "hosts", &hosts);
-		strs_finish(&hosts);
 	}
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);

@@ -31,19 +31,15 @@ int draft_init(struct draft *d, const struct subject *s, const char *text, struc
 	CLEANUP_FREE char *dir = xasprintf(
 				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
 			  *plain = NULL;
-	int rc;
 
 	*d = (struct draft){.is_proposal = !p->document, .base = xstrdup(text)};
 	d->path = d->is_proposal ? xstrdup(s->proposal)
 				 : xasprintf("%s%s%s", p->directory, s->name, p->suffix);
 	plain = plain_name(d->path, d->is_proposal ? ".yml" : "");
-	if (mkdtemp(dir)) {
-		d->file = path_join(dir, plain);
-		rc = file_write(d->file, text, strlen(text), 0600, e);
-	} else {
-		rc = err_sys(e, errno, "%s", dir);
-	}
-	return rc;
+	if (!mkdtemp(dir))
+		return err_sys(e, errno, "%s", dir);
+	d->file = path_join(dir, plain);
+	return file_write(d->file, text, strlen(text), 0600, e);
 }
 
 void draft_finish(struct draft *d)

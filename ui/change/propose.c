@@ -90,14 +90,6 @@ static void open_restore(struct app *a, void *state, const struct subject *s)
 	propose(a, state, "Restore", proposal);
 }
 
-static void open_revert(struct app *a, void *state, const struct subject *s)
-{
-	struct doc *proposal = doc_new_map();
-
-	doc_set_str(proposal, "revert", s->proposal ? s->proposal : s->name);
-	propose(a, state, "Revert", proposal);
-}
-
 static void close_page(void *state)
 {
 	struct proposing *p = state;
@@ -137,7 +129,6 @@ static const struct page_class page_revert = {
 	.name = "revert",
 	.contexts = IN_TEXT,
 	.size = sizeof(struct proposing),
-	.open = open_revert,
 	.close = close_page,
 	.draw = draw_page,
 };
@@ -160,7 +151,11 @@ void change_propose(struct app *a, struct doc *proposal)
 
 static void revert(const struct call *c)
 {
-	app_open(c->app, &page_revert, &c->subject);
+	const struct subject *s = &c->subject;
+	struct doc *proposal = doc_new_map();
+
+	doc_set_str(proposal, "revert", s->proposal ? s->proposal : s->name);
+	propose(c->app, app_open(c->app, &page_revert, s), "Revert", proposal);
 }
 
 static bool can_revert(const struct call *c)

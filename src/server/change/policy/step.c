@@ -18,10 +18,8 @@ bool raise_action(struct verdict *v, enum action to, const char *rule, const cha
 		return false;
 	v->action = to;
 	v->from_policy_file = false;
-	free(v->rule);
-	free(v->reason);
-	v->rule = xstrdup(rule);
-	v->reason = xstrdup(reason);
+	str_set(&v->rule, rule);
+	str_set(&v->reason, reason);
 	return true;
 }
 
