@@ -59,7 +59,7 @@ setup()
 	step="what could not be answered is not asked"
 	echo A=hunter2 >"$tmp/a/.env"
 	for case in "\"host\": \"a\", \"file\": \"$tmp/a/.env\"#never shown" '"host": "a", "command": ["id"]#no unprivileged account' \
-		'"output": "P-1"#no output' '"output": "P-99"#no proposal' '"host": "a"#one of command' '"file": "/x"#host'; do
+		'"output": "P-1"#no output' '"output": "P-99"#no proposal' '"host": "a"#exactly one of' '"file": "/x"#host'; do
 		refused 1 "${case#*#}" tool question "{\"reason\": \"why\", ${case%#*}}"
 	done
 }
