@@ -60,8 +60,8 @@ typedef void client_closed_fn(void *arg, const struct err *why);
  */
 void client_attach(struct client *c, struct loop *loop, client_update_fn *on_update,
 	client_closed_fn *closed, void *arg);
-/* Takes ownership of args (may be NULL). `progress` may be NULL. The loop calls `answer`, never
- * client_send itself. */
+/* Send a request. Takes ownership of `args`; `args` and `progress` may be NULL. `answer` is always
+ * called later, from the event loop. */
 void client_send(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, client_answer_fn *answer, void *arg);
 

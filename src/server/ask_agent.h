@@ -3,8 +3,8 @@
  * starts the program that serve.yml names, with the finding on its standard input, and stores the
  * program's output (store/changes/memory.h).
  *
- * serve.yml names a login, and the server builds the sudo or ssh command. From a free command line,
- * the server could not tell whether the agent would run with the server's keys.
+ * The agent must not run with the server's keys. To ensure that, the server builds the sudo or ssh
+ * command itself, for the login that serve.yml names.
  */
 #ifndef OPSDECK_SERVER_ASK_AGENT_H
 #define OPSDECK_SERVER_ASK_AGENT_H

@@ -43,7 +43,7 @@ struct store {
 	bool in_group;		    /* true between store_begin and store_commit */
 };
 
-/* Begin a write: a transaction, or a savepoint inside a group. */
+/* Begin a write: a transaction, or a savepoint if store_begin has opened a transaction. */
 int write_begin(struct store *s, struct err *e) WARN_UNUSED;
 /* End a write: commit if rc is 0, else roll back. Returns 0 only if the write succeeded. */
 int write_end(struct store *s, int rc, struct err *e) WARN_UNUSED;
@@ -60,7 +60,7 @@ int write_value(struct store *s, const char *key, const char *value, struct err 
 
 /* ---- findings/: finding.c, sample.c, series.c, transition.c ---- */
 
-/* How long transitions are kept, and how many. */
+/* Maximum age and number of the stored state changes of findings. */
 #define TRANSITIONS_MS ((int64_t)180 * 86400 * 1000)
 #define TRANSITIONS_MAX 200000
 
@@ -68,7 +68,7 @@ int write_value(struct store *s, const char *key, const char *value, struct err 
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
 /* Return the id for a new row of `finding`. */
 int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e) WARN_UNUSED;
-/* Replace the samples of a finding. */
+/* Replace the stored command output (samples) of a finding. */
 int write_samples(struct store *s, const struct finding *f, const struct sample *samples, size_t n,
 	struct err *e) WARN_UNUSED;
 /* Add a finding's metrics to their history. `before` is the last result's metrics, packed; or NULL.

@@ -48,7 +48,7 @@ int reader_update(
 /* Read one finding in full. ERR_MISSING if there is none. */
 int reader_finding(struct reader *r, const char *host, const char *check, struct finding *out,
 	struct err *e) WARN_UNUSED;
-/* The latest samples of a finding, redacted. */
+/* Read the latest command output (samples) of a finding, redacted. */
 int reader_samples(struct reader *r, const char *host, const char *check, struct sample **out,
 	size_t *n, struct err *e) WARN_UNUSED;
 /* Read the history of metrics. A NULL `host` or `check` means all hosts or all checks. */

@@ -35,7 +35,7 @@ struct clock;
 int store_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 void store_close(struct store *s);
-/* The sequence number after the last commit. */
+/* Return the store's sequence number as of the last transaction. */
 int64_t store_seq(const struct store *s);
 /* Return the latest sequence number visible to readers, which lags while the replica is locked. */
 int64_t store_announced(const struct store *s);

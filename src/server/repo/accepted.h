@@ -9,7 +9,7 @@
 #include "server/state/core.h"
 
 /*
- * Load the accepted commit at startup; the first time that is the tip of the branch. If the commit
+ * Load the accepted commit at startup; the very first start accepts the branch's tip. If the commit
  * has an error, the store's "server_error" says so and core->estate stays NULL.
  */
 int accepted_start(struct server_core *core, struct err *e) WARN_UNUSED;

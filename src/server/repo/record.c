@@ -94,7 +94,7 @@ static int make_draft(
 		.changes = m->changes,
 		.change_count = m->change_count,
 		.author = spec->author ? spec->author : &m->author,
-		/* The author must be the committer, or forges show "unverified". */
+		/* Author and committer must match, or GitHub shows "unverified". */
 		.committer = spec->author ? spec->author : &m->author,
 		.signed_commit = spec->signed_commit,
 		.signed_len = spec->signed_len,

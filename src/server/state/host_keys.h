@@ -13,7 +13,6 @@ struct server_core;
 
 /* The trusted keys; none if the file cannot be read. Free with known_hosts_free. */
 struct known_hosts *host_keys_load(const struct server_core *core);
-/* Append lines of known_hosts. */
 int host_keys_add(const struct server_core *core, const char *lines, struct err *e) WARN_UNUSED;
 /* Replace the known_hosts lines for exactly this host name and port with `lines`. */
 int host_keys_replace(const struct server_core *core, const char *name, int port, const char *lines,

@@ -17,7 +17,7 @@ void ssh_agents_stop(struct server_core *core);
  * callback. */
 void ssh_agents_refresh(struct req *r, void (*then)(struct req *r));
 
-/* The socket of the agent in use, or NULL. */
+/* Return the socket path of the SSH agent in use, or NULL. */
 const char *ssh_agents_current(const struct server_core *core);
 
 #endif

@@ -27,11 +27,11 @@ struct mirror_mark {
 int mirror_open(
 	struct store **out, const char *dir, const struct clock *clock, struct err *e) WARN_UNUSED;
 
-/* Delete old transitions, as store_prune does, but for each site by itself. */
+/* Delete old state changes, as store_prune does, but for each site separately. */
 int mirror_prune(struct store *s, struct err *e) WARN_UNUSED;
-/* Append the names of the sites. */
+/* Append the names of the mirrored sites to `out`. */
 int mirror_sites(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
-/* For a site that is not in the mirror, the version is -1 and the rest 0. */
+/* Read how far a site was copied. For an unknown site, `version` is -1 and other members are 0. */
 int mirror_mark(
 	struct store *s, const char *site, struct mirror_mark *out, struct err *e) WARN_UNUSED;
 

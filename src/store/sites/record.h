@@ -1,10 +1,9 @@
 /*
- * src/store/sites/ decides what of a store other sites may see (export.h), and how a mirror keeps
- * what other sites have sent (mirror.h).
+ * src/store/sites/ decides which data other sites (bastions) may see (export.h), and how a mirror
+ * keeps what other sites have sent (mirror.h).
  *
- * Both deal in records. A record is a row of texts, one for each field of the record's type; ""
- * stands for a missing value. The database has a table of the type's name, with a column for each
- * field.
+ * Sites exchange records. A record has one text for each field of the record's type; "" stands for
+ * a missing value. The database has a table of the type's name, with a column for each field.
  */
 #ifndef OPSDECK_STORE_SITES_RECORD_H
 #define OPSDECK_STORE_SITES_RECORD_H

@@ -12,7 +12,7 @@
 
 struct apply;
 
-/* How a phase ended, ordered from best to worst. */
+/* How a phase of a change (start, keep, undo or revoke) ended, ordered from best to worst. */
 enum apply_end {
 	APPLY_DONE,
 	APPLY_FAILED,
@@ -43,7 +43,7 @@ void apply_assume_started(struct apply *a, size_t wave);
  * job's start until the job is kept or undone, also between phases.
  */
 bool apply_has_timer(const struct apply *a, size_t wave);
-/* Append to the heap text *note the wave's commands that succeeded and have no rollback step. */
+/* Append to *note (reallocated) the wave's successful commands that no rollback step undoes. */
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o);
 
 enum apply_phase {

@@ -1,6 +1,6 @@
 /*
- * Keeps a job's timer from running out while the server is still busy with the change. If the
- * server dies or cannot reach the host, the renewals end, and the host rolls the job back.
+ * Keeps a job's rollback timer from running out while the server is still busy with the change. If
+ * the server dies or cannot reach the host, the renewals end, and the host rolls the job back.
  */
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_ROLLBACK_TIMER_H
 #define OPSDECK_SERVER_CHANGE_APPLY_ROLLBACK_TIMER_H

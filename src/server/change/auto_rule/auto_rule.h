@@ -83,7 +83,7 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 
 /* ---- stop.c ---- */
 
-/* Why an auto rule does not act, or NULL. */
+/* Return why an auto rule is inactive, or NULL. */
 const char *auto_stopped(const struct auto_rule *k);
 /* Stop an auto rule by revoking its approval. Takes ownership of `why`. */
 int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e) WARN_UNUSED;

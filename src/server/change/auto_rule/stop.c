@@ -65,7 +65,7 @@ static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, con
 			memcmp(before + i * BASIS_DIGITS, now + i * BASIS_DIGITS, BASIS_DIGITS))
 			strs_add(&changed, parts[i]);
 	names = strs_join(&changed, ", ");
-	/* If every part seems changed, a host has joined or left the auto rule's group. */
+	/* If all of an auto rule's hashes differ, a host has joined or left the rule's group. */
 	return changed.n ? xasprintf("%s changed since it was proposed",
 				   changed.n == BASIS_PARTS ? "hosts" : names)
 			 : NULL;

@@ -537,7 +537,7 @@ void review_summary(struct review *v, const struct decide_review *in, const stru
 		review_last(v)->state = FINDING_CRIT;
 	}
 	add_does(v, in, "", 0, rollback_at);
-	/* A proposer can make a change fail, so rollback steps matter as much as the others. */
+	/* Summarize rollback steps too: a proposer can trigger them by making a change fail. */
 	add_does(v, in, ", if the change fails", rollback_at, verify_at);
 	add_does(v, in, ", to verify", verify_at, act_count(in->p));
 	add_worst(v, "For", in, is_fixed);

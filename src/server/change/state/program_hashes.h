@@ -15,7 +15,7 @@ struct doc;
  */
 typedef void programs_done_fn(void *arg, struct doc *programs, const struct err *e);
 
-/* The host refuses a program that an ordinary account can change; see may_obey in the runner. */
+/* Start fingerprinting. A host refuses programs that ordinary accounts can change (may_obey). */
 void programs_read_start(const struct apply_env *env, programs_done_fn *fn, void *arg);
 
 #endif

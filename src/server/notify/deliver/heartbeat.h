@@ -9,7 +9,7 @@
 
 struct server_core;
 
-/* Call after each event. Does nothing unless serve.yml has `heartbeat`. */
+/* Send a heartbeat ping if due and configured in serve.yml. Call after each event. */
 void heartbeat_send(struct server_core *core);
 /* True while a heartbeat ping is due or being sent. */
 bool heartbeat_is_busy(const struct server_core *core);

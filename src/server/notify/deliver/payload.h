@@ -23,7 +23,7 @@ struct payload_spec {
 	int64_t now_ms;
 };
 
-/* The caller frees the request with http_request_finish. */
+/* Build the HTTP request for a notification. Free *out with http_request_finish. */
 void payload_http(struct http_request *out, const struct payload_spec *spec);
 /* Return a mail for `sendmail -t`. Addresses must be valid; `from` may be NULL. Caller frees. */
 char *payload_mail(const struct doc *message, const struct strs *to, const char *from);
