@@ -44,7 +44,7 @@ static size_t make_room(struct buf *b, size_t n)
 	cap = b->cap ? b->cap : 64;
 	while (cap < need)
 		cap *= 2;
-	if (cap - 1 > max) /* max + 1 could overflow size_t */
+	if (cap - 1 > max) /* compare this way, since max + 1 could overflow */
 		cap = need - 1 > max ? need : max + 1;
 	b->data = xrealloc(b->data, cap);
 	b->cap = cap;

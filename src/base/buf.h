@@ -20,18 +20,18 @@ struct buf {
 	size_t len;
 	size_t cap;
 	size_t max;    /* size limit in bytes; 0 means BUF_MAX_DEFAULT */
-	bool overflow; /* bytes past max were dropped */
+	bool overflow; /* true if bytes were dropped at the size limit */
 };
 
 #define BUF_MAX_DEFAULT ((size_t)64 << 20)
 
-/* A buffer of {0} is valid too and has the default maximum. */
+/* A zero-initialized buffer is valid too, and has the default size limit. */
 void buf_init(struct buf *b, size_t max);
 void buf_finish(struct buf *b);
 /* Empty the buffer and clear overflow, but keep the memory. */
 void buf_reset(struct buf *b);
 
-/* All buf_add functions add as much as fits below max. */
+/* All buf_add functions drop the bytes that exceed the buffer's size limit. */
 void buf_add(struct buf *b, const void *p, size_t n);
 void buf_adds(struct buf *b, const char *s);
 void buf_addc(struct buf *b, char c);

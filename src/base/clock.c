@@ -101,7 +101,7 @@ void time_format(char out[TIME_RFC3339], int64_t ms)
 	put_digits(out + 17, rest / SECOND % 60, 2);
 }
 
-/* The take_ functions parse one part and advance *s past it. */
+/* Each take_ function parses one part of a timestamp, and advances *s past that part. */
 static bool take_digits(const char **s, int width, int *out)
 {
 	int value = 0;
@@ -145,7 +145,7 @@ static bool take_hour_minute(const char **s, int64_t *ms)
 	return hour < 24 && minute < 60;
 }
 
-/* Parse an optional fraction such as ".123456", truncated to milliseconds. */
+/* Parse an optional fraction of a second, such as ".123456", truncated to milliseconds. */
 static bool take_fraction(const char **s, int64_t *ms)
 {
 	int64_t unit = 100;
@@ -186,7 +186,7 @@ bool time_parse(const char *s, int64_t *ms)
 		return false;
 	if (!take_char(&s, 'T') && !take_char(&s, 't'))
 		return false;
-	/* 60 is a leap second (RFC 3339, 5.6), which the epoch does not count. */
+	/* Allow second 60, a leap second (RFC 3339, 5.6), although Unix time omits those. */
 	if (!take_hour_minute(&s, &time) || !take_char(&s, ':') || !take_digits(&s, 2, &second) ||
 		second > 60)
 		return false;

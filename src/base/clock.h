@@ -10,18 +10,18 @@
 
 struct clock {
 	int64_t (*wall_ms)(void *arg); /* wall-clock time, which can jump */
-	int64_t (*mono_ms)(void *arg); /* never goes back: use it for deadlines */
+	int64_t (*mono_ms)(void *arg); /* monotonic time, for deadlines */
 	void *arg;
 };
 
 const struct clock *clock_system(void);
-/* Return a clock that always reads *ms, which must outlive it. */
+/* Return a clock that always reads *ms, which must outlive the clock. */
 struct clock clock_frozen(int64_t *ms);
 
 int64_t clock_wall(const struct clock *c);
 int64_t clock_mono(const struct clock *c);
 
-#define TIME_RFC3339 21 /* "2026-11-22T01:00:00Z" and NUL */
+#define TIME_RFC3339 21 /* buffer size for a time such as "2026-11-22T01:00:00Z" */
 void time_format(char out[TIME_RFC3339], int64_t ms);
 /* Parse RFC 3339; false if s is invalid. */
 bool time_parse(const char *s, int64_t *ms);
@@ -31,7 +31,7 @@ int64_t days_before_month(int year, int month);
 #define AGE_MAX 8
 /* Format an age: "12s", "4m", "47h", "2d"; "now" below 1 s and for times in the future. */
 void age_format(char out[AGE_MAX], int64_t age_ms);
-/* Return the milliseconds until age_format gives another text. */
+/* Return the milliseconds until the displayed age changes, as from "4m" to "5m". */
 int64_t age_next_change(int64_t age_ms);
 /* Parse "90s", "15m", "36h", "7d" or a number of seconds; false if s is invalid. */
 bool duration_parse(const char *s, int64_t *ms);

@@ -25,7 +25,7 @@ static const struct {
 	[ERR_LIMIT] = {"limit", 7},
 };
 
-/* Build the message in a buffer first, because the arguments may point into the old one. */
+/* Format into a temporary buffer, because the arguments may point into the old error message. */
 __attribute__((format(printf, 2, 0))) static void set_message(
 	struct err *e, const char *fmt, va_list ap, const char *between, const char *end)
 {

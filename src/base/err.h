@@ -1,6 +1,6 @@
 /*
  * Errors: a code for callers that branch and a message for people. The function that fails writes
- * the message; its callers may put more context before it.
+ * the message; callers may prefix the message with context.
  */
 #ifndef OPSDECK_BASE_ERR_H
 #define OPSDECK_BASE_ERR_H
@@ -9,13 +9,13 @@
 
 enum err_code {
 	ERR_NONE,
-	ERR_FAIL,	 /* any failure without a more specific code */
-	ERR_INPUT,	 /* invalid input; the message gives file, line, column or field */
-	ERR_REFUSED,	 /* not permitted */
-	ERR_MISSING,	 /* not found */
-	ERR_CONFLICT,	 /* changed in the meantime: stale parent, outdated proposal, wrong state */
+	ERR_FAIL,  /* any failure without a more specific code */
+	ERR_INPUT, /* invalid input; the message gives file, line, column or field */
+	ERR_REFUSED,
+	ERR_MISSING,
+	ERR_CONFLICT,	 /* something changed meanwhile, such as a branch or proposal */
 	ERR_BUSY,	 /* a resource is in use; a retry may help */
-	ERR_UNREACHABLE, /* no connection, or it broke */
+	ERR_UNREACHABLE, /* a connection could not be made, or broke */
 	ERR_TIMEOUT,
 	ERR_LIMIT, /* a size or count limit was exceeded */
 	ERR_CODE_COUNT
@@ -28,7 +28,7 @@ struct err {
 	enum err_code code;
 	char msg[ERR_MSG_MAX];
 	char existing[ERR_ID_MAX]; /* id of the existing object if the request is a duplicate */
-	bool untrusted_key;	   /* ERR_REFUSED: the cause is an unknown or changed host key */
+	bool untrusted_key;	   /* true if the error is due to an unknown or changed host key */
 };
 
 /* Set code and message, clear the rest, and return -1. All err functions accept e == NULL. */
@@ -47,7 +47,7 @@ int err_prefix(struct err *e, const char *fmt, ...) __attribute__((format(printf
 
 /* The code's name on the socket and in --json output: "refused", "conflict", ... */
 const char *err_code_name(enum err_code code);
-/* Return ERR_FAIL for an unknown name. */
+/* Return the error code with the given name; ERR_FAIL for an unknown name. */
 enum err_code err_code_parse(const char *name);
 /* The program's exit status, documented in opsdeck(1). */
 int err_exit_status(enum err_code code);

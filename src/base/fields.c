@@ -57,7 +57,6 @@ void strmap_from_doc(struct strmap *m, const struct doc *d)
 			strmap_set(m, doc_key(d, i), doc_str(doc_value(d, i)));
 }
 
-/* The value of a member, whatever its type. */
 union value {
 	bool flag;
 	int small;

@@ -10,12 +10,12 @@
 
 enum field_type {
 	FIELD_BOOL,
-	FIELD_INT,     /* an integer member with the size of int or int64_t */
-	FIELD_ENUM,    /* an enum, written to JSON as the name of its value */
-	FIELD_STR,     /* a char * member that points to the heap, or is NULL */
-	FIELD_CHARS,   /* a string in a fixed-size char array */
-	FIELD_STRS,    /* a list of strings (struct strs) */
-	FIELD_STRMAP,  /* a map of strings (struct strmap) */
+	FIELD_INT,  /* an integer member with the size of int or int64_t */
+	FIELD_ENUM, /* an enum, written to JSON as the name of its value */
+	FIELD_STR,  /* a char * member that points to the heap, or is NULL */
+	FIELD_CHARS,
+	FIELD_STRS,
+	FIELD_STRMAP,
 	FIELD_POINTER, /* pointer to a heap struct with its own field table; may be NULL */
 	FIELD_ARRAY,   /* pointer to an array of structs, then size_t count and capacity */
 };
@@ -25,7 +25,7 @@ struct field_info {
 	const char *key;
 	enum field_type type;
 	size_t offset, size;
-	bool always;		  /* write the member even if it is 0, false or empty */
+	bool always;		  /* true to write the member to JSON even if 0, false or empty */
 	const char *const *names; /* names of the enum's values, NULL-terminated */
 	const struct field_info *of;
 	size_t of_size;
@@ -38,13 +38,13 @@ struct field_info {
 	.size = sizeof((struct tag *)0)->member
 #define FIELD_OF(tag, table) .of = table, .of_size = sizeof(struct tag)
 
-/* The layout of a FIELD_ARRAY. Copy it with memcpy, since the pointer has another type. */
+/* The layout of any growing array in a struct. Access it with memcpy, as pointer types differ. */
 struct field_array {
 	char *v;
 	size_t n, cap;
 };
 
-/* Free what the members own, and set them to zero. */
+/* Free the memory that a struct's members own, and zero the members. */
 void fields_finish(const struct field_info *table, void *object);
 
 struct doc;
@@ -52,8 +52,8 @@ struct strmap;
 
 /* Convert a struct to a map, omitting empty members. Caller frees. */
 struct doc *fields_to_doc(const struct field_info *table, const void *object);
-/* Fill a zeroed struct. It never fails: a member that is missing, or of another type, stays zero.
- * The caller frees the members with fields_finish. */
+/* Fill a zeroed struct from JSON. Never fails: a member that is missing, or of another type, stays
+ * zero. The caller frees the members with fields_finish. */
 void fields_from_doc(const struct field_info *table, void *object, const struct doc *d);
 
 /* Convert a strmap to a map of strings. Caller frees. */

@@ -84,7 +84,7 @@ static int write_new(const char *path, const void *p, size_t n, mode_t mode, str
 
 	if (fd < 0)
 		return err_sys(e, errno, "cannot create %s", path);
-	/* open applies the umask, fchmod does not. */
+	/* Set the mode with fchmod, because open(2) applies the umask. */
 	if (file_write_all(fd, p, n) || fchmod(fd, mode) || fsync(fd))
 		rc = err_sys(e, errno, "cannot write %s", path);
 	if (close(fd) && !rc)

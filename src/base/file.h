@@ -12,7 +12,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 
-/* Append a regular file. ERR_MISSING if there is none, ERR_LIMIT if it has more than max bytes. */
+/* Append a regular file's content to `out`. ERR_MISSING if absent, ERR_LIMIT above max bytes. */
 int file_read(struct buf *out, const char *path, size_t max, struct err *e) WARN_UNUSED;
 int file_read_stdin(struct buf *out, size_t max, struct err *e) WARN_UNUSED;
 /*
@@ -34,9 +34,9 @@ void dir_remove(const char *path);
 /* Append a directory's entries, sorted, without "." and "..". ERR_MISSING if it is absent. */
 int dir_list(struct strs *out, const char *path, struct err *e) WARN_UNUSED;
 
-/* Return "a/b"; caller frees. */
+/* Join two paths with a slash; caller frees. */
 char *path_join(const char *a, const char *b);
-/* Return the last component; borrowed. */
+/* Return a pointer to the last component of the path. */
 const char *path_base(const char *path);
 /* Return everything before the last slash: "/" for "/x", "." for "x"; caller frees. */
 char *path_dir(const char *path);
@@ -45,7 +45,7 @@ char *path_dir(const char *path);
 bool path_is_clean_absolute(const char *path);
 /* Like path_is_clean_absolute, for a relative path. Such a path cannot leave its root. */
 bool path_is_clean_relative(const char *path);
-/* True if the path is `top`, or lies below it. Both must be clean. */
+/* True if the path equals the directory `top` or lies below it. Both paths must be normalized. */
 bool path_is_within(const char *path, const char *top);
 /* True if the path lies below `top`, and is not `top` itself. False if `top` is NULL. */
 bool path_is_below(const char *path, const char *top);

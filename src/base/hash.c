@@ -52,7 +52,7 @@ void hmac_sha256_hex(char out[SHA256_HEX], const void *key, size_t keylen, const
 	unsigned char sum[SHA256_BYTES];
 	const void *data = n ? p : "";
 
-	/* libcrypto takes the length as an int. HMAC hashes long keys anyway (RFC 2104, 2). */
+	/* Hash a long key first, as HMAC would (RFC 2104), so that its length fits an int. */
 	if (keylen > 64) {
 		sha256(short_key, key, keylen);
 		key = short_key;
@@ -89,7 +89,7 @@ int base64_decode(struct buf *out, const char *s, size_t n, struct err *e)
 	int len = n % 4 || n > INT_MAX ? -1 : EVP_DecodeBlock(bytes, (const void *)s, (int)n);
 	bool valid;
 
-	if (len > 0) /* EVP_DecodeBlock counts the padding */
+	if (len > 0) /* subtract the padding, which EVP_DecodeBlock counts */
 		len -= (s[n - 1] == '=') + (s[n - 2] == '=');
 	/* EVP_DecodeBlock ignores blanks and stray bits, so re-encode and compare. */
 	if (len > 0)

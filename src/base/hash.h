@@ -11,7 +11,7 @@
 struct buf;
 
 #define SHA256_BYTES 32
-#define SHA256_HEX 65 /* 64 hex digits and a NUL */
+#define SHA256_HEX 65 /* buffer size for a SHA-256 hash: 64 hex digits and a NUL */
 
 void sha256(unsigned char out[SHA256_BYTES], const void *p, size_t n);
 void sha256_hex(char out[SHA256_HEX], const void *p, size_t n);
@@ -26,10 +26,10 @@ void base64_encode(struct buf *out, const void *p, size_t n); /* padded base64, 
 /* Decode base64. Blanks and missing padding are errors. */
 int base64_decode(struct buf *out, const char *s, size_t n, struct err *e) WARN_UNUSED;
 
-/* Cryptographic random; n is at most 256. Aborts if the kernel has none. */
+/* Generate n (at most 256) cryptographically random bytes. Aborts on failure. */
 void random_bytes(void *p, size_t n);
 #define RANDOM_HEX_MAX 32
-/* Write 2*n lower-case hex digits and a NUL; n is at most RANDOM_HEX_MAX. */
+/* Write 2*n random lower-case hex digits and a NUL; n is at most RANDOM_HEX_MAX. */
 void random_hex(char *out, size_t n);
 
 #endif

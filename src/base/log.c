@@ -35,7 +35,7 @@ static void write_line(int fd, enum log_level level, const char *text)
 	safe_text(&line, text, strlen(text), SAFE_TEXT);
 	line.max++;
 	buf_addc(&line, '\n');
-	/* One write keeps lines of several processes apart. A failure cannot be reported. */
+	/* Use a single write, so that processes do not mix their log lines. Ignore errors. */
 	if (write(fd, line.data, line.len) < 0)
 		line.len = 0;
 }

@@ -1,6 +1,6 @@
 /*
- * Allocation that cannot fail: it aborts when memory runs out. The only place that calls malloc.
- * The caller frees each result with free().
+ * Allocation functions that abort when memory runs out. The only place that calls malloc. The
+ * caller frees each result with free().
  */
 #ifndef OPSDECK_BASE_MEM_H
 #define OPSDECK_BASE_MEM_H

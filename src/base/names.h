@@ -8,7 +8,7 @@
 
 #include "base/strs.h"
 
-/* Set *out to the index of s in names[0..count). False if it is missing or s is NULL. */
+/* Set *out to the index of s in names[0..count). False if s is NULL or not found. */
 static inline bool names_find(const char *const *names, int count, const char *s, int *out)
 {
 	for (int i = 0; i < count; i++)

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/safe.h"
 
-/* How much text after a "<" decides whether it opens a tag. */
+/* The number of bytes after a "<" that are examined to recognize a markup tag. */
 #define TAG_MAX 64
 
 /*
@@ -35,7 +35,7 @@ static bool opens_tag(const char *s, size_t n)
 
 	memcpy(head, s, n < TAG_MAX ? n : TAG_MAX);
 	name = head + strspn(head, "/ \t");
-	/* The special tokens of models: <|im_start|>, also with a full-width bar. */
+	/* Match language models' control tokens, like <|im_start|>, also with a wide bar. */
 	if (*name == '|' || (unsigned char)*head >= 0x80)
 		return true;
 	for (size_t i = 0; i < sizeof tag_words / sizeof *tag_words; i++)

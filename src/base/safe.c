@@ -16,13 +16,13 @@ static const struct {
 	{0x115f, 0x11ff},   /* Hangul fillers, vowels and finals */
 	{0x2800, 0x2800},   /* blank Braille pattern */
 	{0x3164, 0x3164},   /* Hangul filler */
-	{0x3248, 0x324f},   /* circled numbers: one cell or two */
-	{0x4dc0, 0x4dff},   /* hexagrams: one cell or two */
+	{0x3248, 0x324f},   /* circled numbers, whose width varies by terminal */
+	{0x4dc0, 0x4dff},   /* hexagrams, whose width varies by terminal */
 	{0xd7b0, 0xd7ff},   /* more Hangul vowels and finals */
 	{0xffa0, 0xffa0},   /* half-width Hangul filler */
 	{0xfffc, 0xfffc},   /* Unicode object replacement character */
 	{0x1d159, 0x1d159}, /* an invisible musical symbol (null notehead) */
-	{0x1f1e6, 0x1f1ff}, /* regional indicators: two make one flag */
+	{0x1f1e6, 0x1f1ff}, /* regional indicators, which pair up as flag emoji */
 	{0x1f3fb, 0x1f3ff}, /* emoji skin tone modifiers */
 };
 
@@ -42,7 +42,7 @@ int safe_width(int32_t cp)
 {
 	if (cp < 0x7f)
 		return cp >= 0x20;
-	/* Controls, format characters and unassigned code points (C), marks (M), spaces (Z). */
+	/* Escape the Unicode categories C (controls etc.), M (combining marks) and Z (spaces). */
 	if (strchr("CMZ", utf8proc_category_string(cp)[0]))
 		return 0;
 	for (size_t i = 0; i < sizeof unreliable / sizeof *unreliable; i++)
@@ -51,7 +51,7 @@ int safe_width(int32_t cp)
 	return utf8proc_charwidth(cp);
 }
 
-/* Append a decoded character, escaped if need be, and return its cells. */
+/* Append a decoded character, escaped if need be, and return its width in terminal cells. */
 static size_t add_char(struct buf *out, const char *s, size_t used, int32_t cp, enum safe_mode mode)
 {
 	int cells = safe_width(cp);
@@ -68,7 +68,7 @@ static size_t add_char(struct buf *out, const char *s, size_t used, int32_t cp, 
 	return out->len - before;
 }
 
-/* Return the number of printable ASCII bytes at s: a fast path, because most text is that. */
+/* Count the printable ASCII bytes at the start of s, which can be copied without decoding. */
 static size_t plain_run(const char *s, size_t n)
 {
 	size_t i = 0;

@@ -27,14 +27,14 @@ void strs_copy(struct strs *to, const struct strs *from);
 void strs_add_once(struct strs *s, const char *text);
 void strs_merge(struct strs *to, const struct strs *from);
 bool strs_has(const struct strs *s, const char *text);
-bool strs_overlap(const struct strs *a, const struct strs *b); /* the lists share an element */
-bool strs_equal(const struct strs *a, const struct strs *b);   /* same strings in the same order */
-void strs_sort(struct strs *s);				       /* sorts the strings in byte order */
+bool strs_overlap(const struct strs *a, const struct strs *b);
+bool strs_equal(const struct strs *a, const struct strs *b); /* the order of strings matters */
+void strs_sort(struct strs *s);				     /* sorts the strings in byte order */
 /* True if `text` is not NULL and matches one of the patterns. The flags are for fnmatch(3). */
 bool strs_match(const struct strs *patterns, const char *text, int flags);
 /* Append "NAME=VALUE" if the variable is set in our own environment. */
 void strs_add_env(struct strs *env, const char *name);
-/* Append the parts of text. An empty text has none; "a,,b" has an empty one. */
+/* Split the text at `sep` and append the parts. "" has no parts; "a,,b" has three. */
 void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */
 char *strs_join(const struct strs *s, const char *sep);
@@ -60,7 +60,7 @@ bool str_eq(const char *a, const char *b);	     /* either string may be NULL */
 bool str_in(const char *s, const char *const *list); /* the list of words ends with NULL */
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
-bool str_empty(const char *s); /* true if the string is NULL or empty */
+bool str_empty(const char *s);
 bool str_blank(const char *s); /* true if the string is NULL or only white space */
 /* Free *s, and replace it by a copy of `text`, which may be NULL. */
 void str_set(char **s, const char *text);

@@ -16,11 +16,11 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 
-/* Finding the shortest diff takes quadratic time on hostile input, so it is skipped if the changed
- * regions of both texts together exceed these limits. */
+/* Finding the shortest diff takes quadratic time on hostile input, so the search is skipped if the
+ * changed regions of both texts together exceed these limits. */
 #define SEARCH_LINES_MAX 20000
 #define SEARCH_BYTES_MAX ((size_t)2 << 20)
-#define LINES_MAX 200000 /* the most lines that diff_from_doc accepts */
+#define LINES_MAX 200000 /* maximum number of lines in a diff read from JSON */
 
 static const char *const types[DIFF_TYPE_COUNT] = {
 	[DIFF_FILE] = "file",
@@ -79,16 +79,16 @@ __attribute__((format(printf, 2, 3))) static void add_note(struct diff *d, const
 struct diff_text {
 	const char *s;
 	size_t n;
-	int done; /* number of lines already consumed */
+	int done;
 };
 
 struct differ {
 	struct diff *out;
 	struct diff_text old, new;
-	int head; /* number of equal leading lines, which libgit2 does not get */
+	int head; /* number of equal leading lines, which are skipped before diffing */
 };
 
-/* Length of the next line, with its newline; 0 at the end. */
+/* Return the length of the next line, including the newline; 0 at the end of the text. */
 static size_t line_len(const struct diff_text *t)
 {
 	const char *nl = memchr(t->s, '\n', t->n);
@@ -171,7 +171,7 @@ static int count_lines(const char *s, size_t n)
 	return t.done;
 }
 
-/* Start libgit2 on first use, since that takes milliseconds. It is never shut down. */
+/* Start libgit2 on first use, since that takes milliseconds. The library is never shut down. */
 static bool start_library(void)
 {
 	static bool started;

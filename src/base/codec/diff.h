@@ -26,8 +26,8 @@ enum diff_type {
 struct diff_line {
 	enum diff_type type;
 	int old_no, new_no; /* line numbers in the old and new text; 0 = none */
-	bool gap;	    /* the line is a note on how many lines were omitted */
-	char *text;	    /* raw, without newline: pass it through safe_text before you show it */
+	bool gap;	    /* true if the line only says how many lines were omitted */
+	char *text; /* the unescaped line, without newline; call safe_text before showing it */
 };
 
 struct diff {
@@ -45,10 +45,10 @@ void diff_add(
 	struct diff *d, enum diff_type type, int old_no, int new_no, const char *text, size_t n);
 
 /* Append the diff of two texts to d, with all unchanged lines, below a DIFF_FILE line `title` (NULL
- * = none). A text is NULL if its file does not exist. Notes report that, a missing final newline,
- * and the sizes of texts with a NUL byte. If the changes span more than 20,000 lines or 2 MiB of
- * both texts together, all lines from the first change to the last are shown as replaced. Cannot
- * fail, and works in the sandbox. */
+ * = none). A text is NULL if its file does not exist. Notes report a missing file, a missing final
+ * newline, and the sizes of texts with a NUL byte. If the changes span more than 20,000 lines or 2
+ * MiB of both texts together, all lines from the first change to the last are shown as replaced.
+ * Cannot fail, and works in the sandbox. */
 void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char *new_text,
 	size_t new_len, const char *title);
 

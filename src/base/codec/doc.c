@@ -12,7 +12,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 
-/* Maps with more keys get a hash index, so that hostile input cannot make look-ups quadratic. */
+/* Number of keys above which a map gets a hash index, against quadratic time on hostile input. */
 #define INDEX_FROM 16
 
 struct pair {
@@ -29,11 +29,11 @@ struct doc {
 	int64_t int_value;
 	double real_value;
 	char *str;
-	size_t len; /* length of str, items or pairs */
+	size_t len; /* length of the string, or number of elements in the list or map */
 	size_t cap;
 	struct doc **items;
 	struct pair *pairs;
-	uint32_t *index;  /* open addressing: pair number + 1, 0 = free; NULL for small maps */
+	uint32_t *index;  /* hash table of key positions + 1 (0 = free); NULL for small maps */
 	size_t index_cap; /* slots in the hash index: a power of two, at least twice the keys */
 };
 
@@ -480,7 +480,7 @@ static size_t min3(size_t a, size_t b, size_t c)
 	return m < c ? m : c;
 }
 
-/* Levenshtein distance; both at most NEAREST_MAX bytes. */
+/* Return the Levenshtein distance of two strings of at most NEAREST_MAX bytes each. */
 static size_t edit_distance(const char *a, const char *b)
 {
 	size_t row[NEAREST_MAX + 1], n = strlen(b);

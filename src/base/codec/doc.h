@@ -27,16 +27,16 @@ struct doc *doc_new_int(int64_t v);
 struct doc *doc_new_real(double v);
 struct doc *doc_new_str(const char *s); /* a NULL string becomes a JSON null */
 struct doc *doc_new_strn(const char *s, size_t n);
-struct doc *doc_new_base64(const void *bytes, size_t n); /* a string that encodes the bytes */
+struct doc *doc_new_base64(const void *bytes, size_t n);
 struct doc *doc_new_list(void);
 struct doc *doc_new_map(void);
 void doc_free(struct doc *d);
 DEFINE_CLEANUP(struct doc, doc_free)
 /* A deep copy, which the caller frees. NULL gives a null value. */
 struct doc *doc_copy(const struct doc *d);
-/* Return another reference to d. Every owner calls doc_free; none may change it any more. */
+/* Return another reference to d. Every owner calls doc_free; none may change the value any more. */
 struct doc *doc_share(const struct doc *d);
-bool doc_equal(const struct doc *a, const struct doc *b); /* ignores the order of keys */
+bool doc_equal(const struct doc *a, const struct doc *b); /* ignores the order of map keys */
 
 /* doc_set and doc_push take ownership of v. doc_set replaces the value of an existing key. */
 void doc_set(struct doc *map, const char *key, struct doc *v);
@@ -65,14 +65,14 @@ const char *doc_get_str(const struct doc *map, const char *key, const char *othe
 int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise);
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
 
-/* Append the strings of a list. Return false unless it is a list of strings only. */
+/* Append the strings of a JSON or YAML list. Return false for anything but a list of strings. */
 bool doc_strs(struct strs *out, const struct doc *list);
 bool doc_has_str(const struct doc *list, const char *s);
 
-/* Position in the text, from 1; 0 for a value that was not parsed. */
+/* Return a value's line or column in the source text, from 1; 0 if the value was not parsed. */
 int doc_line(const struct doc *d);
 int doc_col(const struct doc *d);
-/* Position of the i-th key. */
+/* Return the line or column of a map's i-th key in the source text. */
 int doc_key_line(const struct doc *map, size_t i);
 int doc_key_col(const struct doc *map, size_t i);
 /* Parsers call these to record the position of a value or key. */

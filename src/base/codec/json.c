@@ -17,7 +17,7 @@
 #define READ_FLAGS (JSON_DECODE_ANY | JSON_ALLOW_NUL)
 
 struct json_reader {
-	bool ints_as_reals; /* turn whole reals back into integers */
+	bool ints_as_reals; /* true if integers were parsed as reals and must be converted back */
 	bool too_deep;
 };
 
@@ -168,7 +168,7 @@ static int by_key(const void *a, const void *b)
 
 struct json_style {
 	bool sorted;
-	int indent; /* blanks for each level; 0 = all on one line */
+	int indent; /* spaces per nesting level; 0 writes the JSON on one line */
 };
 
 static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level);

@@ -1,6 +1,4 @@
-/*
- * Reads JSON into a doc and writes it. The only user of jansson.
- */
+/* Parses JSON into a tree of values (struct doc), and back. Only this module uses jansson. */
 #ifndef OPSDECK_BASE_CODEC_JSON_H
 #define OPSDECK_BASE_CODEC_JSON_H
 
@@ -11,8 +9,8 @@
 struct buf;
 struct doc;
 
-/* Refuses duplicate keys and more than 64 levels. Integers beyond int64 become reals. `name` is for
- * errors ("proposal.json"). Caller frees. On failure (ERR_INPUT) *out is NULL. */
+/* Parse JSON. Refuses duplicate keys and more than 64 levels. Integers beyond int64 become reals.
+ * `name` is for errors ("proposal.json"). Caller frees. On failure (ERR_INPUT) *out is NULL. */
 int json_read(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Like json_read, for JSON that other programs wrote: if a key is repeated, keep its last value, as
@@ -28,7 +26,6 @@ void json_write(struct buf *out, const struct doc *d);
 void json_write_canonical(struct buf *out, const struct doc *d);
 /* Write indented JSON, with a final newline. */
 void json_write_pretty(struct buf *out, const struct doc *d);
-/* Write one quoted JSON string. */
 void json_write_str(struct buf *out, const char *s, size_t n);
 /* Return the output of json_write, or NULL for a null value. Caller frees. */
 char *json_text(const struct doc *d);

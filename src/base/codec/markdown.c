@@ -10,7 +10,7 @@
 
 #include "base/mem.h"
 
-#define DEPTH_MAX 32 /* deeper lists are drawn at this depth */
+#define DEPTH_MAX 32 /* maximum depth to which nested lists are indented */
 
 struct markdown_reader {
 	struct markdown *out;
@@ -20,12 +20,12 @@ struct markdown_reader {
 	} lists[DEPTH_MAX];
 	int depth;
 	int quotes;
-	bool item_open; /* the next paragraph starts a list item */
+	bool item_open; /* true if the next paragraph starts a list item */
 	enum markdown_box box;
 	enum markdown_code code; /* language of the code block that starts next */
 	bool in_code, in_head;
-	bool loose;	/* put a blank line before the next block */
-	bool line_open; /* append further text to the last output line */
+	bool loose;	/* true if a blank line must precede the next block */
+	bool line_open; /* true if further text continues the last output line */
 	enum markdown_style styles[DEPTH_MAX];
 	int style_depth;
 };
@@ -73,7 +73,7 @@ static void add_span(struct markdown_reader *r, enum markdown_style style, const
 	*span = (struct markdown_span){.style = style, .text = xstrndup(s, n)};
 }
 
-/* Begin a paragraph. The first one of an item gets its marker. */
+/* Begin a paragraph. The first paragraph of a list item gets the bullet or number. */
 static void open_paragraph(struct markdown_reader *r)
 {
 	enum markdown_block block = r->depth	? MARKDOWN_ITEM
@@ -195,7 +195,7 @@ static int leave_block(MD_BLOCKTYPE type, void *detail, void *arg)
 		r->line_open = false;
 		break;
 	case MD_BLOCK_LI:
-		if (r->item_open) /* show the marker of an empty item */
+		if (r->item_open) /* show the bullet or number of an empty list item */
 			open_paragraph(r);
 		r->line_open = false;
 		break;
@@ -247,7 +247,7 @@ static int enter_span(MD_SPANTYPE type, void *detail, void *arg)
 	return 0;
 }
 
-/* Show the target of a link, because its text can lie. */
+/* Show a link's URL, because the link's text can be misleading. */
 static void add_target(struct markdown_reader *r, const MD_ATTRIBUTE *href)
 {
 	struct markdown_line *line = last_line(r);
@@ -272,7 +272,7 @@ static int leave_span(MD_SPANTYPE type, void *detail, void *arg)
 	return 0;
 }
 
-/* md4c passes code in pieces of any length. */
+/* Append text to a code block. The parser md4c delivers pieces of any length, not lines. */
 static void add_code(struct markdown_reader *r, const char *s, size_t n)
 {
 	while (n) {

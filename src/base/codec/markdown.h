@@ -46,8 +46,8 @@ struct markdown_line {
 	int level;  /* heading level, 1 to 6 */
 	int depth;  /* list nesting depth */
 	int number; /* list item number; 0 = a bullet */
-	bool first; /* the first line of an item, which has the marker */
-	bool loose; /* draw a blank line before this line */
+	bool first; /* true for a list item's first line, which has the bullet or number */
+	bool loose; /* true if a blank line precedes this line */
 	enum markdown_box box;
 	enum markdown_code code; /* a code block's language; set only in its first line */
 	struct markdown_span *spans;
@@ -57,7 +57,7 @@ struct markdown_line {
 struct markdown {
 	struct markdown_line *lines;
 	size_t line_count, line_cap;
-	bool cut; /* truncated at MARKDOWN_LINES_MAX lines */
+	bool cut; /* true if the document was truncated at MARKDOWN_LINES_MAX lines */
 };
 
 #define MARKDOWN_BYTES_MAX ((size_t)1 << 20)

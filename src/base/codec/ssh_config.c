@@ -7,7 +7,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 
-/* Split like ssh: at blanks, with quotes and backslashes, up to a "#". */
+/* Split an ssh_config line into words as ssh does, honouring quotes, backslashes and comments. */
 static void split_arguments(struct strs *words, const char *s)
 {
 	while (*(s += strspn(s, " \t\r\f")) && *s != '#') {

@@ -4,7 +4,7 @@
 
 #include "base/strs.h"
 
-/* Append the arguments of a line to `words`, and return its keyword in lower case. Caller frees. */
+/* Append an ssh_config line's arguments to `words`. Return the lower-case keyword; caller frees. */
 char *ssh_config_split(struct strs *words, const char *line);
 /* Return the value of a key in the output of `ssh -G`, or NULL. Caller frees. */
 char *ssh_config_value(const char *answer, const char *key);

@@ -33,7 +33,7 @@ static const char *const types[TAR_TYPE_COUNT] = {
 
 /* Values from extended headers, for the entry that follows. */
 struct extra {
-	bool path, link; /* an extended header supplied the path, or the link target */
+	bool path, link; /* true if an extended tar header gave the path, or the link target */
 	struct extra_number {
 		bool set;
 		int64_t value;
@@ -64,7 +64,7 @@ static int fail(const struct tar *t, struct err *e, const char *why)
 	return err_set(e, ERR_INPUT, "tar archive, byte %zu: %s", t->at, why);
 }
 
-/* Octal digits between blanks and NULs, or base 256 if the first bit is set (GNU). */
+/* Parse a number in a tar header: padded octal digits, or base 256 if the first bit is set. */
 static bool number(const char *field, size_t n, int64_t *out)
 {
 	const unsigned char *f = (const unsigned char *)field;
@@ -113,7 +113,7 @@ static bool all_zero(const char *block)
 	return true;
 }
 
-/* Copy a name into `b`. Return false if it is too long or contains a NUL. */
+/* Copy a name into `b`. Return false if the name is too long or contains a NUL. */
 static bool set_text(struct buf *b, const char *s, size_t n)
 {
 	buf_reset(b);
@@ -276,8 +276,8 @@ static void step_over(struct tar *t, size_t size)
 	t->at = n > t->len - t->at ? t->len : t->at + n;
 }
 
-/* Read an extended header. 'x', 'L' and 'K' describe the entry that follows; ignore 'g', which is
- * for all entries. Return 1 if it was one, 0 if the block is an ordinary entry. */
+/* Read an extended tar header. Types 'x', 'L' and 'K' describe the next entry; the global type 'g'
+ * is ignored. Return 1 for an extended header, 0 for an ordinary entry. */
 static int read_extended_header(struct tar *t, const char *block, struct extra *x, struct err *e)
 {
 	const char *data = block + BLOCK;

@@ -39,7 +39,7 @@ struct tar_entry {
 };
 
 struct tar {
-	const char *bytes; /* the archive; borrowed */
+	const char *bytes; /* the whole tar archive in memory; borrowed */
 	size_t len, at;
 	size_t entries;
 	struct buf path, link;
@@ -47,8 +47,8 @@ struct tar {
 
 void tar_init(struct tar *t, const void *bytes, size_t n);
 void tar_finish(struct tar *t);
-/* Return 1 for an entry, 0 at the end of a complete archive, -1 if it is damaged, incomplete or has
- * unsupported entries (sparse, multi-volume). */
+/* Read the next tar entry. Return 1 on success, 0 at the end, or -1 if the archive is damaged,
+ * incomplete or has unsupported entries (sparse, multi-volume). */
 int tar_next(struct tar *t, struct tar_entry *out, struct err *e) WARN_UNUSED;
 
 const char *tar_type_name(enum tar_type t);

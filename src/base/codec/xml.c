@@ -9,7 +9,7 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 
-/* expat 2.9 deprecates the old names. */
+/* expat 2.9 deprecates the old names of these functions. */
 #if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209
 #define XML_GetCurrentLineNumber XML_GetCurrentLineNumber64
 #define XML_GetCurrentColumnNumber XML_GetCurrentColumnNumber64
@@ -75,7 +75,6 @@ static void on_text(void *arg, const XML_Char *s, int n)
 		buf_add(&r->open[r->depth - 1].text, s, (size_t)n);
 }
 
-/* Finish the element and return its map. */
 static struct doc *close_element(struct element *el)
 {
 	const char *s = buf_str(&el->text);
@@ -109,7 +108,7 @@ static void on_end(void *arg, const XML_Char *name)
 		r->root = map;
 }
 
-/* Refuse entity declarations: with them a small text can expand to gigabytes. */
+/* Refuse XML entity declarations, which can expand a small text to gigabytes. */
 static void on_entity(void *arg, const XML_Char *entity, int is_parameter, const XML_Char *value,
 	int value_len, const XML_Char *base, const XML_Char *system, const XML_Char *public,
 	const XML_Char *notation)

@@ -11,8 +11,8 @@
 struct doc;
 
 /*
- * An element becomes {name, attrs: {name: text}, text, children: [...]}, its text without blanks at
- * the ends. Refuses declared entities, more than 64 levels, and more than 100,000 elements and
+ * Parse XML. An element becomes {name, attrs: {name: text}, text, children: [...]}, with trimmed
+ * text. Refuses declared entities, more than 64 levels, and more than 100,000 elements and
  * attributes. `name` is for errors. Caller frees. On failure *out is NULL.
  */
 int xml_read(

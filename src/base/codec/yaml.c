@@ -18,10 +18,10 @@
 #define VALUES_MAX 200000
 
 struct yaml_reader {
-	bool foreign;	     /* accept aliases, tags and so on; see yaml_read_foreign */
-	struct doc *anchors; /* anchor name -> its latest value */
+	bool foreign;	     /* true to accept YAML aliases and tags; see yaml_read_foreign */
+	struct doc *anchors; /* maps each YAML anchor's name to its latest value */
 	yaml_parser_t parser;
-	yaml_event_t event; /* the current parser event */
+	yaml_event_t event;
 	const char *name;
 	const char *text;
 	size_t len;
@@ -34,7 +34,7 @@ static int mark_err(struct yaml_reader *r, yaml_mark_t at, const char *msg)
 	return err_set(r->e, ERR_INPUT, "%s:%zu:%zu: %s", r->name, at.line + 1, at.column + 1, msg);
 }
 
-/* libyaml's reader gives a byte offset instead of a line and column. */
+/* Report a YAML error for which libyaml gives a byte offset instead of a line and column. */
 static int offset_err(struct yaml_reader *r, size_t offset, const char *msg)
 {
 	yaml_mark_t at = {0};
@@ -170,7 +170,7 @@ static int keep_anchor(struct yaml_reader *r, const char *name, const struct doc
 	return 0;
 }
 
-/* "<<: *name": add the keys of that map, or of a list of maps, that `map` does not have yet. */
+/* Apply a YAML merge ("<<: *name"): copy the keys that `map` lacks from one or more other maps. */
 static void merge_keys(struct doc *map, const struct doc *from)
 {
 	for (size_t i = 0; i < doc_len(from); i++)
@@ -352,7 +352,7 @@ static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 	if (++r->values > VALUES_MAX)
 		return here_err(r, "the file has more than 200000 values");
 	get_anchor_and_tag(&r->event, &anchor, &tag);
-	name = xstrdup(anchor); /* the next event frees the anchor */
+	name = xstrdup(anchor); /* copy, since libyaml's next event frees the anchor */
 	if (type == YAML_SCALAR_EVENT) {
 		value = read_scalar(r);
 	} else if (type == YAML_SEQUENCE_START_EVENT) {
@@ -371,7 +371,7 @@ static int read_value(struct yaml_reader *r, struct doc **out, int depth)
 	return 0;
 }
 
-/* Read all documents. Several become a list, and none becomes null. */
+/* Read a YAML stream. Several documents become a list; an empty stream becomes null. */
 static int read_stream(struct yaml_reader *r, struct doc **out)
 {
 	CLEANUP(doc_freep) struct doc *all = doc_new_list();

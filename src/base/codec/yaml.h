@@ -1,5 +1,5 @@
 /*
- * Reads YAML into a doc that knows the position of each value, and writes it. The only user of
+ * Parses YAML into a tree of values with their positions, and writes YAML. Only this module uses
  * libyaml.
  */
 #ifndef OPSDECK_BASE_CODEC_YAML_H
@@ -28,13 +28,13 @@ int yaml_read(
 int yaml_read_foreign(
 	struct doc **out, const char *s, size_t n, const char *name, struct err *e) WARN_UNUSED;
 
-/* What an unquoted word means: null, bool, int, real or string. */
+/* Return the type of an unquoted YAML word: null, bool, int, real or string. */
 enum doc_type yaml_plain_type(const char *s, size_t n);
 
-/* Append in block style; strings of several lines become literal blocks where YAML allows it.
+/* Append YAML in block style; strings of several lines become literal blocks where possible.
  * Invalid bytes become U+FFFD. Writing cannot fail. */
 void yaml_write(struct buf *out, const struct doc *d);
-/* Write on one line: a word, quoted if it has to be; lists in [], maps in {}. */
+/* Write YAML on one line: words are quoted if necessary, lists use [] and maps use {}. */
 void yaml_write_word(struct buf *out, const char *s);
 void yaml_write_flow(struct buf *out, const struct doc *d);
 

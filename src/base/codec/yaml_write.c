@@ -16,7 +16,7 @@
 
 struct writer {
 	yaml_emitter_t emitter;
-	bool flow; /* write YAML flow style, all on one line */
+	bool flow; /* true to write YAML in flow style, all on one line */
 };
 
 /* True if every YAML parser, even for YAML 1.1, reads the unquoted word as this string. */
@@ -45,15 +45,15 @@ static bool is_name(const char *s, size_t n)
 	       yaml_plain_type(s, n) == DOC_STRING;
 }
 
-/* libyaml uses quotes by itself where a literal block is impossible. But it would write the other
- * line breaks of YAML 1.1 (NEL, LS, PS) into a block as they are. */
+/* True if the string can be a YAML literal block. libyaml detects most unsuitable strings, but
+ * would leave the rare line breaks of YAML 1.1 (NEL, LS, PS) unescaped. */
 static bool suits_a_block(const char *s)
 {
 	return strchr(s, '\n') && !strchr(" \t\n", *s) && !strstr(s, "\xC2\x85") &&
 	       !strstr(s, "\xE2\x80\xA8") && !strstr(s, "\xE2\x80\xA9");
 }
 
-/* The events are valid UTF-8 and in order, so libyaml fails only if memory runs out. */
+/* Abort if libyaml fails to write. Our input is always valid, so memory must have run out. */
 static void abort_unless(int ok)
 {
 	if (!ok)

@@ -39,10 +39,10 @@ struct child {
 	struct loop_timer *timer; /* fires to send SIGTERM, then SIGKILL, then to give up */
 	struct buf input;
 	size_t input_sent;
-	size_t total, flood_max; /* bytes of stdout and stderr together */
+	size_t total, flood_max; /* the child's output so far, and the limit, in bytes */
 	struct child_result result;
 	bool tied;
-	bool done; /* the exit callback has started, so child_kill does nothing */
+	bool done; /* true once the exit callback has started; child_kill then does nothing */
 	child_done_fn *fn;
 	void *arg;
 };
@@ -58,8 +58,8 @@ static void close_pipe(int pair[2])
 	sock_close(&pair[1]);
 }
 
-/* Signal the group, and the child itself in case it moved to another group. It is not reaped yet,
- * so its pid cannot belong to another process. False if we may not signal the child. */
+/* Signal the process group, and the child in case it left the group. The child is not reaped yet,
+ * so its pid cannot have been reused. Return false if we may not signal the child. */
 static bool signal_all(const struct child *c, int signo)
 {
 	kill(-c->pid, signo);
@@ -107,14 +107,14 @@ static void on_writable(void *arg, int fd, short revents)
 	(void)revents;
 	if (put < 0 && (errno == EAGAIN || errno == EINTR))
 		return;
-	/* A child may ignore its input: its exit status says whether it failed. */
+	/* Ignore write errors: a child need not read its input, so only its exit status counts. */
 	if (put > 0)
 		c->input_sent += (size_t)put;
 	if (put < 0 || c->input_sent == c->input.len)
 		close_end(c, END_IN);
 }
 
-/* Closing the pipes also stops processes that we may not signal. */
+/* Stop a child that writes too much. Closing the pipes works even if we may not signal it. */
 static void stop_flood(struct child *c)
 {
 	c->result.flooded = true;
@@ -253,7 +253,7 @@ void child_kill(struct child *c)
 
 /* ---- starting ---- */
 
-/* Keep both ends above 2, so that dup2 onto 0-2 in the child cannot close one of them. */
+/* Open a pipe with both fds above 2, so that the child's dup2 onto 0-2 cannot close either end. */
 static int open_pipe(int pair[2], struct err *e)
 {
 	int low[2];
@@ -283,7 +283,7 @@ static void reset_sigchld(void)
 		sigaction(SIGCHLD, &dfl, NULL);
 }
 
-/* `ends` become the child's fds 0 to 2; -1 passes on our own. */
+/* Spawn a process with `ends` as its fds 0 to 2. Where an element is -1, our fd is inherited. */
 static int start_process(pid_t *pid, const char *const *argv, const char *const *env,
 	const char *dir, bool own_group, const int ends[END_COUNT], struct err *e)
 {
@@ -309,11 +309,11 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	for (int i = 0; i < END_COUNT; i++)
 		if (ends[i] >= 0)
 			posix_spawn_file_actions_adddup2(&files, ends[i], i);
-	/* Libraries may hold fds that are not close-on-exec. */
+	/* Close all other fds in the child, since libraries may not set close-on-exec. */
 	posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
 	if (dir)
 		posix_spawn_file_actions_addchdir_np(&files, dir);
-	/* The prototype lacks the const that POSIX promises (exec(3p), rationale). */
+	/* Cast away const: posix_spawn's prototype lacks it, but the strings stay unchanged. */
 	failed = posix_spawn(pid, argv[0], &files, &attr, (char *const *)(void *)argv,
 		(char *const *)(void *)(env ? env : clean_env));
 	posix_spawn_file_actions_destroy(&files);
@@ -323,7 +323,7 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	return failed ? err_sys(e, failed, "cannot run %s", argv[0]) : 0;
 }
 
-/* Start a child that is signalled when we die. This uses fork, since posix_spawn cannot do it. */
+/* Start a child that is signalled when we die. posix_spawn lacks that feature, so use fork. */
 static int start_tied(
 	pid_t *pid, const struct child_spec *spec, const int ends[END_COUNT], struct err *e)
 {
@@ -348,7 +348,7 @@ static int start_tied(
 	_exit(127);
 }
 
-/* Start the process with a pipe at each end and open its pidfd. */
+/* Start the child with pipes for its standard streams, and open a pidfd to watch for its exit. */
 static int start_piped(struct child *c, const struct child_spec *spec, struct err *e)
 {
 	int theirs[END_COUNT] = {-1, -1, -1}, rc = 0;

@@ -19,14 +19,14 @@ struct strs;
 
 struct child_spec {
 	const char *const *argv; /* argv[0] is an absolute path; borrowed for the call */
-	const char *const *env; /* NULL = LC_ALL=C TZ=UTC PATH=/usr/sbin:/usr/bin:/sbin:/bin only */
-	const char *dir;	/* working directory; NULL = ours */
+	const char *const *env; /* the environment; NULL = only LC_ALL=C, TZ=UTC and a basic PATH */
+	const char *dir;	/* the child's working directory; NULL to inherit ours */
 	const void *input;	/* data for stdin; copied */
 	size_t input_len;
 	size_t out_max, err_max; /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
-	size_t flood_max;	 /* kill the child when it has written more than this; 0 = never */
+	size_t flood_max;	 /* bytes of output after which the child is killed; 0 = no limit */
 	int64_t deadline_ms;	 /* timeout before SIGTERM (SIGKILL follows in 2 s); 0 = none */
-	bool terminal; /* let the child prompt on our terminal: same process group and stderr */
+	bool terminal; /* true to share our process group and stderr, so the child can prompt */
 	/*
 	 * Tie the child to us: it gets SIGTERM if we die, has no terminal, and its process group is
 	 * killed when it exits. Requires `env`. A failed exec gives exit status 127.
@@ -38,12 +38,12 @@ struct child_result {
 	struct buf out, err;
 	int exit_status; /* the child's exit code, or 128 + the signal that killed it */
 	bool timed_out;
-	bool flooded; /* killed because its output exceeded flood_max */
+	bool flooded; /* true if the child was killed for writing too much output */
 };
 
 /* Called when the child has exited and its output was read. Use buf_take to keep the output.
  * Background processes of the child go on running, except after a deadline. If the child became
- * another user (sudo), KILL cannot stop it: 1 s later this is called anyway. */
+ * another user (sudo), SIGKILL fails, and the callback runs 1 s later anyway. */
 typedef void child_done_fn(void *arg, struct child_result *r);
 
 /* Start the program; the loop calls fn exactly once, unless child_kill is called before. *out is
@@ -53,8 +53,8 @@ int child_start(struct child **out, struct loop *l, const struct child_spec *spe
 /* Kill the process group and free c without calling fn. */
 void child_kill(struct child *c);
 
-/* Run the program and wait for it. Caller finishes the result. Fails only if the program cannot be
- * started; the result is then empty. */
+/* Run the program to its end. Free the result with child_result_finish. Fails only if the program
+ * cannot be started; the result is then empty. */
 int child_run(struct child_result *r, const struct child_spec *spec, struct err *e) WARN_UNUSED;
 void child_result_finish(struct child_result *r);
 
@@ -65,8 +65,8 @@ void child_result_finish(struct child_result *r);
 int child_foreground(const char *const *argv, struct err *e) WARN_UNUSED;
 
 /*
- * Start a program with open pipes to its stdin and stdout (for the worker); it shares our stderr.
- * Our ends are non-blocking. The caller closes them and reaps the process. On failure nothing stays
+ * Start a program with open pipes to its stdin and stdout (for the worker); stderr is shared. Our
+ * ends are non-blocking. The caller closes both fds and reaps the process. On failure nothing stays
  * open.
  */
 int child_pipe(pid_t *pid, int *to, int *from, const char *const *argv, const char *const *env,

@@ -17,14 +17,14 @@
 #include "base/mem.h"
 
 #define TIMERS_MS 10
-#define WAKE_MAX 64 /* most epoll events to fetch in one iteration */
+#define WAKE_MAX 64 /* maximum number of epoll events to fetch in one iteration */
 
 struct loop_io {
 	struct loop *loop;
 	int fd;
 	short events;
-	bool dead;  /* deleted; freed when the outermost loop_step ends */
-	bool rests; /* the fd is idle, so epoll watches it instead of poll */
+	bool dead;  /* true once deleted; freeing waits until the outermost loop_step ends */
+	bool rests; /* true if the fd is idle, and so watched by epoll instead of poll */
 	size_t at;
 	loop_io_fn *fn;
 	void *arg;
@@ -33,9 +33,9 @@ struct loop_io {
 struct loop_timer {
 	struct loop *loop;
 	int64_t due;  /* expiry time on the monotonic clock */
-	uint64_t seq; /* order in which timers were added */
-	size_t at;    /* index in loop.timers */
-	bool fired;   /* the timer has expired, and its callback is running */
+	uint64_t seq; /* sequence number, in the order in which timers were added */
+	size_t at;    /* the timer's index in the event loop's heap of timers */
+	bool fired;   /* true while the expired timer's callback is running */
 	loop_timer_fn *fn;
 	void *arg;
 };
@@ -53,14 +53,14 @@ struct loop {
 	size_t io_count, io_cap, io_live;
 	struct loop_io **resting;
 	size_t resting_count, resting_cap;
-	int epoll_fd;		    /* watches the idle sources; -1 until loop_io_rest */
-	struct loop_timer **timers; /* a binary heap, earliest first */
+	int epoll_fd; /* the epoll instance that watches idle fds; -1 until first needed */
+	struct loop_timer **timers; /* the pending timers as a binary heap, earliest first */
 	size_t timer_count, timer_cap;
 	uint64_t next_seq;
 	struct signal_source *signals;
 	size_t signal_count, signal_cap;
 	int signal_fd;	 /* the signalfd; -1 until a signal handler is registered */
-	unsigned depth;	 /* nested calls of loop_step: a callback may call it */
+	unsigned depth;	 /* nesting depth of loop_step, which callbacks may call again */
 	int64_t busy_ms; /* how long the last iteration's callbacks took */
 	bool stopped;
 };
@@ -133,7 +133,7 @@ static void wake_source(struct loop_io *io)
 	l->io_live++;
 }
 
-/* Move idle sources that have input back to poll; the next iteration handles them. */
+/* Move idle fds that now have input from epoll back to poll, for the next iteration to handle. */
 static void wake_ready(struct loop *l)
 {
 	struct epoll_event ready[WAKE_MAX];
@@ -196,7 +196,7 @@ static void put_timer(struct loop *l, size_t at, struct loop_timer *t)
 	t->at = at;
 }
 
-/* Put the timer into the heap, which has a gap at `at`. */
+/* Insert the timer into the binary heap, sifting up or down from the empty slot `at`. */
 static void sift_timer(struct loop *l, size_t at, struct loop_timer *t)
 {
 	for (; at && is_earlier(t, l->timers[(at - 1) / 2]); at = (at - 1) / 2)
@@ -323,7 +323,7 @@ static void finish_signals(struct loop *l)
 
 	if (l->signal_fd < 0)
 		return;
-	/* Discard pending signals: they would hit the process once unblocked. */
+	/* Discard pending signals, which would otherwise be delivered when unblocked. */
 	while (read(l->signal_fd, &info, sizeof info) > 0)
 		continue;
 	sigemptyset(&set);
@@ -446,7 +446,7 @@ bool loop_step(struct loop *l, int64_t max_ms)
 	seq_end = l->next_seq;
 	if (ready > 0)
 		dispatch(l, fds, ios, n);
-	/* After slow I/O callbacks, postpone their new timers to the next iteration. */
+	/* If I/O callbacks were slow, newly added timers wait, so that input is polled first. */
 	run_timers(l, clock_mono(l->clock) - began < TIMERS_MS ? l->next_seq : seq_end);
 	l->busy_ms = clock_mono(l->clock) - began;
 	if (!--l->depth)

@@ -23,7 +23,7 @@ typedef void loop_signal_fn(void *arg, int signo);
 
 /* `clock` drives the timers and must outlive the loop. */
 struct loop *loop_new(const struct clock *clock);
-/* Free the loop and all its event sources. Do not call it from a callback. */
+/* Free the event loop and all its event sources. Must not be called from a callback. */
 void loop_free(struct loop *l);
 const struct clock *loop_clock(const struct loop *l);
 
@@ -32,14 +32,14 @@ const struct clock *loop_clock(const struct loop *l);
 struct loop_io *loop_io_add(struct loop *l, int fd, short events, loop_io_fn *fn, void *arg);
 void loop_io_events(struct loop_io *io, short events);
 /*
- * Watch for POLLIN on an fd that is usually idle. It moves to epoll, so that it does not slow down
+ * Watch for POLLIN on an fd that is usually idle. The fd moves to epoll, so as not to slow down
  * each poll call. Delete the source before closing its fd.
  */
 void loop_io_rest(struct loop_io *io);
 void loop_io_del(struct loop_io *io);
 
 /* Call fn once, `ms` from now. The timer is freed after the callback. A timer of 0 ms splits long
- * work: after a slow callback, it waits until the other events have been handled. */
+ * work: after a slow callback, the timer waits until the other events have been handled. */
 struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn, void *arg);
 void loop_timer_del(struct loop_timer *t); /* do not call after the timer's callback returned */
 
@@ -53,7 +53,7 @@ void loop_run(struct loop *l);
 void loop_stop(struct loop *l);
 /* Wait at most max_ms (-1 = forever) for events and handle them. False if loop_run would return. */
 bool loop_step(struct loop *l, int64_t max_ms);
-/* How long the callbacks of the last step took. */
+/* Return how long the callbacks of the event loop's last iteration took. */
 int64_t loop_busy_ms(const struct loop *l);
 
 #endif

@@ -24,8 +24,8 @@
 #define SO_PEERGROUPS 59 /* missing from headers before Linux 4.13 */
 #endif
 
-/* Fill the address. A path that is too long for it goes through /proc/self/fd/DIRFD; the caller
- * closes *dirfd unless it is -1. */
+/* Fill a Unix socket address. An overlong path is shortened to go through /proc/self/fd/DIRFD; the
+ * caller closes *dirfd unless it is -1. */
 static int fill_address(struct sockaddr_un *a, int *dirfd, const char *path, struct err *e)
 {
 	CLEANUP_FREE char *dir = NULL;
@@ -61,7 +61,7 @@ static int new_socket(struct err *e)
 	return fd;
 }
 
-/* Wait for room in the listener's backlog, which others may fill on purpose. */
+/* Connect, waiting while the socket's backlog is full, since an attacker could fill it. */
 static int connect_waiting(int fd, const struct sockaddr_un *a)
 {
 	const struct timeval most = {.tv_sec = CONNECT_WAIT_S};

@@ -13,7 +13,7 @@
  * ERR_UNREACHABLE if no server listens, ERR_BUSY if the server accepts no connection for 10 s. */
 int sock_connect(int *fd, const char *path, struct err *e) WARN_UNUSED;
 /* Listen on a Unix socket. This replaces an existing socket file, so hold a lock that excludes
- * other servers. The caller closes *fd; on failure it is unchanged. */
+ * other servers. The caller closes *fd; on failure *fd is unchanged. */
 int sock_listen(int *fd, const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 
 /* Connect without waiting. Return the socket, or -1, also if `path` is NULL. */

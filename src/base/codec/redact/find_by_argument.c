@@ -9,11 +9,11 @@
 
 static const struct scan_program {
 	const char *name;
-	/* Options that take a secret. With a trailing blank, it is the next argument. */
+	/* Options that take a secret. A trailing blank means the secret is the next word. */
 	const char *options[9];
 	char user_end;	/* separator between user and secret, as in USER:SECRET */
 	char value_end; /* character that ends the secret, such as a comma */
-	bool wraps;	/* the program runs another command, as sshpass does */
+	bool wraps;	/* true if the program runs another command, as sshpass does */
 } programs[] = {
 	{.name = "mysql", .options = {"-p"}},
 	{.name = "mysqldump", .options = {"-p"}},
@@ -59,7 +59,7 @@ static const struct scan_program {
 	{.name = "stats", .options = {"auth "}, .user_end = ':'},
 };
 
-/* Directives that begin a line or a block, and how many arguments come before the secret. */
+/* Configuration directives that take a secret, and the number of arguments before the secret. */
 static const struct {
 	const char *name;
 	int before;
@@ -72,7 +72,7 @@ static const struct {
 	{"informsink", 1, 0}, {"com2sec6", 2, 0}, {"register =>", 0, ':'}, {"htpasswd -b", 2, 0},
 	{"htpasswd -nb", 1, 0}, {"sentinel auth-pass", 1, 0}};
 
-/* Where the next argument begins, in a command line or a JSON list; `at` if none follows. */
+/* Return the offset of the next argument in a command line or JSON list; `at` if there is none. */
 static size_t next_word(const struct scan *t, size_t at)
 {
 	return scan_skip(t, scan_starts_with(t, at, "\",") ? at + 2 : at, " \t");
@@ -140,7 +140,7 @@ static bool replace_option(struct scan *t, const struct scan_program *p)
 		return replace_word(
 			t, (*option)[n] ? next_word(t, at) : at, p->user_end, p->value_end);
 	}
-	/* Stop after any other option of a wrapper like sshpass: a later -p is not its own. */
+	/* With a wrapper like sshpass, a later -p belongs to the wrapped command, so stop. */
 	if (p->wraps && t->s[t->at] == '-')
 		t->program = NULL;
 	return false;
@@ -180,7 +180,7 @@ static bool replace_piped(struct scan *t)
 	return scan_any(t, end, readers) && replace_word(t, at, 0, 0);
 }
 
-/* True if the word names a container, or the account that runs a job. */
+/* True if a word that looks like a program is really a container's name or a cron job's user. */
 static bool is_other_name(const struct scan *t, const char *word)
 {
 	return scan_follows(t, t->at, "--name ") ||

@@ -101,7 +101,7 @@ static bool replace_url_password(struct scan *t, size_t host)
 			colon = i;
 		else if (t->s[i] == '@')
 			sign = i;
-	/* Allow slashes in a URL's password (base64), unless it looks like a port number. */
+	/* Allow slashes in a URL's password (base64), but do not mistake a port for one. */
 	if (colon && !sign &&
 		scan_skip(t, colon + 1, "0123456789") < scan_run_end(t, colon + 1, "+") &&
 		scan_starts_with(t, scan_run_end(t, colon + 1, "+/="), "@"))
@@ -120,7 +120,7 @@ static bool is_route(const struct scan *t, size_t from, size_t end)
 	return end > from && scan_any(t, from, words) == end - from;
 }
 
-/* Whoever knows the URL of a ping or a webhook can use it. */
+/* Redact the path of a ping or webhook URL, since knowing the URL is enough to use it. */
 static bool replace_url_path(struct scan *t, size_t host)
 {
 	static const char *const marks[] = {"hc-ping.com/", "hchk.io/", "ntfy.sh/", "nosnch.in/",
@@ -173,7 +173,7 @@ static bool replace_dsn_password(struct scan *t)
 	return scan_starts_with(t, end, "@tcp(") && scan_replace(t, t->at + 1, end, "");
 }
 
-/* Proxmox writes an API token as USER@REALM!NAME, a separator and a UUID. */
+/* Redact a Proxmox API token, written as USER@REALM!NAME, a separator and a UUID. */
 static bool replace_proxmox_token(struct scan *t)
 {
 	size_t realm = scan_run_end(t, t->at + 1, "_-"), from, end;
@@ -220,7 +220,7 @@ size_t redact_vendor_token(const char *s, size_t n)
 		{"tk_", 32}, {"glsa_", 30}, {"dckr_pat_", 30}, {"JDJhJD", 40}, {"cHJpdmtleT", 40}};
 	const struct scan t = {.s = s, .n = n};
 
-	/* Reject short words early, since this runs for every word. */
+	/* For speed, first reject words that are too short to be an API token. */
 	for (size_t i = 0; i < VENDOR_TOKEN_MIN; i++)
 		if (i == n || !scan_is_name_byte(s[i]))
 			return 0;
@@ -308,8 +308,7 @@ static bool is_port(const struct scan *t, size_t at)
 	return at == t->n || strchr(" \t\r\n;,/", t->s[at]);
 }
 
-/* "[HOST]:PORT USER:SECRET" in Postfix's sasl_passwd; "HOST:USER:SECRET" in Exim's passwd.client.
- */
+/* Redact "[HOST]:PORT USER:SECRET" (Postfix) and "HOST:USER:SECRET" (Exim). */
 static void replace_relay_login(struct scan *t)
 {
 	static const char *const ports[] = {":587", ":465", ":2525", ":25", NULL};

@@ -102,7 +102,7 @@ static size_t fold_name(char plain[NAME_MAX_BYTES], const char *name, size_t n)
 	return len;
 }
 
-/* True for a name like "user_key", which may be harmless. "api_key" and WG_KEY never are. */
+/* True for a name like "user_key", which may be harmless. "api_key" is always secret. */
 static bool is_other_key(const char *name, size_t n)
 {
 	char plain[NAME_MAX_BYTES];
@@ -171,7 +171,6 @@ static bool is_like_password(const char *s, size_t n)
 		       (redact_is_mixed(s, n) && !count_if(s, n, ispunct)));
 }
 
-/* True for the fingerprint "1a:2b:3c:...". */
 static bool is_fingerprint(const char *s, size_t n)
 {
 	return n > RANDOM_MIN && s[2] == ':' && s[5] == ':' &&
@@ -247,7 +246,7 @@ bool redact_value_is_plain(const char *s, size_t n)
 		"none", "ask", "prompt", "required", "optional", "enabled", "disabled", "always",
 		"never", "auto", "read", "write", "0", "1", "...", "TOKEN", "ALL", "NOPASSWD",
 		"from", "ok", "failed", "expired", "invalid", "missing", "ed25519", "rsa2048",
-		/* examples in the default openssl.cnf */
+		/* harmless key names, and example passwords from openssl.cnf */
 		"rsa4096", "id_rsa", "id_ed25519", "insta", "pass:insta",
 
 		NULL};

@@ -99,7 +99,7 @@ static bool could_be_password(const char *word)
 
 /*
  * True if the line has a password-like word that is long, stands alone, or follows a word such as
- * "pass". This matches much more than redaction does. Modifies `line`.
+ * "pass". This test is much stricter than redaction. Modifies `line`.
  */
 static bool line_is_suspect(char *line)
 {
@@ -146,7 +146,7 @@ static bool has_key(char *line)
 	return false;
 }
 
-/* True if the text has only public keys and empty lines. Comments are allowed if it has a key. */
+/* True if the text has only public keys, empty lines and, provided there is a key, comments. */
 static bool has_only_keys(const char *s, size_t n)
 {
 	CLEANUP_FREE char *copy = xstrndup(s, n);
@@ -174,8 +174,8 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	if (!file_is_text(s, n))
 		return false;
 	/*
-	 * Operators must see new sudo rules and SSH keys. But the owner of a directory can rename
-	 * any file in it to authorized_keys, so check the content.
+	 * Operators must see new sudo rules and SSH keys. But a user can rename any file in their
+	 * directory to authorized_keys, so check the content.
 	 */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;

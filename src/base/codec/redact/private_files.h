@@ -2,8 +2,8 @@
  * A host's file is open or private. Everybody may see the text of an open file, with tokens in
  * place of its secrets. Of a private file, git, the store and the agent get only one token.
  *
- * Redaction can miss a secret. So a file is open only if nothing suggests one, or if an operator
- * has seen the redacted text and released it, by making it a reference.
+ * Redaction can miss a secret. So a file is open only if nothing suggests a secret, or if an
+ * operator has seen the redacted text and released it, by making it a reference.
  *
  * Paths are those on the host, with or without the first slash.
  */
@@ -25,7 +25,7 @@ bool file_is_text(const char *s, size_t n);
 bool file_lists_rights(const char *path);
 /*
  * True if the file may be shown without an operator's release. `is_public` means that every account
- * on its host can read it. Call file_is_secret first.
+ * on the host can read the file. Call file_is_secret first.
  */
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n);
 /*
@@ -37,7 +37,7 @@ bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
 
 /*
  * Set up redaction for a host's file. A secret's token then depends only on the secret, the HMAC
- * key and the path, so it is the same in references, diffs, proposals and reviews.
+ * key and the path, so the token is the same in references, diffs, proposals and reviews.
  */
 const struct redact *redact_in_host_file(
 	struct redact *out, const struct redact *r, const char *path);

@@ -13,16 +13,15 @@
 #define PASSES_MAX 64
 #define BASE64_LINE_MIN 40
 
-/* A secret's name and what follows it. */
+/* The position and syntax of a setting such as "password = value" in the text. */
 struct setting {
 	size_t name, name_end, value;
-	char separator; /* between name and value: '=', ':', a blank, or '>' in XML */
-	bool first;	/* the setting begins the line, so its value is the rest of the line */
-	bool quoted;	/* the name is in quotes, as in JSON: a bare value ends at a comma */
-	bool flow;	/* the setting is inside a YAML flow mapping { } */
+	char separator; /* the character between name and value: '=', ':', ' ', or '>' in XML */
+	bool first;	/* true if the setting begins the line; the rest of the line is the value */
+	bool quoted;	/* true if the name is quoted (JSON), so a bare value ends at a comma */
+	bool flow;	/* true if the setting is inside a YAML flow mapping { } */
 };
 
-/* Go back from `at` over the bytes in `set`. */
 static size_t skip_back(const struct scan *t, size_t at, const char *set)
 {
 	while (at > t->line.start && strchr(set, t->s[at - 1]))
@@ -30,7 +29,7 @@ static size_t skip_back(const struct scan *t, size_t at, const char *set)
 	return at;
 }
 
-/* True if only a semicolon or a comment follows. */
+/* True if the rest of the line is at most a semicolon or a comment. */
 static bool is_last(struct scan *t, size_t at)
 {
 	size_t next = scan_skip(t, at, "; \t\r");
@@ -92,7 +91,7 @@ static bool command_follows(struct scan *t, const struct setting *p, size_t at)
 	       scan_any(t, scan_skip(t, at, " \t"), programs);
 }
 
-/* True for a quoted "NAME=value" after systemd's Environment=, or as a list item on its line. */
+/* True for a quoted "NAME=value" after systemd's Environment=, or as an item of a YAML list. */
 static bool is_environment_item(const struct scan *t, size_t name)
 {
 	return (scan_follows(t, name, "\"") || scan_follows(t, name, "'")) &&
@@ -266,7 +265,7 @@ static bool ends_directive(struct scan *t, const struct setting *p, size_t end, 
 {
 	static const char *const setters[] = {"ENV ", "SetEnv ", "fastcgi_param ", "header_up ",
 		"proxy_set_header ", "option ", NULL};
-	/* Lines of .netrc, FRR and HAProxy that have a password among their words */
+	/* Keywords of lines in .netrc, FRR and HAProxy files that can contain a password. */
 	static const char *const logins[] = {"login ", "neighbor ", "enable ", "user ", NULL};
 
 	if (p->name == t->line.text + scan_any(t, t->line.text, setters))
@@ -378,7 +377,7 @@ static bool find_value(struct scan *t, struct setting *p)
 }
 
 /* In YAML, the value of "password:" or of the item "- --password" can stand in the next line. Find
- * it if it is one word. */
+ * such a value if it is a single word. */
 static bool find_value_below(struct scan *t, struct setting *p)
 {
 	bool option = scan_follows(t, p->name, "--");
@@ -447,7 +446,7 @@ static void scan_next(struct scan *t)
 		t->at++;
 }
 
-/* Run over the text once; true if something was replaced. */
+/* Make one redaction pass over the text. Return true if a secret was replaced. */
 static bool redact_once(struct buf *out, const struct redact *r, const char *s, size_t n)
 {
 	struct scan t = {.redact = r, .out = out, .s = s, .n = n};

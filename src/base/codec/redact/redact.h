@@ -1,7 +1,7 @@
 /*
  * src/base/codec/redact/ decides what counts as a secret, by its name (find_by_name.h) or its form
  * (find_by_format.c). These functions replace secrets by tokens before anything is compared, shown
- * or stored; refuse_secrets.h refuses text that holds one.
+ * or stored; refuse_secrets.h refuses text that contains a secret.
  */
 #ifndef OPSDECK_BASE_CODEC_REDACT_REDACT_H
 #define OPSDECK_BASE_CODEC_REDACT_REDACT_H

@@ -13,10 +13,10 @@
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
 
-#define BASE64_MIN 24  /* shorter base64 is not searched for secrets */
-#define BASE64_DEPTH 2 /* levels of nested base64 to decode */
+#define BASE64_MIN 24  /* minimum length of base64 text that is searched for secrets */
+#define BASE64_DEPTH 2 /* maximum number of nested base64 layers to decode */
 #define RANDOM_MIN 20
-#define RANDOM_BITS 4.0 /* bits of entropy per byte from which a word counts as random */
+#define RANDOM_BITS 4.0 /* minimum entropy, in bits per byte, of a random-looking word */
 
 /* The text being searched: the input, or base64 decoded from it. */
 struct search {
@@ -44,7 +44,7 @@ static int refuse(const struct search *c, size_t line, const char *what)
 		what);
 }
 
-/* Refuse what redact_text would replace. */
+/* Fail if the text contains a secret that ordinary redaction (redact_text) would find. */
 static int scan_plain(const struct search *c, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf out = {0};
@@ -71,7 +71,6 @@ static size_t skip_seam(const char *s, size_t n, size_t at)
 	return at;
 }
 
-/* Copy the text and rejoin words that were split over lines. */
 static void join_lines(struct buf *out, const char *s, size_t n)
 {
 	size_t i = 0;
@@ -139,7 +138,7 @@ static int scan_decoded(const struct search *c, const char *run, size_t n, size_
 	return rc;
 }
 
-/* Copy the base64 at *at, which may go on over several lines, and move *at past it. */
+/* Copy the base64 text at *at, which may span several lines, and advance *at to its end. */
 static void take_base64(struct buf *run, const char *s, size_t n, size_t *at)
 {
 	while (*at < n) {
@@ -271,7 +270,7 @@ static bool is_base64_line(const char *s, size_t n)
 	return i == n && n >= BASE64_MIN;
 }
 
-/* Look for random words in lines with a word like "secret", and in the lines after them. */
+/* Look for random-looking words in each line with a word like "secret", and in the next line. */
 static int scan_random(const struct search *c, const char *s, size_t n)
 {
 	static const char *const secret[] = {
@@ -291,8 +290,8 @@ static int scan_random(const struct search *c, const char *s, size_t n)
 			near = near_before = false;
 		if ((near || near_before) && scan_words(c, s, from, to))
 			return -1;
-		/* After a word like "secret", search the next line too. When validating instead of
-		 * redacting, do not if the secret on this line is already redacted. */
+		/* After a word like "secret", the value may be on the next line. Validation skips
+		 * that line if the current line already has a redacted value. */
 		near_before = near && (c->hidden || !secret_has_placeholder(s + from, to - from));
 		from = to + 1;
 	}

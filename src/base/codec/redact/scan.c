@@ -42,7 +42,7 @@ size_t scan_run_end(const struct scan *t, size_t at, const char *set)
 	return at;
 }
 
-/* A line of crontab(5) begins with @WORD, or with minute, hour and day. */
+/* True if the line looks like a cron job: it begins with @WORD, or with minute, hour and day. */
 static bool is_job(const struct scan *t, size_t at)
 {
 	if (scan_starts_with(t, at, "@") || scan_starts_with(t, at, "ExecSt"))

@@ -1,6 +1,4 @@
-/*
- * One pass of redact_text over a text. For this directory only. Positions are byte offsets.
- */
+/* The state of one redaction pass over a text, private to this directory. Offsets are in bytes. */
 #ifndef OPSDECK_BASE_CODEC_REDACT_SCAN_H
 #define OPSDECK_BASE_CODEC_REDACT_SCAN_H
 
@@ -27,12 +25,11 @@ enum reach_type {
 	REACHES
 };
 
-/* What is known about the current line. */
 struct scan_line {
 	size_t start, text; /* offsets of the first byte and the first non-blank byte */
 	size_t path_len;    /* length of a "/PATH" at the start of the line, or 0 */
 	size_t body;	    /* offset of the line's text after any "/PATH:" prefix from grep */
-	bool job;	    /* the line is a cron job, or the command of a systemd unit */
+	bool job;	    /* true if the line is a cron job, or a systemd unit's command */
 	char quote;	    /* the currently open shell quote, or 0 */
 	size_t lexed;	    /* shell quotes have been tracked up to this offset */
 	size_t seen;	    /* braces and strings have been tracked up to this offset */
@@ -41,10 +38,10 @@ struct scan_line {
 	bool rule_known, rule; /* caches whether the line looks like a sudoers rule */
 };
 
-/* The private key block that the scan is in. */
+/* The scanner's state inside a "-----BEGIN ... PRIVATE KEY-----" block. */
 struct scan_key {
 	bool open;
-	bool short_ok;		   /* redact the private key's next line even if it is short */
+	bool short_ok;		   /* true if even a short next line belongs to the private key */
 	size_t prefix, prefix_len; /* text before a key's "-----BEGIN", such as a timestamp */
 };
 
@@ -53,7 +50,7 @@ struct scan {
 	struct buf *out;
 	const char *s;
 	size_t n;
-	size_t at;	   /* next byte to look at */
+	size_t at;	   /* offset of the next byte to scan */
 	size_t done;	   /* number of input bytes already copied or redacted */
 	size_t value_line; /* offset of the YAML line after "- name: PASSWORD"; or 0 */
 	bool replaced;
@@ -86,10 +83,10 @@ size_t scan_skip(const struct scan *t, size_t at, const char *set);
 size_t scan_run_end(const struct scan *t, size_t at, const char *set);
 size_t scan_line_end(struct scan *t, size_t at);
 size_t scan_value_end(struct scan *t, enum reach_type type, size_t at);
-/* End of a quoted value whose text begins at `at`. In JSON within JSON the closing quote has
- * `depth` backslashes before it. Without a closing quote the value ends with the line. */
+/* Return the end of a quoted value whose text begins at `at`. In JSON within JSON, `depth`
+ * backslashes precede the closing quote. An unclosed value ends with the line. */
 size_t scan_quoted_end(struct scan *t, size_t at, char quote, size_t depth);
-/* Update line.depth and line.in_string for `at`, which must not decrease. */
+/* Track open braces and strings up to offset `at`, which must not decrease between calls. */
 void scan_advance(struct scan *t, size_t at);
 bool scan_in_rule(struct scan *t);
 
@@ -100,7 +97,7 @@ bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote);
 
 /* Each of these redacts a secret found at t->at, and returns true if t->at has moved. */
 bool scan_form(struct scan *t);
-bool scan_line_form(struct scan *t); /* for secrets that need a whole line; call at its start */
-bool scan_argument(struct scan *t);  /* for secret program arguments; call at a word's start */
+bool scan_line_form(struct scan *t); /* redacts formats like .pgpass; call at a line's start */
+bool scan_argument(struct scan *t);  /* redacts secret arguments; call at a word's start */
 
 #endif

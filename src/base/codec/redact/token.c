@@ -29,7 +29,7 @@ const struct redact *redact_within(
 	if (r->key) {
 		char hex[SHA256_HEX];
 
-		/* Hash twice: a single hash, as shown for binary files, could reveal this key. */
+		/* Derive the key by hashing twice, since users see single hashes of files. */
 		keyed_hash(hex, r, place, n);
 		hmac_sha256_hex(out->place, hex, SHA256_HEX - 1, r->key, r->key_len);
 	}

@@ -23,19 +23,18 @@ struct redact {
 	const void *key; /* borrowed HMAC key; if NULL, all secrets get the same token */
 	size_t key_len;
 	/* Set for text that an operator will approve: redact only single words and base64 lines.
-	 * Otherwise its author could hide commands, as in "password=x; rm -r /srv". */
+	 * Otherwise the author could hide commands, as in "password=x; rm -r /srv". */
 	bool approval;
 	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
 	struct strmap *values;	  /* if not NULL, receives each redaction token and its secret */
 	char place[SHA256_HEX];	  /* HMAC key derived for one file or other context; or empty */
-	bool exact;		  /* never put quotes around a token, not even to keep JSON valid */
-	bool bare, table;	  /* set for files named like secrets; see redact_in_file */
+	bool exact;	  /* true to never quote a redacted value, even if that breaks JSON */
+	bool bare, table; /* true for a password file, or password table; see redact_in_file */
 };
 
 /*
  * Redacts every secret as "[secret-xxxxxxxxxxxx]", without a hash. Use it for text that a client
- * can choose, or the client could test guesses by comparing their hashes with that of a real
- * secret.
+ * can choose; otherwise the client could test a guessed secret by comparing hashes.
  */
 extern const struct redact redact_keyless;
 
@@ -61,7 +60,7 @@ bool redact_is_token(const char *s, size_t n);
  * listed in `tokens` (may be NULL). */
 bool redact_equal_but(const char *a, const char *b, const char *tokens);
 /* "[secret:NAME]" stands for a secret that a host keeps under that name, and is not redacted.
- * Return its length if the text begins with one, or else 0. */
+ * Return the length of such a placeholder at the start of the text, or 0. */
 #define SECRET_NAMED "[secret:"
 size_t redact_named(const char *s, size_t n);
 /* Append a host's text, and redact any "[secret-...]" that it already contains. Otherwise, changing
