@@ -13,7 +13,7 @@ static void worsen(enum finding_state *state, enum finding_state part)
 		*state = part;
 }
 
-/* True if the host is unreachable, or its site has stopped reporting. */
+/* True if the host is unreachable, or the bastion that watches it has stopped reporting. */
 static bool is_out_of_contact(const struct snapshot *s, const struct snap_host *h, int64_t now_ms)
 {
 	return h && (h->state == FINDING_UNREACHABLE ||

@@ -1,6 +1,6 @@
 /*
  * Computes the displayed state of findings, hosts, panes and the whole fleet. The store holds the
- * last results, however old, so call summary_update before showing them.
+ * last results, however old, so call summary_update before showing any state.
  */
 #ifndef OPSDECK_MODEL_DISPLAYED_STATE_H
 #define OPSDECK_MODEL_DISPLAYED_STATE_H
@@ -10,8 +10,8 @@
 /*
  * Recompute a snapshot's displayed states for the time `now_ms`. A good result becomes unknown if
  * it is stale or its host or site does not answer; bad results are kept. Each host and pane, and
- * the fleet, gets the worst state within it. Repeated calls are allowed, but each invalidates the
- * strings borrowed from findings.
+ * the fleet, gets the worst state of its findings. Every call invalidates the strings borrowed from
+ * findings.
  */
 void summary_update(struct snapshot *s, int64_t now_ms);
 /* Like summary_update, for a finding that was loaded separately. */

@@ -11,9 +11,9 @@
 /* A host, or another device that hosts depend on, such as a switch. */
 struct node {
 	const char *name;
-	struct snap_host *host; /* NULL if the node is not a host */
+	struct snap_host *host; /* the monitored host; NULL for a device such as a switch */
 	struct node *parent;
-	size_t behind, behind_down; /* hosts that depend on this node: all, and those down */
+	size_t behind, behind_down; /* number of dependent hosts, and how many are down */
 	struct finding *outage;
 };
 

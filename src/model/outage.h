@@ -1,7 +1,7 @@
 /*
- * An outage is one finding for a switch, hypervisor or jump host that is down; its items are the
- * hosts behind it that are down too. An unmonitored device counts as down if several hosts are
- * behind it and all of them are down.
+ * An outage is one finding for a switch, hypervisor or jump host that is down; the finding's items
+ * are the dependent hosts that are down too. An unmonitored device counts as down if several hosts
+ * are behind it and all of them are down.
  *
  * Outages are derived for each snapshot, and are not stored. The hosts are still contacted in every
  * sweep, so a wrong dependency in fleet.yml hides no host that answers.
@@ -11,7 +11,7 @@
 
 #include "model/snapshot.h"
 
-/* The name of the outage in which no host answers. It is not a valid host name. */
+/* The name of the outage in which no host answers, chosen not to clash with any host name. */
 #define OUTAGE_BASTION "(all)"
 
 /* Recompute s->outages and each host's `outage` from the hosts that are down. */

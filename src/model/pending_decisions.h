@@ -1,6 +1,6 @@
 /*
  * Besides proposals, new commits in the ops repo and host keys wait for an operator's decision.
- * They are listed, reviewed and approved like proposals, under their own ids.
+ * Commits and keys are listed, reviewed and approved like proposals, under special ids.
  */
 #ifndef OPSDECK_MODEL_PENDING_DECISIONS_H
 #define OPSDECK_MODEL_PENDING_DECISIONS_H

@@ -15,7 +15,7 @@ enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };
 #define ROLE_A (1u << ROLE_AGENT)
 #define ROLE_O (1u << ROLE_OPERATOR)
 
-/* What the server does before it calls a request's handler, in this order. */
+/* Flags for what the server does before calling a request's handler, in order of execution. */
 enum request_flag {
 	REQ_AUDITED = 1 << 0,	/* audit the request; refused requests are always audited */
 	REQ_SSH_AGENT = 1 << 1, /* ask the SSH agents for keys that were just loaded */
@@ -93,12 +93,11 @@ struct request_row {
 
 extern const struct request_row request_table[REQUEST_COUNT];
 
-/* Return REQUEST_COUNT for an unknown name. */
+/* Look up a request by name. Return REQUEST_COUNT for an unknown name. */
 enum request request_parse(const char *name);
 bool request_allowed(enum request r, enum role role);
 /* Fail with ERR_REFUSED unless `role` may send r, which must be a known request. */
 int request_authorize(enum request r, enum role role, struct err *e) WARN_UNUSED;
-/* True if the request has one of these flags. */
 bool request_is(enum request r, unsigned flags);
 const char *role_name(enum role r);
 bool role_parse(const char *s, enum role *out);

@@ -2,8 +2,8 @@
  * src/model/ holds the plain data that all other parts share. displayed_state.h decides the state
  * of a host, a pane and the fleet, and outage.h what is an outage.
  *
- * A snapshot is the state of the whole fleet at one moment, read from the store in one
- * transaction. The screen and the subcommands show it.
+ * A snapshot is the state of the whole fleet at one moment, read from the store in one transaction.
+ * The screen and the subcommands display snapshots.
  */
 #ifndef OPSDECK_MODEL_SNAPSHOT_H
 #define OPSDECK_MODEL_SNAPSHOT_H
@@ -22,19 +22,19 @@
 struct snap_host {
 	char *name, *address, *transport;
 	struct strs tags, groups;
-	enum finding_state state;	     /* the worst state of the host's findings */
-	bool checked;			     /* the host has been checked at least once */
-	int64_t since_ms;		     /* when the host entered this state */
-	int64_t at_ms;			     /* last successful sweep; 0 = never */
-	char *error;			     /* why the host is unreachable; or NULL */
+	enum finding_state state; /* the worst state of the host's findings */
+	bool checked;		  /* true if the host has been checked at least once */
+	int64_t since_ms;	  /* when the host entered its current state */
+	int64_t at_ms;		  /* time of the host's last successful sweep; 0 = never */
+	char *error;		  /* why the host is unreachable; or NULL */
 	size_t first_finding, finding_count; /* the host's range in snapshot.findings */
 	char *behind;		      /* the host or switch that this host depends on; or NULL */
-	const struct finding *down;   /* the host's CONDITION_DOWN finding; or NULL */
+	const struct finding *down;   /* the finding that reports the host as down; or NULL */
 	const struct finding *outage; /* the outage that includes this host; or NULL */
 	/* snapshot_sum_host computes these from the host's findings: */
-	/* Since when the host's worst finding (if none, the host) has its state. */
+	/* When the host's worst finding (or else the host) entered its current state. */
 	int64_t reason_ms;
-	int64_t oldest_ms; /* time of the oldest sample; 0 = none */
+	int64_t oldest_ms; /* time of the host's oldest check result; 0 = none */
 	size_t suggestions;
 };
 
@@ -51,10 +51,10 @@ struct snap_proposal {
 	enum proposal_state state;
 	struct strs hosts;
 	int64_t created_ms, expires_ms, moved_ms; /* moved_ms: time of the last state change */
-	char *note;	  /* one line on the proposal's problem or what it waits for; or NULL */
-	char *commit;	  /* id of the git commit; or NULL */
-	bool question;	  /* an agent's request for information; its plan hash is random */
-	bool rolled_back; /* a step is known to have been undone */
+	char *note;	  /* one line on why the proposal has a problem or is waiting; or NULL */
+	char *commit;	  /* id of the git commit that records the change; or NULL */
+	bool question;	  /* true for an agent's request for information; the plan hash is random */
+	bool rolled_back; /* true if a step of the change is known to have been undone */
 	/* The change was applied, but is not recorded in git yet. Set only in snapshots. */
 	bool unrecorded;
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
@@ -83,13 +83,13 @@ struct snap_sweep {
 	int64_t every_ms;      /* time between sweeps; 0 if not stored */
 };
 
-/* A bastion whose hosts are in a mirror (store/sites/mirror.h). */
+/* One bastion in a combined view of several bastions (store/sites/mirror.h). */
 struct snap_site {
 	char *name;
-	bool own;	  /* this is the local site */
-	int64_t swept_ms; /* time of the last sweep received from the site; 0 = none */
-	int64_t every_ms; /* the site's sweep interval */
-	char *problem;	  /* an error of the site's server; or NULL */
+	bool own;	  /* true if the entry describes the local bastion */
+	int64_t swept_ms; /* time of the last sweep received from that bastion; 0 = none */
+	int64_t every_ms;
+	char *problem; /* an error reported for that bastion's server; or NULL */
 };
 
 struct snapshot {
@@ -97,21 +97,21 @@ struct snapshot {
 	int64_t fleet_seq; /* sequence number of the last change to hosts or checks */
 	char *estate;
 	char *repo, *branch, *accepted; /* the ops repo's path, branch and accepted commit id */
-	int incoming;			/* changed paths from the accepted commit to the branch */
-	bool incoming_rewritten;	/* the branch does not descend from the accepted commit */
-	int edits;			/* uncommitted files */
-	bool agent_separated;		/* the AI agent has its own Unix account */
+	int incoming;		 /* number of paths changed by commits that are not accepted yet */
+	bool incoming_rewritten; /* true if the branch no longer contains the accepted commit */
+	int edits;		 /* number of files with uncommitted changes in the ops repo */
+	bool agent_separated;	 /* true if the AI agent has its own Unix account */
 	bool agent_seen;
-	bool no_channel;     /* serve.yml names neither a channel nor a program to notify */
-	bool on_demand;	     /* the server sweeps only while clients are connected */
-	char *server_error;  /* e.g. an invalid fleet.yml that is ignored; or NULL */
+	bool no_channel;     /* true if serve.yml configures no way to send notifications */
+	bool on_demand;	     /* true if the server sweeps only while clients are connected */
+	char *server_error;  /* the server's current error, such as an invalid fleet.yml; or NULL */
 	char *frozen;	     /* who froze all changes, and why; or NULL */
-	char *auto_stopped;  /* why automatic rules do not act; or NULL */
+	char *auto_stopped;  /* why automatic changes are suspended; or NULL */
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
-	char *remote_error;  /* why the push failed; or NULL */
+	char *remote_error;  /* why pushing the ops repo failed; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
-	bool mirror;		 /* a multi-site view: hosts are SITE/HOST, proposals SITE/ID */
+	bool mirror; /* true if several bastions are shown; names then begin with "SITE/" */
 	struct snap_site *sites; /* the bastions of a multi-site view, sorted by name */
 	size_t site_count, site_cap;
 	size_t silences[SILENCE_TYPE_COUNT]; /* number of active silences of each type */
@@ -120,9 +120,9 @@ struct snapshot {
 	struct snap_host **by_name; /* index of the hosts, built by snapshot_index; or NULL */
 	/* The number of hosts, at the end of the array, whose details are not loaded yet. */
 	size_t hosts_pending;
-	/* Hosts in each state; ok hosts count only once loaded. */
+	/* The number of hosts in each state. A host counts as ok only once it is loaded. */
 	size_t states[FINDING_STATE_COUNT];
-	int64_t oldest_ms;	  /* time of the oldest sample; 0 = none */
+	int64_t oldest_ms;	  /* time of the oldest check result on any host; 0 = none */
 	size_t suggestions;	  /* number of suggestions on all hosts */
 	struct finding *findings; /* all findings, sorted by host, then check name */
 	size_t finding_count, finding_cap;
@@ -131,7 +131,7 @@ struct snapshot {
 	size_t outage_count;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
-	struct snap_proposal *proposals; /* waiting proposals first, each group newest first */
+	struct snap_proposal *proposals; /* the proposals: waiting ones first, then newest first */
 	size_t proposal_count, proposal_cap;
 	/* The overall state and that of each pane, set by summary_update. */
 	enum finding_state state, pane_states[PANE_COUNT];
@@ -139,13 +139,13 @@ struct snapshot {
 
 void snapshot_free(struct snapshot *s);
 DEFINE_CLEANUP(struct snapshot, snapshot_free)
-/* Move hosts, findings and checks to a snapshot that has none. Recompute its outages afterwards. */
+/* Move hosts, findings and checks into an empty snapshot. The caller must recompute outages. */
 void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
-/* Speed up the search for hosts. Their array must not move afterwards. */
+/* Build the index for finding hosts by name. The array of hosts must not move afterwards. */
 void snapshot_index(struct snapshot *s);
 /* True if the host (may be NULL) is down, and an exception or `usually_off` allows that. */
 bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h);
-/* Update the fields that sum up a host's findings, and those that sum up all hosts. */
+/* Recompute the totals of one host's findings, or the totals of the whole fleet. */
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
 void snapshot_sum(struct snapshot *s);
 /* True if the host's findings have been loaded into the snapshot. */
@@ -155,20 +155,20 @@ bool snapshot_has_findings(const struct snapshot *s, const struct snap_host *h);
  * intervals, return the time of the last activity. Return 0 otherwise, and for a multi-site view.
  */
 int64_t snapshot_silent_since(const struct snapshot *s, int64_t now_ms);
-/* True if no sweep of the site has arrived for three intervals, or the clock was set back by as
- * much. `site` may be NULL. */
+/* True if a bastion (`site`, may be NULL) has reported no sweep for three sweep intervals, or the
+ * clock was set back by as much. */
 bool snap_site_is_silent(const struct snap_site *site, int64_t now_ms);
-/* Return when the next site becomes overdue unless it reports a sweep; or INT64_MAX. */
+/* Return the next time at which some bastion's sweep report becomes overdue; or INT64_MAX. */
 int64_t snapshot_next_silence(const struct snapshot *s, int64_t after_ms);
-/* Find a site by "SITE" or "SITE/NAME", or return NULL. */
+/* Find a bastion of a combined view by "SITE" or "SITE/NAME", or return NULL. */
 const struct snap_site *snapshot_site(const struct snapshot *s, const char *name);
 /* These lookups return NULL if nothing matches. */
 const struct snap_host *snapshot_host(const struct snapshot *s, const char *name);
 const struct finding *snapshot_finding(
 	const struct snapshot *s, const char *host, const char *check);
 /*
- * The finding that explains the host's state: the newest of its findings in that state. For an
- * unreachable host this is always "reachable".
+ * Return the finding that explains the host's state: the newest finding in that state. For an
+ * unreachable host, return the finding of the check "reachable".
  */
 const struct finding *snapshot_reason(const struct snapshot *s, const struct snap_host *h);
 /* The host's first finding with this condition, or NULL. */
@@ -176,12 +176,11 @@ const struct finding *snapshot_condition(
 	const struct snapshot *s, const struct snap_host *h, enum finding_condition c);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);
-/* The pane of the finding at this index. */
 enum pane snapshot_pane(const struct snapshot *s, size_t finding);
 
 /* A finding's change of state, for history and log. */
 struct transition {
-	int64_t id; /* increases with each stored transition */
+	int64_t id; /* sequence number of the state change in the store */
 	int64_t at_ms;
 	char *host, *check;
 	enum finding_state from, to;
@@ -212,7 +211,7 @@ struct step_run {
 	int exit_status;
 	int64_t started_ms, ended_ms;
 	char *output; /* the step's output, redacted and safe to show */
-	char *held;   /* never stored: the output that only operators may see; or NULL */
+	char *held;   /* the output that only operators may see, never stored; or NULL */
 };
 /* The end of the notice that replaces a step's output if only operators may see that output. */
 #define STEP_HELD " of output, for operators only)"

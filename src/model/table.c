@@ -79,7 +79,7 @@ static void add_column(struct table *t, const struct column *c)
 /* What a check contributes to the table. */
 enum share { SHARE_NOTHING, SHARE_VALUES, SHARE_ROWS };
 
-/* Set the table's columns, and return what each check contributes. Caller frees. */
+/* Set the table's columns. Return for each check whether it adds rows or values; caller frees. */
 static enum share *find_columns(struct table *t)
 {
 	const struct snapshot *s = t->snap;
@@ -133,7 +133,7 @@ static bool is_worse(const struct table_part *a, const struct table_part *b)
 struct parts {
 	struct table_part *v;
 	size_t n, cap;
-	size_t last_summary; /* index + 1 of the last entry without an item; 0 = none */
+	size_t last_summary; /* index + 1 of the last entry for a whole finding; 0 = none */
 };
 
 static void add_part(struct parts *all, struct table_part p)

@@ -1,9 +1,8 @@
 /*
- * Puts a table together from the columns that checks declare for it (model/fleet/column.h) and the
- * values in their findings. A table has a row for each host if all its columns are about hosts.
- * Otherwise it has one for each item, such as a container; items with the same id share a row.
- *
- * A table borrows everything from its snapshot.
+ * Builds a table from the columns that checks declare (model/fleet/column.h) and the values in
+ * findings. If all columns describe hosts, there is a row for each host. Otherwise there is a row
+ * for each item, such as a container; items with the same id share a row. A table borrows
+ * everything from its snapshot.
  */
 #ifndef OPSDECK_MODEL_TABLE_H
 #define OPSDECK_MODEL_TABLE_H
@@ -13,25 +12,25 @@
 
 #define TABLE_FLEET "fleet"		/* the table with one row for each host */
 #define TABLE_SUGGESTIONS "suggestions" /* the table of all checks' suggestions */
-#define TABLE_DAYS 14			/* number of days in a UNIT_DAYS column */
+#define TABLE_DAYS 14			/* number of days shown in a daily history column */
 
-/* A finding, or one of its items, as a part of a row. */
+/* A finding, or an item of a finding, that supplies values to a table row. */
 struct table_part {
 	const struct finding *finding;
 	const struct finding_item *item; /* the item shown; NULL to show the whole finding */
 	const struct snap_check *check;
 	bool stale;
-	bool more; /* the next array element belongs to the same table row */
+	bool more; /* true if the next array element belongs to the same table row */
 	/* The remaining members are private to table.c. */
-	const struct snap_site *site; /* the item's site, since sites can reuse ids; or NULL */
+	const struct snap_site *site; /* the bastion that reported the item; or NULL */
 	struct value id;
 	size_t index;
 };
 
 struct table {
 	const struct snapshot *snap;
-	char *view;		       /* the table's name; NULL if there is no table */
-	const struct column **columns; /* the columns of the checks in use, from left to right */
+	char *view; /* the table's name; NULL if there is no table */
+	const struct column **columns;
 	size_t column_count;
 	bool by_host;
 	/* The worst finding or item of each table row, in the order of fleet.yml. Empty for the
@@ -41,11 +40,10 @@ struct table {
 	struct table_part *parts;
 };
 
-/* True if any check declares rows or a column for the table of this name. */
 bool table_exists(const struct snapshot *s, const char *view);
 /* Append the names of the tables that the checks in use contribute to, without duplicates. */
 void table_names(struct strs *out, const struct snapshot *s);
-/* Rebuild *t, which may be {0}. If `host` is set, keep only the rows that involve it. */
+/* Rebuild the table *t, which may be {0}. If `host` is set, keep only rows about that host. */
 void table_build(struct table *t, const struct snapshot *s, const char *view, const char *host,
 	int64_t now_ms);
 void table_finish(struct table *t);

@@ -31,23 +31,23 @@ struct alert {
 
 	enum finding_state reported; /* the state last notified; FINDING_OK if no alarm is open */
 	bool emergency, flapping;
-	bool silenced;		       /* silenced or excepted since it was last reported */
+	bool silenced; /* true if the finding was silenced or excepted since the last message */
 	struct strs channels;	       /* the channels that received the alarm */
 	char *outage;		       /* the outage that the alarm was part of; or NULL */
-	int64_t alarm_ms[FLAP_ALARMS]; /* the latest alarms, newest first */
+	int64_t alarm_ms[FLAP_ALARMS]; /* times of the latest alarms, newest first */
 	int64_t remind_ms;
-	struct strs items; /* the items reported as crit or drifted */
+	struct strs items; /* the finding's items already reported as critical or drifted */
 	int64_t items_ms;  /* time of the last alarm about an additional item */
 
 	enum trend trend;
-	int64_t trend_ms;     /* when a result first showed this change of state */
+	int64_t trend_ms;     /* when a result first showed the finding's change of state */
 	int64_t confirmed_ms; /* when a second result confirmed the change of state */
 
 	/* The remaining members are not saved in the store. */
 	char *note;	  /* why the finding's silence ended; or NULL */
 	int64_t asked_ms; /* when a recheck was last requested */
-	bool changed;	  /* modified since the last save */
-	bool over;	  /* the alert has ended and will be deleted */
+	bool changed;	  /* true if the alert was modified since it was last saved */
+	bool over;	  /* true if the alert has ended and will be deleted */
 };
 
 /* A list of alerts, sorted by host, then by check. */

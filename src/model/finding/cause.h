@@ -1,7 +1,7 @@
 /*
  * A cause is one reason why a finding is bad: a failing item or rule, or a drifted file or line.
  * Its name omits measurements, which vary between sweeps. Silences and exceptions apply to specific
- * causes, so that they hide no new problem. A list of causes is a string with one cause per line.
+ * causes, so that new problems stay visible. A list of causes is a string with one cause per line.
  */
 #ifndef OPSDECK_MODEL_FINDING_CAUSE_H
 #define OPSDECK_MODEL_FINDING_CAUSE_H
@@ -24,9 +24,9 @@ struct cause {
 	char name[CAUSE_NAME_MAX]; /* the cause's name, escaped for display */
 };
 
-/* Append a cause. A long name is cut and ends with its hash. */
+/* Append a cause of a problem to the list. A long name is truncated, and a hash is added. */
 void cause_add(struct buf *list, enum finding_state state, const char *mark, const char *name);
-/* Merge all causes after the first CAUSES_MAX into a single cause, named after their hash. */
+/* Shorten a list of causes: replace all after the first CAUSES_MAX by one entry with their hash. */
 void causes_limit(struct buf *list);
 /* Parse the cause at *at (may be NULL) and advance *at. Return false at the end of the list. */
 bool cause_next(const char **at, struct cause *out);

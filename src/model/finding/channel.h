@@ -20,10 +20,10 @@ enum channel_type {
 struct notify_channel {
 	char *name;
 	enum channel_type type;
-	char *secret;	 /* path of the file with its URL or token; or NULL */
+	char *secret;	 /* path of the file with the channel's URL or token; or NULL */
 	struct strs to;	 /* mail recipients */
 	char *from;	 /* mail sender; or NULL */
-	struct strs run; /* argv for CHANNEL_PROGRAM */
+	struct strs run; /* the command line, if the channel notifies by running a program */
 };
 
 extern const char *const channel_types[CHANNEL_TYPE_COUNT + 1]; /* type names, NULL-terminated */

@@ -28,7 +28,7 @@ enum finding_state {
 enum finding_condition {
 	CONDITION_NONE,
 	CONDITION_DOWN,		/* the host is unreachable for a reason other than a refused key */
-	CONDITION_NOT_CHECKED,	/* not swept yet */
+	CONDITION_NOT_CHECKED,	/* the check has not run on the host yet */
 	CONDITION_NO_REFERENCE, /* there is no reference to compare with; adopt the live state */
 	CONDITION_SUDO_MISSING, /* sudo rights are missing; `opsdeck host enrol` fixes that */
 	CONDITION_SUDO_OLD,	/* the enrolment is outdated, but the check still works */
@@ -42,10 +42,10 @@ struct metric {
 	char *name;
 	char *unit; /* one of "bytes", "seconds", "ratio", "count", "celsius" */
 	double value;
-	double full; /* the value that means "full"; 0 = none */
+	double full; /* the metric's value at full capacity; 0 if there is no limit */
 };
 
-/* One container, repository, node or file system. */
+/* One of the things that a check reports on, such as a container, node or file system. */
 struct finding_item {
 	char *name;
 	enum finding_state state;
@@ -69,17 +69,17 @@ struct finding {
 	int added, removed; /* numbers of changed lines in the diff */
 	char *fingerprint;  /* stable id of the problem */
 	/* The reasons why the finding is bad; see cause.h. A finding that was loaded without its
-	 * details has them only if it has drifted, and then only those without an exception. */
+	 * details lists causes only if it has drifted, and omits excepted causes. */
 	char *causes;
 	int64_t at_ms;		      /* when the sample was taken */
-	int64_t since_ms;	      /* when the finding entered this state */
+	int64_t since_ms;	      /* when the finding entered its current state */
 	int64_t valid_until_ms;	      /* when to re-evaluate even unchanged output; 0 = never */
 	int64_t every_ms;	      /* the check's interval */
-	bool silenced, host_silenced; /* a silence covers this finding, or its host */
+	bool silenced, host_silenced; /* true if the finding, or its whole host, is silenced */
 	/* The next two members are set even if the finding is loaded without its details. */
-	unsigned char rules_fired; /* number of rules that matched, capped at 2 */
+	unsigned char rules_fired; /* number of the check's rules that matched, capped at 2 */
 	bool differs;
-	bool expired; /* a good result that is too old to trust; see model/displayed_state.h */
+	bool expired; /* true if a good result is too old to trust; see displayed_state.h */
 };
 
 void finding_finish(struct finding *f);
@@ -97,15 +97,13 @@ bool finding_names_problem(const char *s);
 bool finding_state_is_problem(enum finding_state s);
 /* Higher is worse: ok < suggestion < excepted < unknown < drift < warn < unreachable < crit. */
 int finding_state_rank(enum finding_state s);
-/* The symbol beside the state's name. */
+/* Return the symbol that is displayed beside a finding state's name. */
 const char *finding_state_sign(enum finding_state s, bool ascii);
 const char *finding_condition_name(enum finding_condition c);
 bool finding_condition_parse(const char *s, enum finding_condition *out);
-/* Count the finding's items that are suggestions. */
 size_t finding_suggestions(const struct finding *f);
-/* True if the check missed three intervals. */
+/* True if the finding has not been updated for three of the check's intervals. */
 bool finding_is_stale(const struct finding *f, int64_t now_ms);
-/* True if the finding is excepted or silenced. */
 bool finding_is_silenced(const struct finding *f);
 /* Return "silenced" if the finding or its host is silenced, otherwise "". */
 const char *finding_silence_text(const struct finding *f);

@@ -13,7 +13,7 @@
 #define LOOK_BACK_S (14 * 86400)
 #define SHORTEST_S 3600
 #define VALUES 64
-#define VALUES_MIN 16 /* a forecast needs this many known values */
+#define VALUES_MIN 16 /* minimum number of measurements for a forecast */
 #define PAIRS (VALUES * (VALUES - 1) / 2)
 #define Z_90 1.6449 /* z-score of a two-sided 90% interval */
 #define FARTHEST_S (3.0 * 365 * 86400)
@@ -38,7 +38,7 @@ struct slopes {
 	double median, low, high;
 };
 
-/* `v` has one value every `step` seconds, NAN = unknown. False if too few are known. */
+/* Estimate a metric's slope from values `step` seconds apart. False if too many are NAN. */
 static bool slopes_of(struct slopes *out, const double *v, size_t n, double step)
 {
 	double all[PAIRS], m = 0, width;
@@ -139,7 +139,7 @@ void forecast_spark(char *out, size_t width, const struct series *s, int64_t sec
 			double v = series_at(s, at);
 			size_t level;
 
-			if (!pass) { /* find the range; comparing with NAN gives false */
+			if (!pass) { /* the first pass finds minimum and maximum, ignoring NAN */
 				low = v < low ? v : low;
 				high = v > high ? v : high;
 				continue;

@@ -14,16 +14,16 @@
 enum forecast_type {
 	FORECAST_NONE,	 /* the metric has no limit, or too little history */
 	FORECAST_STEADY, /* the metric shows no clear rise */
-	FORECAST_FULL,	 /* the metric reaches its limit in `seconds` */
+	FORECAST_FULL,	 /* the metric is predicted to reach its limit */
 };
 
 struct forecast {
 	enum forecast_type type;
-	double seconds;		/* time until full, counted from the last sweep */
-	double soonest, latest; /* 90 % confidence interval; latest may be infinite */
+	double seconds;		/* time from the last sweep until the metric reaches its limit */
+	double soonest, latest; /* 90 % confidence interval of the forecast; may be infinite */
 };
 
-/* Compute a forecast from the last 14 days. It needs at least an hour of history. */
+/* Forecast when a metric reaches its limit, from at least an hour and at most 14 days of data. */
 struct forecast forecast_of(const struct series *s);
 
 /* Format as "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */

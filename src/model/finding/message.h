@@ -1,6 +1,6 @@
 /*
- * A notification, as src/server/notify/ decides on it and the outbox delivers it. Its texts come
- * from hosts: whoever sends them must escape and cut them.
+ * A notification, created in src/server/notify/ and delivered by the outbox. The texts come from
+ * hosts, so the sender must escape and truncate them.
  */
 #ifndef OPSDECK_MODEL_FINDING_MESSAGE_H
 #define OPSDECK_MODEL_FINDING_MESSAGE_H
@@ -22,7 +22,7 @@ enum message_type {
 	MESSAGE_WAITING, /* a proposal waits for an operator */
 	MESSAGE_BRIEFING,
 	MESSAGE_DIGEST,	 /* summarizes messages that could not be delivered */
-	MESSAGE_CHANNEL, /* another channel failed, or works again */
+	MESSAGE_CHANNEL, /* a notification channel has failed, or works again */
 	MESSAGE_TEST,
 	MESSAGE_TYPE_COUNT
 };
@@ -30,18 +30,18 @@ enum message_type {
 /* A finding that a message is about. */
 struct message_subject {
 	char *host, *check, *summary;
-	enum finding_state state; /* FINDING_OK: the problem is over */
+	enum finding_state state; /* the finding's state; FINDING_OK if the problem is over */
 	int64_t since_ms;	  /* when the problem began */
 };
 
 struct message {
 	enum message_type type;
-	enum finding_state state; /* the worst state among the subjects */
-	bool silent;		  /* deliver without a notification sound */
+	enum finding_state state; /* the worst state among the findings in the message */
+	bool silent;		  /* true to deliver the message without a notification sound */
 	int64_t at_ms;
-	char *title;	      /* a one-line subject */
-	char *text;	      /* plain lines, the most important first */
-	struct strs channels; /* channel names from serve.yml */
+	char *title;
+	char *text;	      /* the message body as plain lines, the most important first */
+	struct strs channels; /* names of the channels in serve.yml to send the message to */
 	struct message_subject *subjects;
 	size_t subject_count, subject_cap;
 };

@@ -1,6 +1,4 @@
-/*
- * The raw output of one command on one host. It may be hostile and may hold secrets.
- */
+/* The raw output of one command on one host. The output may be hostile and may hold secrets. */
 #ifndef OPSDECK_MODEL_FINDING_SAMPLE_H
 #define OPSDECK_MODEL_FINDING_SAMPLE_H
 
@@ -10,10 +8,10 @@
 
 enum sample_status {
 	SAMPLE_RAN,
-	SAMPLE_ABSENT,	 /* skipped: the path of `present:` does not exist */
+	SAMPLE_ABSENT,	 /* the command was skipped, since a path that it needs is missing */
 	SAMPLE_TIMEOUT,	 /* the command's own time limit passed */
 	SAMPLE_CUT,	 /* the connection broke or the host's deadline passed */
-	SAMPLE_NOT_MADE, /* not started; sample.note has the reason */
+	SAMPLE_NOT_MADE, /* the command was not started; sample.note has the reason */
 	SAMPLE_UNLISTED, /* not started: the host's list of allowed commands is outdated */
 	SAMPLE_STATUS_COUNT
 };
@@ -21,17 +19,17 @@ enum sample_status {
 struct sample {
 	char *check;
 	char *command;
-	char *item; /* name of the item of `each:`; or NULL */
+	char *item; /* the list element that the command ran for (`each:`); or NULL */
 	enum sample_status status;
-	int exit_status; /* valid only if the command ran to its end */
+	int exit_status; /* the command's exit status; valid only if it ran to its end */
 	char *out;	 /* stdout, NUL-terminated */
 	size_t out_len;
 	char *err;
 	size_t err_len;
-	bool truncated; /* stdout reached the command's size limit */
+	bool truncated; /* true if stdout reached the command's size limit */
 	int64_t at_ms;	/* when the command ended */
 	int64_t duration_ms;
-	char *note; /* the reason for SAMPLE_NOT_MADE; or NULL */
+	char *note; /* why the command was not started; or NULL */
 };
 
 void sample_finish(struct sample *s);

@@ -1,6 +1,4 @@
-/*
- * The history of one metric. It has a point only where the value changed. NAN means unknown.
- */
+/* The history of one metric, with a point only where the value changed. NAN means unknown. */
 #ifndef OPSDECK_MODEL_FINDING_SERIES_H
 #define OPSDECK_MODEL_FINDING_SERIES_H
 
@@ -16,8 +14,8 @@ struct series_point {
 struct series {
 	char *host, *check;
 	char *name, *unit;
-	double full;		     /* the value that means "full"; 0 = none */
-	int64_t seen_s;		     /* time of the last sweep; the newest value holds until then */
+	double full;	/* the metric's value at full capacity; 0 if there is no limit */
+	int64_t seen_s; /* time of the last sweep; the newest value holds until then */
 	struct series_point *points; /* the metric's points, oldest first */
 	size_t point_count, point_cap;
 };
@@ -26,7 +24,7 @@ void series_finish(struct series *s);
 void series_list_free(struct series *list, size_t n);
 /* Format a value in its unit: "1.5 GiB", "83%", "4m". */
 void metric_text(char *out, size_t size, const char *unit, double value);
-/* Return the value at a time. Times before the first point give its value. */
+/* Return the metric's value at a time. Before the history begins, return the oldest value. */
 double series_at(const struct series *s, int64_t at_s);
 
 #endif

@@ -18,9 +18,9 @@ struct buf;
 /* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"
 
-/* A number, a text, or both: 0.87 and "/srv". */
+/* The value of a table cell: a number, a text, or both, such as 0.87 and "/srv". */
 struct value {
-	double number;	  /* NAN if there is no number */
+	double number;	  /* the cell's numeric value, or NAN if it has none */
 	const char *text; /* borrowed text without a final NUL; may be NULL if len is 0 */
 	size_t len;
 };

@@ -13,7 +13,7 @@ static const char *const run[] = {".mcp.json", "mcp.json", ".claude", ".claude-p
 static const char *const instruct[] = {"AGENTS.md", "AGENTS.override.md", "CLAUDE.md",
 	"CLAUDE.local.md", "GEMINI.md", ".agents", ".cursorrules", "copilot-instructions.md", NULL};
 
-/* Match any path component. Ignore case, since a clone's file system may ignore it too. */
+/* True if any path component is in `names`. Ignore case, as some file systems do. */
 static bool has_part(const char *path, const char *const *names)
 {
 	for (size_t n; *path; path += n + (path[n] == '/')) {

@@ -80,7 +80,7 @@ const char *as_root_path(const char *path)
 	return path ? find_reason("path", path) : NULL;
 }
 
-/* A * also matches slashes, so treat the pattern like its whole parent directory. */
+/* Assess a path pattern. As * also matches slashes, the whole parent directory is at risk. */
 const char *as_root_pattern(const char *pattern)
 {
 	CLEANUP_FREE char *directory = xstrndup(pattern, strcspn(pattern, "*"));
@@ -140,7 +140,7 @@ bool runs_its_arguments(const char *program)
 	return has_risk("program", path_base(program), "wrapper");
 }
 
-/* The verb must be the first argument, so that no option can hide it. */
+/* True if the first argument is a harmless subcommand, and no argument is a path. */
 static bool has_harmless_verb(const struct strs *argv)
 {
 	CLEANUP_FREE char *verb =
@@ -268,7 +268,7 @@ bool sudo_word_ok(const char *word)
 }
 
 /* Changing a file's reference (refs/HOST/CHECK/PATH) is as risky as changing the file on the host,
- * because a later proposal to restore the file from it is approved more easily. */
+ * because a later proposal to restore the file from the reference is approved more easily. */
 const char *as_root_reference(const char *path)
 {
 	const char *check, *file;

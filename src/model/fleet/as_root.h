@@ -22,26 +22,24 @@ struct risk_row {
  * A unit name may be a pattern. The runner's find_risk does the same on hosts. */
 struct risk_row risk_find(const char *type, const char *subject);
 
-/* Each as_root_ function returns a short reason if the access can give root, otherwise NULL. */
-
-/* Can writing this file on a host give root? */
+/* Return why writing this file on a host can give root access, or NULL. */
 const char *as_root_path(const char *path);
-/* Can changing this file of the ops repo give root, hide drift or silence an alarm? */
+/* Return why changing this ops repo file can give root, hide drift or silence an alarm; or NULL. */
 const char *as_root_reference(const char *path);
 /* Like as_root_path, for a pattern in which "*" matches any text. */
 const char *as_root_pattern(const char *pattern);
-/* Can starting or stopping the units that match this pattern give root? */
+/* Return why starting or stopping the units that match the pattern can give root, or NULL. */
 const char *as_root_unit(const char *pattern);
-/* Call as_root_path or as_root_unit for the object of an auto rule. */
+/* Return why changing the path or unit of an automatic policy rule can give root, or NULL. */
 const char *as_root_object(const char *object);
 /* Explains why control of any container can give root. */
 extern const char as_root_container[];
 /*
- * Can this command give root to others when root runs it? Examples are a mount, a copy to any
- * location, and a program or input file that other users can change.
+ * Return why this command, run by root, can give root to others; or NULL. Examples are a mount, a
+ * copy to any location, and a program or input file that other users can change.
  */
 const char *as_root_command(const struct strs *argv);
-/* Can this sudoers command give root? `args` is NULL if the rule allows any arguments. */
+/* Return why a sudoers command can give root, or NULL. `args` is NULL if any are allowed. */
 const char *as_root_rule(const char *path, const char *args);
 
 /* True if the file decides who may log in or use sudo: sudoers, SSH and PAM. */
@@ -53,7 +51,7 @@ bool names_logins(const char *name);
 const char *never_automatic(const char *object);
 /* True if the program only runs what its arguments say: a shell, an interpreter or a wrapper. */
 bool runs_its_arguments(const char *program);
-/* True if members of the group may become root, on the distributions that have it. */
+/* True if membership in the Unix group gives root access on some distribution. */
 bool group_leads_to_root(const char *group);
 
 /* True if sudo and sudo-rs take the word literally as an argument in a rule: printable ASCII

@@ -147,8 +147,8 @@ static bool needs_root(const struct check *c, const struct host *h)
 	for (size_t i = 0; i < c->command_count; i++) {
 		const struct check_command *cmd = &c->commands[i];
 
-		/* Once the host sets one list parameter, skip commands that loop over unset
-		 * ones. */
+		/* If the host configures any of the check's lists, ignore commands that loop over a
+		 * list that the host does not configure. */
 		listed |= has_list(cmd, h);
 		if (listed && cmd->each && !has_list(cmd, h))
 			continue;

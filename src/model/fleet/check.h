@@ -49,15 +49,15 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 struct check_command {
 	char *name;
-	struct strs argv;   /* "{param}" stands for a param of the host */
-	bool sudo;	    /* run with `sudo -n`, unless the login is root */
-	char *present;	    /* run only if this path exists; NULL = always */
+	struct strs argv;   /* the command line; "{NAME}" stands for a parameter of the host */
+	bool sudo;	    /* true if the command must run as root */
+	char *present;	    /* a path that must exist for the command to run; or NULL */
 	char *script;	    /* shell script that gets the command's arguments; or NULL */
-	char *each;	    /* run once for each item of this list param; or NULL */
+	char *each;	    /* a list parameter: the command runs once per element; or NULL */
 	const char *params; /* the check's param declarations; borrowed */
-	bool optional;	    /* a failure does not make the finding unknown */
+	bool optional;	    /* true if the command may fail without making the finding unknown */
 	int64_t timeout_ms;
-	size_t cap; /* bytes to keep of stdout */
+	size_t cap; /* maximum number of bytes to keep of the command's stdout */
 	enum read_type read;
 };
 
@@ -75,17 +75,17 @@ struct check {
 	char *name;
 	char *title;
 	char *about;
-	char *system;		  /* the watched product: "Proxmox VE"; or NULL */
-	char *upstream;		  /* `source` in check.yml: what the check is based on; or NULL */
-	int list;		  /* section of the catalogue, 1 to 5; 0 = none */
-	char *runbook;		  /* name below runbooks/, without .md; or NULL */
+	char *system;	/* the watched product: "Proxmox VE"; or NULL */
+	char *upstream; /* `source` in check.yml: what the check is based on; or NULL */
+	int list;	/* the check's section in the list of all checks, 1 to 5; 0 = none */
+	char *runbook;	/* the check's runbook: a file name in runbooks/ without .md; or NULL */
 	struct strs tags, groups; /* the check applies to hosts with one of these tags or groups */
-	bool everywhere;	  /* the check applies to every host */
-	bool on_bastion;	  /* the commands run on the bastion (`from: bastion`) */
+	bool everywhere;	  /* true if the check applies to every host */
+	bool on_bastion;	  /* true if the commands run on the bastion instead of the host */
 	bool builtin;		  /* true for the check "reachable", which runs no commands */
-	int64_t every_ms;	  /* default interval; see check_every_ms */
-	int fail_after, recover_after; /* bad results in a row to fail; good ones to recover */
-	struct patience verify;	       /* default times for verifying a change */
+	int64_t every_ms;	  /* default time between runs of the check; see check_every_ms */
+	int fail_after, recover_after; /* results in a row needed to turn bad, and to recover */
+	struct patience verify;	       /* default waiting times when the check verifies a change */
 	char *verifies; /* pattern of the steps ("TYPE VERB OBJECT") that this check verifies */
 	char *view;	/* the table that lists the check's items; or NULL */
 	struct columns columns;
@@ -94,29 +94,29 @@ struct check {
 	enum baseline_type baseline;
 	/* For each pattern of steps, the reference lines that such a step is expected to change. */
 	struct strmap follows;
-	bool watches;	  /* a command reads all watched files */
-	char *watch_only; /* read only watched files that match this pattern; or NULL */
+	bool watches;	  /* true if a command of the check reads the host's watched files */
+	char *watch_only; /* a pattern that limits which watched files are read; or NULL */
 	struct check_command *commands;
 	size_t command_count, command_cap;
 	struct strs logs;	  /* the logs that help to explain this check's findings */
 	char *body;		  /* the whole check.yml as JSON */
-	char *params;		  /* the declarations of its params as JSON; or NULL */
-	bool uses_previous;	  /* the jq code needs the facts from the previous run */
-	bool uses_hosts;	  /* the jq code needs the names of all hosts */
-	bool uses_unchosen;	  /* the check looks for other checks that the host should have */
+	char *params;		  /* the declarations of the check's parameters, as JSON; or NULL */
+	bool uses_previous;	  /* true if the check's jq code needs the previous run's data */
+	bool uses_hosts;	  /* true if the check's jq code needs the names of all hosts */
+	bool uses_unchosen;	  /* true if the check looks for checks that the host lacks */
 	struct strs detect_paths; /* a host with one of these paths needs this check */
-	char *detect_script;	  /* detects the check's params on a host; or NULL */
-	bool shipped;		  /* comes with opsdeck, not from the ops repo */
-	char *source;		  /* path for messages: "checks/sudoers/check.yml" */
-	char *digest;		  /* SHA-256 of check.yml and its scripts */
+	char *detect_script; /* a script that detects the check's parameters on a host; or NULL */
+	bool shipped;	     /* true if the check comes with opsdeck, not from the ops repo */
+	char *source;	     /* path for messages: "checks/sudoers/check.yml" */
+	char *digest;	     /* SHA-256 of check.yml and its scripts */
 };
 
 struct catalogue {
 	struct check *checks; /* all checks, sorted by name */
 	size_t check_count, check_cap;
-	struct step_type *types; /* shipped step types come first */
+	struct step_type *types; /* all step types, starting with those shipped with opsdeck */
 	size_t type_count, type_cap;
-	struct strmap libraries; /* the texts of steps/NAME.sh by NAME, as shipped */
+	struct strmap libraries; /* maps NAME to the shipped shell library steps/NAME.sh */
 	size_t sharers;		 /* reference count, not including the first owner */
 };
 
@@ -124,15 +124,13 @@ void check_finish(struct check *c);
 void catalogue_free(struct catalogue *c);
 const struct check *catalogue_check(const struct catalogue *c, const char *name);
 const struct step_type *catalogue_type(const struct catalogue *c, const char *name);
-/* NULL if the check has no command of this name. */
 const struct check_command *check_find_command(const struct check *c, const char *name);
 /* True if the check is meant for this host. A file check also needs watched files there. */
 bool check_is_for(const struct check *c, const struct host *h);
 /* Like check_is_for, but false if the host disables the check with `without`. */
 bool check_is_chosen(const struct check *c, const struct host *h);
-/* True if the check runs on the host: it is enabled, the host enrolled, and sudo sufficient. */
+/* True if the check is enabled for the host, and the host is enrolled with enough sudo rights. */
 bool check_applies(const struct check *c, const struct host *h);
-/* How often the check runs on the host. */
 int64_t check_every_ms(const struct check *c, const struct host *h);
 
 const char *read_type_name(enum read_type k);

@@ -15,7 +15,7 @@ struct hop {
 	struct strs formerly; /* the host's former names, which ssh_config may still use */
 	char *address;
 	int port;
-	char *user;	/* NULL lets ssh choose the user */
+	char *user;	/* the login name; NULL lets ssh choose */
 	char *key_name; /* the machine's name in opsdeck's known_hosts; see host_key_name */
 };
 

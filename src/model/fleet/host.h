@@ -36,13 +36,13 @@ enum sudo_mode {
 };
 
 /* The name of the check that compares watched files with their references, and of the list in
- * refs/HOST/ to which each file written by a proposal is added. */
+ * refs/HOST/ that records each file written by a proposal. */
 #define WATCH_CHECK "files"
 #define WATCH_LIST WATCH_CHECK ".watch"
 
 #define RUNBOOK_DIR "runbooks"
 
-#define BEHIND_MAX 16 /* maximum length of a chain of `behind` settings */
+#define BEHIND_MAX 16 /* maximum length of a chain of hosts that depend on each other */
 
 /* Overrides the interval of a check for one host. */
 struct interval {
@@ -64,24 +64,24 @@ struct host {
 	struct strs labels; /* user-defined names; unlike tags, they select no checks */
 	struct strs groups;
 	char *user[IDENTITY_COUNT];
-	char *personal;	     /* the operator's own login; NULL = their user name */
+	char *personal;	     /* the operator's own login on the host; NULL = the local user name */
 	char *scratch_dir;   /* local host: directory that can be changed without sudo; or NULL */
-	char *params;	     /* JSON object for {param} in argv and $params in checks */
-	char *replay;	     /* TRANSPORT_REPLAY: directory with recorded samples */
+	char *params;	     /* the host's parameters for checks, as a JSON object */
+	char *replay;	     /* directory of recorded output, for a simulated host */
 	int64_t deadline_ms; /* time limit for one sweep of the host */
 	char *boundary;	     /* the text of boundary/NAME; NULL if there is none */
 	struct strs watch; /* patterns of watched paths, from the host, its groups and WATCH_LIST */
 	struct strs secret_files;   /* files whose content is never shown or stored */
-	struct strs without;	    /* checks not to run */
+	struct strs without;	    /* the checks that are disabled on this host */
 	struct strs off_by_default; /* checks that fleet.yml's `defaults` disable for this host */
-	struct interval *intervals; /* the last entry for a check wins; see check_every_ms */
+	struct interval *intervals; /* overrides of check intervals; the last match wins */
 	size_t interval_count, interval_cap;
-	bool not_enrolled; /* imported, but not checked until it is enrolled */
-	bool usually_off;  /* raise no alarm if the host is unreachable */
-	bool own_account;  /* the host is local, and commands run under the server's account */
+	bool not_enrolled; /* true if the host awaits enrolment, and so is not checked yet */
+	bool usually_off;  /* true if the host may be unreachable without raising an alarm */
+	bool own_account;  /* true if the host is local and commands run as the server's user */
 	enum sudo_mode sudo;
-	struct strs found; /* of the paths that checks require, those that exist on the host */
-	bool has_found;	   /* fleet.yml records which required paths exist on the host */
+	struct strs found; /* the paths that checks require and that exist on the host */
+	bool has_found;	   /* true if fleet.yml records which required paths exist on the host */
 	char *behind;	   /* the host or switch that this host depends on; or NULL */
 };
 
@@ -90,7 +90,7 @@ struct fleet {
 	char *runbooks;	    /* a directory of runbooks in addition to RUNBOOK_DIR; or NULL */
 	struct host *hosts; /* all hosts, in the order of fleet.yml */
 	size_t host_count, host_cap;
-	struct host **by_name; /* sorted index made by fleet_index; or NULL */
+	struct host **by_name; /* the hosts sorted by name; NULL before fleet_index */
 	struct strs groups;    /* all group names, sorted */
 	int64_t sweep_every_ms;
 	int64_t deadline_ms; /* default time limit for sweeping one host */
@@ -100,7 +100,7 @@ struct fleet {
 void host_finish(struct host *h);
 void fleet_free(struct fleet *f);
 DEFINE_CLEANUP(struct fleet, fleet_free)
-/* Make fleet_host fast. No host may be added afterwards. */
+/* Build the index for finding hosts by name. No host may be added afterwards. */
 void fleet_index(struct fleet *f);
 /*
  * The host's name in opsdeck's known_hosts. Behind a jump host this is ADDRESS/via/JUMP:PORT,
@@ -116,11 +116,10 @@ const struct host *fleet_host(const struct fleet *f, const char *name);
 #define GROUP_ALL "all"
 bool fleet_has_group(const struct fleet *f, const char *group);
 bool host_in_group(const struct fleet *f, const struct host *h, const char *group);
-/* True if `path`, in the ops repo, is the reference of one of a host's secret files. */
+/* True if `path`, in the ops repo, is the reference copy of a host's secret file. */
 bool fleet_reference_is_secret(const struct fleet *f, const char *path);
 /* True if the host has this tag. Labels, which select no checks, do not count. */
 bool host_has_check_tag(const struct host *h, const char *tag);
-/* Append the host's tags, without its labels. */
 void host_check_tags(struct strs *out, const struct host *h);
 /* False if the host has `sudo: none`, or if both of its logins are root. */
 bool host_uses_sudo(const struct host *h);
@@ -131,13 +130,12 @@ bool host_lacks(const struct host *h, const char *path);
  * only wildcard.
  */
 bool watch_pattern_ok(const char *s);
-/* Add the valid lines of a WATCH_LIST that `out` does not have yet. */
+/* Parse a list of watched paths, and add each valid line that `out` does not have yet. */
 void watch_list_read(struct strs *out, const char *text, size_t n);
 /* Append the text of the watch list `old` (may be NULL), with `path` added or removed. */
 void watch_list_change(struct buf *out, const char *old, const char *path, bool watched);
-/* True if one of the patterns matches the path, or a directory above it. */
+/* True if any pattern matches the path or one of the path's parent directories. */
 bool watch_covers(const struct strs *patterns, const char *path);
-/* True if the path lies below the host's scratch directory. */
 bool host_in_scratch_dir(const struct host *h, const char *path);
 
 /* True if commands for this host run under the server's own account. That is the case for the local

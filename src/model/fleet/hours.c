@@ -13,7 +13,7 @@ static const char *const day_names[] = {"mon", "tue", "wed", "thu", "fri", "sat"
 
 struct span {
 	int first_day, last_day;
-	int from, to; /* minutes since midnight; `to` may extend into the next day */
+	int from, to; /* start and end in minutes since midnight; the end may be the next day */
 };
 
 int week_minute(int64_t wall_ms)
@@ -25,7 +25,7 @@ int week_minute(int64_t wall_ms)
 	return ((tm.tm_wday + 6) % 7 * 24 + tm.tm_hour) * 60 + tm.tm_min;
 }
 
-/* Read "mon" or "mon-fri". */
+/* Parse a weekday or a range of weekdays: "mon" or "mon-fri". */
 static bool read_days(struct span *out, const char *s, size_t n)
 {
 	char first[4] = "", last[4] = "";
@@ -38,7 +38,7 @@ static bool read_days(struct span *out, const char *s, size_t n)
 	       names_find(day_names, 7, last, &out->last_day);
 }
 
-/* Read "08:00", up to 24:00. */
+/* Parse a time of day such as "08:00"; the maximum is 24:00. */
 static bool read_time(int *minutes, const char *s)
 {
 	static const char digits[] = "0123456789";
@@ -54,7 +54,7 @@ bool day_minute_parse(const char *text, int *minute)
 	return strlen(text) == 5 && read_time(minute, text) && *minute < DAY_MINUTES;
 }
 
-/* Read "08:00-18:00". */
+/* Parse a range of times such as "08:00-18:00". */
 static bool read_times(struct span *out, const char *s)
 {
 	if (strlen(s) != 11 || s[5] != '-' || !read_time(&out->from, s) ||

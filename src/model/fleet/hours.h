@@ -1,6 +1,4 @@
-/*
- * Hours of the week in words, as policy.yml has them: "mon-fri 08:00-18:00", "22:00-06:00", "sat".
- */
+/* Parses weekly time ranges, as used in policy.yml: "mon-fri 08:00-18:00", "22:00-06:00", "sat". */
 #ifndef OPSDECK_MODEL_FLEET_HOURS_H
 #define OPSDECK_MODEL_FLEET_HOURS_H
 
@@ -17,7 +15,7 @@ int week_minute(int64_t wall_ms);
 /* Read "07:30" as minutes since midnight. */
 bool day_minute_parse(const char *text, int *minute);
 bool hours_valid(const char *text);
-/* False for an invalid text. A span past midnight belongs to the day on which it begins. */
+/* True if the time range is valid and includes the minute. "fri 22:00-06:00" ends on Saturday. */
 bool hours_contain(const char *text, int week_minute);
 bool hours_any_contain(const struct strs *hours, int week_minute);
 

@@ -10,7 +10,7 @@ struct inspect_topic {
 	const char *name;
 	const char *object; /* the argument's name in the help, in [] if optional; or NULL */
 	const char *help;   /* extra help text; or NULL */
-	bool is_log;	    /* the output is a log, so its end matters most */
+	bool is_log;	    /* true if the output is a log, whose last lines matter most */
 };
 
 /* All topics that an agent can inspect. An entry without a name ends the array. */
@@ -18,7 +18,7 @@ extern const struct inspect_topic inspect_topics[];
 
 /* Find a topic by name, or return NULL. */
 const struct inspect_topic *inspect_topic_find(const char *name);
-/* Return the topic that the first word of `entry` names, or NULL unless it reads a log. */
+/* Return the `inspect` topic named by the first word of `entry`; NULL unless the topic is a log. */
 const struct inspect_topic *inspect_topic_of_log(const char *entry);
 /* The names of all topics, separated by commas. Caller frees. */
 char *inspect_topic_names(void);

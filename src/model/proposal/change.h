@@ -1,6 +1,6 @@
 /*
- * The data that a proposal collects: the binding made at its review, the operator's decision, and
- * the outcome of applying it. Each struct owns its members; {0} is empty.
+ * The data that a proposal collects: the state of the hosts at the review, the operator's decision,
+ * and the outcome of the change. Each struct owns its members; {0} is empty.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_CHANGE_H
 #define OPSDECK_MODEL_PROPOSAL_CHANGE_H
@@ -20,34 +20,34 @@ struct waves {
 	size_t n, cap;
 };
 
-/* The state of hosts and repo that the approver saw. The approval is void if it changes. */
+/* The state of hosts and repo that the approver saw. Any change in it voids the approval. */
 struct binding {
 	struct target *targets; /* state of each file, unit etc. at the review, without content */
 	size_t target_count, target_cap;
 	struct strmap programs; /* "HOST:PATH" -> fingerprint of a program that the change runs */
 	struct strmap blobs;	/* path in the ops repo -> git blob id */
-	struct strmap hostkeys; /* host -> hash of its keys, address and login */
+	struct strmap hostkeys; /* maps each host to a hash of its SSH keys, address and login */
 	struct waves waves;
 };
 
 /* Who agreed to a commit, or rejected a proposal, and why. */
 struct decision {
-	char *by;    /* a login, or "policy"; NULL while there is no decision */
+	char *by;    /* who decided on the proposal: a login or "policy"; NULL if undecided */
 	int64_t uid; /* the approver's uid; -1 if the policy approved */
 	int64_t at_ms;
 	bool rejected;
-	bool waits; /* a second approval is still needed */
+	bool waits; /* true if a second approval is still needed */
 	char *reason;
 	char *reason_by;    /* author of the approval's reason, if not just the approver; or NULL */
-	struct strs ticked; /* the steps of the runbook that were ticked */
+	struct strs ticked; /* the runbook's checklist steps that the approver ticked off */
 	char *plan, *shown; /* hashes of the plan and of the review text */
 	char *typed;	    /* the confirmation text that the operator typed; or NULL */
 	char *git_name, *git_email; /* the operator's git identity; or NULL */
-	bool signs;		    /* the operator signs commits */
+	bool signs;		    /* true if the operator signs git commits */
 	char *nonce;		    /* random text that makes the change's job names unique */
 	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
 	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
-	struct decision *first;	  /* if two approvals are needed, the earlier one; or NULL */
+	struct decision *first;	  /* the earlier approval, if two are needed; or NULL */
 };
 
 /* A command that ran; see struct step_run. */
@@ -59,32 +59,32 @@ struct command_result {
 	char *output;
 };
 
-/* The result of one `verify` entry of the plan. */
+/* The result of one check or command that verifies a change. */
 struct verify_result {
 	char *what, *host;
 	bool ok;
 	char *said;
 };
 
-/* The result of applying a change. Each text is NULL unless its event has happened. */
+/* The result of applying a change. Strings that do not apply to the result are NULL. */
 struct outcome {
 	struct command_result *steps;
 	size_t step_count, step_cap;
 	struct verify_result *checks;
 	size_t check_count, check_cap;
-	struct strmap events;  /* for each job, the number of its events already recorded */
+	struct strmap events;  /* maps each job on a host to the number of events recorded */
 	struct strmap results; /* "TYPE HOST:OBJECT" -> the "result" line that the step printed */
-	/* Diff lines by "HOST/CHECK": drift from before the change, and drift that it caused. */
+	/* Diff lines by "HOST/CHECK": drift from before the change, and drift caused by it. */
 	struct strmap drifted, followed;
-	int64_t checks_planned; /* number of verifications in all waves */
+	int64_t checks_planned; /* total number of verifications planned for the change */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */
-	char *interrupted;	/* why it is not known how a job ended */
+	char *interrupted;	/* why the result of a job on a host is unknown */
 	char *resolved;		/* the operator's reason for closing the change by hand */
-	char *rest;		/* id of the new proposal for the waves that did not run */
+	char *rest; /* id of the follow-up proposal for the hosts that were not reached */
 	int64_t waves_done;
-	struct strmap hosts; /* host -> its outcome in words; only with several hosts */
+	struct strmap hosts; /* maps each host to its outcome in words, if there are several */
 	struct strs undone;  /* the hosts on which a step was undone */
 };
 

@@ -38,10 +38,10 @@ NAMES_DEFINE(action, actions)
 #define TO(id) (1u << PROPOSAL_##id)
 
 /*
- * The allowed state transitions of a proposal. While being applied, it becomes "outdated" if a host
- * has changed since the review, or "interrupted" if the result on a host is unknown. It is
- * "wave-done" between two groups of hosts, and "partial" if it stops after some groups. "answered"
- * is only for an agent's request for information.
+ * The allowed state transitions of a proposal. While being applied, a proposal becomes "outdated"
+ * if a host has changed since the review, or "interrupted" if the result on a host is unknown. It
+ * is "wave-done" between two groups of hosts, and "partial" if it stops after some groups.
+ * "answered" is only for an agent's request for information.
  */
 static const unsigned moves[PROPOSAL_STATE_COUNT] = {
 	[PROPOSAL_PROPOSED] = TO(APPROVED) | TO(REJECTED) | TO(WITHDRAWN) | TO(OUTDATED) |
@@ -145,7 +145,7 @@ struct patience verify_patience(
 	const struct host *h = check ? fleet_host(f, v->host) : NULL;
 	struct patience p = {0};
 
-	if (h && h->transport != TRANSPORT_REPLAY) /* never wait for a replayed test host */
+	if (h && h->transport != TRANSPORT_REPLAY) /* waiting is useless with recorded output */
 		p = check->verify;
 	if (v->given.within_ms >= 0)
 		p.within_ms = v->given.within_ms;

@@ -25,28 +25,28 @@
 #define TYPE_COMMAND "command"
 #define TYPE_SECRET "secret"
 #define TYPE_REFERENCE "reference"
-#define EDITED_NONE "none" /* value of step.edited if the file must not exist yet */
+#define EDITED_NONE "none" /* used in place of a content id if the file must not exist yet */
 
 struct step {
 	char *type, *verb;
 	/* What the step acts on, such as a file's absolute path, a reference or a program. */
 	char *object;
-	struct strmap params; /* the step's params, in the order that its type declares */
+	struct strmap params; /* the step's parameters, in the order declared by the step type */
 	char *host;	      /* the host to change; NULL if the step edits the ops repo */
 	int64_t timeout_ms;
 	char *content; /* new content of the file or reference; NULL to remove it */
 	size_t content_len;
 	char *from_reference; /* ops repo path that supplies the file's content; or NULL */
 	char *edited;	      /* id of the file content that this edit is based on; or NULL */
-	char *copy_text;  /* redacted text of the saved copy that a file step restores; or NULL */
-	bool harmless;	  /* the proposer declares that apparent secrets in the file are not real */
+	char *copy_text; /* redacted text of the saved copy that a file step restores; or NULL */
+	bool harmless; /* true if the proposer says that the file's apparent secrets are not real */
 	struct strs argv; /* program and arguments of a command step */
-	char *undoes;	  /* in a rollback step, names the step that it undoes; or NULL */
+	char *undoes;	  /* for a rollback step, text that identifies the step to undo; or NULL */
 };
 
 void step_finish(struct step *s);
 bool step_is(const struct step *s, const char *type);
-/* True for a file or reference that is removed. */
+/* True if the step removes a file or a reference. */
 bool step_removes(const struct step *s);
 /* True if the step has the type "file" or "path", and so changes a path on the host. */
 bool step_changes_path(const struct step *s);
@@ -54,7 +54,7 @@ bool step_changes_path(const struct step *s);
 bool step_fetches(const struct step *s);
 /* True if the step contains the complete new file, apart from redacted secrets. */
 bool step_shows_file(const struct step *s);
-/* The script of a command [SHELL, -ec, SCRIPT], for /bin/sh or /bin/bash; or NULL. */
+/* Return SCRIPT if the step runs `/bin/sh -ec SCRIPT` or the same with bash; otherwise NULL. */
 const char *step_script(const struct step *s);
 /* Return the id of the saved copy on the host that a file step restores, or NULL. */
 const char *step_copy(const struct step *s);
@@ -69,13 +69,13 @@ enum verify_type { VERIFY_CHECK, VERIFY_COMMAND };
 struct verify {
 	enum verify_type type;
 	char *host;
-	char *check; /* name of the check that verifies the change */
+	char *check;
 	/* If set, reference lines matching these patterns must change; the check need not be ok. */
 	struct strs lines;
 	char *place; /* FILE:LINE:COL of the check's name, for messages; or NULL */
 	struct strs argv;
 	int64_t timeout_ms;
-	struct patience given; /* verification times from the proposal; -1 where unset */
+	struct patience given; /* the proposal's waiting times for this verification; -1 = unset */
 };
 
 /* Return how soon a verification must pass, and for how long. The catalogue may be NULL. */
@@ -129,7 +129,7 @@ struct proposal {
 	int64_t expires_in_ms; /* the proposal's lifetime; 0 means the policy's default */
 };
 
-/* Authors of the server's own proposals: automatic ones, and those that need an approval. */
+/* The proposer names that the server uses for automatic changes, and for changes to be approved. */
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
 
@@ -140,13 +140,13 @@ enum action { ACTION_APPROVE, ACTION_TYPED, ACTION_TWO_PERSON, ACTION_FORBID, AC
 
 /* Which steps a rule or a limit is about; an empty list matches all. */
 struct policy_scope {
-	struct strs types; /* names of step types */
+	struct strs types;
 	struct strs hosts, groups, tags;
-	struct strs paths;     /* fnmatch(3) patterns, FNM_PATHNAME */
+	struct strs paths;     /* patterns of the paths that a rule covers; * matches no slash */
 	struct strs units;     /* fnmatch(3) patterns of unit names */
 	struct strs proposers; /* login names that the rule applies to */
 	struct strs hours;     /* when the rule applies, such as "mon-fri 08:00-18:00" */
-	bool destructive;      /* only destructive steps */
+	bool destructive;      /* true if the rule applies only to destructive steps */
 };
 
 /* A limit on the number of changes in a period; 0 = no limit. */
@@ -160,7 +160,7 @@ struct policy_rule {
 	struct policy_scope scope;
 	enum action action;
 	/* The rule approves changes automatically (server/change/auto/auto.h), for one path or unit
-	 * on one host or group. It does not affect manual approvals. */
+	 * on one host or group. Manual approvals are not affected. */
 	bool automatic;
 	struct budget host, all;
 	int64_t expires_ms;
@@ -173,33 +173,33 @@ struct policy_limit {
 	struct policy_scope scope;
 	struct strs window;	 /* hours in which changes are allowed; empty = always */
 	struct budget host, all; /* rate limits for changes: per host, and for the fleet */
-	bool runbook;		 /* the proposal must name a runbook */
+	bool runbook;		 /* true if the proposal must name a runbook */
 	int64_t fresh_backup_ms; /* maximum age of the host's last backup; 0 = no limit */
 	int keep_quorum; /* spare votes that the cluster must have without the host; -1 = unset */
 };
 
 struct policy {
-	struct policy_rule *rules; /* the first match decides; with none, approval must be typed */
+	struct policy_rule *rules; /* the approval rules, of which the first match decides */
 	size_t rule_count, rule_cap;
 	struct policy_limit *limits;
 	size_t limit_count, limit_cap;
-	bool freeze; /* refuse all approvals */
+	bool freeze; /* true if changes are frozen, so that all approvals are refused */
 	char *freeze_reason;
 	int64_t expires_default_ms;
 };
 
-/* The policy's verdict on a proposal: whether it can be approved, and how. */
+/* The policy's verdict on whether and how a proposal can be approved. */
 struct verdict {
 	enum action action;
 	char *rule;    /* the deciding rule: "rule 7: sudoers, any host" */
-	char *reason;  /* why this level of approval is required, or why it is refused */
-	char *confirm; /* ACTION_TYPED: the text to type, a host's name or "N hosts" */
+	char *reason;  /* why this level of approval is required, or why the proposal is refused */
+	char *confirm; /* the text that the approver must type: a host's name or "N hosts" */
 	char *outside; /* the steps that a host's boundary does not allow; or NULL */
 	/* Hosts that need a one-time permit to exceed their boundary, by who issues the permit. */
 	struct strs permit_by_approver, permit_by_server;
 	struct strs risks; /* "REASON\tOBJECT" for each risky step; approval must then be typed */
-	bool is_final;	   /* the refusal is permanent, unlike that of a freeze or rate limit */
-	bool from_policy_file; /* the deciding rule or limit comes from policy.yml */
+	bool is_final;	   /* true if the refusal is permanent, unlike a freeze or rate limit */
+	bool from_policy_file; /* true if the deciding rule or limit comes from policy.yml */
 	size_t auto_rule;      /* number of the matching rule for automatic approval; or 0 */
 	/* Lines that explain the verdict: which policy rules and limits were tried for each step,
 	 * and why they did or did not match. */
@@ -211,8 +211,8 @@ void policy_free(struct policy *p);
 void verdict_finish(struct verdict *v);
 
 /*
- * True if the proposer is this login: "max" and "luna (by max)" both match max. The name "luna"
- * proves nothing, since the sender chose it.
+ * True if the proposer is this login: "max" and "luna (by max)" both match max. The agent name
+ * "luna" is ignored, since a client can claim any name.
  */
 bool proposer_has_login(const char *proposer, const char *login);
 /* In a proposer name of the form "AGENT (by LOGIN)", find the " (by LOGIN)"; or return NULL. */
@@ -223,7 +223,7 @@ const char *proposal_state_text(enum proposal_state s);
 const char *proposal_state_name(enum proposal_state s);
 bool proposal_state_parse(const char *s, enum proposal_state *out);
 /* True if a proposal may go from one state to the other. Only a successful change becomes
- * "committed"; a failed one keeps its state when it is recorded in git. */
+ * "committed"; a failed change keeps its state when recorded in git. */
 bool proposal_may_move(enum proposal_state from, enum proposal_state to);
 /* True if the proposal waits for a person. */
 bool proposal_state_waits(enum proposal_state s);

@@ -14,7 +14,7 @@
 enum review_type {
 	REVIEW_TITLE,
 	REVIEW_KEY,    /* a labelled line: name, TAB, value */
-	REVIEW_DETAIL, /* like REVIEW_KEY, but not essential for the decision */
+	REVIEW_DETAIL, /* a labelled line that is not essential for the decision */
 	REVIEW_HEAD,   /* a step's heading: "1. web1: file write /etc/motd" */
 	REVIEW_SAME,   /* an unchanged line of a file */
 	REVIEW_REMOVED,
@@ -33,10 +33,10 @@ enum review_type {
 struct review_line {
 	enum review_type type;
 	int old_no, new_no;
-	char *text;		  /* already safe to show (safe_text) */
+	char *text;		  /* the line's text, already escaped for the terminal */
 	enum finding_state state; /* the severity with which the line is shown */
-	bool live;		  /* the line changes over time, so the review hash omits it */
-	bool foldable; /* an unchanged line that may be hidden; see config/proposal/job.h */
+	bool live;     /* true if the line changes over time, so the review's hash omits it */
+	bool foldable; /* true for an unchanged line that may be hidden; see job.h */
 };
 
 struct review {
@@ -48,15 +48,14 @@ void review_finish(struct review *v);
 void review_add(struct review *v, enum review_type type, const char *text);
 void review_addn(struct review *v, enum review_type type, int old_no, int new_no, const char *text,
 	size_t n);
-/* Append a copy of a line of another review. */
 void review_copy_line(struct review *v, const struct review_line *l);
-/* The last line, to set its flags; there must be one. Valid until the next line is added. */
+/* Return the last line of a non-empty review. The pointer is valid until a line is added. */
 struct review_line *review_last(struct review *v);
-/* The arguments may contain anything: the text is made safe to show. */
+/* Add a formatted line to the review. The text is escaped, so any arguments are safe. */
 void review_addf(struct review *v, enum review_type type, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
 bool review_is_content(const struct review_line *l);
-/* True for the types that can follow a heading as part of its step or file. */
+/* True if the review line is of a type that belongs under the heading of a step or file. */
 bool review_is_of_step(const struct review_line *l);
 const char *review_type_name(enum review_type k);
 bool review_type_parse(const char *s, enum review_type *out);

@@ -1,6 +1,6 @@
 /*
- * The current state of a step's object on the host, as the step type's script reports it. An
- * approval is valid only while that state stays the same.
+ * The current state of the file, unit or other object that a step changes, as reported by the host.
+ * An approval is valid only while that state stays the same.
  */
 #ifndef OPSDECK_MODEL_PROPOSAL_TARGET_H
 #define OPSDECK_MODEL_PROPOSAL_TARGET_H
@@ -11,10 +11,10 @@
 /* All members are empty for a step that only changes the ops repo. */
 struct target {
 	char *host, *object;
-	char *state;	 /* lines of "KEY VALUE" in ASCII; may be NULL if there are none */
-	bool revertible; /* the step can be reverted after it is committed */
-	char *revert;	 /* the step that reverts this one; NULL for files, or if not needed */
-	bool access;	 /* the step can lock people out */
+	char *state;	 /* the object's state on the host, as "KEY VALUE" lines; may be NULL */
+	bool revertible; /* true if the step can be reverted after the change is committed */
+	char *revert;	 /* the step that reverts this step; NULL for files, or if not needed */
+	bool access;	 /* true if the step can lock people out of the host */
 	char *fill;	 /* offsets at which the host puts secrets back into the file; or NULL */
 	char *text;	 /* salted hash of the file's old text, as reviewed; or NULL */
 	char *changed;	 /* the file's changed line ranges; NULL if the review hides no lines */
@@ -29,7 +29,7 @@ void target_finish(struct target *t);
 /* Return the value of the first state line with this key, or NULL. Caller frees. */
 char *target_value(const struct target *t, const char *key);
 bool target_has(const struct target *t, const char *key);
-/* Describe how the state differs ("its mode changed"), or return NULL. Caller frees. */
+/* Describe how an object changed since the review ("its mode changed"), or NULL. Caller frees. */
 char *target_difference(const struct target *bound, const struct target *now);
 
 #endif
