@@ -43,7 +43,7 @@ static size_t on_body(char *p, size_t size, size_t n, void *arg)
 	return size * n;
 }
 
-/* libcurl reads Retry-After too, also as a date, but drops a fraction of a second. */
+/* Parse the Retry-After header here, because libcurl's parser drops fractions of a second. */
 static size_t on_header(char *p, size_t size, size_t n, void *arg)
 {
 	static const char name[] = "retry-after:";

@@ -21,8 +21,8 @@ struct http_answer {
 	int64_t retry_after_s; /* the Retry-After header, rounded up; 0 if absent */
 };
 
-/* Checks the certificate, follows no redirect, and gives up after 10 s. ERR_UNREACHABLE if a later
- * try may work. Errors contain no part of the URL or of the answer. */
+/* Send a POST: check the certificate, follow no redirect, give up after 10 s. ERR_UNREACHABLE if a
+ * retry may work. Errors contain no part of the URL or of the answer. */
 int http_post(struct http_answer *out, const struct http_request *r, struct err *e) WARN_UNUSED;
 void http_request_finish(struct http_request *r);
 

@@ -23,7 +23,7 @@ struct transport_run {
 	struct child *child;
 	struct loop_timer *failed; /* timer that reports a failure to start asynchronously */
 	struct err error;
-	char *label;	    /* names the run in the log */
+	char *label;	    /* a description of the running script, for the log */
 	int64_t started_ms; /* start time on the monotonic clock */
 	transport_done_fn *fn;
 	void *arg;
@@ -80,7 +80,7 @@ static void on_child(void *arg, struct child_result *c)
 	buf_finish(&result.err);
 }
 
-/* Pass the script on stdin if that is unused, since sudo logs its whole command line. */
+/* Pass the script on stdin, unless stdin carries data, since sudo logs the whole command line. */
 static void shell_argv(struct strs *argv, struct buf *input, const char *account,
 	const struct transport_spec *spec)
 {

@@ -13,9 +13,9 @@ struct local_config {
 	struct loop *loop;
 	const struct log *log; /* where to log commands; may be NULL */
 	/* Local scripts run as this account (through sudo), so that they cannot read the server's
-	 * keys. Requests to the gate do not. Borrowed; NULL means our own account. */
+	 * keys. Requests to the gate are exempt. Borrowed; NULL means our own account. */
 	const char *account;
-	/* Run nothing and fail each run with this message. Not copied; may be NULL. */
+	/* If not NULL, every script is refused with this error message. Borrowed. */
 	const char *refusal;
 };
 

@@ -51,7 +51,7 @@ static int set_error(struct err *e, enum err_code code, const char *message)
 	return err_set(e, code, "%.*s", (int)strcspn(message, "\n"), message);
 }
 
-/* Move the cause to the front of libpq's long message, so that a narrow screen shows it. */
+/* Put the cause first in libpq's long error message, so that narrow screens show the cause. */
 static int connection_error(struct pg *p, struct err *e)
 {
 	static const char failed[] = " failed: ";
@@ -73,7 +73,7 @@ static void drop_notice(void *arg, const char *message)
 
 int pg_connect(struct pg **out, const struct pg_login *login, struct err *e)
 {
-	/* Only the first dbname may be a connection string; what follows it takes precedence. */
+	/* libpq expands the first dbname as a connection string; later keys override that. */
 	static const char *const keys[] = {"fallback_application_name", "dbname", "dbname",
 		"password", "client_encoding", NULL};
 	const char *const values[] = {

@@ -1,11 +1,11 @@
 /*
  * PostgreSQL: connect, run statements and read rows, all as text. This is the only user of libpq,
- * which is loaded on first use, so that other commands do not pay for its libraries.
+ * which is loaded on first use, so that other commands do not pay for loading it.
  *
- * These fail with ERR_UNREACHABLE if there is no connection, if it broke, or if the server was
- * silent for 30 seconds; the connection is then of no further use. If the server refuses a
- * statement, they fail with ERR_FAIL. Messages have one line, which may come from the server.
- * `e` must not be NULL.
+ * The functions fail with ERR_UNREACHABLE if there is no connection, if it broke, or if the server
+ * was silent for 30 seconds; the connection is then of no further use. If the server refuses a
+ * statement, they fail with ERR_FAIL. Messages have one line, which may come from the server. `e`
+ * must not be NULL.
  */
 #ifndef OPSDECK_IO_PG_H
 #define OPSDECK_IO_PG_H
@@ -24,7 +24,7 @@ struct pg_login {
 	const char *password; /* overrides the password in conninfo; or NULL */
 };
 
-/* The caller closes *out, which is NULL after a failure. ERR_MISSING if libpq is not installed. */
+/* Connect. The caller closes *out, which is NULL on failure. ERR_MISSING if libpq is absent. */
 int pg_connect(struct pg **out, const struct pg_login *login, struct err *e) WARN_UNUSED;
 void pg_close(struct pg *p);
 DEFINE_CLEANUP(struct pg, pg_close)
@@ -36,10 +36,10 @@ int pg_parse(struct strmap *out, const char *conninfo, struct err *e) WARN_UNUSE
 #define PG_ARGS(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define PG_NONE ((const char *const[]){NULL})
 
-/* Gets one row, which is borrowed; SQL NULL is "". Returns 0, or -1 with an error. */
+/* Callback for each result row; the values are borrowed, and SQL NULL is "". Returns 0 or -1. */
 typedef int pg_row_fn(void *arg, const char *const *values, size_t n, struct err *e);
 
-/* Call `fn` for each row, as it arrives. Fails with its first error. */
+/* Run a query and call `fn` for each row on arrival. Fails with the first error from `fn`. */
 int pg_each(struct pg *p, const char *sql, const char *const *args, pg_row_fn *fn, void *arg,
 	struct err *e) WARN_UNUSED;
 /* Run a statement and discard its rows. Without arguments, `sql` may hold several statements. */

@@ -36,7 +36,7 @@ static bool read_part(struct buf *out, const char *directory, const char *stem, 
 	return !file_read(out, path, FILE_MAX, NULL);
 }
 
-/* CHECK.COMMAND or CHECK.COMMAND@ITEM: the name of the files without their ending. */
+/* Return the base name of a recorded sample's files: CHECK.COMMAND or CHECK.COMMAND@ITEM. */
 static char *file_stem(const char *check, const char *command, const char *item)
 {
 	static const char plain[] =

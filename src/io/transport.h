@@ -15,7 +15,7 @@
 #include "model/fleet/host.h"
 
 struct log;
-struct transport; /* one type of transport with all its sessions */
+struct transport; /* a way to run scripts on hosts, such as SSH, with its open sessions */
 struct transport_run;
 
 /* The exit status when sudo refuses to start opsdeck's gate on a host. If that happens to the read
@@ -29,12 +29,12 @@ struct transport_spec {
 	/* Log in again, even if a session is open or the last login was refused. The new session
 	 * replaces the old one only if the script succeeds. */
 	bool new_login;
-	bool aside;	    /* use a second SSH session, so as not to delay other scripts */
-	bool to_gate;	    /* the script only starts the gate, which reads a request from stdin */
+	bool aside;	    /* true to use a second SSH session, so as not to delay other scripts */
+	bool to_gate;	    /* true if the script only starts the gate, and stdin is the request */
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;
-	/* Bytes to keep of stdout and stderr. Output beyond twice their total stops the script. */
+	/* Bytes to keep of stdout and stderr. Output over 2 * (out_max + err_max) aborts. */
 	size_t out_max, err_max;
 	int64_t deadline_ms; /* timeout for connecting and running the script */
 };
@@ -42,9 +42,9 @@ struct transport_spec {
 struct transport_result {
 	struct buf out, err;
 	int exit_status;    /* exit code, or 128 + signal; valid only if the script ended */
-	bool ended;	    /* the script ran to its end; else `error` says why not */
-	bool started;	    /* the script may have run, at least in part */
-	bool login_refused; /* sshd has just refused the account or its key */
+	bool ended;	    /* true if the script ran to its end; otherwise see `error` */
+	bool started;	    /* true if the script may have run, at least in part */
+	bool login_refused; /* true if sshd has just refused the login */
 	struct err error;   /* why the script did not run to its end */
 	int64_t connect_ms; /* time taken to connect and send the script, or to fail */
 };
@@ -69,7 +69,7 @@ struct transport {
 	const struct transport_ops *ops;
 };
 
-/* Log the start of a run, and return its label for transport_log_end. Caller frees. */
+/* Log the start of a script, and return a label to pass to transport_log_end. Caller frees. */
 char *transport_log_start(const struct log *log, const struct transport_spec *spec);
 void transport_log_end(const struct log *log, const char *label, const struct transport_result *r,
 	int64_t duration_ms);

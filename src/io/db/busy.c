@@ -17,8 +17,8 @@ struct holder {
 	bool writes;
 };
 
-/* Parse a line of /proc/locks (proc_locks(5)): "1: POSIX  ADVISORY  READ 1234 fd:01:918 120 127".
- * fcntl(2) could tell as well, but closing the file afterwards would drop our own locks on it. */
+/* Parse a line of /proc/locks (proc_locks(5)): "1: POSIX ADVISORY READ 1234 fd:01:918 120 127".
+ * fcntl(2) could also find a lock's holder, but closing the file would drop our own locks. */
 static bool parse_lock(const char *line, const struct stat *st, struct holder *h)
 {
 	char type[16], mode[16];
@@ -39,7 +39,7 @@ static bool parse_lock(const char *line, const struct stat *st, struct holder *h
 	return true;
 }
 
-/* Find the process that locks `path`, preferably one that writes. */
+/* Find the process that holds a lock on `path`. Prefer a writer to a reader. */
 static void find_holder(struct holder *best, const char *path)
 {
 	struct stat st;

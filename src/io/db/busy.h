@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-/* Write "process 1234 (sqlite3)", or "another process" if it cannot be found, into out. */
+/* Describe who locks the database: "process 1234 (sqlite3)", or "another process" if unknown. */
 void db_busy_holder(char *out, size_t size, const char *db_path);
 
 #endif

@@ -13,7 +13,7 @@
 #include "base/mem.h"
 #include "io/db/handle.h"
 
-#define PAGES_A_STEP 1024 /* pages of 1 KiB to copy in one step */
+#define PAGES_A_STEP 1024 /* number of database pages (1 KiB each) to copy in one step */
 
 struct db_copy {
 	struct db *to;

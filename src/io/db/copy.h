@@ -17,7 +17,7 @@ int db_copy_start(struct db_copy **out, struct db *from, const char *path, const
 	struct err *e) WARN_UNUSED;
 /* Copy about 1 MiB more. Returns 1 if the copy is complete, 0 if not yet. */
 int db_copy_step(struct db_copy *c, struct err *e) WARN_UNUSED;
-/* Close the new file, whether it is complete or not. NULL is allowed. */
+/* Close the copy of the database, whether complete or not. NULL is allowed. */
 void db_copy_end(struct db_copy *c);
 
 /* Record the changes of the next transaction. Free *out with db_changes_free. */

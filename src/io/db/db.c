@@ -19,24 +19,24 @@
 #include "io/db/handle.h"
 
 #define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
-/* A checkpoint writes each changed page once, so fewer checkpoints mean fewer disk writes. */
+/* WAL size in pages at which a checkpoint is due. A high value means fewer disk writes. */
 #define WAL_DUE_PAGES 6000
-#define WAL_MAX_PAGES 9000 /* a WAL of this size is checkpointed even if we are not idle */
+#define WAL_MAX_PAGES 9000 /* WAL size in pages that forces a checkpoint even when busy */
 /* The -wal file is truncated to this size after a checkpoint. */
 #define WAL_PRAGMA "PRAGMA journal_size_limit=8388608;"
 /* Use small pages, since most commits change only a few bytes of each page. */
 #define PAGE_PRAGMA "PRAGMA page_size=1024;"
-/* 16 MiB of pages in memory: the findings of a thousand hosts. */
+/* Let SQLite cache 16 MiB, which is enough for the findings of a thousand hosts. */
 #define CACHE_PRAGMA "PRAGMA cache_size=-16384;"
 
-/* A prepared statement, and while it runs, its rows. */
+/* A prepared SQL statement, which also serves as the cursor over the result rows. */
 struct db_rows {
 	struct db *d;
 	sqlite3_stmt *stmt;
 	char *sql;
 	bool in_use;
-	bool failed; /* a row could not be read */
-	bool cached; /* the statement is cached until the database is closed */
+	bool failed; /* true if a result row could not be read */
+	bool cached; /* true if the statement is kept for reuse until the database is closed */
 };
 
 int db_fail(struct err *e, const struct db *d, int rc, const char *doing)
@@ -130,7 +130,7 @@ int db_script(struct db *d, const char *sql, struct err *e)
 	return rc == SQLITE_OK ? 0 : db_fail(e, d, rc, "set up the database");
 }
 
-/* A checkpoint that fails, or that a reader holds back, is due again after the next commit. */
+/* Checkpoint the WAL. If that fails or a reader blocks it, the next commit makes it due again. */
 static void checkpoint(struct db *d)
 {
 	d->wal_pages = 0;
@@ -222,8 +222,8 @@ void db_close(struct db *d)
 	for (i = 0; i < d->cache_count; i++)
 		db_rows_free(d->cache[i]);
 	free(d->cache);
-	/* Empty the -wal file, which outlives the connection. Otherwise SQLite would replay it into
-	 * an older database restored from a backup. */
+	/* Empty the -wal file, which outlives the connection. Otherwise SQLite would replay the WAL
+	 * into an older database restored from a backup. */
 	if (d->handle != NULL && d->mode == DB_WRITE)
 		sqlite3_wal_checkpoint_v2(d->handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 	sqlite3_close_v2(d->handle);

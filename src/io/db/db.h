@@ -1,9 +1,9 @@
 /*
  * SQLite: run statements with typed arguments and read rows. This directory is the only user of
- * sqlite3. It knows no table; src/store does. copy.h keeps a second file equal to a database.
+ * sqlite3. The tables are defined in src/store. copy.h keeps a second file equal to a database.
  *
- * These fail with ERR_BUSY if another process holds a lock (the message names it), ERR_INPUT if the
- * file is damaged or not a database, ERR_LIMIT if the disk is full, else ERR_FAIL.
+ * The functions fail with ERR_BUSY if another process (named in the message) holds a lock,
+ * ERR_INPUT if the file is damaged or not a database, ERR_LIMIT if the disk is full, else ERR_FAIL.
  */
 #ifndef OPSDECK_IO_DB_DB_H
 #define OPSDECK_IO_DB_DB_H
@@ -16,7 +16,7 @@
 #include "base/err.h"
 
 struct db;
-struct db_rows; /* a running query */
+struct db_rows;
 
 enum db_mode {
 	DB_READ,  /* read-only; never blocks the writer */
@@ -45,19 +45,19 @@ struct db_arg db_blob(const void *p, size_t n);
 		sizeof((const struct db_arg[]){__VA_ARGS__}) / sizeof(struct db_arg)
 #define DB_NONE NULL, 0
 
-/* Open a database file; close it with db_close. `what` names it in error messages ("the store").
- * ERR_MISSING if DB_READ finds no file. On failure *out is NULL. */
+/* Open a database file; close it with db_close. `what` names the database in error messages ("the
+ * store"). ERR_MISSING if DB_READ finds no file. On failure *out is NULL. */
 int db_open(struct db **out, const char *path, enum db_mode mode, const char *what,
 	struct err *e) WARN_UNUSED;
 void db_close(struct db *d);
 
-/* Return false if the file was deleted or replaced since it was opened. */
+/* Return false if the database file was deleted or replaced after it was opened. */
 bool db_is_current(const struct db *d);
 /* Set the mode of a database file and of the -wal and -shm files that belong to it. */
 int db_set_mode(const char *path, mode_t mode, struct err *e) WARN_UNUSED;
 
 /* Write a copy of the database that only this user can read. `path` is replaced only when the copy
- * is complete and on disk. Call it outside a transaction. */
+ * is complete and on disk. Call this outside a transaction. */
 int db_save(struct db *d, const char *path, struct err *e) WARN_UNUSED;
 
 /* Run a statement that returns no rows. Pass constant SQL: statements are cached by text. */
@@ -65,7 +65,7 @@ int db_run(struct db *d, const char *sql, const struct db_arg *args, size_t n,
 	struct err *e) WARN_UNUSED;
 /* Run several statements without arguments. */
 int db_script(struct db *d, const char *sql, struct err *e) WARN_UNUSED;
-/* Rows changed by the last db_run, and by all of them since db_open. */
+/* Return the number of rows changed by the last statement, or by all statements since db_open. */
 int64_t db_changes(const struct db *d);
 int64_t db_total_changes(const struct db *d);
 

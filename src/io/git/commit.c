@@ -9,7 +9,6 @@
 
 /* ---- checks ---- */
 
-/* The state of a commit that is being built. */
 struct commit_build {
 	struct repo *r;
 	const struct repo_commit_spec *spec;
@@ -109,7 +108,7 @@ static int make_tree(
 	return 0;
 }
 
-/* `git add` must store exactly these bytes, or the user's next commit would change the file. */
+/* Refuse a file that git attributes would convert, since the user's next commit would change it. */
 static int check_attributes(struct repo *r, const struct repo_change *c, struct err *e)
 {
 	static const char *const refused[] = {"filter", "working-tree-encoding"};
@@ -185,7 +184,7 @@ static int new_signature(
 	return rc == 0 ? 0 : git_fail(e, rc, "%s <%s>", who->name, who->email);
 }
 
-/* The commit as git stores it, without signature. */
+/* Serialize the commit in git's object format, without a signature. */
 static int write_buffer(git_buf *out, const struct commit_build *m, struct err *e)
 {
 	const struct repo_commit_spec *spec = m->spec;
@@ -252,8 +251,8 @@ static int write_commit(git_oid *out, struct commit_build *m, struct err *e)
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot write the commit");
 }
 
-/* Move the branch from the parent to the new commit, unless somebody else has moved it. The first
- * commit creates the branch. */
+/* Move the branch from the parent to the new commit, unless the branch has moved meanwhile. The
+ * first commit creates the branch. */
 static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 {
 	CLEANUP(git_reference_freep) git_reference *ref = NULL;
@@ -269,7 +268,7 @@ static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot update the branch %s", m->spec->ref);
 }
 
-/* While we hold the lock of the index, no git command can switch branches or stage files. */
+/* Commit while holding git's index lock, so that nobody can switch branches or stage files. */
 static int commit_locked(struct commit_build *m, struct worktree *w, git_oid *id,
 	struct strs *skipped, struct err *e)
 {

@@ -1,6 +1,6 @@
 /*
- * Compare two commits. libgit2's diff reads both trees whole; this skips the directories that are
- * equal, so its cost follows the size of the change.
+ * Compare two commits. libgit2's diff reads both trees whole; this code skips equal directories, so
+ * the cost follows the size of the change.
  */
 #include "config.h"
 
@@ -20,8 +20,8 @@
 
 struct walk {
 	struct repo *r;
-	/* Called for each file that differs, in the order of paths. One of the entries may be NULL.
-	 * Anything but 0 ends the walk. */
+	/* Called for each file that differs, in the order of paths. Either entry may be NULL. A
+	 * nonzero result ends the walk. */
 	int (*visit)(struct walk *w, const git_tree_entry *old, const git_tree_entry *new);
 	void *arg;
 	size_t budget; /* how many more git tree entries may be read */
@@ -74,8 +74,8 @@ static const git_tree_entry *entry_at(git_tree *tree, size_t i)
 }
 
 /*
- * Reject invalid names and unsorted entries, which git accepts but never creates. They could make a
- * review show one file while the server reads another. `last` is the previous entry.
+ * Reject invalid names and unsorted entries, which git accepts but never creates. Such trees could
+ * make a review show one file while the server reads another. `last` is the previous entry.
  */
 static bool is_well_formed(const git_tree_entry *entry, const git_tree_entry *last)
 {
@@ -241,7 +241,7 @@ struct deltas {
 	size_t total; /* total size of the file contents */
 };
 
-/* Copy the old or new contents, if there are any. Return false if they are too large. */
+/* Copy one version of a changed file, if that version exists. Return false if it is too large. */
 static bool take_text(struct walk *w, const git_tree_entry *entry, char **text, size_t *len)
 {
 	struct deltas *all = w->arg;

@@ -1,8 +1,6 @@
 /*
- * What the files of this directory share: libgit2's handle, its errors in words, and the update of
- * the work tree. For this directory only.
- *
- * These fail with the codes that repo.h lists.
+ * Internals of src/io/git/: the libgit2 handle, error messages, and the update of the work tree.
+ * The functions fail with the error codes listed in repo.h.
  */
 #ifndef OPSDECK_IO_GIT_GIT_H
 #define OPSDECK_IO_GIT_GIT_H
@@ -44,9 +42,9 @@ char *git_setting(struct repo *r, const char *key);
 
 /* Look up a commit by its hex id. The caller frees *out. */
 int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
-/* `commit` NULL or "" gives no tree: *out is NULL. The caller frees *out. */
+/* Look up a commit's tree; the caller frees *out. If `commit` is NULL or "", *out is NULL. */
 int git_tree_of(git_tree **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
-/* The entry at a path; *out is NULL if there is none. The caller frees *out. */
+/* Look up a path in a git tree. The caller frees *out, which is NULL if the path is missing. */
 int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct err *e) WARN_UNUSED;
 
 /* ---- read.c ---- */
@@ -57,7 +55,7 @@ int git_dir_of(git_tree **out, struct repo *r, const char *commit, const char *u
 
 /* ---- tree.c ---- */
 
-/* Write the tree of `parent` (NULL: an empty one) with the changes applied, and its blobs. */
+/* Apply the changes to the git tree `parent` (NULL = empty), and store the new tree and blobs. */
 int git_build_tree(git_oid *out, struct repo *r, git_tree *parent,
 	const struct repo_change *changes, size_t n, struct err *e) WARN_UNUSED;
 
@@ -79,15 +77,14 @@ int worktree_check_lock(struct repo *r, struct err *e) WARN_UNUSED;
 /* True if the path is a regular file, and none of its components is a symbolic link. */
 bool worktree_has_file(struct repo *r, const char *path);
 
-struct worktree; /* an update in progress, with the index locked */
+struct worktree; /* an update of the git work tree, which holds the index lock */
 
 /* Lock the index, or fail with ERR_BUSY and *out = NULL. Free *out with worktree_free. */
 int worktree_begin(struct worktree **out, struct repo *r, struct err *e) WARN_UNUSED;
-/* Update a file and its index entry, or add to `skipped` why not. */
+/* Update a file and its index entry to the committed version; else add the reason to `skipped`. */
 void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped);
-/* Replace the index by the updated one. */
 int worktree_commit(struct worktree *w, struct err *e) WARN_UNUSED;
-/* Release the lock. Without worktree_commit the index stays as it was. */
+/* Release git's index lock. The index is unchanged unless worktree_commit was called. */
 void worktree_free(struct worktree *w);
 DEFINE_CLEANUP(struct worktree, worktree_free)
 

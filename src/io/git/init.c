@@ -6,7 +6,7 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 
-/* References must keep their bytes, even if the user's git converts line endings elsewhere. */
+/* Turn off git's conversion of line endings, since references must match hosts byte for byte. */
 static int disable_autocrlf(git_repository *git)
 {
 	git_config *config = NULL;

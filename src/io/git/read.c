@@ -46,7 +46,7 @@ static int is_file(git_filemode_t mode)
 	return mode == GIT_FILEMODE_BLOB || mode == GIT_FILEMODE_BLOB_EXECUTABLE;
 }
 
-/* Find a path in a commit; *out is NULL if there is none. The caller frees it. */
+/* Find a path in a commit. The caller frees *out, which is NULL if the path is missing. */
 static int find_entry(
 	git_tree_entry **out, struct repo *r, const char *commit, const char *path, struct err *e)
 {

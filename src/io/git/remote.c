@@ -56,7 +56,7 @@ static int refuse_conflict(git_index *index, struct err *e)
 	return -1;
 }
 
-/* Write a merge commit with its second parent's timestamp, so that its id is reproducible. */
+/* Write a merge commit. Use the second parent's timestamp, to make the commit id reproducible. */
 static int write_merge(
 	git_oid *out, struct repo *r, git_index *index, git_commit *ours, git_commit *theirs)
 {

@@ -101,7 +101,7 @@ int git_entry_of(git_tree_entry **out, git_tree *tree, const char *path, struct 
 
 /*
  * Refuse a repository of another user. This replaces libgit2's owner check, which tests more
- * directories and also refuses those of root.
+ * directories and also refuses repositories owned by root.
  */
 static int check_owner(const char *path, struct err *e)
 {
@@ -143,7 +143,7 @@ int repo_open(struct repo **out, const char *path, struct err *e)
 
 	*out = NULL;
 	git_libgit2_init();
-	/* A commit must survive a power cut, since the store refers to it. */
+	/* Make libgit2 fsync: the database refers to commits, so none may be lost in a crash. */
 	git_libgit2_opts(GIT_OPT_ENABLE_FSYNC_GITDIR, 1);
 	/* Cache large trees, or libgit2 rereads refs/ for each path with 100 or more hosts. */
 	git_libgit2_opts(GIT_OPT_SET_CACHE_OBJECT_LIMIT, GIT_OBJECT_TREE, TREE_CACHED_MAX);

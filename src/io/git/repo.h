@@ -7,8 +7,8 @@
  * is not there, ERR_BUSY if git holds a lock, or as noted below. The caller frees a struct or an
  * array with the function declared beside it; after a failure it is empty.
  *
- * repo.c opens a repository, read.c reads commits, compare.c compares two, commit.c makes one,
- * worktree.c updates the user's files.
+ * repo.c opens a repository, read.c reads commits, compare.c compares commits, commit.c creates
+ * commits, worktree.c updates the user's files.
  */
 #ifndef OPSDECK_IO_GIT_REPO_H
 #define OPSDECK_IO_GIT_REPO_H
@@ -24,7 +24,7 @@
 
 struct repo;
 
-#define REPO_ID_HEX 41 /* a commit or blob id in hex, with the NUL */
+#define REPO_ID_HEX 41 /* buffer size for a git commit or blob id in hex */
 
 /* An author or committer. The struct owns its strings. */
 struct repo_person {
@@ -34,19 +34,19 @@ void repo_person_finish(struct repo_person *p);
 
 /* One file to write or remove in a new commit. */
 struct repo_change {
-	const char *path; /* a clean relative path */
+	const char *path; /* the file's normalized path, relative to the repository */
 	const void *bytes;
 	size_t len;
 	bool remove;
 };
 
-/* Open the repository at `path`, with a work tree or bare. ERR_REFUSED if it belongs to another
- * user than this process's or root. */
+/* Open the repository at `path`, with a work tree or bare. ERR_REFUSED unless the repository
+ * belongs to the current user or to root. */
 int repo_open(struct repo **out, const char *path, struct err *e) WARN_UNUSED;
 void repo_close(struct repo *r);
 
-/* Create a repository at `path` on branch main, or open the existing one. If it has no commit yet,
- * make one with `files`; a file that already exists in the work tree is committed as it is.
+/* Create a repository at `path` on branch main, or open the existing one. If there is no commit
+ * yet, commit `files`; a file that already exists in the work tree is committed as it is.
  * *committed says whether there is a new commit. */
 int repo_init(const char *path, const struct repo_change *files, size_t n, const char *message,
 	int64_t at_ms, bool *committed, struct err *e) WARN_UNUSED;
@@ -89,7 +89,7 @@ int repo_list(struct repo *r, const char *commit, const char *under, size_t max,
  */
 int repo_changes(struct repo *r, const char *from, const char *to, const char *under, size_t max,
 	struct repo_entry **out, size_t *n, struct err *e) WARN_UNUSED;
-/* Like repo_read, for a file that was listed. */
+/* Read the content of a file that repo_list or repo_changes returned. Fails like repo_read. */
 int repo_read_entry(struct repo *r, const struct repo_entry *entry, size_t max, struct buf *out,
 	struct err *e) WARN_UNUSED;
 /* Add the names of the files and directories directly in `directory` ("" = the top). A missing
@@ -100,12 +100,12 @@ void repo_entries_free(struct repo_entry *v, size_t n);
 
 struct repo_commit {
 	char id[REPO_ID_HEX];
-	char parent[REPO_ID_HEX]; /* the first parent; "" if there is none */
+	char parent[REPO_ID_HEX]; /* id of the commit's first parent; "" if there is none */
 	char *author;
 	char *email;
-	char *subject; /* first line of the message */
-	char *body;    /* rest of the message, including trailers */
-	int64_t at_ms; /* the author's time */
+	char *subject; /* first line of the commit message */
+	char *body;    /* the commit message after the subject, including trailers */
+	int64_t at_ms; /* the commit's author date */
 };
 /* The last `limit` commits up to `from`, newest first. */
 int repo_log(struct repo *r, const char *from, size_t limit, struct repo_commit **out, size_t *n,
@@ -116,9 +116,9 @@ struct repo_delta {
 	char *path;
 	char status; /* the file was Added, Modified or Deleted, or its Type changed: A, M, D, T */
 	unsigned old_mode, new_mode;
-	char *old, *new; /* the contents, NUL-terminated; NULL if the file does not exist */
+	char *old, *new; /* the file's text before and after, NUL-terminated; NULL if absent */
 	size_t old_len, new_len;
-	bool old_left_out, new_left_out; /* contents omitted: larger than REPO_TEXT_MAX */
+	bool old_left_out, new_left_out; /* true if the file's text was too large to load */
 };
 #define REPO_TEXT_MAX ((size_t)4 << 20)
 /* Compare the files of two commits, sorted by path. `from` NULL or "" is an empty tree. Renames
@@ -130,11 +130,10 @@ void repo_deltas_free(struct repo_delta *v, size_t n);
  * stop when the output has `max` bytes or *budget is 0. Each tree entry read decrements *budget. */
 int repo_changed_paths(struct repo *r, const char *from, const char *to, size_t max, size_t *budget,
 	struct buf *out, struct err *e) WARN_UNUSED;
-/* Count the files that differ between two commits. */
 int repo_count_changes(
 	struct repo *r, const char *from, const char *to, size_t *n, struct err *e) WARN_UNUSED;
 
-/* Whether `commit` is `ancestor` or descends from it. */
+/* Set *out to true if `commit` equals `ancestor` or is a descendant of `ancestor`. */
 int repo_descends(struct repo *r, const char *commit, const char *ancestor, bool *out,
 	struct err *e) WARN_UNUSED;
 bool repo_has_commit(struct repo *r, const char *commit);
@@ -148,18 +147,18 @@ void repo_remote_tip(struct repo *r, const char *remote, const char *branch, cha
 /* Update the remote-tracking branch after a push. */
 int repo_set_remote_tip(struct repo *r, const char *remote, const char *branch, const char *commit,
 	struct err *e) WARN_UNUSED;
-/* Merge two commits into one that is on no branch. The same commits always give the same id.
- * ERR_CONFLICT names a file that both changed. */
+/* Create a merge commit without moving any branch. The same parents always give the same id.
+ * ERR_CONFLICT names a file that both sides changed. */
 int repo_merge(struct repo *r, const char *ours, const char *theirs, char out[REPO_ID_HEX],
 	struct err *e) WARN_UNUSED;
 
-/* Point refs/opsdeck/accepted at a commit, so that git does not delete it as garbage. */
+/* Point refs/opsdeck/accepted at a commit, to protect the commit from garbage collection. */
 int repo_pin(struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
 /* Get the commit that refs/opsdeck/accepted points at, or "". */
 void repo_pinned(struct repo *r, char out[REPO_ID_HEX]);
 
-/* Keep the reason for a freeze in refs/opsdeck/frozen; NULL removes it. ERR_BUSY if git holds a
- * lock on that ref. */
+/* Record why all changes are frozen in the git ref refs/opsdeck/frozen; NULL deletes the ref.
+ * ERR_BUSY if git holds a lock on that ref. */
 int repo_set_frozen(struct repo *r, const char *why, struct err *e) WARN_UNUSED;
 /* Return the reason for a freeze, or NULL. An unreadable ref counts as frozen. Caller frees. */
 char *repo_frozen(struct repo *r);
@@ -168,7 +167,7 @@ char *repo_frozen(struct repo *r);
 int repo_edits(
 	struct repo *r, const struct strs *paths, struct strs *out, struct err *e) WARN_UNUSED;
 
-/* user.name and user.email of the git config. ERR_MISSING says which one to set. */
+/* Read user.name and user.email from the git config. ERR_MISSING names the missing setting. */
 int repo_author(struct repo *r, struct repo_person *out, struct err *e) WARN_UNUSED;
 
 /* ---- making a commit ---- */
@@ -183,8 +182,8 @@ struct repo_commit_spec {
 	const char *message; /* the commit message, in UTF-8 */
 	/*
 	 * To accept an existing commit, put its id in `take` and list the files that it changes.
-	 * The branch is fast-forwarded to it, unless `merge` names a second parent: then a merge
-	 * commit with the same tree is made.
+	 * The branch is fast-forwarded to that commit, unless `merge` names a second parent: then a
+	 * merge commit with the same tree is made.
 	 */
 	const char *take, *merge;
 	/* The signed commit: the output of repo_unsigned plus a gpgsig header. Any other difference
@@ -193,16 +192,15 @@ struct repo_commit_spec {
 	size_t signed_len;
 };
 
-/* What a person needs to sign a commit: the commit without signature, its tree and its parent, as
- * git stores them. */
+/* The raw git objects needed to sign a commit: the unsigned commit, the commit's tree, and the
+ * parent commit. */
 struct repo_unsigned {
 	struct buf commit, tree, parent;
-	struct buf merge; /* the second parent; empty if there is none */
+	struct buf merge; /* the second parent of a merge commit; otherwise empty */
 };
 void repo_unsigned_finish(struct repo_unsigned *u);
 int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct repo_unsigned *out,
 	struct err *e) WARN_UNUSED;
-/* Copy a commit without its gpgsig header. */
 void repo_strip_signature(struct buf *out, const char *commit, size_t n);
 
 /*
@@ -216,16 +214,15 @@ int repo_check_commit(struct repo *r, const struct repo_commit_spec *spec, char 
 	struct err *e) WARN_UNUSED;
 
 /*
- * Make the commit and move the branch from `parent` to it. On failure nothing has changed:
- * ERR_CONFLICT if the branch has moved, ERR_BUSY if git holds a lock. Then update the changed files
- * in index and work tree; those with uncommitted changes stay, and are added to `skipped` as
- * "PATH: why".
+ * Make the commit and advance the branch. On failure nothing has changed: ERR_CONFLICT if the
+ * branch has moved, ERR_BUSY if git holds a lock. Then update the changed files in index and work
+ * tree; files with uncommitted changes stay, and are added to `skipped` as "PATH: why".
  */
 int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REPO_ID_HEX],
 	struct strs *skipped, struct err *e) WARN_UNUSED;
 
-/* Update index and work tree for a commit whose repo_commit was interrupted. Does nothing if it is
- * no longer the tip of the branch. */
+/* Update index and work tree for a commit whose repo_commit was interrupted. Does nothing if the
+ * commit is no longer the tip of the branch. */
 int repo_update_worktree(
 	struct repo *r, const char *commit, struct strs *skipped, struct err *e) WARN_UNUSED;
 

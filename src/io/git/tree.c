@@ -35,7 +35,7 @@ static const char *describe_mode(git_filemode_t mode)
 	return "a file";
 }
 
-/* Fail if an existing path component is not a directory or, for the last one, not a file. */
+/* Fail if a path component has the wrong type. Parents must be directories, the last a file. */
 static int check_part(
 	git_tree *parent, const char *path, const char *part, bool last, struct err *e)
 {
@@ -98,7 +98,7 @@ static int make_update(git_tree_update *out, struct repo *r, git_tree *parent,
 	return rc == 0 ? 0 : git_fail(e, rc, "%s", c->path);
 }
 
-/* Refuse the same path twice, and a path below another one. */
+/* Refuse a commit that changes a path twice, or changes both "a" and "a/b". */
 static int check_distinct(const struct repo_change *changes, size_t n, struct err *e)
 {
 	for (size_t k = 0; k < n; k++) {

@@ -27,8 +27,8 @@ enum type {
 
 /* The directory that holds the last component of a path. */
 struct parent {
-	int fd;		  /* -1 if the directory cannot be opened */
-	const char *name; /* the last component; borrowed from the path */
+	int fd;		  /* the open parent directory, or -1 if it cannot be opened */
+	const char *name; /* the file's base name; points into the full path */
 	enum type type;	  /* why the directory cannot be opened */
 };
 
@@ -96,7 +96,7 @@ bool worktree_has_file(struct repo *r, const char *path)
 
 #define TEMP_NAME ".opsdeck.new"
 
-/* Create the temporary file. For a symbolic link, `bytes` is its target. */
+/* Create the temporary file. For a symbolic link, `bytes` is the link's target. */
 static int write_temp(int dir, const void *bytes, size_t n, git_filemode_t mode, struct err *e)
 {
 	int fd, errnum;
@@ -212,7 +212,7 @@ static bool is_link(struct repo *r, const char *path, const git_oid *id)
 	       git_oid_equal(&now, id);
 }
 
-/* Whether the index has this blob at a path; with !exists, whether it has nothing there. */
+/* True if the git index entry has this blob id or, if `exists` is false, is absent. */
 static bool entry_is(const git_index_entry *entry, bool exists, const git_oid *id)
 {
 	return exists ? entry != NULL && git_oid_equal(&entry->id, id) : entry == NULL;
@@ -280,16 +280,16 @@ int worktree_check_clean(
 /* ---- the lock and the copy of the index ---- */
 
 /* libgit2 can only write an index under a lock that it takes and releases itself. To hold the lock
- * over the whole commit, take it here and let libgit2 write a copy of the index. */
+ * over the whole commit, we take the lock ourselves and let libgit2 write a copy of the index. */
 struct worktree {
 	struct repo *r;
 	char *index_path, *lock_path, *copy_path;
 	bool locked;
-	git_index *index;     /* our copy of the index */
+	git_index *index;
 	git_index_time mtime; /* modification time of the original index */
 };
 
-/* Our index.lock contains this text and our pid, which tells it apart from git's own. */
+/* We write this text and our pid into index.lock, to distinguish our locks from git's. */
 #define LOCK_MARK "opsdeck "
 #define INDEX_MAX ((size_t)256 << 20)
 
@@ -449,7 +449,7 @@ static bool is_unchanged(struct repo *r, const struct path_update *p)
 	return (p->existed && is(r, p->path, &p->old)) || (p->exists && is(r, p->path, &p->new));
 }
 
-/* Return true if the file now has its new contents. */
+/* Bring a file in the work tree to the committed version. Return true on success. */
 static bool update_file(struct worktree *w, const struct path_update *p, struct strs *skipped)
 {
 	struct err e = {0};
@@ -469,7 +469,7 @@ static bool update_file(struct worktree *w, const struct path_update *p, struct 
 	return rc == 0;
 }
 
-/* Record size and times of the file, so that git need not read it to see that it is unmodified. */
+/* Record the file's size and times in the index, so that `git status` need not read the file. */
 static void set_stat(git_index_entry *entry, struct repo *r)
 {
 	CLEANUP_FREE char *full = xasprintf("%s%s", r->worktree, entry->path);
@@ -518,7 +518,7 @@ void worktree_update(struct worktree *w, const struct path_update *p, struct str
 		return;
 	}
 	sparse = is_sparse(entry);
-	/* This refuses paths that git must not write, such as .git/hooks/x. */
+	/* Updating the index also rejects forbidden paths, such as .git/hooks/x. */
 	if (update_entry(w, p, sparse, false) != 0)
 		add_skipped(skipped, p, "cannot update the index");
 	else if (!sparse && update_file(w, p, skipped) && p->exists &&

@@ -1,6 +1,6 @@
 /*
  * Reach a host: consult ssh_config, connect to its jump hosts, and choose the client. The result is
- * a connection for libssh2, or an ssh master that is logged in. Both live as long as the dial.
+ * a connection for libssh2, or an ssh master that is logged in. dial_free closes either.
  */
 #ifndef OPSDECK_IO_SSH_DIAL_H
 #define OPSDECK_IO_SSH_DIAL_H
@@ -9,15 +9,15 @@
 
 struct dial_spec {
 	const char *key;  /* path of the key file, or NULL; borrowed until dial_free */
-	bool use_openssh; /* libssh2 cannot handle this host */
+	bool use_openssh; /* true if the host needs the ssh program instead of libssh2 */
 	/* Only a host key is wanted. Stop at the first jump host whose own key is not trusted. */
 	bool key_only;
-	void (*fn)(void *arg); /* called from the loop when dial_step, or libssh2, can go on */
+	void (*fn)(void *arg); /* called by the event loop when the connection can proceed */
 	void *arg;
 };
 
 struct dial {
-	struct conn *conn; /* after STEP_DONE, either conn or master is set */
+	struct conn *conn; /* the established connection, if libssh2 is used */
 	struct master *master;
 	enum fault fault; /* why connecting failed; set after STEP_FAILED */
 	struct route *route;

@@ -27,12 +27,11 @@ struct keyscan {
 	struct dial *dial;
 	struct buf key;
 	struct loop_timer *deadline;
-	bool started; /* the handshake has started */
+	bool started;
 	ssh_key_fn *fn;
 	void *arg;
 };
 
-/* Call the callback and free everything. */
 static void finish_scan(struct keyscan *f, const struct ssh_host_key *key, const struct err *e)
 {
 	struct keyscan **link = &f->ssh->fetches;
@@ -69,7 +68,7 @@ static void report_key(struct keyscan *f)
 	finish_scan(f, &key, &e);
 }
 
-/* Return 1 once the key is there, 0 while waiting, -1 on failure. */
+/* Continue the SSH handshake. Return 1 once the host key has arrived, 0 to wait, -1 on failure. */
 static int handshake(struct keyscan *f, struct err *e)
 {
 	struct conn *c = f->dial->conn;

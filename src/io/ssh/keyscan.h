@@ -17,15 +17,15 @@ struct ssh_host_key {
 	size_t n;
 	char fingerprint[64]; /* the key's fingerprint, "SHA256:..." */
 };
-/* `key` is NULL on failure; then `e` says why. */
+/* Receives a fetched host key. On failure, `key` is NULL and `e` has the error. */
 typedef void ssh_key_fn(void *arg, const struct ssh_host_key *key, const struct err *e);
 
 /* Fetch a host's key without logging in to it. If a jump host on the way has a key that is not
- * trusted, fetch that one instead. Calls fn once, and never before returning. */
+ * trusted, fetch the jump host's key instead. Calls fn once, and never before returning. */
 void ssh_fetch_key(struct transport *t, const struct host *host, int64_t deadline_ms,
 	ssh_key_fn *fn, void *arg);
 
-/* For ssh.c: end the fetches that are under way, and call their callbacks with an error. */
+/* Abort all pending host key fetches, and pass an error to each callback. */
 void keyscan_fail_all(struct ssh *ssh);
 
 #endif

@@ -8,7 +8,7 @@ void run_append(struct transport_run **list, struct transport_run *r);
 void run_take_out(struct transport_run **list, struct transport_run *r);
 void run_free(struct transport_run *r);
 
-/* Take a run out of the session's queue; the loop calls its callback and frees it. */
+/* Remove a finished script from the queue. The event loop then runs the callback and frees `r`. */
 void run_finish(struct session *s, struct transport_run *r);
 void run_fail(struct session *s, struct transport_run *r, const struct err *why);
 

@@ -18,11 +18,11 @@
 #define BLOCK_MS ((int64_t)300000) /* pause after a refused login; doubled each time */
 #define BLOCK_MAX_MS (8 * BLOCK_MS)
 #define KEEPALIVE_MS 20000
-#define AGE_MAX_MS 3600000 /* log in again after this time, to notice a revoked key */
-#define IDLE_MAX_MS 900000 /* close a session that nobody used for this long */
+#define AGE_MAX_MS 3600000 /* maximum age of an SSH session, so that a revoked key is noticed */
+#define IDLE_MAX_MS 900000 /* idle time after which an SSH session is closed */
 #define CHANNEL_RETRIES 3
 #define CHANNEL_RETRY_MS 50
-#define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* size limit for an SSH login; 5 KB is usual */
+#define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* maximum bytes to receive during a login */
 
 static void advance_session(void *arg);
 
@@ -190,7 +190,7 @@ static void on_backoff_over(void *arg)
 	queue_connect(s);
 }
 
-/* Schedule a retry if sshd dropped the connection before the login: it is probably overloaded. */
+/* Schedule a retry if sshd, probably overloaded, dropped the connection before the login. */
 static bool retry_later(struct session *s)
 {
 	bool busy = s->conn ? throttle_says_busy(buf_str(&s->conn->greeting))
@@ -247,7 +247,7 @@ static void connect_failed(struct session *s, const struct err *why)
 	}
 }
 
-/* Drop a dead connection. Retry its run once, or fail the run if it may have begun. */
+/* Drop a dead connection. Retry the current script once, unless the script may have started. */
 static void session_lost(struct session *s, const struct err *why)
 {
 	struct transport_run *r = s->runs;
@@ -347,7 +347,7 @@ static void on_keepalive(void *arg)
 		disconnect(s, true);
 		return;
 	}
-	/* Ask for no reply, since libssh2 would store each one. TCP detects a dead host. */
+	/* Keepalives request no reply, as libssh2 would hoard replies. TCP detects dead hosts. */
 	if (s->state == SESSION_IDLE && s->conn && libssh2_keepalive_send(s->conn->ssh, &next) &&
 		s->conn->ended) {
 		disconnect(s, false);
@@ -377,7 +377,7 @@ static enum step_result open_channel(struct session *s, struct err *e)
 		become_idle(s);
 	} else if (r == STEP_FAILED && s->used_ms && s->conn && !s->conn->ended &&
 		   s->refused_channels++ < CHANNEL_RETRIES) {
-		/* With MaxSessions 1, sshd refuses a channel until the last one has closed. */
+		/* Retry later: with MaxSessions 1, the previous channel must close first. */
 		conn_pause(s->conn);
 		advance_soon(s, CHANNEL_RETRY_MS);
 		r = STEP_WAIT;
@@ -516,7 +516,7 @@ static void explain_deadline(const struct session *s, const struct transport_run
 	err_set(e, ERR_TIMEOUT, "%s", why);
 }
 
-/* After removing a run, reconnect if its channel hangs, or stop a login that no run needs. */
+/* After dequeuing a script, reconnect if the channel hangs, or abort a login no longer needed. */
 static void after_removal(struct session *s, bool hangs)
 {
 	if (hangs)

@@ -38,8 +38,8 @@ static void add_escaped(struct buf *out, const char *text)
  * reports death by signal n as exit status 128+n.
  *
  * The script is part of the command, which costs no extra round trip. A long script goes on stdin
- * before the input, in braces, so that nothing runs if it is cut short. dd is the only portable way
- * to read an exact number of bytes.
+ * before the input, in braces, so that nothing runs if the script is cut short. dd is the only
+ * portable way to read an exact number of bytes.
  */
 static void write_command(struct transport_run *r, const struct transport_spec *spec)
 {

@@ -1,10 +1,10 @@
 /*
- * src/io/ssh/ is the SSH transport: one event loop, many hosts, and one login for each that stays
- * open between runs. A host's key must be known before anything is sent to it.
+ * src/io/ssh/ is the SSH transport: one event loop, many hosts, and one login per host that stays
+ * open between scripts. Nothing is sent to a host whose key is unknown.
  *
  * Read session.h next (one login, its queue of runs, deadlines and retries), then dial.h (the way
- * to the host, and which client reaches it). The two clients are in libssh2/ and mux/; common/
- * has what they share.
+ * to the host, and which client reaches it). The two clients are in libssh2/ and mux/; common/ has
+ * what they share.
  */
 #ifndef OPSDECK_IO_SSH_SSH_H
 #define OPSDECK_IO_SSH_SSH_H
@@ -16,12 +16,12 @@
 struct log;
 struct loop;
 
-/* Strings are copied. Paths are absolute. */
+/* Settings for the SSH transport. Strings are copied, and paths must be absolute. */
 struct ssh_config {
 	struct loop *loop;
 	const struct log *log;	 /* where to log connections and commands; may be NULL */
 	const char *known_hosts; /* path of known_hosts; reread when it changes */
-	const char *user_config; /* an ssh_config(5), which need not exist; or NULL */
+	const char *user_config; /* path of the user's ssh_config, which need not exist; or NULL */
 	/* A temporary directory for ssh's control sockets. If NULL, ssh is never run. */
 	const char *directory;
 
@@ -41,7 +41,7 @@ void ssh_use_agent(struct transport *t, const char *agent, bool new_keys);
 /* Stop reusing the open connections to or through this host, because a change to authorized_keys
  * only affects new logins. Running scripts may finish. */
 void ssh_reconnect(struct transport *t, const char *host);
-/* If this host refused a login, try again at its next run. */
+/* End the pause after a refused login, so that the next script for this host logs in again. */
 void ssh_unblock(struct transport *t, const char *host);
 
 #endif

@@ -18,7 +18,7 @@
 #include "io/ssh/common/bytes.h"
 #include "io/ssh/hostkey/known_hosts.h"
 
-#define DEADLINE_MS 20000 /* somebody may have to confirm the use of the key */
+#define DEADLINE_MS 20000 /* SSH agent timeout; allows time for a person to confirm */
 
 enum {
 	AGENT_FAILURE = 5,
@@ -28,7 +28,7 @@ enum {
 	SIGN_RESPONSE = 14
 };
 
-enum { RSA_SHA2_256 = 2, RSA_SHA2_512 = 4 }; /* flags of SIGN_REQUEST */
+enum { RSA_SHA2_256 = 2, RSA_SHA2_512 = 4 }; /* flags of an SSH agent's signing request */
 
 struct agent_call {
 	int fd;
@@ -40,7 +40,7 @@ struct agent_call {
 	void *arg;
 };
 
-/* If `in` starts with a complete message, move it to `message`, without its length. */
+/* Move the first SSH agent message, if complete, from `in` to `message`; drop the length prefix. */
 static bool take_message(struct buf *message, struct buf *in)
 {
 	struct bytes r = {(const unsigned char *)buf_str(in), in->len}, body;
@@ -117,7 +117,7 @@ static void on_io(void *arg, int fd, short revents)
 		fail_call(c, n < 0 ? errno : 0);
 }
 
-/* Takes ownership of `fd`. If it is -1, the call fails with the error `why`. */
+/* Start a request to the SSH agent, taking ownership of `fd`. If `fd` is -1, fail with `why`. */
 static struct agent_call *call_new(struct loop *loop, int fd, const struct err *why,
 	const struct buf *request, agent_fn *fn, void *arg)
 {
@@ -133,7 +133,7 @@ static struct agent_call *call_new(struct loop *loop, int fd, const struct err *
 }
 
 /*
- * True if the SSH agent belongs to another user: after a logout, anyone can reuse its socket's name
+ * True if the SSH agent belongs to another user: after a logout, anyone can reuse the socket's name
  * in /tmp. After su or sudo, the agent of the original login is accepted.
  */
 static bool is_other_users_agent(int fd)
@@ -181,7 +181,7 @@ void agent_write_list(struct buf *request)
 	buf_addc(request, REQUEST_IDENTITIES);
 }
 
-/* libssh2 1.10 can use neither security keys (sk-...) nor certificates. */
+/* False for security keys (sk-...) and certificates, which libssh2 1.10 cannot use. */
 static bool is_usable(const struct bytes *blob)
 {
 	static const char *const types[] = {"ssh-ed25519", "ecdsa-sha2-nistp256",
@@ -236,8 +236,8 @@ void agent_keys_finish(struct agent_keys *k)
 	k->count = 0;
 }
 
-/* Extract the signature algorithm from an SSH public key login request. It follows the session id,
- * message number, user, service, method and a flag (RFC 4252, 7). */
+/* Extract the signature algorithm from an SSH public key login request. The name follows the
+ * session id, message number, user, service, method and a flag (RFC 4252, 7). */
 static bool read_algorithm(struct bytes *algorithm, const void *data, size_t n)
 {
 	struct bytes r = {data, n}, skip;

@@ -20,7 +20,7 @@ struct agent_keys {
 	size_t count, left_out;
 };
 
-/* `answer` is the agent's message without its length. It is NULL on failure; then `e` says why. */
+/* Receives the SSH agent's reply without the length prefix; on failure, NULL and the error `e`. */
 typedef void agent_fn(void *arg, const struct buf *answer, const struct err *e);
 
 /* Send a request. Calls fn once, from the loop; with ERR_REFUSED for another user's agent. The call
@@ -30,12 +30,12 @@ struct agent_call *agent_ask(
 /* Cancel a request whose callback has not run yet. Accepts NULL. */
 void agent_cancel(struct agent_call *c);
 
-/* The request for all keys, and its answer. Keys of types that libssh2 cannot use are left out. */
+/* Build the request for the SSH agent's keys. Parsing the reply skips keys libssh2 cannot use. */
 void agent_write_list(struct buf *request);
-/* Parse the agent's key list; *out is empty on failure. Free it with agent_keys_finish. */
+/* Parse the agent's key list; *out is empty on failure. Free *out with agent_keys_finish. */
 int agent_read_list(struct agent_keys *out, const struct buf *answer, struct err *e) WARN_UNUSED;
 void agent_keys_finish(struct agent_keys *k);
-/* True if the answer has a key of any type. */
+/* True if the SSH agent's reply lists at least one key, of any type. */
 bool agent_lists_a_key(const struct buf *answer);
 
 /*

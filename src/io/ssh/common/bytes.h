@@ -12,7 +12,7 @@ struct bytes {
 	size_t n;
 };
 
-/* These return false if too few bytes are left. */
+/* These parsers of SSH wire data return false if too few bytes are left. */
 bool bytes_u8(struct bytes *r, int *v);
 bool bytes_u32(struct bytes *r, uint32_t *v);
 bool bytes_string(struct bytes *r, struct bytes *out);

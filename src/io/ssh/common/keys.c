@@ -41,7 +41,6 @@ static void finish_secret(struct buf *b)
 	buf_finish(b);
 }
 
-/* Decode the base64 between the BEGIN and END lines. */
 static bool decode_pem(struct buf *out, const struct buf *text)
 {
 	struct buf digits = {0};
@@ -76,8 +75,8 @@ bool key_file_is_rsa(const char *path)
 	return rsa;
 }
 
-/* An OpenSSH key starts with "openssh-key-v1", NUL and the name of the cipher, which is "none" if
- * there is no passphrase (PROTOCOL.key). Older formats say ENCRYPTED. */
+/* Detect a passphrase. An OpenSSH key starts with "openssh-key-v1", NUL and the cipher, which is
+ * "none" without a passphrase (PROTOCOL.key). Older formats say ENCRYPTED. */
 static bool has_passphrase(const char *path)
 {
 	static const char magic[] = "openssh-key-v1\0\0\0\0\4none";

@@ -1,6 +1,4 @@
-/*
- * Choose the key for a login: a private key file, one key of the SSH agent, or any of them.
- */
+/* Chooses the key for a login: a private key file, a specific SSH agent key, or any agent key. */
 #ifndef OPSDECK_IO_SSH_COMMON_KEYS_H
 #define OPSDECK_IO_SSH_COMMON_KEYS_H
 
@@ -11,8 +9,8 @@
 #include "base/strs.h"
 
 enum key_source {
-	KEY_FILE,      /* the private key file `path` */
-	KEY_AGENT_ONE, /* one specific key of the SSH agent */
+	KEY_FILE,      /* log in with a private key file */
+	KEY_AGENT_ONE, /* log in with one specific key of the SSH agent */
 	KEY_AGENT_ALL  /* try all keys of the SSH agent, then the key file `path` if set */
 };
 
@@ -28,8 +26,8 @@ int key_choose(
 	struct key_choice *out, const char *key, const char *agent, struct err *e) WARN_UNUSED;
 void key_choice_finish(struct key_choice *k);
 
-/* Check that a private key file can be read, is not open to others and has no passphrase.
- * ERR_REFUSED for the last two, ERR_INPUT if it is no private key. */
+/* Check that a private key file is usable. ERR_REFUSED if other users have access to the file or
+ * the key has a passphrase; ERR_INPUT if the file is not a private key. */
 int key_file_check(const char *path, struct err *e) WARN_UNUSED;
 bool key_file_is_rsa(const char *path);
 

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/codec/ssh_config.h"
 
-#define ASK_MS 120000 /* the command of a `Match exec` may hang */
+#define ASK_MS 120000 /* timeout for `ssh -G`, since a `Match exec` command may hang */
 
 /* The cached output of `ssh -G` for one machine. */
 struct answer {

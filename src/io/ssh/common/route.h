@@ -9,8 +9,8 @@
 
 struct stop {
 	struct hop at;
-	bool needs_openssh; /* ssh_config sets an option that libssh2 does not support */
-	bool has_key;	    /* ssh_config names an IdentityFile that libssh2 would not try */
+	bool needs_openssh; /* true if ssh_config sets an option that libssh2 lacks */
+	bool has_key; /* true if ssh_config names an IdentityFile that libssh2 would not try */
 };
 
 struct route {
@@ -20,7 +20,7 @@ struct route {
 	enum ssh_client client;
 };
 
-/* Create the route to a host. It keeps no pointers into `h`. */
+/* Create the route to a host. The route keeps no pointers into `h`. */
 struct route *route_new(const struct host *h, enum identity identity);
 /* Free the copy with route_free. */
 struct route *route_copy(const struct route *from);

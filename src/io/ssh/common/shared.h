@@ -36,11 +36,10 @@ struct ssh {
 	unsigned answers_version; /* the ssh_config version that the `ssh -G` cache is for */
 	struct jump *jumps;
 	struct keyscan *fetches;
-	struct transport_run *done; /* finished runs whose callback is still to be called */
+	struct transport_run *done; /* list of finished scripts that await their callback */
 	struct loop_timer *deliver, *connect_next;
 };
 
-/* Return the time on the monotonic clock. */
 static inline int64_t now_ms(const struct ssh *ssh)
 {
 	return clock_mono(loop_clock(ssh->loop));
@@ -49,53 +48,53 @@ static inline int64_t now_ms(const struct ssh *ssh)
 struct transport_run {
 	struct ssh *ssh;
 	struct session *session;    /* the session that runs the script; NULL when done */
-	struct transport_run *next; /* next run in the session's queue or in the finished list */
-	char *label;		    /* names the run in the log */
-	struct buf command;	    /* the command line of the SSH exec request */
-	struct buf input;	    /* the data for the command's stdin */
+	struct transport_run *next; /* the next script in the queue or in the finished list */
+	char *label;		    /* a description of the running script, for the log */
+	struct buf command;
+	struct buf input;
 	size_t input_sent;
 	bool eof_sent;
-	bool may_block;			 /* pause logins to the host if sudo refuses this script */
-	uint64_t received, received_max; /* bytes of stdout and stderr together */
-	bool retried;			 /* already retried once because the connection was dead */
-	int64_t queued_ms;		 /* when the run was queued (monotonic clock) */
+	bool may_block; /* true to pause logins to the host if sudo refuses this script */
+	uint64_t received, received_max; /* the script's output so far, and the limit, in bytes */
+	bool retried;	   /* true if the script was already retried after a dead connection */
+	int64_t queued_ms; /* when the script was queued (monotonic clock) */
 	struct loop_timer *deadline;
 	struct transport_result result;
 	transport_done_fn *fn;
 	void *arg;
 };
 
-/* Result of one step of a session: a call that never blocks. */
+/* The result of one non-blocking step of an SSH session's state machine. */
 enum step_result {
 	STEP_DONE,  /* the step is complete; go on to the next state */
 	STEP_WAIT,  /* the step would block; it is retried when data arrives */
-	STEP_FAILED /* the connection cannot be used any more; `e` says why */
+	STEP_FAILED /* the step failed, and the connection cannot be used any more */
 };
 
 /* The steps of running a command, implemented for both libssh2 and OpenSSH. */
 struct channel_ops {
 	enum step_result (*open)(struct session *s, struct err *e);
 	enum step_result (*send_command)(struct session *s, struct err *e);
-	/* Send the run's input and read its output, until the output ends. */
+	/* Send the script's input, and read the script's output to the end. */
 	enum step_result (*transfer)(struct session *s, struct err *e);
 	enum step_result (*read_status)(struct session *s, struct err *e);
 	enum step_result (*close)(struct session *s, struct err *e);
-	/* Between two runs: notice when the host closes the session. */
+	/* While no script is running, detect that the host has closed the session. */
 	enum step_result (*wait_idle)(struct session *s, struct err *e);
 };
 
 enum session_state {
 	SESSION_DOWN,
 	SESSION_BACKOFF,    /* the connection was dropped before the login: wait and retry */
-	SESSION_QUEUED,	    /* waiting for a free login slot */
+	SESSION_QUEUED,	    /* waiting until fewer logins to the same sshd are in progress */
 	SESSION_CONNECTING, /* making the connection; see io/ssh/dial.h */
-	SESSION_LOGIN,	    /* logging in with libssh2 */
-	SESSION_OPENING,    /* opening a channel */
+	SESSION_LOGIN,
+	SESSION_OPENING, /* opening an SSH channel */
 	SESSION_IDLE,
-	SESSION_SENDING, /* sending the command */
+	SESSION_SENDING,
 	SESSION_RUNNING,
 	SESSION_ENDING, /* the output has ended; waiting for the exit status */
-	SESSION_CLOSING /* closing the channel */
+	SESSION_CLOSING /* closing the SSH channel */
 };
 
 /* Whether an SSH session is the one in use, a test of a new login, or superseded. */
@@ -104,30 +103,30 @@ enum session_use { SESSION_CURRENT, SESSION_ON_TRIAL, SESSION_REPLACED };
 struct session {
 	struct ssh *ssh;
 	struct session *next, *prev;
-	struct route *route;  /* the route from fleet.yml, without ssh_config */
+	struct route *route;  /* the host and its jump hosts, from fleet.yml only */
 	const struct hop *at; /* the destination host */
 	enum identity identity;
 	enum session_state state;
 	enum session_use use;
-	bool aside;	  /* a second session, which regular runs never wait for */
-	bool use_openssh; /* libssh2 cannot handle this host */
+	bool aside;	  /* true for an extra SSH session, which regular scripts never wait for */
+	bool use_openssh; /* true if the host needs the ssh program instead of libssh2 */
 	struct dial *dial;
-	struct muxrun *muxrun; /* the command's state with OpenSSH; otherwise NULL */
+	struct muxrun *muxrun; /* state of a command run through OpenSSH; NULL with libssh2 */
 	struct conn *conn;     /* the libssh2 connection (borrowed); or NULL */
 	struct login *login;
 	LIBSSH2_CHANNEL *channel;
 	struct transport_run *runs; /* queue of commands; only the first can be running */
 	struct loop_timer *timer;   /* timer for the next reconnect or keepalive */
-	struct loop_timer *soon;    /* calls advance_session() from the loop */
+	struct loop_timer *soon;    /* timer that resumes the session from the event loop */
 	struct slot slot;	    /* limits concurrent logins to the sshd */
-	int refused_channels;	    /* SSH channels refused in a row, after one had worked */
+	int refused_channels;	  /* number of channels that sshd refused since the last success */
 	uint64_t sent_before;	  /* the connection's count of sent bytes when the command began */
 	int64_t connected_ms;	  /* monotonic time when connecting began */
-	int64_t used_ms;	  /* monotonic time when the last run ended; 0 = never */
-	int64_t blocked_until_ms; /* no login before this monotonic time; 0 = not blocked */
-	int64_t block_ms;	  /* length of the current login block */
-	unsigned block_version;	  /* logins are unblocked when this ssh_config version changes */
-	struct err last_error;	  /* the reason for the backoff or block */
+	int64_t used_ms;	  /* monotonic time when the last script ended; 0 = never */
+	int64_t blocked_until_ms; /* monotonic time until which logins are paused; or 0 */
+	int64_t block_ms;	  /* length of the current pause after a refused login */
+	unsigned block_version;	  /* the ssh_config version under which logins are paused */
+	struct err last_error;	  /* why logins to the host are delayed or paused */
 };
 
 #endif

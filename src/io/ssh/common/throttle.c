@@ -9,8 +9,8 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define LOGINS_MAX 4   /* concurrent logins; sshd allows 10 by default */
-#define GROW_EVERY 16  /* raise the limit after this many successful logins */
+#define LOGINS_MAX 4   /* maximum concurrent logins to one sshd, which allows 10 by default */
+#define GROW_EVERY 16  /* number of successful logins after which more may run in parallel */
 #define DROPS_MAX 4    /* give up after sshd drops this many connections without a reason */
 #define BACKOFF_MS 150 /* reconnect delay; doubles with each dropped connection */
 
@@ -106,6 +106,6 @@ int64_t slot_dropped(struct slot *t, bool busy)
 
 bool throttle_says_busy(const char *text)
 {
-	/* OpenSSH changed this message in version 9.8. */
+	/* Match both forms of sshd's "too busy" message, which changed in OpenSSH 9.8. */
 	return strstr(text, "Exceeded MaxStartups") || strstr(text, "Not allowed at this time");
 }

@@ -64,7 +64,7 @@ static int reload(struct known_cache *c, const struct stat *now, bool exists, st
 	return 0;
 }
 
-/* Return the parsed known_hosts, reloaded if it changed. NULL if it exists but is unreadable. */
+/* Return the parsed known_hosts file, reloading after a change. NULL if the file is unreadable. */
 static const struct known_hosts *load_if_changed(struct known_cache *c, struct err *e)
 {
 	struct stat now = {0};

@@ -1,6 +1,6 @@
 /*
- * src/io/ssh/hostkey/ decides whether a host key is trusted. This holds the known_hosts file,
- * and reads it again whenever it changes. Read known_hosts.h next, for its format.
+ * src/io/ssh/hostkey/ decides whether a host key is trusted. This module caches the known_hosts
+ * file, and reloads it after a change. Read known_hosts.h next, for the file format.
  */
 #ifndef OPSDECK_IO_SSH_HOSTKEY_KNOWN_CACHE_H
 #define OPSDECK_IO_SSH_HOSTKEY_KNOWN_CACHE_H

@@ -186,7 +186,7 @@ static const char *read_key(struct known_entry *e, struct known_span type, struc
 	return NULL;
 }
 
-/* Parse one line. Return NULL, or the reason why it is invalid. */
+/* Parse one line of known_hosts. Return NULL, or the reason why the line is invalid. */
 static const char *read_entry(struct known_entry *e, struct known_span rest)
 {
 	struct known_span word = next_word(&rest);

@@ -14,10 +14,10 @@ struct buf;
 struct known_hosts;
 
 enum known_verdict {
-	KNOWN_MATCH,   /* the host is listed with this key */
-	KNOWN_CHANGED, /* the host is listed, but only with other keys (maybe of other types) */
-	KNOWN_UNKNOWN, /* the host is not listed */
-	KNOWN_REVOKED, /* an @revoked line has this key */
+	KNOWN_MATCH,   /* known_hosts lists the host with the offered key */
+	KNOWN_CHANGED, /* known_hosts lists the host, but only with other keys */
+	KNOWN_UNKNOWN, /* known_hosts has no entry for the host */
+	KNOWN_REVOKED, /* known_hosts marks the offered key as @revoked */
 	KNOWN_VERDICT_COUNT
 };
 
@@ -31,13 +31,13 @@ struct known_hosts *known_hosts_new(void);
 void known_hosts_free(struct known_hosts *k);
 DEFINE_CLEANUP(struct known_hosts, known_hosts_free)
 
-/* Add the lines of a text. Skip invalid lines and report them in `complaints` (may be NULL) as
+/* Parse a known_hosts file. Skip invalid lines and report them in `complaints` (may be NULL) as
  * "NAME:LINE: why". */
 void known_hosts_read(struct known_hosts *k, const char *text, size_t n, const char *name,
 	struct strs *complaints);
 
 /* Judge the key that a host offered (wire format, RFC 4253 6.6). For KNOWN_UNKNOWN, `source` is the
- * host's @cert-authority line, if it has one. */
+ * host's @cert-authority line, if any. */
 enum known_verdict known_hosts_check(const struct known_hosts *k, const char *host, int port,
 	const void *key, size_t n, struct known_source *source);
 
@@ -46,8 +46,8 @@ enum known_verdict known_hosts_check(const struct known_hosts *k, const char *ho
 void known_hosts_algorithms(
 	struct strs *out, const struct known_hosts *k, const char *host, int port);
 
-/* Write the host's keys as new lines for exactly this name, revoked ones as @revoked, to copy them
- * into another known_hosts. Return their number. */
+/* Write the host's keys as lines for another known_hosts file, under exactly this name. Revoked
+ * keys are marked @revoked. Return the number of keys. */
 size_t known_hosts_export(struct buf *out, const struct known_hosts *k, const char *host, int port);
 /* Like known_hosts_export, but write the lines for another name and port. */
 size_t known_hosts_export_as(struct buf *out, const struct known_hosts *k, const char *host,

@@ -52,7 +52,7 @@ static enum step_result channel_send_command(struct session *s, struct err *e)
 	return fail_step(s, e, "cannot send the script");
 }
 
-/* Read what has arrived of one stream. Returns 0, LIBSSH2_ERROR_EAGAIN or an error. */
+/* Read the available stdout or stderr data. Returns 0, LIBSSH2_ERROR_EAGAIN or an error. */
 static int read_stream(struct session *s, int stream, struct buf *into)
 {
 	struct transport_run *r = s->runs;
@@ -68,8 +68,8 @@ static int read_stream(struct session *s, int stream, struct buf *into)
 	return (int)n;
 }
 
-/* Send the input and its end. If the script does not read all of it, drop the rest: the exit status
- * says whether that matters. */
+/* Send the script's input, then EOF. Input that the script does not read is dropped without an
+ * error, since the exit status reports any failure. */
 static int write_input(struct session *s)
 {
 	struct transport_run *r = s->runs;

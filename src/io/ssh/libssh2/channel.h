@@ -1,5 +1,5 @@
 /*
- * One run on a session's channel: send the command, exchange data, read the exit status.
+ * Runs one script on a libssh2 channel: sends the command, exchanges data, reads the exit status.
  */
 #ifndef OPSDECK_IO_SSH_LIBSSH2_CHANNEL_H
 #define OPSDECK_IO_SSH_LIBSSH2_CHANNEL_H

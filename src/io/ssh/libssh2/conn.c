@@ -19,9 +19,9 @@
 
 #define ROUND_BYTES ((size_t)512 << 10)
 #define GREETING_MAX ((size_t)8 << 10)
-#define ADDRESS_MS 5000	      /* connect timeout per address, if there are several */
+#define ADDRESS_MS 5000	      /* connect timeout per IP address, if the host has several */
 #define USER_TIMEOUT_MS 45000 /* TCP gives up after this time without acknowledgement (tcp(7)) */
-#define SMALL_READ 64	      /* libssh2 reads the banner byte by byte: read ahead for it */
+#define SMALL_READ 64	      /* smaller reads are buffered: libssh2 reads the banner bytewise */
 
 /* ---- reading and writing for libssh2 ---- */
 
@@ -123,7 +123,7 @@ static void on_io(void *arg, int fd, short revents)
 	struct conn *c = arg;
 
 	(void)fd;
-	/* Reset the read limit, so that libssh2 reads the socket and notices its error. */
+	/* Reset the read limit, so that libssh2 reads the socket and sees the error. */
 	if (revents & (POLLERR | POLLNVAL))
 		c->round_left = ROUND_BYTES;
 	c->fn(c->arg);

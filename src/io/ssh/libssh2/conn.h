@@ -24,8 +24,8 @@ struct loop_timer;
 enum conn_state {
 	CONN_RESOLVING,
 	CONN_CONNECTING,
-	CONN_OPEN,  /* connected, and ready for libssh2 calls */
-	CONN_FAILED /* connecting failed; conn.error has the reason */
+	CONN_OPEN, /* connected, and ready for libssh2 calls */
+	CONN_FAILED
 };
 
 /* Called when the state changes, or when libssh2 can go on. */
@@ -37,8 +37,8 @@ struct conn {
 	struct err error;
 	LIBSSH2_SESSION *ssh;
 	int fd;
-	bool ended;		 /* the host closed the connection, or it broke */
-	bool unsupported;	 /* libssh2 lacks an algorithm or key type; no login was tried */
+	bool ended;	  /* true if the connection broke or the host closed it */
+	bool unsupported; /* true if libssh2 lacks an algorithm or key type that the login needs */
 	uint64_t sent, received; /* bytes sent and received on this connection */
 	struct buf greeting;	 /* the first bytes received: banner and KEXINIT, not encrypted */
 
@@ -67,8 +67,8 @@ struct conn *conn_adopt(struct loop *loop, int fd, conn_fn *fn, void *arg);
  * a disconnect message first. */
 void conn_free(struct conn *c, bool goodbye);
 
-/* Call this before a round of libssh2 calls. It limits how much a round reads, so that a host that
- * sends without end does not hold up the others. */
+/* Call this before a series of libssh2 calls. It resets the limit on bytes read, which keeps a host
+ * that sends endlessly from delaying other hosts. */
 void conn_start_round(struct conn *c);
 /* After LIBSSH2_ERROR_EAGAIN: call fn when libssh2 can go on. */
 void conn_wait(struct conn *c);

@@ -16,14 +16,14 @@
 #include "io/ssh/libssh2/conn.h"
 #include "io/ssh/libssh2/negotiate.h"
 
-/* Keys of the agent to offer, before the key file. sshd disconnects after 6 (MaxAuthTries). */
+/* Maximum number of SSH agent keys to try. sshd allows 6 tries, and the key file needs one. */
 #define OFFERS_MAX 5
 
 enum phase {
 	PHASE_ALGORITHMS, /* choose the algorithms of the known host keys */
 	PHASE_HANDSHAKE,
 	PHASE_CHOOSE_KEY,
-	PHASE_LIST_KEYS, /* ask the SSH agent for its keys */
+	PHASE_LIST_KEYS,
 	PHASE_OFFER,
 	PHASE_DONE
 };
@@ -36,7 +36,7 @@ struct login {
 	struct agent_keys keys; /* the SSH agent's keys to offer */
 	size_t next_key;
 	struct agent_call *call; /* the pending request to the SSH agent */
-	bool answered;		 /* the agent request has ended: see `answer` or `agent_error` */
+	bool answered; /* true once the request to the SSH agent has succeeded or failed */
 	struct buf answer;
 	struct err agent_error;
 	bool offered, refused;
@@ -201,7 +201,7 @@ static enum step_result list_keys(struct login *l, struct err *e)
 	return STEP_DONE;
 }
 
-/* libssh2 calls this for a signature, and again after EAGAIN. It frees *sig with free(3). */
+/* Signing callback; libssh2 calls again after EAGAIN, and frees *sig with free(3). */
 static LIBSSH2_USERAUTH_PUBLICKEY_SIGN_FUNC(sign_with_agent)
 {
 	struct login *l = *abstract;

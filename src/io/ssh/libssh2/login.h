@@ -15,7 +15,7 @@ void login_free(struct login *l);
 /* Continue the login without blocking. STEP_DONE means logged in. */
 enum step_result login_step(struct login *l, struct err *e);
 
-/* Whether a key was offered. From then on do not retry: the host may count failures. */
+/* True once a key was offered. Do not retry such a login: the host may count failures. */
 bool login_offered(const struct login *l);
 /* Whether the host refused every key. */
 bool login_refused(const struct login *l);

@@ -14,9 +14,9 @@
 
 #define KEXINIT 20
 #define COOKIE 16
-#define SHOWN 200 /* bytes of an algorithm list to show in an error */
+#define SHOWN 200 /* maximum bytes of an algorithm list to show in an error */
 
-/* Return what follows the line that begins with "SSH-"; NULL if it is incomplete. */
+/* Return the data after the "SSH-" banner line; NULL if that line is incomplete. */
 static const unsigned char *skip_banner(const unsigned char *p, const unsigned char *end)
 {
 	while (p < end) {
@@ -118,7 +118,7 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	CLEANUP(strs_finish) struct strs supported = {0};
 	CLEANUP_FREE char *list = NULL;
 
-	/* libssh2 1.10 corrupts the list if it has to drop algorithms from it itself. */
+	/* Drop unsupported algorithms here, because libssh2 1.10 corrupts the list doing so. */
 	add_supported(&supported, c->ssh, LIBSSH2_METHOD_HOSTKEY, algorithms);
 	list = strs_join(&supported, ",");
 	if (!supported.n || libssh2_session_method_pref(c->ssh, LIBSSH2_METHOD_HOSTKEY, list))
@@ -128,7 +128,7 @@ int negotiate_prefer(struct conn *c, const char *algorithms, struct err *e)
 	return 0;
 }
 
-/* True if the host offers a key type that known_hosts has for it. If not, its key has changed. */
+/* True if the host offers a key type listed in known_hosts. If not, the host key has changed. */
 static bool has_wanted_key(const struct kex_offer *host, const char *algorithms)
 {
 	CLEANUP(strs_finish) struct strs wanted = {0};
@@ -151,7 +151,7 @@ void negotiate_explain(struct conn *c, int rc, const char *algorithms, struct er
 	for (int i = 0; i < KEX_CLASS_COUNT; i++)
 		add_supported(
 			&ours.lists[i], c->ssh, methods[i], i == KEX_HOST_KEY ? algorithms : NULL);
-	/* Check for a missing common algorithm first: it makes the host disconnect. */
+	/* Look for an algorithm mismatch first, since that also makes the host disconnect. */
 	if (!kex_read(&host, buf_str(&c->greeting), c->greeting.len) ||
 		!kex_explain(e, &host, &ours, library)) {
 		if (rc == LIBSSH2_ERROR_BANNER_RECV && !c->ended)

@@ -27,14 +27,13 @@ enum kex_class {
 	KEX_CLASS_COUNT
 };
 
-/* The algorithms that one side supports. */
 struct kex_offer {
 	struct strs lists[KEX_CLASS_COUNT];
 };
 void kex_offer_finish(struct kex_offer *o);
 
-/* Parse what a host sends first: its banner and KEXINIT (RFC 4253 7.1). Return false if it is
- * incomplete or something else. The caller finishes `out` in any case. */
+/* Parse what a host sends first: its banner and KEXINIT (RFC 4253 7.1). Return false if the data is
+ * incomplete or invalid. The caller finishes `out` in any case. */
 bool kex_read(struct kex_offer *out, const void *p, size_t n);
 
 /* If the host and we share no algorithm of some category (such as ciphers), describe that in `e`

@@ -73,7 +73,7 @@ static void on_immediate_result(void *arg)
 	finish_lookup(r);
 }
 
-/* Parse getent's lines, "ADDRESS  STREAM name". They are in the order of getaddrinfo(3). */
+/* Parse getent's lines, "ADDRESS STREAM name", which come in the order of getaddrinfo(3). */
 static void read_answer(struct resolve *r, const char *text)
 {
 	while (*text && r->found.count < ADDRESSES_MAX) {

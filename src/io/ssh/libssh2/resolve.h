@@ -1,6 +1,4 @@
-/*
- * Resolve a host name without blocking: getent(1) does it in a child process.
- */
+/* Resolves a host name without blocking, by running getent(1) in a child process. */
 #ifndef OPSDECK_IO_SSH_LIBSSH2_RESOLVE_H
 #define OPSDECK_IO_SSH_LIBSSH2_RESOLVE_H
 
@@ -19,7 +17,7 @@ struct addresses {
 	size_t count;
 };
 
-/* `found` is NULL on failure; then `e` says why. */
+/* Receives the addresses of a host name. On failure, `found` is NULL and `e` has the error. */
 typedef void resolve_fn(void *arg, const struct addresses *found, const struct err *e);
 
 /* Start resolving a host name or numeric address; the event loop calls fn once. The returned handle

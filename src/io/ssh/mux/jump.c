@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "io/ssh/mux/mux.h"
 
-#define LOGIN_MS 60000	  /* a slower login is assumed to hang, perhaps at the SSH agent */
+#define LOGIN_MS 60000	  /* timeout for logging in to a jump host */
 #define REFUSED_MS 300000 /* pause after a refused login, so that the host does not ban us */
 #define UNUSED_MS REFUSED_MS
 
@@ -27,7 +27,7 @@ static void jump_free(struct jump *j)
 	free(j);
 }
 
-/* True if this connection, or its recent refusal, should be reused instead of connecting. */
+/* True if this jump host connection can be reused, or was refused too recently to try again. */
 static bool is_current(const struct jump *j)
 {
 	const struct master *m = j->master;
@@ -87,7 +87,7 @@ enum step_result jump_poll(struct jump *j)
 	enum step_result r = master_poll(j->master);
 	int ends[3];
 
-	/* sshd sets TCP_NODELAY only when a command starts; without it, forwarded runs are slow. */
+	/* Run a command on the jump host, so that sshd sets TCP_NODELAY and forwards quickly. */
 	if (r == STEP_DONE && !j->first_command) {
 		j->first_command = mux_new(j->master, NULL, NULL);
 		if (mux_command(j->first_command, "true", ends))

@@ -1,6 +1,6 @@
 /*
- * Connections to jump hosts. All hosts behind one share one ssh master, which logs in with the key
- * of IDENTITY_READ.
+ * Connections to jump hosts. All hosts behind the same jump host share one ssh master process,
+ * which logs in with the read-only key.
  */
 #ifndef OPSDECK_IO_SSH_MUX_JUMP_H
 #define OPSDECK_IO_SSH_MUX_JUMP_H
@@ -12,10 +12,10 @@ struct jump {
 
 	/* The remaining members are private to jump.c. */
 	struct jump *next;
-	char *id; /* identifies the user, the machine and the route */
+	char *id; /* lookup key made of the user, the jump host and the route */
 	int users;
 	int64_t started_ms; /* when connecting began (monotonic clock) */
-	bool retired;	    /* the connection is not reused any more */
+	bool retired;	    /* true if the connection must not be reused */
 	struct mux *first_command;
 	struct loop_timer *unused;
 };
@@ -28,8 +28,8 @@ void jump_release(struct jump *j);
 /* Return the state of the login to the jump host, like master_poll. */
 enum step_result jump_poll(struct jump *j);
 /*
- * Stop reusing connections that are not logged in, or with `all` every connection. Their current
- * users may finish.
+ * Stop reusing jump host connections that are not logged in, or with `all` every connection.
+ * Sessions that already use such a connection may finish.
  */
 void jump_retire(struct ssh *ssh, bool all);
 

@@ -39,7 +39,7 @@ static void explain_host_key(struct master *m, const char *output)
 		m->ssh->openssh.known_hosts);
 }
 
-/* ssh's exit status is always 255, so only its messages tell the cases apart. */
+/* Work out from ssh's messages why it exited, since the exit status is 255 for every error. */
 static void on_ended(void *arg, struct child_result *r)
 {
 	struct master *m = arg;

@@ -15,8 +15,8 @@ enum fault {
 	FAULT_DROPPED,	/* sshd disconnected before we offered a key, so a retry is safe */
 	FAULT_BUSY,	/* sshd disconnected, and reported that it is too busy */
 	FAULT_HOST_KEY, /* the host key is unknown or has changed */
-	FAULT_REFUSED,	/* the host refused the login */
-	FAULT_FORWARD	/* the jump host could not connect to the destination */
+	FAULT_REFUSED,
+	FAULT_FORWARD /* the jump host could not connect to the destination */
 };
 
 /* The arguments of master_new, which keeps none of the pointers. */
@@ -24,13 +24,13 @@ struct master_spec {
 	const struct stop *to;
 	const struct master *via; /* the connection to the preceding jump host; or NULL */
 	const char *key;	  /* path of the key file, or NULL for the default keys */
-	bool key_only;		  /* only fetch the host key for master_read_key; do not log in */
+	bool key_only;		  /* true to fetch only the host key, without logging in */
 };
 
 struct master {
 	struct ssh *ssh;
 	char socket[16];     /* name of the control socket in openssh.directory */
-	struct child *child; /* NULL after ssh has exited; see `fault` and `error` */
+	struct child *child; /* the ssh process; NULL after it has exited */
 	bool was_up;
 	enum fault fault;
 	struct err error;
@@ -39,11 +39,11 @@ struct master {
 
 /* Start an ssh master process. This never fails: master_poll reports all errors. */
 struct master *master_new(struct ssh *ssh, const struct master_spec *spec);
-/* Kill ssh and remove its socket. Accepts NULL. */
+/* Kill the ssh master process and remove its control socket. Accepts NULL. */
 void master_free(struct master *m);
 /* Return STEP_DONE while ssh is logged in. After STEP_WAIT, poll again: there is no callback. */
 enum step_result master_poll(struct master *m);
-/* Append the host key that ssh was started to fetch, in wire format. False if it got none. */
+/* Append the host key that ssh was started to fetch, in wire format. False if none arrived. */
 bool master_read_key(const struct master *m, struct buf *key);
 
 #endif

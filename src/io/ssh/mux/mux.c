@@ -27,7 +27,7 @@
 #define S_SESSION_OPENED 0x80000006
 #define NO_ESCAPE_CHAR 0xffffffff
 
-#define RECEIVED_MAX 4096 /* ample: the ssh master sends only three short messages */
+#define RECEIVED_MAX 4096 /* maximum bytes to read from the ssh master, which sends little */
 #define SOCKET_TYPE (SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC)
 
 static void hang_up(struct mux *m)
@@ -90,7 +90,7 @@ struct mux *mux_new(const struct master *master, void (*fn)(void *arg), void *ar
 	struct mux *m = xcalloc(1, sizeof *m);
 
 	*m = (struct mux){.fd = socket(AF_UNIX, SOCKET_TYPE, 0), .fn = fn, .arg = arg};
-	/* The directory's own path may be too long for a socket. */
+	/* Go through /proc, since the real path may be too long for a socket address. */
 	snprintf(to.sun_path, sizeof to.sun_path, "/proc/self/fd/%d/%s",
 		master->ssh->openssh.dir_fd, master->socket);
 	if (m->fd < 0 || connect(m->fd, (const struct sockaddr *)&to, sizeof to)) {
@@ -155,9 +155,9 @@ bool mux_command(struct mux *m, const char *command, int ends[3])
 
 	begin_request(&request, C_NEW_SESSION);
 	for (int i = 0; i < 4; i++)
-		bytes_add_u32(&request, 0); /* no terminal, X11, agent or subsystem */
+		bytes_add_u32(&request, 0); /* request no terminal, X11, agent or subsystem */
 	bytes_add_u32(&request, NO_ESCAPE_CHAR);
-	bytes_add_string(&request, "", 0); /* the terminal's type */
+	bytes_add_string(&request, "", 0); /* no terminal type ($TERM) */
 	bytes_add_string(&request, command, strlen(command));
 	if (send_request(m, &request))
 		while (n < 3 && (ends[n] = send_stream(m, 1)) >= 0)
@@ -176,7 +176,7 @@ bool mux_forward(struct mux *m, const char *address, int port, int *end)
 
 	begin_request(&request, C_NEW_STDIO_FWD);
 	bytes_add_string(&request, address, strlen(address));
-	bytes_add_u32(&request, (size_t)port); /* a number, though PROTOCOL.mux says string */
+	bytes_add_u32(&request, (size_t)port); /* ssh expects a number, contrary to PROTOCOL.mux */
 	*end = send_request(m, &request) ? send_stream(m, 2) : -1;
 	if (*end < 0)
 		hang_up(m);

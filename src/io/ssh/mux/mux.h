@@ -1,6 +1,7 @@
 /*
- * One connection to the control socket of an ssh master (OpenSSH's PROTOCOL.mux, version 4). It
- * carries one command or one forwarding, whose data flows through descriptors that we hand over.
+ * One connection to the control socket of an ssh master (OpenSSH's PROTOCOL.mux, version 4). A
+ * connection carries one command or one forwarding, whose data flows through descriptors that we
+ * hand over.
  */
 #ifndef OPSDECK_IO_SSH_MUX_MUX_H
 #define OPSDECK_IO_SSH_MUX_MUX_H
@@ -15,11 +16,11 @@ struct master;
 struct mux {
 	/* The messages received from the ssh master so far. */
 	bool greeted;
-	bool opened, refused; /* ssh opened the channel, or refused it and ran nothing */
+	bool opened, refused; /* true if ssh opened the channel, or refused and ran nothing */
 	bool exited;
 	int exit_status;
-	bool closed; /* the connection has ended, or was never made */
-	bool busy;   /* not connected: the socket's backlog is full */
+	bool closed; /* true if the connection has ended, or was never made */
+	bool busy;   /* true if connecting failed because the socket's backlog is full */
 
 	/* The remaining members are private to mux.c. */
 	int fd;
@@ -29,7 +30,7 @@ struct mux {
 	void *arg;
 };
 
-/* Connect to the master. The loop calls fn, unless it is NULL, whenever a message arrives. */
+/* Connect to an ssh master's control socket. The optional callback runs for each message. */
 struct mux *mux_new(const struct master *master, void (*fn)(void *arg), void *arg);
 /* Close the connection, which ends its command or forwarding. Accepts NULL. */
 void mux_free(struct mux *m);

@@ -22,8 +22,8 @@ struct muxrun {
 	const struct master *master;
 	struct mux *mux;
 	int fd[STREAM_COUNT];
-	struct loop_io *io[STREAM_COUNT]; /* NULL: the stream is closed */
-	int refusals;			  /* channels refused for the current run */
+	struct loop_io *io[STREAM_COUNT]; /* watchers of the command's streams; NULL once closed */
+	int refusals; /* number of times that sshd refused a channel for this command */
 	void (*fn)(void *arg);
 	void *arg;
 };
@@ -98,13 +98,13 @@ static void on_stream(void *arg, int fd, short revents)
 	x->fn(x->arg);
 }
 
-/* Send the command. Its stdin is held back until the channel is open, so that it can be retried. */
+/* Send the command. Hold back stdin until the channel is open, so that a retry loses no input. */
 static enum step_result send_command(struct session *s, struct err *e)
 {
 	struct muxrun *x = s->muxrun;
 	struct transport_run *r = s->runs;
 
-	/* Retry a refused channel: with MaxSessions 1, sshd may still be closing the last one. */
+	/* Retry if refused: with MaxSessions 1, sshd may still be closing the last channel. */
 	if (x->mux->refused) {
 		r->result.started = false;
 		if (++x->refusals >= REFUSALS_MAX) {
@@ -117,7 +117,7 @@ static enum step_result send_command(struct session *s, struct err *e)
 	if (!r->result.started) {
 		if (!mux_command(x->mux, r->command.data, x->fd))
 			return connection_lost(e, "before the script was sent");
-		/* Assume that the command ran: the master may die before confirming it. */
+		/* Assume that the command ran: the ssh master may die before confirming that. */
 		r->result.started = true;
 		for (int i = 0; i < STREAM_COUNT; i++)
 			x->io[i] = loop_io_add(s->ssh->loop, x->fd[i], 0, on_stream, x);
@@ -135,7 +135,7 @@ static bool must_wait(ssize_t n)
 	return n < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-/* A script need not read all of its input: the exit status says whether that matters. */
+/* Send the script's input. Unread input is no error, since the exit status reports any failure. */
 static void write_input(struct muxrun *x, struct transport_run *r)
 {
 	ssize_t n = send(x->fd[IN], buf_str(&r->input) + r->input_sent,

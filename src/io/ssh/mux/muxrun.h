@@ -1,6 +1,4 @@
-/*
- * One run through an ssh master: what io/ssh/libssh2/channel.h does with libssh2.
- */
+/* Runs one script through an OpenSSH master process; the counterpart of libssh2/channel.h. */
 #ifndef OPSDECK_IO_SSH_MUX_MUXRUN_H
 #define OPSDECK_IO_SSH_MUX_MUXRUN_H
 

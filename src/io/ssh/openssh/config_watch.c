@@ -14,7 +14,7 @@
 
 #define FILE_MAX ((size_t)4 << 20)
 #define DEPTH_MAX 16   /* ssh's own limit for nested Include lines */
-#define FILES_MAX 5000 /* most ssh_config files to read; stops recursive Include lines */
+#define FILES_MAX 5000 /* maximum ssh_config files to read; stops recursive Include lines */
 
 struct reading {
 	struct config_watch *s;
@@ -22,7 +22,7 @@ struct reading {
 	int depth, files;
 };
 
-/* Append the files that match to `paths`, and what identifies their content to `stamp`. */
+/* Append the files that match a glob to `paths`, and their metadata to `stamp` to detect edits. */
 static void find_files(struct strs *paths, struct buf *stamp, const char *pattern)
 {
 	glob_t found = {0};
@@ -167,7 +167,7 @@ const char *config_watch_alias(const struct config_watch *s, const struct hop *a
 	const char *alias = at->address;
 
 	for (size_t i = 0; i < s->named.n; i++) {
-		/* Fleet names are lower case, but ssh matches case-sensitively. */
+		/* Return ssh_config's spelling of the name, since ssh is case-sensitive. */
 		if (!strcasecmp(s->named.v[i], at->name))
 			return s->named.v[i];
 		if (matches(s->named.v[i], at->name) && !matches(s->named.v[i], at->address))

@@ -23,10 +23,10 @@ struct config_watch {
 	struct strs globs; /* glob patterns of all configuration files */
 	struct buf stamp;  /* the files' names, sizes and times, to detect changes */
 	/* The following lists hold patterns from the Host lines of ssh_config. */
-	struct strs named;    /* all Host patterns except "*" */
-	struct strs special;  /* hosts with an option that libssh2 may not support */
-	struct strs keyed;    /* hosts with an IdentityFile other than SETTINGS_USUAL_KEY */
-	struct strs kerberos; /* hosts with GSSAPIAuthentication in the user's files */
+	struct strs named;    /* all Host patterns in ssh_config except "*" */
+	struct strs special;  /* Host patterns with an option that libssh2 may not support */
+	struct strs keyed;    /* Host patterns with a non-default IdentityFile */
+	struct strs kerberos; /* Host patterns with GSSAPIAuthentication in the user's ssh_config */
 };
 
 /* Read `file` (may be NULL or missing) and the system's file again if anything changed. */

@@ -12,11 +12,11 @@
 #include "base/file.h"
 #include "base/safe.h"
 
-#define OUTPUT_MAX ((size_t)2 << 20) /* ssh may log up to 1 MB of a server's banner */
+#define OUTPUT_MAX ((size_t)2 << 20) /* limit on ssh's output, which may include a 1 MB banner */
 #define GREETING_TAG "kex_exchange_identification()"
-#define LINE_SHOWN 250 /* bytes of each stderr line to show */
+#define LINE_SHOWN 250 /* maximum bytes to show of each line of ssh's stderr */
 
-/* The first value of an option wins, so the files that are included below cannot change these. */
+/* Mandatory ssh options. ssh uses an option's first value, so included files cannot override. */
 static const char forced[] =
 #include "io/ssh/openssh/ssh_config.txt.inc"
 	/* Log the server's banner, or what a busy sshd sends instead. */
@@ -72,7 +72,7 @@ static void empty_dir(const struct openssh *o)
 			unlinkat(o->dir_fd, names.v[i], 0);
 }
 
-/* Keep the directory private: whoever can open a control socket can run commands on its host. */
+/* Keep the directory private: whoever can open a control socket can run commands on a host. */
 static int open_dir(struct openssh *o, struct err *e)
 {
 	if (dir_make(o->directory, 0700, e))
