@@ -15,9 +15,9 @@
 struct comparison {
 	const struct estate *was, *now;
 	const struct check **before; /* each check's previous version; NULL for a new check */
-	bool *edited;		     /* for each check, whether it is new or was edited */
-	bool any_edited;	     /* some check was edited, added or removed */
-	bool renamed;		     /* host names or addresses have changed */
+	bool *edited;		     /* for each check, true if the check is new or was edited */
+	bool any_edited;	     /* true if any check was edited, added or removed */
+	bool renamed;		     /* true if any host's name or address has changed */
 };
 
 static bool same_route(const struct host *a, const struct host *b)
@@ -104,7 +104,7 @@ static bool lost_a_check(const struct comparison *t, const struct host *old)
 struct difference {
 	const struct host *old, *now;
 	bool any;
-	bool files; /* the watched files or the boundary have changed */
+	bool files; /* true if the host's list of watched files or boundary has changed */
 	struct strs params;
 };
 
@@ -142,7 +142,7 @@ static bool is_affected(const struct comparison *t, size_t k, const struct diffe
 				  (d->files && (c->watches || c->watch_only)));
 }
 
-/* Flag the host's checks that a new configuration affects. True if it affects the host at all. */
+/* Flag the host's checks that a new configuration affects. True if the host is affected at all. */
 static bool compare_host(
 	bool *out, const struct comparison *t, const struct host *old, const struct host *h)
 {

@@ -13,9 +13,9 @@ struct host;
 
 struct affected_checks {
 	const struct estate *now;
-	bool *checks;	 /* for each host and check, whether the change affects it */
+	bool *checks; /* for each host and check, true if the new configuration affects the pair */
 	bool *unchanged; /* for each host, whether its settings and checks are unchanged */
-	bool any_edited; /* a check was edited, added or removed */
+	bool any_edited; /* true if any check was edited, added or removed */
 };
 
 /* Compare two versions of the configuration. `now` must outlive *out. */

@@ -87,7 +87,7 @@ static int load_policy(struct loading *l, struct err *e)
 		l->i->problem.code ? NULL : l->i->catalogue, e);
 }
 
-/* Load a directory's exception files. An invalid file is not fatal, since it hides no alarm. */
+/* Load a directory's exception files. Errors are not fatal: a lost exception hides no alarm. */
 static int load_exceptions_in(struct loading *l, const char *dir, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -307,7 +307,7 @@ static void add_type(struct loading *l, const char *name, const struct strs *fil
 		l->i->problem = e;
 }
 
-/* A catalogue can be reused unless it had errors, or has checks that depend on host groups. */
+/* True if the loaded checks can be reused: none had errors, and none depends on host groups. */
 static bool can_share(const struct estate *like)
 {
 	for (size_t i = 0; like && i < like->catalogue->check_count; i++)
@@ -414,7 +414,7 @@ static int load_notify(struct loading *l, struct err *e)
 	return notify_rules_read(&l->i->notify, buf_str(&text), text.len, l->i->fleet, known, e);
 }
 
-/* A note that names a removed host is reported, but stays in force for the others. */
+/* Load a note. If it names a removed host, report that, but keep the note for the other hosts. */
 static void add_note(struct loading *l, const char *path)
 {
 	struct estate *in = l->i;

@@ -33,23 +33,24 @@ struct estate_source {
 	estate_list_fn *list;
 	void *arg;
 	const char *datadir; /* directory of the shipped checks; or NULL */
-	/* an earlier configuration whose checks and step types can be reused; or NULL */
+	/* An earlier configuration whose checks and step types can be reused; or NULL. */
 	const struct estate *like;
 };
 
 struct estate {
 	struct fleet *fleet;
 	struct catalogue *catalogue;
-	struct notify_rules *notify;  /* the notification rules; never NULL */
-	struct policy *policy;	      /* the approval rules; never NULL, even without policy.yml */
-	struct exceptions exceptions; /* the entries of exceptions.yml */
-	struct strs outdated;	      /* files in an old format, converted in memory (upgrade.h) */
-	struct note *notes;	      /* memory/NAME.md, except for broken ones */
+	struct notify_rules *notify; /* the notification rules; never NULL */
+	struct policy *policy;	     /* the approval rules; never NULL, even without policy.yml */
+	struct exceptions exceptions;
+	struct strs outdated; /* files in an old format, converted in memory (upgrade.h) */
+	struct note *notes;   /* the valid notes from the ops repo's memory/NAME.md */
 	size_t note_count, note_cap;
 	struct err problem;	 /* error of the first invalid check or step type; or ERR_NONE */
 	struct err note_problem; /* error of the first invalid note; or ERR_NONE */
-	/* The error for the first unknown tag, param or file name. It blocks a new commit, but not
-	 * one that is already accepted, because an upgrade can change the shipped checks. */
+	/* The error for the first unknown tag, param or file name. Such an error blocks new
+	 * commits, but not the accepted commit, because an upgrade can change the shipped
+	 * checks. */
 	struct err misfit;
 };
 
@@ -58,10 +59,10 @@ int estate_check_name(const char *directory, const struct strs *names, const cha
 	struct err *e) WARN_UNUSED;
 
 /*
- * Fail if fleet.yml is missing or broken, or if policy.yml or notify.yml is broken. Leave broken
- * checks and notes out. Add the message of every error to `problems`, unless it is NULL. A check
- * in the ops repo replaces the shipped one of the same name. Free *out with estate_free; after a
- * failure it is NULL.
+ * Load the ops repo's configuration. Fail if fleet.yml is missing or broken, or if policy.yml or
+ * notify.yml is broken. Leave broken checks and notes out. Add the message of every error to
+ * `problems` (optional). A check in the ops repo replaces the shipped check of the same name. Free
+ * *out with estate_free; after a failure it is NULL.
  */
 int estate_load(struct estate **out, const struct estate_source *src, struct strs *problems,
 	struct err *e) WARN_UNUSED;
@@ -74,8 +75,8 @@ DEFINE_CLEANUP(struct estate, estate_free)
 /* An estate_read_fn for the directory whose path is `arg`. Fails as file_read does. */
 int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e) WARN_UNUSED;
 
-/* The directory with the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source tree if
- * the program runs from a build directory in it, or the installed one. Borrowed. */
+/* Return the directory of the shipped checks, runbooks and themes: $OPSDECK_DATADIR, the source
+ * tree for an uninstalled build, or the installed data directory. Borrowed. */
 const char *estate_datadir(void);
 
 #endif

@@ -36,7 +36,7 @@ static bool has_words(const char *text)
 static int read_common(
 	const struct load *l, const struct doc *d, const char *const *keys, struct silence *s)
 {
-	/* An exception that ignores a path may have a long reason, since it is never displayed. */
+	/* An exception that ignores a path may have a long reason, which is never displayed. */
 	bool is_path = doc_get(d, "path");
 	const struct load_text reason = {.key = "reason",
 		.required = true,
@@ -383,7 +383,7 @@ static void write_kept(struct buf *out, const char *text, const struct exception
 	}
 }
 
-/* Verify the result, since editing line by line does not work for every style of YAML. */
+/* Verify the edited exceptions.yml, since line-based edits do not work for every YAML style. */
 static bool edit_succeeded(const struct exceptions *old, const struct exceptions *new,
 	const struct exceptions_edit *edit)
 {

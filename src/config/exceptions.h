@@ -23,8 +23,8 @@ struct host;
 struct exception_entry {
 	struct silence silence; /* silence.key is a hash of the entry in exceptions.yml */
 	char *start;		/* start of a maintenance window (model/fleet/hours.h); or NULL */
-	int64_t lasts_ms;	/* length of the maintenance window */
-	struct doc *path_rule;	/* the YAML entry, if it excludes a path from comparison */
+	int64_t lasts_ms;
+	struct doc *path_rule; /* the YAML entry of an exception that ignores a path */
 	char *file;
 	int line, col;
 };
@@ -34,7 +34,7 @@ struct exceptions {
 	size_t count, cap;
 };
 
-/* Append the entries in the text of `file`. After an error, those before it are kept. */
+/* Parse an exceptions file and append the entries. On an error, the earlier entries are kept. */
 int exceptions_read(struct exceptions *out, const char *file, const char *text, size_t n,
 	struct err *e) WARN_UNUSED;
 void exceptions_finish(struct exceptions *p);

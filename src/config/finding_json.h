@@ -16,15 +16,16 @@ struct sample;
 struct transition;
 struct value;
 
-/* {host, check, state, condition, summary, at, since, every_seconds, added, removed, fingerprint,
- * items, metrics}; with `whole` also facts and diff. Times are RFC 3339, or null. */
+/* Convert a finding to JSON: {host, check, state, condition, summary, at, since, every_seconds,
+ * added, removed, fingerprint, items, metrics}; with `whole` also facts and diff. Times are RFC
+ * 3339, or null. */
 struct doc *finding_to_doc(const struct finding *f, bool whole);
-/* {check, command, status, exit, stdout, stderr, truncated, at, duration_ms, note}. Texts are cut
- * after `max` bytes; then `truncated` is true. */
+/* Convert a sample to JSON: {check, command, status, exit, stdout, stderr, truncated, at,
+ * duration_ms, note}. Texts are cut after `max` bytes; then `truncated` is true. */
 struct doc *sample_to_doc(const struct sample *s, size_t max);
 /* Return the finding's items as [{name, state, text}, ...]. */
 struct doc *finding_items_to_doc(const struct finding *f);
-/* Return a number, a string, {value, text} if the value has both, or null. */
+/* Convert a table cell to JSON: a number, a string, {value, text} for both, or null. */
 struct doc *value_to_doc(const struct value *v);
 /* Return the state change as {at, host, check, from, to, summary, cause}. */
 struct doc *transition_to_doc(const struct transition *t);

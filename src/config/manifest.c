@@ -64,7 +64,7 @@ void manifest_finish(struct manifest *m)
 	*m = (struct manifest){0};
 }
 
-/* Binary search. If the path is missing, *at is where it belongs. */
+/* Find a path by binary search. If the path is missing, *at is the index at which to insert it. */
 static bool find_entry(const struct manifest *m, const char *path, size_t *at)
 {
 	size_t from = 0, to = m->count;
@@ -158,7 +158,7 @@ static int hex_digit(char c)
 	return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
 }
 
-/* Return NULL for an invalid escape. Caller frees. */
+/* Decode the %XX escapes in a word. Return NULL for an invalid escape. Caller frees. */
 static char *unescape(const char *s)
 {
 	struct buf out = {0};

@@ -2,7 +2,7 @@
  * The MANIFEST file beside a reference copy of a directory: mode, owner and type of each entry,
  * which git does not store.
  *
- * It has one line for each entry, sorted by path: "PATH MODE UID GID TYPE LINK", such as
+ * There is one line for each entry, sorted by path: "PATH MODE UID GID TYPE LINK", such as
  * "etc/sudoers.d/luna 0440 0 0 file -". In PATH and LINK, blanks, '%' and bytes that are not
  * printable ASCII are written as %XX. A file with secrets can have a seventh word, the id of the
  * copy that its host keeps.
@@ -27,12 +27,12 @@ struct manifest_entry {
 	int64_t uid, gid;
 	char *type; /* "file", "dir", "symlink", "hardlink", "device", "fifo" (tar_type_name) */
 	char *link; /* the target of a link; or NULL */
-	char copy[MANIFEST_COPY_LEN + 1]; /* id of the copy kept on the host; or "" */
+	char copy[MANIFEST_COPY_LEN + 1]; /* id of the file's saved copy on the host; or "" */
 };
 
 /* Set the id of the file's copy on its host. False if `text` is not a valid hexadecimal id. */
 bool manifest_set_copy(struct manifest_entry *entry, const char *text);
-/* False if git cannot have this path, or if it would replace the MANIFEST. */
+/* False if git cannot store this path, or if the path clashes with the MANIFEST file. */
 bool manifest_fits_git(const char *path);
 
 struct manifest {
@@ -45,8 +45,8 @@ struct manifest {
 bool manifest_path_ok(const char *path);
 
 void manifest_finish(struct manifest *m);
-/* `name` is the file's name for messages. Skips blank lines and comments (#). The caller finishes
- * *out. Fails at the first invalid line; *out is then empty. */
+/* Parse a MANIFEST, called `name` in messages. Skips blank lines and comments (#). The caller
+ * finishes *out. Fails at the first invalid line; *out is then empty. */
 int manifest_read(struct manifest *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 void manifest_write(struct buf *out, const struct manifest *m);
@@ -56,9 +56,8 @@ void manifest_write(struct buf *out, const struct manifest *m);
  */
 int manifest_merge(struct buf *out, const struct manifest *old, const struct manifest *live,
 	const char *path, struct err *e) WARN_UNUSED;
-/* Add a copy of the entry. Replaces the one with the same path. */
+/* Add a copy of the entry to the manifest, replacing any entry with the same path. */
 void manifest_put(struct manifest *m, const struct manifest_entry *entry);
-/* Remove the entry for a path, if there is one. */
 void manifest_remove(struct manifest *m, const char *path);
 /* Find the entry for a path. The result is borrowed, or NULL. */
 const struct manifest_entry *manifest_get(const struct manifest *m, const char *path);

@@ -23,19 +23,19 @@ struct catalogue;
 struct doc;
 struct fleet;
 
-#define NOTE_TEXT_MAX 1000 /* length limit in characters, not bytes */
+#define NOTE_TEXT_MAX 1000 /* maximum length of a note, in characters */
 
 struct note {
 	char *name, *text;
 	struct strs hosts, groups, checks;
-	bool has_head;	  /* the note has front matter; only such notes have a length limit */
+	bool has_head;	  /* true if the note has front matter, and thus a length limit */
 	int64_t until_ms; /* when the note expires; 0 = never */
 };
 void note_finish(struct note *n);
 
 /* True for a *.md file directly in memory/. */
 bool note_is_path(const char *path);
-/* Parse the content of a note file. The caller finishes *out; on failure it is empty. */
+/* Parse a note file. Free *out with note_finish; on failure *out is empty. */
 int note_read(struct note *out, const char *content, const char *path, struct err *e) WARN_UNUSED;
 /* ERR_INPUT if the note names a host, group or check that does not exist. `c` may be NULL. */
 int note_check_names(const struct note *n, const struct fleet *f, const struct catalogue *c,

@@ -19,7 +19,7 @@
 #define RULES_MAX 500
 #define WAIT_MAX_S 3600
 #define BRIEFING_MINUTE (7 * 60 + 30)
-#define UNKNOWN_CONFIRMS 5 /* wait this many times longer before reporting the state "unknown" */
+#define UNKNOWN_CONFIRMS 5 /* factor by which notifications of the state "unknown" wait longer */
 #define TOP "the file"
 
 static const char built_in[] =
@@ -144,7 +144,7 @@ struct list_key {
 
 #define HOURS_WANT "hours, like mon-fri 22:00-07:00"
 
-/* An empty list is refused: it would look like "none" but mean "all". */
+/* Read a rule's list of values to match. Refuse [], which would look like "none" but mean "all". */
 static int read_list(
 	const struct load *l, const struct doc *d, const char *what, const struct list_key *k)
 {
@@ -209,7 +209,7 @@ static int read_rule(const struct rules_reader *r, const struct doc *d, size_t n
 	return check_rule(r, d, what, rule);
 }
 
-/* The first time of day, other than midnight, at which quiet hours end. */
+/* Return the default time of the daily briefing: the first end of quiet hours after midnight. */
 static int default_briefing(const struct notify_rules *r)
 {
 	for (int m = 1; r->quiet_hours.n && m < WEEK_MINUTES; m++)

@@ -28,7 +28,7 @@ struct notify_rule {
 	char *label; /* the rule's name in messages, such as "rule 2 (backups)" */
 	struct strs states, checks, tags, hosts;
 	struct strs hours; /* when the rule applies, such as "mon-fri 08:00-18:00" */
-	struct strs says;  /* fnmatch(3) patterns for the summary or the text of an item */
+	struct strs says;  /* shell patterns to match against a finding's summary or items */
 	enum urgency urgency;
 	struct strs channels;
 };
@@ -38,28 +38,28 @@ struct notify_rules {
 	size_t n, cap;
 	size_t own; /* number of rules from notify.yml */
 	struct strs quiet_hours;
-	int briefing_minute; /* minutes after local midnight; -1 = no briefing */
+	int briefing_minute; /* time of the daily briefing, in minutes after midnight; -1 = none */
 	int64_t confirm_ms, group_wait_ms, group_every_ms;
 };
 
 /*
- * An empty text gives the defaults. Hosts and checks that rules name must be in `fleet` and
- * `catalogue`, unless these are NULL. Caller frees with notify_rules_free. After an error
- * (ERR_INPUT) *out is NULL.
+ * Parse notify.yml. An empty text gives the defaults. Hosts and checks that rules name must be in
+ * `fleet` and `catalogue`, unless these are NULL. Caller frees with notify_rules_free. After an
+ * error (ERR_INPUT) *out is NULL.
  */
 int notify_rules_read(struct notify_rules **out, const char *text, size_t n,
 	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
 void notify_rules_free(struct notify_rules *r);
 
-/* The first rule that matches; there always is one. Only a rule that names the check can overrule a
- * built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
+/* Return the first matching notification rule; never NULL. Only a rule that names the check can
+ * overrule a built-in emergency. `tags` are the host's, and `minute` is from week_minute. */
 const struct notify_rule *notify_rule_for(
 	const struct notify_rules *r, const struct finding *f, const struct strs *tags, int minute);
-/* Return how long a notification rule applies to a finding before the next one takes over; 0 =
+/* Return how long a notification rule applies to a finding before the next rule takes over; 0 =
  * forever. Only the built-in rule for findings in the state "unknown" has such a limit. */
 int64_t notify_rule_limit_ms(const struct notify_rules *r, const struct notify_rule *rule);
-/* Append those of `all` channels that the rule sends to. If it names none of them, append them all,
- * so that a mistyped name loses no alarm. */
+/* Append the channels in `all` that the rule names. If the rule names no existing channel, append
+ * every channel, so that a mistyped name loses no alarm. */
 void notify_rule_channels(struct strs *out, const struct notify_rule *rule, const struct strs *all);
 bool notify_is_quiet(const struct notify_rules *r, int minute);
 /* The time of the first briefing after `after_ms`; INT64_MAX if there are no briefings. */

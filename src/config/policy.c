@@ -29,7 +29,7 @@ struct policy_reader {
 	const struct catalogue *catalogue;
 };
 
-/* Absolute paths are on hosts, relative ones in the ops repo. */
+/* Validate a path pattern. Absolute paths refer to hosts, relative paths to the ops repo. */
 static bool is_pattern(const char *s)
 {
 	return *s && !str_starts(s, "./") && !str_starts(s, "../");
@@ -212,7 +212,7 @@ static int read_auto_rule(const struct policy_reader *r, const struct doc *d, co
 static int read_rule(const struct policy_reader *r, const struct doc *d, size_t no)
 {
 	static const char *const keys[] = {SCOPE_KEYS, "action", NULL};
-	/* The key `sample` is ignored. Older versions wrote it. */
+	/* The obsolete key `sample` is accepted and ignored, so that old policies load. */
 	static const char *const auto_keys[] = {"name", "types", "from", "paths", "units", "groups",
 		"hosts", "hours", "action", "budget", "sample", "expires", NULL};
 	const char *actions[ACTION_COUNT + 2] = {[ACTION_COUNT] = "auto"};
@@ -291,7 +291,7 @@ static int read_all(
 
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
-	/* The key `eligible` is ignored. Older versions read it. */
+	/* The obsolete key `eligible` is accepted and ignored, so that old policies load. */
 	static const char *const keys[] = {
 		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
 
@@ -328,7 +328,7 @@ int policy_read(struct policy **out, const char *text, size_t n, const char *nam
 
 /* ---- editing the text, with its comments and layout ---- */
 
-/* Return the start of a line of the text, counted from 1. */
+/* Return a pointer to the start of the given line. Lines are counted from 1. */
 static const char *line_at(const char *text, int line)
 {
 	while (--line > 0 && *text) {

@@ -11,7 +11,7 @@
 /*
  * Parse policy.yml. Hosts and groups in rules must be in `fleet`, unless that is NULL. With an
  * empty text, every change needs a typed confirmation. Free *out with policy_free; after an error
- * (ERR_INPUT) it is NULL.
+ * (ERR_INPUT) *out is NULL.
  */
 int policy_read(struct policy **out, const char *text, size_t n, const char *name,
 	const struct fleet *fleet, const struct catalogue *catalogue, struct err *e) WARN_UNUSED;
@@ -22,8 +22,8 @@ struct buf;
  * fail with ERR_INPUT if the file's layout does not allow the edit. */
 
 /*
- * Put an automatic rule before all others. `rule` has one key a line. ERR_INPUT if `text` or the
- * result is not a valid policy; do not use `out` then.
+ * Insert an automatic rule first in policy.yml. `rule` is YAML with one key per line. ERR_INPUT if
+ * `text` or the result is not a valid policy; do not use `out` then.
  */
 int policy_add_rule(struct buf *out, const char *text, const char *rule, struct err *e) WARN_UNUSED;
 /* Set the expiry date of an auto rule, counted from 0. Fails as policy_add_rule does. */

@@ -43,22 +43,22 @@ bool reference_belongs(const char *below_host, const char *check);
 /* Get the reference files of a host's check. Free the array, not its contents. r may be NULL. */
 struct reference_file *refs_of(
 	const struct refs *r, const char *host, const char *check, size_t *n);
-/* Update a check's reference files (from refs_of) as the proposal would. They borrow from `p`. */
+/* Apply a proposal's edits to a check's reference files (from refs_of), borrowing data from `p`. */
 void refs_overlay(struct reference_file **files, size_t *n, const struct proposal *p,
 	const char *host, const char *check);
 
-/* Find a file by its path below refs/. Borrowed, or NULL. r may be NULL. */
+/* Find a reference file by its path below refs/. The result is borrowed, or NULL. r may be NULL. */
 const struct reference_file *refs_find(const struct refs *r, const char *path);
 /* True if the host has a reference for the check. */
 bool refs_has(const struct refs *r, const char *host, const struct check *c);
-/* Read the MANIFEST of one check of one host; false if it is missing or damaged. The caller
+/* Read the MANIFEST of one check of one host; false if the file is missing or damaged. The caller
  * finishes *out, which must be empty before. */
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check);
 
-/* True if this check of the host compares the file, or would notice it. `path` is absolute. */
+/* True if the check compares this absolute path on the host, or would notice a new file there. */
 bool refs_cover(
 	const struct refs *r, const struct host *h, const struct check *c, const char *path);
-/* The reference of a host's file: its text, or a token if it is private. Borrowed, or NULL. */
+/* Return the reference of a host's file (only a hash, for a private file). Borrowed, or NULL. */
 const struct reference_file *refs_of_file(
 	const struct refs *r, const struct catalogue *c, const char *host, const char *path);
 

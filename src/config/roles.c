@@ -79,7 +79,7 @@ enum role role_of_peer(const struct strs members[ROLE_COUNT], bool on_demand, ui
 	return ROLE_NONE;
 }
 
-/* Look up a user's uid and groups, as if they had connected. */
+/* Look up a user's uid and groups, in the form used for clients of the server's socket. */
 static bool as_peer(struct sock_peer *out, const char *entry)
 {
 	const struct passwd *pw;

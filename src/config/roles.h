@@ -1,6 +1,4 @@
-/*
- * Gives a client its role, by comparing its uid and groups with the lists in serve.yml.
- */
+/* Assigns each client a role, by comparing the client's uid and groups with lists in serve.yml. */
 #ifndef OPSDECK_CONFIG_ROLES_H
 #define OPSDECK_CONFIG_ROLES_H
 

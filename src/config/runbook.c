@@ -86,7 +86,7 @@ static void add_link(struct strs *out, const char *from, const char *target)
 		strs_add(out, name);
 }
 
-/* A link is [text](NAME.md), or a name as in "the runbooks of `zpool` and `mdraid`". */
+/* Collect links to runbooks: [text](NAME.md), or names as in "the runbooks of `zpool` and `md`". */
 static void find_links(struct strs *out, const char *name, const struct markdown_line *l)
 {
 	bool named = false;
@@ -119,7 +119,7 @@ static bool is_step(const struct reading *r, const struct markdown_line *l)
 	return r->has_boxes ? l->box == MARKDOWN_BOX_OPEN : l->first && l->number && l->depth == 1;
 }
 
-/* Return the first line of a step's code block, or 0. In a numbered item, text may precede it. */
+/* Return the first line of a runbook step's code block, or 0. Prose may precede the block. */
 static size_t block_of(const struct reading *r, size_t step)
 {
 	const struct markdown *m = &r->book->markdown;
@@ -133,7 +133,8 @@ static size_t block_of(const struct reading *r, size_t step)
 
 /*
  * True if a runbook's code block must run as one shell script, rather than as a step per line. That
- * is so if it uses shell syntax or, outside a checklist, does more than restart or reload units.
+ * is, if the block uses shell syntax or, outside a checklist, does more than restart or reload
+ * units.
  */
 static bool is_script(const char *commands, bool under_box)
 {
@@ -245,7 +246,7 @@ static bool needs_shell(char c, char quote)
 	return quote != '\'' && strchr(quote ? "$`\\" : "$`\\|&;<>()*?[{~", c);
 }
 
-/* No shell will run the command, so refuse whatever a shell would not take literally. */
+/* Split a command into words. Refuse shell syntax, since no shell will run the command. */
 static int split_words(struct strs *argv, const char *s, struct err *e)
 {
 	for (s += strspn(s, " \t"); *s && *s != '#'; s += strspn(s, " \t")) {

@@ -1,4 +1,4 @@
-/* Parses a runbook into its steps, their commands, and its links to other runbooks. No I/O. */
+/* Parses a runbook into steps, commands, and links to other runbooks. Does no I/O. */
 #ifndef OPSDECK_CONFIG_RUNBOOK_H
 #define OPSDECK_CONFIG_RUNBOOK_H
 
@@ -10,11 +10,11 @@ struct doc;
 /* A runbook line with a step, a block of commands or a link; each further link gets another entry.
  * Steps are the list items with an empty check box or, if there are none, the numbered items. */
 struct runbook_entry {
-	size_t line;	/* index in markdown.lines */
+	size_t line;	/* index of the entry's line in the parsed Markdown */
 	char *step;	/* the step's number and text, "3. Restart it."; or NULL */
 	char *commands; /* the code block with commands to run on a host; or NULL */
-	bool is_script; /* the commands run as one shell script, not line by line */
-	char *link;	/* the name of a runbook, which may not exist; or NULL */
+	bool is_script; /* true if the commands run as one shell script, not line by line */
+	char *link;	/* the name of a linked runbook, which may not exist; or NULL */
 };
 
 struct runbook {
@@ -23,7 +23,7 @@ struct runbook {
 	size_t entry_count, entry_cap;
 };
 
-/* True for a path below the directory of runbooks, without ".md". */
+/* True for a valid runbook name: a path below the directory of runbooks, without ".md". */
 bool runbook_name_ok(const char *name);
 #define RUNBOOK_NAME_MAX 200
 #define RUNBOOK_NAME_WANT "the name of a runbook, such as disk or storage/swap-disk"
@@ -39,8 +39,8 @@ void runbook_finish(struct runbook *r);
 char *runbook_placeholder(const char *commands, const char *original);
 
 /*
- * Turn commands, one a line, into the `steps` of a proposal for these hosts; the caller frees them.
- * ERR_INPUT if there is none, or if a line uses shell syntax other than quotes. *out is then NULL.
+ * Turn commands, one per line, into a proposal's steps for these hosts; the caller frees *out.
+ * ERR_INPUT, with *out NULL, if there is no command or a line has shell syntax other than quotes.
  */
 int runbook_steps(struct doc **out, const char *commands, const struct strs *hosts,
 	struct err *e) WARN_UNUSED;

@@ -40,7 +40,6 @@ bool upgrade_is_merged(const char *path)
 	       matches(EXCEPT_FILES, path);
 }
 
-/* Parse YAML; return NULL if it is invalid. */
 static struct doc *parse_yaml(const char *text)
 {
 	struct doc *d;
@@ -66,7 +65,7 @@ static void advance(struct rewriter *w)
 	if (*w->at++ == '\n') {
 		w->line++;
 		w->col = 1;
-	} else if ((*w->at & 0xc0) != 0x80) { /* a column is a character of UTF-8, not a byte */
+	} else if ((*w->at & 0xc0) != 0x80) { /* count UTF-8 characters, not bytes, as columns */
 		w->col++;
 	}
 }
@@ -110,7 +109,6 @@ static void rename_keys(
 	}
 }
 
-/* Rename an outdated key in YAML text. Returns true if the text changed. */
 static bool apply_rename(struct buf *text, const struct renamed_key *row)
 {
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
@@ -159,7 +157,7 @@ const char *upgrade_verb(const char *step_type, const char *verb)
 	return str_eq(step_type, "path") && str_eq(verb, "folder") ? "directory" : verb;
 }
 
-/* In a boundary, "folder" was a topic of `inspect` and a verb of `may path`. */
+/* Replace the old keyword "folder" in a boundary file's `inspect` and `may path` lines. */
 static bool upgrade_boundary(struct buf *text)
 {
 	static const char pattern[] =

@@ -1,6 +1,7 @@
 /*
  * Converts the files of an ops repo that was written for an older opsdeck. estate_load does this in
- * memory, so the other readers know only the current format; `opsdeck repo upgrade` commits it.
+ * memory, so the other readers know only the current format; `opsdeck repo upgrade` commits the
+ * result.
  *
  * To rename a key of a YAML file that estate_load reads, add a row to `renamed_keys` in upgrade.c.
  */
@@ -32,7 +33,7 @@ int upgrade_read(struct doc **out, const char *path, const char *text, size_t n,
 /* Return the current name of a step's verb, for plans and reverts that an older version stored. */
 const char *upgrade_verb(const char *step_type, const char *verb);
 
-/* Append a YAML list to another one. Comments are kept if the entries begin in the first column. */
+/* Concatenate two YAML lists. Comments are kept if the entries begin in the first column. */
 void upgrade_append(struct buf *list, const char *text);
 
 #endif

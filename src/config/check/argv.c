@@ -12,12 +12,12 @@
 #include "model/fleet/as_root.h"
 
 #define EACH "each"
-#define WORDS_MAX 32 /* maximum arguments that one list expands to */
+#define WORDS_MAX 32 /* maximum number of arguments that one list parameter expands to */
 
-/* "{name}" or "{name|default}" in a word. */
+/* A placeholder, "{name}" or "{name|default}", in an argument of a check's command. */
 struct param {
 	const char *begin, *end; /* where "{name}" stands in the command's argument */
-	char *name, *fallback;	 /* from "{name|fallback}"; no fallback makes the param required */
+	char *name, *fallback;	 /* the parts of "{name|fallback}"; fallback may be NULL */
 };
 
 static void param_finish(struct param *p)
@@ -88,7 +88,7 @@ struct scope {
 	const struct host *h;
 	const struct check_command *cmd;
 	const struct doc *params;
-	const struct doc *item; /* the current item of `each`, or NULL */
+	const struct doc *item; /* the list element that the command runs for, or NULL */
 	const char *item_name;
 };
 
@@ -103,7 +103,7 @@ static char *value_text(const struct doc *v)
 	return NULL;
 }
 
-/* Return NULL if the host has no such parameter. Caller frees. */
+/* Return the value of a host's parameter as text, or NULL if it is not set. Caller frees. */
 static char *param_value(const struct scope *s, const char *name)
 {
 	const struct doc *v = doc_get(s->params, name);
@@ -163,8 +163,8 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 	return rc;
 }
 
-/* If the word is "{each.key}" and the item has a list there, return the list: each entry becomes a
- * word. Otherwise return NULL. */
+/* If the argument is the placeholder "{each.key}" and its value is a list, return the list, whose
+ * elements become separate arguments. Otherwise return NULL. */
 static const struct doc *list_for(const char *word, const struct scope *scope)
 {
 	const struct doc *list = NULL;

@@ -96,7 +96,7 @@ static int read_argv(const struct check_reader *r, const struct doc *d, const ch
 	return 0;
 }
 
-/* Read the file that `script` names. Caller frees *out. */
+/* Read the file named by the key `script` in check.yml. Caller frees *out. */
 static int read_script_file(
 	struct check_reader *r, const struct doc *d, const char *what, char **out)
 {
@@ -238,7 +238,7 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 		.want = "journal, container-log or log, and a name that may contain {item} or "
 			"{stem}"};
 
-	/* Older versions had a map under `logs`. Ignore it, so that such a check still loads. */
+	/* Ignore a map under the key `logs`, so that checks for older versions still load. */
 	if (doc_type(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
 	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
@@ -386,7 +386,7 @@ static int read_judgement(struct check_reader *r, const struct doc *top)
 
 #define PATHS_MAX 16
 
-/* `params` is allowed but ignored, so that an older ops repo still loads. */
+/* Read `detect` in check.yml. Its key `params` is ignored, so that older checks still load. */
 static int read_detect(struct check_reader *r, const struct doc *top)
 {
 	const struct doc *d = doc_get(top, "detect");

@@ -17,8 +17,9 @@ struct buf;
 /* Append the bytes of a file beside check.yml, such as probe.sh. */
 typedef int check_file_fn(void *arg, const char *file, struct buf *out, struct err *e);
 
-/* Parse a check.yml, named `source` in messages. The callback `file` reads its scripts; if it is
- * NULL, scripts are refused. Free *out with check_finish; on failure it is empty. */
+/* Parse a check.yml, named `source` in messages. The callback `file` reads the check's scripts;
+ * without a callback, scripts are refused. Free *out with check_finish; *out is empty on
+ * failure. */
 int check_read(struct check *out, const char *check_name, const char *text, size_t n,
 	const char *source, check_file_fn *file, void *arg, struct err *e) WARN_UNUSED;
 

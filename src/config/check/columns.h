@@ -1,4 +1,4 @@
-/* What a check.yml says about tables: its view, its columns, and the steps for its rows. */
+/* Parses the table settings of a check.yml: table name, columns, and steps to propose for a row. */
 #ifndef OPSDECK_CONFIG_CHECK_COLUMNS_H
 #define OPSDECK_CONFIG_CHECK_COLUMNS_H
 
@@ -9,8 +9,8 @@ struct check;
 /* The keys allowed in a column definition in check.yml, ending with NULL. */
 extern const char *const columns_keys[];
 
-/* Set the view, pane, columns and steps of a check from the top map of its file. After an error,
- * which is in l->e, the check must still be finished. */
+/* Read a check's table, pane, columns and steps from the parsed check.yml. After an error, which is
+ * in l->e, the caller must still call check_finish. */
 int columns_read(const struct load *l, const struct doc *top, struct check *c) WARN_UNUSED;
 
 #endif

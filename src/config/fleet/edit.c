@@ -20,7 +20,7 @@
 #define INDENT 2
 
 struct splice {
-	size_t at, end; /* the part of the old text that is replaced */
+	size_t at, end; /* start and end offsets of the text to replace */
 	size_t order;
 	struct buf text;
 };
@@ -41,7 +41,7 @@ static size_t line_end(const struct edit *x, size_t at)
 	return stop ? (size_t)(stop - x->text) + 1 : x->n;
 }
 
-/* Columns count characters (UTF-8), not bytes. */
+/* Convert a line and column to a byte offset. Columns count UTF-8 characters. */
 static size_t offset_of(const struct edit *x, int line, int col)
 {
 	size_t at = 0;
@@ -61,7 +61,6 @@ static size_t line_begin(const struct edit *x, size_t at)
 	return at;
 }
 
-/* Return where the quoted text at `at` ends. */
 static size_t quoted_end(const struct edit *x, size_t at)
 {
 	char quote = x->text[at++];
@@ -139,7 +138,7 @@ static size_t key_offset(const struct edit *x, const struct doc *map, size_t i)
 	return offset_of(x, doc_key_line(map, i), doc_key_col(map, i));
 }
 
-/* Return where a value ends; for a block, before its last newline. */
+/* Return the offset at which a YAML value ends, not counting the final newline of a block. */
 static size_t value_end(const struct edit *x, const struct doc *d)
 {
 	size_t at;
@@ -169,8 +168,8 @@ static void put_flow_entry(struct buf *out, const char *key, const struct doc *v
 	yaml_write_flow(out, value);
 }
 
-/* Write "KEY: VALUE" without indent before it or newline after it. Maps, and lists that are too
- * wide for one line, become blocks. */
+/* Write "KEY: VALUE" without leading indent or final newline. Maps, and lists that are too wide for
+ * one line, become blocks. */
 static void put_block_entry(
 	struct buf *out, const char *key, const struct doc *value, size_t indent)
 {
@@ -297,7 +296,7 @@ static int by_place(const void *a, const void *b)
 	return (p->order > q->order) - (p->order < q->order);
 }
 
-/* Write the text with all replacements applied, and free them. */
+/* Write the text with all replacements applied, and free the replacements. */
 static void write_result(struct buf *out, struct edit *x)
 {
 	size_t at = 0;
@@ -314,7 +313,7 @@ static void write_result(struct buf *out, struct edit *x)
 	free(x->v);
 }
 
-/* JSON Merge Patch (RFC 7386). Caller frees. */
+/* Return a copy of `old` with a JSON Merge Patch (RFC 7386) applied. Caller frees. */
 static struct doc *merge_patch(const struct doc *old, const struct doc *patch)
 {
 	struct doc *map;
@@ -368,7 +367,7 @@ int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 
 struct renaming {
 	const char *from, *to;
-	bool tags_add; /* a rule matches its `hosts` plus the hosts of its tags and groups */
+	bool tags_add; /* true if a rule's tags and groups extend its list of hosts */
 };
 
 /* Rename the host in a word such as "web1" or "max@web1:22". NULL if the host is removed. */
@@ -410,7 +409,7 @@ static bool has_words(const struct doc *map, const char *key)
 
 static struct doc *renamed_doc(const struct renaming *r, const struct doc *d, const char *under);
 
-/* Return NULL for a rule that loses its last host, since it would then match every host. */
+/* Rename the host in a YAML map. Drop (NULL) a rule left without hosts, as it would match all. */
 static struct doc *renamed_map(const struct renaming *r, const struct doc *map, const char *under)
 {
 	CLEANUP(doc_freep) struct doc *out = doc_new_map();
@@ -440,7 +439,7 @@ static struct doc *renamed_map(const struct renaming *r, const struct doc *map, 
 	return TAKE(out);
 }
 
-/* Return a copy of `d` with the host renamed. `under` is the key of `d`, or NULL. */
+/* Return a copy of a YAML value with the host renamed. `under` is the value's key, or NULL. */
 static struct doc *renamed_doc(const struct renaming *r, const struct doc *d, const char *under)
 {
 	struct doc *list;

@@ -11,19 +11,20 @@
 struct buf;
 struct doc;
 
-/* Append the text with `changes` merged into its hosts: {HOST: {KEY: VALUE}}. Maps are merged, null
- * removes a key, and any other value replaces the old one. `name` is the file's name for messages.
- * ERR_INPUT if the new text would not read as the old one with exactly these changes. */
+/* Append fleet.yml's text with `changes` merged into the hosts: {HOST: {KEY: VALUE}}. Maps are
+ * merged, null removes a key, and any other value replaces the old one. `name` is the file's name
+ * for messages. ERR_INPUT if the new text would differ from the old by anything but these
+ * changes. */
 int fleet_edit(struct buf *out, const char *text, size_t n, const char *name,
 	const struct doc *changes, struct err *e) WARN_UNUSED;
 /*
  * Append a YAML file of the ops repo with a host renamed, wherever `hosts`, `behind`, `jump` or a
- * group names it. With a NULL `to`, leave the host out, and with it the rules and exceptions that
- * name no other host, group or tag. ERR_INPUT if the file's layout requires editing by hand.
+ * group names it. With a NULL `to`, remove the host, and the rules and exceptions that name no
+ * other host, group or tag. ERR_INPUT if the file's layout requires editing by hand.
  */
 int fleet_edit_rename(struct buf *out, const char *text, size_t n, const char *name,
 	const char *from, const char *to, struct err *e) WARN_UNUSED;
-/* Replace the fleet.yml in `dir`. ERR_CONFLICT if its text is no longer `before`. */
+/* Replace the fleet.yml in `dir`. ERR_CONFLICT if the file's text is no longer `before`. */
 int fleet_edit_save(const char *dir, const struct buf *before, const struct buf *after,
 	struct err *e) WARN_UNUSED;
 

@@ -48,7 +48,7 @@ static int refuse_jump(const struct jump_reader *r, const char *why)
 		"jump in host %s %s", r->h->name, why);
 }
 
-/* Append a jump host to h's route, taking ownership. `named` is its entry in the fleet, or NULL. */
+/* Append a jump host to h's route, taking ownership. `named` is the hop's fleet entry, or NULL. */
 static void add_hop(struct host *h, struct hop *hop, const struct host *named)
 {
 	if (named) {
@@ -96,7 +96,7 @@ static int add_hops_of(const struct jump_reader *r, const char *name, int depth)
 	return rc;
 }
 
-/* Set `hops` and `key_name` of all hosts. `hosts` is the map that they were read from. */
+/* Set each host's jump hosts and known_hosts name, from the `hosts` map of fleet.yml. */
 static int fleet_read_jumps(const struct load *l, const struct doc *hosts, struct fleet *f)
 {
 	for (size_t i = 0; i < f->host_count; i++) {
@@ -115,7 +115,7 @@ static int fleet_read_jumps(const struct load *l, const struct doc *hosts, struc
 struct fleet_reader {
 	struct load l;
 	struct fleet *f;
-	char *user[IDENTITY_COUNT]; /* the default logins for all hosts */
+	char *user[IDENTITY_COUNT];
 	char *personal;
 };
 
@@ -128,7 +128,7 @@ bool fleet_is_address(const char *s)
 	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
 }
 
-/* Check that the host has the keys that its transport needs, and none of another transport. */
+/* Check that a host's YAML entry has the settings of its transport, and of no other transport. */
 static int check_transport(
 	const struct load *l, const struct doc *d, const char *what, const struct host *h)
 {
@@ -155,7 +155,7 @@ static int check_transport(
 	return 0;
 }
 
-/* Read the keys `read`, `apply` and `personal`. A missing key leaves its login as it is. */
+/* Read the login names under `read`, `apply` and `personal`. A missing key changes nothing. */
 static int read_logins(const struct load *l, const struct doc *d, const char *what,
 	char *users[IDENTITY_COUNT], char **personal)
 {

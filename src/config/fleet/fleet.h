@@ -1,7 +1,7 @@
 /*
  * src/config/fleet/ defines the format of fleet.yml, and edits it (edit.h). These functions parse
- * it into a struct fleet; each error gives file, line, column and what to do. Read validate.h next,
- * which validates a fleet against the available checks.
+ * the file into a struct fleet; each error gives file, line, column and what to do. Read validate.h
+ * next, which validates a fleet against the available checks.
  */
 #ifndef OPSDECK_CONFIG_FLEET_FLEET_H
 #define OPSDECK_CONFIG_FLEET_FLEET_H
@@ -14,8 +14,8 @@
 
 struct doc;
 
-/* `name` is the file's name for messages. Caller frees with fleet_free. After an error (ERR_INPUT)
- * *out is NULL. */
+/* Parse a fleet.yml, called `name` in messages. Caller frees with fleet_free. After an error
+ * (ERR_INPUT) *out is NULL. */
 int fleet_read(struct fleet **out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;
 /* Like fleet_read, for YAML that is already parsed. */

@@ -124,7 +124,7 @@ static int read_layer(const struct load *l, const struct settings_layer *s, stru
 	return load_bool(l, s->map, s->what, "usually_off", &h->usually_off);
 }
 
-/* Checks also see the host's own name and scratch directory among its params. */
+/* Read a host's settings. Add the host's name and scratch directory to the params for checks. */
 static int read_host(
 	const struct load *l, const struct doc *top, const struct fleet *f, struct host *h)
 {
@@ -180,7 +180,7 @@ int settings_read(const struct load *l, const struct doc *top, struct fleet *f)
 	return 0;
 }
 
-/* Set the key to the list `names` minus `except`. If that is empty, mark the key for removal. */
+/* Set the key to the list `names` minus `except`. If no name is left, remove the key. */
 static void set_difference(
 	struct doc *changes, const char *key, const struct strs *names, const struct strs *except)
 {

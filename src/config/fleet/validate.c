@@ -13,7 +13,7 @@
 #include "config/check/params.h"
 #include "config/fleet/settings.h"
 
-#define ERRORS_MAX 100 /* skip the remaining hosts after this many errors */
+#define ERRORS_MAX 100 /* number of errors after which validation skips the remaining hosts */
 
 struct fit {
 	struct load l;
@@ -27,7 +27,7 @@ struct fit {
 	const struct doc *given; /* the host's params, merged with `defaults` */
 };
 
-/* If rc is nonzero, add the current error message to the list, unless it is a duplicate. */
+/* If rc is nonzero, add the current error message to the list. Skip duplicates. */
 static void collect_error(struct fit *t, int rc)
 {
 	if (rc && !strs_has(&t->errors, t->l.e->msg))
@@ -140,7 +140,7 @@ static int fit_tag(const struct fit *t, size_t i)
 
 /* ---- params ---- */
 
-/* Report a param that no check of the host uses. `other` is a check that has it, or NULL. */
+/* Report a param that no check of the host uses. `other` is a check with that param, or NULL. */
 static int unused_param(
 	const struct fit *t, const struct settings_layer *s, size_t i, const struct check *other)
 {
@@ -163,7 +163,7 @@ static int unused_param(
 	return -1;
 }
 
-/* Validate a list used by `each`, which also limits the number and names of its items. */
+/* Validate a list parameter that a command loops over, including the number and names of items. */
 static int fit_each(
 	const struct fit *t, const struct check *c, const char *name, const struct doc *at)
 {
@@ -295,7 +295,7 @@ static void read_catalogue(struct fit *t)
 	}
 }
 
-/* Free the validation state. Fail with its first error, and copy every error to `all`, if given. */
+/* Free the validation state. Fail with the first error, and copy every error to `all`, if given. */
 static int fit_finish(struct fit *t, struct strs *all, struct err *e)
 {
 	int rc = t->errors.n ? err_set(e, ERR_INPUT, "%s", t->errors.v[0]) : 0;

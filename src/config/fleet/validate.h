@@ -11,7 +11,7 @@
 struct doc;
 
 /* Validate a fleet, parsed from the YAML `top`, against the available checks. Fail with ERR_INPUT
- * and the first error, and add every error message to `all`, unless it is NULL. */
+ * and the first error, and add every error message to the optional list `all`. */
 int fleet_fit(const struct fleet *f, const struct doc *top, const struct catalogue *c,
 	struct strs *all, struct err *e) WARN_UNUSED;
 
@@ -24,7 +24,7 @@ int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, s
 	const struct catalogue *c, struct strs *all, struct err *e) WARN_UNUSED;
 
 /* ERR_INPUT unless the check exists and runs on the host, so that it can verify a change there. The
- * message says what to do; the caller adds the place. */
+ * message says what to do; the caller adds file and line. */
 int fleet_fit_verify(const struct host *h, const struct catalogue *c, const char *check,
 	struct err *e) WARN_UNUSED;
 

@@ -107,7 +107,7 @@ static void define_entry(struct buf *out, const char *entry)
 
 /* True if the check belongs in the host's list of allowed commands. An on-demand server lists only
  * root commands for its own machine. The check for watched files is always listed, because a
- * proposal can enable it. */
+ * proposal can enable that check. */
 static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 {
 	return !c->on_bastion && (as_root || !host_is_own_account(h)) &&

@@ -4,7 +4,7 @@
 
 #include "config/gate/gate.h"
 
-/* True if the host's login cannot become root, so its gate is installed in GATE_HOME_DIR. */
+/* True if the host's login cannot become root, so the gate is installed in GATE_HOME_DIR. */
 bool gate_is_in_home(const struct host *h);
 /* True if enrolment installs the runner on this host, so that the server can apply changes. */
 bool gate_has_runner(const struct host *h);
@@ -12,10 +12,10 @@ bool gate_has_runner(const struct host *h);
 void gate_files(struct strmap *out, const struct catalogue *c, const struct host *h);
 
 /*
- * Append one shell command, to be run on the host once its logins exist: as root, or as the login
- * if gate_is_in_home. It installs the gate and its lists, and tests them. As root, it also installs
- * the accounts that run commands, the helpers, and the runner and the sudoers file if the host
- * needs them. It reads no input. If it fails, it says why on stderr.
+ * Append a shell command that installs and tests the gate and its allow-lists. Run the command once
+ * the host's logins exist: as root, or as the login if gate_is_in_home. Root also installs the
+ * accounts that run commands, the helpers and, where needed, the runner and the sudoers file. The
+ * command reads no input, and reports errors on stderr.
  */
 void gate_installer(struct buf *out, const struct catalogue *c, const struct host *h);
 

@@ -66,7 +66,7 @@ static void fold_lines(struct review *out, const struct review *v, int context)
 struct block {
 	const struct review_line *lines;
 	size_t line_count;
-	const char *words; /* the step as text; NULL if it is not a step on a host */
+	const char *words; /* the step as text; NULL if the section is not a step on a host */
 	bool rollback;
 	struct strs hosts;
 	size_t *numbers, number_count, number_cap;
@@ -94,7 +94,7 @@ static bool reads_the_same(const struct block *a, const struct block *b)
 	return true;
 }
 
-/* Return an earlier step of the review that the last step can be merged with, or else the last. */
+/* Find an earlier step that can share a heading with the review's last step; default: the last. */
 static struct block *find_twin(struct block *blocks, size_t n, const char *host)
 {
 	for (size_t i = n - 1; i-- > 0 && !strs_has(&blocks[i].hosts, host);)

@@ -1,6 +1,6 @@
 /*
- * The short form of a review. The client makes it from the whole text, which the hash covers, so
- * the server cannot choose what is left out. Nothing that a change adds or removes is left out.
+ * The short form of a review. The client shortens the full, hashed text itself, so the server
+ * cannot choose what is left out. Nothing that a change adds or removes is left out.
  */
 #ifndef OPSDECK_CONFIG_PROPOSAL_FOLD_REVIEW_H
 #define OPSDECK_CONFIG_PROPOSAL_FOLD_REVIEW_H
@@ -9,7 +9,7 @@
 
 struct buf;
 
-#define FOLD_CONTEXT 3 /* the usual number of lines around a change */
+#define FOLD_CONTEXT 3 /* default number of unchanged lines shown around a change */
 
 /* Append a shortened review to *out, which the caller finishes. Unchanged lines more than `context`
  * lines from a change are collapsed (-1 keeps them all). Steps that are then identical on several

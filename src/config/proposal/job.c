@@ -66,7 +66,7 @@ static void take_hash(char out[SHA256_HEX], const char *text)
 	snprintf(out, SHA256_HEX, "%.*s", (int)strspn(text, HEX), text);
 }
 
-/* Invalid lines are skipped here; job_decode detects them by encoding the job again. */
+/* Parse one line of a job. Skip invalid lines, which job_decode detects by re-encoding the job. */
 static void decode_line(struct job *j, const char *key, const char *rest)
 {
 	struct job_step *s = j->step_count ? &j->steps[j->step_count - 1] : NULL;
@@ -235,7 +235,7 @@ bool job_review_fetches(const struct review *v, const char *name)
 	return false;
 }
 
-/* True if the review line is the heading of job step `s`. Saves its step number in `numbers`. */
+/* True if the review line is the heading of job step `s`. Saves the step number in `numbers`. */
 static bool is_head_of(
 	const struct review_line *l, const struct job *j, const struct job_step *s, size_t *numbers)
 {

@@ -38,16 +38,16 @@ struct job_step {
 	char *words;   /* the step as one line; see step_words */
 	char type[SHA256_HEX];
 	int64_t seconds;
-	char state[SHA256_HEX];		       /* hash of the reviewed state; or "" */
-	char *text, *fill, *changed, *removed; /* optional lines described at the top; or NULL */
+	char state[SHA256_HEX];		       /* hash of the object's state at the review; or "" */
+	char *text, *fill, *changed, *removed; /* optional lines of the job format above; or NULL */
 	bool has_data;
 	struct buf data;
 };
 
 struct job {
 	char *name, *host;
-	char salt[SHA256_HEX]; /* keeps the job's hash in sudo's log from confirming guessed data */
-	/* The host undoes the job if it is neither kept nor renewed for this long; 0 for never. */
+	char salt[SHA256_HEX]; /* random, so that the job's logged hash cannot confirm guesses */
+	/* Seconds until the host undoes the job, unless confirmed or extended; 0 = never. */
 	int64_t confirm_seconds;
 	bool outlasts_boot; /* if false, a reboot rolls the job back immediately */
 	struct job_step *steps;
@@ -56,10 +56,10 @@ struct job {
 
 void job_finish(struct job *j);
 void job_encode(struct buf *out, const struct job *j);
-/* Parse a job. ERR_INPUT unless it is exactly as job_encode writes it. Always finish *out. */
+/* Parse a job. ERR_INPUT unless job_encode would write the same text. Always free *out. */
 int job_decode(struct job *out, const char *text, size_t n, struct err *e) WARN_UNUSED;
 
-/* Add the heading of the plan's step with this number, or of a rollback step that undoes it. */
+/* Add a heading to the review for the step with this number, or for that step's rollback. */
 void job_review_head(
 	struct review *v, bool rollback, size_t number, const char *host, const char *words);
 /* Like job_review_head, for several steps that share one heading. */
@@ -72,15 +72,15 @@ const char *job_review_read_head(
 /* Add all lines of a step's data, as a difference from `old`. Either may be NULL. */
 void job_review_data(struct review *v, const char *old, size_t old_len, const char *data,
 	size_t data_len, bool foldable);
-/* Return a file step's changed line ranges, or NULL if its review can hide none. Caller frees. */
+/* Return a file step's changed line ranges; NULL if the review can hide no lines. Caller frees. */
 char *job_review_changed(const struct review *v, size_t at);
 /* True if the review has a step that fetches this secret. */
 bool job_review_fetches(const struct review *v, const char *name);
 /*
  * ERR_REFUSED unless the review shows each step of the job, in this order and with all of its data,
  * and the host will verify all hidden lines. A rollback step must undo the step that was shown.
- * `used` has a flag for each line of the review. It is set for the steps that were found, so that
- * no other job can have them again. A fetched secret is not shown: it must be the one in `secrets`.
+ * `used` has a flag for each line of the review. Matched steps are flagged, so that no other job
+ * can claim the same steps. A fetched secret is not shown, and must equal its value in `secrets`.
  */
 int job_check_review(const struct job *j, const struct review *v, const struct strmap *secrets,
 	bool *used, struct err *e) WARN_UNUSED;

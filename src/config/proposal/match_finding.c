@@ -14,7 +14,7 @@ static bool is_item(const struct finding_item *item, const char *name)
 						   str_eq(name + strlen(item->name), ".service"));
 }
 
-/* True if the finding names this file, unit or package. If it is not ok, only bad items count. */
+/* True if the finding names this file, unit or package. In a bad finding, only bad items count. */
 static bool mentions(const struct finding *f, const struct diff *d, const char *name)
 {
 	for (size_t i = 0; name && i < f->item_count; i++)

@@ -117,7 +117,6 @@ static int take_step(struct step *s, const struct doc *d, struct err *e)
 	return 0;
 }
 
-/* True if the step has all that is needed to apply it. */
 static bool step_is_complete(const struct step *s)
 {
 	bool writes = (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE)) && !step_removes(s) &&

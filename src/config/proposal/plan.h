@@ -1,9 +1,10 @@
 /*
  * The plan is what a proposal would do, as canonical bytes. An approval binds these bytes, and
- * nothing else is applied. Title, reason, runbook, id and expiry are not part of it.
+ * nothing else is applied. Title, reason, runbook, id and expiry are not part of the plan.
  *
- * It is JSON with sorted keys and no blanks: {"hosts":[..],"rollback":[..],"steps":[..],"v":2,
- * "verify":[..]}. A step has the members of struct step that are set; its content is in base64.
+ * The plan is JSON with sorted keys and no blanks:
+ * {"hosts":[..],"rollback":[..],"steps":[..],"v":2, "verify":[..]}. A step has the members of
+ * struct step that are set; its content is in base64.
  */
 #ifndef OPSDECK_CONFIG_PROPOSAL_PLAN_H
 #define OPSDECK_CONFIG_PROPOSAL_PLAN_H
@@ -19,8 +20,8 @@ struct buf;
 
 /* Serialize a proposal's plan. The content of `from_reference` steps must already be loaded. */
 void plan_encode(struct buf *out, const struct proposal *p);
-/* Parse a serialized plan into a proposal. ERR_INPUT unless it is exactly as plan_encode writes it.
- * Free *out with proposal_finish; after a failure it is empty. */
+/* Parse a serialized plan into a proposal. ERR_INPUT unless plan_encode would write the same bytes.
+ * Free *out with proposal_finish; after a failure *out is empty. */
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e) WARN_UNUSED;
 
 #endif

@@ -42,7 +42,7 @@ bool proposal_path_ok(const char *s)
 	return path_is_clean_absolute(s) && is_printable_ascii(s);
 }
 
-/* Refuse components that git refuses: .git in any spelling. */
+/* True for a valid path in the ops repo. Like git, refuse ".git" in any spelling. */
 static bool is_repo_path(const char *s)
 {
 	CLEANUP(strs_finish) struct strs parts = {0};
@@ -228,7 +228,7 @@ static int check_keys(
 	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
 }
 
-/* List the content's named secrets in a param, so the review and the boundary cover them. */
+/* List a file's [secret:NAME] names in a step parameter, for the review and boundary to check. */
 static void name_secrets(struct step *s)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -261,7 +261,7 @@ static void end_last_line(struct step *s)
 	s->content_len++;
 }
 
-/* Refuse a number in `undoes`: it would be matched as text, not as a step's position. */
+/* Refuse a number in a rollback step's `undoes`, which matches a step's text, not its position. */
 static bool is_not_number(const char *s)
 {
 	return s[strspn(s, "0123456789")];
@@ -306,7 +306,7 @@ static bool has_param(const struct step_type *k, const char *name)
 	return false;
 }
 
-/* True if the YAML step `d` is of type `k`: that name is a key, and not another type's param. */
+/* True if the YAML step has the type's name as a key, other than as a param of another type. */
 static bool names_type(const struct catalogue *c, const struct doc *d, const struct step_type *k)
 {
 	for (size_t i = 0; i < c->type_count; i++)
@@ -339,7 +339,7 @@ static int read_type(struct proposal_reader *r, const struct doc *d, const char 
 	return 0;
 }
 
-/* Read one map of the list: it makes one step, or one for each of its `hosts`. */
+/* Parse one YAML entry of a proposal's steps. An entry with `hosts` yields a step for each host. */
 static int read_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	struct step **steps, size_t *count, size_t *cap)
 {
@@ -437,7 +437,6 @@ static int read_verify(
 #define EXPIRES_MIN_S 60
 #define EXPIRES_MAX_S ((int64_t)7 * 86400)
 
-/* Read the list under `key`, which is "steps", "verify" or "rollback". */
 static int read_list(
 	struct proposal_reader *r, const struct doc *top, const char *key, struct proposal *p)
 {
@@ -578,7 +577,7 @@ int proposal_parse(struct doc **out, const char *text, size_t n, const char *nam
 	if (n > 2 * PROPOSAL_CONTENT_MAX)
 		return err_set(e, ERR_LIMIT, "%s: a proposal must be smaller than %zu KiB", name,
 			2 * PROPOSAL_CONTENT_MAX / 1024);
-	/* Agents write JSON, and YAML does not know all of its escapes. */
+	/* Parse JSON with the JSON parser, because libyaml lacks some JSON escapes. */
 	return is_json(text, n) ? json_read(out, text, n, name, e)
 				: yaml_read(out, text, n, name, e);
 }

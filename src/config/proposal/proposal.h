@@ -41,14 +41,14 @@ struct doc;
 struct finding;
 struct load;
 
-#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default timeout of a verify entry */
+#define PROPOSAL_TIMEOUT_MS ((int64_t)30 * 1000) /* default timeout for verifying a change */
 #define PROPOSAL_TITLE_MAX 200			 /* maximum title length in bytes */
-#define PROPOSAL_STEPS_MAX 64			 /* maximum steps, and maximum rollback steps */
+#define PROPOSAL_STEPS_MAX 64 /* maximum number of steps, and of rollback steps, in a proposal */
 #define PROPOSAL_VERIFY_MAX 256
-#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* total bytes of file content per proposal */
+#define PROPOSAL_CONTENT_MAX ((size_t)512 * 1024) /* maximum bytes of file content per proposal */
 
-/* Parse the text as JSON or YAML, without looking at its keys. The caller frees *out. ERR_LIMIT if
- * the text is too large, ERR_INPUT if it is neither. After a failure there is nothing to free. */
+/* Parse a proposal as JSON or YAML, without validation. The caller frees *out. ERR_LIMIT if the
+ * text is too large, ERR_INPUT for bad syntax. After a failure there is nothing to free. */
 int proposal_parse(
 	struct doc **out, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Append the names under `host` or `hosts` of a map, which must have exactly one of the two. */
@@ -75,8 +75,8 @@ struct doc *proposal_to_doc(const struct proposal *p, bool hide_secrets);
  */
 int proposal_editable(struct doc **out, const struct doc *source, struct err *e) WARN_UNUSED;
 /*
- * True if the proposal `source` verifies the finding, changes its reference, or changes a file,
- * unit or package that it names. `d` is the finding's diff, or NULL.
+ * True if the proposal `source` verifies the finding, changes the finding's reference, or changes a
+ * file, unit or package named in the finding. `d` is the finding's diff, or NULL.
  */
 bool proposal_concerns(const struct doc *source, const struct finding *f, const struct diff *d);
 
@@ -85,7 +85,7 @@ void proposal_collect_hosts(struct proposal *p);
 /* Add the hosts of steps and rollback that `out` does not have yet. */
 void proposal_changed_hosts(struct strs *out, const struct proposal *p);
 
-/* ERR_INPUT unless the fleet has this host, and it can be changed. `what` begins the message. */
+/* ERR_INPUT unless the host is in the fleet and can be changed. `what` begins the error message. */
 int proposal_check_host(
 	const struct fleet *f, const char *name, const char *what, struct err *e) WARN_UNUSED;
 /* Check that the fleet has the hosts and checks, and that the steps are possible there. ERR_INPUT
@@ -93,13 +93,13 @@ int proposal_check_host(
 int proposal_check(const struct proposal *p, const struct fleet *f, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 
-/* The step of `p` that a rollback step undoes, which is on the same host. NULL if there is none or
- * it is ambiguous; never NULL after proposal_check. */
+/* Return the step, on the same host, that a rollback step undoes. NULL unless exactly one step
+ * matches; never NULL after proposal_check. */
 const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback);
 /* True if a rollback step undoes `s`, which points into p->steps. */
 bool proposal_has_rollback_for(const struct proposal *p, const struct step *s);
 /* True if the proposal overwrites the program that this rollback step runs. False if the rollback
- * repeats the original command, since it is then meant to run the restored old version. */
+ * repeats the original command, which is then meant to run the restored old version. */
 bool proposal_writes_program(const struct proposal *p, const struct step *rollback);
 /* ERR_INPUT unless each rollback step undoes exactly one step, in reverse order on each host.
  * proposal_check calls this. */
@@ -108,11 +108,11 @@ int proposal_check_rollback(const struct proposal *p, struct err *e) WARN_UNUSED
 /* The keys of a proposal, ending with NULL. */
 extern const char *const proposal_keys[];
 
-/* Parse the fleet.yml that the plan writes; NULL if it is absent or invalid. Caller frees. */
+/* Parse the fleet.yml that the proposal writes; NULL if there is no valid one. Caller frees. */
 struct fleet *proposal_fleet(const struct proposal *p);
 /* True if the `proposed` fleet leaves the host's checks and params unchanged. */
 bool proposal_keeps_checks(const struct fleet *proposed, const struct host *h);
-/* Return the host's GATE_ROOT_LIST as it would be in the `proposed` fleet. Caller frees. */
+/* Return the host's list of allowed root commands under the proposed fleet.yml. Caller frees. */
 char *proposal_root_list(
 	const struct fleet *proposed, const struct host *h, const struct catalogue *c);
 

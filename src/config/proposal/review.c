@@ -77,7 +77,7 @@ static char *content_text(const char *s)
 		buf_adds(&out, buf_str(&word));
 		if (i == n)
 			break;
-		/* add one for the arrow or dot that marks white space */
+		/* Add one column for the arrow or dot that marks white space. */
 		column += safe_cells(buf_str(&word)) + 1;
 		if (s[i] == '\t') {
 			buf_adds(&out, "→");
@@ -158,7 +158,7 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 	/* A changed line must be hashed and never folded, or the server could hide it. */
 	if ((l.live && !review_value(&l)) || (l.foldable && l.type != REVIEW_SAME))
 		return false;
-	/* File content must follow its own heading, or it could appear under another step. */
+	/* Require a heading before file content, so that content cannot pass for another step's. */
 	if (review_is_content(&l) && !*in_step)
 		return false;
 	*in_step = l.type == REVIEW_HEAD || (*in_step && review_is_of_step(&l));

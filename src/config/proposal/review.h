@@ -1,8 +1,8 @@
 /*
  * A review: the text that an operator reads before approving a proposal, adopting references or
  * accepting commits. All three work alike. The server answers with {review, review_hash}: the lines
- * and their hash. The client checks the hash and shows it (fold_review.h). The request that agrees
- * names `review_hash`, and the server acts only if that is still the hash of what it would do.
+ * and their hash. The client checks the hash and shows the review (fold_review.h). The approval
+ * includes `review_hash`, and the server acts only if that is still the hash of what it would do.
  */
 #ifndef OPSDECK_CONFIG_PROPOSAL_REVIEW_H
 #define OPSDECK_CONFIG_PROPOSAL_REVIEW_H
@@ -14,7 +14,7 @@
 struct diff;
 struct doc;
 
-/* Add a line NAME TAB VALUE. The value may contain anything: it is made safe to show. */
+/* Add a line NAME TAB VALUE to the review. The value may contain anything, and is escaped. */
 void review_add_key(struct review *v, const char *name, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
 /* Add a NAME TAB VALUE line to a review: a minor detail, or an entry under "Risks". */
@@ -27,10 +27,10 @@ const char *review_value(const struct review_line *l);
 /* Add the lines of a diff, safe to show and with tabs and trailing blanks made visible. */
 void review_add_diff(struct review *v, const struct diff *d);
 
-/* Convert to [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]. Zero numbers are omitted,
- * and so are state, live and foldable unless they are set. Caller frees. */
+/* Convert a review to [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]. Zero numbers are
+ * omitted, and so are state, live and foldable unless they are set. Caller frees. */
 struct doc *review_to_doc(const struct review *v);
-/* Caller finishes with review_finish. After a failure (ERR_INPUT) it is empty. */
+/* Parse a review from JSON. Free *out with review_finish; on failure (ERR_INPUT) *out is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
 /*
@@ -42,8 +42,8 @@ void review_hash(char out[SHA256_HEX], const struct review *v);
 
 /* Build the server's response {review, review_hash}, and set `hash`. Caller frees. */
 struct doc *review_answer(const struct review *v, char hash[SHA256_HEX]);
-/* The client's side: read the review of an answer. ERR_CONFLICT if it has another hash than
- * `review_hash`. The caller finishes *out. After a failure it is empty. */
+/* Parse the review in the server's answer. ERR_CONFLICT if the review does not match the answer's
+ * `review_hash`. Free *out with review_finish; after a failure *out is empty. */
 int review_from_answer(struct review *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif

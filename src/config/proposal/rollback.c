@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "config/proposal/proposal.h"
 
-#define EXAMPLE_MAX 120 /* longest step text to quote in an error */
+#define EXAMPLE_MAX 120 /* maximum length of a step's text when quoted in an error */
 
 /* Return the text by which a rollback step can refer to this step. Caller frees. */
 static char *text_of(const struct step *s)

@@ -32,8 +32,8 @@ int proposal_check_host(const struct fleet *f, const char *name, const char *wha
 		name);
 }
 
-/* sudo applies the last rule that matches, so what it reads after opsdeck's own file could revoke
- * the rights of its logins. */
+/* Refuse sudoers changes that sudo would read after opsdeck's own file. The last matching rule
+ * wins, so such a change could revoke the rights of opsdeck's logins. */
 static int check_sudoers(const struct step *s, struct err *e)
 {
 	const char *name = path_base(s->object), *own = path_base(SUDOERS_FILE);
@@ -192,7 +192,7 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 	return 0;
 }
 
-/* Refuse to verify a proposal with a check that it edits: the check's old version would run. */
+/* Refuse a proposal that both edits a check and verifies with it: the old version would run. */
 static int check_not_replaced(const struct proposal *p, const char *check, struct err *e)
 {
 	CLEANUP_FREE char *directory = xasprintf("checks/%s/", check);

@@ -118,8 +118,8 @@ static bool has_step(const struct doc *steps, const char *type, const char *obje
 	return false;
 }
 
-/* Copy a step or verify entry; `hosts`, if given, replaces its host. Omit the params `images` and
- * `secrets` where the server computes them. */
+/* Copy a step or verify entry; `hosts`, if given, replaces the entry's host. Omit the params
+ * `images` and `secrets` where the server computes them. */
 static struct doc *copy_entry(
 	const struct doc *entry, const struct doc *list, const struct strs *hosts)
 {
@@ -170,7 +170,7 @@ static struct doc *merge_hosts(const struct doc *list)
 				break;
 			strs_add(&hosts, host);
 		}
-		/* Omit the step that copies a boundary to its host: the server adds it again. */
+		/* Omit the step that installs a boundary file, which the server adds itself. */
 		if (!str_eq(doc_get_str(entry, TYPE_FILE, NULL), RUNNER_BOUNDARY) ||
 			!has_step(list, TYPE_REFERENCE, BOUNDARY_DIR))
 			doc_push(merged, copy_entry(entry, list, hosts.n > 1 ? &hosts : NULL));

@@ -82,7 +82,6 @@ static int check_may(const struct strs *w, const struct catalogue *c, struct err
 	return check_value(&k->object, w->v[WORD_OBJECT], e);
 }
 
-/* Validate the boundary line "inspect TOPIC,TOPIC... [PATTERN...]". */
 static int check_inspect(const struct strs *w, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -250,7 +249,7 @@ static bool line_covers(const struct strs *w, const struct step *s, const char *
 	return ok;
 }
 
-/* A `never` pattern that matches a directory also forbids everything in it. */
+/* True if a boundary's `never` pattern matches the item, or a directory that contains the item. */
 static bool pattern_forbids(const char *pattern, const char *item)
 {
 	CLEANUP_FREE char *below = xasprintf("%s%s*", pattern, str_ends(pattern, "/") ? "" : "/");

@@ -1,7 +1,7 @@
 /*
  * A host's boundary, the file boundary/HOST: what opsdeck's logins may read and change there
- * without a permit. The runner enforces its copy; the server asks here, to tell the approver in
- * advance. Both must give the same answers. opsdeck-runner(7) has the format.
+ * without a permit. The runner enforces the host's copy; the server uses this module to warn the
+ * approver in advance. Both must give the same answers. opsdeck-runner(7) has the format.
  */
 #ifndef OPSDECK_CONFIG_RUNNER_BOUNDARY_H
 #define OPSDECK_CONFIG_RUNNER_BOUNDARY_H
@@ -14,7 +14,7 @@
 #define BOUNDARY_DIR "boundary/"
 #define BOUNDARY_COMMAND "command" /* boundary keyword that lets agents ask to run commands */
 
-/* ERR_INPUT with PATH:LINE for the first error. */
+/* Validate a boundary file. Fails with ERR_INPUT, giving PATH:LINE of the first error. */
 int boundary_check(const char *text, size_t n, const char *path, const struct catalogue *c,
 	struct err *e) WARN_UNUSED;
 /* Return why this boundary line can give root access, or NULL. */
@@ -24,14 +24,14 @@ void boundary_warnings(
 	struct strs *out, const char *text, const char *path, const struct catalogue *c);
 
 /*
- * Return the boundary that the host's runner gets. For an on-demand server's own machine, this adds
- * lines for inspect and the scratch directory. Caller frees; never NULL.
+ * Return the boundary that the host's runner gets. On the machine of an on-demand server, also
+ * allow inspection and changes in the scratch directory. Caller frees; never NULL.
  */
 char *boundary_text(const struct host *h);
 /* True if the step needs no permit on this host. */
 bool boundary_allows(const struct host *h, const struct step *s);
 bool boundary_allows_restart(const struct host *h, const char *unit);
-/* True for opsdeck's own files, and if a `never` line names the path. */
+/* True if the path is opsdeck's own file, or a `never` line of the host's boundary matches. */
 bool boundary_forbids(const struct host *h, const char *path);
 /* True if adding a `may` line to the host's boundary could allow the step. */
 bool boundary_could_allow(const struct host *h, const struct step *s);

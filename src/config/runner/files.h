@@ -17,8 +17,8 @@ char *runner_watch_alone(void);
 void runner_files(struct strmap *out, const struct catalogue *c, const struct host *h);
 /* Like runner_files, for the helper programs that checks call. */
 void runner_helpers(struct strmap *out);
-/* Update the local copy of the runner in `directory`. It runs under the server's own account, with
- * `-C directory`. Fails as file_write does. */
+/* Update the local copy of the runner in `directory`. That copy runs under the server's own
+ * account, with `-C directory`. Fails as file_write does. */
 int runner_copy(const char *directory, const struct catalogue *c, const struct host *h,
 	struct err *e) WARN_UNUSED;
 

@@ -16,7 +16,7 @@
 #define WORD_WANT "a word of at most 32 lower-case letters"
 #define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
 
-/* Keys that already have a meaning in a step. */
+/* Keys that already have a meaning in a proposal, and that step types cannot use as names. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
 	"reference", "restore", "adopt", "note", "revert", "boundary", "check", "param", "append",
 	"undoes", NULL};
@@ -26,7 +26,6 @@ static bool is_word(const char *s)
 	return *s && strlen(s) <= 32 && !s[strspn(s, "abcdefghijklmnopqrstuvwxyz")];
 }
 
-/* True if the name is valid and does not clash with a reserved key of steps. */
 static bool is_free_name(const char *s)
 {
 	return !str_in(s, reserved) && is_word(s);
@@ -75,7 +74,7 @@ static int read_params(const struct load *l, const struct doc *params, struct st
 	return 0;
 }
 
-/* Read the list of verbs under `key`; the step type must declare each of them. */
+/* Read the list of verbs under `key`; the step type must declare each verb. */
 static int read_subset(const struct load *l, const struct doc *top, const char *key,
 	const struct step_type *k, struct strs *out)
 {
@@ -158,7 +157,7 @@ static bool defines_phase(const char *shell, const char *phase)
 	return found;
 }
 
-/* Step types in the old format have the body of each function in their YAML file. */
+/* Write a shell function whose body is in the step type's YAML file, as in the old format. */
 static int write_function(struct buf *out, const struct load *l, const struct doc *top,
 	const char *key, const char *before)
 {

@@ -40,8 +40,8 @@ static const char *line_start(const char *s, const char *end)
 		       : s;
 }
 
-/* Return where the text goes on if the backslash at `s` continues the line, or NULL. Like sudo,
- * allow blanks after it. */
+/* If the backslash at `s` continues the line, return the start of the continuation; otherwise NULL.
+ * Like sudo, allow blanks after the backslash. */
 static const char *continued_at(const char *s, const char *end)
 {
 	for (s++; s < end && strchr(" \t\r", *s); s++)
@@ -94,8 +94,8 @@ static const char *skip_blanks(const char *s)
 	return s + strspn(s, " \t\r");
 }
 
-/* Copy the text up to one of `stops` outside quotes, trimmed, and return where it ends. Drop the
- * backslashes that sudo drops, as in "\," and "\:". */
+/* Copy the trimmed text up to an unquoted character in `stops`, and return the end position. Drop
+ * the backslashes that sudo drops, as in "\," and "\:". */
 static const char *take_until(struct buf *out, const char *s, const char *stops)
 {
 	bool quoted = false;
@@ -118,7 +118,7 @@ static const char *take_until(struct buf *out, const char *s, const char *stops)
 	return s;
 }
 
-/* Read "a, b" up to one of `stops`. */
+/* Parse a comma-separated sudoers list, up to any character in `stops`. */
 static const char *take_list(struct doc *out, const char *s, const char *stops)
 {
 	CLEANUP(buf_finish) struct buf item = {0};
@@ -191,7 +191,7 @@ static const char *take_runas(struct inherited *in, const char *s)
 	return s;
 }
 
-/* Read "CWD=/srv NOPASSWD: ". */
+/* Parse the options and tags before a sudoers command, such as "CWD=/srv NOPASSWD: ". */
 static const char *take_tags(struct inherited *in, const char *s)
 {
 	const char *end;
@@ -219,7 +219,7 @@ static const char *take_tags(struct inherited *in, const char *s)
 	}
 }
 
-/* Read "sha224:HASH, sha256:HASH ". */
+/* Skip the digests before a sudoers command, such as "sha224:HASH, sha256:HASH ". */
 static const char *take_digests(const char *s, bool *any)
 {
 	const char *end;
@@ -234,7 +234,7 @@ static const char *take_digests(const char *s, bool *any)
 	return s;
 }
 
-/* Copy "^regex$", in which commas and blanks have no special meaning. */
+/* Copy a sudoers regular expression, "^...$", in which commas and blanks are not separators. */
 static const char *take_regex(struct buf *out, const char *s)
 {
 	while (*s && *s != '$') {
@@ -248,7 +248,7 @@ static const char *take_regex(struct buf *out, const char *s)
 }
 
 /* Copy a path or an argument up to a blank or one of `stops`. Drop the backslashes that sudo drops;
- * the others are fnmatch's. */
+ * keep the rest, which escape wildcards. */
 static const char *take_word(struct buf *out, const char *s, const char *stops)
 {
 	if (*s == '^')
@@ -263,7 +263,7 @@ static const char *take_word(struct buf *out, const char *s, const char *stops)
 	return s;
 }
 
-/* Read "/usr/bin/x a b" up to a comma or colon. Arguments are joined by one blank, as sudo does. */
+/* Parse a sudoers command up to a comma or colon. Join arguments with one blank, as sudo does. */
 static const char *take_command(struct doc *commands, struct inherited *in, const char *s)
 {
 	struct doc *d = doc_new_map();
@@ -310,7 +310,7 @@ static const char *take_commands(struct doc *commands, const char *s)
 
 /* ---- rules ---- */
 
-/* Read "HOSTS = COMMANDS". Return what follows: a ':' begins another such part. */
+/* Parse "HOSTS = COMMANDS" in a sudoers rule. Return the rest; ':' begins another such part. */
 static const char *take_part(struct doc *rule, const char *s)
 {
 	struct doc *hosts = doc_new_list(), *commands = doc_new_list();
@@ -357,7 +357,7 @@ static const char *take_rules(struct doc *rules, const char *s, int line)
 	return wrong;
 }
 
-/* What `sudo -l` prints of one user: "(root) NOPASSWD: /usr/bin/id". */
+/* Parse a line of `sudo -l` output, such as "(root) NOPASSWD: /usr/bin/id". */
 static void read_listed(struct doc *out, const char *s, int line)
 {
 	struct doc *rule = add_statement(out, "rule", line), *commands = doc_new_list();
@@ -368,7 +368,7 @@ static void read_listed(struct doc *out, const char *s, int line)
 	doc_set(rule, "commands", commands);
 }
 
-/* sudo drops a whole line with an error in it. */
+/* Parse a sudoers rule. Like sudo, take no rule from a line that has an error. */
 static void read_rule(struct doc *out, const char *s, int line)
 {
 	CLEANUP(doc_freep) struct doc *rules = doc_new_list();
@@ -424,7 +424,7 @@ static void read_defaults(struct doc *out, const char *s, int line)
 	doc_set(d, "settings", settings);
 }
 
-/* Read "NAME = a, b : OTHER = c". */
+/* Parse sudoers alias definitions: "NAME = a, b : OTHER = c". */
 static void read_aliases(struct doc *out, const char *type, const char *s, int line)
 {
 	CLEANUP(buf_finish) struct buf name = {0};

@@ -61,7 +61,7 @@ char *sudoers_text(const struct host *h)
 		return buf_take(&out);
 	buf_adds(&out, HEADER);
 	add_rule(&out, h->user[IDENTITY_READ], IDENTITY_READ);
-	/* An on-demand server gets no sudo rule for changes: any program of its user could use
+	/* Give an on-demand server no sudo rule for changes: the user's other programs could use
 	 * it. */
 	if (!host_is_own_account(h))
 		add_rule(&out, h->user[IDENTITY_APPLY], IDENTITY_APPLY);

@@ -1,5 +1,5 @@
 /*
- * src/config/sudo/ reads sudoers files (read.h), and writes opsdeck's own, which lets each of its
+ * src/config/sudo/ reads sudoers files (read.h), and writes the sudoers file that lets opsdeck's
  * two logins start the gate.
  */
 #ifndef OPSDECK_CONFIG_SUDO_SUDOERS_H
@@ -14,10 +14,10 @@
 #define SETUP_SUDOERS_FILE "/etc/sudoers.d/opsdeck"
 #define SETUP_SUDOERS_COPY "/etc/opsdeck/sudoers"
 
-/* Return the text of opsdeck's sudoers file for a host; "" if it needs none. Caller frees. */
+/* Return the text of opsdeck's sudoers file for a host; "" if none is needed. Caller frees. */
 char *sudoers_text(const struct host *h);
-/* True if the text ends with the checksum that sudoers_text gives it. This tells an older file
- * from an edited one, but anybody can compute it. */
+/* True if a sudoers file ends with a valid checksum from sudoers_text. The checksum distinguishes
+ * an outdated file from an edited file, but anybody can forge it. */
 bool sudoers_is_intact(const char *text, size_t n);
 /* Return the sudoers reference (a list of logins) for hosts with an old enrolment. Caller frees. */
 char *sudoers_older_reference(const struct host *h);
@@ -29,13 +29,13 @@ bool sudoers_is_older(const char *text, size_t n, const char *reference, size_t 
 bool sudoers_drop_ins_last(const char *text);
 
 /*
- * Add the paths that decide whether a check needs sudo, and sort `out`. Those that exist on the
- * host belong in its `found` list. If `h` is NULL, add those of all checks.
+ * Add the paths whose existence decides whether a check needs sudo, and sort `out`. Existing paths
+ * belong under the host's `found` in fleet.yml. If `h` is NULL, cover all checks.
  */
 void sudoers_paths(struct strs *out, const struct catalogue *c, const struct host *h);
 
-/* Return the bastion's sudoers file, with rules for its own server, for the two SSH logins through
- * which it can also be watched, or for both. Caller frees. */
+/* Return the bastion's sudoers file, with rules for the local opsdeck server, for the two SSH
+ * logins through which the bastion can also be watched, or for both. Caller frees. */
 char *sudoers_of_bastion(bool for_server, bool for_ssh);
 
 #endif
