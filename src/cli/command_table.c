@@ -2,8 +2,8 @@
 
 #include "cli/cmd.h"
 
-/* Every subcommand, in the order of `opsdeck --help`; those of a group stand together. X(name)
- * stands for the constant cmd_name. */
+/* Every subcommand, in the order of `opsdeck --help`; subcommands of the same group are adjacent.
+ * X(name) stands for the constant cmd_name. */
 #define COMMANDS(X)                                                                                \
 	X(demo)                                                                                    \
 	X(init)                                                                                    \

@@ -1,7 +1,7 @@
 /*
  * Completion for all shells (data/completion/), from the command table and the store. The arguments
  * are the words of a command line up to the cursor. Prints one candidate a line, with a description
- * after a tab, and exits with 1 if there is none. It never starts a server.
+ * after a tab, and exits with 1 if there is none. Completion never starts a server.
  */
 #include "config.h"
 
@@ -104,7 +104,6 @@ static void offer_argument(struct completion *c)
 		}
 }
 
-/* Parse the first n words into c->line. */
 static bool parse_words(struct completion *c, const struct cmd *given, int n)
 {
 	CLEANUP_FREE char **argv = xcalloc((size_t)n + 2, sizeof *argv);
@@ -124,7 +123,7 @@ static int run_complete(struct cmd *given, struct err *e)
 
 	(void)e;
 	if (!parse_words(&c, given, before)) {
-		/* The word at the cursor may be the value of the option before it. */
+		/* The word at the cursor may be the value of the preceding option. */
 		if (parse_words(&c, given, before + 1))
 			for (size_t i = 0; i < c.line.options.n; i++)
 				if (c.line.values[i] == c.typed)

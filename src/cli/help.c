@@ -25,7 +25,7 @@ const char *const cmd_group_title[GROUP_HIDDEN] = {
 	[GROUP_MORE] = "More",
 };
 
-/* Print text from column `indent`, where the cursor is, and break its lines between words. */
+/* Print word-wrapped text, indented to column `indent`, where the cursor must already be. */
 static void print_wrapped(const char *text, int indent)
 {
 	int column = indent;
@@ -76,7 +76,7 @@ static int print_entry(int at, const char *title)
 	return at;
 }
 
-/* Print the list of commands for --help. Omit `help` and the hidden commands that follow it. */
+/* Print the list of commands for --help, without `help` and the hidden commands. */
 static void print_overview(void)
 {
 	enum cmd_group last = GROUP_HIDDEN;

@@ -16,7 +16,7 @@
 
 #define JOINED "OPSDECK_JOINED_GROUP"
 
-/* True if the user was added to the viewers' group after logging in, so this process lacks it. */
+/* True if the user joined the viewers' group after login, so this process lacks the group. */
 static bool lacks_group(void)
 {
 	CLEANUP_FREE char *me = user_name(geteuid());
@@ -30,7 +30,8 @@ static bool lacks_group(void)
 
 /*
  * Re-execute opsdeck with the viewers' group, so that users need not log in again after `opsdeck
- * setup`. sg also changes the primary group, so a second sg restores it. Returns only on failure.
+ * setup`. sg also changes the primary group, so a second sg restores that group. Returns only on
+ * failure.
  */
 static void join_group(const struct cmd *c, char *const *argv)
 {

@@ -16,8 +16,8 @@
 #define FIRST_LONG 256
 
 /*
- * The options in getopt_long's form. Returns the long ones (caller frees), and appends the short
- * ones.
+ * The options in getopt_long's form. Returns the long options (caller frees), and appends the short
+ * options to `letters`.
  */
 static struct option *getopt_table(struct buf *letters, const struct option_list *list)
 {
@@ -69,7 +69,7 @@ static int unknown_option(const struct cmd *c, const char *word, struct err *e)
 		blank, command, given, blank, command);
 }
 
-/* Record the option that getopt_long found in `word`, or fail if it is invalid. */
+/* Record the option that getopt_long found in `word`. Fails for an invalid option. */
 static int take_option(struct cmd *c, int result, const char *word, struct err *e)
 {
 	bool refused = result == '?' || result == ':';
@@ -108,7 +108,7 @@ static int read_words(struct cmd *c, int argc, char **argv, struct err *e)
 		else if (take_option(c, result, argv[at], failed ? NULL : e))
 			failed = true;
 	}
-	while (optind < argc) /* arguments after "--" */
+	while (optind < argc) /* collect the arguments after "--" */
 		c->args[c->arg_count++] = argv[optind++];
 	return failed ? -1 : 0;
 }
@@ -174,7 +174,6 @@ static const struct cmd_row *find_row(const struct cmd *c, int *words)
 	return found;
 }
 
-/* Remove one word of argv from c->args. */
 static void drop_arg(struct cmd *c, const char *word)
 {
 	int kept = 0;
@@ -190,7 +189,7 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 	CLEANUP(cmd_finish) struct cmd probe = {0};
 	int words, rc;
 
-	/* Options may precede the command, so find it by parsing with every known option. */
+	/* Options may precede the command name, so first parse with every known option. */
 	cmd_all_options(&probe.options);
 	read_words(&probe, argc, argv, NULL);
 	*out = (struct cmd){.row = find_row(&probe, &words)};
@@ -206,7 +205,7 @@ int cmd_parse_unfinished(struct cmd *out, int argc, char **argv, struct err *e)
 
 /* ---- suggestions for unknown commands ---- */
 
-/* How many of c->args name a group, such as "policy auto". */
+/* Count the leading arguments that name a group of commands: 2 for "policy auto". */
 static int group_words(const struct cmd *c)
 {
 	int most = 0;
@@ -223,7 +222,8 @@ static int group_words(const struct cmd *c)
 
 /*
  * Collect suggestions for a mistyped subcommand, from the commands whose first `depth` words were
- * typed: their remaining words go into `words`, and the text to suggest for each into `names`.
+ * typed: each command's remaining words go into `words`, and the text to suggest for each into
+ * `names`.
  */
 static void later_words(struct strs *words, struct strs *names, const struct cmd *c, int depth)
 {
@@ -269,7 +269,7 @@ static void suggest_commands(struct strs *out, const struct cmd *c, int depth)
 			strs_add(out, names.v[i]);
 }
 
-/* For arguments that name no command: fail with a suggestion, unless they name a group. */
+/* Report an unknown command, with a suggestion, unless the arguments name a command group. */
 static int check_group(const struct cmd *c, struct err *e)
 {
 	const int depth = group_words(c);
@@ -333,7 +333,7 @@ int cmd_parse(struct cmd *out, int argc, char **argv, struct err *e)
 {
 	int rc = cmd_parse_unfinished(out, argc, argv, e);
 
-	/* Report an unknown command before unknown options, since it also explains those. */
+	/* Report an unknown command first: a mistyped command makes its options unknown too. */
 	if (!out->row && out->arg_count && check_group(out, e))
 		return -1;
 	return rc ? -1 : check_args(out, e);

@@ -1,10 +1,10 @@
 /*
  * src/cli/check/ has the tools for people who write checks, `opsdeck check new|lint|test|table`,
  * each in a file of its own. Read test.h next. This file reads directories of checks
- * (DIR/NAME/check.yml) for them.
+ * (DIR/NAME/check.yml) for those tools.
  *
- * These fail with ERR_MISSING if the file or directory does not exist, and with ERR_INPUT if a file
- * is invalid. There is then nothing to free.
+ * The functions fail with ERR_MISSING if the file or directory does not exist, and with ERR_INPUT
+ * if a file is invalid. There is then nothing to free.
  */
 #ifndef OPSDECK_CLI_CHECK_DIRECTORY_H
 #define OPSDECK_CLI_CHECK_DIRECTORY_H

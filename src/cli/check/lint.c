@@ -44,7 +44,7 @@ static void __attribute__((format(printf, 2, 3))) report_fault(struct lint *l, c
 static const char *const headings[] = {"## What it means", "## How bad", "## Look first", "## Fix",
 	"## Verify", "## Roll back", "## Stop and wake somebody"};
 
-/* All runbooks have the same headings in the same order, so that a reader in a hurry finds them. */
+/* Require the standard runbook headings in order, so that a hurried reader knows where to look. */
 static void lint_headings(struct lint *l, const char *text)
 {
 	const size_t count = sizeof headings / sizeof *headings;
@@ -81,8 +81,7 @@ static void lint_runbook(struct lint *l)
 		lint_headings(l, buf_str(&text));
 }
 
-/* True for "sudo -l" and "sudo -n -l -U max", which run nothing. One more word would be a command
- * to run. */
+/* True for a sudo command that only lists rights, such as "sudo -l" or "sudo -n -l -U max". */
 static bool only_lists_rights(const struct strs *argv)
 {
 	bool lists = false;

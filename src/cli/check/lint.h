@@ -12,7 +12,7 @@ struct strs;
 struct check_lint_spec {
 	const char *dir;
 	const char *runbooks;
-	const char *repo;    /* also validate sudo commands for this ops repo's hosts; or NULL */
+	const char *repo;    /* ops repo for whose hosts sudo commands are validated, or NULL */
 	const char *datadir; /* directory with the shipped checks */
 };
 

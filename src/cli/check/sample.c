@@ -14,7 +14,6 @@
 
 #define HOST "web1"
 
-/* Decode a sample's base64 output, ignoring white space. */
 static int decode_stdout(struct sample *s, const char *text, const char *name, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf plain = {0};

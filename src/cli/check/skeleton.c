@@ -9,10 +9,10 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define FILE_MARK "@@ " /* in the template, begins the header line of each file */
+#define FILE_MARK "@@ " /* prefix of the line that starts each file in the template */
 #define NAME_MARK "@NAME@"
 
-/* The template of a new check. It works on every Linux host, so users can try it immediately. */
+/* The template of a new check. The example works on any Linux host, so users can run it as is. */
 static const char skeleton[] =
 #include "cli/check/skeleton.txt.inc"
 	;

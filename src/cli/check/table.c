@@ -113,7 +113,7 @@ static void add_type(struct buf *out, const struct check *c, size_t at)
 	buf_addf(out, "%s%s", out->len ? ", " : "", read_type_name(c->commands[at].read));
 }
 
-/* Return what the check was tested against: the real tool, its source code, both or neither. */
+/* Say whether a check was verified with the real tool, the tool's source code, both or neither. */
 static const char *evidence(const struct check *c, bool ran)
 {
 	if (ran)

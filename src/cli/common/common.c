@@ -170,7 +170,7 @@ int cmd_reader(struct cmd *c, struct reader **out, struct err *e)
 
 	if (!reader_open(out, c->paths.state, e))
 		return 0;
-	/* The store has an old format, which only a server can upgrade, so start one. */
+	/* Start a server, because only a server can upgrade the store's old format. */
 	if (e->code == ERR_BUSY && c->paths.repo && !c->paths.system && !refuse_read_only(c, NULL))
 		return cmd_connect(c, &client, e) ? -1 : reader_open(out, c->paths.state, e);
 	if (e->code == ERR_MISSING)

@@ -1,19 +1,18 @@
 /*
  * What an option is, and the options that several commands share. An option that only one command
- * takes is declared in that command's file. Parser, --help, completion and the man page all
- * read these rows.
+ * takes is declared in that command's file. Parser, --help, completion and the man page all read
+ * these declarations.
  */
 #ifndef OPSDECK_CLI_COMMON_OPTIONS_H
 #define OPSDECK_CLI_COMMON_OPTIONS_H
 
 #include <stddef.h>
 
-/* An option is known by its address, so two commands may use one name for different things. */
+/* Options are compared by pointer, so two commands may have different options of the same name. */
 struct cmd_option {
 	const char *name; /* the long name, without "--" */
 	char letter;	  /* letter of the short option, or 0 */
-	const char
-		*arg; /* NULL for a flag; "[NAME]" for an optional value, which must follow "=" */
+	const char *arg;  /* the value's name in --help; "[NAME]" if optional; NULL for a flag */
 	const char *help;
 };
 
@@ -28,7 +27,7 @@ extern const struct cmd_option opt_repo, opt_state, opt_socket, opt_config, opt_
 extern const struct cmd_option *const cockpit_options[];
 extern const struct cmd_option opt_version, opt_theme, opt_sites, opt_open, opt_script, opt_size,
 	opt_now;
-/* Options that several commands share; each command lists those that it accepts. */
+/* Options that several commands share. Each command lists the options that it accepts. */
 extern const struct cmd_option opt_json, opt_limit, opt_yes, opt_unfold, opt_review_hash,
 	opt_reason, opt_agent, opt_worktree, opt_from_ssh_config;
 

@@ -150,7 +150,7 @@ static void override_path(char **field, const char *hint)
 	*field = absolute(hint);
 }
 
-/* True if `opsdeck setup` has moved this store to the system's server. */
+/* True if `opsdeck setup` has handed the user's store over to the systemd service. */
 static bool has_moved(const struct paths *p)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, p->state);
@@ -171,7 +171,7 @@ int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e
 		return -1;
 	}
 	out->system = !hints->config && out->config;
-	/* With --state, the repo is not needed: the server knows it. */
+	/* With --state, a missing ops repo is no error: the server knows the repo's path. */
 	if (find_repo(out, hints->repo, e) && !hints->state) {
 		paths_finish(out);
 		return -1;

@@ -12,17 +12,17 @@
 struct paths {
 	char *repo; /* the ops repo; NULL if the systemd service's serve.yml names none */
 	char *state;
-	char *socket; /* NULL for the mirror of the sites, which has no server */
-	char *config; /* serve.yml; NULL = state/serve.yml, if it exists */
-	bool system;  /* the system's server, which we must not start */
+	char *socket; /* path of the server's socket; NULL in the view of all sites */
+	char *config; /* path of serve.yml; if NULL, the state directory is searched */
+	bool system;  /* true if systemd manages the server, so clients must not start it */
 };
 
 struct paths_hints {
 	const char *repo, *state, *socket, *config; /* paths from the command line, or NULL */
 };
 
-/* Fails with ERR_MISSING if there is no ops repo. The caller finishes *out; after a failure it is
- * empty. */
+/* Find the paths of the ops repo, store and socket. ERR_MISSING if there is no ops repo. The caller
+ * finishes *out, which is empty after a failure. */
 int paths_find(struct paths *out, const struct paths_hints *hints, struct err *e) WARN_UNUSED;
 void paths_finish(struct paths *p);
 

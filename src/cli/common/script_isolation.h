@@ -1,6 +1,6 @@
 /*
- * Makes sure that --script cannot touch real hosts: it needs a store of its own in the temporary
- * directory, and all hosts must be recordings.
+ * Makes sure that --script cannot touch real hosts: a script needs a store of its own in the
+ * temporary directory, and all hosts must be recordings.
  */
 #ifndef OPSDECK_CLI_COMMON_SCRIPT_ISOLATION_H
 #define OPSDECK_CLI_COMMON_SCRIPT_ISOLATION_H

@@ -93,7 +93,7 @@ char *console_ask(const char *question)
 	size_t cap = 0;
 	ssize_t n;
 
-	/* Discard input typed before the prompt appears, so that it cannot count as the answer. */
+	/* Discard typed-ahead input, which must not count as the answer. */
 	tcflush(STDIN_FILENO, TCIFLUSH);
 	out_printf("%s ", question);
 	fflush(stdout);

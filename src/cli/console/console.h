@@ -16,12 +16,12 @@ struct doc;
 /* True if standard input and output are both terminals. */
 bool console_is_terminal(void);
 /*
- * Show a long text page by page; the user can stop, or print the rest. Return true if all of it was
- * shown, which an approval requires. Without a terminal, print it all.
+ * Show a long text page by page; the user can stop, or print the rest. Return true if the whole
+ * text was shown, which an approval requires. Without a terminal, do not page.
  */
 bool console_page(const char *s, size_t n);
-/* Page the review in an answer of the server, and then print its hash. *read says whether all of it
- * was shown. Fails as review_from_answer. */
+/* Page the review in an answer of the server, and then print the review's hash. *read says whether
+ * the whole review was shown. Fails as review_from_answer. */
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;
 /* Read a line, without its newline. NULL at end of input. Caller frees. */
 char *console_ask(const char *question);
@@ -30,8 +30,8 @@ bool console_ask_word(const char *question, const char *word);
 /* Return 0 if the user types "yes". Otherwise fail with ERR_REFUSED and the message `refusal`, or
  * with ERR_INPUT if there is no terminal. */
 int console_confirm(const char *question, const char *refusal, struct err *e) WARN_UNUSED;
-/* Print the summary, and ask for `word`; the answer d shows the details first. Return 0 if it is
- * typed, and otherwise fail as console_confirm does. With `assume_yes`, or without a terminal,
+/* Print the summary, and ask for `word`; the answer d shows the details first. Return 0 if `word`
+ * is typed, and otherwise fail as console_confirm does. With `assume_yes`, or without a terminal,
  * print the details and the summary, and ask nothing. */
 int console_agree(const char *summary, const char *details, const char *word, const char *action,
 	bool assume_yes, struct err *e) WARN_UNUSED;

@@ -167,7 +167,7 @@ static void put_escaped(struct buf *out, int32_t cp)
 	buf_addf(out, "\\u%04x", (unsigned)cp);
 }
 
-/* JSON has non-ASCII characters only in strings, so they can be escaped without parsing it. */
+/* Escape non-ASCII characters without parsing the JSON: they can occur only inside strings. */
 void out_json(const struct doc *d)
 {
 	CLEANUP(buf_finish) struct buf json = {0}, out = {0};
@@ -316,8 +316,8 @@ static size_t fitting_bytes(const char *s, size_t cells, bool prose)
 	return at;
 }
 
-/* Wrap the text, and begin each further row with `more`. If the terminal wrapped it, a padded text
- * could imitate a line of the summary. */
+/* Wrap the text, and begin each further row with `more`. If the terminal did the wrapping, padded
+ * text could fake a line of opsdeck's own output. */
 static void add_wrapped(struct buf *text, const char *first, const char *more, const char *s,
 	size_t width, bool prose)
 {

@@ -36,9 +36,9 @@ void out_note(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Print text of a host or an agent, each line as "LABEL | LINE" (base/provenance.h). `label` may be
  * NULL. */
 void out_data(const char *label, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* If n > 0, print how to list the hardening suggestions; with `sites`, those of all sites. */
+/* If n > 0, print the command that lists hardening suggestions (for all sites, if `sites`). */
 void out_suggestions(size_t n, bool sites);
-/* Print a diff from a server response. In a pipe, its lines are marked as untrusted. */
+/* Print a diff from a server response. In a pipe, the lines are marked as untrusted. */
 void out_diff_doc(const struct doc *d);
 /* Print untrusted text from a host or an agent, and end the line. */
 void out_last(const char *text);
@@ -47,12 +47,12 @@ void out_state(enum finding_state state);
 
 /* Print a review in its short form, or with all unchanged lines. */
 void out_review(const struct review *v, bool unfolded);
-/* Append the text of a review, and one byte for each of its lines to `colours`. */
+/* Append a review's text to `text`, and one colour code per line to `colours`. */
 void out_format_review(
 	struct buf *text, struct buf *colours, const struct review *v, bool unfolded);
 /* Append the review in a server response as plain text. Fails as review_from_answer. */
 int out_add_review(struct buf *text, const struct doc *answer, struct err *e) WARN_UNUSED;
-/* Print lines in the colours from out_format_review, or plainly for NULL. Returns their number. */
+/* Print lines with `colours` from out_format_review (or NULL). Return the number of lines. */
 size_t out_lines(const char *s, size_t n, const char *colours);
 
 /* A table, stored row by row. Columns are as wide as their contents. */

@@ -25,7 +25,7 @@ struct tools {
 	struct strs env;
 	struct loop *loop;
 	struct run runs[PARALLEL_MAX];
-	size_t next; /* next item to start */
+	size_t next; /* index of the next item for which to run the program */
 	tool_done_fn *fn;
 	void *arg;
 	struct err *e;

@@ -15,12 +15,12 @@ struct buf;
 struct child_result;
 
 struct tool_spec {
-	const struct strs *argv;  /* argv[0] from tool_find */
-	const struct strs *items; /* run once for each item, passed as the last argument */
+	const struct strs *argv;  /* the command to run; argv[0] comes from tool_find */
+	const struct strs *items; /* the program runs once per item, given as last argument */
 	const struct strs *env;	  /* "NAME=VALUE", added to the user's environment; or NULL */
-	const char *dir;	  /* working directory; NULL = the current one */
-	size_t out_max;		  /* a run that prints more is killed */
-	int64_t deadline_ms;	  /* time limit for each run */
+	const char *dir;	  /* working directory, or NULL to inherit ours */
+	size_t out_max;	     /* maximum bytes of output; a program that prints more is killed */
+	int64_t deadline_ms; /* time limit for each run */
 	/* Optional callback that builds the arguments and stdin for each run, replacing `argv`. */
 	void (*prepare)(void *arg, size_t item, struct strs *argv, struct buf *input);
 };

@@ -1,6 +1,6 @@
 /*
- * The time of day in the demo, which a process shares with those that it forks. Deadlines and
- * timers keep the system's time.
+ * The time of day in the demo, shared between a process and its children. Deadlines and timers keep
+ * the system's time.
  */
 #ifndef OPSDECK_CLI_DEMO_CLOCK_H
 #define OPSDECK_CLI_DEMO_CLOCK_H
@@ -18,7 +18,6 @@ void demo_clock_free(struct demo_clock *c);
 const struct clock *demo_clock_face(const struct demo_clock *c);
 /* Move the demo's time forward. `face` must come from demo_clock_face. */
 void demo_clock_skip(const struct clock *face, int64_t ms);
-/* Start a stopped clock at its current time. */
 void demo_clock_run(struct demo_clock *c);
 
 #endif

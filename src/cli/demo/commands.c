@@ -100,7 +100,7 @@ static int preview_steps(
 	return 0;
 }
 
-/* Answer a request for a demo host's log from its recorded sample, inspect.TOPIC@NAME. */
+/* Answer a request for a demo host's log with the recorded sample inspect.TOPIC@NAME. */
 static int inspect(struct buf *out, const struct host *h, const char *request, struct err *e)
 {
 	const struct inspect_topic *topic = inspect_topic_of_log(request);

@@ -1,7 +1,7 @@
 /*
- * The transport to the demo's hosts. It never runs the script that it is given. It recognizes the
- * commands for the files and services that fleet.yml manages, and builds them again for the host's
- * directory. Every other script is refused.
+ * The transport to the demo's hosts. Scripts are never run as given. The transport recognizes the
+ * commands for the files and services that fleet.yml manages, and rebuilds those commands for the
+ * host's directory. Every other script is refused.
  */
 #ifndef OPSDECK_CLI_DEMO_COMMANDS_H
 #define OPSDECK_CLI_DEMO_COMMANDS_H

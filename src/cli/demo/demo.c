@@ -44,7 +44,7 @@ static void isolate_environment(const char *directory)
 	tzset();
 }
 
-/* Run the server in its own session, so that it can clean up even if the cockpit is killed. */
+/* Run the server in a new session, so that the server can clean up if the cockpit is killed. */
 static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
 {
 	CLEANUP_FREE char *data = realpath(estate_datadir(), NULL);

@@ -1,7 +1,7 @@
 /*
  * `opsdeck demo`: invented hosts behind a real server, in a temporary directory (directory.h). The
  * server plays the events of demo/story.yml (story.h): past ones at startup, and the others when
- * they are due. Its hosts are directories (world.h, commands.h). Read story.h next.
+ * they are due. The hosts are directories (world.h, commands.h). Read story.h next.
  */
 #ifndef OPSDECK_CLI_DEMO_DEMO_H
 #define OPSDECK_CLI_DEMO_DEMO_H
@@ -18,7 +18,7 @@ struct demo {
 	char *state, *socket, *visit; /* paths that the cockpit uses */
 	struct demo_clock *clock;
 	pid_t server;
-	int line; /* a socket; closing it makes the server stop and remove the directory */
+	int line; /* socket whose closing makes the demo's server clean up and exit */
 	int log;  /* the server's stderr */
 };
 

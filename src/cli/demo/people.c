@@ -72,7 +72,7 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 		p->result = doc_copy(result);
 }
 
-/* Send a request, run the server until it answers, and set p->result. Frees `args`. */
+/* Send a request, run the server until the answer arrives, and set p->result. Frees `args`. */
 static int call_server(struct person *p, enum request request, struct doc *args, struct err *e)
 {
 	doc_free(p->result);

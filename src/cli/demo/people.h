@@ -1,6 +1,7 @@
 /*
  * The operator and the agent of the demo. They have no accounts, so each has a socket, and whoever
- * connects to it is that person. This module plays their past actions as ordinary client requests.
+ * connects to that socket is that person. This module plays their past actions as ordinary client
+ * requests.
  */
 #ifndef OPSDECK_CLI_DEMO_PEOPLE_H
 #define OPSDECK_CLI_DEMO_PEOPLE_H
@@ -24,7 +25,7 @@ struct person {
 
 	/* The outcome of the last request. */
 	bool answered;
-	struct doc *result; /* NULL if the request failed */
+	struct doc *result; /* the server's answer, or NULL if the request failed */
 	struct err error;
 };
 
@@ -35,7 +36,7 @@ int person_init(struct person *p, struct server *s, const char *name, enum role 
 void person_finish(struct person *p);
 
 /*
- * Each function below runs the demo's server until it has answered, and fails with the server's
+ * Each function below runs the demo's server until the answer arrives, and fails with the server's
  * error, or with ERR_UNREACHABLE if the server has stopped. `e` must not be NULL.
  */
 int person_sweep(struct person *p, const struct strs *hosts, struct err *e) WARN_UNUSED;

@@ -36,7 +36,7 @@ struct story {
 	struct world world;
 	struct person mira, wren;
 	struct loop_io *line; /* watches the cockpit's socket; NULL once that is closed */
-	int64_t now_ms;	      /* the story's time when the cockpit opens */
+	int64_t now_ms;	      /* simulated time at which the demo's cockpit opens */
 	bool present;
 };
 
@@ -55,7 +55,7 @@ static int age_all(struct story *s, struct err *e)
 	return 0;
 }
 
-/* Put each demo host in `scenes` into the given state, and check it. An empty map checks all. */
+/* Put each demo host in `scenes` into the given state, and sweep those hosts (all, if empty). */
 static int sweep(struct story *s, const struct doc *scenes, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};

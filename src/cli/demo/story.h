@@ -14,7 +14,7 @@ struct story_spec {
 	const char *directory; /* absolute path of the demo's working directory */
 	const char *data;      /* opsdeck's data directory, which has demo/ */
 	struct demo_clock *clock;
-	bool stopped; /* do not start the clock after replaying past events */
+	bool stopped; /* true to keep the demo's clock stopped after replaying past events */
 	int line;     /* socket that gets one byte when past events are replayed */
 };
 

@@ -26,7 +26,6 @@ char *world_path(const char *host, const char *path)
 	return xasprintf("hosts/%s/root%s", host, path);
 }
 
-/* Write a file. Unlike file_write, do not sync it to disk. */
 static int write_unsynced(const char *path, const char *text, mode_t mode, struct err *e)
 {
 	int fd, rc = 0;
@@ -60,7 +59,7 @@ static void add_disk(struct buf *out, double share)
 	buf_addf(out, "%.0f %.0f %.0f %.0f%%", kib, kib * share, kib * (1 - share), 100 * share);
 }
 
-/* Hosts booted up to 80 days before the story begins. */
+/* Return a demo host's uptime in seconds. Hosts boot up to 80 days before the first event. */
 static double uptime(const char *host, int64_t now_ms)
 {
 	return floor((double)(now_ms - STORY_BEGINS_MS) / 1000 +
@@ -240,7 +239,7 @@ int world_restart(struct world *w, const char *host, const char *unit, struct er
 	return 0;
 }
 
-/* Mark a check's commands as not installed on a demo host that has no samples for them. */
+/* If a demo host has no samples for a check's commands, mark the commands as not installed. */
 static int mark_absent(const struct host *h, const struct check *c, struct err *e)
 {
 	for (size_t i = 0; i < c->command_count; i++) {

@@ -18,7 +18,7 @@ struct world {
 	struct doc *templates; /* templates of time-dependent samples, by path */
 };
 
-/* Create each demo host's directory, from the entries for its name and tags in demo/hosts.yml. */
+/* Create each demo host's directory from the entries in demo/hosts.yml that match name or tags. */
 int world_create(struct world *w, const struct estate *in, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
@@ -28,7 +28,7 @@ int world_show(struct world *w, const char *host, const char *scene, struct err 
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;
 /* Bring the figures and dates in a host's samples up to the present time. */
 int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSED;
-/* Write a host's file with this absolute path, or with NULL remove it. */
+/* Write a file on a demo host, or remove the file if `text` is NULL. `name` is absolute. */
 int world_set_file(const char *host, const char *name, const char *text, struct err *e) WARN_UNUSED;
 
 /* Map an absolute path on a demo host to the local file that simulates it. Caller frees. */

@@ -13,7 +13,7 @@
 #include "config/upgrade.h"
 #include "model/fleet/inspect_topic.h"
 
-#define OFFERED_MAX 200 /* maximum lines accepted from a host */
+#define OFFERED_MAX 200 /* maximum number of boundary lines or paths a host may suggest */
 
 /*
  * The authorized_keys files to watch, whether or not they exist. They are spelt out, because a
@@ -44,7 +44,7 @@ static bool may_offer(const char *line, const struct catalogue *c)
 
 static bool is_plain_path(const char *path)
 {
-	/* Skip paths that look like secrets: any user could create one to block the commit. */
+	/* Skip secret-like paths, or any user could name a file so as to block our commit. */
 	if (secret_scan("", path, strlen(path), NULL))
 		return false;
 	return watch_pattern_ok(path) && !strpbrk(path, "*#");
@@ -62,7 +62,7 @@ static const char *access_for(const char *path)
 	return closed ? "hash" : NULL;
 }
 
-/* Append the default `inspect` lines. They exclude the contents of home directories and /root. */
+/* Append a boundary's default `inspect` lines, which exclude the contents of home directories. */
 static void offer_inspections(struct buf *text, const struct enrol_host *h)
 {
 	/* Let agents inspect everything only if the host has util-linux to confine commands. */

@@ -1,9 +1,9 @@
 /*
- * Asks the operator which backup repositories a host has. The survey only suggests them, and any
- * account on the host can cause a suggestion, so nothing is declared without an answer.
+ * Asks the operator which backup repositories a host has. Detection only suggests repositories, and
+ * any account on the host can cause a suggestion, so nothing is declared without an answer.
  *
- * A script's text does not show reliably what it does, so the repository is not derived from it.
- * Each check reads the declared env file again, because a copy of a password would go stale.
+ * The repository is not derived from a backup script's text, which would be unreliable. Each check
+ * reads the declared env file again, because a copy of a password would go stale.
  */
 #include "config.h"
 
@@ -80,7 +80,7 @@ static const struct field {
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
 
-/* Return a field of a backup repository's entry as text, or its default. Caller frees. */
+/* Return a field of a backup repository's entry as text, or the default. Caller frees. */
 static char *value_of(const struct doc *entry, const struct field *f)
 {
 	int64_t number = doc_int(doc_get(entry, f->key));
@@ -90,8 +90,8 @@ static char *value_of(const struct doc *entry, const struct field *f)
 }
 
 /*
- * Prompt for one field of a backup repository, with its present value as the default. Return false
- * at the end of the input, or if the operator names no repository.
+ * Prompt for one field of a backup repository, with the field's current value as the default.
+ * Return false at the end of the input, or if the operator names no repository.
  */
 static bool ask_field(struct doc *entry, const struct field *f)
 {
@@ -145,7 +145,7 @@ static void declare_repository(struct doc *declared, const struct doc *entry)
 	doc_set(declared, doc_get_str(entry, "name", ""), new);
 }
 
-/* Ask until the operator types one of the words, and return it. NULL at the end of the input. */
+/* Ask until the operator types one of `words`, and return that word. NULL at end of input. */
 static const char *ask_choice(const char *question, const char *const *words)
 {
 	for (;;) {
@@ -159,7 +159,7 @@ static const char *ask_choice(const char *question, const char *const *words)
 	}
 }
 
-/* Prompt for a backup repository's fields from `first` on, and declare it if it gets a name. */
+/* Prompt for the fields from `first` on, and declare the backup repository if a name is given. */
 static void ask_entry(struct doc *declared, const struct doc *draft, const struct field *first)
 {
 	CLEANUP(doc_freep) struct doc *entry = doc_copy(draft);
@@ -232,7 +232,7 @@ static void offer_suggestion(struct doc *declared, const struct doc *draft, cons
 		ask_entry(declared, draft, fields);
 }
 
-/* Let the operator add, change or remove one repository. Return false if they name none. */
+/* Let the operator add, change or remove a backup repository. False if no name is entered. */
 static bool ask_further(struct doc *declared, const char *program)
 {
 	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
@@ -291,7 +291,7 @@ static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
 
 /*
  * Plan to store the non-null `entries` as a list param of the host in fleet.yml. Also add `tag` to
- * the host, or remove it if the list is empty. Does nothing if the list is unchanged.
+ * the host, or remove the tag if the list is empty. Does nothing if the list is unchanged.
  */
 static void write_list(
 	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
@@ -312,7 +312,7 @@ static void write_list(
 	set_tag(h, tag, doc_len(list));
 }
 
-/* Add a local repository to backup-presence, which notices its loss sooner than the full check. */
+/* Add a local repository to the check backup-presence, to detect a lost repository sooner. */
 static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
 {
 	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");

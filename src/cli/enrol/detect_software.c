@@ -29,8 +29,8 @@ static const char runner[] =
 	;
 
 /*
- * Where a check's detection script runs. The operator is not shown custom scripts first, so those
- * run neither as root nor on the bastion.
+ * Where a check's detection script runs. The operator is not shown custom scripts first, so custom
+ * scripts run neither as root nor on the bastion.
  */
 enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
 
@@ -41,7 +41,7 @@ static enum place place_of(const struct check *c)
 	return c->on_bastion ? ON_BASTION : AS_ROOT;
 }
 
-/* Pass a host's address and hints to a detection script on the bastion. False if it has none. */
+/* Append shell variables with a host's address and detection hints. False if there are no hints. */
 static bool write_hints(struct buf *out, const struct enrol_host *h, const struct check *c)
 {
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -112,7 +112,7 @@ static struct doc *make_map(const char *first_key, char *const *words)
 	return item;
 }
 
-/* Set a discovered param of a check, or append to its list. Takes ownership of `value`. */
+/* Set a detected param of a check, or append to a list param. Takes ownership of `value`. */
 static void set_answer(
 	struct doc *checks, const char *check, const char *param, struct doc *value, bool append)
 {
@@ -163,7 +163,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 	/* Only an operator declares a backup repository, whatever a host prints. */
 	if (words.n > 1 && (str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos")))
 		return;
-	/* Skip names that look like secrets: any user could create one to block the commit. */
+	/* Skip secret-like names, which any user could create to block our commit. */
 	if (!str_starts(line, "repository") && !str_starts(line, "note ") &&
 		secret_scan("", line, strlen(line), NULL)) {
 		take_note(h, c, "note a name that looks like a secret is left out");
@@ -234,7 +234,7 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 
 	h->found_params = doc_new_map();
 	find_paths(en, h);
-	/* Without a terminal and --yes, nothing will be installed. */
+	/* Use no sudo if there is neither a terminal nor --yes: nothing will be installed. */
 	sudo = sudo && (console_is_terminal() || en->options->assume_yes);
 	for (enum place place = AS_ROOT; place <= ON_BASTION && !h->error.code; place++) {
 		CLEANUP(buf_finish) struct buf script = {0}, output = {0};

@@ -150,8 +150,8 @@ static int apply_plan(struct enrol *en, struct err *e)
 	if (!any_left(en))
 		return 0;
 	/*
-	 * Give the server the host keys of existing hosts only after the commit. Otherwise it would
-	 * try its old login there, which the host would log as an attack.
+	 * Give the server the host keys of existing hosts only after the commit. Otherwise the
+	 * server would try its old login, which the host would log as an attack.
 	 */
 	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
 		enrol_give_keys(en, false, e))

@@ -92,7 +92,7 @@ const struct enrol_host *enrol_find(const struct enrol *en, const char *name)
 	return NULL;
 }
 
-/* Add a host to the enrolment. Return NULL if its name is invalid or a duplicate. */
+/* Add a host to the enrolment. Return NULL if the name is invalid or a duplicate. */
 static struct enrol_host *add_host(struct enrol *en, const char *word)
 {
 	struct enrol_host h = {.name = import_name(word), .login = en->me};
@@ -198,8 +198,8 @@ static const struct host *entry_at(const struct enrol *en, const struct machine 
 }
 
 /*
- * Append the jump hosts up to and including `m`. Return the name of `m` in fleet.yml, or else its
- * name for ssh.
+ * Append the jump hosts up to and including `m`. Return the name of `m` in fleet.yml, or else the
+ * name that ssh uses.
  */
 static const char *add_hops(struct strs *out, struct enrol *en, struct machine *m)
 {
@@ -216,7 +216,7 @@ static const char *add_hops(struct strs *out, struct enrol *en, struct machine *
 		name = entry->name;
 		login = entry->user[IDENTITY_READ];
 	}
-	/* If the server has its own SSH keys, enrol the jump host too, so that it accepts them. */
+	/* Enrol the jump host too, if that host must accept the server's own SSH keys. */
 	if (!h && own_keys && (added = add_host(en, name ? name : m->at.name))) {
 		added->implied = true;
 		added->machine = m;
@@ -255,7 +255,7 @@ static void plan_route(struct enrol *en, struct enrol_host *h)
 	if (m->at.port != (was ? was->port : SSH_PORT))
 		doc_set_int(h->route, "port", m->at.port);
 	set_jump(h->route, &hops);
-	/* Set the host's `behind` key to its jump host, unless the operator chose another value. */
+	/* In fleet.yml, set `behind` to the jump host, unless the operator chose another value. */
 	if (!was || !was->behind ||
 		(was->hop_count && str_eq(was->behind, was->hops[was->hop_count - 1].name)))
 		doc_set_str(h->route, "behind",
@@ -289,7 +289,7 @@ static char *hop_with_login(const struct enrol *en, const char *text)
 		hop.user ? strrchr(text, '@') + 1 : text);
 }
 
-/* Update the jump host logins throughout fleet.yml: the server's key may not forward as root. */
+/* Set jump host logins in fleet.yml to the forwarding account, since root may not forward. */
 static void set_jump_logins(struct doc *changes, const struct enrol *en, const struct doc *entries)
 {
 	for (size_t i = 0; i < doc_len(entries); i++) {

@@ -25,14 +25,13 @@ bool enrol_gets_gate(const struct enrol *en, const struct enrol_host *h)
 	       (!gate_is_in_home(h->host) && strstr(list, HELPER_PREFIX));
 }
 
-/* Append what the server's ssh_config needs for the host. */
 static void add_ssh_config(struct buf *out, const struct enrol *en, const struct enrol_host *h)
 {
 	if (h->machine && en->options->system)
 		own_ssh_extras(out, en->ssh, h->machine);
 }
 
-/* Append each text under a heading that lists its hosts, and free `texts`. */
+/* Append each text under a heading that names the hosts concerned, and free `texts`. */
 static void show_groups(struct buf *out, struct doc *texts, const char *title)
 {
 	for (size_t i = 0; i < doc_len(texts); i++)
@@ -41,7 +40,7 @@ static void show_groups(struct buf *out, struct doc *texts, const char *title)
 	doc_free(texts);
 }
 
-/* Show the boundaries, and the scripts of custom step types: root runs those even for a preview. */
+/* Show the boundaries, and the scripts of custom step types, which root runs even for a preview. */
 static void show_runner(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;

@@ -61,7 +61,7 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 			errors);
 }
 
-/* Give the server a machine's host keys if it has none; if we have none, take the server's. */
+/* Exchange a machine's host keys with the server: the side that has no keys gets the other's. */
 static int exchange_keys(struct enrol *en, struct machine *m, const char *host, struct err *e)
 {
 	struct doc *args = doc_new_map(), *answer;
@@ -208,7 +208,7 @@ static int confirm_new_keys(struct enrol *en, const struct batch *fetched, struc
 	return 0;
 }
 
-/* Find trusted host keys: the server's, else the operator's, else fetch them and ask. */
+/* Find trusted host keys: the server's, else the operator's, else fetch keys for confirmation. */
 static int establish_host_keys(struct enrol *en, size_t depth, struct err *e)
 {
 	CLEANUP(batch_finish) struct batch unknown = {0};

@@ -34,12 +34,12 @@ struct own_ssh {
 	pid_t cleaner;
 	int cleaner_input;
 	struct strs aliases;
-	char *defaults; /* the settings of a host that no Host line names; NULL until needed */
+	char *defaults; /* cached `ssh -G` output for a host not in ssh_config, or NULL */
 	struct machine *first, **end;
 	size_t count;
 };
 
-/* Create the temporary directory, and a process that removes it even if opsdeck is killed. */
+/* Create a temporary directory, which a child process removes even if opsdeck is killed. */
 static int make_dir(struct own_ssh *s, struct err *e)
 {
 	static const char script[] =

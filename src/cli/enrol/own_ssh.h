@@ -1,7 +1,7 @@
 /*
- * Reaches machines as the operator does: with the installed ssh, their ssh_config and their keys.
- * Each machine, jump hosts too, gets a configuration that accepts only the host keys given for it
- * and keeps one connection open.
+ * Reaches machines as the operator does: with the installed ssh, and the operator's ssh_config and
+ * keys. Each machine, jump hosts too, gets a configuration that accepts only that machine's trusted
+ * host keys and keeps one connection open.
  */
 #ifndef OPSDECK_CLI_ENROL_OWN_SSH_H
 #define OPSDECK_CLI_ENROL_OWN_SSH_H
@@ -32,12 +32,12 @@ struct machine {
 int own_ssh_new(struct own_ssh **out, const char *file, struct err *e) WARN_UNUSED;
 void own_ssh_free(struct own_ssh *s);
 
-/* Return a host name as it is spelt on a Host line of ssh_config, or NULL if it is on none. */
+/* Return a host name as spelt on a Host line of ssh_config, or NULL if no such line exists. */
 const char *own_ssh_alias(const struct own_ssh *s, const char *name);
 /* Like own_ssh_alias, but also try former names whose Host line still resolves to `address`. */
 const char *own_ssh_alias_at(const struct own_ssh *s, const char *name, const struct strs *formerly,
 	const char *address);
-/* Ask ssh how it reaches to->name. A user, a port and `via` override its configuration. Connects to
+/* Ask ssh how it reaches to->name. A user, a port and `via` override ssh_config. Connects to
  * nothing. The result belongs to `s`; NULL with an error. */
 struct machine *own_ssh_find(
 	struct own_ssh *s, const struct hop *to, struct machine *via, struct err *e);
@@ -46,7 +46,7 @@ struct machine *own_ssh_machines(const struct own_ssh *s);
 
 /* Append the keys that the user's known_hosts files have for the machine. */
 void own_ssh_known_keys(struct buf *out, const struct machine *m);
-/* Make ssh trust only the host keys in m->keys. Fails if its known_hosts cannot be written. */
+/* Make ssh trust only the host keys in m->keys. Fails if known_hosts cannot be written. */
 int own_ssh_trust(const struct machine *m, struct err *e) WARN_UNUSED;
 /* Append the key that ssh received when it ran with OWN_SSH_FETCH. */
 void own_ssh_fetched_key(struct buf *out, const struct machine *m);

@@ -50,7 +50,7 @@ static void send_text(struct dialogue *d, const char *text)
 	signal(SIGPIPE, was);
 }
 
-/* Return the buffer for a machine's own sudo password. If it has none: NULL, unless `make`. */
+/* Return a machine's sudo password buffer. If there is none, create it (`make`) or return NULL. */
 static char *own_password(struct own_sudo *s, const struct machine *m, bool make)
 {
 	struct own_password *p = s->others;
@@ -65,7 +65,7 @@ static char *own_password(struct own_sudo *s, const struct machine *m, bool make
 	return p ? p->text : NULL;
 }
 
-/* Answer sudo's prompt: first with the shared password, then with one typed for this host. */
+/* Answer sudo's prompt: try the password shared by all hosts, then ask for this host's password. */
 static int answer_prompt(struct dialogue *d, struct err *e)
 {
 	bool first = !d->prompts++, given;
@@ -177,7 +177,7 @@ int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, 
 	if (child_pipe(&pid, &d.to, &d.from, (const char *const *)argv.v,
 		    (const char *const *)environ, e))
 		return -1;
-	/* Wrap the script in braces, so that the shell runs nothing if it is truncated. */
+	/* Wrap the script in braces, so that the shell runs no part of a truncated script. */
 	d.script = is_long ? xasprintf("{\n%s\n}\n", script) : NULL;
 	send_text(&d, buf_str(&input));
 	rc = handle_prompts(&d, as_root, e);

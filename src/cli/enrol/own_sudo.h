@@ -1,6 +1,6 @@
 /*
  * Runs a script on a machine with the operator's own login and sudo. A password is sent only in
- * answer to sudo's prompt, so a machine that needs none never gets one.
+ * answer to sudo's prompt, so a machine that needs no password never receives any.
  */
 #ifndef OPSDECK_CLI_ENROL_OWN_SUDO_H
 #define OPSDECK_CLI_ENROL_OWN_SUDO_H
@@ -17,7 +17,7 @@ struct machine;
 /* A password that was typed for one host. */
 struct own_password {
 	struct own_password *next;
-	const struct machine *machine; /* the machine that the password is for; only compared */
+	const struct machine *machine; /* the password's machine; never dereferenced */
 	char text[PASSWORD_MAX];
 };
 
@@ -25,17 +25,17 @@ struct own_password {
 struct own_sudo {
 	char password[PASSWORD_MAX];
 	struct own_password *others; /* passwords of hosts that refused the shared password */
-	bool remember;	      /* keep per-host passwords; their machines must outlive this struct */
+	bool remember; /* true to keep per-host passwords; the machines must outlive this struct */
 	const char *withhold; /* if set, the reason not to send a sudo password to the host */
-	bool forget_tickets;  /* use sudo -k to ignore cached credentials */
-	bool worked;	      /* some host has accepted the shared password */
-	bool refused;	      /* the last run lacked a password, or the right to use sudo */
+	bool forget_tickets;  /* true to ignore cached credentials (sudo -k) */
+	bool worked;	      /* true if some host has accepted the shared sudo password */
+	bool refused;	      /* true if the last script lacked a sudo password or sudo rights */
 };
 
 /*
  * Run a script on `m`, or locally if that is NULL; `name` appears in prompts. sudo is used if
- * `as_root` is set and the login is not root. The script gets no input. Its output is appended to
- * `output`, which may be NULL, and on failure its last line becomes the error.
+ * `as_root` is set and the login is not root. The script gets no input. The output is appended to
+ * `output`, which may be NULL, and on failure the last line becomes the error.
  */
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
 	bool as_root, struct buf *output, struct err *e) WARN_UNUSED;

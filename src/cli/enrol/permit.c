@@ -98,7 +98,7 @@ static struct machine *find_machine(
 	return own_ssh_find(ssh, &to, via, e);
 }
 
-/* Trust the host keys in the operator's known_hosts, or else those that the server knows. */
+/* Trust the host keys in the operator's known_hosts, or else the keys that the server knows. */
 static int trust_host_key(struct machine *m, const struct doc *route, bool *is_own, struct err *e)
 {
 	buf_reset(&m->keys);
@@ -155,7 +155,7 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 		       : "the host key is not in your known_hosts: log in to it once with ssh";
 	if (m && is_own && console_is_terminal())
 		log_in(m);
-	/* Show the address in the prompt if it comes from the server rather than ssh_config. */
+	/* If the server, not ssh_config, supplied the address, show that address in the prompt. */
 	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
 					       : xstrdup(host);
 	return own_sudo_run(sudo, m, place, script, true, NULL, e);

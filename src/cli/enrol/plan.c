@@ -60,7 +60,7 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 	}
 }
 
-/* Record each host's tags in an old commit. Hosts that it lacks join `done`, and are skipped. */
+/* Record each host's tags in an old commit. Hosts absent from the commit are added to `done`. */
 static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -130,7 +130,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 
 /* ---- logins and sudo ---- */
 
-/* Decide whether to use sudo. A host keeps `sudo: none` unless the command line names it. */
+/* Decide whether to use sudo. Hosts not named on the command line keep `sudo: none`. */
 static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 {
 	bool none = h->host->sudo == SUDO_NONE;
@@ -181,9 +181,9 @@ static void check_jump_account(const struct enrol *en, struct enrol_host *h)
 }
 
 /*
- * Choose the server's logins on a host. Keep existing opsdeck accounts. Otherwise create them, if
- * the server has its own keys and sudo works, or else use the operator's login. `top` is the parsed
- * fleet.yml.
+ * Choose the server's logins on a host. Keep existing opsdeck accounts. Otherwise create the
+ * accounts, if the server has its own keys and sudo works, or else use the operator's login. `top`
+ * is the parsed fleet.yml.
  */
 static void plan_logins(
 	const struct enrol *en, struct enrol_host *h, bool sudo, const struct doc *top)
@@ -198,7 +198,7 @@ static void plan_logins(
 
 	/*
 	 * Save the operator's login in fleet.yml for the next enrolment. On a shared server, skip a
-	 * login that comes from ssh_config, because it would be wrong for other operators.
+	 * login that comes from ssh_config, because that login would be wrong for other operators.
 	 */
 	if (!h->host->personal && !str_eq(h->login, en->me) &&
 		(!doc_len(en->server_keys) ||

@@ -57,7 +57,7 @@ static int find_entry(struct enrol *en, const char *name, struct err *e)
 
 /*
  * Return another host of the fleet that is the same machine, as after a rename, or NULL. A former
- * name does not count if it was reused, that is, if one fleet.yml had both names.
+ * name does not count if both names once appeared in the same fleet.yml.
  */
 static const struct host *twin_of(const struct enrol *en, const struct host *h)
 {

@@ -6,7 +6,7 @@
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"
 
-/* Set *again if the host must be enrolled again, because it has our files with its old name. */
+/* Commit a host's new name. Set *again if enrolment must update the files on the host. */
 static int commit_rename(bool *again, struct client *client, const struct enrol_options *o,
 	const char *to, const char *reason, struct err *e)
 {

@@ -1,4 +1,4 @@
-/* The server's logins on a host: their key lines, their test, and the removal of earlier ones. */
+/* Builds the server's authorized_keys lines for a host, tests the logins, and removes old lines. */
 #include "config.h"
 
 #include <string.h>
@@ -73,7 +73,7 @@ static char *jump_options(const struct enrol *en, const struct enrol_host *h, co
 		return NULL;
 	/*
 	 * Dropbear cannot combine `restrict` with forwarding. OpenSSH cannot forbid `ssh -R` for
-	 * one key, so limit it to port 1, on which only root can listen.
+	 * one key, so limit `ssh -R` to port 1, on which only root can listen.
 	 */
 	return xasprintf("%s%s",
 		strs_has(&h->has, "dropbear")
@@ -89,7 +89,7 @@ void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct en
 	for (enum identity id = 0; h->machine && id < IDENTITY_COUNT; id++) {
 		const char *login = h->host->user[id];
 		bool reads = id == IDENTITY_READ;
-		/* Never let root's key forward: it could create sockets anywhere. */
+		/* Forbid SSH forwarding for root, who could create sockets anywhere. */
 		CLEANUP_FREE char *options =
 			reads && !str_eq(login, "root") ? jump_options(en, h, login) : NULL;
 		CLEANUP_FREE char *line =
@@ -178,7 +178,7 @@ void enrol_define_logins(struct buf *script, const struct enrol *en, const struc
 	for (enum identity id = 0; id < IDENTITY_COUNT; id++) {
 		CLEANUP_FREE char *key = bare_key(en, id);
 
-		/* Skip an on-demand server's key: it may be the operator's own, which must stay. */
+		/* An on-demand server may use the operator's key, which must not be removed. */
 		if (key && en->options->system)
 			strs_add(&keys, key);
 		if (enrol_is_own_account(h, h->host->user[id]))

@@ -1,6 +1,6 @@
 /*
  * Shared declarations for the steps of enrolment, which enrol.c calls in order. A step fails only
- * if the whole run must stop. A host that fails gets an error, and later steps skip it.
+ * if the whole run must stop. A host that fails gets an error, and later steps skip that host.
  */
 #ifndef OPSDECK_CLI_ENROL_STEPS_H
 #define OPSDECK_CLI_ENROL_STEPS_H
@@ -24,10 +24,10 @@ struct enrol_options;
 
 struct enrol_host {
 	char *name;
-	bool implied;		  /* added as the jump host of a requested host */
+	bool implied;		  /* true if the host is enrolled only as another's jump host */
 	struct machine *machine;  /* how ssh reaches the host; NULL for the bastion itself */
 	const char *login;	  /* the operator's login on the host */
-	struct strs has;	  /* what login.sh has found, such as "sudo" or "dropbear" */
+	struct strs has;	  /* features detected on the host, such as "sudo" or "dropbear" */
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
 	struct strs cluster;	  /* the name of the host's Proxmox cluster, if any */
 	struct strs lacks;	  /* missing programs that the runner needs */
@@ -43,7 +43,7 @@ struct enrol_host {
 	struct doc *changes;	 /* all changes to the host in fleet.yml; NULL until planned */
 	const struct host *host; /* the host's parsed entry; valid until enrol_make_fleet */
 	struct strs former_tags; /* tags that the host had in earlier commits */
-	bool has_shell;		 /* the login test showed that a server key is not confined */
+	bool has_shell;		 /* true if a server key can open a shell, bypassing the gate */
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
 	struct strs gaps;      /* what is not monitored on the host, and why */
@@ -57,7 +57,7 @@ struct enrol {
 	struct own_ssh *ssh;
 	struct own_sudo sudo;
 	char *me;
-	struct doc *server_keys; /* the server's public keys; empty if it uses the operator's */
+	struct doc *server_keys; /* server's public keys; empty if the operator's are used */
 
 	struct buf accepted_text, work_text, new_text; /* fleet.yml: accepted, on disk, planned */
 	struct fleet *fleet;			       /* the planned fleet.yml, parsed */
@@ -76,7 +76,7 @@ int enrol_choose(struct enrol *en, struct err *e) WARN_UNUSED;
 int enrol_make_fleet(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Step through the hosts that have not failed: start with *at = 0, until NULL. Borrowed. */
 struct enrol_host *enrol_next(const struct enrol *en, size_t *at);
-/* Return the host of that name, or NULL if it has failed or is not in this run. Borrowed. */
+/* Return the named host (borrowed), or NULL if the host has failed or is not being enrolled. */
 const struct enrol_host *enrol_find(const struct enrol *en, const char *name);
 /* Group hosts by equal text: add `host` to the names that the map `texts` has under `text`. */
 void enrol_group(struct doc *texts, const char *text, const char *host);
@@ -92,12 +92,12 @@ void enrol_take_lines(struct strs *out, const struct buf *text, const char *pref
 /* Send host keys to the server: of new or moved hosts if `new_hosts`, otherwise of the rest. */
 int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED;
 
-/* detect_software.c: look for the paths of the checks on the host, and run their scripts. */
+/* detect_software.c: test each check's detection paths and script on the host. */
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
-/* declare_backups.c: ask for the host's backup repositories, and add them and their tags to its
- * changes. With --yes, or without a terminal, it declares none. */
+/* declare_backups.c: ask for the host's backup repositories, and plan their entries and tags in
+ * fleet.yml. With --yes, or without a terminal, declare none. */
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
-/* plan.c: look at what the hosts run, and plan their entries in fleet.yml. */
+/* plan.c: detect the software on the hosts, and plan each host's entry in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* Choose a host's boundary: the file in the operator's work tree, or else a new default. */
@@ -117,11 +117,11 @@ void enrol_key_lines(struct strmap *out, const struct enrol *en, const struct en
 /* Run a script on the host with own_sudo_run. A failure is stored in h->error. */
 int enrol_run_script(struct enrol *en, struct enrol_host *h, const char *script, bool as_root,
 	struct buf *output);
-/* Run an installation script, as root unless `sudo: none`. Its notes go to h->pending. */
+/* Run an installation script, as root unless `sudo: none`. Printed notes go to h->pending. */
 void enrol_change_host(struct enrol *en, struct enrol_host *h, const char *script);
 /* Append the server's lines for root's shared authorized_keys on a Proxmox cluster. */
 void enrol_root_lines(struct strs *out, const struct enrol *en);
-/* List Proxmox nodes where the server logs in as root, if they may share root's keys with `h`. */
+/* List the Proxmox nodes that may share root's keys with `h` and where the server is root. */
 void enrol_root_nodes(struct strs *out, const struct enrol *en, const struct enrol_host *h,
 	const struct fleet *f);
 /* Return {hosts}: the hosts being enrolled and the other nodes of their clusters. Caller frees. */
@@ -131,7 +131,7 @@ void enrol_define_logins(struct buf *script, const struct enrol *en, const struc
 void enrol_assign_list(struct buf *script, const char *name, const struct strs *v, const char *sep);
 /* True if the login is one of opsdeck's dedicated accounts, not a person's or root. */
 bool enrol_is_own_account(const struct enrol_host *h, const char *login);
-/* Have the server test its keys on each host, then remove its outdated authorized_keys lines. */
+/* Have the server test its logins, then remove the server's outdated authorized_keys lines. */
 int enrol_settle_logins(struct enrol *en, struct err *e) WARN_UNUSED;
 
 /* summary.c: append in a few lines what would be watched, and which rights would be given. */

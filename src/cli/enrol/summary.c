@@ -93,7 +93,7 @@ static void add_host(struct buf *out, const struct enrol_host *h)
 	}
 }
 
-/* Show manual edits of fleet.yml and the boundaries in full, because they can grant any right. */
+/* Show manual edits of fleet.yml and the boundaries in full: such edits can grant any right. */
 static void add_edits(struct buf *out, const struct enrol *en)
 {
 	const struct catalogue *c = en->clone.accepted->catalogue;
@@ -143,7 +143,7 @@ void enrol_summarize_plan(struct buf *out, const struct enrol *en)
 
 /* ---- the report after enrolment ---- */
 
-/* True if `enrol --all` skips the host, because it is unreachable and usually switched off. */
+/* True for a host that `enrol --all` skips: unreachable now, and usually switched off. */
 static bool is_skipped(const struct enrol *en, const struct enrol_host *h)
 {
 	return en->options->all && h->host && h->host->usually_off &&

@@ -25,7 +25,7 @@ struct inventory {
 	const struct doc *top; /* the inventory: a map of the groups, plus `_meta` */
 	struct strs hosts;     /* all host names, sorted */
 	bool *members;	       /* membership matrix: one flag per group and host */
-	bool *filled;	       /* groups whose members have been resolved */
+	bool *filled;	       /* for each group, true once its members have been resolved */
 };
 
 bool ansible_is_list(const char *text)
@@ -96,7 +96,6 @@ static void add_tags(struct import_host *h, const struct inventory *inv, size_t 
 	}
 }
 
-/* Collect the hosts of all groups and of _meta. */
 static int find_hosts(struct inventory *inv, struct err *e)
 {
 	const struct doc *vars = doc_get(doc_get(inv->top, "_meta"), "hostvars");
@@ -233,7 +232,7 @@ int ansible_hosts(
 }
 
 #define LIST_MAX ((size_t)64 << 20)
-#define DEADLINE_MS 120000 /* long, because an inventory plugin may query a cloud API */
+#define DEADLINE_MS 120000 /* Ansible's timeout; long, as plugins may query a cloud API */
 #define DEPTH_MAX 4	   /* maximum depth of directories in an inventory */
 
 struct inventory_run {
@@ -385,7 +384,7 @@ static bool is_ours(const char *path)
 }
 
 /* Ansible reads ansible.cfg from the current directory, and that file can name programs to run. Use
- * another directory if other users can write to this one. */
+ * another directory if other users can write to the current directory. */
 static const char *choose_dir(void)
 {
 	if (getenv("ANSIBLE_CONFIG") || (is_ours(".") && is_ours("ansible.cfg")))

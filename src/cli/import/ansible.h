@@ -15,9 +15,9 @@
 bool ansible_is_list(const char *text);
 
 /*
- * Add the hosts. Their groups, and the parents of those, become tags. `name` is the file's name for
- * messages. ERR_INPUT if the text is no inventory, ERR_LIMIT if it is too large; no host is added
- * then.
+ * Add the hosts of an Ansible inventory. Groups and parent groups become tags. `name` is the file's
+ * name for messages. ERR_INPUT if the text is not an inventory, ERR_LIMIT if it is too large; no
+ * host is added then.
  */
 int ansible_hosts(struct import_hosts *out, const char *text, size_t n, const char *name,
 	struct err *e) WARN_UNUSED;

@@ -78,7 +78,6 @@ static void plan_with(struct planner *t, const char *extra)
 	t->planned.params = json_text(params);
 }
 
-/* Return the params that the check's detection script found, as a map. */
 static const struct doc *answers_for(const struct planner *t, const struct check *c)
 {
 	return doc_get(doc_get(t->answer, "checks"), c->name);
@@ -101,14 +100,13 @@ static void find_missing(struct strs *out, const struct planner *t, const struct
 
 /* ---- tags ---- */
 
-/* True if the check's script has found something. */
 static bool was_surveyed(const struct planner *t, const struct check *c)
 {
 	return c->detect_script && doc_len(answers_for(t, c));
 }
 
 /* Return the first of the check's detection paths that exists on the host (borrowed), or "" if only
- * its detection script found something, or else NULL. */
+ * the detection script found something, or else NULL. */
 static const char *existing_path(const struct planner *t, const struct check *c)
 {
 	for (size_t i = 0; i < c->detect_paths.n; i++)
@@ -205,8 +203,8 @@ static bool item_ok(const struct doc *d, const char **why)
 	return true;
 }
 
-/* True if a value that a host sent may go into fleet.yml: a word, a number, or a short list of them
- * or of flat maps. Otherwise *why explains. */
+/* True if a value that a host sent may go into fleet.yml: a word, a number, or a short list of
+ * words, numbers or flat maps. Otherwise *why explains. */
 static bool detect_value_ok(const struct doc *value, const char **why)
 {
 	bool is_list = doc_type(value) == DOC_LIST;
@@ -226,8 +224,8 @@ static bool detect_value_ok(const struct doc *value, const char **why)
 }
 
 /*
- * True if a detected param may go into fleet.yml. It must have the declared type, and a check that
- * runs on a host must not choose what the bastion connects to.
+ * True if a detected param may go into fleet.yml. The param must have the declared type, and a
+ * check that runs on a host must not choose what the bastion connects to.
  */
 static bool may_propose(const struct planner *t, const struct check *from, const char *param,
 	const struct doc *value)
@@ -352,7 +350,6 @@ static void find_unfit(struct planner *t)
 	}
 }
 
-/* Keeps only parameters of checks that will run. */
 static void drop_unused_params(struct planner *t)
 {
 	struct doc *kept = doc_new_map();
@@ -401,8 +398,8 @@ static bool was_found(const struct planner *t, const struct check *c, enum scan_
 }
 
 /*
- * List the parameters that the user must fill in: those missing for checks that will run or could
- * run with them, and those whose detected value was unusable.
+ * List the params that the user must fill in: missing params of checks that apply to the host, and
+ * params whose detected value was unusable.
  */
 static void find_gaps(struct planner *t)
 {

@@ -1,6 +1,6 @@
 /*
- * Proposes tags and params for a host's entry in fleet.yml, from what a scan found on it. Does not
- * trust the host's answers.
+ * Proposes tags and params for a host's entry in fleet.yml, from what a scan found on the host.
+ * Does not trust the host's answers.
  */
 #ifndef OPSDECK_CLI_IMPORT_CHOOSE_CHECKS_H
 #define OPSDECK_CLI_IMPORT_CHOOSE_CHECKS_H
@@ -15,7 +15,7 @@ struct doc;
 
 enum scan_verdict {
 	SCAN_HAS,     /* the host has the tag already */
-	SCAN_ADD,     /* the tag fits the host, and should be added to it */
+	SCAN_ADD,     /* the tag should be added to the host */
 	SCAN_REMOVED, /* the user removed the tag earlier */
 	SCAN_FEW,     /* less than half of the tag's checks were detected on the host */
 	SCAN_NEEDS,   /* the tag fits, but needs a param that the user must supply */
@@ -26,7 +26,7 @@ struct scan_tag {
 	char *tag;
 	enum scan_verdict verdict;
 	struct strs checks; /* the tag's checks whose software was detected on the host */
-	struct strs paths;  /* the path that each check detected; "" if a script detected it */
+	struct strs paths;  /* for each check, the path found; "" if a script found the software */
 	size_t check_count; /* number of the tag's checks that can be detected */
 	char *why;	    /* why the tag cannot be added, other than a missing param; or NULL */
 };
@@ -45,7 +45,7 @@ struct scan_plan {
 	size_t gap_count, gap_cap;
 	struct strs add_tags;
 	struct strs add_without; /* checks of the new tags that do not apply to this host */
-	struct doc *add_params;	 /* map of the params to add */
+	struct doc *add_params;
 };
 
 /* Return the program that a check's command requires, or NULL. The result is borrowed. */

@@ -65,7 +65,6 @@ char *import_name(const char *s)
 	return out;
 }
 
-/* Remove the brackets from "[2001:db8::1]". */
 static char *bare_address(const char *s)
 {
 	size_t n = strlen(s);

@@ -1,7 +1,7 @@
 /*
  * src/cli/import/ makes a fleet.yml from what is known already. Hosts come from ssh_config
  * (sshconfig.h) or from Ansible (ansible.h) and are collected here; choose_checks.h proposes tags
- * and params for a host by what runs on it.
+ * and params for a host from the detected software.
  */
 #ifndef OPSDECK_CLI_IMPORT_HOSTS_H
 #define OPSDECK_CLI_IMPORT_HOSTS_H
@@ -21,7 +21,7 @@ struct import_host {
 	char *address;
 	char *user; /* the login, or NULL */
 	int port;
-	bool not_enrolled; /* write `enrolled: false` */
+	bool not_enrolled; /* true to write `enrolled: false` in the host's entry */
 	struct strs tags;
 	struct strs notes; /* notes about settings that were not imported */
 };
@@ -36,12 +36,12 @@ void import_hosts_finish(struct import_hosts *f);
 
 /* A host from ssh_config or Ansible, not yet validated. Only `name` and `place` are required. */
 struct import_entry {
-	const char *place; /* for messages: "FILE:LINE" */
+	const char *place; /* "FILE:LINE" of the host's definition, for messages */
 	const char *name, *address, *port, *user;
 };
 
-/* Add the host, or explain in left_out why fleet.yml cannot have it and return NULL. The pointer is
- * valid until the next host is added. */
+/* Add the host, or explain in left_out why fleet.yml cannot list the host, and return NULL. The
+ * pointer is valid until the next host is added. */
 struct import_host *import_host_add(struct import_hosts *f, const struct import_entry *entry);
 /* Remove a host by name. Returns false if there is none. */
 bool import_host_drop(struct import_hosts *f, const char *name);

@@ -16,7 +16,7 @@
 #include "cli/console/tool.h"
 
 #define DEPTH_MAX 16  /* ssh's limit on nested Includes */
-#define FILES_MAX 500 /* a file that includes itself twice would read 2^16 files */
+#define FILES_MAX 500 /* maximum number of included files; stops runaway recursion */
 
 struct config_reading {
 	struct strs *names, *places;
@@ -181,7 +181,7 @@ static int read_included_files(
 
 int import_ssh_names(struct strs *names, struct strs *places, const char *file, struct err *e)
 {
-	const struct passwd *me = getpwuid(getuid()); /* ssh ignores $HOME too */
+	const struct passwd *me = getpwuid(getuid()); /* like ssh, ignore $HOME */
 	CLEANUP(buf_finish) struct buf text = {0};
 	size_t bytes = 0;
 	CLEANUP_FREE char *path = NULL;
@@ -205,7 +205,7 @@ struct config_run {
 	struct strs names;    /* all names on Host lines */
 	struct strs places;   /* file and line of each name */
 	struct strs asked;    /* names valid in fleet.yml; only these are passed to ssh */
-	char **answers;	      /* `ssh -G` output for each name in `asked`; NULL if it failed */
+	char **answers;	      /* `ssh -G` output for each queried host; NULL where ssh failed */
 	struct strs failures; /* "NAME: error" for each failed `ssh -G` */
 	size_t failures_in_a_row;
 };

@@ -18,12 +18,12 @@ typedef int ssh_include_fn(
 int ssh_config_names(struct strs *names, struct strs *places, const char *text, const char *file,
 	ssh_include_fn *include, void *arg, struct err *e) WARN_UNUSED;
 
-/* Add the host that `ssh -G` described in `answer`. `user` is its login, or NULL. */
+/* Add the host that `ssh -G` described in `answer`. `user` is the login, or NULL. */
 void ssh_config_take(struct import_hosts *out, const char *name, const char *place,
 	const char *answer, const char *user);
 
-/* `file` is an ssh_config, or NULL for the user's own. The caller finishes *out, also after an
- * error. */
+/* Import hosts from the ssh_config `file` (NULL: the user's default). The caller finishes *out,
+ * also after an error. */
 int import_from_ssh_config(struct import_hosts *out, const char *file, struct err *e) WARN_UNUSED;
 
 /*

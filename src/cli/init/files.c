@@ -24,7 +24,7 @@ static bool fits_this_machine(const struct check *c)
 }
 
 /* List the shipped checks for these tags that have no `detect` path on this machine, sorted. Checks
- * that cannot be read are skipped; the server reports them. */
+ * that cannot be read are skipped; the server reports such checks. */
 static void list_unfit_checks(struct strs *out, const struct strs *tags)
 {
 	CLEANUP_FREE char *dir = path_join(estate_datadir(), "checks");

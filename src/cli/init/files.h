@@ -15,14 +15,15 @@ struct init_file {
 };
 
 /*
- * Fill `out` with files for the machine `name`, leaving out checks that do not fit it. `dir` is the
- * repo's absolute path, or NULL for a bare repo, which has no scratch directory; `hosts` more
- * entries for hosts in fleet.yml, or NULL. Returns the count. Free them with init_files_free.
+ * Fill `out` with files for the machine `name`, leaving out checks that do not fit the machine.
+ * `dir` is the repo's absolute path, or NULL for a bare repo, which has no scratch directory;
+ * `hosts` more entries for hosts in fleet.yml, or NULL. Returns the count. Free the files with
+ * init_files_free.
  */
 size_t init_files(struct init_file *out, const char *dir, const char *name, const char *hosts);
 /*
- * Like init_files, for a repository that has other files: only those that opsdeck needs, and no
- * scratch directory. `runbooks` is the directory that has its runbooks, or NULL.
+ * Like init_files, for a repository that has other files: only the files that opsdeck needs, and no
+ * scratch directory. `runbooks` is the directory that has existing runbooks, or NULL.
  */
 size_t init_files_beside(
 	struct init_file *out, const char *name, const char *hosts, const char *runbooks);

@@ -28,7 +28,7 @@
 #define NAME_MAX_LEN 63
 #define LEFT_OUT_SHOWN 40
 
-/* This machine's short host name, or "here" if it is not valid in fleet.yml. Caller frees. */
+/* Return this machine's short name, or "here" if fleet.yml forbids that name. Caller frees. */
 static char *machine_name(void)
 {
 	char name[NAME_MAX_LEN + 1] = "";

@@ -27,8 +27,8 @@ static int load_known_hosts(struct known_hosts **out, const char *path, struct e
 }
 
 /*
- * Import a machine's host keys into opsdeck's known_hosts (`own`), unless it has one already, and
- * append the new lines to `out`. Return true if any were copied.
+ * Import a machine's host keys into opsdeck's known_hosts (`own`), unless that file has a key for
+ * the machine, and append the new lines to `out`. Return true if any were copied.
  */
 static bool copy_keys(struct buf *out, struct known_hosts *own, const struct known_hosts *from,
 	const char *address, const char *key_name, int port)

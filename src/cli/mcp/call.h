@@ -1,7 +1,7 @@
 /*
  * One call of a tool: its arguments, its answer, and its connections to the store and the server.
- * Both are opened when first needed and closed with the call, so a server may restart between
- * calls.
+ * The connections are opened when first needed and closed with the call, so a server may restart
+ * between calls.
  */
 #ifndef OPSDECK_CLI_MCP_CALL_H
 #define OPSDECK_CLI_MCP_CALL_H
@@ -23,7 +23,7 @@ struct reader;
 
 struct call_env {
 	const struct clock *clock;
-	const char *agent; /* the proposer's name; NULL = the login's */
+	const char *agent; /* the agent's name in proposals, or NULL for the login name */
 	int (*open_store)(void *arg, struct reader **out, struct err *e);
 	int (*connect)(void *arg, struct client **out, struct err *e);
 	void *arg;
@@ -32,10 +32,10 @@ struct call_env {
 struct call {
 	const struct call_env *env;
 	const struct doc *args; /* the call's validated arguments */
-	struct buf out;		/* the answer, with authors marked (base/provenance.h) */
+	struct buf out; /* the tool's answer, with untrusted text marked (base/provenance.h) */
 	struct buf after_error; /* lines to append to the error message if the call fails */
 	int64_t waited_ms;	/* time since the first attempt of this call */
-	bool waits;		/* set by the tool: drop the answer and try again soon */
+	bool waits; /* true if the tool wants to be called again instead of answering now */
 	struct reader *reader;
 	struct snapshot *snapshot;
 	struct loop *loop;
@@ -81,13 +81,13 @@ int call_open_store(struct call *c, struct err *e) WARN_UNUSED;
  * suggest similar names. */
 int call_read_snapshot(struct call *c, struct err *e) WARN_UNUSED;
 
-/* Copy those of the call's arguments that `names` lists, separated by blanks. The caller frees the
- * map. */
+/* Copy the tool call's arguments that are listed in `names` (separated by blanks). The caller frees
+ * the map. */
 struct doc *call_copy_args(const struct call *c, const char *names);
 /*
- * Send a request as an agent and wait for the answer. Frees `args`. The caller frees *result. After
- * a failure it is NULL: the server's error, or ERR_TIMEOUT if the server may still carry out the
- * request.
+ * Send a request as an agent and wait for the answer. Frees `args`. The caller frees *result. On
+ * failure *result is NULL, and `e` has the server's error, or ERR_TIMEOUT if the server may still
+ * carry out the request.
  */
 int call_request(struct call *c, enum request request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;

@@ -39,7 +39,7 @@ struct waiting_call {
 
 struct mcp {
 	const struct call_env *env;
-	bool initialized; /* the client sent `initialize`, so it uses an older MCP version */
+	bool initialized; /* true if the client sent `initialize`, as older MCP versions do */
 	struct waiting_call waiting[WAITING_MAX];
 	size_t waiting_count;
 };
@@ -49,7 +49,7 @@ static const struct doc *param(const struct doc *request, const char *name)
 	return doc_get(doc_get(request, "params"), name);
 }
 
-/* Return a request's protocol version, or NULL: older MCP versions do not send one. */
+/* Return a request's protocol version, or NULL for older MCP clients, which send no version. */
 static const struct doc *version_of(const struct doc *request)
 {
 	return doc_get(param(request, "_meta"), META("protocolVersion"));
@@ -176,7 +176,7 @@ static void on_list(struct mcp *m, const struct doc *request, struct buf *out)
 		respond_result(out, request, map_of("tools", tools_list()), true);
 }
 
-/* Run the tool and respond, unless it wants to wait longer: then return false. */
+/* Run an MCP tool and append the response. Return false if the tool must be retried later. */
 static bool try_call(struct mcp *m, const struct doc *request, int64_t waited_ms, struct buf *out)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

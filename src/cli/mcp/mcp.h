@@ -16,14 +16,14 @@ struct buf;
 struct call_env;
 struct mcp;
 
-/* Borrows `env`. Opens nothing: clients start a server just to ask for its version. */
+/* Create an MCP server; borrows `env`. Opens nothing, as a client may want only the version. */
 struct mcp *mcp_new(const struct call_env *env);
 void mcp_free(struct mcp *m);
 
 /* Handle one JSON-RPC message and append the response, if there is one yet, as a line. */
 void mcp_message(struct mcp *m, const char *line, size_t n, struct buf *out);
-/* Answer the calls that wait for a decision if their time is up or the decision is made; with
- * `all`, answer every one. Returns true if some are still waiting. */
+/* Answer waiting tool calls that have timed out or whose proposal is decided; with `all`, answer
+ * every call. Returns true if some calls are still waiting. */
 bool mcp_resume(struct mcp *m, bool all, struct buf *out);
 
 /* Serve standard input and output until the input ends. Fails if a line is too long (ERR_LIMIT) or

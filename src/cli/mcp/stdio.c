@@ -10,7 +10,7 @@
 #define RESUME_MS 250
 #define READ_CHUNK 16384
 
-/* Standard output may be non-blocking: it is shared with whatever started us. */
+/* Write the whole buffer, even if the parent process made standard output non-blocking. */
 static int send_all(struct buf *out, struct err *e)
 {
 	while (out->len) {

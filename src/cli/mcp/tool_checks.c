@@ -32,7 +32,7 @@ static void add_catalogue(struct call *c, const char *host)
 		provenance_operator(&c->out, buf_str(&off), "off on %s", host);
 }
 
-/* Add the line "NAME: JSON" with secrets replaced, which the name helps to recognize. */
+/* Add the line "NAME: JSON". Redact the whole line, since NAME can identify a secret. */
 static void add_value(struct buf *out, const char *label, const char *name, const struct doc *value)
 {
 	CLEANUP(buf_finish) struct buf line = {0};

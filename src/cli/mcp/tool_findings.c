@@ -48,7 +48,6 @@ static int worst_first(const void *x, const void *y)
 	return order ? order : strcmp(a->host, b->host);
 }
 
-/* Add n findings of the same check and state. */
 static void add_alike(struct call *c, const struct finding **f, size_t n)
 {
 	size_t shown = call_text(c, "check") || n <= ALIKE_SHOWN + 1 ? n : ALIKE_SHOWN;
@@ -63,7 +62,7 @@ static void add_alike(struct call *c, const struct finding **f, size_t n)
 			n - shown, f[0]->check);
 }
 
-/* Hosts with the same suggestion share a line. */
+/* List hardening suggestions, with one line for all hosts that have the same suggestion. */
 static void add_suggestions(struct call *c, const char *host, const char *check)
 {
 	CLEANUP(strmap_finish) struct strmap hosts = {0};

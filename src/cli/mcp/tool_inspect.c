@@ -7,7 +7,7 @@
 #include "cli/mcp/call.h"
 #include "model/fleet/inspect_topic.h"
 
-/* Append the result of an inspection for a group of hosts. Return false if it is an error. */
+/* Append the result of an inspection for a group of hosts. False if the inspection failed. */
 static bool add_answer(struct buf *out, const struct doc *answer)
 {
 	CLEANUP(strs_finish) struct strs list = {0};

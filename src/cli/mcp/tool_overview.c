@@ -26,7 +26,7 @@ const struct agent_tool tool_briefing = {
 	.run = run_briefing,
 };
 
-/* A metric's name comes from the host: it can hold a mount point or a container's name. */
+/* Describe a metric. The name is untrusted: the host supplies mount points and container names. */
 static void add_series(struct buf *out, const struct series *s)
 {
 	struct forecast f = forecast_of(s);
@@ -74,7 +74,7 @@ const struct agent_tool tool_metrics = {
 	.run = run_metrics,
 };
 
-/* List the changes that the server would make on the host automatically, or why it would not. */
+/* List the automatic changes that the server would make on the host, or what prevents each. */
 static int add_automatic(struct call *c, const char *host, struct err *e)
 {
 	struct doc *args = doc_new_map(), *result;

@@ -18,7 +18,7 @@
 #define ALLOWED_SHOWN 10
 #define AFTER_TRIAL_MS 15000 /* time reserved for submitting a proposal after its dry run */
 
-/* Treat a review as untrusted, except for its field names: it may quote a host or a proposer. */
+/* Append a review, marking the values as untrusted: they may quote a host or a proposer. */
 static int add_review(struct buf *out, const struct doc *d, struct err *e)
 {
 	static const char *const signs[REVIEW_TYPE_COUNT] = {[REVIEW_HEAD] = "step",
@@ -44,7 +44,7 @@ static int add_review(struct buf *out, const struct doc *d, struct err *e)
 	return 0;
 }
 
-/* The proposal exists, so a failure to explain it must not fail the call. */
+/* Describe a new proposal. Errors must not fail the tool call, since the proposal now exists. */
 static void add_proposed(struct call *c, const char *id)
 {
 	struct doc *args = doc_new_map();
@@ -59,7 +59,7 @@ static void add_proposed(struct call *c, const char *id)
 		CALL_SECONDS_MAX);
 }
 
-/* Describe the earlier proposal that caused a refusal, with the operator's reason for it. */
+/* Describe the earlier proposal that caused a refusal, and the reason that the operator gave. */
 static void add_blocking_proposal(struct call *c, const struct err *why)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
@@ -70,7 +70,7 @@ static void add_blocking_proposal(struct call *c, const struct err *why)
 		report_proposal(&c->after_error, &row);
 }
 
-/* Build a proposal from the tool call's arguments, and send it; with `trial`, as a dry run. */
+/* Send a proposal built from the tool call's arguments; with `trial`, as a dry run. */
 static int send_proposal(struct call *c, bool trial, struct doc **result, struct err *e)
 {
 	struct doc *args = doc_new_map();
@@ -84,7 +84,7 @@ static int send_proposal(struct call *c, bool trial, struct doc **result, struct
 	return call_request(c, REQUEST_PROPOSE, args, result, e);
 }
 
-/* After the policy has refused a proposal, list the steps that it allows on the first host. */
+/* After the policy has refused a proposal, list the steps allowed on the proposal's first host. */
 static void add_allowed(struct call *c, const struct doc *trial)
 {
 	const char *host = doc_str(doc_at(doc_get(trial, "hosts"), 0));

@@ -24,7 +24,7 @@
  */
 static const struct source {
 	const char *type, *prefix, *suffix;
-	bool raw; /* the stored text may contain secrets, so redact it when reading */
+	bool raw; /* true if the stored text may contain secrets and needs redaction */
 } sources[] = {{"file", "", "", false}, {"fleet", "", "", true}, {"reference", "refs/", "", false},
 	{"runbook", "runbooks/", ".md", false}};
 #define SOURCE_COUNT (sizeof sources / sizeof *sources)
@@ -117,7 +117,7 @@ static void add_text(struct buf *out, const struct fleet *fleet, const char *pat
 		provenance_data(out, text, "%s", label);
 }
 
-/* List the entries of a directory. One that holds a single file is shown as that file. */
+/* List a directory. A subdirectory that holds a single file is shown as that file. */
 static void add_dir(struct buf *out, const struct doc_selection *s)
 {
 	size_t skip = s->prefix_len + (s->prefix_len > 0);

@@ -9,7 +9,7 @@
 #include "base/codec/doc.h"
 #include "cli/mcp/call.h"
 
-#define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* leave room for the line about the next page */
+#define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* bytes per page, less the "next page" line */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
 	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_checks,
@@ -106,7 +106,7 @@ struct doc *tools_list(void)
 	return list;
 }
 
-/* Models send null or "" for an argument that they mean to leave out. */
+/* Validate a tool argument. Language models send null or "" to mean an omitted argument. */
 static int check_arg(const struct tool_arg *a, const struct doc *v, struct err *e)
 {
 	if (doc_type(v) == DOC_NULL || str_eq(doc_str(v), ""))

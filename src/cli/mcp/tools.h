@@ -17,7 +17,7 @@ struct doc;
 
 enum tool_end { TOOL_DONE, TOOL_FAILED, TOOL_WAITS };
 
-/* The list for `tools/list`. The caller frees it. */
+/* Return the tool descriptions for MCP's `tools/list`. Caller frees. */
 struct doc *tools_list(void);
 /* Find a tool by name. Returns NULL if there is none, or if `name` is NULL. */
 const struct agent_tool *tools_find(const char *name);

@@ -91,7 +91,7 @@ static int check_accepted(struct clone *c, struct err *e)
 	return 0;
 }
 
-/* If git has no author configured, ask for one and save it in the clone's configuration. */
+/* If git has no author configured, ask for the author and save the answer in the clone. */
 static int find_author(const struct clone *c, struct err *e)
 {
 	CLEANUP(repo_person_finish) struct repo_person author = {0};
@@ -206,8 +206,8 @@ bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *fil
 }
 
 /*
- * Unstage the files for the server's commit, and stage them before a pull, which requires that.
- * Staging uses update-index because, unlike `git add`, it accepts files that do not exist yet.
+ * Unstage the edited files before the server commits. Stage them before pulling, or git would
+ * refuse. Unlike `git add`, update-index accepts files that do not exist yet.
  */
 int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e)
 {

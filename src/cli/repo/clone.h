@@ -1,7 +1,7 @@
 /*
  * src/cli/repo/ decides how an operator changes the ops repo from the command line: by editing
- * files (`repo edit`), or by renaming and removing a host (rename.h). The text comes from their own
- * clone, and the server commits and accepts it. Nothing here logs in to a host.
+ * files (`repo edit`), or by renaming and removing a host (rename.h). The text comes from the
+ * operator's clone, and the server commits and accepts that text. Nothing here logs in to a host.
  */
 #ifndef OPSDECK_CLI_REPO_CLONE_H
 #define OPSDECK_CLI_REPO_CLONE_H
@@ -20,7 +20,7 @@ struct estate;
 struct clone {
 	struct client *client; /* connection to the server; borrowed */
 	struct doc *server;    /* the server's answer to the `info` request */
-	bool system;	       /* the server is opsdeck.service */
+	bool system;	       /* true if the server runs as opsdeck.service */
 	char *dir;
 	struct repo *repo;
 	struct repo_head head;
@@ -33,7 +33,7 @@ struct clone {
 int clone_open(struct clone *out, struct client *client, const char *dir, bool system,
 	struct err *e) WARN_UNUSED;
 void clone_finish(struct clone *c);
-/* Catch up with the server's commits. Moves `head`. git prints its own errors. */
+/* Pull the server's commits, and set c->head to the new head. git prints its own errors. */
 int clone_pull(struct clone *c, struct err *e) WARN_UNUSED;
 
 /* A commit for the server to make. Initialize with {0}. */
@@ -52,16 +52,16 @@ int clone_check(const struct clone *c, const struct strmap *files, struct err *e
  */
 int clone_check_commit(
 	const struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
-/* Append the diff from the accepted files to the planned commit. Return false if it is empty. */
+/* Append the diff from the accepted files to the planned commit. False if nothing differs. */
 bool clone_diff(struct buf *out, const struct clone *c, const struct strmap *files);
 /*
  * Have the server make and accept the commit, and pull. The work tree may have the new text of a
- * file already; any other edit of it is a conflict. Fails with the server's error, or git's.
+ * file already; any other edit of that file is a conflict. Fails with the server's error, or git's.
  */
 int clone_commit(struct clone *c, const struct clone_commit *commit, struct err *e) WARN_UNUSED;
 
 /* Show the text and the question, and return 0 if the operator types `word`. With `assume_yes`,
- * only show it. Otherwise ERR_REFUSED, or ERR_INPUT without a terminal. */
+ * only show the text. Otherwise ERR_REFUSED, or ERR_INPUT without a terminal. */
 int clone_confirm(const struct buf *text, const char *question, const char *word, bool assume_yes,
 	struct err *e) WARN_UNUSED;
 

@@ -1,9 +1,9 @@
 /*
- * Plans the commits that rename a host, or take it out of the fleet.
+ * Plans the commits that rename a host, or remove a host.
  *
- * Both fail with ERR_MISSING for an unknown host, ERR_CONFLICT if a file that they change has edits
- * in the work tree, and as clone_check does. The caller finishes *out in any case, and gives it a
- * reason.
+ * Both functions fail with ERR_MISSING for an unknown host, ERR_CONFLICT if a file to be changed
+ * has edits in the work tree, and as clone_check does. The caller finishes *out in any case, and
+ * sets the commit's reason.
  */
 #ifndef OPSDECK_CLI_REPO_RENAME_H
 #define OPSDECK_CLI_REPO_RENAME_H
@@ -16,7 +16,7 @@ struct clone_commit;
 /* Plan to rename a host in all settings and notes, and to move its references and boundary. */
 int clone_plan_rename(struct clone_commit *out, const struct clone *c, const char *from,
 	const char *to, struct err *e) WARN_UNUSED;
-/* Plan to remove a host, its references and its boundary. ERR_CONFLICT if it is a jump host. */
+/* Plan to remove a host, its references and its boundary. ERR_CONFLICT for a jump host. */
 int clone_plan_removal(struct clone_commit *out, const struct clone *c, const char *host,
 	struct err *e) WARN_UNUSED;
 

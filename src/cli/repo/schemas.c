@@ -59,7 +59,7 @@ static struct doc *param_schema(const struct check *c, const struct doc *declare
 	return d;
 }
 
-/* Define an object type that allows only `properties`, and take ownership of those. */
+/* Define an object type that allows only `properties`. Takes ownership of `properties`. */
 static void define_map(struct doc *definitions, const char *name, struct doc *properties)
 {
 	struct doc *d = doc_new_map();

@@ -1,6 +1,6 @@
 /*
- * JSON Schemas (draft 07) with which an editor completes the files of an ops repo. They are made
- * from data/schemas.yml, with the names of this ops repo's hosts, checks and params.
+ * JSON Schemas (draft 07) with which an editor completes the files of an ops repo. The schemas are
+ * made from data/schemas.yml, with the names of this ops repo's hosts, checks and params.
  */
 #ifndef OPSDECK_CLI_REPO_SCHEMAS_H
 #define OPSDECK_CLI_REPO_SCHEMAS_H
@@ -16,8 +16,8 @@ struct estate;
  * data/schemas.yml is not installed. Fails as file_write does.
  */
 int schemas_write(const char *dir, const struct estate *in, struct err *e) WARN_UNUSED;
-/* The comment that leads yaml-language-server to the schema for this path of the ops repo, with its
- * newline; "" if there is none. Caller frees. */
+/* The comment that leads yaml-language-server to the schema for this path of the ops repo, with a
+ * newline; "" if there is no schema. Caller frees. */
 char *schemas_modeline(const char *path);
 
 #endif

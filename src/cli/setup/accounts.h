@@ -1,5 +1,6 @@
 /*
- * The accounts and the group that opsdeck has on the bastion. Enrolment uses the same on the hosts.
+ * The accounts and the group that opsdeck has on the bastion. Enrolment uses the same names on the
+ * hosts.
  */
 #ifndef OPSDECK_CLI_SETUP_ACCOUNTS_H
 #define OPSDECK_CLI_SETUP_ACCOUNTS_H
@@ -10,6 +11,6 @@
 #define SETUP_READ "opsdeck-read"
 #define SETUP_APPLY "opsdeck-apply"
 #define SETUP_SITE "opsdeck-site"	/* the account that runs a site's publisher */
-#define SETUP_VIEWERS "opsdeck-viewers" /* the unit's group: its members can read the store */
+#define SETUP_VIEWERS "opsdeck-viewers" /* the Unix group whose members can read the store */
 
 #endif

@@ -119,7 +119,7 @@ int backup_write(const struct backup_place *from, struct err *e)
 	return rc;
 }
 
-/* Run a script with two arguments. Its first line on stderr is the error. */
+/* Run a script with two arguments. On failure, the first line of stderr is the error message. */
 static int run_script(const char *script, const char *first, const char *second, struct err *e)
 {
 	const char *const argv[] = {"/bin/sh", "-ec", script, "sh", first, second, NULL};

@@ -34,9 +34,9 @@ int backup_write(const struct backup_place *from, struct err *e) WARN_UNUSED;
 /* Unpack an archive into a new private directory. The caller removes and frees *dir, also after a
  * failure. ERR_INPUT if the file is no such archive. */
 int backup_unpack(char **dir, const char *file, struct err *e) WARN_UNUSED;
-/* Add the files that serve.yml names: each name in the archive, with its path. */
+/* For each file that serve.yml refers to, map the name in the backup archive to the path. */
 void backup_named_files(struct strmap *out, const struct serve_file *f);
-/* Restore an unpacked backup for a server that runs on demand. ERR_CONFLICT if it has a store. */
+/* Restore an unpacked backup for a server that runs on demand. ERR_CONFLICT if a store exists. */
 int backup_restore_own(const char *dir, const struct backup_place *to, struct err *e) WARN_UNUSED;
 
 #endif

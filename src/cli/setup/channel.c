@@ -25,7 +25,7 @@ static enum channel_type type_of_url(const char *url)
 								     : CHANNEL_NTFY;
 }
 
-/* Turn the operator's answer into a channel for serve.yml, and the text of its secret file. */
+/* Turn the operator's answer into a channel for serve.yml, and the text of a secret file. */
 static int read_answer(struct buf *line, struct buf *secret, const char *answer, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs all = {0}, words = {0};

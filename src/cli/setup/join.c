@@ -17,11 +17,11 @@
 #include "cli/site/site.h"
 #include "store/read.h"
 
-#define STATUS_POLLS 1200 /* wait two minutes: the publisher starts by copying all sites */
+#define STATUS_POLLS 1200 /* number of polls (two minutes) while a site's publisher starts */
 #define STATUS_POLL_MS 100
 #define CHECK "sites"
 
-/* The format is that of "The Connection Service File" in PostgreSQL's manual. */
+/* Format a pg_service.conf entry; see "The Connection Service File" in PostgreSQL's manual. */
 static int format_service(
 	struct buf *out, const char *conninfo, const char *password, struct err *e)
 {

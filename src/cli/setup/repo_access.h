@@ -19,8 +19,8 @@ char *setup_sudoers(const struct serve_file *f, const struct setup_git *git);
 
 /* Return the server's authorized_keys, built from the keys of users with a role. Caller frees. */
 char *setup_authorized_keys(const struct serve_file *f, const struct setup_git *git);
-/* Append the keys of one login; `text` is its authorized_keys. Leaves out keys that `out` has
- * already, and keys with options of their own, such as a forced command. */
+/* Append the keys of one login; `text` is that login's authorized_keys. Leaves out keys that `out`
+ * has already, and keys with options of their own, such as a forced command. */
 void setup_add_keys(struct buf *out, const struct serve_file *f, const struct setup_git *git,
 	enum role role, const char *login, const char *text);
 

@@ -63,7 +63,7 @@ static const char *next_line(const char *s)
 	return end ? end + 1 : s + strlen(s);
 }
 
-/* Replace the key `roles` of the text, or add it at the end. Caller frees. */
+/* Return serve.yml's text with the key `roles` replaced or appended. Caller frees. */
 static char *replace_roles(const char *text, const struct strs roles[ROLE_COUNT])
 {
 	const char *from = text, *to;
@@ -129,7 +129,7 @@ static int check_file(const struct setup_roles *r, const char *path, struct err 
 	return 0;
 }
 
-/* Write the roles into serve.yml's text, and parse it again in case its layout was unexpected. */
+/* Write the roles into serve.yml's text, and parse the result to catch an edit gone wrong. */
 static int change_text(struct setup_roles *r, const char *path, struct err *e)
 {
 	struct serve_file again;
@@ -192,7 +192,7 @@ int setup_roles_read(struct setup_roles *out, const char *path, const struct str
 
 /* ---- the settings of a server that ran on demand ---- */
 
-/* Note that a secret must be copied, and return its new path. */
+/* Record that setup must copy a secret file, and return the path of the copy. */
 static struct doc *move_secret(
 	struct setup_roles *r, const char *from, const char *name, const char *ending)
 {

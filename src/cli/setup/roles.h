@@ -1,6 +1,4 @@
-/*
- * serve.yml as `opsdeck setup` wants it: who has which role, and where everything is.
- */
+/* Prepares serve.yml for `opsdeck setup`: the users of each role, and the server's paths. */
 #ifndef OPSDECK_CLI_SETUP_ROLES_H
 #define OPSDECK_CLI_SETUP_ROLES_H
 
@@ -20,14 +18,14 @@ struct setup_roles {
 };
 
 /*
- * Add names to what serve.yml at `path` says; without that file, begin a new one. Keeps the rest of
- * its text. If there is no operator then, `caller` becomes one (may be NULL). Fails if a name has
- * two roles. The caller finishes *out; after a failure it is empty.
+ * Add users to the roles in the serve.yml at `path`, which need not exist. Keeps the rest of the
+ * text. If there is no operator then, `caller` (may be NULL) becomes operator. Fails if a name has
+ * two roles. The caller finishes *out; after a failure *out is empty.
  */
 int setup_roles_read(struct setup_roles *out, const char *path, const struct strs add[ROLE_COUNT],
 	const char *caller, struct err *e) WARN_UNUSED;
 /* Take over channels and heartbeat from the text of an on-demand server's serve.yml, unless they
- * are set already. Their secrets get paths in /etc/opsdeck, since the server cannot read a home
+ * are set already. The secret files get paths in /etc/opsdeck, since the server cannot read a home
  * directory. With `deploy`, also configure an SSH key for the git remote. Fails if the text is
  * invalid; the caller finishes `r` in any case. */
 int setup_roles_take_over(struct setup_roles *r, const char *old_text, const char *old_path,

@@ -31,7 +31,7 @@
 #include "store/changes/audit.h"
 #include "store/read.h"
 
-#define START_POLLS 400 /* wait up to 20 s for the server to start */
+#define START_POLLS 400 /* number of polls (20 s in all) while the server starts */
 #define START_POLL_MS 50
 
 static int read_roles(
@@ -72,7 +72,7 @@ static bool is_operator(const struct setup_roles *roles, const char *login)
 	return str_eq(login, "root") || strs_has(&logins, login);
 }
 
-/* Find the ops repo to take over. An operator must own it, since the new server will trust it. */
+/* Find the ops repo to take over. The server will trust the repo, so an operator must own it. */
 static int find_old_repo(const struct setup_options *o, const struct setup_roles *roles,
 	struct old *out, struct err *e)
 {
@@ -102,8 +102,8 @@ static int find_old_repo(const struct setup_options *o, const struct setup_roles
 }
 
 /*
- * Run a script with one argument as the owner of the old repo. Returns its output (caller frees),
- * or NULL.
+ * Run a script with one argument as the owner of the old repo. Returns the script's output (caller
+ * frees), or NULL.
  */
 static char *run_as_owner(const struct old *o, const char *script, const char *arg, struct err *e)
 {
@@ -123,7 +123,7 @@ static char *run_as_owner(const struct old *o, const char *script, const char *a
 	return out;
 }
 
-/* Find the remote that repo_remote chooses, unless it is the server's own ops repo. */
+/* Find the URL of the old repo's git remote. Ignore a remote that is the server's own ops repo. */
 static int find_remote(struct old *o, const char *own, struct err *e)
 {
 	static const char script[] =
@@ -249,7 +249,7 @@ static bool channel_works(const struct setup *s)
 	return !child_foreground((const char *const *)argv.v, NULL);
 }
 
-/* Test the new channel, and ask for another until one works. `base` is serve.yml without it. */
+/* Ask for notification channels until a test succeeds. `base` is serve.yml without a channel. */
 static int test_channel(
 	const struct setup *s, struct setup_roles *roles, const char *base, struct err *e)
 {
@@ -257,7 +257,7 @@ static int test_channel(
 		.roles = roles, .serve_yml = s->serve_yml, .self = s->self, .git = s->git};
 	bool wanted = true;
 
-	/* A channel that does not work is taken out again, so that nobody relies on it. */
+	/* Remove a broken notification channel, so that nobody relies on it. */
 	while (wanted && !channel_works(s)) {
 		CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
@@ -386,8 +386,9 @@ static void print_next_steps(const struct setup *s)
 }
 
 /*
- * Run the setup. If the operator just entered a channel, `base` is serve.yml without it; else NULL.
- * If an earlier server's data is imported, enrolment installs sudoers for local checks later.
+ * Run the setup. If the operator just entered a channel, `base` is serve.yml without that channel;
+ * else NULL. If an earlier server's data is imported, enrolment installs sudoers for local checks
+ * later.
  */
 static int set_up(const struct setup_options *o, const struct setup *s, struct setup_roles *roles,
 	const char *base, struct err *e)

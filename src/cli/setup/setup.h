@@ -1,8 +1,8 @@
 /*
  * Makes this machine the bastion. This directory decides which accounts, groups, files and systemd
- * unit the server needs, who may push to its ops repo, and what it takes over from an on-demand
- * server. It shows the missing commands before it runs them, and can be run again at any time. Read
- * steps.h next, which finds those commands.
+ * unit the server needs, who may push to the ops repo, and what is taken over from an on-demand
+ * server. Setup shows the needed commands before running them, and can be run again at any time.
+ * Read steps.h next, which finds those commands.
  */
 #ifndef OPSDECK_CLI_SETUP_SETUP_H
 #define OPSDECK_CLI_SETUP_SETUP_H
@@ -17,14 +17,14 @@ struct setup_options {
 	const char *names[ROLE_COUNT]; /* users to add to each role, as "max,@adm"; or NULL */
 	const char *serve_yml;	       /* path of serve.yml; NULL = the system's */
 	const char *self;	       /* path of the running program */
-	bool assume_yes;	       /* run the commands without asking */
+	bool assume_yes;	       /* true to run the setup commands without asking */
 
-	bool new_keys;	    /* replace the server's SSH keys */
+	bool new_keys;	    /* true to replace the server's SSH keys */
 	const char *backup; /* the directory of an unpacked backup to restore (backup.h), or NULL */
 
 	const char *old_repo;  /* an ops repo to take over, or NULL */
 	const char *old_state; /* the state directory of old_repo; NULL = use default_state */
-	/* The state directory of a repo whose owner has this home. Returns heap memory. */
+	/* Return a repo's state directory, given the owner's home directory. Caller frees. */
 	char *(*default_state)(const char *home, const char *repo);
 };
 

@@ -39,7 +39,7 @@ static struct setup_step *add_step(struct setup_steps *s)
 	return step;
 }
 
-/* Add a command to the list. Its arguments end with NULL. */
+/* Add a setup command, given as a NULL-terminated list of arguments. */
 static void __attribute__((sentinel)) add_command(struct setup_steps *s, ...)
 {
 	struct setup_step *step = add_step(s);
@@ -85,7 +85,6 @@ bool setup_has_systemd(void)
 	return file_is_dir("/run/systemd/system"); /* the test that sd_booted(3) uses */
 }
 
-/* Whether the server's own repo is in place. */
 static bool setup_repo_ready(const char *repo)
 {
 	struct stat st;
@@ -133,7 +132,7 @@ static bool has_sudoers(const char *path, const char *text)
 	return !lstat(path, &st) && is_owned(&st, "root", "root", 0440) && has_text(path, text);
 }
 
-/* Write PATH.new, which sudo ignores because of the dot, check it with visudo, then rename it. */
+/* Write the sudoers file as PATH.new, which sudo ignores, and rename it once visudo accepts it. */
 static void plan_sudoers(struct setup_steps *s, const char *path, const char *text)
 {
 	CLEANUP_FREE char *new = xasprintf("%s.new", path);
@@ -179,8 +178,8 @@ static void plan_authorized_keys(struct setup_steps *s, const struct setup *w)
 
 /* ---- accounts ---- */
 
-/* The password "*" matches nothing, but unlike "!" lets sshd accept keys without PAM. For the ids,
- * see host/logins.sh. */
+/* Plan to create an account. The password "*" matches nothing, but unlike "!" lets sshd accept keys
+ * without PAM. For the choice of IDs, see host/logins.sh. */
 static void plan_account(struct setup_steps *s, const char *name, const char *home)
 {
 	const struct passwd *pw = getpwnam(name);
@@ -235,7 +234,7 @@ static int plan_accounts(struct setup_steps *s, const struct setup *w, struct er
 			"/var/lib/" GATE_CHECK_ACCOUNT, "--shell", "/usr/sbin/nologin",
 			"-KHOME_MODE=0700", "-KSYS_UID_MIN=65500", "-KSYS_UID_MAX=65530",
 			"-KSYS_GID_MIN=65500", "-KSYS_GID_MAX=65530", GATE_CHECK_ACCOUNT, NULL);
-		/* Older versions ran checks as SETUP_READ; give the new account its groups. */
+		/* The check account inherits the groups of SETUP_READ, which used to run checks. */
 		if (getpwnam(SETUP_READ))
 			add_command(s, "sh", "-c",
 				"usermod -G \"$(id -G \"$0\" | tr ' ' ,)\" \"$1\"", SETUP_READ,
@@ -261,7 +260,7 @@ static char *branch_of(const char *repo)
 	return ref ? ref : xstrdup("refs/heads/main");
 }
 
-/* Copy the commits as the old repo's owner, so that nothing from its configuration runs as root. */
+/* Copy the commits as the old repo's owner, so that the repo's git config runs nothing as root. */
 static void copy_commits(struct setup_steps *s, const char *from, const char *user, const char *to)
 {
 	CLEANUP_FREE char *branch = branch_of(from);
@@ -359,7 +358,7 @@ static bool takes_store(const struct setup *w)
 	return w->old_state && store_exists(w->old_state) && !store_exists(w->roles->file.state);
 }
 
-/* Mark the old store as moved before stopping its server, or an open cockpit would restart it. */
+/* Mark the old store as moved first, or an open cockpit would restart the stopped server. */
 static void stop_old_server(struct setup_steps *s, const struct setup *w)
 {
 	CLEANUP_FREE char *mark = xasprintf(CLIENT_MOVED_FORMAT, w->old_state);
@@ -468,7 +467,7 @@ static void copy_secrets(struct setup_steps *s, const struct setup *w)
 
 /* ---- the unit ---- */
 
-/* True if serve.yml was edited after the server made its socket. */
+/* True if serve.yml was edited since the server started, judging by the socket's timestamp. */
 static bool was_edited(const struct setup *w)
 {
 	struct stat config, sock;

@@ -23,7 +23,7 @@ struct setup {
 	const char *serve_yml;
 	const char *self; /* path of the running program */
 	struct setup_git git;
-	/* An ops repo and its on-demand store to take over, and whose they are; or NULL. */
+	/* The ops repo and store to take over, and the user who owns both; or NULL. */
 	const char *old_repo, *old_state, *old_user;
 	const char *old_remote; /* the URL of old_repo's remote; or NULL */
 	const char *backup;	/* directory of an unpacked backup to restore; or NULL */
@@ -31,10 +31,10 @@ struct setup {
 };
 
 struct setup_step {
-	const char *title; /* heading of the group of commands that begins here; or NULL */
+	const char *title; /* heading to print before this setup command, or NULL */
 	struct strs argv;
 	char *input;
-	bool secret; /* the command's input is secret and must not be shown */
+	bool secret; /* true if the command's input is secret and must not be shown */
 };
 
 struct setup_steps {
@@ -44,17 +44,16 @@ struct setup_steps {
 };
 
 /*
- * List the commands that set up the bastion. The caller finishes *out. After a failure it is empty:
- * ERR_MISSING if the unit is not installed or a name with a role does not exist.
+ * List the commands that set up the bastion. The caller finishes *out. After a failure *out is
+ * empty: ERR_MISSING if the unit is not installed or a name with a role does not exist.
  */
 int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err *e) WARN_UNUSED;
-/* List the command that runs `installer`, if this machine's gate or sudoers file differs. */
+/* Plan to run the script `installer` if this machine's gate or sudoers file is out of date. */
 void setup_steps_checks(struct setup_steps *out, const char *text, const char *installer);
-/* List the commands that install a site's publisher, or remove it if `service` is NULL. */
+/* List the commands that install a site's publisher or, if `service` is NULL, uninstall it. */
 void setup_steps_site(struct setup_steps *out, const char *service);
 void setup_steps_finish(struct setup_steps *steps);
 
-/* Whether systemd runs this machine. */
 bool setup_has_systemd(void);
 
 #endif

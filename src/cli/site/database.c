@@ -17,7 +17,7 @@ static const char schema[] =
 #include "cli/site/schema.sql.inc"
 	;
 
-/* Check the version of the database's schema. ERR_MISSING if it has none. */
+/* Check the version of the database's schema. ERR_MISSING if there is no schema. */
 static int check_schema(struct pg *pg, struct err *e)
 {
 	CLEANUP_FREE char *found = NULL, *version = NULL;
@@ -67,7 +67,7 @@ int database_check_unused(struct pg *pg, struct err *e)
 
 /* ---- adding sites ---- */
 
-/* Connect to the database, creating it if needed. If that is impossible, keep the first error. */
+/* Connect to the database, creating it if needed. If creation fails, report the connect error. */
 static int connect_or_create(struct pg **out, const char *conninfo, struct err *e)
 {
 	const struct pg_login login = {.conninfo = conninfo};

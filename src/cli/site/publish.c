@@ -10,7 +10,7 @@
 #include "io/pg.h"
 #include "store/sites/export.h"
 
-#define HEARTBEAT_MS 10000 /* after 30 s of silence, another bastion may take the site's name */
+#define HEARTBEAT_MS 10000 /* heartbeat interval; a site silent for 30 s can be taken over */
 #define POINTS_MS 600000
 #define LATE_S 3600 /* longest expected delay between measuring and storing a metric */
 

@@ -12,7 +12,7 @@
 struct pg;
 struct reader;
 
-/* The publisher's schedule. Initialize with {0}, and reset it after a failure. */
+/* The times of a site's last uploads. Set to {0} initially and after a failure. */
 struct publisher {
 	int64_t heartbeat_ms, points_ms; /* start of the last heartbeat and metrics upload */
 	char *points_host;		 /* the metrics upload resumes after this host; or NULL */
@@ -21,7 +21,7 @@ struct publisher {
 void publisher_finish(struct publisher *p);
 
 /* Send the store's changes to the sites' database in one transaction, then a batch of metric
- * history if it is due. After a store or PostgreSQL error, the caller must roll back. */
+ * history if a batch is due. After a store or PostgreSQL error, the caller must roll back. */
 int publisher_send(struct publisher *p, struct pg *pg, struct reader *store, int64_t now_ms,
 	struct err *e) WARN_UNUSED;
 

@@ -24,7 +24,6 @@ void site_list_finish(struct site_list *l)
 	*l = (struct site_list){0};
 }
 
-/* A number from the database, forced into 0 to `most`. */
 static int64_t parse_clamped(const char *text, int64_t most)
 {
 	long long n;
@@ -59,7 +58,7 @@ static int take_site(void *arg, const char *const *v, size_t n, struct err *e)
 	return 0;
 }
 
-/* Ask for ages, not times, so that the clocks of the machines need not agree. */
+/* List the sites. Query ages, not times, so that the machines' clocks need not agree. */
 static int list_sites(struct site_list *out, struct pg *pg, int64_t now_ms, struct err *e)
 {
 	struct listing l = {.now_ms = now_ms};
@@ -116,7 +115,7 @@ static int take_record(void *arg, const char *const *values, size_t n, struct er
 	return 0;
 }
 
-/* Copy a site's records of one type to the mirror. With `replace`, delete the old ones first. */
+/* Copy a site's records of one type to the mirror. With `replace`, delete old records first. */
 static int copy_records(
 	struct copy *c, enum record_type type, bool replace, int64_t from, struct err *e)
 {
@@ -133,7 +132,7 @@ static int copy_records(
 	return pg_each(c->pg, sql.data, PG_ARGS(c->site, text), take_record, c, e);
 }
 
-/* Copy a site's new state changes, or all of them if a database restore has reused row numbers. */
+/* Copy a site's new state changes, or the whole history if a database restore reused row IDs. */
 static int copy_transitions(struct copy *c, struct err *e)
 {
 	CLEANUP_FREE char *last = xasprintf("%" PRId64, c->mark.transition), *found = NULL;

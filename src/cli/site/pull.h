@@ -21,9 +21,9 @@ void site_list_finish(struct site_list *l);
 
 /*
  * Copy the changes of each site, in one transaction of the mirror, and replace *sites if the
- * database has listed them. Times are by the clock that gave `now_ms`. If one site's records are
- * refused, the others are still copied. Fails as mirror_put and io/pg.h do; the caller must then
- * roll back.
+ * database has listed the sites. Times are by the clock that gave `now_ms`. If one site's records
+ * are refused, the others are still copied. Fails as mirror_put and io/pg.h do; the caller must
+ * then roll back.
  */
 int pull(struct store *mirror, struct site_list *sites, struct pg *pg, int64_t now_ms,
 	struct err *e) WARN_UNUSED;

@@ -22,14 +22,14 @@
 struct site {
 	const struct site_spec *spec;
 	struct log log;
-	struct pg *pg;	      /* NULL while there is no connection */
-	struct reader *store; /* NULL until the server's store exists */
+	struct pg *pg;	      /* the database connection, or NULL while disconnected */
+	struct reader *store; /* the server's store, or NULL until the store exists */
 	struct store *mirror;
 	struct publisher publisher;
 	struct site_list sites;
-	int64_t good_ms; /* start of the last round without an error; 0 = none */
+	int64_t good_ms; /* start time of the last successful database sync; 0 if none */
 	int64_t pruned_ms;
-	char *problem; /* error message of the last round, or NULL */
+	char *problem; /* error message of the last database sync, or NULL */
 };
 
 static int64_t now(void)
@@ -49,7 +49,7 @@ static int roll_back(struct site *s, const char *doing, struct err *e)
 	return err_prefix(e, "%s", doing);
 }
 
-/* Publish this site's changes, then pull the other sites' even if publishing failed. */
+/* Publish this site's changes, then pull the other sites' changes even if publishing failed. */
 static int publish_and_pull(struct site *s, struct err *e)
 {
 	CLEANUP_FREE char *name = NULL;
@@ -94,7 +94,7 @@ static int write_status(const struct site *s, struct err *e)
 	return file_write(s->spec->status, text.data, text.len, 0644, e);
 }
 
-/* Log a problem when it begins or ends, and let the cockpit show it. */
+/* Log the start and end of a database sync problem, and record the problem for the cockpit. */
 static int report_problem(struct site *s, const char *problem, struct err *e)
 {
 	if (!str_eq(problem, s->problem))

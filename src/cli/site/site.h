@@ -1,8 +1,9 @@
 /*
  * src/cli/site/ shows several bastions on one screen. A site is a bastion with its own ops repo,
- * keys and store. Its publisher, a process with a viewer's rights, copies the store's changes to a
- * PostgreSQL database (publish.h), and the changes of all sites from there into a mirror (pull.h).
- * The server knows nothing of this, so nothing in the database can cause a change.
+ * keys and store. A site's publisher, a process with a viewer's rights, copies the store's changes
+ * to a PostgreSQL database (publish.h), and the changes of all sites from there into a mirror
+ * (pull.h). The server knows nothing of the database, so nothing in the database can cause a
+ * change.
  *
  * Read schema.sql next.
  */
@@ -26,8 +27,8 @@ struct site_spec {
 	const char *status; /* the status file, which the check `sites` reads */
 };
 
-/* Run the publisher until it is killed, which is safe at any moment. It tries again after every
- * error of the database or the store, and fails only if it cannot open the mirror. */
+/* Run the publisher until it is killed, which is safe at any moment. The publisher retries after
+ * every error of the database or the store, and fails only if it cannot open the mirror. */
 int site_run(const struct site_spec *spec, struct err *e) WARN_UNUSED;
 
 #endif

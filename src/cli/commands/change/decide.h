@@ -11,7 +11,7 @@
 int commits_review(struct cmd *c, struct err *e) WARN_UNUSED;
 int commits_approve(struct cmd *c, const char *review_hash, struct err *e) WARN_UNUSED;
 
-/* Trust the host's key if it has this fingerprint. With NULL, review the key. */
+/* Trust the host key if its fingerprint matches. If `fingerprint` is NULL, review the key. */
 int host_key_decide(struct cmd *c, const char *fingerprint, struct err *e) WARN_UNUSED;
 
 /* True if the change did not finish, so that an operator must keep it or roll it back. */

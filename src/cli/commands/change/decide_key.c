@@ -9,7 +9,7 @@
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 
-/* The machine whose key was fetched: the host, or one of its jump hosts. */
+/* Return the name of the machine whose SSH key was fetched: the host or a jump host. */
 static const char *key_owner(const struct doc *d)
 {
 	return doc_get_str(d, "jump", doc_get_str(d, "host", "?"));

@@ -21,7 +21,6 @@ static void print_state(const struct cmd *c, const struct doc *result)
 		out_data(NULL, "%s", note);
 }
 
-/* Send a request that changes the state of one proposal, and print the new state. */
 static int request_state_change(struct cmd *c, enum request request, struct err *e)
 {
 	struct doc *args = doc_new_map();

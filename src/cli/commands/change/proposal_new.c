@@ -9,7 +9,7 @@
 #include "base/codec/json.h"
 #include "cli/console/out.h"
 
-#define FILE_MAX ((size_t)900 << 10) /* a quoted file must fit into one message to the server */
+#define FILE_MAX ((size_t)900 << 10) /* maximum file size; must fit in one server request */
 
 static void print_proposed(const struct cmd *c, const struct doc *result)
 {
@@ -37,7 +37,6 @@ static int run_propose(struct cmd *c, struct err *e)
 	return cmd_request(c, REQUEST_PROPOSE, args, print_proposed, e);
 }
 
-/* Propose a change that consists of a single step. */
 static int propose_step(struct cmd *c, const struct doc *step, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

@@ -42,7 +42,7 @@ struct review_cmd {
 	struct client *client;
 	const char *id;
 	struct doc *shown;
-	bool review_again; /* an agent's command has run; its output must be reviewed next */
+	bool review_again; /* true if the output of an agent's command needs review next */
 };
 
 static void print_progress(void *arg, const struct doc *p)
@@ -165,7 +165,7 @@ static int ask_reject(const struct review_cmd *r, struct err *e)
 	return 0;
 }
 
-/* Ask the operator about an agent's question: whether to run its command, or release the output. */
+/* Ask the operator whether to run an agent's command, or to release the output to the agent. */
 static int ask_question(struct review_cmd *r, const char *what, struct err *e)
 {
 	CLEANUP_FREE char *prompt =
@@ -308,7 +308,7 @@ static const char *require_option(
 
 /*
  * Closing an unfinished change requires --keep or --roll-back, so that a late approval or rejection
- * of the original proposal cannot close it by accident.
+ * of the original proposal cannot close the change by accident.
  */
 static int run_approve(struct cmd *c, struct err *e)
 {

@@ -60,7 +60,7 @@ static int send_request(
 	return 0;
 }
 
-/* Request a silence or exception. If the target is an outage, include all of its hosts. */
+/* Request a silence or exception. For an outage, the request covers all affected hosts. */
 static int send_target(struct cmd *c, enum request request, enum silence_type type, struct err *e)
 {
 	const char *host = c->arg_count ? c->args[0] : "*", *check = cmd_arg(c, 1);

@@ -1,6 +1,6 @@
 /*
  * The `check` subcommands, for people who write checks. This directory decides which directory of
- * checks they work on, and how their results are printed. src/cli/check does the work.
+ * checks the subcommands work on, and how results are printed. src/cli/check does the work.
  */
 #ifndef OPSDECK_CLI_COMMANDS_CHECK_CHECK_H
 #define OPSDECK_CLI_COMMANDS_CHECK_CHECK_H

@@ -72,7 +72,7 @@ static size_t items_of(struct doc *items, const struct doc *list, size_t i, cons
 	return n;
 }
 
-/* Group the samples by command. Those of one command are adjacent in the list. */
+/* Group the samples by command. Samples of the same command are adjacent in the list. */
 static struct doc *group_samples(const struct doc *list)
 {
 	struct doc *map = doc_new_map();

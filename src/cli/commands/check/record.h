@@ -7,8 +7,9 @@
 
 struct doc;
 
-/* `result` is the response to check.run with `explain`. Prints a warning on stderr if output is
- * truncated or not text, because the sample is then incomplete. The caller frees the result. */
+/* Build a sample from `result`, the response to check.run with `explain`. Prints a warning on
+ * stderr if output is truncated or not text, because the sample is then incomplete. The caller
+ * frees the result. */
 struct doc *check_record(const struct doc *result, const char *host);
 
 #endif

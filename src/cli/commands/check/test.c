@@ -20,7 +20,7 @@ static bool has_checks(const char *dir, const struct strs *names)
 	return good;
 }
 
-/* The ops repo's directory if it has the checks, otherwise the shipped one. Caller frees. */
+/* Return the ops repo's checks/ if the named checks are there, else opsdeck's. Caller frees. */
 static char *choose_directory(const struct cmd *c, const struct strs *names)
 {
 	char *own = check_dir_own(c);

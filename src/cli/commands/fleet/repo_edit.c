@@ -165,8 +165,8 @@ static int print_next_steps(const struct clone *c, struct err *e)
 
 /*
  * Open the files in the editor until they have no error, show the difference, ask for a reason
- * unless `reason` gives one, and commit. `paths` are relative to the top of the work tree. Without
- * a terminal it needs `reason` and `assume_yes`. After a failure the edits stay in the work tree.
+ * unless `reason` is set, and commit. `paths` are relative to the top of the work tree. Without a
+ * terminal `reason` and `assume_yes` are required. After a failure the edits stay in the work tree.
  */
 static int clone_edit(struct clone *c, const struct strs *paths, const char *reason,
 	bool assume_yes, struct err *e)

@@ -78,7 +78,7 @@ static void check_auto_rules(struct strs *problems, const struct policy *p)
 	}
 }
 
-/* Report unknown channels in notify.yml. Skipped without channels, as on another machine. */
+/* Report unknown channels in notify.yml, unless this machine has no channels configured. */
 static void check_channels(
 	struct strs *problems, const struct notify_rules *rules, const struct server_config *config)
 {

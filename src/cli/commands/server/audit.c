@@ -35,7 +35,7 @@ static struct doc *row_to_doc(const struct audit_row *r)
 	return d;
 }
 
-/* A client chooses an audit row's subject, so print it last, where it cannot fake other fields. */
+/* Print audit rows. The client-supplied subject comes last, so it cannot fake other fields. */
 static void print_rows(const struct doc *list)
 {
 	struct out_table table = {.columns = 6,
@@ -100,7 +100,7 @@ const struct cmd_row cmd_server_audit = {
 struct tally {
 	struct audit_row *restart; /* audit row that records a lost or restored store; or NULL */
 	size_t restart_count;
-	bool before;	       /* the remaining commits predate the store's loss or restore */
+	bool before; /* true if the remaining commits predate the store's loss or restore */
 	int64_t matched, lost; /* numbers of commits whose audit row was found, or lost */
 };
 
@@ -133,8 +133,8 @@ static int check_commit(
 	return 0;
 }
 
-/* Each of the server's commits records the head of the audit chain. If one is missing from the
- * chain, the chain was truncated or an older store was restored. */
+/* Each of the server's commits records the head of the audit chain. If such a hash is missing from
+ * the chain, the chain was truncated or an older store was restored. */
 static int check_commits(struct tally *t, struct reader *r, struct err *e)
 {
 	struct commit_row *rows;

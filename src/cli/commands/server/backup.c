@@ -18,8 +18,8 @@ static struct backup_place place_of(const struct paths *p)
 }
 
 /*
- * Append the command that writes the backup to standard output. Root runs it as the server's
- * account, so that a symbolic link planted by the server cannot expose root's files.
+ * Append the command that writes the backup to standard output. Root runs the command as the
+ * server's account, so that a symbolic link planted by the server cannot expose root's files.
  */
 static void add_writer(struct strs *argv, const struct cmd *c, bool as_server)
 {

@@ -12,7 +12,7 @@
 #include "cli/console/out.h"
 #include "client/client.h"
 
-#define SERVER_WAIT_S 45 /* longer than a client waits for a server to start */
+#define SERVER_WAIT_S 45 /* timeout in seconds; allows for the server's startup */
 
 static const struct cmd_option opt_channel = {
 	.name = "channel",
@@ -24,7 +24,7 @@ struct diagnosis {
 	struct cmd *cmd;
 	struct client *client;
 	struct doc *tests;
-	const struct doc *first_failure; /* the first failed test, or NULL */
+	const struct doc *first_failure;
 };
 
 /* Print and record a test result, a map as handle_doctor returns. Takes ownership of `test`. */

@@ -24,7 +24,6 @@ static struct doc *local_info(const struct cmd *c)
 	return d;
 }
 
-/* Add information from the server, if one is running. */
 static void add_server_info(const struct cmd *c, struct doc *out)
 {
 	CLEANUP(client_closep) struct client *client = NULL;

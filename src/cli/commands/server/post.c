@@ -17,7 +17,7 @@
 #include "io/http.h"
 
 #define SENDMAIL "/usr/sbin/sendmail"
-#define SENDMAIL_MS 25000 /* shorter than the server's timeout for a channel */
+#define SENDMAIL_MS 25000 /* sendmail's timeout; below the server's notification timeout */
 #define SENDMAIL_OUTPUT_MAX 4096
 
 /* In this file, ERR_UNREACHABLE means that a later try may work. */
@@ -53,7 +53,7 @@ static int post_http(
 
 	if (endpoint_read(&to, path, e) || send_payload(&answer, &spec, e))
 		return -1;
-	/* If the service rejects the message, send a brief one: firewalls block "/etc/passwd". */
+	/* Resend a rejected message without details: firewalls block text like "/etc/passwd". */
 	if (answer.status == 400 || answer.status == 403 || answer.status == 413) {
 		spec.brief = true;
 		if (send_payload(&answer, &spec, e))

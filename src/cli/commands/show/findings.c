@@ -15,7 +15,7 @@
 
 /*
  * True if a finding belongs in the list of problems. For a host that is down, only the check
- * "reachable" is listed. A healthy host gets one row if some of its checks need sudo and lack it.
+ * "reachable" is listed. A healthy host gets one row if some of its checks lack sudo rights.
  */
 static bool is_problem(const struct snapshot *s, const struct finding *f)
 {
@@ -27,7 +27,7 @@ static bool is_problem(const struct snapshot *s, const struct finding *f)
 	       !(h && h->error && !str_eq(f->check, "reachable"));
 }
 
-/* True if a finding has no recent result. These are only counted, or they would flood the list. */
+/* True if a finding has no recent result. Such findings are counted, not listed, to save space. */
 static bool lacks_result(const struct finding *f)
 {
 	return f->expired || f->condition == CONDITION_NOT_CHECKED;
@@ -42,7 +42,7 @@ static bool matches_filter(
 	       (!filter->problems || (is_problem(s, f) && !lacks_result(f)));
 }
 
-/* Worst first; findings of equal rank keep the order of the fleet. The caller frees the array. */
+/* Return the matching findings, worst first, then in fleet order. The caller frees the array. */
 static const struct finding **select_findings(
 	const struct snapshot *s, const struct findings_filter *filter, size_t *n)
 {

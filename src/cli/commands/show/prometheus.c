@@ -15,7 +15,7 @@ static void add_family(struct buf *out, const char *name, const char *help)
 	buf_addf(out, "# HELP opsdeck_%s %s\n# TYPE opsdeck_%s gauge\n", name, help, name);
 }
 
-/* One invalid byte would make node_exporter drop the whole file. */
+/* Append a label as valid UTF-8: one invalid byte makes node_exporter drop the whole file. */
 static void add_label(struct buf *out, const char *name, const char *value)
 {
 	CLEANUP(buf_finish) struct buf safe = {0};
@@ -84,7 +84,7 @@ static void add_metrics(struct buf *out, const struct finding *f)
 
 		add_label(&labels, "name", m->name);
 		add_label(&labels, "unit", m->unit ? m->unit : "");
-		/* Skip duplicate metric names from a host: Prometheus forbids them. */
+		/* Skip a host's duplicate metric names, which Prometheus forbids. */
 		if (isfinite(m->value) && !strs_has(&written, buf_str(&labels))) {
 			begin_series(out, "metric", f);
 			buf_addf(out, "%s} %.15g\n", buf_str(&labels), m->value);
@@ -95,7 +95,7 @@ static void add_metrics(struct buf *out, const struct finding *f)
 
 int prometheus_write(struct cmd *c, const char *file, struct err *e)
 {
-	/* node_exporter drops a file that is cut off. */
+	/* Lift the buffer's size limit, because node_exporter rejects a truncated file. */
 	CLEANUP(buf_finish) struct buf text = {.max = SIZE_MAX / 4};
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 

@@ -7,8 +7,8 @@
 
 struct findings_filter {
 	const char *host, *check; /* show only this host and check; NULL matches all */
-	enum finding_state state; /* FINDING_STATE_COUNT matches all states */
-	bool problems;		  /* leave out what is ok, excepted or without a recent result */
+	enum finding_state state; /* the state to show; FINDING_STATE_COUNT for all */
+	bool problems;		  /* true to omit findings that are ok, excepted or not recent */
 };
 
 /* Print the findings as a table, worst first, and then what to do about common conditions. */
@@ -16,7 +16,7 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 /* Return the findings that match the filter as a list. The caller frees it. */
 struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter);
 
-/* Name on stderr each site of a mirror whose rows are out of date. */
+/* Print on stderr the name of each site whose mirrored data is out of date. */
 void findings_note_silent_sites(const struct snapshot *s);
 
 /*

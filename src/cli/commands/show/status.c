@@ -42,7 +42,7 @@ static size_t count_waiting(const struct snapshot *s)
 	return n;
 }
 
-/* Return the oldest last-check time among hosts not switched off; 0 if one never answered. */
+/* Return the oldest last-check time of hosts not switched off; 0 if any host never answered. */
 static int64_t oldest_check_ms(const struct snapshot *s)
 {
 	int64_t at = -1;
