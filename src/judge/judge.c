@@ -37,9 +37,9 @@ static const struct sample *sample_of(const struct judge_request *r, const char 
 	return NULL;
 }
 
-/* True if a JSON or XML document was cut off: the command succeeded and the output starts like one
- * but does not parse. This counts as a failure even for an optional command, because a missing or
- * refusing tool prints nothing like it. */
+/* True if a JSON or XML document was cut off: the command succeeded and the output starts like a
+ * document but does not parse. This counts as a failure even for an optional command, because a
+ * missing or refusing tool prints no such output. */
 static bool is_cut_document(
 	const struct parsed *p, const struct doc *command, const struct sample *s)
 {
@@ -131,7 +131,7 @@ static void read_each(struct judge_reading *g, const struct judge_request *r, co
 
 /*
  * Parse the output of a check's commands; `body` is check.yml. Errors are recorded for each
- * command. `g` borrows from the arguments; the caller finishes it.
+ * command. `g` borrows from the arguments; the caller finishes `g`.
  */
 static void judge_read(struct judge_reading *g, const struct doc *body,
 	const struct judge_request *r, const struct redact *redact, const struct doc *params)
@@ -178,7 +178,7 @@ static void judge_reading_finish(struct judge_reading *g)
 struct judge_check {
 	char *name;
 	struct doc *body;
-	struct program *program; /* NULL if the check's definition cannot be parsed */
+	struct program *program; /* the check's jq program; NULL if the check is unparsable */
 	char *problem;		 /* why the check cannot be used; or NULL */
 };
 
@@ -368,7 +368,7 @@ static int read_map(struct doc **out, const char *json, const char *name, struct
 	return err_set(e, ERR_INPUT, "%s: the JSON value must be an object", name);
 }
 
-/* Return the explanation as JSON, without the programs' input if that makes it too long. */
+/* Return JSON that explains how a check's rules were evaluated. Omit their input if too long. */
 static char *explain(const struct compare_input *in)
 {
 	CLEANUP(doc_freep) struct doc *d = compare_explain(in);

@@ -30,28 +30,28 @@ struct judge;
 struct judge_request {
 	const char *host;
 	const char *check;
-	int64_t now_ms;		      /* wall time; $now in programs */
-	const char *params;	      /* JSON object (host.params), or NULL */
+	int64_t now_ms;		      /* wall-clock time; $now in jq programs */
+	const char *params;	      /* the host's params as a JSON object, or NULL */
 	const char *previous;	      /* JSON facts of the previous finding ($previous), or NULL */
-	const struct sample *samples; /* raw command output; that of other checks is ignored */
+	const struct sample *samples; /* raw command output; may include other checks' output */
 	size_t sample_count;
-	const struct reference_file *refs; /* reference files; those of other checks are ignored */
+	const struct reference_file *refs; /* reference files; may include other checks' files */
 	size_t ref_count;
-	bool adopt;   /* also return the files of a new reference */
-	bool explain; /* also return an explanation of the finding */
-	bool fresh;   /* judge even if nothing changed: skip the pool's cache */
+	bool adopt;   /* true to also return the files of a new reference */
+	bool explain; /* true to also return an explanation of the finding */
+	bool fresh;   /* true to bypass the cache and judge even unchanged input */
 };
 
 struct judge_answer {
-	/* True if the stored finding was made from the same input and has not expired. Only its
-	 * timestamp needs an update, and the rest of this answer is empty. */
+	/* True if the stored finding was made from the same input and has not expired. Only the
+	 * finding's timestamp must be renewed, and the rest of this answer is empty. */
 	bool unchanged;
-	struct finding finding; /* complete except for since_ms and every_ms */
+	struct finding finding; /* the result; since_ms and every_ms are not set */
 	struct sample *samples; /* redacted command output; tar archives become readable text */
 	size_t sample_count;
 	/* If requested, a new reference made from the host's current state. Binary files are not
 	 * redacted, so pass them only to the secret scan and to git, never to the store or a log.
-	 * `drop` lists files of the old reference that the new one no longer has. */
+	 * `drop` lists files of the old reference that the new reference no longer has. */
 	struct reference_file *adopted;
 	size_t adopted_count, adopted_cap;
 	struct strs drop;
@@ -67,15 +67,16 @@ struct judge_source {
 	const char *name;
 	const char *body; /* the check's definition as JSON */
 	/*
-	 * The check's last definition that compiled, or NULL; the fallback if the current one does
-	 * not compile. If the two are equal, the check is compiled only on first use.
+	 * The check's last definition that compiled, or NULL; the fallback if the current
+	 * definition does not compile. If the two are equal, the check is compiled only on first
+	 * use.
 	 */
 	const char *last_good;
 };
 
 /* Load the checks. `key` is the key for redaction tokens. A check that does not compile is reported
- * in problem_names and problem_texts (parallel lists), even if its last good version replaces
- * it. */
+ * in problem_names and problem_texts (parallel lists), even if an earlier version is used
+ * instead. */
 struct judge *judge_new(const struct judge_source *checks, size_t n, const void *key,
 	size_t key_len, struct strs *problem_names, struct strs *problem_texts);
 void judge_free(struct judge *j);

@@ -1,7 +1,6 @@
 /*
- * Applies the entries of exceptions.yml that have a path to a comparison of files. They arrive in
- * the param opsdeck_exceptions, and config/exceptions.c has validated them. For this directory
- * only.
+ * Applies the per-path entries of exceptions.yml when files are compared. They arrive in the param
+ * opsdeck_exceptions, and config/exceptions.c has validated them. For this directory only.
  */
 #ifndef OPSDECK_JUDGE_COMPARE_APPLY_EXCEPTIONS_H
 #define OPSDECK_JUDGE_COMPARE_APPLY_EXCEPTIONS_H

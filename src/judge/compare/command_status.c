@@ -115,7 +115,7 @@ static bool same_reason(const struct compare_read *a, const struct compare_read 
 #define NAMED_MAX 4
 
 /* Add one verdict for all commands that failed for the same reason as reads[at], and name a few of
- * them. */
+ * the commands. */
 static void add_unread_verdict(struct verdict_list *l, const struct compare_input *in, size_t at)
 {
 	const struct compare_read *r = &in->reads[at];

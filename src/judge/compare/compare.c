@@ -238,7 +238,7 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 		out->summary = compare_one_line(ok);
 }
 
-/* Run the check's program. If it fails, the finding is unknown. */
+/* Run the check's jq program. An error makes the finding's state unknown. */
 static struct doc *run_program(struct verdict_list *l, const struct compare_input *in)
 {
 	const struct program_vars vars = {

@@ -42,9 +42,9 @@ struct doc *compare_explain(const struct compare_input *in);
 /* Return the command and its item, if any: "smartctl sda". The caller frees it. */
 char *compare_read_label(const struct compare_read *r);
 
-/* Make a reference from the live state and pass its files to fn: "CHECK" for a baseline of
- * lines, "CHECK/MANIFEST" and the files for a tree. Fails with ERR_MISSING if the check has no
- * baseline and with ERR_FAIL if a required command could not be read. */
+/* Make a reference from the live state and pass each file to fn: "CHECK" for a baseline of lines,
+ * "CHECK/MANIFEST" and the files for a tree. Fails with ERR_MISSING if the check has no baseline
+ * and with ERR_FAIL if a required command could not be read. */
 int compare_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
 /* Append the text of `reference` to `out`, with lines added and removed as `changes` says. Each

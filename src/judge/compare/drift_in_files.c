@@ -33,7 +33,7 @@ struct live {
 };
 
 /* Return the baseline's root directory. "{name}" is replaced by that parameter of the host; NULL if
- * the host does not have it. */
+ * the host lacks the parameter. */
 static const char *live_root(const struct compare_input *in)
 {
 	const char *root = doc_get_str(doc_get(in->check, "baseline"), "root", "/");
@@ -111,10 +111,10 @@ static void live_finish(struct live *live)
 
 /* The reference or live version of a file: its metadata and its contents. */
 struct side {
-	const struct manifest_entry *entry; /* NULL if the file does not exist */
-	const char *data; /* NULL for a directory or link, or if contents were not kept */
+	const struct manifest_entry *entry; /* the file's metadata; NULL if the file is missing */
+	const char *data; /* the file's contents; NULL for a directory or link, or if not kept */
 	size_t len;
-	bool token; /* the reference has only a keyed hash of the file's content */
+	bool token; /* true if the reference has only a keyed hash of the file's content */
 	bool live;
 	bool is_public;
 	const char *sum; /* SHA-256 of a live file whose contents were not sent; or NULL */
@@ -129,7 +129,7 @@ struct tree {
 	struct buf summary;
 	struct strs secret_files;
 	struct strs watched; /* path patterns watched on the host; empty for a tar archive */
-	bool secret;	     /* the file that is being compared is private */
+	bool secret;	     /* true if the file being compared is private */
 	int files;	     /* number of files that differ */
 };
 
@@ -228,7 +228,7 @@ static void diff_contents(struct tree *t, struct buf *notes, const struct side *
 		buf_adds(notes, "contents differ");
 }
 
-/* True if the host's hashes alone show that the contents are those of the reference. */
+/* True if a hash computed on the host shows that a file's contents match the reference. */
 static bool has_same_hash(const struct side *ref, const struct side *live)
 {
 	char sum[SHA256_HEX];
@@ -287,8 +287,9 @@ static const struct reference_file *own_sudoers(const struct tree *t, const char
 	return str_eq(path, &SUDOERS_FILE[1]) ? compare_ref(t->in, JUDGE_OWN_SUDOERS) : NULL;
 }
 
-/* The expected content of opsdeck's own sudoers file. An older version of it, or the rules that
- * a bastion needs to be watched both locally and over SSH, are accepted too and are not drift. */
+/* The expected content of opsdeck's own sudoers file. An older version of the file, or the rules
+ * that a bastion needs to be watched both locally and over SSH, are accepted too and are not
+ * drift. */
 static struct side own_side(const struct reference_file *own, const struct side *live)
 {
 	static char type[] = "file", path[] = SUDOERS_FILE;
@@ -325,7 +326,7 @@ static bool is_watched(const struct tree *t, const char *path)
 	return !t->watched.n || watch_covers(&t->watched, absolute);
 }
 
-/* Add a header and the differences of one path. Remove the header again if there are none. */
+/* Add one path's header and differences to the diff. Add nothing if the path is unchanged. */
 static void compare_path(
 	struct tree *t, const char *path, const struct side *ref, const struct side *live)
 {
@@ -509,8 +510,8 @@ static void emit_file(const struct tree *t, const char *below, const char *data,
 }
 
 /*
- * True if this adoption may store the file's text: the operator has named the file, or it is new
- * and world-readable.
+ * True if this adoption may store the file's text: the operator has named the file, or the file is
+ * new and world-readable.
  */
 static bool is_released(const struct tree *t, const struct side *ref, const struct side *live)
 {
@@ -546,7 +547,7 @@ static bool emit_redacted(struct tree *t, const struct side *live, compare_file_
 	return secret_has_placeholder(text, n);
 }
 
-/* Call fn with data == NULL for each file of the old reference that the new one lacks. */
+/* Call fn with data == NULL for each file of the old reference that the new reference lacks. */
 static void drop_old(
 	const struct tree *t, const struct manifest *kept, compare_file_fn *fn, void *arg)
 {

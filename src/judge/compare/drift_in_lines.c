@@ -172,7 +172,6 @@ static bool matches_exception(const struct ref_lines *r, const char *text)
 	return false;
 }
 
-/* Merge the sorted reference lines and live lines into a diff. */
 static void add_diff(struct diff *d, const struct ref_lines *ref, const struct strs *live)
 {
 	size_t i = 0, k = 0;

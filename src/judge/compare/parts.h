@@ -14,23 +14,23 @@
 #include "judge/compare/types.h"
 #include "model/finding/finding.h"
 
-/* One reason for a finding's state. `id` is hashed to recognize the same problem later, so it must
- * not contain measured values. */
+/* One reason for a finding's state. `id` is hashed to recognize the same problem later, so `id`
+ * must not contain measured values. */
 struct verdict_line {
 	enum finding_state state;
 	char *text;
 	char *id;
-	bool in_summary; /* omit from the finding's summary if another reason is as severe */
+	bool in_summary; /* true if an equally severe reason hides this one in the summary */
 };
 
 struct verdict_list {
 	struct verdict_line *v;
 	size_t n, cap;
 	enum finding_condition condition;
-	bool unread;	    /* a required command could not be read */
-	struct diff *diff;  /* NULL if there is no drift */
-	bool hashes_differ; /* a hash computed on the host shows that a file has changed */
-	bool of_files;	    /* the diff compares a directory, not a list of lines */
+	bool unread;	    /* true if a required command's output could not be read */
+	struct diff *diff;  /* differences from the reference, or NULL if there is no drift */
+	bool hashes_differ; /* true if a hash computed on the host shows a changed file */
+	bool of_files;	    /* true if the diff compares a directory, not a list of lines */
 };
 
 /* Append a verdict. The result is borrowed until the list changes again. */
@@ -55,7 +55,7 @@ struct doc *compare_program_input(const struct compare_input *in);
 /* True if a required command could not be read. If no command could be read at all, optional ones
  * count as required. */
 bool compare_unread(const struct compare_input *in, const struct compare_read *r);
-/* Add verdicts for commands that could not be read. Return true if at least one could be read. */
+/* Add verdicts for commands with unreadable output. Return true if any output was readable. */
 bool compare_reads(struct verdict_list *l, const struct compare_input *in);
 void compare_no_reference(struct verdict_list *l);
 

@@ -15,8 +15,8 @@ const char compare_prelude[] =
 #include "judge/rules/prelude.inc"
 	;
 
-/* Add an expression that returns its first result, or `otherwise` after an error. The brackets
- * limit the scope of `try`: before jq 1.7 it also caught errors raised after it. */
+/* Append a jq expression that yields the first result of `text`, or `otherwise` after an error.
+ * Brackets limit the scope of `try`, which before jq 1.7 also caught later errors. */
 static int add_try(struct buf *out, const char *text, const char *otherwise, const char *where,
 	const char *source, struct err *e)
 {
@@ -27,7 +27,7 @@ static int add_try(struct buf *out, const char *text, const char *otherwise, con
 	return 0;
 }
 
-/* Add an expression whose errors are prefixed with its place in check.yml. */
+/* Append a jq expression whose errors are prefixed with the expression's place in check.yml. */
 static int add_expr(
 	struct buf *out, const char *text, const char *where, const char *source, struct err *e)
 {
@@ -129,8 +129,8 @@ static int add_optional(struct buf *out, const struct doc *map, const char *key,
 	return add_expr(out, text, key, source, e);
 }
 
-/* Append the jq code for the summary that a check shows when all is well. It also runs when the
- * check fails, so its errors are ignored. */
+/* Append the jq code for the summary that a check shows when all is well. The code also runs when
+ * the check fails, so its errors are ignored. */
 static int add_ok(struct buf *out, const struct doc *check, const char *source, struct err *e)
 {
 	buf_adds(out, ", ok: ");

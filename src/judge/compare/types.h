@@ -14,22 +14,22 @@
 struct doc;
 struct program;
 
-/* The result of one command, or of one item of its `each:`. */
+/* The result of one run of a command. A command with `each:` runs once per list item. */
 struct compare_read {
 	const char *command;
 	const char *item;	    /* name of the item; NULL without `each` */
 	const struct doc *item_doc; /* the `each:` list element that was used; or NULL */
-	bool read;		    /* the output was parsed into `value` */
+	bool read;		    /* true if the command's output was parsed */
 	/*
 	 * The command was skipped: the path that it requires (`present:`) is missing, or the list
 	 * that it iterates over (`each:`) is empty.
 	 */
 	bool absent;
-	bool sudo_missing; /* sudo refused the command */
-	bool optional;	   /* the command may fail without making the finding unknown */
+	bool sudo_missing; /* true if sudo refused the command */
+	bool optional;	   /* true if a failure of the command does not make the finding unknown */
 	const char *why;   /* why the output could not be parsed; one line */
 	int exit_status;
-	bool unfinished;	 /* the output does not end with a newline */
+	bool unfinished;	 /* true if the output does not end with a newline */
 	const char *err;	 /* redacted stderr */
 	const struct doc *value; /* the parsed output, redacted */
 	const struct doc *raw;	 /* unredacted entries if the output lists files; else NULL */
@@ -47,10 +47,10 @@ struct compare_input {
 	const char *name;	 /* name of the check */
 	const struct doc *check; /* the parsed check.yml */
 	const char *problem;	 /* why the check does not compile; or NULL */
-	struct program *program; /* compiled from the text of compare_program() */
+	struct program *program; /* the check's compiled jq program */
 	const struct compare_read *reads;
 	size_t read_count;
-	const struct reference_file *refs; /* paths are relative to refs/HOST/ */
+	const struct reference_file *refs; /* reference files, with paths relative to refs/HOST/ */
 	size_t ref_count;
 	int64_t now_ms;
 	const struct doc *params, *previous; /* $params and $previous for jq; maps, or NULL */
@@ -58,7 +58,7 @@ struct compare_input {
 };
 
 /* Receives a file of the new reference. data is NULL for a file of the old reference that the new
- * one no longer has. */
+ * reference no longer has. */
 typedef void compare_file_fn(void *arg, const char *path, const char *data, size_t n);
 
 #endif

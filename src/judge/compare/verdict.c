@@ -151,7 +151,7 @@ static void take_fingerprint(struct finding *out, const struct verdict_list *l, 
 	free(ids);
 }
 
-/* Record the file at diff line `at` as a cause of drift, with a hash of its differences. */
+/* Record the file at diff line `at` as a cause of drift, with a hash of the file's diff. */
 static void add_file_cause(struct buf *causes, const struct diff *d, size_t at)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

@@ -20,7 +20,7 @@
 struct program {
 	const char *prelude;
 	char *text;
-	jq_state *jq;	  /* NULL until compiled */
+	jq_state *jq;	  /* the compiled jq program, or NULL until compiled */
 	struct err error; /* why the program does not compile */
 };
 
@@ -235,7 +235,6 @@ static int to_doc(struct doc **out, jv v, int depth, struct err *e)
 
 /* ---- running ---- */
 
-/* Turn a failed jq result into an error, and free the result. */
 static int run_error(jv result, struct err *e)
 {
 	jv message = jv_invalid_get_msg(result);

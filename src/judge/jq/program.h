@@ -29,11 +29,12 @@ int program_compile(struct program *p, struct err *e) WARN_UNUSED;
 
 struct program_vars {
 	int64_t now_s;
-	const struct doc *params, *previous; /* NULL becomes jq's null */
+	const struct doc *params, *previous; /* $params and $previous; NULL becomes jq's null */
 };
 
-/* Run the program and return its first result, which the caller frees. Compile it first if needed.
- * Fail if it does not compile, raises an error or returns nothing. *out is then NULL. */
+/* Run the program and return its first result, which the caller frees. Compile the program if
+ * needed. Fail if the program does not compile, raises an error or returns nothing. *out is then
+ * NULL. */
 int program_run(struct program *p, const struct doc *input, const struct program_vars *vars,
 	struct doc **out, struct err *e) WARN_UNUSED;
 

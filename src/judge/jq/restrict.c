@@ -39,7 +39,7 @@ static const char *const forbidden[] = {
 struct jq_scan {
 	const char *s;
 	size_t at;
-	char open[DEPTH_MAX]; /* open brackets, and '"' for an open string */
+	char open[DEPTH_MAX]; /* stack of open brackets, with '"' for an open string */
 	size_t depth;
 	struct buf *out;
 };
@@ -97,7 +97,7 @@ static int scan_string(struct jq_scan *sc, struct err *e)
 }
 
 /* True if the word is not a call: `.env` is a field, and `env:` in an object is a key. In `.[env:]`
- * it is a call. */
+ * `env` is a call. */
 static bool is_plain_name(const struct jq_scan *sc, size_t start, size_t end)
 {
 	if (start && sc->s[start - 1] == '.')
@@ -138,7 +138,7 @@ static int scan_code(struct jq_scan *sc, struct err *e)
 	}
 	if (is_word(c) || (c == '$' && is_word(sc->s[sc->at + 1])))
 		return scan_word(sc, e);
-	/* libjq treats `$ ENV` like `$ENV`. */
+	/* Reject a lone "$": libjq would read `$ ENV` as the forbidden `$ENV`. */
 	if (c == '$')
 		return err_set(e, ERR_INPUT, "line %d: a name must follow \"$\"", line_of(sc));
 	buf_addc(sc->out, c);

@@ -18,7 +18,7 @@
 
 /* ---- one record ---- */
 
-/* Return the next word and its length *n, and move *s behind it. Return NULL at the end. */
+/* Return the next word, or NULL at the end. Set *n to its length, and advance *s past the word. */
 static const char *dig_word(const char **s, size_t *n)
 {
 	const char *begin = *s + strspn(*s, " \t");
@@ -57,8 +57,8 @@ static void short_record(struct doc *d, const char *s)
 	doc_set_str(d, "data", s);
 }
 
-/* NAME [TTL] CLASS TYPE DATA. dig can omit the TTL, kdig the class.
- * Return {name, ttl, class, type, data}; +short prints only the data. The caller frees it. */
+/* Parse a DNS record, NAME [TTL] CLASS TYPE DATA. dig can omit the TTL, kdig the class. Return
+ * {name, ttl, class, type, data}; +short prints only the data. Caller frees. */
 static struct doc *dig_record(const char *s)
 {
 	struct doc *d = doc_new_map();
@@ -98,7 +98,7 @@ struct dig_reading {
 	enum dig_section section;
 	bool yaml;
 	char *asked;	   /* DNS server named on dig's command line; or NULL */
-	struct buf record; /* a record in brackets that continues on the next line */
+	struct buf record; /* the text so far of a DNS record that spans several lines */
 	int64_t sent_ms;
 	size_t rows;
 };
@@ -280,7 +280,6 @@ static void read_comment(struct dig_reading *r, const char *line)
 
 /* ---- +yaml ---- */
 
-/* Remove a scalar's quotes, in place. */
 static char *unquote(char *s)
 {
 	char quote = *s, *to = s;

@@ -14,8 +14,7 @@
 
 #define SHOWN 300
 
-/* Take the last line, which curl writes with `-w "\n%{json}"`. Return NULL if it is something
- * else. */
+/* Remove and parse the last line, from curl's `-w "\n%{json}"`. NULL if there is no such line. */
 static struct doc *take_transfer_info(struct line *text)
 {
 	struct line last = *text;
@@ -41,8 +40,8 @@ static struct doc *take_transfer_info(struct line *text)
 	return d;
 }
 
-/* Take the headers that `-i` prints, up to the blank line, and return the status code or -1. After
- * redirects or a status 100 there are several blocks; the last one counts. */
+/* Take the headers that `curl -i` prints, up to the blank line, and return the status code or -1.
+ * After redirects or a status 100 there are several blocks; the last block counts. */
 static int64_t take_headers(struct line *text)
 {
 	int64_t code = -1;
@@ -142,8 +141,8 @@ static void code_from_error(struct doc *d)
 }
 
 /* True if curl sent no request because of a missing file or client certificate, a bad option or a
- * bad URL; see EXIT CODES in curl(1). Also true from 124 on: then timeout(1), the shell or a signal
- * ended it. */
+ * bad URL; see EXIT CODES in curl(1). Also true for exit statuses from 124: then timeout(1), the
+ * shell or a signal ended curl. */
 static bool sent_no_request(int exit_status)
 {
 	static const unsigned char own[] = {1, 2, 3, 4, 26, 27, 37, 43, 48, 53, 54, 58, 59, 77, 82};

@@ -23,8 +23,8 @@ static int not_json_error(const char *s, size_t n, struct err *e)
 		e, ERR_INPUT, "no JSON: %.*s", (int)(line.n < SHOWN ? line.n : SHOWN), line.s);
 }
 
-/* Return the length of the object or list at the start of s, by counting brackets; 0 if it is cut
- * off. */
+/* Return the length of the object or list at the start of s, by counting brackets; 0 if the value
+ * is cut off. */
 static size_t value_len(const char *s, size_t n)
 {
 	size_t depth = 0;
@@ -47,7 +47,7 @@ static size_t value_len(const char *s, size_t n)
 	return 0;
 }
 
-/* True if a value continues after this line, so that the next lines are not values themselves. */
+/* True if the line starts a JSON value that continues on the next line. */
 static bool opens_value(struct line line)
 {
 	return line.n && (line.s[line.n - 1] == '{' || line.s[line.n - 1] == '[');
@@ -114,7 +114,7 @@ int parse_json(struct doc **out, const char *s, size_t n, const struct doc *opti
 	return json_around_noise(out, s, n, name);
 }
 
-/* False if the line may be skipped as noise. */
+/* True if the line must parse as JSON, rather than being skipped as a tool's stray message. */
 static bool must_be_json(struct line line, bool noise)
 {
 	return !noise || line_starts(line, "{");

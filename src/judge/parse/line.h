@@ -21,7 +21,7 @@ struct line line_trim(const char *s, size_t n);
 bool line_starts(struct line l, const char *prefix);
 bool line_ends(struct line l, const char *suffix);
 bool line_is(struct line l, const char *text);
-/* Take the first word off the line, and the blanks after it. */
+/* Remove the first word and the following blanks from the line, and return the word. */
 struct line line_word(struct line *l);
 struct line line_after(struct line l, size_t n);
 /* Return the index of the first c, or l.n if there is none. */

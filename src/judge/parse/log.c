@@ -134,7 +134,7 @@ static int month_number(struct line word)
 	return 0;
 }
 
-/* Guess a missing year: the latest one that puts the line at most a day after now. */
+/* Guess a log line's missing year: the latest year that dates the line at most a day after now. */
 static int64_t guess_year(int64_t now_s, int month, int day)
 {
 	int64_t year = 1970 + now_s / (365 * DAY + DAY / 4) + 1;
@@ -184,7 +184,7 @@ static bool take_epoch(struct line *l, double *at)
 
 /* Take a time off the beginning of the line. Accepted are ISO 8601 with 'T' or a blank, with or
  * without fraction and offset; "Nov 22 00:35:12"; "Sat 2026-11-22 00:35:12 UTC"; and seconds since
- * the epoch with a fraction. Without an offset the time is UTC. Without a year it is the latest one
+ * the epoch with a fraction. Without an offset the time is UTC. A missing year is the latest year
  * that does not put the line after now_s (with a day's tolerance). Return false, and leave the line
  * as it is, if there is no time. */
 static bool log_time_take(struct line *l, int64_t now_s, double *at)
@@ -235,7 +235,7 @@ static struct doc *new_entry(struct line text)
 	return d;
 }
 
-/* rsyslog writes "message repeated 2 times: [ x ]" for x, twice. */
+/* Store a log message, unwrapping rsyslog's "message repeated 2 times: [ TEXT ]". */
 static void put_text(struct doc *d, struct line text)
 {
 	struct line rest = line_after(text, strlen(REPEATED)), digits;
@@ -254,7 +254,7 @@ static void put_text(struct doc *d, struct line text)
 	doc_set(d, "text", doc_new_strn(text.s, text.n));
 }
 
-/* Take a tag with its colon ("sshd[812]:", "sudo:") and the blanks after it. */
+/* Consume a syslog tag such as "sshd[812]:" or "sudo:", and the following blanks. */
 static bool take_tag(struct line *l, struct line *tag, struct line *pid)
 {
 	struct line rest;
@@ -299,7 +299,7 @@ static struct line without_priority(struct line rest)
 	return rest;
 }
 
-/* HOST TAG[PID]: TEXT. Some senders omit the host. */
+/* Parse a syslog message, HOST TAG[PID]: TEXT. Some senders omit the host. */
 static void put_message(struct doc *d, struct line rest)
 {
 	struct line tag, pid, first = rest;
@@ -317,7 +317,7 @@ static void put_message(struct doc *d, struct line rest)
 	put_text(d, rest);
 }
 
-/* True for a line of a program's own log, "2026-11-22 06:12:01,123 ...". It has no host. */
+/* True for a line of a program's own log ("2026-11-22 06:12:01,123 ..."), which names no host. */
 static bool is_own_log(struct line line)
 {
 	return line.n > 10 && isdigit((unsigned char)*line.s) && line.s[4] == '-' &&
@@ -371,7 +371,6 @@ static bool put_5424(struct doc *d, struct line rest, int64_t now_s)
 	return true;
 }
 
-/* Take a priority such as "<34>"; false if there is none. */
 static bool take_priority(struct line *l)
 {
 	size_t n = line_find(*l, '>');
@@ -434,7 +433,7 @@ static struct doc *text_entry(struct line line, int64_t now_s)
 
 /* ---- journalctl -o json ---- */
 
-/* MESSAGE is a string, or a list of bytes if it is not UTF-8. */
+/* Store the journal's MESSAGE field: a string, or a list of bytes for text that is not UTF-8. */
 static void put_journal_text(struct doc *d, const struct doc *message)
 {
 	CLEANUP(buf_finish) struct buf text = {0};

@@ -19,7 +19,7 @@
 
 static const char *const state_names[] = {"ok", "warn", "crit", "unknown"};
 
-/* Units of plugins, and what they are converted to. Percent stays percent, a counter is a count. */
+/* Units of Nagios plugins, each with opsdeck's corresponding unit and the conversion factor. */
 static const struct {
 	const char *unit, *kept;
 	double factor;
@@ -132,7 +132,7 @@ static void put_beyond(struct doc *map, double v)
 	}
 }
 
-/* VALUE[UNIT];[warn];[crit];[min];[max]. "U" means that the plugin has no value. */
+/* Parse Nagios performance data: VALUE[UNIT];[warn];[crit];[min];[max]. "U" means no value. */
 static struct doc *perf_value(const char *s, size_t n)
 {
 	static const char *const keys[] = {"warn", "crit", "min", "max"};
@@ -196,7 +196,7 @@ int parse_nagios(struct doc **out, const char *s, size_t n, int exit_status, str
 		*bar++ = '\0';
 		perfdata(perf, bar);
 	}
-	/* More perfdata may follow a bar in the long text. */
+	/* A Nagios plugin's later output lines may have more performance data after a "|". */
 	bar = long_text ? strchr(long_text, '|') : NULL;
 	if (bar) {
 		*bar++ = '\0';

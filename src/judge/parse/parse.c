@@ -82,7 +82,6 @@ static bool exit_is_expected(const struct doc *command, const struct sample *s, 
 	return !exits && s->exit_status == 0;
 }
 
-/* Handle a command that did not run to its end. */
 static bool handle_unfinished(struct parsed *out, const struct sample *s)
 {
 	switch (s->status) {
@@ -107,9 +106,9 @@ static bool handle_unfinished(struct parsed *out, const struct sample *s)
 	return true;
 }
 
-/* Describe the failure of a BusyBox tool. Given an unknown option, it prints its usage and exits
- * with 1, which many checks would mistake for a missing file. A crafted file name can imitate the
- * usage text, so that text is never a reason to discard a command's output. */
+/* Describe the failure of a BusyBox tool. Given an unknown option, the tool prints its usage and
+ * exits with 1, which many checks would mistake for a missing file. A crafted file name can imitate
+ * the usage text, so that text is never a reason to discard a command's output. */
 static char *busybox_refusal(const char *err)
 {
 	CLEANUP_FREE char *message = first_line(err, "");
@@ -118,7 +117,6 @@ static char *busybox_refusal(const char *err)
 		str_starts(message, "BusyBox v") ? "it lacks an option" : message);
 }
 
-/* Handle a command that ended without usable output. */
 static bool handle_unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_type type)
 {
@@ -273,8 +271,8 @@ static bool has_aligned_columns(const struct doc *command, enum read_type type)
 }
 
 /*
- * Redact a table cell. `line` is its whole row, already redacted; if the cell's text was removed
- * there, the whole cell is treated as a secret. Caller frees.
+ * Redact a table cell. `line` is the cell's whole row, already redacted; if the cell's text was
+ * removed there, the whole cell is treated as a secret. Caller frees.
  */
 static char *redact_cell(const struct redact *redact, const char *raw, struct line line)
 {
@@ -288,7 +286,6 @@ static char *redact_cell(const struct redact *redact, const char *raw, struct li
 	return buf_take(&token);
 }
 
-/* Consume and return the next non-empty line; at the end of the text, return an empty line. */
 static struct line next_row(const char **s, size_t *n)
 {
 	struct line line;
@@ -360,8 +357,8 @@ static void open_sudoers(struct parsed *out, const struct redact *redact, const 
 }
 
 /*
- * Treat NUL as a line end, as cron does, or a comment or a secret would hide the text after it.
- * Indent that text, so that it cannot be mistaken for a line of the command's own.
+ * Treat NUL as a line end, as cron does; otherwise a comment or secret could hide the text after
+ * the NUL. Indent that text, so that it cannot pass for a separate line of output.
  */
 static void open_lines(struct parsed *out, const struct redact *redact, const struct sample *s)
 {
@@ -376,7 +373,7 @@ static void open_lines(struct parsed *out, const struct redact *redact, const st
 }
 
 /* Sudo logs whole command lines with their variables, which viewers and agents must not see.
- * Returns the length of the line without them. */
+ * Returns the length of the log line without the command and variables. */
 static size_t length_without_sudo_command(struct line line)
 {
 	static const char *const marks[] = {

@@ -17,9 +17,9 @@ struct doc;
 
 enum parse_state {
 	PARSE_READ,
-	PARSE_ABSENT,	    /* the command was skipped: its `present:` path does not exist */
-	PARSE_FAILED,	    /* failed or unreadable; `why` is set */
-	PARSE_SUDO_MISSING, /* sudo refused */
+	PARSE_ABSENT, /* the command was skipped: its `present:` path does not exist */
+	PARSE_FAILED, /* the command failed, or its output is unreadable */
+	PARSE_SUDO_MISSING,
 	PARSE_STATE_COUNT
 };
 
@@ -32,7 +32,7 @@ struct parsed {
 	size_t out_len;
 	char *err; /* redacted stderr */
 	size_t err_len;
-	bool too_large; /* PARSE_FAILED: more lines or fields than a parser takes */
+	bool too_large; /* true if the output exceeded the limit on lines or fields */
 };
 
 /*

@@ -1,8 +1,9 @@
 /*
  * The parsers behind parse.h, one per format. For this directory only.
  *
- * The caller frees the docs, and there are none after a failure. These fail with ERR_INPUT if the
- * text is not in the format, and with ERR_LIMIT (parse_dig: ERR_INPUT) if it is too large.
+ * The caller frees the docs, and there are none after a failure. The parsers fail with ERR_INPUT if
+ * the text is not in the format, and with ERR_LIMIT (parse_dig: ERR_INPUT) if the text is too
+ * large.
  */
 #ifndef OPSDECK_JUDGE_PARSE_READERS_H
 #define OPSDECK_JUDGE_PARSE_READERS_H
@@ -16,7 +17,7 @@
 struct buf;
 struct doc;
 
-/* Limits for one sample. Beyond them parsing fails; nothing is dropped silently. */
+/* Limits for one command's output. Larger output fails to parse; nothing is dropped silently. */
 #define PARSE_FIELDS_MAX 4096
 #define PARSE_ROWS_MAX 50000
 #define PARSE_COLUMNS_MAX 64
@@ -41,7 +42,7 @@ int parse_nagios(
 	struct doc **out, const char *s, size_t n, int exit_status, struct err *e) WARN_UNUSED;
 int parse_http(struct doc **out, const char *s, size_t n, const char *err, size_t err_len,
 	int exit_status, struct err *e) WARN_UNUSED;
-/* now_ms is when the lines were read; it completes times without a year. */
+/* Parse log lines. now_ms, the time of reading, supplies the year for dates that lack one. */
 int parse_log(struct doc **out, const char *s, size_t n, int64_t now_ms, struct err *e) WARN_UNUSED;
 int parse_sections(struct doc **out, const char *s, size_t n, const struct doc *options,
 	struct err *e) WARN_UNUSED;
@@ -52,12 +53,12 @@ int parse_openmetrics(struct doc **out, const char *s, size_t n, const struct do
 	struct err *e) WARN_UNUSED;
 
 /*
- * Parse a tar archive. `value` gets the entries with redacted text, `raw` those with their original
+ * Parse a tar archive. `value` gets the entries with redacted text, `raw` the entries with original
  * contents, and `text` a listing without contents, for the store.
  */
 int parse_tar(struct doc **value, struct doc **raw, struct buf *text, const char *s, size_t n,
 	const struct doc *options, const struct redact *redact, struct err *e) WARN_UNUSED;
-/* Add a file's size, hash and redacted text to the map `value`; `raw` is its unredacted entry. */
+/* Add a file's size, hash and redacted text to the map `value`; `raw` is the unredacted entry. */
 void parse_content(struct doc *value, const struct doc *raw, const struct doc *options,
 	const struct redact *redact);
 /* Parse the file listing of host/watch.sh. `value` gets {files: COUNT, blind: [{why, path}]}, where

@@ -20,7 +20,7 @@ static bool is_read_by_sudo(const struct tar_entry *t)
 			       !strpbrk(t->path + sizeof directory - 1, ".~")));
 }
 
-/* Skip opsdeck's own file: the sudoers check covers it, and each enrolment would be drift. */
+/* True for opsdeck's own unedited sudoers file: skipped, so that enrolment causes no drift. */
 static bool is_own(const struct tar_entry *t)
 {
 	return str_eq(t->path, &SUDOERS_FILE[strlen("/etc/")]) &&

@@ -108,7 +108,7 @@ struct opened {
 	struct buf *text;
 	const struct redact *redact;
 	const struct doc *options;
-	struct strs *closed; /* directories that not everybody may enter, with a slash at the end */
+	struct strs *closed; /* directories that are not world-searchable, each ending in "/" */
 };
 
 static bool is_in_closed_dir(const struct opened *o, const char *path)

@@ -98,7 +98,7 @@ static bool read_line(struct listing *l, char *rest)
 	return true;
 }
 
-/* Copy the listing to `raw` and count its regular files. Report those without a hash as unread. */
+/* Copy a host's file listing to `raw` and count regular files. Report unhashed files as unread. */
 static int64_t take_entries(struct doc *raw, const struct listing *l)
 {
 	int64_t files = 0;

@@ -19,7 +19,7 @@ struct judge_worker {
 	struct loop *loop;
 	struct worker_pool *pool;
 	char *self;
-	bool done; /* the worker pool has answered the current request */
+	bool done; /* true if the worker pool has answered the current request */
 	struct err error;
 	struct judge_answer answer;
 };

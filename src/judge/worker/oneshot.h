@@ -15,8 +15,8 @@ struct judge_worker;
 int judge_worker_new(struct judge_worker **out, const struct check *c, struct err *e) WARN_UNUSED;
 void judge_worker_free(struct judge_worker *w); /* does nothing if w is NULL */
 
-/* Always return a finding. If the worker hangs or dies, its state is unknown and the summary says
- * why. The caller finishes *out. */
+/* Always return a finding. If the worker hangs or dies, the finding's state is unknown and the
+ * summary says why. The caller finishes *out. */
 void judge_worker_run(
 	struct judge_worker *w, const struct judge_request *r, struct judge_answer *out);
 

@@ -230,7 +230,7 @@ static void put_sample(struct packet_out *w, const struct sample *s)
 	packet_put(w, s->err ? s->err : "", s->err ? s->err_len : 0);
 }
 
-/* Write the samples of this check, or all if check is NULL. */
+/* Encode the samples that belong to `check`, or all samples if `check` is NULL. */
 static void put_samples(struct packet_out *w, const struct sample *s, size_t n, const char *check)
 {
 	size_t count = 0;
@@ -243,7 +243,7 @@ static void put_samples(struct packet_out *w, const struct sample *s, size_t n, 
 			put_sample(w, &s[i]);
 }
 
-/* The strings of the result point into the frame. */
+/* Decode a sample. The sample's strings point into the received frame. */
 static struct sample get_sample(struct packet_in *in)
 {
 	struct sample s = {0};
@@ -263,7 +263,7 @@ static struct sample get_sample(struct packet_in *in)
 	return s;
 }
 
-/* The caller frees the array; its strings point into the frame. */
+/* Decode samples. The caller frees the array; the strings point into the received frame. */
 static struct sample *get_samples(struct packet_in *in, size_t *n)
 {
 	size_t count = packet_get_count(in, ROWS_MAX);
@@ -298,7 +298,7 @@ static void put_files(struct packet_out *w, const struct reference_file *f, size
 	}
 }
 
-/* The caller frees the array; its strings point into the frame. */
+/* Decode reference files. The caller frees the array; the strings point into the received frame. */
 static struct reference_file *get_files(struct packet_in *in, size_t *n)
 {
 	size_t count = packet_get_count(in, ROWS_MAX);

@@ -35,8 +35,8 @@ void packet_put_real(struct packet_out *w, double v);
 void packet_put(struct packet_out *w, const void *p, size_t n); /* accepts NULL as data */
 void packet_put_str(struct packet_out *w, const char *s);	/* accepts a NULL string */
 void packet_put_strs(struct packet_out *w, const struct strs *s);
-/* Finish the frame. If it exceeds PACKET_FRAME_MAX or the buffer's maximum, remove it and fail with
- * ERR_LIMIT. */
+/* Finish the frame. If it exceeds PACKET_FRAME_MAX or the buffer's maximum, remove the frame and
+ * fail with ERR_LIMIT. */
 int packet_end(struct packet_out *w, struct err *e) WARN_UNUSED;
 
 /* ---- reading ---- */
@@ -49,10 +49,10 @@ struct packet_in {
 	bool bad;
 };
 
-/* Set *len to the size of the first frame in p[0..n), or to 0 if it is incomplete. Fail with
- * ERR_LIMIT if its length is invalid. */
+/* Set *len to the size of the first frame in p[0..n), or to 0 if the frame is incomplete. Fail with
+ * ERR_LIMIT if the length field is invalid. */
 int packet_frame(const char *p, size_t n, size_t *len, struct err *e) WARN_UNUSED;
-/* Begin to read a complete frame; *out points into it. ERR_INPUT if its type is unknown. */
+/* Begin to read a complete frame, into which *out points. ERR_INPUT for an unknown frame type. */
 int packet_read(struct packet_in *out, const char *p, size_t len, struct err *e) WARN_UNUSED;
 int64_t packet_get_int(struct packet_in *in);
 bool packet_get_bool(struct packet_in *in);
@@ -72,7 +72,7 @@ int packet_done(const struct packet_in *in, struct err *e) WARN_UNUSED;
 
 /* ---- JUDGE and its answer ---- */
 
-/* Encode a request, with only its own check's samples. Fails as packet_end does. */
+/* Encode a request, omitting the samples of other checks. Fails as packet_end does. */
 int packet_put_request(
 	struct buf *out, int64_t id, const struct judge_request *r, struct err *e) WARN_UNUSED;
 /* A received request. Its strings point into the frame. */
@@ -89,7 +89,7 @@ void packet_request_finish(struct packet_request *r);
 /* Encode a worker's answer as a frame. Fails as packet_end does. */
 int packet_put_answer(
 	struct buf *out, int64_t id, const struct judge_answer *a, struct err *e) WARN_UNUSED;
-/* The answer owns its strings. The caller finishes it, unless the frame is invalid (ERR_INPUT). */
+/* Decode and copy a worker's answer. ERR_INPUT if invalid; otherwise the caller finishes *out. */
 int packet_get_answer(
 	struct judge_answer *out, int64_t *id, struct packet_in *in, struct err *e) WARN_UNUSED;
 

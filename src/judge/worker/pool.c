@@ -23,17 +23,17 @@
 #define DEADLINE_DEFAULT_MS 10000
 #define LOAD_DEFAULT_MS 300000 /* time limit for compiling a catalogue */
 #define QUEUE_PER_WORKER 16
-#define IN_FLIGHT 4 /* requests sent ahead, so that a worker never waits for the pipe */
-#define TRIES 2	    /* a request that kills two workers is given up */
+#define IN_FLIGHT 4 /* number of requests sent ahead to a worker, to keep it busy */
+#define TRIES 2	    /* number of workers that a request may crash before it is abandoned */
 #define START_FAILS_MAX 3
 #define JUDGED_MAX 20000 /* requests before a worker is replaced: libjq 1.6 leaks memory */
 
 struct slot {
 	struct worker_pool *pool;
-	struct pool_process *process; /* NULL if the slot is free */
+	struct pool_process *process; /* the worker process, or NULL if the slot is free */
 	struct generation *gen;
 	bool loaded;
-	bool retiring; /* the worker gets no new jobs, and exits after its last one */
+	bool retiring; /* true if the worker must exit after finishing its current jobs */
 	int judged;
 	struct job_list jobs;	    /* jobs sent to the worker, in order */
 	char last_hash[SHA256_HEX]; /* hash of the check definition of the last job sent */
@@ -52,7 +52,7 @@ struct worker_pool {
 	struct strmap good; /* for each check, the last definition that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
-	bool cannot_start; /* starting a worker has failed, and that was logged */
+	bool cannot_start; /* true if a failure to start a worker has been logged */
 };
 
 static void dispatch(struct worker_pool *p);
@@ -66,7 +66,6 @@ static void finish_job(struct worker_pool *p, struct job *j)
 	schedule_callbacks(p);
 }
 
-/* Answer a job without a worker: the state is unknown. */
 static void finish_unknown(struct worker_pool *p, struct job *j, const char *summary)
 {
 	struct finding *f = &j->answer.finding;
@@ -136,7 +135,7 @@ static void close_slots(struct worker_pool *p, const struct generation *g)
 			close_slot(&p->slots[i]);
 }
 
-/* Requeue the jobs of a worker that died. Only the first one was being judged, so only that one can
+/* Requeue the jobs of a worker that died. Only the first job was being judged, so only that job can
  * be at fault; give it up after TRIES attempts. */
 static void requeue_jobs(struct slot *s, const char *why)
 {
@@ -164,7 +163,6 @@ static void requeue_jobs(struct slot *s, const char *why)
 	}
 }
 
-/* Handle a catalogue with which no worker can start. */
 static void abandon_catalogue(struct worker_pool *p, struct generation *g, const char *why)
 {
 	struct err e = {0};
@@ -333,8 +331,8 @@ static void start_worker(struct worker_pool *p, struct slot *s, struct generatio
 		abandon_catalogue(p, g, e.msg);
 }
 
-/* Start with one worker and add more as the queue grows. Each worker compiles the checks it judges,
- * and compiling costs as much as some hundred judgements. */
+/* Start with one worker and add more as the queue grows. A new worker must compile its checks,
+ * which costs as much as several hundred requests. */
 static size_t workers_wanted(const struct worker_pool *p)
 {
 	size_t queue = p->waiting.n / QUEUE_PER_WORKER;
@@ -342,8 +340,8 @@ static size_t workers_wanted(const struct worker_pool *p)
 	return queue < (size_t)p->spec.workers ? queue + 1 : (size_t)p->spec.workers;
 }
 
-/* Start missing workers, always with the newest catalogue. While it loads, dead workers of the old
- * catalogue are not replaced. */
+/* Start missing workers, always with the newest catalogue. While that catalogue loads, dead workers
+ * of the old catalogue are not replaced. */
 static void start_missing(struct worker_pool *p)
 {
 	struct generation *g = p->loading ? p->loading : p->active;
@@ -369,14 +367,15 @@ static void send_job(struct worker_pool *p, struct slot *s)
 }
 
 /* Start missing workers and send out waiting jobs. Each worker gets one job in turn, so that a slow
- * one delays few others. */
+ * job delays few other jobs. */
 static void dispatch(struct worker_pool *p)
 {
 	start_missing(p);
 	for (size_t depth = 0; depth < IN_FLIGHT; depth++)
 		for (size_t i = 0; i < sizeof p->slots / sizeof *p->slots; i++) {
 			struct slot *s = &p->slots[i];
-			/* A job that has killed a worker is sent alone. */
+			/* Send a job that has crashed a worker alone, so that no other job is
+			 * affected. */
 			bool suspect = (s->jobs.first && s->jobs.first->tries) ||
 				       (p->waiting.first && p->waiting.first->tries);
 
@@ -428,7 +427,6 @@ void pool_free(struct worker_pool *p)
 	free(p);
 }
 
-/* Cancel the load in progress, if any, and kill its workers. */
 static void cancel_load(struct worker_pool *p)
 {
 	struct generation *g = p->loading;

@@ -21,12 +21,12 @@ struct worker_pool;
 struct pool_spec {
 	struct loop *loop;
 	const struct log *log; /* where to log errors; may be NULL */
-	const char *self;      /* absolute path of the program; run as SELF worker */
+	const char *self;      /* absolute path of opsdeck, for running `opsdeck worker` */
 	const void *key;       /* the key for redaction tokens; copied */
 	size_t key_len;
-	int workers;	     /* maximum number of workers; 0 = 2 */
-	int64_t deadline_ms; /* CPU time for judging one request; 0 = 10 s */
-	int64_t load_ms;     /* CPU time for loading a catalogue; 0 = 5 minutes */
+	int workers;	     /* maximum number of workers; 0 means the default, 2 */
+	int64_t deadline_ms; /* CPU time limit for judging one request; 0 means 10 s */
+	int64_t load_ms;     /* CPU time limit for loading all checks; 0 means 5 minutes */
 	/* True if the first checks to be loaded are known to compile, because they were in use
 	 * before a restart. Each is then compiled on first use instead of during loading. */
 	bool known;
@@ -42,7 +42,7 @@ void pool_free(struct worker_pool *p);
  * starts before this one is done, fn gets ERR_CONFLICT. */
 void pool_load(struct worker_pool *p, const struct catalogue *c, pool_loaded_fn *fn, void *arg);
 
-/* Judge a check. fn is called exactly once, from the loop, never from within this function. It
+/* Judge a check. fn is called exactly once, from the loop, never from within this function. fn
  * always gets a finding: if the check cannot be judged, the state is unknown and the summary says
  * why. While a catalogue loads, requests for changed checks wait. */
 void pool_judge(

@@ -20,7 +20,7 @@ struct generation {
 	pool_loaded_fn *fn;
 	void *arg;
 	bool notified;
-	int fails; /* workers that died while loading this catalogue */
+	int fails; /* number of workers that died while loading this catalogue */
 };
 
 /* Create a reference-counted version of the catalogue. The caller owns one reference. */
@@ -31,7 +31,7 @@ void generation_drop(struct generation *g); /* releases a reference; g may be NU
 /* Build the LOAD frame, replacing an existing one. ERR_LIMIT if it is too large. */
 int generation_encode(struct generation *g, const struct strmap *good, const void *key,
 	size_t key_len, struct err *e) WARN_UNUSED;
-/* Report the result of loading the catalogue to its callback, at most once. */
+/* Call the function that waits for the catalogue to load. Further calls do nothing. */
 void generation_notify(struct generation *g, const struct strs *names, const struct strs *texts,
 	const struct err *error);
 /* Return the SHA-256 of the check's body, or "" if the catalogue does not have the check. */

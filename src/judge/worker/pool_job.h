@@ -1,6 +1,4 @@
-/*
- * Requests in the pool, and queues of them.
- */
+/* Jobs (requests to judge a check) and job queues for the worker pool. */
 #ifndef OPSDECK_JUDGE_WORKER_POOL_JOB_H
 #define OPSDECK_JUDGE_WORKER_POOL_JOB_H
 
@@ -16,15 +14,15 @@ struct job {
 	struct job *next;
 	int64_t id;
 	char *host, *check;
-	char body_hash[SHA256_HEX]; /* hash of the check's body at the time of the request */
+	char body_hash[SHA256_HEX]; /* hash of the check's definition when the job was queued */
 	char key[SHA256_HEX];
 	int64_t now_ms;
 	struct buf frame;
-	int tries;  /* workers that died on this job */
-	int passed; /* number of later jobs that overtook this one */
+	int tries;  /* number of workers that died on this job */
+	int passed; /* number of later jobs that overtook this job in the queue */
 	pool_judged_fn *fn;
 	void *arg;
-	struct judge_answer answer; /* set once the job is done */
+	struct judge_answer answer; /* the worker's answer, once the job is done */
 };
 
 struct job_list {
@@ -34,12 +32,12 @@ struct job_list {
 
 void jobs_push(struct job_list *l, struct job *j);
 void jobs_push_front(struct job_list *l, struct job *j);
-/* The caller owns the job. NULL when the list is empty. */
+/* Dequeue the first job, which the caller then owns. Return NULL if the queue is empty. */
 struct job *jobs_pop(struct job_list *l);
 /*
- * Dequeue a job, preferring one for the check whose definition has this hash, since its program is
- * still in the CPU cache. A job is overtaken only a limited number of times. Return NULL if the
- * queue is empty. The caller owns the job.
+ * Dequeue a job, preferring a job for the check whose definition has this hash, since that check's
+ * program is still in the CPU cache. A job is overtaken only a limited number of times. Return NULL
+ * if the queue is empty. The caller owns the job.
  */
 struct job *jobs_take(struct job_list *l, const char *body_hash);
 void jobs_finish(struct job_list *l);

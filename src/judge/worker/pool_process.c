@@ -21,7 +21,7 @@
 #include "judge/worker/packet.h"
 
 #define CHUNK 65536
-#define STALL_MS 300000 /* elapsed time that a task gets on top of its CPU time */
+#define STALL_MS 300000 /* real time allowed to a worker beyond its CPU time limit */
 #define RECHECK_MS 50
 
 struct pool_process {
@@ -32,7 +32,7 @@ struct pool_process {
 	struct loop_timer *timer;
 	int64_t cpu_end_ms, end_ms; /* the current task's deadlines in CPU time and real time */
 	struct buf out, in;
-	unsigned depth; /* callbacks in progress */
+	unsigned depth; /* number of callbacks in progress */
 	bool ended, freed;
 };
 
@@ -75,7 +75,7 @@ static void leave_callback(struct pool_process *p)
 	free(p);
 }
 
-/* Reap the worker and tell the pool why it ended; if `why` is NULL, report its exit status. */
+/* Reap the worker and report `why` to the pool, or the worker's exit status if `why` is NULL. */
 static void end_process(struct pool_process *p, const char *why)
 {
 	char text[64];
@@ -102,7 +102,7 @@ static int64_t cpu_ms(const struct pool_process *p)
 	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-/* A worker has one thread, so it cannot use up its CPU time before as much time has elapsed. */
+/* Kill a worker that is out of time. Otherwise check again when its CPU time could run out. */
 static void on_deadline(void *arg)
 {
 	struct pool_process *p = arg;

@@ -15,8 +15,8 @@ struct pool_process;
 struct packet_in;
 
 typedef void process_frame_fn(void *arg, struct packet_in *in);
-/* The process died, hung or sent invalid data; `why` is one line. It has already been reaped; the
- * callee only calls process_free(). Called at most once. */
+/* The process died, hung or sent invalid data; `why` is one line. The process has already been
+ * reaped; the callee only calls process_free(). Called at most once. */
 typedef void process_end_fn(void *arg, const char *why);
 
 struct process_spec {
@@ -27,11 +27,10 @@ struct process_spec {
 	void *arg;
 };
 
-/* Free *out with process_free. Fails if the program cannot be started, and then leaves *out
- * alone. */
+/* Start a worker process. Free *out with process_free. On failure, *out is unchanged. */
 int process_start(
 	struct pool_process **out, const struct process_spec *spec, struct err *e) WARN_UNUSED;
-/* Kill the process if it is running. NULL is fine. May be called from its callbacks. */
+/* Kill and free a worker process; p may be NULL. Safe to call from the process's callbacks. */
 void process_free(struct pool_process *p);
 /* Queue a frame for sending; the bytes are copied. */
 void process_send(struct pool_process *p, const void *bytes, size_t n);

@@ -42,7 +42,7 @@ int sandbox_limit(struct err *e)
 	return 0;
 }
 
-/* Allow mmap and mprotect, except for executable memory. */
+/* Let the sandboxed worker call mmap and mprotect, but not for executable memory. */
 static int allow_memory(scmp_filter_ctx ctx)
 {
 	const struct scmp_arg_cmp no_exec = SCMP_A2(SCMP_CMP_MASKED_EQ, (scmp_datum_t)PROT_EXEC, 0);
@@ -53,7 +53,7 @@ static int allow_memory(scmp_filter_ctx ctx)
 	return rc;
 }
 
-/* abort(3) sends a signal to its own process. Allow only that. */
+/* Let the worker send signals only to itself, as abort(3) does. */
 static int allow_abort(scmp_filter_ctx ctx)
 {
 	const struct scmp_arg_cmp own = {

@@ -22,9 +22,9 @@
 #define CHECKS_MAX 4096
 
 struct worker {
-	struct judge *judge; /* NULL until the server has sent the checks */
+	struct judge *judge; /* the loaded checks; NULL until the server has sent them */
 	struct buf in;
-	bool bad; /* invalid input, or the server no longer reads: exit */
+	bool bad; /* true if the worker must exit: invalid input, or the server is gone */
 };
 
 static void send_frame(struct worker *w, struct buf *frame)
@@ -176,7 +176,7 @@ int worker_main(void)
 	/* Load the time zone now, while files can still be opened: jq's time functions need it. */
 	setenv("TZ", "UTC", 1);
 	tzset();
-	/* Keep freed memory: the next request needs it again. */
+	/* Make malloc keep freed memory for the next request. */
 	mallopt(M_TRIM_THRESHOLD, 64 << 20);
 	mallopt(M_MMAP_THRESHOLD, 16 << 20);
 	if (sandbox_limit(&e)) {
