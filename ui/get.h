@@ -23,8 +23,8 @@ struct get_result {
 	struct strs cells; /* for EXPORT_TEXT: the cells, row by row, not yet sanitized */
 };
 
-/* ERR_INPUT for an unknown view or column, or a bad filter. The caller finishes the parts of *out.
- */
+/* Build a list for `opsdeck get`. ERR_INPUT for an unknown view or column, or a bad filter. The
+ * caller finishes the members of *out. */
 int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e) WARN_UNUSED;
 
 #endif

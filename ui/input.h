@@ -5,11 +5,11 @@
 #include "ui/app/app.h"
 
 void input_key(struct app *a, int32_t key);
-/* Select the row at this cell, or open it if it is selected. */
+/* Select the row at screen position (x, y). If the row is already selected, open it. */
 void input_click(struct app *a, int x, int y);
 /* Type a text, for scripts. */
 void input_text(struct app *a, const char *text);
-/* Pasted text goes into a field; it never runs as keys. */
+/* Insert pasted text into the active field. Pasted text is never treated as key presses. */
 void input_paste(struct app *a, const char *text, size_t n);
 
 #endif

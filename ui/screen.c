@@ -196,8 +196,8 @@ static int draw_unpushed(struct app *a, int x, int limit)
 }
 
 /*
- * Draw badges for problems of the mirror and its sites. An outdated mirror comes first, since its
- * data about the sites is unreliable.
+ * Draw badges for problems with the sites. An outdated local copy (the mirror) comes first, since
+ * all other site data is then unreliable.
  */
 static int draw_site_trouble(struct app *a, const struct draw *d, int x, int limit)
 {
@@ -255,7 +255,7 @@ static void add_user(struct app *a, struct buf *out)
 		buf_addf(out, "%s%s", a->server.user ? "@" : " ", a->host);
 }
 
-/* Append a breadcrumb without the words that earlier ones have, but with at least one word. */
+/* Append a breadcrumb, omitting words from earlier breadcrumbs but keeping at least one word. */
 static void add_new_words(struct buf *out, struct strs *before, const char *crumb)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
@@ -268,7 +268,6 @@ static void add_new_words(struct buf *out, struct strs *before, const char *crum
 	strs_split(before, crumb, ' ');
 }
 
-/* Append the breadcrumbs from the page `first` on. */
 static void add_crumbs(struct app *a, size_t first, struct buf *out)
 {
 	CLEANUP(strs_finish) struct strs before = {0};
@@ -292,7 +291,7 @@ static void add_crumbs(struct app *a, size_t first, struct buf *out)
 	}
 }
 
-/* Drop the first breadcrumbs until the rest fits: the last one says where the user is. */
+/* Drop leading breadcrumbs until the rest fit; the last breadcrumb names the current page. */
 static void shorten_crumbs(struct app *a, struct buf *crumbs, int room)
 {
 	for (size_t i = 2; i < a->page_count && canvas_cells(&a->now, buf_str(crumbs)) > room;
@@ -346,7 +345,7 @@ static void draw_header(struct app *a, struct draw *d)
 
 /*
  * Draw a key and its label at column x, or right-aligned at `limit` if x < 0. Return the columns
- * used; 0 if there is no key or it does not fit.
+ * used; 0 if there is no key or the hint does not fit.
  */
 static int draw_key(struct canvas *c, const char *key, const char *hint, int x, int y, int limit)
 {

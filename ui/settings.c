@@ -18,7 +18,7 @@
 #define SETTINGS_MAX ((size_t)256 << 10)
 #define SETTLE_MS 100 /* delay before a reload: editors save in several steps */
 
-/* Watch the directory of a file, or the nearest one above it that exists. */
+/* Watch a file's directory or, if that is missing, the nearest existing ancestor. */
 static void watch_dir_of(int watch, const char *path)
 {
 	const uint32_t names = IN_CREATE | IN_DELETE | IN_MOVE | IN_MOVE_SELF | IN_ONLYDIR;
@@ -69,7 +69,7 @@ static int load_keys(struct keymap *m, int watch, struct err *e)
 	return 0;
 }
 
-/* Load a theme from the user's directory, or the one that ships with opsdeck. */
+/* Load a theme from the user's directory, or else from the themes shipped with opsdeck. */
 static int load_theme(struct theme *t, const char *name, int watch, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -91,7 +91,7 @@ static int load_theme(struct theme *t, const char *name, int watch, struct err *
 	return -1;
 }
 
-/* A destination is one word, which ssh must not take for an option. */
+/* Read each site's ssh destination, which must be one word that does not look like an option. */
 static int read_sites(struct strmap *out, const struct doc *sites, const char *path, struct err *e)
 {
 	if (sites && doc_type(sites) != DOC_MAP)
@@ -112,7 +112,7 @@ static int read_sites(struct strmap *out, const struct doc *sites, const char *p
 
 /*
  * Load the sites from config.yml, and a theme. The theme named `chosen` overrides config.yml, and
- * the one named `otherwise` is the default. Both names may be NULL.
+ * the theme named `otherwise` is the default. Both names may be NULL.
  */
 static int load_config(struct theme *t, struct strmap *sites, const char *chosen,
 	const char *otherwise, int watch, struct err *e)
@@ -164,10 +164,10 @@ struct settings {
 	int watch; /* inotify descriptor for the settings files, or -1 */
 	struct loop_io *io;
 	struct loop_timer *timer;
-	char *problems; /* errors of the last load; "" if none */
+	char *problems; /* errors from the last load of the settings; "" if none */
 };
 
-/* The footer has one line: leave out the directory, so that there is room for the error. */
+/* Record an error in a settings file, without the directory, so that it fits the footer. */
 static void add_problem(struct strs *problems, const char *what, const struct err *e)
 {
 	CLEANUP_FREE char *directory = user_config_path("");

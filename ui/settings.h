@@ -9,9 +9,9 @@ struct app;
 struct settings;
 struct strs;
 
-/* Set the app's theme and keys, and keep them up to date. A file with an error changes nothing,
- * and the app shows the error. A script has the default keys and is not updated. Free the result
- * before the app. */
+/* Set the app's theme and keys, and reload both when the files change. A file with an error changes
+ * nothing, and the app shows the error. A test script gets the default keys and no reloads. Free
+ * the result before the app. */
 struct settings *settings_new(struct app *a);
 /* Choose the default theme again, for the background that the terminal has now. */
 void settings_follow_terminal(struct settings *s);

@@ -1,8 +1,8 @@
 /*
  * The cockpit. It reads the store and asks the server for everything else; it never touches a host
- * or git. The files here put it together, draw header and footer (screen.h) and route the input.
- * Each directory uses only those before it: term, keymap, widget, list, rows, app, page, change,
- * command, site. Start reading in app/app.h.
+ * or git. The files here assemble the cockpit, draw header and footer (screen.h) and route the
+ * input. Each directory uses only earlier directories in this list: term, keymap, widget, list,
+ * rows, app, page, change, command, site. Start reading in app/app.h.
  */
 #ifndef OPSDECK_UI_UI_H
 #define OPSDECK_UI_UI_H
@@ -19,7 +19,7 @@ struct loop;
 struct terminal;
 
 /* Put a cockpit together, with no page open and not yet connected. The arguments are borrowed, and
- * must outlive it. Free it with ui_free. */
+ * must outlive the cockpit. Free the result with ui_free. */
 struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loop *loop);
 void ui_free(struct app *a);
 

@@ -1,8 +1,8 @@
 /*
  * The state and services that all cockpit pages share. This directory decides which page is open,
- * which handler a key reaches, what a viewer may not do, and when the store is read again. It names
- * no page.  Read on in page_class.h (what a page is), handler.h (what a key does), connection.h
- * (requests to the server) and selection.h (which hosts an action is for).
+ * which handler a key reaches, what a viewer may not do, and when the store is read again. No
+ * specific page is named here. Read on in page_class.h (what a page is), handler.h (what a key
+ * does), connection.h (requests to the server) and selection.h (which hosts an action is for).
  */
 #ifndef OPSDECK_UI_APP_APP_H
 #define OPSDECK_UI_APP_APP_H
@@ -31,34 +31,34 @@ struct open_page {
 	const struct page_class *class;
 	void *state;
 	int64_t serial;	      /* unique ID; routes a server's answer to this page */
-	struct subject about; /* the subject that the page was opened for */
+	struct subject about; /* the host, finding or other item that the page shows */
 	struct text *text;    /* the text that had the focus in the last draw, or NULL */
-	struct filter search; /* the search pattern for `text` */
+	struct filter search; /* the pattern being searched for in the page's text */
 };
 
 /* The state of the server connection. Only connection.c writes it. */
 struct server_status {
 	bool connected;
-	bool joining;	  /* connecting: the server has not answered hello yet */
-	enum role role;	  /* as granted by the server; viewer while not connected */
-	bool is_operator; /* the last granted role was operator; kept after a disconnect */
+	bool joining;	  /* true while waiting for the server's answer to hello */
+	enum role role;	  /* the role that the server granted; viewer while disconnected */
+	bool is_operator; /* true if the last granted role was operator, even if disconnected */
 	char *user;	  /* our user name according to the server; NULL before hello */
 };
 
 struct app {
 	const struct ui_spec *spec;
 	struct loop *loop;
-	struct clock clock; /* used to compute ages; frozen in scripts */
-	int64_t frozen_ms;  /* time of the frozen clock */
+	struct clock clock; /* the clock for computing ages; frozen in test scripts */
+	int64_t frozen_ms;  /* the fixed current time in test scripts */
 	char host[64];	    /* name of this machine */
 	struct terminal *term;
-	struct canvas now, shown; /* the frame being drawn, and the one on the terminal */
+	struct canvas now, shown; /* the screen being drawn, and the screen now displayed */
 	struct theme theme;
 	struct keymap keymap;
 	struct strmap destinations; /* site name -> ssh destination, from config.yml */
 
 	/* The data that pages show. */
-	struct reader *reader; /* NULL: there is no store that can be read */
+	struct reader *reader; /* the open store, or NULL if no store can be read */
 	struct snapshot *snap; /* the data read from the store; never NULL */
 	int64_t paused_ms;     /* when the screen was paused; 0 if it is not paused */
 	int64_t refreshed_ms;  /* time of the last app_refresh */
@@ -72,16 +72,16 @@ struct app {
 	int64_t last_serial;
 	size_t exit_depth; /* quit when fewer pages than this remain open; 0: never */
 
-	char *message; /* shown below the page until the next key */
+	char *message; /* message shown below the page until the next key */
 	bool message_bad;
 	int64_t message_ms;
 
 	bool dirty, quit;
-	bool cursor_only;     /* since the last draw, only the cursor of a list has moved */
-	bool page_has_detail; /* the last draw showed details of the selected row */
+	bool cursor_only;     /* true if only a list's cursor has moved since the last draw */
+	bool page_has_detail; /* true if the last draw showed details of the selected row */
 	struct loop_timer *dirty_timer;
 
-	/* In the view of all sites, pass an action to its site's cockpit. True if it was passed. */
+	/* In the view of all sites, pass an action to a bastion's own cockpit. True if handled. */
 	bool (*divert)(const struct call *c);
 
 	/* Opaque states of other modules. `menu` and `settings` may be NULL. */
@@ -94,20 +94,20 @@ struct app {
 	struct watch *watch;
 };
 
-/* The arguments are borrowed, and must outlive the app. Free it with app_free. */
+/* Create the app; free it with app_free. The arguments are borrowed, and must outlive the app. */
 struct app *app_new(const struct ui_spec *spec, struct terminal *term, struct loop *loop);
 void app_free(struct app *a);
 
-/* Open a page on top of the others, and return its state, which the app owns. The subject is
- * copied; it may be NULL. A dialog ignores keys that were typed ahead. */
+/* Open a page on top of the others, and return its state, which the app owns. `subject` is copied,
+ * and may be NULL. A dialog ignores keys that were typed ahead. */
 void *app_open(struct app *a, const struct page_class *class, const struct subject *subject);
 /* Close the page on top; home stays. */
 void app_back(struct app *a);
-/* Close the page with this state. When an answer comes, other pages may be on top of it. */
+/* Close the page that owns `state`, even if other pages have since been opened on top. */
 void app_close(struct app *a, const void *state);
 void app_home(struct app *a);
 
-/* Return the top page. It, its list, subject and state are valid until pages or snapshot change. */
+/* Return the top page, which is valid, with its members, until the pages or the snapshot change. */
 struct open_page *app_top(struct app *a);
 /* The list with the cursor, borrowed from the page on top; or NULL. */
 struct list *app_list(struct app *a);
@@ -117,11 +117,11 @@ const struct subject *app_subject(struct app *a);
 void *app_state_of(struct app *a, int64_t serial);
 struct rows_input app_rows_input(struct app *a, const struct subject *about);
 
-/* Show a message until the next key. One that is not an error also fades after a while. */
+/* Show a message until the next key press. Messages other than errors also time out. */
 void app_info(struct app *a, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void app_error(struct app *a, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void app_clear_message(struct app *a);
-/* Draw the screen again before the next wait. */
+/* Request a redraw before the event loop next sleeps. */
 void app_dirty(struct app *a);
 /* Schedule a redraw in `ms` milliseconds (INT64_MAX: never), replacing any earlier schedule. */
 void app_dirty_in(struct app *a, int64_t ms);

@@ -1,6 +1,6 @@
 /*
  * The runbook steps that the operator has ticked in this cockpit. A tick has a scope: the hosts or
- * the proposal that the runbook was opened for. It counts wherever two scopes overlap.
+ * the proposal that the runbook was opened for. The tick shows on every page whose scope overlaps.
  */
 #ifndef OPSDECK_UI_APP_CHECKLIST_H
 #define OPSDECK_UI_APP_CHECKLIST_H
@@ -18,8 +18,8 @@ bool checklist_has(
 void checklist_toggle(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *step);
 /*
- * Reassign the runbook steps that were ticked for these hosts to a proposal, so that they do not
- * count again for the next change. If `proposal` is NULL, untick them.
+ * Reassign the runbook steps that were ticked for these hosts to a proposal, so that the ticks do
+ * not count again for the next change. If `proposal` is NULL, untick the steps.
  */
 void checklist_spend(
 	struct checklist *t, const char *runbook, const struct strs *scope, const char *proposal);

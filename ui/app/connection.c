@@ -39,7 +39,7 @@ struct request_wait {
 	app_progress_fn *progress;
 	app_answer_fn *answer;
 	enum request request;
-	struct doc *args; /* kept to resend the request with a signature or permit; or NULL */
+	struct doc *args; /* request arguments, to resend with a signature or permit; or NULL */
 	struct permit_session *permits;
 };
 
@@ -115,7 +115,7 @@ static void on_connect(struct app *a)
 	watch_resume(a); /* the server may just have created the store's directory */
 }
 
-/* The child that starts a server has ended; it writes an error message if that failed. */
+/* Handle the exit of the child process that starts a server, and read any error message. */
 static void on_started(void *arg, int fd, short revents)
 {
 	struct app *a = arg;
@@ -142,7 +142,7 @@ static void on_started(void *arg, int fd, short revents)
 	schedule_retry(a);
 }
 
-/* Start a server in a child process, because it can take seconds. */
+/* Start a server in a child process, because starting can take seconds. */
 static void start_server(struct app *a)
 {
 	struct connection *c = a->connection;
@@ -239,7 +239,7 @@ void connection_finish(struct app *a)
 
 static void on_progress(void *arg, const struct doc *progress);
 
-/* True for a request that a page sends by itself, to get its contents. It changes nothing. */
+/* True for a read-only request that a page sends automatically to fetch its contents. */
 static bool is_read_request(enum request request)
 {
 	return request == REQUEST_PATCH || request == REQUEST_RIGHTS;

@@ -1,6 +1,6 @@
 /*
  * The connection to the server, which is started or reconnected as needed, and the requests that
- * pages send. a->server holds its state.
+ * pages send. a->server holds the connection's state.
  */
 #ifndef OPSDECK_UI_APP_CONNECTION_H
 #define OPSDECK_UI_APP_CONNECTION_H
@@ -13,7 +13,7 @@ struct doc;
 void connection_init(struct app *a);
 /* Close and free the connection. Pending requests get no answer. */
 void connection_finish(struct app *a);
-/* Connect to the server, or start one, without blocking. Errors are shown on the screen. */
+/* Connect to the server, starting it if needed, without blocking. Errors appear on the screen. */
 void connection_join(struct app *a);
 
 /* Callbacks for the server's answer and progress reports. Arguments are valid only in the call. */
@@ -21,7 +21,7 @@ typedef void app_answer_fn(
 	struct app *a, void *state, const struct doc *result, const struct err *error);
 typedef void app_progress_fn(struct app *a, void *state, const struct doc *progress);
 /* Send a request for the page on top; takes args. `answer` runs once, unless the page is closed
- * first; without a server it runs before this returns, with an error. `progress` may be NULL. */
+ * first; without a server `answer` runs immediately, with an error. `progress` may be NULL. */
 void app_request(struct app *a, enum request request, struct doc *args, app_progress_fn *progress,
 	app_answer_fn *answer);
 /* Like app_request, but for the open page with this state, which need not be on top. */

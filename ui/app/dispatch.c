@@ -71,7 +71,6 @@ static struct call call_for(struct app *a, enum action_id action)
 	return c;
 }
 
-/* The top page's own handler for this action, or NULL. */
 static const struct page_action *page_row(const struct call *c)
 {
 	for (const struct page_action *r = app_top(c->app)->class->actions;

@@ -6,7 +6,7 @@
 
 /* Run an action on the page on top, or show why that is forbidden. */
 void app_act(struct app *a, enum action_id action);
-/* The contexts of the page on top and of its selected row. */
+/* Return the IN_* bits of the top page and the selected row, which decide what keys apply. */
 unsigned app_contexts(struct app *a);
 /* Why the action is forbidden now, as a constant string; NULL if it is allowed. */
 const char *app_forbidden(struct app *a, enum action_id action);

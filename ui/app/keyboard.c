@@ -9,7 +9,7 @@
 
 #include "base/mem.h"
 
-#define QUIET_MS 150 /* keyboard_discard ends after this time without input */
+#define QUIET_MS 150 /* silence after which typed-ahead input is no longer discarded */
 
 struct keyboard {
 	struct terminal *term;

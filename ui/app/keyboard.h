@@ -8,9 +8,9 @@
 #include "ui/term/term.h"
 
 struct keyboard_handlers {
-	struct keyin_handlers input; /* key callbacks; their `arg` goes to all callbacks */
+	struct keyin_handlers input; /* key callbacks, and the `arg` for all callbacks */
 	void (*quiet)(void *arg);    /* called when input is no longer being discarded */
-	void (*closed)(void *arg);   /* the terminal was closed */
+	void (*closed)(void *arg);   /* called when the terminal is closed */
 };
 
 /* Start reading the terminal. The handlers are copied. Free the result with keyboard_free. */

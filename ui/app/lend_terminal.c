@@ -23,7 +23,7 @@ static void reclaim_terminal(struct app *a, bool pause)
 			;
 		clearerr(stdin);
 	}
-	/* Discard pending keyboard signals: they were meant for the program. */
+	/* Discard pending keyboard signals, which were meant for the child program. */
 	sigemptyset(&typed);
 	sigaddset(&typed, SIGINT);
 	sigaddset(&typed, SIGQUIT);
@@ -83,7 +83,7 @@ const char *app_may_not_run(struct app *a)
 							 : "not connected to a server";
 }
 
-/* Become the foreground process group again; a killed shell does not restore it. */
+/* Become the terminal's foreground process group again, in case a killed shell did not yield. */
 static void become_foreground(int fd)
 {
 	void (*old)(int) = signal(SIGTTOU, SIG_IGN);
@@ -134,7 +134,7 @@ static void suspend(const struct call *c)
 	if (a->term->fd < 0)
 		return;
 	a->term->ops->suspend(a->term);
-	/* Suspend with SIGTSTP, not SIGSTOP: the kernel ignores it if no shell could resume us. */
+	/* Use SIGTSTP: unlike SIGSTOP, SIGTSTP is ignored if no shell could resume us. */
 	sigemptyset(&stop);
 	sigaddset(&stop, SIGTSTP);
 	kill(0, SIGTSTP);

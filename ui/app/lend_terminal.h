@@ -6,14 +6,14 @@
 
 struct doc;
 
-/* Why this cockpit may not start programs for its user; NULL if it may. The text is a constant. */
+/* Return why this cockpit may not start programs (a constant string), or NULL if allowed. */
 const char *app_may_not_run(struct app *a);
 /* Run a program from $PATH on the terminal, and return its exit status. After a status of at least
- * `pause_from`, wait for Enter before redrawing. If running it is forbidden or fails, return -1 and
- * show an error prefixed with `what`. */
+ * `pause_from`, wait for Enter before redrawing. If the program is forbidden or cannot start,
+ * return -1 and show an error prefixed with `what`. */
 int app_run(struct app *a, const char *what, const struct strs *argv, int pause_from);
 /* Let git sign a commit; arguments and errors are those of sign_answer_to (client/sign.h). Git gets
- * the terminal, since it may ask for a passphrase. */
+ * the terminal, since signing may ask for a passphrase. */
 int app_sign(struct app *a, enum request *request, struct doc *args, const struct doc *answer,
 	struct err *e) WARN_UNUSED;
 /* Call permit_answer (cli/enrol/permit.h), with the terminal available to ssh and sudo. */

@@ -1,6 +1,6 @@
 /*
- * A question in a box above the footer: a choice by one key, or a line to type. It takes all keys
- * while it is open. Entries carry their own values, so a later change of selection has no effect.
+ * A question in a box above the footer: a choice by one key, or a line to type. An open menu
+ * receives all keys. Entries carry their own values, so a later change of selection has no effect.
  */
 #ifndef OPSDECK_UI_APP_MENU_H
 #define OPSDECK_UI_APP_MENU_H
@@ -18,8 +18,8 @@ typedef void menu_fn(struct app *a, const char *value, const char *typed);
 /* Start building a menu; it appears once an entry is added. All strings are copied. */
 void menu_begin(struct app *a, const char *title, menu_fn *fn);
 /*
- * Add an entry. Its key is the first unused character of `keys`, or else of the label. Keys are
- * small letters and digits. `help` may be NULL.
+ * Add a menu entry. The shortcut key is the first unused character of `keys`, or else of the label.
+ * Keys are small letters and digits. `help` may be NULL.
  */
 void menu_add(
 	struct app *a, const char *keys, const char *label, const char *help, const char *value);

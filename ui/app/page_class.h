@@ -1,6 +1,6 @@
 /*
  * Each type of page is a constant table of callbacks. The app keeps the open pages on a stack and
- * calls the one on top.
+ * calls the top page's callbacks.
  */
 #ifndef OPSDECK_UI_APP_PAGE_CLASS_H
 #define OPSDECK_UI_APP_PAGE_CLASS_H
@@ -19,10 +19,10 @@ struct field;
 /* A type of page. Every callback may be NULL, except close and draw. */
 struct page_class {
 	const char *name;  /* the page's default name in the breadcrumbs */
-	unsigned contexts; /* IN_* bits that select actions; all but dialogs also get IN_ANY */
+	unsigned contexts; /* IN_* bits that decide which keys work; non-dialogs also get IN_ANY */
 	const struct page_action *actions; /* page-specific handlers, ending with {0}; or NULL */
-	bool acts_on_subject;		   /* actions apply to the page's subject, not to a row */
-	bool can_reopen; /* the page opens without side effects, so back/forward may reopen it */
+	bool acts_on_subject; /* true if actions target what the page shows, not a row */
+	bool can_reopen; /* true if opening the page has no side effects, so "back" may reopen it */
 	size_t size;	 /* size of the page's state, which the app allocates and zeroes */
 	/* Initialize the page's state. The strings of `subject` last until the page closes. */
 	void (*open)(struct app *a, void *state, const struct subject *subject);
@@ -39,13 +39,13 @@ struct page_class {
 	struct list *(*list)(void *state);
 	/* The filter that `/` edits, for pages without a list. */
 	struct filter *(*filter)(void *state);
-	/* Give the focus to the list that was drawn at this cell. */
+	/* Give the focus to the list at screen position (x, y). */
 	void (*focus)(void *state, int x, int y);
 	void (*crumb)(void *state, struct buf *out);
 	/* Write the line below the page: what to do next. By default, the status of the selected
 	 * row. */
 	void (*status)(struct app *a, void *state, struct buf *out);
-	/* Return an action's label in the footer (by default `usual`), or NULL to hide it. */
+	/* Return an action's footer label (by default `usual`), or NULL to show no label. */
 	const char *(*hint)(void *state, enum action_id action, const char *usual);
 };
 

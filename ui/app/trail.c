@@ -11,7 +11,7 @@
 
 #define TRAIL_MAX 64
 
-/* A view where the user has been, with enough to open it again. */
+/* An entry in the back/forward history, with the data needed to reopen the page. */
 struct trail_stop {
 	const struct page_class *class;
 	struct subject about;

@@ -6,7 +6,7 @@
 
 struct trail *trail_new(void);
 void trail_free(struct trail *t);
-/* Remember the view on top. Call it before each action. */
+/* Record the top page in the back/forward history. Call this before each action. */
 void trail_note(struct app *a);
 
 #endif

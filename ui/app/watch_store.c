@@ -11,8 +11,8 @@
 #include "store/read.h"
 
 #define LARGE_FLEET 100 /* with this many hosts or more, the store is read in batches */
-#define FIRST_HOSTS 40	/* hosts loaded before the first screen */
-#define NEXT_HOSTS 500	/* hosts loaded in each later batch */
+#define FIRST_HOSTS 40	/* number of hosts loaded before the first screen is drawn */
+#define NEXT_HOSTS 500	/* number of hosts per batch loaded after the first screen */
 
 struct watch {
 	int fd; /* inotify on the store's directory, or -1 */

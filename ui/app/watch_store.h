@@ -8,11 +8,11 @@
 void watch_init(struct app *a);
 /* Free a->watch and close the store. */
 void watch_finish(struct app *a);
-/* Read the store now, and watch its directory if that did not exist before. */
+/* Read the store now, and start watching the store's directory if it has only just appeared. */
 void watch_resume(struct app *a);
 /* Reload the snapshot: immediately, or after a short delay in a large fleet. */
 void watch_reload_soon(struct app *a);
-/* Pause the clock and the reloads, or resume them. Any request ends the pause. */
+/* Pause or resume the screen's clock and reloads. Any request to the server ends the pause. */
 void watch_pause(struct app *a, bool on);
 /* True if a change of the store would be noticed without a server. */
 bool watch_is_active(const struct app *a);

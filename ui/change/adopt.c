@@ -1,4 +1,4 @@
-/* The page that adopts the live state as a reference. An operator must read all of it first. */
+/* The page that adopts the live state as a reference, once the operator has read the changes. */
 #include "config.h"
 
 #include <stdio.h>
@@ -19,7 +19,7 @@ struct adopt_page {
 	struct doc *result;   /* the server's answer; NULL until it arrives */
 	struct review review;
 	char *error;
-	bool fresh; /* the displayed text reflects the server's latest answer */
+	bool fresh; /* true if the displayed text reflects the server's latest answer */
 	struct text text;
 	struct reviewtext form;
 };

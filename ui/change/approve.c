@@ -1,6 +1,6 @@
-/* The dialog that approves a change, below the text of the change. It copies the plan and the hash
- * of the text when it opens, so that exactly what was read is approved, whatever happens meanwhile.
- */
+/* The dialog that approves a change, below the text of the change. The dialog copies the plan and
+ * the hash of the text on opening, so that exactly what was read is approved, whatever happens
+ * meanwhile. */
 #include "config.h"
 
 #include <stdio.h>
@@ -25,9 +25,9 @@ struct approve {
 	char *confirm;	/* the word to type as confirmation; NULL or "" if none is needed */
 	char *question; /* what approval does, such as "trust this key"; NULL for a change */
 	struct field why, typed;
-	bool taken;	 /* the reason was copied from the proposer's */
-	bool placed;	 /* the change has been scrolled to its first step */
-	bool confirming; /* the cursor is in the confirmation, not in the reason */
+	bool taken;	 /* true if the approval's reason was copied from the proposal */
+	bool placed;	 /* true once the change has been scrolled to its first step */
+	bool confirming; /* true if the cursor is in the confirmation field */
 };
 
 static void open_approve(struct app *a, void *state, const struct subject *subject)
@@ -103,7 +103,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	}
 }
 
-/* Repeat what the review warns of. The worst comes first. */
+/* Repeat the review's warnings in the approval dialog, worst first. */
 static void add_risks(struct text *t, const struct review *v)
 {
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
@@ -250,7 +250,7 @@ static void approve(struct app *a, struct approve *p)
 	runbook_pane_ticked(runbook, a, args);
 	checklist_spend(&a->checklist, runbook->name, &runbook->scope, p->about.proposal);
 	subject_copy(&about, &p->about);
-	app_back(a); /* close this dialog */
+	app_back(a); /* close the approval dialog */
 	app_back(a); /* close the review too, so that "back" skips it */
 	change_approve(a, &about, args);
 }
@@ -289,7 +289,6 @@ static void confirm_approval(const struct call *c)
 	approve(c->app, c->state);
 }
 
-/* Close the dialog, and let the review page handle the rejection. */
 static void reject(const struct call *c)
 {
 	app_back(c->app);

@@ -1,7 +1,7 @@
 /*
  * The pages and dialogs from which an operator changes something: propose, review, approve, adopt,
- * silence. This directory decides what must have been read or typed before a request is sent;
- * the server decides whether it is granted.
+ * silence. This directory decides what must have been read or typed before a request is sent; the
+ * server decides whether the request is granted.
  *
  * Read on in review.h, then in approve.c and progress.c, which follow a review.
  */
@@ -18,9 +18,9 @@ extern const struct page_class page_review, page_approve, page_adopt, page_resto
 
 /* A proposal opens as a review until it is approved, and as a progress report afterwards. */
 void change_open_proposal(struct app *a, const struct subject *s);
-/* Send a proposal, and open its review. Takes `proposal`. */
+/* Send a proposal, and open its review. Takes ownership of `proposal`. */
 void change_propose(struct app *a, struct doc *proposal);
-/* Send an approval, and open the report of its progress. Takes `args`. */
+/* Send an approval, and open the progress page. Takes ownership of `args`. */
 void change_approve(struct app *a, const struct subject *s, struct doc *args);
 
 enum reason_for {

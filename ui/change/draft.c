@@ -13,7 +13,7 @@
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"
 
-/* Make a safe file name: a host may have chosen it, and editors interpret many characters. */
+/* Sanitize a file name, which may come from a host: editors interpret many characters. */
 static char *plain_name(const char *path, const char *suffix)
 {
 	char *name = xasprintf("copy-%.200s%s", path_base(path), suffix);

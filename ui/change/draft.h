@@ -16,7 +16,7 @@ struct draft {
 	bool is_proposal;
 	char *file; /* path of the temporary copy */
 	char *base; /* the original text, to detect edits */
-	bool keep;  /* do not delete the temporary file: it holds unsaved edits */
+	bool keep;  /* true if the temporary file holds unsaved edits and must not be deleted */
 };
 
 /* Write the text of a document or proposal to a file in a new temporary directory, for editing.
@@ -28,7 +28,8 @@ void draft_finish(struct draft *d);
 /* Append the command that opens the draft in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);
 /* Build the request that proposes the edited draft; the caller frees *out, which is NULL if nothing
- * was edited. Edits set d->keep, so the file survives. Fails if it is unreadable or too large. */
+ * was edited. Edits set d->keep, so the file survives. Fails if the file is unreadable or too
+ * large. */
 int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
 
 #endif

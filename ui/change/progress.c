@@ -21,10 +21,10 @@ struct progress_page {
 	struct subject about;
 	struct step_run *runs;
 	size_t run_count;
-	char *error;		 /* the server's answer to the last request, if it failed */
-	bool waiting;		 /* the server has not answered the approval yet */
-	bool started;		 /* a step has started since the approval was sent */
-	bool refused;		 /* our approval was refused, so any commit is somebody else's */
+	char *error;  /* the server's error message for the last request, or NULL */
+	bool waiting; /* true if the server has not answered the approval yet */
+	bool started; /* true if a step has started since the approval was sent */
+	bool refused; /* true if our approval was refused, so any commit is somebody else's */
 	struct proposal_row row; /* the stored proposal, with its decision and outcome */
 	struct doc *held;	 /* step results with output that only operators may see */
 	struct text text;

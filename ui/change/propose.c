@@ -40,7 +40,7 @@ static void refuse(struct proposing *p, const char *why)
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct proposing *p = state;
-	/* Use the ID of the new proposal, or of the existing one that it duplicates. */
+	/* Use the ID of the new proposal or, for a duplicate, of the existing proposal. */
 	const char *id = error ? error->existing : doc_get_str(result, "id", "");
 
 	if (error && !*id) {
@@ -58,13 +58,13 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		change_open_proposal(a, &(struct subject){.proposal = id});
 		if (app_top(a)->class == &page_review)
 			review_current(a)->tentative = tentative;
-	} else { /* the user is on another page; a review opened now would get its keys */
+	} else { /* the user is on another page, so do not steal the focus for the review */
 		app_close(a, p);
 		app_info(a, "proposed as %s", id);
 	}
 }
 
-/* Initialize the page and send the proposal, if any, to the server. Takes ownership of it. */
+/* Initialize the page and send `proposal`, if any, to the server. Takes ownership of `proposal`. */
 static void propose(struct app *a, void *state, const char *title, struct doc *proposal)
 {
 	struct proposing *p = state;
@@ -287,7 +287,7 @@ static void run_editor(struct app *a, struct proposing *p)
 	}
 }
 
-/* Open the page that edits the finding's reference, or the list of its files. */
+/* Edit the finding's reference or, if the reference has several files, list the files. */
 static void open_reference(struct app *a, const struct finding *f)
 {
 	struct subject list = {.list = &rows_references, .host = f->host, .check = f->check};
@@ -304,7 +304,6 @@ static void open_reference(struct app *a, const struct finding *f)
 		app_error(a, "edit: %s on %s has no reference", f->check, f->host);
 }
 
-/* Edit the document, or the reference of the selected finding, and propose the result. */
 static void edit(const struct call *c)
 {
 	struct app *a = c->app;

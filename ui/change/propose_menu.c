@@ -1,6 +1,6 @@
 /*
- * The "propose" menu for the selected row. It can undo drift, run a step such as a restart, edit
- * the reference, or change a limit. Each choice leads to an ordinary review.
+ * The "propose" menu for the selected row. The menu can undo drift, run a step such as a restart,
+ * edit the reference, or change a limit. Each choice leads to an ordinary review.
  */
 #include "config.h"
 
@@ -109,7 +109,7 @@ static struct doc *step_for(
 		a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
 }
 
-/* Build a proposal step per marked (or selected) row; NULL unless all allow it. Caller frees. */
+/* Build a step per marked (or selected) row; NULL unless all rows allow the step. Caller frees. */
 static struct doc *steps_for(const struct call *c, const struct doc *pattern, const char *check)
 {
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
@@ -148,7 +148,7 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		buf_addf(out, " and %zu more", doc_len(steps) - NAMED_MAX);
 }
 
-/* Return the menu keys to try for a verb such as "restart". They are the same in every menu. */
+/* Return the preferred shortcut keys for a verb such as "restart", the same in every menu. */
 static const char *key_of(const char *verb)
 {
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
@@ -162,8 +162,8 @@ static const char *key_of(const char *verb)
 }
 
 /*
- * Verify a restart or reload only on hosts where the check is ok now. Elsewhere it may fail for
- * other reasons, and the rollback would stop the service again.
+ * Verify a restart or reload only on hosts where the check is ok now. Elsewhere the check may fail
+ * for other reasons, and the rollback would stop the service again.
  */
 static void add_verify(struct doc *proposal, const struct snapshot *s, const char *check)
 {

@@ -1,4 +1,4 @@
-/* A dialog that asks for a reason or a question, and sends a request with it. */
+/* A dialog that asks for a reason or a question, and sends the typed text in a request. */
 #include "config.h"
 
 #include <stdio.h>
@@ -19,7 +19,7 @@ static const struct reason_type {
 	const char *question;
 	const char *field; /* name of the request argument for the text that the user types */
 	const char *done;
-	bool optional; /* the text may be empty */
+	bool optional; /* true if the user may leave the text field empty */
 } types[REASON_COUNT] = {
 	[REASON_REJECT] = {"reject", REQUEST_REJECT,
 		"Why not? The proposer gets this answer:", "reason", "rejected", false},
@@ -46,11 +46,11 @@ static const struct reason_type {
 };
 
 struct reason {
-	struct subject about; /* the target; for an adoption, .name is the review's hash */
+	struct subject about; /* the request's target; for an adoption, .name is the review hash */
 	const struct reason_type *type;
 	struct field why;
-	struct runbook_pane runbook; /* only supplies the ticked steps for an adoption */
-	bool keep;		     /* for reject: also commit the reason as a note */
+	struct runbook_pane runbook; /* runbook whose ticked steps are sent with an adoption */
+	bool keep;		     /* true to also commit the reason for a rejection as a note */
 	bool sent;
 };
 

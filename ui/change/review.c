@@ -86,7 +86,7 @@ static char *how_it_ended(const struct proposal_row *row)
 	return buf_take(&out);
 }
 
-/* Show the stored review, read-only. `why` explains why there is no fresh one. */
+/* Show the stored review, read-only. `why` explains why no current review is available. */
 static void show_stored(struct app *a, struct review_page *r, const char *why)
 {
 	struct proposal_row row = {0};
@@ -470,7 +470,7 @@ static void change_form(const struct call *c)
 	r->scroll_for = c->action;
 }
 
-/* True if leaving the review should withdraw the proposal: nobody else is waiting for it. */
+/* True if leaving the review should withdraw a proposal made from a menu and still undecided. */
 static bool is_unwanted(const struct review_page *r)
 {
 	return r->tentative && !r->changed && r->at == PROPOSAL_PROPOSED &&

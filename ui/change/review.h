@@ -1,6 +1,7 @@
 /*
  * The review of a proposal, new commits or a host key: the exact text that an approval binds, and
- * how much of it has been on the screen. The approval dialog takes what it sends from here.
+ * how much of that text has been on the screen. The approval dialog builds its request from this
+ * data.
  */
 #ifndef OPSDECK_UI_CHANGE_REVIEW_H
 #define OPSDECK_UI_CHANGE_REVIEW_H
@@ -19,30 +20,30 @@ struct app;
 struct review_page {
 	struct subject about;
 	enum {
-		REVIEW_ASKING, /* waiting for the server */
+		REVIEW_ASKING, /* waiting for the server to send the review */
 		REVIEW_SHOWN,  /* the server sent a current review, which can be approved */
 		REVIEW_STORED, /* the last review in the store: for reading only */
 		REVIEW_FAILED
 	} state;
-	char *why;  /* REVIEW_FAILED: the error; REVIEW_STORED: why there is no fresh review */
-	char *note; /* REVIEW_STORED: why the stored review is obsolete; or NULL */
+	char *why;  /* why no current review is available */
+	char *note; /* why the stored review is obsolete, or NULL */
 	struct review review;
 	char shown[SHA256_HEX]; /* hash of `review`, computed by the client */
 	char *plan, *reason, *runbook;
 	enum action action;
 	char *fingerprint; /* fingerprint of the host key under review */
-	char *confirm;	   /* ACTION_TYPED: what the operator must type */
+	char *confirm;	   /* the word that the operator must type to approve, if required */
 	char *question;	   /* what approval does, such as "trust this key"; NULL for a change */
-	char *forbidden;   /* ACTION_FORBID: why the policy forbids the change */
+	char *forbidden;   /* why the policy forbids the change, if it does */
 	enum proposal_state at;
-	bool changed; /* the proposal's state has changed since the review was fetched */
-	bool fresh;   /* the displayed text reflects the current review */
+	bool changed; /* true if the proposal's state changed after the review was fetched */
+	bool fresh;   /* true if the displayed text reflects the current review */
 	char unread[120];
-	bool postponed; /* request the review as soon as the server is available */
-	bool tentative; /* proposed from a menu: leaving the review withdraws it */
+	bool postponed; /* true if the review must be requested once the server is connected */
+	bool tentative; /* true if proposed from a menu: leaving withdraws the proposal */
 	struct text text;
 	struct reviewtext form;
-	bool folds;		   /* the text leaves out unchanged lines */
+	bool folds;		   /* true if the displayed diff omits unchanged lines */
 	enum action_id scroll_for; /* the user action after which the next draw must scroll */
 	/* Show old and new side by side. Lines seen in this view do not count as read. */
 	bool sides;
@@ -53,9 +54,10 @@ struct review_page {
 /* The current review page, even under a dialog, or NULL. Valid until that page is closed. */
 struct review_page *review_current(struct app *a);
 /* Scroll so that a frame of this size, at least 3 rows high, shows the first line that is still
- * unread, or else the first changed one. */
+ * unread, or else the first changed line. */
 void review_show_first_step(struct app *a, struct review_page *r, struct draw *d, struct rect at);
-/* A borrowed hint that names the unread lines and `key` (NULL: page keys); NULL if all is read. */
+/* Return a hint (borrowed) that tells the user which lines of the review are unread, and to scroll
+ * with `key` (NULL: the page keys). Return NULL if everything has been read. */
 const char *review_unread(struct review_page *r, const char *key);
 /* Draw the change without the runbook. */
 void review_draw_change(

@@ -15,13 +15,13 @@
 
 struct step_dialog {
 	char *runbook, *step;
-	struct strs hosts; /* hosts of the runbook page; if empty, the dialog asks for them */
+	struct strs hosts; /* hosts to run the runbook step on; if empty, the dialog asks */
 	struct field commands, on;
-	bool in_hosts;	   /* the cursor is in the hosts field */
+	bool in_hosts;	   /* true if the cursor is in the hosts field */
 	char *original;	   /* the commands as the runbook has them */
 	char *warned_text; /* the commands when we last warned about a placeholder; or NULL */
 	char *refusal;	   /* the last error, or NULL */
-	bool is_script;	   /* the commands must run as a shell script */
+	bool is_script;	   /* true if the commands must run as a shell script */
 	bool sent;
 };
 
@@ -197,7 +197,7 @@ static const struct page_class page_step = {
 	.status = status,
 };
 
-/* A proposal names programs by their paths. Guess where Debian has the program of a command. */
+/* Guess the Debian directory of a command's program, because proposals need absolute paths. */
 static const char *dir_of(const char *command)
 {
 	static const char sbin[] =

@@ -26,18 +26,18 @@ static const struct {
 
 /* The targets for one type of silence, determined when the dialog opens. */
 struct selection {
-	const struct snapshot *snap; /* valid only while the dialog is being initialized */
+	const struct snapshot *snap; /* the store's data; valid only while the dialog opens */
 	enum silence_type type;
 	struct strs targets;
-	struct strs lines; /* descriptions of the targets */
+	struct strs lines; /* descriptions of the hosts or findings to silence */
 	char *item;	   /* item that the exception covers; NULL: the whole finding */
-	bool mixed;	   /* the marked rows do not all name the same item */
+	bool mixed;	   /* true if the marked rows do not all name the same item */
 };
 
 struct silence_page {
 	struct selection selections[SILENCE_TYPE_COUNT];
 	enum silence_type type;
-	char *ends; /* the id of the silence to end, or NULL to start one */
+	char *ends; /* ID of the silence to end, or NULL to start a new silence */
 	struct field why, lasts, *focus;
 	bool sent;
 };
@@ -254,7 +254,7 @@ static void add_finding(struct selection *s, const struct finding *f)
 		strs_take(&s->targets, silence_target(f));
 }
 
-/* For a host, a silence covers all its problems, but an exception only the worst. */
+/* Select a host: a silence covers all the host's problems, an exception only the worst. */
 static void add_host(struct selection *s, const struct snap_host *h)
 {
 	if (s->type == SILENCE_EXCEPTION || h->state == FINDING_UNREACHABLE)
@@ -290,7 +290,7 @@ static void add_subject(struct selection *s, const struct subject *about)
 	}
 }
 
-/* Add a subject to the targets of a silence. `row` is its list row, or NULL outside a list. */
+/* Add a host or finding to the targets of a silence. `row` is NULL outside a list. */
 static void add_row(struct selection *s, const struct subject *about, const struct row *row)
 {
 	const struct finding_item *item =

@@ -64,7 +64,7 @@ static void run_save(struct app *a, const char *arg)
 
 static const struct command {
 	struct command_row row;
-	void (*run)(struct app *a, const char *arg); /* NULL if the command is a key action */
+	void (*run)(struct app *a, const char *arg); /* the handler; NULL for a key action */
 	enum action_id action;
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
@@ -229,7 +229,7 @@ void command_offers(struct app *a, const struct field *f, struct buf *out)
 
 	if (field_text(f)[0])
 		collect_completions(a, &o, field_text(f));
-	else /* suggest the lists that are not on the home page */
+	else /* nothing is typed: suggest the lists that the home page does not show */
 		for (size_t i = HOME_PANES; rows_sources[i]; i++)
 			buf_addf(out, "%s  ", rows_sources[i]->name);
 	free(o.prefix);

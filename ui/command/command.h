@@ -29,7 +29,7 @@ const struct command_row *command_row_at(size_t i);
 void command_save(struct app *a, const char *format);
 extern const char *const command_formats[]; /* names of the export formats; NULL-terminated */
 
-/* Run a command of keys.yml for the selected hosts, and wait for it. */
+/* Run a user-defined command from keys.yml for the selected hosts, and wait until it exits. */
 void command_run_own(struct app *a, const struct own_command *c);
 
 #endif

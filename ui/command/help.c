@@ -1,4 +1,4 @@
-/* The page that lists all keys and commands, from their tables. */
+/* The help page, generated from the tables of keys and commands. */
 #include "config.h"
 
 #include <stdio.h>
@@ -17,7 +17,7 @@
 #define NAMES_FROM 100 /* screen width from which action names are always shown */
 
 struct help {
-	unsigned contexts; /* contexts of the page that the help was opened from */
+	unsigned contexts; /* IN_* bits of the page from which the help was opened */
 	struct filter filter;
 	struct text text;
 };

@@ -12,7 +12,7 @@
 struct prompt {
 	enum { PROMPT_CLOSED, PROMPT_COMMAND, PROMPT_FILTER } mode;
 	struct field input;
-	struct strs history; /* history of typed commands */
+	struct strs history;
 	size_t history_at;
 	char *old_filter; /* the filter to restore if the prompt is cancelled */
 };
@@ -131,7 +131,6 @@ void prompt_paste(struct app *a, const char *text, size_t n)
 		app_set_filter(a, field_text(&a->prompt->input));
 }
 
-/* Draw the possible completions, or else the keys of the prompt. */
 static void draw_hint(struct app *a, int y)
 {
 	struct canvas *c = &a->now;

@@ -11,7 +11,7 @@ bool prompt_is_open(const struct prompt *p);
 /* Handle a key in the open prompt. After Enter, return the command to run and free; else NULL. */
 char *prompt_key(struct app *a, int32_t key);
 void prompt_paste(struct app *a, const char *text, size_t n);
-/* Draw the open prompt in row y, and below it a message, completions or key hints. */
+/* Draw the open prompt in row y, and a message, completions or key hints in the next row. */
 void prompt_draw(struct app *a, int y);
 
 #endif

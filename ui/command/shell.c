@@ -51,7 +51,7 @@ static void add_jump(struct buf *out, const struct fleet *fleet, const struct ho
 		buf_addf(out, ":%d", hop->port);
 }
 
-/* Build the ssh command from the user's ssh_config if it knows the host, else from fleet.yml. */
+/* Build the ssh command from the host's entry in the user's ssh_config, or else from fleet.yml. */
 static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct host *h)
 {
 	struct buf jumps = {0};
@@ -131,7 +131,7 @@ static void add_variable(struct strs *argv, const char *name, const char *value)
 	strs_take(argv, buf_take(&word));
 }
 
-/* Set the environment of a user's command. Variables about one host are empty for several. */
+/* Set a user command's environment. Per-host variables are empty if several hosts are selected. */
 static void add_environment(struct strs *argv, struct app *a, const struct targets *t)
 {
 	const struct snap_host *h = t->hosts.n == 1 ? snapshot_host(a->snap, t->hosts.v[0]) : NULL;

@@ -1,4 +1,4 @@
-/* The keys that ask for a sweep, and cancel it. */
+/* The key handlers that start and cancel a sweep. */
 #include "config.h"
 
 #include "base/mem.h"
@@ -18,7 +18,6 @@ static void sweep_done(
 		app_info(a, "checked %lld host%s", hosts, hosts == 1 ? "" : "s");
 }
 
-/* Sweep these hosts, or all hosts if `hosts` is NULL. */
 static void sweep(struct app *a, const struct strs *hosts)
 {
 	CLEANUP_FREE char *names = hosts ? strs_join(hosts, " ") : xstrdup("all hosts");

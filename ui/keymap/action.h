@@ -1,49 +1,50 @@
 /*
  * All actions of the cockpit, in one table. The keys, the footer, the help and the refusals of a
- * read-only cockpit come from it. To add a key, add a row here and define its handler in any file
- * (ui/app/handler.h).
+ * read-only cockpit come from this table. To add a key, add a row here and define its handler in
+ * any file (ui/app/handler.h).
  */
 #ifndef OPSDECK_UI_KEYMAP_ACTION_H
 #define OPSDECK_UI_KEYMAP_ACTION_H
 
-/* Types of pages and rows, as bits. Each action lists those in which its key works. */
+/* Types of pages and rows, as bits. Each action lists the types in which its key works. */
 enum context {
 	IN_LIST = 1 << 0,
 	IN_HOME = 1 << 1,
 	IN_TEXT = 1 << 2,    /* a page with scrolling text */
-	IN_FINDING = 1 << 3, /* a finding, or a row about one */
+	IN_FINDING = 1 << 3, /* a page or row that shows a finding */
 	IN_DIFF = 1 << 4,
-	IN_PROPOSAL = 1 << 5, /* a proposal, or a row about one */
+	IN_PROPOSAL = 1 << 5, /* a page or row that shows a proposal */
 	IN_REVIEW = 1 << 6,
 	IN_DIALOG = 1 << 8, /* a dialog, where letters are typed into a field */
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
 	IN_HELP = 1 << 11,
 	IN_ENROL = 1 << 12,  /* a row of the enrol page */
-	IN_COMMIT = 1 << 13, /* a commit, or a row about one */
+	IN_COMMIT = 1 << 13, /* a page or row that shows a commit */
 	IN_PATCH = 1 << 14,  /* a diff with display options */
 	IN_RUNBOOK = 1 << 15,
 	IN_SILENCE = 1 << 16,	/* a row of the list of silences */
 	IN_FORM = 1 << 17,	/* a dialog with several fields */
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
-	IN_AUTO_RULE = 1 << 19, /* the row of an auto rule */
+	IN_AUTO_RULE = 1 << 19, /* a row that shows a rule for automatic changes */
 	IN_GRAPH = 1 << 20,
-	IN_FILE = 1 << 21, /* a file of the ops repo, or a row about one */
+	IN_FILE = 1 << 21, /* a page or row that shows a file of the ops repo */
 	IN_ANY = 1 << 22,  /* every page except dialogs */
 };
 
 /* The privileges that an action requires; app_forbidden enforces them. */
 enum access {
 	ACCESS_VIEW,   /* the action is always allowed */
-	ACCESS_SAVE,   /* needs a cockpit that may write files */
-	ACCESS_RUN,    /* needs an operator, but no server connection */
-	ACCESS_URGENT, /* needs an operator and a server connection */
-	ACCESS_CHANGE, /* needs an operator, a server connection, and all findings loaded */
+	ACCESS_SAVE,   /* the action needs permission to write files */
+	ACCESS_RUN,    /* the action needs an operator, but no server connection */
+	ACCESS_URGENT, /* the action needs an operator and a server connection */
+	ACCESS_CHANGE, /* the action needs an operator, a server, and all findings loaded */
 };
 
 /*
- * id, script name, default keys, contexts, access, handler, word in the footer (or NULL), help. The
- * handler by_page does nothing: the action works only on pages that override it.
+ * Columns: id, script name, default keys, contexts, access, handler, word in the footer (or NULL),
+ * help. The handler by_page does nothing: the action works only on pages that have their own
+ * handler.
  */
 #define ACTIONS(X)                                                                                 \
 	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
@@ -205,7 +206,7 @@ enum action_id {
 
 struct action_row {
 	const char *name;
-	const char *keys; /* words that key_parse reads, separated by blanks */
+	const char *keys; /* names of the default keys, separated by blanks */
 	unsigned contexts;
 	enum access access;
 	const char *hint;
@@ -214,7 +215,7 @@ struct action_row {
 
 extern const struct action_row action_table[DO_COUNT];
 
-/* Return DO_COUNT for an unknown name. */
+/* Return the action with the given name, or DO_COUNT if the name is unknown. */
 enum action_id action_parse_name(const char *name);
 
 #endif

@@ -38,7 +38,7 @@ enum {
 	KEY_MOD_ALT = 0x2000000,
 };
 
-/* Parse the name of a key; false if it is not one. Write a capital as itself, without "shift-". */
+/* Parse a key name; false if invalid. A capital letter is written "A", not "shift-a". */
 bool key_parse(const char *word, size_t n, int32_t *key);
 #define KEY_NAME_MAX 24
 void key_name(char out[KEY_NAME_MAX], int32_t key);

@@ -14,7 +14,7 @@
 #define SEQUENCE_QUIET_MS 500
 #define PASTE_QUIET_MS 5000
 
-/* What follows ESC [ or ESC O, as xterm, rxvt and the Linux console send it. */
+/* The keys' escape sequences after ESC [ or ESC O, for xterm, rxvt and the Linux console. */
 static const struct {
 	const char *tail;
 	int32_t key;
@@ -36,7 +36,6 @@ static void send_key(const struct keyin_handlers *to, int32_t key)
 		to->key(to->arg, key);
 }
 
-/* The key for a code point or control character. */
 static int32_t plain_key(int32_t cp)
 {
 	switch (cp) {
@@ -86,7 +85,7 @@ static int32_t sequence_key(const unsigned char *seq, size_t len)
 	return KEYCODE_NONE;
 }
 
-/* ESC [ < BUTTON ; X ; Y M, in xterm's mode 1006. */
+/* Decode a mouse report in xterm's mode 1006: ESC [ < BUTTON ; X ; Y M. */
 static void mouse_done(const unsigned char *seq, size_t len, const struct keyin_handlers *to)
 {
 	enum { LEFT = 0, WHEEL_UP = 64, WHEEL_DOWN = 65 };
@@ -148,7 +147,6 @@ static void paste_byte(struct keyin *k, unsigned char byte, const struct keyin_h
 	buf_reset(&k->paste);
 }
 
-/* Handle a byte after ESC [ or ESC O. */
 static void sequence_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)
 {
 	bool linux_function = k->len == 3 && k->seq[2] == '['; /* Linux console F1 to F5 */
@@ -241,7 +239,6 @@ static void string_byte(struct keyin *k, unsigned char byte, const struct keyin_
 		k->answer[k->answer_len++] = (char)byte;
 }
 
-/* Collect bytes of UTF-8 until they make a code point. */
 static void text_byte(struct keyin *k, unsigned char byte, const struct keyin_handlers *to)
 {
 	static const struct {

@@ -16,12 +16,12 @@
 struct keyin {
 	unsigned char seq[64]; /* the bytes of an unfinished escape sequence */
 	size_t len;
-	bool skip;	 /* the sequence is too long: ignore it */
-	bool string;	 /* inside OSC, DCS, APC, PM or SOS, until ST or BEL */
-	bool string_esc; /* the last byte of the control string was ESC */
+	bool skip;	 /* true if the escape sequence is too long and is being ignored */
+	bool string;	 /* true inside a terminal control string, such as OSC or DCS */
+	bool string_esc; /* true if the last byte of the control string was ESC */
 	char answer[32]; /* the first bytes of the control string */
 	size_t answer_len;
-	bool pasting; /* between ESC[200~ and ESC[201~ */
+	bool pasting; /* true inside a bracketed paste, from ESC[200~ to ESC[201~ */
 	struct buf paste;
 };
 
@@ -31,8 +31,8 @@ struct keyin_handlers {
 	void (*key)(void *arg, int32_t key);
 	void (*paste)(void *arg, const char *text, size_t n);
 	void *arg;
-	/* The left button was pressed at this cell, counted from 0. May be NULL. The wheel sends
-	 * the keys up and down. */
+	/* Called for a left click at (x, y), counted from 0. May be NULL. The wheel sends the keys
+	 * up and down. */
 	void (*click)(void *arg, int x, int y);
 	/* Called when the terminal reports its background colour. May be NULL. */
 	void (*background)(void *arg, bool light);

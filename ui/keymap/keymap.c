@@ -11,7 +11,6 @@
 #include "base/codec/yaml.h"
 #include "ui/keymap/key.h"
 
-/* Add a key; false if the action already has KEYMAP_KEYS_MAX. */
 static bool add_key(int32_t *keys, int32_t key)
 {
 	for (size_t i = 0; i < KEYMAP_KEYS_MAX; i++) {
@@ -116,7 +115,6 @@ static int read_alias(struct alias *a, const struct doc *d, const struct load *l
 	return 0;
 }
 
-/* Read the section `commands` or `aliases`. */
 static int read_own(struct keymap *m, bool commands, const struct doc *d, const struct load *l)
 {
 	if ((doc_type(d) != DOC_MAP && doc_type(d) != DOC_NULL) || doc_len(d) > KEYMAP_OWN_MAX)

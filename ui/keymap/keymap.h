@@ -13,16 +13,16 @@
 #include "base/strs.h"
 #include "ui/keymap/action.h"
 
-#define KEYMAP_KEYS_MAX 6 /* keys per action */
+#define KEYMAP_KEYS_MAX 6 /* maximum number of keys per action */
 
-#define KEYMAP_OWN_MAX 32 /* limit for user commands, and for aliases */
+#define KEYMAP_OWN_MAX 32 /* maximum number of user commands, and of aliases */
 #define KEYMAP_NAME_SIZE 24
 
 /* A program that the user has bound to a key. */
 struct own_command {
 	char name[KEYMAP_NAME_SIZE];
 	int32_t key;
-	bool pause;	  /* wait for Enter even if the program succeeds */
+	bool pause;	  /* true to wait for Enter even if the program succeeds */
 	char words[1024]; /* the command's argv; each word ends with a NUL */
 	size_t size;
 };
@@ -41,8 +41,8 @@ struct keymap {
 };
 
 void keymap_defaults(struct keymap *m);
-/* Apply keys.yml: `action: key` or `action: [key, key]`; `[]` removes all keys. It may also have
- * `commands`, `aliases` and `mouse`. On an error the map stays unchanged. */
+/* Apply keys.yml: `action: key` or `action: [key, key]`; `[]` removes all keys. The file may also
+ * have `commands`, `aliases` and `mouse`. On an error the map stays unchanged. */
 int keymap_read(
 	struct keymap *m, const char *text, size_t n, const char *name, struct err *e) WARN_UNUSED;
 /* Append a sentence for each key that two actions use in the same context. */

@@ -10,7 +10,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 
-#define MEASURED_MAX 100 /* tables with more rows measure only the visible ones */
+#define MEASURED_MAX 100 /* above this many rows, only visible rows set column widths */
 #define CELL_MAX 32
 #define REMARK_MIN 14
 #define GAP 2
@@ -139,8 +139,8 @@ static void pad_cell(
 	memset(out->data, ' ', blanks);
 }
 
-/* Find the widest cell of each column: in all rows of a short table, or else in those on the
- * screen. The result holds until the list is filled or scrolled. */
+/* Find the widest cell of each column: in all rows of a short table, or else in the visible rows.
+ * The result holds until the list is filled or scrolled. */
 static void measure(struct list *l, const struct list_columns *all, const struct draw *d)
 {
 	bool is_short = l->row_count <= MEASURED_MAX;
@@ -210,7 +210,7 @@ static void draw_cell(
 		canvas_fit(c, at.x, at.y, at.x + at.w, role, text);
 }
 
-/* Split the area for one table cell off the left of the rectangle, and return it. */
+/* Cut the area for one table cell off the left of the rectangle, and return that area. */
 static struct rect cut_cell(struct rect *at, int width)
 {
 	struct rect cell = {at->x, at->y, width < at->w ? width : at->w, 1};
@@ -266,7 +266,7 @@ static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, dou
 	cell->w -= BAR + 1;
 }
 
-/* Colour a value by the state of its source, unless the row itself shows that state. */
+/* Colour a table cell by the state of its finding or item, unless the row shows that state. */
 static enum role_id value_role(const struct row *r, const struct table_part *from)
 {
 	if (from->stale)

@@ -1,6 +1,6 @@
 /*
  * The columns of a list. A table (model/table.h) has the columns that its checks declare, between
- * the names and a remark. Any other list has the fields of its rows.
+ * each row's name and remark. Any other list has one column per field of struct row.
  */
 #ifndef OPSDECK_UI_LIST_COLUMNS_H
 #define OPSDECK_UI_LIST_COLUMNS_H
@@ -21,7 +21,7 @@ enum row_field {
 struct list_column {
 	const char *name;
 	enum row_field field;
-	const struct column *declared; /* the column as check.yml declares it, if it does */
+	const struct column *declared; /* the column's declaration in check.yml, or NULL */
 };
 
 /* The columns of a list. Their pointers are valid until the list is filled again. */
@@ -30,7 +30,7 @@ struct list_columns {
 	size_t n;
 };
 
-/* Get the list's columns. If `used` is true, omit those in which no row has a value. */
+/* Get the list's columns. If `used` is true, omit columns in which no row has a value. */
 void list_columns(struct list_columns *out, const struct list *l, bool used);
 /* Find a column by name, ignoring case; NULL if there is none. */
 const struct list_column *list_column_named(const struct list_columns *all, const char *name);
@@ -44,7 +44,7 @@ void list_cell(
 /* Where the columns of a table are on the screen. */
 struct layout {
 	struct list_columns columns;
-	int widths[LIST_COLUMNS_MAX]; /* 0 for a hidden column */
+	int widths[LIST_COLUMNS_MAX]; /* width of each column; 0 if hidden */
 	bool bars;
 };
 

@@ -70,7 +70,6 @@ static void draw_row(
 			r->text + r->head + (r->head && x == start ? 2 : 0));
 }
 
-/* Return the screen width of the widest timestamp in the visible rows. */
 static int clock_width(const struct list *l, const struct draw *d)
 {
 	char clock[CLOCK_MAX];
@@ -84,7 +83,7 @@ static int clock_width(const struct list *l, const struct draw *d)
 	return width;
 }
 
-/* Highlight the row except for its state symbol, which saves three colour changes per move. */
+/* Highlight the selected row. Skip the state symbol, to send fewer colour changes. */
 static void set_background(const struct list *l, struct canvas *c, enum role_id role)
 {
 	canvas_background(c, l->area.x + 2, l->highlight, l->area.w - 2, role);

@@ -10,14 +10,14 @@
 #include "base/codec/json.h"
 #include "ui/list/columns.h"
 
-/* True if a spreadsheet would run a cell that begins like this. */
+/* True if a spreadsheet would treat the text as a formula. */
 static bool is_formula(const char *s)
 {
 	s += strspn(s, " \"");
 	return *s && strchr("=+-@", *s);
 }
 
-/* RFC 4180. In some locales, spreadsheets begin a new cell at each semicolon, even in quotes. */
+/* Append a CSV cell (RFC 4180). Some spreadsheets split cells at semicolons, even in quotes. */
 static void add_csv(struct buf *out, const char *cell)
 {
 	buf_addc(out, '"');
@@ -79,7 +79,7 @@ static void add_cell(struct buf *out, const struct list *l, const struct row *r,
 
 /*
  * A number may come with a text, such as the mount point of the fullest disk. In CSV and JSON, that
- * text is a column of its own, NAME_text. Mark the columns that need one.
+ * text is a column of its own, NAME_text. Mark the columns that need such a text column.
  */
 static void find_texts(bool *has_text, const struct list *l, const struct list_columns *all)
 {

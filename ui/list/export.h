@@ -7,7 +7,7 @@
 
 enum export_format { EXPORT_TEXT, EXPORT_CSV, EXPORT_JSON };
 
-/* Append the marked rows. Without marks, append every row if `all`, else the selected one. Returns
+/* Append the marked rows. Without marks, append every row if `all`, else the selected row. Returns
  * the number of rows. */
 size_t export_list(struct buf *out, const struct list *l, enum export_format format, bool all);
 /* Append the lines from `first` to before `end`, unwrapped, and return their number. */

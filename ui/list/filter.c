@@ -103,7 +103,7 @@ static bool has_tag(const struct list *l, const struct row *r)
 	return found;
 }
 
-/* Match the filter against a row, reusing the last result if its host or finding is unchanged. */
+/* Match the filter against a row. The result is cached until the row's host or finding changes. */
 static bool has_pattern_cached(struct list *l, const struct row *r, struct buf *text)
 {
 	const struct snapshot *s = l->input.snap;

@@ -26,14 +26,14 @@ struct visit;
 
 struct rows_input {
 	const struct snapshot *snap;
-	struct reader *reader;	     /* NULL before the store exists */
-	const struct subject *about; /* limits the list to a host, a check or a condition */
+	struct reader *reader;	     /* the open store, or NULL before the store exists */
+	const struct subject *about; /* the host, check or condition that the list is limited to */
 	const struct visit *visit;
 	int64_t now_ms;
 };
 
 struct row;
-/* Builds a row's text on demand. During filtering it cannot read the store: in->reader is NULL. */
+/* Builds a row's text on demand. During filtering, in->reader is NULL. */
 typedef void row_describe_fn(struct row *r, const struct rows_input *in);
 
 /* A host, a finding, or a finding and one of its items; borrowed from the snapshot. */
@@ -46,17 +46,17 @@ struct row_ref {
 };
 
 struct row {
-	struct row_ref ref; /* if set, the strings are filled in lazily, by list_at */
-	char *key;	    /* identifies the row in the next snapshot; NULL: the cursor skips it */
+	struct row_ref ref; /* the host or finding from which the row's text is built lazily */
+	char *key; /* the row's ID, stable across reloads; NULL if the row is not selectable */
 	enum finding_state state;
-	bool sign; /* show the symbol for the row's state */
+	bool sign; /* true to show the symbol for the row's state */
 	bool dim;
 	char *name, *text, *right;
-	char *remark;	   /* replaces `text` when the list is drawn as a table; or NULL */
-	size_t head, keep; /* shorten the text's first `head` bytes so `keep` more columns fit */
+	char *remark;	   /* the row's text when the list is drawn as a table, or NULL */
+	size_t head, keep; /* bytes of the text's cuttable prefix; columns reserved after it */
 	int64_t age_ms;	   /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
-	char *status; /* shown below the page while the cursor is on this row */
+	char *status; /* text shown below the page while the cursor is on this row */
 	char *hosts;  /* for filtering: the hosts of a grouped row, one per line */
 	struct subject subject;
 };
@@ -77,27 +77,27 @@ struct list {
 	size_t row_count, row_cap;
 	char *selected; /* key of the row with the cursor */
 	size_t at;	/* index of the row with the cursor */
-	bool chosen;	/* the user has moved the cursor or filtered */
+	bool chosen;	/* true if the user has moved the cursor or filtered */
 	size_t top;
-	int height;	  /* rows visible in the last draw */
+	int height;	  /* number of rows visible in the last draw */
 	struct rect area; /* where the list was last drawn */
 	int highlight;	  /* screen row of the cursor's highlight; 0 if none */
 	struct order order;
 	struct sort_memo *sort_memo; /* cached sort values, one per host */
 	size_t sort_memo_count;
 	struct table table; /* columns and values, if the list is a table; else {0} */
-	bool wide;	    /* show the list as a table, if it has columns */
-	bool clock;	    /* rows begin with their time, in place of an age on the right */
+	bool wide;	    /* true to show the list as a table, if it has columns */
+	bool clock;	    /* true if rows begin with a time instead of ending with an age */
 	struct filter filter;
-	bool shallow; /* filter on the rows only, not on their hosts' findings */
+	bool shallow; /* true if the filter ignores the findings of each row's host */
 	struct marks marks;
-	const char *empty;	 /* shown when there are no rows; may be NULL */
+	const char *empty;	 /* message shown when there are no rows, or NULL */
 	struct rows_input input; /* the input from which the rows were built */
 	/* The following members are recomputed whenever the rows are rebuilt. */
-	char summary[64];      /* counts shown in the frame's title */
-	bool crit;	       /* a row is critical, even if the filter hides it */
-	bool partial;	       /* the list was built before all findings were loaded */
-	size_t urgent;	       /* number of leading rows needed to show every problem */
+	char summary[64]; /* counts shown in the frame's title */
+	bool crit;	  /* true if any row is critical, including rows hidden by the filter */
+	bool partial;	  /* true if the list was built before all findings were loaded */
+	size_t urgent;	  /* number of leading rows needed to show every problem */
 	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
 	bool measured, has_text, has_age;
 	int name_cells;
@@ -107,20 +107,20 @@ struct list {
 /* Append a row. The key is copied; the caller sets the other fields, with strings from the heap.
  * The row is borrowed until the next change of the list. */
 struct row *list_add(struct list *l, const char *key);
-/* Append a row whose text is built on demand; `name_cells` is the width of its name. Refill the
- * list whenever the snapshot changes. The result is valid until the list changes. */
+/* Append a row whose text is built on demand; `name_cells` is the width of the row's name. Refill
+ * the list whenever the snapshot changes. The result is valid until the list changes. */
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);
-/* Filter, sort, and put the cursor back; call it after adding rows. */
+/* Filter and sort the list, and restore the cursor. Call this after adding rows. */
 void list_settle(struct list *l);
 /* Sort the worst first, then the newest. Rows that are ok keep their order. */
 void list_sort_worst(struct list *l);
 const struct row *list_row(const struct list *l);
 void list_move(struct list *l, long by);
 void list_to(struct list *l, bool last);
-/* Move the cursor to the row that was drawn at this cell; false if there is none. */
+/* Move the cursor to the row at screen position (x, y); false if there is no row. */
 bool list_click(struct list *l, int x, int y);
 bool list_is_marked(const struct list *l, size_t i);
 
@@ -128,9 +128,9 @@ bool list_is_marked(const struct list *l, size_t i);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
 /* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
 bool list_move_highlight(struct list *l, struct canvas *c);
-/* After list_draw, say on the lower edge of the frame how many rows are below it. */
+/* After list_draw, show on the frame's lower edge how many more rows follow. */
 void list_draw_more(const struct list *l, struct canvas *c);
-/* Draw the frame for a list, with its filter, order and summary, and return what is inside. */
+/* Draw a frame showing the list's filter, order and summary, and return the inner area. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
 
 /* ---- single rows (row.c) ---- */
@@ -142,16 +142,16 @@ char *list_key(const struct list *l, size_t i);
 size_t list_find(const struct list *l, const char *key);
 /* True if the row's strings, which are built on demand, have not been built yet. */
 bool row_is_bare(const struct row *r);
-/* True if the row can be selected. Other rows belong to the one above them. */
+/* True if the row can be selected. An unselectable row continues the preceding row. */
 bool row_takes_cursor(const struct row *r);
 bool row_has_key(const struct row *r, const char *key);
 void row_finish(struct row *r);
 /*
  * Return a row with its strings built in `scratch`, without reading the store or changing the list.
- * `scratch` must start as {0}; the caller finishes it.
+ * `scratch` must start as {0}; the caller finishes `scratch`.
  */
 const struct row *row_peek(const struct row *r, const struct rows_input *in, struct row *scratch);
-/* Return a non-zero cache key for a row, which changes whenever its host or finding does. */
+/* Return a non-zero cache key that changes whenever the row's host or finding changes. */
 uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 
 /* ---- filtering (filter.c) ---- */
@@ -159,7 +159,7 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 void list_filter(struct list *l);
 
 /* ---- sorting (sort.c) ---- */
-/* Sort by the chosen column. Equal rows keep their order; those without a value come last. */
+/* Sort by the chosen column. Equal rows keep their order; rows without a value come last. */
 void list_sort(struct list *l);
 /* Free the cache of list_sort. */
 void list_sort_forget(struct list *l);

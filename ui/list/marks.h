@@ -1,4 +1,4 @@
-/* The marked rows of a list. Marks hold the keys of rows, so they follow when rows move. */
+/* The marked rows of a list. Marks are stored by row key, and so survive reordering. */
 #ifndef OPSDECK_UI_LIST_MARKS_H
 #define OPSDECK_UI_LIST_MARKS_H
 

@@ -1,4 +1,4 @@
-/* A single row of a list: its key, and how its strings are filled in on demand. */
+/* The key that identifies a list row, and the row's strings, which are built on demand. */
 #include "config.h"
 
 #include <stdlib.h>

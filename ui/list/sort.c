@@ -123,7 +123,7 @@ static int compare(const void *a, const void *b)
 	if (!isnan(x->number) != !isnan(y->number))
 		return isnan(x->number) ? 1 : -1;
 	if (!c && !str_empty(x->text) && y->text)
-		c = strverscmp(x->text, y->text); /* web2 before web10 */
+		c = strverscmp(x->text, y->text); /* natural order: web2 before web10 */
 	if (!c)
 		c = strcmp(x->more ? x->more : "", y->more ? y->more : "");
 	return c ? c : (x->first > y->first) - (x->first < y->first);

@@ -10,7 +10,7 @@ enum subject_type {
 	SUBJECT_PLAIN,	   /* the row is about a proposal, a finding, a host, or nothing */
 	SUBJECT_LIST,	   /* a link to another list; subject.name may narrow that list */
 	SUBJECT_OUTAGE,	   /* an outage; subject.name is the switch or host that is down */
-	SUBJECT_CONDITION, /* all findings with the condition `name` */
+	SUBJECT_CONDITION, /* all findings with one condition, such as a missing reference */
 	SUBJECT_CHECK,
 	SUBJECT_COMMIT,
 	SUBJECT_SILENCE,
@@ -27,7 +27,7 @@ enum subject_type {
 
 struct subject_row {
 	unsigned contexts;    /* IN_* bits that select the actions for this type of row */
-	bool exclusive;	      /* hide the general host and proposal actions on such a row */
+	bool exclusive;	      /* true to hide the general host and proposal actions on the row */
 	const char *document; /* for a file of the ops repo, its document type; else NULL */
 	const char *directory, *suffix; /* the file's path is directory + name + suffix */
 };
@@ -42,8 +42,8 @@ struct subject {
 	const struct rows_source *list; /* the list that page_list shows; NULL for findings */
 	const char *host, *check;
 	const char *item;  /* a finding's item, or the file of a commit to show first; or NULL */
-	bool drift_group;  /* the subject includes all other hosts with the same drift */
-	const char *hosts; /* the targets of an action, separated by blanks */
+	bool drift_group;  /* true to include all other hosts with the same drift */
+	const char *hosts; /* names of the hosts to act on, separated by blanks */
 	const char *proposal;
 };
 

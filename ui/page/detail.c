@@ -94,7 +94,7 @@ void detail_notes(struct app *a, struct text *t, const char *host, const char *c
 			add_lines(t, "note", AS_STRONG, notes.v[i]);
 }
 
-/* Add the agent's answer about a finding. It is shown until the finding becomes ok. */
+/* Add the agent's answer about a finding. The answer is shown until the finding becomes ok. */
 static void add_answer(struct app *a, struct text *t, struct draw *d, const struct finding *f)
 {
 	struct agent_answer answer;
@@ -145,7 +145,6 @@ static const struct series *series_of(
 	return NULL;
 }
 
-/* Add a graph of the last hours and the forecast. */
 static void add_history(struct text *t, const struct series *s, int64_t shown)
 {
 	struct forecast f = forecast_of(s);

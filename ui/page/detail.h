@@ -1,6 +1,6 @@
 /*
- * The details of a finding, a host or a proposal as text: for their own pages, and beside lists on
- * wide screens.
+ * The details of a finding, a host or a proposal as text: for full pages, and beside lists on wide
+ * screens.
  */
 #ifndef OPSDECK_UI_PAGE_DETAIL_H
 #define OPSDECK_UI_PAGE_DETAIL_H
@@ -14,9 +14,9 @@ void detail_pair(struct text *t, const char *name, enum role_id role, const char
 /* Add a line with a time and its age, or "never" for 0; tail follows the age. */
 void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms, const char *tail);
 
-/* Add the notes on a finding, or with `check` NULL on a host. */
+/* Add the notes about a finding or, if `check` is NULL, about a host. */
 void detail_notes(struct app *a, struct text *t, const char *host, const char *check);
-/* Add the details of a finding. `past` holds the history of its metrics. */
+/* Add the details of a finding. `past` holds the history of the finding's metrics. */
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
 	const struct series *past, size_t past_count);
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p);

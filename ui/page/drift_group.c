@@ -1,4 +1,4 @@
-/* The hosts that have the same drift, below its diff. The first row stands for all of them. */
+/* The page with a diff and the hosts that share this drift. The first row selects all hosts. */
 #include "config.h"
 
 #include <stdio.h>
@@ -16,7 +16,7 @@ struct drift_group {
 	char *check;
 	struct finding drift; /* the finding as it was when the page opened */
 	struct diff *diff;
-	struct marks seen; /* hosts listed so far; they stay listed once their drift is gone */
+	struct marks seen; /* hosts listed so far, which stay listed after their drift is fixed */
 	size_t count;	   /* number of hosts that have the drift now */
 	struct list list;
 	struct text text;
@@ -55,7 +55,7 @@ static void refresh(struct app *a, void *state)
 			!(has_same_drift(p, f) || marks_has(&p->seen, f->host)))
 			continue;
 		shown[n++] = f;
-		/* Omit the row for all hosts under a filter: it would include hidden hosts. */
+		/* While filtering, omit the "all of them" row, which would include hidden hosts. */
 		if (has_same_drift(p, f) && !p->count++ && !p->list.filter.text)
 			add_row(p, "all of them", f)->subject.drift_group = true;
 	}

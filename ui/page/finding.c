@@ -1,4 +1,4 @@
-/* One finding, and its diff on a page of its own. */
+/* The page that shows one finding, and the page that shows the finding's diff. */
 #include "config.h"
 
 #include <stdio.h>
@@ -19,14 +19,14 @@ struct finding_page {
 	struct subject about;
 	bool found;
 	struct finding finding;
-	struct diff *diff;   /* NULL: there is no drift */
+	struct diff *diff;   /* differences from the reference, or NULL if there is no drift */
 	struct series *past; /* history of the finding's metrics */
 	size_t past_count;
 	struct text text, beside;
 	struct runbook_pane runbook;
 	/* The remaining members are used only by the diff page. */
 	struct difftext style;
-	bool fresh; /* the displayed text reflects the current diff and display options */
+	bool fresh; /* true if the displayed text matches the current diff and options */
 };
 
 static void refresh(struct app *a, void *state)

@@ -28,7 +28,7 @@ struct plot_marks {
 	size_t n, cap;
 };
 
-/* The state of a graph page. It plots the metric about.name of the check about.check. */
+/* The state of a graph page, which plots the metric about.name of the check about.check. */
 struct graph_page {
 	struct subject about;
 	size_t range;
@@ -37,7 +37,7 @@ struct graph_page {
 	struct plot_marks levels, events;
 	struct plot plot;
 	int64_t read_ms;   /* the finding's timestamp when the graph's data was loaded */
-	char accepted[72]; /* the commit from which the limits were read */
+	char accepted[72]; /* the commit from which the graph's warn and crit limits were read */
 };
 
 /* ---- choosing a metric ---- */
@@ -70,8 +70,9 @@ static bool is_named(const char *metric, const char *name)
 	return str_starts(metric, name) && strcspn(metric, " ") == strlen(name);
 }
 
-/* Rank a metric to choose which graph opens. In order of weight: it belongs to the selected item,
- * the list is sorted by it, its finding is a problem, it is a high percentage. */
+/* Rank a metric to choose which graph opens. In order of weight: the metric belongs to the selected
+ * item, the list is sorted by the metric, the finding is a problem, the value is a high
+ * percentage. */
 static double score_metric(const struct figure *f, const struct call *c)
 {
 	const struct metric *m = f->metric;
@@ -262,7 +263,7 @@ static struct graph_page *open_figure(struct app *a, const struct figure *f)
 			.name = f->metric->name});
 }
 
-/* Replace the graph page with one for the host's next or previous metric. */
+/* Switch the graph page to the host's next or previous metric. */
 static void cycle_metric(const struct call *c)
 {
 	const struct graph_page *p = c->state;

@@ -10,9 +10,9 @@
 
 #define PANES HOME_PANES
 #define QUORUM 2
-#define GUESTS PANES /* index of the guest list, shown below a zoomed Quorum pane */
+#define GUESTS PANES /* index of the guest list shown below the zoomed Quorum pane */
 #define LISTS (PANES + 1)
-#define FRAME 2	     /* rows that a pane's frame takes */
+#define FRAME 2	     /* number of rows that a pane's frame takes */
 #define BESIDE_W 110 /* minimum room for the Fleet pane beside the other panes */
 #define BESIDE_H 24
 #define WIDE 160    /* minimum screen width to show the Fleet pane as a table */
@@ -133,7 +133,7 @@ static int larger(int a, int b)
 	return a > b ? a : b;
 }
 
-/* Draw the Fleet pane above the others. It may claim at least two fifths of the height. */
+/* Draw the Fleet pane above the other panes, with at least two fifths of the height if needed. */
 static void draw_fleet_above(struct home *h, struct draw *d, struct rect at)
 {
 	const size_t split = 3;
@@ -165,7 +165,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	} else if (is_wide(d->c)) {
 		struct rect right = rect_cut_right(&at, at.w * 7 / 20);
 
-		/* Draw the details below the Fleet pane if they fit, else below the others. */
+		/* Draw the details below the Fleet pane if they fit, else below the other panes. */
 		if (at.h - wanted_height(h, 0, 1, true) - 1 >= DETAIL_H)
 			detail_draw(a, &h->detail, d,
 				rect_cut_bottom(&at, at.h - wanted_height(h, 0, 1, true) - 1),
@@ -275,7 +275,7 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, watch_problem(a));
 }
 
-/* While zoomed, hide general key hints to make room for those of the rows. */
+/* While a pane is zoomed, hide general key hints to make room for the selected row's keys. */
 static const char *hint(void *state, enum action_id action, const char *usual)
 {
 	const struct home *h = state;

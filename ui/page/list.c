@@ -51,7 +51,7 @@ static void close_list(void *state)
 	rights_finish(&p->rights);
 }
 
-/* True for the page of one host: its findings, below some facts about it. */
+/* True if the page shows a single host, with the host's facts and findings. */
 static bool is_host(const struct list_page *p)
 {
 	return p->source == &rows_findings && p->about.host && !p->about.check;
@@ -177,7 +177,6 @@ void page_open_list(
 	app_open(a, &page_list, &(struct subject){.list = source, .host = host, .check = check});
 }
 
-/* Open the timeline of the selected host, finding or file. */
 static void open_history(const struct call *c)
 {
 	const struct subject *s = &c->subject;

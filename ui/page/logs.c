@@ -1,7 +1,4 @@
-/*
- * The logs behind a finding, which the server fetches from the host. To follow them, the page
- * polls.
- */
+/* The page with a finding's logs, which the server fetches. The page polls for new lines. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -26,7 +23,7 @@ struct logs_page {
 	char *error;
 	struct text text;
 	bool waiting;
-	bool changed; /* the text must be rebuilt */
+	bool changed; /* true if the displayed log text must be rebuilt */
 };
 
 static void on_timer(void *arg);

@@ -1,8 +1,8 @@
 /*
- * The pages that show hosts and findings: one file for each, which decides its layout and holds the
- * handler of the key that opens it. The rows of lists come from ui/rows; pages that change
- * something are in ui/change.  Read on in ui/app/page_class.h. logs.c is a short example of a page.
- * A page is named here only if another file opens it.
+ * The pages that show hosts and findings: one file for each, which decides the page's layout and
+ * holds the handler of the key that opens the page. The rows of lists come from ui/rows; pages that
+ * change something are in ui/change. Read on in ui/app/page_class.h. logs.c is a short example of a
+ * page. A page is named here only if another file opens it.
  */
 #ifndef OPSDECK_UI_PAGE_PAGE_H
 #define OPSDECK_UI_PAGE_PAGE_H
@@ -14,11 +14,11 @@ struct runbook_pane;
 extern const struct page_class page_home, page_list, page_finding, page_diff, page_drift_group,
 	page_doc, page_commit, page_briefing, page_runbook;
 
-/* Open a list. `host` and `check` limit it; they are copied, and may be NULL. */
+/* Open a list, limited to `host` and `check`. Both strings are copied, and may be NULL. */
 void page_open_list(
 	struct app *a, const struct rows_source *source, const char *host, const char *check);
-/* Return the open runbook (borrowed) if the action applies to its selected entry. Otherwise show an
- * error and return NULL. */
+/* Return the open runbook (borrowed) if the action applies to the runbook's selected entry.
+ * Otherwise show an error and return NULL. */
 struct runbook_pane *page_runbook_for(const struct call *c);
 
 #endif

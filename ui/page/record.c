@@ -1,5 +1,5 @@
 /* Pages that show one record of the store as text: a document, a commit, the briefing, or the raw
- * output behind a finding. They differ only in how they build the text. */
+ * output behind a finding. The pages differ only in how they build the text. */
 #include "config.h"
 
 #include <stdio.h>
@@ -26,13 +26,13 @@
 struct record_page {
 	struct subject about;
 	struct text text;
-	int64_t until_ms; /* build the text again at this time; 0: now */
+	int64_t until_ms; /* time at which the page's text must be rebuilt; 0 means now */
 	/* The remaining members are used only by the commit page. */
 	struct difftext style;
 	struct doc *patch; /* the commit's patch; NULL until the server has sent it */
 	char *error;	   /* why the patch could not be fetched */
 	bool asked;
-	bool details; /* also show the commit's trailers and its file in changes/ */
+	bool details; /* true to also show the commit's trailers and its file in changes/ */
 };
 
 static void open_record(struct app *a, void *state, const struct subject *subject)
@@ -61,7 +61,7 @@ static void refresh(struct app *a, void *state)
 
 typedef void build_fn(struct app *a, struct record_page *p, struct draw *d);
 
-/* Draw the text; build it first if the store, the width or an age in it has changed. */
+/* Draw the page's text, rebuilt first if the store, the width or a displayed age has changed. */
 static void draw_record(struct app *a, struct record_page *p, struct draw *d, struct rect at,
 	const char *title, build_fn *build)
 {
@@ -162,7 +162,6 @@ static void on_patch(struct app *a, void *state, const struct doc *result, const
 	refresh(a, p);
 }
 
-/* Request the commit's patch, at most once per connection. */
 static void request_patch(struct app *a, struct record_page *p)
 {
 	struct doc *args;
@@ -177,7 +176,7 @@ static void request_patch(struct app *a, struct record_page *p)
 	app_request(a, REQUEST_PATCH, args, NULL, on_patch);
 }
 
-/* Display order of a commit's file: 0 if the user selected it, 1 otherwise, 2 to hide it. */
+/* Return a file's rank in a commit's diff: 0 for the selected file, 1 for others, 2 if hidden. */
 static int rank_of(const struct record_page *p, const char *path)
 {
 	const char *wanted = p->about.item;
@@ -354,7 +353,7 @@ static void add_stream(struct text *t, const char *name, const char *s, size_t n
 	t->indent = 0;
 }
 
-/* Warn if the output is older than the finding: while a check is ok, it is rarely stored. */
+/* Warn if stored output is older than the finding: the output of an ok check is rarely stored. */
 static void add_age(struct text *t, const struct sample *s, const struct finding *f)
 {
 	char age[AGE_MAX];

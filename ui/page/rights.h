@@ -7,7 +7,7 @@
 struct rights {
 	struct doc *answer; /* the agent's rights; NULL until the server has sent them */
 	char *error;	    /* why the request failed, or NULL */
-	int64_t asked_for;  /* the snapshot's fleet_seq + 1 when last requested; 0: ask again */
+	int64_t asked_for;  /* 1 + the fleet version at the last request; 0 forces a request */
 };
 
 /*

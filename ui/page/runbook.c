@@ -1,4 +1,4 @@
-/* A runbook: tick its steps, propose their commands, and follow its links. */
+/* The runbook page, where the operator ticks steps, proposes commands and follows links. */
 #include "config.h"
 
 #include "ui/app/selection.h"
@@ -37,7 +37,7 @@ static void draw_runbook(struct app *a, void *state, struct draw *d, struct rect
 	runbook_pane_draw(&((struct runbook_page *)state)->pane, a, d, at, true);
 }
 
-/* Why the action does nothing here; NULL if it works. */
+/* Return why the action is unavailable in this runbook, or NULL if the action is available. */
 static const char *obstacle(const struct runbook_pane *pane, enum action_id action)
 {
 	const struct runbook_entry *entry = runbook_pane_entry(pane);

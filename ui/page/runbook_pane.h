@@ -13,7 +13,7 @@ struct app;
 /* The state of a runbook pane. Initialize with {0}. */
 struct runbook_pane {
 	char *name;
-	char *source; /* NULL: there is no such runbook */
+	char *source; /* the runbook's Markdown, or NULL if there is no such runbook */
 	struct runbook book;
 	struct strs hosts; /* the hosts that the runbook was opened for */
 	struct strs scope; /* the hosts, and any proposal, for which steps are ticked */
@@ -22,12 +22,12 @@ struct runbook_pane {
 	size_t cursor;		      /* index of the selected runbook entry */
 };
 
-/* Read a runbook from the store, for the proposal or hosts of a subject. `name` may be NULL. Call
- * it again after a new snapshot. */
+/* Read a runbook from the store, for the proposal or hosts in `about`. `name` may be NULL. Call
+ * again after a new snapshot. */
 void runbook_pane_load(
 	struct runbook_pane *p, struct app *a, const char *name, const struct subject *about);
 void runbook_pane_finish(struct runbook_pane *p);
-/* Draw the runbook. With `focus`, it has a cursor, which stays visible when the text scrolls. */
+/* Draw the runbook. With `focus`, draw a cursor, which stays visible when the text scrolls. */
 void runbook_pane_draw(
 	struct runbook_pane *p, struct app *a, struct draw *d, struct rect at, bool focus);
 /* The entry with the cursor; NULL if none is on the screen. */

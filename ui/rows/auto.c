@@ -1,4 +1,4 @@
-/* The list of auto rules, and their rows on the home page. */
+/* The list of rules for automatic changes, and the rules' rows on the home page. */
 #include "config.h"
 
 #include "base/mem.h"

@@ -1,4 +1,4 @@
-/* The hosts that `opsdeck host enrol` has work for, and what each of them lacks. */
+/* The list of hosts that need `opsdeck host enrol`, with the reason for each host. */
 #include "config.h"
 
 #include <stdio.h>
@@ -10,7 +10,7 @@
 #include "model/finding/values.h"
 #include "ui/rows/rows.h"
 
-/* Why the host needs enrolment; NULL if it does not, or has no sudo on purpose. */
+/* Return why the host needs enrolment, or NULL. A deliberate lack of sudo is not a reason. */
 static const char *enrolment_reason(const struct snapshot *s, const struct snap_host *h)
 {
 	static const enum finding_condition fixed[] = {

@@ -1,4 +1,4 @@
-/* The list of hosts: what is wrong with each, or else how busy and full it is. */
+/* The list of hosts, with each host's problems or, for a healthy host, resource usage. */
 #include "config.h"
 
 #include <stdio.h>
@@ -109,7 +109,7 @@ static const char *text_of(const struct finding *f)
 	return str_empty(f->summary) ? finding_state_name(f->state) : f->summary;
 }
 
-/* The text without the check's name, if that is its first word. */
+/* Return a finding's summary, without the first word if that word is the check's name. */
 static const char *after_name(const struct finding *f)
 {
 	const char *text = text_of(f);
@@ -118,7 +118,7 @@ static const char *after_name(const struct finding *f)
 	return str_starts(text, f->check) && text[n] == ' ' ? text + n + 1 : text;
 }
 
-/* Describe a host's worst problem in full, and name the checks of the others. */
+/* Describe a host's worst problem in full; for other problems, name only the check. */
 static void describe_problems(
 	struct row *r, const struct finding **bad, size_t n, const struct rows_input *in)
 {
@@ -146,7 +146,7 @@ static void describe_problems(
 
 /* ---- the list ---- */
 
-/* Mark a host as silenced if all its problems are silenced or, if it has none, all its checks. */
+/* Mark a host as silenced if all its problems (for a healthy host, all checks) are silenced. */
 static void show_silence(struct row *r, const struct snap_host *h, const struct rows_input *in)
 {
 	const struct finding *reason = snapshot_reason(in->snap, h);
@@ -201,7 +201,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 	free(bad);
 }
 
-/* True if h is the named host, depends on it, or is down because of it. NULL matches all. */
+/* True if `h` is the host `name`, or depends on or is down because of `name`. NULL matches all. */
 static bool depends_on(const struct snap_host *h, const char *name)
 {
 	return !name || str_eq(h->name, name) || str_eq(h->behind, name) ||

@@ -161,7 +161,7 @@ static bool is_about(const struct subject *about, const struct finding *f)
 	       (!about->check || str_eq(about->check, f->check));
 }
 
-/* Label a finding's row, omitting the host or check if the whole list is about it. */
+/* Label a finding's row, omitting a host or check name that all rows of the list share. */
 static void name_finding(struct row *r, const struct subject *about)
 {
 	const struct finding *f = r->ref.finding;
@@ -260,7 +260,7 @@ const char *rows_condition(enum finding_condition c)
 	return NULL;
 }
 
-/* True if the finding has drift, even if a rule has raised its state to warn or crit. */
+/* True if the finding has drift, even if a rule has raised the state to warn or crit. */
 static bool is_drift(const struct finding *f)
 {
 	bool differs = f->state == FINDING_DRIFT ||
@@ -320,7 +320,6 @@ static void describe_drift(struct row *r, const struct rows_input *in)
 	show_drift(r, in, finding_is_silenced(r->ref.finding));
 }
 
-/* Add one row for n hosts with the same drift. */
 static void add_drift(struct list *l, const struct finding *const *group, size_t n)
 {
 	const struct finding *f = group[0];
@@ -385,7 +384,7 @@ static void add_condition(struct list *l, const struct finding *const *notable, 
 	r->subject.name = xstrdup(name);
 }
 
-/* Add rows for drift that is identical on several hosts (if `shared`) or unique to one (if not). */
+/* Add rows for drift that several hosts share (if `shared`), or else that only one host has. */
 static void add_drifts(struct list *l, const struct finding **drifts, size_t n, bool shared)
 {
 	for (size_t i = 0, end; i < n; i = end) {

@@ -1,6 +1,6 @@
 /*
  * What each list contains, and what its rows say: turns the store into rows. To add a list, write a
- * constant and add it to sources.c; it then also works as a ":" command.
+ * constant and add it to sources.c; the list then also works as a ":" command.
  *
  * A table needs no constant: any view that a check names is a list (rows_table).
  *
@@ -27,8 +27,8 @@ struct rows_source {
 		size_t size);
 	enum pane pane;		    /* the home page pane whose checks the list shows */
 	const char *good;	    /* the pane's summary if all rows are ok */
-	enum subject_type document; /* for a list of documents: their type */
-	bool at_site;		    /* not available in the view of all sites */
+	enum subject_type document; /* the type of document that the list shows, if any */
+	bool at_site;		    /* true if the list is unavailable in the view of all sites */
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
@@ -37,11 +37,11 @@ extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backup
 
 /* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;
-/* The list of sites, which exists only in a mirror. */
+/* The list of sites, which exists only in the view of all sites. */
 extern const struct rows_source rows_sites;
 #define ROWS_AT_SITE "shown only in a site's own cockpit: see :sites"
 
-/* All lists, NULL-terminated. Those of the home page come first. */
+/* All lists, NULL-terminated. The home page's lists come first. */
 #define HOME_PANES 6
 extern const struct rows_source *const rows_sources[];
 /* Find a list by name or alias, or else rows_table if the word names a table; NULL if neither. */
@@ -50,7 +50,7 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 
 /* Refill a list, keeping its cursor and filter. */
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
-/* Fill the list from the table that has the source's name. */
+/* Fill the list with the rows of the table named source->name. */
 void rows_of_table(struct list *l, const struct rows_source *source, const struct rows_input *in);
 /* Add a row for a finding or item, with its text built on demand. Valid until the list changes. */
 struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
@@ -59,18 +59,18 @@ void rows_describe_finding(struct row *r, const struct rows_input *in);
 /* The proposal that waits for approval and concerns this finding, if the finding is not ok; or
  * NULL. */
 const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f);
-/* If a waiting proposal concerns the finding, show its ID in the row. */
+/* If a waiting proposal concerns the finding, show the proposal's ID in the row. */
 void rows_show_remedy(struct row *r, const struct finding *f, const struct rows_input *in);
 /* Add the row of an outage, which opens the list of the hosts that are down. The result is valid
  * until the list changes. */
 struct row *rows_add_outage(struct list *l, const struct finding *o, const struct rows_input *in);
-/* Append the hosts that have the same drift as `f`, including its own, in fleet order. */
+/* Append the hosts that have the same drift as `f`, including f's host, in fleet order. */
 void rows_same_drift(struct strs *hosts, const struct snapshot *s, const struct finding *f);
-/* Append the names of the stored documents of a type; for a finding, those of its reference. */
+/* Append the names of the stored documents of a type; for a finding, the reference files. */
 void rows_documents(struct strs *out, enum subject_type type, const struct rows_input *in);
 /* The label of the row that groups findings with this condition; NULL if they are not grouped. */
 const char *rows_condition(enum finding_condition c);
-/* If the selected item advises enrolling a host, return its name, else NULL. Caller frees. */
+/* If the selected item advises enrolling a host, return the host name, else NULL. Caller frees. */
 char *rows_enrol_item(const struct snapshot *s, const struct subject *about);
 /* Count the hosts that the enrol action on a row covers; add their names to `out` unless NULL. */
 size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct subject *about);
@@ -80,7 +80,7 @@ enum finding_state rows_proposal_severity(enum proposal_state s);
 /* Return the length of a commit message's body (may be NULL) without opsdeck's trailers. */
 size_t rows_reason_length(const char *body);
 
-/* Dim the row of a silenced finding, and say who silenced it and why. */
+/* Dim the row of a silenced finding, and show the silence's author and reason. */
 void rows_show_silence(struct row *r, const struct finding *f, const struct rows_input *in);
 /* "silenced by max until 2027-03-18 08:00: REASON", in local time. Caller frees. */
 char *rows_silence_text(const struct silence *s);

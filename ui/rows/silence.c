@@ -1,4 +1,4 @@
-/* Silences and exceptions: their list, and how they show on other rows. */
+/* The list of silences and exceptions, and the marking of silenced rows in other lists. */
 #include "config.h"
 
 #include <inttypes.h>

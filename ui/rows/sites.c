@@ -1,11 +1,11 @@
-/* The list of sites, which only a mirror has. */
+/* The list of sites, which exists only in the view of all sites. */
 #include "config.h"
 
 #include "base/buf.h"
 #include "base/mem.h"
 #include "ui/rows/rows.h"
 
-/* Set the row's state to that of the site's worst host, and append how many there are. */
+/* Give a site's row the worst host's state, and append the counts of all and of failing hosts. */
 static void count_hosts(
 	struct row *r, struct buf *text, const struct snapshot *s, const struct snap_site *site)
 {
@@ -29,7 +29,7 @@ static void count_hosts(
 static void add_site(struct list *l, const struct snap_site *site, const struct rows_input *in)
 {
 	bool silent = snap_site_is_silent(site, in->now_ms);
-	bool cut_off = in->snap->server_error; /* the mirror itself is out of date */
+	bool cut_off = in->snap->server_error; /* true if our copy of the sites is stale */
 	struct row *r = list_add(l, site->name);
 	struct buf text = {0};
 	char ago[AGO_MAX];

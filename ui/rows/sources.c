@@ -1,4 +1,4 @@
-/* All lists, and their names. */
+/* The table of all lists that the cockpit can show. */
 #include "config.h"
 
 #include "base/strs.h"

@@ -11,7 +11,7 @@
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-#define ROWS_MAX 500 /* audit rows shown; the command line shows all */
+#define ROWS_MAX 500 /* maximum number of audit rows that the cockpit shows */
 
 /* ---- proposals ---- */
 
@@ -94,10 +94,10 @@ static void add_pending(struct list *l, const struct snapshot *s)
 	}
 }
 
-/* The order of the inbox. Within each rank, the newest comes first. */
+/* The sort order of the list of proposals. Within each rank, the newest comes first. */
 enum rank { RANK_STUCK, RANK_OWN, RANK_URGENT, RANK_AGENT, RANK_ENDED, RANK_DROPPED, RANK_COUNT };
 
-#define FOLD_FROM 3 /* this many proposals of one agent and rank collapse into one row */
+#define FOLD_FROM 3 /* minimum number of an agent's proposals to collapse into one row */
 
 /* Urgency comes from the findings, not from anything that the proposer says. */
 static bool is_urgent(const struct snapshot *s, const struct snap_proposal *p)
@@ -124,7 +124,7 @@ static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p
 		return RANK_DROPPED;
 	if (proposal_state_is_final(p->state))
 		return RANK_ENDED;
-	if (!p->agent || !proposal_state_waits(p->state)) /* made by a person, or approved */
+	if (!p->agent || !proposal_state_waits(p->state)) /* proposed by a person, or approved */
 		return RANK_OWN;
 	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
 }
@@ -148,7 +148,7 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 			count, newest->agent);
 }
 
-/* True if p can share a summary row with `first`: it has the same agent and is not selected. */
+/* True if proposal `p` can share a row with `first`: same agent, and `p` is not selected. */
 static bool folds_with(
 	const struct list *l, const struct snap_proposal *p, const struct snap_proposal *first)
 {

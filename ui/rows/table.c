@@ -16,7 +16,6 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		*r->remark = '\0';
 }
 
-/* Count the rows for the title. */
 static void summarize(struct list *l, const struct rows_source *source)
 {
 	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;

@@ -14,7 +14,7 @@
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
 
-#define TRANSITIONS_MAX 1000 /* state changes shown; `opsdeck history` prints all */
+#define TRANSITIONS_MAX 1000 /* maximum number of state changes in the timeline */
 #define PROPOSALS_MAX 500
 #define COMMITS_MAX 500
 #define TOGETHER_MS 60000 /* equal state changes this close in time share a timeline row */
@@ -35,7 +35,7 @@ static struct row *add_event(struct list *l, char *key, int64_t at_ms, const cha
 struct event {
 	const struct transition *t;
 	int64_t until_ms; /* time of the finding's next state change; 0 if none */
-	bool taken;	  /* the event is already part of a row, or is hidden */
+	bool taken;	  /* true if the event is already part of a row, or is hidden */
 };
 
 static int by_finding(const void *a, const void *b)
@@ -203,7 +203,7 @@ static bool is_about(const struct snap_proposal *p, const struct subject *about)
 
 /* ---- commits ---- */
 
-/* The path in the ops repo that a subject is about, or NULL for all. Caller frees. */
+/* Return the ops repo path to which the timeline is limited, or NULL for all. Caller frees. */
 static char *path_of(const struct subject *s)
 {
 	const struct subject_row *type = &subject_table[s->type];
@@ -233,7 +233,7 @@ static bool has_trailer(const struct commit_row *c, const char *key, const char 
 	return c->body && has_line(c->body + rows_reason_length(c->body), line);
 }
 
-/* True if the commit edits the host's boundary, or edits fleet.yml and its title names the host. */
+/* True if the commit edits the host's boundary, or edits fleet.yml and the title names the host. */
 static bool changes_settings(const struct commit_row *c, const char *host)
 {
 	CLEANUP_FREE char *boundary = xasprintf(BOUNDARY_DIR "%s", host),
@@ -246,7 +246,6 @@ static bool changes_settings(const struct commit_row *c, const char *host)
 		       (strs_has(&words, host) || strs_has(&words, listed)));
 }
 
-/* True if the commit changed the check's reference on any host. */
 static bool changes_check(const struct commit_row *c, const char *check)
 {
 	for (const char *at = c->paths; at && (at = strstr(at, "refs/")); at++) {
@@ -365,7 +364,7 @@ static void sort_by_time(struct list *l)
 	l->row_cap = l->row_count + 1;
 }
 
-/* Add a separator line to the timeline, unless the user has filtered or sorted it. */
+/* Add a separator line, unless the user has filtered or sorted the timeline. */
 static void add_separator(struct list *l, int64_t at_ms, const char *text)
 {
 	struct row *r;

@@ -11,7 +11,7 @@ struct buf;
 struct reader;
 
 /*
- * A position in the history of state changes. It needs both a time and an ID: changes are not
+ * A position in the history of state changes. Both a time and an ID are needed: changes are not
  * stored in time order, and IDs restart in a new store.
  */
 struct moment {
@@ -23,7 +23,7 @@ struct moment {
 struct changes {
 	struct transition *v;
 	size_t n;
-	bool cut; /* some transitions were left out because of the limit */
+	bool cut; /* true if there were too many state changes to load all */
 	int64_t last_id;
 };
 
@@ -34,8 +34,8 @@ struct visit {
 	struct changes changes; /* the changes that the header summarizes */
 };
 
-/* `path` is the file that remembers the last visit; it may be NULL. If it cannot be read or
- * written, changes count from the start of the program. */
+/* `path` is the file that remembers the last visit; it may be NULL. If the file cannot be read or
+ * written, state changes are counted from the start of the program. */
 void visit_begin(struct visit *v, const char *path, int64_t now_ms);
 void visit_end(struct visit *v, const char *path);
 /* Track what is new to the user. Call these on a new snapshot, a key, and opening the timeline. */

@@ -1,9 +1,10 @@
 /*
  * The address of a page, as `opsdeck --open` takes it: home, host/HOST, proposal/ID, or
- * TYPE/HOST/CHECK[/ITEM]. It names a thing, never an action.
+ * TYPE/HOST/CHECK[/ITEM]. An address names a thing, never an action.
  *
- * Its parts come from a database and pass through the shell of another machine. So all bytes but
- * letters, digits and . _ - are percent-encoded (RFC 3986), and it always begins with a letter.
+ * The parts come from a database and pass through the shell of another machine. So all bytes but
+ * letters, digits and . _ - are percent-encoded (RFC 3986), and an address always begins with a
+ * letter.
  */
 #ifndef OPSDECK_UI_SITE_ADDRESS_H
 #define OPSDECK_UI_SITE_ADDRESS_H

@@ -9,9 +9,9 @@
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
-#define STAY ADDRESS_TYPE_COUNT /* handle the action locally, without logging in to a site */
+#define STAY ADDRESS_TYPE_COUNT /* no page on a remote bastion: handle the action locally */
 
-/* The keys that lead from a finding to its other pages. None of them changes anything. */
+/* The read-only actions that open a finding's diff, graph, raw output and runbook. */
 static const struct {
 	enum address_type type;
 	enum action_id action;
@@ -22,7 +22,7 @@ static const struct {
 
 /* ---- in the cockpit of all sites ---- */
 
-/* Choose the type of page that shows a subject: proposal, finding, host, or else home. */
+/* Choose the type of page that shows `s`: proposal, finding, host, or else home. */
 static enum address_type type_of(const struct app *a, const struct subject *s)
 {
 	if (s->proposal)
@@ -42,7 +42,7 @@ static enum address_type type_for_open(const struct call *c)
 	return s->proposal || s->type == SUBJECT_SITE ? type_of(c->app, s) : STAY;
 }
 
-/* Choose the page to open at the site for an action, and set *about to its subject. */
+/* Choose the page that a remote bastion's cockpit opens, and set *about to what the page shows. */
 static enum address_type choose_page(const struct call *c, struct subject *about)
 {
 	const struct action_row *row = &action_table[c->action];
@@ -122,7 +122,7 @@ static bool has_item(const struct finding *f, const char *name)
 	return false;
 }
 
-/* Open a finding's page. Drop an item that it does not have, or later keys would act on it. */
+/* Open a finding's page. Ignore an item that the finding lacks, so that no key acts on the item. */
 static int open_finding(struct app *a, enum address_type type, struct subject about, struct err *e)
 {
 	const struct finding *f = snapshot_finding(a->snap, about.host, about.check);

@@ -1,8 +1,8 @@
 /*
  * The view of all sites shows only a copy (the mirror) of each bastion's data. For anything more,
- * it starts that bastion's own cockpit over SSH. This directory decides which keys do so, and on
- * which page the remote cockpit starts. Such a key only opens a page and changes nothing, because
- * each site enforces its own permissions. Read address.h next.
+ * the view starts that bastion's own cockpit over SSH. This directory decides which keys do so, and
+ * on which page the remote cockpit starts. Such a key only opens a page and changes nothing,
+ * because each site enforces its own permissions. Read address.h next.
  */
 #ifndef OPSDECK_UI_SITE_SITE_H
 #define OPSDECK_UI_SITE_SITE_H
@@ -10,10 +10,10 @@
 #include "ui/app/app.h"
 #include "ui/site/address.h"
 
-/* If the action needs a site, lend the terminal to its cockpit or show why not, and return true. */
+/* If the action needs a remote bastion, run that cockpit or show an error, and return true. */
 bool site_divert(const struct call *c);
 
-/* Open the start page; leaving it quits the cockpit. ERR_MISSING if there is nothing to show. */
+/* Open the page given by --open; closing that page quits. ERR_MISSING if there is no such page. */
 int site_open(struct app *a, enum address_type type, const struct subject *about,
 	struct err *e) WARN_UNUSED;
 

@@ -24,7 +24,7 @@ struct cell {
 struct canvas {
 	int w, h;
 	struct cell *cells;	/* w * h cells, row by row */
-	bool ascii;		/* replace symbols with ASCII */
+	bool ascii;		/* true to replace symbols with ASCII */
 	int cursor_x, cursor_y; /* position of the terminal's cursor; x < 0: hidden */
 };
 
@@ -47,19 +47,19 @@ int canvas_textn(
 	struct canvas *c, int x, int y, int limit, enum role_id role, const char *text, size_t n);
 /* Like canvas_text, with an ellipsis if the text is cut. */
 int canvas_fit(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text);
-/* Draw text right-aligned before `limit`, but not left of x; return its first column. */
+/* Draw text right-aligned before `limit`, but not left of x; return the first column. */
 int canvas_right(struct canvas *c, int x, int y, int limit, enum role_id role, const char *text);
 void canvas_repeat(struct canvas *c, int x, int y, int n, enum role_id role, const char *sign);
 void canvas_background(struct canvas *c, int x, int y, int w, enum role_id role);
 void canvas_cursor(struct canvas *c, int x, int y);
-/* Hide the cursor, but keep it on this row for screen readers. */
+/* Hide the cursor, but place it on row y for screen readers. */
 void canvas_park(struct canvas *c, int y);
 
 /* The columns that a text takes on this canvas. */
 int canvas_cells(const struct canvas *c, const char *text);
 int canvas_cellsn(const struct canvas *c, const char *text, size_t n);
-/* How many bytes of s fit into `cells` columns, at least one character; *used: the columns they
- * take. */
+/* Return how many bytes of s fit into `cells` columns (at least one character). Set *used to the
+ * width of those bytes. */
 size_t canvas_take(const struct canvas *c, const char *s, size_t n, int cells, int *used);
 
 /* Receives a run of changed cells in one row. */

@@ -10,10 +10,10 @@
 #include "base/hash.h"
 #include "base/strs.h"
 
-#define SCREEN_PIECE 76 /* GNU screen passes on only short strings */
+#define SCREEN_PIECE 76 /* maximum bytes per escape sequence sent through GNU screen */
 #define TMUX_MS 20000
 
-/* By default tmux ignores OSC 52 from programs, but sends it on request. */
+/* Have tmux set the clipboard, since by default tmux ignores OSC 52 sequences from programs. */
 static bool give_to_tmux(const char *text)
 {
 	static const char *const argv[] = {"/usr/bin/env", "tmux", "load-buffer", "-w", "-", NULL};

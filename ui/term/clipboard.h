@@ -4,9 +4,9 @@
 
 #include "base/buf.h"
 
-#define CLIPBOARD_MAX 74000 /* bytes; many terminals drop a sequence of more than 100,000 */
+#define CLIPBOARD_MAX 74000 /* maximum bytes to copy; many terminals drop longer sequences */
 
-/* Append the bytes to send to the terminal: none if a tmux on this machine took the text. */
+/* Append the escape sequence that sets the clipboard, unless a local tmux has taken the text. */
 void clipboard_set(struct buf *out, const char *text);
 
 #endif

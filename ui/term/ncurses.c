@@ -27,7 +27,7 @@ struct real {
 	struct theme theme;
 	int colours;			/* number of colours: 0, 8, 16, 256 or 1<<24 */
 	int fg[AS_COUNT], bg[AS_COUNT]; /* the theme's colours in this terminal's numbering */
-	bool has_paste;			/* bracketed paste works */
+	bool has_paste;			/* true if bracketed paste mode can be used */
 	bool mouse_on;
 	struct termios original;
 };
@@ -44,15 +44,15 @@ static void write_raw(const char *bytes)
 	file_write_all(STDOUT_FILENO, bytes, strlen(bytes));
 }
 
-/* Switch bracketed paste (xterm's mode 2004). Terminals that do not know it ignore it, if they use
- * ECMA-48 sequences; `begin` checks that. */
+/* Turn bracketed paste (xterm's mode 2004) on or off. ECMA-48 terminals ignore unknown modes; other
+ * terminals are not sent the sequence. */
 static void paste_mode(struct real *r, bool on)
 {
 	if (r->has_paste)
 		write_raw(on ? "\033[?2004h" : "\033[?2004l");
 }
 
-/* Switch reports of mouse buttons (xterm's modes 1000 and 1006). */
+/* Turn mouse button reports (xterm's modes 1000 and 1006) on or off. */
 static void mouse_mode(struct real *r, bool on)
 {
 	if (r->has_paste && on != r->mouse_on)
@@ -131,7 +131,7 @@ static void cell_style(const struct real *r, const struct cell *c, struct cell_s
 	const struct style *ground = &r->theme.styles[c->background];
 	int fg = r->fg[c->role];
 
-	/* One colour for the words of the selected row: easier to read, and fewer bytes. */
+	/* Draw the selected row in one colour, which is easier to read and takes fewer bytes. */
 	if (c->background == AS_SELECTED &&
 		(c->role == AS_TEXT || c->role == AS_DIM || c->role == AS_AGE || c->role == AS_BAR))
 		fg = r->fg[AS_STRONG];

@@ -1,10 +1,8 @@
-/*
- * The roles that text can have on the screen. Views use roles; themes give them colours.
- */
+/* The roles that text can have on the screen. Views use roles; themes give each role colours. */
 #ifndef OPSDECK_UI_TERM_ROLE_H
 #define OPSDECK_UI_TERM_ROLE_H
 
-/* id, name in theme files, attributes where colours cannot be shown (ui/term/theme.h) */
+/* Columns: id, name in theme files, attributes on monochrome terminals (ui/term/theme.h). */
 #define ROLES(X)                                                                                   \
 	X(TEXT, "text", 0)                                                                         \
 	X(DIM, "dim", 0)                                                                           \

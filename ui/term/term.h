@@ -1,7 +1,7 @@
 /*
  * What reaches the terminal: which characters, in which colours, and how little of the screen is
- * sent. A terminal draws runs of changed cells and delivers typed bytes. There is a real one
- * (ncurses.c, the only file that uses curses) and one in memory for scripts and tests.
+ * sent. A terminal draws runs of changed cells and delivers typed bytes. There is a real terminal
+ * (ncurses.c, the only file that uses curses) and a dummy for scripts and tests.
  *
  * Read on in canvas.h (the grid of cells), role.h and theme.h (colours) and clipboard.h.
  */
@@ -26,7 +26,7 @@ struct term_ops {
 	void (*redraw)(struct terminal *t);
 	/* Discard input that was not read yet. */
 	void (*drain)(struct terminal *t);
-	/* Restore the terminal for the shell, and take it back. */
+	/* suspend hands the terminal back to the shell; resume returns to the cockpit's screen. */
 	void (*suspend)(struct terminal *t);
 	void (*resume)(struct terminal *t);
 	/* Put a text on the clipboard. NULL if the terminal has no clipboard. */
@@ -39,9 +39,9 @@ enum background { BACKGROUND_UNKNOWN, BACKGROUND_DARK, BACKGROUND_LIGHT };
 struct terminal {
 	const struct term_ops *ops;
 	int fd;			    /* input descriptor; -1 for a dummy terminal */
-	bool ascii;		    /* can show only ASCII */
-	enum background background; /* light or dark, once the terminal has reported it */
-	bool mouse;		    /* enables mouse reports, starting with the next flush */
+	bool ascii;		    /* true if the terminal can show only ASCII */
+	enum background background; /* whether the terminal is light or dark, if known */
+	bool mouse;		    /* true to enable mouse reports, starting with the next flush */
 };
 
 /* Use the terminal on stdin and stdout. ERR_INPUT if there is none, or it cannot place the cursor.

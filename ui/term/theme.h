@@ -1,6 +1,4 @@
-/*
- * A theme gives every role its colours and attributes. It is read from themes/NAME.yml.
- */
+/* A theme, read from themes/NAME.yml, sets the colours and attributes of each type of text. */
 #ifndef OPSDECK_UI_TERM_THEME_H
 #define OPSDECK_UI_TERM_THEME_H
 

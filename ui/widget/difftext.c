@@ -18,7 +18,7 @@ struct diff_row {
 	enum diff_type type;
 	int old_no, new_no;
 	const char *s;
-	size_t gap;	     /* if not 0, the row replaces this many unchanged lines */
+	size_t gap;	     /* number of hidden unchanged lines that the row stands for, or 0 */
 	const char *partner; /* the other version of a changed line, or NULL */
 };
 
@@ -96,7 +96,6 @@ static enum role_id line_role(enum diff_type k, bool word)
 	return AS_TEXT;
 }
 
-/* Length of a line without the white space at its end. */
 static size_t trimmed_length(const char *s)
 {
 	size_t n = strlen(s);
@@ -156,7 +155,6 @@ static void add_number(struct text *t, int width, int no)
 		text_addf(t, AS_LINE_NO, " %*s", width, "");
 }
 
-/* Add a diff line's + or - and its content. */
 static void add_signed(struct text *t, const struct diff_row *l, const struct difftext *how)
 {
 	const char *sign = l->type == DIFF_REMOVED ? "−" : l->type == DIFF_ADDED ? "+" : " ";
@@ -208,7 +206,7 @@ static void add_sides(struct text *t, const struct diff_row *old, const struct d
 	}
 }
 
-/* Return the number of lines in the hunk. */
+/* Add a hunk of a diff to the text, and return the number of lines in the hunk. */
 static size_t add_hunk(struct text *t, struct hunk h, int width, const struct difftext *how)
 {
 	pair_up(&h);

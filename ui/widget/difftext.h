@@ -14,13 +14,13 @@
 #include "ui/widget/text.h"
 
 struct difftext {
-	int context; /* unchanged lines around a change; -1: all */
-	bool spaces; /* make all spaces visible; tabs and those at the end of a line always are */
-	bool sides;  /* old and new side by side; the text must wrap */
-	bool cut;    /* cut long lines instead of wrapping them, unless side by side */
+	int context; /* number of unchanged lines shown around a change; -1 for all */
+	bool spaces; /* true to make all spaces visible, not only tabs and trailing spaces */
+	bool sides;  /* true for a side-by-side diff, which needs wrapped text */
+	bool cut;    /* true to cut long lines instead of wrapping them, unless side by side */
 };
 
-/* Apply one of the actions that change the form of a diff. */
+/* Apply a key action that changes a diff's display options. */
 void difftext_act(struct difftext *how, enum action_id action);
 /* The wrap width for a diff in a frame of this size; 0 if lines are cut. */
 int difftext_wrap(const struct difftext *how, struct rect at);

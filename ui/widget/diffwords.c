@@ -53,7 +53,7 @@ int diffwords_likeness(const char *a, const char *b)
 	return longer ? (int)(100 * (head + tail) / longer) : 100;
 }
 
-/* Word i is the bytes from at[i] up to at[i + 1]. Each blank or sign is a word of its own. */
+/* Word i is the bytes from at[i] up to at[i + 1]. Each blank or symbol is a word of its own. */
 struct words {
 	const char *s;
 	size_t at[WORDS_MAX + 1];

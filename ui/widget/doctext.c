@@ -146,7 +146,7 @@ static void add_row(struct text *t, const struct markdown_line *l, const int wid
 	text_break(t);
 }
 
-/* Add the Markdown table that begins at line i; return the index of the line after it. */
+/* Add the Markdown table that begins at line i; return the index of the following line. */
 static size_t add_table(struct text *t, const struct markdown *m, size_t i)
 {
 	int widths[COLUMNS_MAX] = {0}, all = 1;

@@ -15,8 +15,8 @@ struct doctext_place {
 	size_t first, end;
 };
 
-/* Add parsed Markdown. `places` is NULL, or receives the rows of each of its lines; a line of a
- * table has those of the whole table. */
+/* Add parsed Markdown. `places` is NULL, or receives the rows of each Markdown line; a line of a
+ * table gets the rows of the whole table. */
 void doctext_add(struct text *t, const struct markdown *m, struct doctext_place *places);
 /* Text that is not valid Markdown is shown as it is. */
 void doctext_markdown(struct text *t, const char *markdown, size_t n);

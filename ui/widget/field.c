@@ -204,7 +204,7 @@ void field_paste(struct field *f, const char *text, size_t n)
 	}
 }
 
-/* True if a word begins at i that fits on the next row, but not on the rest of this one. */
+/* True if the word at offset i fits on the next row, but not on the rest of the current row. */
 static bool wraps_here(const struct field *f, const struct canvas *c, size_t i, int left, int row)
 {
 	const char *s = field_text(f);

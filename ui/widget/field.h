@@ -11,11 +11,11 @@
 #include "ui/term/canvas.h"
 
 struct field {
-	char *text; /* NULL if the field is empty */
+	char *text; /* the field's text, or NULL if the field is empty */
 	size_t len, cap;
-	size_t cursor; /* byte offset, at the start of a code point */
+	size_t cursor; /* the cursor's byte offset, always at the start of a code point */
 	bool multiline;
-	size_t top; /* first row shown */
+	size_t top; /* index of the first visible row */
 };
 
 #define FIELD_MAX 8192 /* maximum bytes in a text field; further input is ignored */

@@ -8,7 +8,7 @@
 
 #include "base/mem.h"
 
-#define PATTERN_MAX 200 /* regcomp's cost grows with repetitions of repetitions */
+#define PATTERN_MAX 200 /* maximum bytes in a filter pattern, to bound regcomp's cost */
 
 void filter_finish(struct filter *f)
 {

@@ -1,7 +1,7 @@
 /*
  * Selects rows by what is typed after `/`: an extended regular expression, ignoring case. "!RE"
- * shows the others; "-f abc" matches rows that contain these letters in this order; "-t web"
- * matches those whose host has this tag or group.
+ * shows the rows that do not match; "-f abc" matches rows that contain these letters in this order;
+ * "-t web" matches rows whose host has this tag or group.
  */
 #ifndef OPSDECK_UI_WIDGET_FILTER_H
 #define OPSDECK_UI_WIDGET_FILTER_H

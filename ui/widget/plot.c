@@ -12,7 +12,7 @@
 
 #define AXIS_W 7
 #define TICK_EVERY 14 /* columns between labels of the time axis */
-#define DOTS_X 2      /* dots across a braille character */
+#define DOTS_X 2      /* number of dot columns in a braille character */
 #define DOTS_Y 4
 
 struct grid {

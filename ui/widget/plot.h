@@ -7,7 +7,7 @@
 
 /* A horizontal line for a limit, or an event on the time axis. */
 struct plot_mark {
-	double at; /* in the metric's unit; for an event, epoch seconds */
+	double at; /* a limit's value in the metric's unit, or an event's epoch seconds */
 	enum role_id role;
 	char label[40];
 };
@@ -18,7 +18,7 @@ struct plot {
 	int64_t now_s, span_s; /* the graph covers the span_s seconds before now_s */
 	const struct plot_mark *levels, *events;
 	size_t level_count, event_count;
-	int cursor; /* column of the cursor, counted leftwards from now (1); 0: none */
+	int cursor; /* the cursor's column, counting left from 1 at the present; 0 if none */
 	/* The members below are set by plot_draw. */
 	int past_columns;
 	int64_t cursor_s;

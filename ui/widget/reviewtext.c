@@ -60,7 +60,7 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 		text_words(t, AS_DIM, counts);
 }
 
-/* Add the review's heading at line i, and a note beside it if one fits. Return the lines used. */
+/* Add the review's heading at line i, with a note if there is room. Return the lines consumed. */
 static size_t add_head(struct text *t, const struct review *v, size_t i)
 {
 	const struct review_line *l = &v->lines[i];
@@ -80,8 +80,8 @@ static size_t add_head(struct text *t, const struct review *v, size_t i)
 	return 1 + joins;
 }
 
-/* Add the diff that starts at line i of the review, and return its number of lines. Unless `roomy`,
- * omit a leading marker for hidden unchanged lines. */
+/* Add the diff that starts at line i of the review, and return the diff's number of lines. Unless
+ * `roomy`, omit a leading marker for hidden unchanged lines. */
 static size_t add_diff(struct text *t, const struct review *v, size_t i, bool sides, bool roomy)
 {
 	const struct review_line *l = &v->lines[i];

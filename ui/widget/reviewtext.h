@@ -12,14 +12,14 @@ struct review;
 struct review_line;
 
 struct reviewtext {
-	bool unfolded; /* show all unchanged lines */
+	bool unfolded; /* true to show all unchanged lines */
 	bool details;
-	bool sides;	/* old and new side by side */
-	int rows;	/* screen height to fit by reducing context; 0: no limit */
-	int64_t now_ms; /* if set, times in the text of a finding are shown as local times */
+	bool sides;	/* true to show old and new lines side by side */
+	int rows;	/* height that the review should fit by showing less context; 0: no limit */
+	int64_t now_ms; /* current time, for showing a finding's times as local times; or 0 */
 };
 
-/* Append the review, with every line that it adds or removes, and mark the last as the end. Return
+/* Append the review, with all added and removed lines, and mark how far the user must read. Return
  * true if unchanged lines are folded. */
 bool reviewtext_add(struct text *t, const struct review *v, const struct reviewtext *how);
 /* Append the state symbol and value of a "name: value" line, without ending the line. */

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "ui/widget/filter.h"
 
-#define LINES_MAX 400000 /* lines beyond this limit are dropped */
+#define LINES_MAX 400000 /* maximum number of lines in a text; the rest are dropped */
 #define SIDE_STEP 8	 /* columns per horizontal scroll */
 
 void text_init(struct text *t, const struct canvas *measure, int wrap)

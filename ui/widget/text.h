@@ -1,5 +1,5 @@
 /*
- * Styled text that scrolls: diffs, runbooks, findings, reviews, help. It is wrapped while it is
+ * Styled text that scrolls: diffs, runbooks, findings, reviews, help. The text is wrapped as it is
  * built, and knows which of its lines have been on the screen.
  */
 #ifndef OPSDECK_UI_WIDGET_TEXT_H
@@ -19,29 +19,29 @@ struct text_span {
 struct text_line {
 	struct text_span *spans;
 	size_t span_count, span_cap;
-	bool mark;	     /* a change or heading, to which the "next" key jumps */
-	bool end;	     /* the end of a change that must be read completely */
-	bool seen;	     /* the line has been on the screen */
-	bool wrapped;	     /* the line is a wrapped continuation of the one above */
+	bool mark;	     /* true if the "next" key stops at this line: a change or heading */
+	bool end;	     /* true if this line ends a change that must be read completely */
+	bool seen;	     /* true if the line has been on the screen */
+	bool wrapped;	     /* true if the line is a wrapped continuation of the previous line */
 	size_t indent_spans; /* number of spans that are only the indent of a wrapped line */
-	bool lost_blank;     /* a trailing blank was dropped by wrapping */
+	bool lost_blank;     /* true if a trailing blank was dropped by wrapping */
 	enum role_id background;
 };
 
 struct text {
-	const struct canvas *measure; /* borrowed; tells how wide characters are */
+	const struct canvas *measure; /* canvas for measuring character widths; borrowed */
 	int wrap;		      /* wrap width in columns; 0: do not wrap */
 	int indent;		      /* indentation of continuation lines */
 	struct text_line *lines;
 	size_t line_count, line_cap;
 	int column;	   /* current column in the last line */
-	bool open;	   /* the last line is not finished */
-	size_t top;	   /* first line shown */
-	int left;	   /* columns scrolled to the right */
-	int height;	   /* rows visible in the last draw */
-	size_t match;	   /* the line that the search is at, counted from 1; 0: none */
-	size_t seen_count; /* lines that have been on the screen since they were built */
-	bool end_seen;	   /* the user has seen every line, up to the end of the change */
+	bool open;	   /* true if the last line is not finished */
+	size_t top;	   /* index of the first visible line */
+	int left;	   /* number of columns scrolled to the right */
+	int height;	   /* number of rows visible in the last draw */
+	size_t match;	   /* line number of the current search match, from 1; 0 if none */
+	size_t seen_count; /* number of lines displayed since the text was built */
+	bool end_seen;	   /* true if the user has seen every line, up to the end of the change */
 };
 
 void text_init(struct text *t, const struct canvas *measure, int wrap);
@@ -60,14 +60,14 @@ void text_to(struct text *t, int column);
 void text_words(struct text *t, enum role_id role, const char *s);
 /* Append prose from a column on, with continued lines aligned, and end the line. */
 void text_column(struct text *t, int column, enum role_id role, const char *s);
-/* End the line, or add an empty one. */
+/* End the current line or, if no line is open, add an empty line. */
 void text_break(struct text *t);
 /* Return the line being built, so that its flags can be set; start a new line if needed. */
 struct text_line *text_last(struct text *t);
 
-/* Scroll down by some lines, or up if they are negative; it stops at both ends. */
+/* Scroll down `by` lines, or up if `by` is negative, stopping at either end of the text. */
 void text_scroll(struct text *t, long by);
-/* The lines by which a page key scrolls. */
+/* Return the number of lines that Page Up and Page Down scroll. */
 int text_page(const struct text *t);
 /* Scroll to the next (step 1) or previous (-1) marked line, if there is one. */
 void text_scroll_to_mark(struct text *t, long step);

@@ -1,6 +1,6 @@
 /*
  * The parts that pages are drawn from, which know nothing of the app or the store. This header has
- * what they share: ages that know when they change, frames, and splitting the screen.
+ * the common code: formatting of ages, frames, and splitting the screen.
  *
  * Read on in text.h (text that scrolls), difftext.h and doctext.h (how diffs and documents look),
  * field.h (typing) and filter.h (what a pattern matches).
@@ -35,7 +35,7 @@ void draw_ago_text(struct draw *d, char out[AGO_MAX], int64_t since_ms);
 void ago_format(char out[AGO_MAX], int64_t age_ms);
 /* The time left until at_ms, as in "in 48s", or "now". */
 void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
-/* Format a recent time as "23:10" in local time, and an older one as its day. */
+/* Format a recent time as "23:10" in local time, and an older time as the day only. */
 void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 /* "Tue 03:10" in local time within six days of now, else "2026-11-24 03:10". */
 void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
@@ -46,8 +46,8 @@ enum role_id state_role(enum finding_state s);
 struct frame {
 	const char *title;
 	const char *right; /* text on the right of the upper edge; may be NULL */
-	bool focus;	   /* draw with heavy lines */
-	bool bad;	   /* draw in the colour for problems */
+	bool focus;	   /* true to draw the frame with heavy lines */
+	bool bad;	   /* true to draw the frame in the colour for problems */
 };
 
 /* Draw a frame along the edge of the rectangle and return what is inside (may be empty). */
