@@ -64,7 +64,7 @@ static void readers_accept_old_keys(void **state)
 		serve_file_read(
 			&serve, TEXT("channels: {a: {kind: program, run: [/a]}}\n"), "s", &e) ||
 		check_read(&check, "a",
-			TEXT("title: a\nabout: a\nfacts: .\nok: .\nitems: .\n"
+			TEXT("title: a\nabout: a\napplies: everywhere\nfacts: .\nok: .\nitems: .\n"
 			     "commands: {a: {argv: [/a], read: {kind: lines}}}\n"),
 			"c", NULL, NULL, &e))
 		fail_msg("%s", e.msg);
