@@ -129,7 +129,7 @@ setup()
 
 @test "a boundary line with an error is reported" {
 	mkdir -p boundary
-	for case in 'inspect logs /x:no topic "logs"' 'inspect log *:must begin with /' 'inspect * *:name the topics' 'inspect file /x:read PATH'; do
+	for case in 'inspect logs /x:no inspection topic "logs"' 'inspect log *:must begin with /' 'inspect * *:name the topics' 'inspect file /x:read PATH'; do
 		echo "${case%%:*}" >boundary/a
 		refused 2 "${case#*:}" "$opsdeck" repo validate
 	done

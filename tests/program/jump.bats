@@ -57,7 +57,7 @@ setup()
 	sweeps_find "jump host gate: no host key is known"
 	has "$("$opsdeck" proposal review key:far </dev/null)" "first the jump host gate (127.0.0.1 port $(port gate))"
 	has "$("$opsdeck" proposal review key:far 2>&1 </dev/null)" "not trusted yet"
-	refused 5 "gate shows $(fingerprint gate), not the" "$opsdeck" proposal approve key:far --fingerprint "$(fingerprint far)"
+	refused 5 "gate shows the host key $(fingerprint gate), not the" "$opsdeck" proposal approve key:far --fingerprint "$(fingerprint far)"
 	has "$("$opsdeck" proposal approve key:far --fingerprint "$(fingerprint gate)")" "the jump host gate is trusted"
 	is "$("$opsdeck" proposal approve key:far --fingerprint "$(fingerprint far)")" "far is trusted"
 	has "$(cat "$tmp"/.local/state/opsdeck/*/known_hosts)" "[127.0.0.1/via/127.0.0.1:$(port gate)]:$(port far) "
