@@ -571,7 +571,7 @@ int setup_steps_find(struct setup_steps *out, const struct setup *s, struct err 
 	changed = plan_file(out, s->serve_yml, "root", "0644", s->roles->text) ||
 		  !setup_repo_ready(f->repo) || was_edited(s);
 	text = setup_sudoers(f, &s->git);
-	plan_file(out, SETUP_SUDOERS_COPY, "root", "0644", text);
+	changed |= plan_file(out, SETUP_SUDOERS_COPY, "root", "0644", text);
 	plan_sudoers(out, SETUP_SUDOERS_FILE, text);
 	plan_authorized_keys(out, s);
 	if (!plan_unit(out, changed, e))
