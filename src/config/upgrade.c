@@ -9,6 +9,8 @@
 #include "base/buf.h"
 #include "base/codec/yaml.h"
 #include "base/mem.h"
+#include "config/runner/runner.h"
+#include "model/proposal/proposal.h"
 
 #define EXCEPT_SUFFIX ".except.yml"
 #define EXCEPT_FILES "refs/*/*" EXCEPT_SUFFIX
@@ -193,6 +195,31 @@ bool upgrade_text(struct buf *text, const char *path)
 		if (matches(row->file, path) && strstr(buf_str(text), strrchr(row->key, '/') + 1))
 			outdated |= apply_rename(text, row);
 	return outdated;
+}
+
+static void upgrade_step(struct step *s)
+{
+	CLEANUP_FREE char *verb = s->verb;
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool is_boundary =
+		s->host ? str_eq(s->object, RUNNER_BOUNDARY) : matches("boundary/*", s->object);
+
+	s->verb = xstrdup(upgrade_verb(s->type, verb));
+	if (!is_boundary || !s->content)
+		return;
+	buf_add(&text, s->content, s->content_len);
+	if (upgrade_text(&text, "boundary/HOST")) {
+		str_set(&s->content, buf_str(&text));
+		s->content_len = text.len;
+	}
+}
+
+void upgrade_proposal(struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		upgrade_step(&p->steps[i]);
+	for (size_t i = 0; i < p->rollback_count; i++)
+		upgrade_step(&p->rollback[i]);
 }
 
 int upgrade_read(struct doc **out, const char *path, const char *text, size_t n, const char *name,

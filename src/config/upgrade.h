@@ -17,6 +17,7 @@
 
 struct buf;
 struct doc;
+struct proposal;
 
 /* True for a file whose entries now belong in exceptions.yml. */
 bool upgrade_is_merged(const char *path);
@@ -32,6 +33,8 @@ int upgrade_read(struct doc **out, const char *path, const char *text, size_t n,
 
 /* Return the current name of a step's verb, for plans and reverts that an older version stored. */
 const char *upgrade_verb(const char *step_type, const char *verb);
+/* Convert the verbs of a proposal's steps, and the text of any boundary that a step writes. */
+void upgrade_proposal(struct proposal *p);
 
 /* Concatenate two YAML lists. Comments are kept if the entries begin in the first column. */
 void upgrade_append(struct buf *list, const char *text);

@@ -68,6 +68,10 @@ motd='{file: /etc/motd, host: web1, content: '
 propose_steps "{boundary: may file write /etc/motd, host: web1}, ${motd}first}"
 approve "$id" 'web1 as myself' || fail "approve $id"
 same "$(on web1 cat /usr/local/lib/opsdeck/boundary)" "$(ops_git show main:boundary/web1)" "the boundary on the host"
+revert=$(deck max proposal revert "$id") || fail "propose to revert the line"
+review "${revert%% *}"
+holds "$view" '/usr/local/lib/opsdeck/boundary' "the review of the revert"
+deck max proposal withdraw "${revert%% *}" -m "only a test" >/dev/null
 as max rm /home/max/.ssh/id_ed25519
 propose_steps "${motd}second}"
 approve "$id" web1 || fail "approve $id"

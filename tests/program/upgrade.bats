@@ -145,6 +145,10 @@ sqlite3.connect(sys.argv[1]).executescript("BEGIN;" + sys.stdin.read() + "COMMIT
 	has "$("$opsdeck" policy explain P-2)" "can silence an alarm"
 
 	step="one reviewed commit converts the ops repo"
+	mkdir -p checks
+	echo "{}" >checks/schema.json
+	commit_and_accept
+	cp "$src/checks/schema.json" "$tmp/data/checks"
 	tip=$(git rev-parse HEAD)
 	silences=$("$opsdeck" silence list)
 	refused 2 "move waivers.yml into exceptions.yml" "$opsdeck" repo upgrade </dev/null
@@ -157,6 +161,7 @@ sqlite3.connect(sys.argv[1]).executescript("BEGIN;" + sys.stdin.read() + "COMMIT
 	is "$(git -C "$tmp/clone" rev-parse HEAD)" "$(git rev-parse HEAD)"
 	is "$(git rev-parse HEAD^)" "$tip"
 	is "$(git ls-files '*.yml' | xargs)" "exceptions.yml fleet.yml"
+	cmp checks/schema.json "$src/checks/schema.json"
 	is "$(git status --porcelain)" ""
 	has "$(cat exceptions.yml)" "# Ask Kim"
 	has "$(cat exceptions.yml)" "# by cron"

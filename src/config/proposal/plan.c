@@ -187,15 +187,6 @@ static int take_plan(struct proposal *p, const struct doc *d, struct err *e)
 	return 0;
 }
 
-static void upgrade_verbs(struct step *steps, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		CLEANUP_FREE char *old = steps[i].verb;
-
-		steps[i].verb = xstrdup(upgrade_verb(steps[i].type, old));
-	}
-}
-
 int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf again = {.max = (size_t)-1};
@@ -210,8 +201,7 @@ int plan_decode(struct proposal *out, const char *bytes, size_t n, struct err *e
 		return err_set(e, ERR_INPUT,
 			"the stored plan is damaged or was edited (its JSON is not canonical): "
 			"propose the change again");
-	upgrade_verbs(plan.steps, plan.step_count);
-	upgrade_verbs(plan.rollback, plan.rollback_count);
+	upgrade_proposal(&plan);
 	*out = plan;
 	plan = (struct proposal){0};
 	return 0;

@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "config/upgrade.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/load.h"
@@ -137,9 +138,12 @@ static int read_verb(struct proposal_reader *r, const struct doc *d, const char 
 	const char *const *verbs, const char *usual, struct step *s)
 {
 	CLEANUP(buf_finish) struct buf all = {0};
+	const char *given = upgrade_verb(s->type, doc_get_str(d, "do", ""));
 	int verb = -1;
 
-	if (load_choice(&r->l, d, what, "do", verbs, &verb))
+	if (str_in(given, verbs))
+		usual = given;
+	else if (load_choice(&r->l, d, what, "do", verbs, &verb))
 		return -1;
 	s->verb = xstrdup(verb < 0 ? usual : verbs[verb]);
 	if (s->verb)

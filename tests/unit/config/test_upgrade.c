@@ -9,10 +9,12 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "config/check/check.h"
 #include "config/fleet/fleet.h"
 #include "config/policy.h"
 #include "config/proposal/plan.h"
+#include "config/runner/runner.h"
 #include "config/upgrade.h"
 #include "server/state/serve_file.h"
 
@@ -86,12 +88,32 @@ static void a_stored_plan_gets_the_new_verb(void **state)
 	assert_string_equal(p.steps[0].verb, "directory");
 }
 
+static void a_proposed_boundary_is_converted_in_git_and_on_the_host(void **state)
+{
+	static const char *const paths[] = {"boundary/a", RUNNER_BOUNDARY, "/etc/motd"};
+	static const char old[] = "inspect folder /\n";
+	CLEANUP(proposal_finish) struct proposal p = {0};
+
+	(void)state;
+	for (size_t i = 0; i < 3; i++)
+		*ARR_ADD(p.steps, p.step_count, p.step_cap) =
+			(struct step){.host = xstrdup(i ? "a" : NULL),
+				.object = xstrdup(paths[i]),
+				.content = xstrdup(old),
+				.content_len = strlen(old)};
+	upgrade_proposal(&p);
+	assert_string_equal(p.steps[0].content, "inspect directory /\n");
+	assert_string_equal(p.steps[1].content, p.steps[0].content);
+	assert_string_equal(p.steps[2].content, old);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(old_words_are_converted),
 		cmocka_unit_test(readers_accept_old_keys),
 		cmocka_unit_test(a_stored_plan_gets_the_new_verb),
+		cmocka_unit_test(a_proposed_boundary_is_converted_in_git_and_on_the_host),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

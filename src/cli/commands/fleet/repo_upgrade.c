@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "cli/common/common.h"
 #include "cli/console/out.h"
@@ -15,6 +16,18 @@ static int read_converted(struct buf *out, const struct clone *c, const char *pa
 		return -1;
 	upgrade_text(out, path);
 	return 0;
+}
+
+/* Update the JSON Schema for editors, if `opsdeck check new` has put a copy into the ops repo. */
+static void update_check_schema(struct clone_commit *out, const struct clone *c)
+{
+	static const char path[] = "checks/schema.json";
+	CLEANUP_FREE char *shipped = path_join(estate_datadir(), path);
+	CLEANUP(buf_finish) struct buf old = {0}, new = {0};
+
+	if (!repo_read(c->repo, c->head.tip, path, REPO_TEXT_MAX, &old, NULL) &&
+		!file_read(&new, shipped, REPO_TEXT_MAX, NULL) && !str_eq(old.data, new.data))
+		strmap_set(&out->files, path, buf_str(&new));
 }
 
 static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct err *e)
@@ -46,6 +59,7 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 	}
 	if (out->moves.keys.n)
 		strmap_set(&out->files, EXCEPTIONS_FILE, buf_str(&merged));
+	update_check_schema(out, c);
 	return clone_check_commit(c, out, e);
 }
 

@@ -115,7 +115,7 @@ static int check_server(const struct autonomy *a, struct err *e)
 		const struct snap_proposal *p = &a->snap->proposals[i];
 
 		if (p->unrecorded || p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
-			return err_set(e, ERR_REFUSED, "the change %s is not finished", p->id);
+			return err_set(e, ERR_REFUSED, "an operator must finish %s first", p->id);
 	}
 	return accepted_is_tip(a->core, e);
 }

@@ -16,6 +16,7 @@
 #include "config/runner/boundary.h"
 #include "config/runner/runner.h"
 #include "config/gate/gate.h"
+#include "config/upgrade.h"
 
 #define IMAGES_MAX 64 /* maximum number of container images, so as not to stall the server */
 
@@ -43,6 +44,7 @@ static void insert_step(struct proposal *p, const struct step *s)
 /* For each boundary file that the proposal changes, add a step that copies the file to the host. */
 static int follow_boundaries(struct proposal *p, const struct fleet *f, struct err *e)
 {
+	upgrade_proposal(p); /* a revert can bring back a boundary in an old format */
 	for (size_t i = 0; i < p->step_count; i++) {
 		const struct step s = p->steps[i];
 		const struct host *h =

@@ -19,7 +19,7 @@
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/proposal.h"
-#include "config/upgrade.h"
+#include "config/runner/runner.h"
 #include "server/repo/record.h"
 
 #define HISTORY 1000 /* number of commits to search for the change to revert */
@@ -160,7 +160,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 			if (str_starts(words.v[i], p->name) && words.v[i][strlen(p->name)] == '=')
 				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
 	doc_set_str(step, s->type, words.n > 1 ? words.v[1] : "");
-	doc_set_str(step, "do", upgrade_verb(s->type, words.v[0]));
+	doc_set_str(step, "do", words.v[0]);
 	doc_set_str(step, "host", s->host);
 	if (type && strs_has(&type->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
@@ -218,7 +218,8 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 	for (size_t i = p->step_count; i-- > 0;) {
 		const struct step *s = &p->steps[i];
 
-		if (job_of(p, s, keep_order) != job)
+		/* The host's copy of its boundary will follow the reverted file in git. */
+		if (job_of(p, s, keep_order) != job || str_eq(s->object, RUNNER_BOUNDARY))
 			continue;
 		if (became_conffile(u, s, &old[i]))
 			strs_addf(&u->notes,
