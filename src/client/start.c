@@ -226,8 +226,8 @@ static int check_not_moved(const char *state, struct err *e)
 
 	if (file_exists(mark))
 		rc = err_set(e, ERR_REFUSED,
-			"the store is being moved to the systemd service: restart opsdeck once "
-			"`opsdeck setup` has finished; to work without that service, remove %s",
+			"restart opsdeck once `opsdeck setup` has moved the store to the systemd "
+			"service; to work without that service, remove %s",
 			mark);
 	return rc;
 }
