@@ -86,7 +86,7 @@ static void replace_key(struct rewriter *w, const struct doc *map, size_t i, con
 	}
 	quote = *w->at == '"' || *w->at == '\'';
 	if (w->line != line || w->col != col || !str_starts(w->at + quote, key) ||
-		!w->at[quote + strlen(key)])
+		(quote && w->at[1 + strlen(key)] != *w->at))
 		return;
 	buf_adds(w->out, with);
 	for (size_t n = strlen(key) + 2 * quote; n > 0; n--)
