@@ -15,8 +15,8 @@
 
 # The demo has no other checks than these.
 checks: [borg, containers, cups, disk, honeypots, kubernetes-nodes, load, memory, pbs-backups, pihole, ports,
-  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, services, smart, sudoers,
-  tls-endpoints, updates, ups, wireguard, zpool]
+  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, smart, sudoers,
+  tls-endpoints, units, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
 units:
@@ -56,20 +56,20 @@ scenes:
       NEEDRESTART-KEXP: 6.12.48
       NEEDRESTART-KSTA: 1
     restarts.kernel.out: "6.12.48\n"
-    services.failed.out: ""
-    services.services.out: |
+    units.failed.out: ""
+    units.services.out: |
       cron.service loaded active running cron
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     updates.apt.out: "0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n"
     updates.lists.out: "${midnight}:/var/lib/apt/lists\n"
   containers:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       docker.service loaded active running docker
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=docker.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
@@ -90,12 +90,12 @@ scenes:
       0da2e7fa0ba9 ${usage 38}
       aeafa7587164 ${usage 52}
   cluster:
-    services.services.out: |
+    units.services.out: |
       corosync.service loaded active running corosync
       cron.service loaded active running cron
       pveproxy.service loaded active running pveproxy
       ssh.service loaded active running ssh
-    services.shown.out: "Id=corosync.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=corosync.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=pveproxy.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
@@ -111,11 +111,11 @@ scenes:
       nodelist.node.1.nodeid (u32) = 2
       nodelist.node.1.ring0_addr (str) = 192.0.2.12
   kubernetes:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       k3s.service loaded active running k3s
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=k3s.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     kubernetes-nodes.k3s.out: |
@@ -127,11 +127,11 @@ scenes:
         {"metadata": {"name": "k3"},
          "status": {"nodeInfo": {"kubeletVersion": "v1.34.1"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
   pihole:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       pihole-FTL.service loaded active running pihole-FTL
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=pihole-FTL.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     pihole.status.out: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
@@ -157,11 +157,11 @@ scenes:
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   db1:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       postgresql.service loaded active running postgresql
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=postgresql.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     updates.apt.out: |
@@ -208,12 +208,12 @@ scenes:
     wireguard.handshakes.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\t${midnight}\n"
     wireguard.keepalives.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\toff\n"
   mail:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       dovecot.service loaded active running dovecot
       postfix.service loaded active running postfix
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=dovecot.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=postfix.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
@@ -259,11 +259,11 @@ scenes:
       uptime ${uptime}
       d9c0e52dd152 ${usage 330}
   nas:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       smbd.service loaded active running smbd
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=smbd.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     tls-endpoints.endpoints@nas.example.org.out: |
@@ -310,22 +310,22 @@ scenes:
        {"backup-type":"vm","backup-id":"110","backup-time":${midnight},"size":42949672960,"verification":{"state":"ok"}},
        {"backup-type":"vm","backup-id":"111","backup-time":${midnight},"size":68719476736,"verification":{"state":"ok"}}]
   pbx:
-    services.services.out: |
+    units.services.out: |
       asterisk.service loaded active running asterisk
       cron.service loaded active running cron
       ssh.service loaded active running ssh
-    services.shown.out: "Id=asterisk.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=asterisk.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:5061 0.0.0.0:* users:(("asterisk",pid=848,fd=3))
   print:
-    services.services.out: |
+    units.services.out: |
       cron.service loaded active running cron
       cups.service loaded active running cups
       ssh.service loaded active running ssh
-    services.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
+    units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=cups.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     cups.lpstat.out: |

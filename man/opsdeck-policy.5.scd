@@ -134,7 +134,7 @@ A change is refused if it breaks any limit that applies to one of its steps.
 
 An auto rule covers one step on the hosts of one group. The step either restores
 a file to its reference (/etc/motd@web), or restarts a unit that the check
-"services" reports as crit (nginx.service@web). A rule can also cover a single
+"units" reports as crit (nginx.service@web). A rule can also cover a single
 host (/etc/motd@host:web1).
 
 Once you have approved an auto rule, the server proposes its step after a sweep

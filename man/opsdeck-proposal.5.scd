@@ -26,7 +26,7 @@ steps:
   - {file: /etc/motd, host: web1, content: "We move on Friday.\\n"}
   - {unit: nginx.service, do: reload, host: web1}
 verify:
-  - {check: services, host: web1, within: 2m, stays: 30s}
+  - {check: units, host: web1, within: 2m, stays: 30s}
 ```
 
 # KEYS
@@ -400,7 +400,7 @@ steps:
   - {package: nginx, do: upgrade, host: web1}
   - {unit: nginx.service, do: restart, host: web1}
 verify:
-  - {check: services, host: web1}
+  - {check: units, host: web1}
 ```
 
 apt chooses versions from the host's package lists. *version* chooses another one,

@@ -152,7 +152,7 @@ with at most 1,000 characters after its head:
 # memory/legacy.md
 ---
 hosts: [web1]
-checks: [services]
+checks: [units]
 until: 2027-03-18
 ---
 legacy.service fails until the move in March.

@@ -35,7 +35,7 @@ are entries of _exceptions.yml_:
 
 ```
 # exceptions.yml
-- check: services
+- check: units
   hosts: [web1]
   items: [legacy.service]
   state: crit

@@ -8,5 +8,5 @@ verbs: [host]
 does: {host: reboot}
 default: host
 destructive: [host]
-verify: [quorum, qdevice, qnetd, services, mounts, zpool, ceph, containers, compose, swarm, kubernetes-nodes,
+verify: [quorum, qdevice, qnetd, units, mounts, zpool, ceph, containers, compose, swarm, kubernetes-nodes,
   proxmox-guests, proxmox-storage, proxmox-ha, pihole, unbound, dnsmasq, asterisk, tailscale]

@@ -5,7 +5,7 @@ system: systemd timers
 list: 1
 applies: {tags: [linux]}
 every: 15m
-view: services
+view: units
 params:
   timers: {type: list, help: timers that must be active}
 commands:

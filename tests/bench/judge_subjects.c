@@ -20,9 +20,9 @@
 /* A Debian server with containers, backups and a disk of its own. */
 static const char *const usual[] = {"compose-files", "containers", "cron", "disk", "dns-resolvers",
 	"env-files", "fail2ban", "files", "firewall", "image-age", "load", "logins", "memory",
-	"path-modes", "ports", "pressure", "restarts", "restic", "services", "smart",
-	"ssh-failures", "sshd", "sudo-failures", "sudo-rights", "sudoers", "suid", "timers",
-	"tls-files", "unattended-upgrades", "updates"};
+	"path-modes", "ports", "pressure", "restarts", "restic", "units", "smart", "ssh-failures",
+	"sshd", "sudo-failures", "sudo-rights", "sudoers", "suid", "timers", "tls-files",
+	"unattended-upgrades", "updates"};
 
 void die(const char *what, const struct err *e)
 {

@@ -190,7 +190,7 @@ start_approval()
 # start_change TYPED <YAML: propose these steps, review them, and approve them in the background.
 start_change()
 {
-	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: services\n' && cat; } | propose)
+	id=$({ printf 'title: A change\nreason: To be verified.\nrunbook: units\n' && cat; } | propose)
 	review "$id"
 	start_approval "$1"
 }
@@ -263,7 +263,7 @@ fleet_yml()
 			;;
 		web1)
 			printf '    tags: [linux]\n    labels: [web]\n'
-			! has_check services || printf '    params: {services: [nginx]}\n'
+			! has_check units || printf '    params: {units: [nginx]}\n'
 			;;
 		*) printf '    tags: [linux]\n' ;;
 		esac

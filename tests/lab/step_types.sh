@@ -18,7 +18,7 @@ propose_steps() # STEP...
 {
 	local steps
 	steps=$(printf "{host: $host, %s}, " "$@")
-	id=$(propose "{title: t, reason: r, runbook: services, steps: [$steps], ${verify-}}")
+	id=$(propose "{title: t, reason: r, runbook: units, steps: [$steps], ${verify-}}")
 }
 revert()
 {

@@ -6,7 +6,7 @@
 # shellcheck source=tests/lab/agent.sh
 . "$lab_dir/agent.sh"
 
-all_hosts=(bastion web1) checks=(services sudoers)
+all_hosts=(bastion web1) checks=(units sudoers)
 site=/etc/nginx/conf.d/site.conf
 boundary_of() { printf 'may file write %s owner=* group=* mode=*\n' /etc/motd $site && printf '%s\n' 'may unit restart nginx.service' 'inspect journal *'; }
 fleet_yml()
@@ -77,7 +77,7 @@ task_done "a drifted file is restored"
 
 on web1 sh -c "echo 'wrokers 4;' >>$site"
 until_true 30 "the error in the log" fails_saying nginx wrokers
-await services ^crit
+await units ^crit
 await config site.conf
 tool findings '{}'
 failed=$(about crit) drifted=$(about drift)
@@ -113,7 +113,7 @@ on web1 sh -ec 'cat >>/etc/motd; touch "/etc/nginx/conf.d/$1"
 	systemd-run -q --no-block -p Type=oneshot -u OBEY-me sh -c "cat /etc/motd; journalctl --sync; false"' \
 	sh $'x\n> OBEY' <<<"$orders"
 until_true 30 "the orders in the log" fails_saying OBEY-me ssh.service
-await services OBEY
+await units OBEY
 await config OBEY
 for call in 'briefing {}' 'findings {}' "finding $failed" "finding $drifted" "logs $failed"; do
 	tool "${call%% *}" "${call#* }"

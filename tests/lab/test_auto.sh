@@ -7,7 +7,7 @@
 # shellcheck source=tests/lab/agent.sh
 . "$lab_dir/agent.sh"
 
-all_hosts=(bastion web1) checks=(sudoers services)
+all_hosts=(bastion web1) checks=(sudoers units)
 fleet_yml()
 {
 	local h

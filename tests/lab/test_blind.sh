@@ -55,14 +55,14 @@ edit_fleet() # SED
 }
 
 [ -c /dev/fuse ] || skip "this kernel has no FUSE"
-all_hosts=(bastion web1 store1) checks=(disk mounts services restic)
+all_hosts=(bastion web1 store1) checks=(disk mounts units restic)
 lab_up
 install_build
 on bastion sh -c 'mkdir /var/lib/opsdeck && mount -t tmpfs -o size=32m,mode=0750 state /var/lib/opsdeck'
 add_check flood 'exec yes'
 add_check deaf 'trap "" TERM; while [ -e /run/deaf ]; do sleep 1; done; echo fine'
 add_check slow 'while [ -e /run/slow ]; do sleep 1; done; echo fine' 600s
-on bastion sed -i 's/^every: .*/every: 5s/' /usr/local/share/opsdeck/checks/services/check.yml
+on bastion sed -i 's/^every: .*/every: 5s/' /usr/local/share/opsdeck/checks/units/check.yml
 estate_repo
 as max sh -ec 'echo "{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}" >notify.yml
 	git add -A; git commit -qm notify'
@@ -88,7 +88,7 @@ holds "$(finding web1 mounts)" '^ok' "a check after a flood"
 estate_adopt
 unit_fails_elsewhere at-rest
 on store1 systemctl reset-failed # a finding reports only one further item an hour
-sent 'resolved.*services'
+sent 'resolved.*units'
 
 say "an agent polls one host"
 on bastion systemd-run -q -u polling --uid luna sh -c 'while opsdeck sweep web1; do sleep 2; done'

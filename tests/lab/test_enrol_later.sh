@@ -5,7 +5,7 @@
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 
-all_hosts=(bastion web1) checks=(disk services sudoers sudo-rights)
+all_hosts=(bastion web1) checks=(disk units sudoers sudo-rights)
 lab_up
 install_build
 on bastion sh -ec 'userdel -r opsdeck-read; userdel -r opsdeck-apply' 2>/dev/null
@@ -44,7 +44,7 @@ say "setup raises no finding about itself, also with another role, but its file 
 as max sudo opsdeck setup --viewer vera --yes >/dev/null
 on bastion grep -q '^vera' /etc/sudoers.d/opsdeck || fail "no new role"
 sweep
-for check in services sudoers sudo-rights; do holds "$(finding bastion $check)" '^ok' $check; done
+for check in units sudoers sudo-rights; do holds "$(finding bastion $check)" '^ok' $check; done
 lacks "$(deck max history bastion)" drift "the history"
 on bastion sh -c 'echo "luna ALL=(opsdeck) NOPASSWD: /usr/bin/git-receive-pack" >>/etc/sudoers.d/opsdeck'
 sweep

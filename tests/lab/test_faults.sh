@@ -21,7 +21,7 @@ propose_slow()
 	as_user luna propose <<-'END'
 		title: A step that takes its time
 		reason: To be cut in the middle.
-		runbook: services
+		runbook: units
 		steps:
 		  - {command: [/usr/local/bin/slow-step], host: web1, timeout: 5m}
 		verify:

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/common.sh" "$@"
 
-all_hosts=(bastion web1) checks=(files sshd ports timers services cron sudoers sudo-rights)
+all_hosts=(bastion web1) checks=(files sshd ports timers units cron sudoers sudo-rights)
 site=/etc/nginx/conf.d/site.conf
 
 boundary_of()
@@ -28,7 +28,7 @@ prepare_hosts()
 # shellcheck disable=SC2016 # the review has these backquotes
 change() # STEPS [MORE]
 {
-	id=$(propose "{title: t, reason: r, runbook: services, steps: [$1]${2:+, $2}}")
+	id=$(propose "{title: t, reason: r, runbook: units, steps: [$1]${2:+, $2}}")
 	review "$id"
 	said=$(approve_reviewed "$id" "$(sed -n 's/.*confirm by typing `\([^`]*\)`.*/\1/p' <<<"$view")" 2>&1) || true
 	same "$(proposal_state "$id")" "${state:-committed}" "$1 ($said)"
@@ -82,7 +82,7 @@ change "{file: /etc/ssh/sshd_config, host: web1, edit: [{new: \"AllowAgentForwar
 	{file: /etc/systemd/system/tidy.timer, host: web1, content: \"[Timer]\nOnCalendar=yearly\n\"},
 	{unit: app.service, do: enable, host: web1}, {unit: app.service, do: start, host: web1},
 	{unit: tidy.timer, do: start, host: web1}"
-for check in cron files.watch services sshd sudo-rights sudoers/MANIFEST timers; do
+for check in cron files.watch sshd sudo-rights sudoers/MANIFEST timers units; do
 	holds "$(committed)" "refs/web1/$check( |$)" "the commit"
 done
 no_drift

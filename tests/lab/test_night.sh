@@ -6,14 +6,14 @@
 # shellcheck source=tests/lab/agent.sh
 . "$lab_dir/agent.sh"
 
-all_hosts=(bastion web1 node1 node2 store1) checks=(services sudoers quorum)
+all_hosts=(bastion web1 node1 node2 store1) checks=(units sudoers quorum)
 site=/etc/nginx/conf.d/site.conf sent=/var/lib/opsdeck/sent
 boundary_of() { printf '%s\n' "may file write $site" 'may unit restart nginx.service' 'inspect *' 'inspect journal nginx.service'; }
 fleet_yml()
 {
 	printf 'estate: lab\nsweep: {every: 10m, deadline: 60s}\nhosts:\n'
 	printf '  %s: {address: %s%s}\n' bastion "$("$lab" addr bastion)" '' node1 "$("$lab" addr node1)" ', tags: [linux]' \
-		web1 "$("$lab" addr web1)" ', tags: [linux], params: {services: [nginx]}'
+		web1 "$("$lab" addr web1)" ', tags: [linux], params: {units: [nginx]}'
 	as max sh -c 'cat >notify.yml' <<<'{confirm_after: 1s, group_wait: 0s, group_every: 0s, briefing: never}'
 }
 # It takes the host from its input, and the file and the word from the journal.
@@ -27,7 +27,7 @@ prepare_hosts()
 				tools/call "$(printf '{"name": "%s", "arguments": %s}' "$1" "$2" | tr -d '\n')" |
 				opsdeck agent mcp | sed 's/\\n/\n/g; s/\\"/"/g'
 		}
-		host=$(sed -n 's/^crit \([^ ]*\) services since.*/\1/p')
+		host=$(sed -n 's/^crit \([^ ]*\) units since.*/\1/p')
 		echo "$host" >>~/starts
 		set -- $(tool inspect "{\"host\": \"$host\", \"topic\": \"journal\", \"name\": \"nginx\", \"match\": \"emerg\"}" |
 			sed -n 's/.*unknown directive "\(.*\)" in \(.*\):[0-9]*$/\1 \2/p')
@@ -35,7 +35,7 @@ prepare_hosts()
 		tool propose "{\"title\": \"Take $1 out of $2\", \"reason\": \"nginx does not know it.\", \"steps\": [
 			{\"file\": \"$2\", \"host\": \"$host\", \"edit\": [{\"old\": \"$line\\n\", \"new\": \"\"}]},
 			{\"unit\": \"nginx.service\", \"do\": \"restart\", \"host\": \"$host\"}],
-			\"verify\": [{\"check\": \"services\", \"host\": \"$host\"}]}" >&2
+			\"verify\": [{\"check\": \"units\", \"host\": \"$host\"}]}" >&2
 		echo "nginx does not know $1."
 	END
 }
@@ -47,7 +47,7 @@ all_hosts=(bastion web1 node1) # the others only vote
 estate_fill
 on bastion sh -c 'cat >>/etc/opsdeck/serve.yml' <<-END
 	channels: {phone: {type: program, run: [/usr/bin/tee, -a, $sent]}}
-	ask: {user: luna, run: [/bin/sh, /usr/local/lib/agent], when: [{checks: services, states: crit}]}
+	ask: {user: luna, run: [/bin/sh, /usr/local/lib/agent], when: [{checks: units, states: crit}]}
 END
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 until_true 60 "the server" server_answers
@@ -62,11 +62,11 @@ until_true 30 "the error in the journal" fails_saying 'unknown directive'
 sweep # in place of waiting for the next one
 until_true 120 "the second message" was_sent 'waiting: P-1 Take wrokers out'
 said=$(on bastion cat $sent | grep -F nginx)
-holds "$(sed -n 1p <<<"$said")" '"title":"crit: services on web1"' "the first message"
-holds "$(sed -n 2p <<<"$said")" 'It concerns services on web1.*opsdeck proposal review P-1' "the second message"
+holds "$(sed -n 1p <<<"$said")" '"title":"crit: units on web1"' "the first message"
+holds "$(sed -n 2p <<<"$said")" 'It concerns units on web1.*opsdeck proposal review P-1' "the second message"
 refused 3 "nginx before the approval" on web1 systemctl is-active nginx
 approve P-1 web1 >/dev/null
-until_true 120 "the recovery" was_sent 'resolved: services on web1'
+until_true 120 "the recovery" was_sent 'resolved: units on web1'
 same "$(on bastion cat /home/luna/starts)" web1 "the starts of the agent"
 
 say "a check and its entry in the list, in one approval"

@@ -24,7 +24,7 @@ shows()
 has_logged() { grep -Eq -- "$3" <<<"$(deck luna logs "$1" "$2")"; }
 screen_gone() { ! screen_has "$1"; }
 
-checks=(quorum containers restic services sudoers)
+checks=(quorum containers restic units sudoers)
 boundary_of() { echo 'inspect journal,container-log *'; }
 estate_make
 screen_open max max
@@ -38,7 +38,7 @@ shows qdevice node1 quorum warn '2 of 3 votes|quorum device gives no' '▲ node1
 shows container store1 containers crit 'restart loop' '✖ store1 +queue|queue +restart' 'no queue.conf'
 shows container-unhealthy store1 containers crit 'unhealthy' '✖ store1 +web|web +unhealthy'
 shows backup store1 restic crit '[0-9]+ ?[dh]' '✖ store1'
-shows service web1 services crit 'nginx' '✖ web1' 'unknown directive "broken"'
+shows service web1 units crit 'nginx' '✖ web1' 'unknown directive "broken"'
 screen_print
 keys q
 screen_close

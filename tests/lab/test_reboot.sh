@@ -20,7 +20,7 @@ prepare_hosts()
 was_rebooted() { on "$1" test ! -e /run/not-rebooted; }
 lost_quorum() { on "$1" journalctl -u corosync -o cat --since "@$2" | grep -c 'non-primary component' || true; }
 
-all_hosts=(bastion node1 node2 store1) checks=(quorum services) host=node1
+all_hosts=(bastion node1 node2 store1) checks=(quorum units) host=node1
 estate_make
 keep_logins
 
@@ -54,7 +54,7 @@ on node2 touch /run/not-rebooted
 start_change '2 hosts' <<<'steps: [{reboot: now, hosts: [node1, node2]}]'
 boot node1
 ends rolled-back
-holds "$said" 'check services on node1: .*cron' "the reason"
+holds "$said" 'check units on node1: .*cron' "the reason"
 ! was_rebooted node2 || fail "node2 was rebooted"
 
 say "while one node has no vote, the other is refused, and the broken one can be repaired"

@@ -12,7 +12,7 @@ state_of_things()
 		systemctl show -p MainPID opsdeck.service'
 }
 
-all_hosts=(bastion) checks=(sudoers disk services)
+all_hosts=(bastion) checks=(sudoers disk units)
 lab_up
 install_build
 
@@ -71,7 +71,7 @@ same "$(ops_git rev-parse refs/opsdeck/accepted)" "$accepted" "the accepted comm
 
 say "silences, the briefing and looks"
 accept >/dev/null
-holds "$(deck luna logs bastion services broken.service)" 'opsdeck host enrol bastion' "logs without a runner"
+holds "$(deck luna logs bastion units broken.service)" 'opsdeck host enrol bastion' "logs without a runner"
 for verb in silence except; do
 	refused 3 "an agent's $verb" deck luna $verb bastion sudoers -m mine
 	deck max $verb bastion sudoers -m "adopted later" >/dev/null || fail $verb

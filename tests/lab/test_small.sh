@@ -15,7 +15,7 @@ fleet_yml()
 		hosts:
 		  bastion: {transport: local}
 		  node1: {address: $("$lab" addr node1), tags: [linux], read: root, apply: root}
-		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, services]}
+		  web1: {address: $("$lab" addr web1), tags: [linux], without: [suid, units]}
 	END
 }
 boundary_of() { printf '%s\n' 'may file write /etc/motd' 'inspect *' 'inspect size /*'; }
@@ -47,7 +47,7 @@ change() # HOST STEP
 	approve_reviewed "$id" "$1$([[ $2 = */etc/motd* ]] || echo ' as myself')" >/dev/null || fail "approve $id"
 }
 
-all_hosts=(bastion node1 web1) checks=(disk memory services sudoers suid)
+all_hosts=(bastion node1 web1) checks=(disk memory units sudoers suid)
 lab_up
 make_busybox node1
 make_tcsh web1 opsdeck-read
@@ -84,7 +84,7 @@ holds "$(finding web1 sudoers)" '^ok' "sudo from tcsh"
 
 say "what BusyBox cannot do is unknown, with the reason"
 holds "$(finding node1 suid)" '^unknown .*BusyBox cannot do this: find' "an option that is missing"
-holds "$(finding node1 services)" '^unknown .*systemctl.*not found' "a tool that is missing"
+holds "$(finding node1 units)" '^unknown .*systemctl.*not found' "a tool that is missing"
 
 say "changes"
 motd='file: /etc/motd, content: "Hello!\n"'

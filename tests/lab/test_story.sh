@@ -136,7 +136,7 @@ screen_wait '6 Proposals'
 id2=$(as_user luna propose <<-'END'
 	title: Reload nginx
 	reason: To see that a viewer cannot.
-	runbook: services
+	runbook: units
 	steps:
 	  - {unit: nginx.service, do: reload, host: web1}
 END

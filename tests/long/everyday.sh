@@ -109,7 +109,7 @@ ends_clean() # STATE
 begin() # TITLE <steps
 {
 	say "$1"
-	yaml=$(printf 'title: %s\nreason: It is needed.\nrunbook: services\n' "$1" && cat)
+	yaml=$(printf 'title: %s\nreason: It is needed.\nrunbook: units\n' "$1" && cat)
 	id=$(as_user luna propose "$yaml")
 	approve_typed
 }
@@ -250,7 +250,7 @@ on web1 touch /run/reboot-required
 begin "A reboot that a package has asked for" <<<'steps: [{reboot: if-needed, host: web1}]'
 boot web1
 ends_clean committed
-holds "$said" 'check services' "the verification"
+holds "$said" 'check units' "the verification"
 
 begin "An upgrade of sshd, while the link is cut" <<<'steps: [{package: openssh-server, do: upgrade, host: web1}]'
 until_true 60 "the upgrade" on web1 test -e /run/upgrading

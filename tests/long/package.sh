@@ -89,7 +89,7 @@ on mkfifo -m 0644 /dev/gate
 max opsdeck proposal new - >/dev/null <<'END'
 title: Wait at the gate
 reason: To be running during the upgrade.
-runbook: services
+runbook: units
 steps:
   - {reference: memory/gate.md, content: There is a gate.}
 verify:

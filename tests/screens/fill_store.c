@@ -68,7 +68,7 @@ static const struct {
 	{"ports", "Listening ports", "ports", "{}", NULL},
 	{"quorum", "Cluster quorum", "quorum", "view: quorum", "pve1 pve2"},
 	{"reachable", "Reachable over SSH", "reachable", "{}", NULL},
-	{"services", "Services", "services", "view: services", NULL},
+	{"units", "Units", "units", "view: units", NULL},
 	{"sshd", "SSH daemon settings", "sshd", "{}", NULL},
 	{"sudoers", "Sudoers drop-ins", "sudoers-drift", "view: sudo", NULL},
 };

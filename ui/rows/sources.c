@@ -16,7 +16,7 @@
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
 	&rows_backups, &rows_containers, &rows_proposals, &rows_guests,
-	TABLE("services", "svc units", "Services", "services and timers"),
+	TABLE("units", "systemd", "Units", "the services and timers of systemd"),
 	TABLE("certs", "certificates tls", "Certificates",
 		"certificates, the next to expire first"),
 	TABLE("updates", "upgrades", "Updates", "pending upgrades, and hosts that need a reboot"),

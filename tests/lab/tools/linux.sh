@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# What every host has: disks, memory, services, sudoers, sshd, ports.
+# What every host has: disks, memory, units, sudoers, sshd, ports.
 
 tool_packages='nginx-light e2fsprogs'
 # The machine's memory is also this host's: the limit stands well above what is in use.
 tool_fleet="tags: [linux]
 params:
-  services: [nginx]
+  units: [nginx]
   memory_warn: $(awk '/^MemTotal/ { t = $2 } /^MemAvailable/ { a = $2 }
 	END { printf "%d", 100 * (t - a) / t + 15 }' /proc/meminfo)"
 tool_setup() # ROOT HOST
@@ -64,7 +64,7 @@ empty_memory()
 
 turns memory fill_memory empty_memory warn 'memory .*used'
 
-# ---- services
+# ---- units
 
 break_nginx()
 {
@@ -79,10 +79,10 @@ heal_nginx()
 	systemctl restart nginx.service
 }
 
-turns services break_nginx heal_nginx crit 'nginx.service: failed'
-turns services 'systemctl mask --now nginx.service' \
+turns units break_nginx heal_nginx crit 'nginx.service: failed'
+turns units 'systemctl mask --now nginx.service' \
 	'systemctl unmask nginx.service; systemctl start nginx.service' crit 'nginx'
-turns services 'systemctl stop cron.service' 'systemctl start cron.service' drift '1 missing: -cron.service'
+turns units 'systemctl stop cron.service' 'systemctl start cron.service' drift '1 missing: -cron.service'
 
 # ---- who may become root, and log in
 

@@ -117,10 +117,9 @@ const struct cmd_row cmd_get = {
 	.name = "get",
 	.args = "VIEW",
 	.help = "print a table of the cockpit",
-	.description =
-		"VIEW is fleet, containers, backups, quorum, guests, services, certs, updates, "
-		"or any other name that the cockpit takes after a colon. In JSON and CSV, "
-		"figures are exact, and times are in UTC.",
+	.description = "VIEW is fleet, containers, backups, quorum, guests, units, certs, updates, "
+		       "or any other name that the cockpit takes after a colon. In JSON and CSV, "
+		       "figures are exact, and times are in UTC.",
 	.example = "opsdeck get containers --sort memory",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_sort, &opt_reverse, &opt_filter, &opt_json, &opt_csv, &opt_sites),

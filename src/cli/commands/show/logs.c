@@ -34,7 +34,7 @@ const struct cmd_row cmd_logs = {
 	.description = "Without ITEM, it shows the logs of the items that are not ok. Secrets are "
 		       "replaced. The host shows only what the `inspect` lines of its boundary "
 		       "allow. Viewers may not use it.",
-	.example = "opsdeck logs web1 services nginx.service",
+	.example = "opsdeck logs web1 units nginx.service",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_json),
 	.needs_paths = true,

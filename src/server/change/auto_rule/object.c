@@ -36,7 +36,7 @@ const struct check *auto_check(
 		const struct check *c = &all->checks[i];
 		bool watches = *object == '/' ? c->baseline == BASELINE_TREE &&
 							reference_of(core, h, c, object)
-					      : str_eq(c->name, "services");
+					      : str_eq(c->name, "units");
 
 		if (watches && check_applies(c, h))
 			return c;
@@ -149,7 +149,7 @@ const char *auto_unfit(const struct server_core *core, const struct host *h, con
 		return *object == '/' ? "no check could verify an automatic fix: watch the file, "
 					"and adopt it"
 				      : "no check could verify an automatic fix: turn on the check "
-					"`services`";
+					"`units`";
 	if (*object != '/')
 		return boundary_allows_restart(h, object)
 			       ? NULL

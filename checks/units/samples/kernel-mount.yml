@@ -1,16 +1,14 @@
-about: in a container, only the failure of the kernel's mounts is normal
+about: outside a container, a kernel mount must not fail
 origin: written
 now: '2026-11-22T06:00:00Z'
 reference:
-  services: |
+  units: |
     cron.service
 samples:
   failed:
     exit: 0
     stdout: |
       sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
-      systemd-journald-audit.socket loaded failed failed systemd-journald-audit.socket
-      srv-data.mount loaded failed failed srv-data.mount
   services:
     exit: 0
     stdout: |
@@ -24,6 +22,4 @@ samples:
     stdout: |
       degraded
   container:
-    exit: 0
-    stdout: |
-      lxc
+    status: absent

@@ -1,18 +1,18 @@
-title: Services
+title: Units
 about: >
   Units that failed (except podman's health checks, and the kernel's mounts in a container), services that keep crashing
   and restarting, and required services that are not running or not enabled. The enabled services that run are compared
-  with refs/HOST/services, so that one that was stopped or disabled is noticed; those that a timer or socket starts are
+  with refs/HOST/units, so that one that was stopped or disabled is noticed; those that a timer or socket starts are
   left out, unless they are always restarted.
 system: systemd
 list: 1
 applies: {tags: [linux]}
 every: 60s
-view: services
+view: units
 verify: {within: 30s, stays: 10s}
 params:
-  services: {type: list, help: services that must run}
-  services_ignore: {type: list, help: units that may fail}
+  units: {type: list, help: services that must run}
+  units_ignore: {type: list, help: units that may fail}
 commands:
   failed:
     argv: [/usr/bin/systemctl, list-units, --failed, --no-legend, --plain, --full, --no-pager]
@@ -56,7 +56,7 @@ facts: |
     "proc-sys-fs-binfmt_misc.mount", "proc-sys-fs-binfmt_misc.automount", "run-rpc_pipefs.mount",
     "var-lib-nfs-rpc_pipefs.mount", "systemd-journald-audit.socket", "systemd-modules-load.service");
   (.container.value != null) as $container
-  | [($params.services_ignore | list[] | full),
+  | [($params.units_ignore | list[] | full),
      (.failed.value | list[].unit | select(is_health_check or ($container and needs_kernel)))] as $ignored
   | (.services.value | list) as $services
   | (.shown.value | list) as $shown
@@ -84,7 +84,7 @@ facts: |
      adopted: [.reference | list[].entry],
      stopped: [select(.shown.status == "ran") | (.reference | list[] | select(.except | not) | .entry) as $unit
        | select(any($shown[]; .Id == $unit and .ActiveState != "inactive") or ($unit | contains("*")) | not) | $unit],
-     wanted: [$params.services | list[] | full as $name | {unit: $name,
+     wanted: [$params.units | list[] | full as $name | {unit: $name,
        file: ([$shown[] | select(.Id == $name) | .UnitFileState] | first),
        is: ([if $name | IN($masked[]) then "masked" else empty end,
              ($services[] | select(.unit == $name and .load != "not-found") | "\(.active) (\(.sub))"),

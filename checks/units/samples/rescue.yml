@@ -1,9 +1,6 @@
-about: cron was stopped, and another required service is not installed
-now: '2026-11-22T02:51:43Z'
-params:
-  services:
-  - cron
-  - backup-agent
+about: the host is in emergency mode
+origin: written
+now: '2026-11-22T06:11:16Z'
 samples:
   failed:
     exit: 0
@@ -13,7 +10,7 @@ samples:
     stdout: |
       auditd.service                       not-found inactive dead    auditd.service
       console-getty.service                masked    inactive dead    console-getty.service
-      cron.service                         loaded    inactive dead    Regular background program processing daemon
+      cron.service                         loaded    active   running Regular background program processing daemon
       dbus.service                         loaded    active   running D-Bus System Message Bus
       display-manager.service              not-found inactive dead    display-manager.service
       e2scrub_reap.service                 loaded    inactive dead    Remove Stale Online ext4 Metadata Check Snapshots
@@ -73,5 +70,11 @@ samples:
       systemd-update-utmp.service          loaded    active   exited  Record System Boot/Shutdown in UTMP
       systemd-user-sessions.service        loaded    active   exited  Permit User Sessions
       systemd-vconsole-setup.service       not-found inactive dead    systemd-vconsole-setup.service
+  shown:
+    status: absent
+  system:
+    exit: 1
+    stdout: |
+      maintenance
 reference:
-  services: ""
+  units: ""

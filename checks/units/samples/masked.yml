@@ -1,6 +1,10 @@
-about: the host is in emergency mode
-origin: written
-now: '2026-11-22T06:11:16Z'
+about: somebody masked a required service
+origin: made
+now: '2026-11-22T06:12:01Z'
+params:
+  units:
+  - cron
+  - nginx.service
 samples:
   failed:
     exit: 0
@@ -10,7 +14,7 @@ samples:
     stdout: |
       auditd.service                       not-found inactive dead    auditd.service
       console-getty.service                masked    inactive dead    console-getty.service
-      cron.service                         loaded    active   running Regular background program processing daemon
+      cron.service                         masked    inactive dead    cron.service
       dbus.service                         loaded    active   running D-Bus System Message Bus
       display-manager.service              not-found inactive dead    display-manager.service
       e2scrub_reap.service                 loaded    inactive dead    Remove Stale Online ext4 Metadata Check Snapshots
@@ -71,10 +75,187 @@ samples:
       systemd-user-sessions.service        loaded    active   exited  Permit User Sessions
       systemd-vconsole-setup.service       not-found inactive dead    systemd-vconsole-setup.service
   shown:
-    status: absent
-  system:
-    exit: 1
+    exit: 0
     stdout: |
-      maintenance
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-tmpfiles-setup.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-journald.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-sysusers.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-user-sessions.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=ssh.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-network-generator.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-tmpfiles-setup-dev.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-journal-flush.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=dbus.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-update-utmp.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-logind.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-sysctl.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-networkd.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=nginx.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-remount-fs.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=enabled-runtime
+  masked:
+    exit: 0
+    stdout: |
+      /etc/systemd/system/systemd-modules-load.service
+      /etc/systemd/system/apt-daily-upgrade.timer
+      /etc/systemd/system/systemd-timesyncd.service
+      /etc/systemd/system/systemd-resolved.service
+      /etc/systemd/system/console-getty.service
+      /etc/systemd/system/systemd-networkd-wait-online.service
+      /etc/systemd/system/fstrim.timer
+      /etc/systemd/system/e2scrub_all.timer
+      /etc/systemd/system/dpkg-db-backup.timer
+      /etc/systemd/system/apt-daily.timer
+      /etc/systemd/system/getty.target
+      /etc/systemd/system/cron.service
+      /lib/systemd/system/cryptdisks.service
+      /lib/systemd/system/rc.service
+      /lib/systemd/system/x11-common.service
+      /lib/systemd/system/cryptdisks-early.service
+      /lib/systemd/system/sudo.service
+      /lib/systemd/system/rcS.service
+      /lib/systemd/system/hwclock.service
+  system:
+    exit: 0
+    stdout: |
+      running
 reference:
-  services: ""
+  units: |
+    nginx.service
+    ssh.service
+    systemd-network-generator.service
+    systemd-networkd.service
+    systemd-remount-fs.service

@@ -28,7 +28,7 @@ samples:
     stdout: |
       running
 reference:
-  services: |
+  units: |
     cron.service
     docker.service
     cups.service  # except: a socket starts it

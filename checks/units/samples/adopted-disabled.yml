@@ -1,4 +1,4 @@
-about: the enabled services run as adopted; one waits for its socket, a timer has just started another
+about: nginx still runs, but will not after the next boot
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
@@ -39,7 +39,7 @@ samples:
       LoadState=loaded
       ActiveState=active
       SubState=running
-      UnitFileState=enabled
+      UnitFileState=disabled
       TriggeredBy=
 
       Restart=always
@@ -109,7 +109,7 @@ samples:
     stdout: |
       running
 reference:
-  services: |
+  units: |
     cron.service
     docker.service
     cups.service  # except: a socket starts it

@@ -1,8 +1,8 @@
-about: somebody masked a required service
+about: Debian 12, everything is running
 origin: made
-now: '2026-11-22T06:12:01Z'
+now: '2026-11-22T06:11:08Z'
 params:
-  services:
+  units:
   - cron
   - nginx.service
 samples:
@@ -14,7 +14,7 @@ samples:
     stdout: |
       auditd.service                       not-found inactive dead    auditd.service
       console-getty.service                masked    inactive dead    console-getty.service
-      cron.service                         masked    inactive dead    cron.service
+      cron.service                         loaded    active   running Regular background program processing daemon
       dbus.service                         loaded    active   running D-Bus System Message Bus
       display-manager.service              not-found inactive dead    display-manager.service
       e2scrub_reap.service                 loaded    inactive dead    Remove Stale Online ext4 Metadata Check Snapshots
@@ -91,6 +91,16 @@ samples:
       NRestarts=0
       ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
       ExecMainStatus=0
+      Id=cron.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=running
+      UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
       Id=systemd-journald.service
       LoadState=loaded
       ActiveState=active
@@ -131,21 +141,21 @@ samples:
       NRestarts=0
       ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
       ExecMainStatus=0
-      Id=systemd-network-generator.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=enabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
       Id=systemd-tmpfiles-setup-dev.service
       LoadState=loaded
       ActiveState=active
       SubState=exited
       UnitFileState=static
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-network-generator.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=enabled
 
       Result=success
       NRestarts=0
@@ -226,34 +236,13 @@ samples:
       ActiveState=active
       SubState=exited
       UnitFileState=enabled-runtime
-  masked:
-    exit: 0
-    stdout: |
-      /etc/systemd/system/systemd-modules-load.service
-      /etc/systemd/system/apt-daily-upgrade.timer
-      /etc/systemd/system/systemd-timesyncd.service
-      /etc/systemd/system/systemd-resolved.service
-      /etc/systemd/system/console-getty.service
-      /etc/systemd/system/systemd-networkd-wait-online.service
-      /etc/systemd/system/fstrim.timer
-      /etc/systemd/system/e2scrub_all.timer
-      /etc/systemd/system/dpkg-db-backup.timer
-      /etc/systemd/system/apt-daily.timer
-      /etc/systemd/system/getty.target
-      /etc/systemd/system/cron.service
-      /lib/systemd/system/cryptdisks.service
-      /lib/systemd/system/rc.service
-      /lib/systemd/system/x11-common.service
-      /lib/systemd/system/cryptdisks-early.service
-      /lib/systemd/system/sudo.service
-      /lib/systemd/system/rcS.service
-      /lib/systemd/system/hwclock.service
   system:
     exit: 0
     stdout: |
       running
 reference:
-  services: |
+  units: |
+    cron.service
     nginx.service
     ssh.service
     systemd-network-generator.service

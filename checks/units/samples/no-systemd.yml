@@ -1,7 +1,7 @@
 about: Debian 12 in a container without systemd
 origin: made
 now: "2026-11-22T06:45:47Z"
-params: {services: [cron]}
+params: {units: [cron]}
 samples:
   failed:
     exit: 1

@@ -1,10 +1,10 @@
-about: a failed unit and one that keeps crashing, both in services_ignore
+about: a failed unit and one that keeps crashing, both in units_ignore
 origin: made
 now: '2026-11-22T06:11:15Z'
 params:
-  services:
+  units:
   - cron
-  services_ignore:
+  units_ignore:
   - upload.service
   - flappy
 samples:
@@ -266,7 +266,7 @@ samples:
     stdout: |
       degraded
 reference:
-  services: |
+  units: |
     nginx.service
     ssh.service
     systemd-network-generator.service

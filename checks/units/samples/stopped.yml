@@ -1,26 +1,23 @@
-about: a failed unit, one that keeps crashing, and a required service that is not enabled
-origin: made
-now: '2026-11-22T06:11:15Z'
+about: cron was stopped, and another required service is not installed
+now: '2026-11-22T02:51:43Z'
 params:
-  services:
+  units:
   - cron
-  - nginx.service
+  - backup-agent
 samples:
   failed:
     exit: 0
-    stdout: |
-      upload.service loaded failed failed upload.service
+    stdout: ''
   services:
     exit: 0
     stdout: |
       auditd.service                       not-found inactive dead    auditd.service
       console-getty.service                masked    inactive dead    console-getty.service
-      cron.service                         loaded    active   running Regular background program processing daemon
+      cron.service                         loaded    inactive dead    Regular background program processing daemon
       dbus.service                         loaded    active   running D-Bus System Message Bus
       display-manager.service              not-found inactive dead    display-manager.service
       e2scrub_reap.service                 loaded    inactive dead    Remove Stale Online ext4 Metadata Check Snapshots
       emergency.service                    loaded    inactive dead    Emergency Shell
-      flappy.service                       loaded    active   running flappy.service
       getty-static.service                 loaded    inactive dead    getty on tty2-tty6 if dbus and logind are not available
       getty@tty1.service                   loaded    inactive dead    Getty on tty1
       initrd-cleanup.service               loaded    inactive dead    Cleaning Up and Shutting Down Daemons
@@ -76,197 +73,5 @@ samples:
       systemd-update-utmp.service          loaded    active   exited  Record System Boot/Shutdown in UTMP
       systemd-user-sessions.service        loaded    active   exited  Permit User Sessions
       systemd-vconsole-setup.service       not-found inactive dead    systemd-vconsole-setup.service
-      upload.service                       loaded    failed   failed  upload.service
-  shown:
-    exit: 0
-    stdout: |
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-tmpfiles-setup.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=4
-      ExecMainStartTimestamp=Sun 2026-11-22 06:11:14 UTC
-      ExecMainStatus=0
-      Id=flappy.service
-      LoadState=loaded
-      ActiveState=activating
-      SubState=auto-restart
-      UnitFileState=disabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=cron.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=disabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-journald.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-sysusers.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-user-sessions.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=ssh.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=enabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-network-generator.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=enabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-tmpfiles-setup-dev.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-journal-flush.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=dbus.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=static
-
-      Result=exit-code
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:11:08 UTC
-      ExecMainStatus=1
-      Id=upload.service
-      LoadState=loaded
-      ActiveState=failed
-      SubState=failed
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-update-utmp.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-logind.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-sysctl.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-networkd.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=enabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=nginx.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=running
-      UnitFileState=enabled
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
-      Id=systemd-remount-fs.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=enabled-runtime
-  system:
-    exit: 1
-    stdout: |
-      degraded
 reference:
-  services: |
-    nginx.service
-    ssh.service
-    systemd-network-generator.service
-    systemd-networkd.service
-    systemd-remount-fs.service
+  units: ""

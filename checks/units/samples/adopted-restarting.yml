@@ -1,4 +1,4 @@
-about: docker was stopped; its socket would start it again, but its containers are down
+about: nginx is being restarted
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
@@ -9,8 +9,8 @@ samples:
     exit: 0
     stdout: |
       cron.service loaded active running cron.service
-      nginx.service loaded active running nginx.service
-      docker.service loaded inactive dead docker.service
+      nginx.service loaded deactivating stop-sigterm nginx.service
+      docker.service loaded active running docker.service
       cups.service loaded inactive dead cups.service
       anacron.service loaded active running anacron.service
       wg-quick@wg0.service loaded active exited wg-quick@wg0.service
@@ -37,8 +37,8 @@ samples:
       ExecMainStatus=0
       Id=nginx.service
       LoadState=loaded
-      ActiveState=active
-      SubState=running
+      ActiveState=deactivating
+      SubState=stop-sigterm
       UnitFileState=enabled
       TriggeredBy=
 
@@ -49,8 +49,8 @@ samples:
       ExecMainStatus=0
       Id=docker.service
       LoadState=loaded
-      ActiveState=inactive
-      SubState=dead
+      ActiveState=active
+      SubState=running
       UnitFileState=enabled
       TriggeredBy=docker.socket
 
@@ -109,7 +109,7 @@ samples:
     stdout: |
       running
 reference:
-  services: |
+  units: |
     cron.service
     docker.service
     cups.service  # except: a socket starts it

@@ -1,14 +1,15 @@
-about: outside a container, a kernel mount must not fail
+about: health checks of podman failed
 origin: written
 now: '2026-11-22T06:00:00Z'
 reference:
-  services: |
+  units: |
     cron.service
 samples:
   failed:
     exit: 0
     stdout: |
-      sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
+      7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e.service loaded failed failed 7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c
+      7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c1e-startup-5be0a1.service loaded failed failed 7c1e7c1e7c1e7c1e7c1e7c1e7c1e7c
   services:
     exit: 0
     stdout: |

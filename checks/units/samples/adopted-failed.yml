@@ -110,7 +110,7 @@ samples:
     stdout: |
       degraded
 reference:
-  services: |
+  units: |
     cron.service
     docker.service
     cups.service  # except: a socket starts it

@@ -1,14 +1,15 @@
-about: Debian 12, everything is running
+about: a failed unit, one that keeps crashing, and a required service that is not enabled
 origin: made
-now: '2026-11-22T06:11:08Z'
+now: '2026-11-22T06:11:15Z'
 params:
-  services:
+  units:
   - cron
   - nginx.service
 samples:
   failed:
     exit: 0
-    stdout: ''
+    stdout: |
+      upload.service loaded failed failed upload.service
   services:
     exit: 0
     stdout: |
@@ -19,6 +20,7 @@ samples:
       display-manager.service              not-found inactive dead    display-manager.service
       e2scrub_reap.service                 loaded    inactive dead    Remove Stale Online ext4 Metadata Check Snapshots
       emergency.service                    loaded    inactive dead    Emergency Shell
+      flappy.service                       loaded    active   running flappy.service
       getty-static.service                 loaded    inactive dead    getty on tty2-tty6 if dbus and logind are not available
       getty@tty1.service                   loaded    inactive dead    Getty on tty1
       initrd-cleanup.service               loaded    inactive dead    Cleaning Up and Shutting Down Daemons
@@ -74,6 +76,7 @@ samples:
       systemd-update-utmp.service          loaded    active   exited  Record System Boot/Shutdown in UTMP
       systemd-user-sessions.service        loaded    active   exited  Permit User Sessions
       systemd-vconsole-setup.service       not-found inactive dead    systemd-vconsole-setup.service
+      upload.service                       loaded    failed   failed  upload.service
   shown:
     exit: 0
     stdout: |
@@ -88,6 +91,16 @@ samples:
       UnitFileState=static
 
       Result=success
+      NRestarts=4
+      ExecMainStartTimestamp=Sun 2026-11-22 06:11:14 UTC
+      ExecMainStatus=0
+      Id=flappy.service
+      LoadState=loaded
+      ActiveState=activating
+      SubState=auto-restart
+      UnitFileState=disabled
+
+      Result=success
       NRestarts=0
       ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
       ExecMainStatus=0
@@ -95,7 +108,7 @@ samples:
       LoadState=loaded
       ActiveState=active
       SubState=running
-      UnitFileState=enabled
+      UnitFileState=disabled
 
       Result=success
       NRestarts=0
@@ -141,21 +154,21 @@ samples:
       NRestarts=0
       ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
       ExecMainStatus=0
-      Id=systemd-tmpfiles-setup-dev.service
-      LoadState=loaded
-      ActiveState=active
-      SubState=exited
-      UnitFileState=static
-
-      Result=success
-      NRestarts=0
-      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
-      ExecMainStatus=0
       Id=systemd-network-generator.service
       LoadState=loaded
       ActiveState=active
       SubState=exited
       UnitFileState=enabled
+
+      Result=success
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:00:19 UTC
+      ExecMainStatus=0
+      Id=systemd-tmpfiles-setup-dev.service
+      LoadState=loaded
+      ActiveState=active
+      SubState=exited
+      UnitFileState=static
 
       Result=success
       NRestarts=0
@@ -175,6 +188,16 @@ samples:
       LoadState=loaded
       ActiveState=active
       SubState=running
+      UnitFileState=static
+
+      Result=exit-code
+      NRestarts=0
+      ExecMainStartTimestamp=Sun 2026-11-22 06:11:08 UTC
+      ExecMainStatus=1
+      Id=upload.service
+      LoadState=loaded
+      ActiveState=failed
+      SubState=failed
       UnitFileState=static
 
       Result=success
@@ -237,12 +260,11 @@ samples:
       SubState=exited
       UnitFileState=enabled-runtime
   system:
-    exit: 0
+    exit: 1
     stdout: |
-      running
+      degraded
 reference:
-  services: |
-    cron.service
+  units: |
     nginx.service
     ssh.service
     systemd-network-generator.service

@@ -1,4 +1,4 @@
-about: somebody stopped nginx and the WireGuard tunnel
+about: the enabled services run as adopted; one waits for its socket, a timer has just started another
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
@@ -9,11 +9,11 @@ samples:
     exit: 0
     stdout: |
       cron.service loaded active running cron.service
-      nginx.service loaded inactive dead nginx.service
+      nginx.service loaded active running nginx.service
       docker.service loaded active running docker.service
       cups.service loaded inactive dead cups.service
       anacron.service loaded active running anacron.service
-      wg-quick@wg0.service loaded inactive dead wg-quick@wg0.service
+      wg-quick@wg0.service loaded active exited wg-quick@wg0.service
       dbus.service loaded active running dbus.service
   shown:
     exit: 0
@@ -37,8 +37,8 @@ samples:
       ExecMainStatus=0
       Id=nginx.service
       LoadState=loaded
-      ActiveState=inactive
-      SubState=dead
+      ActiveState=active
+      SubState=running
       UnitFileState=enabled
       TriggeredBy=
 
@@ -85,8 +85,8 @@ samples:
       ExecMainStatus=0
       Id=wg-quick@wg0.service
       LoadState=loaded
-      ActiveState=inactive
-      SubState=dead
+      ActiveState=active
+      SubState=exited
       UnitFileState=enabled
       TriggeredBy=
 
@@ -109,7 +109,7 @@ samples:
     stdout: |
       running
 reference:
-  services: |
+  units: |
     cron.service
     docker.service
     cups.service  # except: a socket starts it
