@@ -4,7 +4,7 @@ metrics:
   failed: 0.0
   flapping: 0.0
 diff:
-  - "--- refs: services"
+  - "--- refs: units"
   - "-nginx.service"
   - "# 3 lines are the same"
 valid_until: "2026-12-02T08:00:00Z"

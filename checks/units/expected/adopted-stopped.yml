@@ -4,7 +4,7 @@ metrics:
   failed: 0.0
   flapping: 0.0
 diff:
-  - "--- refs: services"
+  - "--- refs: units"
   - "-nginx.service"
   - "-wg-quick@wg0.service"
   - "# 2 lines are the same"
