@@ -54,7 +54,7 @@ static int read_text(struct loading *l, const char *path, struct buf *out, struc
 		return -1;
 	if (out->overflow)
 		return err_set(e, ERR_LIMIT, "%s: larger than %zu bytes", path, FILE_MAX);
-	if (upgrade_text(out, path))
+	if (upgrade_file(out, path, &l->i->old_names))
 		strs_add_once(&l->i->outdated, path);
 	return 0;
 }
@@ -234,10 +234,14 @@ static int add_checks(struct loading *l, const struct estate_source *src, struct
 		struct check_dir directory = {.src = src, .path = path_join("checks", name)};
 		CLEANUP(buf_finish) struct buf text = {.max = FILE_MAX};
 
+		/* The shipped "services" is left out while that name still means "units". */
+		if (l->i->old_names.check && str_eq(name, "services"))
+			name = src == l->src ? "units" : "";
 		if (name_is_valid(name) && !strs_has(&l->checks, name) &&
 			!read_from_dir(&directory, "check.yml", &text, NULL)) {
 			strs_add(&l->checks, name);
-			if (src == l->src && upgrade_text(&text, UPGRADE_CHECK_FILE))
+			if (src == l->src &&
+				upgrade_file(&text, UPGRADE_CHECK_FILE, &l->i->old_names))
 				strs_addf(&l->i->outdated, "%s/check.yml", directory.path);
 			add_check(l, name, &directory, &text);
 		}
@@ -320,7 +324,7 @@ static int load_types(struct loading *l, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	if (can_share(l->src->like)) {
+	if (can_share(l->src->like) && !l->src->like->old_names.check && !l->i->old_names.check) {
 		l->i->catalogue = l->src->like->catalogue;
 		l->i->catalogue->sharers++;
 		return 0;
@@ -456,6 +460,9 @@ static int load_all(struct loading *l, struct err *first)
 		load_rule_tags, load_notify, load_notes};
 	int rc = 0;
 
+	upgrade_find_names(&l->i->old_names, l->src);
+	if (l->i->old_names.check)
+		strs_add(&l->i->outdated, "fleet.yml");
 	if (load_fleet(l, first)) {
 		report_problem(l, first);
 		return -1;
@@ -506,6 +513,7 @@ void estate_free(struct estate *i)
 	free(i->notes);
 	exceptions_finish(&i->exceptions);
 	strs_finish(&i->outdated);
+	strmap_finish(&i->old_names.moves);
 	free(i);
 }
 

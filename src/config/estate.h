@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 #include "config/exceptions.h"
+#include "config/upgrade.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
@@ -43,6 +44,7 @@ struct estate {
 	struct notify_rules *notify; /* the notification rules; never NULL */
 	struct policy *policy;	     /* the approval rules; never NULL, even without policy.yml */
 	struct exceptions exceptions;
+	struct old_names old_names;
 	struct strs outdated; /* files in an old format, converted in memory (upgrade.h) */
 	struct note *notes;   /* the valid notes from the ops repo's memory/NAME.md */
 	size_t note_count, note_cap;

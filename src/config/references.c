@@ -11,6 +11,7 @@
 #include "base/strs.h"
 #include "base/codec/redact/private_files.h"
 #include "config/manifest.h"
+#include "config/upgrade.h"
 #include "model/fleet/check.h"
 #include "model/proposal/proposal.h"
 #include "io/git/repo.h"
@@ -106,6 +107,16 @@ static size_t lower_bound(const struct refs *r, const char *prefix)
 	return low;
 }
 
+/* Find the reference of "units" under its old name; see struct old_names. `path` begins with HOST/.
+ */
+static const struct reference_file *find_old_units(const struct refs *r, const char *path)
+{
+	CLEANUP_FREE char *old = xasprintf("%.*s/services", (int)strcspn(path, "/"), path);
+	const struct reference_file *f = refs_find(r, old);
+
+	return f && f->data && upgrade_lists_units(f->data) ? f : NULL;
+}
+
 bool reference_belongs(const char *below_host, const char *check)
 {
 	size_t n = strlen(check);
@@ -120,6 +131,8 @@ struct reference_file *refs_of(const struct refs *r, const char *host, const cha
 	CLEANUP_FREE char *prefix = xasprintf("%s/", host);
 	size_t skip = strlen(prefix), cap = 0;
 	struct reference_file *files = NULL;
+	const struct reference_file *old;
+	static char units[] = "units";
 
 	*n = 0;
 	for (size_t i = r ? lower_bound(r, prefix) : 0; r && i < r->count; i++) {
@@ -131,6 +144,9 @@ struct reference_file *refs_of(const struct refs *r, const char *host, const cha
 			*ARR_ADD(files, *n, cap) = (struct reference_file){
 				.path = f->path + skip, .data = f->data, .len = f->len};
 	}
+	if (!*n && str_eq(check, units) && (old = find_old_units(r, prefix)))
+		*ARR_ADD(files, *n, cap) =
+			(struct reference_file){.path = units, .data = old->data, .len = old->len};
 	return files;
 }
 
@@ -168,7 +184,9 @@ const struct reference_file *refs_find(const struct refs *r, const char *path)
 {
 	size_t i = r ? lower_bound(r, path) : 0;
 
-	return i < refs_count(r) && str_eq(r->files[i].path, path) ? &r->files[i] : NULL;
+	if (i < refs_count(r) && str_eq(r->files[i].path, path))
+		return &r->files[i];
+	return str_eq(strchr(path, '/'), "/units") ? find_old_units(r, path) : NULL;
 }
 
 bool refs_manifest(struct manifest *out, const struct refs *r, const char *host, const char *check)

@@ -8,7 +8,9 @@
 
 #include "base/buf.h"
 #include "base/codec/yaml.h"
+#include "base/file.h"
 #include "base/mem.h"
+#include "config/estate.h"
 #include "config/runner/runner.h"
 #include "model/proposal/proposal.h"
 
@@ -28,6 +30,23 @@ static const struct renamed_key {
 	{"serve.yml", "channels/*/kind", "type"},
 	{UPGRADE_CHECK_FILE, "commands/*/read/kind", "type"},
 	{UPGRADE_CHECK_FILE, "baseline/kind", "type"},
+	{0},
+};
+
+/* Where an ops repo can name the check "services" and its params; see struct old_names. */
+static const struct renamed_key renamed_check[] = {
+	{"fleet.yml", "*/*/with*/services", "units"},
+	{"fleet.yml", "*/*/every/services", "units"},
+	{"notify.yml", "rules/-/checks/services", "units"},
+	{"*.yml", "-/check/services", "units"},
+	{"steps/*.yml", "verify/services", "units"},
+	{UPGRADE_CHECK_FILE, "view/services", "units"},
+	{UPGRADE_CHECK_FILE, "runbook/services", "units"},
+	{0},
+};
+static const struct renamed_key renamed_params[] = {
+	{"fleet.yml", "*/*/params/services", "units"},
+	{"fleet.yml", "*/*/params/services_ignore", "units_ignore"},
 	{0},
 };
 
@@ -72,12 +91,10 @@ static void advance(struct rewriter *w)
 	}
 }
 
-/* Replace the i-th key of a map. Call this in the order of the text: an earlier key, to which a
- * YAML alias can lead, is skipped. */
-static void replace_key(struct rewriter *w, const struct doc *map, size_t i, const char *with)
+/* Replace a key or value. Call this in the order of the text: an earlier position, to which a YAML
+ * alias can lead, is skipped. */
+static void replace_word(struct rewriter *w, const char *word, int line, int col, const char *with)
 {
-	const char *key = doc_key(map, i);
-	int line = doc_key_line(map, i), col = doc_key_col(map, i);
 	size_t quote;
 
 	while (*w->at && (w->line < line || (w->line == line && w->col < col))) {
@@ -85,15 +102,21 @@ static void replace_key(struct rewriter *w, const struct doc *map, size_t i, con
 		advance(w);
 	}
 	quote = *w->at == '"' || *w->at == '\'';
-	if (w->line != line || w->col != col || !str_starts(w->at + quote, key) ||
-		(quote && w->at[1 + strlen(key)] != *w->at))
+	if (w->line != line || w->col != col || !str_starts(w->at + quote, word) ||
+		(quote && w->at[1 + strlen(word)] != *w->at))
 		return;
 	buf_adds(w->out, with);
-	for (size_t n = strlen(key) + 2 * quote; n > 0; n--)
+	for (size_t n = strlen(word) + 2 * quote; n > 0; n--)
 		advance(w);
 }
 
-/* Rename the YAML keys below `d` whose slash-separated path matches `pattern`. */
+static void replace_key(struct rewriter *w, const struct doc *map, size_t i, const char *with)
+{
+	replace_word(w, doc_key(map, i), doc_key_line(map, i), doc_key_col(map, i), with);
+}
+
+/* Rename the YAML keys below `d` whose slash-separated path matches `pattern`. The last part of the
+ * pattern also matches a value, alone or in a list. */
 static void rename_keys(
 	struct rewriter *w, const struct doc *d, const char *pattern, const char *new_name)
 {
@@ -101,7 +124,11 @@ static void rename_keys(
 	const char *rest = pattern + strlen(first);
 	bool is_map = doc_type(d) == DOC_MAP;
 
+	if (!*rest && str_eq(doc_str(d), first))
+		replace_word(w, first, doc_line(d), doc_col(d), new_name);
 	for (size_t i = 0; i < doc_len(d); i++) {
+		if (!*rest && !is_map)
+			rename_keys(w, doc_at(d, i), pattern, new_name);
 		if (!matches(first, is_map ? doc_key(d, i) : "-"))
 			continue;
 		if (*rest)
@@ -120,6 +147,16 @@ static bool apply_rename(struct buf *text, const struct renamed_key *row)
 	rename_keys(&w, top, row->key, row->new_name);
 	buf_adds(text, w.at);
 	return !str_eq(old, buf_str(text));
+}
+
+static bool apply_renames(struct buf *text, const char *path, const struct renamed_key *rows)
+{
+	bool changed = false;
+
+	for (const struct renamed_key *row = rows; row->file; row++)
+		if (matches(row->file, path) && strstr(buf_str(text), strrchr(row->key, '/') + 1))
+			changed |= apply_rename(text, row);
+	return changed;
 }
 
 /* Add host and check to each entry of an old refs/HOST/CHECK.except.yml, for exceptions.yml. */
@@ -159,21 +196,20 @@ const char *upgrade_verb(const char *step_type, const char *verb)
 	return str_eq(step_type, "path") && str_eq(verb, "folder") ? "directory" : verb;
 }
 
-/* Replace the old keyword "folder" in a boundary file's `inspect` and `may path` lines. */
-static bool upgrade_boundary(struct buf *text)
+/* Replace `word` wherever it is the third group of a match of the regular expression. */
+static bool replace_matches(
+	struct buf *text, const char *pattern, const char *word, const char *with)
 {
-	static const char pattern[] =
-		"^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]";
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
 	const char *rest = old;
 	regmatch_t match[4];
 	regex_t re;
 
-	if (!strstr(old, "folder") || regcomp(&re, pattern, REG_EXTENDED | REG_NEWLINE))
+	if (!strstr(old, word) || regcomp(&re, pattern, REG_EXTENDED | REG_NEWLINE))
 		return false;
 	buf_reset(text);
 	while (regexec(&re, rest, 4, match, rest == old ? 0 : REG_NOTBOL) == 0) {
-		buf_addf(text, "%.*sdirectory", (int)match[3].rm_so, rest);
+		buf_addf(text, "%.*s%s", (int)match[3].rm_so, rest, with);
 		rest += match[3].rm_eo;
 	}
 	buf_adds(text, rest);
@@ -188,13 +224,124 @@ bool upgrade_text(struct buf *text, const char *path)
 	if (strlen(buf_str(text)) != text->len) /* leave NUL bytes for the parser to report */
 		return outdated;
 	if (matches("boundary/*", path))
-		return upgrade_boundary(text);
+		return replace_matches(text,
+			"^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]", "folder",
+			"directory");
 	if (matches(EXCEPT_FILES, path))
 		add_host_and_check(text, path);
-	for (const struct renamed_key *row = renamed_keys; row->file; row++)
-		if (matches(row->file, path) && strstr(buf_str(text), strrchr(row->key, '/') + 1))
-			outdated |= apply_rename(text, row);
-	return outdated;
+	return apply_renames(text, path, renamed_keys) || outdated;
+}
+
+bool upgrade_file(struct buf *text, const char *path, const struct old_names *old)
+{
+	static const char in_path[] = "(refs/[^/ ,]+|checks|runbooks)(/)(services)([^a-z0-9_-]|$)";
+	static const char in_note[] = "^(checks:(.*[[ ,])?| *- )(services) *([],]|$)";
+	bool outdated = upgrade_text(text, path);
+
+	if (!old->check || strlen(buf_str(text)) != text->len)
+		return outdated;
+	if (str_eq(path, "policy.yml"))
+		outdated |= replace_matches(text, in_path, "services", "units");
+	if (matches("memory/*.md", path))
+		outdated |= replace_matches(text, in_note, "services", "units");
+	if (old->params)
+		outdated |= apply_renames(text, path, renamed_params);
+	return apply_renames(text, path, renamed_check) || outdated;
+}
+
+/* Return the first word of a reference that is not in a comment, or "". Caller frees. */
+static char *first_word(const char *text)
+{
+	for (text += strspn(text, " \t\r\n"); *text == '#'; text += strspn(text, " \t\r\n"))
+		text += strcspn(text, "\n");
+	return xstrndup(text, strcspn(text, " \t\r\n"));
+}
+
+bool upgrade_lists_units(const char *reference)
+{
+	CLEANUP_FREE char *word = first_word(reference);
+
+	return !strchr(word, ':') && (str_ends(word, ".service") || strchr(word, '*'));
+}
+
+/* Read DIR/NAME, or return NULL. Caller frees. */
+static char *read_below(const struct estate_source *src, const char *dir, const char *name)
+{
+	CLEANUP_FREE char *path = path_join(dir, name);
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	return src->read(src->arg, path, &text, NULL) ? NULL : xstrdup(buf_str(&text));
+}
+
+/* Note that `from` in the directory, if it exists, must be renamed to `to`. */
+static void add_move(struct old_names *out, const struct estate_source *src, const char *dir,
+	const char *from, const char *to)
+{
+	CLEANUP_FREE char *old = path_join(dir, from), *new = path_join(dir, to);
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (!src->list(src->arg, dir, &names, NULL) && strs_has(&names, from))
+		strmap_set(&out->moves, old, strs_has(&names, to) ? "" : new);
+}
+
+/* True if one of the user's own checks declares an old param, which must then keep its name. */
+static bool declares_old_param(const struct estate_source *src)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	bool listed = !src->list(src->arg, "checks", &names, NULL);
+
+	for (size_t i = 0; listed && i < names.n; i++) {
+		CLEANUP_FREE char *dir = path_join("checks", names.v[i]);
+		CLEANUP_FREE char *text = read_below(src, dir, "check.yml");
+		CLEANUP(doc_freep) struct doc *check = text ? parse_yaml(text) : NULL;
+
+		if (doc_get(doc_get(check, "params"), "services"))
+			return true;
+	}
+	return false;
+}
+
+void upgrade_find_names(struct old_names *out, const struct estate_source *src)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0}, dirs = {0};
+	CLEANUP(buf_finish) struct buf fleet = {0};
+	bool lists_units = false;
+
+	*out = (struct old_names){0};
+	if (src->list(src->arg, "refs", &hosts, NULL) ||
+		src->read(src->arg, "fleet.yml", &fleet, NULL))
+		return;
+	for (size_t i = 0; i < hosts.n; i++) {
+		CLEANUP_FREE char *dir = path_join("refs", hosts.v[i]);
+		CLEANUP_FREE char *text = read_below(src, dir, "services");
+		CLEANUP_FREE char *word = first_word(text ? text : "");
+
+		if (strchr(word, ':')) /* an address, so the new check is in use */
+			return;
+		lists_units |= upgrade_lists_units(word);
+		strs_add(&dirs, dir);
+	}
+	out->params = !declares_old_param(src);
+	out->check =
+		lists_units || (out->params && apply_renames(&fleet, "fleet.yml", renamed_params));
+	if (!out->check)
+		return;
+	strs_add(&dirs, "checks");
+	for (size_t i = 0; i < dirs.n; i++)
+		add_move(out, src, dirs.v[i], "services", "units");
+	add_move(out, src, RUNBOOK_DIR, "services.md", "units.md");
+}
+
+void upgrade_proposal_names(struct proposal *p)
+{
+	if (str_eq(p->runbook, "services"))
+		str_set(&p->runbook, "units");
+	for (size_t i = 0; i < p->verify_count; i++)
+		if (str_eq(p->verify[i].check, "services"))
+			str_set(&p->verify[i].check, "units");
+	for (struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
+		if (matches("refs/*/services", s->object))
+			memcpy(strrchr(s->object, '/'), "/units", sizeof "/units");
 }
 
 static void upgrade_step(struct step *s)

@@ -12,11 +12,13 @@
 #include <stddef.h>
 
 #include "base/err.h"
+#include "base/strs.h"
 
 #define UPGRADE_CHECK_FILE "checks/*/check.yml"
 
 struct buf;
 struct doc;
+struct estate_source;
 struct proposal;
 
 /* True for a file whose entries now belong in exceptions.yml. */
@@ -38,5 +40,25 @@ void upgrade_proposal(struct proposal *p);
 
 /* Concatenate two YAML lists. Comments are kept if the entries begin in the first column. */
 void upgrade_append(struct buf *list, const char *text);
+
+/*
+ * The check "units" was called "services", which is now the name of another check. So a single file
+ * does not show what that word means; only the whole ops repo does. An ops repo with the old
+ * meaning does not get the new check until it is converted.
+ */
+struct old_names {
+	bool check;	     /* true if "services" means the check "units" */
+	bool params;	     /* true if its params must be renamed too */
+	struct strmap moves; /* the new path for each old one; "" if a newer file replaces it */
+};
+
+/* Find out whether an ops repo uses the old names. The caller finishes out->moves. */
+void upgrade_find_names(struct old_names *out, const struct estate_source *src);
+/* Like upgrade_text, but also replace the old names. */
+bool upgrade_file(struct buf *text, const char *path, const struct old_names *old);
+/* True if the text of a refs/HOST/services lists units, and so belongs to the check "units". */
+bool upgrade_lists_units(const char *reference);
+/* Replace "services" by "units" in a proposal that was stored before the check was renamed. */
+void upgrade_proposal_names(struct proposal *p);
 
 #endif

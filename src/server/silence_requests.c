@@ -251,6 +251,7 @@ static int commit_exceptions(struct silence_request *a, const struct silence *re
 	if (repo_read(core->repo, core->accepted, file, EXCEPTIONS_BYTES_MAX, &old, e) &&
 		e->code != ERR_MISSING)
 		return -1;
+	upgrade_file(&old, file, &core->estate->old_names);
 	if (exceptions_edit(&text, buf_str(&old), &edit, e))
 		return -1;
 	return commit_text(a, file, title.data, &text, e);

@@ -20,6 +20,8 @@ static const char schema[] =
 static const char *const migrations[] = {
 #include "store/migrations/20.sql.inc"
 	,
+#include "store/migrations/21.sql.inc"
+	,
 	NULL,
 };
 

@@ -193,3 +193,87 @@ sqlite3.connect(sys.argv[1]).executescript("BEGIN;" + sys.stdin.read() + "COMMIT
 		refused 2 "move this entry" "$opsdeck" repo validate
 	done
 }
+
+# In the recorded installation, give the check disk the name "services", and a reference of units.
+use_old_check_name()
+{
+	rm "$store"
+	sed "s/'disk'/'services'/g" "$old/store.sql" | "$python" -c 'import hashlib, sqlite3, sys
+db = sqlite3.connect(sys.argv[1] + "/store.db")
+db.executescript(sys.stdin.buffer.read().decode())
+plans = sys.argv[1] + "/plans/"
+plan = open(plans + db.execute("SELECT plan FROM proposal WHERE n=1").fetchone()[0]).read()
+plan = plan.replace("\"verify\":[]", "\"verify\":[" + sys.argv[2] + "]")
+plan = plan.replace("\"hosts\":[]", "\"hosts\":[\"web1\"]")
+name = hashlib.sha256(plan.encode()).hexdigest()
+open(plans + name, "w").write(plan)
+db.execute("UPDATE proposal SET plan=? WHERE n=1", [name])
+db.execute("UPDATE meta SET value=? WHERE name=?", [sys.argv[3], "accepted"])
+db.commit()' "$tmp/state" '{"check":"services","host":"web1","kind":"check","timeout_ms":30000}' "$(git rev-parse HEAD)"
+	chmod 600 "$store"
+	mv "$tmp/data/checks/disk" "$tmp/data/checks/units"
+	sed -i 's/^params:/&\n  units: {type: list, help: units}/' "$tmp/data/checks/units/check.yml"
+	echo "baseline: {type: lines, from: '[\"cron.service\"]'}" >>"$tmp/data/checks/units/check.yml"
+	cp -R "$src/checks/disk" "$tmp/data/checks/services"
+	for file in "$tmp"/hosts/*/disk.*; do
+		mv "$file" "${file%/*}/units.${file##*/disk.}"
+	done
+}
+
+@test "what was called services is now units" {
+	mkdir -p runbooks memory
+	for host in web1 web2 nas; do
+		echo cron.service >"refs/$host/services"
+	done
+	sed -i 's/check: disk/check: services/' waivers.yml
+	echo 'defaults: {all: {params: {services: [cron]}, every: {services: 2h}, with: [services]}}' >>fleet.yml
+	echo 'rules: [{checks: [files, "services"], notify: never}] # our services' >notify.yml
+	echo 'rules: [{name: r, paths: [refs/*/services], action: two-person}]' >policy.yml
+	printf -- '---\nchecks: [services]\n---\nOld services fail.\n' >memory/old.md
+	echo '# Our own runbook' >runbooks/services.md
+	git add .
+	git -c user.name=max -c user.email=max@example.org commit -qm 'old names'
+	use_old_check_name
+	start_server
+
+	for step in "before the ops repo is converted" "afterwards"; do
+		sweep
+		has "$("$opsdeck" status web1 units)" "silenced"
+		has "$("$opsdeck" status web2 units --json)" '"state": "excepted"'
+		has "$("$opsdeck" proposal review P-1 </dev/null 2>&1)" "units must be ok"
+		has "$(sql "$store" "SELECT text FROM doc WHERE name='units'")" "Our own runbook"
+		is "$(sql "$store" "SELECT checks FROM note")" "('units',)"
+		if [ "$step" != afterwards ]; then
+			lacks "$("$opsdeck" status --all)" services
+			has "$("$opsdeck" repo upgrade --yes)" "rename refs/nas/services to refs/nas/units"
+		fi
+	done
+	for table in series transition; do
+		is "$(sql "$store" "SELECT min(id) FROM $table WHERE check_name='units'")" \
+			"$(sql "$store.v19" "SELECT min(id) FROM $table WHERE check_name='services'")"
+	done
+	is "$(git grep -ho '[A-Za-z]* *services' | xargs)" "Old services our services"
+	lacks "$(git ls-files)" services
+	has "$("$opsdeck" status --all)" services
+
+	step="the name now means the new check"
+	echo 'http://docs.example/ nginx.service 200' >refs/web1/services
+	echo cron.service >refs/nas/services
+	commit_and_accept
+	has "$("$opsdeck" repo upgrade)" "has the current format"
+}
+
+@test "the user's own check services becomes units, and keeps its params" {
+	start_server
+	mkdir -p checks/services
+	sed 's/^params:/view: services\n&\n  services: {type: list, help: units}/' \
+		"$src/checks/disk/check.yml" >checks/services/check.yml
+	echo 'defaults: {all: {params: {services: [cron]}}}' >>fleet.yml
+	echo cron.service >refs/nas/services
+	commit_and_accept
+	has "$("$opsdeck" status --all)" units
+	"$opsdeck" repo upgrade --yes >/dev/null
+	is "$(git ls-files checks/services checks/units)" checks/units/check.yml
+	has "$(cat checks/units/check.yml)" "view: units"
+	has "$(cat fleet.yml)" "services: "
+}

@@ -171,8 +171,13 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	CLEANUP(enrol_finish) struct enrol en = {0};
 
 	*report = NULL;
-	if (enrol_init(&en, client, options, e) || survey_hosts(&en, e) ||
-		(any_left(&en) && apply_plan(&en, e)))
+	if (enrol_init(&en, client, options, e))
+		return -1;
+	if (en.clone.accepted && en.clone.accepted->old_names.check)
+		out_note(
+			"sites and other services are not watched yet, because the ops repo has an "
+			"older format: run `opsdeck repo upgrade`, and then enrol the hosts again");
+	if (survey_hosts(&en, e) || (any_left(&en) && apply_plan(&en, e)))
 		return -1;
 	return enrol_report(report, &en, e);
 }

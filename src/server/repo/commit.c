@@ -321,7 +321,8 @@ static int add_move(struct file_changes *c, struct server_core *core, const char
 			continue;
 		new = xasprintf("%s%s", to, v[i].path + strlen(from));
 		rc = add_change(c, v[i].path, NULL, 0, e) ||
-		     (*to && (repo_read(core->repo, core->accepted, v[i].path, REPO_TEXT_MAX, &text,
+		     (*to && !has_change(c, new) &&
+			     (repo_read(core->repo, core->accepted, v[i].path, REPO_TEXT_MAX, &text,
 				      e) ||
 				     add_change(c, new, buf_str(&text), text.len, e)));
 	}

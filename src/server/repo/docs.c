@@ -31,7 +31,8 @@
 struct doc_loading {
 	struct server_core *core;
 	const struct fleet *fleet;
-	const struct fleet *was; /* the previous fleet; NULL at the first load */
+	const struct fleet *was;    /* the previous fleet; NULL at the first load */
+	const struct strmap *moves; /* the current names of files that have an old name */
 	const char *commit;
 	const struct strs *changed; /* paths outside refs/ that the new commit changes */
 	struct err *e;
@@ -78,13 +79,14 @@ static int put_notes(
 	if (repo_list(repo, in->commit, directory, ENTRIES_MAX, &entries, &n, in->e))
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++) {
-		const char *path = entries[i].path;
+		const char *path = entries[i].path, *moved = strmap_get(in->moves, path);
 		CLEANUP(buf_finish) struct buf text = {.max = DOC_MAX};
 		struct err unread;
 
 		if (str_ends(path, ".md") &&
 			!repo_read(repo, in->commit, path, DOC_MAX, &text, &unread))
-			rc = put_markdown(in, type, path + skip, &text, seen);
+			rc = put_markdown(
+				in, type, (str_empty(moved) ? path : moved) + skip, &text, seen);
 	}
 	repo_entries_free(entries, n);
 	return rc;
@@ -351,6 +353,7 @@ int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, st
 	const struct doc_loading in = {.core = core,
 		.fleet = (l->estate ? l->estate : core->estate)->fleet,
 		.was = core->estate ? core->estate->fleet : NULL,
+		.moves = &(l->estate ? l->estate : core->estate)->old_names.moves,
 		.commit = l->commit,
 		.changed = &l->paths,
 		.e = e};

@@ -7,6 +7,7 @@
 
 #include "config/roles.h"
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/state/core.h"
@@ -59,12 +60,27 @@ static void list_changes(const struct changed_tree *t, const char *path, struct 
 	}
 }
 
+static bool is_removed(const struct changed_tree *t, const char *dir, const char *name)
+{
+	CLEANUP_FREE char *path = path_join(dir, name);
+
+	for (size_t i = 0; i < t->change_count; i++)
+		if (t->changes[i].remove && str_eq(t->changes[i].path, path))
+			return true;
+	return false;
+}
+
 static int tree_list(void *arg, const char *path, struct strs *names, struct err *e)
 {
 	const struct changed_tree *t = arg;
+	CLEANUP(strs_finish) struct strs all = {0};
 
-	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, names, e))
+	if (repo_names(t->repo, t->commit, path, ENTRIES_MAX, &all, e))
 		return -1;
+	/* A check.yml that is listed but cannot be read would be reported as misplaced. */
+	for (size_t i = 0; i < all.n; i++)
+		if (!str_eq(all.v[i], "check.yml") || !is_removed(t, path, all.v[i]))
+			strs_add(names, all.v[i]);
 	list_changes(t, path, names);
 	return 0;
 }
@@ -251,7 +267,8 @@ int commit_data_read(
 	*out = (struct commit_data){
 		.commit = xstrdup(commit), .refs = refs_read(core->repo, v, n, &left_out)};
 	for (size_t i = 0; i < n; i++) {
-		shaping += affects_config(v[i].path);
+		shaping += affects_config(v[i].path) ||
+			   (!first && strmap_get(&core->estate->old_names.moves, v[i].path));
 		misplaced |= !first && v[i].mode && opsrepo_check_path(v[i].path, e);
 		if (!str_starts(v[i].path, "refs/"))
 			strs_add(&out->paths, v[i].path);

@@ -14,7 +14,7 @@ static int read_converted(struct buf *out, const struct clone *c, const char *pa
 {
 	if (repo_read(c->repo, c->head.tip, path, REPO_TEXT_MAX, out, e) && e->code != ERR_MISSING)
 		return -1;
-	upgrade_text(out, path);
+	upgrade_file(out, path, &c->accepted->old_names);
 	return 0;
 }
 
@@ -34,6 +34,7 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 {
 	CLEANUP_FREE char *modeline = schemas_modeline(EXCEPTIONS_FILE);
 	CLEANUP(buf_finish) struct buf merged = {0}, text = {0};
+	const struct strmap *moves = &c->accepted->old_names.moves;
 
 	/* Do not upgrade an ops repo with an invalid file, whose entries would be lost. */
 	if (c->accepted->misfit.code)
@@ -53,12 +54,16 @@ static int plan_upgrade(struct clone_commit *out, const struct clone *c, struct 
 		if (upgrade_is_merged(path)) {
 			upgrade_append(&merged, buf_str(&text));
 			strmap_set(&out->moves, path, "");
+		} else if (c->accepted->old_names.check && str_starts(path, "checks/services/")) {
+			strmap_set(&out->files, "checks/units/check.yml", buf_str(&text));
 		} else {
 			strmap_set(&out->files, path, buf_str(&text));
 		}
 	}
 	if (out->moves.keys.n)
 		strmap_set(&out->files, EXCEPTIONS_FILE, buf_str(&merged));
+	for (size_t i = 0; i < moves->keys.n; i++)
+		strmap_set(&out->moves, moves->keys.v[i], moves->values.v[i]);
 	update_check_schema(out, c);
 	return clone_check_commit(c, out, e);
 }
@@ -81,8 +86,16 @@ static int run_upgrade(struct cmd *c, struct err *e)
 	commit.reason = xstrdup("opsdeck was upgraded.");
 	if (plan_upgrade(&commit, &clone, e))
 		return -1;
-	for (size_t i = 0; i < commit.moves.keys.n; i++)
-		buf_addf(&review, "move %s into " EXCEPTIONS_FILE "\n", commit.moves.keys.v[i]);
+	for (size_t i = 0; i < commit.moves.keys.n; i++) {
+		const char *from = commit.moves.keys.v[i], *to = commit.moves.values.v[i];
+
+		if (upgrade_is_merged(from))
+			buf_addf(&review, "move %s into " EXCEPTIONS_FILE "\n", from);
+		else if (*to)
+			buf_addf(&review, "rename %s to %s\n", from, to);
+		else
+			buf_addf(&review, "remove %s\n", from);
+	}
 	clone_diff(&review, &clone, &commit.files);
 	if (clone_confirm(
 		    &review, "\nType yes to commit this:", "yes", cmd_option(c, &opt_yes), e) ||

@@ -166,6 +166,10 @@ static int check_repo_files(const struct req *r, const struct proposal *p, struc
 			return err_set(e, ERR_INPUT,
 				"%.300s is obsolete: change " EXCEPTIONS_FILE " instead",
 				s->object);
+		if (strmap_get(&r->core->estate->old_names.moves, s->object))
+			return err_set(e, ERR_INPUT,
+				"%.300s has an old name: run `opsdeck repo upgrade` first",
+				s->object);
 		if (!step_removes(s) && opsrepo_check_path(s->object, e))
 			return -1;
 		if (r->role == ROLE_OPERATOR ||

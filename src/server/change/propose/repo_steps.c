@@ -45,7 +45,7 @@ static const char *text_of(struct editing *x, const char *path)
 
 	if (!strmap_get(x->texts, path) && !repo_read(x->core->repo, x->core->accepted, path,
 						   PROPOSAL_CONTENT_MAX, &text, NULL)) {
-		upgrade_text(&text, path);
+		upgrade_file(&text, path, &x->core->estate->old_names);
 		strmap_set(x->texts, path, buf_str(&text));
 	}
 	return strmap_get(x->texts, path);

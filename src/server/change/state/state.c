@@ -19,6 +19,7 @@
 #include "base/codec/json.h"
 #include "config/estate.h"
 #include "config/proposal/plan.h"
+#include "config/upgrade.h"
 #include "io/git/repo.h"
 
 #define PLAN_MAX ((size_t)4 << 20)
@@ -155,13 +156,24 @@ static int check_open(const struct snap_proposal *p, struct err *e)
 	return err_set(e, ERR_CONFLICT, "%s is %s", p->id, proposal_status(p));
 }
 
+/* True if the proposal was made when the check "units" was still called "services". */
+static bool has_old_names(struct server_core *core, const char *id)
+{
+	CLEANUP_FREE char *last = store_get(core->store, "last_proposal_before_units");
+
+	return last && strtoll(id + strlen("P-"), NULL, 10) <= strtoll(last, NULL, 10);
+}
+
 int change_load(struct server_core *core, const char *id, struct change *out, struct err *e)
 {
 	*out = (struct change){0};
 	if (store_get_proposal(core->store, id, &out->row, e) == 0 &&
 		check_open(&out->row.p, e) == 0 &&
-		read_plan(core, out->row.p.plan, &out->p, e) == 0 && add_prose(out, e) == 0)
+		read_plan(core, out->row.p.plan, &out->p, e) == 0 && add_prose(out, e) == 0) {
+		if (has_old_names(core, out->p.id))
+			upgrade_proposal_names(&out->p);
 		return 0;
+	}
 	change_finish(out);
 	return -1;
 }
