@@ -96,9 +96,11 @@ SCRIPT_TESTS = $(wildcard $(foreach d,lint screens program,$(srcdir)/tests/$(d)/
 # The fuzz targets are seldom run, but must always compile.
 test-programs: all
 	@$(MAKE) --no-print-directory $(check_PROGRAMS) $(FUZZ_TARGETS:=.$(OBJEXT))
+# Many tests wait for a server. The short unit tests come last, so that no long test runs alone.
 check-local:
 	@OPSDECK_SRCDIR=$(abs_top_srcdir) CC="$(CC)" \
 		LSAN_OPTIONS=suppressions=$(abs_top_srcdir)/tests/unit/leaks.supp \
 		$(srcdir)/tests/tools/isolated \
-		$(srcdir)/tests/each $(or $(TESTS),$(UNIT_TESTS:%=./%) $(filter-out $(SKIPPED_TESTS),$(SCRIPT_TESTS)))
+		$(srcdir)/tests/each -j $$((2 * $$(nproc))) \
+		$(or $(TESTS),$(filter-out $(SKIPPED_TESTS),$(SCRIPT_TESTS)) $(UNIT_TESTS:%=./%))
 .PHONY: test-programs
