@@ -144,17 +144,28 @@ static void write_types(struct buf *out, const struct step_type *k)
 	shell_assign(out, "types", buf_str(&types));
 }
 
+/* True if `at` is the start of a word in the shell script, outside a comment. */
+static bool begins_word(const char *shell, const char *at)
+{
+	if (at > shell && !strchr("; \t\n", at[-1]))
+		return false;
+	for (; at > shell && at[-1] != '\n'; at--)
+		if (at[-1] == '#')
+			return false;
+	return true;
+}
+
 static bool defines_phase(const char *shell, const char *phase)
 {
-	CLEANUP_FREE char *pattern = xasprintf("^([^#]*[;[:blank:]])?do_%s[[:blank:]]*[(]", phase);
-	regex_t re;
-	bool found;
+	CLEANUP_FREE char *name = xasprintf("do_%s", phase);
 
-	if (regcomp(&re, pattern, REG_EXTENDED | REG_NOSUB | REG_NEWLINE))
-		return false;
-	found = !regexec(&re, shell, 0, NULL, 0);
-	regfree(&re);
-	return found;
+	for (const char *at = shell; (at = strstr(at, name)); at++) {
+		const char *end = at + strlen(name);
+
+		if (end[strspn(end, " \t")] == '(' && begins_word(shell, at))
+			return true;
+	}
+	return false;
 }
 
 /* Write a shell function whose body is in the step type's YAML file, as in the old format. */
