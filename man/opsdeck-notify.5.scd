@@ -75,9 +75,16 @@ Problems
 	*fail_after* keeps off the screen is also checked again soon, and is in the
 	briefing if it passes.
 
-	A finding whose state stays the same is reported again only if a further item
-	becomes crit or a further file or line drifts, and at most once an hour. A milder
-	state with a further drift is an alarm too, not an improvement.
+Items
+	Each item that becomes crit, such as a service, and each file or line that drifts
+	has its own alarm, even if the finding is already bad. It must last for
+	*confirm_after* by itself, unless items keep failing in turn for 10 minutes.
+	Items that fail together share a message. If one recovers while others are still
+	crit, the message is "partly resolved". The first alarm of a crit item waits for
+	*group_every* only if its check has just raised alarms on three hosts.
+
+	While a finding stays bad, an item gets three alarms, and then one an hour. All its
+	items together get ten, and then two an hour.
 
 Recoveries
 	They are confirmed in the same way. The message is silent, and goes only to the

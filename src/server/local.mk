@@ -69,6 +69,7 @@ libcore_a_SOURCES += \
 	src/server/notify/compose.c src/server/notify/compose.h \
 	src/server/notify/decide.c src/server/notify/decide.h \
 	src/server/notify/explain.c \
+	src/server/notify/items.c src/server/notify/items.h \
 	src/server/notify/problem.c src/server/notify/problem.h \
 	src/server/notify/silence_timer.c src/server/notify/silence_timer.h \
 	src/server/notify/waiting_proposals.c src/server/notify/waiting_proposals.h \

@@ -23,7 +23,9 @@ static void alert_finish(struct alert *a)
 	free(a->outage);
 	free(a->note);
 	strs_finish(&a->channels);
-	strs_finish(&a->items);
+	for (size_t i = 0; i < a->item_count; i++)
+		free(a->items[i].name);
+	free(a->items);
 }
 
 void alert_list_mark_saved(struct alert_list *l)

@@ -25,6 +25,14 @@ enum trend {
 
 #define FLAP_ALARMS 3
 
+/* A crit item of a finding, or a file or line that has drifted; see server/notify/items.h. */
+struct alert_item {
+	char *name;
+	bool failing, reported; /* whether it fails by the last result, and by the last message */
+	int64_t since_ms;	/* when `failing` last changed */
+	int64_t budget_ms;	/* when the item's budget of alarms is full again */
+};
+
 struct alert {
 	char *host, *check;
 	int64_t began_ms;
@@ -36,8 +44,9 @@ struct alert {
 	char *outage;		       /* the outage that the alarm was part of; or NULL */
 	int64_t alarm_ms[FLAP_ALARMS]; /* times of the latest alarms, newest first */
 	int64_t remind_ms;
-	struct strs items; /* the finding's items already reported as critical or drifted */
-	int64_t items_ms;  /* time of the last alarm about an additional item */
+	struct alert_item *items;
+	size_t item_count, item_cap;
+	int64_t budget_ms; /* when the finding's budget of alarms about items is full again */
 
 	enum trend trend;
 	int64_t trend_ms;     /* when a result first showed the finding's change of state */

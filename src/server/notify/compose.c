@@ -38,7 +38,7 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 		c = compare_texts(
 			a->change ? a->change->cause : "", b->change ? b->change->cause : "");
 	if (!c)
-		c = compare_texts(a->new_item, b->new_item);
+		c = compare_texts(a->items, b->items);
 	return c ? c : compare_texts(a->note, b->note);
 }
 
@@ -103,8 +103,8 @@ static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t n
 		buf_addf(out, " (approved by %s)", t->change->approver);
 	if (!over && t->finding->summary)
 		buf_addf(out, ": %s", t->finding->summary);
-	if (t->new_item)
-		buf_addf(out, " (new: %s)", t->new_item);
+	if (t->items)
+		buf_addf(out, " (%s)", t->items);
 	if (t->note)
 		buf_addf(out, " (%s)", t->note);
 	buf_addc(out, '\n');
@@ -162,7 +162,9 @@ static char *make_title(const struct message *m, const struct topic *t, size_t n
 		[MESSAGE_ALARM] = "", [MESSAGE_REMINDER] = "still ", [MESSAGE_IMPROVED] = "now "};
 	struct buf title = {0};
 
-	if (before_state[m->type])
+	if (t->partly_resolved)
+		buf_adds(&title, "partly resolved: ");
+	else if (before_state[m->type])
 		buf_addf(&title, "%s%s: ", before_state[m->type], finding_state_name(m->state));
 	else
 		buf_addf(&title, "%s: ", message_type_name(m->type));

@@ -10,9 +10,11 @@
 /* One finding that a message reports. All pointers are borrowed. */
 struct topic {
 	const struct finding *finding;
-	enum finding_state state;    /* the state that the message reports */
-	const char *outage;	     /* the failed host or switch behind the problem; or NULL */
-	const char *note, *new_item; /* a note on the finding, and a newly failing item; or NULL */
+	enum finding_state state; /* the state that the message reports */
+	const char *outage;	  /* the failed host or switch behind the problem; or NULL */
+	const char *note;	  /* a note on the finding, or NULL */
+	char *items;		  /* which items have failed or recovered; or NULL */
+	bool partly_resolved;	  /* true if items have recovered, but the state is the same */
 	const struct expected_change *change; /* the change that may be the cause; or NULL */
 	int64_t began_ms;
 };

@@ -9,6 +9,7 @@
 #include "config/notify_rules.h"
 #include "model/outage.h"
 #include "server/notify/compose.h"
+#include "server/notify/items.h"
 
 #define MINUTE_MS ((int64_t)60 * 1000)
 #define REMIND_FIRST_MS (4 * 60 * MINUTE_MS)
@@ -17,6 +18,14 @@
 #define UNANSWERED_MS (10 * MINUTE_MS)
 #define FLAP_WITHIN_MS (60 * MINUTE_MS)
 #define FLAP_CALM_MS (30 * MINUTE_MS)
+#define CHURN_MS (10 * MINUTE_MS) /* items that fail in turn for this long are an alarm too */
+#define SPREAD_HOSTS 3 /* with alarms on this many hosts, a problem is taken to be spreading */
+
+/* The alarms of one check and state. */
+struct recent_alarms {
+	int64_t last_ms;
+	size_t hosts; /* how many hosts had one within `group_every` */
+};
 
 /* Problems that share a message. */
 struct group {
@@ -33,9 +42,8 @@ struct round {
 	int64_t now;
 	int64_t reminders_ms; /* time until which reminders wait for checks that are being rerun */
 	bool quiet, reaches_nothing;
-	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
-	/* The time of the latest alarm, indexed by check and state. */
-	int64_t (*alarm_ms)[FINDING_STATE_COUNT];
+	struct strs confirmed[TREND_COUNT];		     /* confirmed outages and emergencies */
+	struct recent_alarms (*recent)[FINDING_STATE_COUNT]; /* indexed by check and state */
 	struct group *groups;
 	size_t group_count, group_cap;
 };
@@ -119,7 +127,7 @@ static void add_new_alerts(const struct round *r, struct alert_list *l)
 /* Clamp times in the future, so that setting the clock back does not delay messages. */
 static void limit_times(struct alert *a, int64_t now)
 {
-	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms, &a->items_ms,
+	int64_t *past[] = {&a->began_ms, &a->trend_ms, &a->confirmed_ms, &a->asked_ms,
 		&a->alarm_ms[0], &a->alarm_ms[1], &a->alarm_ms[2]};
 	int64_t latest = now + (a->emergency ? EMERGENCY_REMIND_MS : REMIND_NEXT_MS);
 
@@ -192,10 +200,29 @@ static bool has_result_from(struct round *r, const struct problem *p, int64_t at
 	return false;
 }
 
+/* True if some items have recovered, but the finding is as bad as it was reported. */
+static bool is_partly_resolved(const struct problem *p)
+{
+	return p->alert->trend == TREND_BETTER && p->state == p->alert->reported &&
+	       p->items.recovered_ms;
+}
+
+/* Return when the trend began. If items make the trend, one of them must last by itself. */
+static int64_t trend_start(const struct problem *p)
+{
+	const struct alert *a = p->alert;
+	int64_t start = is_partly_resolved(p) ? p->items.recovered_ms : 0;
+
+	if (a->trend == TREND_WORSE && (!p->finding->rules_fired || p->state == a->reported))
+		start = p->items.failed_ms;
+	return start > a->trend_ms + CHURN_MS ? a->trend_ms + CHURN_MS
+					      : later_time(start, a->trend_ms);
+}
+
 static int64_t confirm_time(const struct round *r, const struct problem *p)
 {
 	const struct alert *a = p->alert;
-	int64_t at = a->trend_ms + r->in->rules->confirm_ms;
+	int64_t at = trend_start(p) + r->in->rules->confirm_ms;
 
 	if (a->trend == TREND_EMERGENCY)
 		return at < a->trend_ms + EMERGENCY_CONFIRM_MS ? at
@@ -227,6 +254,9 @@ static void confirm_trend(struct round *r, struct problem *p)
 
 	if (a->trend == TREND_WORSE || a->trend == TREND_EMERGENCY)
 		p->change = expected_at(r->in, a);
+	/* The item that was confirmed may have recovered while the message waited. */
+	if (trend_start(p) > a->trend_ms && a->confirmed_ms < confirm_time(r, p))
+		a->confirmed_ms = 0;
 	if (!a->confirmed_ms && has_result_from(r, p, confirm_time(r, p)))
 		set_confirmed(r, a);
 	if (a->confirmed_ms && cause && !strs_has(&r->confirmed[a->trend], cause))
@@ -277,6 +307,8 @@ static enum message_type type_of(const struct round *r, const struct problem *p)
 {
 	const struct alert *a = p->alert;
 
+	if (is_partly_resolved(p))
+		return MESSAGE_IMPROVED;
 	if (a->trend == TREND_OK || a->trend == TREND_BETTER) {
 		bool third = a->alarm_ms[FLAP_ALARMS - 1] > r->now - FLAP_WITHIN_MS;
 
@@ -302,18 +334,20 @@ static void choose_channels(const struct round *r, const struct problem *p, stru
 		notify_rule_channels(&m->channels, p->rule, all);
 }
 
-static int64_t *last_alarm(const struct round *r, const char *check, enum finding_state state)
+static struct recent_alarms *recent_alarms(
+	const struct round *r, const char *check, enum finding_state state)
 {
 	const struct snapshot *s = r->in->snap;
 	const struct snap_check *c = snapshot_check(s, check);
 
-	return &r->alarm_ms[c ? (size_t)(c - s->checks) : s->check_count][state];
+	return &r->recent[c ? (size_t)(c - s->checks) : s->check_count][state];
 }
 
 static int64_t due_time(const struct round *r, const struct problem *p, enum message_type type)
 {
 	const struct notify_rules *rules = r->in->rules;
 	const struct alert *a = p->alert;
+	const struct recent_alarms *recent = recent_alarms(r, a->check, p->state);
 	int64_t due = a->confirmed_ms + rules->group_wait_ms;
 
 	if (p->remind) /* problems that were reported together share one reminder */
@@ -322,7 +356,9 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 		return r->now;
 	if (a->trend != TREND_WORSE)
 		return due;
-	return later_time(due, *last_alarm(r, a->check, p->state) + rules->group_every_ms);
+	if (p->items.first_failure && recent->hosts < SPREAD_HOSTS)
+		return due;
+	return later_time(due, recent->last_ms + rules->group_every_ms);
 }
 
 static bool same_group(const struct group *a, const struct group *b)
@@ -365,7 +401,8 @@ static void note_state(const struct round *r, const struct problem *p, const str
 		a->alarm_ms[0] = r->now;
 	}
 	strs_merge(&a->channels, &m->channels);
-	problem_note_items(p, r->now);
+	if (p->items.first_failure) /* different items that fail in turn are not flapping */
+		a->alarm_ms[1] = a->alarm_ms[2] = 0;
 	a->reported = p->state;
 	a->emergency = problem_is_emergency(p);
 	a->flapping = false;
@@ -381,7 +418,9 @@ static void note_alarm(struct alert_output *out, const struct problem *p, const 
 			(struct alarm){.finding = p->finding,
 				.state = p->state,
 				.outage = xstrdup(p->outage),
-				.has_new_item = *p->new_item,
+				.has_new_item = p->items.failed_ms &&
+						finding_state_rank(p->state) <=
+							finding_state_rank(p->alert->reported),
 				.began_ms = p->alert->began_ms,
 				.seen_ms = p->alert->trend_ms};
 }
@@ -417,12 +456,15 @@ static void send_group(struct round *r, struct group *g)
 			.state = p->state,
 			.outage = p->outage,
 			.note = p->rule ? p->alert->note : NULL,
-			.new_item = *p->new_item ? p->new_item : NULL,
+			.items = items_report(p, r->in->rules->confirm_ms, r->now),
+			.partly_resolved = is_partly_resolved(p),
 			.change = p->change,
 			.began_ms = p->state == FINDING_UNKNOWN ? p->finding->since_ms
 								: p->alert->began_ms};
 	}
 	compose_message(&g->message, topics, g->n);
+	for (size_t i = 0; i < g->n; i++)
+		free(topics[i].items);
 	free(topics);
 	for (size_t i = 0; i < g->n; i++) {
 		note_alarm(out, g->v[i], &g->message);
@@ -454,17 +496,20 @@ static bool awaits_answer(struct round *r, const struct problem *p)
 static bool examine_alert(struct round *r, struct problem *p, struct alert *a)
 {
 	const struct finding *f = snapshot_finding(r->in->snap, a->host, a->check);
-	int64_t *last = last_alarm(r, a->check, a->reported);
+	struct recent_alarms *recent = recent_alarms(r, a->check, a->reported);
 
 	if (!f)
 		return false;
 	*p = problem_describe(r->in, r->reaches_nothing, a, snapshot_host(r->in->snap, a->host), f);
 	if (awaits_answer(r, p))
 		return true;
+	items_follow(p, r->now);
 	follow_trend(p);
 	limit_times(a, r->now);
-	if (!a->emergency)
-		*last = later_time(*last, a->alarm_ms[0]);
+	if (!a->emergency) {
+		recent->last_ms = later_time(recent->last_ms, a->alarm_ms[0]);
+		recent->hosts += a->alarm_ms[0] > r->now - r->in->rules->group_every_ms;
+	}
 	if (a->trend != TREND_NONE)
 		confirm_trend(r, p);
 	else
@@ -511,7 +556,7 @@ void alerts_decide(
 		.now = in->now_ms,
 		.quiet = notify_is_quiet(in->rules, in->minute),
 		.reaches_nothing = outage_is_total(in->snap),
-		.alarm_ms = xcalloc(in->snap->check_count + 1, sizeof *r.alarm_ms)};
+		.recent = xcalloc(in->snap->check_count + 1, sizeof *r.recent)};
 	CLEANUP_FREE struct problem *problems = NULL;
 	size_t n = 0;
 
@@ -529,7 +574,7 @@ void alerts_decide(
 		conclude_alert(&r, &problems[i]);
 	for (int i = 0; i < TREND_COUNT; i++)
 		strs_finish(&r.confirmed[i]);
-	free(r.alarm_ms);
+	free(r.recent);
 }
 
 void alert_output_finish(struct alert_output *out)

@@ -2,54 +2,11 @@
 
 #include "server/notify/problem.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/mem.h"
 #include "config/notify_rules.h"
 #include "model/outage.h"
-
-#define ITEMS_MAX 100 /* maximum items of a finding that are tracked for new failures */
-/* Report a finding's newly failing items at most hourly, since their names may keep changing. */
-#define ITEMS_EVERY_MS 3600000
-
-/* Add the names of the crit items, and of the files and lines that have drifted. */
-static void list_items(struct strs *names, const struct finding *f)
-{
-	const char *at = f->causes;
-	struct cause c;
-
-	for (size_t i = 0; i < f->item_count && names->n < ITEMS_MAX; i++)
-		if (f->items[i].state == FINDING_CRIT)
-			strs_add(names, f->items[i].name);
-	while (names->n < ITEMS_MAX && cause_next(&at, &c))
-		if (c.state == FINDING_DRIFT)
-			strs_add(names, c.name);
-}
-
-static void find_new_item(struct problem *p)
-{
-	CLEANUP(strs_finish) struct strs names = {0};
-
-	list_items(&names, p->finding);
-	/* Find a newly failing item. Skip truncated lists, where an old item could look new. */
-	for (size_t i = 0; names.n < ITEMS_MAX && !*p->new_item && i < names.n; i++)
-		if (!strs_has(&p->alert->items, names.v[i]))
-			snprintf(p->new_item, sizeof p->new_item, "%s", names.v[i]);
-}
-
-void problem_note_items(const struct problem *p, int64_t now_ms)
-{
-	struct alert *a = p->alert;
-	CLEANUP(strs_finish) struct strs names = {0};
-
-	if (a->reported != p->state || a->items.n > ITEMS_MAX)
-		strs_finish(&a->items);
-	if (*p->new_item)
-		a->items_ms = now_ms;
-	list_items(&names, p->finding);
-	strs_merge(&a->items, &names);
-}
 
 bool problem_is_emergency(const struct problem *p)
 {
@@ -155,7 +112,6 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	const struct snap_host *h, const struct finding *f)
 {
 	struct problem p = {.alert = a, .finding = f, .state = f->state};
-	int step;
 
 	if (finding_state_is_problem(f->state))
 		p.rule = find_rule(in, h, f);
@@ -172,11 +128,6 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p);
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
-	/* A finding that became less severe has not improved if another item now fails. */
-	step = finding_state_rank(p.state) - finding_state_rank(a->reported);
-	if (p.rule && !a->emergency &&
-		(step < 0 || (!step && in->now_ms >= a->items_ms + ITEMS_EVERY_MS)))
-		find_new_item(&p);
 	return p;
 }
 
@@ -200,14 +151,17 @@ enum trend problem_trend(const struct problem *p)
 	if (problem_may_alarm(p)) {
 		if (problem_is_emergency(p) && (!a->emergency || a->silenced || step > 0))
 			return TREND_EMERGENCY;
-		if (step > 0)
+		if (step > 0 || (a->flapping && p->items.first_failure))
 			return TREND_WORSE;
 		if (step < 0 && a->flapping && !a->silenced)
 			return TREND_BETTER;
 		if (a->silenced || a->flapping)
 			return TREND_AGAIN;
-		if (*p->new_item)
+		/* A finding that became less severe has not improved if another item now fails. */
+		if (p->items.failed_ms)
 			return TREND_WORSE;
+		if (p->items.recovered_ms && p->state == FINDING_CRIT)
+			return TREND_BETTER;
 	}
 	return step < 0 || (!step && a->emergency && !problem_is_emergency(p)) ? TREND_BETTER
 									       : TREND_NONE;

@@ -7,7 +7,6 @@
 #include <stdint.h>
 
 #include "model/finding/alert.h"
-#include "model/finding/cause.h"
 
 struct notify_rules;
 struct snap_host;
@@ -32,8 +31,11 @@ struct problem {
 	const struct expected_change *change;
 	enum finding_state state; /* the finding's state, as a notification would report it */
 	const char *outage;
-	/* An item that became crit, or has drifted, since the finding was reported; or empty. */
-	char new_item[CAUSE_NAME_MAX];
+	/* What has yet to be reported about the finding's items; see items.h. */
+	struct {
+		int64_t failed_ms, recovered_ms; /* the oldest failure and recovery; 0: none */
+		bool first_failure; /* true if an item fails that has had no alarm lately */
+	} items;
 	bool host_lost; /* true if the host is down, so the check cannot run again */
 	bool silenced, held, remind;
 };
@@ -44,7 +46,5 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 bool problem_is_emergency(const struct problem *p);
 bool problem_may_alarm(const struct problem *p);
 enum trend problem_trend(const struct problem *p);
-/* Note in the alert that the finding's items were reported at `now_ms`. */
-void problem_note_items(const struct problem *p, int64_t now_ms);
 
 #endif

@@ -2,6 +2,10 @@
 
 #include "store/findings/alert.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "store/internal.h"
@@ -12,6 +16,34 @@
 	"host, check_name, began_ms, reported, emergency, flapping, silenced, channels, outage,"   \
 	" alarm1_ms, alarm2_ms, alarm3_ms, remind_ms, trend, trend_ms, confirmed_ms,"              \
 	" items, items_ms"
+
+/* Each item is a line "FAILING REPORTED SINCE BUDGET:NAME". */
+static char *pack_alert_items(const struct alert *a)
+{
+	struct buf text = {0};
+
+	for (const struct alert_item *t = a->items; t && t < a->items + a->item_count; t++)
+		buf_addf(&text, "%d %d %" PRId64 " %" PRId64 ":%s\n", t->failing, t->reported,
+			t->since_ms, t->budget_ms, t->name);
+	return buf_take(&text);
+}
+
+static void unpack_alert_items(struct alert *a, const char *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		int failing, reported, name = 0;
+		int64_t since, budget;
+
+		if (sscanf(lines.v[i], "%1d %1d %18" SCNd64 " %18" SCNd64 ":%n", &failing,
+			    &reported, &since, &budget, &name) == 4 &&
+			name)
+			*ARR_ADD(a->items, a->item_count, a->item_cap) = (struct alert_item){
+				xstrdup(lines.v[i] + name), failing, reported, since, budget};
+	}
+}
 
 static void row_alert(struct db_rows *q, struct alert *a)
 {
@@ -26,8 +58,8 @@ static void row_alert(struct db_rows *q, struct alert *a)
 		.alarm_ms = {db_col_int(q, 9), db_col_int(q, 10), db_col_int(q, 11)},
 		.remind_ms = db_col_int(q, 12),
 		.trend_ms = db_col_int(q, 14),
-		.items_ms = db_col_int(q, 17)};
-	strs_split(&a->items, db_col_text(q, 16), '\n');
+		.budget_ms = db_col_int(q, 17)};
+	unpack_alert_items(a, db_col_text(q, 16));
 	strs_split(&a->channels, db_col_text(q, 7), '\n');
 	if (trend_parse(db_col_text(q, 13), &a->trend) && a->trend != TREND_NONE)
 		a->confirmed_ms = db_col_int(q, 15);
@@ -47,8 +79,7 @@ int store_get_alerts(struct store *s, struct alert_list *out, struct err *e)
 
 static int put_alert(struct db *d, const struct alert *a, struct err *e)
 {
-	CLEANUP_FREE char *channels = strs_join(&a->channels, "\n"),
-			  *items = strs_join(&a->items, "\n");
+	CLEANUP_FREE char *channels = strs_join(&a->channels, "\n"), *items = pack_alert_items(a);
 
 	return db_run(d,
 		"INSERT OR REPLACE INTO alert(" ALERT_COLS ")"
@@ -59,7 +90,7 @@ static int put_alert(struct db *d, const struct alert *a, struct err *e)
 			db_text(a->outage), db_int(a->alarm_ms[0]), db_int(a->alarm_ms[1]),
 			db_int(a->alarm_ms[2]), db_int(a->remind_ms), db_text(trend_name(a->trend)),
 			db_int(a->trend_ms), db_int(a->confirmed_ms), db_text(items),
-			db_int(a->items_ms)),
+			db_int(a->budget_ms)),
 		e);
 }
 

@@ -17,3 +17,7 @@ UPDATE silence SET checks = trim(replace(char(10) || checks || char(10),
 
 -- A plan is named by its hash and cannot be rewritten, so it is converted when it is loaded.
 INSERT INTO meta SELECT 'last_proposal_before_units', n FROM proposal ORDER BY n DESC LIMIT 1;
+
+-- An alert had only the names of the items that it has reported. Now each item has a state.
+UPDATE alert SET items = CASE WHEN items = '' OR reported = 'ok' THEN ''
+	ELSE '1 1 0 0:' || replace(items, char(10), char(10) || '1 1 0 0:') END;

@@ -19,6 +19,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "config/notify_rules.h"
+#include "model/finding/cause.h"
 #include "model/outage.h"
 #include "server/notify/decide.h"
 
@@ -265,13 +266,88 @@ static struct row {
 		"00:10 w20 reachable excepted;01:00 [shw][w01]* reachable unreachable;02:00 end",
 		.messages = "01:02:30 unknown: the bastion reaches nothing\n"},
 
-	{"further items are reported, but at most every hour",
-		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /c;04:00 "
-		"end",
-		"01:02:30 crit: disk on w01\n"
-		"01:12:30 crit: disk on w01\n"
-		"02:15:30 crit: disk on w01\n",
-		.text = "(new: /c)"},
+	{"further items are reported promptly",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:03 w01 disk /a/b;"
+		"01:06 w01 disk /a/b/c/d;04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:05:30 crit: disk on w01\n"
+			    "01:08:30 crit: disk on w01\n",
+		.text = "(new: /c, /d)"},
+	{"an item recovers while another fails",
+		"01:00 w01 disk crit;01:00 w01 disk /a/b;01:10 w01 disk /b;"
+		"01:20 w01 disk ok;01:20 w01 disk /;04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:12:30 partly resolved: disk on w01 (silent)\n"
+			    "01:22:30 resolved: disk on w01 (silent)\n",
+		.text = "(recovered: /a)"},
+	{"items that fail briefly in turn raise nothing",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:02 w01 disk /b;"
+		"01:04 w01 disk /c;01:05 w01 disk ok;01:05 w01 disk /;"
+		"04:00 end",
+		.messages = ""},
+	{"nor do they beside a lasting failure",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /a/b;"
+		"01:12 w01 disk /a/c;01:14 w01 disk /a;04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"},
+	{"items that keep failing in turn are an alarm",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:02 w01 disk /b;"
+		"01:04 w01 disk /c;01:06 w01 disk /d;01:08 w01 disk /e;"
+		"01:10 w01 disk /f;01:12 w01 disk /g;04:00 end",
+		.messages = "01:12:30 crit: disk on w01\n"},
+	{"different items are not flapping",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:05 w01 disk ok;"
+		"01:05 w01 disk /;01:10 w01 disk crit;01:10 w01 disk /b;"
+		"01:15 w01 disk ok;01:15 w01 disk /;01:20 w01 disk crit;"
+		"01:20 w01 disk /c;01:25 w01 disk ok;01:25 w01 disk /;"
+		"01:30 w01 disk crit;01:30 w01 disk /d;01:35 w01 disk ok;"
+		"01:35 w01 disk /;04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:07:30 resolved: disk on w01 (silent)\n"
+			    "01:12:30 crit: disk on w01\n"
+			    "01:17:30 resolved: disk on w01 (silent)\n"
+			    "01:22:30 crit: disk on w01\n"
+			    "01:27:30 resolved: disk on w01 (silent)\n"
+			    "01:32:30 crit: disk on w01\n"
+			    "01:37:30 resolved: disk on w01 (silent)\n"},
+	{"a new item is reported although the finding flaps",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:05 w01 disk ok;"
+		"01:05 w01 disk /;01:10 w01 disk crit;01:10 w01 disk /a;"
+		"01:15 w01 disk ok;01:15 w01 disk /;01:20 w01 disk crit;"
+		"01:20 w01 disk /a;01:25 w01 disk ok;01:25 w01 disk /;"
+		"01:30 w01 disk crit;01:30 w01 disk /b;04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:07:30 resolved: disk on w01 (silent)\n"
+			    "01:12:30 crit: disk on w01\n"
+			    "01:17:30 resolved: disk on w01 (silent)\n"
+			    "01:22:30 crit: disk on w01\n"
+			    "01:27:30 flapping: disk on w01 (silent)\n"
+			    "01:32:30 crit: disk on w01\n"},
+	{"items on many hosts wait for each other",
+		"01:00 w0[123] disk crit;01:00 w0[123] disk /a;01:01 w04 disk crit;"
+		"01:01 w04 disk /a;01:03 w05 disk crit;01:03 w05 disk /a;"
+		"04:00 end",
+		.messages = "01:02:30 crit: disk on 3 hosts\n"
+			    "01:07:30 crit: disk on 2 hosts\n"},
+	{"changing names cause no storm",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:03 w01 disk /b;"
+		"01:06 w01 disk /c;01:09 w01 disk /d;01:12 w01 disk /e;"
+		"01:15 w01 disk /f;01:18 w01 disk /g;01:21 w01 disk /h;"
+		"01:24 w01 disk /i;01:27 w01 disk /j;01:30 w01 disk /k;"
+		"01:33 w01 disk /l;01:36 w01 disk /m;01:39 w01 disk /n;"
+		"04:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:05:30 crit: disk on w01\n"
+			    "01:08:30 crit: disk on w01\n"
+			    "01:11:30 crit: disk on w01\n"
+			    "01:14:30 crit: disk on w01\n"
+			    "01:17:30 crit: disk on w01\n"
+			    "01:20:30 crit: disk on w01\n"
+			    "01:23:30 crit: disk on w01\n"
+			    "01:26:30 crit: disk on w01\n"
+			    "01:29:30 crit: disk on w01\n"
+			    "01:35:30 crit: disk on w01\n"
+			    "01:38:30 partly resolved: disk on w01 (silent)\n"
+			    "02:05:30 crit: disk on w01\n"},
 	{"a further drift is reported too",
 		"01:00 w01 disk warn;01:00 w01 disk +eve;01:10 w01 disk +mallory;03:00 end",
 		"01:02:30 warn: disk on w01\n"
@@ -282,11 +358,19 @@ static struct row {
 		"01:02:30 crit: disk on w01\n"
 		"01:12:30 warn: disk on w01\n",
 		.text = "(new: +mallory)"},
-	{"an item that returns is not reported again",
-		"01:00 w01 disk crit;01:00 w01 disk /a;01:10 w01 disk /b;01:20 w01 disk /a;04:00 "
-		"end",
+	{"a flapping item causes no storm",
+		"01:00 w01 disk crit;01:00 w01 disk /a;01:05 w01 disk /a/b;"
+		"01:10 w01 disk /a;01:15 w01 disk /a/b;01:20 w01 disk /a;"
+		"01:25 w01 disk /a/b;01:30 w01 disk /a;01:35 w01 disk /a/b;"
+		"01:40 w01 disk /a;01:45 w01 disk /a/b;04:00 end",
 		.messages = "01:02:30 crit: disk on w01\n"
-			    "01:12:30 crit: disk on w01\n"},
+			    "01:07:30 crit: disk on w01\n"
+			    "01:12:30 partly resolved: disk on w01 (silent)\n"
+			    "01:17:30 crit: disk on w01\n"
+			    "01:22:30 partly resolved: disk on w01 (silent)\n"
+			    "01:27:30 crit: disk on w01\n"
+			    "01:32:30 partly resolved: disk on w01 (silent)\n"
+			    "02:10:30 crit: disk on w01\n"},
 
 	{"the clock goes back a day",
 		"01:00 w01 quorum lost;01:05 w02 disk crit;01:06 w01 disk clock;01:30 end",
@@ -361,12 +445,14 @@ static void sweep_one(struct world *w, size_t i)
 	f->summary = str_eq(truth, "lost") ? xstrdup("NO QUORUM") : xasprintf("it is %s", truth);
 }
 
-static void set_item(struct finding *f, const char *name)
+/* "/a/b" makes the items /a and /b crit, and removes all others. */
+static void set_items(struct finding *f, const char *names)
 {
-	if (!f->item_count)
-		ARR_ADD(f->items, f->item_count, f->item_cap)->state = FINDING_CRIT;
-	free(f->items->name);
-	f->items->name = xstrdup(name);
+	while (f->item_count)
+		free(f->items[--f->item_count].name);
+	for (; names[0] && names[1]; names += 2)
+		*ARR_ADD(f->items, f->item_count, f->item_cap) =
+			(struct finding_item){.name = xstrndup(names, 2), .state = FINDING_CRIT};
 }
 
 static void set_drift(struct finding *f, const char *line)
@@ -378,7 +464,7 @@ static void set_drift(struct finding *f, const char *line)
 	f->causes = buf_take(&causes);
 }
 
-/* `what` is a state, "lost" for a lost quorum, the path of the item that is crit, "+" and a line
+/* `what` is a state, "lost" for a lost quorum, the items that are crit, "+" and a line
  * that has drifted, or one of the words here. */
 static void apply(struct world *w, size_t i, const char *what)
 {
@@ -391,7 +477,7 @@ static void apply(struct world *w, size_t i, const char *what)
 	else if (str_eq(what, "sweep"))
 		sweep_one(w, i);
 	else if (*what == '/')
-		set_item(f, what);
+		set_items(f, what);
 	else if (*what == '+')
 		set_drift(f, what);
 	else if (str_eq(what, "extend"))
