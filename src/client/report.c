@@ -166,6 +166,15 @@ static void add_head(struct buf *out, const struct finding *f, int64_t now_ms)
 	provenance_data(out, f->summary, "says");
 }
 
+void report_change_before(struct buf *out, const struct snapshot *s, const struct finding *f)
+{
+	const struct snap_proposal *p = snapshot_change_before(s, f);
+
+	if (p)
+		provenance_data(out, p->title,
+			"  began soon after %s (to undo it, propose {revert: %s})", p->id, p->id);
+}
+
 static void add_items(struct buf *out, const struct finding *f)
 {
 	size_t hidden = 0;
@@ -291,6 +300,7 @@ static int add_finding(
 	if (stored && diff_from_doc(&d, stored, e))
 		return -1;
 	add_head(out, f, r->now_ms);
+	report_change_before(out, r->snapshot, f);
 	add_items(&evidence, f);
 	if (d && add_diff(&evidence, r, d, e))
 		return -1;

@@ -48,5 +48,7 @@ const char *report_remark(const struct finding *f, int64_t now_ms);
 /* Read the accepted fleet.yml. Free it with fleet_free. Fails with ERR_MISSING if no commit is
  * accepted yet. A failure leaves nothing to free. */
 int report_fleet(struct fleet **out, struct reader *r, struct err *e) WARN_UNUSED;
+/* If the problem began soon after a change, add a line that names the change. */
+void report_change_before(struct buf *out, const struct snapshot *s, const struct finding *f);
 
 #endif

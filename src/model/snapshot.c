@@ -270,6 +270,19 @@ const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const ch
 	return NULL;
 }
 
+const struct snap_proposal *snapshot_change_before(
+	const struct snapshot *s, const struct finding *f)
+{
+	CLEANUP_FREE char *id = NULL;
+	const struct snap_proposal *p;
+
+	if (!f || !f->after_change || f->expired || !finding_state_is_problem(f->state))
+		return NULL;
+	id = xasprintf("P-%d", f->after_change);
+	p = snapshot_proposal(s, id);
+	return p && p->state == PROPOSAL_COMMITTED ? p : NULL;
+}
+
 enum pane snapshot_pane(const struct snapshot *s, size_t finding)
 {
 	return s->check_of[finding] ? s->check_of[finding]->pane : PANE_NONE;

@@ -176,6 +176,9 @@ const struct finding *snapshot_condition(
 	const struct snapshot *s, const struct snap_host *h, enum finding_condition c);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);
+/* Return the committed change soon after which a problem began, or NULL. `f` may be NULL. */
+const struct snap_proposal *snapshot_change_before(
+	const struct snapshot *s, const struct finding *f);
 enum pane snapshot_pane(const struct snapshot *s, size_t finding);
 
 /* A finding's change of state, for history and log. */

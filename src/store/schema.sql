@@ -78,6 +78,7 @@ CREATE TABLE finding (
 	judged TEXT,
 	excepted TEXT,
 	host_values TEXT,
+	after_change INTEGER,
 	UNIQUE(host, held, check_name)
 );
 CREATE INDEX finding_pending ON finding(at_ms) WHERE held=1;

@@ -149,25 +149,35 @@ void change_propose(struct app *a, struct doc *proposal)
 	propose(a, p, "Propose", proposal);
 }
 
+/* Return the selected change or commit, or the change before the selected problem; or NULL. */
+static const char *change_to_revert(const struct call *c)
+{
+	const struct snap_proposal *p = c->proposal;
+
+	if (!p && c->subject.type == SUBJECT_COMMIT)
+		return c->subject.name;
+	if (!p)
+		p = snapshot_change_before(c->app->snap, c->finding);
+	return p && p->state == PROPOSAL_COMMITTED ? p->id : NULL;
+}
+
 static void revert(const struct call *c)
 {
-	const struct subject *s = &c->subject;
 	struct doc *proposal = doc_new_map();
 
-	doc_set_str(proposal, "revert", s->proposal ? s->proposal : s->name);
-	propose(c->app, app_open(c->app, &page_revert, s), "Revert", proposal);
+	doc_set_str(proposal, "revert", change_to_revert(c));
+	propose(c->app, app_open(c->app, &page_revert, &c->subject), "Revert", proposal);
 }
 
 static bool can_revert(const struct call *c)
 {
-	return c->proposal ? c->proposal->state == PROPOSAL_COMMITTED
-			   : c->subject.type == SUBJECT_COMMIT;
+	return change_to_revert(c);
 }
 
 const struct handler do_revert = {
 	.run = revert,
 	.offered = can_revert,
-	.refusal = "revert: select a committed change",
+	.refusal = "revert: select a committed change, or a problem that followed one",
 };
 
 /* ---- editing ---- */

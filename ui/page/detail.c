@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/forecast.h"
 #include "model/outage.h"
@@ -234,6 +235,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	const struct series *past, size_t past_count)
 {
 	const struct snap_check *c = snapshot_check(a->snap, f->check);
+	const struct snap_proposal *change = snapshot_change_before(a->snap, f);
 	char text[64];
 	bool stale = f->at_ms && finding_is_stale(f, d->now_ms);
 
@@ -252,6 +254,14 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	if (f->added || f->removed) {
 		snprintf(text, sizeof text, "+%d -%d", f->added, f->removed);
 		detail_pair(t, "diff", AS_DRIFT, text);
+	}
+	if (change) {
+		CLEANUP_FREE char *hint =
+			xasprintf("It began soon after %s (%s): press U to propose a revert.",
+				change->id, change->title);
+
+		text_break(t);
+		text_column(t, 1, AS_STRONG, hint);
 	}
 	if (remedy(f->condition)) {
 		text_break(t);

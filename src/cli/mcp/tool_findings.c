@@ -53,10 +53,12 @@ static void add_alike(struct call *c, const struct finding **f, size_t n)
 	size_t shown = call_text(c, "check") || n <= ALIKE_SHOWN + 1 ? n : ALIKE_SHOWN;
 	const char *state = finding_state_name(f[0]->state);
 
-	for (size_t i = 0; i < shown; i++)
+	for (size_t i = 0; i < shown; i++) {
 		provenance_data(&c->out, f[i]->summary, "%s %s %s since %s%s", state, f[i]->host,
 			f[i]->check, report_time(f[i]->since_ms).text,
 			report_remark(f[i], clock_wall(c->env->clock)));
+		report_change_before(&c->out, c->snapshot, f[i]);
+	}
 	if (shown < n)
 		provenance_own(&c->out, "%s on %zu more hosts: call findings with check: %s", state,
 			n - shown, f[0]->check);

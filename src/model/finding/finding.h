@@ -71,10 +71,11 @@ struct finding {
 	/* The reasons why the finding is bad; see cause.h. A finding that was loaded without its
 	 * details lists causes only if it has drifted, and omits excepted causes. */
 	char *causes;
-	int64_t at_ms;		      /* when the sample was taken */
-	int64_t since_ms;	      /* when the finding entered its current state */
-	int64_t valid_until_ms;	      /* when to re-evaluate even unchanged output; 0 = never */
-	int64_t every_ms;	      /* the check's interval */
+	int64_t at_ms;		/* when the sample was taken */
+	int64_t since_ms;	/* when the finding entered its current state */
+	int64_t valid_until_ms; /* when to re-evaluate even unchanged output; 0 = never */
+	int64_t every_ms;	/* the check's interval */
+	int after_change;	/* number of the proposal soon after which it got worse; or 0 */
 	bool silenced, host_silenced; /* true if the finding, or its whole host, is silenced */
 	/* The next two members are set even if the finding is loaded without its details. */
 	unsigned char rules_fired; /* number of the check's rules that matched, capped at 2 */

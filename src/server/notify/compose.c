@@ -38,6 +38,8 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 		c = compare_texts(
 			a->change ? a->change->cause : "", b->change ? b->change->cause : "");
 	if (!c)
+		c = compare_texts(a->after ? a->after->id : "", b->after ? b->after->id : "");
+	if (!c)
 		c = compare_texts(a->items, b->items);
 	return c ? c : compare_texts(a->note, b->note);
 }
@@ -108,6 +110,10 @@ static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t n
 	if (t->note)
 		buf_addf(out, " (%s)", t->note);
 	buf_addc(out, '\n');
+	if (t->after)
+		buf_addf(out,
+			"It began soon after %s (%s). To undo that: opsdeck proposal revert %s\n",
+			t->after->id, t->after->title, t->after->id);
 }
 
 static char *make_text(const struct message *m, const struct topic *t, size_t n)

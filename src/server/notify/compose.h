@@ -7,6 +7,8 @@
 #include "model/finding/alert.h"
 #include "model/finding/message.h"
 
+struct snap_proposal;
+
 /* One finding that a message reports. All pointers are borrowed. */
 struct topic {
 	const struct finding *finding;
@@ -16,6 +18,7 @@ struct topic {
 	char *items;		  /* which items have failed or recovered; or NULL */
 	bool partly_resolved;	  /* true if items have recovered, but the state is the same */
 	const struct expected_change *change; /* the change that may be the cause; or NULL */
+	const struct snap_proposal *after;    /* the committed change before the problem; or NULL */
 	int64_t began_ms;
 };
 

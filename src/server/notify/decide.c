@@ -459,6 +459,9 @@ static void send_group(struct round *r, struct group *g)
 			.items = items_report(p, r->in->rules->confirm_ms, r->now),
 			.partly_resolved = is_partly_resolved(p),
 			.change = p->change,
+			.after = g->message.silent
+					 ? NULL
+					 : snapshot_change_before(r->in->snap, p->finding),
 			.began_ms = p->state == FINDING_UNKNOWN ? p->finding->since_ms
 								: p->alert->began_ms};
 	}

@@ -13,9 +13,9 @@ struct snapshot;
 struct store;
 
 /*
- * Like reader_update, but without proposals, and with only the findings that are not ok or have a
- * stored alert. *snap is NULL or from an earlier call; an error sets *snap to NULL. The caller
- * frees *snap with snapshot_free.
+ * Like reader_update, but with only the findings that are not ok or have a stored alert. Proposals
+ * are read only if a problem followed a change. *snap is NULL or from an earlier call; an error
+ * sets *snap to NULL. The caller frees *snap with snapshot_free.
  */
 int reader_problems(struct reader *r, struct snapshot **snap, struct err *e) WARN_UNUSED;
 

@@ -19,7 +19,8 @@
  */
 enum held { CURRENT = 0, PENDING = 1 };
 
-#define SAMPLES_MS 3600000 /* age at which an ok finding's raw output is stored again */
+#define SAMPLES_MS 3600000    /* age at which an ok finding's raw output is stored again */
+#define SOON_AFTER_MS 1800000 /* for how long after a change a new problem names that change */
 
 /* Mark an item as excepted. A suggestion becomes ok instead, because it never was a problem. */
 static void except_item(struct finding_item *item)
@@ -90,6 +91,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.rules_fired = count_rules(db_col_text(q, 17)),
 		.differs = db_col_int(q, 18) != 0,
 		.values = db_col_dup(q, 19),
+		.after_change = (int)db_col_int(q, 20),
 	};
 	if (out->differs)
 		out->causes = open_causes(db_col_text(q, 17), db_col_text(q, 14));
@@ -330,6 +332,43 @@ static int put_excepted(struct store *s, const struct finding *f, enum finding_s
 		e);
 }
 
+static bool has_cause(const char *causes, const struct cause *wanted)
+{
+	struct cause c;
+
+	while (cause_next(&causes, &c))
+		if (str_eq(c.name, wanted->name) && direction(c.state, wanted->state) <= 0)
+			return true;
+	return false;
+}
+
+/* If the finding has a new or worse cause, note the latest recent change of its host, or none. */
+static int put_after_change(
+	struct store *s, const struct finding *f, const struct stored_finding *old, struct err *e)
+{
+	CLEANUP_FREE char *causes = causes_of(f), *before = NULL;
+	bool worse = direction(old->state, f->state) > 0;
+	const char *at = causes;
+	struct cause c;
+
+	if (db_one_text(&before, s->db, "SELECT causes FROM detail WHERE id=?",
+		    DB_ARGS(db_int(old->ids[CURRENT])), e) != 0)
+		return -1;
+	if (!worse && str_eq(before, causes))
+		return 0;
+	while (!worse && cause_next(&at, &c))
+		worse = finding_state_is_problem(c.state) && !has_cause(before, &c);
+	if (!worse)
+		return 0;
+	return db_run(s->db,
+		"UPDATE finding SET after_change=(SELECT n FROM proposal WHERE state IN"
+		" ('applying', 'applied', 'wave-done', 'verified', 'uncommitted', 'committed')"
+		" AND moved_ms>? AND NOT question"
+		" AND instr(char(10) || hosts || char(10), char(10) || finding.host || char(10))"
+		" ORDER BY moved_ms DESC) WHERE id=?",
+		DB_ARGS(db_int(f->at_ms - SOON_AFTER_MS), db_int(old->ids[CURRENT])), e);
+}
+
 /* Replace the current finding, drop any pending finding, and record a change of state. */
 static int make_current(struct store *s, struct finding *f, const struct stored_finding *old,
 	const char *cause, struct err *e)
@@ -340,6 +379,8 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 
 	if ((old->ids[PENDING] && delete_pending(s, f->host, f->check, e) != 0) ||
 		read_excepted(s->db, &shown, &covered, e) != 0)
+		return -1;
+	if (!first && finding_state_is_problem(f->state) && put_after_change(s, f, old, e) != 0)
 		return -1;
 	same = shown.state == old->shown;
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;

@@ -485,6 +485,15 @@ static int read_problems(struct db *d, struct snapshot *s, struct snapshot *old,
 	return merge_problems(d, s, NULL, e);
 }
 
+/* Read the proposals only if a message may have to name one. */
+static int read_named_proposals(struct db *d, struct snapshot *s, struct err *e)
+{
+	for (size_t i = 0; i < s->finding_count; i++)
+		if (s->findings[i].after_change && finding_state_is_problem(s->findings[i].state))
+			return read_proposals(d, s, e);
+	return 0;
+}
+
 int reader_problems(struct reader *r, struct snapshot **snap, struct err *e)
 {
 	struct db *d = reader_db(r, e);
@@ -492,7 +501,7 @@ int reader_problems(struct reader *r, struct snapshot **snap, struct err *e)
 	int rc = -1;
 
 	if (d != NULL && db_begin(d, e) == 0) {
-		rc = read_problems(d, s, *snap, e);
+		rc = read_problems(d, s, *snap, e) != 0 ? -1 : read_named_proposals(d, s, e);
 		db_rollback(d);
 	}
 	snapshot_free(*snap);

@@ -21,3 +21,5 @@ INSERT INTO meta SELECT 'last_proposal_before_units', n FROM proposal ORDER BY n
 -- An alert had only the names of the items that it has reported. Now each item has a state.
 UPDATE alert SET items = CASE WHEN items = '' OR reported = 'ok' THEN ''
 	ELSE '1 1 0 0:' || replace(items, char(10), char(10) || '1 1 0 0:') END;
+
+ALTER TABLE finding ADD COLUMN after_change INTEGER;

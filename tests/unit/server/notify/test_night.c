@@ -417,6 +417,49 @@ static void each_failed_job_is_reported_soon_and_once(void **state)
 	assert_said(n, "(new: sync)");
 }
 
+static void commit_change(struct night *n, const char *host)
+{
+	static const enum proposal_state states[] = {PROPOSAL_PROPOSED, PROPOSAL_APPROVED,
+		PROPOSAL_APPLYING, PROPOSAL_APPLIED, PROPOSAL_VERIFIED, PROPOSAL_COMMITTED};
+	CLEANUP(proposal_row_finish)
+	struct proposal_row row = {.p = {.title = xstrdup("Tune"), .expires_ms = INT64_MAX}};
+
+	strs_add(&row.p.hosts, host);
+	OK(n, store_put_proposal(n->core->store, &row, &n->e));
+	for (size_t i = 1; i < sizeof states / sizeof *states; i++)
+		OK(n, store_set_proposal_state(
+			      n->core->store, row.p.id, states[i - 1], states[i], NULL, &n->e));
+}
+
+static int change_before_jobs(struct night *n, const char *failed)
+{
+	CLEANUP(finding_finish) struct finding f = {0};
+
+	sweep_jobs(n, failed);
+	OK(n, reader_finding(n->core->reader, "web", "jobs", &f, &n->e));
+	return f.after_change;
+}
+
+static void only_a_problem_soon_after_a_change_names_it(void **state)
+{
+	struct night *n = *state;
+
+	start_with_jobs(n);
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 9));
+	commit_change(n, "web");
+	run_until(n, AT(1, 10));
+	commit_change(n, "web2");
+	assert_int_equal(change_before_jobs(n, "dump\n"), 0);
+	assert_int_equal(change_before_jobs(n, "dump\nsync\n"), 1);
+	run_until(n, AT(1, 14));
+	assert_said(n, "It began soon after P-1 (Tune). To undo that: opsdeck proposal revert P-1");
+	rest_until(n, AT(1, 45));
+	run_until(n, AT(1, 46));
+	assert_int_equal(change_before_jobs(n, "sync\n"), 1);
+	assert_int_equal(change_before_jobs(n, "sync\nmail\n"), 0);
+}
+
 /* The upgrade was at 00:59:30. */
 static void an_upgrade_is_an_expected_change(void **state)
 {
@@ -578,6 +621,7 @@ int main(int argc, char **argv)
 		T(an_emergency_under_an_exception_is_reported_once),
 		T(a_blip_below_fail_after_is_in_the_briefing),
 		T(each_failed_job_is_reported_soon_and_once),
+		T(only_a_problem_soon_after_a_change_names_it),
 		T(an_upgrade_is_an_expected_change),
 		T(an_upgrade_by_a_proposal_delays_nothing_after_its_end),
 		T(an_upgrade_in_the_future_counts_from_now),
