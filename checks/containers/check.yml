@@ -29,7 +29,7 @@ commands:
     cap: 2M
   died:
     argv: [/usr/bin/podman, events, --since, 10m, --stream=false, --filter, event=died,
-      --format, '{"ID": {{json .ID}} }']
+      --format, '{"ID": {{json .ID}}, "Code": {{json .ContainerExitCode}} }']
     sudo: true
     present: /usr/bin/podman
     read: {type: json-lines, empty: true}
@@ -51,7 +51,7 @@ commands:
     cap: 2M
   ended:
     argv: [/usr/bin/docker, events, --since, 10m, --until, 0s, --filter, event=die, --filter, event=oom,
-      --format, '{{.Time}} {{.Type}} {{.Action}} {{.Actor.ID}}']
+      --filter, event=kill, --format, '{{.Time}} {{.Type}} {{.Action}} {{.Actor.ID}} {{.Actor.Attributes.exitCode}}']
     sudo: true
     present: /usr/bin/docker
     read: {type: lines, empty: true}
@@ -67,7 +67,7 @@ commands:
   usage:
     script: usage.sh
     optional: true
-    present: /sys/fs/cgroup/cgroup.controllers
+    present: /sys/fs/cgroup
     timeout: 4s
     read: lines
 logs: container-log {item}
@@ -103,10 +103,14 @@ facts: |
   | [.ended.value[]? | words] as $events
   | [.died.value[]?.ID, ($events[] | select(.[2] == "die") | .[3])] as $deaths
   | [$events[] | select(.[2] == "oom") | .[3]] as $out_of_memory
+  # The containers that ended by a SIGKILL which Docker did not send.
+  | ([(.died.value[]? | select(.Code == 137).ID), ($events[] | select(.[4] == "137") | .[3])]
+     - [$events[] | select(.[2] == "kill") | .[3]]) as $sigkills
+  | ($previous.kills != null and $usage.kills[0] > $previous.kills) as $new_kills
   | ([.podman_inspect, .docker_inspect | .each[]?.value[]? | {key: (.Name | ltrimstr("/")), value: .}]
      | from_entries) as $inspected
   | ([$previous.containers[]? | {key: .id, value: .}] | from_entries) as $before
-  | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime,
+  | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime, kills: $usage.kills[0],
      containers: [
        (.podman.value[]? | list[] | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
          restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
@@ -117,6 +121,13 @@ facts: |
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before
        | .deaths = ([$deaths[] | select(. == $id)] | length)
        | .out_of_memory = ($details.State.OOMKilled == true or ($id | one_of($out_of_memory)))
+       # Docker soon forgets its events, and a restart resets the container's count of kills. What remains then
+       # is an exit by SIGKILL while the host's count rose.
+       | .kills = $usage["kills-\($id // "" | .[:12])"][0]
+       | .sigkills = ([$sigkills[] | select(. == $id)] | length)
+       | .killed_at = ([$before.killed_at, ($events[] | select(.[2] == "oom" and .[3] == $id) | .[0] | num | [., $now] | min),
+           (select($new_kills and (.kills > ($before.kills // 0) or .sigkills > ($before.sigkills // 0))) | $now)]
+           | max | if . > $now - 600 then . else null end)
        # A job may end, a service may not. A service has run with a port, with a health check, or for days.
        | .ran = ($before.ran or .state == "running")
        | .service = ($before.service or (.state == "running"
@@ -170,7 +181,8 @@ items: |
     elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last run")
     elif .state == "restarting" then crit("restart loop")
     elif .state == "running" then
-      if .status | contains("(unhealthy)") then crit("unhealthy")
+      if .killed_at then crit("a process was killed: out of memory")
+      elif .status | contains("(unhealthy)") then crit("unhealthy")
       elif .young >= 2 then crit("restart loop: newly started at every run")
       elif .status | contains("(healthy)") then ok("running, healthy")
       elif .status | contains("starting)") then ok("running, starting")
@@ -191,7 +203,7 @@ items: |
 ok: >
   if .containers == [] then "root has no containers"
   else "\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting" end
-valid_until: 'if any(.containers[]; .began != null) then $now else [.lasting[].gone | values + 86400] | min end'
+valid_until: 'if any(.containers[]; .began or .killed_at) then $now else [.lasting[].gone | values + 86400] | min end'
 columns:
   - {name: up, unit: time, help: how long it has been running; for Docker it may be an estimate}
   - {name: restarts, unit: count, help: how often it was restarted; Docker tells only for those in the param containers}

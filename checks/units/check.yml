@@ -63,6 +63,7 @@ facts: |
   | [.masked.value | list[] | split("/")[-1]] as $masked
   | {services: ($services | length), system: (.system.value | list[0]),
      failed: ([.failed.value | list[].unit] - $ignored),
+     out_of_memory: [$shown[] | select(.Result == "oom-kill") | .Id],
      flapping: ([$services[] | select(.sub | startswith("auto-restart")) | .unit]
        + [$shown[] | select(.SubState | startswith("auto-restart")) | .Id] - $ignored | unique),
      restarted: [$shown[] | select((.NRestarts | num) >= 3 and .ActiveState == "active")
@@ -98,7 +99,8 @@ rules:
     say: '"systemd is not running (\(.system))"'
 items: |
   (.failed + .flapping) as $reported | .units as $units | .running as $running | .stopped as $stopped
-  | [(.failed[] | {name: .} + crit("failed")),
+  | .out_of_memory as $killed
+  | [(.failed[] | {name: .} + crit(if IN($killed[]) then "killed: out of memory" else "failed" end)),
      (.flapping[] | {name: .} + crit("keeps crashing and restarting")),
      (.restarted[] | select(.at > $now - 600) | {name: .unit} + warn("crashed and was restarted several times")),
      (.broken[] | {name: .} + warn("its unit file has errors")),

@@ -1,0 +1,2 @@
+state: crit
+summary: "php.service: a process was killed: out of memory"

@@ -1,0 +1,2 @@
+state: warn
+summary: "a process: killed: out of memory"
