@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "server/change/inspect/inspect.h"
 #include "base/codec/doc.h"
+#include "model/finding/values.h"
 #include "model/fleet/inspect_topic.h"
 #include "store/read.h"
 #include "server/sweep/batch.h"
@@ -27,37 +28,43 @@ struct log_part {
 	struct doc *doc; /* the excerpt from one log; owned by the response */
 };
 
-static void add_failing_items(
-	struct strs *out, struct reader *reader, const char *host, const char *check)
-{
-	CLEANUP(finding_finish) struct finding f = {0};
-	struct err e;
-
-	if (reader_finding(reader, host, check, &f, &e))
-		return;
-	for (size_t i = 0; i < f.item_count; i++)
-		if (f.items[i].state != FINDING_OK)
-			strs_add(out, f.items[i].name);
-}
-
-/* Insert the item's name into the placeholders of a check's log source. Caller frees. */
-static char *fill_in(const char *entry, const char *item)
+/* Fill in the placeholders of a check's log source for an item, and add it to `out`. Add nothing if
+ * the item has no value for a column that the source names. */
+static void add_source(struct strs *out, const char *source, const char *item, const char *values)
 {
 	const char *dot = strrchr(item, '.');
-	struct buf out = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
 
-	for (const char *s = entry; *s; s++) {
-		if (*s != '{') {
-			buf_addc(&out, *s);
+	for (const char *s = source; *s; s++) {
+		CLEANUP_FREE char *name = *s == '{' ? xstrndup(s + 1, strcspn(s + 1, "}")) : NULL;
+		struct value value;
+
+		if (!name) {
+			buf_addc(&text, *s);
 			continue;
 		}
-		if (dot && str_starts(s, CHECK_LOGS_STEM))
-			buf_add(&out, item, (size_t)(dot - item));
+		if (str_starts(s, CHECK_LOGS_STEM))
+			buf_add(&text, item, dot ? (size_t)(dot - item) : strlen(item));
+		else if (str_starts(s, CHECK_LOGS_ITEM))
+			buf_adds(&text, item);
+		else if (values_get(values, name, &value) && value.len)
+			buf_add(&text, value.text, value.len);
 		else
-			buf_adds(&out, item);
+			return;
 		s = strchr(s, '}');
 	}
-	return buf_take(&out);
+	strs_add_once(out, buf_str(&text));
+}
+
+/* Add a log source for the named item or, if `item` is empty, for each item that is not ok. */
+static void add_sources(
+	struct strs *out, const char *source, const struct finding *f, const char *item)
+{
+	if (*item || !strchr(source, '{'))
+		add_source(out, source, item, NULL);
+	for (size_t i = 0; i < f->item_count; i++)
+		if (*item ? str_eq(f->items[i].name, item) : f->items[i].state != FINDING_OK)
+			add_source(out, source, f->items[i].name, f->items[i].values);
 }
 
 static void end_part(struct log_request *l)
@@ -123,7 +130,8 @@ int handle_logs(struct req *r, struct err *e)
 {
 	const char *host = req_str(r, "host", e), *check = host ? req_str(r, "check", e) : NULL;
 	const char *item = doc_get_str(r->args, "item", "");
-	CLEANUP(strs_finish) struct strs hosts = {0}, items = {0}, entries = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0}, entries = {0};
+	CLEANUP(finding_finish) struct finding f = {0};
 	const struct check *c;
 	const struct host *h;
 	struct log_request *l;
@@ -133,17 +141,13 @@ int handle_logs(struct req *r, struct err *e)
 	if (!c->logs.n)
 		return err_set(
 			e, ERR_MISSING, "check %s has no logs to show: " CHECK_LOGS_ADVICE, check);
-	if (*item)
-		strs_add(&items, item);
-	else
-		add_failing_items(&items, r->core->reader, host, check);
-	for (size_t i = 0; i < c->logs.n; i++) {
-		if (!strchr(c->logs.v[i], '{'))
-			strs_add(&entries, c->logs.v[i]);
-		else
-			for (size_t k = 0; k < items.n; k++)
-				strs_take(&entries, fill_in(c->logs.v[i], items.v[k]));
-	}
+	if (reader_finding(r->core->reader, host, check, &f, e) && e->code != ERR_MISSING)
+		return -1;
+	for (size_t i = 0; i < c->logs.n; i++)
+		add_sources(&entries, c->logs.v[i], &f, item);
+	if (!entries.n && *item)
+		return err_set(
+			e, ERR_MISSING, "opsdeck does not know which log belongs to %.200s", item);
 	if (!entries.n)
 		return err_set(e, ERR_MISSING,
 			"no item is failing: name an item, such as a unit or container, to see its "
