@@ -254,11 +254,21 @@ is_trusted FILE
 *argv*
 	The program with its full path, and its arguments. {port} is replaced by the param
 	port. {name}, {address} and {scratch_dir} are known for every host. A { after {, %
-	or $ stays as it is.
+	or $ stays as it is. {direct_address|TEXT} is TEXT for a host behind a jump host. If a whole
+	argument is a param that is a list, each entry becomes an argument.
 
 *script*
 	A file beside _check.yml_, which _/bin/sh_ runs without sudo. *argv* then holds
-	only its arguments.
+	only its arguments. The files of a list are joined. If the first line is #!/usr/bin/perl,
+	Perl runs the script.
+
+*from*
+	bastion runs this command on the bastion, after the check's commands on the host.
+
+*input*
+	A list of what the command gets on its standard input: the reference, and on the bastion
+	the output of the named commands. Neither can be trusted, so it cannot be used with
+	*sudo*. During an adoption or a verification, a command on the bastion gets no reference.
 
 *sudo*
 	If true, it runs as root, and otherwise as opsdeck-check; see THE GATE in
@@ -378,7 +388,7 @@ logs:
 ```
 
 {item} is the name of the requested item, or else of each item that is not ok. {stem}
-is that name up to its last dot. One request fetches at most six logs.
+is that name up to its last dot, and {COLUMN} is the item's value in that column. One request fetches at most six logs.
 
 A map of commands, which earlier versions took here, is ignored.
 

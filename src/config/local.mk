@@ -16,6 +16,7 @@ libcore_a_SOURCES += \
 	src/config/check/argv.c src/config/check/argv.h \
 	src/config/check/check.c src/config/check/check.h \
 	src/config/check/columns.c src/config/check/columns.h \
+	src/config/check/commands.c src/config/check/commands.h \
 	src/config/check/limits.c src/config/check/limits.h \
 	src/config/check/params.c src/config/check/params.h \
 	src/config/fleet/edit.c src/config/fleet/edit.h \

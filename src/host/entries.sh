@@ -106,7 +106,7 @@ print_hung() {
 # timeout(1) cannot end a process that is stuck in the kernel, and such processes must not pile up.
 find_hung() {
 	case $2:$3 in
-	0:* | "$2:/bin/sh -c "*) return 1 ;;
+	0:* | "$2:/bin/sh -c "* | "$2:/usr/bin/perl -e "*) return 1 ;;
 	esac
 	if [ -z "$processes" ]; then
 		processes=$(

@@ -80,11 +80,12 @@ static void on_child(void *arg, struct child_result *c)
 	buf_finish(&result.err);
 }
 
-/* Pass the script on stdin, unless stdin carries data, since sudo logs the whole command line. */
+/* Pass the script on stdin, unless stdin carries data: sudo logs the whole command line, and the
+ * kernel limits the length of an argument. */
 static void shell_argv(struct strs *argv, struct buf *input, const char *account,
 	const struct transport_spec *spec)
 {
-	bool piped = account && !spec->input_len;
+	bool piped = !spec->input_len;
 
 	if (piped) /* the braces keep a truncated script from running */
 		buf_addf(input, "{\n%s\n}", spec->script);

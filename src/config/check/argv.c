@@ -118,6 +118,9 @@ static char *param_value(const struct scope *s, const char *name)
 		return xstrdup(s->h->name);
 	if (!v && str_eq(name, "address") && !str_empty(s->h->address))
 		return xstrdup(s->h->address);
+	/* Behind a jump host, the same private address can belong to another machine. */
+	if (str_eq(name, "direct_address") && !s->h->hop_count && !str_empty(s->h->address))
+		return xstrdup(s->h->address);
 	return value_text(v);
 }
 
@@ -163,7 +166,7 @@ static int expand_word(struct buf *out, const char *word, const struct scope *sc
 	return rc;
 }
 
-/* If the argument is the placeholder "{each.key}" and its value is a list, return the list, whose
+/* If the argument is just one placeholder, and its value is a list, return the list, whose
  * elements become separate arguments. Otherwise return NULL. */
 static const struct doc *list_for(const char *word, const struct scope *scope)
 {
@@ -174,6 +177,8 @@ static const struct doc *list_for(const char *word, const struct scope *scope)
 		return NULL;
 	if (p.begin == word && !*p.end && str_starts(p.name, EACH "."))
 		list = doc_get(scope->item, p.name + strlen(EACH "."));
+	else if (p.begin == word && !*p.end)
+		list = doc_get(scope->params, p.name);
 	param_finish(&p);
 	return doc_type(list) == DOC_LIST ? list : NULL;
 }

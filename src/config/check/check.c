@@ -2,8 +2,6 @@
 
 #include "config/check/check.h"
 
-#include "config/check/argv.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,17 +15,10 @@
 #include "config/load.h"
 #include "base/codec/yaml.h"
 #include "config/check/columns.h"
+#include "config/check/commands.h"
 #include "config/check/params.h"
 #include "config/upgrade.h"
 #include "model/fleet/inspect_topic.h"
-
-struct check_reader {
-	struct load l;
-	struct check *c;
-	check_file_fn *file;
-	void *arg;
-	struct buf hashed; /* the text of check.yml and its scripts, to be hashed */
-};
 
 /* ---- keys ---- */
 
@@ -37,7 +28,7 @@ const char *const check_keys_top[] = {"title", "about", "system", "source", "lis
 	"runbook", "builtin", "detect", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
-	"exits", "optional", "timeout", "cap", NULL};
+	"exits", "optional", "timeout", "cap", "from", "input", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"type", "from", "root", "follows", NULL};
@@ -70,162 +61,23 @@ const char *const *check_keys_read(enum read_type k)
 	return read_keys[k];
 }
 
-/* ---- commands ---- */
+/* ---- logs ---- */
 
-#define SCRIPT_MAX ((size_t)64 * 1024)
-#define COMMANDS_MAX 16
-#define CAP_DEFAULT ((size_t)256 * 1024)
-#define CAP_MAX ((size_t)8 << 20)
-
-static bool is_file_name(const char *s)
+static bool begins_with_placeholder(const struct check *c, const char *text)
 {
-	return name_is_valid(s) && !str_eq(s, "check.yml");
-}
+	for (size_t i = 0; i < c->columns.n; i++) {
+		CLEANUP_FREE char *placeholder = xasprintf("{%s}", c->columns.v[i].name);
 
-static int read_argv(const struct check_reader *r, const struct doc *d, const char *what,
-	struct check_command *cmd)
-{
-	const struct doc *argv = doc_get(d, "argv");
-
-	if (load_argv(&r->l, d, what, "argv", &cmd->argv))
-		return -1;
-	for (size_t i = 0; i < cmd->argv.n; i++) {
-		if (check_argv_word(&r->l, doc_at(argv, i), what, cmd->argv.v[i]))
-			return -1;
+		if (str_starts(text, placeholder))
+			return true;
 	}
-	return 0;
+	return str_starts(text, CHECK_LOGS_ITEM) || str_starts(text, CHECK_LOGS_STEM);
 }
 
-/* Read the file named by the key `script` in check.yml. Caller frees *out. */
-static int read_script_file(
-	struct check_reader *r, const struct doc *d, const char *what, char **out)
-{
-	struct load_text script = {.key = "script",
-		.required = true,
-		.max = 64,
-		.ok = is_file_name,
-		.want = "the name of a file beside check.yml"};
-	CLEANUP(buf_finish) struct buf bytes = {.max = SCRIPT_MAX};
-	CLEANUP_FREE char *file = NULL;
-
-	if (load_text(&r->l, d, what, &script, &file))
-		return -1;
-	if (!r->file || r->file(r->arg, file, &bytes, NULL))
-		return load_err(&r->l, doc_get(d, "script"), "%s: there is no file %s", what, file);
-	if (bytes.overflow || !bytes.len || strlen(buf_str(&bytes)) != bytes.len)
-		return load_err(&r->l, doc_get(d, "script"),
-			"%s: %s must be a text of 1 to %zu bytes", what, file, SCRIPT_MAX);
-	buf_add(&r->hashed, bytes.data, bytes.len);
-	*out = buf_take(&bytes);
-	return 0;
-}
-
-static int read_script(
-	struct check_reader *r, const struct doc *d, const char *what, struct check_command *cmd)
-{
-	static const struct load_text word = {.key = "argv", .max = 4096};
-
-	if (load_texts(&r->l, d, what, &word, false, &cmd->argv))
-		return -1;
-	if (cmd->sudo)
-		return load_err(&r->l, doc_get(d, "sudo"),
-			"%s: a bundled script cannot run with sudo", what);
-	return read_script_file(r, d, what, &cmd->script);
-}
-
-/* Read the key `read`: either the name of an output format, or a map with its options. */
-static int read_type(
-	const struct check_reader *r, const struct doc *d, const char *what, enum read_type *out)
-{
-	const struct doc *read = doc_get(d, "read");
-	const char *words[READ_TYPE_COUNT + 1] = {0};
-	bool has_options = doc_type(read) == DOC_MAP;
-	int type = -1;
-
-	for (int i = 0; i < READ_TYPE_COUNT; i++)
-		words[i] = read_type_name((enum read_type)i);
-	if (has_options ? load_choice(&r->l, read, "read", "type", words, &type)
-			: load_choice(&r->l, d, what, "read", words, &type))
-		return -1;
-	if (type < 0)
-		return load_err(&r->l, d,
-			"%s has no read type: say how to read its output, like \"read: lines\"",
-			what);
-	*out = (enum read_type)type;
-	return has_options ? doc_only_keys(read, r->l.name, "read", check_keys_read(*out), r->l.e)
-			   : 0;
-}
-
-static int read_watch(struct check_reader *r, const struct doc *d, const char *what)
-{
-	static const char *const keys[] = {"read", "timeout", "cap", NULL};
-	static const struct load_text only = {.key = "only", .max = 200, .want = "a shell pattern"};
-	const struct doc *read = doc_get(d, "read");
-
-	if (r->c->watches || r->c->watch_only)
-		return load_err(
-			&r->l, read, "only one command of a check can read the watched files");
-	if (doc_type(read) == DOC_MAP && load_text(&r->l, read, what, &only, &r->c->watch_only))
-		return -1;
-	r->c->watches = !r->c->watch_only;
-	return doc_only_keys(d, r->l.name, what, keys, r->l.e);
-}
-
-static int read_command(struct check_reader *r, const char *name, const struct doc *d)
-{
-	const struct load *l = &r->l;
-	struct load_text present = {.key = "present",
-		.max = 1024,
-		.ok = path_is_clean_absolute,
-		.want = "a clean absolute path"};
-	struct check_command *cmd;
-	char what[96];
-
-	snprintf(what, sizeof what, "command %.64s", name);
-	if (doc_only_keys(d, l->name, what, check_keys_command, l->e))
-		return -1;
-	cmd = ARR_ADD(r->c->commands, r->c->command_count, r->c->command_cap);
-	cmd->name = xstrdup(name);
-	cmd->params = r->c->params;
-	cmd->timeout_ms = 10 * 1000;
-	cmd->cap = CAP_DEFAULT;
-	if (load_bool(l, d, what, "sudo", &cmd->sudo) ||
-		load_bool(l, d, what, "optional", &cmd->optional) ||
-		load_name(l, d, what, "each", false, &cmd->each) ||
-		load_text(l, d, what, &present, &cmd->present) ||
-		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||
-		load_bytes(l, d, what, "cap", CAP_MAX, &cmd->cap) ||
-		read_type(r, d, what, &cmd->read))
-		return -1;
-	if (cmd->read == READ_WATCH)
-		return read_watch(r, d, what);
-	return doc_get(d, "script") ? read_script(r, d, what, cmd) : read_argv(r, d, what, cmd);
-}
-
-static int read_commands(struct check_reader *r, const struct doc *top)
-{
-	const struct doc *d = doc_get(top, "commands");
-
-	if (r->c->builtin) {
-		if (d)
-			return load_err(&r->l, d, "a builtin check has no commands: remove them");
-		return 0;
-	}
-	if (doc_type(d) != DOC_MAP || !doc_len(d) || doc_len(d) > COMMANDS_MAX)
-		return load_err(&r->l, load_place(top, "commands"),
-			"commands must be a map of 1 to %d named commands", COMMANDS_MAX);
-	for (size_t i = 0; i < doc_len(d); i++) {
-		if (load_key(&r->l, d, i, "a command's name") ||
-			read_command(r, doc_key(d, i), doc_value(d, i)))
-			return -1;
-	}
-	return 0;
-}
-
-static bool is_log_entry(const char *entry)
+static bool is_log_entry(const struct check *c, const char *entry)
 {
 	for (const char *s = strchr(entry, '{'); s; s = strchr(s + 1, '{'))
-		if (!str_starts(s, CHECK_LOGS_ITEM) && !str_starts(s, CHECK_LOGS_STEM))
+		if (!begins_with_placeholder(c, s))
 			return false;
 	return inspect_topic_of_log(entry);
 }
@@ -234,14 +86,19 @@ static int read_logs(struct check_reader *r, const struct doc *top)
 {
 	static const struct load_text logs = {.key = "logs",
 		.max = 200,
-		.ok = is_log_entry,
-		.want = "journal, container-log or log, and a name that may contain {item} or "
-			"{stem}"};
+		.want = "journal, container-log or log, and a name that may contain {item}, "
+			"{stem} or {COLUMN}"};
 
 	/* Ignore a map under the key `logs`, so that checks for older versions still load. */
 	if (doc_type(doc_get(top, "logs")) == DOC_MAP)
 		return 0;
-	return load_texts(&r->l, top, "the check", &logs, true, &r->c->logs);
+	if (load_texts(&r->l, top, "the check", &logs, true, &r->c->logs))
+		return -1;
+	for (size_t i = 0; i < r->c->logs.n; i++)
+		if (!is_log_entry(r->c, r->c->logs.v[i]))
+			return load_err(&r->l, doc_get(top, "logs"),
+				"each of the check's logs must be %s", logs.want);
+	return 0;
 }
 
 /* ---- judging ---- */
@@ -402,7 +259,7 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 	if (doc_only_keys(d, r->l.name, "detect", check_keys_detect, r->l.e))
 		return -1;
 	if (load_texts(&r->l, d, "detect", &path, true, &r->c->detect_paths) ||
-		(doc_get(d, "script") && read_script_file(r, d, "detect", &r->c->detect_script)))
+		(doc_get(d, "script") && check_read_script(r, d, "detect", &r->c->detect_script)))
 		return -1;
 	if (r->c->detect_script && r->c->command_count && r->c->commands[0].script) {
 		shell_assign(&text, "command_script", r->c->commands[0].script);
@@ -420,13 +277,10 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 
 static int read_applies(struct check_reader *r, const struct doc *top)
 {
-	static const char *const froms[] = {"host", "bastion", NULL};
 	const struct doc *d = doc_get(top, "applies");
-	int from = 0;
 
-	if (load_choice(&r->l, top, "the check", "from", froms, &from))
+	if (check_read_place(&r->l, top, "the check", &r->c->on_bastion))
 		return -1;
-	r->c->on_bastion = from == 1;
 	if (str_eq(doc_str(d), "everywhere")) {
 		r->c->everywhere = true;
 		return 0;
@@ -514,8 +368,8 @@ static int read_top(struct check_reader *r, const struct doc *top)
 		load_name(&r->l, top, "the check", "runbook", false, &r->c->runbook) ||
 		load_bool(&r->l, top, "the check", "builtin", &r->c->builtin) ||
 		read_applies(r, top) || read_numbers(r, top) || read_verify(r, top) ||
-		read_params(r, top) || read_commands(r, top) || read_logs(r, top) ||
-		columns_read(&r->l, top, r->c) || read_detect(r, top))
+		read_params(r, top) || check_read_commands(r, top) ||
+		columns_read(&r->l, top, r->c) || read_logs(r, top) || read_detect(r, top))
 		return -1;
 	return read_judgement(r, top);
 }

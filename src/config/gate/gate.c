@@ -25,13 +25,16 @@ char *gate_entry(const struct check_command *cmd, const struct strs *argv)
 {
 	struct buf out = {0};
 
-	buf_addf(&out, "%s %s %lld ", cmd->read == READ_WATCH ? "run_with_input" : "run",
+	buf_addf(&out, "%s %s %lld ",
+		cmd->read == READ_WATCH || cmd->input.n ? "run_with_input" : "run",
 		cmd->sudo ? "root" : "check", (long long)(cmd->timeout_ms + 999) / 1000);
 	shell_quote(&out, cmd->present ? cmd->present : "/");
 	if (cmd->script) {
-		buf_adds(&out, " /bin/sh -c ");
+		bool is_perl = str_starts(cmd->script, "#!/usr/bin/perl\n");
+
+		buf_adds(&out, is_perl ? " /usr/bin/perl -e " : " /bin/sh -c ");
 		shell_quote(&out, cmd->script);
-		buf_addf(&out, " %s", cmd->name);
+		buf_addf(&out, " %s", is_perl ? "--" : cmd->name);
 	}
 	buf_addc(&out, ' ');
 	shell_quote_argv(&out, argv);
@@ -87,7 +90,7 @@ int gate_check_entries(
 		CLEANUP(strs_finish) struct strs paths = {0};
 
 		if (cmd->read != READ_WATCH) {
-			if (cmd->sudo == as_root && add_entries(out, cmd, h, e))
+			if (!cmd->on_bastion && cmd->sudo == as_root && add_entries(out, cmd, h, e))
 				rc = err_prefix(e, "check %s", c->name);
 		} else if (host_has_runner(h) == as_root && !host_is_own_account(h)) {
 			gate_watch_paths(&paths, c, h);

@@ -46,6 +46,7 @@ static void command_finish(struct check_command *c)
 	free(c->present);
 	free(c->each);
 	free(c->script);
+	strs_finish(&c->input);
 }
 
 void check_finish(struct check *c)

@@ -42,19 +42,24 @@ enum pane { PANE_NONE, PANE_QUORUM, PANE_BACKUPS, PANE_CONTAINERS, PANE_DRIFT, P
 
 enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
-/* Placeholders for the `logs` setting of check.yml. */
+/* Placeholders for the `logs` setting of check.yml, besides the names of columns. */
 #define CHECK_LOGS_ITEM "{item}"
 #define CHECK_LOGS_STEM "{stem}" /* placeholder for an item's name up to its last dot */
 #define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
+
+#define CHECK_INPUT_REFERENCE "reference"
+#define SERVICES_CHECK "services"
 
 struct check_command {
 	char *name;
 	struct strs argv;   /* the command line; "{NAME}" stands for a parameter of the host */
 	bool sudo;	    /* true if the command must run as root */
 	char *present;	    /* a path that must exist for the command to run; or NULL */
-	char *script;	    /* shell script that gets the command's arguments; or NULL */
+	char *script;	    /* sh or Perl script that gets the command's arguments; or NULL */
 	char *each;	    /* a list parameter: the command runs once per element; or NULL */
 	const char *params; /* the check's param declarations; borrowed */
+	bool on_bastion;    /* true if the command runs on the bastion instead of the host */
+	struct strs input;  /* its standard input: CHECK_INPUT_REFERENCE, and names of commands */
 	bool optional;	    /* true if the command may fail without making the finding unknown */
 	int64_t timeout_ms;
 	size_t cap; /* maximum number of bytes to keep of the command's stdout */
@@ -81,7 +86,7 @@ struct check {
 	char *runbook;	/* the check's runbook: a file name in runbooks/ without .md; or NULL */
 	struct strs tags, groups; /* the check applies to hosts with one of these tags or groups */
 	bool everywhere;	  /* true if the check applies to every host */
-	bool on_bastion;	  /* true if the commands run on the bastion instead of the host */
+	bool on_bastion;	  /* true if all commands run on the bastion instead of the host */
 	bool builtin;		  /* true for the check "reachable", which runs no commands */
 	int64_t every_ms;	  /* default time between runs of the check; see check_every_ms */
 	int fail_after, recover_after; /* results in a row needed to turn bad, and to recover */

@@ -340,6 +340,24 @@ static int on_watch(void *arg, struct collect_call *out, const struct host *h,
 		c, cmd, e);
 }
 
+static void on_reference(void *arg, struct buf *out, const struct host *h, const struct check *c,
+	const struct check_command *cmd)
+{
+	const struct batch_spec *spec = &((struct check_batch *)arg)->spec;
+	size_t n;
+	CLEANUP_FREE struct reference_file *refs = refs_of(spec->core->refs, h->name, c->name, &n);
+	const struct reference_file *file;
+
+	/* For a new reference, the bastion must also try what it could not reach so far. */
+	if (cmd->on_bastion && (spec->adopt || spec->proposed))
+		return;
+	if (spec->proposed)
+		refs_overlay(&refs, &n, spec->proposed, h->name, c->name);
+	file = reference_files_find(refs, n, c->name);
+	if (file)
+		buf_add(out, file->data, file->len);
+}
+
 static void on_collected(void *arg)
 {
 	struct check_batch *g = arg;
@@ -395,6 +413,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		.items = spec->items,
 		.item_count = spec->item_count,
 		.watch = on_watch,
+		.reference = on_reference,
 		.on_host = on_host,
 		.on_done = on_collected,
 		.arg = g};

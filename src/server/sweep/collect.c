@@ -22,8 +22,8 @@
 #define STARTS_A_ROUND 4 /* maximum hosts started per loop iteration, to stay responsive */
 #define NOISE_SHOWN 160
 
-/* Commands run on the host, or on the bastion for checks with `from: bastion`. */
-enum place { PLACE_HOST, PLACE_BASTION, PLACE_COUNT };
+/* Commands run on the host, on the bastion meanwhile, or on the bastion after those of the host. */
+enum place { PLACE_HOST, PLACE_BASTION, PLACE_AFTER_HOST, PLACE_COUNT };
 
 /* One run of a check's command. A command with `each` runs once for each item. */
 struct task {
@@ -332,6 +332,8 @@ static void on_run(void *arg, struct transport_result *r)
 		take_samples(p, result->error.code ? result->error.msg : "cut");
 	if (result->error.code != ERR_UNREACHABLE && (prepare_retry(p, r) || select_unlisted(p)))
 		start_part(p);
+	else if (p->place == PLACE_HOST && j->parts[PLACE_AFTER_HOST].count)
+		start_part(&j->parts[PLACE_AFTER_HOST]);
 	else if (!--j->left)
 		job_done(j);
 }
@@ -377,14 +379,30 @@ static int make_call(const struct collect_job *j, struct task *t, struct err *e)
 
 /* ---- starting ---- */
 
+/* Return the standard input that a command asks for in check.yml. Caller frees. */
+static char *make_input(const struct collect_job *j, const struct task *t)
+{
+	const struct collect_spec *spec = &j->collect->spec;
+	struct buf text = {0};
+
+	if (spec->reference && strs_has(&t->command->input, CHECK_INPUT_REFERENCE))
+		spec->reference(spec->arg, &text, j->result.host, t->check, t->command);
+	for (const struct task *other = j->tasks; other < t; other++)
+		if (other->check == t->check && strs_has(&t->command->input, other->command->name))
+			buf_addf(&text, "\n%s", j->result.samples[other - j->tasks].out);
+	return buf_take(&text);
+}
+
 static struct frame *make_frame(const struct part *p)
 {
 	CLEANUP_FREE struct frame_command *commands = xcalloc(p->count + 1, sizeof *commands);
 	char boundary[FRAME_BOUNDARY];
 
 	for (size_t i = p->first; i < p->count; i++) {
-		const struct task *t = p->tasks[i];
+		struct task *t = p->tasks[i];
 
+		if (t->command->input.n && !t->call.input)
+			t->call.input = make_input(p->job, t);
 		commands[i] = (struct frame_command){.check = t->check->name,
 			.command = t->command->name,
 			.item = t->item,
@@ -478,7 +496,8 @@ static void start_commands(struct collect_job *j)
 			.tasks = xcalloc(j->task_count + 1, sizeof(struct task *))};
 	for (size_t at = 0; at < j->task_count; at++) {
 		struct task *t = &j->tasks[at];
-		struct part *p = &j->parts[t->check->on_bastion ? PLACE_BASTION : PLACE_HOST];
+		enum place place = t->command->on_bastion ? PLACE_AFTER_HOST : PLACE_HOST;
+		struct part *p = &j->parts[t->check->on_bastion ? PLACE_BASTION : place];
 		struct err e = {0};
 
 		if (t->why || make_call(j, t, &e))

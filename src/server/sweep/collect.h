@@ -3,7 +3,8 @@
  * one request; hosts run in parallel. If a host is cut off, the samples received so far are kept,
  * and the checks after the check at fault get a new request. The read key names the commands to the
  * host's gate. Commands that are not listed there yet, and need no privileges, are then sent with
- * the apply key. A host without a gate gets a script.
+ * the apply key. A host without a gate gets a script. Commands on the bastion run meanwhile, or
+ * afterwards if their check also runs commands on the host.
  */
 #ifndef OPSDECK_SERVER_SWEEP_COLLECT_H
 #define OPSDECK_SERVER_SWEEP_COLLECT_H
@@ -59,6 +60,10 @@ struct collect_call {
 typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct host *h,
 	const struct check *c, const struct check_command *cmd, struct err *e);
 
+/* Append the text of a check's reference, for a command that has the reference as its input. */
+typedef void collect_reference_fn(void *arg, struct buf *out, const struct host *h,
+	const struct check *c, const struct check_command *cmd);
+
 struct collect_spec {
 	struct loop *loop;
 	const struct clock *clock;
@@ -69,6 +74,7 @@ struct collect_spec {
 	/* Remembers which hosts have no gate, to save a round trip. If NULL, no gate is used. */
 	struct doc *without_gate;
 	collect_watch_fn *watch; /* builds the request for watched files, if a check has any */
+	collect_reference_fn *reference; /* may be NULL */
 	collect_host_fn *on_host;
 	collect_done_fn *on_done; /* called after the last host; may be NULL */
 	void *arg;
