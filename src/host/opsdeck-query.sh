@@ -163,6 +163,40 @@ list_repository() {
 	ls -lnq --full-time -- "$1/" | grep -E '^total | [+-][0-9]{4} (config|snapshots|index[.][0-9]+)$'
 }
 
+# describe_containers ENGINE: print lines "container ID KEY VALUE". Other labels than these can hold secrets.
+describe_containers() {
+	local ids
+	ids=$("$1" ps -q) || return
+	[ -n "$ids" ] || return
+	# shellcheck disable=SC2016,SC2086 # a Go template, and a word for each container
+	"$1" container inspect --format '{{$start := printf "\ncontainer %s" .ID}}
+		{{$start}} name {{.Name}}{{$start}} pid {{.State.Pid}}
+		{{range $port, $all := .HostConfig.PortBindings}}{{range $all}}{{$start}} port {{$port}} {{.HostPort}} {{.HostIP}}
+		{{end}}{{end}}
+		{{range $key, $value := .Config.Labels}}{{$start}} label {{printf "%q %q" $key $value}}
+		{{end}}' $ids |
+		grep -E '^container [0-9a-f]+ (name|pid|port|label "(traefik[.](enable|http[.]routers[.])|.*[.]project[.]working_dir"))'
+}
+
+# Write what only root can find out about the host's services to a file. The check `services` parses
+# it without privileges, and takes the targets of its probes from it, so that no key can choose them.
+write_listeners() {
+	local new
+	new=$(mktemp /run/opsdeck-listeners.XXXXXX) || exit
+	# shellcheck disable=SC2064 # the name is known by now
+	trap "rm -f $new" EXIT
+	trap 'exit 143' TERM
+	ss -tuxlpnH >"$new" || exit
+	# Ask an engine only while it runs: the question would start Docker, and create Podman's storage.
+	if [ -e /run/docker.pid ]; then
+		describe_containers docker >>"$new"
+	fi
+	if grep -qF '("conmon",' "$new"; then
+		describe_containers podman >>"$new"
+	fi
+	chmod 0644 "$new" && mv "$new" /run/opsdeck-listeners && echo /run/opsdeck-listeners
+}
+
 case ${1:-} in
 asterisk-channels) exec /usr/sbin/asterisk -rx 'core show channels' ;;
 asterisk-contacts) exec /usr/sbin/asterisk -rx 'pjsip show contacts' ;;
@@ -170,6 +204,7 @@ asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;
 asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
 gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
 http) http_get "$2" "$3" "$4" "${5:-}" ;;
+listeners) write_listeners ;;
 pihole-messages) pihole_get info/messages ;;
 pihole-summary) pihole_get stats/summary ;;
 repository) list_repository "$2" ;;

@@ -1,0 +1,127 @@
+title: Services
+about: >
+  Finds what the host serves, and tests whether it answers: listening sockets, and the sites of nginx, Apache, Caddy and
+  Traefik. HTTP, TLS, DNS, PostgreSQL and Redis are probed without credentials, on the host and from the bastion. Other
+  services get no traffic, and only have to listen. refs/HOST/services says which services there are, and who can reach them.
+system: Sites and listening sockets
+list: 1
+applies: {tags: [linux]}
+every: 60s
+verify: {within: 60s, stays: 2s}
+params:
+  urls: {type: list, default: [], help: "more URLs to probe; after a blank, each can have a text that the page must contain"}
+commands:
+  listeners:
+    argv: [/usr/local/lib/opsdeck/opsdeck-query, listeners]
+    sudo: true
+    read: lines
+  host:
+    script: [probe.pl, sockets.pl, sites.pl, host.pl]
+    argv: ["{urls}"]
+    input: [reference]
+    present: /usr/bin/perl
+    timeout: 20s
+    cap: 64K
+    read: {type: json-lines, empty: true}
+  bastion:
+    from: bastion
+    script: [probe.pl, bastion.pl]
+    argv: ["{direct_address|-}", "{urls}"]
+    input: [reference, host]
+    timeout: 20s
+    read: {type: json-lines, empty: true}
+logs: ["journal {unit}", "container-log {container}"]
+facts: |
+  def index_by(key): map({key: key, value: .}) | from_entries;
+  def flaws: .flaws // "" | split(",");
+  def has_failed: .result == "error" or .result == "unreachable";
+  def is_site: .name | contains("://");
+  # A socket is still the same service if another unit or container has taken over its port.
+  def identity: if is_site then .name else .name | split(":")[1:] | join(":") end;
+  def explain: {"wrong-name": "the certificate is for another name", untrusted: "the certificate is not trusted",
+    "bad-redirect": "it redirects in a loop or to a port without this site", "no-recursion": "it does not resolve example.com",
+    refused: "it refuses the probe", "not-http": "it does not speak HTTP", unused: "nothing listens there in the container"}[.];
+
+  # A line of the reference is NAME NORMAL REACH [KEY=VALUE...]; see runbooks/services.md.
+  def parse_line: words as $words | {line: ., name: $words[0], normal: ($words[1] // "open"), reach: $words[2]}
+    + ([$words[3:][] | split("=") | {key: (.[0] // ""), value: .[1]}] | from_entries | {unit, container, upstream});
+  def format_line: [.name, .normal, .reach, (("unit", "container", "project", "upstream") as $key | "\($key)=\(.[$key] | values)")]
+    | join(" ");
+
+  # True if the bastion gets an answer that is no worse than the one on the host.
+  def is_reachable($remote): $remote != null and $remote.result != "unreachable"
+    and (.result != "answered" or ($remote.result == "answered" and ($remote | flaws) - flaws - ["untrusted"] == []));
+
+  def judge($remote; $known):
+    is_reachable($remote) as $reachable
+    | (if $reachable and (has_failed | not) and (.result == null or $remote.connect_only == null) then $remote else . end) as $probe
+    | ($probe | flaws) as $flaws
+    | ([$probe.text, ($flaws[] | explain)] | map(values) | join(", but ")) as $text
+    | (($probe | has_failed) or .fault != null) as $broken
+    | .ms = ($probe.ms | num)
+    | .reach = (if $broken and $known then $known.reach elif .scope == null then "loopback"
+        elif $reachable or ($remote == null and $known.reach == "reachable") then "reachable" else "network" end)
+    # An error never becomes the normal answer.
+    | .normal = (if $broken or $probe.result == null then $known.normal // "open" elif $flaws == [] then "ok" else $flaws | join(",") end)
+    | . + if $broken then crit([$probe.text, .fault] | map(values) | join("; "))
+      elif $known and ($known.normal | IN("open", "unused") | not) and $flaws - ($known.normal | split(",")) != [] then crit($text)
+      elif $known and $known.reach != "loopback" and .reach == "loopback" then crit("listens only on loopback now")
+      elif $known.reach == "reachable" and .reach != "reachable" then
+        crit("from the bastion: \([$remote.text, ($remote | flaws[] | explain | values)] | join(", but "))")
+      elif $probe.result == null then ok("listens; not probed")
+      else ok($text) end;
+
+  # Each cell of the bar stands for two hours.
+  def next_bar($before; $steps): (($before // "") + ([range([$steps, 12] | min) | "·"] | join(""))) as $bar
+    | ("············" + $bar)[-12:-1] + (if .state == "crit" or ($bar | endswith("x")) then "x" else "■" end);
+  # Ignore small changes of the latency, or each run would have to be stored.
+  def steady($before): if . and $before and (. - $before | fabs) <= 10 + $before / 4 then $before else . end;
+
+  ($now / 7200 | floor) as $period
+  | (.host.status == "ran" and .listeners.status == "ran") as $has_run
+  | [.reference | list[] | select(.except | not) | .entry | parse_line] as $reference
+  | ($reference | index_by(identity) + index_by(.name)) as $known
+  | ($previous.services | list | index_by(.name)) as $before
+  | [.bastion.value | list[] | select(.name)] as $from_bastion | ($from_bastion | index_by(.name)) as $remote
+  | [select($has_run) | .host.value | list[] | select(.name)] as $live | ($live | index_by(identity)) as $is_live
+  # An upstream that no site uses any more has moved, which is drift but no failure.
+  | ([$reference[] | select($is_live[identity]) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
+  | [($live[] | judge($remote[.name]; $known[.name] // $known[identity]) | .line = (if .unlisted then null else format_line end)),
+     ($from_bastion[] | select(.external and $known[.name] == null) | judge(null; {normal: "ok", reach: "loopback"})),
+     ($reference[] | select($has_run and $is_live[identity] == null and ("localhost:\(identity)" | IN($moved[]) | not))
+       | .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end))] as $all
+  | {$period, has_perl: (.host.status != "absent"),
+     lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
+     skipped: [.host.value | list[] | select(.skipped)],
+     services: [$all[] | $before[.name] as $last
+       | {name, state, text, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
+          backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}
+items: |
+  # The unit or container behind a site usually knows why the site fails.
+  def owner: if .backend == null then {unit, container} elif .backend | endswith(".service") then {unit: .backend}
+    else {container: .backend} end;
+  [(.services[] | {name, state, text, ms, "24h": .bar} + owner),
+   (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); add a URL to the param urls")),
+   (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
+ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
+columns:
+  - {name: ms, unit: count, help: about how many milliseconds it took to answer}
+  - {name: 24h, help: "its availability in the last day, in cells of two hours; x means that a probe failed"}
+  - {name: unit, position: 50, help: "the unit that serves it; for a proxy, the one behind it"}
+  - {name: container, position: 60, help: "the container that serves it; for a proxy, the one behind it"}
+steps:
+  - {unit: "{unit}", do: restart}
+  - {container: "{container}", do: restart}
+metrics:
+  - {name: failing, unit: count, value: '[.services[] | select(.state == "crit")] | length'}
+valid_until: (.period + 1) * 7200
+baseline:
+  type: lines
+  from: .lines
+  follows:
+    "unit stop *": "-unit={name}"
+    "unit disable *": "-unit={name}"
+    "package remove *": "-unit={name}*"
+    "container stop *": "-container={name}"
+    "compose down *": "-project={name}"
+detect: {paths: [/usr/bin/ss, /usr/sbin/ss]}

@@ -1,0 +1,130 @@
+# Finds the services of this host, probes them, and prints a record for each.
+#
+# The arguments are the param urls. Standard input has the reference, which only turns probes off: the
+# read key chooses that input, and must not be able to choose a target or a request.
+
+my $reference = parse_reference(<STDIN>);
+my ($sockets, $containers) = find_sockets();
+my %services;
+
+# These programs ban a client that gets too many refusals, but they ignore the host's own addresses.
+my $bans = grep { -e } '/etc/fail2ban/jail.conf', '/etc/crowdsec';
+
+# Return the upstream's name, whether it is on this host, and its socket if something listens there.
+sub find_upstream {
+	my ($upstream) = @_;
+	if (my ($path) = $upstream =~ m{^unix:(/[\w./@+-]+)$}) {
+		my ($socket) = grep { $_->{path} =~ s{^/var/run/}{/run/}r eq $path =~ s{^/var/run/}{/run/}r } @$sockets;
+		return ($path, 1) if !-e $path && $! == 2;    # ENOENT
+		return ($path, 1, {$socket ? owner_of(@$socket{'pid', 'program'}, $containers) : ()});
+	}
+	my $url = parse_url($upstream =~ s/\[::1\]/localhost/r) or return;
+	return "$url->{name}:$url->{port}" unless is_loopback($url->{name});
+	return ("localhost:$url->{port}", 1, grep { $_->{net} eq 'tcp' && $_->{port} == $url->{port} } @$sockets);
+}
+
+# Note where a site passes its requests. Probe these programs too, since a login page can hide their errors.
+sub add_upstreams {
+	my ($service, @upstreams) = @_;
+	my ($site, @names, @dead) = parse_url($service->{url});
+	for my $upstream (@upstreams) {
+		my ($name, $is_local, $socket) = find_upstream($upstream) or next;
+		push @names, $name;
+		push @dead, $name if $is_local && !$socket;
+		next unless $socket;
+		$service->{backend} ||= $socket->{container} || $socket->{unit};
+		# A connection to a socket of systemd would start its service.
+		next if $socket->{configured}++ || $socket->{pid} == 1;
+		my ($scheme, $path) = $upstream =~ m{^(https?)://[^/]*(.*)};
+		@$socket{'url', 'guess'} = $scheme && "$scheme://$site->{name}:$socket->{port}" . ($path || $site->{path});
+	}
+	$service->{upstream} = join ',', @names;
+	$service->{fault} = "nothing listens on $dead[0]" if @dead && @dead == @upstreams;
+}
+
+# Add a service for each name and path of a site. A site without a name is named after its socket.
+sub add_site {
+	my ($site, $socket, $scheme, $address) = @_;
+	my @names = map { lc } grep { !/^(_?|localhost)$/ } @{$site->{names}};
+	@$socket{'url', 'guess'} = () unless $socket->{configured}++;
+	for my $name (@names ? @names : 'localhost') {
+		for my $path (grep { $site->{paths}{$_} } sort keys %{$site->{paths}}) {
+			my $url = $path =~ m{^/} && $scheme =~ /^http/ && parse_url("$scheme://$name:$socket->{port}$path");
+			if (!$url) {
+				$not_probed{"$name $path"} = $scheme =~ /^http/ ? 'its name or path is a pattern' : 'it does not take plain HTTP';
+				next;
+			}
+			my $service = $socket;
+			if (@names || $path ne '/') {
+				my $title = @names ? "$scheme://$url->{authority}$path" : "$socket->{name}$path";
+				$service = $services{$title} ||= {%$socket{qw(unit container project)}, %{$site->{owner} || {}}, name => $title};
+				$service->{scope} ||= $socket->{scope} unless is_loopback($address);
+			}
+			next if $service->{url};
+			@$service{'url', 'address'} = ($url->{site} . $path, $address || $socket->{address});
+			add_upstreams($service, @{$site->{paths}{$path}});
+		}
+	}
+}
+
+sub add_sites {
+	my %sites;
+	for my $socket (grep { $_->{net} eq 'tcp' && !$_->{transient} } @$sockets) {
+		for my $site (@{$sites{"$socket->{owner} $socket->{program}"} ||= [find_sites($socket, $sockets, $containers)]}) {
+			add_site($site, $socket, @$_[0, 2]) for grep { $_->[1] == $socket->{port} } @{$site->{listens}};
+		}
+	}
+}
+
+sub add_sockets {
+	for my $socket (grep { $_->{net} ne 'unix' && !$_->{transient} } @$sockets) {
+		# The kernel picks random ports from this range.
+		next if $socket->{port} >= 32768 && !$socket->{configured} && !$socket->{published};
+		choose_protocol($socket) unless $socket->{configured};
+		if ($socket->{unused}) {
+			@$socket{'url', 'result', 'flaws'} = (undef, 'answered', 'unused');
+			$socket->{text} = "published from port $socket->{inner_port}";
+		}
+		$services{$socket->{name}} = $socket;
+	}
+}
+
+# The bastion probes those entries of the param urls that are neither on a site of this host nor on localhost.
+sub add_declared {
+	for my $declared (map { declared_service($_) } @ARGV) {
+		my $url = parse_url($declared->{url});
+		my $site = $services{"$url->{scheme}://$url->{authority}/"};
+		$site ||= {address => $url->{name} =~ s/localhost/127.0.0.1/r} if is_loopback($url->{name});
+		next unless $site;
+		$services{$declared->{name}} = {%{$services{$declared->{name}} || {%$site, unlisted => 1}}, %$declared};
+	}
+}
+
+sub is_probed_here {
+	my ($service) = @_;
+	my $known = $reference->{$service->{name}};
+	delete $service->{url} if $service->{guess} && $known->{normal} eq 'not-http';
+	return 1 unless $service->{url} =~ /^https/;
+	# A TLS handshake is costly, so leave it to the bastion where that is possible.
+	return can_use_tls() && ($bans || $known->{reach} ne 'reachable');
+}
+
+add_sites();
+add_sockets();
+add_declared();
+my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
+$not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
+allow_redirects_to(@services);
+probe_all(grep { is_probed_here($_) } @services);
+
+for my $service (@services) {
+	my $is_new = $reference->{$service->{name}}{normal} =~ /^(|open|unused)$/;
+	if ($service->{guess} && $is_new && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
+		@$service{'url', 'result', 'text', 'flaws'} = (undef, 'answered', 'listens', 'not-http');
+	}
+	$service->{bans} = 1 if $bans;
+	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
+		result text flaws ms)}});
+}
+my @skipped = sort keys %not_probed;
+print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}}) for splice @skipped, 0, 20;

@@ -1,0 +1,292 @@
+#!/usr/bin/perl
+# The probes, for both the host and the bastion. They need only perl-base, and openssl for TLS.
+#
+# A probe gets a service: {url, address, contains}. It connects to the address, and takes the protocol,
+# port, site name and path from the URL. It returns {result, text, ms, flaws}. The result is "answered",
+# "error" or "unreachable". A flaw, such as the status 404, is an error only if it is not in the reference.
+use strict;
+use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM);
+
+my ($CONNECT_SECONDS, $PROBE_SECONDS) = (3, 8);
+my $SERVICES_MAX = 150;
+my $BODY_MAX = 262144;
+my $REDIRECTS_MAX = 6;
+
+# The time that the current probe has waited for answers. Each probe has a process of its own.
+my $waited = 0;
+# The sites that a probe may follow a redirect to: SCHEME://NAME:PORT => the address to connect to.
+my %address_of_site;
+
+# Split a URL, or return undef. Its parts end up in requests, so only plain characters are allowed.
+sub parse_url {
+	my ($scheme, $name, $port, $path) =
+		$_[0] =~ m{^([a-z]+)://(\w[\w.-]{0,252})(?::([1-9]\d{0,4}))?(/[\w./~%+=&?:,;@!-]{0,1000})?\z}a or return undef;
+	my $usual_port = $scheme eq 'https' ? 443 : 80;
+	$port ||= $usual_port;
+	return undef if $port > 65535;
+	return {
+		scheme => $scheme, name => $name, port => $port, path => $path || '/',
+		authority => $port == $usual_port ? $name : "$name:$port",
+		site => lc "$scheme://$name:$port",
+	};
+}
+
+sub is_loopback { $_[0] =~ /^(localhost$|(::ffff:)?127\.|::1$)/ }
+
+# Printers print whatever they get, and SSH, mail, MySQL and SIP servers ban clients that talk nonsense.
+sub is_forbidden_port { grep { $_ == $_[0] } 22, 25, 465, 515, 587, 3306, 5060, 5061, 9100 .. 9107 }
+
+# ---- Records: flat JSON objects of texts, one on each line
+
+sub format_record {
+	my ($record) = @_;
+	my @keys = grep { length $record->{$_} } sort keys %$record;
+	return '{' . join(',', map { qq("$_":") . ($record->{$_} =~ s/["\\]|[^ -~]/?/gr) . '"' } @keys) . "}\n";
+}
+
+sub parse_record { return {$_[0] =~ /"(\w+)":"([^"]*)"/g} }
+
+# Read the reference into a map from each service's name to {normal, reach}.
+sub parse_reference { return {map { /^([^\s#{]\S*) (\S+) (\S+)/ ? ($1 => {normal => $2, reach => $3}) : () } @_} }
+
+# ---- Connections
+
+sub connect_to {
+	my ($address, $port, $type) = @_;
+	my (undef, $peer) = getaddrinfo($address, $port, {socktype => $type});
+	die {result => 'unreachable', text => "cannot resolve $address"} unless $peer;
+	local $SIG{ALRM} = sub { die {result => 'unreachable', text => 'connection timed out'} };
+	my $seconds_left = alarm $CONNECT_SECONDS;
+	socket(my $socket, $peer->{family}, $type, 0);
+	connect($socket, $peer->{addr}) or die {result => 'unreachable', text => lcfirst "$!"};
+	alarm $seconds_left;
+	return $socket;
+}
+
+# Return the next bytes, or "" at the end or after that many seconds.
+sub receive {
+	my ($socket, $seconds) = @_;
+	my ($readable, $bytes) = ('', '');
+	$seconds ||= 2 * $PROBE_SECONDS;
+	vec($readable, fileno $socket, 1) = 1;
+	my ($ready, $left) = select($readable, undef, undef, $seconds);
+	$waited += $seconds - $left;
+	sysread($socket, $bytes, 16384) if $ready > 0;
+	return $bytes;
+}
+
+# Start openssl, and return a socket that is its input and output. It first prints a report of the handshake.
+sub connect_with_tls {
+	my ($address, $url, @options) = @_;
+	push @options, '-servername', $url->{name}, '-verify_hostname', $url->{name} if $url->{name} !~ /^(localhost|[\d.]+)$/;
+	$address = "[$address]" if $address =~ /:/;
+	socketpair(my $ours, my $theirs, AF_UNIX, SOCK_STREAM, 0);
+	return $ours if fork // die "cannot start openssl: $!\n";
+	open(STDIN, '<&', $theirs);
+	open(STDOUT, '>&', $theirs);
+	open(STDERR, '>&', $theirs);
+	alarm $PROBE_SECONDS + 1;
+	# Loading the bundle of all root certificates costs ten times more than finding one in Debian's directory.
+	push @options, '-no-CAfile' if -e '/etc/debian_version';
+	exec 'openssl', 's_client', '-nocommands', '-connect', "$address:$url->{port}", @options;
+	exit 127;
+}
+
+sub can_use_tls { -x '/usr/bin/openssl' }
+
+# Return the flaws of the certificate. The numbers are the X509_V_ERR codes of OpenSSL.
+sub judge_handshake {
+	my ($report) = @_;
+	my %errors = map { $_ => 1 } $report =~ /^verify error:num=(\d+)/mg;
+	die "the TLS handshake failed\n" unless $report =~ /^depth=/m;
+	die "the certificate has expired\n" if $errors{10};
+	die "the certificate is not valid yet\n" if $errors{9};
+	return (delete $errors{62} ? 'wrong-name' : (), %errors ? 'untrusted' : ());
+}
+
+# ---- Protocols
+
+# Return {status, location, body, flaws}. The body is read only until it has the text $wanted, if any.
+sub http_get {
+	my ($address, $url, $wanted) = @_;
+	my $has_tls = $url->{scheme} eq 'https';
+	my $socket = connect_to($address, $url->{port}, SOCK_STREAM);
+	if ($has_tls) {
+		close $socket;
+		$socket = connect_with_tls($address, $url, '-ign_eof');
+	}
+	syswrite $socket, "GET $url->{path} HTTP/1.1\r\nHost: $url->{authority}\r\n"
+		. "User-Agent: opsdeck\r\nAccept: */*\r\nConnection: close\r\n\r\n";
+
+	my ($all, $status, $head, $body, $is_complete) = ('');
+	while (length $all < $BODY_MAX) {
+		# Let the server finish, since many log a broken pipe, but do not wait for an endless stream.
+		my $bytes = receive($socket, $is_complete ? 0.2 : 0);
+		last unless length $bytes;
+		$all .= $bytes;
+		($status, $head, $body) = $all =~ m{^HTTP/1\.[01] ([2-5]\d\d)(*COMMIT)(.*?)\r?\n\r?\n(.*)}ms;
+		$body =~ s/(\A|\r\n)[[:xdigit:]]+\r\n//g if $head =~ /^Transfer-Encoding: *chunked/mi;
+		$is_complete = $status && index($body, $wanted) >= 0;
+	}
+	my @flaws = $has_tls ? judge_handshake($all) : ();
+	die "the connection was closed without an HTTP answer\n" unless $status;
+	return {status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '', body => $body, flaws => \@flaws};
+}
+
+sub redirect_target {
+	my ($url, $answer) = @_;
+	my $location = $answer->{location};
+	return undef unless $answer->{status} =~ /^3/ && length $location;
+	return parse_url($location) if $location =~ /^https?:/;
+	return undef if $location =~ m{^(//|\.|\?|\w+:)};
+	return parse_url($url->{site} . ($location =~ m{^/} ? '' : $url->{path} =~ s{[^/]*(\?.*)?$}{}r) . $location);
+}
+
+# Request the URL, and follow redirects as long as they lead to sites of the same host.
+sub http_follow {
+	my ($service, $url) = @_;
+	my %addresses = (%address_of_site, $url->{site} => $service->{address});
+	my $answer;
+	for my $redirects (0 .. $REDIRECTS_MAX) {
+		$answer = http_get($addresses{$url->{site}}, $url, $service->{contains});
+		my $next = redirect_target($url, $answer) or return $answer;
+		if (!$addresses{$next->{site}}) {
+			last if $next->{name} eq $url->{name} && $service->{name} =~ m{://} && !$service->{declared};
+			return $answer;
+		}
+		# The site with TLS has a probe of its own.
+		my $adds_tls = $url->{scheme} eq 'http' && $next->{scheme} eq 'https';
+		return $answer if $adds_tls && (!can_use_tls() || !($redirects || $service->{declared}));
+		$url = $next;
+	}
+	push @{$answer->{flaws}}, 'bad-redirect';
+	return $answer;
+}
+
+sub probe_http {
+	my ($service, $url) = @_;
+	my $answer = http_follow($service, $url);
+	# nginx also answers 503 if our other probes have used up its rate limit.
+	if ($answer->{status} == 503) {
+		select(undef, undef, undef, 1 + rand 4);
+		$answer = http_follow($service, $url);
+	}
+	my $status = $answer->{status};
+	die "HTTP $status\n" if $status >= ($service->{declared} ? 400 : 500) && $status != 401;
+	die "HTTP $status, but without the expected text\n" if index($answer->{body}, $service->{contains}) < 0;
+	return ("HTTP $status", (grep { $_ >= 400 && $_ != 401 && $_ != 429 } $status), @{$answer->{flaws}});
+}
+
+sub probe_connection {
+	my ($service, $url) = @_;
+	close connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	return 'accepts connections' unless $url->{scheme} eq 'https' && can_use_tls();
+	my ($socket, $report) = (connect_with_tls($service->{address}, $url), '');
+	shutdown $socket, 1;
+	while (length $report < $BODY_MAX && length(my $bytes = receive($socket))) {
+		$report .= $bytes;
+	}
+	return ('accepts TLS connections', judge_handshake($report));
+}
+
+# Ask for an A record, and return the response code of RFC 1035, or undef if there is no answer.
+sub dns_query {
+	my ($service, $url, @labels) = @_;
+	my $socket = connect_to($service->{address}, $url->{port}, SOCK_DGRAM);
+	for (1, 2) {
+		syswrite $socket, pack('n6 (C/a)*', rand 65536, 0x0100, 1, 0, 0, 0, @labels, '') . pack('nn', 1, 1);
+		my $reply = receive($socket, 1.5);
+		return unpack('x3 C', $reply) & 15 if length $reply >= 12;
+	}
+	return undef;
+}
+
+sub probe_dns {
+	my $code = dns_query(@_, 'example', 'com');
+	return 'resolves names' if defined $code && ($code == 0 || $code == 3);
+	$waited = 0;
+	$code = dns_query(@_, 'localhost') // die {result => 'unreachable', text => 'no answer to a DNS query'};
+	return ('answers DNS queries', 'no-recursion', $code == 5 ? 'refused' : ());
+}
+
+# Send a startup message, and leave when the server asks for a password. PostgreSQL does not log that.
+sub probe_postgresql {
+	my ($service, $url) = @_;
+	my $socket = connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	my $startup = pack('nn (Z*)*', 3, 0, user => 'postgres', application_name => 'opsdeck', '');
+	syswrite $socket, pack('N', 4 + length $startup) . $startup;
+	my $reply = receive($socket);
+	die "the connection was closed without an answer\n" unless $reply =~ /^[RE]/;
+	# The error classes 53, 57 and 58 mean a lack of resources, a shutdown or recovery, and a system error.
+	die "$1\n" if $reply =~ /\0C5[378]...\0M([^\0]{1,100})/;
+	syswrite $socket, "X\0\0\0\4" if $reply =~ /^R\0\0\0\x08\0\0\0\0/;
+	return ('accepts clients', $reply =~ /^E/ ? 'refused' : ());
+}
+
+sub probe_redis {
+	my ($service, $url) = @_;
+	my $socket = connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	syswrite $socket, "PING\r\n";
+	my $reply = receive($socket);
+	return 'answers PING' if $reply =~ /^(\+PONG|-NOAUTH|-NOPERM)/;
+	return ('answers PING', 'refused') if $reply =~ /^-DENIED/;
+	die $reply =~ /^-([^\r]{1,100})/ ? "$1\n" : "the connection was closed without an answer\n";
+}
+
+my %PROBES = (http => \&probe_http, https => \&probe_http, dns => \&probe_dns,
+	postgresql => \&probe_postgresql, redis => \&probe_redis);
+
+# ---- Running the probes
+
+sub probe {
+	my ($service) = @_;
+	my $url = parse_url($service->{url});
+	my $function = $service->{connect_only} ? \&probe_connection : $PROBES{$url->{scheme}};
+	$SIG{PIPE} = 'IGNORE';
+	$SIG{ALRM} = sub { die "no answer within $PROBE_SECONDS s\n" };
+	$waited = 0;
+	alarm $PROBE_SECONDS;
+	my ($text, @flaws) = eval { $function->($service, $url) };
+	alarm 0;
+	return ref $@ ? $@ : {result => 'error', text => $@ =~ s/\n//r} unless $text;
+	return {result => 'answered', text => $text, flaws => join(',', @flaws), ms => int(1000 * $waited + 1)};
+}
+
+sub may_probe {
+	my ($service) = @_;
+	my $url = parse_url($service->{url});
+	return $url && $PROBES{$url->{scheme}} && ($service->{declared} || !is_forbidden_port($url->{port}));
+}
+
+sub allow_redirects_to {
+	for my $service (grep { may_probe($_) && !$_->{external} } @_) {
+		$address_of_site{parse_url($service->{url})->{site}} = $service->{address} if $service->{name} =~ m{://};
+	}
+}
+
+# Add the result of its probe to each service. The probes run in turn, but none waits for a slow one.
+sub probe_all {
+	my @running;
+	for my $service (grep { may_probe($_) } @_) {
+		my $pid = open(my $pipe, '-|') // die "cannot start a probe: $!\n";
+		if (!$pid) {
+			syswrite STDOUT, format_record(probe($service));
+			kill KILL => $$;    # Perl's own cleanup would cost more than the probe
+		}
+		push @running, [$service, $pipe, receive($pipe, 0.05)];
+	}
+	for (@running) {
+		my ($service, $pipe, $line) = @$_;
+		%$service = (%$service, %{parse_record($line || receive($pipe))});
+	}
+}
+
+# Turn an entry of the param urls, "URL [EXPECTED TEXT]", into a service.
+sub declared_service {
+	my ($text, $contains) = split ' ', $_[0], 2;
+	my $url = parse_url($text);
+	die "the param urls in fleet.yml needs entries like https://example.org/health, without a password\n"
+		unless $url && $url->{scheme} =~ /^https?$/;
+	my $name = "$url->{scheme}://$url->{authority}$url->{path}";
+	return {name => $name, url => $name, contains => $contains, declared => 1};
+}

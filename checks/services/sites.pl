@@ -1,0 +1,252 @@
+# Finds the sites of nginx, Apache, Caddy and Traefik. Only literal values count.
+#
+# A site is {names, listens, paths}. Each of listens is [SCHEME, PORT, ADDRESS], where the address may be
+# missing. paths maps each path to its upstreams, which are URLs or "unix:PATH".
+#
+# This reads the files of nginx and Apache without privileges. "nginx -T" would need root, and it
+# creates and changes the files and directories that the configuration names.
+
+# Maps what cannot be probed to the reason.
+my %not_probed;
+my $files_left = 500;
+
+sub read_included {
+	my ($pattern, $directory) = @_;
+	$pattern = "$directory/$pattern" unless $pattern =~ m{^/};
+	$pattern =~ s{/?$}{/*} if -d $pattern;
+	my @texts;
+	for my $path ($pattern =~ /[*?[]/ ? glob(qq("$pattern")) : $pattern) {
+		my $text = $files_left-- > 0 ? read_file($path) : undef;
+		$not_probed{$path} = 'the account of the checks cannot read this file' if !defined $text && -f $path;
+		push @texts, $text;
+	}
+	return @texts;
+}
+
+# The configuration file that a process was started with.
+sub config_option {
+	my ($pid, $option) = @_;
+	return (read_file("/proc/$pid/cmdline") =~ m{[\0 ]$option[\0 =](/[^\0 ]+)})[0] // ();
+}
+
+# Both servers' files are parsed into lists of directives: {name, args, block}.
+sub directives { my ($block, $name) = @_; grep { $_->{name} =~ /^(?:$name)$/i } @$block }
+sub arguments { map { @{$_->{args}} } directives(@_) }
+
+# Split "8080", "*:443" or "192.0.2.1:80" into the port and, if there is one, the address.
+sub port_and_address {
+	my ($port) = $_[0] =~ /(?:^|:)(\d+)$/;
+	return ($port || 80, $_[0] =~ /^([1-9]\d*\.[\d.]+)/);
+}
+
+# ---- nginx
+
+sub parse_nginx {
+	my ($text, $directory) = @_;
+	my (@open_blocks, @words) = ([]);
+	while ($text =~ /\G\s*(?:#.*|([;{}])|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|((?:\$\{|\\.|[^\s;{])+))/g) {
+		my ($mark, $word) = ($1, $2 // $3 // $4);
+		push @words, $word if defined $word;
+		next unless $mark;
+		my ($name, @args) = splice @words;
+		if ($mark eq '}') {
+			pop @open_blocks if @open_blocks > 1;
+		} elsif ($name eq 'include') {
+			next if $args[0] =~ /mime\.types$/;
+			push @{$open_blocks[-1]}, map { parse_nginx($_, $directory) } read_included($args[0], $directory);
+		} else {
+			push @{$open_blocks[-1]}, {name => $name, args => \@args, block => my $block = []};
+			push @open_blocks, $block if $mark eq '{';
+		}
+	}
+	return @{$open_blocks[0]};
+}
+
+# Return pairs of a path and its upstreams. They are undef for a path that must not be requested.
+sub nginx_paths {
+	my ($block, $groups) = @_;
+	my @paths;
+	for my $location (directives($block, 'location')) {
+		my ($inside, $path) = ($location->{block}, "@{$location->{args}}" =~ s/^(=|\^~) ?//r);
+		my ($target) = arguments($inside, '(proxy|fastcgi|uwsgi)_pass');
+		push @paths, nginx_paths($inside, $groups);
+		if (directives($inside, 'internal') || (arguments($inside, 'return'))[0] == 444) {
+			push @paths, $path => undef;
+		} elsif ($target && $path !~ /^@|php/) {
+			my ($scheme, $server, $uri) = $target =~ m{^(\w+://)?(unix:[^:]+|[^/]+):?(.*)};
+			my @servers = @{$groups->{$server} || [$server]};
+			push @paths, $path => [map { /^unix:/ ? $_ : ($scheme || 'cgi://') . $_ . $uri } @servers];
+		}
+	}
+	return @paths;
+}
+
+sub nginx_sites {
+	my ($file) = (config_option($_[0]{pid}, '-c'), '/etc/nginx/nginx.conf');
+	my @top = map { parse_nginx($_, $file =~ s{/[^/]*$}{}r) } read_included($file);
+	my $http = [map { @{$_->{block}} } directives(\@top, 'http')];
+	my %groups = map { $_->{args}[0] => [map { $_->{args}[0] } directives($_->{block}, 'server')] }
+		directives($http, 'upstream');
+	my @servers = map { $_->{block} } directives($http, 'server');
+
+	# An option such as ssl holds for all servers on the port, even if only one of them has it.
+	my %options;
+	$options{(port_and_address($_->{args}[0]))[0]} .= " @{$_->{args}} " for map { directives($_, 'listen') } @servers;
+
+	my @sites;
+	for my $server (@servers) {
+		my @listens = map { $_->{args}[0] } directives($server, 'listen');
+		my $site = {names => [map { s/^\.//r } arguments($server, 'server_name')], listens => []};
+		my $refuses = (arguments($server, 'return'))[0] == 444 || grep { $_ eq 'on' } arguments($server, 'ssl_reject_handshake');
+		$site->{paths} = $refuses ? {} : {'/' => [], nginx_paths($server, \%groups)};
+		for (@listens ? grep { !/^unix:/ } @listens : 80) {
+			my ($port, $address) = port_and_address($_);
+			my $scheme = $options{$port} =~ / ssl / ? 'https' : $options{$port} =~ / http2 / ? 'h2c' : 'http';
+			push @{$site->{listens}}, [$options{$port} =~ / proxy_protocol / ? 'proxy' : $scheme, $port, $address];
+		}
+		push @sites, $site;
+	}
+	return @sites;
+}
+
+# ---- Apache
+
+sub parse_apache {
+	my ($text, $root, $modules) = @_;
+	my @open_blocks = ([]);
+	for my $line ($text =~ s/\\\n//gr =~ /^[ \t]*([^\s#].*)/mg) {
+		my ($name, @args) = map { s/^"|"$//gr } split ' ', $line =~ s/>\s*$//r;
+		if ($name =~ m{^</}) {
+			pop @open_blocks if @open_blocks > 1;
+		} elsif ($name =~ /^Include/i) {
+			push @{$open_blocks[-1]}, map { parse_apache($_, $root, $modules) } read_included($args[0], $root);
+		} elsif (lc $name eq 'loadmodule') {
+			$modules->{$args[0] =~ s/_module$//r} = 1;
+		} elsif (lc $name eq '<ifmodule') {
+			my ($negated, $module) = $args[0] =~ /^(!?)(?:mod_)?(\w+?)(?:\.c|_module)$/;
+			push @open_blocks, ($modules->{$module} xor $negated) ? $open_blocks[-1] : [];
+		} else {
+			push @{$open_blocks[-1]}, {name => $name, args => \@args, block => my $block = []};
+			push @open_blocks, $block if $name =~ /^</;
+		}
+	}
+	return @{$open_blocks[0]};
+}
+
+sub apache_sites {
+	my ($file) = (config_option($_[0]{pid}, '-f'), grep { -e } '/etc/apache2/apache2.conf', '/etc/httpd/conf/httpd.conf')
+		or return;
+	my @top = map { parse_apache($_, $file =~ s{(/conf)?/[^/]*$}{}r, {}) } read_included($file);
+	$not_probed{"$_->{name} $_->{args}[0]>"} = 'sites in such a section are not read'
+		for grep { directives($_->{block}, '<VirtualHost') } @top;
+	return map {
+		my $block = $_->{block};
+		my $scheme = grep({ lc eq 'on' } arguments($block, 'SSLEngine')) ? 'https' : 'http';
+		my @passes = (map({ $_->{args} } directives($block, 'ProxyPass')),
+			map { [$_->{args}[0], arguments($_->{block}, 'ProxyPass')] } directives($block, '<Location'));
+		+{
+			names => [map { s{^\w+://|:\d+$}{}gr } arguments($block, 'ServerName|ServerAlias')],
+			listens => [map { [$scheme, port_and_address($_)] } @{$_->{args}}],
+			paths => {'/' => [], map { $_->[0] => [$_->[1] =~ s/\|.*//r] } grep { $_->[1] =~ /^(?!ws)\w+:/ } @passes},
+		};
+	} directives(\@top, '<VirtualHost');
+}
+
+# ---- Caddy
+
+# Take one value from a list of JSON tokens. Escapes stay as they are.
+sub json_value {
+	my ($tokens) = @_;
+	my ($token, @values) = shift @$tokens;
+	return $token =~ s/^"|"$//gr unless $token eq '{' || $token eq '[';
+	push @values, json_value($tokens) while @$tokens && $tokens->[0] !~ /^[]}]/;
+	shift @$tokens;
+	return $token eq '[' ? \@values : {@values};
+}
+
+# Ask the running Caddy for its configuration, or else have it convert its file, which is much slower.
+sub caddy_config {
+	my ($socket, $sockets) = @_;
+	local $SIG{ALRM} = sub { die "Caddy does not answer\n" };
+	alarm $CONNECT_SECONDS;
+	if (grep { $_->{pid} == $socket->{pid} && $_->{port} == 2019 } @$sockets) {
+		return http_get('127.0.0.1', parse_url('http://localhost:2019/config/'), "}\n")->{body};
+	}
+	my ($file) = (config_option($socket->{pid}, '--config'), '/etc/caddy/Caddyfile');
+	return read_file($file) if $file =~ /\.json$/;
+	open(my $output, '-|', 'caddy', 'adapt', '--config', $file) or die;
+	return join '', <$output>;
+}
+
+sub caddy_paths {
+	my ($route, $path) = @_;
+	my $match = $route->{match}[0] || {};
+	return if grep { !/^(host|path)$/ } keys %$match;
+	$path = $match->{path}[0] =~ s/\*$//r if $match->{path};
+	return map {
+		my $transport = $_->{transport};
+		my $scheme = $transport->{protocol} eq 'fastcgi' || $transport->{versions} ? 'cgi' : $transport->{tls} ? 'https' : 'http';
+		my @upstreams = map { $_->{dial} =~ m{^unix/(.*)} ? "unix:$1" : "$scheme://$_->{dial}" } @{$_->{upstreams}};
+		(@upstreams && $path !~ /php/ ? ($path => \@upstreams) : (), map { caddy_paths($_, $path) } @{$_->{routes}});
+	} @{$route->{handle}};
+}
+
+sub caddy_sites {
+	my $http = json_value([caddy_config(@_) =~ /"(?:\\.|[^"\\])*"|[][{}]|[\w.+-]+/g])->{apps}{http};
+	my @sites;
+	for my $server (values %{$http->{servers}}) {
+		for my $route (@{$server->{routes}}) {
+			my @names = map { @{$_->{host} || []} } @{$route->{match}};
+			my $automatic = $server->{automatic_https};
+			my $has_tls = $server->{tls_connection_policies}
+				|| (@names && !$automatic->{disable} && !grep { $_ eq $names[0] } @{$automatic->{skip}});
+			my @listens = map { [port_and_address($_)] } @{$server->{listen}};
+			unshift @$_, $has_tls && $_->[0] != ($http->{http_port} || 80) ? 'https' : 'http' for @listens;
+			push @sites, {names => \@names, listens => \@listens, paths => {'/' => [], caddy_paths($route, '/')}};
+		}
+	}
+	return @sites;
+}
+
+# ---- Traefik
+
+# The labels do not say which port an entry point has, so assume 443 for those with TLS and 80 for others.
+sub traefik_sites {
+	my ($socket, $sockets, $containers) = @_;
+	my %port_of = map { $_->{inner_port} => $_->{port} } grep { $_->{owner} eq $socket->{owner} } @$sockets;
+	my @sites;
+	for my $container (map { $containers->{$_} } sort keys %$containers) {
+		my $labels = {map { lc, $container->{labels}{$_} } keys %{$container->{labels}}};
+		next if $labels->{'traefik.enable'} eq 'false';
+		for my $router (map { /^(traefik\.http\.routers\.[^.]+)\.rule$/ } sort keys %$labels) {
+			my $rule = $labels->{"$router.rule"};
+			my $has_tls = $labels->{"$router.entrypoints"} =~ /secure|https/
+				|| grep { /^\Q$router\E\.tls/ && $labels->{$_} ne 'false' } keys %$labels;
+			my $port = $port_of{$has_tls ? 443 : 80};
+			my @names = map { /`([^`]+)`/g } $rule =~ /\bHost\(([^)]*)\)/g;
+			my ($path) = ($rule =~ /\bPath(?:Prefix)?\(`([^`]+)`/, '/');
+			if (!$port || !@names || $rule =~ /!|\b(?!(Host|Path|PathPrefix)\()\w+\(/) {
+				$not_probed{$router} = 'only rules with Host and Path, on the ports 80 and 443, are understood';
+				next;
+			}
+			push @sites, {names => \@names, listens => [[$has_tls ? 'https' : 'http', $port]], paths => {$path => []},
+				owner => {unit => undef, container_as_owner($container)}};
+		}
+	}
+	return @sites;
+}
+
+my %SITE_READERS = (nginx => \&nginx_sites, apache2 => \&apache_sites, httpd => \&apache_sites, caddy => \&caddy_sites);
+
+# Return the sites of the program that has this socket.
+sub find_sites {
+	my ($socket) = @_;
+	return traefik_sites(@_) if $socket->{program} =~ /\btraefik\b/;
+	my $reader = $SITE_READERS{$socket->{program}};
+	# Any account can give its process the name of a web server, and a configuration of its choice.
+	return if !$reader || $socket->{container} || read_file("/proc/$socket->{pid}/cgroup") =~ m{/user\.slice/user-};
+	my @sites = eval { $reader->(@_) };
+	alarm 0;
+	$not_probed{$socket->{owner}} = 'its configuration cannot be read' if $@;
+	return @sites;
+}

@@ -1,0 +1,143 @@
+# Finds the listening sockets, their units and containers, and the protocols that they speak.
+
+# "opsdeck-query listeners" has just written this file, with what only root can see.
+my $LISTENERS = $ENV{OPSDECK_LISTENERS} || '/run/opsdeck-listeners';
+
+# A socket is probed only if both its program and its port are in a row of this table, or if a site
+# passes requests to it. The first row that matches counts. In a container, the inner port counts, and
+# "container" is among the programs. A guess that turns out wrong gets no more requests after the adoption.
+my $WEB_SERVERS = 'nginx|apache2|httpd|caddy|traefik|lighttpd';
+my $RUNTIMES = "container|$WEB_SERVERS|python.*|node.*|PM2.*|deno|bun|java|ruby.*|bundle|php[\\d.]*|perl|dotnet|busybox"
+	. '|pihole-FTL|AdGuardHome|gitea|forgejo|grafana.*|prometheus|jellyfin|vaultwarden|syncthing|minio|docker-registry';
+my @PROTOCOLS = (
+	# programs, ports, protocol, whether it is a guess
+	['postgres|postmaster', '[1-9]?54\d\d', 'postgresql'],
+	['(redis|valkey)-server', '6379', 'redis'],
+	['dnsmasq|pihole-FTL|unbound|named|pdns_\w+|knotd|kresd|nsd.*|coredns|AdGuardHome|blocky', '53|53\d\d', 'dns'],
+	['pveproxy.*|proxmox-backup-', '8006|8007', 'https'],
+	['gunicorn.*|uvicorn|hypercorn|daphne|puma.*', '\d+', 'http', 'guess'],
+	[$RUNTIMES, '443|[89]443', 'https', 'guess'],
+	[$RUNTIMES, '8[01]|[35]00\d|80\d\d|8123|8384|8888|9000|9090', 'http', 'guess'],
+);
+
+# Other UDP sockets cannot be told from those of clients.
+my %UDP_SERVICES = map { $_ => 1 } 53, 67, 69, 161, 500, 514, 1194, 1812, 3478, 5060;
+
+# Return the text of a regular file, or undef.
+sub read_file {
+	my ($path) = @_;
+	return undef unless -f $path && open(my $file, '<', $path);
+	read($file, my $text, 1 << 20);
+	return $text;
+}
+
+sub program_of { read_file("/proc/$_[0]/comm") =~ s/\n\z//r =~ s/[^\w.-]/_/agr }
+
+# The programs of a process and of its descendants.
+sub programs_below {
+	my ($pid, $depth) = @_;
+	my @children = $depth ? split(' ', read_file("/proc/$pid/task/$pid/children")) : ();
+	return (program_of($pid), map { programs_below($_, $depth - 1) } splice(@children, 0, 10));
+}
+
+# Parse the lines "container ID KEY VALUE..." into a map from the ID to the container.
+sub parse_containers {
+	my %containers;
+	for (@_) {
+		my ($id, $key, $value) = /^container (\w+) (\w+) (.*)/ or next;
+		my $container = $containers{$id} ||= {ports => [], labels => {}};
+		if ($key eq 'port') {
+			push @{$container->{ports}}, [split m{[ /]}, $value];
+		} elsif ($key eq 'label') {
+			$container->{labels}{$1} = $2 if $value =~ /^"(.*?)" "(.*)"$/;
+		} else {
+			$container->{$key} = $value =~ s{^/}{}r;
+		}
+	}
+	return \%containers;
+}
+
+sub container_as_owner {
+	my ($container) = @_;
+	my ($project) = $container->{labels}{'com.docker.compose.project.working_dir'} =~ m{/([\w.-]+)$};
+	return (owner => $container->{name}, container => $container->{name}, project => $project);
+}
+
+# Say to which container, unit or program a process belongs. What people start by hand is transient.
+sub owner_of {
+	my ($pid, $program, $containers) = @_;
+	my $cgroups = read_file("/proc/$pid/cgroup");
+	my ($id) = grep { $containers->{$_} } $cgroups =~ /([0-9a-f]{64})/g;
+	return container_as_owner($containers->{$id}) if $id;
+	my ($unit) = $cgroups =~ m{^\d+:(?:name=systemd)?:.*/([\w@.-]+\.(?:service|scope))(?:/|$)}m;
+	my $is_transient = $unit =~ /^(?!init\.).*\.scope$|^(run-.*|crond?|atd)\.service$/
+		|| ($unit =~ /^sshd?\.service$/ && ($program ne 'sshd' || (stat "/proc/$pid")[4]))
+		|| $program =~ /^(termproxy|vncterm|spiceterm|task_UPID)/;
+	return (owner => $program, transient => $is_transient) unless $unit =~ /^(.*)\.service$/;
+	return (owner => "$1", unit => $unit, transient => $is_transient);
+}
+
+# Parse a line of ss. The process with the lowest ID stands for all that share the socket.
+sub parse_socket {
+	my ($line, $containers) = @_;
+	my ($net, $local) = $line =~ /^(tcp|udp|u_str) +(?:LISTEN|UNCONN) +\d+ +\d+ +(\S+)/ or return;
+	my %programs = reverse $line =~ /\("([^"]*)",pid=(\d+),/g;
+	my ($pid) = sort { $a <=> $b } keys %programs;
+	my $program = $pid ? $programs{$pid} =~ s/[^\w.-]/_/agr : 'kernel';
+	return {net => 'unix', path => $local, pid => $pid, program => $program} if $net eq 'u_str';
+	my ($address, $port) = $local =~ /^\[?([\da-f.:*]+)\]?(?:%\S+)?:(\d+)$/ or return;
+	return {net => $net, bound => $address, port => $port, inner_port => $port, pid => $pid,
+		program => $program, owner_of($pid, $program, $containers)};
+}
+
+# Docker accepts connections on a published port even if nothing listens behind it, so look inside.
+sub listens_inside {
+	my ($pid, $port) = @_;
+	my $hex = sprintf '%04X', $port;
+	return 1 unless -r "/proc/$pid/net/tcp";
+	for my $table ('tcp', 'tcp6') {
+		my @addresses = read_file("/proc/$pid/net/$table") =~ /^ *\d+: (\w+):$hex \S+ 0A /mg;
+		return 1 if grep { !/7F$|^0{24}01000000$/ } @addresses;    # loopback addresses do not count
+	}
+	return 0;
+}
+
+sub published_sockets {
+	my ($container) = @_;
+	my @ports = grep { $_->[2] =~ /^[1-9]\d*$/ } @{$container->{ports}} or return;
+	my $programs = join ' ', 'container', programs_below($container->{pid}, 3);
+	return map {
+		my ($inner_port, $net, $port, $address) = @$_;
+		+{net => $net, bound => $address || '*', port => $port, inner_port => $inner_port, program => $programs,
+			published => 1, unused => $net eq 'tcp' && !listens_inside($container->{pid}, $inner_port),
+			container_as_owner($container)};
+	} splice(@ports, 0, 32);
+}
+
+# Return the sockets and the containers. A port that a program has on several addresses counts once.
+sub find_sockets {
+	my @lines = split /\n/, read_file($LISTENERS) // die "cannot read $LISTENERS: $!\n";
+	my $containers = parse_containers(@lines);
+	my @all = grep { $_->{program} !~ /^(docker-proxy|dockerd|conmon|systemd-(resolve|network))$/ }
+		(map({ parse_socket($_, $containers) } @lines), map { published_sockets($_) } values %$containers);
+	my %sockets;
+	for my $socket (sort { ($a->{bound} =~ /:/) <=> ($b->{bound} =~ /:/) || $a->{bound} cmp $b->{bound} } @all) {
+		$socket->{name} = $socket->{path} || "$socket->{owner}:$socket->{port}";
+		$socket->{address} = $socket->{bound} =~ s/^(\*|0\.0\.0\.0)$/127.0.0.1/r =~ s/^::$/::1/r;
+		my $first = $sockets{"$socket->{net} $socket->{name}"} ||= $socket;
+		$first->{scope} = 'network' unless is_loopback($socket->{bound});
+	}
+	my @keys = grep { !/^udp (.*)/ || ($UDP_SERVICES{$sockets{$_}{port}} && !$sockets{"tcp $1"}) } sort keys %sockets;
+	return ([@sockets{@keys}], $containers);
+}
+
+sub choose_protocol {
+	my ($socket) = @_;
+	for (@PROTOCOLS) {
+		my ($programs, $ports, $protocol, $guess) = @$_;
+		next unless $socket->{inner_port} =~ /^($ports)$/ && ($socket->{net} eq 'tcp' || $protocol eq 'dns');
+		next unless grep { /^($programs)$/ } split ' ', $socket->{program};
+		@$socket{'url', 'guess'} = ("$protocol://localhost:$socket->{port}/", $guess);
+		return;
+	}
+}
