@@ -357,5 +357,6 @@ int client_wait_end(struct client *c, int64_t ms, struct err *e)
 
 bool client_login_is_asked(const struct doc *answer)
 {
-	return doc_get(answer, "fetch") || doc_get(answer, "permit") || doc_get(answer, "login");
+	return doc_get(answer, "fetch") || doc_get(answer, "permit") || doc_get(answer, "login") ||
+	       doc_get(answer, "objection");
 }

@@ -1349,6 +1349,13 @@ arm() {
 	spawn timer
 }
 
+# Stop the timer for good, so that an operator can decide whether to keep or undo the job.
+disarm() {
+	true >"$job/disarmed" || exit
+	rm -f "$var/waiting/$id"
+	sync "$var/waiting"
+}
+
 # expire WHY: undo the job unless it was kept, and return when that is done.
 expire() {
 	if [ ! -h "$job/verdict" ]; then
@@ -1394,7 +1401,9 @@ timer() {
 	end=$((now + lease * 100))
 	while [ -e "$job/log" ] && [ ! -h "$job/verdict" ]; do
 		read_clock
-		if ! is_busy && ! grep -qx applied "$job/log"; then
+		if [ -e "$job/disarmed" ]; then
+			return
+		elif ! is_busy && ! grep -qx applied "$job/log"; then
 			expire_all stopped
 		elif is_busy || { rm "$job/renewed" 2>/dev/null && is_recent; }; then
 			end=$((now + lease * 100))
@@ -1716,7 +1725,7 @@ serve() {
 	case $1:$request in
 	# Require the salt of the job, or a stolen key could turn off the timer of an approved job,
 	# or run its rollback steps.
-	apply:keep | apply:undo | apply:renew) is_sender || refuse "the job $id has another sender" ;;
+	apply:keep | apply:undo | apply:renew | apply:disarm) is_sender || refuse "the job $id has another sender" ;;
 	esac
 	case "$1 $request" in
 	'apply start') start "$hash" ;;
@@ -1731,6 +1740,7 @@ serve() {
 		true >"$job/renewed"
 		return
 		;;
+	'apply disarm') disarm ;;
 	'apply keep') keep ;;
 	'apply undo') undo ;;
 	*) refuse "invalid request" ;;

@@ -18,6 +18,7 @@ libcore_a_SOURCES += \
 	src/server/change/apply/rollback_timer.c src/server/change/apply/rollback_timer.h \
 	src/server/change/apply/reboots.c src/server/change/apply/reboots.h \
 	src/server/change/apply/request.c src/server/change/apply/request.h \
+	src/server/change/apply/regression_scope.c src/server/change/apply/regression_scope.h \
 	src/server/change/apply/targets.c src/server/change/apply/targets.h \
 	src/server/change/apply/waves.c src/server/change/apply/waves.h \
 	src/server/change/approval/approval.c \
@@ -56,6 +57,8 @@ libcore_a_SOURCES += \
 	src/server/change/run/commit.c \
 	src/server/change/run/expected_changes.c \
 	src/server/change/run/update_references.c \
+	src/server/change/run/progress.c src/server/change/run/progress.h \
+	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \
 	src/server/change/run/verify_own_login.c \
 	src/server/change/run/run.c src/server/change/run/run.h \

@@ -2,6 +2,7 @@
 
 #include "cli/console/console.h"
 
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -87,7 +88,8 @@ bool console_page(const char *s, size_t n)
 	return page_text(s, n, NULL, true);
 }
 
-char *console_ask(const char *question)
+/* Ask for a line, and return NULL after `timeout_ms`, unless that is 0. */
+static char *ask(const char *question, int timeout_ms)
 {
 	char *line = NULL;
 	size_t cap = 0;
@@ -97,6 +99,12 @@ char *console_ask(const char *question)
 	tcflush(STDIN_FILENO, TCIFLUSH);
 	out_printf("%s ", question);
 	fflush(stdout);
+	if (timeout_ms &&
+		poll(&(struct pollfd){.fd = STDIN_FILENO, .events = POLLIN}, 1, timeout_ms) < 1) {
+		tcflush(STDIN_FILENO, TCIFLUSH);
+		out_printf("\n");
+		return NULL;
+	}
 	n = getline(&line, &cap, stdin);
 	if (n < 0) {
 		free(line);
@@ -107,11 +115,21 @@ char *console_ask(const char *question)
 	return line;
 }
 
-bool console_ask_word(const char *question, const char *word)
+char *console_ask(const char *question)
 {
-	CLEANUP_FREE char *line = console_ask(question);
+	return ask(question, 0);
+}
+
+bool console_ask_word_within(const char *question, const char *word, int seconds)
+{
+	CLEANUP_FREE char *line = ask(question, seconds * 1000);
 
 	return str_eq(line, word);
+}
+
+bool console_ask_word(const char *question, const char *word)
+{
+	return console_ask_word_within(question, word, 0);
 }
 
 int console_confirm(const char *question, const char *refusal, struct err *e)

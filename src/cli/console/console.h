@@ -27,6 +27,8 @@ int console_review(const struct doc *answer, bool unfolded, bool *read, struct e
 char *console_ask(const char *question);
 /* True only if the user types exactly `word`. */
 bool console_ask_word(const char *question, const char *word);
+/* As console_ask_word, but false if the user has not answered after that many seconds. */
+bool console_ask_word_within(const char *question, const char *word, int seconds);
 /* Return 0 if the user types "yes". Otherwise fail with ERR_REFUSED and the message `refusal`, or
  * with ERR_INPUT if there is no terminal. */
 int console_confirm(const char *question, const char *refusal, struct err *e) WARN_UNUSED;

@@ -8,6 +8,7 @@
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/proposal/change.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
 #include "cli/console/console.h"
@@ -229,6 +230,15 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 	doc_set(args, "error", doc_new_str(rc ? e.msg : NULL));
 }
 
+static bool wants_to_keep(const char *objection)
+{
+	if (!console_is_terminal())
+		return false;
+	out_printf("\nSomething does not work after the change: %s\n", objection);
+	out_printf("The change fails in %d seconds, or when you press Enter.\n", KEEP_SECONDS);
+	return console_ask_word_within("If this was intended, type keep:", "keep", KEEP_SECONDS);
+}
+
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
 	const struct doc *answer, struct err *e)
 {
@@ -241,7 +251,10 @@ int permit_answer(struct permit_session **session, enum request *request, struct
 	if (doc_get(answer, "permit"))
 		return install_permits(*session, args, answer, e) ? err_prefix(e, "not approved")
 								  : 0;
-	log_in_again(*session, args, doc_get(answer, "login"));
+	if (doc_get(answer, "objection"))
+		doc_set_bool(args, "keep", wants_to_keep(doc_get_str(answer, "objection", "")));
+	else
+		log_in_again(*session, args, doc_get(answer, "login"));
 	*request = REQUEST_CONFIRM;
 	return 0;
 }

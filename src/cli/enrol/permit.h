@@ -27,6 +27,9 @@ struct permit_session;
  *
  * "login": [HOST...]: log in there again, with new connections, and try sudo. A failure of that is
  * no error here: it goes to the server, which rolls the change back.
+ *
+ * "objection": TEXT: ask whether to keep the change although these services have failed. Without a
+ * terminal, the answer is no.
  */
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
 	const struct doc *answer, struct err *e) WARN_UNUSED;

@@ -82,6 +82,10 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, results, STRMAP)},
 	{FIELD(outcome, drifted, STRMAP)},
 	{FIELD(outcome, followed, STRMAP)},
+	{FIELD(outcome, items_before, STRMAP)},
+	{FIELD(outcome, lines_before, STRMAP)},
+	{FIELD(outcome, probed, STRS)},
+	{FIELD(outcome, overruled, STR)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},
 	{FIELD(outcome, failed, STR)},
@@ -116,6 +120,11 @@ const char *outcome_result(const struct outcome *o, const struct step *s)
 		s->host ? xasprintf("%s %s:%s", s->type, s->host, s->object) : NULL;
 
 	return key ? strmap_get(&o->results, key) : NULL;
+}
+
+bool outcome_is_verified(const struct outcome *o, const struct proposal *p, const char *host)
+{
+	return proposal_verifies(p, host) || strs_has(&o->probed, host);
 }
 
 char *outcome_note(const struct outcome *o, enum proposal_state state)

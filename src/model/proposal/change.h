@@ -14,6 +14,8 @@
 #include "model/proposal/proposal.h"
 #include "model/proposal/target.h"
 
+#define KEEP_SECONDS 30 /* how long an approver has to keep a change that a probe objects to */
+
 /* The groups of hosts (waves) to which a change is applied, one group after another. */
 struct waves {
 	struct strs *v;
@@ -76,6 +78,10 @@ struct outcome {
 	struct strmap results; /* "TYPE HOST:OBJECT" -> the "result" line that the step printed */
 	/* Diff lines by "HOST/CHECK": drift from before the change, and drift caused by it. */
 	struct strmap drifted, followed;
+	/* By "HOST/CHECK": the items with their states, and the lines, before the current wave. */
+	struct strmap items_before, lines_before;
+	struct strs probed; /* the changed hosts whose services have answered probes afterwards */
+	char *overruled;    /* what had stopped working when the approver kept the change anyway */
 	int64_t checks_planned; /* total number of verifications planned for the change */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
@@ -96,6 +102,8 @@ void outcome_finish(struct outcome *o);
 
 /* Return the value of the "result" line in a step's output, or NULL. Borrowed. */
 const char *outcome_result(const struct outcome *o, const struct step *s);
+/* True if a verify entry, or a probe of a service, has tested the change on this host. */
+bool outcome_is_verified(const struct outcome *o, const struct proposal *p, const char *host);
 /* Explain why a change that ended in `state` failed; NULL if it succeeded. Caller frees. */
 char *outcome_note(const struct outcome *o, enum proposal_state state);
 

@@ -65,7 +65,7 @@ static void the_moves_are_these_and_no_others(void **state)
 		{"outdated", "proposed rejected withdrawn expired"},
 		{"approved", "applying rejected outdated expired"},
 		{"applying", "applied failed outdated interrupted"},
-		{"applied", "wave-done verified failed"},
+		{"applied", "wave-done verified failed held"},
 		{"wave-done", "applying partial"},
 		{"verified", "committed uncommitted"},
 		{"uncommitted", "committed"},

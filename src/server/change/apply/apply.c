@@ -104,6 +104,7 @@ static void judge_job(struct apply *a, const char *last)
 	struct progress *p = &a->progress[a->at];
 	bool kept = str_eq(last, "end kept"), undone = str_eq(last, "end undone");
 	bool succeeded = a->phase >= APPLY_UNDO ? undone : kept;
+	bool leaves_open = a->phase == APPLY_START || a->phase == APPLY_DISARM;
 
 	p->undone = undone || str_eq(last, "end held");
 	if (undone)
@@ -111,7 +112,7 @@ static void judge_job(struct apply *a, const char *last)
 	else if (p->undone && !p->not_undone)
 		p->not_undone =
 			xasprintf("%s: a step could not be undone", current_job(a)->job.host);
-	if (succeeded || (a->phase == APPLY_START && str_eq(last, "applied")))
+	if (succeeded || (leaves_open && str_eq(last, "applied")))
 		end_job(a, APPLY_DONE, NULL);
 	else if (a->phase == APPLY_START &&
 		 (str_starts(last, "received") || str_starts(last, "compare ")))
@@ -283,6 +284,8 @@ static const char *first_request(const struct apply *a)
 		return p->started ? "status" : "start";
 	case APPLY_KEEP:
 		return in_wave ? "keep" : NULL;
+	case APPLY_DISARM:
+		return in_wave && current_job(a)->job.confirm_seconds ? "disarm" : NULL;
 	case APPLY_UNDO:
 		return in_wave && p->started ? "undo" : NULL;
 	case APPLY_REVOKE:

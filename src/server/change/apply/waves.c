@@ -207,10 +207,9 @@ static const char *describe_changed(
 	const struct proposal *p, const struct outcome *o, const char *host)
 {
 	if (has_step(o, host, NULL, "failed"))
-		return "changed; failed after a later wave";
-	if (proposal_verifies(p, host))
-		return "changed and verified";
-	return proposal_is_unchecked(p, host) ? "changed; not verified" : "changed and read back";
+		return o->overruled ? "changed; kept despite a failure"
+				    : "changed; failed after a later wave";
+	return outcome_is_verified(o, p, host) ? "changed and verified" : "changed; not verified";
 }
 
 /* Describe a host whose change is not verified, in words that stay true if the server crashes. */

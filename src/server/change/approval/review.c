@@ -163,6 +163,7 @@ static int make_review(
 				       .snap = snap,
 				       .fixes = &topic.findings,
 				       .notes = &notes,
+				       .refs = core->refs,
 				       .rejections = &rejections,
 				       .warnings = &warnings});
 	review_hash(hash, &review);

@@ -81,6 +81,7 @@ struct decide_review {
 	const struct doc *programs;    /* fingerprints of the programs to run; may be NULL */
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
+	const struct refs *refs;       /* the references of all hosts; may be NULL */
 	const struct waves *waves;     /* the order in which hosts are changed; may be NULL */
 	const struct review *risks;    /* quorum and backup risks; may be NULL */
 	const struct snapshot *snap;   /* the current findings; may be NULL */

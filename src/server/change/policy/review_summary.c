@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
+#include "server/change/apply/regression_scope.h"
 #include "server/change/policy/internal.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
@@ -413,18 +414,45 @@ static char *verify_text(const struct decide_review *in, const struct verify *c)
 		times.len ? ", repeated," : "", buf_str(&times), buf_str(&command));
 }
 
+/* Describe the checks that are compared before and after the change, and list their hosts.
+ * To save lines, the word "services" also stands for the units and containers. */
+static void group_regression_checks(
+	struct groups *g, struct strs *hosts, const struct decide_review *in)
+{
+	const struct regression_scope scope = {in->p, in->fleet, in->catalogue, in->refs};
+
+	for (size_t i = 0; in->fleet && i < in->fleet->host_count; i++) {
+		CLEANUP(strs_finish) struct strs checks = {0};
+		CLEANUP_FREE char *text = NULL;
+
+		regression_checks(&checks, &scope, &in->fleet->hosts[i]);
+		if (!checks.n)
+			continue;
+		text = xasprintf("all %s must work as before%s", checks.v[0],
+			regression_needs_operator(in->p, in->catalogue)
+				? ", or the change waits for you"
+				: "");
+		groups_add(g, text, in->fleet->hosts[i].name);
+		strs_add(hosts, in->fleet->hosts[i].name);
+	}
+}
+
 static void add_checked(struct review *v, const struct decide_review *in)
 {
 	const struct proposal *p = in->p;
 	CLEANUP(groups_finish) struct groups g = {0};
+	CLEANUP(strs_finish) struct strs compared = {0};
 
 	for (size_t i = 0; i < p->verify_count; i++) {
 		CLEANUP_FREE char *text = verify_text(in, &p->verify[i]);
 
 		groups_add(&g, text, p->verify[i].host);
 	}
+	group_regression_checks(&g, &compared, in);
 	for (size_t i = 0; i < p->hosts.n; i++)
-		if (proposal_is_unchecked(p, p->hosts.v[i]))
+		if (strs_has(&compared, p->hosts.v[i]))
+			continue;
+		else if (proposal_is_unchecked(p, p->hosts.v[i]))
 			groups_add(
 				&g, "nothing but the exit status of the commands", p->hosts.v[i]);
 		else if (!proposal_verifies(p, p->hosts.v[i]) &&

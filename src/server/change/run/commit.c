@@ -64,30 +64,50 @@ static bool has_succeeded(enum proposal_state state)
 	return state == PROPOSAL_VERIFIED || state == PROPOSAL_UNCOMMITTED;
 }
 
-/* Describe the change's outcome for the commit. The text must not claim a full verification if the
- * commands on some host were not verified, or if the change stopped after an earlier wave. */
+static size_t count_unverified_hosts(const struct change *c)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		n += proposal_has_step_on(&c->p, c->p.hosts.v[i]) &&
+		     !outcome_is_verified(&c->row.outcome, &c->p, c->p.hosts.v[i]);
+	return n;
+}
+
+/* Say why a change that has succeeded does not count as verified, or return NULL. Caller frees. */
+static char *explain_unverified(const struct change *c)
+{
+	size_t unverified = count_unverified_hosts(c);
+
+	if (c->row.outcome.overruled)
+		return xasprintf("kept by the approver, although %s", c->row.outcome.overruled);
+	if (unverified && unverified < c->p.hosts.n)
+		return xasprintf(
+			"applied, not verified on %zu of %zu hosts", unverified, c->p.hosts.n);
+	return unverified ? xstrdup("applied, not verified") : NULL;
+}
+
+/* Describe the change's outcome for the commit. The text must not claim a full verification if
+ * nothing tested some host, or if the change stopped after an earlier wave. */
 static void set_outcome(struct commit_input *m, const struct change *c)
 {
 	const struct outcome *o = &c->row.outcome;
 	enum proposal_state state = c->row.p.state;
+	CLEANUP_FREE char *unverified = explain_unverified(c);
 	struct buf verified = {0};
-	size_t unchecked = 0;
 
-	for (size_t i = 0; i < c->p.hosts.n; i++)
-		unchecked += proposal_is_unchecked(&c->p, c->p.hosts.v[i]);
 	if (!has_succeeded(state))
 		buf_addf(&verified, "no: %s",
 			o->unverified ? o->unverified : proposal_status(&c->row.p));
-	else if (unchecked && !c->p.verify_count)
-		buf_adds(&verified, "no: only the exit status was checked");
-	else if (!c->p.verify_count)
-		buf_adds(&verified, "only what each step tests itself");
-	else
+	else if (unverified)
+		buf_addf(&verified, "no: %s", unverified);
+	else if (c->p.verify_count)
 		buf_addf(&verified, "%zu of %lld", o->check_count, (long long)o->checks_planned);
-	if (has_succeeded(state) && unchecked && c->p.verify_count)
-		buf_addf(&verified, "; nothing on %zu of %zu hosts", unchecked, c->p.hosts.n);
+	else
+		buf_adds(&verified,
+			o->probed.n ? "the services still answer" : "no host was changed");
 	if (has_succeeded(state))
-		state = unchecked ? PROPOSAL_APPLIED : PROPOSAL_VERIFIED;
+		state = unverified ? PROPOSAL_APPLIED : PROPOSAL_VERIFIED;
 	m->spec.state = state;
 	m->spec.verified = m->verified = buf_take(&verified);
 	m->spec.outcome = o;
@@ -103,9 +123,10 @@ static char *make_note(const struct proposal_row *row, const char *label, const 
 	return xasprintf("%s%s%s: %s", why ? why : "", why ? "; " : "", label, left);
 }
 
-static int store_committed(struct server_core *core, struct proposal_row *row,
+static int store_committed(struct server_core *core, struct change *c,
 	const struct commit_written *made, struct err *e)
 {
+	struct proposal_row *row = &c->row;
 	CLEANUP_FREE char *left = made->left.n ? strs_join(&made->left, "; ") : NULL;
 
 	str_set(&row->p.commit, made->commit);
@@ -113,6 +134,8 @@ static int store_committed(struct server_core *core, struct proposal_row *row,
 		row->p.state = PROPOSAL_COMMITTED;
 	free(row->p.note);
 	row->p.note = make_note(row, "committed, but the work tree was not updated", left);
+	if (!row->p.note && row->p.state == PROPOSAL_COMMITTED)
+		row->p.note = explain_unverified(c);
 	return store_put_proposal(core->store, row, e);
 }
 
@@ -174,7 +197,7 @@ static int accept_record(struct committing *x)
 		change_expect_fixed(core, &c->p);
 	if (!rc && made->alone)
 		change_expect_fixed(core, &x->input.references);
-	return store_committed(core, &c->row, made, &x->e) ? -1 : rc;
+	return store_committed(core, c, made, &x->e) ? -1 : rc;
 }
 
 int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,

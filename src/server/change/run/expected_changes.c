@@ -23,8 +23,7 @@ static char *cause_on(const char *id, const struct plan_part *wave, const char *
 	return buf_take(&cause);
 }
 
-/* True if the plan does more on the host than change files, and so could affect any check. */
-static bool runs_programs_on(const struct proposal *plan, const char *host)
+bool plan_runs_programs_on(const struct proposal *plan, const char *host)
 {
 	for (size_t i = 0; i < plan->step_count; i++)
 		if (!step_changes_path(&plan->steps[i]) && str_eq(plan->steps[i].host, host))
@@ -48,7 +47,7 @@ static int expect_on(struct server_core *core, const struct proposal *plan,
 	const struct catalogue *all = core->estate->catalogue;
 	const struct host *h = fleet_host(core->estate->fleet, window.host);
 
-	if (runs_programs_on(plan, window.host))
+	if (plan_runs_programs_on(plan, window.host))
 		return store_expect(core->store, &window, e);
 	for (const struct check *c = all->checks; h && c && c < all->checks + all->check_count;
 		c++) {

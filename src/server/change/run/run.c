@@ -5,14 +5,13 @@
 #include <stdlib.h>
 
 #include "base/clock.h"
-#include "base/fields.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "server/change/apply/apply.h"
+#include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
+#include "server/change/run/progress.h"
 #include "server/change/state/program_hashes.h"
-#include "server/change/inspect/held_output.h"
 #include "base/codec/doc.h"
 
 /* The first number for step results after a server restart; high, to keep the earlier results. */
@@ -23,143 +22,10 @@
  *
  *        +----------------------- next wave ----------------------+
  *        v                                                        |
- *   start_apply -> on_applied -> start_verify -> on_verified -> on_kept -> commit_and_end
+ *   start_apply -> on_applied -> start_verify -> on_compared -> on_kept -> run_commit_and_end
  *                      |                             |
  *                      +------- start_rollback ------+-> on_rolled_back
  */
-struct change_run {
-	struct server_core *core;
-	struct change c;
-	struct req *req;	   /* request to answer when the change ends; NULL after restart */
-	const struct waves *waves; /* the approved order of the hosts; borrowed from the change */
-	struct outcome *outcome;   /* the change's results so far; borrowed */
-	size_t done;		   /* number of waves of hosts that are verified */
-	struct plan_part wave;	   /* the part of the plan for the current wave of hosts */
-	struct job_list jobs;	   /* the jobs for all hosts of the change */
-	struct apply *apply;
-	bool resumed;		/* true if the change was interrupted, and is now being resumed */
-	bool may_have_verified; /* true if the current wave's verification may have begun earlier */
-	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
-	bool lost_login;	/* true if the verification could not log in */
-	bool lost_own_login;	/* true if the approver could not log in */
-	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
-	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
-	struct err error; /* if set, the client's request fails with this error */
-};
-
-static void on_revoked(void *arg, enum apply_end end, const char *why)
-{
-	struct change_run *run = arg;
-	struct server_core *core = run->core;
-
-	if (end != APPLY_DONE)
-		log_line(core->log, LOG_LEVEL_WARN, "%s: cannot revoke a permit: %s",
-			run->c.row.p.id, why);
-	changes_of(core)->run = NULL;
-	changes_of(core)->by_policy = changes_of(core)->halted = false;
-	if (run->req && run->error.code)
-		req_fail(run->req, &run->error);
-	else if (run->req)
-		change_answer(run->req, &run->c.row);
-	apply_free(run->apply);
-	job_list_finish(&run->jobs);
-	plan_part_finish(&run->wave);
-	change_finish(&run->c);
-	free(run->why);
-	free(run);
-	core_release(core);
-}
-
-static void end_run(struct change_run *run, const struct err *e)
-{
-	if (e)
-		run->error = *e;
-	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
-}
-
-/* Stop applying a change whose state cannot be stored. upkeep() later resumes the change from the
- * last stored state. */
-static void abort_run(struct change_run *run, const struct err *e)
-{
-	log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e->msg);
-	end_run(run, e);
-}
-
-/* Put the hosts that were not changed into a new proposal, since they need a new approval. */
-static int propose_rest(struct change_run *run, struct err *e)
-{
-	CLEANUP(plan_part_finish) struct plan_part rest = {0};
-
-	plan_part_init(
-		&rest, &run->c.p, run->c.row.binding.targets, run->waves, run->done, run->waves->n);
-	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
-		return -1;
-	free(run->c.row.p.note);
-	run->c.row.p.note = outcome_note(run->outcome, PROPOSAL_PARTIAL);
-	return 0;
-}
-
-static int store_run(struct change_run *run, struct err *e)
-{
-	struct proposal_row *row = &run->c.row;
-
-	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
-		return -1;
-	if (run->c.p.hosts.n > 1) {
-		run->outcome->waves_done = (int64_t)run->done;
-		waves_report(run->outcome, &run->c.p, run->waves, row->p.state);
-	}
-	if (store_put_proposal(run->core->store, row, e) ||
-		change_expect(run->core, &run->c, &run->wave, e))
-		return -1;
-	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
-}
-
-/* Store the change's new state and results. If that fails, stop the change and return false. */
-static bool set_state(struct change_run *run, enum proposal_state to, const char *note)
-{
-	struct store *store = run->core->store;
-	struct proposal_row *row = &run->c.row;
-	enum proposal_state from = row->p.state;
-	struct err e = {0};
-
-	row->p.state = to;
-	row->p.rolled_back = run->outcome->undone.n > 0;
-	row->p.moved_ms = clock_wall(run->core->clock);
-	str_set(&row->p.note, note);
-	if (store_begin(store, &e) == 0 && store_end(store, store_run(run, &e), &e) == 0)
-		return true;
-	row->p.state = from;
-	abort_run(run, &e);
-	return false;
-}
-
-static void on_step(void *arg, const struct step_run *s)
-{
-	struct change_run *run = arg;
-	struct err e = {0};
-	struct outcome *o = run->outcome;
-
-	if (!str_eq(s->state, "running"))
-		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
-			(struct command_result){.index = s->index,
-				.phase = xstrdup(s->phase),
-				.host = xstrdup(s->host),
-				.title = xstrdup(s->title),
-				.state = xstrdup(s->state),
-				.exit_status = s->exit_status,
-				.ms = s->ended_ms - s->started_ms,
-				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
-	if (run->req && !str_eq(s->state, "running")) {
-		struct doc *progress = fields_to_doc(step_fields, &o->steps[o->step_count - 1]);
-
-		if (s->held)
-			doc_set_str(progress, "output", s->held);
-		req_progress(run->req, progress);
-	}
-	if (held_put_step(run->core, &run->c.row.p, s, &e))
-		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
-}
 
 static struct apply_env wave_env(struct change_run *run)
 {
@@ -175,25 +41,27 @@ static void select_wave(struct change_run *run, size_t i)
 	plan_part_init(&run->wave, &run->c.p, run->c.row.binding.targets, run->waves, i, i + 1);
 }
 
-/* ---- commit ---- */
-
-/* End the run successfully. If the commit failed, the proposal's state is `uncommitted`. */
-static void on_committed(void *arg)
+static void compare_services(
+	struct change_run *run, void (*start)(const struct regression_spec *), regression_fn *fn)
 {
-	end_run(arg, NULL);
+	start(&(struct regression_spec){.core = run->core,
+		.plan = &run->c.p,
+		.wave = &run->wave.plan,
+		.outcome = run->outcome,
+		.after_rollback = run->c.row.p.state != PROPOSAL_APPLIED,
+		.on_step = run_on_step,
+		.on_end = fn,
+		.arg = run});
 }
 
-static void commit_and_end(struct change_run *run)
-{
-	change_commit_start(run->core, &run->c, on_committed, run);
-}
+/* ---- between waves ---- */
 
 /* Stop between two waves of hosts, and record the change as partly done. */
 static void end_partial(struct change_run *run, const char *why)
 {
 	str_set(&run->outcome->failed, why);
-	if (set_state(run, PROPOSAL_PARTIAL, why))
-		commit_and_end(run);
+	if (run_set_state(run, PROPOSAL_PARTIAL, why))
+		run_commit_and_end(run);
 }
 
 static void start_next_wave(struct change_run *run);
@@ -201,7 +69,7 @@ static void start_next_wave(struct change_run *run);
 static void after_wave(struct change_run *run)
 {
 	if (run->done >= run->waves->n)
-		commit_and_end(run);
+		run_commit_and_end(run);
 	else if (run->resumed)
 		end_partial(run, "the server stopped before the next wave");
 	else
@@ -218,23 +86,36 @@ static void end_rollback(struct change_run *run, bool done, const char *why)
 	str_set(&run->outcome->rollback, done ? "done" : why);
 	/* A proposal in state `applying` must pass through `failed` to reach state `held`. */
 	if (to == PROPOSAL_HELD && run->c.row.p.state == PROPOSAL_APPLYING &&
-		!set_state(run, PROPOSAL_FAILED, run->why))
+		!run_set_state(run, PROPOSAL_FAILED, run->why))
 		return;
 	if (done)
 		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
 	str_set(&run->outcome->failed, run->why);
 	note = done ? xstrdup(run->why) : xasprintf("%s; rollback failed: %s", run->why, why);
-	if (set_state(run, to, note)) {
+	if (run_set_state(run, to, note)) {
 		if (proposal_state_needs_record(to))
-			commit_and_end(run);
+			run_commit_and_end(run);
 		else /* a held change is committed only once an operator resolves it */
-			end_run(run, NULL);
+			run_end(run, NULL);
 	}
 }
 
-static void on_rollback_verified(void *arg, const char *failed, bool lost_login)
+static void on_rollback_compared(void *arg, const char *failed)
 {
-	end_rollback(arg, !lost_login, failed);
+	CLEANUP_FREE char *why = failed ? xasprintf("STILL DOWN %s", failed) : NULL;
+
+	end_rollback(arg, !failed, why);
+}
+
+/* Once the steps are undone and the logins work, the services must work again too. */
+static void on_rollback_verified(void *arg, const char *why, bool has_failed)
+{
+	struct change_run *run = arg;
+
+	if (has_failed || run->rollback_to == PROPOSAL_OUTDATED)
+		end_rollback(run, !has_failed, why);
+	else
+		compare_services(run, regressions_find, on_rollback_compared);
 }
 
 static void start_verify(struct change_run *run);
@@ -246,7 +127,7 @@ static void start_own_login(struct change_run *run, own_login_fn *fn)
 		.wave = &run->wave,
 		.req = &run->req,
 		.after_rollback = run->lost_own_login,
-		.on_step = on_step,
+		.on_step = run_on_step,
 		.on_end = fn,
 		.arg = run});
 }
@@ -261,7 +142,7 @@ static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 	else if (end == APPLY_DONE && run->lost_own_login)
 		start_own_login(run, on_rollback_verified);
 	else
-		end_rollback(run, end == APPLY_DONE, why);
+		on_rollback_verified(run, why, end != APPLY_DONE);
 }
 
 static void start_rollback(struct change_run *run, const char *why, enum proposal_state to)
@@ -269,7 +150,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 	str_set(&run->why, why);
 	run->rollback_to = run->done ? PROPOSAL_PARTIAL : to;
 	str_set(&run->outcome->failed, why);
-	if (run->rollback_to != PROPOSAL_OUTDATED && !set_state(run, PROPOSAL_FAILED, run->why))
+	if (run->rollback_to != PROPOSAL_OUTDATED && !run_set_state(run, PROPOSAL_FAILED, run->why))
 		return;
 	apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
 }
@@ -292,8 +173,9 @@ static void hold_or_roll_back(struct change_run *run, char *why)
 
 	if (apply_has_timer(run->apply, run->done))
 		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
-	else if (set_state(run, PROPOSAL_FAILED, note) && set_state(run, PROPOSAL_HELD, note))
-		end_run(run, NULL);
+	else if (run_set_state(run, PROPOSAL_FAILED, note) &&
+		 run_set_state(run, PROPOSAL_HELD, note))
+		run_end(run, NULL);
 	free(why);
 }
 
@@ -311,8 +193,55 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 
 	if (end != APPLY_DONE)
 		hold_or_roll_back(run, xasprintf("not kept: %s", why));
-	else if (set_state(run, waves_state(run->waves, ++run->done), NULL))
+	else if (run_set_state(run, waves_state(run->waves, ++run->done), NULL))
 		after_wave(run);
+}
+
+static void on_disarmed(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *note = xasprintf("%s; %s", run->why, why ? why : "NOT ROLLED BACK");
+
+	if (end != APPLY_DONE) /* the host's timer would roll the change back anyway */
+		start_rollback(run, note, PROPOSAL_ROLLED_BACK);
+	else if (run_set_state(run, PROPOSAL_HELD, note))
+		run_end(run, NULL);
+}
+
+/* Keep the wave, unless a service has stopped working and the approver has not overruled that. */
+static void on_decided(void *arg, const char *objection, bool lost_login)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
+
+	(void)lost_login;
+	str_set(&run->outcome->unverified, objection);
+	if (!objection && !frozen) {
+		if (run->why)
+			str_set(&run->outcome->overruled, run->why);
+		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
+	} else if (objection &&
+		   regression_needs_operator(&run->wave.plan, wave_env(run).catalogue)) {
+		apply_run(run->apply, APPLY_DISARM, run->done, on_disarmed);
+	} else {
+		start_rollback(run, frozen ? frozen : objection, PROPOSAL_ROLLED_BACK);
+	}
+}
+
+static void on_compared(void *arg, const char *failed)
+{
+	struct change_run *run = arg;
+
+	str_set(&run->why, failed);
+	if (failed)
+		ask_to_keep(&(struct own_login_spec){.core = run->core,
+				    .change = &run->c,
+				    .req = &run->req,
+				    .on_end = on_decided,
+				    .arg = run},
+			failed);
+	else
+		on_decided(run, NULL, false);
 }
 
 static void on_own_login(void *arg, const char *failed, bool lost_login)
@@ -324,7 +253,7 @@ static void on_own_login(void *arg, const char *failed, bool lost_login)
 	if (failed || frozen)
 		start_rollback(run, failed ? failed : frozen, PROPOSAL_ROLLED_BACK);
 	else
-		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
+		compare_services(run, regressions_find, on_compared);
 }
 
 static void on_verified(void *arg, const char *failed, bool lost_login)
@@ -351,7 +280,7 @@ static void start_verify(struct change_run *run)
 		.resumed = run->may_have_verified,
 		.after_rollback = run->lost_login,
 		.outcome = run->outcome,
-		.on_step = on_step,
+		.on_step = run_on_step,
 		.on_end = run->lost_login ? on_rollback_verified : on_verified,
 		.arg = run});
 }
@@ -364,7 +293,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 
 	switch (end) {
 	case APPLY_DONE:
-		if (set_state(run, PROPOSAL_APPLIED, NULL))
+		if (run_set_state(run, PROPOSAL_APPLIED, NULL))
 			start_verify(run);
 		break;
 	case APPLY_FAILED:
@@ -375,8 +304,8 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 		break;
 	case APPLY_INTERRUPTED:
 		str_set(&run->outcome->interrupted, why);
-		if (set_state(run, PROPOSAL_INTERRUPTED, why))
-			end_run(run, NULL);
+		if (run_set_state(run, PROPOSAL_INTERRUPTED, why))
+			run_end(run, NULL);
 		break;
 	}
 }
@@ -384,20 +313,26 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 static void end_outdated(struct change_run *run, const struct err *why);
 
 /* Once the state `applying` is stored, a restarted server never starts the wave's jobs again. */
-static void start_apply(void *arg)
+static void start_apply(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
 	CLEANUP_FREE char *frozen = change_frozen(run->core);
 	struct err e = {0};
 
+	(void)failed;
 	if (frozen) {
 		err_set(&e, ERR_REFUSED, "%s", frozen);
 		end_outdated(run, &e);
 		return;
 	}
 	run->applied_ms = clock_mono(run->core->clock);
-	if (set_state(run, PROPOSAL_APPLYING, NULL))
+	if (run_set_state(run, PROPOSAL_APPLYING, NULL))
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
+}
+
+static void note_services(void *arg)
+{
+	compare_services(arg, regressions_record, start_apply);
 }
 
 static void note_drift(struct change_run *run)
@@ -407,7 +342,7 @@ static void note_drift(struct change_run *run)
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
 		.before = true,
-		.fn = start_apply,
+		.fn = note_services,
 		.arg = run});
 }
 
@@ -419,8 +354,8 @@ static void end_outdated(struct change_run *run, const struct err *why)
 
 	if (run->done)
 		end_partial(run, why->msg);
-	else if (set_state(run, PROPOSAL_OUTDATED, note))
-		end_run(run, why);
+	else if (run_set_state(run, PROPOSAL_OUTDATED, note))
+		run_end(run, why);
 }
 
 static void on_targets(void *arg, struct target *targets, const struct err *error)
@@ -508,7 +443,7 @@ static struct change_run *new_run(
 		.events = &run->outcome->events,
 		.undone = &run->outcome->undone,
 		.results = &run->outcome->results,
-		.on_step = on_step,
+		.on_step = run_on_step,
 		.arg = run,
 		.first_index = resumed ? RESUMED_INDEX : 0});
 	if (resumed)
@@ -552,10 +487,23 @@ void change_run_resume(struct server_core *core, struct change *c)
 		run->rollback_to = run->done ? PROPOSAL_PARTIAL : PROPOSAL_ROLLED_BACK;
 		apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
 	} else if (p->state == PROPOSAL_VERIFIED) {
-		commit_and_end(run);
+		run_commit_and_end(run);
 	} else {
 		after_wave(run);
 	}
+}
+
+/* Close the change. If an operator's rollback has not brought a service back, the record says so.
+ */
+static void end_resolved(void *arg, const char *failed)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *note =
+		failed ? xasprintf("%s (STILL DOWN %s)", run->why, failed) : xstrdup(run->why);
+
+	str_set(&run->outcome->resolved, note);
+	if (run_set_state(run, PROPOSAL_RESOLVED, note))
+		run_commit_and_end(run);
 }
 
 /* A change that an operator decides to keep is resolved even if the hosts cannot be reached. */
@@ -572,16 +520,19 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
 	}
 	str_set(&run->outcome->resolved, run->why);
-	if (run->c.row.p.state == PROPOSAL_INTERRUPTED && !set_state(run, PROPOSAL_HELD, run->why))
+	if (run->c.row.p.state == PROPOSAL_INTERRUPTED &&
+		!run_set_state(run, PROPOSAL_HELD, run->why))
 		return;
 	if (end != APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		err_set(&e, ERR_FAIL, "%s; %s approve it with --keep", why,
 			end == APPLY_FAILED && run->wave.plan.rollback_count
 				? "no rollback step runs twice: finish by hand, then"
 				: "try again, or");
-		abort_run(run, &e);
-	} else if (set_state(run, PROPOSAL_RESOLVED, run->why)) {
-		commit_and_end(run);
+		run_abort(run, &e);
+	} else if (run->rollback_to == PROPOSAL_ROLLED_BACK) {
+		compare_services(run, regressions_find, end_resolved);
+	} else {
+		end_resolved(run, NULL);
 	}
 }
 

@@ -60,6 +60,36 @@ bool follow_concerns(const struct proposal *p, const char *host, const struct ch
 const char *follow_missing(
 	const struct server_core *core, const struct outcome *o, const struct verify *v);
 
+/* True if a step stops this item of a check, or if the plan explains or announces one of the item's
+ * `changes`. These are lines of the reference, as "+LINE" and "-LINE". */
+bool follow_intends(const struct proposal *plan, const char *host, const struct check *c,
+	const char *item, const struct strs *changes);
+/* Return the plan's step that writes the reference "HOST/CHECK", or NULL. */
+const struct step *follow_own_reference(const struct proposal *plan, const char *key);
+/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
+void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
+
+/* ---- regressions.c ---- */
+
+/* `failed` is borrowed. It names the services that no longer work, or is NULL. */
+typedef void regression_fn(void *arg, const char *failed);
+
+/* All pointers must stay valid until on_end, which is called once, from the event loop. */
+struct regression_spec {
+	struct server_core *core;
+	const struct proposal *plan, *wave;
+	struct outcome *outcome;
+	bool after_rollback; /* true if what the plan stops on purpose must work again too */
+	void (*on_step)(void *arg, const struct step_run *r);
+	regression_fn *on_end;
+	void *arg;
+};
+
+/* Record in the outcome which services, units and containers work before a wave is applied. */
+void regressions_record(const struct regression_spec *spec);
+/* Wait until all that worked before the wave works again, or until the checks' time is up. */
+void regressions_find(const struct regression_spec *spec);
+
 /* ---- verify_login.c ---- */
 
 /*
@@ -104,6 +134,9 @@ struct own_login_spec {
 };
 
 void own_login_start(const struct own_login_spec *spec);
+/* Ask the approver's client whether to keep a change although a service has failed. on_end gets
+ * NULL for a yes, and otherwise the text `objection`, which is copied. */
+void ask_to_keep(const struct own_login_spec *spec, const char *objection);
 
 /* ---- verify.c ---- */
 
@@ -130,6 +163,9 @@ struct verify_spec {
 void verify_start(const struct verify_spec *spec);
 
 /* ---- expected_changes.c ---- */
+
+/* True if the plan does more on the host than change files, and so could affect any check. */
+bool plan_runs_programs_on(const struct proposal *plan, const char *host);
 
 /*
  * Record which findings the current wave of hosts is expected to affect, or clear that record once

@@ -47,8 +47,17 @@ static struct step *find_step(const struct proposal *refs, const char *path)
 	return NULL;
 }
 
-/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
-static void follow_put(struct proposal *refs, const char *path, const char *data, size_t n)
+const struct step *follow_own_reference(const struct proposal *plan, const char *key)
+{
+	CLEANUP_FREE char *path = xasprintf("refs/%s", key);
+
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (step_is(&plan->steps[i], TYPE_REFERENCE) && str_eq(plan->steps[i].object, path))
+			return &plan->steps[i];
+	return NULL;
+}
+
+void follow_put(struct proposal *refs, const char *path, const char *data, size_t n)
 {
 	struct step *s = find_step(refs, path);
 
@@ -305,11 +314,10 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 static void patterns_of(struct strs *out, const struct proposal *p, const char *host,
 	const struct check *c, bool announced)
 {
-	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", host, c->name);
+	CLEANUP_FREE char *key = xasprintf("%s/%s", host, c->name);
 
-	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (step_is(s, TYPE_REFERENCE) && str_eq(s->object, path))
-			return;
+	if (follow_own_reference(p, key))
+		return;
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
 		if (str_eq(s->host, host))
 			add_step_patterns(out, s, c);
@@ -349,6 +357,24 @@ static bool is_explained(
 	patterns_of(&all, spec->plan, host, c, true);
 	return any_pattern_matches(&of_steps, change, true) ||
 	       (drifted && !strs_has(&before, change) && any_pattern_matches(&all, change, false));
+}
+
+bool follow_intends(const struct proposal *plan, const char *host, const struct check *c,
+	const char *item, const struct strs *changes)
+{
+	CLEANUP(strs_finish) struct strs of_steps = {0}, all = {0};
+	CLEANUP_FREE char *removal = xasprintf("-%s", item);
+
+	patterns_of(&of_steps, plan, host, c, false);
+	patterns_of(&all, plan, host, c, true);
+	for (size_t i = 0; i < changes->n; i++) {
+		const char *line = changes->v[i] + 1;
+
+		if (str_starts(line, item) && strcspn(line, " ") == strlen(item) &&
+			any_pattern_matches(&all, changes->v[i], false))
+			return true;
+	}
+	return any_pattern_matches(&of_steps, removal, false);
 }
 
 const char *follow_missing(

@@ -1,3 +1,5 @@
+/* What the server asks of the approver's client during a change: to log in, or to overrule a probe.
+ */
 #include "config.h"
 
 #include <string.h>
@@ -14,6 +16,7 @@
 #include "config/proposal/proposal.h"
 
 #define WAIT_MS 120000 /* time for the approver to log in, perhaps with a passphrase */
+#define KEEP_WAIT_MS (KEEP_SECONDS * 1000 + 5000)
 #define PER_HOST_MS 15000
 #define FIRST_INDEX 4000 /* step number of the approver's first login test */
 #define SHOWN_MAX 500
@@ -25,6 +28,7 @@ struct own_login {
 	struct loop_timer *timer;
 	int64_t began_ms; /* wall-clock time when the login test began */
 	bool lost_login;
+	char *objection; /* what has failed, if the approver is asked to keep the change; or NULL */
 };
 
 static void report_login(const struct own_login *o, const char *host, const char *why)
@@ -52,7 +56,8 @@ static void end_own_login(struct own_login *o, struct req *r, size_t at, const c
 	*o->spec.req = r;
 	for (size_t i = 0; i < o->hosts.n && (!why || i <= at); i++)
 		report_login(o, o->hosts.v[i], i == at ? why : NULL);
-	o->spec.on_end(o->spec.arg, failed, o->lost_login);
+	o->spec.on_end(o->spec.arg, o->objection ? o->objection : failed, o->lost_login);
+	free(o->objection);
 	strs_finish(&o->hosts);
 	free(o);
 }
@@ -62,11 +67,13 @@ static void on_timeout(void *arg)
 	struct own_login *o = arg;
 
 	o->timer = NULL;
-	end_own_login(o, NULL, 0, "the approver's client did not answer in time");
+	end_own_login(
+		o, NULL, 0, o->objection ? NULL : "the approver's client did not answer in time");
 }
 
 /* Receive the result of the approver's login test. Request: {id, host?, error?}; `error` means that
- * the login to `host` failed. Response: see change_answer, or a request for another login. */
+ * the login to `host` failed. After ask_to_keep it is {id, keep}. Response: see change_answer, or a
+ * request for another login. */
 int handle_confirm(struct req *r, struct err *e)
 {
 	struct own_login *o = changes_of(r->core)->own_login;
@@ -80,7 +87,7 @@ int handle_confirm(struct req *r, struct err *e)
 		return -1;
 	if (!o || !str_eq(id, o->spec.change->row.p.id))
 		return err_set(e, ERR_CONFLICT,
-			"the change %.32s no longer waits for your login test: see `opsdeck "
+			"the change %.32s no longer waits for your answer: see `opsdeck "
 			"proposal show %.32s`",
 			id, id);
 	if (r->uid != o->spec.change->row.decision.uid)
@@ -88,6 +95,12 @@ int handle_confirm(struct req *r, struct err *e)
 			"only the operator who approved %s can confirm that their login still "
 			"works",
 			id);
+	if (o->objection) {
+		if (doc_get_bool(r->args, "keep", false))
+			free(TAKE(o->objection));
+		end_own_login(o, r, 0, NULL);
+		return 0;
+	}
 	for (size_t i = 0; i < o->hosts.n; i++)
 		if (str_eq(o->hosts.v[i], doc_get_str(r->args, "host", NULL)))
 			at = i;
@@ -98,14 +111,17 @@ int handle_confirm(struct req *r, struct err *e)
 	return 0;
 }
 
-static void request_login(struct own_login *o)
+static void send_question(struct own_login *o)
 {
 	struct doc *question = doc_new_map();
+	int64_t wait_ms = o->objection ? KEEP_WAIT_MS : WAIT_MS + PER_HOST_MS * (int64_t)o->hosts.n;
 
-	doc_set_strs(question, "login", &o->hosts);
+	if (o->objection)
+		doc_set_str(question, "objection", o->objection);
+	else
+		doc_set_strs(question, "login", &o->hosts);
 	changes_of(o->spec.core)->own_login = o;
-	o->timer = loop_timer_add(
-		o->spec.core->loop, WAIT_MS + PER_HOST_MS * (int64_t)o->hosts.n, on_timeout, o);
+	o->timer = loop_timer_add(o->spec.core->loop, wait_ms, on_timeout, o);
 	req_answer(TAKE(*o->spec.req), question);
 }
 
@@ -127,5 +143,17 @@ void own_login_start(const struct own_login_spec *spec)
 	else if (!r || !r->conn)
 		end_own_login(o, r, 0, "the approver's client is no longer connected");
 	else
-		request_login(o);
+		send_question(o);
+}
+
+void ask_to_keep(const struct own_login_spec *spec, const char *objection)
+{
+	struct own_login *o = xcalloc(1, sizeof *o);
+	struct req *r = *spec->req;
+
+	*o = (struct own_login){.spec = *spec, .objection = xstrdup(objection)};
+	if (r && r->conn)
+		send_question(o);
+	else
+		end_own_login(o, r, 0, NULL);
 }

@@ -1,0 +1,102 @@
+#include "config.h"
+
+#include "server/change/apply/regression_scope.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "config/proposal/proposal.h"
+#include "config/references.h"
+
+#define UPSTREAM_KEY " upstream="
+
+static const char *services_reference(const struct regression_scope *scope, const char *host)
+{
+	CLEANUP_FREE char *path = xasprintf("%s/" SERVICES_CHECK, host);
+	const struct reference_file *file = refs_find(scope->refs, path);
+
+	return file ? file->data : "";
+}
+
+static const struct host *host_with_address(const struct fleet *f, const char *address)
+{
+	for (size_t i = 0; i < f->host_count; i++)
+		if (str_eq(f->hosts[i].address, address))
+			return &f->hosts[i];
+	return fleet_host(f, address);
+}
+
+/* True if a proxy's upstream, "ADDRESS:PORT", may be on a host that the plan changes. A host can
+ * have addresses that fleet.yml does not name, so an unknown address is matched by its port. */
+static bool is_changed_upstream(const struct regression_scope *scope, const char *upstream)
+{
+	size_t len = strcspn(upstream, ":");
+	CLEANUP_FREE char *address = xstrndup(upstream, len),
+			  *port = xasprintf("%s ", upstream + len);
+	CLEANUP(strs_finish) struct strs changed = {0};
+	const struct host *h;
+
+	if (!upstream[len] || str_eq(address, "localhost"))
+		return false;
+	h = host_with_address(scope->fleet, address);
+	if (h)
+		return proposal_has_step_on(scope->plan, h->name);
+	proposal_changed_hosts(&changed, scope->plan);
+	for (size_t i = 0; i < changed.n; i++)
+		if (strstr(services_reference(scope, changed.v[i]), port))
+			return true;
+	return false;
+}
+
+static bool proxies_to_changed_host(const struct regression_scope *scope, const struct host *h)
+{
+	CLEANUP(strs_finish) struct strs upstreams = {0};
+
+	for (const char *at = services_reference(scope, h->name);
+		(at = strstr(at, UPSTREAM_KEY));) {
+		CLEANUP_FREE char *list = NULL;
+
+		at += strlen(UPSTREAM_KEY);
+		list = xstrndup(at, strcspn(at, " \n"));
+		strs_split(&upstreams, list, ',');
+	}
+	for (size_t i = 0; i < upstreams.n; i++)
+		if (is_changed_upstream(scope, upstreams.v[i]))
+			return true;
+	return false;
+}
+
+static void add_check(
+	struct strs *out, const struct catalogue *all, const struct host *h, const char *name)
+{
+	const struct check *c = catalogue_check(all, name);
+
+	if (c && check_applies(c, h))
+		strs_add(out, name);
+}
+
+void regression_checks(struct strs *out, const struct regression_scope *scope, const struct host *h)
+{
+	bool is_changed = proposal_has_step_on(scope->plan, h->name);
+
+	if (is_changed || proxies_to_changed_host(scope, h))
+		add_check(out, scope->catalogue, h, SERVICES_CHECK);
+	if (is_changed) {
+		add_check(out, scope->catalogue, h, "units");
+		add_check(out, scope->catalogue, h, CONTAINERS_CHECK);
+	}
+}
+
+bool regression_needs_operator(const struct proposal *plan, const struct catalogue *catalogue)
+{
+	bool can_undo = false;
+
+	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++) {
+		const struct step_type *type = catalogue_type(catalogue, s->type);
+
+		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh"))
+			return true;
+		can_undo = can_undo || (type && type->has_undo);
+	}
+	return plan->rollback_count || !can_undo;
+}

@@ -1,0 +1,31 @@
+/*
+ * Decides which checks on which hosts are compared before and after a change, whether or not the
+ * proposer asked for that. The comparison itself is in run/regressions.c.
+ */
+#ifndef OPSDECK_SERVER_CHANGE_APPLY_REGRESSION_SCOPE_H
+#define OPSDECK_SERVER_CHANGE_APPLY_REGRESSION_SCOPE_H
+
+#include "model/fleet/check.h"
+#include "model/fleet/host.h"
+#include "model/proposal/proposal.h"
+
+struct refs;
+
+#define CONTAINERS_CHECK "containers"
+
+struct regression_scope {
+	const struct proposal *plan;
+	const struct fleet *fleet;
+	const struct catalogue *catalogue;
+	const struct refs *refs; /* may be NULL */
+};
+
+/* Add the names of the checks to compare on a host: services, units and containers if the plan
+ * changes the host, and services if the host's sites pass requests to a changed host. */
+void regression_checks(
+	struct strs *out, const struct regression_scope *scope, const struct host *h);
+/* True if only an operator may roll the plan back after a service has stopped working: the rollback
+ * would change packages or run the proposer's own steps, or it would undo nothing. */
+bool regression_needs_operator(const struct proposal *plan, const struct catalogue *catalogue);
+
+#endif

@@ -1,0 +1,155 @@
+#include "config.h"
+
+#include "server/change/run/progress.h"
+
+#include "base/clock.h"
+#include "base/codec/doc.h"
+#include "base/fields.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "model/finding/message.h"
+#include "server/change/inspect/held_output.h"
+#include "server/change/propose/propose.h"
+#include "server/change/run/run.h"
+#include "server/notify/deliver/outbox.h"
+
+static void on_revoked(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	struct server_core *core = run->core;
+
+	if (end != APPLY_DONE)
+		log_line(core->log, LOG_LEVEL_WARN, "%s: cannot revoke a permit: %s",
+			run->c.row.p.id, why);
+	changes_of(core)->run = NULL;
+	changes_of(core)->by_policy = changes_of(core)->halted = false;
+	if (run->req && run->error.code)
+		req_fail(run->req, &run->error);
+	else if (run->req)
+		change_answer(run->req, &run->c.row);
+	apply_free(run->apply);
+	job_list_finish(&run->jobs);
+	plan_part_finish(&run->wave);
+	change_finish(&run->c);
+	free(run->why);
+	free(run);
+	core_release(core);
+}
+
+void run_end(struct change_run *run, const struct err *e)
+{
+	if (e)
+		run->error = *e;
+	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
+}
+
+void run_abort(struct change_run *run, const struct err *e)
+{
+	log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e->msg);
+	run_end(run, e);
+}
+
+/* Put the hosts that were not changed into a new proposal, since they need a new approval. */
+static int propose_rest(struct change_run *run, struct err *e)
+{
+	CLEANUP(plan_part_finish) struct plan_part rest = {0};
+
+	plan_part_init(
+		&rest, &run->c.p, run->c.row.binding.targets, run->waves, run->done, run->waves->n);
+	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
+		return -1;
+	free(run->c.row.p.note);
+	run->c.row.p.note = outcome_note(run->outcome, PROPOSAL_PARTIAL);
+	return 0;
+}
+
+/* Queue the alarm for a change that has failed and is left to an operator. */
+static int raise_alarm(struct server_core *core, const struct snap_proposal *p, struct err *e)
+{
+	CLEANUP(message_finish)
+	struct message m = {.type = MESSAGE_ALARM, .state = FINDING_CRIT, .at_ms = p->moved_ms};
+
+	m.title = xasprintf("crit: %s has failed, and waits for your decision", p->id);
+	m.text = xasprintf("%s\n%s\nTo keep it or roll it back: opsdeck proposal review %s\n",
+		p->title, p->note, p->id);
+	return outbox_add(core, &m, e);
+}
+
+static int store_run(struct change_run *run, struct err *e)
+{
+	struct proposal_row *row = &run->c.row;
+
+	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
+		return -1;
+	if (waves_passed(row->p.state) || proposal_state_is_final(row->p.state)) {
+		strmap_finish(&run->outcome->items_before);
+		strmap_finish(&run->outcome->lines_before);
+	}
+	if (row->p.state == PROPOSAL_HELD && !run->outcome->resolved &&
+		raise_alarm(run->core, &row->p, e))
+		return -1;
+	if (run->c.p.hosts.n > 1) {
+		run->outcome->waves_done = (int64_t)run->done;
+		waves_report(run->outcome, &run->c.p, run->waves, row->p.state);
+	}
+	if (store_put_proposal(run->core->store, row, e) ||
+		change_expect(run->core, &run->c, &run->wave, e))
+		return -1;
+	return core_audit(run->core, proposal_state_name(row->p.state), row->p.id, NULL, e);
+}
+
+bool run_set_state(struct change_run *run, enum proposal_state to, const char *note)
+{
+	struct store *store = run->core->store;
+	struct proposal_row *row = &run->c.row;
+	enum proposal_state from = row->p.state;
+	struct err e = {0};
+
+	row->p.state = to;
+	row->p.rolled_back = run->outcome->undone.n > 0;
+	row->p.moved_ms = clock_wall(run->core->clock);
+	str_set(&row->p.note, note);
+	if (store_begin(store, &e) == 0 && store_end(store, store_run(run, &e), &e) == 0)
+		return true;
+	row->p.state = from;
+	run_abort(run, &e);
+	return false;
+}
+
+void run_on_step(void *arg, const struct step_run *s)
+{
+	struct change_run *run = arg;
+	struct err e = {0};
+	struct outcome *o = run->outcome;
+
+	if (!str_eq(s->state, "running"))
+		*ARR_ADD(o->steps, o->step_count, o->step_cap) =
+			(struct command_result){.index = s->index,
+				.phase = xstrdup(s->phase),
+				.host = xstrdup(s->host),
+				.title = xstrdup(s->title),
+				.state = xstrdup(s->state),
+				.exit_status = s->exit_status,
+				.ms = s->ended_ms - s->started_ms,
+				.output = str_empty(s->output) ? NULL : xstrdup(s->output)};
+	if (run->req && !str_eq(s->state, "running")) {
+		struct doc *progress = fields_to_doc(step_fields, &o->steps[o->step_count - 1]);
+
+		if (s->held)
+			doc_set_str(progress, "output", s->held);
+		req_progress(run->req, progress);
+	}
+	if (held_put_step(run->core, &run->c.row.p, s, &e))
+		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
+}
+
+/* End the run successfully. If the commit failed, the proposal's state is `uncommitted`. */
+static void on_committed(void *arg)
+{
+	run_end(arg, NULL);
+}
+
+void run_commit_and_end(struct change_run *run)
+{
+	change_commit_start(run->core, &run->c, on_committed, run);
+}

@@ -1,0 +1,41 @@
+/* A change that is being applied: stores its progress, reports it to the approver, and ends it. */
+#ifndef OPSDECK_SERVER_CHANGE_RUN_PROGRESS_H
+#define OPSDECK_SERVER_CHANGE_RUN_PROGRESS_H
+
+#include "server/change/apply/apply.h"
+#include "server/change/apply/waves.h"
+#include "server/change/state/state.h"
+
+struct change_run {
+	struct server_core *core;
+	struct change c;
+	struct req *req;	   /* request to answer when the change ends; NULL after restart */
+	const struct waves *waves; /* the approved order of the hosts; borrowed from the change */
+	struct outcome *outcome;   /* the change's results so far; borrowed */
+	size_t done;		   /* number of waves of hosts that are verified */
+	struct plan_part wave;	   /* the part of the plan for the current wave of hosts */
+	struct job_list jobs;	   /* the jobs for all hosts of the change */
+	struct apply *apply;
+	bool resumed;		/* true if the change was interrupted, and is now being resumed */
+	bool may_have_verified; /* true if the current wave's verification may have begun earlier */
+	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
+	bool lost_login;	/* true if the verification could not log in */
+	bool lost_own_login;	/* true if the approver could not log in */
+	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
+	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
+	struct err error; /* if set, the client's request fails with this error */
+};
+
+/* Store the change's new state and results. If that fails, stop the change and return false. */
+bool run_set_state(struct change_run *run, enum proposal_state to, const char *note);
+/* Store that a step of the change has begun or ended. `arg` is the struct change_run. */
+void run_on_step(void *arg, const struct step_run *s);
+
+/* Revoke unused permits, answer the approver with the result or the error `e`, and free the run. */
+void run_end(struct change_run *run, const struct err *e);
+void run_commit_and_end(struct change_run *run);
+/* Stop applying a change whose state cannot be stored. upkeep() later resumes the change from the
+ * last stored state. */
+void run_abort(struct change_run *run, const struct err *e);
+
+#endif

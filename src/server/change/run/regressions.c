@@ -1,0 +1,384 @@
+/*
+ * Whatever worked before a change must work after it. This file records the state of each service,
+ * unit and container before a wave of hosts is changed, and later looks for those that are worse.
+ *
+ * The later runs of a check use the recorded state as their reference. So they also protect what
+ * was never adopted, and they ignore the drift that existed before the change.
+ */
+#include "config.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/codec/diff.h"
+#include "base/codec/redact/refuse_secrets.h"
+#include "base/event/loop.h"
+#include "base/mem.h"
+#include "base/safe.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "config/references.h"
+#include "model/finding/cause.h"
+#include "model/finding/values.h"
+#include "server/change/apply/regression_scope.h"
+#include "server/change/approval/review.h"
+#include "server/change/run/run.h"
+#include "server/sweep/batch.h"
+
+#define PAUSE_MS 2000	 /* pause between two rounds of checks */
+#define FIRST_INDEX 5000 /* step number under which the first host's result is reported */
+#define AFTER_ROLLBACK_INDEX 7000
+#define NAMED_MAX 4	    /* maximum number of failing services that a result names */
+#define LATENCY_COLUMN "ms" /* a service has a value in this column if it has answered a probe */
+#define TITLE "test what worked before"
+
+/* What the latest round of checks has found on one host. */
+struct tested_host {
+	struct step_run step;
+	struct strs failures, counts;
+	struct strs service_changes; /* the lines that the reference of services gains and loses */
+	bool was_probed;	     /* true if a service has answered a probe */
+};
+
+struct regression_run {
+	struct regression_spec spec;
+	struct proposal references; /* the recorded state, as steps that write references */
+	struct tested_host *hosts;
+	size_t host_count, host_cap;
+	int64_t began_ms;   /* monotonic time of the first round of checks */
+	int64_t within_ms;  /* how long the checks that have failed are given to recover */
+	bool may_settle;    /* true if the change has run programs on a real host */
+	bool passed_before; /* true if the previous round of checks found no failure */
+};
+
+/* Run the checks. After the change, run only those whose state could be recorded before it. */
+static void start_batch(const struct regression_spec *spec, struct batch_spec batch)
+{
+	const struct estate *in = spec->core->estate;
+	const struct regression_scope scope = {
+		spec->wave, in->fleet, in->catalogue, spec->core->refs};
+	size_t item_cap = 0;
+
+	for (size_t i = 0; i < in->fleet->host_count; i++) {
+		struct batch_item item = {.host = &in->fleet->hosts[i]};
+		CLEANUP(strs_finish) struct strs names = {0};
+		size_t check_cap = 0;
+
+		regression_checks(&names, &scope, item.host);
+		for (size_t k = 0; k < names.n; k++) {
+			CLEANUP_FREE char *key = xasprintf("%s/%s", item.host->name, names.v[k]);
+
+			if (batch.adopt || strmap_get(&spec->outcome->items_before, key))
+				*ARR_ADD(item.checks, item.check_count, check_cap) =
+					catalogue_check(in->catalogue, names.v[k]);
+		}
+		if (item.check_count)
+			*ARR_ADD(batch.items, batch.item_count, item_cap) = item;
+	}
+	batch.core = spec->core;
+	batch.fresh = true;
+	batch_start(&batch);
+}
+
+/* True if the check could read all that it needs. A worse state can hide the state "unknown". */
+static bool has_result(const struct check_result *c)
+{
+	const struct finding *f = &c->answer.finding;
+	struct cause cause;
+
+	if (!c->judged)
+		return false;
+	for (const char *at = f->causes; cause_next(&at, &cause);)
+		if (cause.state == FINDING_UNKNOWN && f->condition != CONDITION_NO_REFERENCE)
+			return false;
+	return true;
+}
+
+/* ---- before the change ---- */
+
+static void record_host(void *arg, struct host_result *result)
+{
+	struct outcome *o = ((struct regression_spec *)arg)->outcome;
+
+	for (const struct check_result *c = result->checks;
+		c < result->checks + result->check_count; c++) {
+		const struct finding *f = &c->answer.finding;
+		CLEANUP_FREE char *key = xasprintf("%s/%s", result->host->name, c->check->name);
+		CLEANUP(buf_finish) struct buf items = {0};
+
+		if (!has_result(c))
+			continue;
+		buf_addc(&items, '\n');
+		for (size_t i = 0; i < f->item_count; i++)
+			buf_addf(&items, "%s\t%s\n", f->items[i].name,
+				finding_state_name(f->items[i].state));
+		strmap_set(&o->items_before, key, items.data);
+		if (c->check->baseline == BASELINE_LINES && c->answer.adopted_count)
+			strmap_set(&o->lines_before, key, c->answer.adopted[0].data);
+	}
+}
+
+static void on_recorded(void *arg)
+{
+	CLEANUP_FREE struct regression_spec *spec = arg;
+
+	spec->on_end(spec->arg, NULL);
+}
+
+void regressions_record(const struct regression_spec *spec)
+{
+	start_batch(spec, (struct batch_spec){.adopt = true,
+				  .on_host = record_host,
+				  .on_done = on_recorded,
+				  .arg = xmemdup(spec, sizeof *spec)});
+}
+
+/* ---- which items have become worse ---- */
+
+/* Find the state that record_host has noted for an item. Return false if the item is new. */
+static bool find_state_before(enum finding_state *out, const char *items, const char *name)
+{
+	CLEANUP_FREE char *start = xasprintf("\n%s\t", name), *state = NULL;
+	const char *at = strstr(items, start);
+
+	if (!at)
+		return false;
+	at += strlen(start);
+	state = xstrndup(at, strcspn(at, "\n"));
+	return finding_item_state_parse(state, out);
+}
+
+static bool is_worse(
+	const struct regression_run *run, const char *before, const struct finding_item *item)
+{
+	enum finding_state state;
+
+	if (find_state_before(&state, before, item->name))
+		return finding_state_rank(item->state) > finding_state_rank(state);
+	/* A new service must work too. But a repair can reveal one that was broken all along. */
+	return item->state == FINDING_CRIT && !run->spec.after_rollback &&
+	       !strstr(before, "\tcrit\n");
+}
+
+/* True if the item's state means that it does not work. A stopped unit is drift, and a stopped or
+ * removed container is a warning. Container and Compose steps judge their own containers. */
+static bool is_down(const struct proposal *wave, const char *host, const struct check *c,
+	const struct finding_item *item)
+{
+	if (!str_eq(c->name, CONTAINERS_CHECK))
+		return item->state == FINDING_CRIT || item->state == FINDING_DRIFT;
+	for (const struct step *s = wave->steps; s < wave->steps + wave->step_count; s++) {
+		if (!str_eq(s->host, host))
+			continue;
+		if (step_is(s, "container") && str_eq(s->object, item->name))
+			return false;
+		if (step_is(s, "compose") && item->state == FINDING_WARN)
+			return false;
+	}
+	return finding_state_is_problem(item->state);
+}
+
+/* Add the differences from the recorded state, as "+LINE" and "-LINE". */
+static void list_changes(struct strs *out, const struct finding *f)
+{
+	CLEANUP(diff_freep) struct diff *d = diff_from_json(f->diff);
+
+	for (size_t i = 0; d && i < d->line_count; i++)
+		if (d->lines[i].type == DIFF_ADDED || d->lines[i].type == DIFF_REMOVED)
+			strs_addf(out, "%c%s", d->lines[i].type == DIFF_ADDED ? '+' : '-',
+				d->lines[i].text);
+}
+
+static void compare_check(
+	struct regression_run *run, struct tested_host *t, const struct check_result *c)
+{
+	const struct finding *f = &c->answer.finding;
+	const char *host = t->step.host;
+	CLEANUP_FREE char *key = xasprintf("%s/%s", host, c->check->name);
+	const char *before = strmap_get(&run->spec.outcome->items_before, key);
+	CLEANUP(strs_finish) struct strs changes = {0};
+	size_t working = 0;
+	struct value latency;
+
+	list_changes(&changes, f);
+	for (const struct finding_item *item = f->items; item && item < f->items + f->item_count;
+		item++) {
+		working += item->state == FINDING_OK;
+		t->was_probed |= item->state == FINDING_OK &&
+				 values_get(item->values, LATENCY_COLUMN, &latency);
+		if (!is_down(run->spec.wave, host, c->check, item) || !is_worse(run, before, item))
+			continue;
+		if (run->spec.after_rollback ||
+			!follow_intends(run->spec.plan, host, c->check, item->name, &changes))
+			strs_addf(&t->failures, "%s: %s", item->name, item->text);
+	}
+	strs_addf(&t->counts, "%s: %zu ok", c->check->name, working);
+	if (str_eq(c->check->name, SERVICES_CHECK))
+		strs_copy(&t->service_changes, &changes);
+}
+
+/* ---- after the change ---- */
+
+static void forget_round(struct tested_host *t)
+{
+	strs_finish(&t->failures);
+	strs_finish(&t->counts);
+	strs_finish(&t->service_changes);
+	*t = (struct tested_host){.step = t->step};
+}
+
+static struct tested_host *find_or_add_host(struct regression_run *run, const char *name)
+{
+	struct tested_host *t;
+
+	for (size_t i = 0; i < run->host_count; i++)
+		if (str_eq(run->hosts[i].step.host, name))
+			return &run->hosts[i];
+	t = ARR_ADD(run->hosts, run->host_count, run->host_cap);
+	*t = (struct tested_host){
+		.step = {.index = (run->spec.after_rollback ? AFTER_ROLLBACK_INDEX : FIRST_INDEX) +
+				  (int)run->host_count,
+			.phase = xstrdup(run->spec.after_rollback ? "rollback" : "verify"),
+			.host = xstrdup(name),
+			.title = xstrdup(TITLE),
+			.started_ms = clock_wall(run->spec.core->clock)}};
+	return t;
+}
+
+static void report(struct regression_run *run, struct tested_host *t, const char *state)
+{
+	const struct strs *lines = t->failures.n ? &t->failures : &t->counts;
+	struct buf text = {0};
+
+	for (size_t i = 0; i < lines->n && i < NAMED_MAX; i++) {
+		buf_adds(&text, i ? "; " : "");
+		safe_text(&text, lines->v[i], strlen(lines->v[i]), SAFE_TEXT);
+	}
+	if (lines->n > NAMED_MAX)
+		buf_addf(&text, "; and %zu more", lines->n - NAMED_MAX);
+	free(t->step.output);
+	t->step.output = buf_take(&text);
+	str_set(&t->step.state, state);
+	run->spec.on_step(run->spec.arg, &t->step);
+}
+
+static void compare_host(void *arg, struct host_result *result)
+{
+	struct regression_run *run = arg;
+	struct tested_host *t = find_or_add_host(run, result->host->name);
+	bool is_real = result->host->transport != TRANSPORT_REPLAY;
+
+	forget_round(t);
+	run->may_settle |= is_real && plan_runs_programs_on(run->spec.wave, result->host->name);
+	for (const struct check_result *c = result->checks;
+		c < result->checks + result->check_count; c++) {
+		size_t failures = t->failures.n;
+
+		if (has_result(c))
+			compare_check(run, t, c);
+		else if (c->answer.finding.condition == CONDITION_SUDO_MISSING)
+			/* The change itself has replaced the host's list of commands. */
+			strs_addf(&t->counts, "%s: not tested", c->check->name);
+		else
+			strs_addf(&t->failures, "%s cannot be tested: %s", c->check->name,
+				c->judged ? c->answer.finding.summary : result->error.msg);
+		if (is_real && t->failures.n > failures &&
+			c->check->verify.within_ms > run->within_ms)
+			run->within_ms = c->check->verify.within_ms;
+	}
+	report(run, t, "running");
+}
+
+/* Note what the change has done to the host's services, so that its commit updates the reference.
+ */
+static void follow_services(const struct regression_run *run, const struct tested_host *t)
+{
+	CLEANUP_FREE char *key = xasprintf("%s/" SERVICES_CHECK, t->step.host), *text = NULL;
+	CLEANUP(strs_finish) struct strs lines = {0};
+	struct outcome *o = run->spec.outcome;
+
+	if (!t->service_changes.n || follow_own_reference(run->spec.plan, key))
+		return;
+	strs_split(&lines, strmap_get(&o->followed, key), '\n');
+	strs_merge(&lines, &t->service_changes);
+	text = strs_join(&lines, "\n");
+	if (!secret_scan("", text, strlen(text), NULL))
+		strmap_set(&o->followed, key, text);
+}
+
+static void end_run(struct regression_run *run)
+{
+	CLEANUP(buf_finish) struct buf failed = {0};
+
+	for (struct tested_host *t = run->hosts; t && t < run->hosts + run->host_count; t++) {
+		t->step.ended_ms = clock_wall(run->spec.core->clock);
+		report(run, t, t->failures.n ? "failed" : "ok");
+		if (t->failures.n)
+			buf_addf(&failed, "%son %s, %s", failed.len ? "; " : "", t->step.host,
+				t->step.output);
+		if (!run->spec.after_rollback &&
+			proposal_has_step_on(run->spec.wave, t->step.host)) {
+			follow_services(run, t);
+			if (t->was_probed && !t->failures.n)
+				strs_add_once(&run->spec.outcome->probed, t->step.host);
+		}
+		forget_round(t);
+		step_run_finish(&t->step);
+	}
+	run->spec.on_end(run->spec.arg, failed.data);
+	proposal_finish(&run->references);
+	free(run->hosts);
+	free(run);
+}
+
+static void start_round(void *arg);
+
+/* Give a failing service time to start. A good result must hold for two rounds, because the old
+ * processes of a server still answer for a moment after a reload. */
+static void on_round_done(void *arg)
+{
+	struct regression_run *run = arg;
+	CLEANUP_FREE char *frozen = run->spec.after_rollback ? NULL : change_frozen(run->spec.core);
+	bool has_time = clock_mono(run->spec.core->clock) - run->began_ms < run->within_ms;
+	bool passed = true;
+
+	for (size_t i = 0; i < run->host_count; i++)
+		passed = passed && !run->hosts[i].failures.n;
+	if (frozen || (passed ? run->passed_before || !run->may_settle : !has_time)) {
+		end_run(run);
+		return;
+	}
+	run->passed_before = passed;
+	loop_timer_add(run->spec.core->loop, PAUSE_MS, start_round, run);
+}
+
+static void start_round(void *arg)
+{
+	struct regression_run *run = arg;
+
+	start_batch(&run->spec, (struct batch_spec){.proposed = &run->references,
+					.on_host = compare_host,
+					.on_done = on_round_done,
+					.arg = run});
+}
+
+void regressions_find(const struct regression_spec *spec)
+{
+	const struct strmap *before = &spec->outcome->lines_before;
+	struct regression_run *run = xcalloc(1, sizeof *run);
+
+	*run = (struct regression_run){.spec = *spec, .began_ms = clock_mono(spec->core->clock)};
+	for (size_t i = 0; i < before->keys.n; i++) {
+		CLEANUP_FREE char *path = xasprintf("refs/%s", before->keys.v[i]);
+		const struct step *own = follow_own_reference(spec->plan, before->keys.v[i]);
+		/* A plan that writes a reference, as a revert does, has said what should be left.
+		 */
+		const char *text = own && own->content && !spec->after_rollback
+					   ? own->content
+					   : before->values.v[i];
+
+		follow_put(&run->references, path, text, strlen(text));
+	}
+	start_round(run);
+}
