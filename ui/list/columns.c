@@ -186,15 +186,23 @@ static int total_width(const struct layout *t, int bar)
  */
 static void fit_columns(struct layout *t, const struct list *l, int room)
 {
-	size_t last = t->columns.n - 1;
+	size_t last = t->columns.n - 1, cut_column = 0;
+	int full_width = 0;
 
 	t->bars = total_width(t, BAR + 1) + 2 * REMARK_MIN <= room;
 	for (size_t i = last; i-- > 0 && total_width(t, 0) + REMARK_MIN > room;)
-		if (t->widths[i] > room / 4 && unit_of(&t->columns.v[i]) == UNIT_TEXT)
+		if (t->widths[i] > room / 4 && unit_of(&t->columns.v[i]) == UNIT_TEXT) {
+			cut_column = i;
+			full_width = t->widths[i];
 			t->widths[i] = room / 4;
+		}
 	for (size_t i = last; i-- > 0 && total_width(t, 0) + REMARK_MIN > room;)
 		if (t->columns.v[i].field == ROW_VALUE && !is_sorted_by(l, &t->columns.v[i]))
 			t->widths[i] = 0;
+	/* Give the room that is left back to the first column that was shortened. */
+	while (t->widths[cut_column] && t->widths[cut_column] < full_width &&
+		total_width(t, 0) + REMARK_MIN < room)
+		t->widths[cut_column]++;
 	for (size_t i = 0; t->bars && i < last; i++)
 		if (t->widths[i] && unit_of(&t->columns.v[i]) == UNIT_RATIO)
 			t->widths[i] += BAR + 1;
