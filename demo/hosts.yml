@@ -15,7 +15,7 @@
 
 # The demo has no other checks than these.
 checks: [borg, containers, cups, disk, honeypots, kubernetes-nodes, load, memory, pbs-backups, pihole, ports,
-  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, smart, sudoers,
+  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, services, smart, sudoers,
   tls-endpoints, units, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
@@ -29,6 +29,9 @@ units:
 scenes:
   # ---- by tag ----
   linux:
+    services.listeners.out: "/run/opsdeck-listeners\n"
+    services.bastion.out: ""
+    services.host.out: ""
     /etc/sudoers: |
       Defaults env_reset
       root ALL=(ALL:ALL) ALL
@@ -74,6 +77,8 @@ scenes:
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
   web:
+    services.host.out: |
+      {"name": "https://www.example.org/", "container": "caddy", "result": "answered", "text": "HTTP 200", "ms": "31"}
     updates.apt.out: |
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
       Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
@@ -90,6 +95,8 @@ scenes:
       0da2e7fa0ba9 ${usage 38}
       aeafa7587164 ${usage 52}
   cluster:
+    services.host.out: |
+      {"name": "pveproxy:8006", "unit": "pveproxy.service", "result": "answered", "text": "HTTP 200", "ms": "24"}
     units.services.out: |
       corosync.service loaded active running corosync
       cron.service loaded active running cron
@@ -127,6 +134,8 @@ scenes:
         {"metadata": {"name": "k3"},
          "status": {"nodeInfo": {"kubeletVersion": "v1.34.1"}, "conditions": [{"type": "Ready", "status": "True"}]}}]}
   pihole:
+    services.host.out: |
+      {"name": "pihole-FTL:53", "unit": "pihole-FTL.service", "result": "answered", "text": "resolves names", "ms": "2"}
     units.services.out: |
       cron.service loaded active running cron
       pihole-FTL.service loaded active running pihole-FTL
@@ -157,6 +166,8 @@ scenes:
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   db1:
+    services.host.out: |
+      {"name": "postgresql:5432", "unit": "postgresql.service", "result": "answered", "text": "accepts clients", "ms": "3"}
     units.services.out: |
       cron.service loaded active running cron
       postgresql.service loaded active running postgresql
@@ -231,6 +242,9 @@ scenes:
       subject=CN=mail.example.org
       issuer=CN=Example CA
   media:
+    services.host.out: &media |
+      {"name": "https://films.example.org/", "container": "jellyfin", "result": "answered", "text": "HTTP 200", "ms": "46"}
+      {"name": "https://music.example.org/", "container": "navidrome", "result": "answered", "text": "HTTP 200", "ms": "18"}
     /srv/media/compose.yml: |
       services:
         jellyfin:
@@ -496,6 +510,9 @@ scenes:
                   sdf     ONLINE       0     0     0
       errors: No known data errors
   restart-loop:
+    services.host.out: |
+      {"name": "https://films.example.org/", "container": "jellyfin", "result": "error", "text": "HTTP 502"}
+      {"name": "https://music.example.org/", "container": "navidrome", "result": "answered", "text": "HTTP 200", "ms": "18"}
     inspect.container-log@jellyfin.out: |
       2026-11-24T07:11:22Z [INF] Main: starting
       2026-11-24T07:11:24Z [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
@@ -507,6 +524,7 @@ scenes:
       ec16ae183b0c   deluan/navidrome:0.58         Up 3 weeks                      navidrome
       aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
   jellyfin-runs:
+    services.host.out: *media
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       7e89d2a13077   jellyfin/jellyfin:10.10.3     Up About a minute (healthy)     jellyfin
