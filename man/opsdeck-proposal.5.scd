@@ -108,7 +108,7 @@ References follow a change in the same commit, so that it is not drift.
   the units that are named after an installed or removed package. A line that had drifted
   before stays drift, unless a step names its unit. The review says which lines have
   followed, since somebody else could have changed one at the same moment.
-- So do the ports that Docker publishes, after a compose or container step.
+- So do the host's services, and the ports that Docker publishes, after a compose or container step.
 - Any other line, such as a new port, follows only if the proposal announces it; see
   VERIFICATION.
 
@@ -250,7 +250,7 @@ is shutting down or has a shutdown scheduled, opsdeck waits up to 15 minutes
 until it has started again. It does not wait for a reboot that is more than 10
 minutes away. A freeze ends the wait.
 
-Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
+Most proposals need no *verify*; see WHAT WORKED BEFORE. Its entries run next. Each has a *host* or *hosts*, and these keys:
 
 *check*
 	This check must be ok; it may have suggestions. It uses the references and params as the proposal would
@@ -277,6 +277,40 @@ Then the entries of *verify* run. Each has a *host* or *hosts*, and these keys:
 Drift is not ok for any other entry.
 
 A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7).
+
+# WHAT WORKED BEFORE
+
+Before each wave, opsdeck runs the checks services, units and containers on its hosts. It also
+runs services on each host whose reference has an upstream there. After the wave, all that worked
+must work again within a minute (units: 30 seconds). What was broken before does not count. A new
+service must work too, unless another one was already broken.
+
+A service may disappear if a step stops or removes its unit, package, container or Compose
+project, or if it was a local upstream that no site uses any more. Announce any other loss,
+such as a site that you remove or a port that you close. Then the service's line in
+_refs/HOST/services_ may change, but an error such as the status 502 still fails.
+
+```
+# proposal.yml
+title: Retire the old shop
+reason: It has moved.
+steps:
+  - {file: /etc/nginx/conf.d/shop.conf, do: remove, host: web1}
+  - {unit: nginx.service, do: reload, host: web1}
+verify:
+  - {check: services, host: web1, announce: "-*//shop.example/*"}
+```
+
+If something has stopped working, an approver at a terminal has 30 seconds to type "keep".
+Otherwise the wave is rolled back. But if the wave has package steps or rollback steps, or
+nothing that can be undone, it stays as it is: its timers stop, an alarm is sent, and the
+change waits for an operator, who can roll it back for one day.
+
+Each rollback is tested in the same way. If a service does not come back, an alarm is sent,
+and the change waits for an operator.
+
+If a changed host has neither a verify entry nor a service that answers a probe, the result
+is "applied, not verified", and the record has the state applied.
 
 # ROLLBACK STEPS
 
@@ -336,9 +370,7 @@ always a wave by itself. Each wave is applied and verified before the next one s
 A verify entry for a host that is not changed, such as a load balancer, must pass
 after every wave. An entry for a changed host must pass after its own wave and
 each later one, unless it is a command that runs only once. To test something
-that holds only at the end, verify it on the last changed host. If commands ran
-on a host that nothing verifies, the review and the commit say so, and the record
-has the state applied.
+that holds only at the end, verify it on the last changed host.
 
 The first failure stops the change and rolls back that wave. Earlier waves stay
 changed. The other hosts, and any reference steps, become a new proposal that
@@ -358,7 +390,7 @@ waiting
 	_outdated_, something that the review showed has changed: review it again.
 
 	With _interrupted_ or _check the host_, a host went down or stayed out of reach,
-	or the rollback failed. Look at the host, then review the change: approving
+	or the rollback failed or was left to you. Look at the host, then review the change: approving
 	keeps the hosts as they are, and rejecting rolls the change back.
 
 	With _commit missing_, the change has run, but git has failed. Use

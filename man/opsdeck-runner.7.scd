@@ -228,7 +228,8 @@ The time is 90 seconds from the last step: three times the host's *deadline* in
 _fleet.yml_, but at least 30 and at most 180 seconds. The server renews it for as long
 as it is verifying. It keeps the job only after both of its accounts have logged in
 over new connections and used sudo. So a change is also rolled back if the server, or
-the way to the host, is down for that long.
+the way to the host, is down for that long. If the logins work, but a failed change has to
+wait for an operator, the server stops the timer.
 
 If the host restarts in the meantime, it rolls the job back once it has booted. A job
 with a reboot or command step may have asked for that, so it gets its time once more.

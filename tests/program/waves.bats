@@ -197,7 +197,7 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
 	has "$("$opsdeck" proposal review "$id")" "On a, b: nothing but the exit status of the commands"
 	lacks "$("$opsdeck" proposal review "$id")" "files back"
 	has "$(approve_hosts "$id" 2)" "a: changed; not verified"
-	has "$(git log -1)" "Verified: no: only the exit status"
+	has "$(git log -1)" "Verified: no: applied, not verified"
 	has "$(cat changes/*/"$id.yml")" "state: applied"
 }
 
@@ -213,7 +213,7 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
   verify: [{command: [/usr/bin/true], host: c}]}' | waves_of)" "nothing but the exit status"
 
 	step="a host of a later wave verifies no earlier one"
-	has "$(approve_hosts "$(watched three /usr/bin/false b)" 2)" "a: changed and read back"
+	has "$(approve_hosts "$(watched three /usr/bin/false b)" 2)" "a: changed; not verified"
 }
 
 @test "members of a cluster are changed one at a time" {

@@ -1,0 +1,107 @@
+#!/usr/bin/env bats
+# What worked before a change must work after it. The shipped check `services` judges here, but reads the results of
+# its probes from a file that the change writes. tests/lab/test_services.sh does the same with real services.
+
+load ../tools/case.sh
+
+up() { printf '{"name": "%s", "result": "answered", "text": "HTTP 200", "ms": "1"%s}\n' "$1" "${2:+, $2}"; }
+down() { printf '{"name": "%s", "result": "error", "text": "HTTP 500"}\n' "$1"; }
+
+# propose_results TEXT [STEP [MORE-YAML]]: propose that the probes of the host a give this text.
+propose_results()
+{
+	id=$(propose "{title: t, reason: r, steps: [{file: $tmp/a/results, host: a,
+  content_base64: '$(echo "$1" | base64 -w 0)'}, ${2:-}], ${3:-}}")
+	review "$id"
+}
+
+# change STATE TEXT [STEP [MORE-YAML]]: approve that too, and expect this state. Sets $said.
+change()
+{
+	propose_results "${@:2}"
+	said=$(approve_reviewed "$id" a 2>&1) || true
+	[ "$(proposal_state "$id")" = "$1" ] || fail "not $1: $said"
+}
+
+setup()
+{
+	start_case
+	git init -q -b main "$tmp/ops"
+	cd "$tmp/ops"
+	mkdir -p "$tmp/a" "$tmp/b" checks/services refs/a refs/b
+	sed '/^commands:/,/^logs:/d; /^verify:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" \
+		>checks/services/check.yml
+	cat >>checks/services/check.yml <<-END
+		commands:
+		  listeners: {argv: [/usr/bin/echo, /run/opsdeck-listeners], read: lines}
+		  host: {argv: [/usr/bin/cat, "{scratch_dir}/results"], read: {type: json-lines, empty: true}}
+	END
+	up app:80 >"$tmp/a/results"
+	up http://shop/ '"upstream": "a:80"' >"$tmp/b/results"
+	echo 'app:80 ok loopback' >refs/a/services
+	echo 'http://shop/ ok loopback upstream=a:80' >refs/b/services
+	echo "{estate: test, hosts: {a: {transport: local, scratch_dir: $tmp/a}, b: {transport: local, scratch_dir: $tmp/b}}}" >fleet.yml
+	git add -A
+	git commit -qm 'fleet: two hosts'
+}
+
+@test "a service that fails or vanishes rolls the change back" {
+	change rolled-back "$(down app:80)"
+	has "$view" "On a, b: all services must work as before"
+	has "$said" "on a, app:80: HTTP 500"
+	is "$(cat "$tmp/a/results")" "$(up app:80)"
+
+	step="a service that was never adopted"
+	up new:81 >>"$tmp/a/results"
+	change rolled-back "$(up app:80)"
+	has "$said" "new:81: no longer listens"
+
+	step="a site on another host"
+	change rolled-back "$(up app:80; up new:81)" "{file: $tmp/b/results, host: a, content: '$(down http://shop/)'}"
+	has "$said" "on b, http://shop/: HTTP 500"
+}
+
+@test "what was broken does not block a change, and what is announced may go" {
+	down app:80 >"$tmp/a/results"
+	change committed "$(down app:80; up new:81)"
+	has "$(git log -1)" "Verified: the services still answer"
+	has "$(cat refs/a/services)" "new:81 ok"
+
+	change rolled-back "$(down new:81)" '' 'verify: [{check: services, host: a, announce: "-app:80"}]'
+	change committed "$(up new:81)"
+	change committed "$(up app:80)" '' 'verify: [{check: services, host: a, announce: "-new:81"}]'
+	lacks "$(cat refs/a/services)" new:81
+}
+
+@test "a change that no probe has tested says so" {
+	change committed '{"name": "app:80"}'
+	has "$said" "applied, not verified"
+	has "$(git log -1)" "Verified: no: applied, not verified"
+}
+
+@test "a probe alone runs no rollback step, and raises an alarm" {
+	export OPSDECK_STATE=$tmp/state
+	mkdir -m 0700 "$OPSDECK_STATE"
+	echo "channels: {phone: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$OPSDECK_STATE/serve.yml"
+	change held "$(down app:80)" '' "rollback: [{command: [/usr/bin/touch, $tmp/restored], host: a}]"
+	has "$view" "or the change waits for you"
+	[ ! -e "$tmp/restored" ] || fail "the rollback step has run"
+	wait_for grep -q "$id has failed.*app:80: HTTP 500" "$tmp/sent"
+	"$opsdeck" proposal reject "$id" --roll-back -m "go back"
+	[ -e "$tmp/restored" ] || fail "the rollback step has not run"
+}
+
+@test "a rollback that does not bring the service back waits for an operator" {
+	down http://shop/ >"$tmp/broken"
+	change held "$(up app:80)" "{command: [/usr/bin/cp, $tmp/broken, $tmp/b/results], host: a}"
+	has "$said" "STILL DOWN on b, http://shop/: HTTP 500"
+}
+
+@test "an approver at a terminal can keep the change" {
+	propose_results "$(up new:81)"
+	# shellcheck disable=SC2094 # the answer waits for the question
+	{ wait_for grep -q 'type keep' "$tmp/said" && echo keep; } |
+		script -qec "$opsdeck proposal approve $id --review-hash $shown --confirm a -m why" /dev/null >"$tmp/said"
+	has "$(git log -1)" "Verified: no: kept by the approver, although on a, app:80: no longer listens"
+	is "$(cat refs/a/services)" "new:81 ok loopback"
+}
