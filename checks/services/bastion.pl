@@ -18,7 +18,7 @@ sub resolve {
 
 # A host with a loopback address is reached through a forwarded port. The other ports there are the bastion's own.
 my $address = $host eq '-' ? undef : resolve($host);
-undef $address if is_loopback($address) || $address =~ /^[0.:]+$/;
+undef $address if is_loopback($address) || $address =~ /^(::ffff:)?[0.:]+$/;
 
 my @services;
 for my $record (map { parse_record($_) } grep { /^\{/ } @lines) {

@@ -34,13 +34,15 @@ logs: ["journal {unit}", "container-log {container}"]
 facts: |
   def index_by(key): map({key: key, value: .}) | from_entries;
   def flaws: .flaws // "" | split(",");
-  def has_failed: .result == "error" or .result == "unreachable";
+  def has_failed: .result | IN(null, "answered") | not;
+  def is_left_to_bastion: .url != null and .result == null;
   def is_site: .name | contains("://");
   # A socket is still the same service if another unit or container has taken over its port.
   def identity: if is_site then .name else .name | split(":")[1:] | join(":") end;
   def explain: {"wrong-name": "the certificate is for another name", untrusted: "the certificate is not trusted",
     "bad-redirect": "it redirects in a loop or to a port without this site", "no-recursion": "it does not resolve example.com",
     refused: "it refuses the probe", "not-http": "it does not speak HTTP", unused: "nothing listens there in the container"}[.];
+  def describe: [.text, ([flaws[] | explain | values] | select(. != []) | join(", and "))] | map(values) | join(", but ");
 
   # A line of the reference is NAME NORMAL REACH [KEY=VALUE...]; see runbooks/services.md.
   def parse_line: words as $words | {line: ., name: $words[0], normal: ($words[1] // "open"), reach: $words[2]}
@@ -56,18 +58,19 @@ facts: |
     is_reachable($remote) as $reachable
     | (if $reachable and (has_failed | not) and (.result == null or $remote.connect_only == null) then $remote else . end) as $probe
     | ($probe | flaws) as $flaws
-    | ([$probe.text, ($flaws[] | explain)] | map(values) | join(", but ")) as $text
+    | ($probe | describe) as $text
     | (($probe | has_failed) or .fault != null) as $broken
     | .ms = ($probe.ms | num)
     | .reach = (if $broken and $known then $known.reach elif .scope == null then "loopback"
-        elif $reachable or ($remote == null and $known.reach == "reachable") then "reachable" else "network" end)
+        elif $reachable or ($remote == null and $known.reach == "reachable" and (is_left_to_bastion | not)) then "reachable"
+        else "network" end)
     # An error never becomes the normal answer.
     | .normal = (if $broken or $probe.result == null then $known.normal // "open" elif $flaws == [] then "ok" else $flaws | join(",") end)
     | . + if $broken then crit([$probe.text, .fault] | map(values) | join("; "))
       elif $known and ($known.normal | IN("open", "unused") | not) and $flaws - ($known.normal | split(",")) != [] then crit($text)
       elif $known and $known.reach != "loopback" and .reach == "loopback" then crit("listens only on loopback now")
-      elif $known.reach == "reachable" and .reach != "reachable" then
-        crit("from the bastion: \([$remote.text, ($remote | flaws[] | explain | values)] | join(", but "))")
+      elif $known.reach == "reachable" and $remote == null and is_left_to_bastion then unknown("the bastion has not probed it")
+      elif $known.reach == "reachable" and .reach != "reachable" then crit("from the bastion: \($remote | describe)")
       elif $probe.result == null then ok("listens; not probed")
       else ok($text) end;
 
@@ -83,16 +86,20 @@ facts: |
   | ($reference | index_by(identity) + index_by(.name)) as $known
   | ($previous.services | list | index_by(.name)) as $before
   | [.bastion.value | list[] | select(.name)] as $from_bastion | ($from_bastion | index_by(.name)) as $remote
-  | [select($has_run) | .host.value | list[] | select(.name)] as $live | ($live | index_by(identity)) as $is_live
+  | [select($has_run) | .host.value | list[] | select(.name)] as $live
+  # Two programs can have the same port on different addresses, so only a new service can stand in for another.
+  | ($live | index_by(.name) + (map(select($known[.name] == null)) | index_by(identity))) as $present
+  | def is_live: $present[.name] // $present[identity] | . != null;
+    [.host.value | list[] | select(.skipped)] as $skipped
   # An upstream that no site uses any more has moved, which is drift but no failure.
-  | ([$reference[] | select($is_live[identity]) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
+  | ([$reference[] | select(is_live) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
   | [($live[] | judge($remote[.name]; $known[.name] // $known[identity]) | .line = (if .unlisted then null else format_line end)),
      ($from_bastion[] | select(.external and $known[.name] == null) | judge(null; {normal: "ok", reach: "loopback"})),
-     ($reference[] | select($has_run and $is_live[identity] == null and ("localhost:\(identity)" | IN($moved[]) | not))
-       | .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end))] as $all
-  | {$period, has_perl: (.host.status != "absent"),
+     ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
+       | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
+         else .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end) end)] as $all
+  | {$period, $skipped, has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
-     skipped: [.host.value | list[] | select(.skipped)],
      services: [$all[] | $before[.name] as $last
        | {name, state, text, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
           backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}

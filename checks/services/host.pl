@@ -7,7 +7,7 @@ my $reference = parse_reference(<STDIN>);
 my ($sockets, $containers) = find_sockets();
 my %services;
 
-# These programs ban a client that gets too many refusals, but they ignore the host's own addresses.
+# These programs ban a client that gets too many refusals, but they ignore 127.0.0.1.
 my $bans = grep { -e } '/etc/fail2ban/jail.conf', '/etc/crowdsec';
 
 # Return the upstream's name, whether it is on this host, and its socket if something listens there.
@@ -105,6 +105,8 @@ sub is_probed_here {
 	my $known = $reference->{$service->{name}};
 	delete $service->{url} if $service->{guess} && $known->{normal} eq 'not-http';
 	return 1 unless $service->{url} =~ /^https/;
+	# Only the host can withdraw a wrong guess. From the bastion, it would stay an error.
+	delete $service->{url} if $service->{guess} && !can_use_tls();
 	# A TLS handshake is costly, so leave it to the bastion where that is possible.
 	return can_use_tls() && ($bans || $known->{reach} ne 'reachable');
 }
@@ -114,6 +116,8 @@ add_sockets();
 add_declared();
 my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
+# fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
+$_->{source} = '127.0.0.1' for grep { $bans && $_->{url} =~ /^http/ && !$_->{container} } @services;
 allow_redirects_to(@services);
 probe_all(grep { is_probed_here($_) } @services);
 

@@ -1,11 +1,11 @@
 #!/usr/bin/perl
 # The probes, for both the host and the bastion. They need only perl-base, and openssl for TLS.
 #
-# A probe gets a service: {url, address, contains}. It connects to the address, and takes the protocol,
+# A probe gets a service: {url, address, source, contains}. It connects to the address, and takes the protocol,
 # port, site name and path from the URL. It returns {result, text, ms, flaws}. The result is "answered",
 # "error" or "unreachable". A flaw, such as the status 404, is an error only if it is not in the reference.
 use strict;
-use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM);
+use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM inet_aton pack_sockaddr_in);
 
 my ($CONNECT_SECONDS, $PROBE_SECONDS) = (3, 8);
 my $SERVICES_MAX = 150;
@@ -16,6 +16,8 @@ my $REDIRECTS_MAX = 6;
 my $waited = 0;
 # The sites that a probe may follow a redirect to: SCHEME://NAME:PORT => the address to connect to.
 my %address_of_site;
+# The IPv4 address that the current probe connects from, if it matters.
+my $source;
 
 # Split a URL, or return undef. Its parts end up in requests, so only plain characters are allowed.
 sub parse_url {
@@ -31,7 +33,7 @@ sub parse_url {
 	};
 }
 
-sub is_loopback { $_[0] =~ /^(localhost$|(::ffff:)?127\.|::1$)/ }
+sub is_loopback { $_[0] =~ /^(localhost$|(::ffff:)?127\.[\d.]+$|::1$)/ }
 
 # Printers print whatever they get, and SSH, mail, MySQL and SIP servers ban clients that talk nonsense.
 sub is_forbidden_port { grep { $_ == $_[0] } 22, 25, 465, 515, 587, 3306, 5060, 5061, 9100 .. 9107 }
@@ -58,6 +60,7 @@ sub connect_to {
 	local $SIG{ALRM} = sub { die {result => 'unreachable', text => 'connection timed out'} };
 	my $seconds_left = alarm $CONNECT_SECONDS;
 	socket(my $socket, $peer->{family}, $type, 0);
+	bind($socket, pack_sockaddr_in(0, inet_aton($source))) if $source;
 	connect($socket, $peer->{addr}) or die {result => 'unreachable', text => lcfirst "$!"};
 	alarm $seconds_left;
 	return $socket;
@@ -78,7 +81,9 @@ sub receive {
 # Start openssl, and return a socket that is its input and output. It first prints a report of the handshake.
 sub connect_with_tls {
 	my ($address, $url, @options) = @_;
-	push @options, '-servername', $url->{name}, '-verify_hostname', $url->{name} if $url->{name} !~ /^(localhost|[\d.]+)$/;
+	push @options, '-bind', "$source:0" if $source && $address !~ /:/;
+	push @options, '-servername', $url->{name} if $url->{name} !~ /^[\d.]+$/;
+	push @options, '-verify_hostname', $url->{name} if $url->{name} !~ /^(localhost|[\d.]+)$/;
 	$address = "[$address]" if $address =~ /:/;
 	socketpair(my $ours, my $theirs, AF_UNIX, SOCK_STREAM, 0);
 	return $ours if fork // die "cannot start openssl: $!\n";
@@ -118,17 +123,18 @@ sub http_get {
 	syswrite $socket, "GET $url->{path} HTTP/1.1\r\nHost: $url->{authority}\r\n"
 		. "User-Agent: opsdeck\r\nAccept: */*\r\nConnection: close\r\n\r\n";
 
-	my ($all, $status, $head, $body, $is_complete) = ('');
+	my ($all, $status, $head, $body, $wait_until) = ('');
 	while (length $all < $BODY_MAX) {
 		# Let the server finish, since many log a broken pipe, but do not wait for an endless stream.
-		my $bytes = receive($socket, $is_complete ? 0.2 : 0);
+		last if $wait_until && $waited >= $wait_until;
+		my $bytes = receive($socket, $wait_until && $wait_until - $waited);
 		last unless length $bytes;
 		$all .= $bytes;
 		($status, $head, $body) = $all =~ m{^HTTP/1\.[01] ([2-5]\d\d)(*COMMIT)(.*?)\r?\n\r?\n(.*)}ms;
 		$body =~ s/(\A|\r\n)[[:xdigit:]]+\r\n//g if $head =~ /^Transfer-Encoding: *chunked/mi;
-		$is_complete = $status && index($body, $wanted) >= 0;
+		$wait_until ||= $waited + 0.2 if $status && index($body, $wanted) >= 0;
 	}
-	my @flaws = $has_tls ? judge_handshake($all) : ();
+	my @flaws = $has_tls ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
 	die "the connection was closed without an HTTP answer\n" unless $status;
 	return {status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '', body => $body, flaws => \@flaws};
 }
@@ -146,6 +152,7 @@ sub redirect_target {
 sub http_follow {
 	my ($service, $url) = @_;
 	my %addresses = (%address_of_site, $url->{site} => $service->{address});
+	$addresses{lc "https://$url->{name}:443"} ||= $service->{address} if $service->{external};
 	my $answer;
 	for my $redirects (0 .. $REDIRECTS_MAX) {
 		$answer = http_get($addresses{$url->{site}}, $url, $service->{contains});
@@ -159,6 +166,7 @@ sub http_follow {
 		return $answer if $adds_tls && (!can_use_tls() || !($redirects || $service->{declared}));
 		$url = $next;
 	}
+	die "HTTP $answer->{status}, but it redirects in a loop\n" if $service->{declared};
 	push @{$answer->{flaws}}, 'bad-redirect';
 	return $answer;
 }
@@ -244,7 +252,7 @@ sub probe {
 	my $function = $service->{connect_only} ? \&probe_connection : $PROBES{$url->{scheme}};
 	$SIG{PIPE} = 'IGNORE';
 	$SIG{ALRM} = sub { die "no answer within $PROBE_SECONDS s\n" };
-	$waited = 0;
+	($waited, $source) = (0, $service->{source});
 	alarm $PROBE_SECONDS;
 	my ($text, @flaws) = eval { $function->($service, $url) };
 	alarm 0;
@@ -277,7 +285,7 @@ sub probe_all {
 	}
 	for (@running) {
 		my ($service, $pipe, $line) = @$_;
-		%$service = (%$service, %{parse_record($line || receive($pipe))});
+		%$service = (%$service, result => 'error', text => 'the probe did not finish', %{parse_record($line || receive($pipe))});
 	}
 }
 

@@ -194,7 +194,7 @@ sub caddy_paths {
 sub caddy_sites {
 	my $http = json_value([caddy_config(@_) =~ /"(?:\\.|[^"\\])*"|[][{}]|[\w.+-]+/g])->{apps}{http};
 	my @sites;
-	for my $server (values %{$http->{servers}}) {
+	for my $server (map { $http->{servers}{$_} } sort keys %{$http->{servers}}) {
 		for my $route (@{$server->{routes}}) {
 			my @names = map { @{$_->{host} || []} } @{$route->{match}};
 			my $automatic = $server->{automatic_https};
@@ -240,11 +240,17 @@ my %SITE_READERS = (nginx => \&nginx_sites, apache2 => \&apache_sites, httpd => 
 
 # Return the sites of the program that has this socket.
 sub find_sites {
-	my ($socket) = @_;
+	my ($socket, $sockets) = @_;
 	return traefik_sites(@_) if $socket->{program} =~ /\btraefik\b/;
+	# Many images have a web server for just their own application. One on port 80 or 443 probably has several sites.
+	if ($socket->{container} && grep { $SITE_READERS{$_} } split ' ', $socket->{program}) {
+		$not_probed{$socket->{owner}} = 'the sites of a web server in a container are not found'
+			if !@ARGV && grep { $_->{owner} eq $socket->{owner} && $_->{port} =~ /^(80|443)$/ } @$sockets;
+		return;
+	}
 	my $reader = $SITE_READERS{$socket->{program}};
 	# Any account can give its process the name of a web server, and a configuration of its choice.
-	return if !$reader || $socket->{container} || read_file("/proc/$socket->{pid}/cgroup") =~ m{/user\.slice/user-};
+	return if !$reader || read_file("/proc/$socket->{pid}/cgroup") =~ m{/user\.slice/user-};
 	my @sites = eval { $reader->(@_) };
 	alarm 0;
 	$not_probed{$socket->{owner}} = 'its configuration cannot be read' if $@;

@@ -125,6 +125,7 @@ sub find_sockets {
 		$socket->{name} = $socket->{path} || "$socket->{owner}:$socket->{port}";
 		$socket->{address} = $socket->{bound} =~ s/^(\*|0\.0\.0\.0)$/127.0.0.1/r =~ s/^::$/::1/r;
 		my $first = $sockets{"$socket->{net} $socket->{name}"} ||= $socket;
+		$first->{address} = '127.0.0.1' if $socket->{bound} eq '127.0.0.1';    # access rules usually allow it
 		$first->{scope} = 'network' unless is_loopback($socket->{bound});
 	}
 	my @keys = grep { !/^udp (.*)/ || ($UDP_SERVICES{$sockets{$_}{port}} && !$sockets{"tcp $1"}) } sort keys %sockets;

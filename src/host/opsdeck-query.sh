@@ -163,7 +163,8 @@ list_repository() {
 	ls -lnq --full-time -- "$1/" | grep -E '^total | [+-][0-9]{4} (config|snapshots|index[.][0-9]+)$'
 }
 
-# describe_containers ENGINE: print lines "container ID KEY VALUE". Other labels than these can hold secrets.
+# describe_containers ENGINE: print lines "container ID KEY VALUE". Other labels than these can hold
+# secrets, and so can a rule of Traefik that matches a header or a query.
 describe_containers() {
 	local ids
 	ids=$("$1" ps -q) || return
@@ -175,7 +176,8 @@ describe_containers() {
 		{{end}}{{end}}
 		{{range $key, $value := .Config.Labels}}{{$start}} label {{printf "%q %q" $key $value}}
 		{{end}}' $ids |
-		grep -E '^container [0-9a-f]+ (name|pid|port|label "(traefik[.](enable|http[.]routers[.])|.*[.]project[.]working_dir"))'
+		grep -E '^container [0-9a-f]+ (name|pid|port|label "(traefik[.](enable|http[.]routers[.])|.*[.]project[.]working_dir"))' |
+		sed -E 's/(Header|Query)[a-z]*[(].*/\1()"/I'
 }
 
 # Write what only root can find out about the host's services to a file. The check `services` parses
@@ -186,12 +188,14 @@ write_listeners() {
 	# shellcheck disable=SC2064 # the name is known by now
 	trap "rm -f $new" EXIT
 	trap 'exit 143' TERM
-	ss -tuxlpnH >"$new" || exit
+	ss -tulpnH >"$new" || exit
+	# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
+	ss -xlpnH | grep -a '^u_str ' >>"$new"
 	# Ask an engine only while it runs: the question would start Docker, and create Podman's storage.
 	if [ -e /run/docker.pid ]; then
 		describe_containers docker >>"$new"
 	fi
-	if grep -qF '("conmon",' "$new"; then
+	if [ -d /run/libpod ] && grep -qF '("conmon",' "$new"; then
 		describe_containers podman >>"$new"
 	fi
 	chmod 0644 "$new" && mv "$new" /run/opsdeck-listeners && echo /run/opsdeck-listeners
