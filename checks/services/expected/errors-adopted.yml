@@ -1,0 +1,2 @@
+state: crit
+summary: "http://blog.example:8080/: HTTP 502; redis-server:6379: MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. Com"

@@ -1,0 +1,2 @@
+state: ok
+summary: "29 services, 18 of them probed; 1 suggestion"

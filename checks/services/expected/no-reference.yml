@@ -1,0 +1,3 @@
+state: unknown
+condition: no-reference
+summary: "no reference yet: adopt the live state"

@@ -1,0 +1,2 @@
+state: unknown
+summary: "listeners: ss: not found"

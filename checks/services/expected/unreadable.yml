@@ -1,0 +1,2 @@
+state: unknown
+summary: "https://wiki.example/: the configuration of its server cannot be read"
