@@ -1,0 +1,111 @@
+#!/usr/bin/env bats
+# The probes of the check `services` connect only where they may, and survive hostile answers.
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd "$tmp" || exit
+	touch connections requests listeners
+	mkfifo port
+	"$src/tests/tools/hostile_server.py" requests >port 3>&- &
+	read -r SERVER_PORT <port
+	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners
+
+	# Note where a script wants to connect, and connect to our server instead.
+	cat >divert.pl <<-'END'
+		use Socket qw(:DEFAULT :addrinfo);
+		BEGIN {
+			*CORE::GLOBAL::connect = sub {
+				my (undef, $address, $port) = getnameinfo($_[1], NI_NUMERICHOST | NI_NUMERICSERV);
+				open(my $log, '>>', 'connections') or die;
+				syswrite $log, "$address:$port\n";
+				return CORE::connect($_[0], pack_sockaddr_in($ENV{SERVER_PORT}, INADDR_LOOPBACK));
+			};
+		}
+	END
+	cat divert.pl "$src"/checks/services/{probe,bastion}.pl >bastion.pl
+	cat divert.pl "$src"/checks/services/{probe,sockets,sites,host}.pl >host.pl
+}
+
+# records URL...: print what a hostile host could say about these services.
+records()
+{
+	local url
+	for url; do
+		printf '{"name":"%s","url":"%s","scope":"network","address":"192.0.2.66","declared":"1","external":"1"}\n' "$url" "$url"
+	done
+}
+
+from_bastion() { records "$@" | perl bastion.pl 192.0.2.1; }
+
+# listens PROGRAM PORT. No process can have this ID.
+listens() { echo "tcp LISTEN 0 5 0.0.0.0:$2 0.0.0.0:* users:((\"$1\",pid=9999999,fd=3))" >>listeners; }
+
+connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
+
+@test "the bastion connects only to the host's address" {
+	from_bastion http://192.0.2.66/ http://localhost/ redis://127.0.0.1:6379/
+	connected_only_to 192.0.2.1:6379 192.0.2.1:80 || fail "a record chose the address"
+}
+
+@test "the bastion does not probe its own loopback" {
+	for address in 127.0.0.2 localhost ::1 ::ffff:127.0.0.1 0.0.0.0 ::ffff:0.0.0.0 -; do
+		records http://a.example/ | perl bastion.pl "$address" http://localhost:81/
+		connected_only_to || fail "the bastion probed itself as $address"
+	done
+}
+
+@test "printers, SSH and MySQL get no connection" {
+	from_bastion http://a.example:{22,515,3306,9100,09100,74636}/ http://a.example/to/http://a.example:9100/
+	connected_only_to 192.0.2.1:80 || fail "a forbidden port was probed"
+}
+
+@test "a redirect is followed only to a site of the same host" {
+	from_bastion http://a.example/to/{http://192.0.2.66/,http://127.0.0.1/,//192.0.2.66/,http://a.example:81/,/next}
+	connected_only_to 192.0.2.1:80 || fail "a redirect chose the target"
+	has "$(cat requests)" 'GET /next '
+}
+
+@test "neither a record nor a redirect can add bytes to a request" {
+	from_bastion $'http://a.example/\rEVIL' $'http://a\rEVIL/' 'http://a.example/ EVIL' http://a.example/to//%00EVIL
+	[ "$(grep -ac EVIL requests)" = 1 ] || fail "bytes were injected"
+}
+
+@test "a host cannot ask for any number of probes" {
+	sed -i 's/SERVICES_MAX = 150/SERVICES_MAX = 3/' bastion.pl
+	[ "$(from_bastion http://a.example/{1..5} | wc -l)" = 3 ] || fail "too many probes"
+}
+
+@test "the input on the host cannot choose a target" {
+	listens gunicorn 8000
+	{
+		records http://localhost:6379/EVIL
+		printf '%s ok loopback upstream=localhost:81 url=http://localhost/EVIL\n' http://localhost:8000/EVIL gunicorn:{8000,8001}
+	} | perl host.pl
+	connected_only_to 127.0.0.1:8000
+	lacks "$(cat requests)" EVIL
+}
+
+@test "unknown programs get no traffic, and a wrong guess gets no more" {
+	listens mystery 80
+	listens systemd 8080
+	listens python3 1883
+	listens gunicorn 9100
+	listens node 3000
+	[ "$(echo 'node:3000 not-http network' | perl host.pl | wc -l)" = 5 ]
+	connected_only_to || fail "an unknown program was probed"
+}
+
+@test "hostile answers are bounded" {
+	from_bastion http://a.example/{huge,stream,loop} redis://localhost:6379/ >answers
+	grep -q 'huge.*without an HTTP answer' answers || fail "a huge answer was read on"
+	grep -q 'stream.*HTTP 200' answers || fail "an endless page counts as an error"
+	grep -q 'bad-redirect.*loop' answers
+	grep -q 'redis.*"result":"error"' answers || fail "an answer forged a record"
+
+	sed -i 's/PROBE_SECONDS) = (3, 8)/PROBE_SECONDS) = (1, 1)/' bastion.pl
+	records http://a.example/slow | timeout 20 perl bastion.pl 192.0.2.1 >answers || fail "a slow answer was awaited"
+	has "$(cat answers)" 'no answer within 1 s'
+}

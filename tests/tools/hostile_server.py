@@ -1,0 +1,45 @@
+#!/usr/bin/python3
+"""hostile_server.py LOG: listen on a free port of 127.0.0.1, and print that port. For probes.bats.
+
+Each request is appended to LOG, and its path chooses the answer.
+"""
+import contextlib
+import socket
+import sys
+import threading
+import time
+
+OK = b"HTTP/1.1 200 OK\r\n\r\n"
+
+
+def repeat(client, data, pause):
+    while True:
+        client.sendall(data)
+        time.sleep(pause)
+
+
+def answer(client, log):
+    with client, contextlib.suppress(OSError):
+        request = client.recv(4096)
+        with open(log, "ab") as file:
+            file.write(request + b"\n")
+        path = b"".join(request.split()[1:2])
+        if path == b"/slow":
+            repeat(client, b"H", 0.05)
+        elif path == b"/huge":
+            repeat(client, b"H" * 16384, 0.001)
+        elif path == b"/stream":
+            repeat(client, OK, 0.02)
+        elif path == b"/loop" or path.startswith(b"/to/"):
+            location = path.removeprefix(b"/to/").replace(b"%00", b"\0")
+            client.sendall(b"HTTP/1.1 302 Found\r\nLocation: %s\r\n\r\n" % location)
+        elif request == b"PING\r\n":
+            client.sendall(b'-ERR","result":"answered"}\n{"name":"forged\r\n')
+        else:
+            client.sendall(OK)
+
+
+listener = socket.create_server(("127.0.0.1", 0))
+print(listener.getsockname()[1], flush=True)
+while True:
+    threading.Thread(target=answer, args=(listener.accept()[0], sys.argv[1])).start()
