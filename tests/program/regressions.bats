@@ -71,6 +71,11 @@ setup()
 	change committed "$(up new:81)"
 	change committed "$(up app:80)" '' 'verify: [{check: services, host: a, announce: "-new:81"}]'
 	lacks "$(cat refs/a/services)" new:81
+
+	step="a revert may remove the service that its change has added"
+	change committed "$(up app:80; up other:82)"
+	must_commit "$(propose "{revert: $id}")" a
+	lacks "$(cat refs/a/services)" other:82
 }
 
 @test "a change that no probe has tested says so" {

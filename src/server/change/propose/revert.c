@@ -11,6 +11,8 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "judge/compare/compare.h"
+#include "config/references.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
@@ -295,6 +297,29 @@ static bool is_updated_automatically(const struct revert *u, const char *path)
 	return p->id;
 }
 
+/* If the change altered this list of services, add a step that takes just those lines back. Without
+ * that step, the revert of a new site would fail, because the site stops working. */
+static bool revert_services(struct revert *u, const char *path)
+{
+	const char *key = str_starts(path, "refs/") ? path + strlen("refs/") : "";
+	const struct reference_file *now = refs_find(u->core->refs, key);
+	CLEANUP(strs_finish) struct strs changes = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct doc *step;
+
+	strs_split(&changes, strmap_get(&u->c.row.outcome.followed, key), '\n');
+	if (!now || !changes.n || !str_ends(key, "/" SERVICES_CHECK))
+		return false;
+	for (size_t i = 0; i < changes.n; i++)
+		if (*changes.v[i])
+			*changes.v[i] = *changes.v[i] == '+' ? '-' : '+';
+	compare_lines_patch(&text, now->data, now->len, &changes);
+	doc_push(u->steps, step = doc_new_map());
+	doc_set_str(step, "reference", path);
+	doc_set_str(step, "content", buf_str(&text));
+	return true;
+}
+
 static int add_references(struct revert *u, struct err *e)
 {
 	struct repo_commit *two;
@@ -309,7 +334,8 @@ static int add_references(struct revert *u, struct err *e)
 	for (size_t i = 0; rc == 0 && i < n; i++) {
 		struct doc *step;
 
-		if (str_starts(v[i].path, "changes/") || is_updated_automatically(u, v[i].path))
+		if (str_starts(v[i].path, "changes/") || revert_services(u, v[i].path) ||
+			is_updated_automatically(u, v[i].path))
 			continue;
 		doc_push(u->steps, step = doc_new_map());
 		doc_set_str(step, "reference", v[i].path);
