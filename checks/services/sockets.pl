@@ -64,14 +64,14 @@ sub container_as_owner {
 }
 
 # Say to which container, unit or program a process belongs. What people start by hand is transient.
+# So is sshd with its forwarded ports: the check "reachable" watches it.
 sub owner_of {
 	my ($pid, $program, $containers) = @_;
 	my $cgroups = read_file("/proc/$pid/cgroup");
 	my ($id) = grep { $containers->{$_} } $cgroups =~ /([0-9a-f]{64})/g;
 	return container_as_owner($containers->{$id}) if $id;
 	my ($unit) = $cgroups =~ m{^\d+:(?:name=systemd)?:.*/([\w@.-]+\.(?:service|scope))(?:/|$)}m;
-	my $is_transient = $unit =~ /^(?!init\.).*\.scope$|^(run-.*|crond?|atd)\.service$/
-		|| ($unit =~ /^sshd?\.service$/ && ($program ne 'sshd' || (stat "/proc/$pid")[4]))
+	my $is_transient = $unit =~ /^(?!init\.).*\.scope$|^(run-.*|crond?|atd|sshd?)\.service$/
 		|| $program =~ /^(termproxy|vncterm|spiceterm|task_UPID)/;
 	return (owner => $program, transient => $is_transient) unless $unit =~ /^(.*)\.service$/;
 	return (owner => "$1", unit => $unit, transient => $is_transient);

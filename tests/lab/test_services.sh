@@ -34,9 +34,9 @@ harmless() # WHAT STEPS [MORE-YAML]
 	change committed 'test what worked before' "${@:2}"
 	lacks "$said" 'not verified' "$1"
 }
-nginx_edit() { echo "$(edit web1 $sites "$@"), $(unit reload nginx)"; }
+nginx_edit() { echo "$(edit web1 "$sites" "$@"), $(unit reload nginx)"; }
 shop_edit() { echo "$(edit web1 /etc/shop.conf "$@"), $(unit restart shop)"; }
-wiki_edit() { echo "$(edit docker1 $compose "$@"), $compose_up"; }
+wiki_edit() { echo "$(edit docker1 "$compose" "$@"), $compose_up"; }
 
 outages()
 {
