@@ -96,6 +96,19 @@ added at the end. The server reads the file on each host when the proposal is ma
 notes in *edited* which content it found. If the file changes after that, propose the
 edit again. Only an open file can be edited; see *opsdeck-repo*(5).
 
+A wrong file may fail only at the next start of its service. So the host tests the files of
+these programs, at Debian's paths, and rolls the change back if there is an error:
+
+- sshd, sudo, nftables, nginx, Apache, Docker Compose and PostgreSQL. For _pg_hba.conf_, the
+  cluster must be running, and let the account postgres in without a password.
+- BIND, Caddy, dnsmasq, Docker 23 or later, HAProxy, logrotate, MariaDB, PHP-FPM, rsyslog, Samba
+  and Unbound, as well as root's crontab and _/etc/fstab_, where a missing device needs
+  "nofail". These tests can reject a configuration that works, so they count only if they
+  passed before the step.
+
+Consecutive file steps are tested together. Put other steps that a file depends on, such as
+one that enables a module, before them.
+
 # REFERENCES
 
 References follow a change in the same commit, so that it is not drift.

@@ -216,6 +216,7 @@ see, and names the command that fixes it.
 - *compose down* takes such a project down without reading its files. No rollback starts it
   again.
 - A file that fails the test is written, but not validated, except by visudo. The review says so.
+  The validators of PostgreSQL, MariaDB, BIND and Caddy have the account of their service, and need no such test.
 
 # LOCK-OUTS
 

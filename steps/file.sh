@@ -558,6 +558,7 @@ do_show() {
 # Save the old file. A package step may have installed it since the states were compared. Secrets
 # come only from the file that was compared.
 do_save() {
+	try_validator_before
 	describe_as_root >"$dir/was"
 	if [ -e "$dir/fill" ]; then
 		earlier=

@@ -3,7 +3,7 @@ about: >-
   the lines to add or replace, and a NAME alone to remove one. The file's directory must exist, and its
   path must not lead through a symbolic link. The file keeps its ACL. One that is mounted into a
   container is overwritten in place, so that the container sees the change. Some files are tested
-  after they are written: those of sshd, sudo, nginx, nftables and Docker Compose.
+  after they are written, such as those of sshd, sudo, web servers and databases.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
 verbs: [write, remove, set]
 does: {write: write, remove: remove, set: set variables in}

@@ -204,6 +204,9 @@ do_show() {
 
 do_save() {
 	local stamp
+	case $verb in
+	link | remove) try_validator_before ;;
+	esac
 	describe >"$dir/was"
 	if ! was unread && [ -z "$earlier" ] && [ "$(cat "$dir/was")" != "$state" ]; then
 		refuse "it has changed since the job began"

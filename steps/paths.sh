@@ -170,42 +170,104 @@ show_unit_lockout() {
 	fi
 }
 
-# Set $validator to the command that tests this file, or to nothing.
-find_validator() {
-	case $object in
-	/etc/ssh/sshd_config | /etc/ssh/sshd_config.d/*) validator='sshd -t' ;;
-	/etc/sudoers | /etc/sudoers.d/*)
-		validator='visudo -c'
-		if sudo -V 2>&1 | grep -q sudo-rs && command -v visudo-rs >/dev/null; then
-			validator='visudo-rs -c'
-		fi
-		;;
-	/etc/nginx/*) validator='nginx -t' ;;
-	/etc/nftables.conf) validator='nft -c -f /etc/nftables.conf' ;;
-	*/compose.y*ml | */docker-compose.y*ml)
-		validator="docker compose -f $object config -q"
-		if [ "$verb" = remove ] || ! docker compose version >/dev/null 2>&1; then
-			validator=
-		elif has_line "$kind" "$verb" "$object" '' && ! has_line compose up "$parent" ''; then
-			# Skip validation: Compose can be made to read any file, and the boundary
-			# allows only this one.
-			validator=
-		fi
-		;;
-	*) validator= ;;
-	esac
-	if ! command -v "${validator%% *}" >/dev/null 2>&1; then
-		validator=
+# ---- validators
+
+# The exit status with which opsdeck-as or a validator says that it could not test anything.
+untested=125
+
+# use ACCOUNT exact|rough COMMAND...: choose this validator, if it is installed. A rough one can reject
+# a configuration that works, for example because it lacks the variables of the service. So it counts
+# only if it accepted the configuration before the step.
+use() {
+	validator_account=$1 accuracy=$2
+	shift 2
+	if [ "$verb" = remove ] && among "$*" "$object"; then
+		return 0
+	fi
+	if command -v "$1" >/dev/null 2>&1; then
+		validator=$*
 	fi
 }
 
-# may_validate [VIEWER]: a validator runs as root, and its input can make it run programs.
+# find_validator [FILE]: set $validator to the command that tests the object, or to nothing. FILE
+# stands in for an object that does not exist yet.
+find_validator() {
+	local file="${1:-$object}" version cluster
+	IFS=/ read -r _ _ _ version cluster _ <<-END
+		$object
+	END
+	validator=
+	case $object in
+	/etc/ssh/sshd_config | /etc/ssh/sshd_config.d/*) use root exact sshd -t ;;
+	/etc/sudoers | /etc/sudoers.d/*)
+		use root exact visudo -c
+		if sudo -V 2>&1 | grep -q sudo-rs; then
+			use root exact visudo-rs -c
+		fi
+		;;
+	/etc/apache2/*) use root exact apache2ctl -t ;;
+	/etc/bind/*) use bind rough named-checkconf -z ;;
+	/etc/caddy/*) use caddy rough caddy adapt --config /etc/caddy/Caddyfile ;;
+	/etc/dnsmasq.conf | /etc/dnsmasq.d/*) use root rough dnsmasq --test -7 /etc/dnsmasq.d,.dpkg-dist,.dpkg-old,.dpkg-new ;;
+	/etc/docker/daemon.json) use root rough dockerd --validate --config-file "$file" ;;
+	/etc/fstab) use root rough check_fstab ;;
+	/etc/haproxy/haproxy.cfg) use root rough haproxy -c -f "$file" ;;
+	/etc/logrotate.conf | /etc/logrotate.d/*) use root rough logrotate -d /etc/logrotate.conf ;;
+	/etc/mysql/*.cnf) use mysql rough mariadbd --help --verbose ;;
+	/etc/nftables.conf) use root exact nft -c -f "$object" ;;
+	/etc/nginx/*) use root exact nginx -t ;;
+	/etc/php/*/fpm/*.conf) use root rough "php-fpm$version" -t ;;
+	/etc/postgresql/*/*/pg_hba.conf) use postgres exact check_pg_hba "$version/$cluster" ;;
+	/etc/postgresql/*/*/postgresql.conf | /etc/postgresql/*/*/conf.d/*.conf)
+		use postgres exact "/usr/lib/postgresql/$version/bin/postgres" -C port -D "/etc/postgresql/$version/$cluster"
+		;;
+	/etc/rsyslog.conf | /etc/rsyslog.d/*) use root rough rsyslogd -N1 ;;
+	/etc/samba/smb.conf) use root rough testparm -s "$file" ;;
+	/etc/unbound/*) use root rough unbound-checkconf ;;
+	/var/spool/cron/crontabs/root) use root rough crontab -n "$file" ;;
+	*/compose.y*ml | */docker-compose.y*ml)
+		if has_line "$kind" "$verb" "$object" '' && ! has_line compose up "$parent" ''; then
+			# Skip validation: Compose can be made to read any file, and the boundary
+			# allows only this one.
+			return 0
+		elif docker compose version >/dev/null 2>&1; then
+			use root exact docker compose -f "$object" config -q
+		fi
+		;;
+	esac
+}
+
+# Fail for what would stop the boot: a line that cannot be parsed, or a missing device. The status
+# of findmnt is of no use, since it ignores nofail, and systemd creates missing mount points.
+check_fstab() {
+	findmnt --version >/dev/null || return $untested
+	sed -E 's/.*[[:blank:],](nofail|noauto).*//' /etc/fstab >"$dir/fstab"
+	! findmnt --verify --tab-file "$dir/fstab" 2>&1 | grep -E 'parse error at|required source: |unreachable source: /dev/'
+}
+
+# check_pg_hba VERSION/CLUSTER: only a running server can parse this file. That does not load it.
+# shellcheck disable=SC2154 # the runner sets $lib
+check_pg_hba() {
+	local errors
+	errors=$("$lib/opsdeck-as" postgres psql --cluster "$1" -XwAtc "SELECT 'pg_hba.conf:' || line_number, error
+		FROM pg_catalog.pg_hba_file_rules WHERE error IS NOT NULL") || return $untested
+	printf '%s\n' "$errors"
+	[ -z "$errors" ]
+}
+
+# may_validate [VIEWER]: its input can make a validator run programs. That gives nobody more rights
+# if it has the account of the service, which obeys the same file.
 may_validate() {
+	if [ "${validator_account:-root}" != root ]; then
+		distrust="the runner cannot use the account $validator_account"
+		[ -x "$lib/opsdeck-as" ]
+		return
+	fi
 	case $validator in
 	# visudo is always safe, since it runs nothing. It also catches a wrong owner or mode, which
 	# would disable sudo.
 	visudo*) ;;
-	docker*) try_compose /dev/null "$1" "$parent" -f "$object" || [ $? = 2 ] ;;
+	'docker compose'*) try_compose /dev/null "$1" "$parent" -f "$object" || [ $? = 2 ] ;;
 	*) may_obey "$object" "$@" ;;
 	esac
 }
@@ -215,23 +277,69 @@ show_validator() {
 	find_validator
 	if [ -z "$validator" ]; then
 		return 0
-	elif may_validate as_anybody; then
-		echo "note \`$validator\` must accept it"
-	else
+	elif ! may_validate as_anybody; then
 		echo "warn it is not validated, since $distrust"
+	elif [ "$accuracy" = rough ]; then
+		echo "note \`$validator\` must accept it, unless that test fails already"
+	else
+		echo "note \`$validator\` must accept it"
 	fi
 }
 
-# Run the validator. The status is 0 if it accepts the file, 2 if it rejects it, and 1 if it is
-# unsafe to run.
+call_validator() {
+	# shellcheck disable=SC2086 # a list of words
+	case $validator_account:$validator in
+	root:* | *:check_*) $validator ;;
+	*) "$lib/opsdeck-as" "$validator_account" $validator ;;
+	esac
+}
+
+# Run the validator. The status is 0 if it accepts the file, 2 if it rejects it, and 1 if it cannot
+# or must not run. $distrust then has the reason.
 try_validator() {
 	case $validator in
-	docker*) try_compose "$dir/validator" '' "$parent" -f "$object" ;;
+	'docker compose'*) try_compose "$dir/validator" '' "$parent" -f "$object" ;;
 	*)
 		may_validate || return 1
-		$validator >"$dir/validator" 2>&1 || return 2
+		if call_validator >"$dir/validator" 2>&1; then
+			return 0
+		elif [ $? = $untested ]; then
+			distrust="\`$validator\` could not run; for the reason, run there: sudo cat $dir/validator"
+			return 1
+		fi
+		return 2
 		;;
 	esac
+}
+
+# Before the step, record whether a rough validator objects already.
+try_validator_before() {
+	local validator
+	if [ -e "$object" ]; then
+		find_validator
+	else
+		find_validator /dev/null
+	fi
+	if [ -n "$validator" ] && [ "$accuracy" = rough ] && ! try_validator; then
+		true >"$dir/rejected-before"
+	fi
+}
+
+# Print the number of the line that the validator objects to. If it names only a setting or a device,
+# look for that in the proposed text, which has no secrets.
+find_error_line() {
+	local word
+	if grep -F -- "${object##*/}" "$dir/validator" |
+		sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/\2/p' | grep .; then
+		return 0
+	fi
+	word=$(sed -En "s/.*(parameter \"|variable '|source: )([A-Za-z0-9_./=-]+).*/\2/p" "$dir/validator" | head -n 1)
+	case $word in
+	[a-z]*=*) word=${word%%=*} ;;
+	esac
+	if [ -n "$word" ]; then
+		grep -sn "^[[:blank:]]*${word}[[:blank:]=]" "$dir/data" | tail -n 1 | cut -d : -f 1
+	fi
 }
 
 # A validator can be made to quote any file, so only a line number leaves the host.
@@ -241,11 +349,12 @@ run_validator() {
 	[ -n "$validator" ] || return 0
 	if try_validator; then
 		echo "\`$validator\` accepts it"
-		return
 	elif [ $? = 1 ]; then
 		echo "it is not validated, since $distrust"
-		return
+	elif [ -e "$dir/rejected-before" ]; then
+		echo "it is not validated, since \`$validator\` failed before this step too; run there: sudo cat $dir/validator"
+	else
+		line=$(find_error_line | head -n 1)
+		refuse "\`$validator\` finds an error${line:+ at line $line}; to see it, run there: sudo cat $dir/validator"
 	fi
-	line=$(grep -F "$object" "$dir/validator" | sed -n 's/.*\(line \|[a-z]:\)\([0-9]\{1,6\}\).*/ at line \2/p' | head -n 1)
-	refuse "\`$validator\` finds an error$line; to see it, run there: sudo cat $dir/validator"
 }

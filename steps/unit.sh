@@ -72,6 +72,65 @@ run_again() {
 	echo "$back: done"
 }
 
+# parts STATE: print the units in that state that systemd stops and restarts together with this one.
+# postgresql.service, for example, does nothing itself, and succeeds even if its clusters fail.
+parts() {
+	local part
+	for part in $(property ConsistsOf); do
+		if [ "$(systemctl is-active -- "$part")" = "$1" ]; then
+			printf '%s\n' "$part"
+		fi
+	done
+}
+
+# Print the parts that were active before the step, and no longer are.
+lost_parts() {
+	local part
+	while read -r part; do
+		if ! systemctl -q is-active -- "$part"; then
+			printf '%s\n' "$part"
+		fi
+	done <"$dir/parts"
+}
+
+# systemctl does not wait for the jobs of the parts. The step's time limit ends this loop.
+await_parts() {
+	local part
+	for part in $(property ConsistsOf); do
+		while [ -n "$(systemctl show --value -p Job -- "$part")" ]; do
+			nap 0.2
+		done
+	done
+}
+
+# A part that was broken before counts only if the unit has nothing else that runs.
+check_parts() {
+	local broken part
+	broken=$(lost_parts)
+	if [ -z "$broken$(parts active)" ] && [ "$(property Type)" = oneshot ]; then
+		broken=$(parts failed)
+	fi
+	for part in $broken; do
+		refuse "$part, which is a part of it, is $(systemctl is-active -- "$part")"
+	done
+}
+
+start_lost_parts() {
+	local part
+	await_parts
+	for part in $(lost_parts); do
+		systemctl reset-failed -- "$part" 2>/dev/null || true
+		systemctl start -- "$part"
+		echo "start $part: done"
+	done
+}
+
+# Print a text that changes whenever the unit or one of its running parts is started again.
+invocations() {
+	# shellcheck disable=SC2046 # a list of words
+	systemctl show --value -p InvocationID -- "$object" $(cat "$dir/parts")
+}
+
 # After a reload that it cannot carry out, nginx reports success and keeps its old workers.
 workers() {
 	local master
@@ -84,6 +143,10 @@ workers() {
 
 has_reloaded() {
 	[ ! -s "$dir/workers" ] || workers | grep -qvxFf "$dir/workers"
+}
+
+has_finished() {
+	[ "$(property Type)" = oneshot ] && [ "$(property Result)" = success ]
 }
 
 # found STATE: true if the step found the unit in that state.
@@ -188,6 +251,7 @@ do_save() {
 		list_rules rules
 	fi
 	workers >"$dir/workers"
+	parts active >"$dir/parts"
 }
 
 do_apply() {
@@ -199,6 +263,7 @@ do_apply() {
 	if [ -e "$dir/rules" ]; then
 		list_rules new-rules
 	fi
+	await_parts
 }
 
 do_healthy() {
@@ -206,15 +271,19 @@ do_healthy() {
 	case $verb in
 	stop | enable | disable) return ;;
 	esac
-	if [ "$(property Type)" = oneshot ] && [ "$(property Result)" = success ]; then
+	if has_finished && [ -z "$(property ConsistsOf)" ]; then
 		return 0
 	fi
 	# Wait for the effect: a reload may only send a signal, and the test login must come
 	# afterwards.
 	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
-		run=$(property InvocationID)
+		run=$(invocations)
 		sleep 2
-		[ "$run" = "$(property InvocationID)" ] || refuse "the unit keeps restarting"
+		[ "$run" = "$(invocations)" ] || refuse "the unit keeps restarting"
+	fi
+	check_parts
+	if has_finished; then
+		return 0
 	fi
 	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState)"
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
@@ -272,5 +341,6 @@ do_settle() {
 	if [ -e "$dir/rules" ]; then
 		put_tables_back
 	fi
+	start_lost_parts
 	return $status
 }
