@@ -207,6 +207,8 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 		title = xasprintf("%s %.160s", verb, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
 		doc_set_str(proposal, "reason", "(no reason yet)");
+		if (check->runbook) /* a destructive step cannot be approved without one */
+			doc_set_str(proposal, "runbook", check->runbook);
 		doc_set(proposal, "steps", steps);
 		add_verify(proposal, c->app->snap, check->name);
 		add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
