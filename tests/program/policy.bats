@@ -89,7 +89,7 @@ setup()
 	"$opsdeck" sweep >/dev/null || true
 	has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
 	young=$("$opsdeck" proposal review "$id")
-	has "$young" "newest backup under 1h old"
+	has "$young" "newest backup under 1h old; it may lack this data"
 
 	step="an approval outlasts the ageing of a backup"
 	echo 3660 >"$tmp/never"

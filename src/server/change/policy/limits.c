@@ -253,7 +253,7 @@ static void add_backup(struct review *out, const struct decide_input *in, const 
 		review_add_risk(out, FINDING_WARN, "no backup known of %s", lacking);
 	if (unknown || !worst)
 		return;
-	review_add_risk(out, FINDING_OK, "newest backup%s under %lldh old",
+	review_add_risk(out, FINDING_OK, "newest backup%s under %lldh old; it may lack this data",
 		hosts->n > 1 ? " of each host" : "",
 		(long long)(worst->backup_age_ms / 3600000 + 1));
 	review_last(out)->live = true;
