@@ -151,7 +151,8 @@ too, which can read the new value from _/var/lib/opsdeck-host/secrets/NAME_.
 A generated secret is known to one host only. For one that several hosts share, or that
 you have already, use *do*: fetch. When you approve, your client runs the command that
 _~/.config/opsdeck/secrets.yml_ has for the name, such as "db: [pass, show, wiki/db]".
-The server passes its output on, and does not store it.
+Without such a line, it asks on the terminal for a value of one line.
+The server passes the value on, and does not store it.
 
 A file that gets a named secret is private. A step with a secret needs a typed approval.
 

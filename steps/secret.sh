@@ -79,7 +79,7 @@ do_show() {
 		echo "rollback it has its present value again"
 	fi
 	if [ "$verb" = fetch ]; then
-		echo "note your command for it in ~/.config/opsdeck/secrets.yml runs when you approve"
+		echo "note you type it when you approve, unless ~/.config/opsdeck/secrets.yml has a command for it"
 	fi
 }
 

@@ -1,7 +1,7 @@
 about: >-
   Keep a secret on the host under a name. Where the content of a file step has [secret:NAME], the
   host writes its value. generate makes one unless it exists, and rotate a new one. take reads it
-  from a file there. fetch gets it from the approver's own command. The host keeps all earlier values.
+  from a file there. fetch asks the approver, or runs their own command. The host keeps all earlier values.
 object: {name: NAME, pattern: '[a-z][a-z0-9_-]{0,63}', help: 'a name of small letters, digits, _ and -'}
 verbs: [generate, rotate, take, fetch]
 as_root: [rotate, take, fetch]

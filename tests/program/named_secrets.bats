@@ -4,6 +4,7 @@
 
 load ../tools/case.sh
 load ../tools/files.sh
+load ../tools/terminal.sh
 
 setup()
 {
@@ -78,5 +79,19 @@ setup()
 		\"steps\": [{\"file\": \"$box/plain\", \"host\": \"a\", \"content\": \"x\"}]}")" hunter
 	touch "$tmp/gate"
 	wait $!
+	secrets_are_nowhere hunter
+}
+
+@test "a secret without a command is typed on the terminal" {
+	id=$(propose "{title: t, reason: r, steps: [{secret: mail, do: fetch, host: a},
+		{file: $box/mail, host: a, content: \"<[secret:mail]>\"}]}")
+	review "$id"
+	terminal new-session -d "$opsdeck proposal approve $id --review-hash $shown --confirm a -m why; cat"
+	shows "Value of the secret mail"
+	enter "hunter 6"
+	shows committed
+	lacks "$(terminal capture-pane -p)" hunter
+	terminal kill-server
+	is "$(cat "$box/mail")" "<hunter 6>"
 	secrets_are_nowhere hunter
 }

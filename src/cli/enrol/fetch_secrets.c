@@ -11,12 +11,15 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/private_files.h"
 #include "base/codec/yaml.h"
+#include "cli/console/console.h"
 #include "config/proposal/job.h"
 #include "config/proposal/review.h"
 
 #define SETTINGS_MAX ((size_t)1 << 20)
 #define VALUE_MAX ((size_t)64 << 10)
+#define TYPED_MAX 4096 /* a terminal cuts off longer lines */
 
+/* Look up the command for a secret. `argv` stays empty if the approver can type the value. */
 static int read_command(struct strs *argv, const char *name, struct err *e)
 {
 	CLEANUP_FREE char *path = user_config_path("secrets.yml");
@@ -28,6 +31,8 @@ static int read_command(struct strs *argv, const char *name, struct err *e)
 		(file_read(&text, path, SETTINGS_MAX, e) ||
 			yaml_read(&top, buf_str(&text), text.len, path, e)))
 		return -1;
+	if (!doc_get(top, name) && console_is_terminal())
+		return 0;
 	if (!doc_strs(argv, doc_get(top, name)) || !argv->n)
 		return err_set(e, ERR_INPUT,
 			"%s has no command for the secret %s; add a line like this one: %s: [pass, "
@@ -41,6 +46,22 @@ static int read_command(struct strs *argv, const char *name, struct err *e)
 	return 0;
 }
 
+static int ask_for_secret(struct doc *secrets, const char *name, struct err *e)
+{
+	CLEANUP_FREE char *question = xasprintf("Value of the secret %s (one line):", name);
+	char line[TYPED_MAX];
+	bool given =
+		console_ask_secret(question, line, sizeof line) && file_is_text(line, strlen(line));
+
+	if (given)
+		doc_set(secrets, name, doc_new_strn(line, strcspn(line, "\n")));
+	explicit_bzero(line, sizeof line);
+	if (given)
+		return 0;
+	return err_set(e, ERR_INPUT,
+		"the secret %s needs a value: type one, or add a command to secrets.yml", name);
+}
+
 /* Run the command that prints a secret. Strip the final newline, unless there are several lines. */
 static int fetch_one(struct doc *secrets, const char *name, struct err *e)
 {
@@ -49,13 +70,16 @@ static int fetch_one(struct doc *secrets, const char *name, struct err *e)
 	const char *value;
 	size_t n;
 
-	if (read_command(&argv, name, e) ||
-		child_run(&r,
-			&(struct child_spec){.argv = (const char *const *)argv.v,
-				.env = (const char *const *)environ,
-				.out_max = VALUE_MAX,
-				.terminal = true},
-			e))
+	if (read_command(&argv, name, e))
+		return -1;
+	if (!argv.n)
+		return ask_for_secret(secrets, name, e);
+	if (child_run(&r,
+		    &(struct child_spec){.argv = (const char *const *)argv.v,
+			    .env = (const char *const *)environ,
+			    .out_max = VALUE_MAX,
+			    .terminal = true},
+		    e))
 		return -1;
 	value = buf_str(&r.out);
 	n = r.out.len - (r.out.len && strchr(value, '\n') == value + r.out.len - 1);

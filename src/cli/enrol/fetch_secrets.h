@@ -12,7 +12,7 @@ struct doc;
 
 /* Fetch the secrets that the server's `answer` asks for, and add them to `args`. May prompt on the
  * terminal. ERR_REFUSED for a secret that the approved review does not mention; ERR_INPUT for a
- * secret without a command in secrets.yml. */
+ * secret that has no command in secrets.yml and is not typed. */
 int fetch_secrets(struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif
