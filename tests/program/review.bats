@@ -180,3 +180,14 @@ setup()
 	has "${view%%Reason*}" "$tmp/box/lead4"
 	has "${view%%Reason*}" last-word
 }
+
+@test "new rights of a container are among the risks" {
+	conf=$tmp/box/compose.yaml
+	printf 'services:\n  a:\n    network_mode: host\n    image: a\n' >"$conf"
+	add() { review "$(propose "{title: t, reason: r, steps: [{file: $conf, host: web1, edit: [{new: \"$1\"}]}]}")"; }
+	add '    # privileged: true\n    volumes: [./:/app, /etc/localtime:/etc/localtime, {source: /srv}]\n'
+	lacks "$view" "the container"
+	add "    privileged: true\n    volumes:\n      - '/:/host'\n"
+	has "$view" "\`privileged: true\`: the container can take over the host"
+	has "$view" "the container gets the host's own files"
+}

@@ -29,6 +29,9 @@ static const char *reason_for(const char *risk)
 		{"containers", "containers can be given the host's files"},
 		{"rescue", "some units open a shell, or guard the host"},
 		{"engine", "it starts containers, which can be given the host's files"},
+		{"privileged", "the container can take over the host"},
+		{"mounts", "the container gets the host's own files"},
+		{"network", "the container can use all ports of the host"},
 		{"wrapper", "it runs other programs"},
 		{"shell", "it can start a shell"},
 		{"arguments", "its arguments can make it change any file or run any program"},
@@ -103,6 +106,16 @@ const char *as_root_unit(const char *pattern)
 const char *as_root_object(const char *object)
 {
 	return *object == '/' ? as_root_path(object) : as_root_unit(object);
+}
+
+const char *as_root_compose_line(const char *line)
+{
+	CLEANUP_FREE char *bare = xcalloc(strlen(line) + 1, 1);
+
+	for (size_t n = 0; *line; line++)
+		if (!strchr(" \t\r\"'", *line))
+			bare[n++] = *line;
+	return find_reason("compose", bare);
 }
 
 bool decides_logins(const char *path)

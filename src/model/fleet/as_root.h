@@ -30,6 +30,8 @@ const char *as_root_reference(const char *path);
 const char *as_root_pattern(const char *pattern);
 /* Return why starting or stopping the units that match the pattern can give root, or NULL. */
 const char *as_root_unit(const char *pattern);
+/* Knows only the usual spellings, so NULL does not mean that the line is harmless. */
+const char *as_root_compose_line(const char *line);
 /* Return why changing the path or unit of an automatic policy rule can give root, or NULL. */
 const char *as_root_object(const char *object);
 /* Explains why control of any container can give root. */

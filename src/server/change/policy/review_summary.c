@@ -4,12 +4,14 @@
  */
 #include "config.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "base/codec/diff.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/policy/internal.h"
@@ -17,6 +19,7 @@
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
 #include "config/runner/boundary.h"
+#include "model/fleet/as_root.h"
 
 #define NAMES_MAX 3 /* maximum number of names in a list before it is abbreviated */
 
@@ -296,6 +299,32 @@ static void warn_of_boundary_lines(
 		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
 }
 
+/* Quote the new lines of compose files that give a container rights over its host. */
+static void warn_of_compose_lines(struct review *v, const struct decide_review *in)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+	CLEANUP(diff_freep) struct diff *d = diff_new();
+
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		const struct step *s = &in->p->steps[i];
+		const struct target *t = &in->targets[i];
+
+		if (step_is(s, TYPE_FILE) && !fnmatch("*compose*.y*ml", s->object, 0))
+			diff_lines(d, t->content, t->content_len, s->content, s->content_len, NULL);
+	}
+	for (size_t i = 0; i < d->line_count; i++) {
+		const char *line = d->lines[i].text + strspn(d->lines[i].text, " ");
+		const char *why =
+			d->lines[i].type == DIFF_ADDED ? as_root_compose_line(line) : NULL;
+
+		if (why)
+			groups_add(&g, why, line);
+	}
+	for (size_t i = 0; i < g.n; i++)
+		review_add_risk(v, FINDING_CRIT, "`%.60s`%s: %s", g.names[i].v[0],
+			g.names[i].n > 1 ? " and more" : "", g.texts.v[i]);
+}
+
 /*
  * Describe the safeguard against a lock-out on this host, or return NULL if no step risks a
  * lock-out. A host without a safeguard is added to `unprotected`. The caller frees the result.
@@ -372,6 +401,7 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 
 	add_lockout(&risks, in);
 	add_rights(&risks, in);
+	warn_of_compose_lines(&risks, in);
 	/* Rollback steps cannot be previewed: the state that they act on does not exist yet. */
 	if (in->p->rollback_count)
 		review_add_risk(&risks, FINDING_WARN,
