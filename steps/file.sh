@@ -489,6 +489,38 @@ show_new_file() {
 	echo "rollback the file is removed"
 }
 
+# peek PATH BYTES: print the start of a file. Root opens it only if the boundary lets us read the
+# object, and then follows no link.
+peek() (
+	if is_barred "$1" || [ ! -f "$1" ]; then
+		return 0
+	elif ! may_read "$object"; then
+		as_anybody head -c "$2" "$1"
+	elif open_file "$1"; then
+		head -c "$2" <&3
+	fi 2>/dev/null
+)
+
+# Warn if another tool is likely to overwrite the change.
+show_other_tools() {
+	local above="${object%/*}"
+	if peek "$object" 1024 |
+		grep -Eiq 'ansible.managed|(managed|generated) by|auto-?generated|automatically generated|will be overwritten'; then
+		echo "warn its first lines say that another tool writes it: change it there too, or this change may be lost"
+	fi
+	# etckeeper only records what happens in /etc.
+	while [ -n "$above" ] && [ "$above" != /etc ]; do
+		# A checkout can make git run programs, so read its index instead. Each name there follows
+		# a NUL byte and its length.
+		if [ -d "$above/.git" ] && peek "$above/.git/index" 16777216 |
+			tr '\0\n' '\n?' | cut -b 2- | grep -aqxF -- "${object#"$above"/}"; then
+			echo "warn git tracks it in $above: commit the change there too, or the next deployment may undo it"
+			return
+		fi
+		above=${above%/*}
+	done
+}
+
 show_existing_file() {
 	local owner
 	case ${p_mode:-$(old mode)} in
@@ -504,6 +536,9 @@ show_existing_file() {
 	echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
 	if [ -n "$(old ACL)" ]; then
 		echo "note has the ACL $(old ACL)"
+	fi
+	if ! was hidden; then
+		show_other_tools
 	fi
 	echo "rollback the old file is put back"
 	case $earlier in

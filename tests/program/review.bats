@@ -191,3 +191,18 @@ setup()
 	has "$view" "\`privileged: true\`: the container can take over the host"
 	has "$view" "the container gets the host's own files"
 }
+
+@test "the review warns of a file that another tool manages" {
+	git init -q "$tmp/box"
+	touch "$tmp/box/other-conf"
+	git -C "$tmp/box" add other-conf
+	change r 'host: web1' 'setting 1;' 'setting 0;'
+	review P-1
+	lacks "$view" "there too"
+	sed -i '1i # Ansible managed' "$conf"
+	git -C "$tmp/box" add conf
+	change r 'host: web1' 'setting 2;' 'setting 0;'
+	review P-2
+	has "$view" "another tool writes it"
+	has "$view" "git tracks it in $tmp/box"
+}
