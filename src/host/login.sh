@@ -86,7 +86,9 @@ report_barred_logins() {
 
 offer_unit() {
 	case $1 in
-	systemd-* | dbus* | *getty* | *@* | run-* | opsdeck*) return ;;
+	systemd-* | dbus* | *getty* | run-* | opsdeck*) return ;;
+	# These instances belong to one login or connection.
+	user*@* | ssh*@* | *@*:* | *@[0-9]*-[0-9]*) return ;;
 	esac
 	# A unit that starts containers can be as good as root, whatever its name.
 	case $(systemctl show -- "$1" | grep '^Exec') in
@@ -96,6 +98,21 @@ offer_unit() {
 	if [ "$(systemctl show --value -p CanReload -- "$1")" = yes ]; then
 		say line may unit reload "$1"
 	fi
+}
+
+# Print the listed units, and with an instance like postgresql@15-main the unit that controls them all.
+with_parents() {
+	local unit
+	while read -r unit _; do
+		printf '%s\n' "$unit"
+		case $unit in
+		*@*)
+			if [ -n "$(offer_unit "$unit")" ]; then
+				systemctl show --value -p PartOf -- "$unit" | grep -xF "${unit%%@*}.service"
+			fi
+			;;
+		esac
+	done
 }
 
 offer_boundary_lines() {
@@ -109,7 +126,7 @@ offer_boundary_lines() {
 		say line may package upgrade '*'
 	fi
 	systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
-		while read -r unit _; do
+		with_parents | sort -u | while read -r unit; do
 			offer_unit "$unit"
 		done
 	if has_program docker || has_program podman; then

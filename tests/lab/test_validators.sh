@@ -38,6 +38,12 @@ version=$(on web1 ls /etc/postgresql)
 cluster=/etc/postgresql/$version/main
 on web1 systemctl start postgresql
 
+say "the enrolment offers the units of PostgreSQL"
+offered=$(on web1 sh <"$lab_dir/../../src/host/login.sh")
+holds "$offered" "may unit restart postgresql@$version-main.service" "the offered lines"
+holds "$offered" 'may unit reload postgresql.service' "the offered lines"
+lacks "$offered" 'user@|getty' "the offered lines"
+
 say "a wrong setting of PostgreSQL is never loaded"
 for verb in restart reload; do
 	change rolled-back "file: $cluster/postgresql.conf, edit: [{old: 'shared_buffers = 128MB', new: 'shared_buffers = 256M'}]" \
