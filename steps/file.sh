@@ -3,7 +3,8 @@
 # with `set -efu`, after paths.sh.
 
 new_mode=0644
-if [ "$verb" = set ] || [ -n "$p_secrets" ]; then
+# cron ignores an account's crontab unless it has the mode 0600.
+if [ "$verb" = set ] || [ -n "$p_secrets" ] || [ "$parent" = /var/spool/cron/crontabs ]; then
 	new_mode=0600
 fi
 

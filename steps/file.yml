@@ -11,7 +11,7 @@ default: write
 params:
   owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
   group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
-  mode: {pattern: '0[0-7]{3}', help: 'like "0644", in quotes; unchanged by default, 0644 for a new file, or 0600 with set or secrets'}
+  mode: {pattern: '0[0-7]{3}', help: 'like "0644", in quotes; unchanged by default, 0644 for a new file, or 0600 for a crontab and with set or secrets'}
   copy: {pattern: '[0-9a-f]{16}', help: 'in place of a content, the id of an earlier one that the host has kept, in quotes'}
   secrets: {pattern: '[a-z][a-z0-9_,-]*', help: 'the names in [secret:NAME]; the server adds them'}
 include: paths

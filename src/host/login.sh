@@ -121,6 +121,9 @@ offer_boundary_lines() {
 		say line read /etc/sudoers
 		say line read '/etc/sudoers.d/*'
 	fi
+	if [ -d /var/spool/cron/crontabs ]; then
+		say line read /var/spool/cron/crontabs/root
+	fi
 	if has_program apt-get; then
 		say line may package refresh all
 		say line may package upgrade '*'

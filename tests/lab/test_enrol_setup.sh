@@ -44,6 +44,7 @@ holds "$(ops_git show main:refs/web1/files/MANIFEST)" '^etc/nginx/nginx.conf ' "
 on node1 sh -c 'mkdir -p /root/.ssh; echo "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 eve" >>/root/.ssh/authorized_keys2'
 sweep
 holds "$(deck max diff node1 files || true)" 'ssh-ed25519 .* eve' "a new key for root"
+holds "$(ops_git show main:boundary/web1)" '^read /var/spool/cron/crontabs/root' "web1's boundary"
 lacks "$(ops_git show main:boundary/web1)" '^read /home/.*[*]$' "web1's boundary"
 
 say "the first change"

@@ -66,6 +66,19 @@ on web1 sh -ec "[ -d ${cluster%/*}/old ] || pg_createcluster $version old -- --n
 change committed "$(write "$cluster/conf.d/a.conf" 'shared_buffers = 64MB')" 'unit: postgresql.service, do: restart'
 same "$(query 'SHOW shared_buffers')" 64MB "the new setting"
 
+say "root's crontab can be edited, unless it has a variable that may be secret"
+crontab=/var/spool/cron/crontabs/root
+printf 'PING=abc\n0 3 * * * true\n' | on web1 crontab -
+propose_steps "$(write $crontab '0 5 * * * true')"
+review "$id"
+lacks "$view" PING "the review of a crontab"
+on web1 sh -ec 'crontab -r; EDITOR="sleep 1; sed -i \"1i 0 3 * * * true\"" crontab -e' 2>/dev/null
+change committed "file: $crontab, edit: [{old: '0 3', new: '0 4'}]"
+holds "$(on web1 crontab -l)" '^0 4 ' "the crontab"
+on web1 crontab -r
+validates $crontab '0 3 * * * true' '0 3 * * true'
+same "$(on web1 stat -c %a $crontab)" 600 "the mode of a new crontab"
+
 validates "$cluster/conf.d/a.conf" 'work_mem = 8MB' '\nwork_mem = 8M' 2
 validates "$cluster/pg_hba.conf" 'local all all peer' 'local all all peer\nhost all all 10.0.0.1 md5' 2
 validates /etc/apache2/conf-enabled/a.conf 'TraceEnable off' 'TraceEnabled off' 1
@@ -80,7 +93,6 @@ validates /etc/mysql/conf.d/a.cnf '[mysqld]\nmax_connections = 50' '[mysqld]\nma
 validates "/etc/php/$(on web1 ls /etc/php)/fpm/pool.d/z.conf" '[www]\npm.max_children = 9' '[www]\npm.max_childs = 9' 2
 validates /etc/rsyslog.d/a.conf 'mail.* /var/log/a' 'action('
 validates /etc/samba/smb.conf '[global]\nread only = yes' '[global]\nread only = ja'
-validates /var/spool/cron/crontabs/root '0 3 * * * true' '0 3 * * true'
 host=docker1 validates /etc/docker/daemon.json '{\"storage-driver\": \"vfs\"}' '{\"storage-drivers\": \"vfs\"}'
 
 say "a rough validator that failed before does not block a change"

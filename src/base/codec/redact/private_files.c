@@ -167,6 +167,28 @@ static bool has_only_keys(const char *s, size_t n)
 	return keys || !comments;
 }
 
+/*
+ * True for root's crontab if it has only jobs, comments and cron's own variables. The check `cron`
+ * shows the jobs to everybody anyway, but hides the values of other variables.
+ */
+static bool is_plain_crontab(const char *path, const char *s, size_t n)
+{
+	static const char *const usual[] = {"PATH", "SHELL", "HOME", "MAILTO", "MAILFROM", NULL};
+	CLEANUP_FREE char *copy = NULL;
+	char *rest;
+
+	if (!str_eq(path + (*path == '/'), "var/spool/cron/crontabs/root"))
+		return false;
+	copy = xstrndup(s, n);
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+		line += strspn(line, " \t");
+		line[strcspn(line, " \t=")] = '\0';
+		if (*line && !strchr("#@*0123456789", *line) && !str_in(line, usual))
+			return false;
+	}
+	return true;
+}
+
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf shown = {0};
@@ -179,6 +201,8 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	 */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
+	if (is_plain_crontab(path, s, n))
+		is_public = true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
 	       !is_suspect(s, n) && !secret_scan("", s, n, NULL);
