@@ -396,6 +396,11 @@ is_open_to_all() {
 	fi
 }
 
+# The system reads /etc/hostname only when it boots, and no unit reloads it.
+sets_host_name() {
+	[ "$verb $object" = 'write /etc/hostname' ]
+}
+
 # ---- phases
 
 # A file that the boundary does not name is read with the rights of an ordinary account.
@@ -587,6 +592,9 @@ do_show() {
 	if [ "$verb" = remove ] && all_conffiles | grep -qxF "$object"; then
 		echo "warn it is the configuration of a package: apt does not bring it back, and the package may fail to install without it"
 	fi
+	if sets_host_name; then
+		echo "note the host takes this name at once; /etc/hosts should have it too"
+	fi
 	show_validator
 	show_lockout
 }
@@ -595,6 +603,9 @@ do_show() {
 # come only from the file that was compared.
 do_save() {
 	try_validator_before
+	if sets_host_name; then
+		uname -n >"$dir/hostname"
+	fi
 	describe_as_root >"$dir/was"
 	if [ -e "$dir/fill" ]; then
 		earlier=
@@ -675,6 +686,9 @@ do_apply() {
 	fi
 	sync "$dir/new" "$var/sealed"
 	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
+	if sets_host_name; then
+		hostname -F "$dir/new"
+	fi
 	remember "$dir/new"
 	if ! grep -qsxF "$object" "$var/written"; then
 		echo "$object" >>"$var/written"
@@ -722,6 +736,9 @@ do_validate() {
 # version.
 do_undo() {
 	local now
+	if sets_host_name && [ "$(uname -n)" != "$(cat "$dir/hostname")" ]; then
+		hostname -F "$dir/hostname"
+	fi
 	if [ ! -d "$parent" ] && grep -qx absent "$dir/was"; then
 		return 0
 	fi

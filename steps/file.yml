@@ -3,7 +3,8 @@ about: >-
   the lines to add or replace, and a NAME alone to remove one. The file's directory must exist, and its
   path must not lead through a symbolic link. The file keeps its ACL. One that is mounted into a
   container is overwritten in place, so that the container sees the change. Some files are tested
-  after they are written, such as those of sshd, sudo, web servers and databases.
+  after they are written, such as those of sshd, sudo, web servers and databases. Writing /etc/hostname
+  also sets the host name.
 object: {name: PATH, pattern: '/.+', help: an absolute path}
 verbs: [write, remove, set]
 does: {write: write, remove: remove, set: set variables in}

@@ -99,6 +99,12 @@ say "a rough validator that failed before does not block a change"
 on web1 rm -f /var/lib/unbound/root.key
 change committed "$(write /etc/unbound/unbound.conf.d/a.conf 'server:')"
 holds "$said" 'failed before this step too' "the output"
-on web1 touch /var/lib/unbound/root.key
+on web1 rm /etc/unbound/unbound.conf.d/root-auto-trust-anchor-file.conf
 validates /etc/unbound/unbound.conf.d/a.conf 'server:\n prefetch: yes' 'server:\n prefech: yes' 2
+
+say "the host name follows its file"
+host_name() { on web1 uname -n; }
+on web1 sh -c 'echo 127.0.1.1 shop1 >>/etc/hosts'
+change rolled-back "$(write /etc/hostname 'not a name')"
+back_and_forth host_name "$(write /etc/hostname shop1)"
 say "done"
