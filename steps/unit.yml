@@ -1,5 +1,5 @@
 about: >-
-  Control a systemd unit. Changed unit files are read first. A unit that is started or restarted must
+  Control a systemd unit; .service can be left out. Changed unit files are read first. A unit that is started or restarted must
   stay up for two seconds, and so must the units that are part of it, such as the clusters of postgresql.service.
   reload starts one that has failed. A rollback restarts or reloads it again, after the files are back.
 object: {name: UNIT, pattern: '[A-Za-z0-9][A-Za-z0-9@:._-]*[.](service|timer|socket|mount|path)', help: 'a unit, like nginx.service'}

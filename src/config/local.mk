@@ -28,6 +28,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/match_finding.c \
 	src/config/proposal/fold_review.c src/config/proposal/fold_review.h \
 	src/config/proposal/job.c src/config/proposal/job.h \
+	src/config/proposal/normalize_step.c src/config/proposal/normalize_step.h \
 	src/config/proposal/plan.c src/config/proposal/plan.h \
 	src/config/proposal/proposal.c src/config/proposal/proposal.h \
 	src/config/proposal/review.c src/config/proposal/review.h \

@@ -206,3 +206,8 @@ setup()
 	has "$view" "another tool writes it"
 	has "$view" "git tracks it in $tmp/box"
 }
+
+@test "a unit without a type is a service" {
+	id=$(propose "{title: t, reason: r, steps: [{unit: php8.2-fpm, do: restart, host: web1}]}")
+	has "$("$opsdeck" policy explain "$id" 2>&1)" php8.2-fpm.service
+}

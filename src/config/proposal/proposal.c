@@ -16,6 +16,7 @@
 #include "config/load.h"
 #include "base/codec/redact/redact.h"
 #include "base/codec/yaml.h"
+#include "config/proposal/normalize_step.h"
 #include "config/runbook.h"
 
 #define TIMEOUT_MAX_S 3600
@@ -232,39 +233,6 @@ static int check_keys(
 	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
 }
 
-/* List a file's [secret:NAME] names in a step parameter, for the review and boundary to check. */
-static void name_secrets(struct step *s)
-{
-	CLEANUP(strs_finish) struct strs names = {0};
-	CLEANUP_FREE char *list = NULL;
-
-	for (const char *at = s->content; at && (at = strstr(at, SECRET_NAMED)); at++) {
-		size_t n = redact_named(at, strlen(at));
-		CLEANUP_FREE char *name =
-			n ? xstrndup(at + strlen(SECRET_NAMED), n - strlen(SECRET_NAMED "]"))
-			  : NULL;
-
-		if (name && !strs_has(&names, name))
-			strs_add(&names, name);
-	}
-	list = strs_join(&names, ",");
-	if (names.n)
-		strmap_set(&s->params, "secrets", list);
-}
-
-/* Add a missing final newline to the content of `file set`, which works on whole lines. */
-static void end_last_line(struct step *s)
-{
-	CLEANUP_FREE char *old = NULL;
-
-	if (!str_eq(s->verb, "set") || !s->content_len || strlen(s->content) != s->content_len ||
-		str_ends(s->content, "\n"))
-		return;
-	old = s->content;
-	s->content = xasprintf("%s\n", old);
-	s->content_len++;
-}
-
 /* Refuse a number in a rollback step's `undoes`, which matches a step's text, not its position. */
 static bool is_not_number(const char *s)
 {
@@ -285,6 +253,8 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		(step_is(s, TYPE_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
 		return -1;
 	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name));
+	if (step_is(s, "unit"))
+		step_normalize_unit(s);
 	if (check_word(r, d, what, k->name, &k->object, s->object) ||
 		read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s) ||
 		read_params(r, d, what, k, s) ||
@@ -297,8 +267,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		return 0;
 	if (read_content(r, d, what, s))
 		return -1;
-	end_last_line(s);
-	name_secrets(s);
+	step_normalize_file(s);
 	return 0;
 }
 

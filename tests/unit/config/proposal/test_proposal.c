@@ -192,7 +192,7 @@ static void names_every_error(void **state)
 			"p:4:43: timeout in step 1 must be a time"},
 		{STEP("command: [/bin/x], host: a, identity: root"),
 			"p:4:34: unknown key \"identity\""},
-		{STEP("unit: nginx, do: restart, host: a"),
+		{STEP("unit: nginx.target, do: restart, host: a"),
 			"p:4:12: unit in step 1 must be a unit"},
 		{STEP("unit: a.service, do: mask, host: a"),
 			"p:4:27: do in step 1 must be one of restart"},

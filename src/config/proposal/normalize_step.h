@@ -1,0 +1,13 @@
+/* Fills in what a proposer may leave out of a step, so that policies and boundaries see one form.
+ */
+#ifndef OPSDECK_CONFIG_PROPOSAL_NORMALIZE_STEP_H
+#define OPSDECK_CONFIG_PROPOSAL_NORMALIZE_STEP_H
+
+struct step;
+
+/* End the last line of `file set`, and list the named secrets of the content in a param. */
+void step_normalize_file(struct step *s);
+/* Add ".service" to a name without a type, as systemctl does. The object may be NULL. */
+void step_normalize_unit(struct step *s);
+
+#endif
