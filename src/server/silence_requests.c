@@ -16,6 +16,7 @@
 #include "server/state/core.h"
 #include "config/estate.h"
 #include "config/finding_json.h"
+#include "config/fleet/validate.h"
 #include "model/finding/cause.h"
 #include "server/notify/silence_timer.h"
 #include "server/repo/commit.h"
@@ -135,6 +136,8 @@ static int read_target(struct finding *f, const struct silence_request *a,
 
 	if (target->n < 2)
 		return err_set(e, ERR_INPUT, "name a finding by its host and check");
+	if (!catalogue_check(a->core->estate->catalogue, target->v[1]))
+		return fleet_no_check(a->core->estate->catalogue, target->v[1], ERR_MISSING, e);
 	if (reader_finding(a->core->reader, target->v[0], target->v[1], f, e))
 		return -1;
 	now = silence_target(f);

@@ -81,7 +81,7 @@ setup()
 		2|usage: opsdeck host sudoers|host sudoers
 		4|no host nope|host sudoers nope
 		4|no host nope|sweep nope
-		4|no check nope|check run $here nope
+		4|no check "nope"|check run $here nope
 		4|P-99|proposal review P-99
 		4|P-99|proposal withdraw P-99 -m why
 		4|P-99|proposal retry P-99

@@ -52,6 +52,7 @@ setup()
 	step="an exception needs a reason"
 	refused 2 "give a reason" "$opsdeck" except a files -m " "
 	step="a silence lasts 30 days at most"
+	refused 4 'did you mean "files"' "$opsdeck" silence a file --for 1h -m later
 	refused 2 "30d at most" "$opsdeck" silence a files --for 31d -m later
 	refused 2 "like 30m" "$opsdeck" silence a files --for soon -m later
 	refused 2 "like 30m" "$opsdeck" silence a files --for 3 -m later

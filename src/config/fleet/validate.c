@@ -41,7 +41,7 @@ static const char *nearest(const char *word, const struct strs *known)
 
 /* ---- names of checks ---- */
 
-static int no_check(const struct catalogue *c, const char *name, struct err *e)
+int fleet_no_check(const struct catalogue *c, const char *name, enum err_code code, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
 	const char *near;
@@ -50,10 +50,9 @@ static int no_check(const struct catalogue *c, const char *name, struct err *e)
 		strs_add(&names, c->checks[i].name);
 	near = nearest(name, &names);
 	if (near)
-		err_set(e, ERR_INPUT, "there is no check \"%.64s\": did you mean \"%s\"?", name,
-			near);
+		err_set(e, code, "there is no check \"%.64s\": did you mean \"%s\"?", name, near);
 	else
-		err_set(e, ERR_INPUT, "there is no check \"%.64s\"", name);
+		err_set(e, code, "there is no check \"%.64s\"", name);
 	return -1;
 }
 
@@ -78,7 +77,7 @@ int fleet_fit_verify(
 	CLEANUP_FREE char *how = NULL;
 
 	if (!check)
-		return no_check(c, name, e);
+		return fleet_no_check(c, name, ERR_INPUT, e);
 	if (check_applies(check, h))
 		return 0;
 	how = how_to_run(check, h);
@@ -91,7 +90,7 @@ static void fit_check_name(struct fit *t, const char *name, const struct doc *at
 {
 	struct err e;
 
-	if (name && !catalogue_check(t->c, name) && no_check(t->c, name, &e))
+	if (name && !catalogue_check(t->c, name) && fleet_no_check(t->c, name, ERR_INPUT, &e))
 		collect_error(t, load_err(&t->l, at, "%s", e.msg));
 }
 

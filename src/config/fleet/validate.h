@@ -28,4 +28,7 @@ int fleet_fit_rules(const struct fleet *f, const char *name, const char *text, s
 int fleet_fit_verify(const struct host *h, const struct catalogue *c, const char *check,
 	struct err *e) WARN_UNUSED;
 
+/* Fail with this code because there is no such check, and suggest a similar name. */
+int fleet_no_check(const struct catalogue *c, const char *name, enum err_code code, struct err *e);
+
 #endif

@@ -16,6 +16,7 @@
 #include "config/manifest.h"
 #include "config/proposal/review.h"
 #include "config/references.h"
+#include "config/fleet/validate.h"
 #include "server/repo/commit.h"
 #include "server/repo/incoming.h"
 #include "server/repo/own_changes.h"
@@ -463,7 +464,7 @@ static int start_reading(
 	if (host && !fleet_host(in->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (check && !catalogue_check(in->catalogue, check))
-		return err_set(e, ERR_MISSING, "there is no check %s", check);
+		return fleet_no_check(in->catalogue, check, ERR_MISSING, e);
 	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
 	for (size_t i = 0; i < in->fleet->host_count; i++)
 		if (wants_host(args, &in->fleet->hosts[i]) &&

@@ -15,6 +15,7 @@
 #include "config/references.h"
 #include "base/codec/doc.h"
 #include "config/sudo/sudoers.h"
+#include "config/fleet/validate.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
 #include "store/read.h"
@@ -386,7 +387,7 @@ int batch_find(const struct host **h, const struct check **c, const struct serve
 	if (!*h)
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
 	if (!*c)
-		return err_set(e, ERR_MISSING, "there is no check %s", check);
+		return fleet_no_check(core->estate->catalogue, check, ERR_MISSING, e);
 	if (!check_applies(*c, *h))
 		return err_set(e, ERR_INPUT, "check %s does not apply to %s", check, host);
 	return 0;
