@@ -92,6 +92,7 @@ Nothing else is stored. Lines with a named secret are left out.
 	entries of a journal or container. A log's name must end in .log, or it must be in a
 	directory log or logs. The unit "kernel" has the kernel's messages. To merge the
 	journals of up to 20 units, separate their names with spaces, or use \* in a name.
+	_NAME_.failed is the log of a container that a rollback has replaced.
 
 *unit* [_UNIT_]
 	The states of the services, timers and sockets, except systemd's own unless they have

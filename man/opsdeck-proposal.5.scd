@@ -490,9 +490,52 @@ A name with @sha256:DIGEST needs no question. With Podman, or a registry that ne
 login, the host must have skopeo.
 
 A container has failed if it exits with an error, is unhealthy, or restarts three times.
-Its log stays on the host, and the failure says where. The containers of other users than
+Before a rollback replaces the containers of a project, the host saves their logs. Where
+the boundary has "inspect container-log", operators see the last lines with the change, and the
+agent can inspect the container-log _NAME_.failed. The containers of other users than
 root, and Compose with Podman, are not supported. A project is not started if an ordinary
 account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
+
+# THE DATA OF A COMPOSE PROJECT
+
+A new image may migrate its data, so that the old image can no longer use it. Before a new
+image starts, the step therefore stops the whole project and copies its writable volumes and
+mounts. The review lists them, with the space and the downtime. If the space is lacking, the
+step fails before it stops anything. For more than about 30 GiB, give it a longer *timeout*.
+
+A rollback brings back the images and the copy together, and sets the newer data aside. So does
+a later revert, whose review names the time that the data goes back to. The check compose-data
+lists both under an ID. A copy expires after 14 days. Data that was set aside stays until you
+discard it:
+
+```
+# proposal.yml
+title: Delete the data of the failed upgrade
+reason: It has no orders that we need.
+runbook: compose-data
+steps:
+  - {compose: /srv/wiki, do: discard, data: 20261122-070500, host: web1}
+```
+
+These mounts are left out, and the review names them: read-only mounts, the system's
+directories, and mounts outside the project that another running container can write to or that
+have media. Media are recognised by names like _movies_ and _downloads_; list others under *media*.
+
+An upgrade is refused if the copy would be incomplete:
+
+- A variable such as DB_HOST or DATABASE_URL, or a mounted socket, leads to a database outside
+  the project. opsdeck cannot see a database that only a configuration file names.
+- A container outside the project can write to the project's own data.
+- The data cannot be replaced by renaming it: it is or contains a mount point, the project's
+  directory or a home, its path has a symbolic link, or it is a volume with a driver or options.
+
+To go on, make a backup yourself, and add "backup: partial" to copy the rest, or "backup: none"
+to copy nothing. No step of such a proposal has a timer. If the change fails once the new
+containers are being started, it waits until an operator keeps it or rolls it back.
+
+The step also fails, before it stops anything, if a service would lose a writable mount that has
+data: by another source or target, a renamed volume or project, or a missing line. If that is
+intended, add "mounts: change".
 
 # REBOOTS
 

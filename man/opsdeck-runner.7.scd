@@ -223,7 +223,7 @@ see, and names the command that fixes it.
 A job that has something to undo starts a *timer* on its host before the first step.
 If the job is not kept in time, the host rolls it back by itself. Package upgrades have
 no timer, unless they share a job with a step that has one. Neither do commands without
-a rollback step.
+a rollback step, nor proposals that go on without a complete copy of a project's data.
 
 The time is 90 seconds from the last step: three times the host's *deadline* in
 _fleet.yml_, but at least 30 and at most 180 seconds. The server renews it for as long
@@ -282,6 +282,13 @@ _/var/lib/opsdeck-host/copies_
 	The contents that files had when they were adopted, and before and after each change,
 	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
 	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
+
+_/var/lib/opsdeck-data_
+	The copies of Compose projects' data, and the data that was set aside. _index/ID/parts_ says
+	where each part is: data from another file system is in _.opsdeck-data_ at the top of that.
+	*opsdeck host remove* leaves them. While data is exchanged, the containers' restart policies
+	are off, so that Docker starts none after a crash. A unit of your own that starts the
+	project at boot is not held back.
 
 _/var/lib/opsdeck-host/secrets_
 	The named secrets, with their earlier values in _.old_.

@@ -114,7 +114,7 @@ the line "may site \* shop".
 	if they are ok there when it is proposed.
 
 *include*
-	A library of functions that opsdeck comes with: paths or containers. They are the
+	A library of functions that opsdeck comes with, or a list: paths or containers. They are the
 	files _steps/NAME.sh_ in its data directory.
 
 # PHASES
@@ -133,6 +133,7 @@ _TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 	these words:
 
 	- note, warn: something to know.
+	- estimate: the space or time that the step's data takes. The approval is not bound to it.
 	- add, remove: a line of a diff.
 	- rollback: what happens if the change fails; begin with "NONE:" if there is no way back.
 	- revert: the verb, object and any NAME=VALUE of the step that takes this one back
@@ -153,6 +154,10 @@ _TYPE.yml_. If *apply* is such a key, _TYPE.sh_ is not used.)
 
 *validate*
 	Test the result, once the steps of this type that follow each other are done.
+
+*evidence*
+	After a failure, print what the rollback would erase, such as a log. It has ten
+	seconds, and only operators see its output.
 
 *undo*
 	Take the change back, also if *apply* has done only a part of it, or nothing.

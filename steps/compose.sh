@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of compose.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh.
+# with `set -efu`, after containers.sh and volumes.sh.
 
 p_engine=docker
 choose_engine
@@ -12,10 +12,14 @@ label() {
 	echo "{{index .Config.Labels \"com.docker.compose.$1\"}}"
 }
 
-# each FORMAT: describe the project's containers, but not those of `compose run`.
+# Print the project's containers, but not those of `compose run`.
+container_ids() {
+	docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False
+}
+
+# each FORMAT: describe the project's containers.
 each() {
-	docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False |
-		xargs -r docker container inspect -f "$1" | sort -u
+	container_ids | xargs -r docker container inspect -f "$1" | sort -u
 }
 
 # A container inherits the labels of its image. Print one whose image chooses the project's directory or
@@ -337,7 +341,44 @@ settings() {
 	each "{{slice .Name 1}} $(label config-hash)"
 }
 
+# upgraded 'SERVICE...': print those that would get a new image, by the configuration in $view.out.
+upgraded() {
+	local service image
+	configured images "$1" | while read -r service image; do
+		if ! ran_before "$service" "sha256:$(image_id "$image")"; then
+			echo "$service"
+		fi
+	done
+}
+
+# steps_with NAME: print the directories of the job's steps for this project that have such a file.
+steps_with() {
+	local number=1 type directory
+	while [ -d "${dir%/*}/$number" ]; do
+		read -r type _ directory _ <"${dir%/*}/$number/words"
+		if [ "$type $directory" = "compose $object" ] && [ -e "${dir%/*}/$number/$1" ]; then
+			echo "${dir%/*}/$number"
+		fi
+		number=$((number + 1))
+	done
+}
+
 # ---- phases
+
+# Print "data TYPE TIME KIB" for the data set that the step names.
+data_state() {
+	local type time kib project='' advice=''
+	if [ -e "$data_index/$p_data/about" ]; then
+		read -r _ type time kib _ project <"$data_index/$p_data/about"
+	fi
+	if [ "$verb" = up ]; then
+		advice=". Without \`data\`, the step uses the present data, which an older image may not understand"
+	fi
+	if [ "$project" != "$object" ] || [ "$verb $type" = 'up incomplete' ]; then
+		refuse "\`data\` must be an ID that the check compose-data lists for this project; copies expire after $copy_days days$advice"
+	fi
+	echo "data $type $time $kib"
+}
 
 do_state() {
 	local forged image project
@@ -346,6 +387,12 @@ do_state() {
 	fi
 	if is_barred "$object"; then
 		refuse "a never line of the boundary bars this directory"
+	fi
+	if [ "$verb" = discard ]; then
+		data_state
+		return
+	elif [ -n "$p_data" ]; then
+		data_state
 	fi
 	# Labels become arguments of Compose, which runs as root.
 	forged=$(forged | head -n 1)
@@ -406,10 +453,65 @@ show_containers() {
 	done
 }
 
+show_data_set() {
+	local type time kib
+	read -r type time kib <<-END
+		$(old data)
+	END
+	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
+	case $verb:$type in
+	up:*)
+		echo "warn THE DATA GOES BACK TO $time; what was written since then is set aside"
+		echo "estimate going back to the data of $time takes $(size_text "$kib"), and restarts the whole project"
+		;;
+	*:aside) echo "remove the data that was set aside on $time ($(size_text "$kib")); there is no other copy" ;;
+	*) echo "remove the copy of $time ($(size_text "$kib")); its change can no longer be reverted with the data" ;;
+	esac
+	originals "$p_data" | sed 's/^/note it has /'
+}
+
+# True if the step names an image that the project does not run, or follows an image step. Only
+# `apply` can be sure of an upgrade, since it sees the files that the earlier steps have written.
+expects_upgrade() {
+	# shellcheck disable=SC2046 # a list of words
+	among "$earlier" image || ! among "$(old container | cut -d ' ' -f 3)" $(echo "$p_images" | tr , ' ')
+}
+
+show_data() {
+	local plan
+	if [ -n "$p_mounts" ]; then
+		echo "warn its mounts may change: a service can start WITHOUT ITS DATA, which stays where it is"
+	fi
+	if [ -n "$p_data" ]; then
+		show_data_set
+		return
+	fi
+	plan=$(data_plan "$(present_mounts)")
+	if expects_upgrade; then
+		need_complete_copy "$plan"
+	fi
+	show_plan "$plan"
+}
+
+# show_rollback TEXT
+show_rollback() {
+	if [ -n "$p_backup" ]; then
+		echo "rollback NONE: the data has no complete copy, so after a failure the whole change waits for an operator"
+	else
+		echo "rollback $1"
+	fi
+}
+
 do_show() {
 	local files env given accepted=none viewer=as_nobody
-	if [ "$verb" != up ] && [ -n "$p_services$p_stays$p_images$p_project$p_files$p_env" ]; then
+	given=$p_services$p_stays$p_images$p_project$p_files$p_env$p_backup$p_media$p_mounts
+	if [ "$verb" = down ] && [ -n "$given$p_data" ]; then
 		refuse "down takes no params: to drop a service, take it out of the file, and use up"
+	elif [ "$verb" = discard ]; then
+		[ -z "$given" ] || refuse "discard takes only the param data"
+		show_data_set
+		echo "rollback NONE: the data is deleted"
+		return
 	fi
 	old pull | sed 's/^/add /'
 	if [ "$verb" != down ]; then
@@ -426,13 +528,17 @@ do_show() {
 			refuse "$distrust"
 		fi
 		show_files
+		show_data
 	fi
 	if [ -z "$(old container)" ]; then
 		if [ -z "$earlier" ] && as_nobody test -r "$object/"; then
 			need_usual_file
 		fi
 		echo "note a new project"
-		echo "rollback it is taken down; its volumes stay"
+		if [ "$p_backup" != none ] && [ -z "$p_data" ]; then
+			echo "note if its volumes or its directory already have data, that is copied first"
+		fi
+		show_rollback "it is taken down; its volumes stay"
 		echo "revert down $object"
 		return
 	fi
@@ -444,7 +550,7 @@ do_show() {
 		echo "rollback NONE: it is not started again, since $distrust"
 		return
 	fi
-	echo "rollback the containers that run now come back with their images; DATA IS NOT ROLLED BACK"
+	show_rollback "the containers that run now come back with their images, and with any data that was copied; newer data is set aside"
 	case $verb:$files$env in
 	up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
 	*[!!-~]*) ;;
@@ -456,6 +562,9 @@ do_show() {
 }
 
 do_save() {
+	[ "$verb" != discard ] || return 0
+	present_mounts >"$dir/old-mounts"
+	container_ids >"$dir/ids"
 	containers >"$dir/before"
 	settings >"$dir/settings"
 	unnamed_volumes >"$dir/volumes"
@@ -484,6 +593,9 @@ future_containers() {
 }
 
 take_down() {
+	# A later `up` compares its mounts with these. Volumes without a name are never attached again.
+	mkdir -p "$var/mounts"
+	sed -E "/${tab}[0-9a-f]{64}$tab/d" "$dir/old-mounts" >"$(last_mounts_file)"
 	if [ -n "${has_namespace-}" ] || may_use "$(cat "$options_file")"; then
 		need_trusted_files
 		: >"$dir/touched"
@@ -499,11 +611,51 @@ take_down() {
 	fi
 }
 
+# prepare_data 'SERVICE...': do what must be done with the data before these services start.
+prepare_data() {
+	local upgraded
+	# shellcheck disable=SC2086 # a list of words
+	compose config $1 >/dev/null
+	future_mounts "$1" >"$dir/new-mounts"
+	upgraded=$(upgraded "$1")
+	if [ -z "$p_mounts" ]; then
+		check_mounts "$1"
+	fi
+	if [ -n "$p_data" ]; then
+		restore_data
+	elif [ -n "$upgraded" ] && [ "$p_backup" != none ]; then
+		copy_data
+	fi
+	start_again "$1"
+	if [ -n "$p_backup" ]; then
+		hold_on_failure
+	fi
+}
+
+# Print the params that a revert of this step needs, for the server.
+print_result() {
+	local previous params="${p_backup:+ backup=$p_backup}${p_media:+ media=$p_media}"
+	previous=$(steps_with previous | sed -n 1p)
+	if [ -n "$previous" ]; then
+		echo "the data from before is saved as $(cat "$previous/previous")"
+		params="$params data=$(cat "$previous/previous")"
+	fi
+	if [ -n "$p_mounts" ] || present_mounts | grep 'true$' | grep -qvxFf "$dir/old-mounts"; then
+		params="$params mounts=change"
+	fi
+	if [ -n "$params" ]; then
+		echo "result$params"
+	fi
+}
+
 # Compose leaves out the services of a profile unless they are named, even if they run.
 do_apply() {
 	local wanted names images image
 	if [ "$verb" = down ]; then
 		take_down
+		return
+	elif [ "$verb" = discard ]; then
+		remove_data "$p_data"
 		return
 	fi
 	need_trusted_files
@@ -533,38 +685,90 @@ do_apply() {
 		fi
 		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
 	done
-	: >"$dir/touched"
+	prepare_data "$wanted"
+	record "$dir/touched" yes
 	up "$wanted"
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	await "$(echo $wanted)"
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
+	print_result
+}
+
+# Print the names of the containers that the step has made, those in trouble first.
+new_containers() {
+	# shellcheck disable=SC2046 # a list of words
+	describe_containers $(container_ids | grep -vxFf "$dir/ids") |
+		awk '{ print ($2 == "running" && $4 != "unhealthy" && !$5), $1 }' | sort | cut -d ' ' -f 2
+}
+
+# Save the logs that a rollback would remove, and print their ends where the boundary allows it.
+# shellcheck disable=SC1091,SC2034,SC2154 # inspect.sh reads $topic
+do_evidence() {
+	local container topic=container-log
+	[ -e "$dir/touched" ] || return 0
+	. "$lib/inspect.sh"
+	mkdir -p "$var/logs"
+	for container in $(new_containers); do
+		docker logs --timestamps --tail 200 "$container" 2>&1 | tail -c 65536 >"$var/logs/$container.failed"
+		if [ ! -s "$var/logs/$container.failed" ]; then
+			continue
+		elif has_topic "$container" && ! is_barred "$container"; then
+			echo "$container:"
+			tail -n 20 "$var/logs/$container.failed" | cut -d ' ' -f 2- | without_named_secrets
+		else
+			echo "the boundary does not open the log of $container; run there: sudo cat $var/logs/$container.failed"
+		fi
+		echo "$container" >>"$dir/logged"
+	done
 }
 
 do_undo() {
 	local container
+	undo_data
 	[ -e "$dir/touched" ] || return 0
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
 		compose --profile '*' down >/dev/null
 		echo "the project is down again"
-		return
 	fi
+	if [ -e "$dir/logged" ]; then
+		sed 's/.*/the log of & is saved: inspect container-log &.failed/' "$dir/logged"
+	fi
+	# Compose makes a replacement under a temporary name, and a crash can leave both containers.
+	containers | awk '{ has[$2] } END { for (name in has) if (name ~ /^[0-9a-f]+_/ && substr(name, 14) in has) print name }' |
+		xargs -r docker rm -f >/dev/null
 	containers | awk 'FILENAME != "-" { had[$1]; next } !($1 in had) { print $2 }' "$dir/before" - | while read -r container; do
 		docker stop "$container" >/dev/null
 		docker rm "$container" | sed 's/$/ is removed/'
 	done
 }
 
+# need_old_images 'SERVICE...': the restored data has no other copy, so no new image may start on it.
+need_old_images() {
+	# shellcheck disable=SC2086 # a list of words
+	compose config $1 >/dev/null
+	if [ -n "$(upgraded "$1")" ]; then
+		refuse "the old data is back, but the compose files still name a new image: put the old one there, and roll back again"
+	fi
+}
+
 # Bring the old containers back. Compose selects images by tag, and a tag may have moved. So point
 # each tag temporarily at the image that was running.
 do_settle() {
 	local image id present stopped running scale lost
-	if [ ! -s "$dir/before" ] || [ ! -e "$dir/touched" ]; then
-		return 0
+	if [ "$(steps_with previous)" != "$(steps_with restored)" ]; then
+		refuse "the old images are not started, since the old data is not back: fix that error, and roll back again"
+	elif [ ! -s "$dir/before" ] || [ "$(steps_with touched | sed -n 1p)" != "$dir" ]; then
+		# Only the first step that changed the project knows how it was before the job.
+		start_again
+		return
 	fi
 	options_file=$dir/old-options
 	need_trusted_files
+	if [ -n "$services" ]; then
+		start_again "$services"
+	fi
 	# shellcheck disable=SC2031 # each loop has its own variables
 	trap 'while read -r id image; do docker tag "$id" "$image"; done <"$dir/lent"' EXIT
 	: >>"$dir/lent"
@@ -583,6 +787,9 @@ do_settle() {
 	if [ -n "$stopped$running" ]; then
 		# shellcheck disable=SC2086 # a list of words
 		find_home $stopped $running
+	fi
+	if [ -n "$running" ] && [ -n "$(steps_with restored)" ]; then
+		need_old_images "$running"
 	fi
 	scale=$(pick "$running" <"$dir/before" | cut -d ' ' -f 1 | uniq -cd | awk '{ print "--scale=" $2 "=" $1 }')
 	if [ -n "$stopped" ]; then

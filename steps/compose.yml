@@ -3,14 +3,17 @@ about: >-
   replaces the containers whose settings or image have changed, starts those that are stopped, and
   removes those that its files no longer have. All must become healthy and stay up. It builds nothing,
   and pulls only images that an earlier step has added to the compose file, by the digest in the
-  review. For a newer image of the same name, put an image step before it. A rollback goes back to the
-  images that ran. Volumes are never removed, and their data is not rolled back. A volume may begin
-  with ~ only while a container shows whose home that is, so not in a new project or after down.
+  review. For a newer image of the same name, put an image step before it. Before a new image starts, the
+  whole project is stopped and its data is copied. A rollback goes back to the images that ran and to
+  that copy, and sets the newer data aside; discard deletes such data. Volumes are never removed. A
+  volume may begin with ~ only while a container shows whose home that is, so not in a new project or
+  after down.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
-verbs: [up, down]
-does: {up: bring up the containers of, down: take down the containers of}
-destructive: [down]
-as_root: [up, down]
+verbs: [up, down, discard]
+does: {up: bring up the containers of, down: take down the containers of, discard: delete saved data of}
+destructive: [down, discard]
+timer: [up, down]
+as_root: [up, down, discard]
 params:
   services:
     pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*(,[A-Za-z0-9][A-Za-z0-9_.-]*)*'
@@ -22,5 +25,11 @@ params:
   project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory'}
   files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
   env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
+  backup:
+    pattern: partial|none
+    help: partial or none, to go on without a complete copy of the data; the change is then never rolled back automatically
+  media: {pattern: '.+', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
+  mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data'}
+  data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check compose-data: the data to go back to, or to discard'}
 timeout: 15m
-include: containers
+include: [containers, volumes]

@@ -82,16 +82,20 @@ named_secrets() {
 	find "$var/secrets" -type f ! -name '*.places' -exec awk NF {} + 2>/dev/null
 }
 
-# Print standard input as the answer, without the lines that have a named secret.
-answer() {
-	printf 'data %s\n' "$(head -c $((answer_max_bytes + 1)) | tr '\0' ' ' | secrets=$(named_secrets) awk '
+without_named_secrets() {
+	tr '\0' ' ' | secrets=$(named_secrets) awk '
 		BEGIN { n = split(ENVIRON["secrets"], values, "\n") }
 		{
 			for (i = 1; i <= n; i++)
 				if (index($0, values[i]))
 					$0 = "(a line with a named secret)"
 			print
-		}' | encode)"
+		}'
+}
+
+# Print standard input as the answer, without the lines that have a named secret.
+answer() {
+	printf 'data %s\n' "$(head -c $((answer_max_bytes + 1)) | without_named_secrets | encode)"
 }
 
 # Drop the lines whose first word a `never` line names.
@@ -490,6 +494,14 @@ compose files {{index .Config.Labels "com.docker.compose.project.config_files"}}
 
 topic_container_log() {
 	local engine
+	need_name
+	# A rollback saves the log of a container as NAME.failed. The lines for NAME apply to it.
+	if [ -f "$var/logs/$object" ]; then
+		refuse_barred "${object%.failed}"
+		need_pattern "${object%.failed}"
+		answer <"$var/logs/$object"
+		return
+	fi
 	find_container
 	with_rights $engine logs --timestamps --tail 2000 "$object" 2>&1 | tail -c $answer_max_bytes | answer
 }

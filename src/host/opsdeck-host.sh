@@ -51,6 +51,7 @@ reserve_kib=4096
 permit_max_seconds=43200
 undo_minutes=1440
 data_days=30
+copy_days=14
 boot_seconds=120
 timers_max=32
 inspect_seconds=40
@@ -58,6 +59,7 @@ watch_seconds=120
 grace_seconds=10
 newline='
 '
+tab='	'
 
 lib=/usr/local/lib/opsdeck
 var=/var/lib/opsdeck-host
@@ -69,6 +71,8 @@ if [ "${1-}" = -C ]; then
 	shift 2
 fi
 self=$lib/opsdeck-host
+data_dir=${var%/*}/opsdeck-data
+data_index=$data_dir/index
 
 # ---- helpers
 
@@ -174,6 +178,8 @@ is_barred() {
 	# These directories hold the permits, the copies of private files, and the keys of the
 	# server.
 	"$var"/* | /etc/opsdeck/* | /var/lib/opsdeck/*) return 0 ;;
+	# These hold copies of data that a `never` line may bar under its real path.
+	"$data_dir" | "$data_dir"/* | */.opsdeck-data | */.opsdeck-data/*) return 0 ;;
 	esac
 	listed never "$1"
 	# A boundary that cannot be read bars everything.
@@ -460,6 +466,11 @@ keep_copy() (
 		rm -f "$copy"
 	fi
 )
+
+# From now on, a failure leaves the job as it is, until the server asks to keep or undo it.
+hold_on_failure() {
+	true >"${dir%/*}/hold"
+}
 
 is_root() {
 	[ "$(id -u)" = 0 ]
@@ -771,6 +782,50 @@ try_compose() {
 	return 1
 }
 
+# ---- the saved data of Compose projects
+#
+# The compose step makes data sets. Each has a directory in $data_index, with two files:
+#
+#   about   "ID TYPE TIME KIB JOB PROJECT", where the type is incomplete, copy or aside
+#   parts   for each volume or mount, the path of the saved data, a tab, and the path of the original
+
+# remove_data ID: delete a data set, or what a crash has left of it.
+remove_data() {
+	local place
+	[ -e "$data_index/$1/parts" ] || return 0
+	check_link_limit
+	# Half of a data set must never be restored. A rename marks it even on a full disk.
+	if [ -e "$data_index/$1/about" ]; then
+		mv "$data_index/$1/about" "$data_index/$1/removed" || return
+		sync "$data_index/$1"
+	fi
+	while IFS=$tab read -r place _; do
+		rm -rf "$no_links/root${place:?}" || return
+	done <"$data_index/$1/parts"
+	rm -rf "${data_index:?}/$1"
+}
+
+# Delete the old copies of jobs that were kept. After a failed rollback, a copy may be the only good data.
+expire_copies() {
+	local file name type its_job
+	find "$data_index" -name removed -mmin +60 -o -name about -mtime +$((copy_days - 1)) | while read -r file; do
+		read -r name type _ _ its_job _ <"$file" || continue
+		case ${file##*/}:$type:$(readlink "$var/jobs/$its_job/verdict") in
+		removed:* | *:copy:keep | *:incomplete:keep) remove_data "$name" ;;
+		esac
+	done
+}
+
+# No daemon runs here, so sweeps and jobs start the expiry. They do not wait for it.
+start_expiry() {
+	if [ -d "$data_index" ]; then
+		(
+			exec </dev/null >/dev/null 2>&1
+			expire_copies &
+		)
+	fi
+}
+
 # ---- previewing steps for a review
 
 # show_phase PHASE: print "PHASE BASE64", or exit.
@@ -838,6 +893,7 @@ may_hash() {
 # List the watched files with a time limit: any account can replace its file with a FIFO, and
 # opening that would block.
 watch() {
+	start_expiry
 	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} list <&3 3<&- & } 3<&0
 	# Forward the TERM of the sweep's shorter time limit, which would not reach the new process
 	# group.
@@ -931,6 +987,7 @@ system() {
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
 #   salt      a secret of its sender, the same for all jobs of a change on this host
 #   halted    exists if a rollback step has failed
+#   hold      exists if a failed step must not start a rollback
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and saved files
 
@@ -973,8 +1030,10 @@ waiting_jobs() {
 	find "$var/waiting" -type f | sed 's|.*/||'
 }
 
+# free_kib [PATH]
+# shellcheck disable=SC2120 # step scripts pass a path
 free_kib() {
-	set -- $(df -Pk "$var" | tail -n 1)
+	set -- $(df -Pk "${1:-$var}" | tail -n 1)
 	echo "$4"
 }
 
@@ -1268,11 +1327,24 @@ run_rollbacks() {
 	done
 }
 
+# Let each step that has begun report what a rollback would erase. That must not hold up the rollback.
+collect_evidence() {
+	local step
+	for step in $steps; do
+		select_step "$step"
+		if has_phase evidence && [ -e "$dir/begun" ] && [ ! -e "$dir/evidence.out" ]; then
+			run_phase evidence $grace_seconds >"$dir/evidence.out" 2>/dev/null
+			note "evidence $n 0 0"
+		fi
+	done
+}
+
 # Undo the steps, the last one first. Only then run their `settle` phases, in the written order, so
 # that a service restarts after its files are back.
 backward() {
 	local result=undone begun='' reversed='' step
 	use_reserve
+	collect_evidence
 	for step in $steps; do
 		if [ -e "$job/$step/begun" ]; then
 			begun="$begun $step" reversed="$step $reversed"
@@ -1325,8 +1397,11 @@ work() {
 	read -r steps <"$job/steps"
 	read -r rollbacks <"$job/rollbacks"
 	# Only the first worker applies, so no step runs twice.
-	if [ $turn = 1 ] && [ ! -h "$job/verdict" ]; then
-		if ! forward; then
+	if [ $turn = 1 ] && [ ! -h "$job/verdict" ] && ! forward; then
+		if [ -e "$job/hold" ]; then
+			collect_evidence
+			note failed
+		else
 			decide undo
 		fi
 	fi
@@ -1431,12 +1506,16 @@ boot() {
 
 # Remove the data of old jobs. Their logs stay, so that a name is never used twice.
 make_room() {
+	start_expiry
 	use_reserve
 	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
 		head -c $((reserve_kib * 1024)) /dev/urandom >"$var/reserve"
 	fi
 	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict ! -name salt \
 		-mtime +$data_days -exec rm -rf {} +
+	if [ -d "$var/logs" ]; then
+		find "$var/logs" -type f -mtime +$data_days -exec rm -f {} +
+	fi
 	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
 	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
 	# The apply key must not be able to fill the disk, nor to block a job that has a permit.

@@ -94,7 +94,7 @@ if [ -n "$as_root" ]; then
 	remove_installation
 fi
 
-for path in $paths "$(new_home opsdeck-)"*.old-*; do
+for path in $paths /var/lib/opsdeck-data "$(new_home opsdeck-)"*.old-*; do
 	if [ -e "$path" ] || [ -h "$path" ]; then
 		note "$path"
 	fi

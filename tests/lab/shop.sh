@@ -10,7 +10,7 @@ host_keys() { [ "$1" != docker1 ] || echo 'watch: [/srv]'; }
 boundary_of()
 {
 	echo 'inspect command'
-	printf 'may %s\n' 'file * /srv/*' 'path * /srv/* owner=* group=* mode=*' 'compose * /srv/* images=* stays=* services=* project=* files=*' \
+	printf 'may %s\n' 'file * /srv/*' 'path * /srv/* owner=* group=* mode=*' 'compose * /srv/* images=* stays=* services=* project=* files=* data=* mounts=*' \
 		'image * *:5000/* id=*' 'container * * stays=*'
 }
 prepare_hosts()

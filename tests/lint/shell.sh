@@ -33,7 +33,7 @@ check_part() {
 # shellcheck disable=SC2016 # code for shellcheck
 context_of() {
 	sed -n -e '/^params:/,/^[a-z]/s/^  \([a-z]*\):.*/export p_\1="$1";/p' \
-		-e 's|^include: \(.*\)|. steps/\1.sh;|p' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
+		-e '/^include: /{ s/^include: //; s/[][,]//g; s|[a-z][a-z]*|. steps/&.sh;|gp; }' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
 }
 
 # ShellCheck analyses a library again for each script that reads it, which takes ten times as long as a story of the
@@ -48,7 +48,7 @@ check_story() {
 }
 
 # shellcheck disable=SC2016 # code for shellcheck
-runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var own_dir now risk lockout distrust newline view)
+runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days)
 set --
 # shellcheck disable=SC2086 # a list of words
 for file in $({
@@ -57,6 +57,7 @@ for file in $({
 } 2>/dev/null | sort -u); do
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
+	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//')" ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export address="$1" hints="$1" command_script="$1"' ;;
 	tests/lab/test_*) check_story "$file" ;;

@@ -543,3 +543,28 @@ revert c' "$tmp/link"
 		[ "$(outside)" = "$before" ] || fail "with the seed $seed"
 	done
 }
+
+@test "only old copies of kept jobs expire" {
+	store=$(realpath "$lib")/opsdeck-data
+	for each in copy:keep:15 copy:keep:13 copy:undo:15 aside:keep:15; do
+		IFS=: read -r type verdict days <<<"$each"
+		mkdir -p "$store/index/$each" "$store/$each" "$lib/var/jobs/$verdict"
+		ln -sfn "$verdict" "$lib/var/jobs/$verdict/verdict"
+		printf '%s\t/srv/a/data\n' "$store/$each" >"$store/index/$each/parts"
+		echo "$each $type 0 0 $verdict /srv/a" >"$store/index/$each/about"
+		touch -d "$days days ago" "$store/index/$each/about"
+	done
+	# The expiry runs in the background. It inherits descriptor 7, so cat waits for its end.
+	echo '1 watch' | runner look 7>&1 | cat >/dev/null
+	is "$(cd "$store" && echo *:*)" 'aside:keep:15 copy:keep:13 copy:undo:15'
+}
+
+@test "the saved log of a container is open only as far as its own" {
+	saved_log() { printf '1 inspect\ncontainer-log %s.failed\n' "$1" | runner look; }
+	mkdir "$lib/var/logs"
+	echo crashed | tee "$lib"/var/logs/{app,db,other}.failed >/dev/null
+	printf '%s\n' 'inspect container-log app db' 'never db' >"$lib/boundary"
+	has "$(saved_log app)" "$(data crashed)"
+	has "$(saved_log db)" 'bars it'
+	has "$(saved_log other)" 'lacks the line'
+}

@@ -14,7 +14,9 @@
 
 #define TYPE_MAX ((size_t)48 << 10)
 #define WORD_WANT "a word of at most 32 lower-case letters"
-#define PHASES "state", "content", "show", "save", "apply", "healthy", "validate", "undo", "settle"
+#define PHASES                                                                                     \
+	"state", "content", "show", "save", "apply", "healthy", "validate", "evidence", "undo",    \
+		"settle"
 
 /* Keys that already have a meaning in a proposal, and that step types cannot use as names. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
@@ -184,27 +186,42 @@ static int write_function(struct buf *out, const struct load *l, const struct do
 	return 0;
 }
 
+/* Append the libraries of shell functions that the step type includes. */
+static int add_libraries(
+	struct buf *out, const struct load *l, const struct doc *top, const struct catalogue *c)
+{
+	static const struct load_text include = {"include", false, 32, .want = "a library"};
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	if (load_texts(l, top, "the step type", &include, true, &names))
+		return -1;
+	for (size_t i = 0; i < names.n; i++) {
+		const char *library = strmap_get(&c->libraries, names.v[i]);
+
+		if (!library || defines_phase(library, "apply"))
+			return load_err(l, doc_get(top, "include"),
+				"include must be a library of shell functions listed in "
+				"opsdeck-step(5)");
+		buf_adds(out, library);
+	}
+	return 0;
+}
+
 /* Generate a step type's shell script. The library and TYPE.sh are wrapped in the function
  * do_shared, so that none of their code runs until the runner calls it. */
 static int write_script(const struct load *l, const struct doc *top, const char *shell,
 	struct step_type *k, const struct catalogue *c)
 {
 	static const char *const phases[] = {"shared", PHASES, NULL};
-	const char *library = doc_get(top, "include")
-				      ? strmap_get(&c->libraries, doc_get_str(top, "include", ""))
-				      : "";
-	CLEANUP(buf_finish) struct buf out = {0};
-	CLEANUP_FREE char *shared = NULL;
+	CLEANUP(buf_finish) struct buf out = {0}, shared = {0};
 	bool interruptible = true;
 	int64_t patience_ms = 0;
 
 	if (!doc_get(top, "apply") && !defines_phase(shell, "apply"))
 		return load_err(l, top,
 			"the step type has no apply: define do_apply() in steps/%s.sh", k->name);
-	if (!library || defines_phase(library, "apply"))
-		return load_err(l, doc_get(top, "include"),
-			"include must be a library of shell functions listed in opsdeck-step(5)");
-	if (load_bool(l, top, "the step type", "interruptible", &interruptible) ||
+	if (add_libraries(&shared, l, top, c) ||
+		load_bool(l, top, "the step type", "interruptible", &interruptible) ||
 		load_duration(l, top, "the step type", "patience", 0, 1800, &patience_ms))
 		return -1;
 	buf_addf(&out, "# Made from steps/%s.yml, for opsdeck-host.\n", k->name);
@@ -215,9 +232,9 @@ static int write_script(const struct load *l, const struct doc *top, const char 
 		if (doc_get(top, phases[i]) || defines_phase(shell, phases[i]))
 			buf_addf(&out, " %s", phases[i]);
 	buf_adds(&out, "'\n");
-	shared = xasprintf("%s%s%s", library, shell, *shell ? "\n" : "");
+	buf_addf(&shared, "%s%s", shell, *shell ? "\n" : "");
 	for (size_t i = 0; phases[i]; i++)
-		if (write_function(&out, l, top, phases[i], i ? "" : shared))
+		if (write_function(&out, l, top, phases[i], i ? "" : buf_str(&shared)))
 			return -1;
 	k->has_undo = doc_get(top, "undo") || doc_get(top, "settle") ||
 		      defines_phase(shell, "undo") || defines_phase(shell, "settle");

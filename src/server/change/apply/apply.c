@@ -53,6 +53,16 @@ bool apply_has_timer(const struct apply *a, size_t wave)
 	return false;
 }
 
+/* True if a job of the wave may have changed data that has no complete copy. */
+static bool lacks_backup(const struct apply *a, size_t wave)
+{
+	for (size_t i = 0; i < a->spec.jobs->n; i++)
+		if (a->spec.jobs->v[i].wave == wave && a->spec.jobs->v[i].lacks_backup &&
+			a->progress[i].started && !a->progress[i].undone)
+			return true;
+	return false;
+}
+
 void apply_free(struct apply *a)
 {
 	if (!a)
@@ -117,6 +127,8 @@ static void judge_job(struct apply *a, const char *last)
 	else if (a->phase == APPLY_START &&
 		 (str_starts(last, "received") || str_starts(last, "compare ")))
 		fail_job(a, APPLY_FAILED, "the host's job stopped before the first step");
+	else if (a->phase == APPLY_START && str_eq(last, "failed"))
+		end_job(a, APPLY_FAILED, xstrdup(p->failure ? p->failure : "a step failed"));
 	else if (!p->undone && (a->phase >= APPLY_UNDO || !current_job(a)->job.confirm_seconds))
 		fail_job(a, APPLY_INTERRUPTED,
 			"the host or its runner stopped in the middle of a step");
@@ -350,6 +362,11 @@ void apply_run(struct apply *a, enum apply_phase phase, size_t wave, apply_end_f
 	a->end = APPLY_DONE;
 	if (phase >= APPLY_UNDO)
 		end_leases(a);
+	if (phase == APPLY_UNDO && !a->spec.is_resolving && lacks_backup(a, wave)) {
+		a->visited = a->spec.jobs->n;
+		a->end = APPLY_FAILED;
+		str_set(&a->why, "it is left to an operator, since the data has no complete copy");
+	}
 	a->timer = loop_timer_add(a->spec.env.loop, 0, next_job, a);
 }
 

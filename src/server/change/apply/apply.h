@@ -31,7 +31,8 @@ struct apply_spec {
 	/* Called when a step begins and when it ends; `r` is borrowed. */
 	void (*on_step)(void *arg, const struct step_run *r);
 	void *arg;
-	int first_index; /* the number to give to the first step result */
+	bool is_resolving; /* true if an operator has decided to keep or undo the change */
+	int first_index;   /* the number to give to the first step result */
 };
 
 struct apply *apply_new(const struct apply_spec *spec);
@@ -50,7 +51,7 @@ enum apply_phase {
 	APPLY_START, /* runs the jobs until one fails; the caller must then run APPLY_UNDO */
 	APPLY_KEEP,
 	APPLY_DISARM, /* stops the rollback timers; the jobs can still be kept or undone */
-	APPLY_UNDO,   /* undoes the jobs in reverse order */
+	APPLY_UNDO,   /* undoes the jobs in reverse order; but see proposal_lacks_backup */
 	APPLY_REVOKE, /* tries once to revoke the permits of all jobs that have not started */
 };
 

@@ -33,6 +33,7 @@ static const struct event_type {
 	{"begin", "apply", "", false, NULL},
 	{"apply", "apply", "", false, NULL},
 	{"validate", "apply", "test after ", true, NULL},
+	{"evidence", "apply", "logs after ", true, NULL},
 	{"undo", "rollback", "undo ", true, NULL},
 	{"settle", "rollback", "settle after ", true, NULL},
 	{"rollback", "rollback", "", false, NULL},
@@ -212,7 +213,7 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Move the "result" line of a file, path or package step from the output into spec.results. */
+/* Move the "result" line of a file, path, package or compose step into spec.results. */
 static void take_result(struct apply *a, const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
@@ -221,7 +222,7 @@ static void take_result(struct apply *a, const struct job_step *s, char *output)
 
 	strs_split(&words, s->words, ' ');
 	if (!line || !(str_eq(words.v[0], TYPE_FILE) || str_eq(words.v[0], TYPE_PATH) ||
-			     str_eq(words.v[0], TYPE_PACKAGE)))
+			     str_eq(words.v[0], TYPE_PACKAGE) || str_eq(words.v[0], TYPE_COMPOSE)))
 		return;
 	key = xasprintf("%s %s:%s", words.v[0], current_job(a)->job.host, words.v[2]);
 	line += *line == '\n';
@@ -275,9 +276,16 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		end_step(a, "skipped", xstrdup(type->skipped), false);
 		return;
 	}
-	is_held = may_quote_secret(a, &job->steps[step - 1], status);
+	is_held = str_eq(type->name, "evidence") ||
+		  may_quote_secret(a, &job->steps[step - 1], status);
 	output = output_text(a, base64, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
-	take_result(a, &job->steps[step - 1], output);
+	/* A container's log must not forge a result, and long output must not hide one. */
+	if (!str_eq(type->name, "evidence")) {
+		CLEANUP_FREE char *uncut = output_text(a, base64, HELD_OUTPUT_MAX);
+
+		take_result(a, &job->steps[step - 1], output);
+		take_result(a, &job->steps[step - 1], uncut);
+	}
 	end_step(a, status ? "failed" : "ok", output, is_held);
 }
 

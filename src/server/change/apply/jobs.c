@@ -31,10 +31,25 @@ int64_t confirm_seconds(const struct host *h)
 	return seconds > CONFIRM_MAX_S ? CONFIRM_MAX_S : seconds;
 }
 
+static bool step_lacks_backup(const struct step *s)
+{
+	return step_is(s, TYPE_COMPOSE) && strmap_get(&s->params, "backup");
+}
+
+bool proposal_lacks_backup(const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_lacks_backup(&p->steps[i]))
+			return true;
+	return false;
+}
+
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c)
 {
 	const struct step_type *type = catalogue_type(c, s->type);
 
+	if (proposal_lacks_backup(p))
+		return false;
 	return (type && strs_has(&type->timer, s->verb)) || proposal_has_rollback_for(p, s);
 }
 
@@ -175,6 +190,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 		added = add_step(m, j, s);
 		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);
+		j->lacks_backup = j->lacks_backup || step_lacks_backup(s);
 		j->access = j->access || part->targets[i].access;
 		if (keep_order && was_changed(part, s, j->job.step_count - 1))
 			continue;

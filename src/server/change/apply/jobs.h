@@ -16,6 +16,9 @@ enum permit permit_for(const struct host *h, const struct step *s);
 
 /* Return how long a host waits to hear from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);
+/* True if a step goes on without a complete copy of its data. Only an operator may then undo the
+ * change, since an old image could start on migrated data. */
+bool proposal_lacks_backup(const struct proposal *p);
 /* True if the host's timer can roll this step back. All jobs on that host then get a timer. */
 bool step_has_timer(const struct proposal *p, const struct step *s, const struct catalogue *c);
 /*
@@ -37,7 +40,8 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
-	bool access; /* true if a step of the job could break logins to the host */
+	bool lacks_backup; /* true if a step goes on without a complete copy of its data */
+	bool access;	   /* true if a step of the job could break logins to the host */
 };
 
 /* The jobs of a plan, in starting order. */

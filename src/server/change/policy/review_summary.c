@@ -341,8 +341,9 @@ static char *lockout_text(
 			continue;
 		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue)) {
 			strs_add(unprotected, h->name);
-			return xasprintf("NOTHING ROLLS BACK %s: add a rollback step",
-				in->p->steps[i].object);
+			return xasprintf("NOTHING ROLLS BACK %s: %s", in->p->steps[i].object,
+				proposal_lacks_backup(in->p) ? "propose it separately"
+							     : "add a rollback step");
 		}
 		access = true;
 	}

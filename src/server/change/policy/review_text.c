@@ -45,6 +45,26 @@ static void add_shown(struct review *v, const struct target *t, bool has_data)
 					shown_with_tag(lines.v[i], tags[k].tag));
 }
 
+/* Add the space and time that copies of data take. These vary, so the approval is not bound to
+ * them. */
+static void add_estimates(struct review *v, const struct decide_review *in)
+{
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		CLEANUP(strs_finish) struct strs lines = {0};
+
+		strs_split(&lines, in->targets[i].show, '\n');
+		for (size_t k = 0; k < lines.n; k++) {
+			const char *text = shown_with_tag(lines.v[k], "estimate");
+
+			if (!text)
+				continue;
+			review_add_key(v, "Data", SAFE_ASCII, "%s on %s: %s",
+				in->p->steps[i].object, in->p->steps[i].host, text);
+			review_last(v)->live = true;
+		}
+	}
+}
+
 static void add_reference(struct review *v, const struct decide_review *in, size_t i)
 {
 	const struct step *s = &in->p->steps[i];
@@ -223,6 +243,7 @@ void decide_review(struct review *v, const struct decide_review *in)
 	add_steps(&steps, in);
 	review_addf(v, REVIEW_TITLE, SAFE_TEXT, "%s  %s", in->p->id ? in->p->id : "", in->p->title);
 	review_summary(v, in, &steps);
+	add_estimates(v, in);
 	add_quotes(v, "Note", in->notes);
 	add_quotes(v, "Earlier", in->rejections);
 	if (in->p->what_changed) {

@@ -151,7 +151,7 @@ static void name_images(struct step *s, const struct server_core *core, const st
 	CLEANUP(strs_finish) struct strs found = {0}, images = {0};
 	CLEANUP_FREE char *list = NULL;
 
-	if (!step_is(s, "compose") || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
+	if (!step_is(s, TYPE_COMPOSE) || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
 		return;
 	for (const struct step *t = p->steps; image && t < s; t++) {
 		CLEANUP_FREE char *directory = path_dir(t->object);

@@ -445,6 +445,7 @@ static struct change_run *new_run(
 		.results = &run->outcome->results,
 		.on_step = run_on_step,
 		.arg = run,
+		.is_resolving = resumed && r,
 		.first_index = resumed ? RESUMED_INDEX : 0});
 	if (resumed)
 		apply_assume_started(

@@ -1,0 +1,2 @@
+state: ok
+summary: no saved data

@@ -1,0 +1,2 @@
+state: unknown
+summary: cannot read the index in /var/lib/opsdeck-data

@@ -1,0 +1,695 @@
+#!/bin/sh
+# Copies and restores the data of a Compose project, for compose.sh. See THE DATA OF A COMPOSE PROJECT
+# in opsdeck-proposal(5).
+#
+# A data set is a copy, or data that was set aside; the runner describes its index. Each of its parts
+# is on the file system of the original, so a rollback only renames, and needs no space.
+#
+# Containers and other accounts can put links into the data at any moment. So each path to data
+# begins with $direct, after which the kernel follows no link.
+#
+# These files in $dir tell a rollback how far the step has come:
+#
+#   ran        the containers that the step has stopped
+#   copy       the ID of a copy that may be incomplete
+#   previous   the ID of the data from before the step. The project's data may have changed since.
+#   aside      the ID under which the rollback keeps that changed data
+#   policies   the restart policies that were turned off
+#   restored   the data from before the step is back
+
+direct=$no_links/root
+data_reserve_kib=32768
+copy_kib_per_second=51200
+
+# record FILE TEXT: after a crash or on a full disk, the file has either all of the text or none.
+record() {
+	echo "$2" >"$1.new"
+	sync "$1.new"
+	mv "$1.new" "$1"
+	sync "${1%/*}"
+}
+
+exists() {
+	[ -h "$direct$1" ] || [ -e "$direct$1" ]
+}
+
+# is_within PATH DIRECTORY: true for the directory itself and for everything below it.
+is_within() {
+	case $1/ in
+	"${2%/}"/*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# ---- mounts
+#
+# A list of mounts has lines "SERVICE SOURCE TARGET WRITABLE", with tabs between the fields. The source
+# is a path or the name of a volume.
+
+# mounts_of CONTAINER...: an image chooses targets, so %q escapes their tabs and line breaks.
+mounts_of() {
+	local lines
+	[ $# != 0 ] || return 0
+	# shellcheck disable=SC2016 # a template of Docker
+	lines=$(docker container inspect -f '{{range .Mounts}}{{if or .Name .Source}}{{printf "%q\t%q\t%q\t%t\n"
+		(or (index $.Config.Labels "com.docker.compose.service") "-") (or .Name .Source) .Destination .RW}}{{end}}{{end}}' "$@") || return
+	echo "$lines" | tr -d '"' | sed "/^\$/d; s|\([^$tab]\)/$tab|\1$tab|g" | sort -u
+}
+
+# Print the name of the file that has the mounts of the project from when it was last taken down.
+last_mounts_file() {
+	echo "$var/mounts/$(echo "$object" | sum)"
+}
+
+present_mounts() {
+	local ids
+	ids=$(container_ids) || return
+	if [ -n "$ids" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		mounts_of $ids
+	elif [ -e "$(last_mounts_file)" ]; then
+		cat "$(last_mounts_file)"
+	fi
+}
+
+# Print the mounts of the running containers that do not belong to the project.
+foreign_mounts() {
+	local id
+	# One at a time, since any of them may be gone by now.
+	for id in $(docker ps -q | grep -vxF "$(container_ids)"); do
+		mounts_of "$id" 2>/dev/null || true
+	done
+}
+
+# configured images|mounts 'SERVICE...': read the output of `compose config` in $view.out. Print
+# "SERVICE IMAGE" for these services, or their mounts. The source of a volume without a name is "-".
+# A service with volumes_from gets a mount with the target "*".
+configured() {
+	services=$2 awk -v what="$1" -v OFS='\t' '
+		function value(   text) {
+			text = $0
+			sub(/^[^:]*: /, "", text)
+			gsub(/^["\047]|["\047]$/, "", text)
+			if (text != "/")
+				sub(/\/$/, "", text)
+			return text
+		}
+		function add_mount() { owner[++n] = name; source[n] = "-"; target[n] = "*"; writable[n] = "true" }
+		BEGIN { for (i = split(ENVIRON["services"], list); i > 0; i--) wanted[list[i]] }
+		/^name: / { project = value() }
+		/^[^ ]/ { section = $1 }
+		/^  [^ ]/ { name = $1; gsub(/[":]/, "", name) }
+		/^    [^ ]/ { key = $1 }
+		section == "volumes:" && /^    name: / { volume[name] = value() }
+		section != "services:" || !(name in wanted) { next }
+		/^  [^ ]/ { image[name] = project "-" name }
+		/^    image: / { image[name] = value() }
+		/^    volumes_from:/ { add_mount() }
+		key != "volumes:" { next }
+		/^      - / { add_mount() }
+		/^      - type: tmpfs/ { source[n] = "/dev/shm" }
+		/^        source: / { source[n] = value() }
+		/^        target: / { target[n] = value() }
+		/^        read_only: true/ { writable[n] = "false" }
+		END {
+			if (what == "images")
+				for (name in image)
+					print name, image[name]
+			else
+				for (i = 1; i <= n; i++)
+					print owner[i], (source[i] in volume ? volume[source[i]] : source[i]), target[i], writable[i]
+		}' "$view.out"
+}
+
+# future_mounts 'SERVICE...': print the mounts that their files and their images ask for.
+future_mounts() {
+	local service image
+	configured mounts "$1"
+	configured images "$1" | while read -r service image; do
+		docker image inspect -f '{{json .Config}}' "$image" | sed -n 's/.*"Volumes":{\(\("[^"]*":{},*\)*\)}.*/\1/p' |
+			awk -F '"' -v OFS='\t' -v service="$service" '
+				{ for (i = 2; i < NF; i += 2) { sub(/\/$/, "", $i); print service, "-", $i, "true" } }'
+	done
+}
+
+# lost_mounts OLD_FILE NEW_FILE 'SERVICE...': print the writable mounts that these services lose. A
+# service that is missing from the new list may have been renamed, so compare it with the added ones.
+lost_mounts() {
+	services=$3 awk -F '\t' '
+		BEGIN { for (i = split(ENVIRON["services"], list, " "); i > 0; i--) wanted[list[i]] }
+		pass == 1 { had[$1] }
+		pass == 2 {
+			service = $1 in had ? $1 : "(added)"
+			if (!((service, $3) in source))
+				source[service, $3] = $2
+			mounted[$2, $3]
+		}
+		pass < 3 || $4 != "true" || ($1, "*") in source { next }
+		$1 in wanted {
+			is_unnamed = length($2) == 64 && $2 !~ /[^0-9a-f]/
+			if (source[$1, $3] != $2 && !(is_unnamed && source[$1, $3] == "-"))
+				print
+			next
+		}
+		whole && ("(added)", $3) in source && !(($2, $3) in mounted)' \
+		whole="$((${#p_services} == 0))" pass=1 "$1" pass=2 "$2" pass=3 "$1"
+}
+
+# path_of SOURCE: print nothing for a volume that does not exist.
+path_of() {
+	case $1 in
+	/*) echo "$1" ;;
+	*) docker volume inspect -f '{{.Mountpoint}}' -- "$1" 2>/dev/null || true ;;
+	esac
+}
+
+has_content() {
+	local path
+	path=$(path_of "$1")
+	if [ -z "$path" ]; then
+		return 1
+	elif [ -d "$direct$path" ]; then
+		[ -n "$(find "$direct$path" -mindepth 1 -maxdepth 1 | head -n 1)" ]
+	else
+		[ -s "$path" ]
+	fi
+}
+
+is_system_path() {
+	! is_within "$1" "$object" && among '// /bin/* /boot/* /dev/* /etc/* /lib/* /proc/* /run/* /sbin/* /sys/* /tmp/*
+		/usr/ /usr/*bin/* /usr/lib*/* /usr/share/* /var/ /var/lib/ /var/lib/docker/ /var/lib/docker/containers/
+		/var/lib/docker/volumes/ /var/lib/opsdeck* /var/log/* /var/run/* /var/tmp/' "$1/"
+}
+
+# check_mounts 'SERVICE...': a service that has lost its data usually starts as a new installation,
+# and passes every test. The new source is not named, since a variable could put a secret into it.
+check_mounts() {
+	local service source target
+	lost_mounts "$dir/old-mounts" "$dir/new-mounts" "$1" >"$dir/lost-mounts"
+	while IFS=$tab read -r service source target _; do
+		if ! is_system_path "$source" && has_content "$source"; then
+			refuse "$service would start without its data, since $source would no longer be mounted on $target:" \
+				"keep that mount, or add \`mounts: change\` to the step if this is intended"
+		fi
+	done <"$dir/lost-mounts"
+}
+
+# ---- what is copied
+
+mount_points() {
+	cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/\\040/ /g'
+}
+
+# top_of DIRECTORY: print the top of its mount or Btrfs subvolume, which a rename cannot leave.
+top_of() {
+	local top="$1" points
+	points=$newline$(mount_points)$newline
+	while [ -n "$top" ] && [ "$(stat -c %d "$top")" = "$(stat -c %d "${top%/*}/")" ]; do
+		case $points in
+		*"$newline$top$newline"*) break ;;
+		esac
+		top=${top%/*}
+	done
+	echo "$top"
+}
+
+# store_of PATH: print the directory for the copies of this path.
+store_of() {
+	local top
+	top=$(top_of "${1%/*}")
+	if [ "$top" = "$(top_of "${data_dir%/*}")" ]; then
+		echo "$data_dir"
+	else
+		echo "$top/.opsdeck-data"
+	fi
+}
+
+# obstacle PATH: print why it cannot be copied and later replaced, or nothing.
+obstacle() {
+	if [ ! -e "$direct$1" ]; then
+		echo "its path has a symbolic link or an unusual character"
+	elif is_within "$object" "$1" || is_login_home "$1" || [ "$1" = /home ]; then
+		echo "it contains the compose files or a home directory"
+	elif mount_points | path=$1/ awk 'index($0 "/", ENVIRON["path"]) == 1 { found = 1 } END { exit !found }'; then
+		echo "it is or contains a mount point"
+	elif ! may_obey "$(store_of "$1")"; then
+		echo "an ordinary account can change the top directory of its file system"
+	fi
+}
+
+# is_mounted SOURCE MOUNTS true|false: true if the list mounts it or a part of it, writable or not.
+is_mounted() {
+	echo "$2" | source=$1/ awk -F '\t' -v writable="$3" '
+		$4 == writable && index($2 "/", ENVIRON["source"]) == 1 { found = 1 } END { exit !found }'
+}
+
+# is_own SOURCE: true for a path in the project's directory, and for a plain volume that Compose made.
+is_own() {
+	case $1 in
+	/*) is_within "$1" "$object" ;;
+	*) docker volume inspect -f '{{.Driver}} {{len .Options}} {{json .Labels}}' -- "$1" | grep -q '^local 0 .*"com[.]docker[.]' ;;
+	esac
+}
+
+is_media() {
+	case ,$p_media, in
+	*,"$1",*) return 0 ;;
+	esac
+	echo "$1" | grep -Eiq '(^|[/_])(media|movies|tv|shows|series|videos?|music|(audio)?books|podcasts|photos|pictures|downloads|torrents)$'
+}
+
+# classify SOURCE FOREIGN_MOUNTS: print the line of data_plan for a source that is mounted writable.
+classify() {
+	local path action=omit detail
+	path=$(path_of "$1")
+	if [ -z "$path" ] || [ -S "$path" ]; then
+		return 0
+	elif is_system_path "$1"; then
+		detail="part of the system"
+	elif is_media "$1" && ! is_own "$1"; then
+		detail=media
+	elif is_mounted "$1" "$2" true; then
+		detail="shared with a container outside the project"
+		if is_own "$1"; then
+			action=lack
+		fi
+	elif [ "$path" != "$1" ] && [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" != 'local 0' ]; then
+		action=lack detail="it is a volume with a driver or with options"
+	elif is_absent "$path" && ! among '*\\*' "$path"; then
+		return 0
+	else
+		action=lack detail=$(obstacle "$path")
+		if [ -z "$detail" ]; then
+			action=copy detail=$path
+		fi
+	fi
+	printf '%s\t%s\t%s\n' $action "$1" "$detail"
+}
+
+# Print the names of the variables that point the project to a database server outside it. Their
+# values can contain passwords.
+external_databases() {
+	each "$(label service) {{slice .Name 1}} {{.Config.Hostname}}"'
+		{{- if ne .HostConfig.NetworkMode "host"}} localhost 127.0.0.1 0.0.0.0{{end}}
+		{{- range .NetworkSettings.Networks}} {{.IPAddress}}{{range .Aliases}} {{.}}{{end}}{{end}}
+		{{- range .Config.Env}}{{printf "\n%q" .}}{{end}}' | awk '
+		!/^"/ { for (i = 1; i <= NF; i++) inside[$i]; next }
+		match($0, /^"[A-Za-z0-9_]+=/) {
+			name = substr($0, 2, RLENGTH - 2)
+			host = substr($0, RLENGTH + 1)
+			is_url = sub(/^(jdbc:)?(postgres|mysql|mariadb|mongodb|sqlserver)[a-z0-9+]*:\/\/(.*@)?/, "", host)
+			sub(/[:\/?,;"].*/, "", host)
+			if (host != "" && (is_url || toupper(name) ~ /(DB|DATABASE|POSTGRES|POSTGRESQL|PG|MYSQL|MONGO)_*(HOST|HOSTNAME|SERVER)$/))
+				variable[host] = name
+		}
+		END { for (host in variable) if (!(host in inside)) print variable[host] }' | sort -u
+}
+
+# data_plan MOUNTS: print a line for each source, with tabs between the fields:
+#
+#   copy SOURCE PATH
+#   omit SOURCE WHY     it is not the project's data
+#   lack SOURCE WHY     it may be, but cannot be copied
+data_plan() {
+	local foreign source line copied=/nonexistent
+	external_databases | sed "s/.*/lack${tab}the database in &${tab}it is outside the project/"
+	[ -n "$1" ] || return 0
+	foreign=$(foreign_mounts)
+	# With a final slash, a directory sorts right before its contents, which are copied with it.
+	echo "$1" | awk -F '\t' 'NF { print $2 "/" }' | sort -u | while IFS= read -r source; do
+		source=${source%/}
+		if is_within "$source" "$copied"; then
+			continue
+		elif among '*/run/postgresql* */run/mysqld*' "$source" && is_system_path "$source"; then
+			line="lack$tab$source${tab}it leads to a database outside the project"
+		elif echo "$1" | cut -f 2,4 | grep -qxF -- "$source${tab}true"; then
+			line=$(classify "$source" "$foreign")
+		else
+			line="omit$tab$source${tab}read-only"
+		fi
+		if [ "${line%%"$tab"*}" = copy ]; then
+			copied=$source
+		fi
+		echo "$line"
+	done
+}
+
+# paths_to_copy PLAN
+paths_to_copy() {
+	echo "$1" | sed -n "s/^copy$tab.*$tab//p"
+}
+
+# need_complete_copy PLAN
+need_complete_copy() {
+	local lacking
+	lacking=$(echo "$1" | sed -n "s/^lack$tab\(.*\)$tab\(.*\)/\1 (\2)/p" | head -n 1)
+	if [ -n "$lacking" ] && [ -z "$p_backup" ]; then
+		refuse "cannot copy $lacking before the new image starts: back it up yourself, and add \`backup: partial\`" \
+			"to the step. If it is a mount that has only media, name it under \`media\`"
+	fi
+}
+
+# size_kib PATH [COMMAND...]: run du with this command. It also fails if a file vanishes meanwhile.
+size_kib() {
+	local path="$1"
+	shift
+	"$@" du -sk "$direct$path" 2>/dev/null | cut -f 1
+}
+
+size_text() {
+	awk -v kib="$1" 'BEGIN { if (kib < 1048576) printf "%d MiB", (kib + 1023) / 1024; else printf "%.1f GiB", kib / 1048576 }'
+}
+
+# show_estimate PATHS
+show_estimate() {
+	local path kib total=0 free end
+	read_clock
+	end=$((now / 100 + 10))
+	while IFS= read -r path; do
+		read_clock
+		kib=$(size_kib "$path" timeout $((end > now / 100 ? end - now / 100 : 1)))
+		if [ -z "$kib" ]; then
+			echo "estimate too many files to measure now; a copy may stop the project for minutes"
+			return 0
+		fi
+		total=$((total + kib))
+		kib=$(free_kib "$path")
+		free=$((kib < ${free:-$kib} ? kib : ${free:-$kib}))
+	done <<-END
+		$1
+	END
+	echo "estimate a copy takes $(size_text $total) of $(size_text "$free") free, and adds about" \
+		"$((total / copy_kib_per_second + 1)) s of downtime to a restart of the whole project"
+}
+
+# show_plan PLAN
+show_plan() {
+	local action source detail
+	while IFS=$tab read -r action source detail; do
+		if [ ${#source} = 64 ] && ! among '*[!0-9a-f]*' "$source"; then
+			source=$(printf 'the volume without a name %.12s' "$source")
+		fi
+		case $action:$p_backup in
+		copy:none) echo "warn NOT COPIED: $source" ;;
+		copy:*) echo "note copied before a new image starts: $source" ;;
+		omit:*) echo "note not copied: $source ($detail)" ;;
+		lack:*) echo "warn NOT COPIED: $source ($detail)" ;;
+		esac
+	done <<-END
+		$1
+	END
+	if [ "$p_backup" != none ] && [ -n "$(paths_to_copy "$1")" ]; then
+		show_estimate "$(paths_to_copy "$1")"
+	fi
+}
+
+# ---- data sets
+
+# open_store DIRECTORY: the data can have secrets and set-user-ID programs, so only root may enter.
+open_store() {
+	check_link_limit
+	may_obey "$1" || refuse "$distrust"
+	if ! exists "$1"; then
+		mkdir -m 700 "$direct$1"
+	fi
+	if [ "$(stat -c '%u %A' "$direct$1" | tr S -)" != '0 drwx------' ]; then
+		refuse "$1 must be a directory of root with the mode 0700: check its content, and move it away"
+	fi
+}
+
+# describe_set ID TYPE: write its line of the index.
+describe_set() {
+	local place kib total=0 job="${dir%/*}"
+	while IFS=$tab read -r place _; do
+		kib=$(size_kib "$place")
+		total=$((total + ${kib:-0}))
+	done <"$data_index/$1/parts"
+	record "$data_index/$1/about" "$1 $2 $(date +%s) $total ${job##*/} $object"
+}
+
+# new_set FILE TYPE PATHS: make an empty data set for these paths, and write its ID to the file.
+new_set() {
+	local id path parts='' number=0
+	open_store "$data_dir"
+	mkdir -p "$data_index"
+	while id=$(date +%Y%m%d-%H%M%S) && [ -e "$data_index/$id" ]; do
+		sleep 1
+	done
+	mkdir "$data_index/$id"
+	while IFS= read -r path; do
+		number=$((number + 1))
+		parts=$parts$(store_of "$path")/$id.$number$tab$path$newline
+	done <<-END
+		$3
+	END
+	record "$data_index/$id/parts" "${parts%"$newline"}"
+	describe_set "$id" "$2"
+	sync "$data_index" "$data_dir" "${data_dir%/*}"
+	record "$1" "$id"
+}
+
+# places ID, originals ID: print where the parts of a data set are, and where they came from.
+places() {
+	cut -f 1 "$data_index/$1/parts"
+}
+
+originals() {
+	cut -f 2 "$data_index/$1/parts"
+}
+
+# can_clone STORE: true if a copy shares its blocks with the original, as on Btrfs and XFS.
+can_clone() {
+	local status=0
+	{ echo test >"$direct$1/test" && cp --reflink=always "$direct$1/test" "$direct$1/clone"; } 2>/dev/null || status=1
+	rm -f "$direct$1/test" "$direct$1/clone"
+	return $status
+}
+
+# need_space PATHS ADVICE: refuse unless each file system has room for a copy of its paths. Put a
+# reserve there, which lets a rollback work after the new image has filled the disk.
+need_space() {
+	local path kib store
+	echo "$1" | while IFS= read -r path; do
+		echo "$(size_kib "$path")$tab$(store_of "$path")"
+	done | awk -F '\t' '{ kib[$2] += $1 } END { for (store in kib) printf "%.0f %s\n", kib[store], store }' >"$dir/sizes"
+	while read -r kib store; do
+		open_store "$store"
+		if can_clone "$store"; then
+			kib=0
+		fi
+		kib=$((kib + 2 * data_reserve_kib))
+		if ! [ "$(free_kib "$store")" -ge $kib ]; then
+			refuse "a copy of the data needs $(size_text $kib) in $store, but only $(size_text "$(free_kib "$store")")" \
+				"are free: make room$2"
+		fi
+		if [ "$(stat -c %s "$direct$store/reserve" 2>/dev/null)" != $((data_reserve_kib * 1024)) ]; then
+			head -c $((data_reserve_kib * 1024)) /dev/urandom >"$direct$store/reserve"
+		fi
+	done <"$dir/sizes"
+}
+
+# fill_set ID PATHS: copy these paths to the parts of the data set.
+fill_set() {
+	local from place clone=''
+	if cp --version >/dev/null 2>&1; then
+		clone=--reflink=auto
+	fi
+	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place _; do
+		# The messages of cp have the names of private files.
+		if ! cp -aT $clone "$direct$from" "$direct$place" 2>"$view.err"; then
+			# Make room first, or a full disk would swallow the message.
+			remove_data "$1"
+			refuse_quietly "$view.err" "cannot copy $from ($(sed -n '$s/.*: //p' "$view.err"))"
+		fi
+		sync -f "${place%/*}"
+	done
+}
+
+# exchange FROM_ID TO_ID: move the project's data into the second data set, and that of the first into
+# its place. A part that the first no longer has is done, so this can be repeated after a crash.
+exchange() {
+	local from to path
+	places "$1" | paste - "$data_index/$2/parts" | while IFS=$tab read -r from to path; do
+		open_store "${from%/*}"
+		if ! exists "$from"; then
+			continue
+		fi
+		if exists "$path" && ! exists "$to"; then
+			mv -T "$direct$path" "$direct$to" 2>/dev/null || refuse "cannot move $path to $to: is it a mount point?"
+		fi
+		# If something has made the directory again, this fails unless it is empty.
+		mv -T "$direct$from" "$direct$path" 2>/dev/null ||
+			refuse "cannot move $from to $path: remove any link in that path, and move away what is there"
+		sync -f "${from%/*}"
+	done
+}
+
+# ---- stopping and starting
+
+running_ids() {
+	each '{{if .State.Running}}{{.State.StartedAt}} {{.Id}}{{end}}' | awk 'NF { print $2 }'
+}
+
+# Compose stops a service before those that it depends on. Without files, it goes by the labels.
+stop_project() {
+	[ -n "$(running_ids)" ] || return 0
+	docker compose --env-file /dev/null "$(each "--project-name=$(label project)")" stop >/dev/null 2>&1 || true
+	running_ids | xargs -r docker stop >/dev/null 2>&1 || true
+	if [ -n "$(running_ids)" ]; then
+		refuse "the project's containers do not stop: stop them by hand, and try again"
+	fi
+}
+
+# start_again ['SERVICE...']: start the containers that the step has stopped, in their earlier order,
+# except those of these services and those that were replaced.
+start_again() {
+	local id service
+	[ -e "$dir/ran" ] || return 0
+	while read -r id; do
+		if service=$(docker container inspect -f "$(label service)" "$id" 2>/dev/null) && ! among "${1-}" "$service"; then
+			docker start "$id" >/dev/null 2>&1 || echo "$service does not start again"
+		fi
+	done <"$dir/ran"
+}
+
+# At a boot, Docker starts even a stopped container with `restart: always`, before any rollback can
+# go on. It must not find half of the data, or migrate the data that was just restored.
+disable_restarts() {
+	local policies
+	policies=$(each "{{.Id}} {{with .HostConfig.RestartPolicy}}{{or .Name \"no\"}}:{{.MaximumRetryCount}}{{end}} $(label service) {{.Image}}")
+	record "$dir/policies" "$({ cat "$dir/policies" 2>/dev/null || true; echo "$policies"; } | awk 'NF && !seen[$1]++')"
+	container_ids | xargs -r docker update --restart no >/dev/null
+}
+
+# ran_before SERVICE IMAGE_ID
+ran_before() {
+	cut -d ' ' -f 1,5 "$dir/before" | grep -qxF -- "$1 $2"
+}
+
+# Undo disable_restarts, except for containers with a new image, which the rollback replaces.
+enable_restarts() {
+	local id policy service image
+	[ -e "$dir/policies" ] || return 0
+	while read -r id policy service image; do
+		if ran_before "$service" "$image" && docker container inspect "$id" >/dev/null 2>&1; then
+			docker update --restart "${policy%:0}" "$id" >/dev/null
+		fi
+	done <"$dir/policies"
+}
+
+# ---- copying, restoring and rolling back
+
+# Print the new mounts of existing data, if that is a volume or in the project's directory.
+added_mounts() {
+	local service source rest
+	while IFS=$tab read -r service source rest; do
+		if [ "$source" != - ] && has_content "$source" && is_own "$source"; then
+			echo "$service$tab$source$tab$rest"
+		fi
+	done <"$dir/new-mounts"
+}
+
+# Stop the project and copy its data, if it has any.
+copy_data() {
+	local plan paths id started
+	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
+	need_complete_copy "$plan"
+	paths=$(paths_to_copy "$plan")
+	[ -n "$paths" ] || return 0
+	need_space "$paths" ", or back the data up yourself and add \`backup: none\` to the step"
+	new_set "$dir/copy" incomplete "$paths"
+	read -r id <"$dir/copy"
+	record "$dir/ran" "$(running_ids)"
+	stop_project
+	started=$(each '{{.State.StartedAt}}')
+	fill_set "$id" "$paths"
+	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
+		refuse "something has started a container while the data was copied: turn that off, and try again"
+	fi
+	describe_set "$id" copy
+	record "$dir/previous" "$id"
+}
+
+# keep_edits ID: give the data set the files that earlier steps of this job have written or removed.
+# A mounted directory can have configuration files, and a revert has just put the old ones back.
+keep_edits() {
+	local step type file place path
+	for step in $(seq $((${dir##*/} - 1))); do
+		read -r type _ file _ <"${dir%/*}/$step/words"
+		while IFS=$tab read -r place path; do
+			if [ "$type" = file ] && is_within "$file" "$path"; then
+				rm -f "$direct$place${file#"$path"}"
+				if exists "$file"; then
+					cp -aT "$direct$file" "$direct$place${file#"$path"}"
+				fi
+			fi
+		done <"$data_index/$1/parts"
+	done
+}
+
+# Set the project's data aside, and replace it with a copy of the data set $p_data.
+restore_data() {
+	local copy previous
+	need_space "$(places "$p_data")" ''
+	new_set "$dir/copy" incomplete "$(originals "$p_data")"
+	read -r copy <"$dir/copy"
+	fill_set "$copy" "$(places "$p_data")"
+	keep_edits "$copy"
+	record "$dir/ran" "$(running_ids)"
+	stop_project
+	disable_restarts
+	new_set "$dir/previous" aside "$(originals "$p_data")"
+	read -r previous <"$dir/previous"
+	exchange "$copy" "$previous"
+	enable_restarts
+	remove_data "$copy"
+	report_aside "$previous"
+}
+
+# report_aside ID
+report_aside() {
+	local foreign source
+	describe_set "$1" aside
+	echo "the newer data is set aside as $1"
+	foreign=$(foreign_mounts)
+	cut -f 2 "$dir/old-mounts" | sort -u | while IFS= read -r source; do
+		if is_mounted "$source" "$foreign" false && originals "$1" | grep -qxF -- "$(path_of "$source")"; then
+			echo "RESTART the containers outside the project that read $source: they still see the newer data"
+		fi
+	done
+}
+
+# bring_back ID: exchange the project's data for this data set. The disk may be full, so write
+# nothing until the containers have stopped and the reserve is free.
+bring_back() {
+	local place
+	if [ ! -e "$data_index/$1/about" ]; then
+		refuse "the copy $1 was discarded: restore the data from a backup"
+	fi
+	stop_project
+	places "$1" | while IFS= read -r place; do
+		rm -f "$direct${place%/*}/reserve"
+	done
+	disable_restarts
+	if [ ! -e "$dir/aside" ]; then
+		new_set "$dir/aside" aside "$(originals "$1")"
+	fi
+	exchange "$1" "$(cat "$dir/aside")"
+	report_aside "$(cat "$dir/aside")"
+	record "$dir/restored" "$1"
+	echo "the data from before the change is back"
+}
+
+undo_data() {
+	local name
+	if [ -e "$dir/previous" ] && [ ! -e "$dir/restored" ]; then
+		bring_back "$(cat "$dir/previous")"
+	fi
+	# By now, these data sets are empty or were never used.
+	for name in copy restored; do
+		if [ -e "$dir/$name" ]; then
+			remove_data "$(cat "$dir/$name")"
+		fi
+	done
+	enable_restarts
+}
