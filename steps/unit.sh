@@ -111,7 +111,7 @@ check_parts() {
 		broken=$(parts failed)
 	fi
 	for part in $broken; do
-		refuse "$part, which is a part of it, is $(systemctl is-active -- "$part")"
+		refuse "$part, which is a part of it, is $(systemctl is-active -- "$part"): see its journal"
 	done
 }
 
@@ -279,13 +279,13 @@ do_healthy() {
 	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
 		run=$(invocations)
 		sleep 2
-		[ "$run" = "$(invocations)" ] || refuse "the unit keeps restarting"
+		[ "$run" = "$(invocations)" ] || refuse "the unit keeps restarting: see its journal"
 	fi
 	check_parts
 	if has_finished; then
 		return 0
 	fi
-	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState)"
+	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState): see its journal"
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
 		if has_reloaded; then
 			return 0
@@ -293,6 +293,20 @@ do_healthy() {
 		nap 0.05
 	done
 	refuse "the unit has kept its old configuration: is a port in use? See its error log"
+}
+
+# Print the end of the journal of each unit that is down. As an inspection, that is subject to the
+# boundary, and leaves out named secrets.
+# shellcheck disable=SC2154 # the runner sets $self
+do_evidence() {
+	local unit
+	among 'start restart reload' "$verb" || return 0
+	for unit in "$object" $(property ConsistsOf); do
+		if ! systemctl -q is-active -- "$unit"; then
+			echo "journal $unit" | /bin/sh "$self" ${own_dir:+-C "$own_dir"} inspect |
+				sed -n 's/^data //p' | base64 -d | tail -n 15 | cut -d ' ' -f 2-
+		fi
+	done
 }
 
 do_undo() {

@@ -59,6 +59,11 @@ say "a cluster that does not start fails the step of postgresql.service"
 change rolled-back "$(write "$cluster/conf.d/a.conf" "shared_preload_libraries = 'absent'")" 'unit: postgresql.service, do: restart'
 holds "$said" "postgresql@$version-main.service, which is a part of it, is failed" "the reason"
 same "$(query 'SELECT 1')" 1 "the cluster after the rollback"
+holds "$said" 'could not access file "absent"' "the journal"
+
+say "a journal that the boundary does not open is not shown"
+change rolled-back "$(write /etc/systemd/system/app.service '[Service]\nExecStart=/bin/ls /treasure')" 'unit: app, do: start'
+lacks "$said" treasure "the journal"
 
 say "a cluster that was broken before does not block a change"
 on web1 sh -ec "[ -d ${cluster%/*}/old ] || pg_createcluster $version old -- --no-sync >/dev/null
