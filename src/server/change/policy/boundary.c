@@ -1,8 +1,12 @@
 #include "config.h"
 
+#include <string.h>
+
+#include "base/buf.h"
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/policy/internal.h"
+#include "config/proposal/review.h"
 #include "config/runner/boundary.h"
 
 /* Explain why the boundary does not allow the step, and which line to add. Caller frees. */
@@ -46,4 +50,19 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 		count ? v->outside : "");
 	if (count)
 		raise_action(v, ACTION_TYPED, "built in", "it needs a permit");
+}
+
+void warn_of_boundary_lines(struct review *v, const struct decide_review *in, const struct step *s)
+{
+	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_DIR));
+	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
+	CLEANUP(buf_finish) struct buf added = {0};
+
+	strs_split(&old, h && h->boundary ? h->boundary : "", '\n');
+	strs_split(&lines, s->content, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		buf_addf(&added, "%s\n", strs_has(&old, lines.v[i]) ? "" : lines.v[i]);
+	boundary_warnings(&warnings, buf_str(&added), s->object, in->catalogue);
+	for (size_t i = 0; i < warnings.n; i++)
+		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
 }

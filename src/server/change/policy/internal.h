@@ -32,6 +32,8 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 
 /* Find the steps that a host's boundary does not allow, and who must permit those steps. */
 void judge_boundary(struct verdict *v, const struct decide_input *in);
+/* Warn of risky lines that a step adds to a boundary. Existing lines are not reported. */
+void warn_of_boundary_lines(struct review *v, const struct decide_review *in, const struct step *s);
 
 /* ---- review_summary.c ---- */
 

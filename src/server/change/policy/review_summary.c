@@ -282,23 +282,6 @@ static void add_rights(struct review *v, const struct decide_review *in)
 			v, FINDING_WARN, "it uses YOUR OWN LOGIN and sudo, once, on %s", hosts);
 }
 
-/* Warn of risky lines that a step adds to a boundary. Existing lines are not reported. */
-static void warn_of_boundary_lines(
-	struct review *v, const struct decide_review *in, const struct step *s)
-{
-	const struct host *h = fleet_host(in->fleet, s->object + strlen(BOUNDARY_DIR));
-	CLEANUP(strs_finish) struct strs old = {0}, lines = {0}, warnings = {0};
-	CLEANUP(buf_finish) struct buf added = {0};
-
-	strs_split(&old, h && h->boundary ? h->boundary : "", '\n');
-	strs_split(&lines, s->content, '\n');
-	for (size_t i = 0; i < lines.n; i++)
-		buf_addf(&added, "%s\n", strs_has(&old, lines.v[i]) ? "" : lines.v[i]);
-	boundary_warnings(&warnings, buf_str(&added), s->object, in->catalogue);
-	for (size_t i = 0; i < warnings.n; i++)
-		review_add_risk(v, FINDING_CRIT, "%s", warnings.v[i]);
-}
-
 /* Quote the new lines of compose files that give a container rights over its host. */
 static void warn_of_compose_lines(struct review *v, const struct decide_review *in)
 {
