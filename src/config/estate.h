@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/strs.h"
 #include "config/exceptions.h"
+#include "config/estate_source.h"
 #include "config/upgrade.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
@@ -23,20 +24,6 @@
 struct buf;
 struct note;
 struct notify_rules;
-
-/* Append a file's bytes. The path is relative to the ops repo. ERR_MISSING if there is none. */
-typedef int estate_read_fn(void *arg, const char *path, struct buf *out, struct err *e);
-/* Add the names in a directory. A missing directory is empty. */
-typedef int estate_list_fn(void *arg, const char *path, struct strs *names, struct err *e);
-
-struct estate_source {
-	estate_read_fn *read;
-	estate_list_fn *list;
-	void *arg;
-	const char *datadir; /* directory of the shipped checks; or NULL */
-	/* An earlier configuration whose checks and step types can be reused; or NULL. */
-	const struct estate *like;
-};
 
 struct estate {
 	struct fleet *fleet;

@@ -10,7 +10,7 @@
 #include "base/codec/yaml.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "config/estate.h"
+#include "config/estate_source.h"
 #include "config/runner/runner.h"
 #include "model/proposal/proposal.h"
 

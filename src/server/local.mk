@@ -39,6 +39,7 @@ libcore_a_SOURCES += \
 	src/server/change/inspect/question.c src/server/change/inspect/question.h \
 	src/server/change/policy/boundary.c \
 	src/server/change/policy/internal.h \
+	src/server/change/policy/groups.c src/server/change/policy/groups.h \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \
 	src/server/change/policy/review_summary.c \
@@ -54,9 +55,9 @@ libcore_a_SOURCES += \
 	src/server/change/propose/restore.c \
 	src/server/change/propose/revert.c \
 	src/server/change/propose/shorthand.c \
-	src/server/change/run/commit.c \
-	src/server/change/run/expected_changes.c \
-	src/server/change/run/update_references.c \
+	src/server/change/run/commit.c src/server/change/run/commit.h \
+	src/server/change/run/expected_changes.c src/server/change/run/expected_changes.h \
+	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \

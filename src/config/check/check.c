@@ -27,39 +27,10 @@ const char *const check_keys_top[] = {"title", "about", "system", "source", "lis
 	"items", "metrics", "baseline", "valid_until", "fail_after", "recover_after", "verify",
 	"runbook", "builtin", "detect", "params", NULL};
 const char *const check_keys_applies[] = {"tags", "groups", NULL};
-const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
-	"exits", "optional", "timeout", "cap", "from", "input", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"type", "from", "root", "follows", NULL};
 const char *const check_keys_detect[] = {"paths", "params", "script", NULL};
-
-#define KEYS(...) ((const char *const[]){"type", __VA_ARGS__, NULL})
-
-static const char *const *const read_keys[READ_TYPE_COUNT] = {
-	[READ_FIELDS] = KEYS("separator", "blocks", "empty"),
-	[READ_TABLE] = KEYS("columns", "header", "separator", "empty"),
-	[READ_LINES] = KEYS("empty"),
-	[READ_JSON] = KEYS("noise", "empty"),
-	[READ_JSON_LINES] = KEYS("noise", "empty"),
-	[READ_NAGIOS] = KEYS(NULL),
-	[READ_TAR] = KEYS("yaml"),
-	[READ_EXIT] = KEYS(NULL),
-	[READ_DIG] = KEYS("empty"),
-	[READ_HTTP] = KEYS(NULL),
-	[READ_LOG] = KEYS("empty"),
-	[READ_SECTIONS] = KEYS("start", "end", "empty"),
-	[READ_XML] = KEYS(NULL),
-	[READ_YAML] = KEYS("empty"),
-	[READ_OPENMETRICS] = KEYS("names", "empty"),
-	[READ_SUDOERS] = KEYS("empty"),
-	[READ_WATCH] = KEYS("only", "yaml"),
-};
-
-const char *const *check_keys_read(enum read_type k)
-{
-	return read_keys[k];
-}
 
 /* ---- logs ---- */
 

@@ -9,13 +9,9 @@
 #include <stddef.h>
 
 #include "base/err.h"
+#include "config/check/commands.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
-
-struct buf;
-
-/* Append the bytes of a file beside check.yml, such as probe.sh. */
-typedef int check_file_fn(void *arg, const char *file, struct buf *out, struct err *e);
 
 /* Parse a check.yml, named `source` in messages. The callback `file` reads the check's scripts;
  * without a callback, scripts are refused. Free *out with check_finish; *out is empty on
@@ -30,12 +26,9 @@ int check_read_groups(const char *text, size_t n, const char *source, const stru
 /* The keys that each map in check.yml may have. All lists end with NULL. */
 extern const char *const check_keys_top[];
 extern const char *const check_keys_applies[];
-extern const char *const check_keys_command[];
 extern const char *const check_keys_rule[];
 extern const char *const check_keys_metric[];
 extern const char *const check_keys_baseline[];
 extern const char *const check_keys_detect[];
-/* Return the keys that check.yml allows under `read` for this output format. */
-const char *const *check_keys_read(enum read_type k);
 
 #endif

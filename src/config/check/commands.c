@@ -10,6 +10,36 @@
 #include "base/mem.h"
 #include "config/check/argv.h"
 
+const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
+	"exits", "optional", "timeout", "cap", "from", "input", NULL};
+
+#define KEYS(...) ((const char *const[]){"type", __VA_ARGS__, NULL})
+
+static const char *const *const read_keys[READ_TYPE_COUNT] = {
+	[READ_FIELDS] = KEYS("separator", "blocks", "empty"),
+	[READ_TABLE] = KEYS("columns", "header", "separator", "empty"),
+	[READ_LINES] = KEYS("empty"),
+	[READ_JSON] = KEYS("noise", "empty"),
+	[READ_JSON_LINES] = KEYS("noise", "empty"),
+	[READ_NAGIOS] = KEYS(NULL),
+	[READ_TAR] = KEYS("yaml"),
+	[READ_EXIT] = KEYS(NULL),
+	[READ_DIG] = KEYS("empty"),
+	[READ_HTTP] = KEYS(NULL),
+	[READ_LOG] = KEYS("empty"),
+	[READ_SECTIONS] = KEYS("start", "end", "empty"),
+	[READ_XML] = KEYS(NULL),
+	[READ_YAML] = KEYS("empty"),
+	[READ_OPENMETRICS] = KEYS("names", "empty"),
+	[READ_SUDOERS] = KEYS("empty"),
+	[READ_WATCH] = KEYS("only", "yaml"),
+};
+
+const char *const *check_keys_read(enum read_type k)
+{
+	return read_keys[k];
+}
+
 #define SCRIPT_MAX ((size_t)64 * 1024)
 #define COMMANDS_MAX 16
 #define CAP_DEFAULT ((size_t)256 * 1024)

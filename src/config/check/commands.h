@@ -3,8 +3,16 @@
 #define OPSDECK_CONFIG_CHECK_COMMANDS_H
 
 #include "base/buf.h"
-#include "config/check/check.h"
 #include "config/load.h"
+#include "model/fleet/check.h"
+
+/* Append the bytes of a file beside check.yml, such as probe.sh. */
+typedef int check_file_fn(void *arg, const char *file, struct buf *out, struct err *e);
+
+/* The keys that a command in check.yml may have. The list ends with NULL. */
+extern const char *const check_keys_command[];
+/* Return the keys that check.yml allows under `read` for this output format. */
+const char *const *check_keys_read(enum read_type k);
 
 struct check_reader {
 	struct load l;

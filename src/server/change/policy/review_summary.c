@@ -14,6 +14,7 @@
 #include "base/codec/diff.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/regression_scope.h"
+#include "server/change/policy/groups.h"
 #include "server/change/policy/internal.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
@@ -26,33 +27,6 @@
 const char *shown_with_tag(const char *line, const char *tag)
 {
 	return str_starts(line, tag) && line[strlen(tag)] == ' ' ? line + strlen(tag) + 1 : NULL;
-}
-
-/* Distinct texts in order of first use, each with the hosts or steps that it applies to. */
-struct groups {
-	struct strs texts, *names;
-	size_t n, cap;
-};
-
-static void groups_finish(struct groups *g)
-{
-	for (size_t i = 0; i < g->n; i++)
-		strs_finish(&g->names[i]);
-	free(g->names);
-	strs_finish(&g->texts);
-}
-
-static void groups_add(struct groups *g, const char *text, const char *name)
-{
-	size_t i = 0;
-
-	while (i < g->n && !str_eq(g->texts.v[i], text))
-		i++;
-	if (i == g->n) {
-		strs_add(&g->texts, text);
-		*ARR_ADD(g->names, g->n, g->cap) = (struct strs){0};
-	}
-	strs_add_once(&g->names[i], name);
 }
 
 /* Join names as "a, b", or abbreviate them as "a and 7 more". The caller frees the result. */

@@ -10,7 +10,8 @@
 #include "model/finding/message.h"
 #include "server/change/inspect/held_output.h"
 #include "server/change/propose/propose.h"
-#include "server/change/run/run.h"
+#include "server/change/run/commit.h"
+#include "server/change/run/expected_changes.h"
 #include "server/notify/deliver/outbox.h"
 
 static void on_revoked(void *arg, enum apply_end end, const char *why)

@@ -5,69 +5,10 @@
 #ifndef OPSDECK_SERVER_CHANGE_RUN_RUN_H
 #define OPSDECK_SERVER_CHANGE_RUN_RUN_H
 
+#include "server/change/run/commit.h"
+#include "server/change/run/expected_changes.h"
+#include "server/change/run/update_references.h"
 #include "server/change/state/state.h"
-
-/* ---- commit.c ---- */
-
-/* Fail if the record of a change with this decision could not be committed. */
-int change_preflight(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
-/*
- * Commit the record of a change, and accept that commit. A verified change moves to state
- * `committed`, or `uncommitted` on failure. The audit log names the sender of `r`, which may be
- * NULL. If that sender must sign the commit, *offer becomes the response that asks for the
- * signature; the caller frees *offer. `e` must not be NULL.
- */
-int change_commit(struct server_core *core, struct change *c, struct req *r, struct doc **offer,
-	struct err *e) WARN_UNUSED;
-
-typedef void committed_fn(void *arg);
-/*
- * Fetch the remote, then commit as change_commit does; a failure is logged. The work is spread over
- * several turns of the event loop, since committing is slow in a large fleet. The caller must hold
- * the server (core_hold) and keep `c` until `fn` is called.
- */
-void change_commit_start(struct server_core *core, struct change *c, committed_fn *fn, void *arg);
-
-/* ---- update_references.c: update references so that a change does not show as drift ---- */
-
-struct plan_part;
-
-/*
- * Build the reference updates that follow from the first `waves` groups of changed hosts. If
- * `with_own` is set, add the updates that the proposal lists explicitly. The caller finishes *out.
- */
-void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
-	size_t waves, bool with_own);
-
-/*
- * Run the checks whose references a change may update as a side effect. Before the change, the run
- * records the existing drift; afterwards, the differences that the change explains. `fn` is called
- * once, from the event loop. All pointers must stay valid until then.
- */
-struct follow_spec {
-	struct server_core *core;
-	const struct proposal *plan, *wave;
-	struct outcome *outcome;
-	bool before;
-	void (*fn)(void *arg);
-	void *arg;
-};
-
-void follow_read(const struct follow_spec *spec);
-/* True if the plan may automatically update this check's reference on that host. */
-bool follow_concerns(const struct proposal *p, const char *host, const struct check *c);
-/* Return the first line pattern that the proposal predicted but that did not appear, or NULL. */
-const char *follow_missing(
-	const struct server_core *core, const struct outcome *o, const struct verify *v);
-
-/* True if a step stops this item of a check, or if the plan explains or announces one of the item's
- * `changes`. These are lines of the reference, as "+LINE" and "-LINE". */
-bool follow_intends(const struct proposal *plan, const char *host, const struct check *c,
-	const char *item, const struct strs *changes);
-/* Return the plan's step that writes the reference "HOST/CHECK", or NULL. */
-const struct step *follow_own_reference(const struct proposal *plan, const char *key);
-/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
-void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
 
 /* ---- regressions.c ---- */
 
@@ -161,18 +102,6 @@ struct verify_spec {
 };
 
 void verify_start(const struct verify_spec *spec);
-
-/* ---- expected_changes.c ---- */
-
-/* True if the plan does more on the host than change files, and so could affect any check. */
-bool plan_runs_programs_on(const struct proposal *plan, const char *host);
-
-/*
- * Record which findings the current wave of hosts is expected to affect, or clear that record once
- * the wave has ended. Fails only if the store does.
- */
-int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
-	struct err *e) WARN_UNUSED;
 
 /* ---- run.c: these take `c`, which must pass binding_check_size, and answer `r` at the end ---- */
 

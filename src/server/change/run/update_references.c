@@ -12,7 +12,7 @@
 #include "config/manifest.h"
 #include "config/runner/boundary.h"
 #include "server/change/apply/waves.h"
-#include "server/change/run/run.h"
+#include "server/change/run/update_references.h"
 #include "base/codec/diff.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
