@@ -254,7 +254,7 @@ is_trusted FILE
 *argv*
 	The program with its full path, and its arguments. {port} is replaced by the param
 	port. {name}, {address} and {scratch_dir} are known for every host. A { after {, %
-	or $ stays as it is. {direct_address|TEXT} is TEXT for a host behind a jump host. If a whole
+	or $ stays as it is. If a whole
 	argument is a param that is a list, each entry becomes an argument.
 
 *script*
@@ -269,6 +269,7 @@ is_trusted FILE
 	A list of what the command gets on its standard input: the reference, and on the bastion
 	the output of the named commands. Neither can be trusted, so it cannot be used with
 	*sudo*. During an adoption or a verification, a command on the bastion gets no reference.
+	It gets no output of a host behind a jump host or a ProxyCommand.
 
 *sudo*
 	If true, it runs as root, and otherwise as opsdeck-check; see THE GATE in

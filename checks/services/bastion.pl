@@ -1,6 +1,6 @@
 # Probes a host's services from the bastion, as a client would, and prints a record for each.
 #
-# The arguments are the host's address, or "-" if the bastion has no direct way to it, and the param urls.
+# The arguments are the host's address, or "-" for the bastion itself, and the param urls.
 # Standard input has the reference, and the records that host.pl has printed. The host is not trusted: it
 # can name ports, sites and paths, but every connection goes to its own address.
 

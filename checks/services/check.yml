@@ -26,7 +26,7 @@ commands:
   bastion:
     from: bastion
     script: [probe.pl, bastion.pl]
-    argv: ["{direct_address|-}", "{urls}"]
+    argv: ["{address|-}", "{urls}"]
     input: [reference, host]
     timeout: 20s
     read: {type: json-lines, empty: true}
@@ -95,7 +95,7 @@ facts: |
   # An upstream that no site uses any more has moved, which is drift but no failure.
   | ([$reference[] | select(is_live) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
   | [($live[] | judge($remote[.name]; $known[.name] // $known[identity]) | .line = (if .unlisted then null else format_line end)),
-     ($from_bastion[] | select(.external and $known[.name] == null) | judge(null; {normal: "ok", reach: "loopback"})),
+     ($from_bastion[] | select(.external and ($known[.name] // $present[.name]) == null) | judge(null; {normal: "ok", reach: "loopback"})),
      ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
        | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
          else .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end) end)] as $all

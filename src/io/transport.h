@@ -45,6 +45,7 @@ struct transport_result {
 	bool ended;	    /* true if the script ran to its end; otherwise see `error` */
 	bool started;	    /* true if the script may have run, at least in part */
 	bool login_refused; /* true if sshd has just refused the login */
+	bool is_proxied;    /* true if the connection goes through a jump host or a ProxyCommand */
 	struct err error;   /* why the script did not run to its end */
 	int64_t connect_ms; /* time taken to connect and send the script, or to fail */
 };

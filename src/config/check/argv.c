@@ -118,9 +118,6 @@ static char *param_value(const struct scope *s, const char *name)
 		return xstrdup(s->h->name);
 	if (!v && str_eq(name, "address") && !str_empty(s->h->address))
 		return xstrdup(s->h->address);
-	/* Behind a jump host, the same private address can belong to another machine. */
-	if (str_eq(name, "direct_address") && !s->h->hop_count && !str_empty(s->h->address))
-		return xstrdup(s->h->address);
 	return value_text(v);
 }
 

@@ -45,8 +45,7 @@ static bool is_word(const struct doc *d)
 
 bool params_is_builtin(const char *name)
 {
-	return str_eq(name, "name") || str_eq(name, "address") || str_eq(name, "direct_address") ||
-	       str_eq(name, "scratch_dir");
+	return str_eq(name, "name") || str_eq(name, "address") || str_eq(name, "scratch_dir");
 }
 
 /* ---- values ---- */

@@ -393,6 +393,7 @@ static enum step_result start_next_run(struct session *s, struct err *e)
 	if (result == STEP_FAILED || !r)
 		return result;
 	r->result.connect_ms = now_ms(s->ssh) - r->queued_ms;
+	r->result.is_proxied = s->dial->route->count > 1 || s->dial->route->stops[0].has_proxy;
 	s->sent_before = s->conn ? s->conn->sent : 0;
 	s->state = SESSION_SENDING;
 	return STEP_DONE;

@@ -10,7 +10,6 @@
 #include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
-#include "base/safe.h"
 #include "config/check/argv.h"
 #include "base/codec/doc.h"
 #include "config/runner/boundary.h"
@@ -20,7 +19,6 @@
 #define DEADLINE_DEFAULT_MS 30000
 #define SILENT_MS 1000	 /* time after which a silent host no longer makes other hosts wait */
 #define STARTS_A_ROUND 4 /* maximum hosts started per loop iteration, to stay responsive */
-#define NOISE_SHOWN 160
 
 /* Commands run on the host, on the bastion meanwhile, or on the bastion after those of the host. */
 enum place { PLACE_HOST, PLACE_BASTION, PLACE_AFTER_HOST, PLACE_COUNT };
@@ -54,8 +52,9 @@ struct collect_job {
 	struct task *tasks;		 /* the commands to run, in the order of their outputs */
 	size_t task_count, task_cap;
 	struct part parts[PLACE_COUNT];
-	int left;    /* number of command groups still running, on the host or on the bastion */
-	bool silent; /* true if the host has not answered within SILENT_MS */
+	int left;	 /* number of command groups still running, on the host or on the bastion */
+	bool is_proxied; /* true if the bastion has no direct connection to the host */
+	bool silent;	 /* true if the host has not answered within SILENT_MS */
 	struct loop_timer *timer;
 	struct collect_result result;
 };
@@ -163,22 +162,6 @@ static void on_nothing_to_run(void *arg)
 
 /* ---- results ---- */
 
-/* Quote the first line of output, where a login without a usable shell usually gives the reason. */
-static void explain_no_frame(struct err *e, const struct host *h, struct frame *f, int exit_status)
-{
-	const char *noise = frame_noise(f);
-	CLEANUP(buf_finish) struct buf line = {0};
-
-	noise += strspn(noise, " \t\r\n");
-	buf_init(&line, NOISE_SHOWN);
-	safe_text(&line, noise, strcspn(noise, "\r\n"), SAFE_TEXT);
-	err_set(e, ERR_REFUSED,
-		"logged in, but %s (exit status %d%s%s): run `opsdeck host enrol %s`",
-		exit_status == TRANSPORT_REFUSED_STATUS ? "sudo refuses the login"
-							: "the checks cannot start",
-		exit_status, line.len ? ": " : "", buf_str(&line), h->name);
-}
-
 static void judge_host(
 	struct collect_result *out, struct frame *f, const struct transport_result *r)
 {
@@ -186,7 +169,7 @@ static void judge_host(
 	if (!r->ended)
 		out->error = r->error;
 	else if (!frame_began(f))
-		explain_no_frame(&out->error, out->host, f, r->exit_status);
+		frame_explain_no_start(&out->error, out->host->name, f, r->exit_status);
 	else if (!frame_complete(f) && r->out.overflow)
 		err_set(&out->error, ERR_LIMIT, "the command was stopped: too much output");
 	else if (!frame_complete(f))
@@ -322,6 +305,7 @@ static void on_run(void *arg, struct transport_result *r)
 	frame_feed(p->frame, FRAME_OUT, buf_str(&r->out), r->out.len);
 	frame_feed(p->frame, FRAME_ERR, buf_str(&r->err), r->err.len);
 	result->connect_ms += r->connect_ms;
+	j->is_proxied |= r->is_proxied;
 	if (switch_form(p, r)) {
 		start_part(p);
 		return;
@@ -387,7 +371,8 @@ static char *make_input(const struct collect_job *j, const struct task *t)
 
 	if (spec->reference && strs_has(&t->command->input, CHECK_INPUT_REFERENCE))
 		spec->reference(spec->arg, &text, j->result.host, t->check, t->command);
-	for (const struct task *other = j->tasks; other < t; other++)
+	/* Behind a proxy, the host's address may belong to another machine on our network. */
+	for (const struct task *other = j->tasks; other < t && !j->is_proxied; other++)
 		if (other->check == t->check && strs_has(&t->command->input, other->command->name))
 			buf_addf(&text, "\n%s", j->result.samples[other - j->tasks].out);
 	return buf_take(&text);

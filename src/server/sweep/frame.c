@@ -8,10 +8,13 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/hash.h"
+#include "base/safe.h"
 #include "config/gate/gate.h"
+#include "io/transport.h"
 
 #define CAP_DEFAULT ((size_t)64 << 10)
 #define NOISE_MAX 4096
+#define NOISE_SHOWN 160
 #define MARK_MAX 96   /* maximum bytes of a separator between outputs, without the random part */
 #define OVERHEAD 8192 /* bytes allowed for login output before the first command */
 #define PID_MAX 4194304
@@ -366,4 +369,20 @@ struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size
 		take_sample(&samples[i], f, i, now_ms, why);
 	*count = f->count;
 	return samples;
+}
+
+/* Quote the first line of output, where a login without a usable shell usually gives the reason. */
+void frame_explain_no_start(struct err *e, const char *host, struct frame *f, int exit_status)
+{
+	const char *noise = frame_noise(f);
+	CLEANUP(buf_finish) struct buf line = {0};
+
+	noise += strspn(noise, " \t\r\n");
+	buf_init(&line, NOISE_SHOWN);
+	safe_text(&line, noise, strcspn(noise, "\r\n"), SAFE_TEXT);
+	err_set(e, ERR_REFUSED,
+		"logged in, but %s (exit status %d%s%s): run `opsdeck host enrol %s`",
+		exit_status == TRANSPORT_REFUSED_STATUS ? "sudo refuses the login"
+							: "the checks cannot start",
+		exit_status, line.len ? ": " : "", buf_str(&line), host);
 }

@@ -65,4 +65,8 @@ const char *frame_noise(struct frame *f);
  * GATE_UNLISTED. */
 struct sample *frame_take(struct frame *f, int64_t now_ms, const char *why, size_t *count);
 
+struct err;
+/* Set the error for a host on which the login worked, but the checks did not start. */
+void frame_explain_no_start(struct err *e, const char *host, struct frame *f, int exit_status);
+
 #endif

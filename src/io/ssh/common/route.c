@@ -19,7 +19,7 @@ struct answer {
 	char *error;	     /* why `ssh -G` failed; or NULL */
 	char *address, *jump;
 	int port;
-	bool needs_openssh, has_key;
+	bool needs_openssh, has_key, has_proxy;
 };
 
 struct route *route_new(const struct host *h, enum identity identity)
@@ -97,6 +97,7 @@ static void on_answer(void *arg, struct child_result *r)
 		CLEANUP_FREE char *value = ssh_config_value(text, options[i]);
 
 		a->needs_openssh |= value != NULL;
+		a->has_proxy |= value && str_eq(options[i], "proxycommand");
 	}
 	if (r->exit_status || !a->address || !port || !str_int(port, 1, 65535, &number)) {
 		openssh_explain(r, &e);
@@ -178,6 +179,7 @@ static int take_answer(struct route *r, struct stop *s, const struct answer *a, 
 	if (a->error)
 		return err_set(e, ERR_INPUT, "correct the ssh_config: %s", a->error);
 	s->needs_openssh |= a->needs_openssh;
+	s->has_proxy = a->has_proxy;
 	s->has_key = a->has_key;
 	if (!s->at.key_name) {
 		str_set(&s->at.address, a->address);

@@ -9,6 +9,7 @@
 
 struct stop {
 	struct hop at;
+	bool has_proxy;	    /* true if ssh_config sets a ProxyCommand */
 	bool needs_openssh; /* true if ssh_config sets an option that libssh2 lacks */
 	bool has_key; /* true if ssh_config names an IdentityFile that libssh2 would not try */
 };
