@@ -81,7 +81,8 @@ sub owner_of {
 sub parse_socket {
 	my ($line, $containers) = @_;
 	my ($net, $local) = $line =~ /^(tcp|udp|u_str) +(?:LISTEN|UNCONN) +\d+ +\d+ +(\S+)/ or return;
-	my %programs = reverse $line =~ /\("([^"]*)",pid=(\d+),/g;
+	# A process chooses its name, but those 15 bytes are too few to forge a whole entry and its end.
+	my %programs = reverse $line =~ /\("([^"]*)",pid=(\d+),fd=\d+\)(?=,\("|\) *$)/g;
 	my ($pid) = sort { $a <=> $b } keys %programs;
 	my $program = $pid ? $programs{$pid} =~ s/[^\w.-]/_/agr : 'kernel';
 	return {net => 'unix', path => $local, pid => $pid, program => $program} if $net eq 'u_str';

@@ -189,8 +189,6 @@ write_listeners() {
 	trap "rm -f $new" EXIT
 	trap 'exit 143' TERM
 	ss -tulpnH >"$new" || exit
-	# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
-	ss -xlpnH | grep -a '^u_str ' >>"$new"
 	# Ask an engine only while it runs: the question would start Docker, and create Podman's storage.
 	if [ -e /run/docker.pid ]; then
 		describe_containers docker >>"$new"
@@ -198,6 +196,9 @@ write_listeners() {
 	if [ -d /run/libpod ] && grep -qF '("conmon",' "$new"; then
 		describe_containers podman >>"$new"
 	fi
+	# These come last, since a flood of them must not push the containers beyond what is read.
+	# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
+	ss -xlpnH | grep -a '^u_str ' >>"$new"
 	chmod 0644 "$new" && mv "$new" /run/opsdeck-listeners && echo /run/opsdeck-listeners
 }
 
