@@ -66,7 +66,7 @@ facts: |
         else "network" end)
     # An error never becomes the normal answer.
     | .normal = (if $broken or $probe.result == null then $known.normal // "open" elif $flaws == [] then "ok" else $flaws | join(",") end)
-    | . + if $broken then crit([$probe.text, .fault] | map(values) | join("; "))
+    | . + if $broken then {$broken} + crit([$probe.text, .fault] | map(values) | join("; "))
       elif $known and ($known.normal | IN("open", "unused") | not) and $flaws - ($known.normal | split(",")) != [] then crit($text)
       elif $known and $known.reach != "loopback" and .reach == "loopback" then crit("listens only on loopback now")
       elif $known.reach == "reachable" and $remote == null and is_left_to_bastion then unknown("the bastion has not probed it")
@@ -102,13 +102,13 @@ facts: |
   | {$period, $skipped, has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
      services: [$all[] | $before[.name] as $last
-       | {name, state, text, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
+       | {name, state, text, broken, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
           backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}
 items: |
   # The unit or container behind a site usually knows why the site fails.
   def owner: if .backend == null then {unit, container} elif .backend | endswith(".service") then {unit: .backend}
     else {container: .backend} end;
-  [(.services[] | {name, state, text, ms, "24h": .bar} + owner),
+  [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
    (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); add a URL to the param urls")),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
@@ -128,7 +128,6 @@ baseline:
   from: .lines
   follows:
     "unit stop *": "-unit={name}"
-    "unit disable *": "-unit={name}"
     "package remove *": "-unit={name}*"
     "container stop *": "-container={name}"
     "compose down *": "-project={name}"

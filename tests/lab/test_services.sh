@@ -36,6 +36,7 @@ harmless() # WHAT STEPS [MORE-YAML]
 }
 nginx_edit() { echo "$(edit web1 "$sites" "$@"), $(unit reload nginx)"; }
 shop_edit() { echo "$(edit web1 /etc/shop.conf "$@"), $(unit restart shop)"; }
+postgresql_edit() { echo "{host: web1, file: $(on web1 sh -c 'echo /etc/postgresql/*')/main/conf.d/memory.conf, content: shared_buffers = 256M}"; }
 wiki_edit() { echo "$(edit docker1 "$compose" "$@"), $compose_up"; }
 
 outages()
@@ -65,6 +66,10 @@ wrong_changes()
 	wrong 'nothing listens there in the container' "$(wiki_edit 8080:80 8080:8080)"
 	holds "$said" 'on web1, http://wiki.example/: HTTP 502' "the proxy on another host"
 	wrong 'docs.example/: no longer served' "$(nginx_edit docs.example doc.example)"
+	wrong 'old:8090: listens only on loopback' "$(unit stop old), $(edit web1 /etc/old.conf 0.0.0.0 127.0.0.1), $(unit start old)"
+	wrong 'shared_buffers' "$(postgresql_edit), $(unit restart postgresql)"
+	wrong 'shared_buffers' "$(postgresql_edit), $(unit reload postgresql)"
+	wrong '/data' "$(wiki_edit data:/data ./data:/data)"
 	is_green
 }
 

@@ -78,10 +78,21 @@ setup()
 	lacks "$(cat refs/a/services)" other:82
 }
 
+@test "neither an announcement nor a reference hides an error" {
+	change rolled-back "$(up app:80; down new:81)" '' 'verify: [{check: services, host: a, announce: "+new:81"}]'
+	up app:80 '"flaws": "404"' >"$tmp/a/results"
+	change rolled-back "$(down app:80)"
+	{ up app:80 && up new:81; } >"$tmp/a/results"
+	change rolled-back "$(up app:80)" '{reference: refs/a/services, content: "# checked\napp:80 ok loopback\n"}'
+}
+
 @test "a change that no probe has tested says so" {
 	change committed '{"name": "app:80"}'
 	has "$said" "applied, not verified"
 	has "$(git log -1)" "Verified: no: applied, not verified"
+	rm "$tmp/b/results"
+	change committed "$(up app:80)"
+	has "$said" "the services of b could not be tested"
 }
 
 @test "a probe alone runs no rollback step, and raises an alarm" {

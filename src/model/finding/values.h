@@ -15,6 +15,8 @@ struct buf;
 #define VALUE_ID "id"
 /* Marks an item that merely repeats its finding's violated rule or drifted line. */
 #define VALUE_IN_SUMMARY "in_summary"
+/* Marks a service that gives an error, as opposed to one that only differs from its reference. */
+#define VALUE_BROKEN "broken"
 /* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"
 

@@ -85,6 +85,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, items_before, STRMAP)},
 	{FIELD(outcome, lines_before, STRMAP)},
 	{FIELD(outcome, probed, STRS)},
+	{FIELD(outcome, untested, STRS)},
 	{FIELD(outcome, overruled, STR)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},

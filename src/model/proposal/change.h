@@ -80,8 +80,9 @@ struct outcome {
 	struct strmap drifted, followed;
 	/* By "HOST/CHECK": the items with their states, and the lines, before the current wave. */
 	struct strmap items_before, lines_before;
-	struct strs probed; /* the changed hosts whose services have answered probes afterwards */
-	char *overruled;    /* what had stopped working when the approver kept the change anyway */
+	struct strs probed;   /* the changed hosts whose services have answered probes afterwards */
+	struct strs untested; /* the hosts whose services could not be read before the change */
+	char *overruled; /* what had stopped working when the approver kept the change anyway */
 	int64_t checks_planned; /* total number of verifications planned for the change */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */

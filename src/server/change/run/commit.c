@@ -79,9 +79,13 @@ static size_t count_unverified_hosts(const struct change *c)
 static char *explain_unverified(const struct change *c)
 {
 	size_t unverified = count_unverified_hosts(c);
+	CLEANUP_FREE char *untested = strs_join(&c->row.outcome.untested, ", ");
 
 	if (c->row.outcome.overruled)
 		return xasprintf("kept by the approver, although %s", c->row.outcome.overruled);
+	if (*untested)
+		return xasprintf(
+			"applied, not verified: the services of %s could not be tested", untested);
 	if (unverified && unverified < c->p.hosts.n)
 		return xasprintf(
 			"applied, not verified on %zu of %zu hosts", unverified, c->p.hosts.n);

@@ -95,11 +95,32 @@ static bool has_result(const struct check_result *c)
 	return true;
 }
 
+static bool is_broken(const struct finding_item *item)
+{
+	struct value mark;
+
+	return values_get(item->values, VALUE_BROKEN, &mark);
+}
+
 /* ---- before the change ---- */
+
+/* A service that is present and gives no error counts as working, whatever its reference says. */
+static enum finding_state state_to_record(
+	const struct check_result *c, const struct finding_item *item)
+{
+	CLEANUP_FREE char *line = xasprintf("\n%s ", item->name);
+	const char *present = c->answer.adopted_count ? c->answer.adopted[0].data : "";
+
+	if (str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item) &&
+		(strstr(present, line) || str_starts(present, line + 1)))
+		return FINDING_OK;
+	return item->state;
+}
 
 static void record_host(void *arg, struct host_result *result)
 {
-	struct outcome *o = ((struct regression_spec *)arg)->outcome;
+	const struct regression_spec *spec = arg;
+	struct outcome *o = spec->outcome;
 
 	for (const struct check_result *c = result->checks;
 		c < result->checks + result->check_count; c++) {
@@ -107,12 +128,16 @@ static void record_host(void *arg, struct host_result *result)
 		CLEANUP_FREE char *key = xasprintf("%s/%s", result->host->name, c->check->name);
 		CLEANUP(buf_finish) struct buf items = {0};
 
-		if (!has_result(c))
+		if (!has_result(c)) {
+			if (str_eq(c->check->name, SERVICES_CHECK) &&
+				refs_find(spec->core->refs, key))
+				strs_add_once(&o->untested, result->host->name);
 			continue;
+		}
 		buf_addc(&items, '\n');
 		for (size_t i = 0; i < f->item_count; i++)
 			buf_addf(&items, "%s\t%s\n", f->items[i].name,
-				finding_state_name(f->items[i].state));
+				finding_state_name(state_to_record(c, &f->items[i])));
 		strmap_set(&o->items_before, key, items.data);
 		if (c->check->baseline == BASELINE_LINES && c->answer.adopted_count)
 			strmap_set(&o->lines_before, key, c->answer.adopted[0].data);
@@ -209,8 +234,9 @@ static void compare_check(
 				 values_get(item->values, LATENCY_COLUMN, &latency);
 		if (!is_down(run->spec.wave, host, c->check, item) || !is_worse(run, before, item))
 			continue;
-		if (run->spec.after_rollback ||
-			!follow_intends(run->spec.plan, host, c->check, item->name, &changes))
+		if (run->spec.after_rollback || is_broken(item) ||
+			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,
+				item->name, &changes))
 			strs_addf(&t->failures, "%s: %s", item->name, item->text);
 	}
 	strs_addf(&t->counts, "%s: %zu ok", c->check->name, working);
@@ -371,12 +397,7 @@ void regressions_find(const struct regression_spec *spec)
 	*run = (struct regression_run){.spec = *spec, .began_ms = clock_mono(spec->core->clock)};
 	for (size_t i = 0; i < before->keys.n; i++) {
 		CLEANUP_FREE char *path = xasprintf("refs/%s", before->keys.v[i]);
-		const struct step *own = follow_own_reference(spec->plan, before->keys.v[i]);
-		/* A plan that writes a reference, as a revert does, has said what should be left.
-		 */
-		const char *text = own && own->content && !spec->after_rollback
-					   ? own->content
-					   : before->values.v[i];
+		const char *text = before->values.v[i];
 
 		follow_put(&run->references, path, text, strlen(text));
 	}

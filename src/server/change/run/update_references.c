@@ -310,6 +310,19 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 	}
 }
 
+/* True if the step stops a unit, container or project that a later step starts again. */
+static bool is_started_again(const struct proposal *p, const struct step *s)
+{
+	static const char *const stops[] = {"stop", "down", NULL};
+	static const char *const starts[] = {"start", "restart", "up", NULL};
+
+	for (const struct step *t = s + 1; t < p->steps + p->step_count; t++)
+		if (str_eq(t->host, s->host) && str_eq(t->object, s->object) &&
+			str_in(s->verb, stops) && str_in(t->verb, starts))
+			return true;
+	return false;
+}
+
 /* Collect patterns for the reference lines that the plan may change as a side effect. */
 static void patterns_of(struct strs *out, const struct proposal *p, const char *host,
 	const struct check *c, bool announced)
@@ -319,7 +332,7 @@ static void patterns_of(struct strs *out, const struct proposal *p, const char *
 	if (follow_own_reference(p, key))
 		return;
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (str_eq(s->host, host))
+		if (str_eq(s->host, host) && !is_started_again(p, s))
 			add_step_patterns(out, s, c);
 	for (const struct verify *v = p->verify; v && v < p->verify + p->verify_count; v++)
 		if (announced && str_eq(v->host, host) && str_eq(v->check, c->name))
@@ -359,11 +372,30 @@ static bool is_explained(
 	       (drifted && !strs_has(&before, change) && any_pattern_matches(&all, change, false));
 }
 
-bool follow_intends(const struct proposal *plan, const char *host, const struct check *c,
-	const char *item, const struct strs *changes)
+static bool has_entry(const char *reference, const char *entry)
+{
+	CLEANUP_FREE char *text = xasprintf("\n%s\n", reference ? reference : "");
+	CLEANUP_FREE char *line = xasprintf("\n%s\n", entry);
+
+	return strstr(text, line);
+}
+
+/* True if the plan's own step for this reference removes the line, as that of a revert does. */
+static bool removes_line(
+	const struct refs *refs, const struct proposal *plan, const char *key, const char *line)
+{
+	const struct step *own = follow_own_reference(plan, key);
+	const struct reference_file *old = refs_find(refs, key);
+
+	return own && old && has_entry(old->data, line) && !has_entry(own->content, line);
+}
+
+bool follow_intends(const struct refs *refs, const struct proposal *plan, const char *host,
+	const struct check *c, const char *item, const struct strs *changes)
 {
 	CLEANUP(strs_finish) struct strs of_steps = {0}, all = {0};
-	CLEANUP_FREE char *removal = xasprintf("-%s", item);
+	CLEANUP_FREE char *removal = xasprintf("-%s", item),
+			  *key = xasprintf("%s/%s", host, c->name);
 
 	patterns_of(&of_steps, plan, host, c, false);
 	patterns_of(&all, plan, host, c, true);
@@ -371,7 +403,8 @@ bool follow_intends(const struct proposal *plan, const char *host, const struct 
 		const char *line = changes->v[i] + 1;
 
 		if (str_starts(line, item) && strcspn(line, " ") == strlen(item) &&
-			any_pattern_matches(&all, changes->v[i], false))
+			(any_pattern_matches(&all, changes->v[i], false) ||
+				removes_line(refs, plan, key, line)))
 			return true;
 	}
 	return any_pattern_matches(&of_steps, removal, false);

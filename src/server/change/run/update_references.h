@@ -34,8 +34,8 @@ const char *follow_missing(
 
 /* True if a step stops this item of a check, or if the plan explains or announces one of the item's
  * `changes`. These are lines of the reference, as "+LINE" and "-LINE". */
-bool follow_intends(const struct proposal *plan, const char *host, const struct check *c,
-	const char *item, const struct strs *changes);
+bool follow_intends(const struct refs *refs, const struct proposal *plan, const char *host,
+	const struct check *c, const char *item, const struct strs *changes);
 /* Return the plan's step that writes the reference "HOST/CHECK", or NULL. */
 const struct step *follow_own_reference(const struct proposal *plan, const char *key);
 /* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
