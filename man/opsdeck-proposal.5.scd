@@ -318,7 +318,8 @@ verify:
 If something has stopped working, an approver at a terminal has 30 seconds to type "keep".
 Otherwise the wave is rolled back. But if the wave has package steps or rollback steps, or
 nothing that can be undone, it stays as it is: its timers stop, an alarm is sent, and the
-change waits for an operator, who can roll it back for one day.
+change waits for an operator, who can roll it back for one day. A failing entry of *verify*
+does not wait: it rolls back packages, and runs the rollback steps.
 
 Each rollback is tested in the same way. If a service does not come back, an alarm is sent,
 and the change waits for an operator.

@@ -111,6 +111,7 @@ setup()
 	down http://shop/ >"$tmp/broken"
 	change held "$(up app:80)" "{command: [/usr/bin/cp, $tmp/broken, $tmp/b/results], host: a}"
 	has "$said" "STILL DOWN on b, http://shop/: HTTP 500"
+	refused 1 "rolled back, but on b" "$opsdeck" proposal reject "$id" --roll-back -m again
 }
 
 @test "an approver at a terminal can keep the change" {

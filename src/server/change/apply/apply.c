@@ -276,7 +276,8 @@ static void send_request(void *arg)
 			.identity = IDENTITY_APPLY,
 			.text = text,
 			.permit = starting && j->permit == PERMIT_SERVER ? hash : NULL,
-			.new_login = a->failures > 0,
+			/* An open connection would let us stop the timer during a lock-out. */
+			.new_login = a->failures > 0 || a->phase == APPLY_DISARM,
 			.wait_ms = REPORT_MS},
 		on_answer, a);
 }

@@ -70,9 +70,9 @@ static int raise_alarm(struct server_core *core, const struct snap_proposal *p, 
 	CLEANUP(message_finish)
 	struct message m = {.type = MESSAGE_ALARM, .state = FINDING_CRIT, .at_ms = p->moved_ms};
 
-	m.title = xasprintf("crit: %s has failed, and waits for your decision", p->id);
-	m.text = xasprintf("%s\n%s\nTo keep it or roll it back: opsdeck proposal review %s\n",
-		p->title, p->note, p->id);
+	m.title = xasprintf("crit: %s has failed, and needs you", p->id);
+	m.text = xasprintf(
+		"%s\n%s\nFor the details: opsdeck proposal review %s\n", p->title, p->note, p->id);
 	return outbox_add(core, &m, e);
 }
 
@@ -86,7 +86,7 @@ static int store_run(struct change_run *run, struct err *e)
 		strmap_finish(&run->outcome->items_before);
 		strmap_finish(&run->outcome->lines_before);
 	}
-	if (row->p.state == PROPOSAL_HELD && !run->outcome->resolved &&
+	if (((row->p.state == PROPOSAL_HELD && !run->outcome->resolved) || run->is_still_down) &&
 		raise_alarm(run->core, &row->p, e))
 		return -1;
 	if (run->c.p.hosts.n > 1) {

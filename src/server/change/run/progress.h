@@ -20,6 +20,7 @@ struct change_run {
 	bool may_have_verified; /* true if the current wave's verification may have begun earlier */
 	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
 	bool lost_login;	/* true if the verification could not log in */
+	bool is_still_down;	/* true if an operator's rollback has not brought a service back */
 	bool lost_own_login;	/* true if the approver could not log in */
 	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
 	char *why;	  /* reason for the rollback, or the operator's reason for resolving */

@@ -166,6 +166,19 @@ static const struct verify *skipped_verify_command(const struct change_run *run)
 	return NULL;
 }
 
+static void on_disarmed(void *arg, enum apply_end end, const char *why)
+{
+	struct change_run *run = arg;
+	CLEANUP_FREE char *note = end == APPLY_DONE
+					  ? xasprintf("%s; NOT ROLLED BACK", run->why)
+					  : xasprintf("%s; a host may roll back by itself, since "
+						      "its timer could not be stopped: %s",
+						    run->why, why);
+
+	if (run_set_state(run, PROPOSAL_HELD, note))
+		run_end(run, NULL);
+}
+
 /* Roll a failed change back if it has a rollback timer, else wait for an operator. Frees `why`. */
 static void hold_or_roll_back(struct change_run *run, char *why)
 {
@@ -195,17 +208,6 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 		hold_or_roll_back(run, xasprintf("not kept: %s", why));
 	else if (run_set_state(run, waves_state(run->waves, ++run->done), NULL))
 		after_wave(run);
-}
-
-static void on_disarmed(void *arg, enum apply_end end, const char *why)
-{
-	struct change_run *run = arg;
-	CLEANUP_FREE char *note = xasprintf("%s; %s", run->why, why ? why : "NOT ROLLED BACK");
-
-	if (end != APPLY_DONE) /* the host's timer would roll the change back anyway */
-		start_rollback(run, note, PROPOSAL_ROLLED_BACK);
-	else if (run_set_state(run, PROPOSAL_HELD, note))
-		run_end(run, NULL);
 }
 
 /* Keep the wave, unless a service has stopped working and the approver has not overruled that. */
@@ -503,6 +505,9 @@ static void end_resolved(void *arg, const char *failed)
 		failed ? xasprintf("%s (STILL DOWN %s)", run->why, failed) : xstrdup(run->why);
 
 	str_set(&run->outcome->resolved, note);
+	run->is_still_down = failed;
+	if (failed)
+		err_set(&run->error, ERR_FAIL, "the change is rolled back, but %s", failed);
 	if (run_set_state(run, PROPOSAL_RESOLVED, note))
 		run_commit_and_end(run);
 }
