@@ -16,6 +16,7 @@
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
 	&rows_backups, &rows_containers, &rows_proposals, &rows_guests,
+	TABLE("services", "svc", "Services", "sites and ports, and whether they answer"),
 	TABLE("units", "systemd", "Units", "the services and timers of systemd"),
 	TABLE("certs", "certificates tls", "Certificates",
 		"certificates, the next to expire first"),
