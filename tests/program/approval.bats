@@ -78,7 +78,7 @@ setup()
 	exec 5>&-
 	wait $pid || fail "$(cat "$tmp/answer")"
 	has "$(cat "$tmp/answer")" "$id done"
-	has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: applied"
+	has "$(git grep -h "" HEAD -- "changes/*/$id.yml")" "state: verified"
 	is "$(cat scratch/held)" one
 	audit_is_intact
 }

@@ -33,6 +33,7 @@
 struct fake_run {
 	struct transport_spec spec;
 	char *script; /* or the request, if it is for the gate */
+	bool is_proxied;
 	int exit_status;
 	transport_done_fn *fn;
 	void *arg;
@@ -84,8 +85,10 @@ static void fake_finish(struct fake *f)
 /* Ends run i with what the script would write: "%B" in the text becomes its boundary. */
 static void answer(struct fake *f, size_t i, const char *text, bool ended, enum err_code code)
 {
-	struct transport_result r = {
-		.ended = ended, .started = true, .exit_status = f->runs[i].exit_status};
+	struct transport_result r = {.ended = ended,
+		.started = true,
+		.exit_status = f->runs[i].exit_status,
+		.is_proxied = f->runs[i].is_proxied};
 	const char *script = f->runs[i].script;
 	const char *boundary =
 		str_starts(script, "1 run ") ? script + strlen("1 run ") : strchr(script, '=') + 1;
@@ -356,6 +359,30 @@ static void local_and_bastion_commands_run_here(void **state)
 	assert_string_equal(w.seen.last.samples[0].out, "hello\n");
 	local->ops->free(local);
 	end(&w);
+}
+
+static void the_bastion_gets_only_the_output_of_a_direct_host(void **state)
+{
+	(void)state;
+	for (int is_proxied = 0; is_proxied < 2; is_proxied++) {
+		struct world w;
+		struct collect_spec spec = begin(&w, 1, 1);
+		struct check_command *cmd =
+			ARR_ADD(w.check.commands, w.check.command_count, w.check.command_cap);
+
+		*cmd = (struct check_command){.name = xstrdup("later"), .on_bastion = true};
+		strs_add(&cmd->argv, "/bin/cat");
+		strs_add(&cmd->input, "only");
+		w.transports[TRANSPORT_LOCAL] = &w.fake.base;
+		collect_start(&spec);
+		assert_int_equal(w.fake.count, 1);
+		w.fake.runs[0].is_proxied = is_proxied;
+		answer(&w.fake, 0, ALL_FINE, true, ERR_NONE);
+		assert_int_equal(!strstr(w.fake.runs[1].script, "hello"), is_proxied);
+		answer(&w.fake, 1, ALL_FINE, true, ERR_NONE);
+		assert_true(w.seen.done);
+		end(&w);
+	}
 }
 
 static void an_endless_local_command_is_cut(void **state)
@@ -688,6 +715,7 @@ int main(void)
 		cmocka_unit_test(each_item_is_a_command),
 		cmocka_unit_test(cancelling_ends_every_run),
 		cmocka_unit_test(local_and_bastion_commands_run_here),
+		cmocka_unit_test(the_bastion_gets_only_the_output_of_a_direct_host),
 		cmocka_unit_test(an_endless_local_command_is_cut),
 		cmocka_unit_test(other_checks_get_a_new_script),
 		cmocka_unit_test(a_check_is_cut_only_after_a_full_deadline),
