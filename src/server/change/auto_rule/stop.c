@@ -37,7 +37,8 @@ static char *cluster_stop(const struct autonomy *a)
 		exists = true;
 		known = known || h.spare >= 0;
 	}
-	return exists && !known ? xstrdup("too much is broken: the cluster's votes are unknown")
+	return exists && !known ? xstrdup("too much is broken: the cluster's votes are unknown; "
+					  "fix what `opsdeck get quorum` shows")
 				: NULL;
 }
 

@@ -283,6 +283,8 @@ static void report(struct regression_run *run, struct tested_host *t, const char
 	}
 	if (lines->n > NAMED_MAX)
 		buf_addf(&text, "; and %zu more", lines->n - NAMED_MAX);
+	if (t->failures.n && str_eq(state, "running") && !run->spec.after_rollback)
+		buf_adds(&text, "\nif this lasts, you are asked whether to keep the change");
 	free(t->step.output);
 	t->step.output = buf_take(&text);
 	str_set(&t->step.state, state);
