@@ -136,7 +136,8 @@ sub http_get {
 	}
 	my @flaws = $has_tls ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
 	die "the connection was closed without an HTTP answer\n" unless $status;
-	return {status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '', body => $body, flaws => \@flaws};
+	return {url => $url, status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '',
+		body => $body, flaws => \@flaws};
 }
 
 sub redirect_target {
@@ -171,6 +172,25 @@ sub http_follow {
 	return $answer;
 }
 
+# What a broken site often shows with the status 200.
+my %WRONG_PAGES = (
+	listing => qr{<title>Index of /},
+	'php-source' => qr{\A\s*<\?php},
+	'default-page' => qr{<title>(Welcome to nginx!|Apache2 \w+ Default Page|Caddy works!)},
+);
+
+# Return the flaws of a site's page. Also fetch its first script or style sheet, if the same site has that.
+sub judge_page {
+	my ($service, $answer) = @_;
+	return if $answer->{status} != 200 || $service->{declared} || $service->{name} !~ m{://};
+	my $page = substr($answer->{body}, 0, 16384) =~ s/<!--.*?(-->|\z)//gsr;
+	my ($path) = $page =~ m{(?:src|href)=["']?(/\w[\w./-]{0,200}\.(?:js|css))["' >?]};
+	my $site = $answer->{url}{site};
+	my $asset = $path && http_get($address_of_site{$site} || $service->{address}, parse_url($site . $path));
+	return ((grep { $page =~ $WRONG_PAGES{$_} } sort keys %WRONG_PAGES),
+		$asset && $asset->{status} =~ /^(403|404|500|502)$/ ? 'missing-asset' : ());
+}
+
 sub probe_http {
 	my ($service, $url) = @_;
 	my $answer = http_follow($service, $url);
@@ -182,7 +202,8 @@ sub probe_http {
 	my $status = $answer->{status};
 	die "HTTP $status\n" if $status >= ($service->{declared} ? 400 : 500) && $status != 401;
 	die "HTTP $status, but without the expected text\n" if index($answer->{body}, $service->{contains}) < 0;
-	return ("HTTP $status", (grep { $_ >= 400 && $_ != 401 && $_ != 429 } $status), @{$answer->{flaws}});
+	return ("HTTP $status", (grep { $_ >= 400 && $_ != 401 && $_ != 429 } $status), @{$answer->{flaws}},
+		judge_page($service, $answer));
 }
 
 sub probe_connection {

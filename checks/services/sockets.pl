@@ -80,14 +80,17 @@ sub owner_of {
 # Parse a line of ss. The process with the lowest ID stands for all that share the socket.
 sub parse_socket {
 	my ($line, $containers) = @_;
-	my ($net, $local) = $line =~ /^(tcp|udp|u_str) +(?:LISTEN|UNCONN) +\d+ +\d+ +(\S+)/ or return;
+	my ($net, $queued, $backlog, $local) = $line =~ /^(tcp|udp|u_str) +(?:LISTEN|UNCONN) +(\d+) +(\d+) +(\S+)/ or return;
 	# A process chooses its name, but those 15 bytes are too few to forge a whole entry and its end.
 	my %programs = reverse $line =~ /\("([^"]*)",pid=(\d+),fd=\d+\)(?=,\("|\) *$)/g;
 	my ($pid) = sort { $a <=> $b } keys %programs;
 	my $program = $pid ? $programs{$pid} =~ s/[^\w.-]/_/agr : 'kernel';
 	return {net => 'unix', path => $local, pid => $pid, program => $program} if $net eq 'u_str';
 	my ($address, $port) = $local =~ /^\[?([\da-f.:*]+)\]?(?:%\S+)?:(\d+)$/ or return;
-	return {net => $net, bound => $address, port => $port, inner_port => $port, pid => $pid,
+	# These signs of a hang need no traffic.
+	my $fault = read_file("/proc/$pid/status") =~ /^State:\tT/m ? 'its process is suspended'
+		: $net eq 'tcp' && $queued > $backlog ? 'it accepts no more connections' : undef;
+	return {net => $net, bound => $address, port => $port, inner_port => $port, pid => $pid, fault => $fault,
 		program => $program, owner_of($pid, $program, $containers)};
 }
 

@@ -109,3 +109,10 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	records http://a.example/slow | timeout 20 perl bastion.pl 192.0.2.1 >answers || fail "a slow answer was awaited"
 	has "$(cat answers)" 'no answer within 1 s'
 }
+
+@test "a wrong page and a full queue of connections are noticed" {
+	has "$(from_bastion http://a.example/listing)" '"flaws":"listing,missing-asset"'
+	listens mystery 1883
+	sed -i 's/LISTEN 0/LISTEN 6/' listeners
+	has "$(perl host.pl)" 'accepts no more connections'
+}

@@ -28,6 +28,10 @@ def answer(client, log):
             repeat(client, b"H", 0.05)
         elif path == b"/huge":
             repeat(client, b"H" * 16384, 0.001)
+        elif path == b"/listing":
+            client.sendall(OK + b"<title>Index of /</title><script src=/missing.js>")
+        elif path == b"/missing.js":
+            client.sendall(b"HTTP/1.1 404 Not Found\r\n\r\n")
         elif path == b"/stream":
             repeat(client, OK, 0.02)
         elif path == b"/loop" or path.startswith(b"/to/"):
