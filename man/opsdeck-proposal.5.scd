@@ -294,7 +294,7 @@ A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7
 
 # WHAT WORKED BEFORE
 
-Before each wave, opsdeck runs the checks services, units and containers on its hosts. It also
+Before each wave, opsdeck runs the checks services, units, containers and dns-server on its hosts. It also
 runs services on each host whose reference has an upstream there. After the wave, all that worked
 must work again within a minute (units: 30 seconds). What was broken before does not count. A new
 service must work too, unless another one was already broken.

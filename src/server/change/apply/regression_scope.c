@@ -84,6 +84,7 @@ void regression_checks(struct strs *out, const struct regression_scope *scope, c
 	if (is_changed) {
 		add_check(out, scope->catalogue, h, "units");
 		add_check(out, scope->catalogue, h, CONTAINERS_CHECK);
+		add_check(out, scope->catalogue, h, "dns-server");
 	}
 }
 

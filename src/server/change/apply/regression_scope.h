@@ -20,8 +20,8 @@ struct regression_scope {
 	const struct refs *refs; /* may be NULL */
 };
 
-/* Add the names of the checks to compare on a host: services, units and containers if the plan
- * changes the host, and services if the host's sites pass requests to a changed host. */
+/* Add the names of the checks to compare on a host: services, units, containers and DNS names if
+ * the plan changes the host, and services if the host's sites pass requests to a changed host. */
 void regression_checks(
 	struct strs *out, const struct regression_scope *scope, const struct host *h);
 /* True if only an operator may roll the plan back after a service has stopped working: the rollback

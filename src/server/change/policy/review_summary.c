@@ -416,7 +416,8 @@ static void group_regression_checks(
 		regression_checks(&checks, &scope, &in->fleet->hosts[i]);
 		if (!checks.n)
 			continue;
-		text = xasprintf("all %s must work as before%s", checks.v[0],
+		text = xasprintf("all %s must work as before%s",
+			str_eq(checks.v[0], "dns-server") ? "DNS names" : checks.v[0],
 			regression_needs_operator(in->p, in->catalogue)
 				? ", or the change waits for you"
 				: "");

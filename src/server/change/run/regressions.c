@@ -38,7 +38,9 @@ struct tested_host {
 	struct step_run step;
 	struct strs failures, counts;
 	struct strs service_changes; /* the lines that the reference of services gains and loses */
-	bool was_probed;	     /* true if a service has answered a probe */
+	bool may_be_intended; /* true if a service is gone or closed, as opposed to giving an error
+			       */
+	bool was_probed;      /* true if a service has answered a probe */
 };
 
 struct regression_run {
@@ -234,6 +236,7 @@ static void compare_check(
 				 values_get(item->values, LATENCY_COLUMN, &latency);
 		if (!is_down(run->spec.wave, host, c->check, item) || !is_worse(run, before, item))
 			continue;
+		t->may_be_intended |= str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item);
 		if (run->spec.after_rollback || is_broken(item) ||
 			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,
 				item->name, &changes))
@@ -285,6 +288,9 @@ static void report(struct regression_run *run, struct tested_host *t, const char
 		buf_addf(&text, "; and %zu more", lines->n - NAMED_MAX);
 	if (t->failures.n && str_eq(state, "running") && !run->spec.after_rollback)
 		buf_adds(&text, "\nif this lasts, you are asked whether to keep the change");
+	else if (t->failures.n && t->may_be_intended && !run->spec.after_rollback)
+		buf_adds(&text, "\nif this is intended, type keep when asked, or announce it; see "
+				"opsdeck-proposal(5)");
 	free(t->step.output);
 	t->step.output = buf_take(&text);
 	str_set(&t->step.state, state);
@@ -343,8 +349,8 @@ static void end_run(struct regression_run *run)
 		t->step.ended_ms = clock_wall(run->spec.core->clock);
 		report(run, t, t->failures.n ? "failed" : "ok");
 		if (t->failures.n)
-			buf_addf(&failed, "%son %s, %s", failed.len ? "; " : "", t->step.host,
-				t->step.output);
+			buf_addf(&failed, "%son %s, %.*s", failed.len ? "; " : "", t->step.host,
+				(int)strcspn(t->step.output, "\n"), t->step.output);
 		if (!run->spec.after_rollback &&
 			proposal_has_step_on(run->spec.wave, t->step.host)) {
 			follow_services(run, t);
