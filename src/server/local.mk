@@ -61,7 +61,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \
-	src/server/change/run/verify_own_login.c \
+	src/server/change/run/ask_approver.c \
 	src/server/change/run/run.c src/server/change/run/run.h \
 	src/server/change/run/verify.c \
 	src/server/change/state/binding.c \

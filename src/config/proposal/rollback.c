@@ -25,8 +25,8 @@ static bool is_run(const char *text, const char *word, const struct strs *words,
 	return str_eq(text, word);
 }
 
-/* True if the step's text contains the phrase `undoes` as whole words: "migrate" does not match `db
- * save pre-migrate.sql`. Each argument of a command is one word, except in a script. */
+/* True if the words given in `undoes` occur in sequence in the step: "migrate" does not match
+ * "pre-migrate.sql". A command's arguments must match whole; a script is split at white space. */
 static bool has_words(const struct step *s, const char *undoes)
 {
 	CLEANUP(strs_finish) struct strs split = {0};

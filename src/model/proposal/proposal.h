@@ -82,7 +82,8 @@ struct verify {
 /* Return how soon a verification must pass, and for how long. The catalogue may be NULL. */
 struct patience verify_patience(
 	const struct verify *v, const struct fleet *f, const struct catalogue *c);
-/* True if a verification may run repeatedly: it is a check, or a command with a waiting time. */
+/* True if a verification may run more than once: any check, or a command with `within` or `stays`.
+ */
 bool verify_may_repeat(const struct verify *v);
 
 /* Columns: id, name in the store and in JSON, state shown to users, and the reason shown. */

@@ -101,7 +101,8 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return strs_match(patterns, text, FNM_PATHNAME | FNM_PERIOD);
 }
 
-/* True if the patterns match exceptions.yml only by that file's name in earlier versions. */
+/* True if `path` is exceptions.yml and the patterns do not match it, but do match a file that it
+ * replaced, such as waivers.yml. */
 static bool matches_old_name(const struct strs *patterns, const char *path)
 {
 	bool old = matches_one(patterns, "waivers.yml") || matches_one(patterns, "maintenance.yml");

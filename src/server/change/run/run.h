@@ -52,7 +52,7 @@ struct login_spec {
 
 void login_start(const struct login_spec *spec);
 
-/* ---- verify_own_login.c ---- */
+/* ---- ask_approver.c ---- */
 
 /* `failed` is NULL on success. `lost_login` is true if a login was tried and failed. */
 typedef void own_login_fn(void *arg, const char *failed, bool lost_login);
