@@ -53,9 +53,10 @@ on node1 ln -s /dev/null /etc/systemd/system/cron.service
 on node2 touch /run/not-rebooted
 start_change '2 hosts' <<<'steps: [{reboot: now, hosts: [node1, node2]}]'
 boot node1
-ends rolled-back
+ends held 'STILL DOWN on node1, cron'
 holds "$said" 'check units on node1: .*cron' "the reason"
 ! was_rebooted node2 || fail "node2 was rebooted"
+deck max proposal approve "$id" --keep -m "It needs no cron." >/dev/null
 
 say "while one node has no vote, the other is refused, and the broken one can be repaired"
 on node1 systemctl stop corosync.service
