@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include "server/change/run/commit.h"
+
 #include <stdlib.h>
 
 #include "base/buf.h"
@@ -7,7 +9,6 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/propose/propose.h"
-#include "server/change/run/commit.h"
 #include "server/change/run/update_references.h"
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"

@@ -1,9 +1,10 @@
 #include "config.h"
 
+#include "server/change/run/expected_changes.h"
+
 #include "base/buf.h"
 #include "base/clock.h"
 #include "server/change/apply/waves.h"
-#include "server/change/run/expected_changes.h"
 #include "server/change/run/update_references.h"
 #include "config/estate.h"
 #include "config/references.h"

@@ -1,6 +1,8 @@
 /* Update the references after a change, so that the intended effects do not show as drift. */
 #include "config.h"
 
+#include "server/change/run/update_references.h"
+
 #include <fnmatch.h>
 #include <string.h>
 
@@ -12,7 +14,6 @@
 #include "config/manifest.h"
 #include "config/runner/boundary.h"
 #include "server/change/apply/waves.h"
-#include "server/change/run/update_references.h"
 #include "base/codec/diff.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
