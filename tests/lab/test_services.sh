@@ -67,8 +67,8 @@ wrong_changes()
 	holds "$said" 'on web1, http://wiki.example/: HTTP 502' "the proxy on another host"
 	wrong 'docs.example/: no longer served' "$(nginx_edit docs.example doc.example)"
 	wrong 'old:8090: listens only on loopback' "$(unit stop old), $(edit web1 /etc/old.conf 0.0.0.0 127.0.0.1), $(unit start old)"
-	wrong 'shared_buffers' "$(postgresql_edit), $(unit restart postgresql)"
-	wrong 'shared_buffers' "$(postgresql_edit), $(unit reload postgresql)"
+	wrong 'memory.conf.*error at line 1' "$(postgresql_edit), $(unit restart postgresql)"
+	wrong 'memory.conf.*error at line 1' "$(postgresql_edit), $(unit reload postgresql)"
 	wrong '/data' "$(wiki_edit data:/data ./data:/data)"
 	is_green
 }
