@@ -161,6 +161,9 @@ static bool needs_summary(const struct parts *all, const struct table_part *p, b
 	const struct finding *last =
 		all->last_summary ? all->v[all->last_summary - 1].finding : NULL;
 
+	/* Many hosts serve nothing, and would crowd the table of services. */
+	if (f->state == FINDING_OK && !for_one_host && str_eq(f->check, SERVICES_CHECK))
+		return false;
 	if (p->check->pane != PANE_QUORUM)
 		return summary_exceeds_items(f);
 	return for_one_host || !last || f->condition != CONDITION_NONE || last->state != f->state ||
