@@ -242,7 +242,7 @@ static void on_progress(void *arg, const struct doc *progress);
 /* True for a read-only request that a page sends automatically to fetch its contents. */
 static bool is_read_request(enum request request)
 {
-	return request == REQUEST_PATCH || request == REQUEST_RIGHTS;
+	return request == REQUEST_PATCH || request == REQUEST_RIGHTS || request == REQUEST_REVIEW;
 }
 
 static void on_answer(void *arg, const struct doc *result, const struct err *error)
