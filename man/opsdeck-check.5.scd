@@ -155,7 +155,8 @@ Such a table has the host, the item's name, the columns, and the item's text.
 
 *view*
 	The name of that table. By default it is the check's name, if it has columns.
-	quorum, backups and containers are also panes.
+	quorum, backups and containers are also panes. An item can have a *view* of its own,
+	if the check has a column there. It is then in the check's table only while it is not ok.
 
 *columns*
 	A list of at most 16. Each has a *name*, one line of *help*, and a *unit*: text (the

@@ -297,7 +297,8 @@ A change that fails is rolled back; see JOBS and LOCK-OUTS in *opsdeck-runner*(7
 Before each wave, opsdeck runs the checks services, units, containers and dns-server on its hosts. It also
 runs services on each host whose reference has an upstream there. After the wave, all that worked
 must work again within a minute (units: 30 seconds). What was broken before does not count. A new
-service must work too, unless another one was already broken.
+service must work too, unless another one was already broken. If services reports that a
+certificate expires soon, that fails no change, not even as an entry of *verify*.
 
 A service may disappear if a step stops or removes its unit, package, container or Compose
 project, or if it was a local upstream that no site uses any more. Announce any other loss,

@@ -3,6 +3,7 @@ about: >
   Finds what the host serves, and tests whether it answers: listening sockets, and the sites of nginx, Apache, Caddy and
   Traefik. HTTP, TLS, DNS, PostgreSQL and Redis are probed without credentials, on the host and from the bastion. Other
   services get no traffic, and only have to listen. refs/HOST/services says which services there are, and who can reach them.
+  It also warns before the certificate of a site expires.
 system: Sites and listening sockets
 list: 1
 applies: {tags: [linux]}
@@ -10,6 +11,10 @@ every: 60s
 verify: {within: 60s, stays: 2s}
 params:
   urls: {type: list, default: [], help: "more URLs to probe; after a blank, each can have a text that the page must contain"}
+  tls_warn_days: {type: number, unit: days, default: 30,
+    help: warn this long before a certificate expires; the default is limited to a quarter of its life}
+  tls_crit_days: {type: number, unit: days, default: 7,
+    help: critical this long before a certificate expires; the default is limited to an eighth of its life}
 commands:
   listeners:
     argv: [/usr/local/lib/opsdeck/opsdeck-query, listeners]
@@ -77,6 +82,12 @@ facts: |
       elif $probe.result == null then ok("listens; not probed")
       else ok($text) end;
 
+  # All paths of a site have the same certificate.
+  def certificate_name: "certificate of \(.name | ltrimstr("https://") | split("/")[0])";
+  def certificate: {name: certificate_name, issuer, starts: (.starts | ctime), ends: (.ends | ctime)} | select(.ends)
+    | .warn_from = .ends - certificate_limit($params; "tls_warn_days"; 1 / 4)
+    | .crit_from = .ends - certificate_limit($params; "tls_crit_days"; 1 / 8);
+
   # Each cell of the bar stands for two hours.
   def next_bar($before; $steps): (($before // "") + ([range([$steps, 12] | min) | "·"] | join(""))) as $bar
     | ("············" + $bar)[-12:-1] + (if .state == "crit" or ($bar | endswith("x")) then "x" else "■" end);
@@ -103,6 +114,10 @@ facts: |
          else .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end) end)] as $all
   | {$period, $skipped, has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
+     # A site that fails keeps its last certificate, or the outage would look like a renewal.
+     certificates: ([($from_bastion[], $live[] | select(.ends) | certificate),
+       ([$all[] | select(.state != "ok") | certificate_name] as $failing | $previous.certificates | list[] | select(.name | IN($failing[])))]
+       | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
           backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}
@@ -110,7 +125,11 @@ items: |
   # The unit or container behind a site usually knows why the site fails.
   def owner: if .backend == null then {unit, container} elif .backend | endswith(".service") then {unit: .backend}
     else {container: .backend} end;
+  def expiry: (.ends | todate[:10]) as $date
+    | if $now >= .ends then crit("expired on \($date)") elif $now >= .crit_from then crit("expires on \($date)")
+      elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
   [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
+   (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
    (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); add a URL to the param urls")),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
@@ -119,12 +138,14 @@ columns:
   - {name: 24h, help: "its availability in the last day, in cells of two hours; x means that a probe failed"}
   - {name: unit, position: 50, help: "the unit that serves it; for a proxy, the one behind it"}
   - {name: container, position: 60, help: "the container that serves it; for a proxy, the one behind it"}
+  - {name: ends, unit: deadline, view: certs, position: 10, help: when the certificate expires}
+  - {name: issuer, view: certs, position: 20, help: who issued the certificate}
 steps:
   - {unit: "{unit}", do: restart}
   - {container: "{container}", do: restart}
 metrics:
   - {name: failing, unit: count, value: '[.services[] | select(.state == "crit")] | length'}
-valid_until: (.period + 1) * 7200
+valid_until: '[(.period + 1) * 7200, (.certificates[] | .warn_from, .crit_from, .ends)] | next_time($now; 7200)'
 baseline:
   type: lines
   from: .lines

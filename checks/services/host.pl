@@ -128,7 +128,7 @@ for my $service (@services) {
 	}
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
-		result text flaws ms)}});
+		result text flaws ms starts ends issuer)}});
 }
 my @skipped = sort keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}}) for splice @skipped, 0, 20;

@@ -4,6 +4,7 @@
 # A probe gets a service: {url, address, source, contains}. It connects to the address, and takes the protocol,
 # port, site name and path from the URL. It returns {result, text, ms, flaws}. The result is "answered",
 # "error" or "unreachable". A flaw, such as the status 404, is an error only if it is not in the reference.
+# For a site with TLS, it also returns {starts, ends, issuer} of the certificate.
 use strict;
 use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM inet_aton pack_sockaddr_in);
 
@@ -18,6 +19,8 @@ my $waited = 0;
 my %address_of_site;
 # The IPv4 address that the current probe connects from, if it matters.
 my $source;
+# The first certificate that the current probe has seen. A later one may be that of a redirect's target.
+my $certificate;
 
 # Split a URL, or return undef. Its parts end up in requests, so only plain characters are allowed.
 sub parse_url {
@@ -99,11 +102,19 @@ sub connect_with_tls {
 
 sub can_use_tls { -x '/usr/bin/openssl' }
 
+# Read the first certificate of the chain in openssl's report. Before version 3, the report has no dates.
+sub parse_certificate {
+	my ($issuer, $starts, $ends) = $_[0] =~ /^ 0 s:.*\n +i:(.*)\n.*\n +v:NotBefore: (.{24}); NotAfter: (.{24})$/m or return {};
+	my ($name) = map { $issuer =~ /\b$_ ?= ?"?([^,"]{1,64})/ } 'CN', 'O';
+	return {starts => $starts, ends => $ends, issuer => $name};
+}
+
 # Return the flaws of the certificate. The numbers are the X509_V_ERR codes of OpenSSL.
 sub judge_handshake {
 	my ($report) = @_;
 	my %errors = map { $_ => 1 } $report =~ /^verify error:num=(\d+)/mg;
 	die "the TLS handshake failed\n" unless $report =~ /^depth=/m;
+	$certificate ||= parse_certificate($report);
 	die "the certificate has expired\n" if $errors{10};
 	die "the certificate is not valid yet\n" if $errors{9};
 	return (delete $errors{62} ? 'wrong-name' : (), %errors ? 'untrusted' : ());
@@ -273,12 +284,13 @@ sub probe {
 	my $function = $service->{connect_only} ? \&probe_connection : $PROBES{$url->{scheme}};
 	$SIG{PIPE} = 'IGNORE';
 	$SIG{ALRM} = sub { die "no answer within $PROBE_SECONDS s\n" };
-	($waited, $source) = (0, $service->{source});
+	($waited, $source, $certificate) = (0, $service->{source}, undef);
 	alarm $PROBE_SECONDS;
 	my ($text, @flaws) = eval { $function->($service, $url) };
 	alarm 0;
-	return ref $@ ? $@ : {result => 'error', text => $@ =~ s/\n//r} unless $text;
-	return {result => 'answered', text => $text, flaws => join(',', @flaws), ms => int(1000 * $waited + 1)};
+	my %certificate = $url->{scheme} eq 'https' && $certificate ? %$certificate : ();
+	return ref $@ ? $@ : {%certificate, result => 'error', text => $@ =~ s/\n//r} unless $text;
+	return {%certificate, result => 'answered', text => $text, flaws => join(',', @flaws), ms => int(1000 * $waited + 1)};
 }
 
 sub may_probe {

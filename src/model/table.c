@@ -170,11 +170,24 @@ static bool needs_summary(const struct parts *all, const struct table_part *p, b
 	       !str_eq(last->check, f->check) || !str_eq(last->summary, f->summary);
 }
 
-static void add_items(struct parts *all, struct table_part p, bool listed)
+/* True if the part is a row of this table. A problem is always a row of its check's table too. */
+static bool is_row_of(const struct table_part *p, const char *view)
+{
+	bool is_own_table = str_eq(p->check->view, view);
+	struct value named;
+
+	if (!p->item || !values_get(p->item->values, VALUE_VIEW, &named))
+		return is_own_table;
+	if (is_own_table && p->item->state != FINDING_OK)
+		return true;
+	return named.len == strlen(view) && !memcmp(named.text, view, named.len);
+}
+
+static void add_items(struct parts *all, struct table_part p, const char *view)
 {
 	for (size_t i = 0; i < p.finding->item_count; i++) {
 		p.item = &p.finding->items[i];
-		if (values_get(p.item->values, VALUE_ID, &p.id) || listed)
+		if (values_get(p.item->values, VALUE_ID, &p.id) || is_row_of(&p, view))
 			add_part(all, p);
 	}
 }
@@ -247,8 +260,7 @@ static void add_row(struct table *t, struct table_part *p, size_t n, const char 
 	bool wanted = !host;
 
 	for (struct table_part *at = p; at < p + n; at++) {
-		if (!t->by_host && !str_eq(at->check->view, t->view) &&
-			!str_eq(t->view, TABLE_SUGGESTIONS))
+		if (!t->by_host && !is_row_of(at, t->view) && !str_eq(t->view, TABLE_SUGGESTIONS))
 			continue;
 		wanted = wanted || str_eq(at->finding->host, host);
 		if (!at->stale)
@@ -321,7 +333,7 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 			add_part(&all, p);
 			all.last_summary = all.n;
 		}
-		add_items(&all, p, share == SHARE_ROWS);
+		add_items(&all, p, view);
 	}
 	if (str_eq(view, TABLE_SUGGESTIONS))
 		sort_suggestions(&all);

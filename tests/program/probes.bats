@@ -116,3 +116,12 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	sed -i 's/LISTEN 0/LISTEN 6/' listeners
 	has "$(perl host.pl)" 'accepts no more connections'
 }
+
+@test "the handshake tells when the certificate expires" {
+	openssl req -x509 -newkey ed25519 -nodes -days 9 -subj '/O=Lab/CN=Lab CA' -keyout key -out cert 2>/dev/null
+	timeout 20 openssl s_server -accept 127.0.0.1:0 -naccept 1 -key key -cert cert -www >server 3>&- &
+	wait_for grep -q ACCEPT server
+	said=$(perl host.pl "https://localhost:$(sed -n 's/^ACCEPT.*://p' server)/" </dev/null)
+	has "$said" "\"ends\":\"$(openssl x509 -in cert -noout -enddate | cut -d = -f 2)"
+	has "$said" '"issuer":"Lab CA"'
+}

@@ -86,6 +86,25 @@ setup()
 	change rolled-back "$(up app:80)" '{reference: refs/a/services, content: "# checked\napp:80 ok loopback\n"}'
 }
 
+@test "a certificate that expires soon is listed, and fails no change" {
+	site() { up https://shop/ "\"ends\": \"$(date -ud "$1 days" '+%b %e %T %Y GMT')\""; }
+	site 80 >"$tmp/a/results"
+	echo 'https://shop/ ok loopback' >refs/a/services
+	git commit -qam 'refs: a site'
+	"$opsdeck" sweep
+	has "$("$opsdeck" get certs)" "certificate of shop"
+	lacks "$("$opsdeck" get certs)" "://"
+	lacks "$("$opsdeck" get services)" certificate
+
+	change committed "$(site 3)" '' 'verify: [{check: services, host: a}]'
+	has "$("$opsdeck" get services)" "expires on"
+
+	step="it hides no other problem"
+	change rolled-back "$(down https://shop/)"
+	change rolled-back "$(site 3; down new:81)"
+	change rolled-back "$(site 3; up new:81)" '' 'verify: [{check: services, host: a}]'
+}
+
 @test "a change that no probe has tested says so" {
 	change committed '{"name": "app:80"}'
 	has "$said" "applied, not verified"

@@ -119,6 +119,7 @@ static char *take_values(const struct doc *check, const struct doc *map)
 	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
 	add_value(&values, VALUE_ENROL, doc_get(map, VALUE_ENROL));
 	add_value(&values, VALUE_BROKEN, doc_get(map, VALUE_BROKEN));
+	add_value(&values, VALUE_VIEW, doc_get(map, VALUE_VIEW));
 	if (is_in_summary(map))
 		values_add(&values, VALUE_IN_SUMMARY, 1, "");
 	for (size_t i = 0; i < doc_len(columns); i++) {

@@ -5,7 +5,7 @@ tool_packages='nginx-light openssl vsftpd curl ca-certificates'
 tool_bastion_packages='openssl'
 # The lab's own authority is made once; it lies here, where the endpoints are asked from, and on the host.
 site=$images/net-tls
-tool_fleet="tags: [tls, http]
+tool_fleet="tags: [linux, tls, http]
 params:
   tls_files:
   - {name: /etc/site/site.pem, host: www.lab.example, ca: /etc/site/ca.pem}
@@ -124,6 +124,10 @@ tls_again() { sed -i 's/listen 443;/listen 443 ssl;/' /etc/nginx/sites-available
 turns tls-endpoints plain_http tls_again crit 'www: does not speak TLS'
 turns tls-endpoints 'sed -i s/ssl_enable=YES/ssl_enable=NO/ /etc/vsftpd.conf; systemctl restart vsftpd' \
 	'sed -i s/ssl_enable=NO/ssl_enable=YES/ /etc/vsftpd.conf; systemctl restart vsftpd' crit 'ftp: '
+
+turns services 'certificate 20 www.lab.example 90' 'certificate 400' warn 'certificate of nginx:443: expires on'
+turns services 'certificate 3 www.lab.example 90' 'certificate 400' crit 'certificate of nginx:443: expires on'
+turns services 'certificate 5' 'certificate 400' ok probed
 
 turns http 'rm /var/www/html/health' 'echo "{\"status\":\"pass\"}" >/var/www/html/health' crit 'health: HTTP 404'
 turns http 'echo "{\"status\":\"fail\"}" >/var/www/html/health' 'echo "{\"status\":\"pass\"}" >/var/www/html/health' crit 'status is "fail" instead of "pass"'

@@ -29,8 +29,9 @@
 #define PAUSE_MS 2000	 /* pause between two rounds of checks */
 #define FIRST_INDEX 5000 /* step number under which the first host's result is reported */
 #define AFTER_ROLLBACK_INDEX 7000
-#define NAMED_MAX 4	    /* maximum number of failing services that a result names */
-#define LATENCY_COLUMN "ms" /* a service has a value in this column if it has answered a probe */
+#define NAMED_MAX 4	     /* maximum number of failing services that a result names */
+#define LATENCY_COLUMN "ms"  /* a service has a value in this column if it has answered a probe */
+#define EXPIRY_COLUMN "ends" /* only a certificate has a value in this column */
 #define TITLE "test what worked before"
 
 /* What the latest round of checks has found on one host. */
@@ -104,6 +105,26 @@ static bool is_broken(const struct finding_item *item)
 	return values_get(item->values, VALUE_BROKEN, &mark);
 }
 
+/* A site works until its certificate has expired, and then the site's own item fails. */
+static bool is_certificate(const struct check *c, const struct finding_item *item)
+{
+	struct value end;
+
+	return str_eq(c->name, SERVICES_CHECK) && values_get(item->values, EXPIRY_COLUMN, &end);
+}
+
+bool regressions_is_working(const struct check *c, const struct finding *f)
+{
+	size_t causes = 0, expiring = 0;
+	struct cause cause;
+
+	for (const char *at = f->causes; cause_next(&at, &cause);)
+		causes++;
+	for (size_t i = 0; i < f->item_count; i++)
+		expiring += f->items[i].state != FINDING_OK && is_certificate(c, &f->items[i]);
+	return f->state == FINDING_OK || (expiring && expiring == causes);
+}
+
 /* ---- before the change ---- */
 
 /* A service that is present and gives no error counts as working, whatever its reference says. */
@@ -138,8 +159,9 @@ static void record_host(void *arg, struct host_result *result)
 		}
 		buf_addc(&items, '\n');
 		for (size_t i = 0; i < f->item_count; i++)
-			buf_addf(&items, "%s\t%s\n", f->items[i].name,
-				finding_state_name(state_to_record(c, &f->items[i])));
+			if (!is_certificate(c->check, &f->items[i]))
+				buf_addf(&items, "%s\t%s\n", f->items[i].name,
+					finding_state_name(state_to_record(c, &f->items[i])));
 		strmap_set(&o->items_before, key, items.data);
 		if (c->check->baseline == BASELINE_LINES && c->answer.adopted_count)
 			strmap_set(&o->lines_before, key, c->answer.adopted[0].data);
@@ -231,6 +253,8 @@ static void compare_check(
 	list_changes(&changes, f);
 	for (const struct finding_item *item = f->items; item && item < f->items + f->item_count;
 		item++) {
+		if (is_certificate(c->check, item))
+			continue;
 		working += item->state == FINDING_OK;
 		t->was_probed |= item->state == FINDING_OK &&
 				 values_get(item->values, LATENCY_COLUMN, &latency);

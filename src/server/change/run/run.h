@@ -30,6 +30,8 @@ struct regression_spec {
 void regressions_record(const struct regression_spec *spec);
 /* Wait until all that worked before the wave works again, or until the checks' time is up. */
 void regressions_find(const struct regression_spec *spec);
+/* True if the finding is ok, or only says that the certificates of sites will expire soon. */
+bool regressions_is_working(const struct check *c, const struct finding *f);
 
 /* ---- verify_login.c ---- */
 

@@ -204,7 +204,8 @@ static void on_checked(void *arg, struct host_result *g)
 	}
 	said = entry->lines.n ? xstrdup(f->summary) : drift_explain(f, g->checks[0].check);
 	text = missing ? xasprintf("no line with `%s` has changed; %s", missing, said) : TAKE(said);
-	on_result(v, entry->lines.n ? !missing : f->state == FINDING_OK, 0, text);
+	on_result(v, entry->lines.n ? !missing : regressions_is_working(g->checks[0].check, f), 0,
+		text);
 }
 
 /* Return the host with the proposed params, but with the accepted address and logins. */
