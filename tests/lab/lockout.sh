@@ -8,7 +8,7 @@ reload_ssh='{unit: ssh.service, do: reload, host: web1}'
 boundary_of()
 {
 	printf '%s\n' 'read /etc/sudoers.d/*' 'may file write /etc/sudoers.d/* mode=0440' 'may file write /etc/nftables.conf' \
-		'may file write /etc/motd' 'may unit * nftables.service'
+		'may file write /etc/motd' 'may unit * nftables.service' 'may unit * slow.service'
 }
 
 sshd_says() { printf '{file: %s, host: web1, content: "%s\\n"}' $sshd_conf "$1"; }

@@ -9,11 +9,12 @@ prepare_hosts()
 {
 	on web1 sh -ec 'systemctl -q enable --now nftables.service
 		mkdir /var/lib/opsdeck-host; mount -t tmpfs -o size=24m,mode=0700 small /var/lib/opsdeck-host'
+	on web1 tee /etc/systemd/system/slow.service >/dev/null <<<$'[Service]\nExecStartPre=sleep 3\nExecStart=sleep infinity'
 }
 is_watched()
 {
 	sweep
-	holds "$(finding web1 sudoers)" '^ok' "web1 after $1"
+	holds "$(finding web1 sudoers)" '^ok' "web1 after $1 ($(finding web1 reachable))"
 }
 no_timer() { ! on web1 pgrep -f opsdeck-host && [ -z "$(on web1 ls /var/lib/opsdeck-host/waiting)" ]; }
 no_sudo='{file: /etc/sudoers.d/tty, host: web1, mode: "0440", content: "Defaults requiretty\n"}'
@@ -21,8 +22,8 @@ no_sudo='{file: /etc/sudoers.d/tty, host: web1, mode: "0440", content: "Defaults
 estate_make
 give_max_his_key
 
-say "sudoers, and the disk fills up"
-start web1 "$no_sudo"
+say "sudoers in the middle of a job, and the disk fills up"
+start web1 "$no_sudo, {unit: slow.service, do: start, host: web1}"
 holds "$view" 'lock-out on web1: rolls back by itself after 30 s, unless opsdeck can log in again' "the review"
 until_true 30 "the job is applied" job_has applied
 sweep

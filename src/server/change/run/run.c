@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "io/ssh/ssh.h"
 #include "server/change/apply/apply.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
@@ -44,6 +45,9 @@ static void select_wave(struct change_run *run, size_t i)
 static void compare_services(
 	struct change_run *run, void (*start)(const struct regression_spec *), regression_fn *fn)
 {
+	/* A sweep during a lock-out has paused the host's logins, but the lock-out may be over. */
+	for (size_t i = 0; i < run->c.p.hosts.n; i++)
+		ssh_unblock(run->core->transports[TRANSPORT_SSH], run->c.p.hosts.v[i]);
 	start(&(struct regression_spec){.core = run->core,
 		.plan = &run->c.p,
 		.wave = &run->wave.plan,
