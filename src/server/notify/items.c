@@ -3,6 +3,7 @@
 #include "server/notify/items.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -40,6 +41,14 @@ static struct alert_item *find_item(const struct alert *a, const char *name)
 	return NULL;
 }
 
+/* True if a drifted line, such as "-web:80 ok", is about one of these items. */
+static bool is_about_item(const char *line, const struct strs *names)
+{
+	CLEANUP_FREE char *word = xstrndup(line, strcspn(line, " "));
+
+	return (*word == '-' || *word == '+') && strs_has(names, word + 1);
+}
+
 /* List the crit items, and the files and lines that have drifted. */
 static void list_failing(struct strs *names, const struct finding *f, const struct alert *a)
 {
@@ -56,7 +65,7 @@ static void list_failing(struct strs *names, const struct finding *f, const stru
 			strs_add(names, item->name);
 	}
 	while (names->n < ITEMS_MAX && cause_next(&at, &c))
-		if (c.state == FINDING_DRIFT)
+		if (c.state == FINDING_DRIFT && !is_about_item(c.name, names))
 			strs_add(names, c.name);
 }
 
@@ -120,6 +129,17 @@ static void add_name(struct buf *list, const char *label, const char *name)
 		buf_adds(list, ", ...");
 }
 
+/* A summary has room for only a few items. List the other crit items, or return NULL. */
+static char *list_unnamed(const struct finding *f)
+{
+	struct buf list = {0};
+
+	for (size_t i = 0; f->summary && i < f->item_count; i++)
+		if (f->items[i].state == FINDING_CRIT && !strstr(f->summary, f->items[i].name))
+			add_name(&list, "crit: ", f->items[i].name);
+	return list.data;
+}
+
 char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms)
 {
 	CLEANUP(buf_finish) struct buf failed = {0}, recovered = {0};
@@ -142,7 +162,9 @@ char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms)
 	}
 	if (failed.len)
 		spend(&per_finding, &a->budget_ms, now_ms);
-	if (a->reported == FINDING_OK || (!failed.len && !recovered.len))
+	if (a->reported == FINDING_OK)
+		return list_unnamed(p->finding);
+	if (!failed.len && !recovered.len)
 		return NULL;
 	return xasprintf("%s%s%s", buf_str(&failed), failed.len && recovered.len ? "; " : "",
 		buf_str(&recovered));

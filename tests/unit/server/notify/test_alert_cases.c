@@ -266,6 +266,14 @@ static struct row {
 		"00:10 w20 reachable excepted;01:00 [shw][w01]* reachable unreachable;02:00 end",
 		.messages = "01:02:30 unknown: the bastion reaches nothing\n"},
 
+	{"the first alarm names the items that the summary leaves out",
+		"01:00 w01 disk crit;01:00 w01 disk /a/b;02:00 end", "01:02:30 crit: disk on w01\n",
+		.text = "it is crit (crit: /a, /b)"},
+	{"an item's own line of drift is not named beside it",
+		"01:00 w01 disk crit;01:10 w01 disk /a;01:10 w01 disk +/a;02:00 end",
+		.messages = "01:02:30 crit: disk on w01\n"
+			    "01:12:30 crit: disk on w01\n",
+		.text = "(new: /a)"},
 	{"further items are reported promptly",
 		"01:00 w01 disk crit;01:00 w01 disk /a;01:03 w01 disk /a/b;"
 		"01:06 w01 disk /a/b/c/d;04:00 end",
