@@ -14,7 +14,16 @@ label() {
 
 # Print the project's containers, but not those of `compose run`.
 container_ids() {
-	docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False
+	if [ -n "${listed_ids-}" ]; then
+		echo "$listed_ids"
+	else
+		docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False
+	fi
+}
+
+# A phase that changes nothing calls this first, which saves it dozens of calls of Docker.
+list_containers_once() {
+	listed_ids=$(container_ids 2>/dev/null) || true
 }
 
 # each FORMAT: describe the project's containers.
@@ -394,6 +403,7 @@ do_state() {
 	elif [ -n "$p_data" ]; then
 		data_state
 	fi
+	list_containers_once
 	# Labels become arguments of Compose, which runs as root.
 	forged=$(forged | head -n 1)
 	if [ -n "$forged" ]; then
@@ -513,6 +523,7 @@ do_show() {
 		echo "rollback NONE: the data is deleted"
 		return
 	fi
+	list_containers_once
 	old pull | sed 's/^/add /'
 	if [ "$verb" != down ]; then
 		# Whoever proposes can name any path, and must not learn about protected
