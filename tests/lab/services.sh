@@ -34,7 +34,7 @@ start_app()
 			: IO::Socket::INET->new(LocalAddr => $ENV{LISTEN}, Listen => 9, ReuseAddr => 1);
 		while ($client = $server->accept) {
 			sysread $client, $request, 4096;
-			print STDERR "request: $request";
+			print STDERR "request: ", $request =~ /(.*)/, "\n";
 			next if -e "$ENV{RUNTIME_DIRECTORY}/crash";
 			$failed = $ENV{DB_NAME} && system "psql -qtc '' $ENV{DB_NAME}";
 			print $client 'HTTP/1.0 ', $failed ? 500 : 200, " -\r\n\r\nWelcome\n";
@@ -47,9 +47,10 @@ start_app()
 	on web1 systemctl -q enable --now "$1"
 }
 
+web1_packages=(postgresql) # a test may add to these
 make_web1()
 {
-	install_packages web1 postgresql
+	install_packages web1 "${web1_packages[@]}"
 	on web1 sh -ec 'cd /; systemctl start postgresql; runuser -u postgres createuser www-data; runuser -u postgres createdb shop
 		openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop.example -days 90 \
 			-keyout /etc/nginx/shop.key -out /etc/nginx/shop.pem 2>/dev/null'
