@@ -413,16 +413,9 @@ scenes:
   trap:
     honeypots.cowrie.out: ""
   web1:
-    tls-endpoints.endpoints@www.example.org.out: |
-      CONNECTED(00000003)
-      Verification: OK
-          Protocol  : TLSv1.3
-          Verify return code: 0 (ok)
-      ==> certificate <==
-      notBefore=Oct 28 06:00:00 2026 GMT
-      notAfter=Jan 26 06:00:00 2027 GMT
-      subject=CN=www.example.org
-      issuer=CN=Example CA
+    services.host.out: >
+      {"name": "https://www.example.org/", "container": "caddy", "result": "answered", "text": "HTTP 200", "ms": "31",
+      "starts": "Oct 28 06:00:00 2026 GMT", "ends": "Jan 26 06:00:00 2027 GMT", "issuer": "Example CA"}
 
   # ---- what happens ----
   down: {unreachable: connection timed out after 10s}

@@ -221,6 +221,7 @@ A number with *metric* is drawn as a limit in the graph of that metric.
 *script* under *detect* names a shell script beside _check.yml_, which the enrolment runs on every
 host. If it reports a param, the check fits. The scripts of shipped checks run as root where the
 enrolment may use sudo. Those of the ops repo run under the operator's login, unless that is root.
+It cannot set a param of a check that has commands on the bastion.
 The operator sees each value before it is written. A script may take 30 seconds. It has these
 functions; a value with blanks or other unusual characters is left out, with a note:
 
@@ -236,11 +237,6 @@ as_account ACCOUNT SECONDS PROGRAM [ARGUMENT...]
 
 watch PATH
 	Offer a file for *watch*.
-
-hint CHECK WORD...
-	Name something for a shipped check with "from: bastion". The script of such a check runs
-	last, on the bastion and under the operator's login, to try what it finds in $hints (one
-	on each line) at the host's $address.
 
 note TEXT
 	Say why something cannot be watched.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Finds the resolvers that the host uses, and the one that it runs.
+# Finds the resolvers that the host uses, and a name that its own resolver serves.
 own=$(ss -Hlun 'sport = :53' | awk '{ print $4 }' | sed -E 's/:53$//; s/%.*//; s/^(0.0.0.0|[*]|.::.)$/127.0.0.1/' |
 	grep -E '^[0-9.]+$' | grep -Ev '^127.0.0.5[34]$' | sort -u | head -n 1)
 
@@ -47,36 +47,30 @@ own_names() {
 }
 
 if [ ! -x /usr/bin/dig ]; then
-	if [ -n "$own" ]; then
-		{ own_names && echo . NS; } | while read -r name type; do
-			hint dns-server "$name" "$type"
-		done
+	name=$(own_names | head -n 1)
+	if [ -n "$own" ] && [ -n "$name" ]; then
+		note "to look up its own names, such as ${name% *}, install bind9-dnsutils and enrol it again"
 	fi
 	exit 0
 fi
 
+# answers SERVER NAME TYPE
 answers() {
-	dig "@$server" "$1" "$2" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$2[[:blank:]]"
+	dig "@$1" "$2" "$3" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$3[[:blank:]]"
 }
 
-for server in $({ echo "$own" && awk '$1 == "nameserver" { print $2 }' /etc/resolv.conf; } | sort -u); do
-	found=
-	if [ "$server" = "$own" ]; then
-		found=$(own_names | while read -r name type; do
-			if answers "$name" "$type"; then
-				echo "$name $type"
-				break
-			fi
-		done)
-	fi
-	if [ -n "$found" ]; then
-		item dns "${found% *}" "server=$server" "query=${found% *}" "type=${found#* }"
-	fi
-	if answers . NS; then
-		item dns "$server" "server=$server" query=. type=NS
-	elif [ "$found" ]; then
-		note "$server resolves no name on the Internet now, so it is only asked for ${found% *}"
-	elif answers localhost A; then
+if [ -n "$own" ]; then
+	own_names | while read -r name type; do
+		if answers "$own" "$name" "$type"; then
+			item dns "$name" "server=$own" "query=$name" "type=$type"
+			break
+		fi
+	done
+fi
+
+# The check services already asks the host's own resolver for a name on the Internet.
+awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.conf | sort -u | while read -r server; do
+	if ! answers "$server" . NS && answers "$server" localhost A; then
 		item dns "$server" "server=$server" query=localhost
 		note "$server resolves no name on the Internet now, so it is only asked for localhost"
 	else

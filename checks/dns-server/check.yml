@@ -1,7 +1,7 @@
 title: DNS server, as a client sees it
 about: >
-  Asks the host for some names from the bastion, so the host needs no dig. To compare the answers of several resolvers, or
-  to expect certain records, use the check dns-resolvers.
+  Asks the host for names of your own, which the check services does not know. The bastion asks, so the host needs no dig.
+  To compare the answers of several resolvers, or to expect certain records, use the check dns-resolvers.
 system: DNS resolvers
 list: 1
 applies: {tags: [dns-server]}
@@ -11,7 +11,7 @@ params:
   dns_names:
     type: list
     required: true
-    help: the names to look up; "." with the type NS shows that it reaches the Internet
+    help: the names to look up
     keys:
       type: {type: text, default: A, help: the record type}
 commands:
@@ -32,4 +32,3 @@ items: |
 ok: '"answers for \(.answers | length | count_text("name"; "names"))"'
 metrics:
   - {name: answer, unit: seconds, value: .answers | by_name(.ms / 1000)}
-detect: {script: detect.sh}

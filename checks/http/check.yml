@@ -1,7 +1,7 @@
 title: HTTP endpoints
 about: >
-  Asks the health endpoints of services and compares the answers with what you expect: the status, the body, how long it
-  took and when the certificate expires.
+  For requests that the check services cannot make or judge: with a login or your own CA, or that must give a certain status,
+  JSON value or response time. The host needs curl. For a plain URL or an expected text, use the param urls instead.
 system: HTTP health endpoints
 list: 5
 applies: {tags: [http]}

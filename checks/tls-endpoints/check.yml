@@ -1,7 +1,7 @@
 title: TLS endpoints
 about: >
-  Connects to TLS endpoints from the bastion, as a client would, and checks when the certificate expires, whether it is
-  trusted and whether it matches the name.
+  For certificates that the check services does not cover: those of mail and other protocols, with or without STARTTLS, and
+  those that must come from your own CA. Connects from the bastion, and checks the expiry date, the issuer and the name.
 system: TLS certificates (endpoints)
 list: 1
 applies: {tags: [tls-endpoints, tls]}
@@ -91,4 +91,3 @@ metrics:
 valid_until: >
   [.endpoints[] | . as $at | .chain[], .ends | values | ., . - $at.crit + 1, . - $at.warn + 1]
   | next_time($now; 86400)
-detect: {script: detect.sh}

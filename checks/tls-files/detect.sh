@@ -54,9 +54,7 @@ names=$(echo "$all" | settings 'server_name ServerName' | grep -E '^[a-z0-9.-]+$
 		case $(openssl x509 -in "$file" -noout -checkhost "$name") in
 		*'does match'*)
 			set -- "host=$name"
-			if hint tls-endpoints "$name"; then
-				break
-			fi
+			break
 			;;
 		esac
 	done

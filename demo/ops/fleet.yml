@@ -37,8 +37,7 @@ hosts:
   web1:
     transport: replay
     replay: hosts/web1
-    tags: [linux, containers, tls]
-    params: {tls_endpoints: [www.example.org]}
+    tags: [linux, containers]
     labels: [web]
   web2:
     transport: replay

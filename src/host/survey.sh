@@ -38,7 +38,6 @@ words() {
 note() { say note "$@"; }
 param() { words param "$@"; }
 item() { words item "$@"; }
-hint() { words hint "$@"; }
 
 # Suggest a path to watch, unless it has a blank, which would split it into several patterns.
 watch() {

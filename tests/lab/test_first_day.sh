@@ -53,8 +53,6 @@ prepare_hosts()
 	on web1 runuser -u luna -- install -D /dev/null /srv/git/password=abcdefgh12/.env
 	on web1 runuser -u luna -- sh -ec 'cd /srv/site; git init -q -b trunk; git -c user.name=l -c user.email=l@l commit -q --allow-empty -m one
 		git clone -q --bare . /srv/git/site; git remote add origin /srv/git/site; git fetch -q; git branch -q -u origin/trunk' 2>/dev/null
-	serve_package bind9-dnsutils bastion
-	on bastion sh -ec 'apt-get -qq update; apt-get -qq install -y bind9-dnsutils' >"$tmp/log" 2>&1 || fail "dig: $(tail "$tmp/log")"
 	serve_package 'unbound dns-root-data' node1
 	on node1 sh -ec 'apt-get -qq update; apt-get -qq install -y unbound dns-root-data
 		printf "server:\n  interface: 0.0.0.0\n  access-control: 10.0.0.0/8 allow\n  local-data: \"nas.home.example. A 192.0.2.10\"\n" >/etc/unbound/unbound.conf.d/home.conf
@@ -124,10 +122,12 @@ same "$(as max stat -c %G fleet.yml boundary/web1 | sort -u)" max "the group of 
 
 say "all that exists is watched, and nothing is unknown"
 holds "$said" 'restic_repos: .*/srv/copies/store1' "a repository without a password file"
-holds "$said" 'dns_names: .*nas.home.example' "the resolver's own name"
+holds "$said" 'own names, such as nas.home.example' "what is not watched"
+lacks "$said" 'dns-server|tls-endpoints' "a second check for a service"
+holds "$(deck max get certs)" 'certificate of shop.example' "the certificates"
 lacks "$said" 'forged|inline-secret' "the terminal"
-for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 tls-endpoints' 'web1 git-behind' \
-	'dns dns-server' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
+for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 services' 'web1 git-behind' \
+	'dns services' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
 	# shellcheck disable=SC2086 # words
 	holds "$(finding $pair)" '^ok' "$pair"
 done

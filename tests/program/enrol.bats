@@ -170,22 +170,20 @@ setup()
 	cd ..
 	check tried <<-END
 		title: Tried
-		about: The bastion tries what the host has named.
+		about: One of its commands runs on the bastion.
 		params: {peers: {type: list, required: true, help: h}}
 		applies: {tags: [tried]}
-		from: bastion
 		detect: {script: detect.sh}
-		commands: {a: {argv: [/bin/echo, "{each}"], each: peers, read: lines}}
+		commands: {a: {argv: [/bin/echo, "{each}"], each: peers, from: bastion, read: lines}}
 		facts: '{}'
 		rules: [{when: 'false', state: warn, say: '""'}]
 		ok: '"fine"'
 	END
 	cd ops
-	# shellcheck disable=SC2016
-	echo 'for name in $hints; do item peers "$name@$address"; done' >../data/checks/tried/detect.sh
-	printf '%s\n' 'item places /a; hint tried www; say hint tried "a;b"; say hint tried -x; item peers chosen' \
-		'say check tried; item peers forged' >../data/checks/found/detect.sh
-	refused 2 'peers: [www@127.0.0.1]' enrol h001
+	echo 'item peers forged' >../data/checks/tried/detect.sh
+	echo 'item places /a; item peers forged' >../data/checks/found/detect.sh
+	refused 2 'places: [/a]' enrol h001
+	lacks "$said" forged
 	rm -r ../data/checks/found ../data/checks/tried
 }
 

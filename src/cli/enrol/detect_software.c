@@ -14,8 +14,7 @@
 
 #define PREFIX "opsdeck:"
 #define LINES_MAX 1000 /* maximum output lines read from one host */
-#define HINT_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._- "
-#define NOTE_MAX 200 /* maximum bytes of a note or hint */
+#define NOTE_MAX 200   /* maximum bytes of a note */
 
 static const char functions[] =
 #include "host/survey.sh.inc"
@@ -28,33 +27,13 @@ static const char runner[] =
 #include "host/survey_run.sh.inc"
 	;
 
-/*
- * Where a check's detection script runs. The operator is not shown custom scripts first, so custom
- * scripts run neither as root nor on the bastion.
- */
-enum place { AS_ROOT, AS_LOGIN, ON_BASTION };
+/* How a check's detection script runs. The operator is not shown custom scripts first, so they do
+ * not run as root. */
+enum place { AS_ROOT, AS_LOGIN };
 
 static enum place place_of(const struct check *c)
 {
-	if (!c->shipped)
-		return AS_LOGIN;
-	return c->on_bastion ? ON_BASTION : AS_ROOT;
-}
-
-/* Append shell variables with a host's address and detection hints. False if there are no hints. */
-static bool write_hints(struct buf *out, const struct enrol_host *h, const struct check *c)
-{
-	CLEANUP(strs_finish) struct strs lines = {0};
-	CLEANUP_FREE char *prefix = xasprintf("%s ", c->name), *text = NULL;
-
-	for (size_t i = 0; i < h->hints.n; i++)
-		if (str_starts(h->hints.v[i], prefix))
-			strs_add(&lines, h->hints.v[i] + strlen(prefix));
-	text = strs_join(&lines, "\n");
-	shell_assign(out, "address", str_empty(h->host->address) ? "127.0.0.1" : h->host->address);
-	shell_assign(out, "hints", text);
-	buf_adds(out, "export address hints\n");
-	return lines.n;
+	return c->shipped ? AS_ROOT : AS_LOGIN;
 }
 
 /* Append the detection scripts that run in `place`. Return false if there are none. */
@@ -67,8 +46,7 @@ static bool write_script(
 	buf_adds(out, runner);
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
 		if (!c->detect_script || place_of(c) != place ||
-			strs_has(&h->host->without, c->name) ||
-			(place == ON_BASTION && !write_hints(out, h, c)))
+			strs_has(&h->host->without, c->name))
 			continue;
 		buf_addf(out, "run %s ", c->name);
 		shell_quote(out, c->detect_script);
@@ -77,13 +55,6 @@ static bool write_script(
 	}
 	buf_adds(out, "exit 0\n");
 	return any;
-}
-
-/* Validate a host's hint for a script on the bastion: allow plain words, but no options. */
-static bool is_hint(const char *text)
-{
-	return strlen(text) <= NOTE_MAX && !text[strspn(text, HINT_CHARACTERS)] &&
-	       !strstr(text, " -");
 }
 
 static struct doc *make_value(const char *text)
@@ -169,8 +140,6 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 		take_note(h, c, "note a name that looks like a secret is left out");
 	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
-	} else if (str_starts(line, "hint ") && is_hint(line)) {
-		strs_add_once(&h->hints, line + strlen("hint "));
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->found_params, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {
@@ -236,15 +205,12 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo)
 	find_paths(en, h);
 	/* Use no sudo if there is neither a terminal nor --yes: nothing will be installed. */
 	sudo = sudo && (console_is_terminal() || en->options->assume_yes);
-	for (enum place place = AS_ROOT; place <= ON_BASTION && !h->error.code; place++) {
+	for (enum place place = AS_ROOT; place <= AS_LOGIN && !h->error.code; place++) {
 		CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 
 		if ((place == AS_LOGIN && is_root) || !write_script(&script, all, h, place))
 			continue;
-		if (place == ON_BASTION ? own_sudo_run(&en->sudo, NULL, "this machine",
-						  buf_str(&script), false, &output, &h->error)
-					: enrol_run_script(en, h, buf_str(&script),
-						  sudo && place == AS_ROOT, &output))
+		if (enrol_run_script(en, h, buf_str(&script), sudo && place == AS_ROOT, &output))
 			continue;
 		take_output(h, all, &output, place, take_value);
 		take_output(h, all, &output, place, take_note);

@@ -55,7 +55,6 @@ void enrol_finish(struct enrol *en)
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);
 		strs_finish(&h->found_watch);
-		strs_finish(&h->hints);
 		free(h->boundary);
 		strs_finish(&h->notes);
 		strs_finish(&h->gaps);

@@ -32,7 +32,6 @@ struct enrol_host {
 	struct strs cluster;	  /* the name of the host's Proxmox cluster, if any */
 	struct strs lacks;	  /* missing programs that the runner needs */
 	struct strs found_watch;  /* files and directories that could be watched */
-	struct strs hints;	  /* "CHECK WORDS": input for detection scripts on the bastion */
 	struct strs found_lines;  /* boundary lines that the host suggested */
 	char *boundary;		  /* the planned boundary; NULL if the host gets no runner */
 	struct strs found_paths;  /* paths that checks look for and that exist on the host */

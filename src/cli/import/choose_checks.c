@@ -223,12 +223,19 @@ static bool detect_value_ok(const struct doc *value, const char **why)
 	return true;
 }
 
+static bool uses_bastion(const struct check *c)
+{
+	for (size_t i = 0; i < c->command_count; i++)
+		if (c->commands[i].on_bastion)
+			return true;
+	return false;
+}
+
 /*
  * True if a detected param may go into fleet.yml. The param must have the declared type, and a
- * check that runs on a host must not choose what the bastion connects to.
+ * host must not choose what the bastion connects to.
  */
-static bool may_propose(const struct planner *t, const struct check *from, const char *param,
-	const struct doc *value)
+static bool may_propose(const struct planner *t, const char *param, const struct doc *value)
 {
 	struct err e;
 	const struct load l = {.name = "", .e = &e};
@@ -241,8 +248,7 @@ static bool may_propose(const struct planner *t, const struct check *from, const
 
 		if (!doc_get(all, param))
 			continue;
-		if ((c->on_bastion && !from->on_bastion) ||
-			params_check_value(&l, doc_get(all, param), value, param))
+		if (uses_bastion(c) || params_check_value(&l, doc_get(all, param), value, param))
 			return false;
 		declared = true;
 	}
@@ -258,7 +264,7 @@ static void propose_param(struct planner *t, const struct check *c, const char *
 	struct err e;
 
 	if (!doc_get(set, param) && !doc_get(t->p->add_params, param) &&
-		detect_value_ok(value, &why) && may_propose(t, c, param, value)) {
+		detect_value_ok(value, &why) && may_propose(t, param, value)) {
 		struct doc *before = doc_copy(t->p->add_params);
 
 		doc_set(t->p->add_params, param, doc_copy(value));
