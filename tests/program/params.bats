@@ -82,6 +82,7 @@ setup()
 		tags: [linux], params: {opsdeck_kept: [/etc]}|unknown param
 		tags: [linux], params: {zpools: [tank]}|give the host the tag zfs
 		tags: [zfs], params: {zpools: tank}, without: [zpool]|
+		tags: [linux], disk_warn: 70|move it under `params:`
 		tags: [linxu]|did you mean "linux"?
 		tags: [zpool]|did you mean "zfs"?
 		tags: [production]|labels: [production]

@@ -265,7 +265,7 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 	char what[80];
 
 	snprintf(what, sizeof what, "host %s", name);
-	if (doc_only_keys(d, l->name, what, keys, l->e))
+	if (settings_only_keys(l, d, what, keys))
 		return -1;
 	h = ARR_ADD(r->f->hosts, r->f->host_count, r->f->host_cap);
 	h->name = xstrdup(name);

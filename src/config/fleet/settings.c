@@ -145,6 +145,18 @@ static int read_host(
 	return 0;
 }
 
+int settings_only_keys(
+	const struct load *l, const struct doc *map, const char *what, const char *const *keys)
+{
+	struct err e;
+
+	if (!doc_only_keys(map, l->name, what, keys, &e))
+		return 0;
+	/* The checks are not loaded yet, so any unknown key may be a param. */
+	return err_set(l->e, e.code, "%s%s", e.msg,
+		doc_type(map) == DOC_MAP ? " (if it is a param, move it under `params:`)" : "");
+}
+
 /* Validate all entries of `defaults`, even those for a group without hosts. */
 static int check_defaults(const struct load *l, const struct doc *defaults, const struct fleet *f)
 {
@@ -163,7 +175,7 @@ static int check_defaults(const struct load *l, const struct doc *defaults, cons
 				"defaults names \"%.64s\", which is not a group: settings go below "
 				"a group's name, or below \"" GROUP_ALL "\"",
 				doc_key(defaults, i));
-		if (doc_only_keys(layer.map, l->name, layer.what, keys, l->e) ||
+		if (settings_only_keys(l, layer.map, layer.what, keys) ||
 			read_layer(l, &layer, &nobody))
 			return -1;
 	}

@@ -26,6 +26,10 @@ struct settings_layer *settings_layers(
 /* Merge the params from a host's defaults and its own entry into one map. Caller frees. */
 struct doc *settings_params(const struct settings_layer *layers, size_t n);
 
+/* Like doc_only_keys, for a map that can have `params`: the error also says where params go. */
+int settings_only_keys(const struct load *l, const struct doc *map, const char *what,
+	const char *const *keys) WARN_UNUSED;
+
 /* Read every host's settings. Groups must be loaded first. Errors are ERR_INPUT in l->e. */
 int settings_read(const struct load *l, const struct doc *top, struct fleet *f) WARN_UNUSED;
 
