@@ -47,10 +47,6 @@ own_names() {
 }
 
 if [ ! -x /usr/bin/dig ]; then
-	name=$(own_names | head -n 1)
-	if [ -n "$own" ] && [ -n "$name" ]; then
-		note "to look up its own names, such as ${name% *}, install bind9-dnsutils and enrol it again"
-	fi
 	exit 0
 fi
 

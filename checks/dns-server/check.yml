@@ -1,6 +1,6 @@
 title: DNS server, as a client sees it
 about: >
-  Asks the host for names of your own, which the check services does not know. The bastion asks, so the host needs no dig.
+  Asks the host for each name that you list; the check services tries only a few. The bastion asks, so the host needs no dig.
   To compare the answers of several resolvers, or to expect certain records, use the check dns-resolvers.
 system: DNS resolvers
 list: 1

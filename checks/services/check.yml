@@ -48,6 +48,7 @@ facts: |
     "bad-redirect": "it redirects in a loop or to a port without this site", "no-recursion": "it does not resolve example.com",
     listing: "it shows a directory listing", "php-source": "it shows the source of a PHP script",
     "default-page": "it shows the web server's default page", "missing-asset": "its first script or style sheet does not load",
+    "no-records": "it does not resolve the names in its configuration",
     refused: "it refuses the probe", "not-http": "it does not speak HTTP", unused: "nothing listens there in the container"}[.];
   def describe: [.text, ([flaws[] | explain | values] | select(. != []) | join(", and "))] | map(values) | join(", but ");
 
@@ -111,7 +112,7 @@ facts: |
      ($from_bastion[] | select(.external and ($known[.name] // $present[.name]) == null) | judge(null; {normal: "ok", reach: "loopback"})),
      ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
        | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
-         else .line = null | . + crit(if is_site then "no longer served" else "no longer listens" end) end)] as $all
+         else .line = null | . + crit(if .name | contains("/") then "no longer served" else "no longer listens" end) end)] as $all
   | {$period, $skipped, has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
      # A site that fails keeps its last certificate, or the outage would look like a renewal.

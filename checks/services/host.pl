@@ -76,6 +76,14 @@ sub add_sites {
 	}
 }
 
+# A resolver can lose all of its own records, and still resolve other names. Single records come and go.
+sub add_own_names {
+	my ($socket) = @_;
+	my @names = find_own_names($socket) or return;
+	my $title = "$socket->{name}/own-names";
+	$services{$title} = {%$socket, name => $title, url => $socket->{url} . join('/', @names)};
+}
+
 sub add_sockets {
 	for my $socket (grep { $_->{net} ne 'unix' && !$_->{transient} } @$sockets) {
 		# The kernel picks random ports from this range.
@@ -86,6 +94,7 @@ sub add_sockets {
 			$socket->{text} = "published from port $socket->{inner_port}";
 		}
 		$services{$socket->{name}} = $socket;
+		add_own_names($socket) if $socket->{url} =~ /^dns/;
 	}
 }
 

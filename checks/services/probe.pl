@@ -12,6 +12,7 @@ my ($CONNECT_SECONDS, $PROBE_SECONDS) = (3, 8);
 my $SERVICES_MAX = 150;
 my $BODY_MAX = 262144;
 my $REDIRECTS_MAX = 6;
+my $OWN_NAMES_MAX = 3;
 
 # The time that the current probe has waited for answers. Each probe has a process of its own.
 my $waited = 0;
@@ -229,24 +230,37 @@ sub probe_connection {
 	return ('accepts TLS connections', judge_handshake($report));
 }
 
-# Ask for an A record, and return the response code of RFC 1035, or undef if there is no answer.
+# Ask for an A record, and return {code, answers}, which are RCODE and ANCOUNT of RFC 1035, or undef.
 sub dns_query {
 	my ($service, $url, @labels) = @_;
 	my $socket = connect_to($service->{address}, $url->{port}, SOCK_DGRAM);
 	for (1, 2) {
 		syswrite $socket, pack('n6 (C/a)*', rand 65536, 0x0100, 1, 0, 0, 0, @labels, '') . pack('nn', 1, 1);
 		my $reply = receive($socket, 1.5);
-		return unpack('x3 C', $reply) & 15 if length $reply >= 12;
+		return {code => unpack('x3 C', $reply) & 15, answers => unpack('x6 n', $reply)} if length $reply >= 12;
 	}
 	return undef;
 }
 
+sub dns_reply { dns_query(@_) // die {result => 'unreachable', text => 'no answer to a DNS query'} }
+
+# The path of the URL has names that the server is configured to know. One answer is enough, since the
+# server may not have read the latest edit yet.
+sub probe_own_names {
+	my ($service, $url) = @_;
+	my @names = $url->{path} =~ m{[^/]+}g;
+	for my $name (splice @names, 0, $OWN_NAMES_MAX) {
+		return "resolves $name" if dns_reply($service, $url, $name =~ /[\w-]{1,63}/g)->{answers};
+	}
+	return ('answers DNS queries', 'no-records');
+}
+
 sub probe_dns {
-	my $code = dns_query(@_, 'example', 'com');
-	return 'resolves names' if defined $code && ($code == 0 || $code == 3);
+	return probe_own_names(@_) if $_[1]{path} ne '/';
+	my $reply = dns_query(@_, 'example', 'com');
+	return 'resolves names' if $reply && ($reply->{code} == 0 || $reply->{code} == 3);
 	$waited = 0;
-	$code = dns_query(@_, 'localhost') // die {result => 'unreachable', text => 'no answer to a DNS query'};
-	return ('answers DNS queries', 'no-recursion', $code == 5 ? 'refused' : ());
+	return ('answers DNS queries', 'no-recursion', dns_reply(@_, 'localhost')->{code} == 5 ? 'refused' : ());
 }
 
 # Send a startup message, and leave when the server asks for a password. PostgreSQL does not log that.

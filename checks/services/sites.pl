@@ -1,4 +1,4 @@
-# Finds the sites of nginx, Apache, Caddy and Traefik. Only literal values count.
+# Finds the sites of nginx, Apache, Caddy and Traefik, and the names of resolvers. Only literal values count.
 #
 # A site is {names, listens, paths}. Each of listens is [SCHEME, PORT, ADDRESS], where the address may be
 # missing. paths maps each path to its upstreams, which are URLs or "unix:PATH".
@@ -255,4 +255,25 @@ sub find_sites {
 	alarm 0;
 	$not_probed{$socket->{owner}} = 'its configuration cannot be read' if $@;
 	return @sites;
+}
+
+# ---- dnsmasq and Unbound
+
+# Read only the beginning of each file, since some are long lists of blocked names.
+sub read_beginnings { join "\n", map { read_file($_, 65536) } map { glob } @_ }
+
+# Return a few names for which the configuration of this socket's resolver has an IPv4 address.
+sub find_own_names {
+	my ($socket) = @_;
+	my ($name, $address, @names) = (qr/\w[\w.-]{0,100}/a, qr/[1-9]\d*\.[\d.]+/);
+	return if $socket->{container};
+	if ($socket->{program} eq 'unbound') {
+		my $text = read_beginnings('/etc/unbound/unbound.conf', '/etc/unbound/unbound.conf.d/*.conf');
+		@names = $text =~ /^\h*local-data:\h*["']($name)\h[\h\dIN]*A\h+$address/mg;
+	} elsif ($socket->{program} eq 'dnsmasq') {
+		my $text = read_beginnings('/etc/dnsmasq.conf', '/etc/dnsmasq.d/*');
+		my $hosts = read_beginnings($text =~ m{^addn-hosts=(/[\w./-]+)$}mg);
+		@names = ($hosts =~ /^$address\h+($name)/mg, $text =~ m{^(?:host-record=|address=/)($name)\S*[,/]$address}mg);
+	}
+	return splice @names, 0, $OWN_NAMES_MAX;
 }

@@ -25,9 +25,9 @@ my %UDP_SERVICES = map { $_ => 1 } 53, 67, 69, 161, 500, 514, 1194, 1812, 3478, 
 
 # Return the text of a regular file, or undef.
 sub read_file {
-	my ($path) = @_;
+	my ($path, $bytes_max) = @_;
 	return undef unless -f $path && open(my $file, '<', $path);
-	read($file, my $text, 1 << 20);
+	read($file, my $text, $bytes_max || 1 << 20);
 	return $text;
 }
 

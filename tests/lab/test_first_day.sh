@@ -122,7 +122,7 @@ same "$(as max stat -c %G fleet.yml boundary/web1 | sort -u)" max "the group of 
 
 say "all that exists is watched, and nothing is unknown"
 holds "$said" 'restic_repos: .*/srv/copies/store1' "a repository without a password file"
-holds "$said" 'own names, such as nas.home.example' "what is not watched"
+holds "$(deck max get services)" 'own-names.*resolves nas.home.example' "the resolver's own name"
 lacks "$said" 'dns-server|tls-endpoints' "a second check for a service"
 holds "$(deck max get certs)" 'certificate of shop.example' "the certificates"
 lacks "$said" 'forged|inline-secret' "the terminal"

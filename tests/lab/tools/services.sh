@@ -69,7 +69,8 @@ tool_setup() # ROOT HOST
 	write "$1/srv/paper" </dev/null
 	write "$1/etc/mysql/mariadb.conf.d/99-lab.cnf" <<<$'[mysqld]\nbind-address = 0.0.0.0'
 	write "$1/etc/unbound/unbound.conf" <<<'server: interface: 127.0.0.2 local-data: "example.com A 192.0.2.1"'
-	write "$1/etc/dnsmasq.conf" <<<$'bind-dynamic\nno-resolv\ncache-size=0\nserver=127.0.0.2'
+	write "$1/etc/dnsmasq.conf" <<<$'bind-dynamic\nno-resolv\ncache-size=0\nserver=127.0.0.2\naddn-hosts=/etc/hosts.lan'
+	write "$1/etc/hosts.lan" <<<$'192.0.2.5 nas.lan\n192.0.2.6 tv.lan'
 	{
 		printf '[DEFAULT]\nbanaction = nftables\n[sshd]\nmode = aggressive\nbackend = systemd\n'
 		printf '[%s]\nenabled = true\n' apache-auth nginx-{http-auth,botsearch,bad-request,limit-req}
@@ -149,6 +150,9 @@ turns services 'edit_nginx s/#return/return/' 'edit_nginx s/^return/#return/' cr
 turns services 'systemctl stop "php*-fpm.service"' 'systemctl start --all "php*-fpm.service"' crit 'blog.example:8080/: HTTP 502'
 turns services 'echo bye >/srv/www/index.html' 'echo hello >/srv/www/index.html' crit 'without the expected text'
 turns services 'systemctl stop unbound' 'systemctl start unbound' crit 'does not resolve.*unbound:53: no longer listens'
+turns services 'edit dnsmasq /etc/dnsmasq.conf s/hosts.lan/host.lan/' 'edit dnsmasq /etc/dnsmasq.conf s/host.lan/hosts.lan/' \
+	crit 'dnsmasq:53/own-names: no longer served'
+turns services 'edit dnsmasq /etc/hosts.lan /nas/d' true ok probed
 turns services break_redis 'chmod 750 /var/lib/redis; redis-cli save' crit 'redis-server:6379: MISCONF'
 turns services 'redis-cli config set requirepass secret' 'systemctl restart redis-server' ok probed
 turns services 'nft "table ip lab { chain input { type filter hook input priority 0; iif != lo tcp dport 443 drop; }; }"' \
