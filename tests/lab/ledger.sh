@@ -6,7 +6,7 @@
 
 all_hosts=(bastion docker1) checks=(files compose-data) host=docker1
 up='compose: /srv/ledger, do: up, stays: 2s'
-rows=0
+rows=0 disks=()
 
 host_keys() { [ "$1" != docker1 ] || echo 'tags: [compose], watch: [/srv/ledger/compose.yaml]'; }
 boundary_of()
@@ -22,11 +22,11 @@ prepare_hosts()
 		cd "$(mktemp -d)"
 		mkdir bin
 		cp /bin/busybox bin
-		for program in sh sleep mv httpd wget; do ln -s busybox bin/$program; done
+		for program in sh sleep mv sync httpd wget; do ln -s busybox bin/$program; done
 		cat >bin/run <<'RUN'
 		#!/bin/sh
 		for part in /www/volume /www/directory; do
-			if [ $VERSION != 1 ] && mv $part/rows $part/table 2>/dev/null; then echo late >>$part/table; fi
+			if [ $VERSION != 1 ] && mv $part/rows $part/table 2>/dev/null; then echo late >>$part/table; sync $part/table; fi
 		done
 		echo "version $VERSION starts with password=treasure1"
 		[ $VERSION != 3 ] || exit 3
@@ -55,6 +55,22 @@ prepare_hosts()
 	add_row
 }
 
+# Move the project to a small file system, and Docker and the runner to another.
+use_small_disks()
+{
+	local top device
+	on docker1 systemctl stop docker.socket docker.service containerd.service
+	for top in /srv /var/lib; do
+		mkfs.ext4 -q -m 0 -b 4096 "$tmp/${top##*/}.img" 256M >/dev/null
+		device=$(losetup -f --show "$tmp/${top##*/}.img")
+		disks+=("$device")
+		on docker1 sh -ec "mknod $top.disk b $(stat -c '%Hr %Lr' "$device"); mount $top.disk /media; cp -a $top/. /media
+			umount /media; mount $top.disk $top; echo $top.disk $top ext4 >>/etc/fstab"
+	done
+	on docker1 sh -c 'systemctl daemon-reload; systemctl start docker.service'
+}
+clean_up() { [ ${#disks[@]} = 0 ] || losetup -d "${disks[@]}"; }
+
 edit() { echo "file: /srv/ledger/compose.yaml, edit: [{old: '$1', new: '$2'}]"; } # OLD NEW
 good=$(edit ledger:1 ledger:2) bad=$(edit ledger:1 ledger:3)
 started() { on docker1 docker inspect -f '{{.State.StartedAt}}' ledger-app-1; }
@@ -62,7 +78,7 @@ in_app() { on docker1 docker exec ledger-app-1 sh -ec "$1"; }
 add_row()
 {
 	rows=$((rows + 1))
-	in_app "echo $rows >>/www/volume/rows; echo $rows >>/www/directory/rows"
+	in_app "echo $rows >>/www/volume/rows; echo $rows >>/www/directory/rows; sync /www/*/rows"
 }
 # serves_all WHEN: version 1 serves every row, and the containers run with their restart policy.
 serves_all()
@@ -111,6 +127,7 @@ stages=(
 	'copied:mv */touched'
 	'migrated:ln -sn?undo*'
 	'restored:rm -rf*/index/*'
+	'serving again:comm -13*/volumes'
 )
 change_has_ended() { [[ $(proposal_state "$id") =~ rolled-back|held|interrupted ]]; }
 
@@ -123,6 +140,9 @@ at_each_stage()
 		add_row
 		aside=$(data_sets aside 2>/dev/null) || true
 		start_until "${stage#*:}" "$bad" "$up"
+		if [[ $stage = serving* ]]; then
+			add_row # a rollback that starts over must keep it
+		fi
 		"fault_$fault"
 		wait "$approval" || true
 		if [ "$fault" != disk ]; then
@@ -131,9 +151,10 @@ at_each_stage()
 		fi
 		serves_all "after the fault"
 		same "$(data_sets incomplete; data_sets copy)" '' "the copies that are left"
-		if [[ $stage != *copied:* ]]; then
-			[ "$(data_sets aside)" != "$aside" ] || fail "nothing was set aside"
-			same "$(rows_aside)" 'late late' "the newer rows"
-		fi
+		case $fault:$stage in
+		crash:*copied:* | disk:*copied:*) continue ;; # the new version has written nothing
+		esac
+		[ "$(data_sets aside)" != "$aside" ] || fail "nothing was set aside"
+		same "$(rows_aside)" 'late late' "the newer rows"
 	done
 }

@@ -12,24 +12,9 @@ fault_disk()
 	until_true 120 "the change ends on a full disk" change_has_ended
 	on docker1 rm /srv/filler /var/lib/filler
 	if ! proposal_is "$id" rolled-back; then
-		[[ ${stage:?} = *restored:* ]] || fail "the reserves were not enough: $(cat "$tmp/said")"
+		[[ ${stage:?} = @(*restored|serving again):* ]] || fail "the reserves were not enough: $(cat "$tmp/said")"
 		roll_back
 	fi
-}
-
-# Move the project to a small file system, and Docker and the runner to another.
-use_small_disks()
-{
-	local top device
-	on docker1 systemctl stop docker.socket docker.service containerd.service
-	for top in /srv /var/lib; do
-		mkfs.ext4 -q -m 0 -b 4096 "$tmp/${top##*/}.img" 256M >/dev/null
-		device=$(losetup -f --show "$tmp/${top##*/}.img")
-		on docker1 sh -ec "mknod $device b $(stat -c '%Hr %Lr' "$device"); mount $device /media; cp -a $top/. /media
-			umount /media; mount $device $top"
-		losetup -d "$device" # it stays until it is unmounted
-	done
-	on docker1 systemctl start docker.service
 }
 
 estate_make
