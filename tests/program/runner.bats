@@ -129,7 +129,7 @@ setup()
 	has "$(echo '1 status salted 0 abc' | runner apply)" "output $(echo hidden | base64)"
 
 	step="only the sender of a job can keep, undo or prolong it"
-	for request in keep undo renew; do has "$(ask $request salted)" "another sender"; done
+	for request in keep undo renew disarm; do has "$(ask $request salted)" "another sender"; done
 	has "$(echo '1 keep salted 0 abc' | runner apply)" "end kept"
 }
 
@@ -369,6 +369,24 @@ revert c' "$tmp/link"
 	wait_for no_timers
 	is "$(cat "$box/f") $(cat "$box/confirmed") $(events unconfirmed)" "two yes applied expired undo end"
 	has "$(ask keep unconfirmed)" "idle end undone"
+}
+
+@test "a job whose timer was stopped waits for an operator, also after a boot" {
+	job held 'confirm 0 0' 'step command run /bin/cat' "$(data "/bin/cat $tmp/hold")" \
+		'rollback command run /bin/touch' 'undoes 1' "$(data "/bin/touch $tmp/undone")"
+	permit
+	start >/dev/null &
+	# The time cannot run out while the step waits for this pipe.
+	exec 5>"$tmp/hold"
+	ask disarm held >/dev/null
+	exec 5>&-
+	wait
+	runner boot
+	timer_has_ended() { ! pgrep -f "$lib timer held"; }
+	wait_for timer_has_ended
+	[ ! -e "$tmp/undone" ] || fail "a stopped timer has run the rollback step"
+	has "$(undo held)" "idle end undone"
+	[ -e "$tmp/undone" ] || fail "the operator's rollback has not run"
 }
 
 @test "jobs of one change expire together, the last one first" {
