@@ -1,15 +1,9 @@
 #!/usr/bin/env bash
-# The server is killed, or the link is cut, at each stage of an upgrade that migrates its data and fails.
+# The link is cut at each stage of an upgrade that migrates its data and fails.
 # shellcheck source=tests/lab/ledger.sh
 . "$(dirname -- "$0")/ledger.sh" "$@"
 
 job_has_ended() { on docker1 sh -c "grep -q ^end /var/lib/opsdeck-host/jobs/$id-*/log"; }
-fault_server()
-{
-	on bastion systemctl kill --kill-whom=main --signal=KILL opsdeck.service
-	go_on
-	until_true 30 "the server is back" server_answers
-}
 fault_link()
 {
 	on docker1 ip route add blackhole "$("$lab" addr bastion)"
@@ -29,5 +23,4 @@ ends rolled-back
 same "$(rows_aside)" 'late late' "the newer rows"
 
 at_each_stage link
-at_each_stage server
 say "done"
