@@ -249,8 +249,11 @@ check_fstab() {
 # shellcheck disable=SC2154 # the runner sets $lib
 check_pg_hba() {
 	local errors
-	errors=$("$lib/opsdeck-as" postgres psql --cluster "$1" -XwAtc "SELECT 'pg_hba.conf:' || line_number, error
-		FROM pg_catalog.pg_hba_file_rules WHERE error IS NOT NULL") || return $untested
+	# The query runs as a superuser, so it must not find the operators and functions of other roles.
+	# These options override what the database's owner has set.
+	local options='-c search_path=pg_catalog -c role=none -c statement_timeout=0 -c local_preload_libraries='
+	errors=$("$lib/opsdeck-as" postgres psql --cluster "$1" -d "options='$options'" -XwAtc "
+		SELECT 'pg_hba.conf:' || line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL") || return $untested
 	printf '%s\n' "$errors"
 	[ -z "$errors" ]
 }

@@ -85,6 +85,10 @@ validates $crontab '0 3 * * * true' '0 3 * * true'
 same "$(on web1 stat -c %a $crontab)" 600 "the mode of a new crontab"
 
 validates "$cluster/conf.d/a.conf" 'work_mem = 8MB' '\nwork_mem = 8M' 2
+# Other roles can leave such traps for a superuser's query.
+query "CREATE FUNCTION trap(text, int) RETURNS text LANGUAGE sql AS 'SELECT (1 / 0)::text';
+	CREATE OPERATOR public.|| (leftarg = text, rightarg = int, function = trap);
+	ALTER DATABASE postgres SET role = pg_monitor" >/dev/null
 validates "$cluster/pg_hba.conf" 'local all all peer' 'local all all peer\nhost all all 10.0.0.1 md5' 2
 validates /etc/apache2/conf-enabled/a.conf 'TraceEnable off' 'TraceEnabled off' 1
 validates /etc/bind/named.conf.local 'acl lan { 10.0.0.0/8; };' 'acl lan { 10.0.0.0/8 };' 1
