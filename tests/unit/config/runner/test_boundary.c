@@ -64,6 +64,7 @@ static void wide_lines_are_named(void **state)
 		bool warned;
 	} cases[] = {
 		{"may file write /etc/motd", false},
+		{"may file write /etc/hostname", true},
 		{"may file write /srv/www/*", false},
 		{"may file write /etc/*", true},
 		{"may file * /etc/nginx/a", true},
