@@ -97,6 +97,7 @@ facts: |
 
   ($now / 7200 | floor) as $period
   | (.host.status == "ran" and .listeners.status == "ran") as $has_run
+  | any(.host.value | list[]; .incomplete) as $incomplete
   | [.reference | list[] | select(.except | not) | .entry | parse_line] as $reference
   | ($reference | index_by(identity) + index_by(.name)) as $known
   | ($previous.services | list | index_by(.name)) as $before
@@ -112,6 +113,7 @@ facts: |
      ($from_bastion[] | select(.external and ($known[.name] // $present[.name]) == null) | judge(null; {normal: "ok", reach: "loopback"})),
      ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
        | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
+         elif $incomplete then . + unknown("not found among too many sockets or container labels; see `ss -tulpn` and `docker inspect`")
          else .line = null | . + crit(if .name | contains("/") then "no longer served" else "no longer listens" end) end)] as $all
   | {$period, $skipped, has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),

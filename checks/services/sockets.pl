@@ -2,6 +2,7 @@
 
 # "opsdeck-query listeners" has just written this file, with what only root can see.
 my $LISTENERS = $ENV{OPSDECK_LISTENERS} || '/run/opsdeck-listeners';
+my $LISTENERS_BYTES_MAX = 2 << 20;
 
 # A socket is probed only if both its program and its port are in a row of this table, or if a site
 # passes requests to it. The first row that matches counts. In a container, the inner port counts, and
@@ -120,7 +121,8 @@ sub published_sockets {
 
 # Return the sockets and the containers. A port that a program has on several addresses counts once.
 sub find_sockets {
-	my @lines = split /\n/, read_file($LISTENERS) // die "cannot read $LISTENERS: $!\n";
+	my @lines = split /\n/, read_file($LISTENERS, $LISTENERS_BYTES_MAX) // die "cannot read $LISTENERS: $!\n";
+	print format_record({incomplete => 1}) if $lines[-1] eq 'incomplete' || (-s $LISTENERS) > $LISTENERS_BYTES_MAX;
 	my $containers = parse_containers(@lines);
 	my @all = grep { $_->{program} !~ /^(docker-proxy|dockerd|conmon|systemd-(resolve|network))$/ }
 		(map({ parse_socket($_, $containers) } @lines), map { published_sockets($_) } values %$containers);

@@ -180,25 +180,55 @@ describe_containers() {
 		sed -E 's/(Header|Query)[a-z]*[(].*/\1()"/I'
 }
 
+# list_listeners SOCKETS: print this output of ss, the containers and the Unix sockets, and exit.
+list_listeners() {
+	printf '%s\n' "$1"
+	# Ask an engine only while it runs: the question would start Docker, and create Podman's storage.
+	if [ -e /run/docker.pid ]; then
+		describe_containers docker
+	fi
+	if [ -d /run/libpod ]; then
+		case $1 in
+		*'("conmon",'*) describe_containers podman ;;
+		esac
+	fi
+	# The name of a process is too short to forge this line.
+	echo 'the Unix sockets follow'
+	exec ss -xlpnH
+}
+
+# Any account can open many sockets, and an image can have huge labels. Give each section 256 KiB, so
+# that it cannot displace another, and print "incomplete" if a service may be missing. Then exit.
+limit_listeners() {
+	LC_ALL=C exec awk '
+		$0 == "the Unix sockets follow" { in_unix = 1 }
+		# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
+		in_unix && !/^u_str / || !/^(tcp|udp|u_str|container) / { next }
+		{ section = $1; port = $5; sub(/.*:/, "", port) }
+		/^udp/ && port + 0 >= 32768 { next }
+		/^(tcp|udp)/ && port + 0 < 1024 { section = "privileged" }
+		/^container/ && $4 ~ /^"traefik/ { section = "labels" }
+		# Only the process with the lowest ID matters, and ss prints it last.
+		!/^container/ {
+			gsub(/  +/, " ")
+			if (length($0) > 300)
+				$0 = $1 " " $2 " " $3 " " $4 " " $5 " ... " substr($0, length($0) - 150)
+		}
+		length($0) < 8192 && (bytes[section] += length($0) + 1) <= 262144 { print; next }
+		section != "u_str" { incomplete = 1 }
+		END { if (incomplete) print "incomplete" }'
+}
+
 # Write what only root can find out about the host's services to a file. The check `services` parses
 # it without privileges, and takes the targets of its probes from it, so that no key can choose them.
 write_listeners() {
-	local new
+	local new sockets
 	new=$(mktemp /run/opsdeck-listeners.XXXXXX) || exit
 	# shellcheck disable=SC2064 # the name is known by now
 	trap "rm -f $new" EXIT
 	trap 'exit 143' TERM
-	ss -tulpnH >"$new" || exit
-	# Ask an engine only while it runs: the question would start Docker, and create Podman's storage.
-	if [ -e /run/docker.pid ]; then
-		describe_containers docker >>"$new"
-	fi
-	if [ -d /run/libpod ] && grep -qF '("conmon",' "$new"; then
-		describe_containers podman >>"$new"
-	fi
-	# These come last, since a flood of them must not push the containers beyond what is read.
-	# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
-	ss -xlpnH | grep -a '^u_str ' >>"$new"
+	sockets=$(ss -tulpnH) || exit
+	list_listeners "$sockets" | limit_listeners >"$new" || exit
 	chmod 0644 "$new" && mv "$new" /run/opsdeck-listeners && echo /run/opsdeck-listeners
 }
 

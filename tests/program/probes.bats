@@ -125,3 +125,29 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	has "$said" "\"ends\":\"$(openssl x509 -in cert -noout -enddate | cut -d = -f 2)"
 	has "$said" '"issuer":"Lab CA"'
 }
+
+# Print what the host finds after opsdeck-query has limited the listeners.
+find_limited()
+{
+	sh -c "$(sed -n '/^limit_listeners()/,/^}/p' "$src/src/host/opsdeck-query.sh"); limit_listeners" <listeners >limited
+	OPSDECK_LISTENERS=limited perl host.pl </dev/null
+}
+
+@test "many descriptors of one socket hide no service" {
+	perl -e 'print "tcp LISTEN 0 5 *:7000 *:* users:(", q{("child",pid=9999999,fd=3),} x 90000, qq{("parent",pid=9999998,fd=3))\n}' >listeners
+	listens app 7001
+	found=$(find_limited)
+	has "$found" parent:7000
+	has "$found" app:7001
+	lacks "$found" incomplete
+}
+
+@test "a flood of sockets or labels is reported, and spares privileged ports" {
+	for line in 'tcp LISTEN 0 5 *:7000 *:*' 'udp UNCONN 0 0 *:7000 *:*' 'container 12 label "traefik.enable" "true"'; do
+		perl -e 'print "$ARGV[0]\n" x 100000' "$line" >listeners
+		listens mail 25
+		found=$(find_limited)
+		has "$found" incomplete
+		has "$found" mail:25
+	done
+}
