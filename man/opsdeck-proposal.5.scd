@@ -502,7 +502,8 @@ account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
 
 A new image may migrate its data, so that the old image can no longer use it. Before a new
 image starts, the step therefore stops the whole project and copies its writable volumes and
-mounts. The review lists them, with the space and the downtime. If the space is lacking, the
+mounts. The review lists them, with the space and the downtime; a mount that the change adds is
+copied too, but not listed. If the space is lacking, the
 step fails before it stops anything. For more than about 30 GiB, give it a longer *timeout*.
 
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
@@ -526,8 +527,10 @@ have media. Media are recognised by names like _movies_ and _downloads_; list ot
 An upgrade is refused if the copy would be incomplete:
 
 - A variable such as DB_HOST or DATABASE_URL, or a mounted socket, leads to a database outside
-  the project. opsdeck cannot see a database that only a configuration file names.
-- A container outside the project can write to the project's own data.
+  the project. opsdeck cannot see a database that only a configuration file names, or that
+  the project's present containers do not use yet.
+- A container outside the project can write to the project's own data, or any program does so
+  during the copy.
 - The data cannot be replaced by renaming it: it is or contains a mount point, the project's
   directory or a home, its path has a symbolic link, or it is a volume with a driver or options.
 

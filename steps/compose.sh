@@ -493,6 +493,7 @@ show_data() {
 		echo "warn its mounts may change: a service can start WITHOUT ITS DATA, which stays where it is"
 	fi
 	if [ -n "$p_data" ]; then
+		need_replaceable "$p_data"
 		show_data_set
 		return
 	fi
@@ -519,6 +520,7 @@ do_show() {
 		refuse "down takes no params: to drop a service, take it out of the file, and use up"
 	elif [ "$verb" = discard ]; then
 		[ -z "$given" ] || refuse "discard takes only the param data"
+		refuse_mounts_in "$p_data"
 		show_data_set
 		echo "rollback NONE: the data is deleted"
 		return
@@ -547,7 +549,7 @@ do_show() {
 		fi
 		echo "note a new project"
 		if [ "$p_backup" != none ] && [ -z "$p_data" ]; then
-			echo "note if its volumes or its directory already have data, that is copied first"
+			echo "note if its writable volumes or mounts already have data other than media, that is copied first"
 		fi
 		show_rollback "it is taken down; its volumes stay"
 		echo "revert down $object"

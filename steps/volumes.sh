@@ -176,9 +176,18 @@ has_content() {
 }
 
 is_system_path() {
-	! is_within "$1" "$object" && among '// /bin/* /boot/* /dev/* /etc/* /lib/* /proc/* /run/* /sbin/* /sys/* /tmp/*
-		/usr/ /usr/*bin/* /usr/lib*/* /usr/share/* /var/ /var/lib/ /var/lib/docker/ /var/lib/docker/containers/
-		/var/lib/docker/volumes/ /var/lib/opsdeck* /var/log/* /var/run/* /var/tmp/' "$1/"
+	if is_within "$1" "$object"; then
+		return 1
+	elif among '/etc/?* /usr/share/?*' "$1" && [ -d "$1" ]; then
+		# Some applications keep their data here, as in /etc/pihole.
+		among '/etc/pki/* /etc/pve/* /etc/ssh/* /etc/ssl/* /etc/sudoers.d/* /etc/systemd/*
+			/usr/share/ca-certificates/* /usr/share/fonts/* /usr/share/zoneinfo/*' "$1/"
+	else
+		among '// /bin/* /boot/* /dev/* /etc/* /lib/* /proc/* /run/* /sbin/* /sys/* /tmp/* /usr/ /usr/bin/*
+			/usr/sbin/* /usr/local/bin/* /usr/local/sbin/* /usr/lib*/* /usr/share/* /var/ /var/lib/
+			/var/lib/docker/ /var/lib/docker/containers/ /var/lib/docker/volumes/ /var/lib/opsdeck*
+			/var/log/* /var/run/* /var/tmp/' "$1/"
+	fi
 }
 
 # check_mounts 'SERVICE...': a service that has lost its data usually starts as a new installation,
@@ -195,10 +204,6 @@ check_mounts() {
 }
 
 # ---- what is copied
-
-mount_points() {
-	cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/\\040/ /g'
-}
 
 # top_of DIRECTORY: print the top of its mount or Btrfs subvolume, which a rename cannot leave.
 top_of() {
@@ -230,17 +235,17 @@ obstacle() {
 		echo "its path has a symbolic link or an unusual character"
 	elif is_within "$object" "$1" || is_login_home "$1" || [ "$1" = /home ]; then
 		echo "it contains the compose files or a home directory"
-	elif mount_points | path=$1/ awk 'index($0 "/", ENVIRON["path"]) == 1 { found = 1 } END { exit !found }'; then
+	elif has_mount_point "$1"; then
 		echo "it is or contains a mount point"
 	elif ! may_obey "$(store_of "$1")"; then
 		echo "an ordinary account can change the top directory of its file system"
 	fi
 }
 
-# is_mounted SOURCE MOUNTS true|false: true if the list mounts it or a part of it, writable or not.
+# is_mounted SOURCE MOUNTS true|'': true if the list mounts it or a part of it; with "true", for writing.
 is_mounted() {
 	echo "$2" | source=$1/ awk -F '\t' -v writable="$3" '
-		$4 == writable && index($2 "/", ENVIRON["source"]) == 1 { found = 1 } END { exit !found }'
+		(writable == "" || $4 == writable) && index($2 "/", ENVIRON["source"]) == 1 { found = 1 } END { exit !found }'
 }
 
 # is_own SOURCE: true for a path in the project's directory, and for a plain volume that Compose made.
@@ -251,10 +256,11 @@ is_own() {
 	esac
 }
 
-is_media() {
-	case ,$p_media, in
-	*,"$1",*) return 0 ;;
-	esac
+is_declared_media() {
+	echo "$p_media" | tr , '\n' | grep -qxF -- "$1"
+}
+
+has_media_name() {
 	echo "$1" | grep -Eiq '(^|[/_])(media|movies|tv|shows|series|videos?|music|(audio)?books|podcasts|photos|pictures|downloads|torrents)$'
 }
 
@@ -266,10 +272,12 @@ classify() {
 		return 0
 	elif is_system_path "$1"; then
 		detail="part of the system"
-	elif is_media "$1" && ! is_own "$1"; then
+	elif has_media_name "$1" && ! is_own "$1"; then
 		detail=media
+	elif is_declared_media "$1" && ! is_own "$1"; then
+		action=skip detail="the proposer says that it has only media"
 	elif is_mounted "$1" "$2" true; then
-		detail="shared with a container outside the project"
+		action=skip detail="shared with a container outside the project"
 		if is_own "$1"; then
 			action=lack
 		fi
@@ -309,6 +317,7 @@ external_databases() {
 #
 #   copy SOURCE PATH
 #   omit SOURCE WHY     it is not the project's data
+#   skip SOURCE WHY     it probably is not, which the operator should check
 #   lack SOURCE WHY     it may be, but cannot be copied
 data_plan() {
 	local foreign source line copied=/nonexistent
@@ -318,7 +327,8 @@ data_plan() {
 	# With a final slash, a directory sorts right before its contents, which are copied with it.
 	echo "$1" | awk -F '\t' 'NF { print $2 "/" }' | sort -u | while IFS= read -r source; do
 		source=${source%/}
-		if is_within "$source" "$copied"; then
+		# A link in a copied directory is copied as a link, without the data behind it.
+		if is_within "$source" "$copied" && [ -e "$direct$source" ]; then
 			continue
 		elif among '*/run/postgresql* */run/mysqld*' "$source" && is_system_path "$source"; then
 			line="lack$tab$source${tab}it leads to a database outside the project"
@@ -347,6 +357,19 @@ need_complete_copy() {
 		refuse "cannot copy $lacking before the new image starts: back it up yourself, and add \`backup: partial\`" \
 			"to the step. If it is a mount that has only media, name it under \`media\`"
 	fi
+}
+
+# need_replaceable ID: refuse unless the data can be exchanged for this data set. Much can have changed
+# since that was made, and a rename would take along a file system that is now mounted in the data.
+need_replaceable() {
+	local path why
+	originals "$1" | while IFS= read -r path; do
+		why=$(obstacle "$path")
+		if [ -n "$why" ] && [ -e "$path" ]; then
+			refuse "cannot replace $path, since $why: change that for the time of this step"
+		fi
+	done
+	need_complete_copy "$(data_plan "$(present_mounts)")"
 }
 
 # size_kib PATH [COMMAND...]: run du with this command. It also fails if a file vanishes meanwhile.
@@ -393,6 +416,7 @@ show_plan() {
 		copy:none) echo "warn NOT COPIED: $source" ;;
 		copy:*) echo "note copied before a new image starts: $source" ;;
 		omit:*) echo "note not copied: $source ($detail)" ;;
+		skip:*) echo "warn NOT COPIED, and a rollback leaves it as it is: $source ($detail)" ;;
 		lack:*) echo "warn NOT COPIED: $source ($detail)" ;;
 		esac
 	done <<-END
@@ -414,6 +438,18 @@ open_store() {
 	fi
 	if [ "$(stat -c '%u %A' "$direct$1" | tr S -)" != '0 drwx------' ]; then
 		refuse "$1 must be a directory of root with the mode 0700: check its content, and move it away"
+	fi
+}
+
+# forbid_devices STORE: a container that mounts the top of a file system can put a device file where
+# root is about to write. So turn devices off there, in the mount namespace of this phase.
+forbid_devices() {
+	local point="$1"
+	until [ "$point" = / ] || mount_points | grep -qxF -- "$point"; do
+		point=$(dirname "$point")
+	done
+	if [ -z "${has_namespace-}" ] || ! mount -o remount,bind,nodev "$point"; then
+		refuse "cannot turn off device files in $point for a copy: back the data up yourself, and add \`backup: none\` to the step"
 	fi
 }
 
@@ -474,6 +510,7 @@ need_space() {
 	done | awk -F '\t' '{ kib[$2] += $1 } END { for (store in kib) printf "%.0f %s\n", kib[store], store }' >"$dir/sizes"
 	while read -r kib store; do
 		open_store "$store"
+		forbid_devices "$store"
 		if can_clone "$store"; then
 			kib=0
 		fi
@@ -488,18 +525,21 @@ need_space() {
 	done <"$dir/sizes"
 }
 
-# fill_set ID PATHS: copy these paths to the parts of the data set.
+# fill_set ID PATHS ADVICE: copy these paths to the parts of the data set.
 fill_set() {
 	local from place clone=''
 	if cp --version >/dev/null 2>&1; then
 		clone=--reflink=auto
 	fi
 	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place _; do
+		if exists "$place"; then
+			refuse "something else has made $place: find out what, and try again"
+		fi
 		# The messages of cp have the names of private files.
 		if ! cp -aT $clone "$direct$from" "$direct$place" 2>"$view.err"; then
 			# Make room first, or a full disk would swallow the message.
 			remove_data "$1"
-			refuse_quietly "$view.err" "cannot copy $from ($(sed -n '$s/.*: //p' "$view.err"))"
+			refuse_quietly "$view.err" "cannot copy $from ($(sed -n '$s/.*: //p' "$view.err")): fix that$3"
 		fi
 		sync -f "${place%/*}"
 	done
@@ -510,6 +550,9 @@ fill_set() {
 exchange() {
 	local from to path
 	places "$1" | paste - "$data_index/$2/parts" | while IFS=$tab read -r from to path; do
+		if ! exists "${from%/*}"; then
+			refuse "${from%/*} is missing: mount its file system, and try again"
+		fi
 		open_store "${from%/*}"
 		if ! exists "$from"; then
 			continue
@@ -579,32 +622,47 @@ enable_restarts() {
 
 # ---- copying, restoring and rolling back
 
-# Print the new mounts of existing data, if that is a volume or in the project's directory.
+# Print the new mounts of existing data.
 added_mounts() {
 	local service source rest
 	while IFS=$tab read -r service source rest; do
-		if [ "$source" != - ] && has_content "$source" && is_own "$source"; then
+		if [ "$source" != - ] && has_content "$source"; then
 			echo "$service$tab$source$tab$rest"
 		fi
 	done <"$dir/new-mounts"
 }
 
+# fingerprint PATHS: print a hash that changes if anything in them is written or renamed. Each directory
+# is read after its content, so moving a changed directory out of sight also shows.
+fingerprint() {
+	local path
+	echo "$1" | while IFS= read -r path; do
+		find "$direct$path" -depth -exec stat -c '%i %z' {} + 2>/dev/null || true
+	done | sum
+}
+
 # Stop the project and copy its data, if it has any.
 copy_data() {
-	local plan paths id started
+	local plan paths id started before advice=", or back the data up yourself and add \`backup: none\` to the step"
 	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
 	need_complete_copy "$plan"
 	paths=$(paths_to_copy "$plan")
 	[ -n "$paths" ] || return 0
-	need_space "$paths" ", or back the data up yourself and add \`backup: none\` to the step"
+	need_space "$paths" "$advice"
 	new_set "$dir/copy" incomplete "$paths"
 	read -r id <"$dir/copy"
 	record "$dir/ran" "$(running_ids)"
 	stop_project
 	started=$(each '{{.State.StartedAt}}')
-	fill_set "$id" "$paths"
+	before=$(fingerprint "$paths")
+	fill_set "$id" "$paths" "$advice"
 	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
 		refuse "something has started a container while the data was copied: turn that off, and try again"
+	fi
+	# Such a copy is not consistent. And by swapping two directories, an account could have got the
+	# files of a closed one copied into its own.
+	if [ "$(fingerprint "$paths")" != "$before" ]; then
+		refuse "something outside the project has changed its data during the copy: stop that program$advice"
 	fi
 	describe_set "$id" copy
 	record "$dir/previous" "$id"
@@ -630,10 +688,13 @@ keep_edits() {
 # Set the project's data aside, and replace it with a copy of the data set $p_data.
 restore_data() {
 	local copy previous
+	need_replaceable "$p_data"
 	need_space "$(places "$p_data")" ''
 	new_set "$dir/copy" incomplete "$(originals "$p_data")"
 	read -r copy <"$dir/copy"
-	fill_set "$copy" "$(places "$p_data")"
+	fill_set "$copy" "$(places "$p_data")" ''
+	# The data set may have expired while it was read.
+	data_state >/dev/null
 	keep_edits "$copy"
 	record "$dir/ran" "$(running_ids)"
 	stop_project
@@ -653,8 +714,8 @@ report_aside() {
 	echo "the newer data is set aside as $1"
 	foreign=$(foreign_mounts)
 	cut -f 2 "$dir/old-mounts" | sort -u | while IFS= read -r source; do
-		if is_mounted "$source" "$foreign" false && originals "$1" | grep -qxF -- "$(path_of "$source")"; then
-			echo "RESTART the containers outside the project that read $source: they still see the newer data"
+		if is_mounted "$source" "$foreign" '' && originals "$1" | grep -qxF -- "$(path_of "$source")"; then
+			echo "RESTART the containers outside the project that use $source: they still see the newer data"
 		fi
 	done
 }

@@ -789,11 +789,31 @@ try_compose() {
 #   about   "ID TYPE TIME KIB JOB PROJECT", where the type is incomplete, copy or aside
 #   parts   for each volume or mount, the path of the saved data, a tab, and the path of the original
 
+mount_points() {
+	cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/\\040/ /g'
+}
+
+# has_mount_point PATH: true if it is a mount point, or contains one.
+has_mount_point() {
+	mount_points | path=$1/ awk 'index($0 "/", ENVIRON["path"]) == 1 { found = 1 } END { exit !found }'
+}
+
+# refuse_mounts_in ID: rm would also empty a file system that is mounted in the data set.
+refuse_mounts_in() {
+	local place
+	while IFS=$tab read -r place _; do
+		if has_mount_point "$place"; then
+			refuse "a file system is mounted in $place: unmount it first"
+		fi
+	done <"$data_index/$1/parts"
+}
+
 # remove_data ID: delete a data set, or what a crash has left of it.
 remove_data() {
 	local place
 	[ -e "$data_index/$1/parts" ] || return 0
 	check_link_limit
+	refuse_mounts_in "$1"
 	# Half of a data set must never be restored. A rename marks it even on a full disk.
 	if [ -e "$data_index/$1/about" ]; then
 		mv "$data_index/$1/about" "$data_index/$1/removed" || return
@@ -811,7 +831,7 @@ expire_copies() {
 	find "$data_index" -name removed -mmin +60 -o -name about -mtime +$((copy_days - 1)) | while read -r file; do
 		read -r name type _ _ its_job _ <"$file" || continue
 		case ${file##*/}:$type:$(readlink "$var/jobs/$its_job/verdict") in
-		removed:* | *:copy:keep | *:incomplete:keep) remove_data "$name" ;;
+		removed:* | *:copy:keep | *:incomplete:keep) (remove_data "$name") ;;
 		esac
 	done
 }

@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# Data outside the project's directory, and others who meddle with it: a container, an account, and a mount.
+# shellcheck source=tests/lab/ledger.sh
+. "$(dirname -- "$0")/ledger.sh" "$@"
+
+# This stands for a disk of the host.
+truncate -s 64M "$tmp/disk"
+disk=$(losetup -f --show "$tmp/disk") || skip "there is no loop device"
+clean_up() { losetup -d "$disk"; }
+sh_on() { on docker1 sh -ec "$1"; }
+# bad_with MOUNT: print a step that gives the second service this mount, and the version that fails.
+bad_with()
+{
+	echo "file: /srv/ledger/compose.yaml, edit: [{old: 'image: helper', new: 'image: ledger:3'}, {old: '[/www]', new: '[/www, $1]'}]"
+}
+
+estate_make
+keep_logins
+
+say "a container plants device files where the copy will be"
+sh_on 'mkdir /mnt/pool; mount -t tmpfs -o mode=755,size=200m pool /mnt/pool; mkdir /mnt/pool/app; echo evil >/mnt/pool/app/x
+	docker run -d --name media --network none -v /mnt/pool:/pool helper >/dev/null'
+start_until 'cp -aT*/pool/app*' "$(bad_with /mnt/pool/app:/app)" "$up"
+place=/pool/.opsdeck-data/$(data_sets incomplete).1
+on docker1 docker exec media sh -ec "busybox mkdir $place; busybox mknod $place/x b $(stat -c '%Hr %Lr' "$disk")"
+go_on
+wait "$approval" || true
+lacks "$(head -c 4 "$disk" | tr -d '\0')" evil "the host's disk"
+ends rolled-back 'cannot copy /mnt/pool/app'
+lacks "$(on docker1 findmnt /mnt/pool)" nodev "the host's own mount"
+
+say "an account renames a directory during the copy"
+sh_on 'install -d -o luna /srv/ledger/files/hers /srv/ledger/files/hers/a'
+start_until 'cp -aT*/files*' "$bad" "$up"
+on docker1 runuser -u luna -- sh -ec 'cd /srv/ledger/files/hers; mv a b; mv b a'
+go_on
+ends rolled-back
+holds "$said" 'changed its data during the copy' "a copy of data that changes"
+serves_all "after a copy that was given up"
+
+say "a mount that the upgrade adds is copied, also in /etc"
+sh_on 'mkdir -p /etc/ledger; echo 1 >/etc/ledger/rows'
+change rolled-back "$(bad_with /etc/ledger:/www/volume)" "$up"
+same "$(on docker1 ls /etc/ledger)" rows "the added mount after the rollback"
+
+say "a file system that is mounted in the data is neither moved nor emptied"
+aside=$(data_sets aside)
+sh_on "mkdir /mnt/nas; touch /mnt/nas/photo; mount --bind /mnt/nas /srv/ledger/files/hers; mount --bind /mnt/nas /var/lib/opsdeck-data/$aside.2/hers"
+refuses 'cannot replace /srv/ledger/files.*mount point' "$up, data: $aside"
+refuses 'unmount it first' "compose: /srv/ledger, do: discard, data: $aside"
+sh_on "umount /srv/ledger/files/hers /var/lib/opsdeck-data/$aside.2/hers"
+
+say "a link in a copied directory hides no data"
+sh_on 'ln -s /etc/ledger /srv/ledger/files/db'
+change rolled-back "$(bad_with ./files/db:/db)" "$up"
+holds "$said" 'cannot copy /srv/ledger/files/db .*symbolic link' "a mount that is a link"
+say "done"
