@@ -43,6 +43,9 @@ lab_up
 make_web1
 make_docker1
 add_ordinary_services
+# The images of the lab have no package lists, which is rightly reported.
+install_packages bastion tree
+install_packages docker1 tree
 enrol_hosts
 # The lab's hosts share the processors of this machine with other tests.
 as max env VISUAL="sed -i '\$a defaults: {all: {without: [load, pressure]}}'" opsdeck repo edit -m 'a busy machine' --yes </dev/null >/dev/null
