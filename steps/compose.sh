@@ -579,6 +579,7 @@ do_save() {
 	present_mounts >"$dir/old-mounts"
 	container_ids >"$dir/ids"
 	containers >"$dir/before"
+	with_health healthy >"$dir/healthy"
 	settings >"$dir/settings"
 	unnamed_volumes >"$dir/volumes"
 	each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
@@ -701,6 +702,9 @@ do_apply() {
 	prepare_data "$wanted"
 	record "$dir/touched" yes
 	up "$wanted"
+	if [ -n "$services" ]; then
+		start_again
+	fi
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	await "$(echo $wanted)"
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
@@ -814,6 +818,9 @@ do_settle() {
 	if [ -n "$running" ]; then
 		# shellcheck disable=SC2086 # a list of words
 		up "$running" $scale
+	fi
+	if [ -n "$services" ]; then
+		start_again
 	fi
 	lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
 	if [ -n "$lost" ]; then

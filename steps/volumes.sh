@@ -569,6 +569,8 @@ exchange() {
 
 # ---- stopping and starting
 
+health_wait_seconds=180
+
 running_ids() {
 	each '{{if .State.Running}}{{.State.StartedAt}} {{.Id}}{{end}}' | awk 'NF { print $2 }'
 }
@@ -583,16 +585,53 @@ stop_project() {
 	fi
 }
 
-# start_again ['SERVICE...']: start the containers that the step has stopped, in their earlier order,
-# except those of these services and those that were replaced.
-start_again() {
-	local id service
-	[ -e "$dir/ran" ] || return 0
+# with_health STATUS: print the services that have a running container with this health.
+with_health() {
+	each "{{if and .State.Running .State.Health}}{{.State.Health.Status}} $(label service){{end}}" | sed -n "s/^$1 //p"
+}
+
+# await_health ['SERVICE...']: wait for those that were healthy before the step, at most until $health_deadline.
+await_health() {
+	[ -s "$dir/healthy" ] || return 0
+	while with_health starting | pick "${1-}" | grep -qxFf "$dir/healthy"; do
+		read_clock
+		[ "$now" -lt "$health_deadline" ] || return 0
+		sleep 1
+	done
+}
+
+# start_stopped 'SERVICE...': start the containers that the step has stopped, in their earlier order,
+# except those of these services, those that depend on them, and those that were replaced.
+start_stopped() {
+	local id line service needed skipped="$1"
 	while read -r id; do
-		if service=$(docker container inspect -f "$(label service)" "$id" 2>/dev/null) && ! among "${1-}" "$service"; then
+		line=$(docker container inspect -f "$(label service) $(label depends_on)" "$id" 2>/dev/null) || continue
+		service=${line%% *}
+		for needed in $(echo "${line#* }" | tr , '\n' | cut -d : -f 1); do
+			if among "$skipped" "$needed"; then
+				skipped="$skipped $service"
+			else
+				await_health "$needed"
+			fi
+		done
+		if ! among "$skipped" "$service"; then
 			docker start "$id" >/dev/null 2>&1 || echo "$service does not start again"
 		fi
 	done <"$dir/ran"
+}
+
+# start_again ['SERVICE...']: like start_stopped, and wait until the containers are ready for clients.
+start_again() {
+	local health_deadline
+	[ -e "$dir/ran" ] || return 0
+	read_clock
+	health_deadline=$((now + health_wait_seconds * 100))
+	start_stopped "${1-}"
+	if [ -s "$dir/healthy" ]; then
+		await_health
+		# The labels do not have every dependency, so a container may have started too early, and exited.
+		start_stopped "${1-}"
+	fi
 }
 
 # At a boot, Docker starts even a stopped container with `restart: always`, before any rollback can
