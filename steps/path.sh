@@ -85,6 +85,11 @@ give() {
 	fi
 }
 
+# record_given TYPE: describe the open path for a later compose step, which may replace it with a copy.
+record_given() {
+	stat -Lc "$1 %04a %u %g" "$held" >"$dir/given"
+}
+
 make_dir() {
 	# Use mode 0. With 0700, an existing private directory could be mistaken for the new one.
 	mkdir -m 0 "$name"
@@ -240,12 +245,19 @@ do_apply() {
 	examine $(cat "$dir/was")
 	enter
 	case $verb:$type in
-	directory:dir) return ;;
-	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+	directory:dir)
+		cp "$dir/was" "$dir/given"
+		return
+		;;
+	directory:absent)
+		make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}"
+		record_given dir
+		;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
 		is_same || refuse "somebody has swapped the path during the step"
 		give "$p_owner" "$p_group" "$p_mode"
+		record_given "$type"
 		;;
 	remove:symlink) rm "$name" ;;
 	remove:dir)

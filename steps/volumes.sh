@@ -698,6 +698,7 @@ copy_data() {
 	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
 		refuse "something has started a container while the data was copied: turn that off, and try again"
 	fi
+	undo_modes "$id"
 	# Such a copy is not consistent. And by swapping two directories, an account could have got the
 	# files of a closed one copied into its own.
 	if [ "$(fingerprint "$paths")" != "$before" ]; then
@@ -707,20 +708,73 @@ copy_data() {
 	record "$dir/previous" "$id"
 }
 
-# keep_edits ID: give the data set the files that earlier steps of this job have written or removed.
+# place_in ID PATH: print where the data set has this path, or nothing.
+place_in() {
+	local place path
+	while IFS=$tab read -r place path; do
+		if is_within "$2" "$path"; then
+			echo "$place${2#"$path"}"
+		fi
+	done <"$data_index/$1/parts"
+}
+
+# set_mode PLACE FILE: apply a path step's record "TYPE MODE UID GID" to a path in a data set.
+set_mode() {
+	local type mode uid gid
+	read -r type mode uid gid <"$2"
+	# On a file, the mode of a directory could make a set-group-ID program.
+	case $type:$(stat -c %A "$direct$1" 2>/dev/null) in
+	dir:d* | file:-*)
+		chown "$uid:$gid" "$direct$1"
+		chmod "0$mode" "$direct$1"
+		;;
+	esac
+}
+
+# undo_modes ID: give the copy the owners and modes from before this job. A path step undoes its change
+# only on the inode that it has changed.
+undo_modes() {
+	local step type action file place
+	for step in $(seq $((${dir##*/} - 1)) -1 1); do
+		step=${dir%/*}/$step
+		read -r type action file _ <"$step/words"
+		place=$(place_in "$1" "$file")
+		if [ "$type $action" != 'path mode' ] || [ -z "$place" ]; then
+			continue
+		fi
+		# A file that has replaced the path must not get its owner.
+		if [ "$(stat -c %d:%i "$direct$file" 2>/dev/null)" = "$(cut -d ' ' -f 1 "$step/identity")" ]; then
+			set_mode "$place" "$step/was"
+		fi
+	done
+}
+
+# keep_edits ID: repeat in the data set what earlier file and path steps of this job have done.
 # A mounted directory can have configuration files, and a revert has just put the old ones back.
 keep_edits() {
-	local step type file place path
+	local step type action file place
 	for step in $(seq $((${dir##*/} - 1))); do
-		read -r type _ file _ <"${dir%/*}/$step/words"
-		while IFS=$tab read -r place path; do
-			if [ "$type" = file ] && is_within "$file" "$path"; then
-				rm -f "$direct$place${file#"$path"}"
-				if exists "$file"; then
-					cp -aT "$direct$file" "$direct$place${file#"$path"}"
-				fi
+		step=${dir%/*}/$step
+		read -r type action file _ <"$step/words"
+		place=$(place_in "$1" "$file")
+		if ! among 'file path' "$type" || [ -z "$place" ]; then
+			continue
+		elif among 'mode directory' "$action"; then
+			if [ "$action" = directory ] && ! exists "$place"; then
+				mkdir "$direct$place"
 			fi
-		done <"$data_index/$1/parts"
+			set_mode "$place" "$step/given"
+		elif [ "$type $action" = 'path remove' ]; then
+			# Directories stay: a part of a data set must exist, even if it is empty.
+			if [ -h "$direct$place" ]; then
+				rm "$direct$place"
+			fi
+		else
+			rm -f "$direct$place"
+			if exists "$file"; then
+				cp -aT "$direct$file" "$direct$place"
+			fi
+		fi
 	done
 }
 
