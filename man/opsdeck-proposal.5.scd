@@ -507,8 +507,9 @@ copied too, but not listed. If the space is lacking, the
 step fails before it stops anything. For more than about 30 GiB, give it a longer *timeout*.
 
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
-a later revert, whose review names the time that the data goes back to. The check compose-data
-lists both under an ID. A copy expires after 14 days. Data that was set aside stays until you
+a later revert, whose review names the time that the data goes back to, unless the change only
+added services that do not mount that data. The check compose-data
+lists copies and newer data under an ID. A copy expires after 14 days. Data that was set aside stays until you
 discard it:
 
 ```

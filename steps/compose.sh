@@ -452,6 +452,9 @@ show_containers() {
 		sed 's/.*/warn & has several containers, and gets as many as its files say/'
 	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
 		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
+		if [ "$verb" = up ]; then
+			echo "note if such an edit names a new image that fails, that service stays down until you put the old name back"
+		fi
 	fi
 	if [ "$verb" != down ]; then
 		# shellcheck disable=SC2046 # a list of words
@@ -646,13 +649,39 @@ prepare_data() {
 	fi
 }
 
+# only_adds_services STEP: true if the project still has all the images that it had before this step,
+# and no added service can write to the paths that the step has copied.
+only_adds_services() {
+	local service source writable path copied
+	containers | cut -d ' ' -f 1,5 >"$dir/after"
+	if [ ! -s "$1/before" ] || cut -d ' ' -f 1,5 "$1/before" | grep -qvxFf "$dir/after"; then
+		return 1
+	fi
+	present_mounts >"$dir/mounts-after" || return
+	originals "$(cat "$1/previous")" >"$dir/copied" || return
+	while IFS=$tab read -r service source _ writable; do
+		if [ "$writable" = true ] && [ -z "$(pick "$service" <"$1/before")" ]; then
+			path=$(path_of "$source")
+			while IFS= read -r copied; do
+				if is_within "$path" "$copied" || is_within "$copied" "$path"; then
+					return 1
+				fi
+			done <"$dir/copied"
+		fi
+	done <"$dir/mounts-after"
+}
+
 # Print the params that a revert of this step needs, for the server.
 print_result() {
 	local previous params="${p_backup:+ backup=$p_backup}${p_media:+ media=$p_media}"
 	previous=$(steps_with previous | sed -n 1p)
 	if [ -n "$previous" ]; then
 		echo "the data from before is saved as $(cat "$previous/previous")"
-		params="$params data=$(cat "$previous/previous")"
+		if [ -z "$p_data" ] && only_adds_services "$previous"; then
+			echo "a revert keeps the newer data, since services were only added"
+		else
+			params="$params data=$(cat "$previous/previous")"
+		fi
 	fi
 	if [ -n "$p_mounts" ] || present_mounts | grep 'true$' | grep -qvxFf "$dir/old-mounts"; then
 		params="$params mounts=change"
@@ -766,6 +795,8 @@ need_old_images() {
 	# shellcheck disable=SC2086 # a list of words
 	compose config $1 >/dev/null
 	if [ -n "$(upgraded "$1")" ]; then
+		# The containers that were not replaced still have their old images.
+		start_again
 		refuse "the old data is back, but the compose files still name a new image: put the old one there, and roll back again"
 	fi
 }
