@@ -213,22 +213,36 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Move the "result" line of a file, path, package or compose step into spec.results. */
-static void take_result(struct apply *a, const struct job_step *s, char *output)
+/* Cut the "result" line off a file, path, package or compose step's output. Return its value. */
+static const char *cut_result(const struct job_step *s, char *output)
 {
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
-	CLEANUP(strs_finish) struct strs words = {0};
-	CLEANUP_FREE char *key = NULL;
+	CLEANUP_FREE char *type = xstrndup(s->words, strcspn(s->words, " "));
 
-	strs_split(&words, s->words, ' ');
-	if (!line || !(str_eq(words.v[0], TYPE_FILE) || str_eq(words.v[0], TYPE_PATH) ||
-			     str_eq(words.v[0], TYPE_PACKAGE) || str_eq(words.v[0], TYPE_COMPOSE)))
-		return;
-	key = xasprintf("%s %s:%s", words.v[0], current_job(a)->job.host, words.v[2]);
+	if (!line || !(str_eq(type, TYPE_FILE) || str_eq(type, TYPE_PATH) ||
+			     str_eq(type, TYPE_PACKAGE) || str_eq(type, TYPE_COMPOSE)))
+		return NULL;
 	line += *line == '\n';
 	line[strcspn(line, "\n")] = '\0';
-	strmap_set(a->spec.results, key, line + strlen(RESULT));
 	*line = '\0';
+	return line + strlen(RESULT);
+}
+
+static void store_result(struct apply *a, const struct job_step *s, const char *result)
+{
+	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP_FREE char *key = NULL, *merged = NULL;
+	const char *earlier;
+
+	if (!result)
+		return;
+	strs_split(&words, s->words, ' ');
+	key = xasprintf("%s %s:%s", words.v[0], current_job(a)->job.host, words.v[2]);
+	earlier = strmap_get(a->spec.results, key);
+	/* A revert needs the project's first copy, and uses the last value of a repeated param. */
+	if (earlier && str_eq(words.v[0], TYPE_COMPOSE))
+		merged = xasprintf("%s %.*s", result, HELD_OUTPUT_MAX, earlier);
+	strmap_set(a->spec.results, key, merged ? merged : result);
 }
 
 /* True if the event undid a step. A restart or reload cannot be undone, only repeated. */
@@ -283,8 +297,8 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	if (!str_eq(type->name, "evidence")) {
 		CLEANUP_FREE char *uncut = output_text(a, base64, HELD_OUTPUT_MAX);
 
-		take_result(a, &job->steps[step - 1], output);
-		take_result(a, &job->steps[step - 1], uncut);
+		cut_result(&job->steps[step - 1], output);
+		store_result(a, &job->steps[step - 1], cut_result(&job->steps[step - 1], uncut));
 	}
 	end_step(a, status ? "failed" : "ok", output, is_held);
 }
