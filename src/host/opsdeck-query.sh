@@ -203,7 +203,9 @@ limit_listeners() {
 	LC_ALL=C exec awk '
 		$0 == "the Unix sockets follow" { in_unix = 1 }
 		# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
-		in_unix && !/^u_str / || !/^(tcp|udp|u_str|container) / { next }
+		in_unix && !/^u_str / { next }
+		# The name of a process can have line breaks too, but it is too short for these beginnings.
+		!/^(tcp|udp|u_str) +(LISTEN|UNCONN) +[0-9]+ +[0-9]+ |^container [0-9a-f]+ (name|pid|port|label) / { next }
 		{ section = $1; port = $5; sub(/.*:/, "", port) }
 		/^udp/ && port + 0 >= 32768 { next }
 		/^(tcp|udp)/ && port + 0 < 1024 { section = "privileged" }
