@@ -534,6 +534,8 @@ An upgrade is refused if the copy would be incomplete:
   during the copy.
 - The data cannot be replaced by renaming it: it is or contains a mount point, the project's
   directory or a home, its path has a symbolic link, or it is a volume with a driver or options.
+- It is a directory in _/etc_ or _/usr/share_, which the host may use too, or an ordinary account
+  can rename a directory above it.
 
 To go on, make a backup yourself, and add "backup: partial" to copy the rest, or "backup: none"
 to copy nothing. No step of such a proposal has a timer. If the change fails once the new

@@ -498,6 +498,7 @@ show_data() {
 	if [ -n "$p_data" ]; then
 		need_replaceable "$p_data"
 		show_data_set
+		data_plan "$(present_mounts)" | sed -n "s/^lack$tab\(.*\)$tab\(.*\)/warn MAY NOT GO BACK WITH THE REST: \1 (\2)/p"
 		return
 	fi
 	plan=$(data_plan "$(present_mounts)")
@@ -552,7 +553,7 @@ do_show() {
 		fi
 		echo "note a new project"
 		if [ "$p_backup" != none ] && [ -z "$p_data" ]; then
-			echo "note if its writable volumes or mounts already have data other than media, that is copied first"
+			echo "note any data in its writable mounts is copied first, or the step fails; name large shares under \`media\`"
 		fi
 		show_rollback "it is taken down; its volumes stay"
 		echo "revert down $object"

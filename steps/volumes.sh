@@ -5,8 +5,9 @@
 # A data set is a copy, or data that was set aside; the runner describes its index. Each of its parts
 # is on the file system of the original, so a rollback only renames, and needs no space.
 #
-# Containers and other accounts can put links into the data at any moment. So each path to data
-# begins with $direct, after which the kernel follows no link.
+# Containers and other accounts can change the data at any moment, and a container that mounts the top
+# of a file system can also change the copies there. So each path begins with $direct, after which the
+# kernel follows no link, and files are opened only through `confine`.
 #
 # These files in $dir tell a rollback how far the step has come:
 #
@@ -90,6 +91,9 @@ configured() {
 			text = $0
 			sub(/^[^:]*: /, "", text)
 			gsub(/^["\047]|["\047]$/, "", text)
+			# Docker reports a path without "//", "." and "..", but Compose keeps them.
+			while (sub(/\/\.?\/|\/\.$/, "/", text) || sub(/\/[^\/]+\/\.\.(\/|$)/, "/", text))
+				continue
 			if (text != "/")
 				sub(/\/$/, "", text)
 			return text
@@ -179,7 +183,7 @@ is_system_path() {
 	if is_within "$1" "$object"; then
 		return 1
 	elif among '/etc/?* /usr/share/?*' "$1" && [ -d "$1" ]; then
-		# Some applications keep their data here, as in /etc/pihole.
+		# Other directories here may be an application's data, as /etc/pihole is; see `obstacle`.
 		among '/etc/pki/* /etc/pve/* /etc/ssh/* /etc/ssl/* /etc/sudoers.d/* /etc/systemd/*
 			/usr/share/ca-certificates/* /usr/share/fonts/* /usr/share/zoneinfo/*' "$1/"
 	else
@@ -237,8 +241,13 @@ obstacle() {
 		echo "it contains the compose files or a home directory"
 	elif has_mount_point "$1"; then
 		echo "it is or contains a mount point"
+	elif among '/etc/* /usr/share/*' "$1" && ! is_within "$1" "$object"; then
+		echo "it is writable, and the host may use it too"
 	elif ! may_obey "$(store_of "$1")"; then
 		echo "an ordinary account can change the top directory of its file system"
+	elif ! may_obey "$(dirname "${1%/*}/")"; then
+		# That account could put a closed directory in place of the parent, and get its content copied.
+		echo "an ordinary account can rename a directory in ${1%/*}"
 	fi
 }
 
@@ -369,7 +378,6 @@ need_replaceable() {
 			refuse "cannot replace $path, since $why: change that for the time of this step"
 		fi
 	done
-	need_complete_copy "$(data_plan "$(present_mounts)")"
 }
 
 # size_kib PATH [COMMAND...]: run du with this command. It also fails if a file vanishes meanwhile.
@@ -441,16 +449,33 @@ open_store() {
 	fi
 }
 
-# forbid_devices STORE: a container that mounts the top of a file system can put a device file where
-# root is about to write. So turn devices off there, in the mount namespace of this phase.
-forbid_devices() {
-	local point="$1"
-	until [ "$point" = / ] || mount_points | grep -qxF -- "$point"; do
-		point=$(dirname "$point")
-	done
-	if [ -z "${has_namespace-}" ] || ! mount -o remount,bind,nodev "$point"; then
-		refuse "cannot turn off device files in $point for a copy: back the data up yourself, and add \`backup: none\` to the step"
+# confine PATH: mount the file or directory by itself in the phase's namespace, and print its path
+# there. Whatever others put into it, that path leads to no link, no device and no other file system.
+confine() {
+	local point
+	[ -n "${has_namespace-}" ] || return
+	point=$(mktemp -d "$view.XXXXXX")$1 || return
+	mkdir -p "${point%/*}" || return
+	if [ -d "$direct$1" ]; then
+		mkdir "$point" || return
+	else
+		touch "$point" || return
 	fi
+	mount --no-canonicalize --bind "$direct$1" "$point" || return
+	mount -o remount,bind,nodev "$point" || return
+	echo "$direct$point"
+}
+
+# copy_confined FROM TO: copy a file or directory to a new name.
+copy_confined() {
+	local from to clone=''
+	if cp --version >/dev/null 2>&1; then
+		clone=--reflink=auto
+	fi
+	from=$(confine "$1") || return
+	to=$(confine "${2%/*}") || return
+	cp -aT $clone "$from" "$to/${2##*/}" || return
+	sync -f "$to"
 }
 
 # describe_set ID TYPE: write its line of the index.
@@ -493,55 +518,55 @@ originals() {
 	cut -f 2 "$data_index/$1/parts"
 }
 
-# can_clone STORE: true if a copy shares its blocks with the original, as on Btrfs and XFS.
+# can_clone STORE: true if a copy shares its blocks with the original, as on Btrfs and XFS. Before Linux
+# 5.18, that fails between two mounts, so test with two.
 can_clone() {
-	local status=0
-	{ echo test >"$direct$1/test" && cp --reflink=always "$direct$1/test" "$direct$1/clone"; } 2>/dev/null || status=1
-	rm -f "$direct$1/test" "$direct$1/clone"
+	local from to status=0
+	from=$(confine "$1") || return
+	to=$(confine "$1") || return
+	{ echo test >"$from/test" && cp --reflink=always "$from/test" "$to/clone"; } 2>/dev/null || status=1
+	rm -f "$from/test" "$to/clone"
 	return $status
 }
 
-# need_space PATHS ADVICE: refuse unless each file system has room for a copy of its paths. Put a
-# reserve there, which lets a rollback work after the new image has filled the disk.
+# need_space PATHS ORIGINALS ADVICE: refuse unless there is room to copy each path to the store of its
+# original. Put a reserve there, which lets a rollback work after the new image has filled the disk.
 need_space() {
-	local path kib store
-	echo "$1" | while IFS= read -r path; do
-		echo "$(size_kib "$path")$tab$(store_of "$path")"
+	local path original kib store confined
+	echo "$2" >"$dir/originals"
+	echo "$1" | paste - "$dir/originals" | while IFS=$tab read -r path original; do
+		echo "$(size_kib "$path")$tab$(store_of "$original")"
 	done | awk -F '\t' '{ kib[$2] += $1 } END { for (store in kib) printf "%.0f %s\n", kib[store], store }' >"$dir/sizes"
 	while read -r kib store; do
 		open_store "$store"
-		forbid_devices "$store"
+		confined=$(confine "$store") || refuse "a copy of the data needs a bind mount of $store: allow that$3"
 		if can_clone "$store"; then
 			kib=0
 		fi
 		kib=$((kib + 2 * data_reserve_kib))
 		if ! [ "$(free_kib "$store")" -ge $kib ]; then
 			refuse "a copy of the data needs $(size_text $kib) in $store, but only $(size_text "$(free_kib "$store")")" \
-				"are free: make room$2"
+				"are free: make room$3"
 		fi
-		if [ "$(stat -c %s "$direct$store/reserve" 2>/dev/null)" != $((data_reserve_kib * 1024)) ]; then
-			head -c $((data_reserve_kib * 1024)) /dev/urandom >"$direct$store/reserve"
+		if [ "$(stat -c %s "$confined/reserve" 2>/dev/null)" != $((data_reserve_kib * 1024)) ]; then
+			head -c $((data_reserve_kib * 1024)) /dev/urandom >"$confined/reserve"
 		fi
 	done <"$dir/sizes"
 }
 
 # fill_set ID PATHS ADVICE: copy these paths to the parts of the data set.
 fill_set() {
-	local from place clone=''
-	if cp --version >/dev/null 2>&1; then
-		clone=--reflink=auto
-	fi
+	local from place
 	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place _; do
 		if exists "$place"; then
 			refuse "something else has made $place: find out what, and try again"
 		fi
 		# The messages of cp have the names of private files.
-		if ! cp -aT $clone "$direct$from" "$direct$place" 2>"$view.err"; then
+		if ! copy_confined "$from" "$place" 2>"$view.err"; then
 			# Make room first, or a full disk would swallow the message.
 			remove_data "$1"
-			refuse_quietly "$view.err" "cannot copy $from ($(sed -n '$s/.*: //p' "$view.err")): fix that$3"
+			refuse_quietly "$view.err" "cannot copy $from ($(sed -n 's/.*: //p' "$view.err" | tail -n 1)): fix that$3"
 		fi
-		sync -f "${place%/*}"
 	done
 }
 
@@ -563,7 +588,7 @@ exchange() {
 		# If something has made the directory again, this fails unless it is empty.
 		mv -T "$direct$from" "$direct$path" 2>/dev/null ||
 			refuse "cannot move $from to $path: remove any link in that path, and move away what is there"
-		sync -f "${from%/*}"
+		sync -f "$direct${from%/*}/."
 	done
 }
 
@@ -687,7 +712,7 @@ copy_data() {
 	need_complete_copy "$plan"
 	paths=$(paths_to_copy "$plan")
 	[ -n "$paths" ] || return 0
-	need_space "$paths" "$advice"
+	need_space "$paths" "$paths" "$advice"
 	new_set "$dir/copy" incomplete "$paths"
 	read -r id <"$dir/copy"
 	record "$dir/ran" "$(running_ids)"
@@ -782,7 +807,7 @@ keep_edits() {
 restore_data() {
 	local copy previous
 	need_replaceable "$p_data"
-	need_space "$(places "$p_data")" ''
+	need_space "$(places "$p_data")" "$(originals "$p_data")" ''
 	new_set "$dir/copy" incomplete "$(originals "$p_data")"
 	read -r copy <"$dir/copy"
 	fill_set "$copy" "$(places "$p_data")" ''

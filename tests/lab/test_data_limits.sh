@@ -22,13 +22,14 @@ serves_all "after the operator's rollback"
 change committed "$(edit db.example app)" "$up"
 
 say "links in the data lead root nowhere"
-on docker1 sh -ec 'mkdir /root/safe; echo treasure >/root/safe/key; cd /srv/ledger; mkdir -p open/safe; chown luna open
+on docker1 sh -ec 'mkdir /root/safe; echo treasure >/root/safe/key; cd /srv/ledger; mkdir -p open/safe
 	ln -s /root/safe files/link; ln -s /root/safe/key /var/lib/docker/volumes/ledger_data/_data/link
 	mkdir -p open/a/safe; touch open/a/safe/own; install -m 4755 /bin/sh files/shell'
 change committed "$(edit '[/www]' '[/www, ./open/a/safe:/safe]')" "$up"
-plant() { on docker1 runuser -u luna -- sh -ec 'cd /srv/ledger/open; mv a b; ln -s /root a'; }
+# A container that runs as root and mounts the directory could do this.
+plant() { on docker1 sh -ec 'cd /srv/ledger/open; mv a b; ln -s /root a'; }
 unplant() { on docker1 sh -ec 'cd /srv/ledger/open; rm a; mv b a'; }
-start_until 'cp -aT*/a/safe*' "$bad" "$up"
+start_until 'mount *--bind*/a/safe*' "$bad" "$up"
 plant
 go_on
 wait "$approval" || true

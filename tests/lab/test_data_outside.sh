@@ -38,10 +38,10 @@ ends rolled-back
 holds "$said" 'changed its data during the copy' "a copy of data that changes"
 serves_all "after a copy that was given up"
 
-say "a mount that the upgrade adds is copied, also in /etc"
-sh_on 'mkdir -p /etc/ledger; echo 1 >/etc/ledger/rows'
-change rolled-back "$(bad_with /etc/ledger:/www/volume)" "$up"
-same "$(on docker1 ls /etc/ledger)" rows "the added mount after the rollback"
+say "a mount that the upgrade adds is copied"
+sh_on 'mkdir -p /opt/ledger; echo 1 >/opt/ledger/rows'
+change rolled-back "$(bad_with /opt//ledger/.:/www/volume)" "$up"
+same "$(on docker1 ls /opt/ledger)" rows "the added mount after the rollback"
 
 say "a file system that is mounted in the data is neither moved nor emptied"
 aside=$(data_sets aside)
@@ -51,7 +51,13 @@ refuses 'unmount it first' "compose: /srv/ledger, do: discard, data: $aside"
 sh_on "umount /srv/ledger/files/hers /var/lib/opsdeck-data/$aside.2/hers"
 
 say "a link in a copied directory hides no data"
-sh_on 'ln -s /etc/ledger /srv/ledger/files/db'
+sh_on 'ln -s /opt/ledger /srv/ledger/files/db'
 change rolled-back "$(bad_with ./files/db:/db)" "$up"
 holds "$said" 'cannot copy /srv/ledger/files/db .*symbolic link' "a mount that is a link"
+
+say "root does not copy what an account can swap, or what the host may use"
+sh_on 'mkdir -p /srv/ledger/hers/a/data /etc/ledger; chown luna /srv/ledger/hers'
+change committed "$(edit '[/www]' '[/www, ./hers/a/data:/a, /etc/ledger:/b]')" "$up"
+holds "$(propose_steps "$bad" "$up, backup: partial" && review "$id" && grep 'NOT COPIED' <<<"$view" | xargs)" \
+	'/etc/ledger .*the host may use.*/hers/a/data .*can rename' "data that is not safe to copy"
 say "done"
