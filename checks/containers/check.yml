@@ -101,7 +101,10 @@ facts: |
   | $usage.uptime[0] as $uptime
   | (if $uptime and $previous.uptime then $uptime - $previous.uptime else null end) as $seconds
   | [.ended.value[]? | words] as $events
-  | [.died.value[]?.ID, ($events[] | select(.[2] == "die") | .[3])] as $deaths
+  # An exit right after a signal from Docker was asked for, as when an upgrade stops a project to copy its data.
+  | [$events | group_by(.[3])[] | . as $own | keys[] | select($own[.][2] == "die")
+     | {id: $own[.][3], asked: (. > 0 and $own[. - 1][2] == "kill")}] as $exits
+  | [.died.value[]?.ID, ($exits[] | select(.asked | not).id)] as $deaths
   | [$events[] | select(.[2] == "oom") | .[3]] as $out_of_memory
   # The containers that ended by a SIGKILL which Docker did not send.
   | ([(.died.value[]? | select(.Code == 137).ID), ($events[] | select(.[4] == "137") | .[3])]
@@ -120,6 +123,7 @@ facts: |
          image: .IMAGE})
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before
        | .deaths = ([$deaths[] | select(. == $id)] | length)
+       | .was_stopped = ([$exits[] | select(.id == $id)] | last.asked)
        | .out_of_memory = ($details.State.OOMKilled == true or ($id | one_of($out_of_memory)))
        # Docker soon forgets its events, and a restart resets the container's count of kills. What remains then
        # is an exit by SIGKILL while the host's count rose.
@@ -183,7 +187,7 @@ items: |
     elif .state == "running" then
       if .killed_at then crit("a process was killed: out of memory")
       elif .status | contains("(unhealthy)") then crit("unhealthy")
-      elif .young >= 2 then crit("restart loop: newly started at every run")
+      elif .young >= (if .was_stopped then 6 else 2 end) then crit("restart loop: newly started at every run")
       elif .status | contains("(healthy)") then ok("running, healthy")
       elif .status | contains("starting)") then ok("running, starting")
       else ok("running") end

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 container, none unhealthy or restarting"
