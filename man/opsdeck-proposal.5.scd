@@ -508,8 +508,9 @@ step fails before it stops anything. For more than about 30 GiB, give it a longe
 
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
 a later revert, whose review names the time that the data goes back to, unless the change only
-added services that do not mount that data. The check compose-data
-lists copies and newer data under an ID. A copy expires after 14 days. Data that was set aside stays until you
+added services that do not mount that data. *opsdeck get backups* lists copies and newer data with
+their IDs and sizes, and the runbook compose-data says how to get newer data back.
+A copy expires after 14 days. Data that was set aside stays until you
 discard it:
 
 ```

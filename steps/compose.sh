@@ -677,10 +677,10 @@ print_result() {
 	local previous params="${p_backup:+ backup=$p_backup}${p_media:+ media=$p_media}"
 	previous=$(steps_with previous | sed -n 1p)
 	if [ -n "$previous" ]; then
-		echo "the data from before is saved as $(cat "$previous/previous")"
 		if [ -z "$p_data" ] && only_adds_services "$previous"; then
 			echo "a revert keeps the newer data, since services were only added"
 		else
+			echo "a revert of this change would go back to the data $(cat "$previous/previous")"
 			params="$params data=$(cat "$previous/previous")"
 		fi
 	fi
@@ -780,7 +780,7 @@ do_undo() {
 		echo "the project is down again"
 	fi
 	if [ -e "$dir/logged" ]; then
-		sed 's/.*/the log of & is saved: inspect container-log &.failed/' "$dir/logged"
+		sed 's/.*/the log of & is saved; an agent can inspect the container-log &.failed/' "$dir/logged"
 	fi
 	# Compose makes a replacement under a temporary name, and a crash can leave both containers.
 	containers | awk '{ has[$2] } END { for (name in has) if (name ~ /^[0-9a-f]+_/ && substr(name, 14) in has) print name }' |

@@ -25,9 +25,11 @@ rules:
     say: '"cannot read the index in /var/lib/opsdeck-data"'
 items: |
   [select(.failed | not) | .sets | sort_by(.id)[] | {name: "\(.project) \(.id)", size: (.kib * 1024)} +
-     if .type == "aside" then suggestion("set aside by \(.change): discard it once you have what you need")
+     if .type == "aside" then suggestion("set aside by \(.change): the runbook says how to get it back or discard it")
      elif .type == "copy" then ok("copy from before \(.change), expires on \(.at + 14 * 86400 | todate[:10])")
      else ok("incomplete copy for \(.change)") end]
-ok: 'if .sets == [] then "no saved data" else .sets | length | count_text("copy"; "copies") end'
+ok: >
+  if .sets == [] then "no saved data"
+  else "\(.sets | length | count_text("copy"; "copies")), \([.sets[].kib] | add * 1024 | bytes_text) in all" end
 columns:
   - {name: size, unit: bytes, position: 60, help: the size of the saved data}

@@ -1,5 +1,5 @@
 state: ok
-summary: "2 copies"
+summary: "2 copies, 501 MiB in all"
 items:
 - name: /srv/wiki 20261121-070500
   state: ok
