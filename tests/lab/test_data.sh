@@ -7,6 +7,9 @@
 
 failed_log() { try_tool inspect '{"host": "docker1", "topic": "container-log", "name": "ledger-app-1.failed"}' >/dev/null; }
 settings='file: /srv/ledger/files/settings, content: new'
+# The many stops of the project must not pass for a restart loop.
+checks+=(containers)
+host_keys() { [ "$1" != docker1 ] || echo 'tags: [compose, containers], watch: [/srv/ledger/compose.yaml]'; }
 
 estate_make
 keep_logins
