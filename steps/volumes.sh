@@ -774,6 +774,35 @@ undo_modes() {
 	done
 }
 
+# repeat_file_step STEP FILE PLACE
+repeat_file_step() {
+	local parent
+	rm -f "$direct$3"
+	[ -e "$1/new" ] || return 0
+	parent=$(confine "${3%/*}")
+	copy_confined "$2" "$3" 2>/dev/null || refuse "cannot copy $2 into the restored data: try again"
+	# An account could have put something there that it may not read.
+	if [ ! -f "$parent/${3##*/}" ] || [ "$(sum <"$parent/${3##*/}")" != "$(sum <"$1/new")" ]; then
+		refuse "something has changed $2 since this job wrote it: stop that program, and try again"
+	fi
+}
+
+# repeat_path_step STEP ACTION PATH PLACE. A directory is never removed, since it may be a whole part.
+repeat_path_step() {
+	if among 'link remove' "$2" && [ -h "$direct$4" ]; then
+		rm "$direct$4"
+	fi
+	if [ "$2" = link ]; then
+		ln -sT -- "$(readlink "$direct$3")" "$direct$4"
+	elif [ "$2" = directory ] && ! exists "$4"; then
+		mkdir "$direct$4"
+		set_mode "$4" "$1/given"
+	elif [ "$2" = mode ] && [ "$(stat -c '%04a %u %g' "$direct$4" 2>/dev/null)" = "$(cut -d ' ' -f 2- "$1/was")" ]; then
+		# Anything with another owner or mode is not what the operator has agreed to change.
+		set_mode "$4" "$1/given"
+	fi
+}
+
 # keep_edits ID: repeat in the data set what earlier file and path steps of this job have done.
 # A mounted directory can have configuration files, and a revert has just put the old ones back.
 keep_edits() {
@@ -782,24 +811,10 @@ keep_edits() {
 		step=${dir%/*}/$step
 		read -r type action file _ <"$step/words"
 		place=$(place_in "$1" "$file")
-		if ! among 'file path' "$type" || [ -z "$place" ]; then
-			continue
-		elif among 'mode directory' "$action"; then
-			if [ "$action" = directory ] && ! exists "$place"; then
-				mkdir "$direct$place"
-			fi
-			set_mode "$place" "$step/given"
-		elif [ "$type $action" = 'path remove' ]; then
-			# Directories stay: a part of a data set must exist, even if it is empty.
-			if [ -h "$direct$place" ]; then
-				rm "$direct$place"
-			fi
-		else
-			rm -f "$direct$place"
-			if exists "$file"; then
-				cp -aT "$direct$file" "$direct$place"
-			fi
-		fi
+		case $type:$place in
+		file:/*) repeat_file_step "$step" "$file" "$place" ;;
+		path:/*) repeat_path_step "$step" "$action" "$file" "$place" ;;
+		esac
 	done
 }
 

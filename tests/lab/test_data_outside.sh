@@ -50,6 +50,14 @@ refuses 'cannot replace /srv/ledger/files.*mount point' "$up, data: $aside"
 refuses 'unmount it first' "compose: /srv/ledger, do: discard, data: $aside"
 sh_on "umount /srv/ledger/files/hers /var/lib/opsdeck-data/$aside.2/hers"
 
+say "a file that the job has written is swapped before it gets into the restored data"
+start_until 'mount *--bind*/files/settings*' 'file: /srv/ledger/files/settings, content: new' "$up, data: $aside"
+sh_on 'echo treasure >/srv/ledger/files/settings'
+go_on
+wait "$approval" || true
+holds "$(cat "$tmp/said")" 'something has changed /srv/ledger/files/settings' "a swapped file"
+ends rolled-back
+
 say "a link in a copied directory hides no data"
 sh_on 'ln -s /opt/ledger /srv/ledger/files/db'
 change rolled-back "$(bad_with ./files/db:/db)" "$up"
