@@ -685,6 +685,8 @@ do_apply() {
 		true >"$var/sealed/$content"
 	fi
 	sync "$dir/new" "$var/sealed"
+	# A later compose step may replace the directory with a copy, and then writes the file again.
+	echo "file $mode ${p_owner:-${owner%:*}} ${p_group:-${owner#*:}}" >"$dir/given"
 	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
 	if sets_host_name; then
 		hostname -F "$dir/new"

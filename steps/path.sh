@@ -253,7 +253,10 @@ do_apply() {
 		make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}"
 		record_given dir
 		;;
-	link:*) ln -sfT "$p_to" "$name" ;;
+	link:*)
+		printf '%s\n' "$p_to" >"$dir/given"
+		ln -sfT "$p_to" "$name"
+		;;
 	mode:*)
 		is_same || refuse "somebody has swapped the path during the step"
 		give "$p_owner" "$p_group" "$p_mode"

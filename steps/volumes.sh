@@ -582,6 +582,10 @@ exchange() {
 		if ! exists "$from"; then
 			continue
 		fi
+		# Between two file systems, mv would copy the data, perhaps to one that an account has mounted.
+		if [ "$(store_of "$path")" != "${from%/*}" ]; then
+			refuse "cannot move $from to $path, which is now on another file system: unmount that"
+		fi
 		if exists "$path" && ! exists "$to"; then
 			mv -T "$direct$path" "$direct$to" 2>/dev/null || refuse "cannot move $path to $to: is it a mount point?"
 		fi
@@ -696,13 +700,15 @@ added_mounts() {
 	done <"$dir/new-mounts"
 }
 
-# fingerprint PATHS: print a hash that changes if anything in them is written or renamed. Each directory
+# fingerprint PATHS: print a text that changes if anything in them is written or renamed. Each directory
 # is read after its content, so moving a changed directory out of sight also shows.
 fingerprint() {
 	local path
 	echo "$1" | while IFS= read -r path; do
-		find "$direct$path" -depth -exec stat -c '%i %z' {} + 2>/dev/null || true
-	done | sum
+		find "$direct$path" -depth -exec stat -c '%i %z' {} + 2>/dev/null | sum
+		# A path that is missing both times would look unchanged.
+		stat -c '%i %z' "$direct$path" 2>/dev/null || exit
+	done
 }
 
 # Stop the project and copy its data, if it has any.
@@ -718,7 +724,7 @@ copy_data() {
 	record "$dir/ran" "$(running_ids)"
 	stop_project
 	started=$(each '{{.State.StartedAt}}')
-	before=$(fingerprint "$paths")
+	before=$(fingerprint "$paths") || refuse "something outside the project has moved its data: put it back"
 	fill_set "$id" "$paths" "$advice"
 	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
 		refuse "something has started a container while the data was copied: turn that off, and try again"
@@ -743,7 +749,7 @@ place_in() {
 	done <"$data_index/$1/parts"
 }
 
-# set_mode PLACE FILE: apply a path step's record "TYPE MODE UID GID" to a path in a data set.
+# set_mode PLACE FILE: apply a step's record "TYPE MODE UID GID" to a path in a data set.
 set_mode() {
 	local type mode uid gid
 	read -r type mode uid gid <"$2"
@@ -774,46 +780,47 @@ undo_modes() {
 	done
 }
 
-# repeat_file_step STEP FILE PLACE
+# repeat_file_step STEP PLACE
 repeat_file_step() {
 	local parent
-	rm -f "$direct$3"
-	[ -e "$1/new" ] || return 0
-	parent=$(confine "${3%/*}")
-	copy_confined "$2" "$3" 2>/dev/null || refuse "cannot copy $2 into the restored data: try again"
-	# An account could have put something there that it may not read.
-	if [ ! -f "$parent/${3##*/}" ] || [ "$(sum <"$parent/${3##*/}")" != "$(sum <"$1/new")" ]; then
-		refuse "something has changed $2 since this job wrote it: stop that program, and try again"
-	fi
+	rm -f "$direct$2"
+	[ -e "$1/given" ] || return 0
+	parent=$(confine "${2%/*}")
+	cat "$1/new" >"$parent/${2##*/}"
+	cp -a --attributes-only "$1/old" "$parent/${2##*/}" 2>/dev/null || true
+	set_mode "$2" "$1/given"
 }
 
-# repeat_path_step STEP ACTION PATH PLACE. A directory is never removed, since it may be a whole part.
+# repeat_path_step STEP ACTION PLACE. A directory is never removed, since it may be a whole part.
 repeat_path_step() {
-	if among 'link remove' "$2" && [ -h "$direct$4" ]; then
-		rm "$direct$4"
-	fi
 	if [ "$2" = link ]; then
-		ln -sT -- "$(readlink "$direct$3")" "$direct$4"
-	elif [ "$2" = directory ] && ! exists "$4"; then
-		mkdir "$direct$4"
-		set_mode "$4" "$1/given"
-	elif [ "$2" = mode ] && [ "$(stat -c '%04a %u %g' "$direct$4" 2>/dev/null)" = "$(cut -d ' ' -f 2- "$1/was")" ]; then
+		ln -sfT -- "$(cat "$1/given")" "$direct$3"
+	elif [ "$2" = remove ] && [ -h "$direct$3" ]; then
+		rm "$direct$3"
+	elif [ "$2" = directory ] && ! exists "$3"; then
+		mkdir "$direct$3"
+		set_mode "$3" "$1/given"
+	elif [ "$2" = mode ] && [ "$(stat -c '%04a %u %g' "$direct$3" 2>/dev/null)" = "$(cut -d ' ' -f 2- "$1/was")" ]; then
 		# Anything with another owner or mode is not what the operator has agreed to change.
-		set_mode "$4" "$1/given"
+		set_mode "$3" "$1/given"
 	fi
 }
 
 # keep_edits ID: repeat in the data set what earlier file and path steps of this job have done.
 # A mounted directory can have configuration files, and a revert has just put the old ones back.
+# Only the steps' own records are used, since others can change the project's data.
 keep_edits() {
 	local step type action file place
 	for step in $(seq $((${dir##*/} - 1))); do
 		step=${dir%/*}/$step
 		read -r type action file _ <"$step/words"
 		place=$(place_in "$1" "$file")
+		if [ -n "$place" ] && [ -e "$step/given" ] && [ ! -d "$direct${place%/*}" ]; then
+			refuse "the data to restore has no directory ${file%/*}: put the step for $file after this one"
+		fi
 		case $type:$place in
-		file:/*) repeat_file_step "$step" "$file" "$place" ;;
-		path:/*) repeat_path_step "$step" "$action" "$file" "$place" ;;
+		file:/*) repeat_file_step "$step" "$place" ;;
+		path:/*) repeat_path_step "$step" "$action" "$place" ;;
 		esac
 	done
 }

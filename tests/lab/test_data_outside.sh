@@ -38,6 +38,13 @@ ends rolled-back
 holds "$said" 'changed its data during the copy' "a copy of data that changes"
 serves_all "after a copy that was given up"
 
+say "the data is out of sight when its state is noted"
+start_until 'find */files?-depth*' "$bad" "$up"
+sh_on 'mv /srv/ledger/files /srv/ledger/away'
+go_on
+ends rolled-back 'has moved its data'
+sh_on 'mv -T /srv/ledger/away /srv/ledger/files; docker restart ledger-app-1 >/dev/null'
+
 say "a mount that the upgrade adds is copied"
 sh_on 'mkdir -p /opt/ledger; echo 1 >/opt/ledger/rows'
 change rolled-back "$(bad_with /opt//ledger/.:/www/volume)" "$up"
@@ -51,12 +58,11 @@ refuses 'unmount it first' "compose: /srv/ledger, do: discard, data: $aside"
 sh_on "umount /srv/ledger/files/hers /var/lib/opsdeck-data/$aside.2/hers"
 
 say "a file that the job has written is swapped before it gets into the restored data"
-start_until 'mount *--bind*/files/settings*' 'file: /srv/ledger/files/settings, content: new' "$up, data: $aside"
+start_until 'mount *--bind*/opsdeck-data*' 'file: /srv/ledger/files/settings, content: new' "$up, data: $aside"
 sh_on 'echo treasure >/srv/ledger/files/settings'
 go_on
-wait "$approval" || true
-holds "$(cat "$tmp/said")" 'something has changed /srv/ledger/files/settings' "a swapped file"
-ends rolled-back
+ends committed
+same "$(on docker1 cat /srv/ledger/files/settings)" new "a swapped file"
 
 say "a link in a copied directory hides no data"
 sh_on 'ln -s /opt/ledger /srv/ledger/files/db'
