@@ -466,15 +466,22 @@ confine() {
 	echo "$direct$point"
 }
 
-# copy_confined FROM TO: copy a file or directory to a new name.
+# confine_all PATHS: print a confined path for each.
+confine_all() {
+	local path
+	echo "$1" | while IFS= read -r path; do
+		confine "$path" 2>/dev/null || refuse "cannot copy $path, which is gone or behind a link: put it back"
+	done
+}
+
+# copy_confined CONFINED_PATH TO: copy a file or directory to a new name.
 copy_confined() {
-	local from to clone=''
+	local to clone=''
 	if cp --version >/dev/null 2>&1; then
 		clone=--reflink=auto
 	fi
-	from=$(confine "$1") || return
 	to=$(confine "${2%/*}") || return
-	cp -aT $clone "$from" "$to/${2##*/}" || return
+	cp -aT $clone "$1" "$to/${2##*/}" || return
 	sync -f "$to"
 }
 
@@ -488,9 +495,10 @@ describe_set() {
 	record "$data_index/$1/about" "$1 $2 $(date +%s) $total ${job##*/} $object"
 }
 
-# new_set FILE TYPE PATHS: make an empty data set for these paths, and write its ID to the file.
+# new_set FILE TYPE PATHS [OTHER_ID]: make an empty data set for these paths, and write its ID to the
+# file. If it is to be exchanged with another, it goes beside that, whatever has been mounted since.
 new_set() {
-	local id path parts='' number=0
+	local id path store parts='' number=0
 	open_store "$data_dir"
 	mkdir -p "$data_index"
 	while id=$(date +%Y%m%d-%H%M%S) && [ -e "$data_index/$id" ]; do
@@ -499,7 +507,12 @@ new_set() {
 	mkdir "$data_index/$id"
 	while IFS= read -r path; do
 		number=$((number + 1))
-		parts=$parts$(store_of "$path")/$id.$number$tab$path$newline
+		if [ $# = 4 ]; then
+			store=$(places "$4" | sed -n "${number}s|/[^/]*\$||p")
+		else
+			store=$(store_of "$path")
+		fi
+		parts=$parts$store/$id.$number$tab$path$newline
 	done <<-END
 		$3
 	END
@@ -554,10 +567,10 @@ need_space() {
 	done <"$dir/sizes"
 }
 
-# fill_set ID PATHS ADVICE: copy these paths to the parts of the data set.
+# fill_set ID CONFINED_PATHS ADVICE: copy these paths to the parts of the data set.
 fill_set() {
-	local from place
-	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place _; do
+	local from place path
+	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place path; do
 		if exists "$place"; then
 			refuse "something else has made $place: find out what, and try again"
 		fi
@@ -565,7 +578,7 @@ fill_set() {
 		if ! copy_confined "$from" "$place" 2>"$view.err"; then
 			# Make room first, or a full disk would swallow the message.
 			remove_data "$1"
-			refuse_quietly "$view.err" "cannot copy $from ($(sed -n 's/.*: //p' "$view.err" | tail -n 1)): fix that$3"
+			refuse_quietly "$view.err" "cannot copy $path ($(sed -n 's/.*: //p' "$view.err" | tail -n 1)): fix that$3"
 		fi
 	done
 }
@@ -700,20 +713,20 @@ added_mounts() {
 	done <"$dir/new-mounts"
 }
 
-# fingerprint PATHS: print a text that changes if anything in them is written or renamed. Each directory
-# is read after its content, so moving a changed directory out of sight also shows.
+# fingerprint ID CONFINED_PATHS: print a text that changes if anything in them is written or renamed.
+# Each directory is read after its content, so moving a changed directory out of sight also shows.
+# Fail unless they still are the originals of the data set.
 fingerprint() {
-	local path
-	echo "$1" | while IFS= read -r path; do
-		find "$direct$path" -depth -exec stat -c '%i %z' {} + 2>/dev/null | sum
-		# A path that is missing both times would look unchanged.
-		stat -c '%i %z' "$direct$path" 2>/dev/null || exit
+	local source path
+	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r source _ path; do
+		find "$source" -depth -exec stat -c '%i %z' {} + 2>/dev/null | sum
+		[ "$(stat -c %d:%i "$direct$path" 2>/dev/null)" = "$(stat -c %d:%i "$source")" ] || exit
 	done
 }
 
 # Stop the project and copy its data, if it has any.
 copy_data() {
-	local plan paths id started before advice=", or back the data up yourself and add \`backup: none\` to the step"
+	local plan paths sources id started before advice=", or back the data up yourself and add \`backup: none\` to the step"
 	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
 	need_complete_copy "$plan"
 	paths=$(paths_to_copy "$plan")
@@ -724,15 +737,16 @@ copy_data() {
 	record "$dir/ran" "$(running_ids)"
 	stop_project
 	started=$(each '{{.State.StartedAt}}')
-	before=$(fingerprint "$paths") || refuse "something outside the project has moved its data: put it back"
-	fill_set "$id" "$paths" "$advice"
+	sources=$(confine_all "$paths")
+	before=$(fingerprint "$id" "$sources") || refuse "something outside the project has moved its data: put it back"
+	fill_set "$id" "$sources" "$advice"
 	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
 		refuse "something has started a container while the data was copied: turn that off, and try again"
 	fi
 	undo_modes "$id"
 	# Such a copy is not consistent. And by swapping two directories, an account could have got the
 	# files of a closed one copied into its own.
-	if [ "$(fingerprint "$paths")" != "$before" ]; then
+	if [ "$(fingerprint "$id" "$sources")" != "$before" ]; then
 		refuse "something outside the project has changed its data during the copy: stop that program$advice"
 	fi
 	describe_set "$id" copy
@@ -780,15 +794,32 @@ undo_modes() {
 	done
 }
 
-# repeat_file_step STEP PLACE
+# need_like_parents FILE PLACE STORE: a file may rely on a closed directory to keep it secret. Refuse
+# if that directory has another owner or mode in the data set.
+need_like_parents() {
+	local live="${1%/*}" saved="${2%/*}" access
+	while [ ${#saved} -gt ${#3} ]; do
+		access=$(stat -c '%u:%g:%A' "$direct$live")
+		if among '*[-T]' "$access" && [ "$(stat -c '%u:%g:%A' "$direct$saved")" != "$access" ]; then
+			refuse "$live has another owner or mode in the data to restore: put the step for $1 after this one"
+		fi
+		live=${live%/*} saved=${saved%/*}
+	done
+}
+
+# repeat_file_step STEP FILE PLACE. The file is made in the store, so that it inherits no ACL from the data.
 repeat_file_step() {
-	local parent
-	rm -f "$direct$2"
+	local store confined
+	rm -f "$direct$3" 2>/dev/null || refuse "$2 is a directory in the data to restore: put its step after this one"
 	[ -e "$1/given" ] || return 0
-	parent=$(confine "${2%/*}")
-	cat "$1/new" >"$parent/${2##*/}"
-	cp -a --attributes-only "$1/old" "$parent/${2##*/}" 2>/dev/null || true
-	set_mode "$2" "$1/given"
+	store=$(store_of "$3")
+	need_like_parents "$2" "$3" "$store"
+	confined=$(confine "$store")
+	rm -f "$confined/new"
+	cat "$1/new" >"$confined/new"
+	cp -a --attributes-only "$1/old" "$confined/new" 2>/dev/null || true
+	set_mode "$store/new" "$1/given"
+	mv -T "$confined/new" "$confined${3#"$store"}"
 }
 
 # repeat_path_step STEP ACTION PLACE. A directory is never removed, since it may be a whole part.
@@ -819,7 +850,7 @@ keep_edits() {
 			refuse "the data to restore has no directory ${file%/*}: put the step for $file after this one"
 		fi
 		case $type:$place in
-		file:/*) repeat_file_step "$step" "$place" ;;
+		file:/*) repeat_file_step "$step" "$file" "$place" ;;
 		path:/*) repeat_path_step "$step" "$action" "$place" ;;
 		esac
 	done
@@ -827,19 +858,20 @@ keep_edits() {
 
 # Set the project's data aside, and replace it with a copy of the data set $p_data.
 restore_data() {
-	local copy previous
+	local copy previous sources
 	need_replaceable "$p_data"
 	need_space "$(places "$p_data")" "$(originals "$p_data")" ''
 	new_set "$dir/copy" incomplete "$(originals "$p_data")"
 	read -r copy <"$dir/copy"
-	fill_set "$copy" "$(places "$p_data")" ''
+	sources=$(confine_all "$(places "$p_data")")
+	fill_set "$copy" "$sources" ''
 	# The data set may have expired while it was read.
 	data_state >/dev/null
 	keep_edits "$copy"
 	record "$dir/ran" "$(running_ids)"
 	stop_project
 	disable_restarts
-	new_set "$dir/previous" aside "$(originals "$p_data")"
+	new_set "$dir/previous" aside "$(originals "$p_data")" "$copy"
 	read -r previous <"$dir/previous"
 	exchange "$copy" "$previous"
 	enable_restarts
@@ -873,7 +905,7 @@ bring_back() {
 	done
 	disable_restarts
 	if [ ! -e "$dir/aside" ]; then
-		new_set "$dir/aside" aside "$(originals "$1")"
+		new_set "$dir/aside" aside "$(originals "$1")" "$1"
 	fi
 	exchange "$1" "$(cat "$dir/aside")"
 	report_aside "$(cat "$dir/aside")"
