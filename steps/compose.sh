@@ -560,7 +560,9 @@ do_show() {
 		return
 	fi
 	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
-	echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_dir)"
+	if [ "$files$env" != "$object/compose.yaml" ]; then
+		echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_dir)"
+	fi
 	show_containers
 	given=$(old_options)
 	if [ "$given" != "$accepted" ] && ! may_use "$given"; then
