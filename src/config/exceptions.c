@@ -16,6 +16,7 @@
 #include "base/codec/yaml.h"
 #include "config/finding_json.h"
 #include "config/fleet/validate.h"
+#include "config/upgrade.h"
 #include "model/finding/cause.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
@@ -323,7 +324,7 @@ int silence_check_names(const struct silence *s, const struct fleet *fleet,
 		if (!fleet_has(fleet, s->tags.v[i], true))
 			return err_set(e, ERR_MISSING, "no host has the tag %.64s", s->tags.v[i]);
 	for (size_t i = 0; i < s->checks.n; i++)
-		if (!catalogue_check(checks, s->checks.v[i]))
+		if (!catalogue_check(checks, s->checks.v[i]) && !upgrade_is_removed(s->checks.v[i]))
 			return fleet_no_check(checks, s->checks.v[i], ERR_MISSING, e);
 	return 0;
 }

@@ -13,6 +13,7 @@
 #include "base/safe.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
+#include "config/upgrade.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 
@@ -130,7 +131,7 @@ int note_check_names(
 		if (!strs_has(&f->groups, n->groups.v[i]))
 			return no_such(n, "group", n->groups.v[i], e);
 	for (size_t i = 0; c && i < n->checks.n; i++)
-		if (!catalogue_check(c, n->checks.v[i]))
+		if (!catalogue_check(c, n->checks.v[i]) && !upgrade_is_removed(n->checks.v[i]))
 			return no_such(n, "check", n->checks.v[i], e);
 	return 0;
 }

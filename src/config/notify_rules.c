@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
+#include "config/upgrade.h"
 #include "model/finding/finding.h"
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
@@ -163,7 +164,8 @@ static int check_rule(const struct rules_reader *r, const struct doc *d, const c
 				"%s names the host \"%s\", which is not in fleet.yml", what,
 				rule->hosts.v[i]);
 	for (size_t i = 0; r->catalogue && i < rule->checks.n; i++)
-		if (!catalogue_check(r->catalogue, rule->checks.v[i]))
+		if (!catalogue_check(r->catalogue, rule->checks.v[i]) &&
+			!upgrade_is_removed(rule->checks.v[i]))
 			return load_err(&r->l, load_item(d, "checks", i),
 				"%s names the check \"%s\", which does not exist", what,
 				rule->checks.v[i]);

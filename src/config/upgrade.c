@@ -27,6 +27,7 @@ static const struct renamed_key {
 	{"maintenance.yml", "-/checks", "check"},
 	{"fleet.yml", "sweep/width", "parallel"},
 	{"policy.yml", "*/-/kinds", "types"},
+	{"notify.yml", "rules/-/checks/restic-check", "backup-test"},
 	{"serve.yml", "channels/*/kind", "type"},
 	{UPGRADE_CHECK_FILE, "commands/*/read/kind", "type"},
 	{UPGRADE_CHECK_FILE, "baseline/kind", "type"},
@@ -59,6 +60,12 @@ bool upgrade_is_merged(const char *path)
 {
 	return str_eq(path, "waivers.yml") || str_eq(path, "maintenance.yml") ||
 	       matches(EXCEPT_FILES, path);
+}
+
+bool upgrade_is_removed(const char *name)
+{
+	return str_eq(name, "restic-check") || str_eq(name, "restore-drill") ||
+	       str_eq(name, "restore_drill_file") || str_eq(name, "restore_drill_days");
 }
 
 static struct doc *parse_yaml(const char *text)

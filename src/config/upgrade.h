@@ -24,6 +24,9 @@ struct proposal;
 /* True for a file whose entries now belong in exceptions.yml. */
 bool upgrade_is_merged(const char *path);
 
+/* True for a check, tag or param that is no longer shipped. An ops repo may still name it. */
+bool upgrade_is_removed(const char *name);
+
 /* Convert the text of a file in place, keeping its comments. Returns true if the file is outdated.
  * Invalid YAML is left as it is, for the file's reader to report. */
 bool upgrade_text(struct buf *text, const char *path);

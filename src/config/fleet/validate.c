@@ -12,6 +12,7 @@
 #include "config/check/argv.h"
 #include "config/check/params.h"
 #include "config/fleet/settings.h"
+#include "config/upgrade.h"
 
 #define ERRORS_MAX 100 /* number of errors after which validation skips the remaining hosts */
 
@@ -90,7 +91,8 @@ static void fit_check_name(struct fit *t, const char *name, const struct doc *at
 {
 	struct err e;
 
-	if (name && !catalogue_check(t->c, name) && fleet_no_check(t->c, name, ERR_INPUT, &e))
+	if (name && !catalogue_check(t->c, name) && !upgrade_is_removed(name) &&
+		fleet_no_check(t->c, name, ERR_INPUT, &e))
 		collect_error(t, load_err(&t->l, at, "%s", e.msg));
 }
 
@@ -121,7 +123,7 @@ static int fit_tag(const struct fit *t, size_t i)
 	const struct check *named;
 	const struct doc *at;
 
-	if (strs_has(&t->tags, tag) || strs_has(&t->h->labels, tag))
+	if (strs_has(&t->tags, tag) || strs_has(&t->h->labels, tag) || upgrade_is_removed(tag))
 		return 0;
 	at = load_item(t->entry, "tags", i);
 	named = catalogue_check(t->c, tag);
@@ -185,7 +187,7 @@ static int fit_param(const struct fit *t, const struct settings_layer *s, size_t
 	const char *name = doc_key(given, i);
 	const struct doc *value = doc_value(given, i);
 	const struct check *other = NULL;
-	bool used = params_is_builtin(name);
+	bool used = params_is_builtin(name) || upgrade_is_removed(name);
 	char what[200];
 
 	snprintf(what, sizeof what, "%.64s of %s", name, s->what);
@@ -335,7 +337,7 @@ static void fit_rule_tags(struct fit *t, const struct doc *rule)
 		const struct doc *at = load_item(rule, "tags", i);
 		const char *tag = doc_str(at), *near;
 
-		if (!tag || strs_has(&t->tags, tag))
+		if (!tag || strs_has(&t->tags, tag) || upgrade_is_removed(tag))
 			continue;
 		near = nearest(tag, &t->tags);
 		if (near)
