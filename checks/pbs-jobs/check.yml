@@ -73,6 +73,7 @@ rules:
 items: |
   .limit as $limit
   | [.jobs[] | {name, by: "pbs", last: (.ended // if .result or .started then null else "never" end)}
+     + (if .kind == "verify" then {tested: (.ended // "never")} else {} end)
      + if .off then ok("disabled")
      elif .bad_chunks > 0 then
        crit("\(.bad_chunks | count_text("chunk is"; "chunks are")) bad: backups that use them are damaged")
@@ -91,6 +92,7 @@ items: |
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: tested, unit: time, position: 32, help: when the backups were last tested}
 ok: >
   [.jobs[] | select(.off | not)] | (map(select(.started)) | length) as $running
   | (length | count_text("job"; "jobs"))
