@@ -283,6 +283,10 @@ _/var/lib/opsdeck-host/copies_
 	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
 	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
 
+_/var/lib/opsdeck-backup-test/UID_, _/var/cache/opsdeck-backup-test/UID_
+	The results and logs of an account's backup tests, which _opsdeck-backup-test_ starts,
+	and the temporary files of the running test.
+
 _/var/lib/opsdeck-data_
 	The copies of Compose projects' data, and the data that was set aside. _index/ID/parts_ says
 	where each part is: data from another file system is in _.opsdeck-data_ at the top of that.

@@ -15,6 +15,7 @@ params:
     help: the repositories, without any password in their names
     keys:
       user: {type: text, default: root, help: the account that opens it}
+      test_gb: {type: number, unit: count, help: how many gigabytes the check backup-test may read in a day}
       env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
       password_file: {type: text, default: "-", help: a file that has only its password}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}

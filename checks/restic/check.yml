@@ -6,7 +6,7 @@ about: >
   whether it is empty or far smaller than those before, as when a disk was not mounted. The check opens a repository under
   its declared account, with a password and settings that never leave the host. An empty snapshot made by an older restic,
   such as Debian 12's, counts as fresh. The check notices when a local repository has lost all its pack files, but not when it
-  has lost only some: for that, give the host the tag restic-check.
+  has lost only some: the check backup-test does.
 applies: {tags: [restic, backup]}
 every: 6h # each run wakes the disk of the repository
 view: backups
@@ -17,6 +17,7 @@ params:
     help: the repositories, without any password in their names
     keys:
       user: {type: text, default: root, help: the account that opens it}
+      test_gb: {type: number, unit: count, help: how many gigabytes the check backup-test may read in a day}
       env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
       password_file: {type: text, default: "-", help: a file that has only its password}
       hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}

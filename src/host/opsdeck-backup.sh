@@ -275,6 +275,13 @@ export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 # Python would run modules from the home directory, which a service may share with others.
 export PYTHONNOUSERSITE=1
 
+# Neither program has a command "test". It comes from opsdeck-backup-test.
+if [ "${1-}" = test ]; then
+	# shellcheck source=/dev/null
+	. "${0%/*}/backup_test.sh"
+	test_repository "$2" "$3" "$4"
+fi
+
 # Remove URL credentials and password commands from the error messages, since findings quote them.
 TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
 status=$?

@@ -108,6 +108,7 @@ answer '^sudo password' "$password"
 name_repository /srv/restic '' /usr/local/bin/nightly '' ''
 name_repository /srv/copies/store1 '' /root/env '' ''
 name_repository ''
+for _ in 1 2; do answer_last 'Gigabytes a day' ''; done
 answer 'Type yes to make the changes' yes
 answer 'Type adopt' adopt
 screen_wait '^ended with' 600
@@ -126,7 +127,7 @@ holds "$(deck max get services)" 'own-names.*resolves nas.home.example' "the res
 lacks "$said" 'dns-server|tls-endpoints' "a second check for a service"
 holds "$(deck max get certs)" 'certificate of shop.example' "the certificates"
 lacks "$said" 'forged|inline-secret' "the terminal"
-for pair in 'store1 restic' 'store1 backup-presence' 'web1 tls-files' 'web1 services' 'web1 git-behind' \
+for pair in 'store1 restic' 'store1 backup-test' 'store1 backup-presence' 'web1 tls-files' 'web1 services' 'web1 git-behind' \
 	'dns services' 'dns unbound' 'docker1 compose' 'docker1 compose-files' 'docker1 env-files'; do
 	# shellcheck disable=SC2086 # words
 	holds "$(finding $pair)" '^ok' "$pair"
@@ -137,19 +138,19 @@ same "$(deck max status --all --json | json "[(f['host'], f['check'], f['summary
 lacks "$(deck max history)" unreachable "the history"
 
 say "a new program is one quiet row, and one key turns its check on"
-on web1 sh -c 'echo "%max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max; install -D /dev/null /var/lib/opsdeck/restore-drill'
+on web1 sh -c 'echo "%max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max; install -D /dev/null /usr/bin/sensors'
 deck max sweep web1 >/dev/null
 screen_open later max
 screen_wait 'operator max' 60
 type_text :suggestions
 keys Enter
 screen_wait Suggestions
-type_text '/restore-drill'
+type_text '/sensors'
 keys Enter
-screen_wait 'web1 .*restore-drill.*not watched'
+screen_wait 'web1 .*sensors.*not watched'
 keys E
 answer 'Type yes to make the changes' yes
-until_true 60 "the new tag" as max grep -q restore-drill fleet.yml
+until_true 60 "the new tag" as max grep -q sensors fleet.yml
 until_true 120 "the end of the enrolment" on bastion sh -c '! pgrep -f "host [e]nrol"'
 screen_close
 

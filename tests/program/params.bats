@@ -205,6 +205,15 @@ setup()
 	refused 2 'did you mean "linux"?' approve_reviewed P-1 repo
 }
 
+@test "an ops repo may still name the checks that backup-test has replaced" {
+	cp -r "$src/checks/backup-test" "$tmp/data/checks"
+	fleet 'tags: [restic-check, restore-drill], every: {restic-check: 12h}, without: [restore-drill],
+    params: {restic_repos: [/srv/restic], restore_drill_days: 30}'
+	echo 'rules: [{checks: [restic-check, restore-drill], tags: [restore-drill], notify: emergency}]' >notify.yml
+	echo '- {check: restore-drill, hosts: [a], state: warn, reason: nobody has the time}' >exceptions.yml
+	has "$("$opsdeck" repo validate 2>&1)" "all good"
+}
+
 @test "serve.yml and the channels of rules are validated" {
 	make_estate
 	step=serve.yml

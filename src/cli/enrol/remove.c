@@ -22,7 +22,8 @@
 #define INSTALLED                                                                                  \
 	SUDOERS_FILE " /var/lib/opsdeck-sudo " RUNNER_DIR " /var/lib/opsdeck-host " UNITS          \
 		     "/opsdeck-boot.service " UNITS                                                \
-		     "/multi-user.target.wants/opsdeck-boot.service"
+		     "/multi-user.target.wants/opsdeck-boot.service"                               \
+		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"
 
 static const char remove_script[] =
 #include "host/remove.sh.inc"

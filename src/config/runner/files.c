@@ -39,6 +39,19 @@ static const char opsdeck_backup[] = "#!/bin/sh\n"
 #include "host/opsdeck-backup.sh.inc"
 	;
 
+static const char opsdeck_backup_test[] = "#!/bin/sh\n"
+#include "host/as_account.sh.inc"
+#include "host/opsdeck-backup-test.sh.inc"
+	;
+
+static const char backup_test_functions[] =
+#include "host/backup_test.sh.inc"
+	;
+
+static const char borg_read[] =
+#include "host/borg_read.py.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -86,6 +99,9 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-query", opsdeck_query);
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
+	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
+	strmap_set(out, "backup_test.sh", backup_test_functions);
+	strmap_set(out, "borg_read.py", borg_read);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Repositories of restic and borg that grow old, lose a series or are damaged, and the record of drills.
+# Repositories of restic and borg that grow old, lose a series or are damaged.
 
 tool_packages='restic borgbackup'
-tool_fleet='tags: [restic, restic-check, borg, restore-drill, backup-presence]
+tool_fleet='tags: [restic, borg, backup-presence]
 params:
   restic_repos: [{name: /srv/restic, password_file: /etc/restic/password}]
   backup_hosts: [nas]
@@ -12,10 +12,9 @@ params:
 
 tool_setup() # ROOT HOST
 {
-	mkdir -p "$1/etc/restic" "$1/etc/borg" "$1/srv/data" "$1/var/lib/opsdeck"
+	mkdir -p "$1/etc/restic" "$1/etc/borg" "$1/srv/data"
 	write "$1/etc/restic/password" 0600 <<<lab-only
 	write "$1/etc/borg/passphrase" 0600 <<<lab-only
-	echo "$(date +%F) ok nas: one file, read" >"$1/var/lib/opsdeck/restore-drill"
 }
 
 tool_ready()
@@ -72,13 +71,6 @@ repo_old()
 import json, sys
 print(max(json.load(sys.stdin), key=lambda s: s["time"])["short_id"])')"
 }
-damage()
-{
-	local pack
-	pack=$(find /srv/restic/data -type f | sort | head -n 1)
-	chmod u+w "$pack"
-	truncate -s 0 "$pack"
-}
 vault_old()
 {
 	vault create --timestamp "$(date -u -d '3 days ago' +%FT%T)" "$(archive nas '3 days ago')" /srv/data
@@ -92,7 +84,6 @@ turns restic 'repo backup --host web1 /srv/data; repo forget --host nas --keep-l
 turns restic 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit 'the repository is missing'
 turns restic 'rm -r /srv/restic/data' 'put_back restic' crit 'nothing can be restored'
 turns restic 'echo wrong >/etc/restic/password' 'echo lab-only >/etc/restic/password' unknown 'wrong password'
-turns restic-check damage 'put_back restic' crit 'the repository is damaged'
 turns borg vault_old 'vault create "$(archive nas)" /srv/data' crit 'nas in /srv/borg: newest is from .* more than 26 h ago'
 turns borg 'vault create "$(archive web1)" /srv/data; vault delete -a "nas-*" /srv/borg' \
 	'vault create "$(archive nas)" /srv/data' crit 'nas: no archive'
@@ -101,9 +92,3 @@ turns borg 'mv /home/luna/borg /home/luna/away' 'mv /home/luna/away /home/luna/b
 turns borg 'mv /srv/borg /srv/away' 'mv /srv/away /srv/borg' crit 'the repository is missing'
 turns backup-presence 'mv /srv/restic /srv/away' 'mv /srv/away /srv/restic' crit '/srv/restic: is gone'
 turns backup-presence 'touch -d "3 days ago" /srv/copy/index.*' 'vault create /srv/copy::new /srv/data' crit '/srv/copy: was last written'
-drills=/var/lib/opsdeck/restore-drill
-turns restore-drill "mv $drills /root/drills" "mv /root/drills $drills" crit 'has vanished'
-turns restore-drill "echo \"\$(date +%F) failed db1: dump does not load\" >>$drills" "sed -i '\$d' $drills" \
-	crit 'failed: db1: dump does not load'
-turns restore-drill "cp $drills /root/; echo '2020-01-01 ok nas' >$drills" "cp /root/restore-drill $drills" \
-	warn 'more than 90 days ago'

@@ -1,0 +1,24 @@
+about: the smallest slice is larger than the budget
+origin: written
+now: '2027-01-01T02:15:00Z'
+params:
+  restic_repos: [{name: /srv/restic, test_gb: 0.5}]
+samples:
+  restic:
+    each:
+    - name: /srv/restic
+      exit: 0
+      stdout: |
+        running: no
+        directory: /var/lib/opsdeck-backup-test/0/restic-22b7804b0743
+        since: 1795313700
+        outcome: passed
+        tested: 1798766100
+        restored: 3
+        position: 8192
+        width: 0
+        unread: budget
+        size: 200000000000
+        damaged:
+        damaged_before: 0
+        unrestorable:

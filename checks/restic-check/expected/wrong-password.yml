@@ -1,2 +1,0 @@
-state: unknown
-summary: "/srv/r: restic check did not finish: Fatal: wrong password or no key found"

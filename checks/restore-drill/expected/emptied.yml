@@ -1,2 +1,0 @@
-state: crit
-summary: "the record of drills has vanished: restore a backup, and record the date"

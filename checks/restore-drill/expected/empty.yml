@@ -1,2 +1,0 @@
-state: warn
-summary: the record of drills is empty

@@ -1,2 +1,0 @@
-state: unknown
-summary: the last line of the record does not start with a date

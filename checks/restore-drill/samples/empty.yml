@@ -1,8 +1,0 @@
-about: an empty record
-origin: made
-now: '2026-11-22T07:05:00Z'
-samples:
-  stamp:
-    exit: 0
-    stdout: ''
-    stderr: ''

@@ -1,0 +1,143 @@
+"""borg_read.py POSITION BYTES SECONDS: read and verify a slice of the repository $BORG_REPO.
+
+No command of borg can do this beside a backup: `borg check --max-duration` writes to the repository
+and has no limit for bytes, and `borg extract` reads shared data again for each archive. So this
+program uses borg's own modules. It reads the objects in the order of their IDs, whose first two
+bytes are their position, and prints each position before which all is well. See backup_test.sh.
+
+The exit status is 0 if no error was found, and 75 if the repository was changed meanwhile. Damage
+is reported in a line that begins with "damage:".
+"""
+import argparse
+import os
+import sys
+import time
+
+from borg.logger import setup_logging
+
+setup_logging()
+
+from borg.archive import Archive
+from borg.helpers import IntegrityError, Location, Manifest
+from borg.remote import RemoteRepository
+from borg.repository import Repository
+
+PARTS = 65536
+CHANGED = 75
+
+
+class Damage(Exception):
+    pass
+
+
+def leave(status):
+    """Exit at once. Closing a remote repository would first receive all that we have asked for."""
+    sys.stderr.flush()
+    os._exit(status)
+
+
+def open_repository():
+    location = Location(os.environ["BORG_REPO"])
+    if location.proto != "ssh":
+        return Repository(location.path, lock=False).__enter__()
+    options = argparse.Namespace(remote_path=None, rsh=None, umask=0o077, debug_topics=[],
+                                 upload_ratelimit=0, upload_buffer=0, remote_ratelimit=0)
+    return RemoteRepository(location, lock=False, args=options)
+
+
+def list_objects(repository):
+    ids = []
+    while True:
+        page = repository.list(limit=100000, marker=ids[-1] if ids else None)
+        if not page:
+            return set(ids) - {Manifest.MANIFEST_ID}
+        ids += page
+
+
+def position_of(object_id):
+    return int.from_bytes(object_id[:2], "big")
+
+
+def bytes_read():
+    with open("/proc/self/io") as counts:
+        return int(counts.readline().split()[1])
+
+
+def is_damage(error):
+    if isinstance(error, RemoteRepository.RPCError):
+        return error.exception_class == "FileNotFoundError"
+    return isinstance(error, (Damage, IntegrityError, FileNotFoundError, Repository.ObjectNotFound))
+
+
+class Reader:
+    def __init__(self, position, bytes_max, seconds):
+        self.position = position
+        self.bytes_max = bytes_max
+        self.deadline = time.monotonic() + seconds
+
+    def advance(self, position):
+        if position > self.position:
+            self.position = position
+            print(position, flush=True)
+            if bytes_read() >= self.bytes_max or time.monotonic() >= self.deadline:
+                leave(0)
+
+    def check_segments(self):
+        """In a local repository, a missing file can be found without reading any data."""
+        if isinstance(self.repository, Repository):
+            for segment in {place[0] for _, place in self.repository.index.iteritems()}:
+                os.stat(self.repository.io.segment_filename(segment))
+
+    def check_archive(self, name):
+        """An index that was rebuilt no longer lists lost objects, but archives still need them."""
+        for item in Archive(self.repository, self.key, self.manifest, name).iter_items():
+            if any(chunk.id not in self.ids for chunk in item.get("chunks", [])):
+                raise Damage("the archive %r lacks data of %r" % (name, item.path))
+
+    def check_objects(self, ids):
+        contents = self.repository.get_many(list(ids))
+        for object_id in ids:
+            self.advance(position_of(object_id))
+            self.key.decrypt(object_id, next(contents))
+
+    def read(self):
+        self.repository = open_repository()
+        self.manifest, self.key = Manifest.load(self.repository, (Manifest.Operation.READ,))
+        self.ids = list_objects(self.repository)
+        self.check_segments()
+        archives = {archive.id: archive.name for archive in self.manifest.archives.list()}
+        batch = []
+        for object_id in sorted(self.ids.union(archives)):
+            if position_of(object_id) < self.position:
+                continue
+            batch.append(object_id)
+            if object_id in archives or len(batch) == 1000:
+                self.check_objects(batch)
+                batch = []
+            if object_id in archives:
+                self.check_archive(archives[object_id])
+        self.check_objects(batch)
+        self.advance(PARTS)
+
+
+def main():
+    """A compaction moves objects, so an error counts only if it recurs with a fresh index."""
+    reader = Reader(*map(int, sys.argv[1:]))
+    failed_at = None
+    for _ in range(3):
+        try:
+            reader.read()
+            leave(0)
+        except Exception as error:
+            if not is_damage(error):
+                raise
+            if os.path.exists(os.environ["BORG_REPO"] + "/lock.exclusive"):
+                break
+            if failed_at == reader.position:
+                print("damage:", type(error).__name__, error, file=sys.stderr)
+                leave(1)
+            failed_at = reader.position
+    leave(CHANGED)
+
+
+main()
