@@ -4,7 +4,7 @@
 . "$(dirname -- "$0")/enrol.sh" "$@"
 
 all_hosts=(bastion web1)
-checks=(restic backup-presence coverage)
+checks=(restic backup-test backup-presence coverage)
 
 lab_up
 install_build
@@ -73,6 +73,7 @@ answer_last 'Password file' ''
 answer_last 'Hours until' ''
 answer_last 'Declare it' yes
 name_repository ''
+for gigabytes in 0 much 0.5 ''; do answer_last 'Gigabytes a day' "$gigabytes"; done
 screen_wait 'to make the changes' 600
 same "$(traces)" '' "what was opened before the operator agreed"
 answer 'to make the changes' yes
@@ -84,6 +85,13 @@ holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'name: /srv/unit,? user: backu
 holds "$(finding web1 restic)" '^ok 12 snapshots in 3 sets' "weekly backups that are five days old"
 holds "$(finding web1 backup-presence)" '^ok 3 repositories' "their presence"
 same "$(traces)" /run/opened "what the checks opened or ran"
+
+say "the repositories that were given a budget are tested"
+holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'test_gb: 0[^.].*test_gb: 0.5.*test_gb: 20' "the budgets"
+on web1 find /var/lib/opsdeck-backup-test -name lock -exec flock {} true ';'
+sweep
+holds "$(finding web1 backup-test)" '^ok 2 of 3 repositories tested' "the tests"
+holds "$(deck max get backups)" '/srv/unit .*restored 1 file' "the table"
 
 say "a later enrolment of all hosts asks nothing more"
 enrol_start --all

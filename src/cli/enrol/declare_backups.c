@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/codec/json.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "cli/console/console.h"
@@ -21,6 +22,9 @@
 #define NONE "-"
 #define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./:@+-"
 #define SUGGESTIONS_MAX 16 /* maximum repositories suggested per backup program and host */
+#define LOCAL_TEST_GB 20
+#define REMOTE_TEST_GB 1
+#define TEST_MINUTES 60 /* the default of backup_test_minutes in the check backup-test */
 
 static const char introduction[] =
 	"opsdeck opens only the repositories that you declare.\n"
@@ -65,6 +69,15 @@ static const char *check_hours(const char *value)
 	if (str_eq(value, NONE) || (!value[digits] && digits <= 5 && *value != '0'))
 		return NULL;
 	return "Give a number, such as 170 for a weekly backup, or auto.";
+}
+
+static const char *check_gigabytes(const char *value)
+{
+	CLEANUP(doc_freep) struct doc *number = json_parse(value);
+
+	if (number && !value[strspn(value, "0123456789.")] && strlen(value) <= 6)
+		return NULL;
+	return "Give a number, such as 5 or 0.5.";
 }
 
 static const struct field {
@@ -326,6 +339,37 @@ static void watch_presence(struct enrol_host *h, const char *name, const struct 
 	write_list(h, "backup_repos", watched, "backup-presence");
 }
 
+/*
+ * Ask how much the check backup-test may read from each repository that has no budget yet. Reading
+ * can cost money, so a budget comes only from this answer, and never from a host's suggestion.
+ */
+static void ask_budgets(struct doc *declared, const struct doc *before, const struct enrol_host *h)
+{
+	static const struct field budget = {
+		"test_gb", "Gigabytes a day, or 0 for no test", NONE, "none", check_gigabytes};
+	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
+	const struct doc *minutes = doc_get(params, "backup_test_minutes");
+
+	for (size_t i = 0; i < doc_len(declared); i++) {
+		CLEANUP(doc_freep) struct doc *entry = doc_copy(doc_value(declared, i));
+		CLEANUP_FREE char *name = xstrdup(doc_key(declared, i));
+		const struct doc *old = doc_get(doc_get(before, name), budget.key);
+		double gigabytes = *name == '/' ? LOCAL_TEST_GB : REMOTE_TEST_GB;
+		CLEANUP_FREE char *offer = xasprintf("%g", old ? doc_real(old) : gigabytes);
+
+		if (!is_complete(entry) || doc_get(entry, budget.key))
+			continue;
+		out_printf("%s can test %s for up to %g minutes a day. How much may it read?%s\n",
+			h->name, name, minutes ? doc_real(minutes) : TEST_MINUTES,
+			*name == '/' ? "" : "\nRemote storage may charge for that.");
+		doc_set_str(entry, budget.key, offer);
+		if (!ask_field(entry, &budget))
+			return;
+		doc_set(entry, budget.key, json_parse(doc_get_str(entry, budget.key, "0")));
+		doc_set(declared, name, TAKE(entry));
+	}
+}
+
 static bool is_settled(const struct doc *declared)
 {
 	for (size_t i = 0; i < doc_len(declared); i++)
@@ -359,11 +403,16 @@ static void ask_repositories(struct doc *declared, const struct doc *drafts, con
 		continue;
 }
 
+static bool can_ask(const struct enrol *en, const struct enrol_host *h)
+{
+	return !en->options->assume_yes && console_is_terminal() && !h->implied;
+}
+
 /* Decide whether to ask about backups. `enrol --all` skips hosts whose entries are complete. */
 static bool should_ask(const struct enrol *en, const struct enrol_host *h, const char *program,
 	const struct doc *declared)
 {
-	if (en->options->assume_yes || !console_is_terminal() || h->implied)
+	if (!can_ask(en, h))
 		return false;
 	if (en->options->host_count == 1)
 		return !en->options->keep_sudo;
@@ -382,6 +431,8 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 			out_printf("\n%s has %s. %s", h->name, program, introduction);
 			ask_repositories(declared, doc_value(h->repositories, i), program);
 		}
+		if (can_ask(en, h) && !en->options->keep_sudo)
+			ask_budgets(declared, before, h);
 		write_list(h, param, declared, program);
 		for (size_t k = 0; k < doc_len(declared); k++)
 			if (k >= doc_len(before) ||
