@@ -37,6 +37,7 @@ struct transport_spec {
 	/* Bytes to keep of stdout and stderr. Output over 2 * (out_max + err_max) aborts. */
 	size_t out_max, err_max;
 	int64_t deadline_ms; /* timeout for connecting and running the script */
+	bool waits_its_turn; /* true if the time that earlier scripts take does not count */
 };
 
 struct transport_result {

@@ -25,6 +25,7 @@
 #define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* maximum bytes to receive during a login */
 
 static void advance_session(void *arg);
+static void on_deadline(void *arg);
 
 static void log_login(const struct session *s, const char *event)
 {
@@ -399,10 +400,18 @@ static enum step_result start_next_run(struct session *s, struct err *e)
 	return STEP_DONE;
 }
 
+static void renew_deadline(struct transport_run *r)
+{
+	loop_timer_del(r->deadline);
+	r->deadline = loop_timer_add(r->ssh->loop, r->turn_ms, on_deadline, r);
+}
+
 static void end_run(struct session *s)
 {
 	int status = s->runs->result.exit_status;
 
+	if (s->runs->next && s->runs->next->turn_ms)
+		renew_deadline(s->runs->next);
 	s->used_ms = now_ms(s->ssh);
 	if (s->use == SESSION_ON_TRIAL && !status)
 		make_current(s);
@@ -520,10 +529,8 @@ static void explain_deadline(const struct session *s, const struct transport_run
 /* After dequeuing a script, reconnect if the channel hangs, or abort a login no longer needed. */
 static void after_removal(struct session *s, bool hangs)
 {
-	if (hangs)
-		disconnect(s, true);
-	else if (!s->runs && s->state < SESSION_OPENING)
-		disconnect(s, false);
+	if (hangs || (!s->runs && s->state < SESSION_OPENING))
+		disconnect(s, hangs);
 	if (hangs && s->runs)
 		queue_connect(s);
 }
@@ -536,6 +543,10 @@ static void on_deadline(void *arg)
 	struct err why;
 
 	r->deadline = NULL;
+	if (r->turn_ms && r != s->runs && is_running(s, s->runs)) {
+		renew_deadline(r);
+		return;
+	}
 	explain_deadline(s, r, &why);
 	run_fail(s, r, &why);
 	after_removal(s, hangs);

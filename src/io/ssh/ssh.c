@@ -76,6 +76,7 @@ static struct transport_run *ssh_start(
 	buf_init(&r->result.err, spec->err_max);
 	r->received_max = 2 * (spec->out_max + spec->err_max);
 	r->may_block = spec->to_gate && spec->identity == IDENTITY_READ;
+	r->turn_ms = spec->waits_its_turn ? spec->deadline_ms : 0;
 	write_command(r, spec);
 	session_add(session_for(ssh, spec), r,
 		spec->deadline_ms > 0 ? spec->deadline_ms : DEADLINE_DEFAULT_MS);

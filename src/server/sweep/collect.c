@@ -412,6 +412,7 @@ static void start_part(struct part *p)
 		.purpose = p->place == PLACE_HOST ? "checks" : "checks from the bastion",
 		.aside = by_apply,
 		.to_gate = by_apply || p->form == FRAME_NAMES,
+		.waits_its_turn = true, /* a slow review must not make the host unreachable */
 		.deadline_ms = deadline_of(h)};
 	CLEANUP_FREE char *start_gate = gate_script(spec.identity);
 	CLEANUP(buf_finish) struct buf request = {0};

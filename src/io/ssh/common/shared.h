@@ -57,6 +57,7 @@ struct transport_run {
 	bool may_block; /* true to pause logins to the host if sudo refuses this script */
 	uint64_t received, received_max; /* the script's output so far, and the limit, in bytes */
 	bool retried;	   /* true if the script was already retried after a dead connection */
+	int64_t turn_ms;   /* if not 0, the script gets this much time when its turn comes */
 	int64_t queued_ms; /* when the script was queued (monotonic clock) */
 	struct loop_timer *deadline;
 	struct transport_result result;

@@ -669,6 +669,38 @@ static void what_came_before_the_deadline_counts(void **state)
 	end(&s);
 }
 
+static void a_script_can_outwait_a_slow_one(void **state)
+{
+	char script[320], path[128];
+	struct setup s;
+	struct outcome slow, waiting = {0};
+
+	(void)state;
+	begin(&s, NULL);
+	sshd_path(&s.sshd, "running", path, sizeof path);
+	snprintf(script, sizeof script, ">%s; while [ -e %s ]; do sleep 0.1; done", path, path);
+	start(&s, &slow, script);
+	s.t->ops->start(s.t,
+		&(struct transport_spec){.host = &s.host,
+			.script = "true",
+			.out_max = 4096,
+			.err_max = 4096,
+			.deadline_ms = DEADLINE_MS / 2,
+			.waits_its_turn = true},
+		on_done, &waiting);
+	while (access(path, F_OK) && !slow.done)
+		loop_step(s.loop, 20);
+	ahead_ms += DEADLINE_MS / 2;
+	loop_step(s.loop, 0);
+	unlink(path);
+	await(&s, &slow);
+	await(&s, &waiting);
+	assert_ran(&waiting);
+	finish(&slow);
+	finish(&waiting);
+	end(&s);
+}
+
 static void an_old_session_logs_in_again(void **state)
 {
 	struct setup s;
@@ -1500,6 +1532,7 @@ static const struct CMUnitTest both[] = {
 	cmocka_unit_test(keys_that_cannot_be_used_are_named),
 	cmocka_unit_test(endless_output_is_cut),
 	cmocka_unit_test(what_came_before_the_deadline_counts),
+	cmocka_unit_test(a_script_can_outwait_a_slow_one),
 	cmocka_unit_test(an_old_session_logs_in_again),
 	cmocka_unit_test(a_dead_session_is_made_anew_but_no_script_runs_twice),
 	cmocka_unit_test(a_forced_command_is_what_runs),
