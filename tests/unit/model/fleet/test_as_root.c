@@ -33,8 +33,8 @@ static void paths(void **state)
 		"/etc/ufw/user.rules", "/etc/unknown", "/var/lib/dpkg/status",
 		"/usr/share/perl5/a.pm", "/etc/security/access.conf", "/proc/1/root/etc/motd",
 		"/etc/hosts.allow", "/var/www/.ssh/rc", "/", "/etc", "/usr/local", "/home/max",
-		"/opt/app"};
-	static const char *const harmless[] = {"/etc/motd", "/etc/hosts", "/srv/www/index.html",
+		"/opt/app", "/etc/hosts"};
+	static const char *const harmless[] = {"/etc/motd", "/srv/www/index.html",
 		"/etc/resolv.conf", "/home/max/notes", "/var/www/profile", "/etc/timezone",
 		"/opt/app/etc/app.conf", "/srv/compose/app/config.yml"};
 
