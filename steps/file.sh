@@ -163,17 +163,17 @@ closed_dirs() {
 		done
 }
 
-# The old content may have been protected only by a parent directory. Refuse unless a parent still
+# check_dirs OWNER MODE: a parent directory may be all that protects the file. Refuse unless one still
 # has the same restrictions, or admits only the same owner.
 check_dirs() {
-	case $(saved owner):$(saved mode) in
+	case $1:$2 in
 	0:*:??00) return ;;
 	esac
 	if [ -s "$dir/closed" ] &&
 		! closed_dirs | awk '
 		FILENAME == "-" { has[$0]; next }
 		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
-		refuse "a parent directory now admits more accounts than before; the old content is in $dir/old"
+		refuse "a parent directory now admits more accounts than before; any old content is in $dir/old"
 	fi
 }
 
@@ -196,7 +196,7 @@ has_default_acl() {
 # put SOURCE OWNER MODE: give the file this content, in place if it is mounted somewhere.
 put() {
 	enter
-	check_dirs
+	check_dirs "$2" "$3"
 	if is_clustered; then
 		name_stage
 		cat "$1" >"$stage"
@@ -619,6 +619,10 @@ do_save() {
 		;;
 	esac
 	if grep -qx absent "$dir/was"; then
+		if [ -d "$parent" ]; then
+			enter
+			closed_dirs >"$dir/closed"
+		fi
 		return 0
 	fi
 	enter
@@ -658,8 +662,21 @@ make_content() {
 	fi
 }
 
+wanted_mode() {
+	local mode
+	mode=${p_mode:-$(saved mode)}
+	echo "${mode:-$new_mode}"
+}
+
+put_new() {
+	local owner
+	owner=$(saved owner)
+	owner=${owner:-0:0}
+	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$(wanted_mode)"
+}
+
 do_apply() {
-	local owner mode content access
+	local content access
 	if [ "$verb" = remove ]; then
 		enter
 		rm -f "$name"
@@ -669,11 +686,8 @@ do_apply() {
 		echo "result absent"
 		return
 	fi
-	owner=$(saved owner)
-	owner=${owner:-0:0}
-	mode=${p_mode:-$(saved mode)}
 	# A new content must not inherit the right to run as another account.
-	case ${mode:=$new_mode} in
+	case $(wanted_mode) in
 	0*) ;;
 	*) refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
 	esac
@@ -685,9 +699,7 @@ do_apply() {
 		true >"$var/sealed/$content"
 	fi
 	sync "$dir/new" "$var/sealed"
-	# A later compose step may replace the directory with a copy, and then writes the file again.
-	echo "file $mode ${p_owner:-${owner%:*}} ${p_group:-${owner#*:}}" >"$dir/given"
-	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$mode"
+	put_new
 	if sets_host_name; then
 		hostname -F "$dir/new"
 	fi
@@ -703,6 +715,18 @@ do_apply() {
 		access=public
 	fi
 	echo "result $(stat -c 'file %a %u %g' "$object") $content $access"
+}
+
+# A later compose step has replaced the file's directory with older data.
+do_repeat() {
+	if [ "$verb" = set ] && [ "$(describe_as_root)" != "$(cat "$dir/was")" ]; then
+		refuse "the file has other settings there, which would be lost"
+	fi
+	if [ "$verb" != remove ]; then
+		put_new
+	elif [ -d "$parent" ] && [ ! -d "$object" ]; then
+		do_apply
+	fi
 }
 
 # The firewall of Proxmox reads its files every ten seconds. A login before that would prove nothing.

@@ -68,10 +68,11 @@ identity() {
 	stat -Lc '%d:%i %F' "$held" | sed 's/ empty//'
 }
 
-# Open the path. True if it is still the one that do_save has seen.
+# Open the path. True if it is still the one that do_save has seen, or the copy of it that a
+# later compose step has made.
 is_same() {
 	hold
-	[ "$(identity)" = "$(cat "$dir/identity")" ]
+	grep -qxF "$(identity)" "$dir/identity"
 }
 
 # give OWNER GROUP MODE: set them on the open path. Only with a fifth digit does chmod take a
@@ -83,11 +84,6 @@ give() {
 	if [ -n "$3" ]; then
 		chmod "0$3" "$held"
 	fi
-}
-
-# record_given TYPE: describe the open path for a later compose step, which may replace it with a copy.
-record_given() {
-	stat -Lc "$1 %04a %u %g" "$held" >"$dir/given"
 }
 
 make_dir() {
@@ -245,22 +241,12 @@ do_apply() {
 	examine $(cat "$dir/was")
 	enter
 	case $verb:$type in
-	directory:dir)
-		cp "$dir/was" "$dir/given"
-		return
-		;;
-	directory:absent)
-		make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}"
-		record_given dir
-		;;
-	link:*)
-		printf '%s\n' "$p_to" >"$dir/given"
-		ln -sfT "$p_to" "$name"
-		;;
+	directory:dir) return ;;
+	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
 		is_same || refuse "somebody has swapped the path during the step"
 		give "$p_owner" "$p_group" "$p_mode"
-		record_given "$type"
 		;;
 	remove:symlink) rm "$name" ;;
 	remove:dir)
@@ -276,6 +262,36 @@ do_apply() {
 	fi
 	sync .
 	echo "result $(describe)"
+}
+
+# is_like TYPE MODE UID GID: true if the examined path has this type and owner, and is at least as open.
+# A new owner or mode then reveals no more than the operator has agreed to.
+is_like() {
+	[ "$type $uid" = "$1 $3" ] && [ $((0$2 & ~0$mode)) = 0 ] && { [ "$gid" = "$4" ] || [ -z "$p_mode" ]; }
+}
+
+# A later compose step has replaced the path with older data.
+do_repeat() {
+	# shellcheck disable=SC2046 # a list of words
+	set -- $(cat "$dir/was")
+	state=$(describe)
+	# A directory is not removed, since it may be the whole of the restored data.
+	if [ "$verb" = remove ] && [ "${state%% *}" != symlink ]; then
+		return 0
+	elif [ "$verb $1 $state" = 'directory dir absent' ]; then
+		p_mode=$2 p_owner=$3 p_group=$4
+	fi
+	# Leave the step's own records alone: a rollback brings the newer data back, and then needs them.
+	dir=$dir/repeat
+	mkdir -p "$dir"
+	earlier=''
+	do_save
+	# shellcheck disable=SC2086 # a list of words
+	examine $state
+	if [ "$verb" = mode ] && ! has_wanted && ! is_like "$@"; then
+		refuse "the path has another owner or a stricter mode there"
+	fi
+	do_apply
 }
 
 do_validate() {

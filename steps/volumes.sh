@@ -7,7 +7,7 @@
 #
 # Containers and other accounts can change the data at any moment, and a container that mounts the top
 # of a file system can also change the copies there. So each path begins with $direct, after which the
-# kernel follows no link, and files are opened only through `confine`.
+# kernel follows no link, and files are opened only through `confine`. A data set is never edited.
 #
 # These files in $dir tell a rollback how far the step has come:
 #
@@ -474,13 +474,27 @@ confine_all() {
 	done
 }
 
-# copy_confined CONFINED_PATH TO: copy a file or directory to a new name.
+# file_system_of CONFINED_PATH: print its device number. Unlike that of stat(1), it is the same for all
+# subvolumes of Btrfs.
+file_system_of() {
+	point=${1#"$direct"} awk '
+		{ gsub(/\\040/, " ", $5) }
+		$5 == ENVIRON["point"] { device = $3 }
+		END { print device; exit device == "" }' /proc/self/mountinfo
+}
+
+# copy_confined CONFINED_PATH TO: copy a file or directory to a new name on the same file system.
 copy_confined() {
-	local to clone=''
+	local to device clone=''
 	if cp --version >/dev/null 2>&1; then
 		clone=--reflink=auto
 	fi
 	to=$(confine "${2%/*}") || return
+	# With FUSE, any account could have mounted a decoy in the place of the data.
+	if ! device=$(file_system_of "$1") || [ "$device" != "$(file_system_of "$to")" ]; then
+		echo "$1: another file system is mounted there" >&2
+		return 1
+	fi
 	cp -aT $clone "$1" "$to/${2##*/}" || return
 	sync -f "$to"
 }
@@ -726,7 +740,8 @@ fingerprint() {
 
 # Stop the project and copy its data, if it has any.
 copy_data() {
-	local plan paths sources id started before advice=", or back the data up yourself and add \`backup: none\` to the step"
+	local plan paths sources id started before after step identity
+	local advice=", or back the data up yourself and add \`backup: none\` to the step"
 	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
 	need_complete_copy "$plan"
 	paths=$(paths_to_copy "$plan")
@@ -743,12 +758,16 @@ copy_data() {
 	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
 		refuse "something has started a container while the data was copied: turn that off, and try again"
 	fi
-	undo_modes "$id"
+	copied_identities "$id" >"$dir/identities"
 	# Such a copy is not consistent. And by swapping two directories, an account could have got the
 	# files of a closed one copied into its own.
-	if [ "$(fingerprint "$id" "$sources")" != "$before" ]; then
+	if ! after=$(fingerprint "$id" "$sources") || [ "$after" != "$before" ]; then
 		refuse "something outside the project has changed its data during the copy: stop that program$advice"
 	fi
+	while read -r step identity; do
+		echo "$identity" >>"$step/identity"
+		sync "$step/identity"
+	done <"$dir/identities"
 	describe_set "$id" copy
 	record "$dir/previous" "$id"
 }
@@ -763,96 +782,67 @@ place_in() {
 	done <"$data_index/$1/parts"
 }
 
-# set_mode PLACE FILE: apply a step's record "TYPE MODE UID GID" to a path in a data set.
-set_mode() {
-	local type mode uid gid
-	read -r type mode uid gid <"$2"
-	# On a file, the mode of a directory could make a set-group-ID program.
-	case $type:$(stat -c %A "$direct$1" 2>/dev/null) in
-	dir:d* | file:-*)
-		chown "$uid:$gid" "$direct$1"
-		chmod "0$mode" "$direct$1"
-		;;
-	esac
+# Print the directories of the change's earlier steps on this host that are in effect, in their order.
+earlier_steps() {
+	local job="${dir%/*}" number other
+	for number in $(set +f && printf '%s\n' "${job%-*}"-* | sed 's/.*-//' | sort -nu); do
+		other=${job%-*}-$number
+		if [ "$other" != "$job" ] && [ -s "$other/salt" ] && is_sibling "${other##*/}"; then
+			applied_steps "$other"
+		fi
+	done
+	applied_steps "$job"
 }
 
-# undo_modes ID: give the copy the owners and modes from before this job. A path step undoes its change
-# only on the inode that it has changed.
-undo_modes() {
-	local step type action file place
-	for step in $(seq $((${dir##*/} - 1)) -1 1); do
-		step=${dir%/*}/$step
-		read -r type action file _ <"$step/words"
-		place=$(place_in "$1" "$file")
-		if [ "$type $action" != 'path mode' ] || [ -z "$place" ]; then
-			continue
+# applied_steps JOB: print the directories of its steps that have succeeded and were not undone. An old
+# job has none, since the boundary may have changed.
+applied_steps() {
+	local job="$1" event step status
+	is_recent || return 0
+	while read -r event step status _; do
+		if among 'apply:0 rollback:0' "$event:$status" && [ ! -e "$job/$step/undo.out" ]; then
+			echo "$job/$step"
 		fi
-		# A file that has replaced the path must not get its owner.
-		if [ "$(stat -c %d:%i "$direct$file" 2>/dev/null)" = "$(cut -d ' ' -f 1 "$step/identity")" ]; then
-			set_mode "$place" "$step/was"
+	done <"$job/log"
+}
+
+# copied_identities ID: a path step undoes a new owner or mode only on the inode that it has changed.
+# Print "STEP IDENTITY" for the copies of these inodes.
+copied_identities() {
+	local step type file place identity
+	for step in $(earlier_steps); do
+		read -r type _ file _ <"$step/words"
+		place=$(place_in "$1" "$file")
+		if [ "$type" = path ] && [ -n "$place" ] && identity=$(identity_of "$file") &&
+			grep -qsxF "$identity" "$step/identity"; then
+			echo "$step $(identity_of "$place")"
 		fi
 	done
 }
 
-# need_like_parents FILE PLACE STORE: a file may rely on a closed directory to keep it secret. Refuse
-# if that directory has another owner or mode in the data set.
-need_like_parents() {
-	local live="${1%/*}" saved="${2%/*}" access
-	while [ ${#saved} -gt ${#3} ]; do
-		access=$(stat -c '%u:%g:%A' "$direct$live")
-		if among '*[-T]' "$access" && [ "$(stat -c '%u:%g:%A' "$direct$saved")" != "$access" ]; then
-			refuse "$live has another owner or mode in the data to restore: put the step for $1 after this one"
+# identity_of PATH: like `identity` in path.sh.
+identity_of() {
+	stat -c '%d:%i %F' "$direct$1" 2>/dev/null | sed 's/ empty//' | grep .
+}
+
+# repeat_step STEP: run the phase `repeat` of that step, within the time limit of this one.
+# shellcheck disable=SC2034 # run_phase reads these variables
+repeat_step() (
+	dir=$1 kinds=${1%/*}/kinds self=${1%/*}/opsdeck-host
+	state=$(cat "$dir/before") words=$(cat "$dir/words") earlier=$(cat "$dir/earlier")
+	run_phase repeat 0 >/dev/null
+)
+
+# repeat_edits ID: a mounted directory can have configuration files, and a revert has just put the old
+# ones back. Now that the directory is replaced, let those steps run again, with their own safeguards.
+repeat_edits() {
+	local step type file
+	for step in $(earlier_steps); do
+		read -r type _ file _ <"$step/words"
+		if among 'file path' "$type" && [ -n "$(place_in "$1" "$file")" ] && ! repeat_step "$step"; then
+			refuse "cannot change $file in the restored data: propose the other steps, with \`data: $p_data\`," \
+				"and change that path afterwards"
 		fi
-		live=${live%/*} saved=${saved%/*}
-	done
-}
-
-# repeat_file_step STEP FILE PLACE. The file is made in the store, so that it inherits no ACL from the data.
-repeat_file_step() {
-	local store confined
-	rm -f "$direct$3" 2>/dev/null || refuse "$2 is a directory in the data to restore: put its step after this one"
-	[ -e "$1/given" ] || return 0
-	store=$(store_of "$3")
-	need_like_parents "$2" "$3" "$store"
-	confined=$(confine "$store")
-	rm -f "$confined/new"
-	cat "$1/new" >"$confined/new"
-	cp -a --attributes-only "$1/old" "$confined/new" 2>/dev/null || true
-	set_mode "$store/new" "$1/given"
-	mv -T "$confined/new" "$confined${3#"$store"}"
-}
-
-# repeat_path_step STEP ACTION PLACE. A directory is never removed, since it may be a whole part.
-repeat_path_step() {
-	if [ "$2" = link ]; then
-		ln -sfT -- "$(cat "$1/given")" "$direct$3"
-	elif [ "$2" = remove ] && [ -h "$direct$3" ]; then
-		rm "$direct$3"
-	elif [ "$2" = directory ] && ! exists "$3"; then
-		mkdir "$direct$3"
-		set_mode "$3" "$1/given"
-	elif [ "$2" = mode ] && [ "$(stat -c '%04a %u %g' "$direct$3" 2>/dev/null)" = "$(cut -d ' ' -f 2- "$1/was")" ]; then
-		# Anything with another owner or mode is not what the operator has agreed to change.
-		set_mode "$3" "$1/given"
-	fi
-}
-
-# keep_edits ID: repeat in the data set what earlier file and path steps of this job have done.
-# A mounted directory can have configuration files, and a revert has just put the old ones back.
-# Only the steps' own records are used, since others can change the project's data.
-keep_edits() {
-	local step type action file place
-	for step in $(seq $((${dir##*/} - 1))); do
-		step=${dir%/*}/$step
-		read -r type action file _ <"$step/words"
-		place=$(place_in "$1" "$file")
-		if [ -n "$place" ] && [ -e "$step/given" ] && [ ! -d "$direct${place%/*}" ]; then
-			refuse "the data to restore has no directory ${file%/*}: put the step for $file after this one"
-		fi
-		case $type:$place in
-		file:/*) repeat_file_step "$step" "$file" "$place" ;;
-		path:/*) repeat_path_step "$step" "$action" "$place" ;;
-		esac
 	done
 }
 
@@ -867,16 +857,16 @@ restore_data() {
 	fill_set "$copy" "$sources" ''
 	# The data set may have expired while it was read.
 	data_state >/dev/null
-	keep_edits "$copy"
 	record "$dir/ran" "$(running_ids)"
 	stop_project
 	disable_restarts
 	new_set "$dir/previous" aside "$(originals "$p_data")" "$copy"
 	read -r previous <"$dir/previous"
 	exchange "$copy" "$previous"
+	report_aside "$previous"
+	repeat_edits "$previous"
 	enable_restarts
 	remove_data "$copy"
-	report_aside "$previous"
 }
 
 # report_aside ID

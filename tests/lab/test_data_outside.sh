@@ -64,6 +64,35 @@ go_on
 ends committed
 same "$(on docker1 cat /srv/ledger/files/settings)" new "a swapped file"
 
+say "an account hides a closed directory, to read its file in the restored data"
+sh_on "install -d -o luna /var/lib/opsdeck-data/$aside.2/hers/closed
+	install -d -m 700 /srv/ledger/files/hers/closed; install -m 644 /dev/null /srv/ledger/files/hers/closed/key"
+start_until 'mount *--bind*/opsdeck-data*' 'file: /srv/ledger/files/hers/closed/key, content: hidden-word' "$up, data: $aside"
+on docker1 runuser -u luna -- sh -ec 'cd /srv/ledger/files/hers; mv closed away; mkdir -m 755 closed'
+go_on
+wait "$approval" || true
+same "$(on docker1 grep -rl hidden-word /srv/ledger/files /var/lib/opsdeck-data)" /srv/ledger/files/hers/away/key "a file of a closed directory"
+ends held 'admits more accounts'
+sh_on 'cd /srv/ledger/files/hers; mv -T away closed'
+roll_back
+change rolled-back 'file: /srv/ledger/files/hers/closed/new, content: hidden-word' "$up, data: $aside"
+holds "$said" 'admits more accounts' "a new file of a closed directory"
+
+say "a rollback step that restores data repeats no step that was undone"
+verify="verify: [{command: [/bin/false], host: docker1}], rollback: [{host: docker1, $up, data: $aside}]" \
+	propose_steps 'file: /srv/ledger/files/settings, content: wrong'
+said=$(approve "$id" docker1 2>&1) || true
+same "$(on docker1 cat /srv/ledger/files/settings)" old "a step that was undone ($said)"
+
+say "another file system takes the place of the data"
+sh_on 'mkdir -p /opt/real/data /opt/decoy/data; echo 1 >/opt/real/data/rows; mount -t tmpfs decoy /opt/decoy/data'
+start_until 'sync */ran.new' "$(bad_with /opt/real/data:/real)" "$up"
+sh_on 'mv /opt/real /opt/away; mv /opt/decoy /opt/real'
+go_on
+wait "$approval" || true
+same "$(data_sets copy)" '' "the copy of a decoy"
+ends rolled-back 'another file system is mounted'
+
 say "a link in a copied directory hides no data"
 sh_on 'ln -s /opt/ledger /srv/ledger/files/db'
 change rolled-back "$(bad_with ./files/db:/db)" "$up"

@@ -6,7 +6,7 @@
 all_hosts+=(web1)
 boundary_of()
 {
-	printf '%s\n' 'may file * /srv/*' 'may path * /srv/* owner=*' 'may unit reload *' \
+	printf '%s\n' 'may file * /srv/* copy=*' 'may path * /srv/* owner=* to=*' 'may unit reload *' \
 		'may compose * /srv/* images=* stays=* services=* data=*'
 }
 owner() { on docker1 stat -c %u /srv/ledger/files; }
@@ -15,13 +15,16 @@ approve_both() { said=$(approve "$id" '2 hosts' 2>&1) || fail "the change on two
 estate_make
 keep_logins
 
-say "a rollback undoes a path step inside the data"
+say "a rollback undoes a path step and a file step inside closed data"
+on docker1 chmod 700 /srv/ledger/files
+settings='file: /srv/ledger/files/settings, content: new'
 chown='path: /srv/ledger/files, do: mode, owner: "1000"'
-change rolled-back "$chown" "$bad" "$up"
+change rolled-back "$chown" "$settings" "$bad" "$up"
 same "$(owner)" 0 "the owner after the rollback"
 
 say "the revert of two jobs goes back to the first copy"
 id=$(propose "{title: t, reason: r, runbook: units, steps: [{host: docker1, $chown}, {host: docker1, $good},
+	{host: docker1, $settings}, {host: docker1, path: /srv/ledger/files/link, do: link, to: /srv/ledger/files/settings},
 	{host: docker1, $up, services: app}, {host: web1, unit: nginx.service, do: reload},
 	{host: docker1, file: /srv/ledger/compose.override.yaml, content: 'services: {helper: {image: \"ledger:2\"}}'},
 	{host: docker1, $up, services: helper}]}")
@@ -30,6 +33,14 @@ id=$(propose "{revert: $id}")
 approve_both
 serves_all "after the revert of two jobs"
 same "$(owner)" 0 "the owner after the revert"
+same "$(on docker1 sh -c 'cd /srv/ledger/files; ls; cat settings' | xargs)" 'rows settings old' "the files after the revert"
+
+say "a revert gives the data back to its owner, although the new image has closed it"
+on docker1 chmod 755 /srv/ledger/files
+change committed "$chown" "$good" "$up"
+in_app 'busybox chmod 700 /www/directory'
+revert
+same "$(on docker1 stat -c '%u %a' /srv/ledger/files)" '0 755' "the data after the revert"
 
 say "the revert of an added service keeps the data"
 change committed "file: /srv/ledger/compose.yaml, edit: [{old: 'services:', new: \"services:\\n  tool: {image: helper, network_mode: none}\"}]" "$up"
