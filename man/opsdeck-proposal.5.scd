@@ -522,6 +522,10 @@ steps:
   - {compose: /srv/wiki, do: discard, data: 20261122-070500, host: web1}
 ```
 
+If earlier file or path steps of the change have edited the data, they run again on the restored
+data; command steps do not. The step fails if a directory above such a path has another owner,
+mode or ACL there.
+
 These mounts are left out, and the review names them: read-only mounts, the system's
 directories, and mounts outside the project that another running container can write to or that
 have media. Media are recognised by names like _movies_ and _downloads_; list others under *media*.

@@ -163,17 +163,17 @@ closed_dirs() {
 		done
 }
 
-# check_dirs OWNER MODE: a parent directory may be all that protects the file. Refuse unless one still
+# The old content may have been protected only by a parent directory. Refuse unless a parent still
 # has the same restrictions, or admits only the same owner.
 check_dirs() {
-	case $1:$2 in
+	case $(saved owner):$(saved mode) in
 	0:*:??00) return ;;
 	esac
 	if [ -s "$dir/closed" ] &&
 		! closed_dirs | awk '
 		FILENAME == "-" { has[$0]; next }
 		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
-		refuse "a parent directory now admits more accounts than before; any old content is in $dir/old"
+		refuse "a parent directory now admits more accounts than before; the old content is in $dir/old"
 	fi
 }
 
@@ -196,7 +196,7 @@ has_default_acl() {
 # put SOURCE OWNER MODE: give the file this content, in place if it is mounted somewhere.
 put() {
 	enter
-	check_dirs "$2" "$3"
+	check_dirs
 	if is_clustered; then
 		name_stage
 		cat "$1" >"$stage"
@@ -619,10 +619,6 @@ do_save() {
 		;;
 	esac
 	if grep -qx absent "$dir/was"; then
-		if [ -d "$parent" ]; then
-			enter
-			closed_dirs >"$dir/closed"
-		fi
 		return 0
 	fi
 	enter
@@ -719,7 +715,8 @@ do_apply() {
 
 # A later compose step has replaced the file's directory with older data.
 do_repeat() {
-	if [ "$verb" = set ] && [ "$(describe_as_root)" != "$(cat "$dir/was")" ]; then
+	if [ "$verb" = set ] && ! describe_as_root |
+		grep -qxF -e absent -e "content $(saved content)" -e "content $(keyed_sum <"$dir/new")"; then
 		refuse "the file has other settings there, which would be lost"
 	fi
 	if [ "$verb" != remove ]; then

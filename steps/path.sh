@@ -219,6 +219,7 @@ do_save() {
 		enter
 		hold
 		identity >"$dir/identity"
+		acls_of "$held" >"$dir/acls"
 		# The saved owner and mode must be those of the open file, since a rollback gives them to it.
 		if [ "$(stat -Lc '%04a %u %g' "$held")" != "$mode $uid $gid" ]; then
 			refuse "somebody has swapped the path during the step"
@@ -236,9 +237,8 @@ do_save() {
 	fi
 }
 
-do_apply() {
-	# shellcheck disable=SC2046 # a list of words
-	examine $(cat "$dir/was")
+# Apply the verb to the examined path.
+change_path() {
 	enter
 	case $verb:$type in
 	directory:dir) return ;;
@@ -264,34 +264,44 @@ do_apply() {
 	echo "result $(describe)"
 }
 
-# is_like TYPE MODE UID GID: true if the examined path has this type and owner, and is at least as open.
-# A new owner or mode then reveals no more than the operator has agreed to.
-is_like() {
-	[ "$type $uid" = "$1 $3" ] && [ $((0$2 & ~0$mode)) = 0 ] && { [ "$gid" = "$4" ] || [ -z "$p_mode" ]; }
+do_apply() {
+	# shellcheck disable=SC2046 # a list of words
+	examine $(cat "$dir/was")
+	change_path
+}
+
+# repeat_mode TYPE MODE UID GID: the step has found these. Give the restored path the step's whole result,
+# unless it is less open than that, which would reveal more than the operator has agreed to.
+repeat_mode() {
+	local found
+	enter
+	hold
+	found=$(stat -Lc '%u %a' "$held")
+	if [ "$(identity | cut -d ' ' -f 2-)" != "$(sed -n '1s/^[^ ]* //p' "$dir/identity")" ] || [ "${found% *}" != "$3" ] ||
+		[ $((0$2 & ~0${found#* })) != 0 ] || [ "$(acls_of "$held")" != "$(cat "$dir/acls")" ]; then
+		refuse "the path has another type, owner or ACL there, or a stricter mode"
+	fi
+	give "${p_owner:-$3}" "${p_group:-$4}" "${p_mode:-$2}"
 }
 
 # A later compose step has replaced the path with older data.
 do_repeat() {
+	local found
+	found=$(describe)
 	# shellcheck disable=SC2046 # a list of words
 	set -- $(cat "$dir/was")
-	state=$(describe)
-	# A directory is not removed, since it may be the whole of the restored data.
-	if [ "$verb" = remove ] && [ "${state%% *}" != symlink ]; then
-		return 0
-	elif [ "$verb $1 $state" = 'directory dir absent' ]; then
-		p_mode=$2 p_owner=$3 p_group=$4
-	fi
-	# Leave the step's own records alone: a rollback brings the newer data back, and then needs them.
-	dir=$dir/repeat
-	mkdir -p "$dir"
-	earlier=''
-	do_save
+	case $verb:$1:$found in
+	mode:*:absent | remove:*:absent | directory:dir:dir*) return 0 ;;
+	directory:dir:*) p_mode=$2 p_owner=$3 p_group=$4 ;;
+	directory:*) p_mode=${p_mode:-0755} p_owner=${p_owner:-0} p_group=${p_group:-0} ;;
+	esac
 	# shellcheck disable=SC2086 # a list of words
-	examine $state
-	if [ "$verb" = mode ] && ! has_wanted && ! is_like "$@"; then
-		refuse "the path has another owner or a stricter mode there"
+	examine $found
+	if [ "$verb" != mode ]; then
+		change_path
+	elif ! has_wanted; then
+		repeat_mode "$@"
 	fi
-	do_apply
 }
 
 do_validate() {

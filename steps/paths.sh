@@ -9,6 +9,30 @@ name=./${object##*/}
 enter() {
 	[ -d "$parent" ] || refuse "the directory $parent is missing"
 	enter_dir "$parent" || refuse_way -x "$parent"
+	# What a step reveals depends on the directories above its path. So it is repeated on restored data
+	# only if they are exactly as it has found them.
+	if [ "$phase" = apply ] && [ ! -e "$dir/parents" ]; then
+		describe_parents >"$dir/parents"
+	elif [ "$phase" = repeat ] && [ "$(describe_parents)" != "$(cat "$dir/parents")" ]; then
+		refuse "a directory above it has another owner, mode or ACL there ($(describe_parents | grep -vxFf "$dir/parents" |
+			sed -n 1p)): give the present directory the same, and install acl if it has an ACL"
+	fi
+}
+
+# acls_of PATH: print its ACL and default ACL on one line. Without getfacl, identify the inode instead.
+acls_of() {
+	case $(ls -Lldn "$1") in
+	??????????+*) { getfacl -cnpE "$1" 2>/dev/null || stat -Lc 'inode %i %w' "$1"; } | xargs ;;
+	esac
+}
+
+# Print the path, owner, mode and ACLs of the entered directory and of each directory above it.
+describe_parents() {
+	local path="${parent%/}" up=.
+	while [ -n "$path" ]; do
+		echo "$path $(stat -c '%u:%g %a' $up) $(acls_of $up)"
+		path=${path%/*} up=$up/..
+	done
 }
 
 # Open the object without following links. $held then names it, even if somebody renames it.

@@ -827,11 +827,11 @@ identity_of() {
 
 # repeat_step STEP: run the phase `repeat` of that step, within the time limit of this one.
 # shellcheck disable=SC2034 # run_phase reads these variables
-repeat_step() (
-	dir=$1 kinds=${1%/*}/kinds self=${1%/*}/opsdeck-host
+repeat_step() {
+	local dir="$1" kinds="${1%/*}/kinds" self="${1%/*}/opsdeck-host" state words earlier
 	state=$(cat "$dir/before") words=$(cat "$dir/words") earlier=$(cat "$dir/earlier")
 	run_phase repeat 0 >/dev/null
-)
+}
 
 # repeat_edits ID: a mounted directory can have configuration files, and a revert has just put the old
 # ones back. Now that the directory is replaced, let those steps run again, with their own safeguards.
@@ -840,8 +840,8 @@ repeat_edits() {
 	for step in $(earlier_steps); do
 		read -r type _ file _ <"$step/words"
 		if among 'file path' "$type" && [ -n "$(place_in "$1" "$file")" ] && ! repeat_step "$step"; then
-			refuse "cannot change $file in the restored data: propose the other steps, with \`data: $p_data\`," \
-				"and change that path afterwards"
+			refuse "cannot change $file in the restored data: remove that difference, or propose the other steps" \
+				"with \`data: $p_data\`, and change that path afterwards"
 		fi
 	done
 }

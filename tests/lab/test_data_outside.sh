@@ -72,11 +72,12 @@ on docker1 runuser -u luna -- sh -ec 'cd /srv/ledger/files/hers; mv closed away;
 go_on
 wait "$approval" || true
 same "$(on docker1 grep -rl hidden-word /srv/ledger/files /var/lib/opsdeck-data)" /srv/ledger/files/hers/away/key "a file of a closed directory"
-ends held 'admits more accounts'
+ends held 'in the restored data'
 sh_on 'cd /srv/ledger/files/hers; mv -T away closed'
 roll_back
-change rolled-back 'file: /srv/ledger/files/hers/closed/new, content: hidden-word' "$up, data: $aside"
-holds "$said" 'admits more accounts' "a new file of a closed directory"
+propose_steps 'file: /srv/ledger/files/hers/closed/new, content: hidden-word' "$up, data: $aside"
+said=$(approve "$id" docker1 2>&1) || true
+holds "$said" 'another owner, mode or ACL' "a new file of a closed directory"
 
 say "a rollback step that restores data repeats no step that was undone"
 verify="verify: [{command: [/bin/false], host: docker1}], rollback: [{host: docker1, $up, data: $aside}]" \

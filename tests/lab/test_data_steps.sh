@@ -40,7 +40,7 @@ on docker1 chmod 755 /srv/ledger/files
 change committed "$chown" "$good" "$up"
 in_app 'busybox chmod 700 /www/directory'
 revert
-same "$(on docker1 stat -c '%u %a' /srv/ledger/files)" '0 755' "the data after the revert"
+same "$(on docker1 stat -c '%u %a' /srv/ledger/files)" '0 700' "the data after the revert"
 
 say "the revert of an added service keeps the data"
 change committed "file: /srv/ledger/compose.yaml, edit: [{old: 'services:', new: \"services:\\n  tool: {image: helper, network_mode: none}\"}]" "$up"
