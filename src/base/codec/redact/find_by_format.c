@@ -10,6 +10,7 @@
 
 #define KEY_LINE_MIN 40
 #define HASH_MIN 20
+#define URL_KEY_MIN 16
 #define UUID_LEN 36
 #define VENDOR_TOKEN_MIN 20 /* length of the shortest known API token */
 
@@ -109,6 +110,26 @@ static bool replace_url_password(struct scan *t, size_t host)
 	if (!colon && sign && redact_is_random(t->s + host, sign - host))
 		return scan_replace(t, host, sign, "");
 	return colon && scan_replace(t, colon + 1, sign, "");
+}
+
+/* Redact a notification URL that has a key in the place of its host, whatever its scheme. */
+static bool replace_url_key(struct scan *t, size_t from)
+{
+	/* These are followed by the name of a host, a bucket or a container. */
+	static const char *const schemes[] = {
+		"http", "https", "tcp", "ssh", "s3", "gs", "docker", "containerd", "cri-o"};
+	size_t host = scan_run_end(t, from, ":._%+=-"), end;
+
+	for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++)
+		if (scan_follows(t, t->at, schemes[i]))
+			return false;
+	host = scan_starts_with(t, host, "@") ? host + 1 : from;
+	end = scan_run_end(t, host, "_-");
+	if (scan_starts_with(t, end, ".") || end - host < URL_KEY_MIN ||
+		!redact_is_mixed(t->s + host, end - host) ||
+		!redact_looks_secret(t->s + host, end - host))
+		return false;
+	return scan_replace(t, from, scan_run_end(t, end, ":/@._+=-"), "");
 }
 
 /* True for a well-known URL path such as /ping/healthy. Any other word may be a secret. */
@@ -267,10 +288,11 @@ bool scan_form(struct scan *t)
 
 	if (c == '-')
 		return open_key(t);
+	if (c == ':' && scan_starts_with(t, t->at, "://"))
+		return replace_url_key(t, t->at + 3) || replace_url_password(t, t->at + 3) ||
+		       replace_url_path(t, t->at + 3);
 	if (c == ':')
-		return scan_starts_with(t, t->at, "://") ? replace_url_password(t, t->at + 3) ||
-								   replace_url_path(t, t->at + 3)
-							 : replace_dsn_password(t);
+		return replace_dsn_password(t);
 	if (c == '@')
 		return replace_proxmox_token(t);
 	if (c == '$' || c == '{')

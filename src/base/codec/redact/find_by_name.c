@@ -92,7 +92,7 @@ static size_t without_number(const char *name, size_t n)
 }
 
 /* Copy the name in lower case and without separators. Returns the length of the copy. */
-static size_t fold_name(char plain[NAME_MAX_BYTES], const char *name, size_t n)
+static size_t fold_name(char *plain, const char *name, size_t n)
 {
 	size_t len = 0;
 
@@ -140,6 +140,38 @@ bool redact_is_secret_name(const char *name, size_t n)
 	return true;
 }
 
+/* Return the end of the word at `at` in a name like "db_password" or "dbPassword". */
+static size_t part_end(const char *name, size_t n, size_t at)
+{
+	for (at++; at < n && isalnum((unsigned char)name[at]); at++)
+		if (isupper((unsigned char)name[at]) && islower((unsigned char)name[at - 1]))
+			break;
+	return at;
+}
+
+bool redact_has_secret_part(const char *name, size_t n)
+{
+	/* A name that ends in one of these words describes a secret, and does not hold it. */
+	static const char *const attributes[] = {"file", "path", "dir", "url", "uri", "endpoint",
+		"command", "cmd", "name", "id", "ref", "arn", "env", "header", "field", "type",
+		"format", "method", "mode", "scheme", "algo", "algorithm", "encryption", "hasher",
+		"cipher", "policy", "regex", "pattern", "length", "lifetime", "ttl", "timeout",
+		"expiry", "expires", "at", "age", "interval", "version", "provider", "backend",
+		"issuer", "query", "service", "timer", NULL};
+	char plain[NAME_MAX_BYTES];
+	bool found = false;
+	size_t at = 0, end, len = 0;
+
+	if (n > NAME_MAX_BYTES)
+		return false;
+	while ((end = part_end(name, n, at)) < n) {
+		len += fold_name(plain + len, name + at, end - at);
+		found = found || ends_as_secret(plain, len) || ends_with_part(name, end, "pass");
+		at = end + !isalnum((unsigned char)name[end]);
+	}
+	return found && !is_word(name + at, n - at, attributes);
+}
+
 static size_t count_if(const char *s, size_t n, int (*is)(int))
 {
 	size_t found = 0;
@@ -171,10 +203,32 @@ static bool is_like_password(const char *s, size_t n)
 		       (redact_is_mixed(s, n) && !count_if(s, n, ispunct)));
 }
 
+bool redact_looks_secret(const char *s, size_t n)
+{
+	bool has_both_cases = count_if(s, n, isupper) && count_if(s, n, islower);
+
+	if (redact_is_random(s, n) || (n >= KEY_VALUE_MIN && count_if(s, n, isalnum) == n))
+		return true;
+	/* Versions and the names of hosts have digits too, but also dots or dashes. */
+	return n > SHORT_KEY_MIN + 1 && redact_is_mixed(s, n) && !memmem(s, n, "://", 3) &&
+	       (has_both_cases || !(memchr(s, '.', n) || memchr(s, '-', n) || memchr(s, '/', n)));
+}
+
 static bool is_fingerprint(const char *s, size_t n)
 {
 	return n > RANDOM_MIN && s[2] == ':' && s[5] == ':' &&
 	       count_if(s, n, isxdigit) == n - n / 3;
+}
+
+/* True if the text is one of the words, or nothing, apart from brackets and punctuation around it.
+ */
+static bool is_keyword(const char *s, size_t n, const char *const *words)
+{
+	size_t from = n && *s == '(';
+
+	while (n > from && strchr("),;\"'", s[n - 1]))
+		n--;
+	return (from && n == from) || is_word(s + from, n - from, words);
 }
 
 bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t n)
@@ -182,6 +236,8 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	static const char *const sources[] = {"files", "compat", "db", "sss", "ldap", "nis",
 		"systemd", "winbind", "password", NULL};
 	static const char *const common[] = {"sig", "community", NULL};
+	static const char *const http_keywords[] = {
+		"include", "omit", "same-origin", "true", "false", "self", NULL};
 	bool json = name[name_len] == '"' || name[name_len] == '\\';
 	size_t word = 0;
 
@@ -192,6 +248,9 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	if (memmem(s, word, "($", 2) || memmem(s, word, "(\"", 2) || (*s == '(' && word < n))
 		return false;
 	if (is_fingerprint(s, n))
+		return false;
+	/* These are values of fetch(), of CORS headers and of Permissions-Policy. */
+	if (has_suffix(name, name_len, "credentials") && is_keyword(s, word, http_keywords))
 		return false;
 	/* A setting with a common name like "key" is secret only if its value looks secret. */
 	if (name_len == 3 && has_suffix(name, name_len, "key"))

@@ -10,6 +10,8 @@
 #include "base/codec/redact/find_by_name.h"
 #include "base/codec/redact/scan.h"
 
+#define DOUBTFUL_MAX 128 /* how much of a value decides whether it looks secret */
+
 #define PASSES_MAX 64
 #define BASE64_LINE_MIN 40
 
@@ -400,6 +402,25 @@ static bool find_value_below(struct scan *t, struct setting *p)
 	       (option || redact_is_mixed(t->s + from, end - from));
 }
 
+/* A name like TOKEN_FOR_DNS may be harmless, so redact its value only if that looks secret. */
+static void replace_doubtful(struct scan *t, struct setting *p, bool variable)
+{
+	size_t from, end;
+
+	if (!variable && !find_value_below(t, p) && !find_value(t, p))
+		return;
+	from = variable ? scan_skip(t, p->name_end, ":-=") : scan_skip(t, p->value, "\\\"'");
+	for (end = from;
+		end < t->n && end - from < DOUBTFUL_MAX && !strchr(" \t\r\n\"',}<", t->s[end]);)
+		end++;
+	if (!redact_looks_secret(t->s + from, end - from))
+		return;
+	if (variable)
+		replace_default(t, p->name_end);
+	else
+		replace_value(t, p);
+}
+
 /* Skip a word. If it is a name such as "password", redact the value assigned to it. */
 static void replace_assigned(struct scan *t)
 {
@@ -409,8 +430,11 @@ static void replace_assigned(struct scan *t)
 	t->at = p.name_end = scan_run_end(t, p.name, variable ? "_" : "_-.");
 	if (!redact_is_secret_name(t->s + p.name, p.name_end - p.name) &&
 		!(t->value_line && t->value_line == t->line.start &&
-			scan_starts_with(t, p.name, "value:")))
+			scan_starts_with(t, p.name, "value:"))) {
+		if (redact_has_secret_part(t->s + p.name, p.name_end - p.name))
+			replace_doubtful(t, &p, variable);
 		return;
+	}
 	if (variable)
 		replace_default(t, p.name_end);
 	else if (find_value_below(t, &p) || find_value(t, &p))
