@@ -1,0 +1,2 @@
+state: ok
+summary: 3 jobs and 1 script, as in the reference
