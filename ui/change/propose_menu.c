@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -58,6 +59,26 @@ static bool add_field(
 	return !value_is_empty(&v);
 }
 
+/* Add the text `at` with its placeholders filled in; false if one of them has no value. */
+static bool add_filled(
+	struct strs *out, const char *at, struct app *a, const struct finding *f, const char *item)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	if (!at)
+		return false;
+	for (const char *open; (open = strchr(at, '{')) && strchr(open, '}');
+		at = strchr(open, '}') + 1) {
+		CLEANUP_FREE char *name = xstrndup(open + 1, strcspn(open + 1, "}"));
+
+		buf_add(&text, at, (size_t)(open - at));
+		if (!add_field(&text, name, a, f, item))
+			return false;
+	}
+	strs_addf(out, "%s%s", buf_str(&text), at);
+	return true;
+}
+
 /* Fill in a step template for a finding; NULL if a placeholder has no value. Caller frees. */
 static struct doc *fill_template(
 	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
@@ -65,18 +86,18 @@ static struct doc *fill_template(
 	CLEANUP(doc_freep) struct doc *step = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(pattern); i++) {
-		const char *at = doc_get_str(pattern, doc_key(pattern, i), ""), *open;
-		CLEANUP(buf_finish) struct buf text = {0};
+		const struct doc *value = doc_value(pattern, i);
+		bool is_list = doc_type(value) == DOC_LIST;
+		CLEANUP(strs_finish) struct strs texts = {0};
 
-		for (; (open = strchr(at, '{')) && strchr(open, '}'); at = strchr(open, '}') + 1) {
-			CLEANUP_FREE char *name = xstrndup(open + 1, strcspn(open + 1, "}"));
-
-			buf_add(&text, at, (size_t)(open - at));
-			if (!add_field(&text, name, a, f, item))
+		for (size_t k = 0; k < (is_list ? doc_len(value) : 1); k++)
+			if (!add_filled(&texts, doc_str(is_list ? doc_at(value, k) : value), a, f,
+				    item))
 				return NULL;
-		}
-		buf_adds(&text, at);
-		doc_set_str(step, doc_key(pattern, i), buf_str(&text));
+		if (is_list)
+			doc_set_strs(step, doc_key(pattern, i), &texts);
+		else
+			doc_set_str(step, doc_key(pattern, i), texts.v[0]);
 	}
 	doc_set_str(step, "host", f->host);
 	return TAKE(step);
@@ -134,9 +155,15 @@ static void add_objects(struct buf *out, const struct doc *steps)
 	for (size_t i = 0; i < doc_len(steps) && i < NAMED_MAX; i++) {
 		const struct doc *step = doc_at(steps, i);
 		const char *object = doc_str(doc_value(step, 0));
+		CLEANUP(strs_finish) struct strs words = {0};
 
 		buf_adds(out, i ? ", " : "");
-		if (!doc_get(step, "do"))
+		if (!object && doc_strs(&words, doc_value(step, 0))) {
+			for (size_t k = 0; k < words.n; k++)
+				buf_addf(out, "%s ", k ? words.v[k] : path_base(words.v[k]));
+			buf_adds(out, "on ");
+		}
+		if (!object || !doc_get(step, "do"))
 			buf_adds(out, doc_get_str(step, "host", ""));
 		else if (str_eq(object, "all"))
 			buf_addf(out, "%ss on %s", doc_key(step, 0), doc_get_str(step, "host", ""));

@@ -73,6 +73,24 @@ static int read_column(const struct load *l, const struct doc *d, size_t index, 
 	return 0;
 }
 
+static int read_step_text(const struct load *l, const struct doc *text, const struct check *c)
+{
+	const char *at = doc_str(text);
+
+	if (!at)
+		return load_err(l, text, "the values of a step must be texts, or lists of texts");
+	while ((at = strchr(at, '{'))) {
+		CLEANUP_FREE char *name = xstrndup(at + 1, strcspn(at + 1, "}"));
+
+		if (!strchr(at++, '}') ||
+			(!str_eq(name, "item") && !str_eq(name, "time") && !has_column(c, name)))
+			return load_err(l, text,
+				"unknown {%.64s}: use {item}, {time} or the name of a column",
+				name);
+	}
+	return 0;
+}
+
 /* Check only the form of a step template. The server validates the step when it is proposed. */
 static int read_step(const struct load *l, const struct doc *d, const struct check *c)
 {
@@ -81,20 +99,12 @@ static int read_step(const struct load *l, const struct doc *d, const struct che
 			"a step must be a map without a host, like {unit: \"{item}\", do: "
 			"restart}");
 	for (size_t i = 0; i < doc_len(d); i++) {
-		const char *at = doc_str(doc_value(d, i));
+		const struct doc *value = doc_value(d, i);
+		bool is_list = doc_type(value) == DOC_LIST && doc_len(value);
 
-		if (!at)
-			return load_err(l, doc_value(d, i), "the values of a step must be texts");
-		while ((at = strchr(at, '{'))) {
-			CLEANUP_FREE char *name = xstrndup(at + 1, strcspn(at + 1, "}"));
-
-			if (!strchr(at++, '}') || (!str_eq(name, "item") && !str_eq(name, "time") &&
-							  !has_column(c, name)))
-				return load_err(l, doc_value(d, i),
-					"unknown {%.64s}: use {item}, {time} or the name of a "
-					"column",
-					name);
-		}
+		for (size_t k = 0; k < (is_list ? doc_len(value) : 1); k++)
+			if (read_step_text(l, is_list ? doc_at(value, k) : value, c))
+				return -1;
 	}
 	return 0;
 }

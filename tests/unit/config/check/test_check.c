@@ -213,7 +213,7 @@ static void names_every_error(void **state)
 			"c.yml:8:10: a check can have at most 16 columns and 8 steps"},
 		{VALID "steps: [{unit: a, host: b}]\n",
 			"c.yml:8:9: a step must be a map without a host"},
-		{VALID "steps: [{unit: [a]}]\n", "c.yml:8:16: the values of a step must be texts"},
+		{VALID "steps: [{unit: [[a]]}]\n", "c.yml:8:17: the values of a step must be texts"},
 		{VALID "steps: [{unit: \"{itme}\"}]\n", "c.yml:8:16: unknown {itme}"},
 		{VALID "steps: [{unit: \"{item\"}]\n", "c.yml:8:16: unknown {item}"},
 		{HEAD "fail_after: 0\n",
