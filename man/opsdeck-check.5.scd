@@ -469,6 +469,9 @@ backup_age(NEWEST; LIMIT; $now)
 backup_days
 	A list of epoch seconds as the value of a column with the unit days.
 
+timer_result(SERVICE; $now), running_job(SINCE; PERIOD; $now), as_backup_job(JOB; $params)
+	{state, text} for a timer and for a job that still runs; its item for the table backups.
+
 is_set($params; "disk_warn")
 	True if the host sets the param, false if it has its default.
 

@@ -1,11 +1,13 @@
 title: systemd timers
 about: >
   The systemd timers and what they start, compared with refs/HOST/timers. Inactive timers are marked "off" there.
+  Warns about a timer that can never run, or whose service hangs or did not start. A timer that looks like a backup has a
+  row in the table backups.
 system: systemd timers
 list: 1
 applies: {tags: [linux]}
 every: 15m
-view: units
+view: jobs
 params:
   timers: {type: list, help: timers that must be active}
 commands:
@@ -17,6 +19,20 @@ commands:
     argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
     present: /run/systemd/system
     read: {type: table, columns: [unit, load, active, sub, description], empty: true}
+  shown:
+    argv: [/usr/bin/systemctl, show, --all, --no-pager, "*.timer", "*.service",
+      -p, "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,InactiveExitTimestamp",
+      -p, "TimersCalendar,TimersMonotonic,LastTriggerUSec,NextElapseUSecRealtime,Type,Restart,Result,ExecMainStatus",
+      -p, "ConditionResult,ConditionTimestamp,AssertResult,AssertTimestamp"]
+    present: /run/systemd/system
+    optional: true
+    cap: 1M
+    read: {type: fields, separator: "=", blocks: true}
+  backups:
+    argv: [/usr/local/lib/opsdeck/opsdeck-jobs, timer-backups]
+    present: /usr/local/lib/opsdeck/opsdeck-jobs
+    optional: true
+    read: {type: fields, separator: "=", blocks: true, empty: true}
 logs: journal {item} {stem}.service
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
@@ -26,20 +42,32 @@ facts: |
   # JSON since systemd 249; before, a table whose last columns are UNIT and ACTIVATES.
   def timers: if .[0] | startswith("[") then join("\n") | fromjson | .[]
     else .[] | words | {unit: .[-2], activates: .[-1]} | select(.unit // "" | endswith(".timer")) end;
+  # The check units raises the alarm for a failed service. A backup's row must show it all the same.
+  def without_second_alarm($service): if .failed and $service.backup == null then .state = "suggestion" else . end | del(.failed);
+  def item($timer; $service): ($service.User | if IN(null, "") then "root" else . end) as $account
+    | {name: .unit, last: .ran, account: (if $service.User == null then null else $account end)}
+      + if $timer == null then ok("active") else $timer | timer_result($service; $now) | without_second_alarm($service) end
+    | as_backup_job($service + {account: $account}; $params);
   [.units.value | list[] | select(.active == "active") | .unit] as $active
+  | ((.shown.value | list | INDEX(.Id)) * (.backups.value | list | INDEX(.Id))) as $shown
   | {timers: [.timers.value | select(.) | timers | select(all(.unit, .activates; is_health_check) | not)
        | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[])),
           ran: (.last | if type == "number" and . > 0 then . / 1e6 | floor else null end)}],
      off: ([select(.units.status == "ran") | $params.timers | list[] | full] - $active)}
+  | .off as $off
+  | .jobs = [.timers[] | select(.on or ($shown[.unit].UnitFileState == "enabled" and (.unit | IN($off[]) | not)))
+      | item($shown[.unit]; $shown[.activates])]
 rules:
   - when: .timers == []
     state: unknown
     say: '"systemctl lists no timers"'
 items: |
-  [(.off[] | {name: .} + crit("not active")), ([.timers[] | select(.on)][:200][] | {name: .unit, ran} + ok("active"))]
+  [(.off[] | {name: .} + crit("not active"))] + (.jobs | sort_by(.state == "ok") | .[:200])
 ok: '"\(.timers | length | count_text("timer"; "timers")) as in the reference"'
 columns:
-  - {name: ran, unit: time, position: 30, help: when the timer last started its service}
+  - {name: account, position: 10, help: the account that runs the job}
+  - {name: last, unit: time, view: [jobs, backups], position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: by, view: backups, position: 35, help: what makes the backups}
 steps:
   - {unit: "{item}", do: restart}
   - {unit: "{item}", do: stop}

@@ -41,6 +41,16 @@ report_installed() {
 	fi
 }
 
+# Debian's cron logs no exit statuses by default. A log level that somebody has chosen is left alone.
+report_quiet_cron() {
+	if [ -e /etc/debian_version ] && [ -d /run/systemd/system ]; then
+		case $(tr '\0' ' ' <"/proc/$(systemctl show --value -p MainPID cron.service)/cmdline") in
+		*L*) ;;
+		*bin/cron\ *) say has quiet-cron ;;
+		esac
+	fi
+} 2>/dev/null
+
 # Several SSH servers may be installed. The one that counts is an ancestor of this shell.
 report_ssh_server() {
 	local pid=$$ name
@@ -174,6 +184,7 @@ offer_compose_files() {
 }
 
 report_installed
+report_quiet_cron
 report_ssh_server
 if [ "$(id -u)" = 0 ]; then
 	report_barred_logins

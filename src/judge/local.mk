@@ -41,7 +41,7 @@ libcore_a_SOURCES += \
 
 # Without comments, as one line of C. The others use basics.jq, so it comes first.
 jq_rules = src/judge/rules/basics.jq src/judge/rules/backups.jq src/judge/rules/certificates.jq \
-	src/judge/rules/http.jq src/judge/rules/kubernetes.jq
+	src/judge/rules/http.jq src/judge/rules/jobs.jq src/judge/rules/kubernetes.jq
 src/judge/rules/prelude.inc: $(jq_rules)
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && (cd $(srcdir) && sed -e '/^#/d' -e '/^$$/d' -e 's/[\\"]/\\&/g' -e 's/.*/"& "/' $(jq_rules)) >$@.tmp && mv $@.tmp $@
 src/judge/compare/program.$(OBJEXT): src/judge/rules/prelude.inc

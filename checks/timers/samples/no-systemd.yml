@@ -2,6 +2,8 @@ about: a host without systemd
 origin: written
 now: "2026-11-22T06:16:18Z"
 samples:
+  shown: {status: absent}
+  backups: {status: absent}
   timers:
     status: absent
   units:

@@ -92,7 +92,7 @@ static void add_root_commands(struct buf *out, const struct catalogue *all, cons
 bool enrol_show_install(struct buf *out, struct enrol *en)
 {
 	struct doc *keys = doc_new_map(), *sudoers = doc_new_map(), *configs = doc_new_map(),
-		   *lists = doc_new_map();
+		   *lists = doc_new_map(), *crons = doc_new_map();
 	const struct enrol_host *h;
 	bool any = false;
 
@@ -109,6 +109,9 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 		enrol_group(configs, buf_str(&config), h->name);
 		enrol_group(sudoers, rules, h->name);
 		enrol_group(lists, buf_str(&commands), h->name);
+		if (h->logs_cron)
+			enrol_group(
+				crons, "cron's present ExecStart, followed by -L 15\n", h->name);
 		any = any || gate || config.len;
 	}
 	show_groups(out, keys,
@@ -117,6 +120,7 @@ bool enrol_show_install(struct buf *out, struct enrol *en)
 	show_groups(out, configs, SSH_CONFIG " of this machine, for");
 	show_groups(out, sudoers, SUDOERS_FILE " on");
 	show_groups(out, lists, "the commands in " GATE_ROOT_LIST " on");
+	show_groups(out, crons, CRON_DROP_IN " on");
 	show_runner(out, en);
 	return any;
 }
@@ -146,7 +150,12 @@ void enrol_install(struct enrol *en)
 		enrol_define_logins(&script, en, h);
 		buf_adds(&script, "make_logins\n{\n");
 		gate_installer(&script, en->clone.accepted->catalogue, h->host);
-		buf_adds(&script, "} || exit\nadmit_keys\n");
+		buf_adds(&script, "} || exit\n");
+		if (h->logs_cron)
+			buf_adds(&script, RUNNER_DIR
+				"/opsdeck-jobs log-cron-results </dev/null ||\n"
+				"note 'cron does not log results: see the runbook jobs'\n");
+		buf_adds(&script, "admit_keys\n");
 		enrol_change_host(en, h, buf_str(&script));
 	}
 }

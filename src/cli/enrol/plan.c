@@ -224,6 +224,16 @@ static void plan_found(const struct enrol *en, struct enrol_host *h)
 	doc_set(h->changes, "found", found);
 }
 
+static void plan_cron_log(const struct enrol *en, struct enrol_host *h)
+{
+	const struct check *jobs = catalogue_check(en->clone.accepted->catalogue, "jobs");
+
+	h->logs_cron = jobs && check_is_chosen(jobs, h->host) && h->host->sudo != SUDO_NONE &&
+		       strs_has(&h->has, "quiet-cron");
+	if (h->logs_cron)
+		strs_add(&h->notes, "cron is restarted with -L 15, to log the results of its jobs");
+}
+
 int enrol_plan(struct enrol *en, struct err *e)
 {
 	struct enrol_host *h;
@@ -252,6 +262,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 		return -1;
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
 		plan_found(en, h);
+		plan_cron_log(en, h);
 		check_jump_account(en, h);
 	}
 	return enrol_make_fleet(en, e);

@@ -23,7 +23,8 @@
 	SUDOERS_FILE " /var/lib/opsdeck-sudo " RUNNER_DIR " /var/lib/opsdeck-host " UNITS          \
 		     "/opsdeck-boot.service " UNITS                                                \
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
-		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"
+		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
+		     " /run/opsdeck-jobs " CRON_DROP_IN
 
 static const char remove_script[] =
 #include "host/remove.sh.inc"

@@ -18,6 +18,7 @@
 
 #define JUMP_ACCOUNT "opsdeck-jump" /* account for jump hosts where the server logs in as root */
 #define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's keys on all Proxmox nodes */
+#define CRON_DROP_IN "/etc/systemd/system/cron.service.d/zz-opsdeck.conf" /* by opsdeck-jobs */
 
 struct client;
 struct enrol_options;
@@ -43,6 +44,7 @@ struct enrol_host {
 	const struct host *host; /* the host's parsed entry; valid until enrol_make_fleet */
 	struct strs former_tags; /* tags that the host had in earlier commits */
 	bool has_shell;		 /* true if a server key can open a shell, bypassing the gate */
+	bool logs_cron; /* true if the installation makes cron log the results of its jobs */
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
 	struct strs gaps;      /* what is not monitored on the host, and why */

@@ -52,6 +52,15 @@ static const char borg_read[] =
 #include "host/borg_read.py.inc"
 	;
 
+static const char opsdeck_jobs[] =
+#include "host/jobs/common.pl.inc"
+#include "host/jobs/schedule.pl.inc"
+#include "host/jobs/cron_log.pl.inc"
+#include "host/jobs/cron.pl.inc"
+#include "host/jobs/timers.pl.inc"
+#include "host/jobs/main.pl.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -102,6 +111,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
 	strmap_set(out, "backup_test.sh", backup_test_functions);
 	strmap_set(out, "borg_read.py", borg_read);
+	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

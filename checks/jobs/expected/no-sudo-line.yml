@@ -1,0 +1,2 @@
+state: unknown
+summary: 'cron, users: was not run'

@@ -1,0 +1,42 @@
+about: two jobs have a declared repository, and one has none
+origin: written
+now: '2026-12-25T07:00:00Z'
+params:
+  restic_repos:
+  - name: /srv/a
+    env_file: /root/backup.sh
+samples:
+  cron:
+    exit: 0
+    stdout: |
+      type=daemon
+      state=running
+      level=15
+      logged=1797282000
+
+      type=cron
+      file=/etc/crontab
+      account=root
+      program=restic
+      backup=restic
+      last=1798181940
+      results=0
+
+      type=cron
+      file=/etc/crontab
+      account=root
+      program=backup.sh
+      backup=script
+      last=1798181940
+      results=0
+
+      type=cron
+      file=/etc/crontab
+      account=root
+      program=borg
+      backup=borg
+      last=1798181940
+      results=0
+  users:
+    exit: 0
+    stdout: ''

@@ -1,0 +1,140 @@
+# Joins the jobs in the crontabs with their runs. checks/jobs/check.yml judges the records.
+
+my $JOBS_PER_TABLE = 100;
+
+# Return the jobs of a crontab. $owner is undef if each line names its account.
+sub read_table {
+	my ($path, $name_in_log, $owner) = @_;
+	my $changed = (lstat $path)[10];
+	my @jobs;
+	print_record(type => 'gap', name => $path, why => 'it is a link') if -l $path;
+	for my $line (split /\n/, read_file($path)) {
+		my ($schedule, $command) = substr($line, 0, 1500) =~ /^\s*(\@\w+|[\d*]\S*(?:\s+\S+){4})\s+(.+)/ or next;
+		my $account = $owner;
+		($account, $command) = $command =~ /^([\w.\@-]+)\s+(.+)/ or next if !defined $owner;
+		if (@jobs == $JOBS_PER_TABLE) {
+			print_record(type => 'gap', name => $path, why => "only its first $JOBS_PER_TABLE jobs are read");
+			last;
+		}
+		# What follows a percent sign is the job's input.
+		($command) = $command =~ /^((?:\\.|[^%])*)/;
+		push @jobs, {
+			file => $path, name_in_log => $name_in_log, changed => $changed, account => $account, command => $command,
+			schedule => parse_schedule($schedule), key => job_key($account, $command),
+		};
+	}
+	return @jobs;
+}
+
+sub read_tables {
+	return (
+		read_table('/etc/crontab', '*system*'),
+		map({ read_table($_, '*system*' . base_name($_)) } grep { m{/[\w-]+\z} } glob '/etc/cron.d/*'),
+		map({ read_table($_, base_name($_), base_name($_)) }
+			grep { !m{/tmp\.[^/]*\z} } glob '/var/spool/cron/crontabs/* /var/spool/cron/*'),
+	);
+}
+
+# Return the set of cron's files that belong to packages. /etc/crontab is meant to be edited.
+sub packaged_files {
+	return { map { $_ => 1 } map { read_file($_) =~ m{^(/etc/cron\..*)}mg } glob '/var/lib/dpkg/info/*.conffiles' };
+}
+
+# A command like "test -x PROGRAM && PROGRAM" exits with 1 if it has nothing to do. Return "steady"
+# if its test should always give the same answer, "varying" for other tests, and otherwise undef.
+sub guard_of {
+	my ($command) = @_;
+	return 'varying' if $command =~ /[^|]\|\s*(?:\S*\/)?e?grep\s(?:'[^']*'|"[^"]*"|[^|;'"])*$/;
+	return undef     if $command !~ /^[\s(!]*(?:\S*\/)?(?:test|\[+|command|which|mountpoint|pgrep|grep|ping|expr|systemctl(?: -\S+)* is-active)\s[^|;]*&&/;
+	return 'varying' if $command =~ /\bdate\b.*&&/;
+	return $command =~ /^\S+ -[xd] |^(?:command|which|mountpoint) / ? 'steady' : 'varying';
+}
+
+# Say why a job cannot run, or return undef.
+sub obstacle_of {
+	my ($job, $history, $last_start) = @_;
+	my $refusal = $history->{refused}{ $job->{name_in_log} };
+	return "cron ignores its file ($refusal->{why})" if $refusal && $refusal->{at} >= latest($job->{changed}, $last_start);
+	return 'its schedule matches no date' if $job->{schedule} && never_matches($job->{schedule});
+	# Root looks only into directories that no other account controls, and follows no link.
+	if (my ($program) = $job->{command} =~ m{^((?:/usr|/usr/local)?/s?bin/[\w.+-]+)(?:\s[^|]*)?$}) {
+		my $mode = (lstat $program)[2] // return "$program does not exist";
+		return "$program is not executable" unless $mode & 0111;
+	}
+	return undef;
+}
+
+# Return the last time at which cron should have started a job and did not, or undef.
+sub missed_start {
+	my ($job, $daemon, $history, $last_start) = @_;
+	return undef unless $job->{schedule} && $history->{from} && $daemon->{level} & 1;
+	# cron keeps the time zone with which it was started.
+	my $zone_has_changed = modified_at('/etc/localtime') > $daemon->{started};
+	my $slack = $zone_has_changed && keys %{ $job->{schedule}{hours} } < 24 ? $DAY : 120;
+	# A start that fell into a downtime of the host matters only for a backup.
+	my $from = latest($last_start, $job->{changed}, $history->{from}, $now - $HISTORY_DAYS * $DAY, $job->{backup} ? 0 : $booted);
+	return last_due($job->{schedule}, $from + $slack, $now - $slack);
+}
+
+sub print_cron_job {
+	my ($job, $daemon, $history, @runs) = @_;
+	my $program    = $job->{command} =~ m{run-parts .*/etc/(cron\.[a-z]+ly)} ? $1 : program_name($job->{command});
+	my $last_start = @runs ? $runs[-1]{start} : 0;
+	my ($open)     = grep { $_->{result} eq 'open' } @runs;
+	# While one run holds a lock, later ones exit with 1.
+	my @results = map { $_->{result} }
+		grep { $_->{result} ne 'open' && !($open && $_->{start} > $open->{start} && $_->{result} eq '1') } @runs;
+	my $table = $job->{file} =~ m{/cron\.d/(.*)} ? $1 : '';
+	$job->{backup} = backup_tool("$table $program", $job->{command});
+	print_record(
+		type     => 'cron',
+		program  => $program,
+		map({ $_ => $job->{$_} } qw(file account packaged backup)),
+		period   => $job->{schedule} && period_of($job->{schedule}),
+		guard    => guard_of($job->{command}),
+		single   => $job->{command} =~ /\b(?:flock|run-one|pgrep|pidof)\s/ ? 1 : undef,
+		obstacle => obstacle_of($job, $history, $last_start),
+		missed   => missed_start($job, $daemon, $history, $last_start),
+		last     => $last_start || undef,
+		running  => $open && $open->{start},
+		results  => @results ? join(' ', reverse @results) : undef,
+	);
+}
+
+# run-parts has one result for all scripts of a directory, so only the backups among them get a record.
+sub print_backup_scripts {
+	for my $path (glob '/etc/cron.{hourly,daily,weekly,monthly}/*') {
+		my ($name) = $path =~ m{/([\w-]+)\z} or next;
+		my $tool = backup_tool($name, '') or next;
+		print_record(type => 'script', file => $path, program => $name, account => 'root', backup => $tool,
+			obstacle => (lstat $path)[2] & 0111 ? undef : 'it is not executable');
+	}
+}
+
+# Return "running", "stopped", "missing", or "other" for a cron whose log is not understood.
+sub daemon_state {
+	my ($daemon) = @_;
+	return 'other' if !$booted || -e '/usr/sbin/crond' || (-e '/usr/sbin/cron' && !-e '/etc/debian_version');
+	return $daemon ? 'running' : -e '/usr/sbin/cron' ? 'stopped' : 'missing';
+}
+
+sub report_cron {
+	# systemd-cron turns the crontabs into timers.
+	return if -e '/lib/systemd/system-generators/systemd-crontab-generator';
+	my $daemon = find_daemon();
+	my $state  = daemon_state($daemon);
+	delete $ENV{TZ};
+	$ENV{TZ} = $daemon->{zone} if $daemon && $daemon->{zone};
+
+	my @jobs     = read_tables();
+	my $history  = $state eq 'running' ? update_history($daemon, @jobs) : { runs => [] };
+	my $packaged = packaged_files();
+	my %runs_of;
+	push @{ $runs_of{ $_->{key} } }, $_ for @{ $history->{runs} };
+	print_record(type => 'daemon', state => $state, level => $daemon && $daemon->{level}, logged => $history->{from});
+	for my $job (@jobs) {
+		$job->{packaged} = 1 if $packaged->{ $job->{file} } || $job->{command} =~ m{run-parts .*/etc/cron\.};
+		print_cron_job($job, $daemon, $history, @{ $runs_of{ $job->{key} } // [] });
+	}
+	print_backup_scripts();
+}
