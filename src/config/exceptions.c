@@ -271,6 +271,23 @@ struct doc *exceptions_for_paths(
 	return list;
 }
 
+struct doc *exceptions_lasting_items(
+	const struct exceptions *p, const struct host *h, const char *check)
+{
+	struct doc *list = doc_new_list();
+
+	for (size_t i = 0; i < p->count; i++) {
+		const struct silence *s = &p->entries[i].silence;
+
+		if (s->until_ms != SILENCE_FOREVER || s->state == FINDING_SUGGESTION ||
+			!strs_has(&s->checks, check) || !covers_host(s, h))
+			continue;
+		for (size_t k = 0; k < s->items.n; k++)
+			doc_push(list, doc_new_str(s->items.v[k]));
+	}
+	return list;
+}
+
 /* ---- entries without effect ---- */
 
 static void add_entry_error(struct strs *out, const struct exception_entry *at, const char *text)

@@ -47,6 +47,9 @@ struct silence *exceptions_in_force(
 /* List the exceptions that exclude a path from this check on this host. Caller frees. */
 struct doc *exceptions_for_paths(
 	const struct exceptions *p, const struct host *h, const char *check);
+/* List the items of this check on this host whose problems are accepted for good. Caller frees. */
+struct doc *exceptions_lasting_items(
+	const struct exceptions *p, const struct host *h, const char *check);
 
 /* Add a message for each exception that is ignored because it ends more than a year from now. */
 void exceptions_too_long(struct strs *out, const struct exceptions *p, int64_t now_ms);

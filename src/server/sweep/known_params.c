@@ -70,12 +70,17 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 	const struct estate *in = core->estate;
 	CLEANUP(doc_freep) struct doc *params = NULL;
 
-	if (!in || !(c->uses_hosts || c->uses_unchosen || c->baseline == BASELINE_TREE) ||
+	if (!in ||
+		!(c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
+			c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
 	if (c->baseline == BASELINE_TREE)
 		doc_set(params, "opsdeck_exceptions",
 			exceptions_for_paths(&in->exceptions, host, c->name));
+	if (c->uses_excepted)
+		doc_set(params, "opsdeck_excepted",
+			exceptions_lasting_items(&in->exceptions, host, c->name));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (c->uses_unchosen)

@@ -1,4 +1,0 @@
-state: crit
-summary: there are no snapshots
-metrics:
-  snapshots: 0.0
