@@ -71,6 +71,13 @@ rules:
     state: unknown
     say: '"cannot list the sync jobs that push"'
 items: |
+  # How long a job may run. Verification reads all data, and a job that runs seldom has more to do. For garbage collection,
+  # only the start of the last complete run is known.
+  def longest_run($limit):
+    if .kind == "gc" then $limit
+    elif .schedule // "" | test("^(hourly|daily|[0-9*/:,. ]+)$") | not then 7 * 86400
+    elif .kind == "verify" then 3 * 86400
+    else 2 * 86400 end;
   .limit as $limit
   | [.jobs[] | {name, by: "pbs", last: (.ended // if .result or .started then null else "never" end)}
      + (if .kind == "verify" then {tested: (.ended // "never")} else {} end)
@@ -79,7 +86,7 @@ items: |
        crit("\(.bad_chunks | count_text("chunk is"; "chunks are")) bad: backups that use them are damaged")
      elif .result // "OK" | . == "OK" or startswith("WARNINGS") or startswith("unknown") | not then
        crit("last run failed: \(.result)")
-     elif .started != null and $now - .started > (if .kind == "gc" then $limit else 7 * 86400 end) then
+     elif .started != null and $now - .started > longest_run($limit) then
        warn("running, and no run has finished since \(.started | todate[0:10])")
      elif .started != null and (.result // "OK") == "OK" and $now - (.ended // $now) <= $limit then ok("running")
      elif .result == null and .kind == "gc" and .schedule == null then warn("never run, and has no schedule")
