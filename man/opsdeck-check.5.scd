@@ -414,6 +414,7 @@ $params
 	that opsdeck uses on the host, and $params.opsdeck_hosts the names and addresses of
 	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
 	could have; in a check that uses it, all such paths are appended to the first command.
+	$params.opsdeck_excepted names the items that have an exception without an end.
 
 $now
 	The time in epoch seconds. A check is judged again only if something that it uses
@@ -465,6 +466,10 @@ by_name(.used)
 
 backup_age(NEWEST; LIMIT; $now)
 	{state, text, last} for the age of the newest backup.
+
+backup_series($previous; HOURS; $params.opsdeck_excepted), backup_items($now)
+	The first turns {name, backups: [{at, size}]} into the facts of a series. The second takes
+	facts with a list of these under "series", and judges their ages and sizes.
 
 backup_days
 	A list of epoch seconds as the value of a column with the unit days.

@@ -2,9 +2,9 @@ title: Borg backups
 system: BorgBackup
 list: 1
 about: >
-  How old the newest archive of each series in borg repositories (1.1 to 1.4) is. A series is the part of an archive's
-  name before the date. The check opens a repository under its declared account, with a passphrase and
-  settings that never leave the host.
+  Whether the newest archive of each series in borg repositories (1.1 to 1.4) is late by its own schedule, empty, or much
+  smaller than those before. A series is the part of an archive's name before the date. The check opens a repository under
+  its declared account, with a passphrase and settings that never leave the host.
 applies: {tags: [borg]}
 every: 6h # each run wakes the disk of the repository
 view: backups
@@ -33,19 +33,29 @@ commands:
     read: {type: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
+  # `borg info` has sizes too, but would first read every archive to build a cache.
+  sizes:
+    each: borg_repos
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
+      /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}", borg, sizes]
+    sudo: true
+    optional: true
+    read: {type: lines, empty: true}
+    timeout: 120s
 logs: journal *borg* *backup*
 facts: |
-  # The part before the date: "nas" of "nas-2026-11-22", "vm-1001" of "vm-1001-20261122"
-  def series: split("_") | join("-") | split("-") as $parts
-    | ([range($parts | length) | select($parts[.][0:4] | num | . >= 2000 and . < 2100)] | first) as $date
-    | $parts[:$date] | join("-") | if . == "" then "all" else . end;
-  def repository: [.value | objects | .archives[]? | {series: (.name | series), at: (.time + "Z" | epoch)}] as $archives
-    | .item as $entry
-    | {name, archives: ($archives | length), has: ([$archives[].series] | unique),
-       series: [$archives | group_by(.series)[] | map(.at) as $times
-         | {name: .[0].series, newest: ($times | max), days: ($times | backup_days)}
-         | with_backup_limit($times; [$previous.repos[]?.series[]]; $entry; $params.borg_hours)
-         | select(.name | one_of($params.borg_ignore) | not)],
+  # The first part that is no date: "nas" of "nas-2026-11-22", "vm-1001" of "vm-1001-20261122", "etc" of "20261122-etc".
+  def series: [split("_") | join("-") | split("*")[] | ltrimstr("-") | rtrimstr("-") | select(. != "")][0] // "";
+  def repository($sizes): . as $repository | ($sizes | backup_measured) as $measured
+    | ([.value | objects | .archives[]?.name] | backup_undated) as $undated
+    # borg 1.1 also lists the checkpoints of backups that did not finish.
+    | [.value | objects | .archives[]? | select(.name | contains(".checkpoint") | not)
+       | {series: ($undated[.name] | series), at: (.time + "Z" | epoch)} + $measured[.id // ""]] as $archives
+    | ($archives | backup_groups($previous)) as $groups
+    | {name, archives: ($archives | length), has: [$groups[].name],
+       series: [$groups[] | select(.name | one_of($params.borg_ignore) | not)
+         | .running = ($sizes.value | list | holds("locked")) | backup_in($repository; $params.borg_repos)
+         | backup_series($previous; $params.borg_hours; $params.opsdeck_excepted)],
        listed: (.value | type == "object")} as $read
     | (.stderr | lines[0] | after_colon) as $said
     | $read + {problem: (
@@ -57,29 +67,32 @@ facts: |
         elif $archives == [] then crit("the repository has no archives") + {last: "never"}
         elif $read.series == [] then unknown("all series are ignored: check borg_ignore")
         else null end)};
-  [.list.each[]? | select(.status == "ran") | repository] as $repos
-  | {repos: $repos, limit: ([$repos[].series[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
-     archives: ([$repos[].archives] | add // 0), newest: [$repos[].series[].newest]}
+  (.sizes.each | list | by_name(.)) as $sizes
+  | [.list.each[]? | select(.status == "ran") | repository($sizes[.name])] as $repos
+  | {repos: ($repos | map({name, problem})), series: [$repos[].series[]], listed: ($repos != [] and all($repos[]; .listed)),
+     archives: ([$repos[].archives] | add // 0)}
   | .missing = (if .listed and .archives > 0 then ($params.borg_series | list) - [$repos[].has[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .archives == 0))
+  | backup_facts($previous)
 items: |
-  [(.repos[] | backup_items($params.borg_repos; .series[] | {name, last: .newest, days} + backup_age(.newest; .limit; $now))),
+  [(.repos[] | {name} + (.problem | values)), backup_items($now),
      (.missing[] | {name: tostring, last: "never"} + crit("no archive")) | .by = "borg"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
   - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
   - name: backup
     unit: time
     view: fleet
     position: 60
     help: the newest backup of the series that has waited longest
-    value: if .never then "never" else .newest | min end
+    value: if .never then "never" else backup_oldest end
 ok: >
-  "\(.archives | count_text("archive"; "archives")) in \(.newest | length
-    | count_text("series"; "series")), the newest of each less than \(.limit | age_text) old"
+  "\(.archives | count_text("archive"; "archives")) in \(.series | length
+    | count_text("series"; "series")), \(backup_all_fresh)"
 metrics:
   - {name: archives, unit: count, value: 'if .listed then .archives else null end'}
-  - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - (.newest | min) else null end'}
-valid_until: '[.repos[].series[] | .limit + 1 + .newest] | next_time($now; 900)'
+  - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - backup_oldest else null end'}
+valid_until: backup_next_due($now)
 detect: {paths: [/usr/bin/borg, /usr/local/bin/borg], script: detect.sh}

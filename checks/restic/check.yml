@@ -2,10 +2,10 @@ title: Restic backups
 system: restic
 list: 1
 about: >
-  How old the newest restic snapshot (restic 0.14 or later) of each host and set of paths is, and, from restic 0.17 on,
-  whether it is empty or far smaller than those before, as when a disk was not mounted. The check opens a repository under
-  its declared account, with a password and settings that never leave the host. An empty snapshot made by an older restic,
-  such as Debian 12's, counts as fresh. The check notices when a local repository has lost all its pack files, but not when it
+  Whether the newest restic snapshot (restic 0.14 or later) of each host and set of paths is late by its own schedule, empty,
+  or much smaller than those before, as when a disk was not mounted. The check opens a repository under its declared account,
+  with a password and settings that never leave the host.
+  The check notices when a local repository has lost all its pack files, but not when it
   has lost only some: the check backup-test does.
 applies: {tags: [restic, backup]}
 every: 6h # each run wakes the disk of the repository
@@ -44,19 +44,47 @@ commands:
     optional: true
     exits: [0, 1]
     read: {type: lines, empty: true}
+  # Snapshots that were made before restic 0.17 do not record their size.
+  sizes:
+    each: restic_repos
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
+      /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}", restic, sizes]
+    sudo: true
+    optional: true
+    read: {type: lines, empty: true}
+    timeout: 120s
 logs: journal *restic* *backup*
 facts: |
-  def repository($data): [.value[]? | {host: .hostname, set: "\(.hostname):\(.paths | join(","))", at: (.time | epoch),
-       files: .summary.total_files_processed, bytes: .summary.total_bytes_processed}] as $all
+  # The snapshots of a repository, as a list of {host, paths, backups}.
+  def sets($measured):
+    [.value[]? | {host: .hostname, paths: (.paths | list), at: (.time | epoch), size: .summary.total_bytes_processed}
+       + $measured[.id // ""]]
+    | group_by([.host, .paths]) | map(sort_by(.at) | {host: .[0].host, paths: .[0].paths, backups: .});
+  def began_after($other): .backups[0].at > $other.backups[-1].at;
+  def join_sets: group_by([.host, .paths]) | map(.[0] + {backups: ([.[].backups[]] | sort_by(.at))});
+  # A container or a pod has a new host name at each start, and a path may have a date or a temporary name. Such sets are
+  # one series, unless they were backed up side by side.
+  def join_changing_names: ([.[].paths[]] | backup_undated) as $undated
+    | def lasting_name: {host: (.host // "" | sub("^[0-9a-f]{12}$"; "container") | sub("-[0-9]{8,}-[a-z0-9]{5}$"; "")),
+      paths: (.paths | map($undated[.] | if contains("/tmp.") then sub("/tmp[.][A-Za-z0-9]{6,}"; "/tmp.*") else . end) | unique)};
+    def is_sequence: . as $sets | all(range(1; length); . as $i | $sets[$i] | began_after($sets[$i - 1]));
+    [group_by(lasting_name)[] | sort_by(.backups[0].at) | (.[0] | lasting_name) as $name
+     | if is_sequence then .[] + $name else .[] end] | join_sets;
+  # When a job gets another path, the new set continues the old one.
+  def join_extended_sets: sort_by(.backups[0].at)[-100:] as $sets
+    | map(. as $old | .paths = ([., ($sets[] | select(.host == $old.host and began_after($old) and $old.paths - .paths == []))]
+        | max_by(.backups[-1].at).paths))
+    | join_sets;
+  def repository($data; $sizes): . as $repository | [.value[]?] as $all
     | (.stderr | lines | map(select(. != "") | . as $line | [try fromjson.message][0] // $line | lines[0])) as $errors
     | ([$errors[] | select(contains("Fatal:"))][0] // $errors[0] // "exit status \(.exit)") as $failure
     | ($errors | map(select(startswith("could not load snapshot"))) | length) as $unreadable
-    | .item as $entry
-    | [$all | group_by(.set)[] | sort_by(.at) | map(.at) as $times | {name: .[0].set, newest: last.at, files: last.files,
-           bytes: last.bytes, before: (.[-11:-1] | map(.bytes // 0) | max), days: ($times | backup_days)}
-         | with_backup_limit($times; [$previous.repos[]?.sets[]]; $entry; $params.backup_hours)
-         | select(.name | one_of($params.backup_ignore) | not)] as $sets
-    | {name, listed: (.exit == 0), snapshots: ($all | length), sets: $sets, hosts: ([$all[].host] | unique),
+    | [sets($sizes | backup_measured) | map(select("\(.host):\(.paths | join(","))" | one_of($params.backup_ignore) | not))
+       | join_changing_names | join_extended_sets[]
+       | {name: "\(.host):\(.paths | join(","))", backups, running: ($sizes.value | list | holds("locked"))}
+       | backup_in($repository; $params.restic_repos)
+       | backup_series($previous; $params.backup_hours; $params.opsdeck_excepted)] as $sets
+    | {name, listed: (.exit == 0), snapshots: ($all | length), series: $sets, hosts: ([$all[].hostname] | unique),
        problem: (
          if $all != [] and (.name | startswith("/"))
            and ($data[.name] | .value == [] and (.exit == 0 or (.stderr | contains("No such file")))) then
@@ -69,19 +97,15 @@ facts: |
          elif $all == [] then crit("the repository has no snapshots") + {last: "never"}
          elif $sets == [] then unknown("all sets of snapshots are ignored: check backup_ignore")
          else null end)};
-  (.data.each | list | by_name(.)) as $data | [.snapshots.each[]? | select(.status == "ran") | repository($data)] as $repos
-  | {repos: $repos, limit: ([$repos[].sets[].limit] | max), listed: ($repos != [] and all($repos[]; .listed)),
-     snapshots: ([$repos[].snapshots] | add // 0), newest: [$repos[].sets[].newest]}
+  (.data.each | list | by_name(.)) as $data | (.sizes.each | list | by_name(.)) as $sizes
+  | [.snapshots.each[]? | select(.status == "ran") | repository($data; $sizes[.name])] as $repos
+  | {repos: ($repos | map({name, problem})), series: [$repos[].series[]], listed: ($repos != [] and all($repos[]; .listed)),
+     snapshots: ([$repos[].snapshots] | add // 0)}
   | .missing = (if .listed and .snapshots > 0 then ($params.backup_hosts | list) - [$repos[].hosts[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .snapshots == 0))
+  | backup_facts($previous)
 items: |
-  [(.repos[] | backup_items($params.restic_repos;
-        .sets[] | backup_age(.newest; .limit; $now) as $age | {name, last: .newest, days, size: .bytes} +
-        if $age.state != "ok" then $age
-        elif .files == 0 then crit("the newest snapshot is empty: is everything mounted?")
-        elif .bytes != null and .before >= 1048576 and .bytes < .before / 10 then
-          warn("the newest snapshot has only \(.bytes | bytes_text), those before up to \(.before | bytes_text)")
-        else $age end)),
+  [(.repos[] | {name} + (.problem | values)), backup_items($now),
      (.missing[] | {name: tostring, last: "never"} + crit("no snapshot")) | .by = "restic"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
@@ -93,12 +117,12 @@ columns:
     view: fleet
     position: 60
     help: the newest backup of the series that has waited longest
-    value: if .never then "never" else .newest | min end
+    value: if .never then "never" else backup_oldest end
 ok: >
-  "\(.snapshots | count_text("snapshot"; "snapshots")) in \(.newest | length
-    | count_text("set"; "sets")), the newest of each less than \(.limit | age_text) old"
+  "\(.snapshots | count_text("snapshot"; "snapshots")) in \(.series | length
+    | count_text("set"; "sets")), \(backup_all_fresh)"
 metrics:
   - {name: snapshots, unit: count, value: 'if .listed then .snapshots else null end'}
-  - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - (.newest | min) else null end'}
-valid_until: '[.repos[].sets[] | .limit + 1 + .newest] | next_time($now; 900)'
+  - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - backup_oldest else null end'}
+valid_until: backup_next_due($now)
 detect: {paths: [/usr/bin/restic, /usr/local/bin/restic], script: detect.sh}

@@ -2,7 +2,8 @@ title: ZFS snapshots
 system: ZFS
 list: 1
 about: >
-  How old the newest snapshot of each dataset is, for datasets that have any and for those that must have one.
+  Whether the newest snapshot of each dataset is late by its own schedule. Snapshots that no schedule makes, such as those of
+  templates, image layers and upgrades, count only for datasets that must have snapshots.
 applies: {tags: [zfs-snapshots]}
 every: 15m
 view: backups
@@ -20,20 +21,35 @@ commands:
     timeout: 30s
 logs: journal sanoid* syncoid* zrepl* zfs*snap*
 facts: |
-  [.snapshots.value[] | {dataset: (.name | split("@")[0]), at: (.creation | num)}] as $all
+  def has_word(wanted): .tag | ascii_downcase | any(contains(wanted); .);
+  def is_by_tool: has_word("auto", "zrepl", "syncoid", "__replicate_", "frequent", "hourly", "daily", "nightly", "weekly", "monthly");
+  def is_by_hand: has_word("before", "pre-", "pre_", "manual", "upgrade", "update", "autozsys");
+  # Select the scheduled snapshots of a dataset: those that a known tool has named, and those whose name recurs with another
+  # date or counter. A dataset that had a schedule keeps it, however few snapshots are left.
+  def scheduled($had_schedule):
+    # The first test only saves time with the usual tools.
+    if all(.[].tag; startswith("autosnap_") or startswith("zfs-auto-snap") or startswith("zrepl_")) then .
+    else group_by((.tag | explode) - ("0123456789" | explode))
+      | map(select(.[0] | is_by_hand | not)
+          | select($had_schedule or length >= 4 or (.[0] | is_by_tool) or (length >= 2 and (.[0].tag | test("[0-9][-_.0-9]{5}")))))
+      | add // [] end;
+  [$previous | .series[]?, .unlisted[]? | .name] as $watched
+  | [[.snapshots.value[]? | (.name | split("@")) as [$dataset, $tag] | {dataset: $dataset, tag: ($tag // ""), at: (.creation | num)}]
+     | group_by(.dataset)[]
+     | if .[0].dataset | one_of($params.zfs_datasets) then .[] else scheduled(.[0].dataset | one_of($watched))[] end] as $all
   # Datasets come and go, but a pool that had snapshots is remembered.
   | ([$all[].dataset | split("/")[0]] | unique) as $pools
   | (($previous.pools + $pools | unique) - ($params.zfs_snapshot_ignore | list)) as $known
-  | {pools: $known, vanished: ($known - $pools),
-     failed: (if .snapshots.exit == 0 then null else .snapshots.stderr | lines[0] // "exit status 1" end),
-     denied: (.snapshots.stderr | ascii_downcase | contains("permission denied")),
+  | {pools: $known, vanished: ($known - ([.snapshots.value[]?.name | split("@")[0] | split("/")[0]] | unique)),
+     listed: (.snapshots | .status == "ran" and .exit == 0),
+     garbled: any(.snapshots.value[]?; .creation | num == null),
+     failed: (if .snapshots | .exit == 0 or .status != "ran" then null else .snapshots.stderr | lines[0] // "exit status 1" end),
+     denied: (.snapshots.stderr // "" | ascii_downcase | contains("permission denied")),
      snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
-     limit: ($params.zfs_snapshot_hours * 3600),
-     datasets: [$all | group_by(.dataset)[] | {name: .[0].dataset, newest: (map(.at) | max),
-         days: (map(.at) | backup_days)}
-       | select(.name | one_of($params.zfs_snapshot_ignore) | not)]}
-  # Facts that are too large are not kept, and the pools would be forgotten.
-  | if (.datasets | length) > 100 then .datasets |= map(del(.days)) else . end
+     series: [$all | group_by(.dataset)[] | {name: .[0].dataset, backups: .}
+       | select(.name | one_of($params.zfs_snapshot_ignore) | not)
+       | backup_series($previous; $params.zfs_snapshot_hours; $params.opsdeck_excepted)]}
+  | backup_facts($previous)
 rules:
   - when: .failed != null and (.denied | not)
     state: crit
@@ -41,32 +57,32 @@ rules:
   - when: .failed != null and .denied
     state: unknown
     say: '"opsdeck-check may not list snapshots: check the mode of /dev/zfs"'
-  - when: .snapshots > 0 and .vanished != []
+  - when: .listed and .vanished != []
     state: crit
     say: '"all snapshots of \(.vanished | join(", ")) have vanished: import the pool, or add it to zfs_snapshot_ignore"'
-  - when: .failed == null and .snapshots == 0
-    state: crit
-    say: '"there are no snapshots"'
-  - when: .snapshots > 0 and .missing != []
+  - when: .garbled
+    state: unknown
+    say: '"zfs printed a snapshot without a time"'
+  - when: .listed and .missing != []
     state: crit
     say: '"no snapshot of \(.missing | join(", "))"'
-  - when: .snapshots > 0 and .datasets == []
+  - when: .snapshots > 0 and .series == []
     state: unknown
     say: '"all datasets are ignored: check zfs_snapshot_ignore"'
 items: |
-  .limit as $limit
-  | [(.datasets[] | {name, last: .newest, days} + backup_age(.newest; $limit; $now)),
-     (select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", in_summary: true} + crit("no snapshot"))
+  [backup_items($now),
+     (select(.listed) | .missing[] | {name: tostring, last: "never", in_summary: true} + crit("no snapshot"))
      | .by = "zfs"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
   - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
 ok: >
-  "\(.snapshots | count_text("snapshot"; "snapshots")) of \(.datasets | length
-    | count_text("dataset"; "datasets")), the newest of each less than \(.limit | age_text) old"
+  if .snapshots == 0 then "no schedule makes snapshots"
+  else "\(.snapshots | count_text("snapshot"; "snapshots")) of \(.series | length
+    | count_text("dataset"; "datasets")), \(backup_all_fresh)" end
 metrics:
-  - {name: snapshots, unit: count, value: 'if .failed == null then .snapshots else null end'}
-  - {name: age, unit: seconds, value: 'if .missing == [] then $now - ([.datasets[].newest] | min) else null end'}
-valid_until: '[.limit + 1 + .datasets[].newest] | next_time($now; 900)'
+  - {name: snapshots, unit: count, value: 'if .listed then .snapshots else null end'}
+  - {name: age, unit: seconds, value: 'if .missing == [] then $now - backup_oldest else null end'}
+valid_until: backup_next_due($now)
 detect: {paths: [/usr/sbin/zfs]}

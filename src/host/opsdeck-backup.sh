@@ -8,6 +8,8 @@
 # Passwords stay on the host. The checks start this program through opsdeck-as, so it has only the
 # rights of the declared account. The installed file begins with is_trusted.sh.
 #
+# The argument `sizes` measures the recent backups instead; see backup_sizes.sh.
+#
 # The exit status is that of restic or borg, or 125 if the declaration cannot be used.
 set -f
 
@@ -280,6 +282,11 @@ if [ "${1-}" = test ]; then
 	# shellcheck source=/dev/null
 	. "${0%/*}/backup_test.sh"
 	test_repository "$2" "$3" "$4"
+fi
+
+if [ "$*" = sizes ]; then
+	print_sizes 2>/dev/null
+	exit
 fi
 
 # Remove URL credentials and password commands from the error messages, since findings quote them.

@@ -1,2 +1,2 @@
 state: unknown
-summary: "snapshots /srv/restic: a helper is missing: enrol the host again; data: was not run"
+summary: "snapshots /srv/restic: a helper is missing: enrol the host again; data, sizes: was not run"

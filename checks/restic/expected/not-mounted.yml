@@ -1,16 +1,15 @@
 state: crit
-summary: "nas:/srv/photos: the newest snapshot is empty: is everything mounted?; nas:/srv/docs: the newest snapshot has only 46.9 KiB, those before up to 4.8 GiB"
+summary: "nas:/srv/photos: the newest backup is empty: is everything mounted?; size of nas:/srv/docs since 2026-12-07: only 46.9 KiB, down from 4.8 GiB"
 items:
-  - name: "nas:/etc"
-    state: ok
-    text: "newest is from 2026-12-07T02:00:00Z"
-  - name: "nas:/srv/docs"
-    state: warn
-    text: "the newest snapshot has only 46.9 KiB, those before up to 4.8 GiB"
-  - name: "nas:/srv/photos"
-    state: crit
-    text: "the newest snapshot is empty: is everything mounted?"
-metrics:
-  snapshots: 21.0
-  age: 21600.0
-valid_until: "2026-12-07T08:15:00Z"
+- name: "nas:/etc"
+  state: ok
+  text: "newest is from 2026-12-07T02:00:00Z"
+- name: "nas:/srv/docs"
+  state: ok
+  text: "newest is from 2026-12-07T02:00:00Z"
+- name: "size of nas:/srv/docs since 2026-12-07"
+  state: warn
+  text: "only 46.9 KiB, down from 4.8 GiB"
+- name: "nas:/srv/photos"
+  state: crit
+  text: "the newest backup is empty: is everything mounted?"

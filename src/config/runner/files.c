@@ -35,6 +35,8 @@ static const char opsdeck_as[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_backup[] = "#!/bin/sh\n"
+#include "host/backup_cache.sh.inc"
+#include "host/backup_sizes.sh.inc"
 #include "host/is_trusted.sh.inc"
 #include "host/opsdeck-backup.sh.inc"
 	;

@@ -1,0 +1,2 @@
+state: warn
+summary: "size of nas:/etc since 2026-12-13: only 39.1 KiB, down from 8.6 MiB"

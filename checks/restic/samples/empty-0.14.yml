@@ -1,0 +1,20 @@
+about: restic 0.14 has saved an empty directory
+origin: written
+now: '2026-12-25T07:00:00Z'
+params:
+  restic_repos: [/srv/restic]
+samples:
+  snapshots:
+    each:
+    - name: /srv/restic
+      exit: 0
+      stdout: |
+        [{"time": "2026-12-24T03:00:00Z", "hostname": "nas", "paths": ["/etc"], "id": "a0"},
+         {"time": "2026-12-25T03:00:00Z", "hostname": "nas", "paths": ["/etc"], "id": "a1"}]
+  sizes:
+    each:
+    - name: /srv/restic
+      exit: 0
+      stdout: |
+        a0 9000000 whole
+        a1 0 whole

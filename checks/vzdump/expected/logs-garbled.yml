@@ -1,0 +1,2 @@
+state: unknown
+summary: cannot read the list of logs in /var/log/vzdump

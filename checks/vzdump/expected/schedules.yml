@@ -1,0 +1,2 @@
+state: ok
+summary: "5 guests backed up"

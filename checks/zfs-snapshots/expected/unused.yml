@@ -1,0 +1,2 @@
+state: ok
+summary: no schedule makes snapshots
