@@ -261,7 +261,7 @@ SSH.
 _/usr/local/lib/opsdeck_
 	The gate _opsdeck-gate_ with its _list_ and _list-root_, and the forced commands _gate-read_
 	and _gate-apply_. The runner _opsdeck-host_, the _boundary_, and a script for each step type. Checks
-	call _opsdeck-as_ to run a command under another account, and _opsdeck-backup_ to open a
+	call _opsdeck-as_ to run a command under another account, _opsdeck-dumps_ to read dumps, and _opsdeck-backup_ to open a
 	declared repository. _opsdeck-jobs_ reports on cron jobs and timers, and keeps what it has read
 	of cron's log in _/run/opsdeck-jobs_.
 

@@ -1,6 +1,7 @@
 /*
- * Asks the operator which backup repositories a host has. Detection only suggests repositories, and
- * any account on the host can cause a suggestion, so nothing is declared without an answer.
+ * Asks the operator which backup repositories and dump directories a host has. Detection only
+ * suggests them, and any account on the host can cause a suggestion, so nothing is declared without
+ * an answer.
  *
  * The repository is not derived from a backup script's text, which would be unreliable. Each check
  * reads the declared env file again, because a copy of a password would go stale.
@@ -62,6 +63,13 @@ static const char *check_file(const char *value)
 	return "Give an absolute path without blanks or special characters, or none.";
 }
 
+static const char *check_directory(const char *value)
+{
+	if (*value == '/' && !check_file(value) && strlen(value) <= CHECK_ITEM_MAX)
+		return NULL;
+	return "Give an absolute path without blanks or special characters.";
+}
+
 static const char *check_hours(const char *value)
 {
 	size_t digits = strspn(value, "0123456789");
@@ -93,6 +101,8 @@ static const struct field {
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
 
+static const struct field directory_field = {"name", "Directory", NONE, "none", check_directory};
+
 /* Return a field of a backup repository's entry as text, or the default. Caller frees. */
 static char *value_of(const struct doc *entry, const struct field *f)
 {
@@ -118,7 +128,7 @@ static bool ask_field(struct doc *entry, const struct field *f)
 
 		if (str_eq(value, f->unset))
 			value = NONE;
-		if (!answer || (f == fields && str_eq(value, NONE)))
+		if (!answer || (str_eq(f->key, "name") && str_eq(value, NONE)))
 			return false;
 		if (!f->check(value)) {
 			doc_set_str(entry, f->key, value);
@@ -419,6 +429,51 @@ static bool should_ask(const struct enrol *en, const struct enrol_host *h, const
 	return doc_len(declared) ? !is_settled(declared) : !strs_has(&h->former_tags, program);
 }
 
+/* Ask whether to declare a suggested dump directory, and under which account. */
+static void offer_directory(struct doc *declared, const char *name, const char *user)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
+	const char *answer;
+
+	doc_set_str(entry, "name", name);
+	doc_set_str(entry, "user", user);
+	out_printf("  The account %s would read each new one to its end.\n", user);
+	answer = ask_choice("Declare it? Type yes, no or edit:",
+		(const char *const[]){"yes", "no", "edit", NULL});
+	if (str_eq(answer, "yes") ||
+		(str_eq(answer, "edit") && ask_field(entry, &directory_field) &&
+			ask_field(entry, &fields[1])))
+		doc_set(declared, doc_get_str(entry, "name", ""), doc_copy(entry));
+}
+
+/* Offer the dump directories that a host suggests. A host without any causes no question. */
+static void declare_directories(
+	const struct enrol *en, struct enrol_host *h, const struct doc *drafts)
+{
+	CLEANUP(doc_freep) struct doc *declared = read_list(h, "dump_dirs");
+	bool ask = should_ask(en, h, "dumps", NULL) &&
+		   (en->options->host_count == 1 || !doc_len(declared));
+
+	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++) {
+		const char *name = doc_get_str(doc_at(drafts, i), "name", "");
+		const char *user = doc_get_str(doc_at(drafts, i), "user", NONE);
+
+		if (check_directory(name) || !*user || check_account(user) ||
+			doc_get(declared, name))
+			continue;
+		if (ask) {
+			out_printf("\n%s has dumps or archives in %s.\n", h->name, name);
+			offer_directory(declared, name, user);
+		} else {
+			strs_addf(&h->gaps,
+				"dumps: %s is not declared; `opsdeck host enrol HOST` asks for it, "
+				"unless you give --yes",
+				name);
+		}
+	}
+	write_list(h, "dump_dirs", declared, "dumps");
+}
+
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 {
 	for (size_t i = 0; i < doc_len(h->repositories); i++) {
@@ -427,6 +482,10 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 		CLEANUP(doc_freep)
 		struct doc *before = read_list(h, param), *declared = doc_copy(before);
 
+		if (str_eq(program, "dumps")) {
+			declare_directories(en, h, doc_value(h->repositories, i));
+			continue;
+		}
 		if (should_ask(en, h, program, declared)) {
 			out_printf("\n%s has %s. %s", h->name, program, introduction);
 			ask_repositories(declared, doc_value(h->repositories, i), program);

@@ -20,6 +20,7 @@ static const char functions[] =
 #include "host/survey.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/backup_jobs.sh.inc"
+#include "host/dump_names.sh.inc"
 #include "host/is_trusted.sh.inc"
 	;
 
@@ -132,7 +133,9 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 
 	strs_split(&words, line, ' ');
 	/* Only an operator declares a backup repository, whatever a host prints. */
-	if (words.n > 1 && (str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos")))
+	if (words.n > 1 &&
+		(str_eq(words.v[1], "restic_repos") || str_eq(words.v[1], "borg_repos") ||
+			str_eq(words.v[1], "dump_dirs")))
 		return;
 	/* Skip secret-like names, which any user could create to block our commit. */
 	if (!str_starts(line, "repository") && !str_starts(line, "note ") &&
@@ -147,7 +150,7 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 			words.n == 3 ? doc_new_str(words.v[2]) : make_map("name", words.v + 2),
 			true);
 	} else if (words.n && str_eq(words.v[0], "repository") &&
-		   strstr(c->detect_script, "suggest_repositories")) {
+		   (strstr(c->detect_script, "suggest_repositories") || str_eq(c->name, "dumps"))) {
 		take_repository(h, c, words.v + 1);
 	}
 }

@@ -25,6 +25,13 @@ static const char opsdeck_query[] = "#!/bin/sh\n"
 #include "host/opsdeck-query.sh.inc"
 	;
 
+static const char opsdeck_dumps[] = "#!/bin/sh\n"
+#include "host/backup_cache.sh.inc"
+#include "host/dump_names.sh.inc"
+#include "host/is_trusted.sh.inc"
+#include "host/opsdeck-dumps.sh.inc"
+	;
+
 static const char opsdeck_git[] = "#!/bin/sh\n"
 #include "checks/git-behind/compare.sh.inc"
 	;
@@ -106,6 +113,7 @@ static void add_shared_files(struct strmap *out, const struct catalogue *c)
 
 void runner_helpers(struct strmap *out)
 {
+	strmap_set(out, "opsdeck-dumps", opsdeck_dumps);
 	strmap_set(out, "opsdeck-git", opsdeck_git);
 	strmap_set(out, "opsdeck-query", opsdeck_query);
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);

@@ -9,7 +9,7 @@ quiet='load_warn: 1000, load_crit: 1000, pressure_cpu_warn: 100, pressure_memory
 quiet+=', pressure_memory_crit: 100, pressure_io_crit: 100'
 # The checks under `without` need a list of things to ask.
 tool_fleet="tags: $(catalogue_tags)
-without: [backup-presence, btrfs, dns-resolvers, dns-server, dns-zones, git-behind, http, mcp, mcp-http, monitoring-plugins, nvme, oidc, pdu-snmp,
+without: [backup-presence, btrfs, dns-resolvers, dns-server, dns-zones, dumps, git-behind, http, mcp, mcp-http, monitoring-plugins, nvme, oidc, pdu-snmp,
   s3, smart, tls-endpoints, tls-files, ups]
 params:
   $(tr -s ', ' '\n' <<<"$quiet" | paste -sd' \n' | sed '2,$s/^/  /')

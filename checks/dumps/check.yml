@@ -1,0 +1,96 @@
+title: Dumps and archives
+system: Linux
+list: 1
+about: >
+  Whether the newest dump or archive of each series in a directory is late by its own schedule, empty, cut short, or much
+  smaller than those before. A series is the files whose names differ only in a date or a counter. Each new file is read
+  once, to its end, under the declared account.
+applies: {tags: [dumps]}
+every: 1h
+view: backups
+params:
+  dump_dirs:
+    type: list
+    required: true
+    help: the directories that jobs write dumps or archives to
+    keys:
+      user: {type: text, default: root, help: the account that reads it}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
+  backup_hours: {type: number, unit: hours, default: 26, metric: age, help: how old the newest backup may be}
+commands:
+  files:
+    each: dump_dirs
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}", /usr/local/lib/opsdeck/opsdeck-dumps, "{each}"]
+    sudo: true
+    exits: [0, 1, 125]
+    read: {type: lines, empty: true}
+    cap: 1M
+    timeout: 60s
+logs: journal cron *dump* *backup*
+facts: |
+  # "shop-*.sql" for "shop-*.sql.gz". Older files may get a number, or be compressed later.
+  def series_name:
+    sub("([.][0-9]{1,2})?([.](gz|bz2|xz|zst|lz4))?([.][0-9]{1,2})?$"; "") | sub("(?<=[a-z])[.][0-9](?=[./])"; "");
+  # "complete 1795312800 52311 ./shop-2026-11-22.sql.gz". An empty compressed file has up to 32 bytes.
+  def file: split(" ") | select(length > 3) | {verdict: .[0], at: (.[1] | num), size: (.[2] | num), path: (.[3:] | join(" ")[2:])}
+    | .problem = if .verdict == "empty" or .size <= 32 then "\(.path) is empty: see why its job fails"
+        elif .verdict == "cut" then "\(.path) is cut short or damaged"
+        else null end;
+  def with_series: (map(.path) | backup_undated) as $undated
+    | [group_by($undated[.path])[] | {series: ($undated[.[0].path] | series_name)} as $series | .[] + $series];
+  def known_series($directory): $previous | .series[]?, .unlisted[]? | select(.repository == $directory);
+  # Add what is known of the newest files of a group. `unread_since` is when they all began to wait.
+  def with_progress($old): (.backups | sort_by(.at)) as $files
+    | .backups = ($files | map(select(.verdict != "writing")))
+    | .running = ($files[-1].verdict == "writing") | .verdict = (.backups[-1].verdict // $old.verdict)
+    | if .backups[-1].verdict == "waiting" then .backups[-1].problem = (.backups[-1].problem // $old.problem) else . end
+    | if .verdict == "waiting" or .backups == [] then .unread_since = ($old.unread_since // $now) else . end;
+  def directory: . as $directory | [known_series(.name)] as $known | (.exit == 0 and .value[-1] == "end") as $listed
+    # A directory within this one may be declared too, for another account.
+    | [$params.dump_dirs[] | (objects | .name), strings | . + "/" | select(startswith($directory.name + "/"))
+       | ltrimstr($directory.name + "/") | select(. != "")] as $inner
+    | ([select($listed) | .value[] | file | select(any(.path | startswith($inner[]); .) | not)]
+       | with_series | backup_groups($previous)) as $groups
+    # A job that deletes by age ends by deleting all dumps of a series that has stopped. That must not end the alarm.
+    | [select($groups != []) | $known[] | select((.seen | length) >= 3 and (.name | one_of([$groups[].name]) | not))
+       | {name, backups: [], gone: true}] as $gone
+    | {name, listed: $listed,
+       series: [($groups[] | .name as $name | with_progress($known | map(select(.name == $name))[0])), $gone[]
+         | backup_in($directory; []) | .row = "\(.repository | rtrimstr("/"))/\(.name)"
+         | backup_series($previous; $params.backup_hours; $params.opsdeck_excepted)
+         | select(.gone and .retired | not)],
+       problem: (
+         if .exit == 1 then crit("the directory is missing: is its disk mounted?")
+         elif $listed | not then unknown(.stderr | lines[0] // "its files were not listed")
+         elif $groups == [] then crit("the directory has no dumps or archives") + {last: "never"}
+         else null end)}
+    # A single file beside regular series was probably made by hand, if it has never been replaced.
+    | if any(.series[]; (.seen | length) > 1) then .series[] |= . + {single: ((.seen | length) == 1)} else . end;
+  [.files.each[]? | select(.status == "ran") | directory] as $directories
+  | {directories: ($directories | map({name, problem})), series: [$directories[].series[]]}
+  | backup_facts($previous)
+  | .oldest = if any(.directories[]; .problem) then null else .series |= map(select(.single | not)) | backup_oldest end
+items: |
+  def extent: {complete: "complete", waiting: "not read to its end yet", opaque: "its end cannot be checked",
+    denied: "not read: the account has no access", unsafe: "not read: another account can change it"}[.verdict // ""];
+  def verdict: backup_verdict($now) as $judged
+    | if .gone then crit("all files of the series are gone")
+      elif .single and .problem == null and $now - .newest > .limit then
+        suggestion("a single file from \(.newest | todate[:10]): if a job should replace it, that job has stopped")
+      elif .newest and $judged.state != "ok" then $judged
+      elif $now - (.unread_since // $now) > 86400 then warn("for a day, its newest file was being written or could not be read")
+      elif .newest == null then ok("is being written")
+      elif .verdict | one_of(["denied", "unsafe"]) then suggestion("\($judged.text); \(extent)")
+      else ok([$judged.text, extent] | join_nonempty("; ")) end;
+  [(.directories[] | {name} + (.problem | values)), (.series[] | backup_rows(verdict)) | .by = "dump"]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
+  - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
+ok: >
+  "\(.series | length) series, \([.series[] | select(.verdict == "complete")] | length) checked to the end"
+metrics:
+  - {name: age, unit: seconds, value: $now - .oldest}
+valid_until: backup_next_due($now)
+detect: {script: detect.sh}

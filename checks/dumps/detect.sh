@@ -1,0 +1,75 @@
+#!/bin/sh
+# Has the enrolment ask for directories that seem to hold dumps. It looks only at names, and opens no
+# file. A suggestion has no effect until an operator declares it.
+
+# The input is the paths of dumps and archives. A directory counts if it is named like one for backups,
+# or has an SQL dump with a date: an archive alone is more often a download. Of a path, the part up to
+# the first such name is suggested, so that subdirectories for days or databases are one suggestion.
+# It is printed with the directory of the file, for one file in each of its subdirectories.
+# shellcheck disable=SC2016 # for awk
+print_directories='
+/[^A-Za-z0-9_.\/:@+-].*\// { next }
+{
+	directory = ""
+	parent = $0
+	sub(/\/[^\/]*$/, "", parent)
+	kind = parent
+	gsub(/[0-9]/, "", kind)
+}
+match(tolower($0), /^\/var\/backups\/[a-z][^\/]*\//) || match(tolower($0), /(backup|dump)[^\/]*\//) {
+	directory = substr($0, 1, RSTART + RLENGTH - 2)
+}
+directory == "" && /20[0-9][0-9]-?[01][0-9]-?[0-3][0-9][^\/]*[.](sql|dump)[^\/]*$/ && !/migrat/ {
+	directory = parent
+}
+directory != "" && !seen[kind]++ { print directory, parent }'
+
+# find_directories ROOT...: a large tree or a hung mount gets only a few seconds.
+find_directories() {
+	local root
+	for root; do
+		timeout 2 find "$root" -maxdepth 4 \( -name '.*' -o -name "*$line_break*" -o -name node_modules -o -name overlay2 \) \
+			-prune -o -type f -mtime -62 -print |
+			grep -aE "$dump_name" | grep -aEv "$other_name" | awk "$print_directories" | head -n 24
+	done
+}
+
+# reader_of DIRECTORY: print the account that controls it, or nobody if several do.
+reader_of() {
+	local path="$1" owner=root
+	while [ -n "$path" ]; do
+		case $(stat -c '%A %U' "$path") in
+		????????w* | *' UNKNOWN') owner=nobody ;;
+		*' root' | *" $owner") ;;
+		*)
+			if [ "$owner" = root ]; then
+				owner=$(stat -c %U "$path")
+			else
+				owner=nobody
+			fi
+			;;
+		esac
+		path=${path%/*}
+	done
+	echo "$owner"
+}
+
+# suggest_directories ROOT...: where a subdirectory belongs to another account, suggest that instead.
+suggest_directories() {
+	local top directory reader suggested=' '
+	find_directories "$@" | while read -r top directory; do
+		reader=$(reader_of "$directory")
+		while [ "$directory" != "$top" ] && [ "$(reader_of "${directory%/*}")" = "$reader" ]; do
+			directory=${directory%/*}
+		done
+		if [ "${suggested#* "$directory" }" = "$suggested" ]; then
+			words repository "$directory" "name=$directory" "user=$reader"
+			suggested="$suggested$directory "
+		fi
+	done
+}
+
+if [ "$(id -u)" = 0 ]; then
+	say repository
+	suggest_directories /var/backups /backup /backups /srv /opt /root /var/lib /var/opt /data /mnt /home
+fi

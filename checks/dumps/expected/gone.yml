@@ -1,0 +1,2 @@
+state: crit
+summary: "/srv/dumps/wiki.sql: all files of the series are gone"

@@ -1,0 +1,2 @@
+state: crit
+summary: "/srv/dumps: the directory is missing: is its disk mounted?"

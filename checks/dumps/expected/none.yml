@@ -1,0 +1,2 @@
+state: crit
+summary: "/srv/dumps: the directory has no dumps or archives"

@@ -1,0 +1,2 @@
+state: ok
+summary: "1 series, 1 checked to the end"

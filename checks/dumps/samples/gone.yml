@@ -1,0 +1,21 @@
+about: the last files of a stopped series were deleted for their age
+origin: written
+now: '2026-12-25T07:00:00Z'
+params:
+  dump_dirs: [/srv/dumps]
+previous:
+  series:
+  - name: wiki.sql
+    repository: /srv/dumps
+    newest: 1797476400
+    seen: [499251, 499275, 499299]
+samples:
+  files:
+    each:
+    - name: /srv/dumps
+      exit: 0
+      stdout: |
+        complete 1798167600 530000 ./shop-2026-12-25.sql.gz
+        complete 1798081200 520000 ./shop-2026-12-24.sql.gz
+        old 1797994800 510000 ./shop-2026-12-23.sql.gz
+        end

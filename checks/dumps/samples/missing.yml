@@ -1,0 +1,9 @@
+about: the directory is missing
+origin: written
+now: '2026-12-25T07:00:00Z'
+params:
+  dump_dirs: [/srv/dumps]
+samples:
+  files:
+    each:
+    - {name: /srv/dumps, exit: 1, stdout: ''}

@@ -1,0 +1,286 @@
+#!/bin/sh
+# shellcheck shell=dash disable=SC2016,SC2030,SC2031,SC2154
+# embed: verbatim
+
+# opsdeck-dumps DIRECTORY
+#
+# List the dumps and archives in a directory that an operator has declared, and tell whether the
+# recent ones are complete. The check starts this program through opsdeck-as. The installed file
+# begins with is_trusted.sh, backup_cache.sh and dump_names.sh.
+#
+# Each line is "VERDICT MODIFIED BYTES ./PATH", and the last is "end". Nothing of a file's content is
+# printed. The verdicts are:
+#
+#   complete, empty, cut  the file was read to its end; "cut" includes other damage
+#   opaque                its format has no known end, or the program for it is not installed
+#   denied, unsafe        we cannot read it, or another account can change it
+#   writing, waiting      it is being written, or has not been read yet
+#   old                   there are newer files, so it is not read
+#
+# Each file is read once, by a process that outlives the check if need be. The exit status is 1 if the
+# directory is missing, and 125 if it cannot be used.
+
+refuse() {
+	printf '%s\n' "$1" >&2
+	exit 125
+}
+
+# is_safe PATH: whoever can change a path could make us open any file. nobody has no rights to lend.
+is_safe() {
+	[ "$(id -un)" = nobody ] || is_trusted "$1"
+}
+
+# ---- reading one file, which is $file ----
+
+# Print the program that unpacks the file. Its first bytes decide, because names can be wrong.
+choose_unpacker() {
+	case $(od -An -N4 -tx1 <"$file" | tr -d ' ') in
+	1f8b*) echo gzip -dc ;;
+	425a68*) echo bzip2 -dc ;;
+	fd377a58) echo xz -dc ;;
+	28b52ffd | 502a4d18) echo zstd -dc --long=30 ;;
+	04224d18) echo lz4 -dc ;;
+	*) echo cat ;;
+	esac
+}
+
+# Print the unpacked content, and leave a mark if that fails.
+unpack() {
+	$unpacker <"$file" || : >"$work/failed"
+}
+
+# Save the last bytes of the content. Only a compressed file has to be read in full for that.
+save_tail() {
+	if [ "$unpacker" = cat ]; then
+		tail -c 1024 "$file"
+	else
+		unpack | tail -c 1024
+	fi >"$work/tail"
+}
+
+begins_with() { head -n 8 "$work/head" | grep -Eq "$1"; }
+has_only_zeros() { [ "$(tr -d '\000' <"$1" | wc -c)" = 0 ]; }
+
+# judge_sql PATTERN: the last line must match. What psql needs after it does not count.
+judge_sql() {
+	save_tail
+	if tr -d '\r' <"$work/tail" | grep -aEv '^(--|\\unrestrict .*|)$' | tail -n 1 | grep -Eq "$1"; then
+		echo complete
+	else
+		echo cut
+	fi
+}
+
+# `pg_restore --list` would read only the table of contents. A dump from a container may be too new
+# for the host's pg_restore, so only errors about the data count.
+judge_pg_archive() {
+	unpack | {
+		if pg_restore -f /dev/null 2>"$work/errors"; then
+			echo complete
+		elif grep -Eq 'end of file|too short|could not (read|uncompress|decompress|find)|block|corrupt' "$work/errors"; then
+			echo cut
+		else
+			echo opaque
+		fi
+		cat >/dev/null
+	}
+}
+
+# tar accepts an archive that ends between two members, so also look for the zeros that close it.
+judge_tar() {
+	local files
+	save_tail
+	files=$(unpack | {
+		tar -tf - || : >"$work/failed"
+		cat >/dev/null
+	} | grep -cv '/$')
+	if ! has_only_zeros "$work/tail"; then
+		echo cut
+	elif [ "$files" = 0 ] && [ "$(tail -c +157 "$work/head" | head -c 1)" != D ]; then
+		# The type D marks an incremental archive, which may have only directories.
+		echo empty
+	else
+		echo complete
+	fi
+}
+
+# A zip file ends with the record that closes its directory.
+judge_zip() {
+	save_tail
+	if grep -aq "$(printf 'PK\005\006')" "$work/tail"; then
+		echo complete
+	else
+		echo cut
+	fi
+}
+
+judge_content() {
+	$unpacker <"$file" | head -c 65536 >"$work/head"
+	if has_only_zeros "$work/head"; then
+		echo empty
+	elif [ "$(head -c 5 "$work/head")" = PGDMP ]; then
+		judge_pg_archive
+	elif [ "$(tail -c +258 "$work/head" | head -c 5)" = ustar ]; then
+		judge_tar
+	elif [ "$(head -c 4 "$work/head")" = "$(printf 'PK\003\004')" ]; then
+		judge_zip
+	elif begins_with '^-- PostgreSQL database cluster dump'; then
+		judge_sql '^-- PostgreSQL database cluster dump complete'
+	elif begins_with '^-- PostgreSQL database dump'; then
+		judge_sql '^-- PostgreSQL database dump complete'
+	elif begins_with '^-- (MySQL|MariaDB) dump'; then
+		judge_sql '^-- Dump completed'
+	elif begins_with '^PRAGMA foreign_keys=OFF;'; then
+		# sqlite3 dumps a database that does not exist as an empty one.
+		if grep -q '^CREATE ' "$work/head"; then
+			judge_sql '^COMMIT;'
+		else
+			echo empty
+		fi
+	elif begins_with '^(pg_dump(all)?|mysqldump|mariadb-dump): ([Ee]rror|Got error)|^(Usage: |Error|OCI runtime)'; then
+		# The job has saved an error message instead of a dump.
+		echo empty
+	else
+		save_tail
+		echo opaque
+	fi
+}
+
+judge_file() {
+	local verdict
+	rm -f "$work/failed"
+	unpacker=$(choose_unpacker)
+	if ! command -v "${unpacker%% *}" >/dev/null; then
+		echo opaque
+		return
+	fi
+	verdict=$(judge_content)
+	if [ -e "$work/failed" ]; then
+		verdict='cut'
+	fi
+	echo "$verdict"
+}
+
+# Judge each file that is waiting, and store the verdict. Only one reader runs for a directory.
+read_waiting_files() {
+	local verdict key file
+	work=$cache/reader-$(printf %s "$directory" | md5sum | cut -c 1-16)
+	mkdir -p "$work" || return
+	exec 9>"$work/lock"
+	if command -v flock >/dev/null; then
+		flock -n 9 || return
+	fi
+	list_verdicts | while read -r verdict key _ _ file; do
+		# On a full disk, every file would seem to be empty.
+		if [ "$verdict" = waiting ] && head -c 131072 /dev/zero >"$work/head"; then
+			verdict=$(judge_file </dev/null)
+			echo "$verdict" >"$cache/$key"
+		fi
+		rm -f "$work/head" "$work/tail" "$work/errors"
+	done
+}
+
+# ---- listing the directory ----
+
+# Print "MODIFIED BYTES KEY ./PATH" for each dump, newest first. KEY changes whenever the file does.
+# The subdirectories of other accounts are left out; they can be declared by themselves.
+list_dumps() {
+	if [ "$(id -un)" != nobody ]; then
+		set -- -o -type d \( -perm -002 -o ! -user 0 ! -user "$(id -u)" \)
+	fi
+	find . -mindepth 1 -maxdepth 4 \( -name '.*' -o -name "*$line_break*" "$@" \) -prune -o \
+		-type f -exec stat -c '%Y %s %i-%s-%Y-%Z %n' {} + 2>/dev/null |
+		grep -aE "$dump_name|[.](gz|bz2|xz|zst)\$" | grep -aEv "$other_name" | sort -rn
+}
+
+# Put "recent" or "old" before each line. Of the files whose names differ only in digits, the newest
+# two are recent, and so are all of the last run: db1 and db2 may be different databases.
+mark_recent() {
+	awk '{
+		group = $0
+		gsub(/[0-9]/, "", group)
+		if (++rank[group] == 1)
+			newest[group] = $1
+		if (rank[group] <= 2 || $1 > newest[group] - 43200)
+			print "recent", $0
+		else if (++old <= 1000)
+			print "old", $0
+	}'
+}
+
+# Succeed if a process that we can see has $file open for writing.
+is_open() {
+	# shellcheck disable=SC2010 # only ls shows both the mode and the target of many links
+	: "${open_files=$(ls -l /proc/[0-9]*/fd/ 2>/dev/null | grep -a '^l.w.* -> /')$line_break}"
+	case $open_files in
+	*" -> $directory/${file#./}$line_break"*) ;;
+	*) false ;;
+	esac
+}
+
+# A writer under another account or on another machine cannot be seen, so allow it five minutes.
+may_still_grow() {
+	[ $((now - modified)) -lt 300 ] && [ $((modified - now)) -lt 300 ]
+}
+
+# Print "VERDICT KEY MODIFIED BYTES ./PATH" for each dump, without reading any.
+list_verdicts() {
+	local now age modified bytes key file verdict
+	now=$(date +%s)
+	list_dumps | mark_recent | while read -r age modified bytes key file; do
+		if [ -s "$cache/$key" ]; then
+			read -r verdict <"$cache/$key"
+		elif [ "$age" = old ]; then
+			verdict=old
+		elif is_open || { may_still_grow && [ "$bytes" -gt 100000000 ]; }; then
+			verdict=writing
+		elif ! is_safe "$directory/$file"; then
+			verdict=unsafe
+		elif [ ! -r "$file" ]; then
+			verdict=denied
+		else
+			verdict=waiting
+		fi
+		case $verdict:$bytes in
+		cut:* | opaque:* | denied:* | unsafe:* | *:0)
+			if may_still_grow; then
+				verdict=writing
+			fi
+			;;
+		esac
+		printf '%s\n' "$verdict $key $modified $bytes $file"
+	done
+}
+
+case ${1-} in
+/*) ;;
+*) refuse 'usage: opsdeck-dumps /PATH/OF/DIRECTORY' ;;
+esac
+if ! is_safe "$1"; then
+	refuse "it is not safe for $(id -un): another account can change $untrusted; fix its mode, or make its owner or nobody the user in dump_dirs"
+elif ! cd -P "$1" 2>/dev/null || [ ! -r . ]; then
+	case $(LC_ALL=C stat "$1/." 2>&1) in
+	*': No such file or directory' | *': Not a directory') exit 1 ;;
+	esac
+	refuse "$(id -un) cannot list it: make its owner the user in dump_dirs"
+fi
+directory=$PWD
+# Packages do not manage /usr/local/bin, so an unpacker there could be anybody's.
+PATH=${PATH%:/usr/local/bin}
+umask 077
+open_cache || refuse 'cannot create a directory in /var/tmp'
+
+if [ "${2-}" = --read ]; then
+	read_waiting_files
+	exit
+fi
+
+verdicts=$(list_verdicts)
+case $line_break$verdicts in
+*"${line_break}waiting "*)
+	# The reader prints nothing, so cat ends when the reader does. A later sweep finds late verdicts.
+	{ setsid timeout 43200 nice -n 19 sh "$0" "$1" --read </dev/null 2>/dev/null & } | timeout 15 cat
+	verdicts=$(list_verdicts)
+	;;
+esac
+printf '%s\n' "$verdicts" end | cut -d ' ' -f 1,3-

@@ -1,0 +1,88 @@
+#!/usr/bin/env bats
+# What opsdeck-dumps says about files. tests/lab/test_backups.sh has real databases, and other accounts.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	umask 022
+	mkdir -p "$tmp/dumps" "$tmp/var" "$tmp/bin" "$tmp/source/directory"
+	cd "$tmp/dumps"
+	{
+		cat "$src"/src/host/{backup_cache,dump_names}.sh
+		# The real function has tests of its own, and depends on where this test runs.
+		echo 'is_trusted() { untrusted=$1; [ "${1%foreign*}" = "$1" ]; }'
+		cat "$src/src/host/opsdeck-dumps.sh"
+	} >../helper
+}
+
+list() { TMPDIR=$tmp/var PATH=$tmp/bin:$PATH sh "$tmp/helper" "$1" 3>&-; }
+all_are_read() { listed=$(list "$PWD") && [[ $listed != *waiting* ]]; }
+verdicts()
+{
+	wait_for all_are_read
+	awk 'NF > 1 { print substr($4, 3), $1 }' <<<"$listed" | sort | paste -s -d ' '
+}
+age() { touch -d '1 hour ago' -- *; }
+postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ();' '-- PostgreSQL database dump complete' -- '' '\unrestrict x'; }
+
+@test "an SQL dump must have its last line" {
+	postgresql | gzip >a.sql.gz
+	postgresql | head -n 3 | gzip >b.sql.gz
+	head -c -4 a.sql.gz >c.sql.gz
+	gzip </dev/null >d.sql.gz
+	printf '%s\n' '-- PostgreSQL database cluster dump' "$(postgresql)" >e.sql
+	printf '%s\n' 'PRAGMA foreign_keys=OFF;' 'CREATE TABLE t(a);' 'ROLLBACK; -- due to errors' >f.sql
+	age
+	is "$(verdicts)" 'a.sql.gz complete b.sql.gz cut c.sql.gz cut d.sql.gz empty e.sql cut f.sql cut'
+}
+
+@test "an archive must have files and an end" {
+	tar -czf a.tgz -C ../source .
+	seq 100 >../source/file
+	tar -cf b.tar -C ../source file directory
+	head -c 1024 b.tar >c.tar
+	seq 100 >d.tar.gpg
+	age
+	is "$(verdicts)" 'a.tgz empty b.tar complete c.tar cut d.tar.gpg opaque'
+}
+
+@test "a file that is open or has just changed is being written" {
+	postgresql | head -n 3 >a.sql
+	age
+	cp a.sql b.sql
+	is "$(verdicts 8>>a.sql)" 'a.sql writing b.sql writing'
+}
+
+@test "a file is read again only after a change" {
+	postgresql | gzip >a.sql.gz
+	age
+	is "$(verdicts)" 'a.sql.gz complete'
+	printf '#!/bin/sh\nexit 1\n' | install /dev/stdin ../bin/gzip
+	is "$(verdicts)" 'a.sql.gz complete'
+	touch -d '2 hours ago' a.sql.gz
+	is "$(verdicts)" 'a.sql.gz empty'
+}
+
+@test "what another account controls is not opened" {
+	mkdir -m 777 shared ../foreign
+	postgresql | tee foreign.sql shared/a.sql >$'b\n1 1 1 ..forged.sql'
+	ln -s foreign.sql link.sql
+	age
+	is "$(verdicts)" 'foreign.sql unsafe'
+	refused 125 'not safe' list "$tmp/foreign"
+}
+
+@test "a planted cache is not used" {
+	mkdir -m 777 ../var/opsdeck-cache.000000
+	ln -s ../bin ../var/opsdeck-cache.000001
+	postgresql >a.sql
+	is "$(verdicts)" 'a.sql complete'
+	is "$(find ../var/opsdeck-cache.000000 ../bin -mindepth 1)" ''
+}
+
+@test "a repository cannot name a file outside the cache" {
+	is "$(printf '%s\ta\tb\n' ../x 0f | sh -c '. "$0"; choose_backups' "$src/src/host/backup_sizes.sh")" '0f b'
+}
