@@ -34,10 +34,10 @@ choose_backups() {
 # list_files NAME: print a line with "size":BYTES for each file of a backup, and then the exit status.
 list_files() {
 	case $program in
-	restic) timeout 20 nice "$program_path" --no-cache --no-lock ls --json "$1" ;;
+	restic) timeout 20 "$program_path" --no-cache --no-lock ls --json "$1" ;;
 	borg)
 		# borg expands placeholders such as {now} in the name.
-		timeout 20 nice "$program_path" --bypass-lock list --format '{type},"size":{size}{NL}' \
+		timeout 20 "$program_path" --bypass-lock list --format '{type},"size":{size}{NL}' \
 			"::$(printf %s "$1" | sed 's/[{}]/&&/g')"
 		;;
 	esac </dev/null

@@ -271,6 +271,7 @@ umask 077
 open_cache || refuse 'cannot create a directory in /var/tmp'
 
 if [ "${2-}" = --read ]; then
+	renice -n 19 -p $$ >/dev/null
 	read_waiting_files
 	exit
 fi
@@ -279,7 +280,7 @@ verdicts=$(list_verdicts)
 case $line_break$verdicts in
 *"${line_break}waiting "*)
 	# The reader prints nothing, so cat ends when the reader does. A later sweep finds late verdicts.
-	{ setsid timeout 43200 nice -n 19 sh "$0" "$1" --read </dev/null 2>/dev/null & } | timeout 15 cat
+	{ setsid timeout 43200 sh "$0" "$1" --read </dev/null 2>/dev/null & } | timeout 15 cat
 	verdicts=$(list_verdicts)
 	;;
 esac
