@@ -23,7 +23,7 @@ carry_out()
 	review "$id"
 	sed '/^(end of change/,$d' <<<"$view" | tee "$tmp/review"
 	# On a busy machine, the reviews also name the hosts with a high load.
-	lines=$((lines + $(grep -cv "^  Already .* load: " "$tmp/review")))
+	lines=$((lines + $(grep -Ecv "^  Already .* (load|pressure): " "$tmp/review")))
 	screen_wait "$id .*${1:0:12}" 30
 	keys g Enter
 	screen_approve "$2" "Agreed: $1."
