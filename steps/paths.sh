@@ -22,7 +22,7 @@ enter() {
 # acls_of PATH: print its ACL and default ACL on one line. Without getfacl, identify the inode instead.
 acls_of() {
 	case $(ls -Lldn "$1") in
-	??????????+*) { getfacl -cnpE "$1" 2>/dev/null || stat -Lc 'inode %i %w' "$1"; } | xargs ;;
+	[-d]?????????+*) { getfacl -cnpE "$1" 2>/dev/null || stat -Lc 'inode %i %w' "$1"; } | xargs ;;
 	esac
 }
 
