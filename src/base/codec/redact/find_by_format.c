@@ -118,18 +118,24 @@ static bool replace_url_key(struct scan *t, size_t from)
 	/* These are followed by the name of a host, a bucket or a container. */
 	static const char *const schemes[] = {
 		"http", "https", "tcp", "ssh", "s3", "gs", "docker", "containerd", "cri-o"};
-	size_t host = scan_run_end(t, from, ":._%+=-"), end;
+	size_t host = from, end;
 
 	for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++)
 		if (scan_follows(t, t->at, schemes[i]))
 			return false;
-	host = scan_starts_with(t, host, "@") ? host + 1 : from;
+	for (size_t i = from; i < t->n && !strchr("/?\"' \t\r\n", t->s[i]); i++)
+		if (t->s[i] == '@')
+			host = i + 1;
+	/* A login is part of the key, unless it has a variable or a hidden password. */
+	if (scan_run_end(t, from, ":._%+=-") + 1 < host)
+		from = host;
 	end = scan_run_end(t, host, "_-");
 	if (scan_starts_with(t, end, ".") || end - host < URL_KEY_MIN ||
 		!redact_is_mixed(t->s + host, end - host) ||
 		!redact_looks_secret(t->s + host, end - host))
 		return false;
-	return scan_replace(t, from, scan_run_end(t, end, ":/@._+=-"), "");
+	t->has_guess = true;
+	return t->guessing && scan_replace(t, from, scan_run_end(t, end, ":/@._+=-"), "");
 }
 
 /* True for a well-known URL path such as /ping/healthy. Any other word may be a secret. */

@@ -237,7 +237,7 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 		"systemd", "winbind", "password", NULL};
 	static const char *const common[] = {"sig", "community", NULL};
 	static const char *const http_keywords[] = {
-		"include", "omit", "same-origin", "true", "false", "self", NULL};
+		"include", "omit", "same-origin", "true", "true always", "false", "self", NULL};
 	bool json = name[name_len] == '"' || name[name_len] == '\\';
 	size_t word = 0;
 
@@ -250,7 +250,7 @@ bool redact_value_fits(const char *name, size_t name_len, const char *s, size_t 
 	if (is_fingerprint(s, n))
 		return false;
 	/* These are values of fetch(), of CORS headers and of Permissions-Policy. */
-	if (has_suffix(name, name_len, "credentials") && is_keyword(s, word, http_keywords))
+	if (has_suffix(name, name_len, "credentials") && is_keyword(s, n, http_keywords))
 		return false;
 	/* A setting with a common name like "key" is secret only if its value looks secret. */
 	if (name_len == 3 && has_suffix(name, name_len, "key"))

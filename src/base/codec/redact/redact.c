@@ -407,7 +407,8 @@ static void replace_doubtful(struct scan *t, struct setting *p, bool variable)
 {
 	size_t from, end;
 
-	if (!variable && !find_value_below(t, p) && !find_value(t, p))
+	t->has_guess = true;
+	if (!t->guessing || (!variable && !find_value_below(t, p) && !find_value(t, p)))
 		return;
 	from = variable ? scan_skip(t, p->name_end, ":-=") : scan_skip(t, p->value, "\\\"'");
 	for (end = from;
@@ -477,6 +478,12 @@ static bool redact_once(struct buf *out, const struct redact *r, const char *s, 
 
 	while (t.at < n)
 		scan_next(&t);
+	/* Guess last, because a guess can swallow the name by which another secret is found. */
+	if (!t.replaced && t.has_guess) {
+		t = (struct scan){.redact = r, .out = out, .s = s, .n = n, .guessing = true};
+		while (t.at < n)
+			scan_next(&t);
+	}
 	buf_add(out, s + t.done, n - t.done);
 	return t.replaced;
 }

@@ -232,6 +232,10 @@ bool scan_replace(struct scan *t, size_t from, size_t to, const char *quote)
 {
 	size_t end = to;
 
+	/* A guess ends before a secret that is hidden already, so that tokens are not nested. */
+	if (t->guessing && !redact_value_is_plain(t->s + from, to > from ? to - from : 0))
+		for (end = from; end < to && !scan_starts_with(t, end, REDACT_PREFIX);)
+			end++;
 	/* Keep the backslash of an escaped quote, or JSON would break. */
 	while (end > from && !*quote && scan_starts_with(t, to, "\"") && t->s[end - 1] == '\\')
 		end--;

@@ -54,6 +54,8 @@ struct scan {
 	size_t done;	   /* number of input bytes already copied or redacted */
 	size_t value_line; /* offset of the YAML line after "- name: PASSWORD"; or 0 */
 	bool replaced;
+	bool guessing;	/* true if values that only look secret are redacted too */
+	bool has_guess; /* true if the text may have such a value */
 	struct reach reaches[REACHES];
 	struct scan_line line;
 	struct scan_key key;

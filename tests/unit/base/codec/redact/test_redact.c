@@ -60,6 +60,11 @@ static const struct {
 	{"- wecom://hunter2Ab77xQ2mZp90LkT3\n- b", "\n- b"},
 	{"pushover://app:hunter2@hunter2t7Yq2Wn8Bv3Xc6Zl9/", "pushover://"},
 	{"new://0a1b2c3d4e5f6a7b8c/hunter2?format=text", "?format=text"},
+	{"postgres://nextcloud_prod_01:!hunter2@db/x", "nextcloud_prod_01:"},
+	{"mysql://applicationuser01:a$hunter2@db/x", "@db/x"},
+	{"new://0a1b2c3d4e5f6a7b8c/password=\"a hunter2\"", "new://"},
+	{"run TOKEN_ARGS=--Db1password=\"a hunter2\"", "run TOKEN_ARGS="},
+	{"credentials: true hunter2", "credentials: "},
 	{"credentials: include-hunter2", "credentials: "},
 	{"clientSecret: hunter2", "clientSecret: "},
 	{"x\n-----BEGIN OPENSSH PRIVATE KEY-----\nhunter2\nhunter2\n-----END OPENSSH PRIVATE "
