@@ -477,6 +477,9 @@ backup_days
 timer_result(SERVICE; $now), running_job(SINCE; PERIOD; $now), as_backup_job(JOB; $params)
 	{state, text} for a timer and for a job that still runs; its item for the table backups.
 
+keep_failure(SERVICE; FAILURES), known_failures(UNSEEN)
+	A timer's item with its failure from before a reboot; the FAILURES of a list of such items.
+
 is_set($params; "disk_warn")
 	True if the host sets the param, false if it has its default.
 

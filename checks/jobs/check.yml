@@ -29,19 +29,25 @@ facts: |
   def logs_results: .level | IN("5", "7", "13", "15");
   def is_failure: IN(null, "0", "unknown") | not;
   def explain_status: "exit status \(.)" + ({"126": ", cannot execute", "127": ", command not found", "137": ", killed"}[.] // "");
-  # The last two results, newest first, and a "0" if the job has succeeded before those.
-  def results: .results // "" | words;
+  # The last two known results, newest first, and a "0" if the job has succeeded before those.
+  def results: .results // "" | words - ["unknown"];
+  def last_end_is_unknown: .results // "" | startswith("unknown");
+  def has_failed_twice: results | all(.[0], .[1]; is_failure);
   def has_succeeded: results | holds("0");
   # The jobs of packages often have nothing to do, and stay behind when their package is removed.
   def is_wanted: .packaged == null or has_succeeded;
-  def had_nothing_to_do: results[0] == "1" and .guard != null
-    and (.guard == "varying" or .packaged != null or (has_succeeded | not));
+  # A test before a command exits with 1 if there is nothing to do, but so does a command that fails.
+  def had_nothing_to_do:
+    if results[0] != "1" or .guard == null then false
+    elif (.guard | IN("date", "filter")) or (has_succeeded | not) then true
+    elif .backup != null and has_failed_twice then false
+    else .guard == "varying" or .packaged != null end;
 
   def judge_failure:
-    "the last run failed (\(results[0] | explain_status))" as $text
+    "the last \(if last_end_is_unknown then "known " else "" end)run failed (\(results[0] | explain_status))" as $text
     | if had_nothing_to_do then "exit status 1, which can mean that it had nothing to do" as $doubt
         | if .backup != null then suggestion($doubt) else ok($doubt) end
-      elif (.period | num // 3600) < 3600 and (results[1] | is_failure | not) then ok("\($text), but only once")
+      elif (.period | num // 3600) < 3600 and (has_failed_twice | not) then ok("\($text), but only once")
       elif .obstacle != null and (is_wanted | not) then suggestion($text)
       else warn($text) end;
 
@@ -62,7 +68,8 @@ facts: |
     elif results[0] | is_failure then judge_failure
     elif .running != null then judge_running
     elif $daemon | logs_results | not then no_result("cron does not log it") + {fix: "log-cron-results"}
-    elif results[0] == "unknown" then no_result("the end of its last run was not logged")
+    elif last_end_is_unknown then no_result("the end of its last run was not logged")
+    elif results[0] == "0" and .doubt != null then no_result(.doubt)
     elif results[0] == "0" then ok("succeeded")
     else ok("no run was logged yet") end;
 
@@ -90,23 +97,32 @@ facts: |
     | . as $timer | $units[.Unit // ""] as $service
     # The account has chosen these values, and must not be able to make the whole check fail.
     | {name: "\(.Id) (\(.account))", account} + [try judge_user_timer($service) catch unknown("its state cannot be read")][0]
+    | [try keep_failure($service; $previous.failures) catch null][0] // .
     | as_backup_job($timer + {backup: $service.backup}; $params);
 
   def number_duplicates: group_by(.name)[] | to_entries[] | .value + if .key > 0 then {name: "\(.value.name) #\(.key + 1)"} else {} end;
 
+  def cron_item($daemon): . as $job
+    | (if .type == "script" then .file | short_path else "\(.program) (\(.file | short_path))" end) as $name
+    | {name: $name, account, last: (.last | num)} + judge_cron_job($daemon)
+    | as_backup_job($job; $params);
+
+  # A gap is something that could not be read. It is serious if it may hide an alarm.
+  def gap_item: {name} + if .serious != null then unknown(.why) else suggestion("not watched: \(.why)") end;
+
   [.cron.value, .users.value | list[]] as $records
-  | [$records[] | select(.type == "daemon")][0] as $daemon
-  | [$records[] | select(.type | IN("cron", "script"))] as $cron
-  | {jobs: [[($cron[] | . as $job
-              | {name: (if .type == "script" then .file | short_path else "\(.program) (\(.file | short_path))" end),
-                 account, last: (.last | num)} + judge_cron_job($daemon) | as_backup_job($job; $params)),
-             ([$records[] | select(.type == "unit")] | user_timers)] | number_duplicates],
-     notes: [(select(any($cron[]; .packaged == null)) | $daemon | judge_daemon | named("cron")),
-             ($records[] | select(.type == "gap")
-              | {name} + if .lingers != null then unknown(.why) else suggestion("not watched: \(.why)") end)]}
+  | def records(types): $records | map(select(.type | IN(types)));
+  records("daemon")[0] as $daemon
+  | records("cron", "script") as $cron
+  | [records("unit") | user_timers] as $timers
+  | [records("gap")[] | gap_item] as $gaps
+  | (.users.value == null or any($gaps[]; .state == "unknown")) as $is_incomplete
+  | {jobs: [($cron | map(cron_item($daemon))) + $timers | number_duplicates | del(.failed, .failure)],
+     notes: [(select(any($cron[]; .packaged == null)) | $daemon | judge_daemon | named("cron")), $gaps[]],
+     failures: ($timers | known_failures(if $is_incomplete then $previous.failures else {} end))}
 items: |
   # Root's problems come first, so that no other account can crowd them out.
-  .notes + (.jobs | sort_by(.state == "ok", .account != "root") | .[:300] | map(del(.failed)))
+  .notes + (.jobs | sort_by(.state == "ok", .account != "root") | .[:300])
 ok: '"\(.jobs | length | count_text("job"; "jobs")), no failure is known"'
 columns:
   - {name: account, position: 10, help: the account that runs the job}

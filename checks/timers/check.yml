@@ -46,7 +46,8 @@ facts: |
   def without_second_alarm($service): if .failed and $service.backup == null then .state = "suggestion" else . end | del(.failed);
   def item($timer; $service): ($service.User | if IN(null, "") then "root" else . end) as $account
     | {name: .unit, last: .ran, account: (if $service.User == null then null else $account end)}
-      + if $timer == null then ok("active") else $timer | timer_result($service; $now) | without_second_alarm($service) end
+      + if $timer == null then ok("active") else $timer | timer_result($service; $now) end
+    | keep_failure($service; $previous.failures) | without_second_alarm($service)
     | as_backup_job($service + {account: $account}; $params);
   [.units.value | list[] | select(.active == "active") | .unit] as $active
   | ((.shown.value | list | INDEX(.Id)) * (.backups.value | list | INDEX(.Id))) as $shown
@@ -57,6 +58,9 @@ facts: |
   | .off as $off
   | .jobs = [.timers[] | select(.on or ($shown[.unit].UnitFileState == "enabled" and (.unit | IN($off[]) | not)))
       | item($shown[.unit]; $shown[.activates])]
+  # If systemctl did not answer, the failures are still not known to be over.
+  | .failures = (.jobs | known_failures(if . == [] then $previous.failures else {} end))
+  | del(.jobs[].failure)
 rules:
   - when: .timers == []
     state: unknown

@@ -10,12 +10,13 @@ monday='2080-01-08 12:00'
 setup()
 {
 	start_case
+	umask 022
 	root=$tmp/root logged=0
-	mkdir -p "$root"/{etc/cron.d,run/systemd/inaccessible,proc/9,usr/local/lib/opsdeck,bin}
+	mkdir -p "$root"/{etc/cron.d,run/systemd/inaccessible,proc/9,usr/local/lib/opsdeck,usr/sbin,var/lib/systemd/linger,bin}
 	cd "$root" || return
 	{
-		echo 'BEGIN { *CORE::GLOBAL::time = sub () { $ENV{NOW} } }'
-		cat "$src"/src/host/jobs/{common,schedule,cron_log,cron,timers,main}.pl
+		echo 'BEGIN { *CORE::GLOBAL::time = sub () { $ENV{NOW} + (-e "stalled" ? 20 : 0) } }'
+		cat "$src"/src/host/jobs/{common,command,schedule,cron_log,cron,timers,main}.pl
 	} | sed -E "s#(['\" ])/(etc|run|proc|var|usr|lib)/#\1./\2/#g" >jobs.pl
 	install /dev/stdin bin/journalctl <<-'END'
 		#!/bin/sh
@@ -33,6 +34,16 @@ set_level() { printf '%s\0' cron -f -L "$1" >proc/9/cmdline; }
 
 # log TIME PID TEXT
 log() { printf '%s.%06d host CRON[%s]: %s\n' "$(date -ud "$1" +%s)" $((++logged)) "$2" "$3" >>journal; }
+
+# ended TIME PID STATUS
+ended()
+{
+	(($3 == 0)) || log "$1" "$2" "(CRON) error (grandchild #1 failed with exit status $3)"
+	log "$1" "$2" '(root) END (job)'
+}
+
+# values KEY: print this field of all cron jobs in one line.
+values() { report cron | grep -o " $1=[^ ]*" | cut -d = -f 2 | xargs; }
 
 # report ACTION [TIME]: print one line for each record.
 report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl "$1" 2>&1 | awk -v RS= '{ $1 = $1; print }'; }
@@ -71,7 +82,7 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	: >journal
 	has "$(report cron)" 'results=3 0'
 	step='only root can read the history'
-	is "$(stat -c %a run/opsdeck-jobs)" 600
+	is "$(stat -c %a var/lib/opsdeck-jobs)" 600
 }
 
 @test "without a log of failures, no run counts as a success" {
@@ -96,16 +107,101 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 }
 
 @test "a test before a command is recognised, unless it makes the job succeed" {
-	printf '@reboot root %s\n' 'test -x /a && a' '[ $(date +\%d) -le 7 ] && b' 'test -x /a || { cd / && c; }' 'cd / && d' >etc/crontab
-	is "$(report cron | grep -o 'guard=[^ ]*' | xargs)" 'guard=steady guard=varying'
+	printf '@reboot root %s\n' 'test -x /a && a' '[ $(date +\%d) -le 7 ] && b' 'test -x /a || { cd / && c; }' 'cd / && d' \
+		'ping nas && e $(date) && f' >etc/crontab
+	is "$(report cron | grep -o 'guard=[^ ]*' | xargs)" 'guard=steady guard=date guard=varying'
 }
 
 @test "an account cannot speak for another" {
 	echo 'nobody:x:1:1::/:/bin/sh' >etc/passwd
 	install /dev/stdin usr/local/lib/opsdeck/opsdeck-as <<-'END'
 		#!/bin/sh
-		printf '%s\n' Id=a.timer Id=b.timer account=root type=daemon lingers=1
+		printf '%s\n' Id=a.timer Id=b.timer account=root type=daemon lingers=1 '' 'Id=b.timer (zoe) .timer'
 	END
 	step='forged properties'
 	is "$(report user-timers)" 'type=unit account=nobody Id=a.timer'
+}
+
+@test "an account that stalls cannot clear the alarm of another" {
+	touch var/lib/systemd/linger/{nobody,root}
+	printf '#!/bin/sh\ntouch stalled\n' | install /dev/stdin usr/local/lib/opsdeck/opsdeck-as
+	has "$(report user-timers)" 'other accounts serious=1'
+}
+
+@test "no word is taken for a program after one that is not understood" {
+	printf '@reboot root %s\n' 'PW=ab{sesame /opt/x' 'python3 -mfoo --token sesame' 'php --file=/a.php sesame' 'php -f/a.php sesame' \
+		'sudo -p sesame x' 'PW=a&sesame x' 'A=(a sesame) x' 'A="$(echo "a sesame b")" x' 'bash -s sesame' >etc/crontab
+	is "$(values program)" 'x python3 php php sudo job job x bash'
+}
+
+@test "backups are found behind wrappers and tests" {
+	printf '@reboot root %s\n' 'sleep $((1)); sudo -u pg /a-backup' 'runuser -u pg -- /b-backup' "su - pg -c 'cd / && ./c-backup'" \
+		'ping -c1 nas >/dev/null 2>&1 && /d-backup' 'timeout -k 5 1h ionice -c3 /e-backup' 'wake nas && /f-backup' \
+		'sudo -u backup tidy' >etc/crontab
+	is "$(values program)" 'a-backup b-backup c-backup d-backup e-backup wake tidy'
+	is "$(values backup | wc -w)" 6
+}
+
+@test "the exit status of another program is no success" {
+	printf '@reboot root %s\n' 'a 2>&1 | logger' 'b; echo done' 'c || true' 'd &' "sh -c 'e | logger'" \
+		'cd /; f "|" >/dev/null 2>&1' 'g && h;' 'if [ -x i ]; then i; fi' 'j || exit 1' \
+		'test -x /usr/sbin/anacron || { cd / && run-parts --report /etc/cron.daily; }' >etc/crontab
+	is "$(report cron | grep doubt= | cut -d ' ' -f 2 | cut -d = -f 2 | xargs)" 'a b c d e'
+	install /dev/null usr/sbin/anacron
+	has "$(report cron | grep cron.daily)" 'doubt=anacron'
+}
+
+@test "a known failure outlasts runs without a result, and a reboot" {
+	echo '@daily root rsnapshot' >etc/crontab
+	log 2080-01-05 20 '(root) CMD (rsnapshot)'
+	ended 2080-01-05 20 2
+	log 2080-01-06 21 '(root) CMD (rsnapshot)'
+	log 2080-01-07 22 '(root) CMD (rsnapshot)'
+	has "$(report cron '2080-01-07 23:55')" 'results=unknown 2'
+
+	step='the journal was in memory'
+	: >journal
+	touch -d '2080-01-08 00:05 UTC' run/systemd/inaccessible
+	log '2080-01-08 00:06' 9 '(CRON) INFO (pidfile fd = 3)'
+	has "$(report cron)" 'results=unknown 2'
+	lacks "$(report cron)" missed
+}
+
+@test "a start that finds the lock taken is no failure" {
+	echo '@hourly root flock -n /l sync' >etc/crontab
+	log '2080-01-08 09:00' 20 '(root) CMD (flock -n /l sync)'
+	log '2080-01-08 10:00' 21 '(root) CMD (flock -n /l sync)'
+	ended '2080-01-08 10:00' 21 1
+	ended '2080-01-08 10:10' 20 0
+	is "$(values results)" 0
+	is "$(report cron '2080-01-08 10:30' | grep -c missed)" 0
+	log '2080-01-08 11:00' 22 '(root) CMD (flock -n /l sync)'
+	ended '2080-01-08 11:00' 22 1
+	is "$(values results)" 1
+}
+
+@test "a log that is too long is a gap until the jobs have run again" {
+	echo '@daily root tidy' >etc/crontab
+	lacks "$(report cron)" gap
+	log 2080-01-08 20 '(root) CMD (tidy)'
+	ended 2080-01-08 20 2
+	seq 100001 >>journal
+	has "$(report cron)" 'log of cron serious=1'
+	: >journal
+	has "$(report cron)" 'log of cron serious=1'
+	log 2080-01-09 21 '(root) CMD (tidy)'
+	ended 2080-01-09 21 0
+	lacks "$(report cron '2080-01-09 01:00')" gap
+}
+
+@test "a linked crontab is read only if no other account controls it" {
+	mkdir etc/pve
+	ln -s ../pve/vzdump.cron etc/cron.d/vzdump
+	lacks "$(report cron)" gap
+	echo '@daily root vzdump --all' >etc/pve/vzdump.cron
+	is "$(values backup)" vzdump
+	step='a link into an open directory'
+	chmod o+w etc/pve
+	is "$(values backup)" ''
+	has "$(report cron)" type=gap
 }

@@ -63,6 +63,7 @@ static const char borg_read[] =
 
 static const char opsdeck_jobs[] =
 #include "host/jobs/common.pl.inc"
+#include "host/jobs/command.pl.inc"
 #include "host/jobs/schedule.pl.inc"
 #include "host/jobs/cron_log.pl.inc"
 #include "host/jobs/cron.pl.inc"

@@ -66,20 +66,3 @@ sub backup_tool {
 	return 'script' if $command =~ /(?<!-u)(?<!-user)(?<!\bsu) (?:backup|dump)(?:\s|$)/;
 	return undef;
 }
-
-# Return the name of the first program in a command line that is not a test or a wrapper.
-sub program_name {
-	my ($command) = @_;
-	# Whatever is quoted, escaped or substituted might be part of a password.
-	$command =~ s/\\.|'[^']*'|"(?:\\.|[^"\\])*"|`[^`]*`|\$\([^()]*\)|\$\{[^{}]*\}/?/g;
-	$command =~ s/(?:['"`#]|\$[({]).*//;
-	for my $part (split /&&|\|\||;/, $command) {
-		next if $part =~ /^[\s{(!]*(?:if|test|\[+|cd|sleep|command|export|source|\.|umask|mountpoint)\s/;
-		$part =~ s/\bflock\s+(?:-\S+\s+|\d+\s+)*\S+/flock/;
-		for my $word (map { /=/ ? () : base_name($_) } split ' ', $part =~ tr/{(/  /r) {
-			next if $word =~ /^(?:then|exec|env|nice|ionice|flock|timeout|chronic|sh|bash|php|python3|-.*|\d+[smh]?)$/;
-			return $word =~ /^[\w.+-]{1,40}$/ ? $word : 'job';
-		}
-	}
-	return 'job';
-}

@@ -2,13 +2,30 @@
 
 my $JOBS_PER_TABLE = 100;
 
+# Return the target of a link, or undef if another account could change it or the way to it.
+sub trusted_target {
+	my ($link) = @_;
+	return undef if (lstat $link)[4] != $>;
+	my $target = readlink($link) // return undef;
+	$target = ($link =~ s{[^/]*\z}{}r) . $target if $target !~ m{^/};
+	while ($target =~ m{[^/]+}g) {
+		my (undef, undef, $mode, undef, $owner) = lstat substr $target, 0, pos $target or last;
+		return undef if -l _ || $owner != $> || $mode & 022;
+	}
+	return $target;
+}
+
 # Return the jobs of a crontab. $owner is undef if each line names its account.
 sub read_table {
 	my ($path, $name_in_log, $owner) = @_;
-	my $changed = (lstat $path)[10];
+	my $source = -l $path ? trusted_target($path) : $path;
+	if (!defined $source) {
+		print_record(type => 'gap', name => $path, why => 'it is a link to a path that another account may control');
+		return ();
+	}
+	my $changed = latest(map { (lstat)[10] // 0 } $path, $source);
 	my @jobs;
-	print_record(type => 'gap', name => $path, why => 'it is a link') if -l $path;
-	for my $line (split /\n/, read_file($path)) {
+	for my $line (split /\n/, read_file($source)) {
 		my ($schedule, $command) = substr($line, 0, 1500) =~ /^\s*(\@\w+|[\d*]\S*(?:\s+\S+){4})\s+(.+)/ or next;
 		my $account = $owner;
 		($account, $command) = $command =~ /^([\w.\@-]+)\s+(.+)/ or next if !defined $owner;
@@ -40,14 +57,11 @@ sub packaged_files {
 	return { map { $_ => 1 } map { read_file($_) =~ m{^(/etc/cron\..*)}mg } glob '/var/lib/dpkg/info/*.conffiles' };
 }
 
-# A command like "test -x PROGRAM && PROGRAM" exits with 1 if it has nothing to do. Return "steady"
-# if its test should always give the same answer, "varying" for other tests, and otherwise undef.
-sub guard_of {
+# Say why the exit status 0 does not show that a job has succeeded, or return undef.
+sub doubt_of {
 	my ($command) = @_;
-	return 'varying' if $command =~ /[^|]\|\s*(?:\S*\/)?e?grep\s(?:'[^']*'|"[^"]*"|[^|;'"])*$/;
-	return undef     if $command !~ /^[\s(!]*(?:\S*\/)?(?:test|\[+|command|which|mountpoint|pgrep|grep|ping|expr|systemctl(?: -\S+)* is-active)\s[^|;]*&&/;
-	return 'varying' if $command =~ /\bdate\b.*&&/;
-	return $command =~ /^\S+ -[xd] |^(?:command|which|mountpoint) / ? 'steady' : 'varying';
+	return 'anacron runs it' if $command =~ m{^[^|]*-x \S*/anacron[\s\]]*\|\|} && -x '/usr/sbin/anacron';
+	return hides_failure($command) ? 'its command line hides the exit status' : undef;
 }
 
 # Say why a job cannot run, or return undef.
@@ -78,20 +92,19 @@ sub missed_start {
 
 sub print_cron_job {
 	my ($job, $daemon, $history, @runs) = @_;
-	my $program    = $job->{command} =~ m{run-parts .*/etc/(cron\.[a-z]+ly)} ? $1 : program_name($job->{command});
+	my @programs   = $job->{command} =~ m{run-parts .*/etc/(cron\.[a-z]+ly)} ? $1 : program_names($job->{command});
 	my $last_start = @runs ? $runs[-1]{start} : 0;
 	my ($open)     = grep { $_->{result} eq 'open' } @runs;
-	# While one run holds a lock, later ones exit with 1.
-	my @results = map { $_->{result} }
-		grep { $_->{result} ne 'open' && !($open && $_->{start} > $open->{start} && $_->{result} eq '1') } @runs;
+	my @results    = grep { $_ ne 'open' && $_ ne 'locked' } map { $_->{result} } @runs;
 	my $table = $job->{file} =~ m{/cron\.d/(.*)} ? $1 : '';
-	$job->{backup} = backup_tool("$table $program", $job->{command});
+	$job->{backup} = backup_tool("$table @programs", $job->{command});
 	print_record(
 		type     => 'cron',
-		program  => $program,
+		program  => $programs[0],
 		map({ $_ => $job->{$_} } qw(file account packaged backup)),
 		period   => $job->{schedule} && period_of($job->{schedule}),
 		guard    => guard_of($job->{command}),
+		doubt    => doubt_of($job->{command}),
 		single   => $job->{command} =~ /\b(?:flock|run-one|pgrep|pidof)\s/ ? 1 : undef,
 		obstacle => obstacle_of($job, $history, $last_start),
 		missed   => missed_start($job, $daemon, $history, $last_start),
@@ -132,6 +145,10 @@ sub report_cron {
 	my %runs_of;
 	push @{ $runs_of{ $_->{key} } }, $_ for @{ $history->{runs} };
 	print_record(type => 'daemon', state => $state, level => $daemon && $daemon->{level}, logged => $history->{from});
+	if (my $gap = $history->{gap}) {
+		print_record(type => 'gap', name => 'log of cron', serious => $gap->{serious} || undef,
+			why => 'it was too long to read, so the last results of some jobs are missing');
+	}
 	for my $job (@jobs) {
 		$job->{packaged} = 1 if $packaged->{ $job->{file} } || $job->{command} =~ m{run-parts .*/etc/cron\.};
 		print_cron_job($job, $daemon, $history, @{ $runs_of{ $job->{key} } // [] });

@@ -1,8 +1,8 @@
 # What Debian's cron has logged. Its option -L is the sum of 1 (starts, the default), 2 (ends),
 # 4 (failures) and 8 (process IDs).
 
-# Reading weeks of the journal is costly, so its essence is kept here until the next boot.
-my $HISTORY_FILE = '/run/opsdeck-jobs';
+# Reading weeks of the journal is costly, so its essence is kept here.
+my $HISTORY_FILE = '/var/lib/opsdeck-jobs';
 my $HISTORY_DAYS = 35;
 my $JOURNAL_LINES_MAX = 100000;
 
@@ -36,8 +36,10 @@ sub job_key {
 }
 
 # The history covers the time between `from` and `to`. `refused` says why cron ignores a crontab.
-# A run's result is "open", "unknown", an exit status, or 128 plus the number of a signal.
+# `gap` is a time whose messages were not read. It is serious unless it precedes the first reading.
+# A run's result is "open", "unknown", "locked", an exit status, or 128 plus the number of a signal.
 my @RUN_FIELDS = qw(pid start result key);
+my @GAP_FIELDS = qw(from to serious);
 
 sub load_history {
 	my %empty = (to => $now - $HISTORY_DAYS * $DAY, runs => [], refused => {});
@@ -51,7 +53,9 @@ sub load_history {
 			@history{qw(from to)} = @values;
 		} elsif ($type eq 'refused') {
 			$history{refused}{ $values[0] } = { at => $values[1], why => $values[2] };
-		} else {
+		} elsif ($type eq 'gap') {
+			@{ $history{gap} }{@GAP_FIELDS} = @values;
+		} elsif ($type eq 'run') {
 			push @{ $history{runs} }, { map { $_ => shift @values } @RUN_FIELDS };
 		}
 	}
@@ -63,6 +67,7 @@ sub save_history {
 	return unless $history->{from};
 	my @rows = (
 		[ 'span', @$history{qw(from to)} ],
+		map({ [ 'gap', @$_{@GAP_FIELDS} ] } $history->{gap} // ()),
 		map({ [ 'refused', $_, @{ $history->{refused}{$_} }{qw(at why)} ] } keys %{ $history->{refused} }),
 		map({ [ 'run', @$_{@RUN_FIELDS} ] } @{ $history->{runs} }),
 	);
@@ -78,16 +83,25 @@ sub read_journal {
 	my @messages;
 	open my $journal, '-|', qw(journalctl -aqr --no-pager -o short-unix), '--since=@' . int $history->{to}, @matches
 		or die "cannot run journalctl: $!\n";
-	my $is_cut;
+	my ($is_cut, $reaches_history);
+	my $deadline = time + 8;
 	while (my $line = <$journal>) {
-		last if $is_cut = $. > $JOURNAL_LINES_MAX || time > $now + 8;
+		last if $is_cut = $. > $JOURNAL_LINES_MAX || time > $deadline;
 		my @message = $line =~ m{^([\d.]+) \S+ (?:/usr/sbin/)?cron\[(\d+)\]: (.{1,2000})}i or next;
+		$reaches_history = 1 if $message[0] <= $history->{to};
 		unshift @messages, \@message if $message[0] > $history->{to} && $message[0] < $now + 60;
 	}
 	close $journal or $is_cut or die "journalctl has failed\n";
-	return () unless @messages;
-	$history->{from} = $messages[0][0] if $is_cut || !$history->{from};
-	$history->{to}   = $messages[-1][0];
+	return () unless @messages || $is_cut;
+	my ($first, $last) = @messages ? ($messages[0][0], $messages[-1][0]) : ($now, $now);
+	if ($is_cut) {
+		$history->{gap}{from} //= $history->{to};
+		@{ $history->{gap} }{qw(to serious)} = ($first, $history->{from} ? 1 : 0);
+	}
+	# A journal that is kept in memory loses the last starts before a reboot.
+	my $was_lost = $history->{to} < $booted && !$reaches_history;
+	$history->{from} = $first if $is_cut || $was_lost || !$history->{from};
+	$history->{to}   = $last;
 	return @messages;
 }
 
@@ -106,9 +120,11 @@ sub add_messages {
 		} elsif ($text =~ /^\(CRON\) error \(grandchild #(\d+) (failed with exit status|terminated by signal) (\d+)/) {
 			my $run = delete $run_of{$pid} // delete $run_of{$1} or next;
 			$run->{result} = $2 eq 'terminated by signal' ? 128 + $3 : $3;
+			$run->{end}    = $time;
 		} elsif ($text =~ /^\(\S+\) END /) {
 			my $run = delete $run_of{$pid} or next;
 			$run->{result} = $level & 4 ? 0 : 'unknown';
+			$run->{end}    = $time;
 		} elsif ($text =~ /^\((\S+)\) (?:ERROR \()?($REFUSAL)/) {
 			$history->{refused}{$1} = { at => int $time, why => lc $2 };
 		} elsif ($text =~ /^\(CRON\) INFO \(pidfile/) {
@@ -125,12 +141,36 @@ sub close_runs {
 	# One of them may have failed since the journal was read.
 	add_messages($history, $daemon->{level}, read_journal($history));
 	for my $run (grep { $_->{result} eq 'open' } @ended) {
-		my $logs_only_failures = ($daemon->{level} & 6) == 4 && $run->{start} >= $daemon->{started};
+		my $logs_only_failures = ($daemon->{level} & 6) == 4 && $run->{start} >= latest($daemon->{started}, int $history->{from});
 		$run->{result} = $logs_only_failures ? 0 : 'unknown';
 	}
 }
 
-# Keep the last two results of each job that still exists, its last success, and its open runs.
+# While one run of a job holds a lock, later ones exit with 1. These are not failures.
+sub mark_locked_out_runs {
+	my ($history) = @_;
+	my %busy_until;
+	for my $run (@{ $history->{runs} }) {
+		my $until = $busy_until{ $run->{key} } // 0;
+		$run->{result} = 'locked' if $run->{result} eq '1' && $run->{start} < $until;
+		$busy_until{ $run->{key} } = latest($until, $run->{result} eq 'open' ? $now + 60 : $run->{end} // 0);
+	}
+}
+
+# True if the last result of some job may lie in the gap.
+sub gap_matters {
+	my ($history, @jobs) = @_;
+	my ($from, $to) = (latest($history->{gap}{from}, $now - $HISTORY_DAYS * $DAY), int $history->{gap}{to});
+	my %last_run_of = map { $_->{key} => $_ } grep { $_->{result} ne 'open' } @{ $history->{runs} };
+	for my $job (grep { $_->{schedule} } @jobs) {
+		my $run = $last_run_of{ $job->{key} };
+		next if $from > $to || $run && $run->{start} >= $to;
+		return 1 if $run && $run->{result} eq 'unknown' || last_due($job->{schedule}, $from, $to);
+	}
+	return 0;
+}
+
+# Of each job that still exists, keep the open runs, the last run, the last two known results, and the last success.
 sub prune_runs {
 	my ($history, @jobs) = @_;
 	my %seen_of = map { $_->{key} => {} } @jobs;
@@ -138,7 +178,8 @@ sub prune_runs {
 	for my $run (reverse @{ $history->{runs} }) {
 		my $seen = $seen_of{ $run->{key} } or next;
 		my $is_last_success = $run->{result} eq '0' && !$seen->{successes}++;
-		unshift @kept, $run if $run->{result} eq 'open' || $seen->{results}++ < 2 || $is_last_success;
+		my $is_recent       = $run->{result} =~ /^\d/ && $seen->{results}++ < 2;
+		unshift @kept, $run if $run->{result} eq 'open' || !$seen->{ended}++ || $is_recent || $is_last_success;
 	}
 	$history->{runs} = \@kept;
 }
@@ -149,7 +190,9 @@ sub update_history {
 	add_messages($history, $daemon->{level}, read_journal($history));
 	close_runs($history, $daemon);
 	$history->{from} = $now unless $daemon->{level} & 1;    # Starts are not logged, so none is missing.
+	mark_locked_out_runs($history);
 	prune_runs($history, @jobs);
+	delete $history->{gap} if $history->{gap} && !gap_matters($history, @jobs);
 	save_history($history);
 	return $history;
 }

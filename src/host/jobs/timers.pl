@@ -14,7 +14,7 @@ sub backup_tool_of_service {
 	my ($name, $text) = @_;
 	return undef if $name eq 'dpkg-db-backup.service';
 	my @commands = map { substr s/^\{.*? argv\[\]=| ; ignore_errors=.*//gr, 0, 1500 } $text =~ /^ExecStart=(.*)/mg;
-	return backup_tool(join(' ', $name, map { program_name($_) } @commands), join ' ; ', @commands);
+	return backup_tool(join(' ', $name, map { program_names($_) } @commands), join ' ; ', @commands);
 }
 
 # Print these properties of the services that timers start, and the backup tool of each.
@@ -83,16 +83,20 @@ sub report_user_timers {
 	my $property = join '|', @PROPERTIES, 'backup';
 	my $asked = 0;
 	for my $account (accounts_with_timers()) {
-		if ($asked++ == $ACCOUNTS_MAX || time > $now + 18) {
-			print_record(type => 'gap', name => 'timers of other accounts', why => 'there are too many accounts');
+		my $lingers = -e "/var/lib/systemd/linger/$account";
+		my $is_late = time > $now + 18;
+		if ($is_late || $asked++ == $ACCOUNTS_MAX) {
+			# Accounts that stall must not be able to clear the alarms of those after them.
+			print_record(type => 'gap', name => 'timers of other accounts', serious => $is_late || $lingers,
+				why => $is_late ? 'there was no time left to list them' : 'there are too many accounts');
 			last;
 		}
-		my $lingers = -e "/var/lib/systemd/linger/$account";
-		my $text    = ask_account($account);
-		my @blocks  = grep { /^Id=./m } split /\n\n/, $text // '';
+		my $text = ask_account($account);
+		# With spaces and brackets, the name of a unit could imitate the row of another account.
+		my @blocks = grep { /^Id=./m && !/^Id=.*[^\w:.\\\@\n-]/m } split /\n\n/, $text // '';
 		if (!defined $text || @blocks > $UNITS_PER_ACCOUNT) {
 			print_record(type => 'gap', name => "timers of $account", why => 'they cannot be listed, or are too many',
-				lingers => $lingers);
+				serious => $lingers);
 			next;
 		}
 		for my $block (@blocks) {

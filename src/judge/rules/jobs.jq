@@ -18,28 +18,46 @@ def as_backup_job($job; $all):
     | if .state == "ok" and .last == null then .state = "suggestion" else . end
     | if .state == "warn" then . else .text += "; contents not checked" end end;
 
+# Convert a time like "Sun 2026-11-22 06:00:19 UTC" to epoch seconds, and anything else to null.
+def unit_time: . // "" | words | if length == 4 then "\(.[1])T\(.[2])Z" | epoch else null end;
+
+# Return roughly the seconds between two runs for "{ OnCalendar=Mon *-*-* 03:00:00 ; ... }", and nothing for a single date.
+def calendar_period:
+  def step: if . == "*" then 1 else split("/")[1] // "60" | num end;
+  def repeats: any(contains("*", "/", ",", ".."); .);
+  capture("=(?<weekdays>[A-Z][^ ]* )?(?<date>[^ ]+) (?<hour>[^:]+):(?<minute>[^:]+):(?<second>[^ ]+)")
+  | select(.date | repeats)
+  | if .second | repeats then .second | step
+    elif .minute | repeats then 60 * (.minute | step // 60)
+    elif .hour == "*" then 3600
+    elif .date | endswith("*") | not then 31 * 86400
+    elif .weekdays != null and (.weekdays | repeats | not) then 7 * 86400
+    else 86400 end;
+
+# Return the same for "{ OnUnitActiveUSec=1h 30min ; ... }", and nothing for a time after the boot.
+def monotonic_period:
+  {s: 1, min: 60, h: 3600, d: 86400, w: 604800, month: 2629800, y: 31557600} as $seconds_in
+  | select(contains("OnUnit")) | split(";")[0]
+  | [scan("([0-9]+)([a-z]+)") as [$count, $unit] | ($count | tonumber) * ($seconds_in[$unit] // 0)] | add;
+
+# systemd forgets results at a reboot. Give a timer's item its entry in $failures, unless the timer has run since.
+def keep_failure($service; $failures):
+  $failures[.name] as $known
+  | if .failed then .failure = {text, last}
+    elif $known == null or ($service.InactiveExitTimestamp | unit_time) != null or .last > ($known.last // 0) + 5 then .
+    elif .state == "ok" then . + $known + {state: "warn", failed: true, failure: $known}
+    else .failure = $known end;
+
+# Return the $failures for the next judgement, from a list of items. Those in $unseen are kept if they have no item.
+def known_failures($unseen): $unseen + (map({key: .name, value: .failure}) | from_entries) | with_entries(select(.value));
+
 # Judge a timer by what `systemctl show` says about it and its $service. The result is {state, text, last, failed}.
 def timer_result($service; $now):
-# The input is like "Sun 2026-11-22 06:00:19 UTC".
-  def time: . // "" | words | if length == 4 then "\(.[1])T\(.[2])Z" | epoch else null end;
-# Roughly the seconds between two runs for "{ OnCalendar=Mon *-*-* 03:00:00 ; ... }", and nothing for a single date.
-  def calendar_period:
-    def step: if . == "*" then 1 else split("/")[1] // "60" | num end;
-    def repeats: any(contains("*", "/", ",", ".."); .);
-    capture("=(?<weekdays>[A-Z][^ ]* )?(?<date>[^ ]+) (?<hour>[^:]+):(?<minute>[^:]+):(?<second>[^ ]+)")
-    | select(.date | repeats)
-    | if .second | repeats then .second | step elif .minute | repeats then 60 * (.minute | step // 60)
-      elif .hour == "*" then 3600 elif .date | endswith("*") | not then 31 * 86400
-      elif .weekdays != null and (.weekdays | repeats | not) then 7 * 86400 else 86400 end;
-# The same for "{ OnUnitActiveUSec=1h 30min ; ... }", and nothing for a time after the boot.
-  def monotonic_period: select(contains("OnUnit")) | split(";")[0]
-    | [scan("([0-9]+)([a-z]+)") | (.[0] | tonumber)
-       * ({s: 1, min: 60, h: 3600, d: 86400, w: 604800, month: 2629800, y: 31557600}[.[1]] // 0)] | add;
-  def fails($test): .["\($test)Result"] == "no" and (.["\($test)Timestamp"] | time) != null;
+  def fails($test): .["\($test)Result"] == "no" and (.["\($test)Timestamp"] | unit_time) != null;
   ([(.TimersCalendar | list[] | calendar_period), (.TimersMonotonic | list[] | monotonic_period) | values] | min) as $period
-  | (.LastTriggerUSec | time) as $triggered
-  | (.InactiveExitTimestamp | time) as $activated
-  | ($service.InactiveExitTimestamp | time) as $started
+  | (.LastTriggerUSec | unit_time) as $triggered
+  | (.InactiveExitTimestamp | unit_time) as $activated
+  | ($service.InactiveExitTimestamp | unit_time) as $started
 # Packages bring timers that have nothing to do on most hosts.
   | ($service.backup != null or (.FragmentPath // "" | ltrimstr("/usr") | startswith("/lib/") | not)) as $is_wanted
   | def idle($text): if $is_wanted then warn($text) else ok($text) end;
@@ -59,8 +77,8 @@ def timer_result($service; $now):
     elif $service.SubState != "exited" and (.SubState == "running" or ($service.ActiveState | IN("activating", "active"))) then
       running_job([$started, $triggered] | max // $now; $period; $now)
     elif .SubState == "elapsed" and $period != null then idle("never runs: its schedule has no next time")
-    elif (.NextElapseUSecRealtime | time // $now) < $now - 3600 then
-      warn("overdue: it was due at \(.NextElapseUSecRealtime | time | todate)")
+    elif (.NextElapseUSecRealtime | unit_time // $now) < $now - 3600 then
+      warn("overdue: it was due at \(.NextElapseUSecRealtime | unit_time | todate)")
     elif $service | fails("Condition") or .Result == "exec-condition" then
       "skipped, because a condition of its service is not met"
       | if $service.backup != null then warn(.) elif $is_wanted then suggestion(.) else ok(.) end
