@@ -36,8 +36,17 @@ facts: |
     | .problem = if .verdict == "empty" or .size <= 32 then "\(.path) is empty: see why its job fails"
         elif .verdict == "cut" then "\(.path) is cut short or damaged"
         else null end;
-  def with_series: (map(.path) | backup_undated) as $undated
-    | [group_by($undated[.path])[] | {series: ($undated[.[0].path] | series_name)} as $series | .[] + $series];
+  # The size of an incremental archive says nothing. Where the content does not show which archives are incremental, they
+  # are the small ones, provided that large ones recur among them and the next of those is not overdue.
+  def with_increments: (.name | test("[.](tar|tgz|tbz|txz|tzst)")) as $is_archive
+    | .backups |= ((map(.size) | max // 0) as $largest
+      | [.[] | select(.size >= $largest / 3).at][-2:] as [$earlier, $full]
+      | ($is_archive and (map(select(.at > $earlier and .at < $full)) | length >= 4)) as $alternates
+      | map(.partial = (.verdict == "incremental"
+          or ($alternates and .size < $largest / 3 and .at < 2 * $full - $earlier + 3 * 86400))));
+  # Whether a series is named after an occasion, and has no daily or weekly history.
+  def is_occasional: (.seen | backup_gaps | map(select(. > 20 and . < 8 * 24)) | length < 2)
+    and (.name | test("(?<![a-z])(before|manual|(pre)?(upgrade|update|migration)|old|final|copy)(?![a-z])"; "i"));
   def known_series($directory): $previous | .series[]?, .unlisted[]? | select(.repository == $directory);
   # Add what is known of the newest files of a group. `unread_since` is when they all began to wait.
   def with_progress($old): (.backups | sort_by(.at)) as $files
@@ -49,13 +58,17 @@ facts: |
     # A directory within this one may be declared too, for another account.
     | [$params.dump_dirs[] | (objects | .name), strings | . + "/" | select(startswith($directory.name + "/"))
        | ltrimstr($directory.name + "/") | select(. != "")] as $inner
-    | ([select($listed) | .value[] | file | select(any(.path | startswith($inner[]); .) | not)]
-       | with_series | backup_groups($previous)) as $groups
+    | ([select($listed) | .value[] | file | select(.verdict != "skipped") | select(any(.path | startswith($inner[]); .) | not)]
+       | backup_named(series_name) | backup_groups($previous)) as $groups
     # A job that deletes by age ends by deleting all dumps of a series that has stopped. That must not end the alarm.
-    | [select($groups != []) | $known[] | select((.seen | length) >= 3 and (.name | one_of([$groups[].name]) | not))
+    | [select($groups != []) | $known[] | select((.seen | length) >= 3 and (.occasional | not))
+       | select(.name | one_of([$groups[] | .name, .backups[0].formerly]) | not)
        | {name, backups: [], gone: true}] as $gone
     | {name, listed: $listed,
-       series: [($groups[] | .name as $name | with_progress($known | map(select(.name == $name))[0])), $gone[]
+       skipped: [.value[]? | select(startswith("skipped ")) | (file.path + "/") as $path
+         | select(any($inner[]; . as $declared | startswith($path) or ($path | startswith($declared))) | not)
+         | "\($directory.name | rtrimstr("/"))/\($path[:-1])"],
+       series: [($groups[] | .name as $name | with_progress($known | map(select(.name == $name))[0]) | with_increments), $gone[]
          | backup_in($directory; []) | .row = "\(.repository | rtrimstr("/"))/\(.name)"
          | backup_series($previous; $params.backup_hours; $params.opsdeck_excepted)
          | select(.gone and .retired | not)],
@@ -64,32 +77,39 @@ facts: |
          elif $listed | not then unknown(.stderr | lines[0] // "its files were not listed")
          elif $groups == [] then crit("the directory has no dumps or archives") + {last: "never"}
          else null end)}
-    # A single file beside regular series was probably made by hand, if it has never been replaced.
-    | if any(.series[]; (.seen | length) > 1) then .series[] |= . + {single: ((.seen | length) == 1)} else . end;
+    # Beside regular series, a single file that has never been replaced may have been made by hand.
+    | if any(.series[]; (.seen | length) > 1) then .series[] |= . + {single: ((.seen | length) == 1)} else . end
+    | if all(.series[]; is_occasional) then . else .series |= map(if is_occasional then .occasional = true else . end) end;
   [.files.each[]? | select(.status == "ran") | directory] as $directories
-  | {directories: ($directories | map({name, problem})), series: [$directories[].series[]]}
+  | {directories: ($directories | map({name, problem, skipped})), series: [$directories[].series[]]}
   | backup_facts($previous)
-  | .oldest = if any(.directories[]; .problem) then null else .series |= map(select(.single | not)) | backup_oldest end
+  | .oldest = if any(.directories[]; .problem) then null else .series |= map(select(.single or .occasional | not)) | backup_oldest end
 items: |
-  def extent: {complete: "complete", waiting: "not read to its end yet", opaque: "its end cannot be checked",
+  def extent: {complete: "complete", incremental: "complete, incremental",
+    waiting: "not read to its end yet", opaque: "its end cannot be checked",
     denied: "not read: the account has no access", unsafe: "not read: another account can change it"}[.verdict // ""];
   def verdict: backup_verdict($now) as $judged
     | if .gone then crit("all files of the series are gone")
       elif .single and .problem == null and $now - .newest > .limit then
-        suggestion("a single file from \(.newest | todate[:10]): if a job should replace it, that job has stopped")
+        "a single file from \(.newest | todate[:10]): if a job should replace it, that job has stopped" as $text
+        | if .occasional or (.name | contains("*")) then suggestion($text) else warn($text) end
+      elif .occasional and .newest and .problem == null and $now - .newest > .limit then
+        suggestion("probably made by hand, last on \(.newest | todate[:10])")
       elif .newest and $judged.state != "ok" then $judged
       elif $now - (.unread_since // $now) > 86400 then warn("for a day, its newest file was being written or could not be read")
       elif .newest == null then ok("is being written")
       elif .verdict | one_of(["denied", "unsafe"]) then suggestion("\($judged.text); \(extent)")
       else ok([$judged.text, extent] | join_nonempty("; ")) end;
-  [(.directories[] | {name} + (.problem | values)), (.series[] | backup_rows(verdict)) | .by = "dump"]
+  [(.directories[] | {name} + (.problem | values)), (.series[] | backup_rows(verdict)),
+   ({name: .directories[].skipped[]?} + warn("not checked, since another account controls it: enrol the host to declare it"))
+   | .by = "dump"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
   - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
   - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
 ok: >
-  "\(.series | length) series, \([.series[] | select(.verdict == "complete")] | length) checked to the end"
+  "\(.series | length) series, \([.series[] | select(.verdict == "complete" or .verdict == "incremental")] | length) checked to the end"
 metrics:
   - {name: age, unit: seconds, value: $now - .oldest}
 valid_until: backup_next_due($now)

@@ -34,24 +34,37 @@ find_directories() {
 	done
 }
 
-# reader_of DIRECTORY: print the account that controls it, or nobody if several do.
-reader_of() {
-	local path="$1" owner=root
-	while [ -n "$path" ]; do
-		case $(stat -c '%A %U' "$path") in
-		????????w* | *' UNKNOWN') owner=nobody ;;
-		*' root' | *" $owner") ;;
-		*)
-			if [ "$owner" = root ]; then
-				owner=$(stat -c %U "$path")
-			else
-				owner=nobody
-			fi
+# writers_of DIRECTORY: print the accounts that can write to it, with nobody for those that are unknown.
+# The check accepts a group only if it is named after an account.
+writers_of() {
+	local mode owner group
+	stat -c '%A %U %G' "$1" | while read -r mode owner group; do
+		echo "$owner"
+		case $mode in
+		????????w*) echo nobody ;;
+		?????w*)
+			id -un -- "$group" 2>/dev/null || echo nobody
+			awk -F : -v group="$group" '$1 == group { print $4 }' /etc/group | tr , '\n'
 			;;
 		esac
+	done
+}
+
+# reader_of DIRECTORY: print the account that controls it, or nobody if several do.
+reader_of() {
+	local path="$1" reader=root writer
+	while [ -n "$path" ]; do
+		for writer in $(writers_of "$path"); do
+			case $reader:$writer in
+			*:root | "$writer:$writer") ;;
+			*:UNKNOWN) reader=nobody ;;
+			root:*) reader=$writer ;;
+			*) reader=nobody ;;
+			esac
+		done
 		path=${path%/*}
 	done
-	echo "$owner"
+	echo "$reader"
 }
 
 # suggest_directories ROOT...: where a subdirectory belongs to another account, suggest that instead.

@@ -12,13 +12,18 @@
 # printed. The verdicts are:
 #
 #   complete, empty, cut  the file was read to its end; "cut" includes other damage
+#   incremental           it is a complete archive that leaves out unchanged files
 #   opaque                its format has no known end, or the program for it is not installed
 #   denied, unsafe        we cannot read it, or another account can change it
 #   writing, waiting      it is being written, or has not been read yet
 #   old                   there are newer files, so it is not read
+#   skipped               this is a subdirectory that has to be declared with another account
 #
 # Each file is read once, by a process that outlives the check if need be. The exit status is 1 if the
 # directory is missing, and 125 if it cannot be used.
+
+# The lines of the files that the reader looks at. Rights can change without a change to the file.
+unread='^(waiting|unsafe|denied) '
 
 refuse() {
 	printf '%s\n' "$1" >&2
@@ -44,9 +49,18 @@ choose_unpacker() {
 	esac
 }
 
-# Print the unpacked content, and leave a mark if that fails.
+# note_failure STATUS: leave a mark. A program that was killed says nothing about the file. The
+# status 141 only means that we have stopped reading.
+note_failure() {
+	if [ "$1" -le 128 ]; then
+		: >"$work/failed"
+	elif [ "$1" != 141 ]; then
+		: >"$work/killed"
+	fi
+}
+
 unpack() {
-	$unpacker <"$file" || : >"$work/failed"
+	$unpacker <"$file" 2>>"$work/messages" || note_failure $?
 }
 
 # Save the last bytes of the content. Only a compressed file has to be read in full for that.
@@ -86,18 +100,24 @@ judge_pg_archive() {
 	}
 }
 
+# `tar -g` begins with directories of the type D, which mark each file that was left out with N.
+is_incremental() {
+	[ "$(tail -c +157 "$work/head" | head -c 1)" = D ] && $unpacker <"$file" | tar -tvvGf - | grep -q '^N '
+}
+
 # tar accepts an archive that ends between two members, so also look for the zeros that close it.
 judge_tar() {
 	local files
 	save_tail
 	files=$(unpack | {
-		tar -tf - || : >"$work/failed"
+		tar -tf - || note_failure $?
 		cat >/dev/null
 	} | grep -cv '/$')
 	if ! has_only_zeros "$work/tail"; then
 		echo cut
-	elif [ "$files" = 0 ] && [ "$(tail -c +157 "$work/head" | head -c 1)" != D ]; then
-		# The type D marks an incremental archive, which may have only directories.
+	elif is_incremental; then
+		echo incremental
+	elif [ "$files" = 0 ]; then
 		echo empty
 	else
 		echo complete
@@ -114,8 +134,26 @@ judge_zip() {
 	fi
 }
 
+# Succeed if a file of an unknown format is named like a dump, but can hold only an error message or
+# the header of its encryption. SQL statements and Redis's dumps can be that short.
+is_too_short() {
+	local least=256
+	if ! printf '%s\n' "$file" | grep -aEq "$dump_name" || begins_with '^(REDIS|VALKEY|(CREATE|INSERT|GRANT|SET) )'; then
+		return 1
+	fi
+	# shellcheck disable=SC2046 # three numbers
+	set -- $(od -An -N3 -tu1 <"$work/head") 0 0
+	if [ "$1" = 133 ] && [ "$2" -le 4 ]; then
+		# gpg begins with the length of the session key for an RSA recipient.
+		least=$((least + $2 * 256 + $3))
+	fi
+	[ "$(wc -c <"$work/head")" -lt $least ]
+}
+
 judge_content() {
-	$unpacker <"$file" | head -c 65536 >"$work/head"
+	unpack | head -c 65536 >"$work/head"
+	# If SIGPIPE is ignored, the unpacker has failed because of head.
+	rm -f "$work/failed"
 	if has_only_zeros "$work/head"; then
 		echo empty
 	elif [ "$(head -c 5 "$work/head")" = PGDMP ]; then
@@ -137,7 +175,7 @@ judge_content() {
 		else
 			echo empty
 		fi
-	elif begins_with '^(pg_dump(all)?|mysqldump|mariadb-dump): ([Ee]rror|Got error)|^(Usage: |Error|OCI runtime)'; then
+	elif begins_with '^(pg_dump(all)?|mysqldump|mariadb-dump): ([Ee]rror|Got error)|^(Usage: |Error|OCI runtime)' || is_too_short; then
 		# The job has saved an error message instead of a dump.
 		echo empty
 	else
@@ -146,16 +184,29 @@ judge_content() {
 	fi
 }
 
+# Print the verdict, or nothing if the file has to be read again.
 judge_file() {
 	local verdict
-	rm -f "$work/failed"
+	if ! is_safe "$directory/$file"; then
+		echo unsafe
+		return
+	elif [ ! -r "$file" ]; then
+		echo denied
+		return
+	fi
+	rm -f "$work/killed" "$work/messages"
 	unpacker=$(choose_unpacker)
 	if ! command -v "${unpacker%% *}" >/dev/null; then
 		echo opaque
 		return
 	fi
 	verdict=$(judge_content)
-	if [ -e "$work/failed" ]; then
+	if [ -e "$work/killed" ]; then
+		return
+	elif grep -qi memory "$work/messages"; then
+		# The file needs more memory than the host has, or than the gigabyte that we allow zstd.
+		verdict=opaque
+	elif [ -e "$work/failed" ]; then
 		verdict='cut'
 	fi
 	echo "$verdict"
@@ -170,11 +221,11 @@ read_waiting_files() {
 	if command -v flock >/dev/null; then
 		flock -n 9 || return
 	fi
-	list_verdicts | while read -r verdict key _ _ file; do
+	list_verdicts | grep -aE "$unread" | while read -r _ key _ _ file; do
 		# On a full disk, every file would seem to be empty.
-		if [ "$verdict" = waiting ] && head -c 131072 /dev/zero >"$work/head"; then
+		if head -c 131072 /dev/zero >"$work/head"; then
 			verdict=$(judge_file </dev/null)
-			echo "$verdict" >"$cache/$key"
+			printf %s "$verdict" >"$cache/$key"
 		fi
 		rm -f "$work/head" "$work/tail" "$work/errors"
 	done
@@ -191,6 +242,27 @@ list_dumps() {
 	find . -mindepth 1 -maxdepth 4 \( -name '.*' -o -name "*$line_break*" "$@" \) -prune -o \
 		-type f -exec stat -c '%Y %s %i-%s-%Y-%Z %n' {} + 2>/dev/null |
 		grep -aE "$dump_name|[.](gz|bz2|xz|zst)\$" | grep -aEv "$other_name" | sort -rn
+}
+
+# Print a line for each subdirectory that we cannot list, or that list_dumps leaves out although it has
+# dumps. Only names are looked at, and none from within is printed.
+list_skipped() {
+	local path
+	if [ "$(id -un)" = nobody ]; then
+		set -- ! -perm -005
+	else
+		set -- -perm -002 -o ! -user "$(id -u)" \( ! -user 0 -o ! -perm -005 \)
+	fi
+	find . -mindepth 1 -maxdepth 3 \( -name '.*' -o -name "*$line_break*" -o -name lost+found \) -prune -o \
+		-type d \( "$@" \) -prune -print 2>/dev/null | head -n 100 | while IFS= read -r path; do
+		if [ ! -r "$path" ] || { ! is_safe "$directory/$path" && has_dumps "$path"; }; then
+			printf '%s\n' "skipped 0 0 $path"
+		fi
+	done
+}
+
+has_dumps() {
+	timeout 1 find "$1" -maxdepth 3 -type f 2>/dev/null | grep -aE "$dump_name" | grep -aEqv "$other_name"
 }
 
 # Put "recent" or "old" before each line. Of the files whose names differ only in digits, the newest
@@ -234,10 +306,6 @@ list_verdicts() {
 			verdict=old
 		elif is_open || { may_still_grow && [ "$bytes" -gt 100000000 ]; }; then
 			verdict=writing
-		elif ! is_safe "$directory/$file"; then
-			verdict=unsafe
-		elif [ ! -r "$file" ]; then
-			verdict=denied
 		else
 			verdict=waiting
 		fi
@@ -277,11 +345,10 @@ if [ "${2-}" = --read ]; then
 fi
 
 verdicts=$(list_verdicts)
-case $line_break$verdicts in
-*"${line_break}waiting "*)
+if printf '%s\n' "$verdicts" | grep -aEq "$unread"; then
 	# The reader prints nothing, so cat ends when the reader does. A later sweep finds late verdicts.
 	{ setsid timeout 43200 sh "$0" "$1" --read </dev/null 2>/dev/null & } | timeout 15 cat
 	verdicts=$(list_verdicts)
-	;;
-esac
+fi
+list_skipped
 printf '%s\n' "$verdicts" end | cut -d ' ' -f 1,3-

@@ -13,7 +13,7 @@ setup()
 	{
 		cat "$src"/src/host/{backup_cache,dump_names}.sh
 		# The real function has tests of its own, and depends on where this test runs.
-		echo 'is_trusted() { untrusted=$1; [ "${1%foreign*}" = "$1" ]; }'
+		echo 'is_trusted() { untrusted=$1; [ "${1%foreign*}" = "$1" ] && [ "${1%/shared}" = "$1" ]; }'
 		cat "$src/src/host/opsdeck-dumps.sh"
 	} >../helper
 }
@@ -49,6 +49,47 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 	is "$(verdicts)" 'a.tgz empty b.tar complete c.tar cut d.tar.gpg opaque'
 }
 
+@test "an error message or an encrypted nothing is no dump" {
+	echo 'the input device is not a TTY' | gzip >a.sql.gz
+	printf 'Salted__%040d' 0 >b.sql.gz.enc
+	printf '\205\001\214%0480d' 0 >c.sql.gpg
+	echo web1 | gzip >hostname.gz
+	age
+	is "$(verdicts)" 'a.sql.gz empty b.sql.gz.enc empty c.sql.gpg empty hostname.gz opaque'
+}
+
+@test "an incremental archive may lack only unchanged files" {
+	tar -cf a.tar -g ../first -C ../source .
+	seq 100 >../source/file
+	tar -cf b.tar -g ../second -C ../source .
+	# Make the last run seem later than the file, however coarse the clock is.
+	sed -i '2s/^[0-9]*/4000000000/' ../second
+	tar -cf c.tar -g ../second -C ../source .
+	age
+	is "$(verdicts)" 'a.tar empty b.tar complete c.tar incremental'
+}
+
+@test "an unpacker that is killed or lacks memory proves nothing" {
+	postgresql | gzip >a.sql.gz
+	age
+	printf '#!/bin/sh\nkill -KILL $$\n' | install /dev/stdin ../bin/gzip
+	has "$(list "$PWD")" waiting
+	printf '#!/bin/sh\necho Frame requires too much memory >&2; exit 1\n' | install /dev/stdin ../bin/gzip
+	is "$(verdicts)" 'a.sql.gz opaque'
+}
+
+@test "the listing leaves the slow test of each path to the reader" {
+	postgresql | tee {a,b}.sql >/dev/null
+	sed -i 's|^is_trusted() {|& echo "$1" >>"$TMPDIR/tested";|' ../helper
+	is "$(verdicts) $(grep -c 'sql$' ../var/tested)" 'a.sql complete b.sql complete 2'
+}
+
+@test "root is not suggested for a directory that a group can change" {
+	printf '#!/bin/sh\necho drwxrwxr-x root "${3#/}"\n' | install /dev/stdin ../bin/stat
+	functions=$(sed '/^if /,$d' "$src/checks/dumps/detect.sh")
+	is "$(PATH=$tmp/bin:$PATH sh -c "$functions"'; reader_of /daemon; reader_of /no-account' | xargs)" 'daemon nobody'
+}
+
 @test "a file that is open or has just changed is being written" {
 	postgresql | head -n 3 >a.sql
 	age
@@ -71,7 +112,7 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 	postgresql | tee foreign.sql shared/a.sql >$'b\n1 1 1 ..forged.sql'
 	ln -s foreign.sql link.sql
 	age
-	is "$(verdicts)" 'foreign.sql unsafe'
+	is "$(verdicts)" 'foreign.sql unsafe shared skipped'
 	refused 125 'not safe' list "$tmp/foreign"
 }
 

@@ -4,9 +4,12 @@
 
 # ---- names ----
 
+def backup_months: "january|february|march|april|may|june|july|august|september|october|november|december";
+
 # Turn a list of names into a map from each to its form without dates. A date, with the time or version
 # that follows it, becomes "*". jq compiles a pattern at each use, so it gets a hundred names at a time.
-def backup_undated:
+# Two digits after a date may be an hour or a part of the name, so they are kept between tabs.
+def backup_marked:
   "(0[1-9]|1[0-2])" as $month | "(0[1-9]|[12][0-9]|3[01])" as $day | "20[0-9]{2}" as $year
   | "(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}" as $month_name
   | ([$year + $month + $day, "\($year)[-_./](\($month)|\($month_name))[-_./]\($day)",
@@ -16,29 +19,73 @@ def backup_undated:
      | join("|")) as $date
   | "([-_t. ]?[0-2][0-9]([-_:.hm]?[0-5][0-9]){0,2}([.][0-9]{3,9})?([zms](?![a-z])|[+][0-9:]{4,5})?)?" as $time
   | "(?<![a-z])((mon|tues|wednes|thurs|fri|satur|sun)day|(?<=[-_.])(mon|tue|wed|thu|fri|sat|sun)(?=[.\n]|$))" as $weekday
-  | def without_dates: . as $text
-      | reduce ([match("(?<![0-9])(\($date))(_[0-9]+[.][0-9]+[.][0-9]+|\($time))(?![0-9])|\($weekday)"; "gi")] | reverse[]) as $found
-          ($text; .[:$found.offset] + "*" + .[$found.offset + $found.length:]);
+  | "(?<![0-9])(\($date))(_[0-9]+[.][0-9]+[.][0-9]+|(?<time>\($time)))(?![0-9])([-_.](\(backup_months))(?![a-z]))?" as $stamp
+  | def mark: [.captures[] | select(.name == "time" and .length == 3).string | select(.[:1] | one_of(["-", "_", "."]))]
+      | if . == [] then "*" else "*\t\(.[0])\t" end;
+    def without_dates: . as $text
+      | reduce ([match("\($stamp)|\($weekday)"; "gi")] | reverse[]) as $found
+          ($text; .[:$found.offset] + ($found | mark) + .[$found.offset + $found.length:]);
     unique as $names
-  | [range(0; $names | length; 100) as $i | $names[$i:$i + 100] | map(split("\n") | join(" ")) | join("\n")
+  | [range(0; $names | length; 100) as $i | $names[$i:$i + 100] | map(split("\n") | join(" ") | split("\t") | join(" ")) | join("\n")
      | without_dates | split("\n")[]] as $undated
   | reduce range($names | length) as $i ({}; .[$names[$i]] = ($undated[$i] // ""));
+
+def backup_unmarked: split("\t") | [.[range(0; length; 2)]] | join("");
+
+# Like backup_marked, but two digits after a date always count as an hour.
+def backup_undated: backup_marked | map_values(backup_unmarked);
+
+# Give each backup {path} its `series`, which `name` makes of the path without dates. If two digits
+# follow the date, they are its `number`, and `numbered` is the name of the series with them.
+def backup_named(name): (map(.path) | backup_marked) as $marked
+  | [group_by($marked[.path])[]
+     | ($marked[.[0].path] | split("\t") as $parts | {series: (backup_unmarked | name)}
+        + if $parts[1] then {number: ($parts[-2][1:] | num), numbered: ($parts | join("") | name)} else {} end) as $names
+     | .[] + $names];
 
 # The differences between the neighbours in a list of numbers.
 def backup_gaps: [range(1; length) as $i | .[$i] - .[$i - 1]];
 
-# Group backups {series, at} into a list of {name, backups}. Three or more single backups whose names
-# differ only in a number are one series with a counter, unless they come from one run, as db1, db2
-# and db3 would, or the previous facts $before show that each has been a series of its own.
+# Divide the backups of one series if their numbers are not hours, as in pg-DATE-14 and pg-DATE-15.
+# Hours differ about as much as the times of day at which the backups were made.
+def backup_split_numbered($established):
+  def are_hours($a; $b): (($b.number - $a.number) * 3600) as $expected
+    | ((($b.at // 0) - ($a.at // 0) - $expected) | fabs % 86400) as $error
+    | ([$error, 86400 - $error] | min) < $expected / 2;
+  [map(select(.number)) | group_by(.number)[] | select(length > 1) | max_by(.at)] as $newest
+  | [range(1; $newest | length) | are_hours($newest[. - 1]; $newest[.])] as $votes
+  | if ($votes | map(select(not)) | length) * 2 > ($votes | length) or any(.[].numbered | values; one_of($established)) then
+      map(.formerly = .series | .series = (.numbered // .series))
+    else . end;
+
+# The name without all of its numbers, without the last one, and without the first one.
+def backup_stems: . as $name
+  | [match("[-_.]?([0-9a-f]{8,}|[0-9]+(?!z)|(?<![a-z])(\(backup_months))(?![a-z]))"; "gi")
+     | select($name[:.offset] | endswith(".sqlite") | not)]
+  | [., .[-1:], .[:1]] | map(reduce reverse[] as $found ($name; .[:$found.offset] + .[$found.offset + $found.length:]));
+
+# Name single backups whose names differ only in numbers. Three or more are a series with a counter,
+# unless they come from one run, as db1, db2 and db3 would, or each has been a series of its own.
+# With two numbers, db1-N and db2-N are two series, but MONTH-DAY is one, since its parts follow each other.
+def backup_join_counted($established):
+  def times: map(.at // 0) | sort;
+  def usual_gap: times | backup_gaps | sort | .[(length - 1) / 2 | floor];
+  def is_counted: length >= 3 and any(.[]; .series | one_of($established) | not) and usual_gap > 3000;
+  def follow_each_other: (add | usual_gap) as $gap | map(times) | sort
+    | all(range(1; length) as $i | .[$i][0] - .[$i - 1][-1]; . > 0 and . < 4 * $gap);
+  def is_established: any(.[][0]; .stem != .stems[0] and (.stem | one_of($established)));
+  ([(1, 2) as $i | map(.stem = .stems[$i]) | group_by(.stem) | select(any(.[]; is_counted))] | min_by(length)) as $parts
+  | if $parts and ($parts | is_established or (follow_each_other | not)) then [$parts[][] | .formerly = .stems[0] | .series = .stem]
+    elif is_counted then map(.series = .stems[0])
+    else . end;
+
+# Group backups {series, at} into a list of {name, backups}. $before is the previous facts. If a series
+# was divided, its backups have the common name in `formerly`.
 def backup_groups($before):
   [$before | .series[]?, .unlisted[]? | select(.seen | length >= 3) | .name] as $established
-  | def without_counter: [splits("[-_.]?([0-9a-f]{8,}|[0-9]+)")] | join("");
-    def is_counted: length >= 3 and any(.[]; .series | one_of($established) | not)
-      and (map(.at // 0) | sort | backup_gaps | sort | .[(length - 1) / 2 | floor] > 3000);
-    group_by(.series)
+  | [group_by(.series)[] | backup_split_numbered($established)[]] | group_by(.series)
   | [(.[] | select(length > 1)[]),
-     (map(select(length == 1)[0] | .stem = (.series | without_counter)) | group_by(.stem)[]
-      | if is_counted then .[] | .series = .stem else .[] end)]
+     (map(select(length == 1)[0] | .stems = (.series | backup_stems)) | group_by(.stems[0])[] | backup_join_counted($established)[])]
   | group_by(.series) | map({name: (.[0].series | if . == "" then "all" else . end), backups: .});
 
 # ---- schedules ----

@@ -1,0 +1,2 @@
+state: ok
+summary: "7 series, 7 checked to the end"

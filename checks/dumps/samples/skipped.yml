@@ -1,0 +1,22 @@
+about: two subdirectories belong to other accounts, and one of them is declared
+origin: written
+now: '2026-12-25T07:00:00Z'
+params:
+  dump_dirs: [/srv/dumps, /srv/dumps/mysql]
+samples:
+  files:
+    each:
+    - name: /srv/dumps
+      exit: 0
+      stdout: |
+        skipped 0 0 ./pg
+        skipped 0 0 ./mysql
+        complete 1798167600 90000 ./wiki-2026-12-25.sql
+        complete 1798081200 90000 ./wiki-2026-12-24.sql
+        complete 1797994800 90000 ./wiki-2026-12-23.sql
+        end
+    - name: /srv/dumps/mysql
+      exit: 0
+      stdout: |
+        complete 1798167600 90000 ./shop.sql
+        end
