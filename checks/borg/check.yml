@@ -3,10 +3,10 @@ system: BorgBackup
 list: 1
 about: >
   Whether the newest archive of each series in borg repositories (1.1 to 1.4) is late by its own schedule, empty, or much
-  smaller than those before. A series is the part of an archive's name before the date. The check opens a repository under
+  smaller than those before. A series is an archive's name without the date. The check opens a repository under
   its declared account, with a passphrase and settings that never leave the host.
 applies: {tags: [borg]}
-every: 6h # each run wakes the disk of the repository
+every: 343m # each run wakes the repository's disk; whole hours could always meet the lock of an hourly job
 view: backups
 params:
   borg_repos:
@@ -29,7 +29,7 @@ commands:
       /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}",
       borg, --bypass-lock, list, --json]
     sudo: true
-    exits: [0, 1, 2, 125]
+    exits: [0, 1, 2, 75, 125]
     read: {type: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
@@ -44,16 +44,33 @@ commands:
     timeout: 120s
 logs: journal *borg* *backup*
 facts: |
-  # The first part that is no date: "nas" of "nas-2026-11-22", "vm-1001" of "vm-1001-20261122", "etc" of "20261122-etc".
-  def series: [split("_") | join("-") | split("*")[] | ltrimstr("-") | rtrimstr("-") | select(. != "")][0] // "";
+  # The parts that are no date: "nas" of "nas-2026-11-22", "nas-etc" of "nas-20261122-etc".
+  def series: [split("_") | join("-") | split("*")[] | ltrimstr("-") | rtrimstr("-") | ltrimstr(".") | rtrimstr(".")] | join_nonempty("-");
+  # The part of an archive's name before "-YEAR". Earlier versions named series so, and borg_series and borg_ignore still may.
+  def prefix: .path | split("_") | join("-") | split("-") as $parts
+    | ([range($parts | length) | select($parts[.][0:4] | num | . >= 2000 and . < 2100)] | first) as $date
+    | $parts[:$date] | join("-") | if . == "" then "all" else . end;
+  # A single archive with a remark or an ID after its date belongs to the series of its prefix.
+  def join_remarks: group_by(.series) | map(.[0].series) as $names | [$previous.series[]?.name] as $known
+    | [.[] | if length > 1 or (.[0].series | one_of($known)) then .[]
+        else .[0] | prefix as $prefix
+          | if ($prefix | one_of($names)) or (.series | startswith($prefix) and (ltrimstr($prefix) | test("[0-9]{3}"))) then
+              .series = $prefix
+            else . end end];
+  def is_ignored: ($params.borg_ignore | list) != [] and (prefix | one_of($params.borg_ignore));
+  # borg is not started while a job writes to the repository, so the previous facts stand, and grow old.
+  def locked_repository: .name as $name | [$previous.repos[]? | select(.name == $name)][0] as $old
+    | {name, archives: ($old.archives // 0), has: (($params.borg_series | list) - ($previous.missing | list)),
+       series: [$previous.series[]? | select(.repository == $name and (.name | one_of($params.borg_ignore) | not)) | .running = true],
+       problem: $old.problem, locked_since: ($old.locked_since // $now)}
+    | .listed = (.series != []);
   def repository($sizes): . as $repository | ($sizes | backup_measured) as $measured
-    | ([.value | objects | .archives[]?.name] | backup_undated) as $undated
     # borg 1.1 also lists the checkpoints of backups that did not finish.
     | [.value | objects | .archives[]? | select(.name | contains(".checkpoint") | not)
-       | {series: ($undated[.name] | series), at: (.time + "Z" | epoch)} + $measured[.id // ""]] as $archives
-    | ($archives | backup_groups($previous)) as $groups
-    | {name, archives: ($archives | length), has: [$groups[].name],
-       series: [$groups[] | select(.name | one_of($params.borg_ignore) | not)
+       | {path: .name, at: (.time + "Z" | epoch)} + $measured[.id // ""]] as $archives
+    | ($archives | backup_named(series) | join_remarks | backup_groups($previous)) as $groups
+    | {name, archives: ($archives | length), has: [$groups[] | .name, (.backups | max_by(.at) | prefix)],
+       series: [$groups[] | select((.name | one_of($params.borg_ignore)) or all(.backups[]; is_ignored) | not)
          | .running = ($sizes.value | list | holds("locked")) | backup_in($repository; $params.borg_repos)
          | backup_series($previous; $params.borg_hours; $params.opsdeck_excepted)],
        listed: (.value | type == "object")} as $read
@@ -68,14 +85,17 @@ facts: |
         elif $read.series == [] then unknown("all series are ignored: check borg_ignore")
         else null end)};
   (.sizes.each | list | by_name(.)) as $sizes
-  | [.list.each[]? | select(.status == "ran") | repository($sizes[.name])] as $repos
-  | {repos: ($repos | map({name, problem})), series: [$repos[].series[]], listed: ($repos != [] and all($repos[]; .listed)),
+  | [.list.each[]? | select(.status == "ran") | if .exit == 75 then locked_repository else repository($sizes[.name]) end] as $repos
+  | {repos: ($repos | map({name, problem, archives, locked_since})), series: [$repos[].series[]],
+     listed: ($repos != [] and all($repos[]; .listed)),
      archives: ([$repos[].archives] | add // 0)}
   | .missing = (if .listed and .archives > 0 then ($params.borg_series | list) - [$repos[].has[]] else [] end)
   | .never = (.missing != [] or any($repos[]; .listed and .archives == 0))
   | backup_facts($previous)
 items: |
-  [(.repos[] | {name} + (.problem | values)), backup_items($now),
+  def long_lock: select($now - (.locked_since // $now) > 86400)
+    | warn("locked at every check since \(.locked_since | todate): a job hangs, or has left its lock behind");
+  [(.repos[] | {name} + (.problem // long_lock)), backup_items($now),
      (.missing[] | {name: tostring, last: "never"} + crit("no archive")) | .by = "borg"]
 columns:
   - {name: by, position: 35, help: what makes the backups}
@@ -89,8 +109,9 @@ columns:
     help: the newest backup of the series that has waited longest
     value: if .never then "never" else backup_oldest end
 ok: >
-  "\(.archives | count_text("archive"; "archives")) in \(.series | length
-    | count_text("series"; "series")), \(backup_all_fresh)"
+  if .series == [] then "not read yet: a job is writing to the repository"
+  else "\(.archives | count_text("archive"; "archives")) in \(.series | length
+    | count_text("series"; "series")), \(backup_all_fresh)" end
 metrics:
   - {name: archives, unit: count, value: 'if .listed then .archives else null end'}
   - {name: age, unit: seconds, value: 'if .listed and (.never | not) then $now - backup_oldest else null end'}

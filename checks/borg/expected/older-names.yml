@@ -1,0 +1,2 @@
+state: ok
+summary: "8 archives in 1 series, the newest of each less than 26 h old"
