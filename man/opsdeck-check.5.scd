@@ -414,7 +414,8 @@ $params
 	that opsdeck uses on the host, and $params.opsdeck_hosts the names and addresses of
 	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
 	could have; in a check that uses it, all such paths are appended to the first command.
-	$params.opsdeck_excepted names the items that have an exception without an end.
+	$params.opsdeck_excepted names the items that have an exception without an end, and
+	$params.opsdeck_tags the host's tags.
 
 $now
 	The time in epoch seconds. A check is judged again only if something that it uses

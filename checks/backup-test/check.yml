@@ -60,7 +60,7 @@ items: |
   def obstacle:
     if .outcome == "bytes" then "it needs more than \(.budget) GB: enrol the host to raise its budget"
     elif .outcome == "time" then "it needs more than \($params.backup_test_minutes) minutes: raise backup_test_minutes"
-    elif .outcome == "space" then "/var/cache is nearly full"
+    elif .outcome == "space" then "/var/cache has too little free space"
     elif .outcome == "busy" then "the repository was locked or being pruned"
     elif .outcome == "unopened" then "the repository is empty or cannot be opened"
     else see_log end;
@@ -83,8 +83,11 @@ items: |
     if .running == null then unknown("the host printed no result")
     elif .damaged then crit("data is damaged or missing, found on \(.damaged | day): \(see_log)")
     elif .unrestorable then crit("a file cannot be restored, found on \(.unrestorable | day): \(see_log)")
+    elif .budget == 0 and .program == "restic" and ("restic-check" | one_of($params.opsdeck_tags)) then
+      warn("restic-check no longer tests it: enrol the host to give it a budget, or remove the tag restic-check")
     elif .budget == 0 then suggestion("not tested: enrol the host to give it a budget")
     elif .since == null then unknown("the host cannot record its tests in \(.directory)")
+    elif .outcome == "empty" then warn("the newest backup has no file to restore: is everything mounted?")
     elif is_overdue then warn("no test has finished since \(.tested // .since | day): \(obstacle)")
     elif .tested then judge_passed
     elif .running == "yes" then ok("the first test is running")

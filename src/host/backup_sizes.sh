@@ -17,6 +17,7 @@ list_restic_backups() {
 }
 
 list_borg_backups() {
+	is_busy && return
 	timeout 50 "$program_path" --bypass-lock list --format '{id} {archive}{NL}' | awk '{
 		series = name = substr($0, 66)
 		gsub(/20[0-9][0-9]-?[01][0-9][-0-9T:._]*/, "", series)
@@ -45,22 +46,27 @@ list_files() {
 }
 
 # measure NAME: print "BYTES whole", or "BYTES partial" if the list is too long or too slow to read to
-# its end. Print nothing after an error, so that the next sweep tries again.
+# its end. Print nothing after an error, or if the time ran out before the first file.
 measure() {
 	list_files "$1" | awk '
 		!/^l/ && match($0, /,"size":[0-9]+/) { bytes += substr($0, RSTART + 8, RLENGTH - 8) }
 		$0 == "status 0" { extent = "whole" }
-		/^status (124|143)$/ || NR > 200000 { extent = "partial"; exit }
+		(/^status (124|143)$/ && bytes) || NR > 200000 { extent = "partial"; exit }
 		END { if (extent) printf "%.0f %s\n", bytes, extent }'
 }
 
-# Succeed if a job seems to be using the repository. The locks of a remote borg repository cannot be seen.
+# Succeed if a job seems to be using the repository.
 is_locked() {
 	case $program:$location in
 	restic:/*) [ -n "$(find "$location/locks" -maxdepth 1 -type f -mmin -30)" ] ;;
 	restic:*) [ -n "$(timeout 10 "$program_path" --no-cache --no-lock -q list locks)" ] ;;
-	borg:*) [ -d "$location/lock.exclusive" ] ;;
+	borg:*) is_busy ;;
 	esac
+}
+
+# needs_measuring ID: a failure leaves an empty file, and is not repeated for twelve hours.
+needs_measuring() {
+	[ ! -s "$cache/$1" ] && [ -z "$(find "$cache/$1" -mmin -720)" ]
 }
 
 # Print "ID BYTES whole|partial" for recent backups, and "locked" while a job runs. What cannot be
@@ -74,7 +80,7 @@ print_sizes() {
 	fi
 	"list_${program}_backups" | choose_backups | while read -r id name; do
 		: "${deadline:=$(($(date +%s) + 30))}"
-		if [ ! -s "$cache/$id" ] && [ "$(date +%s)" -lt "$deadline" ]; then
+		if needs_measuring "$id" && [ "$(date +%s)" -lt "$deadline" ] && ! is_busy; then
 			measure "$name" >"$cache/$id"
 		fi
 		if [ -s "$cache/$id" ] && read -r size <"$cache/$id"; then

@@ -18,7 +18,7 @@ file_bytes_max=16000000
 free_kb_min=262144
 
 # The result, which is also the starting point of the next test.
-outcome=''        # how the last test ended: passed, damaged, busy, unopened, failed, bytes, time or space
+outcome=''        # how the last test ended: passed, damaged, empty, busy, unopened, failed, bytes, time or space
 tested=''         # when a test last passed or found damage
 restored=0        # how many files that test has restored
 position=0        # the first part that this rotation has not read yet
@@ -72,18 +72,60 @@ read_budget() {
 	seconds_left=$((deadline - clock))
 }
 
-has_space() {
-	df -Pk . | awk -v least=$free_kb_min 'NR == 2 { exit $4 < least }'
+free_kb() {
+	df -Pk . | awk 'NR == 2 { print $4 }'
 }
 
-# watch_budget PID: stop the process when the budget is spent, or before restic's cache fills the
-# disk. The kernel counts all that the process reads, from files, pipes and the network.
+has_space() {
+	[ "$(free_kb)" -ge "$free_kb_min" ]
+}
+
+# The test may take only a quarter of the space that is free at its start.
+reserve_space() {
+	local free
+	free=$(free_kb)
+	free_kb_min=$((free * 3 / 4 > free_kb_min ? free * 3 / 4 : free_kb_min))
+}
+
+# add_processes PID: put the process and its descendants before $processes, children first.
+add_processes() {
+	local list children child
+	processes="$1 $processes"
+	for list in "/proc/$1/task/"*/children; do
+		children=''
+		if [ -e "$list" ]; then
+			read -r children <"$list"
+		else
+			children=$(pgrep -P "$1")
+		fi
+		for child in $children; do
+			add_processes "$child"
+		done
+	done
+}
+
+# Raise $bytes_read to the highest count among $processes. A sum would count twice what ssh or rclone
+# passes on.
+count_bytes() {
+	local process count
+	for process in $processes; do
+		if read -r _ count <"/proc/$process/io" && [ "$count" -gt "$bytes_read" ]; then
+			bytes_read=$count
+		fi
+	done
+}
+
+# watch_budget PID: stop the process and its descendants when the budget is spent, or when restic's
+# cache takes too much space. The kernel counts all that they read, from files, pipes and the network.
 watch_budget() {
-	local bytes_read=0 round=0
+	local bytes_read=0 round=0 processes="$1"
+	set +f
 	while [ ! -e stopped ]; do
 		sleep 0.1 || sleep 1
 		[ -d "/proc/$1" ] || return
-		read -r _ bytes_read <"/proc/$1/io"
+		processes=''
+		add_processes "$1"
+		count_bytes
 		read_clock
 		round=$((round + 1))
 		if [ "${bytes_read:-0}" -ge "$bytes_left" ]; then
@@ -94,7 +136,12 @@ watch_budget() {
 			echo space >stopped
 		fi
 	done
-	kill -KILL "$1"
+	# A wrapper must not start its next command when its child dies.
+	# shellcheck disable=SC2086 # a list of numbers
+	{
+		kill -STOP $processes
+		kill -KILL $processes
+	}
 }
 
 # metered COMMAND...: run the command at the expense of the budget. Its messages go to the file
@@ -139,17 +186,6 @@ is_damage() {
 		return 0
 	fi
 	return 1
-}
-
-# Even without a lock, borg writes a new index if it opens a repository in the middle of another
-# process's commit, so stay away while one is writing. The lock of a remote repository is not
-# visible, but the jobs of this host are.
-is_busy() {
-	case $program:$location in
-	restic:*) return 1 ;;
-	borg:/*) [ -e "$location/lock.exclusive" ] ;;
-	*) pgrep -U "0,$(id -u)" -f '^([^ ]*python[^ ]* (-[^ ]* )?)?[^ ]*borg (.* )?(create|prune|delete|compact|recreate)( |$)' >/dev/null ;;
-	esac
 }
 
 # note_damage PART: the damage lies between $position and that part. The rotation stays where it is,
@@ -269,12 +305,13 @@ borg_list() {
 
 # borg_files [ARCHIVE]: as restic_files. Paths with control characters are left out, and those with
 # "?", which borg prints for bytes that are not UTF-8. So are further hard links to a file, which
-# have a source and no content of their own.
+# have a source and no content of their own. The list ends at a file in which a repair has replaced
+# lost data with zeros, and that line goes to the file "broken".
 borg_files() {
 	local archive="${1:-$(tail -n 1 listed)}"
 	printf '%s\n' "$archive"
-	run_borg list --format '{type}{size} {bpath}{CR}{source}{NUL}' "::$archive" | tr '\n\000' '\001\n' |
-		sed -n 's/[[:cntrl:]]$//; /[?[:cntrl:]]/d; s/^-//p'
+	run_borg list --format '{health}{type}{size} {bpath}{CR}{source}{NUL}' "::$archive" | tr '\n\000' '\001\n' |
+		sed -n -e '/^broken/w broken' -e '/^broken/q; s/[[:cntrl:]]$//; /[?[:cntrl:]]/d; s/^healthy-//p'
 }
 
 # borg_print ARCHIVE PATH
@@ -380,6 +417,11 @@ restore_files() {
 		retry_path=$path awk -v wanted=$files_wanted -v limit=$limit "$choose_files" >chosen
 	{
 		IFS= read -r snapshot
+		if [ -s broken ]; then
+			printf 'damage: the archive %s has zeros for lost data:\n%s\n' "$snapshot" "$(cat broken)" >errors
+			note_unrestorable "$snapshot" ''
+			return
+		fi
 		# The listing also fails when we stop reading it, but then it has given us files.
 		if ! grep -qx 0 status && { [ "$(wc -l <chosen)" -le 1 ] || grep -Eiq "$damage_pattern" errors; }; then
 			note_unrestorable "$snapshot" "$path"
@@ -408,6 +450,7 @@ test_repository() {
 	read_clock
 	deadline=$((clock + seconds * 19 / 20))
 
+	reserve_space
 	has_space || finish space
 	if is_busy; then
 		# Nothing has been read, so the next sweep may try again.
@@ -426,6 +469,9 @@ test_repository() {
 	"${program}_read"
 	if [ -n "$restore_failure" ] && [ -z "$damaged" ]; then
 		finish "$restore_failure"
+	fi
+	if [ "$restored" = 0 ] && [ -z "$damaged$unrestorable" ]; then
+		finish empty
 	fi
 	tested=$(date +%s)
 	if [ -n "$damaged$unrestorable" ]; then

@@ -93,6 +93,9 @@ class Reader:
         for item in Archive(self.repository, self.key, self.manifest, name).iter_items():
             if any(chunk.id not in self.ids for chunk in item.get("chunks", [])):
                 raise Damage("the archive %r lacks data of %r" % (name, item.path))
+            # `borg check --repair` keeps the original list when it replaces lost data.
+            if "chunks_healthy" in item:
+                raise Damage("the archive %r has zeros for lost data of %r" % (name, item.path))
 
     def check_objects(self, ids):
         contents = self.repository.get_many(list(ids))

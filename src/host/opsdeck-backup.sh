@@ -10,7 +10,8 @@
 #
 # The argument `sizes` measures the recent backups instead; see backup_sizes.sh.
 #
-# The exit status is that of restic or borg, or 125 if the declaration cannot be used.
+# The exit status is that of restic or borg, or 125 if the declaration cannot be used. It is 75
+# if borg was not started because a job is writing to the repository.
 set -f
 
 refuse() {
@@ -231,6 +232,17 @@ check_remote() {
 	require_trusted "$HOME/.config/rclone/rclone.conf" "the home directory"
 }
 
+# Even without a lock, borg writes a new index if it opens a repository in the middle of another
+# process's commit, so stay away while one is writing. The lock of a remote repository is not
+# visible, but the jobs of this host are.
+is_busy() {
+	case $program:$location in
+	restic:*) return 1 ;;
+	borg:/*) [ -e "$location/lock.exclusive" ] ;;
+	*) pgrep -U "0,$(id -u)" -f '^([^ ]*python[^ ]* (-[^ ]* )?)?[^ ]*borg (.* )?(create|prune|delete|compact|recreate)( |$)' >/dev/null ;;
+	esac
+}
+
 case ${4-} in
 restic | borg) ;;
 *) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
@@ -287,6 +299,11 @@ fi
 if [ "$*" = sizes ]; then
 	print_sizes 2>/dev/null
 	exit
+fi
+
+if is_busy; then
+	echo 'the repository is in use' >&2
+	exit 75
 fi
 
 # Remove URL credentials and password commands from the error messages, since findings quote them.

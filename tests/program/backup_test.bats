@@ -87,6 +87,51 @@ setup()
 	is "$(result outcome) $(result position) $(result width)" 'bytes 0 256'
 }
 
+@test "the children of a wrapper are counted and stopped" {
+	echo 'flock held dd if=/dev/zero of=/dev/null bs=1M count=200000 2>finished; true' >on-check
+	next_day 0.03
+	flock held true
+	is "$(result outcome) $(cat finished)" 'bytes '
+}
+
+@test "the cache may take only a quarter of the free space" {
+	printf '#!/bin/sh\necho; cat "%s"\n' "$tmp/free" | install /dev/stdin lib/df
+	echo 'disk 0 0 8000000' >free
+	mkfifo never
+	echo 'echo disk 0 0 5000000 >free; timeout 60 cat never' >on-check
+	next_day
+	is "$(result outcome)" space
+}
+
+@test "a backup without files does not pass" {
+	: >files
+	next_day
+	is "$(result outcome) $(result tested)" 'empty '
+}
+
+# open_borg ARGUMENT...: this borg has one archive, and times out when it lists its files.
+open_borg()
+{
+	install /dev/stdin lib/borg <<-'END'
+		#!/bin/sh
+		echo "$*" >>"${0%/*}/../calls"
+		case $* in *::*) exit 124 ;; *) echo 0f ;; esac
+	END
+	TMPDIR=$tmp/cache sh -c "$(cat "$src"/src/host/backup_{cache,sizes}.sh lib/opsdeck-backup)" sh "$tmp/repo" - - borg "$@"
+}
+
+@test "borg is not started in a locked repository" {
+	mkdir -p repo/lock.exclusive
+	refused 75 'in use' open_borg --bypass-lock list
+	is "$(open_borg sizes; cat calls)" locked
+}
+
+@test "a timeout gives no size, and is repeated only later" {
+	is "$(open_borg sizes; open_borg sizes; grep -c :: calls)" 1
+	touch -d yesterday cache/*/0f
+	is "$(open_borg sizes; grep -c :: calls)" 2
+}
+
 @test "damage stays until all of its slice has passed" {
 	echo 'echo Pack ID does not match; exit 1' >on-check
 	next_day

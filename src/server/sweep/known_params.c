@@ -26,6 +26,7 @@ char *known_params(const struct server_core *core, const struct host *host, cons
 		strs_take(&logins, user_name(geteuid()));
 	doc_set_strs(params, "opsdeck_logins", &logins);
 	doc_set_strs(params, "opsdeck_secret", &host->secret_files);
+	doc_set_strs(params, "opsdeck_tags", &host->tags);
 	doc_set_strs(params, "opsdeck_watch", &host->watch);
 	if (lost)
 		doc_set_str(params, "opsdeck_lost", lost);

@@ -164,6 +164,7 @@ test_during_backups()
 	} | repo backup --stdin
 	expect restic 'outcome: passed'
 	{
+		echo content
 		until_true 20 test -e /srv/borg/lock.exclusive
 		next_day borg
 		next_day luna
@@ -196,6 +197,20 @@ prune_during_tests()
 	done
 }
 
+# A repair replaces lost data with zeros. The newest archive shows that at once, and an older one in its turn.
+repair_with_zeros()
+{
+	head -c 100M /dev/urandom | vault create ::zeros -
+	flip_byte /srv/borg
+	BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES vault check --repair
+	next_day borg
+	expect borg 'unrestorable: [0-9]+'
+	vault create ::later /srv/data
+	rm "$(state_of borg)/retry"
+	rotate borg
+	grep -q 'has zeros' "$(state_of borg)/log"
+}
+
 tool_judge()
 {
 	local story
@@ -210,3 +225,4 @@ turns backup-test 'lose_file /srv/borg; next_day borg' 'put_back borg' crit '/sr
 turns backup-test 'flip_byte /srv/borg; rotate borg' 'put_back borg' crit '/srv/borg: data is damaged'
 turns backup-test 'lose_file /home/luna/borg; rotate luna' 'put_back luna' crit 'localhost:borg: data is damaged'
 turns backup-test 'flip_byte /home/luna/borg; rotate luna' 'put_back luna' crit 'localhost:borg: data is damaged'
+turns backup-test repair_with_zeros 'vault delete ::zeros; until_repaired borg' crit '/srv/borg: data is damaged'

@@ -46,7 +46,7 @@ list_with_links()
 tool_judge()
 {
 	run_on backups list_with_links || { echo "root wrote through a link of luna" && return 1; }
-	run_on backups list_during_backup || { echo "borg cannot be asked during a backup" && false; }
+	run_on backups list_during_backup || { echo "borg was started during a backup" && false; }
 }
 
 # The backup holds the locks of the repository and of root's cache until its input ends.
@@ -54,8 +54,8 @@ list_during_backup()
 {
 	{
 		until_true 20 sh -c 'ls /root/.cache/borg/*/lock.exclusive'
-		open_as_root /srv/borg
-	} | vault create /srv/borg::busy - && vault delete /srv/borg::busy
+		open_as_root /srv/borg 2>/run/refusal || true
+	} | vault create /srv/borg::busy - && vault delete /srv/borg::busy && grep -q 'in use' /run/refusal
 }
 
 repo() { restic -q -r /srv/restic -p /etc/restic/password "$@"; }
