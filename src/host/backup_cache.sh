@@ -13,5 +13,13 @@ open_cache() {
 	if [ -z "$cache" ]; then
 		cache=$(mktemp -d "$parent/opsdeck-cache.XXXXXX") || return
 	fi
+	# If the directory is deleted, any account can take its name, so use it through descriptor 7. On
+	# another file system, such as FUSE, its owner could be forged.
+	command exec 7<"$cache/." || return
+	if [ "$(stat -Lc %u:%a:%d /proc/self/fd/7)" != "$(id -u):700:$(stat -c %d "$parent/")" ] ||
+		[ "$(readlink /proc/self/fd/7)" != "$(readlink -f "$parent")/${cache##*/}" ]; then
+		return 1
+	fi
+	cache=/proc/self/fd/7/.
 	find "$cache" -type f -mtime +60 -exec rm -f {} +
 }

@@ -124,6 +124,11 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 	is "$(find ../var/opsdeck-cache.000000 ../bin -mindepth 1)" ''
 }
 
+@test "a cache that is replaced during a run is not used" {
+	TMPDIR=$tmp/var sh -c '. "$0"; open_cache || exit; set -- "$TMPDIR"/*; rmdir "$1"; mkdir "$1"; ! touch "$cache/verdict"' \
+		"$src/src/host/backup_cache.sh"
+}
+
 @test "a repository cannot name a file outside the cache" {
 	is "$(printf '%s\ta\tb\n' ../x 0f | sh -c '. "$0"; choose_backups' "$src/src/host/backup_sizes.sh")" '0f b'
 }
