@@ -2,14 +2,16 @@
 
 my $JOBS_PER_TABLE = 100;
 
-# Return the target of a link, or undef if another account could change it or the way to it.
+# Return the target of a link, or undef if another account could change it or the way to it. For a
+# dangling link, return ''.
 sub trusted_target {
 	my ($link) = @_;
 	return undef if (lstat $link)[4] != $>;
 	my $target = readlink($link) // return undef;
 	$target = ($link =~ s{[^/]*\z}{}r) . $target if $target !~ m{^/};
 	while ($target =~ m{[^/]+}g) {
-		my (undef, undef, $mode, undef, $owner) = lstat substr $target, 0, pos $target or last;
+		my (undef, undef, $mode, undef, $owner) = lstat substr $target, 0, pos $target
+			or return $!{ENOENT} ? '' : undef;
 		return undef if -l _ || $owner != $> || $mode & 022;
 	}
 	return $target;
