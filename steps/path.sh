@@ -273,13 +273,15 @@ do_apply() {
 # repeat_mode TYPE MODE UID GID: the step has found these. Give the restored path the step's whole result,
 # unless it is less open than that, which would reveal more than the operator has agreed to.
 repeat_mode() {
-	local found
 	enter
 	hold
-	found=$(stat -Lc '%u %a' "$held")
-	if [ "$(identity | cut -d ' ' -f 2-)" != "$(sed -n '1s/^[^ ]* //p' "$dir/identity")" ] || [ "${found% *}" != "$3" ] ||
-		[ $((0$2 & ~0${found#* })) != 0 ] || [ "$(acls_of "$held")" != "$(cat "$dir/acls")" ]; then
-		refuse "the path has another type, owner or ACL there, or a stricter mode"
+	read -r mode uid gid <<-END
+		$(stat -Lc '%a %u %g' "$held")
+	END
+	if [ "$(identity | cut -d ' ' -f 2-)" != "$(sed -n '1s/^[^ ]* //p' "$dir/identity")" ] ||
+		[ "$uid:${p_group:-$gid}" != "$3:${p_group:-$4}" ] || [ $((0$2 & ~0$mode)) != 0 ] ||
+		[ "$(acls_of "$held")" != "$(cat "$dir/acls")" ]; then
+		refuse "the path has another type, owner, group or ACL there, or a stricter mode"
 	fi
 	give "${p_owner:-$3}" "${p_group:-$4}" "${p_mode:-$2}"
 }

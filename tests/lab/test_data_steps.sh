@@ -6,7 +6,7 @@
 all_hosts+=(web1)
 boundary_of()
 {
-	printf '%s\n' 'may file * /srv/* copy=*' 'may path * /srv/* owner=* to=*' 'may unit reload *' \
+	printf '%s\n' 'may file * /srv/* copy=*' 'may path * /srv/* owner=* mode=* to=*' 'may unit reload *' \
 		'may compose * /srv/* images=* stays=* services=* data=*'
 }
 owner() { on docker1 stat -c %u /srv/ledger/files; }
@@ -41,6 +41,11 @@ change committed "$chown" "$good" "$up"
 in_app 'busybox chmod 700 /www/directory'
 revert
 same "$(on docker1 stat -c '%u %a' /srv/ledger/files)" '0 700' "the data after the revert"
+
+say "a new mode does not hand a restored file to another group"
+on docker1 sh -ec 'cd /srv/ledger/files; chgrp 1000 settings; chown 1000 .; chmod 755 .'
+change rolled-back 'path: /srv/ledger/files/settings, do: mode, mode: "0440"' "$up, data: $(data_sets copy | tail -n 1)"
+holds "$said" 'another type, owner, group' "a file of another group"
 
 say "the revert of an added service keeps the data"
 change committed "file: /srv/ledger/compose.yaml, edit: [{old: 'services:', new: \"services:\\n  tool: {image: helper, network_mode: none}\"}]" "$up"
