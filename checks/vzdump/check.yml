@@ -56,7 +56,7 @@ commands:
     read: {type: json, noise: true}
     timeout: 40s
   pools:
-    argv: [/usr/bin/grep, -w, pool, /etc/pve/user.cfg]
+    argv: [/usr/bin/grep, -aw, pool, /etc/pve/user.cfg]
     sudo: true
     optional: true
     present: /usr/bin/pvesh
