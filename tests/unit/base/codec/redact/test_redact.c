@@ -207,8 +207,8 @@ static void hides_only_the_secret(void **state)
 
 static const char *const harmless[] = {
 	"MAX_TOKEN: 128000",
-	"password_file = /etc/app/KEEPpw\ntoken_lifetime = KEEPweek\nurl = "
-	"https://KEEPwiki.example/start",
+	"password_file = /etc/app/KEEPpw\ntoken_lifetime = KEEPweek",
+	"url = https://KEEPwiki.example/start",
 	"password_encryption = scram-sha-256",
 	"PasswordAuthentication no",
 	"PASS_MAX_DAYS 99999",
