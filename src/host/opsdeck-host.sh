@@ -301,6 +301,21 @@ is_inside() (
 	done
 )
 
+# find_repository NAME: set $backup_user, $backup_env_file, $backup_password_file and $backup_program
+# as they are declared for a backup repository, or fail. They come from the commands of the checks
+# restic and borg in root's list, so no key can choose them. Their words never need quotes.
+find_repository() {
+	local found
+	found=$(name=$1 awk '
+		$1 == "run" && $5 ~ /\/opsdeck-as$/ && $7 ~ /\/opsdeck-backup$/ && $8 "" == ENVIRON["name"] && $12 == "sizes" {
+			print $6, $9, $10, $11
+			exit
+		}' "$lib/list-root") || return 1
+	set -- $found
+	[ $# = 4 ] || return 1
+	backup_user=$1 backup_env_file=$2 backup_password_file=$3 backup_program=$4
+}
+
 # ---- steps: KIND VERB OBJECT [NAME=VALUE...]
 
 # Refuse a step unless the script for its type is installed, and each word matches its patterns.
