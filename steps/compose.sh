@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of compose.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh and volumes.sh.
+# with `set -efu`, after containers.sh, datasets.sh and volumes.sh.
 
 p_engine=docker
 choose_engine

@@ -32,4 +32,4 @@ params:
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check compose-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, volumes]
+include: [containers, datasets, volumes]

@@ -57,7 +57,7 @@ for file in $({
 } 2>/dev/null | sort -u); do
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
-	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//')" ;;
+	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export command_script="$1" dump_name="$1" other_name="$1" line_break="$1"' ;;
 	tests/lab/test_*) check_story "$file" ;;
