@@ -64,7 +64,7 @@ most 1h. To add a step type, see *opsdeck-step*(5).
 
 When the time is up, the step gets SIGTERM, and what is left of it gets SIGKILL ten seconds
 later. Only then does the rollback begin. This does not reach work in another session, such
-as a daemon, a container, or the dpkg that apt starts. Package and guest steps are never
+as a daemon, a container, or the dpkg that apt starts. Package, guest and backup steps are never
 interrupted, so use a package step instead of a command that runs apt or dpkg.
 
 @STEP_TYPES@
@@ -509,7 +509,7 @@ step fails before it stops anything. For more than about 30 GiB, give it a longe
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
 a later revert, whose review names the time that the data goes back to, unless the change only
 added services that do not mount that data. *opsdeck get backups* lists copies and newer data with
-their IDs and sizes, and the runbook compose-data says how to get newer data back.
+their IDs and sizes, and the runbook saved-data says how to get newer data back.
 A copy expires after 14 days. Data that was set aside stays until you
 discard it:
 
@@ -517,7 +517,7 @@ discard it:
 # proposal.yml
 title: Delete the data of the failed upgrade
 reason: It has no orders that we need.
-runbook: compose-data
+runbook: saved-data
 steps:
   - {compose: /srv/wiki, do: discard, data: 20261122-070500, host: web1}
 ```
@@ -549,6 +549,61 @@ containers are being started, it waits until an operator keeps it or rolls it ba
 The step also fails, before it stops anything, if a service would lose a writable mount that has
 data: by another source or target, a renamed volume or project, or a missing line. If that is
 intended, add "mounts: change".
+
+# RESTORING FROM A BACKUP
+
+```
+# proposal.yml
+title: Restore the uploads of the wiki
+reason: They were deleted.
+steps:
+  - {backup: /srv/wiki/uploads, do: restore, repository: /srv/restic, snapshot: 4f2a9c1e, host: web1}
+```
+
+The repository must be declared in _fleet.yml_, and is read as its declared account, without a lock.
+The path is the one in the snapshot, and is not a pattern. Reviews and boundaries have %XX for its blanks,
+backslashes and bytes outside ASCII, and %2F for a slash in a repository's name that follows a slash or a
+dot, or ends the name. If a file's name itself has something like %20, write that % as %25.
+
+The files go into a directory that only root can enter: _.opsdeck-data_ at the top of the path's file
+system, or else _/var/lib/opsdeck-data_. Exclude both from your backup jobs. A restore may take 12 hours. It
+stops before less than a tenth of the file system, or less than 4 GiB of a large one, is free. If it fails or
+is incomplete, its files are deleted. The host needs unshare of util-linux. All other files are
+read-only for restic and borg, and so for a command that fetches their password.
+
+*opsdeck get backups* then lists the data with an ID, which a second proposal names:
+
+```
+# proposal.yml
+title: Put the uploads back
+reason: The restored files are complete.
+runbook: saved-data
+steps:
+  - {backup: /srv/wiki/uploads, do: replace, data: 20261122-070500, host: web1}
+```
+
+The step stops what uses the path, sets the present data aside as a whole, renames the restored data into
+its place, and starts everything again. A rollback or a revert renames it back. Only *do*: discard deletes
+saved data. Missing directories above the path get the owner and mode that they have in the snapshot. If it
+does not have them, they are closed to others; the review shows how.
+
+The review names what is stopped: the services that have a file open there, work there or mount it,
+the units that depend on these or start them, and the containers that mount it. Name any other under
+*stop*, such as a service that has crashed, or that opens its files only briefly. Logins, jobs, users'
+services and containers with *--rm* are not stopped: the step fails while one of them has a file open there.
+With the find of BusyBox, open files are not seen.
+
+The replacement is refused in these cases:
+
+- The path is or contains a mount point. Restore and replace its entries one by one, or copy the files by
+  hand. The same goes for a directory that a rollback needs, such as all of _/etc_.
+- The data is on another file system, because an ordinary account can write to the top of the path's.
+- The path has a symbolic link, or a container's mount would lead through one in the restored data.
+- An ordinary account can rename a directory above the path, and that directory has another owner or mode
+  than in the snapshot.
+- The data has set-ID files, file capabilities or devices. Read their list on the host, and add "setuid: keep".
+- An account other than root has restored it, and does not own the path, or the directory in which it is
+  missing. Such data has lost its owners. Declare the repository for root, or first make the path with that owner.
 
 # REBOOTS
 

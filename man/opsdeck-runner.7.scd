@@ -134,6 +134,9 @@ out, and a keyed hash. Other files can still be replaced, but the review cannot 
 present text. If such a file is in a closed directory, no line names it, and no change has
 written it, the approval is not bound to its content: the review says NOT SHOWN AND NOT BOUND.
 
+On a host with a declared backup repository, the enrolment adds the line "may backup restore /\* repository=\*
+snapshot=\*". To keep it out, turn it into a comment.
+
 To add a line, propose it. This changes the ops repo and the host's copy together,
 with a permit, and can be a step of a larger proposal:
 
@@ -292,9 +295,9 @@ _/var/lib/opsdeck-backup-test/UID_, _/var/cache/opsdeck-backup-test/UID_
 	and the temporary files of the running test.
 
 _/var/lib/opsdeck-data_
-	The copies of Compose projects' data, and the data that was set aside. _index/ID/parts_ says
+	The copies of Compose projects' data, and the data that was restored or set aside. _index/ID/parts_ says
 	where each part is: data from another file system is in _.opsdeck-data_ at the top of that.
-	*opsdeck host remove* leaves them. While data is exchanged, the containers' restart policies
+	*opsdeck host remove* leaves them. While a project's data is exchanged, the containers' restart policies
 	are off, so that Docker starts none after a crash. A unit of your own that starts the
 	project at boot is not held back.
 

@@ -30,6 +30,6 @@ params:
     help: partial or none, to go on without a complete copy of the data; the change is then never rolled back automatically
   media: {pattern: '.+', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data'}
-  data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check compose-data: the data to go back to, or to discard'}
+  data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
 include: [containers, datasets, volumes]

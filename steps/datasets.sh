@@ -83,6 +83,7 @@ describe_set() {
 
 # new_set FILE TYPE PATHS [OTHER_ID]: make an empty data set for these paths, and write its ID to the
 # file. If it is to be exchanged with another, it goes beside that, whatever has been mounted since.
+# Otherwise, the caller may name its directory in $chosen_store.
 new_set() {
 	local id path store parts='' number=0
 	open_store "$data_dir"
@@ -96,7 +97,7 @@ new_set() {
 		if [ $# = 4 ]; then
 			store=$(places "$4" | sed -n "${number}s|/[^/]*\$||p")
 		else
-			store=$(store_of "$path")
+			store=${chosen_store:-$(store_of "$path")}
 		fi
 		parts=$parts$store/$id.$number$tab$path$newline
 	done <<-END

@@ -28,6 +28,10 @@ static const struct renamed_key {
 	{"fleet.yml", "sweep/width", "parallel"},
 	{"policy.yml", "*/-/kinds", "types"},
 	{"notify.yml", "rules/-/checks/restic-check", "backup-test"},
+	{"fleet.yml", "*/*/with*/compose-data", "saved-data"},
+	{"fleet.yml", "*/*/every/compose-data", "saved-data"},
+	{"notify.yml", "rules/-/checks/compose-data", "saved-data"},
+	{"*.yml", "-/check/compose-data", "saved-data"},
 	{"serve.yml", "channels/*/kind", "type"},
 	{UPGRADE_CHECK_FILE, "commands/*/read/kind", "type"},
 	{UPGRADE_CHECK_FILE, "baseline/kind", "type"},
@@ -65,7 +69,8 @@ bool upgrade_is_merged(const char *path)
 bool upgrade_is_removed(const char *name)
 {
 	return str_eq(name, "restic-check") || str_eq(name, "restore-drill") ||
-	       str_eq(name, "restore_drill_file") || str_eq(name, "restore_drill_days");
+	       str_eq(name, "restore_drill_file") || str_eq(name, "restore_drill_days") ||
+	       str_eq(name, "compose-data");
 }
 
 static struct doc *parse_yaml(const char *text)

@@ -306,6 +306,16 @@ if is_busy; then
 	exit 75
 fi
 
+# These requests come from the step type backup.
+case ${1-} in
+describe-snapshot | measure-path | restore-path)
+	# shellcheck source=/dev/null
+	. "${0%/*}/backup_restore.sh"
+	serve_restore "$@"
+	exit
+	;;
+esac
+
 # Remove URL credentials and password commands from the error messages, since findings quote them.
 TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
 status=$?

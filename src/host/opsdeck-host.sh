@@ -797,11 +797,11 @@ try_compose() {
 	return 1
 }
 
-# ---- the saved data of Compose projects
+# ---- saved data
 #
-# The compose step makes data sets. Each has a directory in $data_index, with two files:
+# The compose and backup steps make data sets. Each has a directory in $data_index, with two files:
 #
-#   about   "ID TYPE TIME KIB JOB PROJECT", where the type is incomplete, copy or aside
+#   about   "ID TYPE TIME KIB JOB OBJECT", where the type is incomplete, copy, aside, or one of backup.sh
 #   parts   for each volume or mount, the path of the saved data, a tab, and the path of the original
 
 mount_points() {
@@ -846,7 +846,7 @@ expire_copies() {
 	find "$data_index" -name removed -mmin +60 -o -name about -mtime +$((copy_days - 1)) | while read -r file; do
 		read -r name type _ _ its_job _ <"$file" || continue
 		case ${file##*/}:$type:$(readlink "$var/jobs/$its_job/verdict") in
-		removed:* | *:copy:keep | *:incomplete:keep) (remove_data "$name") ;;
+		removed:* | *:used:keep | *:copy:keep | *:incomplete:keep) (remove_data "$name") ;;
 		esac
 	done
 }

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lab/step_types.sh
 . "$(dirname -- "$0")/step_types.sh" "$@"
 
-all_hosts=(bastion docker1) checks=(files compose-data) host=docker1
+all_hosts=(bastion docker1) checks=(files saved-data) host=docker1
 up='compose: /srv/ledger, do: up, stays: 2s'
 rows=0 disks=()
 

@@ -48,7 +48,7 @@ same "$(rows_aside) $(on docker1 cat /srv/ledger/files/settings)" 'later later o
 
 say "copies are listed and expire, and other data goes only by an approval"
 sweep
-holds "$(deck max status docker1 compose-data --json)" "copy from before $upgrade" "the list"
+holds "$(deck max status docker1 saved-data --json)" "copy from before $upgrade" "the list"
 aside=$(data_sets aside) copy=$(data_sets copy)
 on docker1 find /var/lib/opsdeck-data/index -exec touch -d '15 days ago' {} +
 sweep

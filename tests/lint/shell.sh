@@ -48,7 +48,8 @@ check_story() {
 }
 
 # shellcheck disable=SC2016 # code for shellcheck
-runner=$(printf ' %s="$1"' phase kind verb object state earlier dir var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days)
+runner=$(printf ' %s="$1"' phase kind verb object state earlier dir lib var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days \
+	backup_user backup_env_file backup_password_file backup_program)
 set --
 # shellcheck disable=SC2086 # a list of words
 for file in $({
@@ -58,6 +59,7 @@ for file in $({
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
+	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export command_script="$1" dump_name="$1" other_name="$1" line_break="$1"' ;;
 	tests/lab/test_*) check_story "$file" ;;

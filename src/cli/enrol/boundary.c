@@ -120,6 +120,18 @@ void enrol_plan_watch(struct enrol_host *h)
 		doc_set_strs(h->changes, "watch", &paths);
 }
 
+/* Allow restores, unless the operator has written such a line, or has made it a comment. */
+static void offer_restores(struct enrol_host *h)
+{
+	CLEANUP_FREE char *old = NULL;
+
+	if (!h->boundary || strstr(h->boundary, "may backup") || !enrol_has_repositories(h))
+		return;
+	old = h->boundary;
+	h->boundary = xasprintf("%s%smay backup restore /* repository=* snapshot=*\n", old,
+		!*old || str_ends(old, "\n") ? "" : "\n");
+}
+
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 {
 	const struct host *accepted = fleet_host(en->clone.accepted->fleet, h->name);
@@ -141,6 +153,7 @@ void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h)
 	} else {
 		h->boundary = default_boundary(en, h);
 	}
+	offer_restores(h);
 	if (h->boundary)
 		boundary_warnings(&h->notes, h->boundary, path, en->clone.accepted->catalogue);
 }

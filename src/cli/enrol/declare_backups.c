@@ -504,3 +504,11 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 				program);
 	}
 }
+
+bool enrol_has_repositories(const struct enrol_host *h)
+{
+	CLEANUP(doc_freep) struct doc *restic = read_list(h, "restic_repos");
+	CLEANUP(doc_freep) struct doc *borg = read_list(h, "borg_repos");
+
+	return doc_len(restic) || doc_len(borg);
+}

@@ -98,6 +98,8 @@ void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
 /* declare_backups.c: ask for the host's backup repositories, and plan their entries and tags in
  * fleet.yml. With --yes, or without a terminal, declare none. */
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
+/* True if the host will have a declared repository of restic or borg. */
+bool enrol_has_repositories(const struct enrol_host *h);
 /* plan.c: detect the software on the hosts, and plan each host's entry in fleet.yml. */
 int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 

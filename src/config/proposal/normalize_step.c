@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
 #include "model/proposal/proposal.h"
@@ -57,4 +58,30 @@ void step_normalize_unit(struct step *s)
 		return;
 	free(s->object);
 	s->object = xasprintf("%s.service", name);
+}
+
+/* True for a slash that a clean path would not have, as in "ssh://host/./repo/". */
+static bool is_unclean_slash(const char *word, const char *at)
+{
+	return *at == '/' && at > word && (at[-1] == '/' || at[-1] == '.' || !at[1]);
+}
+
+char *step_encode_word(const struct step *s, const char *key, char *word)
+{
+	bool is_url = str_eq(key, "repository");
+	struct buf out = {0};
+
+	if (str_empty(word) || !step_is(s, TYPE_BACKUP))
+		return word;
+
+	for (const char *at = word; *at; at++) {
+		unsigned char byte = (unsigned char)*at;
+
+		if (is_url ? is_unclean_slash(word, at) : byte == ' ' || byte == '\\' || byte > 127)
+			buf_addf(&out, "%%%02X", byte);
+		else
+			buf_addc(&out, *at);
+	}
+	free(word);
+	return buf_take(&out);
 }

@@ -205,7 +205,8 @@ static int read_params(struct proposal_reader *r, const struct doc *d, const cha
 	const struct step_type *k, struct step *s)
 {
 	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++) {
-		CLEANUP_FREE char *word = word_of(doc_get(d, p->name));
+		CLEANUP_FREE char *word =
+			step_encode_word(s, p->name, word_of(doc_get(d, p->name)));
 
 		if (!doc_get(d, p->name))
 			continue;
@@ -253,6 +254,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		(step_is(s, TYPE_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
 		return -1;
 	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name));
+	s->object = step_encode_word(s, k->name, s->object);
 	if (step_is(s, "unit"))
 		step_normalize_unit(s);
 	if (check_word(r, d, what, k->name, &k->object, s->object) ||

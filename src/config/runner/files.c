@@ -57,6 +57,15 @@ static const char backup_test_functions[] =
 #include "host/backup_test.sh.inc"
 	;
 
+static const char opsdeck_restore[] = "#!/bin/sh\n"
+#include "host/as_account.sh.inc"
+#include "host/opsdeck-restore.sh.inc"
+	;
+
+static const char backup_restore_functions[] =
+#include "host/backup_restore.sh.inc"
+	;
+
 static const char borg_read[] =
 #include "host/borg_read.py.inc"
 	;
@@ -121,6 +130,8 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
 	strmap_set(out, "backup_test.sh", backup_test_functions);
+	strmap_set(out, "opsdeck-restore", opsdeck_restore);
+	strmap_set(out, "backup_restore.sh", backup_restore_functions);
 	strmap_set(out, "borg_read.py", borg_read);
 	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
 }

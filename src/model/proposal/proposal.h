@@ -20,6 +20,7 @@
  */
 #define TYPE_FILE "file"
 #define TYPE_PATH "path"
+#define TYPE_BACKUP "backup"
 #define TYPE_COMPOSE "compose"
 #define TYPE_PACKAGE "package"
 #define TYPE_REBOOT "reboot"

@@ -213,14 +213,15 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Cut the "result" line off a file, path, package or compose step's output. Return its value. */
+/* Cut the "result" line off a step's output, if its type prints one. Return its value. */
 static const char *cut_result(const struct job_step *s, char *output)
 {
+	static const char *const types[] = {
+		TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE, TYPE_BACKUP, NULL};
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
 	CLEANUP_FREE char *type = xstrndup(s->words, strcspn(s->words, " "));
 
-	if (!line || !(str_eq(type, TYPE_FILE) || str_eq(type, TYPE_PATH) ||
-			     str_eq(type, TYPE_PACKAGE) || str_eq(type, TYPE_COMPOSE)))
+	if (!line || !str_in(type, types))
 		return NULL;
 	line += *line == '\n';
 	line[strcspn(line, "\n")] = '\0';

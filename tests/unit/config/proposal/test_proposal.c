@@ -117,7 +117,7 @@ static void names_every_error(void **state)
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
 		{STEP("host: a"),
-			"p:4:5: step 1 must have exactly one of these step types: command, "
+			"p:4:5: step 1 must have exactly one of these step types: backup, command, "
 			"compose, container, file, group, guest, image, package, path, "
 			"reboot, secret, unit, "
 			"user, reference"},
@@ -269,6 +269,19 @@ static void goes_to_a_doc_and_back(void **state)
 	doc_free(again);
 	proposal_finish(&p);
 	proposal_finish(&q);
+}
+
+static void encodes_the_words_of_a_backup_step(void **state)
+{
+	struct proposal p;
+
+	(void)state;
+	read_ok(&p, "{title: t, reason: r, steps: [{backup: '/a b\\\xc3\xbc%20', do: restore, "
+		    "host: a, repository: 'ssh://nas/./repo/', snapshot: abcdef01}]}");
+	assert_string_equal(p.steps[0].object, "/a%20b%5C%C3%BC%20");
+	assert_string_equal(
+		strmap_get(&p.steps[0].params, "repository"), "ssh:/%2Fnas/.%2Frepo%2F");
+	proposal_finish(&p);
 }
 
 static struct fleet *small_fleet(void)
@@ -550,6 +563,7 @@ int main(void)
 		cmocka_unit_test(names_every_error),
 		cmocka_unit_test(steps_and_contents_are_bounded),
 		cmocka_unit_test(goes_to_a_doc_and_back),
+		cmocka_unit_test(encodes_the_words_of_a_backup_step),
 		cmocka_unit_test(is_held_against_the_fleet),
 		cmocka_unit_test(the_plan_is_these_bytes),
 		cmocka_unit_test(prose_keeps_the_hash_and_anything_else_changes_it),

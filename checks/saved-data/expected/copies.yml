@@ -9,6 +9,10 @@ items:
   text: incomplete copy for P-13
 columns:
   /srv/wiki 20261121-070500:
+    path: /srv/wiki
+    data: 20261121-070500
     size: 525336576
   /srv/shop 20261122-070500:
+    path: /srv/shop
+    data: 20261122-070500
     size: 0

@@ -1,0 +1,711 @@
+#!/bin/sh
+# The phases of backup.yml; see RESTORING FROM A BACKUP in opsdeck-proposal(5). The runner reads this
+# file before each phase, with `set -efu`, after containers.sh, datasets.sh and consumers.sh.
+#
+# The data sets of this step have one part, and one of these types:
+#
+#   incomplete  a restore is running, or was cut short by a crash
+#   restored    the data has come from a backup
+#   replaced    the data was at the path until a `replace`
+#   absent      nothing was at the path until a `replace`; its revert names this data set
+#   used        the data was put in place, and only a rollback brings it back here
+#
+# They have more files in the index:
+#
+#   parents     "UID:GID MODE PATH" for the directories that were above the data, as far as known
+#   origin      "UID TEXT": the account that has restored it, and from where
+#   survey      lines for the review of `replace`
+#   privileged  the set-ID files, files with capabilities, and devices
+#
+# The repository, the declared account and the owners of the directories above the path may be hostile.
+
+restore_seconds=43200
+estimate_seconds=10
+
+# The server writes %XX for the bytes that the words of a step cannot have.
+decode_path() {
+	printf '%s\n' "$1" | awk '
+		function digit(at) { return index("0123456789ABCDEF", substr($0, at, 1)) - 1 }
+		{
+			while (match($0, /%(20|25|5C|[89A-F][0-9A-F])/)) {
+				printf "%s%c", substr($0, 1, RSTART - 1), 16 * digit(RSTART + 1) + digit(RSTART + 2)
+				$0 = substr($0, RSTART + 3)
+			}
+			print
+		}'
+}
+
+need_root
+check_link_limit
+path=$(decode_path "$object")
+repository=$(echo "$p_repository" | sed 's|%2F|/|g')
+index=$data_index/$p_data
+
+# ---- the path and the directories above it
+
+# Print the directories above the path, from the top down, without /. They are encoded like $object,
+# since the state of a step must be ASCII.
+parents() {
+	echo "$object" | awk -F / '{ for (i = 2; i < NF; i++) print (above = above "/" $i) }'
+}
+
+# nearest_directory PATH: print the longest part of it that is a directory, or nothing for /.
+nearest_directory() {
+	local above="$1"
+	until [ -z "$above" ] || [ -d "$direct$above" ]; do
+		above=${above%/*}
+	done
+	echo "$above"
+}
+
+# rights_of PATH: print "UID:GID MODE".
+rights_of() {
+	stat -c '%u:%g %a' "$direct$1"
+}
+
+# type_of PATH: print d, - or l as ls(1) does, or nothing if it is missing.
+type_of() {
+	stat -c %A "$direct$1" 2>/dev/null | cut -c 1
+}
+
+# describe PATH: print its mode and owners for the review, or nothing if it is missing.
+describe() {
+	stat -c '%A %U:%G' "$1" 2>/dev/null | tr -c '\n -~' '?'
+}
+
+# identity_of PATH: the number of the device is left out, since a boot can change it.
+identity_of() {
+	stat -c '%i %u:%g %a' "$1"
+}
+
+account_name() {
+	account_entries passwd "$1" | awk -F : -v uid="$1" '$3 == uid && !name { name = $1 } END { print name ? name : uid }'
+}
+
+# Print the directory for the data, on the file system of the path if it is safe there.
+choose_store() {
+	local store
+	store=$(store_of "$(nearest_directory "$path")/.")
+	if ! may_obey "$store" || [ ! -w "${store%/*}/" ]; then
+		store=$data_dir
+	fi
+	echo "$store"
+}
+
+# rename_obstacle STORE: print why data from there cannot be renamed to the path, or nothing.
+rename_obstacle() {
+	local base next vital
+	base=$(nearest_directory "${path%/*}")
+	next=${path#"$base"/}
+	for vital in "$lib" "$var" /etc/passwd /bin/sh /usr/bin/sh /usr/sbin /usr/lib; do
+		if is_within "$vital" "$path"; then
+			echo "a rollback could not run without it: restore and replace only a part of it"
+			return
+		fi
+	done
+	if [ -h "$direct$path" ] || { [ "$base" != "${path%/*}" ] && exists "$base/${next%%/*}"; }; then
+		echo "its path has a symbolic link, or a file for a directory: remove that"
+	elif has_mount_point "$path"; then
+		echo "it is or contains a mount point: restore and replace its entries one by one"
+	elif [ "$(store_of "$base/.")" != "$1" ]; then
+		echo "the saved data is on another file system: let only root write to $(top_of "$base")/ and restore it again"
+	fi
+}
+
+# ---- restore
+
+need_repository() {
+	find_repository "$repository" ||
+		refuse "$repository is not a declared repository of this host: declare it with \`opsdeck host enrol\`"
+}
+
+# ask_repository REQUEST ARGUMENT...: print the answer of backup_restore.sh. The messages of restic and
+# borg can have secrets and the names of private files, so they are dropped.
+ask_repository() {
+	local answer
+	answer=$({
+		"$lib/opsdeck-as" "$backup_user" "$lib/opsdeck-backup" "$repository" "$backup_env_file" \
+			"$backup_password_file" "$backup_program" "$@" 2>/dev/null || echo "failed $?"
+	} | head -c 1000 | tr -c '\n -~' '?')
+	case $answer in
+	'failed 75') refuse "a job is writing to $repository: try again when it has ended" ;;
+	failed*) refuse "$backup_program cannot read this snapshot: see the checks $backup_program and backup-test, or choose another" ;;
+	esac
+	echo "$answer"
+}
+
+restore_state() {
+	local found
+	if [ -z "$repository" ] || [ -z "$p_snapshot" ] || [ -n "$p_data$p_stop$p_setuid" ]; then
+		refuse "restore needs the params repository and snapshot, and takes no others"
+	fi
+	need_repository
+	found=$(ask_repository describe-snapshot "$p_snapshot")
+	if [ "$(echo "$found" | wc -l)" != 1 ] || ! echo "$found" | grep -Eq '^[0-9a-f]{64} '; then
+		refuse "$repository has no snapshot $p_snapshot, or several: choose one in the cockpit"
+	fi
+	echo "snapshot $found"
+	echo "account $backup_user"
+}
+
+snapshot_id() {
+	old snapshot | cut -d ' ' -f 1
+}
+
+snapshot_text() {
+	old snapshot | sed -E 's/^(.{8})[^ ]* ([^ ]*) ?(.{0,100}).*/the snapshot \1 of \2 (\3)/'
+}
+
+# measure SECONDS: set $extent, $entries and $kib, as measure_path in backup_restore.sh describes them.
+measure() {
+	local answer
+	answer=$(ask_repository measure-path "$(snapshot_id)" "$path" "$1")
+	# The numbers are used in shell arithmetic.
+	read -r extent entries kib <<-END
+		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2}')
+	END
+	case $extent:$entries in
+	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
+	headless:*) refuse "this snapshot has only parts of $object: choose a path further down" ;;
+	esac
+}
+
+# spare_kib DIRECTORY: print how much a restore may write there. It leaves a tenth of the file system
+# free, or 4 GiB if that is less, and 1000 inodes.
+spare_kib() {
+	stat -f -c '%S %b %a %c %d' "$1" | awk '{
+		reserve = $1 * $2 / 10240
+		spare = $1 * $3 / 1024 - (reserve < 4194304 ? reserve : 4194304)
+		printf "%.0f\n", (spare < 0 || ($4 > 0 && $5 < 1000) ? 0 : spare)
+	}'
+}
+
+# need_room STORE
+need_room() {
+	local spare
+	spare=$(spare_kib "${1%/*}/")
+	if ! [ "$spare" -ge "$kib" ]; then
+		refuse "it needs $(size_text "$kib") in $1, where only $(size_text "$spare") can be spared: make room, or restore a part of it"
+	fi
+}
+
+restore_show() {
+	local store why extent entries kib least=''
+	need_repository
+	store=$(choose_store)
+	measure $estimate_seconds
+	need_room "$store"
+	[ "$extent" = whole ] || least='at least '
+	echo "note from $(snapshot_text), read as $backup_user"
+	echo "note into $store, which only root can enter; the present data is not touched"
+	echo "estimate $least$(size_text "$kib") in $entries files and directories; $(size_text "$(free_kib "${store%/*}/")") are free"
+	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
+		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
+	fi
+	why=$(rename_obstacle "$store")
+	if [ -n "$why" ]; then
+		echo "warn replace cannot put it in place, since $why, or copy the files by hand"
+	fi
+	echo "rollback the restored files are deleted"
+	echo "revert discard $object"
+}
+
+# watch_restore PID DIRECTORY: wait for the process. End it if space runs out, or if the job is undone.
+watch_restore() {
+	while identify "$1"; do
+		if ! [ "$(spare_kib "$2")" -gt 0 ]; then
+			kill -KILL "$1"
+			return 100
+		elif [ -h "${dir%/*}/verdict" ]; then
+			kill -KILL "$1"
+		fi
+		nap 0.2
+	done
+	wait "$1" || return 1
+}
+
+# extract STAGE UID: make this directory, and restore the path below STAGE/files.
+extract() (
+	mkdir -m 755 "$direct$1"
+	enter_dir "$1"
+	# The files must not inherit a group or an ACL from the top of the file system.
+	chmod g-s .
+	setfacl -bk . 2>/dev/null || true
+	install -d -m 700 -o "$2" files tmp
+	# With a pipe, the program has no descriptor of a file outside its directory.
+	mkfifo "$dir/pipe"
+	tail -c 65536 <"$dir/pipe" >"$dir/messages" &
+	unshare --mount --pid --kill-child --mount-proc "$lib/opsdeck-restore" "$backup_user" $restore_seconds \
+		"$lib/opsdeck-backup" "$repository" "$backup_env_file" "$backup_password_file" "$backup_program" \
+		restore-path "$(snapshot_id)" "$path" /dev/restore/files >"$dir/pipe" 2>&1 &
+	status=0
+	watch_restore $! . || status=$?
+	wait
+	rm "$dir/pipe"
+	case $status in
+	0) ;;
+	100) refuse "the restore was stopped before it filled the disk: make room, or restore a part of it" ;;
+	*) refuse "$backup_program could not restore everything; for the reason, run there: sudo cat $dir/messages" ;;
+	esac
+)
+
+# restored_parents STAGE: print the file "parents". A directory that is newer than the step was made
+# up by borg, because the archive does not have it.
+restored_parents() {
+	local above copy
+	for above in $(parents); do
+		copy=$1/files$(decode_path "$above")
+		if [ -z "$(find "$direct$copy" -maxdepth 0 -newer "$dir/begun")" ]; then
+			echo "$(rights_of "$copy") $above"
+		fi
+	done
+}
+
+# survey PLACE: print what matters about restored data, but no names: everybody can read a review.
+survey() {
+	local uid owners='' links writable
+	find "$direct$1" -exec stat -c '%u %A' {} + 2>/dev/null |
+		awk '{ count[$0]++ } END { for (key in count) print count[key], key }' >"$dir/modes"
+	if ! [ "$(count_modes .)" -ge "$entries" ]; then
+		refuse "only $(count_modes .) of $entries files and directories were restored: choose another snapshot, or a part of it"
+	fi
+	# shellcheck disable=SC2013 # a list of words
+	for uid in $(cut -d ' ' -f 2 "$dir/modes" | sort -un | sed '21s/.*/others/; 21q'); do
+		owners="${owners:+$owners, }$(account_name "$uid")"
+	done
+	links=$(count_modes '^l') writable=$(count_modes '^[^l].......w')
+	echo "note its $(count_modes .) files and directories belong to $owners"
+	[ "$links" = 0 ] || echo "note symbolic links, which can lead anywhere: $links"
+	[ "$writable" = 0 ] || echo "warn files and directories that every account can write to: $writable"
+	command -v getcap >/dev/null || echo "warn it was not searched for file capabilities, since the host lacks getcap"
+}
+
+# count_modes PATTERN: print how many of the surveyed files have such a mode.
+count_modes() {
+	awk -v pattern="$1" '$3 ~ pattern { count += $1 } END { print count + 0 }' "$dir/modes"
+}
+
+# list_privileged PLACE
+list_privileged() (
+	enter_dir "${1%/*}" || exit
+	find "${1##*/}" -type b -o -type c -o -type f \( -perm -4000 -o -perm -2000 \) || exit
+	if command -v getcap >/dev/null; then
+		find "${1##*/}" -type f -exec getcap {} +
+	fi
+)
+
+restore_apply() {
+	local chosen_store extent entries kib id uid place stage
+	need_repository
+	uid=$(id -u -- "${backup_user%%:*}")
+	chosen_store=$(choose_store)
+	measure 500
+	need_room "$chosen_store"
+	open_store "$chosen_store"
+
+	# The working directory is a second part for now, so that it is removed with the data set.
+	new_set "$dir/restored" incomplete "$path$newline$path"
+	read -r id <"$dir/restored"
+	index=$data_index/$id place=$(places "$id" | sed -n 1p) stage=$(places "$id" | sed -n 2p)
+	extract "$stage" "$uid"
+	if [ "$uid" = 0 ]; then
+		restored_parents "$stage" 2>/dev/null
+	fi >"$index/parents"
+	mv -T "$direct$stage/files$path" "$direct$place" 2>/dev/null ||
+		refuse "$backup_program has restored nothing at $object: restore the directory above it"
+	rm -rf "$direct${stage:?}" 2>>"$dir/messages"
+	record "$index/parts" "$place$tab$path"
+
+	survey "$place" >"$index/survey"
+	list_privileged "$place" >"$index/privileged" 2>>"$dir/messages" ||
+		refuse "cannot examine the restored files; for the reason, run there: sudo cat $dir/messages"
+	record "$index/origin" "$uid $(snapshot_text) in $repository"
+	sync -f "$direct$chosen_store/." "$index"
+	describe_set "$id" restored
+	echo "it is restored as $place"
+	echo "to put it in place or discard it, press 4, and then p on its row"
+	echo "result data=$id"
+}
+
+# ---- replace: what is allowed
+
+# Set $type, $time, $kib and $place for the data set that the step names.
+read_set() {
+	local its_object=''
+	if [ -n "$p_data" ] && [ -e "$index/about" ]; then
+		read -r _ type time kib _ its_object <"$index/about"
+	fi
+	if [ "$its_object" != "$object" ] || ! among 'discard:* *:restored *:replaced *:absent' "$verb:$type"; then
+		refuse "\`data\` must be an ID that the check saved-data lists for this path; restore it in a proposal of its own first"
+	fi
+	place=$(places "$p_data" | sed -n 1p)
+	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
+}
+
+# An account other than root has chosen all that it has restored, and can still have those files open.
+# So they may go only where it could have put them itself.
+check_account() {
+	local uid account target="$path"
+	read -r uid _ <"$index/origin"
+	[ "$uid" != 0 ] || return 0
+	account=$(account_name "$uid")
+	if ! exists "$path"; then
+		target=$base/.
+	elif [ "$(type_of "$path")" != "$(type_of "$place")" ]; then
+		refuse "$account has restored a file for a directory, or the reverse: move the present one away first"
+	fi
+	if [ "$(stat -c %u "$direct$target")" != "$uid" ]; then
+		refuse "$account has restored this data and controls it, but does not own ${target%.}: declare the repository for root" \
+			"and restore it again, or first make the path with the owner $account"
+	fi
+}
+
+# An engine follows a link in the source of a mount, and would give the container what it leads to.
+check_mount_sources() {
+	local container source part
+	container_mounts true | while read -r _ container _ source; do
+		is_within "$source" "$path" || continue
+		part=$place${source#"$path"}
+		while [ "$part" != "$place" ]; do
+			if [ -h "$direct$part" ]; then
+				refuse "$container mounts $source, which has a link in the restored data: check and remove $part"
+			fi
+			part=${part%/*}
+		done
+	done
+}
+
+check_restored() {
+	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
+	check_account
+	check_mount_sources
+	if [ -s "$index/privileged" ] && [ -z "$p_setuid" ]; then
+		refuse "it has set-ID files, file capabilities or devices, which can give others the rights of root:" \
+			"read $index/privileged on the host, and add \`setuid: keep\` to the step if they are right"
+	fi
+}
+
+# former_rights DIRECTORY: print the "UID:GID MODE" that it had above the saved data, or nothing.
+former_rights() {
+	awk -v directory="$1" '$3 == directory { print $1, $2 }' "$index/parents"
+}
+
+# new_rights DIRECTORY: print the "UID:GID MODE" for a missing parent. If they are not known, it is closed
+# to all but the group of the data, or to all but the ordinary account that has restored the data.
+new_rights() {
+	local uid=0
+	[ ! -e "$index/origin" ] || read -r uid _ <"$index/origin"
+	if [ "$uid" != 0 ]; then
+		echo "$uid:$(stat -c %g "$direct$place") 700"
+	else
+		former_rights "$1" | grep . || echo "0:$(stat -c %g "$direct$place") 710"
+	fi
+}
+
+# is_owners_choice PRESENT_RIGHTS FORMER_RIGHTS: true if the directory belongs to the ordinary account
+# that owns the data, and is not known to have had another owner.
+is_owners_choice() {
+	local uid="${1%%:*}" former="${2:-$1}"
+	[ "$uid" != 0 ] && [ "$uid" = "${former%%:*}" ] && [ "$uid" = "$(stat -c %u "$direct$place")" ]
+}
+
+# Print the state of the directories above the path. A closed directory may be all that has kept the
+# data private, and whoever can rename it can put an open one in its place.
+parents_state() {
+	local above real former present
+	for above in $(parents); do
+		real=$(decode_path "$above") former=$(former_rights "$above")
+		if ! exists "$real"; then
+			echo "missing $(new_rights "$above") $above"
+			continue
+		fi
+		present=$(rights_of "$real")
+		echo "above $present $above"
+		if [ "$type" = absent ] || [ "$present" = "$former" ]; then
+			continue
+		elif may_obey "${real%/*}/" || is_owners_choice "$present" "$former"; then
+			[ -z "$former" ] || echo "doubt $above had the owner and mode $former, and now has $present"
+		elif [ -z "$former" ]; then
+			echo "doubt an ordinary account can replace $above ($present), and the backup does not say whose it was"
+		else
+			refuse "an ordinary account may have swapped $above, which had the owner and mode $former: check it, and give it these again"
+		fi
+	done
+}
+
+replace_state() {
+	local why base identity consumers
+	[ -z "$repository$p_snapshot" ] || refuse "replace takes its data from an earlier restore: leave out repository and snapshot"
+	read_set
+	base=$(nearest_directory "${path%/*}")
+	identity=$(identity_of "$direct$base/.")
+	why=$(rename_obstacle "${place%/*}")
+	if [ -n "$why" ]; then
+		refuse "cannot replace it, since $why, or copy the files from $place by hand"
+	elif [ "$type" != absent ] && ! exists "$place"; then
+		refuse "$place is missing: mount its file system, or discard this data and restore it again"
+	elif [ "$type" = absent ] && ! exists "$path"; then
+		refuse "it is missing already, so there is nothing to do"
+	elif [ "$type" = restored ]; then
+		check_restored
+	fi
+	echo "data $type $time $kib"
+	echo "identity $identity"
+	parents_state
+	if exists "$path"; then
+		echo "present $(describe "$direct$path")"
+	fi
+	consumers=$(find_consumers)
+	echo "$consumers" | sed -n 's/^./consumer &/p'
+}
+
+show_consumers() {
+	local tool consumer others
+	old consumer | while read -r tool consumer; do
+		if [ "$tool" != systemctl ]; then
+			consumer="the container $consumer"
+		elif names_access "$consumer"; then
+			show_access
+		fi
+		echo "warn $consumer is stopped, and started again"
+	done
+	if [ -z "$(old consumer)" ]; then
+		echo "note no unit or container was found to use it; name any that does under \`stop\`"
+	fi
+	others=$(other_users "$(old 'consumer systemctl')")
+	if [ -n "$others" ]; then
+		echo "estimate the step fails if it is still in use by $others"
+	fi
+}
+
+replace_show() {
+	read_set
+	old present | sed 's/.*/remove the present data (&) is set aside as a whole, and not deleted/'
+	old missing | sed -E 's/([^ ]*) ([^ ]*) (.*)/add the directory \3, with the owner \1 and the mode \2/'
+	case $type in
+	restored)
+		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) from $(cut -d ' ' -f 2- "$index/origin")"
+		cat "$index/survey"
+		;;
+	replaced) echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time" ;;
+	absent) echo "warn nothing takes its place, since the path was missing on $time" ;;
+	esac
+	if [ -s "$index/privileged" ]; then
+		echo "warn SET-ID FILES, CAPABILITIES OR DEVICES: $(wc -l <"$index/privileged"), listed in $index/privileged"
+	fi
+	old doubt | sed 's/^/warn /'
+	show_consumers
+	find_risk path "$path"
+	[ "$lockout" = - ] || show_access
+	echo "rollback the data is renamed back, and what runs now is started again"
+	# The result of `apply` supplies the ID.
+	echo "revert replace $object data=ID${p_stop:+ stop=$p_stop}"
+}
+
+# ---- replace: the renames
+#
+# These files in $dir tell a rollback how far the step has come:
+#
+#   aside     the ID for the present data
+#   made      the missing directories that the step makes
+#   parent    the identity of the directory above the path. The renames may have begun.
+#   returned  the new data is back in its data set
+#   undone    the former data is back too
+
+# enter_known DIRECTORY IDENTITY: from inside, nobody can swap the directory for another. An account
+# can forge an identity with FUSE, but not the number of the device.
+enter_known() {
+	if ! enter_dir "$1" || [ "$(identity_of .)" != "$2" ] ||
+		[ "$(stat -c %d .)" != "$(stat -c %d "$direct${place%/*}")" ]; then
+		refuse "somebody has moved or changed the directory $1: put it back, and try again"
+	fi
+}
+
+# The state was read by name, one directory after the other. Compare it with the real way up from here.
+check_entered_parents() {
+	local owner mode up=.
+	old above | tac | while read -r owner mode _; do
+		if [ "$(stat -c '%u:%g %a' $up)" != "$owner $mode" ]; then
+			refuse "a directory above it has changed since the review: propose the step again"
+		fi
+		up=$up/..
+	done
+}
+
+# move FROM TO: only an empty directory may be overwritten, such as one that Docker has made at a boot.
+move() {
+	if [ -f "$2" ] || ! mv -T "$1" "$2" 2>/dev/null; then
+		refuse "cannot rename ${1#"$direct"} to ${2#"$direct"}: move away what is there, and try again"
+	fi
+	sync . "$direct${place%/*}/."
+}
+
+is_here() {
+	[ -h "$1" ] || [ -e "$1" ]
+}
+
+# Make the missing directories, and enter the last. Each gets its owner where only root can touch it.
+make_parents() {
+	local owner mode above identity new="$direct$place.parent"
+	old missing >"$dir/made"
+	while read -r owner mode above; do
+		above=$(decode_path "$above")
+		mkdir -p "$place.parent"
+		chown "$owner" "$new"
+		chmod "$mode" "$new"
+		identity=$(identity_of "$new")
+		move "$new" "./${above##*/}"
+		enter_known "$above" "$identity"
+	done <"$dir/made"
+}
+
+replace_apply() {
+	local aside others name="./${path##*/}"
+	read_set
+	# A rollback step has no review of its state, and could guess the ID of its own change's restore.
+	if [ ! -e "$dir/state" ]; then
+		refuse "replace needs a review of the data: propose it as a step of its own"
+	fi
+	open_store "${place%/*}"
+	new_set "$dir/aside" replaced "$path" "$p_data"
+	read -r aside <"$dir/aside"
+	record "$data_index/$aside/parents" "$(old above)"
+	control stop "$dir/consumers"
+	others=$(other_users '')
+	if [ -n "$others" ]; then
+		refuse "it is still in use by $others: wait for that or end it, or name its unit under \`stop\`"
+	fi
+
+	enter_known "$(nearest_directory "${path%/*}")/" "$(old identity)"
+	check_entered_parents
+	make_parents
+	if [ "$(describe "$name")" != "$(old present)" ] || has_mount_point "$path"; then
+		refuse "the path has changed since the review: propose the step again"
+	fi
+	record "$dir/parent" "$(identity_of .)"
+	if is_here "$name"; then
+		move "$name" "$direct$(places "$aside")"
+	fi
+	if [ "$type" != absent ]; then
+		move "$direct$place" "$name"
+	fi
+	cd /
+	describe_set "$p_data" used
+
+	control start "$dir/consumers"
+	await_consumers "$dir/consumers"
+	if [ -n "$(old present)" ]; then
+		describe_set "$aside" replaced
+		echo "the former data is set aside as $(places "$aside")"
+		echo "to get it back or discard it, press 4, and then p on its row"
+	else
+		describe_set "$aside" absent
+	fi
+	echo "result data=$aside"
+}
+
+# rename_back ASIDE_PLACE: this can be repeated after a crash at any point.
+rename_back() {
+	local name="./${path##*/}"
+	control stop "$dir/consumers"
+	enter_known "${path%/*}/" "$(cat "$dir/parent")"
+	if [ ! -e "$dir/returned" ]; then
+		if [ -z "$(old 'data absent')" ] && ! exists "$place" && is_here "$name"; then
+			move "$name" "$direct$place"
+		fi
+		record "$index/about" "$(cat "$dir/about")"
+		record "$dir/returned" yes
+	fi
+	if exists "$1"; then
+		move "$direct$1" "$name"
+	fi
+	cd /
+}
+
+replace_undo() {
+	local aside above
+	if [ ! -e "$dir/aside" ] || [ -e "$dir/undone" ]; then
+		return 0
+	fi
+	read -r aside <"$dir/aside"
+	if [ ! -e "$data_index/$aside/about" ] || [ ! -e "$index/about" ]; then
+		refuse "the saved data was discarded: restore the path from a backup"
+	fi
+	place=$(places "$p_data")
+	if [ -e "$dir/parent" ]; then
+		rename_back "$(places "$aside")"
+	fi
+	tac "$dir/made" 2>/dev/null | while read -r _ _ above; do
+		rmdir "$direct$(decode_path "$above")" 2>/dev/null || true
+	done
+	record "$dir/undone" yes
+	# Only the index is removed, so that no error can delete the former data.
+	rm -r "${data_index:?}/$aside"
+	echo "the path is as it was before"
+}
+
+# ---- discard
+
+discard_state() {
+	[ -z "$repository$p_snapshot$p_stop$p_setuid" ] || refuse "discard takes only the param data"
+	read_set
+	refuse_mounts_in "$p_data"
+	echo "data $type $time $kib"
+}
+
+discard_show() {
+	read_set
+	case $type in
+	restored) echo "remove the data that was restored on $time ($(size_text "$kib"))" ;;
+	replaced | aside) echo "remove the data that was set aside on $time ($(size_text "$kib")); there is no other copy" ;;
+	*) echo "remove the copy of $time ($(size_text "$kib"))" ;;
+	esac
+	places "$p_data" | sed 's/^/note it is in /'
+	echo "rollback NONE: the data is deleted"
+}
+
+discard_apply() {
+	remove_data "$p_data"
+}
+
+# ---- the phases
+
+do_state() {
+	if [ "$verb" != discard ] && { is_barred "$path" || is_kernel "$path"; }; then
+		refuse "the boundary bars this path: remove its never line if it has one, or restore it by hand"
+	fi
+	"${verb}_state"
+}
+
+do_show() {
+	"${verb}_show"
+}
+
+do_save() {
+	[ "$verb" = replace ] || return 0
+	cp "$index/about" "$dir/about"
+	old consumer >"$dir/consumers"
+	only_running <"$dir/consumers" >"$dir/ran"
+}
+
+do_apply() {
+	"${verb}_apply"
+}
+
+do_undo() {
+	if [ "$verb" = replace ]; then
+		replace_undo
+	elif [ -e "$dir/restored" ]; then
+		remove_data "$(cat "$dir/restored")" 2>>"$dir/messages"
+		echo "the restored files are deleted"
+	fi
+}
+
+# Nothing may start on the wrong data, so this waits for a successful `undo`.
+do_settle() {
+	if [ -e "$dir/undone" ]; then
+		# A unit that has failed too often would not start.
+		sed -n 's/^systemctl //p' "$dir/ran" | xargs -r systemctl reset-failed -- 2>/dev/null || true
+		control start "$dir/ran"
+	fi
+}

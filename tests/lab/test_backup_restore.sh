@@ -1,0 +1,258 @@
+#!/usr/bin/env bash
+# With real restic and borg: data is restored, put in place under a service and a container, and taken back. Then the
+# declared account, the owner of a directory and a forged archive try to get more than they have.
+# shellcheck source=tests/lab/step_types.sh
+. "$(dirname -- "$0")/step_types.sh" "$@"
+# shellcheck source=tests/lab/debs.sh
+. "$lab_dir/debs.sh"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
+
+# store1 has Podman and the programs of the machine's own release. docker1 has Docker and those of Debian 13.
+host=${OPSDECK_RESTORE_HOST:-store1}
+all_hosts=(bastion "$host") checks=(restic borg saved-data)
+engine=podman
+[ "$host" != docker1 ] || engine=docker
+odd='/srv/t/a [b]* \ü 5%'
+own=file:///home/eve/borg
+
+host_keys()
+{
+	[ "$1" = bastion ] || echo "tags: [restic, borg], params: {restic_repos: [{name: /opt/restic, password_file: /etc/word}],
+      borg_repos: [{name: /opt/borg}, {name: '$own', user: eve}]}"
+}
+boundary_of() { printf '%s\n' 'inspect command' 'never /srv/t/barred'; }
+estate_adopt() { :; } # none of these checks has a reference
+
+# there SCRIPT [ARGUMENT...]
+there()
+{
+	on "$host" env HOME=/root RESTIC_REPOSITORY=/opt/restic RESTIC_PASSWORD=word BORG_REPO=/opt/borg engine=$engine \
+		sh -ec "umask 022; cd /; $1" sh "${@:2}"
+}
+
+# shellcheck disable=SC2016 # for the shell of the host
+prepare_hosts()
+{
+	local packages='restic borgbackup acl attr libcap2-bin'
+	serve_package "$packages" "$host"
+	there "apt-get update; apt-get -y -o Dpkg::Options::=--force-unsafe-io --no-install-recommends install $packages" \
+		>"$tmp/apt" 2>&1 || skip "cannot install the programs: $(tail -n 3 "$tmp/apt")"
+	there 'eval "$(cat)"' "$odd" >"$tmp/prepared" 2>&1 <<-'END' || fail "$(cat "$tmp/prepared")"
+		useradd -m eve
+		mkdir -p "$1/in/sub" /srv/t/site /srv/t/tools /mnt/small
+		(
+			cd "$1/in"
+			echo text >sub/file
+			ln sub/file hard
+			ln -s sub/file soft
+			chown eve:adm sub/file
+			chown daemon .. sub
+			chmod 751 ..
+			chmod 2750 sub
+			setfacl -m u:bin:r,o::- sub/file
+			setfattr -n user.colour -v red sub/file
+		)
+		echo old | tee /srv/t/site/page /srv/t/barred.txt
+		head -c 1M /dev/urandom >/srv/t/random
+		install -m 4755 /bin/true /srv/t/tools/setuid
+		install /bin/true /srv/t/tools/capable
+		setcap cap_setuid=ep /srv/t/tools/capable
+		mknod /srv/t/tools/device c 1 3
+		install -d -m 700 /home/eve/closed
+		echo secret >/home/eve/closed/secret
+		mount -t tmpfs -o size=32m,mode=755 small /mnt/small
+		yes | head -c 10M >/mnt/small/big
+		echo text >/mnt/small/little
+
+		echo word >/etc/word
+		restic init
+		restic backup /srv/t /home/eve/closed /mnt/small
+		borg init -e none
+		borg create '::all {{now}}' /srv/t /mnt/small
+		runuser -u eve -- sh -ec 'cd; mkdir notes; echo text >notes/file; borg init -e none borg; borg create borg::own ~/notes /etc/cron.d'
+		mkdir -p /tmp/links/srv/forged /tmp/links/srv/t /tmp/files/srv/forged/plain /tmp/files/srv/forged/proc
+		ln -s /etc /tmp/links/srv/forged/plain
+		ln -s /proc/1/root/etc /tmp/links/srv/forged/proc
+		ln -s /etc /tmp/links/srv/t/site
+		touch /tmp/files/srv/forged/plain/planted /tmp/files/srv/forged/proc/planted
+		tar -c -C /tmp/links srv/forged -C /tmp/files srv/forged/plain/planted srv/forged/proc/planted | borg import-tar ::forged -
+		tar -c -C /tmp/links srv/t | borg import-tar ::linked -
+
+		cd /etc/systemd/system
+		printf '[Service]\nExecStart=busybox httpd -f -p 8099 -h /srv/t/site\n' >site.service
+		printf '[Unit]\nRequires=site.service\n[Service]\nExecStart=sleep infinity\n' >follower.service
+		systemctl start follower
+		tar -c -C /usr/bin busybox | $engine import - localhost/site
+		$engine run -d --name site --network none --stop-signal KILL -v /srv/t/site:/www localhost/site /busybox httpd -f -h /www
+	END
+}
+
+# Print all that a restore must bring back.
+# shellcheck disable=SC2016 # for the shell of the host
+describe() { there 'cd "$1"; find . -printf "%p %M %U:%G %n %l\n" | sort; getfacl -n sub/file; getfattr -d sub/file; cat sub/file' "$1"; }
+saved() { there 'find /var/lib/opsdeck-data /mnt/small/.opsdeck-data -mindepth 1 -maxdepth 2 -name "2*" 2>/dev/null | sort'; }
+# shellcheck disable=SC2016 # for the shell of the host
+archive() { there 'borg list --format "{id}" -a "$1"' "$1"; }
+pages() { there "busybox wget -qO- 127.0.0.1:8099/page; $engine exec site /busybox wget -qO- 127.0.0.1/page" | xargs; }
+
+# restore PATH SOURCE: set $place to where the data is, and $replace and $discard to the steps for it.
+restore()
+{
+	local data
+	change committed "backup: '$1', do: restore, $2"
+	place=$(grep -o 'restored as /[^ ]*' <<<"$said" | cut -d ' ' -f 3)
+	data=$(basename "$place" .1)
+	replace="backup: '$1', do: replace, data: $data" discard="backup: '$1', do: discard, data: $data"
+}
+# permitted STATE: approve the proposal $id with a permit.
+permitted()
+{
+	review "$id"
+	said=$(approve_reviewed "$id" "$host as myself" 2>&1) || true
+	same "$(proposal_state "$id")" "$1" "$id ($said)"
+}
+apply() { propose_steps "$2" && permitted "$1"; } # STATE STEP
+take_back() { id=$(propose "{revert: $id}") && permitted committed; }
+# fails_cleanly PATTERN PATH SOURCE
+fails_cleanly()
+{
+	local before
+	before=$(saved)
+	change rolled-back "backup: $2, do: restore, $3"
+	holds "$said" "$1" "the failure"
+	same "$(saved)" "$before" "the saved data after a failure"
+}
+is_listed() { grep -q -- "$1" <<<"$(deck max get backups --json)"; }
+
+estate_make
+keep_logins
+give_max_his_key
+deck max host enrol "$host" --yes >"$tmp/enrol" 2>&1 || fail "enrol: $(cat "$tmp/enrol")"
+holds "$(ops_git show "main:boundary/$host")" '^may backup restore ' "the boundary"
+restic="repository: /opt/restic, snapshot: '$(there 'ls /opt/restic/snapshots' | cut -c 1-8)'"
+borg="repository: /opt/borg, snapshot: '$(archive 'all*')'"
+eve="repository: '$own', snapshot: '$(there 'runuser -u eve -- borg list --format "{id}" /home/eve/borg')'"
+
+say "a deleted directory comes back with its parent, owners, modes and ACLs"
+before=$(describe "$odd/in")
+on "$host" rm -r "$odd"
+# shellcheck disable=SC2016 # for the shell of the host
+for source in "$restic" "$borg"; do
+	restore "$odd/in" "$source"
+	holds "$view" "snapshot [0-9a-f]{8} of $(date -u +%Y)-" "the review"
+	holds "$said" 'press 4' "the result"
+	there '! test -e "$1" && ! runuser -u eve -- test -e "$2"' "$odd" "$place" || fail "the restore is not private"
+	apply committed "$replace"
+	holds "$view" 'belong to root, daemon, eve' "the review"
+	same "$(describe "$odd/in")" "$before" "the directory"
+	same "$(there 'stat -c "%U %a" "$1"' "$odd")" 'daemon 751' "its parent"
+	take_back
+	on "$host" rmdir "$odd"
+done
+
+say "the data of a service and a container is replaced, rolled back and reverted"
+there 'echo new >/srv/t/site/page'
+restore /srv/t/site "$restic"
+verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
+for name in site.service follower.service 'container site'; do holds "$view" "$name is stopped" "the review"; done
+until_true 20 "the pages" pages
+same "$(pages)" 'new new' "the pages after the rollback"
+apply committed "$replace"
+same "$(pages) $(there 'systemctl is-active follower')" 'old old active' "the pages"
+take_back
+same "$(pages)" 'new new' "the pages after the revert"
+
+say "it is deleted under them, and put back by keys"
+there 'rm -r /srv/t/site'
+restore /srv/t/site "$borg"
+until_true 20 "the row" is_listed "$place"
+screen_open cockpit max
+screen_wait "$host"
+keys 4 /
+type_text 'restored by'
+keys Enter p
+screen_wait 'discard +backup /srv/t/site'
+keys x
+screen_approve "$host as myself" 'It was deleted.'
+screen_wait 'committed as' 60
+screen_close
+same "$(pages)" 'old old' "the pages"
+
+say "a single file is not replaced while a job has it open"
+there 'systemd-run -q -u reader -p Type=exec -p StandardInput=file:/srv/t/barred.txt sleep infinity'
+restore /srv/t/barred.txt "$borg"
+apply rolled-back "$replace"
+holds "$said" 'in use by process [0-9]+ of reader' "the failure"
+there 'systemctl stop reader'
+apply committed "$replace, stop: [site.service, site]"
+holds "$view" 'container site is stopped' "the review"
+
+say "wrong steps are refused"
+refuses 'must be an ID' "$replace"
+refuses 'not a declared' "backup: /srv/t, do: restore, repository: /opt/other, snapshot: abcdef12"
+refuses 'no snapshot' "backup: /srv/t, do: restore, repository: /opt/restic, snapshot: abcdef12"
+refuses 'does not have' "backup: '/srv/t/s*', do: restore, $restic"
+refuses 'only parts' "backup: /srv, do: restore, $borg"
+refuses 'bars' "backup: /srv/t/barred/file, do: restore, $borg"
+
+say "set-ID files, capabilities and devices need a param, and replace needs a review"
+restore /srv/t/tools "$restic"
+refuses 'setuid: keep' "$replace"
+refuses 'must be an ID' "${replace/tools/site}"
+inode=$(there 'stat -c %i /srv/t/tools')
+verify="rollback: [{host: $host, $replace, setuid: keep}]" propose_steps 'command: [/bin/false]'
+permitted held
+same "$(there 'stat -c %i /srv/t/tools')" "$inode" "the directory after a rollback step"
+deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
+apply committed "$replace, setuid: keep"
+holds "$view" 'DEVICES: 3' "the review"
+
+say "what an ordinary account has restored replaces only its own data"
+restore /etc/cron.d "$eve"
+holds "$view" 'will belong to eve' "the review"
+refuses 'does not own /etc/cron.d' "$replace"
+apply committed "$discard"
+lacks "$(saved)" "$place" "the saved data"
+there 'rm -r /home/eve/notes'
+restore /home/eve/notes "$eve"
+apply committed "$replace"
+same "$(there 'stat -c %U /home/eve/notes/file')" eve "the owner"
+
+say "the owner of a directory above the path swaps it"
+restore /home/eve/closed/secret "$restic"
+there 'cd /home/eve; runuser -u eve -- sh -c "mv closed moved; ln -s /etc closed"'
+refuses 'symbolic link' "$replace"
+there 'cd /home/eve; runuser -u eve -- sh -c "rm closed; mkdir closed"'
+refuses 'may have swapped' "$replace"
+there 'cd /home/eve; mv closed open; mv moved closed
+	printf "[Service]\nExecStart=sleep infinity\nExecStop=sh -c \"cd /home/eve; mv closed moved; mv open closed\"\n" \
+		>/etc/systemd/system/swap.service; systemctl start swap'
+apply rolled-back "$replace, stop: swap.service"
+holds "$said" 'has moved or changed' "the failure"
+same "$(there 'ls /home/eve/closed')" '' "the account's directory"
+
+say "a forged archive writes nothing outside its directory, and redirects no mount"
+fails_cleanly 'could not restore everything' /srv/forged "repository: /opt/borg, snapshot: '$(archive forged)'"
+same "$(there 'find /etc -name "planted*"')" '' "the planted files"
+restore /srv/t "repository: /opt/borg, snapshot: '$(archive linked)'"
+refuses 'has a link in the restored data' "$replace"
+
+say "another file system: its mount point, and its free space"
+restore /mnt/small "$borg"
+holds "$place" '^/mnt/small/.opsdeck-data/' "the place"
+refuses 'one by one' "$replace"
+refuses 'make room' "backup: /mnt/small/big, do: restore, $restic"
+apply committed "$discard"
+restore /mnt/small/big "$restic"
+apply committed "$replace"
+there 'printf "#!/bin/sh\ncase \$* in *extract*) head -c 10M /dev/zero >grown; sleep infinity; esac; exec /usr/bin/borg \"\$@\"" |
+	install /dev/stdin /usr/sbin/borg'
+fails_cleanly 'before it filled the disk' /mnt/small/little "$borg"
+
+say "an incomplete restore fails"
+there 'sed -i "s|head.*infinity|mkdir -p srv/t/site; exit|" /usr/sbin/borg'
+fails_cleanly 'only 1 of 2' /srv/t/site "$borg"
+there 'rm /usr/sbin/borg; find /opt/restic/data -type f -size +100k -delete'
+fails_cleanly 'could not restore everything' /srv/t/random "$restic"
+say "done"
