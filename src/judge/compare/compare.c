@@ -351,6 +351,9 @@ void compare_run(struct finding *out, const struct compare_input *in)
 		if (result)
 			take_result(&verdicts, out, in, result);
 		judge_baseline(&verdicts, in, result);
+	} else if (in->previous) {
+		/* A run in which no command answered must not erase what the check remembers. */
+		take_facts(out, in->previous);
 	}
 	verdict_conclude(out, &verdicts, in->name);
 	if (out->state == FINDING_UNKNOWN)
