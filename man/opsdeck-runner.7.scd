@@ -266,7 +266,8 @@ _/usr/local/lib/opsdeck_
 	and _gate-apply_. The runner _opsdeck-host_, the _boundary_, and a script for each step type. Checks
 	call _opsdeck-as_ to run a command under another account, _opsdeck-dumps_ to read dumps, and _opsdeck-backup_ to open a
 	declared repository. _opsdeck-jobs_ reports on cron jobs and timers, and keeps what it has read
-	of cron's log in _/var/lib/opsdeck-jobs_.
+	of cron's log in _/var/lib/opsdeck-jobs_. _opsdeck-coverage_ finds the host's data in its backups, and
+	keeps the answers in _/var/lib/opsdeck-coverage_.
 
 _/etc/systemd/system/cron.service.d/zz-opsdeck.conf_
 	Makes Debian's cron log the results of its jobs.

@@ -2,7 +2,7 @@
 # shellcheck shell=dash disable=SC2016,SC2030,SC2031,SC2154
 # embed: verbatim
 
-# opsdeck-dumps DIRECTORY
+# opsdeck-dumps DIRECTORY [--engines]
 #
 # List the dumps and archives in a directory that an operator has declared, and tell whether the
 # recent ones are complete. The check starts this program through opsdeck-as. The installed file
@@ -320,6 +320,40 @@ list_verdicts() {
 	done
 }
 
+# ---- what the dumps are of, for opsdeck-coverage ----
+
+# Print the engine that wrote $file, and whether the dump has one database, some, or all.
+name_engine() {
+	unpacker=$(choose_unpacker)
+	$unpacker <"$file" 2>/dev/null | head -c 65536 | tr -d '\000' | awk '
+		NR == 1 && /^(PGDMP|toc[.]dat)/ || NR <= 8 && /^-- PostgreSQL database dump/ { engine = "postgresql" }
+		NR <= 8 && /^-- PostgreSQL database cluster dump/ { is_cluster = 1 }
+		is_cluster && /^\\connect / { engine = "postgresql"; all = 1 }
+		NR <= 8 && /^-- (MySQL|MariaDB) dump/ { engine = "mysql" }
+		engine == "mysql" && /^-- Host: .*Database: *\r?$/ { all = 1 }
+		engine == "mysql" && /^-- Current Database: / { some = 1 }
+		END { print engine ? engine : is_cluster ? "roles" : "other", all ? "all" : some ? "some" : "one" }'
+}
+
+# Turn verdicts into "ENGINE one|some|all MODIFIED ./PATH" for each file that may be a good backup.
+list_engines() {
+	local verdict key modified file engine
+	while read -r verdict key modified _ file; do
+		case $verdict in
+		complete | opaque)
+			if [ ! -s "$cache/$key.engine" ] && is_safe "$directory/$file"; then
+				name_engine >"$cache/$key.engine"
+			fi
+			read -r engine <"$cache/$key.engine" || engine='unread one'
+			;;
+		writing | waiting) engine='unread one' ;;
+		incremental | denied | unsafe) engine='other one' ;;
+		*) continue ;;
+		esac
+		printf '%s\n' "$engine $modified $file"
+	done
+}
+
 case ${1-} in
 /*) ;;
 *) refuse 'usage: opsdeck-dumps /PATH/OF/DIRECTORY' ;;
@@ -349,6 +383,10 @@ if printf '%s\n' "$verdicts" | grep -aEq "$unread"; then
 	# The reader prints nothing, so cat ends when the reader does. A later sweep finds late verdicts.
 	{ setsid timeout 43200 sh "$0" "$1" --read </dev/null 2>/dev/null & } | timeout 15 cat
 	verdicts=$(list_verdicts)
+fi
+if [ "${2-}" = --engines ]; then
+	printf '%s\n' "$verdicts" | list_engines
+	exit
 fi
 list_skipped
 printf '%s\n' "$verdicts" end | cut -d ' ' -f 1,3-

@@ -132,3 +132,14 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 @test "a repository cannot name a file outside the cache" {
 	is "$(printf '%s\ta\tb\n' ../x 0f | sh -c '. "$0"; choose_backups' "$src/src/host/backup_sizes.sh")" '0f b'
 }
+
+@test "the engine is named only for usable dumps" {
+	postgresql | gzip >a.sql.gz
+	postgresql | sed 4,6d >b.sql
+	printf '%s\n' '-- PostgreSQL database cluster dump'{,' complete'} >c.sql
+	printf '%s\n' '-- MariaDB dump 10.19' '-- Host: localhost    Database: ' '-- Dump completed' >d.sql
+	age
+	wait_for all_are_read
+	is "$(TMPDIR=$tmp/var sh "$tmp/helper" "$PWD" --engines 3>&- | cut -d ' ' -f 1,2,4 | sort | xargs)" \
+		'mysql all ./d.sql postgresql one ./a.sql.gz roles one ./c.sql'
+}

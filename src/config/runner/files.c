@@ -80,6 +80,15 @@ static const char opsdeck_jobs[] =
 #include "host/jobs/main.pl.inc"
 	;
 
+static const char opsdeck_coverage[] =
+#include "host/coverage/common.pl.inc"
+#include "host/coverage/disks.pl.inc"
+#include "host/coverage/data.pl.inc"
+#include "host/coverage/snapshots.pl.inc"
+#include "host/coverage/contents.pl.inc"
+#include "host/coverage/main.pl.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -134,6 +143,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "backup_restore.sh", backup_restore_functions);
 	strmap_set(out, "borg_read.py", borg_read);
 	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
+	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

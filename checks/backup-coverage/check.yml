@@ -1,0 +1,247 @@
+title: Data and its backups
+system: Linux
+list: 1
+about: >
+  Whether each database, volume and writable bind mount is in a backup on another disk. The check looks into this host's
+  newest snapshots in the declared restic and borg repositories, and counts declared dumps and ZFS snapshots. A gap that was
+  there at the first look is a suggestion, and a new one is a warning.
+applies: {tags: [linux]}
+every: 6h # as the check restic, so that a repository's disk wakes once for both
+fail_after: 1
+view: backups
+params:
+  restic_repos:
+    type: list
+    help: the repositories, without any password in their names
+    keys:
+      user: {type: text, default: root, help: the account that opens it}
+      test_gb: {type: number, unit: count, help: how many gigabytes the check backup-test may read in a day}
+      env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
+      password_file: {type: text, default: "-", help: a file that has only its password}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
+  borg_repos:
+    type: list
+    help: the repositories, without any password in their names
+    keys:
+      user: {type: text, default: root, help: the account that opens it}
+      test_gb: {type: number, unit: count, help: how many gigabytes the check backup-test may read in a day}
+      env_file: {type: text, default: "-", help: a file or script whose NAME=value lines have its password and settings}
+      password_file: {type: text, default: "-", help: a file that has only its password}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
+  dump_dirs:
+    type: list
+    help: the directories that jobs write dumps or archives to
+    keys:
+      user: {type: text, default: root, help: the account that reads it}
+      hours: {type: number, unit: hours, help: "how old its newest backup may be, if not as for the others"}
+# The order matters, and the records are explained in src/host/coverage/.
+commands:
+  data:
+    argv: [/usr/local/lib/opsdeck/opsdeck-coverage, data]
+    sudo: true
+    present: /usr/bin/perl
+    timeout: 60s
+    read: {type: fields, separator: "=", blocks: true}
+  dumps:
+    each: dump_dirs
+    argv: [/usr/local/lib/opsdeck/opsdeck-coverage, dumps, "{each.user}", "{each}"]
+    sudo: true
+    present: /usr/bin/perl
+    timeout: 60s
+    read: {type: fields, separator: "=", blocks: true, empty: true}
+  restic:
+    each: restic_repos
+    argv: [/usr/local/lib/opsdeck/opsdeck-coverage, restic, "{each.user}", "{each}", "{each.env_file}", "{each.password_file}"]
+    sudo: true
+    present: /usr/bin/perl
+    timeout: 30s
+    read: {type: fields, separator: "=", blocks: true, empty: true}
+  borg:
+    each: borg_repos
+    argv: [/usr/local/lib/opsdeck/opsdeck-coverage, borg, "{each.user}", "{each}", "{each.env_file}", "{each.password_file}"]
+    sudo: true
+    present: /usr/bin/perl
+    timeout: 30s
+    read: {type: fields, separator: "=", blocks: true, empty: true}
+# Reviews read name, paths, steps, backed_up, by and last of each entry of `data`; see src/server/change/policy/backups.c.
+facts: |
+  # ---- what the host has said ----
+
+  def records($type): .value[]? | select(.type == $type)
+    | reduce ("at", "bytes", "files", "oldest", "zfs", "databases") as $key (.; .[$key] = (.[$key] | num));
+
+  # The repositories or dump directories. `about` is null for one that could not be read.
+  def places($command): .[$command].each[]?
+    | {name, by: "\($command) \(.name)", about: [records("place")][0], copies: [records("copy")], dumps: [records("dump")]};
+
+  [.data | records("host")][0] as $host
+  | [.data | records("job").name] as $jobs
+  | [places("restic"), places("borg")] as $repositories
+  | [places("dumps")] as $directories
+  | ($previous.data // [] | by_name(.)) as $before
+  # The mount into which a container writes backups is no data itself.
+  | [.data | records("data") | select(any(.paths | list[]; IN($repositories[].name, $directories[].name)) | not)] as $pieces
+
+  # ---- evidence ----
+  # Each function here takes a piece of data, and yields any number of these:
+  #   {level, by, last}  a backup holds it: on the same disk (level 1) or elsewhere (level 2)
+  #   {due, by}          the backup that follows the one made at `due` should hold it
+  #   {unread}           a backup cannot be examined at present
+  #   {likely}           a backup seems to be meant for it, but its contents are not known
+  #   {doubt}            an unchecked backup could hold it
+  #   {note}             something else that explains a gap
+
+  | def level_at($place): (.disks | list) as $own | if $own - ($place.about.disks | list) == $own then 2 else 1 end;
+
+  # Excluding some files is normal, but a copy with less than a tenth of the bytes does not count.
+  def is_copy_of($piece): .files > 0 and ($piece.bytes < 65536 or .bytes * 10 >= $piece.bytes);
+
+  def in_repositories: . as $piece | $repositories[] | . as $place
+    | if .about == null then {unread: "\(.by) has not been read"}
+      elif .about.foreign then {note: "\(.by) has only backups of other host names"}
+      else .copies[] | select(.name == $piece.name)
+        | if is_copy_of($piece) then {level: ($piece | level_at($place)), by: $place.by, last: .at, as_files: true}
+          elif .unsure then {unread: "cannot tell whether \($place.by) holds it"}
+          elif .files > 0 then
+            {due: .at, by: $place.by, note: "\($place.by) has only \(.bytes | bytes_text) of it"}
+          else {note: "\($place.by) leaves it out"},
+            # Data that was held gets another chance only if it has moved, or may have been empty at the time.
+            (select(($before[$piece.name] | (.was_held | not) or .missed or .paths[0] != ($piece.paths | list[0]))
+               or (.exists and $piece.oldest > .at)) | {due: .at, by: $place.by}) end end;
+
+  def in_zfs_snapshots: select(.zfs)
+    | if .oldest <= .zfs or $previous.data == null or ($before[.name] | .was_held or .wanted == 0)
+        or ($before[.name].missed // $now) < .zfs
+      then {level: 1, by: "ZFS snapshots", last: .zfs}
+      else {due: .zfs, by: "ZFS"} end;
+
+  def telling_words: [ascii_downcase | scan("[a-z][a-z0-9]+")]
+    - ["volume", "of", "data", "db", "database", "sql", "dump", "backup", "all", "var", "lib", "srv", "opt", "mnt", "home",
+       "docker", "pg", "postgres", "postgresql", "mysql", "mariadb"];
+  def shares_word($words): .words - $words != .words;
+  ($pieces | map(.words = if $directories == [] then [] else [.name] + (.containers | list) | join(" ") | telling_words end)) as $pieces
+
+  | [$directories[] | {name, about} as $place | .dumps[] | .place = $place | .file = "\($place.name)/\(.name)"
+     | .words = (.file | telling_words)] as $dumps
+
+  # A dump does not say which server it is from. It stays with the one that it belonged to, unless it was made after that had
+  # gone. Otherwise it is of the server that it is named after, or of the host's own if all others have such dumps.
+  | def owners: . as $dump | $previous.owners[.file] as $former
+    | if $former and $before[$former] and .at < ($before[$former].gone // infinite) then [$former]
+      else [$pieces[] | select(.engine == $dump.engine)]
+        | [map(select(shares_word($dump.words))),
+           (select(all(.[]; .service or shares_word([$dumps[].words[]]))) | map(select(.service))), .]
+        | map(select(. != []))[0] // [] | map(.name) end;
+  ($dumps | map(.owners = owners)) as $dumps
+
+  # A dump on the same disk is safe if a repository elsewhere holds its directory.
+  | def evidence_of_dump($piece): . as $dump | {level: ($piece | level_at($dump.place)), by: "dump \(.file)", last: .at}
+    | ., (select(.level == 1) | {name: "dumps \($dump.place.name)", disks: $piece.disks, bytes: $dump.place.about.bytes}
+      | in_repositories | select(.level == 2 or .unread)
+      | if .level then {level, by: "dump \($dump.file) and \(.by)", last: ([.last, $dump.at] | min)} else . end);
+
+  # Dumps of single databases hold a server if there are as many series as it has databases. The oldest of them counts.
+  def in_own_dumps: . as $piece | ([.databases, 1] | max) as $needed
+    | [$dumps[] | select(.owners == [$piece.name])] | sort_by(-.at)
+    | (.[] | select(.extent == "all") | evidence_of_dump($piece)),
+      (map(select(.extent != "all")) | (unique_by(.name) | sort_by(-.at)) as $series | select(. != [])
+       | if ($series | length) >= $needed then .[] | select(.name == $series[$needed - 1].name) | evidence_of_dump($piece)
+         elif any(.[]; .extent == "some") then {likely: "\(.[0].file) may not have all of its \($needed) databases"}
+         else {due: .[0].at, by: "dumps \(.[0].place.name)", note: "there are dumps of only \($series | length) of its \($needed) databases"} end);
+
+  def in_dumps: . as $piece | in_own_dumps,
+    (select(.engine) | $directories[] | select(.about == null or .about.busy) | {unread: "the \(.by) have not all been read"}),
+    ($dumps[]
+     | if (.owners | length > 1 and holds($piece.name)) then
+         {doubt: "\(.file) may be its dump: name that after its container or cluster"}
+       elif .engine != "other" then empty
+       elif shares_word($piece.words) then {likely: "\(.file) is named after it, but its contents are not checked"}
+       elif $piece.engine and (.name | test("[.](sql|dump)[.]")) then {doubt: "the contents of \(.file) are not checked"}
+       else empty end);
+
+  # A job is taken to be the one that fills a declared repository or directory, if it could be.
+  def in_unchecked_jobs: . as $piece | $jobs[]
+    | select(if contains("restic") then ($params.restic_repos | list) == []
+        elif contains("borg") then ($params.borg_repos | list) == []
+        elif . == "script" then $repositories + $directories == []
+        elif . == "tar" then $directories == []
+        elif contains("dump") then ($piece.engine or $piece.service) and $directories == []
+        else true end)
+    | {doubt: "the contents of a backup job (\(.)) are not checked"};
+
+  # The hypervisor's backups are not known here.
+  def in_backups_of_guest: select($host.guest) | {note: "backups of the whole guest are not checked"};
+
+  def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest];
+
+  # ---- verdicts ----
+
+  # Patterns for the "TYPE OBJECT" of the steps that touch a piece. For a command, each word is an object.
+  def steps:
+    [(.containers | list[:8][] | "container \(.)"), (.projects | list[] | "compose \(.)"), (.name | select(startswith("volume "))),
+     (.service | values | if IN("mariadb", "mysql") then "mariadb", "mysql" else rtrimstr("b") end
+      | "unit \(.)*", "package \(.)*", "command \(.)*"),
+     (select(.service == "postgresql") | "command \("psql", "dropdb", "pg_*")")];
+
+  def is_first_look: $previous.data == null or ($previous.never_saw_containers and .containers);
+
+  def gap_text($held; $evidence; $old): [$evidence[].doubt | values] as $doubts
+    | if $held then ["its only \(if $doubts == [] then "" else "known " end)backup is on the same disk: \($held.by)"] + $doubts[:1]
+      else ["\(if $old.was_held then "no longer in any" else "in no" end) \(if $doubts != [] or $host.guest then "known " else "" end)backup"]
+        + ($doubts + [$evidence[].note | values])[:1] end
+    | join("; ");
+
+  # `wanted` is the best level that a piece has had, and at least 1 if it came after the first look. Less than that is a
+  # warning. `missed` is when it was first found lacking, so a backup that began earlier has not had its chance.
+  def judged: $before[.name] as $old | evidence as $evidence
+    | def first_with(f): $evidence | map(select(f))[0];
+    ($evidence | map(select(.level)) | max_by([.level, (.as_files | not), .last])) as $held
+    | ($held.level // 0) as $level
+    | ([$level, $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
+    | ($old.missed // $now) as $missed
+    | first_with(.due and .due < $missed and $now - .due < 35 * 86400) as $awaited
+    | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held)} + ($held | {by, last})
+    + if .files == 0 then ok("has no files") + {steps: null, paths: null, by: null, last: null}
+      elif $level == 2 then
+        ok("in \($held.by)\(if .engine and $held.as_files then " as files, which may be inconsistent if the database was running" else "" end)")
+        + {backed_up: "yes"}
+      elif .files == null or (first_with(.unread) and ($level == 0 or $level < $wanted)) then
+        {missed: (if $old.was_held then $old.missed else $missed end)}
+        + if $old.state == "warn" or $old.backed_up == "no" then $old | {state, text, backed_up}
+          else suggestion(first_with(.unread).unread // "its files cannot be listed") end
+      elif $level < $wanted and $awaited and $old.state != "warn" then
+        ok("waits for the next backup of \($awaited.by)") + {missed: $missed, waits: ($level == 0)}
+      elif $level == 0 and first_with(.likely) and ($old.was_held | not) then suggestion(first_with(.likely).likely)
+      else {state: (if $level < $wanted then "warn" else "suggestion" end), text: gap_text($held; $evidence; $old),
+            missed: (if $level < $wanted then $missed else null end),
+            backed_up: (if $held then "same disk" elif first_with(.doubt) then null else "no" end)} end
+    | with_entries(select(.value));
+
+  # Data that has gone is remembered for a month, so that it is neither new nor forgiven if it returns.
+  def absent: [$before[] | select(.name | IN($pieces[].name) | not) | {name, wanted, was_held, missed, gone: (.gone // $now)}
+    | select($now - .gone < 31 * 86400)] | sort_by(-.gone)[:60];
+
+  if $host == null then $previous + {unlisted: (.data.status == "ran")}
+  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted,
+    owners: (if any($directories[]; .about == null or .about.busy) then $previous.owners else {} end
+      + ([$dumps[] | select(.owners | length == 1) | {name: .file, owners}][:60] | by_name(.owners[0]))),
+    never_saw_containers: ($host.blind and ($previous.data == null or $previous.never_saw_containers))} end
+rules:
+  - when: .unlisted
+    state: unknown
+    say: '"the host printed no list of its data"'
+  - when: .omitted or (tojson | length) > 64000
+    state: unknown
+    say: '"the host has too many volumes and mounts to follow them all: add an exception, or turn this check off"'
+items: |
+  [.data[]? | select(.gone | not) | {name, state, text, backed_up, last, by: (.by // "" | ascii_downcase | words[0])}]
+columns:
+  - {name: backed_up, position: 15, help: "whether a backup holds the data: yes, same disk, or no"}
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+ok: >
+  [.data[]? | select(.paths)]
+  | if . == [] then "no database, volume or bind mount has data"
+    else "\(map(select(.backed_up == "yes")) | length) of \(length | count_text("piece"; "pieces")) of data backed up on another disk" end
+valid_until: '[] | next_time($now; 3600)'
+detect: {paths: [/usr/bin/perl]}

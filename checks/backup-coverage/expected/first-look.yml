@@ -1,0 +1,12 @@
+state: ok
+summary: 1 of 3 pieces of data backed up on another disk; 2 suggestions
+items:
+- name: volume shop_db
+  state: ok
+  text: in restic /mnt/restic
+- name: /srv/media
+  state: suggestion
+  text: in no backup
+- name: postgresql 15/main
+  state: suggestion
+  text: 'its only backup is on the same disk: dump /srv/dumps/shop-*.sql'

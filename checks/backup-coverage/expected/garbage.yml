@@ -1,0 +1,2 @@
+state: unknown
+summary: the host printed no list of its data

@@ -1,0 +1,6 @@
+state: ok
+summary: 0 of 1 piece of data backed up on another disk
+items:
+- name: volume shop_db
+  state: ok
+  text: waits for the next backup of restic /mnt/restic

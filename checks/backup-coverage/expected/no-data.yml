@@ -1,0 +1,2 @@
+state: ok
+summary: no database, volume or bind mount has data

@@ -1,0 +1,51 @@
+about: a gap returns with its container
+origin: written
+now: '2026-12-26T00:00:00Z'
+params:
+  restic_repos: [/mnt/restic]
+previous:
+  data:
+  - {name: volume shop_db, wanted: 2, was_held: true, missed: null, gone: 1798221600}
+  - {name: /srv/media, wanted: 1, was_held: null, missed: 1798200000, gone: 1798221600}
+  omitted: null
+  owners: {}
+  never_saw_containers: false
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=volume shop_db
+      paths=/var/lib/docker/volumes/shop_db/_data
+      containers=shop-db-1
+      disks=sda
+      files=40
+      bytes=5000000
+      oldest=1794938400
+      projects=/srv/shop
+
+      type=data
+      name=/srv/media
+      paths=/srv/media
+      containers=media-1
+      disks=sda
+      files=40
+      bytes=5000000
+      oldest=1794938400
+
+      type=host
+  restic:
+    each:
+    - name: /mnt/restic
+      exit: 0
+      stdout: |
+        type=copy
+        name=volume shop_db
+        at=1798164000
+        expected=1
+        exists=1
+        files=40
+        bytes=5000000
+
+        type=place
+        disks=sdb

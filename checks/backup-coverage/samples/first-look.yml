@@ -1,0 +1,68 @@
+about: gaps at the first look are suggestions
+origin: written
+now: '2026-12-25T06:00:00Z'
+params:
+  dump_dirs: [/srv/dumps]
+  restic_repos: [/mnt/restic]
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=volume shop_db
+      paths=/var/lib/docker/volumes/shop_db/_data
+      containers=shop-db-1
+      disks=sda
+      files=40
+      bytes=5000000
+      oldest=1794938400
+      projects=/srv/shop
+
+      type=data
+      name=/srv/media
+      paths=/srv/media
+      containers=media-1
+      disks=sda
+      files=40
+      bytes=5000000
+      oldest=1794938400
+
+      type=data
+      name=postgresql 15/main
+      paths=/var/lib/postgresql/15/main
+      service=postgresql
+      engine=postgresql
+      databases=1
+      disks=sda
+      files=900
+      bytes=40000000
+
+      type=host
+  dumps:
+    each:
+    - name: /srv/dumps
+      exit: 0
+      stdout: |
+        type=dump
+        name=shop-*.sql
+        engine=postgresql
+        extent=one
+        at=1798160400
+
+        type=place
+        disks=sda
+  restic:
+    each:
+    - name: /mnt/restic
+      exit: 0
+      stdout: |
+        type=copy
+        name=volume shop_db
+        at=1798164000
+        expected=1
+        exists=1
+        files=40
+        bytes=5000000
+
+        type=place
+        disks=sdb

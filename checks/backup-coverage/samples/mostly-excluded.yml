@@ -1,0 +1,49 @@
+about: the next backup has hardly anything of it either
+origin: written
+now: '2026-12-25T18:00:00Z'
+params:
+  restic_repos: [/mnt/restic]
+previous:
+  data:
+  - name: volume shop_db
+    paths: [/var/lib/docker/volumes/shop_db/_data]
+    steps: [container shop-db-1, compose /srv/shop, volume shop_db]
+    wanted: 2
+    was_held: true
+    state: ok
+    text: waits for the next backup of restic /mnt/restic
+    missed: 1798200000
+    waits: true
+  omitted: null
+  owners: {}
+  never_saw_containers: false
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=volume shop_db
+      paths=/var/lib/docker/volumes/shop_db/_data
+      containers=shop-db-1
+      disks=sda
+      files=40
+      bytes=5000000
+      oldest=1794938400
+      projects=/srv/shop
+
+      type=host
+  restic:
+    each:
+    - name: /mnt/restic
+      exit: 0
+      stdout: |
+        type=copy
+        name=volume shop_db
+        at=1798207200
+        expected=1
+        exists=1
+        files=40
+        bytes=900
+
+        type=place
+        disks=sdb

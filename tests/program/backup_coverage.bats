@@ -1,0 +1,127 @@
+#!/usr/bin/env bats
+# What opsdeck-coverage finds on a host that is made of files. The programs are stand-ins that print what the real ones
+# do; tests/lab/test_coverage.sh has those.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	root=$PWD
+	mkdir -p bin run proc/self proc/sys/kernel srv/{shop,wiki} lists
+	echo web1 >proc/sys/kernel/hostname
+	echo '1 1 8:1 / / rw - ext4 /dev/sda1 rw' >proc/self/mountinfo
+	echo data | tee srv/shop/file srv/wiki/page >run/docker.pid
+	cat "$src"/src/host/coverage/{common,disks,data,snapshots,contents}.pl |
+		sed -e "/^my .LIB /s|'.*'|'$root/bin'|" -e "/^my .STATE /s|'.*'|'$root/state'|" -e "/^my .ROOT /s|''|'$root'|" \
+			-e 's/^\tselect \(.readable\).*/select \1, undef, undef, undef;/' >functions
+	cat functions "$src/src/host/coverage/main.pl" >helper
+	printf '%s\n' '#!/bin/sh' 'cat containers' | install /dev/stdin bin/docker
+	install /dev/stdin bin/opsdeck-as <<-'END'
+		#!/bin/sh
+		echo "$*" >>calls
+		case $* in
+		*' snapshots '* | *'{hostname}'*) cat snapshots ;;
+		*' ls '*) cat "lists/${12}" ;;
+		*) cat archive ;;
+		esac
+	END
+	PATH=$root/bin:$PATH count=0
+	binds "$root"/srv/{shop,wiki}
+}
+
+helper() { perl helper "$@" 3>&-; }
+binds()
+{
+	printf '{"name":"/app","runs":true,"brief":false,"project":""}' >containers
+	printf '\t{"Type":"bind","Source":"%s","Destination":"/data","RW":true}' "$@" >>containers
+	helper data >found
+}
+
+# snapshot DAYS-AGO HOST PATHS FILE...
+snapshot()
+{
+	printf -v id %064d $((++count))
+	printf '{"time":"%s","paths":["%s"],"hostname":"%s","id":"%s"},' "$(date -d "$1 days ago" -Ins | tr , .)" "$3" "$2" "$id" >>snapshots
+	printf '{"name":"x","type":"file","path":"%s","uid":0,"size":5}\n' "${@:4}" >"lists/$id"
+}
+held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/' | sed -n 's,^name=.*/,,p' | sort -u | xargs; }
+
+@test "system mounts and caches are no data, and a name cannot forge a line" {
+	binds / /etc /etc/localtime /var/run/docker.sock /var/log/app /srv/app/cache /etc/pihole '/srv/a\ntype=job'
+	is "$(sed -n 's/^name=//p' found | grep -vF "$root" | xargs)" '/etc/pihole /srv/a%0Atype=job'
+	step="data outlasts its container"
+	has "$(cat found)" "name=$root/srv/shop"
+}
+
+@test "a directory is a database only if it has little else" {
+	mkdir -p srv/shop/pg/{pg_multixact,base/{1,5,16384}} srv/wiki/{mysql,performance_schema,a,b}
+	touch srv/shop/pg/PG_VERSION srv/wiki/ibdata1
+	is "$(helper data | grep -E '^(engine|databases)=' | xargs)" 'databases=1 engine=postgresql databases=2 engine=mysql'
+	truncate -s 5M srv/shop/upload
+	lacks "$(helper data)" postgresql
+}
+
+@test "only the files in this host's newest snapshot count" {
+	snapshot 2 web1 "$root/srv" "$root"/srv/{shop/file,wiki/page}
+	snapshot 1 web1.example "$root/srv" "$root"/srv/{shop/file,wiki2/page}
+	snapshot 0 web10 "$root/srv" "$root/srv/wiki/page"
+	is "$(held)" shop
+	step="a snapshot is listed once, and an error changes nothing"
+	is "$(held)" shop
+	is "$(grep -c ' ls ' calls)" 1
+	rm snapshots
+	is "$(held 4>&-)" shop
+	is "$(held 4>/dev/null 5>&4)" shop
+	has "$(perl helper restic root /repo - - 3>/dev/null 4>&-)" files=1
+}
+
+@test "a path that the job has lost no longer counts, but a backup by hand ends no series" {
+	for days in 9 5; do snapshot $days web1 "$root/srv/shop\",\"$root/srv/wiki" "$root"/srv/{shop/file,wiki/page}; done
+	snapshot 4 web1 "$root/srv/shop" "$root/srv/shop/file"
+	is "$(held)" 'shop wiki'
+	snapshot 0 web1 "$root/srv/shop" "$root/srv/shop/file"
+	is "$(held)" shop
+}
+
+@test "restic was given a relative path, or one through a link" {
+	snapshot 0 web1 "$root/srv" /shop/file
+	is "$(held)" shop
+	ln -s srv link
+	snapshot 0 web1 "$root/link/wiki" "$root/link/wiki/page"
+	is "$(held)" 'shop wiki'
+}
+
+@test "under a relative path of borg, the same name is not enough" {
+	printf '%064d %s web1 daily\0' 1 "$(date +%s)" >snapshots
+	printf '%s\0' 'd 0 1.0 shop' "- 5 $(stat -c %.6Z srv/shop/file) shop/file" 'd 0 1.0 wiki' '- 5 1.0 wiki/page' >archive
+	is "$(held borg)" shop
+}
+
+@test "another account is not told where the data is" {
+	snapshot 0 web1 / "$root/srv/shop/file"
+	is "$(held restic luna)" shop
+	lacks "$(cat calls)" srv/wiki
+}
+
+@test "disks are found beneath partitions, LVM, RAID, btrfs, ZFS and NFS" {
+	mkdir -p sys/{dev/block,class/block,fs/btrfs/x/devices} sys/devices/{sda/sda{1,2},sdb/sdb1,sdc,{dm-0,md0}/slaves}
+	touch sys/devices/{sda/sda{1,2},sdb/sdb1}/partition
+	ln -sr sys/devices/sda/sda1 sys/dev/block/8:1
+	ln -sr sys/devices/dm-0 sys/dev/block/253:0
+	ln -sr sys/devices/md0 sys/devices/dm-0/slaves
+	ln -sr sys/devices/{sda/sda2,sdb/sdb1} sys/devices/md0/slaves
+	for directory in fs/btrfs/x/devices class/block; do ln -sr sys/devices/{sdb/sdb1,sdc} sys/$directory; done
+	printf '%s\n' '#!/bin/sh' 'printf "tank\t1T\n\t/dev/sdc\t1T\ncache  -\n\t/dev/sdb1\t1G\n"' | install /dev/stdin bin/zpool
+	cat >>proc/self/mountinfo <<-'END'
+		2 1 253:0 / /my\040lvm rw shared:1 - xfs /dev/mapper/vg-data rw
+		3 1 0:40 /@data /btrfs rw - btrfs /dev/sdc rw
+		4 1 0:41 / /tank rw - zfs tank/data rw
+		5 1 0:42 / /nfs rw - nfs4 nas:/export rw
+	END
+	echo 'print join ",", map { join " ", disks_of_repository($_) } @ARGV' >>functions
+	is "$(perl functions /tanker '/my lvm/a' /btrfs /tank/a /nfs/a sftp:me@localhost:/tank ssh://far/tank b2:x:y)" \
+		'sda,sda sdb,sdb sdc,sdc,server nas,sdc,,'
+}
