@@ -37,6 +37,7 @@ libcore_a_SOURCES += \
 	src/server/change/inspect/inspect.c src/server/change/inspect/inspect.h \
 	src/server/change/inspect/logs.c \
 	src/server/change/inspect/question.c src/server/change/inspect/question.h \
+	src/server/change/policy/backups.c \
 	src/server/change/policy/boundary.c \
 	src/server/change/policy/internal.h \
 	src/server/change/policy/groups.c src/server/change/policy/groups.h \

@@ -127,7 +127,6 @@ setup()
 	operate "pane-2;wait-for 3 hosts  files;top;open;down;runbook;tick;next-step;next-step;tick
 		propose-step;type .done;confirm;wait-for fill in the placeholder NAME;confirm
 		wait-for end of change;approve;wait-for 2 runbook steps ticked
-		wait-for ▲ no backup known of a
 		type as the runbook says;next-field;type a;confirm;wait-for committed as"
 	[ -e "$tmp/NAME.done" ] || fail "the command did not run"
 	is "$(git log -1 --format=%B | grep ^Runbook | paste -sd'|')" \

@@ -51,8 +51,39 @@ setup()
 			metrics: [{name: age, unit: seconds, value: .age}]
 		END
 	done
+	mkdir checks/backup-coverage
+	echo '{"data": []}' >"$tmp/coverage"
+	cat >checks/backup-coverage/check.yml <<-END
+		title: Coverage
+		about: Which backups hold the data, from a file.
+		applies: {tags: [saved]}
+		runbook: daily
+		commands:
+		  file: {argv: [/usr/bin/cat, $tmp/coverage], read: json}
+		facts: .file.value
+		rules: [{when: .data == null, state: unknown, say: '"no data"'}]
+		ok: '"read"'
+	END
 	git add -A
 	git commit -qm "an estate"
+}
+
+# data_is PATH JSON-MEMBERS
+data_is()
+{
+	printf '{"data": [{"name": "volume a", "paths": ["%s"], %s}]}\n' "$1" "$2" >"$tmp/coverage"
+	"$opsdeck" sweep >/dev/null || true
+}
+
+@test "a command touches the data that its words name" {
+	review_of() { "$opsdeck" proposal review "$(propose "{title: t, reason: r, steps: [{host: here, command: [/bin/echo, $1]}]}")"; }
+	data_is /srv/a/data '"steps": ["container web", "volume a", "compose /opt/shop", "command psql"]'
+	for words in /srv/a/ --to=/srv/a/data/x '"docker exec web true"' 'docker, volume, inspect, a' 'docker, /opt/shop/compose.yml' /usr/bin/psql; do
+		has "$(review_of "$words")" "volume a: no backup is known to hold it"
+	done
+	for words in /srv/ab web 'docker, exec, other, psql'; do
+		lacks "$(review_of "$words")" "volume a:"
+	done
 }
 
 @test "rights says what the agent may do" {
@@ -88,14 +119,24 @@ setup()
 	echo 60 >"$tmp/never"
 	"$opsdeck" sweep >/dev/null || true
 	has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
+	lacks "$("$opsdeck" proposal review "$id")" "h old"
+
+	step="fresh backups do not count for data that is in none of them"
+	data_is "$tmp/scratch" '"backed_up": "no"'
+	has "$("$opsdeck" policy explain "$id")" "refuses, volume a on here is in no backup"
+	has "$("$opsdeck" proposal review "$id")" "volume a: in no backup"
+
+	step="a review names only the backup of what the change touches"
+	data_is "$tmp/scr" '"backed_up": "no"'
+	lacks "$("$opsdeck" proposal review "$id")" "volume a"
+	data_is "$tmp/scratch" '"backed_up": "yes", "by": "borg /b", "last": '"$(date +%s)"
 	young=$("$opsdeck" proposal review "$id")
-	has "$young" "newest backup under 1h old; it may lack this data"
+	has "$young" "volume a: in borg /b, under 1h old"
 
 	step="an approval outlasts the ageing of a backup"
-	echo 3660 >"$tmp/never"
-	"$opsdeck" sweep >/dev/null || true
+	data_is "$tmp/scratch" '"backed_up": "same disk", "by": "borg /b", "last": '$(($(date +%s) - 3660))
 	older=$("$opsdeck" proposal review "$id")
-	has "$older" "newest backup under 2h old"
+	has "$older" "under 2h old, on the same disk"
 	is "$(printf '%s\n' "$older" | field review-hash)" "$(printf '%s\n' "$young" | field review-hash)"
 }
 

@@ -62,14 +62,14 @@ setup()
 	has "$view" "@ 197 unchanged lines"
 	is "$(count "$("$opsdeck" proposal show P-1 --unfold)" setting)" 401
 	operate P-1 "wait-for you have read all of it"
-	for text in Does Risks Checked Rollback 'db1 docs git mail media sync web1 web2' '− setting 200;' '+ setting 200 doubled;' \
+	for text in Does Checked Rollback 'db1 docs git mail media sync web1 web2' '− setting 200;' '+ setting 200 doubled;' \
 		'end of change' 'e edit'; do
 		has "$screen" "$text"
 	done
 	has "$screen" "or + for the unchanged lines"
 
 	step="with less room, the change is still on the first screen"
-	run_cockpit 80x19 "wait-for operator;pane-6;wait-for P-1;top;open;wait-for read all of it first;wait-for setting 200 doubled"
+	run_cockpit 80x18 "wait-for operator;pane-6;wait-for P-1;top;open;wait-for read all of it first;wait-for setting 200 doubled"
 
 	step="the rest is a key away"
 	operate P-1 "key +;wait-for setting 195;key w;wait-for Order;key -;key w;wait-for unchanged lines"

@@ -28,6 +28,14 @@ void judge_steps(struct verdict *v, const struct decide_input *in);
 /* Forbid the change if it violates a limit in policy.yml. */
 void judge_limits(struct verdict *v, const struct decide_input *in);
 
+/* ---- backups.c ---- */
+
+/* Return the name of data that the change touches and that is known to be in no backup, or NULL. */
+const char *data_without_backup(const struct proposal *p, const struct decide_host *h);
+/* Say for all data that the change touches which backup holds it. An approval binds none of this.
+ */
+void add_backup_risks(struct review *out, const struct decide_input *in);
+
 /* ---- boundary.c ---- */
 
 /* Find the steps that a host's boundary does not allow, and who must permit those steps. */
@@ -40,6 +48,8 @@ void warn_of_boundary_lines(struct review *v, const struct decide_review *in, co
 /* Summarize for the review what the change does and why, the risks, the verification, and what
  * happens if verification fails. `steps` is the part of the review that details the steps. */
 void review_summary(struct review *v, const struct decide_review *in, const struct review *steps);
+/* Join the first few names, and count the others. The caller frees the result. */
+char *some_names(const struct strs *names);
 /* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
 const char *shown_with_tag(const char *line, const char *tag);
 

@@ -76,8 +76,12 @@ static const struct decide_host *facts_of(const struct decide_input *in, const c
 static char *check_backup(int64_t limit_ms, const struct decide_input *in, const char *host)
 {
 	const struct decide_host *h = facts_of(in, host);
+	const char *lacking = limit_ms && h ? data_without_backup(in->p, h) : NULL;
 	char age[AGE_MAX], limit[AGE_MAX];
 
+	if (lacking)
+		return xasprintf("%s on %s is in no backup: back it up, and run `opsdeck sweep %s`",
+			lacking, host, host);
 	if (!limit_ms || (h && h->backup_age_ms >= 0 && h->backup_age_ms <= limit_ms))
 		return NULL;
 	age_format(limit, limit_ms);
@@ -229,41 +233,11 @@ static void add_margin(struct review *out, const struct decide_input *in, const 
 			"quorum margin %d (%d without %s)", worst->spare, margin, who);
 }
 
-/* Add a risk line for the host whose backup is missing or oldest. */
-static void add_backup(struct review *out, const struct decide_input *in, const struct strs *hosts)
-{
-	const struct decide_host *worst = NULL;
-	const char *lacking = NULL;
-	size_t unknown = 0;
-
-	for (size_t i = 0; i < hosts->n; i++) {
-		const struct decide_host *h = facts_of(in, hosts->v[i]);
-
-		if (!h || h->backup_age_ms < 0) {
-			if (!unknown++)
-				lacking = hosts->v[i];
-		} else if (!worst || h->backup_age_ms > worst->backup_age_ms) {
-			worst = h;
-		}
-	}
-	if (unknown > 1)
-		review_add_risk(out, FINDING_WARN, "no backup known of %s and %zu more", lacking,
-			unknown - 1);
-	else if (unknown)
-		review_add_risk(out, FINDING_WARN, "no backup known of %s", lacking);
-	if (unknown || !worst)
-		return;
-	review_add_risk(out, FINDING_OK, "newest backup%s under %lldh old; it may lack this data",
-		hosts->n > 1 ? " of each host" : "",
-		(long long)(worst->backup_age_ms / 3600000 + 1));
-	review_last(out)->live = true;
-}
-
 void decide_risks(struct review *out, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	proposal_changed_hosts(&hosts, in->p);
 	add_margin(out, in, &hosts);
-	add_backup(out, in, &hosts);
+	add_backup_risks(out, in);
 }

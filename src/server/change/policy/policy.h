@@ -20,17 +20,18 @@
 #include "model/proposal/target.h"
 #include "model/snapshot.h"
 
+struct doc;
+
 /* The facts about a host that the limits in policy.yml need. */
 struct decide_host {
 	const char *host;
 	int64_t backup_age_ms; /* age of the oldest backup; -1 if a backup is missing */
+	struct doc *coverage;  /* the facts of the check backup-coverage; or NULL */
 	bool in_cluster;
 	bool is_out; /* true if the host has already lost quorum, so a repair cannot do harm */
 	int spare;   /* number of votes that the cluster can lose; -1 if unknown */
 	int votes;   /* the host's own quorum votes */
 };
-
-struct doc;
 
 struct decide_input {
 	const struct proposal *p;
@@ -63,7 +64,7 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 /* Why a keep_quorum limit refuses the plan, or NULL. The caller frees the result. */
 char *decide_quorum(const struct decide_input *in);
 
-/* Append quorum and backup risks to a review. Uses only the input's proposal and hosts. */
+/* Append quorum and backup risks to a review. Uses only the input's proposal, hosts and time. */
 void decide_risks(struct review *out, const struct decide_input *in);
 
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */

@@ -30,7 +30,7 @@ const char *shown_with_tag(const char *line, const char *tag)
 }
 
 /* Join names as "a, b", or abbreviate them as "a and 7 more". The caller frees the result. */
-static char *some_names(const struct strs *names)
+char *some_names(const struct strs *names)
 {
 	return names->n <= NAMES_MAX ? strs_join(names, ", ")
 				     : xasprintf("%s and %zu more", names->v[0], names->n - 1);

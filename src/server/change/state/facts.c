@@ -63,6 +63,21 @@ static int64_t backup_age(
 	return oldest;
 }
 
+/* Return the facts of the host's check backup-coverage, or NULL. The caller frees them. */
+static struct doc *read_coverage(const struct server_core *core, const char *host)
+{
+	struct doc *facts = NULL;
+	struct finding f;
+	struct err e;
+
+	if (reader_finding(core->reader, host, "backup-coverage", &f, &e))
+		return NULL;
+	if (f.facts && json_read(&facts, f.facts, strlen(f.facts), "facts", NULL))
+		facts = NULL;
+	finding_finish(&f);
+	return facts;
+}
+
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms)
 {
 	double spare = metric_of(f, "spare", -1);
@@ -96,6 +111,7 @@ static void read_hosts(struct change_facts *out, const struct server_core *core,
 	for (size_t i = 0; i < p->hosts.n; i++) {
 		read_host(&out->hosts[i], snap, p->hosts.v[i], now);
 		out->hosts[i].backup_age_ms = backup_age(core->estate, snap, p->hosts.v[i], now);
+		out->hosts[i].coverage = read_coverage(core, p->hosts.v[i]);
 	}
 }
 
@@ -124,13 +140,17 @@ void change_risks(struct review *out, const struct server_core *core, const stru
 	struct change_facts facts = {0};
 
 	read_hosts(&facts, core, snap, p);
-	decide_risks(out, &(struct decide_input){
-				  .p = p, .hosts = facts.hosts, .host_count = facts.host_count});
+	decide_risks(out, &(struct decide_input){.p = p,
+				  .now_ms = clock_wall(core->clock),
+				  .hosts = facts.hosts,
+				  .host_count = facts.host_count});
 	change_facts_finish(&facts);
 }
 
 void change_facts_finish(struct change_facts *f)
 {
+	for (size_t i = 0; i < f->host_count; i++)
+		doc_free(f->hosts[i].coverage);
 	free(f->hosts);
 	applied_changes_free(f->applied, f->applied_count);
 	*f = (struct change_facts){0};
