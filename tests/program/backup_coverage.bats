@@ -65,6 +65,7 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 }
 
 @test "only the files in this host's newest snapshot count" {
+	step="older and foreign snapshots"
 	snapshot 2 web1 "$root/srv" "$root"/srv/{shop/file,wiki/page}
 	snapshot 1 web1.example "$root/srv" "$root"/srv/{shop/file,wiki2/page}
 	snapshot 0 web10 "$root/srv" "$root/srv/wiki/page"
@@ -103,6 +104,7 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 @test "another account is not told where the data is" {
 	snapshot 0 web1 / "$root/srv/shop/file"
 	is "$(held restic luna)" shop
+	step="the arguments of restic"
 	lacks "$(cat calls)" srv/wiki
 }
 
