@@ -316,8 +316,13 @@ describe-snapshot | measure-path | restore-path)
 	;;
 esac
 
-# Remove URL credentials and password commands from the error messages, since findings quote them.
-TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
+if [ "${1-}" = browse ]; then
+	shift
+	browse "$@"
+else
+	TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
+fi
 status=$?
+# Remove URL credentials and password commands from the error messages, since findings quote them.
 sed -e 's/parse ".*/its URL is not valid/' -e 's,://[^ ]*@,://,g' -e "s/Command '.*'/its command/" "$scratch/errors" >&2
 exit $status

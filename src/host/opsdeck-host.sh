@@ -301,19 +301,21 @@ is_inside() (
 	done
 )
 
-# find_repository NAME: set $backup_user, $backup_env_file, $backup_password_file and $backup_program
-# as they are declared for a backup repository, or fail. They come from the commands of the checks
-# restic and borg in root's list, so no key can choose them. Their words never need quotes.
+# Print "NAME USER ENV-FILE PASSWORD-FILE PROGRAM" for each declared backup repository. They come from
+# the commands of the checks restic and borg in root's list, so no key can choose them. Their words
+# never need quotes.
+list_repositories() {
+	awk '$1 == "run" && $5 ~ /\/opsdeck-as$/ && $7 ~ /\/opsdeck-backup$/ && $12 == "sizes" && !seen[$8]++ {
+		print $8, $6, $9, $10, $11
+	}' "$lib/list-root"
+}
+
+# find_repository NAME: set $backup_user, $backup_env_file, $backup_password_file and $backup_program,
+# or fail.
 find_repository() {
-	local found
-	found=$(name=$1 awk '
-		$1 == "run" && $5 ~ /\/opsdeck-as$/ && $7 ~ /\/opsdeck-backup$/ && $8 "" == ENVIRON["name"] && $12 == "sizes" {
-			print $6, $9, $10, $11
-			exit
-		}' "$lib/list-root") || return 1
-	set -- $found
-	[ $# = 4 ] || return 1
-	backup_user=$1 backup_env_file=$2 backup_password_file=$3 backup_program=$4
+	set -- $(list_repositories | name=$1 awk '$1 "" == ENVIRON["name"]')
+	[ $# = 5 ] || return 1
+	backup_user=$2 backup_env_file=$3 backup_password_file=$4 backup_program=$5
 }
 
 # ---- steps: KIND VERB OBJECT [NAME=VALUE...]
@@ -1800,6 +1802,37 @@ report() {
 	printf '%s %s\n' $activity "$(printf '%s\n' "$log" | tail -n 1)"
 }
 
+# List what can be restored; see backup_browse.sh. The request has three lines: a repository, a
+# snapshot and a directory. If one of the first two is empty, the choices for it are listed.
+browse() {
+	local repository snapshot path message
+	read -r repository
+	read -r snapshot
+	IFS= read -r path
+	if [ -z "$repository" ]; then
+		list_repositories | awk '{ printf "{\"type\":\"repository\",\"name\":\"%s\"}\n", $1 }'
+		return
+	fi
+	case $snapshot in
+	*[!0-9a-f]*) refuse "invalid snapshot" ;;
+	esac
+	# Another spelling of a path would get around the patterns of the boundary.
+	case ${path%/}/ in
+	[!/]* | *//* | */./* | */../* | *[[:cntrl:]]*) refuse "the path must be absolute and plain" ;;
+	esac
+	if is_barred "${path%/}" || is_barred "${path%/}/-"; then
+		refuse "the boundary bars $path with a \`never\` line"
+	elif ! find_repository "$repository"; then
+		refuse "this repository is not declared on the host: run \`opsdeck host enrol\`"
+	elif ! has_line backup restore "${path:-/}" "repository=$repository"; then
+		refuse "the boundary has no line \`may backup restore\` for $path: run \`opsdeck host enrol\`"
+	fi
+	{
+		message=$("$lib/opsdeck-as" "$backup_user" "$lib/opsdeck-backup" "$repository" "$backup_env_file" \
+			"$backup_password_file" "$backup_program" browse ${snapshot:+"$snapshot" "${path:-/}"} 2>&1 >&3)
+	} 3>&1 || refuse "$backup_program cannot list it: ${message%%"$newline"*}"
+}
+
 # serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH|SALT]].
 serve() {
 	local its_version request name seen status
@@ -1813,7 +1846,7 @@ serve() {
 	fi
 	# The mode comes from the gate, not from the request. Only `apply` reaches jobs and scripts.
 	case $1:$request in
-	look:preview | look:watch | look:program | *:system)
+	look:preview | look:watch | look:program | apply:browse | *:system)
 		"$request"
 		return
 		;;

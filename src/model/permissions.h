@@ -41,6 +41,7 @@ enum request_flag {
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
 	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
 	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(BROWSE, "browse", handle_browse, ROLE_O, REQ_FLEET)                                      \
 	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
 	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* handle_keys writes its own audit entries */     \

@@ -33,6 +33,7 @@ libcore_a_SOURCES += \
 	src/server/change/auto_rule/object.c \
 	src/server/change/auto_rule/report.c \
 	src/server/change/auto_rule/stop.c \
+	src/server/change/inspect/browse.c \
 	src/server/change/inspect/held_output.c src/server/change/inspect/held_output.h \
 	src/server/change/inspect/inspect.c src/server/change/inspect/inspect.h \
 	src/server/change/inspect/logs.c \

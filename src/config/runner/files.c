@@ -42,6 +42,7 @@ static const char opsdeck_as[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_backup[] = "#!/bin/sh\n"
+#include "host/backup_browse.sh.inc"
 #include "host/backup_cache.sh.inc"
 #include "host/backup_sizes.sh.inc"
 #include "host/is_trusted.sh.inc"

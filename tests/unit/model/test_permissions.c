@@ -40,6 +40,7 @@ static const struct {
 	{"review", false, false, true},
 	{"ask", false, false, true},
 	{"logs", false, true, true},
+	{"browse", false, false, true},
 	{"inspect", false, true, true},
 	{"question", false, true, true},
 	{"output", false, false, true},

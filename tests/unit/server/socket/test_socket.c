@@ -232,6 +232,7 @@ static const struct {
 	{"edit", "o", true},
 	{"ask", "o", true},
 	{"logs", "ao", true},
+	{"browse", "o", false},
 	{"inspect", "ao", true},
 	{"question", "ao", true},
 	{"output", "o", false},
