@@ -23,6 +23,7 @@ libui_a_SOURCES = \
 	ui/app/view.c ui/app/view.h \
 	ui/app/watch_store.c ui/app/watch_store.h \
 	ui/change/approve.c \
+	ui/change/browse_backup.c \
 	ui/change/change.h \
 	ui/change/adopt.c \
 	ui/change/draft.c ui/change/draft.h \
@@ -69,6 +70,7 @@ libui_a_SOURCES = \
 	ui/page/runbook.c \
 	ui/page/runbook_pane.c ui/page/runbook_pane.h \
 	ui/rows/auto.c \
+	ui/rows/backups.c \
 	ui/rows/enrol.c \
 	ui/rows/fleet.c \
 	ui/rows/rows.c ui/rows/rows.h \

@@ -99,7 +99,8 @@ items: |
       elif $now - (.unread_since // $now) > 86400 then warn("for a day, its newest file was being written or could not be read")
       elif .newest == null then ok("is being written")
       elif .verdict | one_of(["denied", "unsafe"]) then suggestion("\($judged.text); \(extent)")
-      else ok([$judged.text, extent] | join_nonempty("; ")) end;
+      else ok([$judged.text, extent] | join_nonempty("; "))
+        + {verified: (if .verdict | one_of(["complete", "incremental"]) then "yes" else null end)} end;
   [(.directories[] | {name} + (.problem | values)), (.series[] | backup_rows(verdict)),
    ({name: .directories[].skipped[]?} + warn("not checked, since another account controls it: enrol the host to declare it"))
    | .by = "dump"]
@@ -108,6 +109,7 @@ columns:
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
   - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
   - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
+  - {name: verified, position: 50, help: "yes if the newest backup passed verification, FAILED if any failed"}
 ok: >
   "\(.series | length) series, \([.series[] | select(.verdict == "complete" or .verdict == "incremental")] | length) checked to the end"
 metrics:

@@ -157,12 +157,14 @@ static void add_for_host(struct parts *all, struct table_part p)
 /* True if the finding needs a row of its own. Cluster nodes that agree share one row. */
 static bool needs_summary(const struct parts *all, const struct table_part *p, bool for_one_host)
 {
+	static const char *const often_empty[] = {
+		SERVICES_CHECK, "jobs", "backup-coverage", "saved-data", NULL};
 	const struct finding *f = p->finding;
 	const struct finding *last =
 		all->last_summary ? all->v[all->last_summary - 1].finding : NULL;
 
-	/* Many hosts serve nothing, and would crowd the table of services. */
-	if (f->state == FINDING_OK && !for_one_host && str_eq(f->check, SERVICES_CHECK))
+	/* Many hosts have no services, jobs or data, and would crowd these tables. */
+	if (f->state == FINDING_OK && !for_one_host && str_in(f->check, often_empty))
 		return false;
 	if (p->check->pane != PANE_QUORUM)
 		return summary_exceeds_items(f);

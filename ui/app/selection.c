@@ -84,6 +84,9 @@ const struct finding *app_finding(struct app *a, const struct subject *s)
 
 	if (s->host && s->check)
 		return snapshot_finding(a->snap, s->host, s->check);
+	/* A link to one of a host's lists has nothing to do with the host's worst finding. */
+	if (s->type == SUBJECT_LIST)
+		return NULL;
 	h = s->host ? snapshot_host(a->snap, s->host) : NULL;
 	return h ? snapshot_reason(a->snap, h) : NULL;
 }

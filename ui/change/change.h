@@ -20,6 +20,8 @@ extern const struct page_class page_review, page_approve, page_adopt, page_resto
 void change_open_proposal(struct app *a, const struct subject *s);
 /* Send a proposal, and open its review. Takes ownership of `proposal`. */
 void change_propose(struct app *a, struct doc *proposal);
+/* Let the operator choose a snapshot and a path in a host's backups, and propose to restore it. */
+void change_browse_backups(struct app *a, const char *host);
 /* Send an approval, and open the progress page. Takes ownership of `args`. */
 void change_approve(struct app *a, const struct subject *s, struct doc *args);
 

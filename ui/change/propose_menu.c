@@ -21,6 +21,7 @@
 
 #define NAMED_MAX 3 /* maximum number of objects named in a proposal's title */
 #define EDIT "edit"
+#define BROWSE "browse " /* followed by the name of a host */
 
 static void add_entry(struct app *a, const char *keys, const char *label, const char *help,
 	const struct doc *value)
@@ -180,7 +181,7 @@ static const char *key_of(const char *verb)
 {
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
 		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
-		{"upgrade", "u"}, {"refresh", "f"}};
+		{"upgrade", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"}};
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (str_eq(verb, keys[i][0]))
@@ -280,12 +281,37 @@ static void offer_edit(const struct call *c)
 		menu_add(c->app, "", EDIT, help, EDIT);
 }
 
+/* True if the row is a host or one of its backups, and the host has repositories to restore from.
+ */
+static bool can_restore_backup(const struct call *c)
+{
+	const struct snapshot *s = c->app->snap;
+	const struct snap_check *check = snapshot_check(s, c->subject.check);
+	const char *host = c->subject.host;
+
+	return host && !app_has_marks(c->app) && (!check || check->pane == PANE_BACKUPS) &&
+	       (snapshot_finding(s, host, "restic") || snapshot_finding(s, host, "borg"));
+}
+
+static void offer_backups(const struct call *c)
+{
+	CLEANUP_FREE char *value = xasprintf(BROWSE "%s", c->subject.host);
+	CLEANUP_FREE char *help =
+		xasprintf("a file or directory from a backup of %s", c->subject.host);
+
+	menu_add(c->app, "o", "restore", help, value);
+}
+
 static void on_choice(struct app *a, const char *value, const char *typed)
 {
 	CLEANUP(doc_freep) struct doc *proposal = json_parse(value), *number = json_parse(typed);
 
 	if (str_eq(value, EDIT)) {
 		app_act(a, DO_EDIT);
+		return;
+	}
+	if (str_starts(value, BROWSE)) {
+		change_browse_backups(a, value + strlen(BROWSE));
 		return;
 	}
 	if (doc_get(proposal, "param") && !typed) {
@@ -321,6 +347,8 @@ static bool means_restore(const struct call *c)
 /* True if the selected row represents a whole host rather than one of its findings. */
 static bool stands_for_host(const struct call *c)
 {
+	if (c->subject.type == SUBJECT_LIST)
+		return false;
 	return !c->subject.check || (app_list(c->app) && app_list(c->app)->table.by_host);
 }
 
@@ -337,6 +365,8 @@ static void open_propose_menu(const struct call *c)
 	for (size_t i = 0; h && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
 			offer_steps(c, s->check_of[h->first_finding + i]);
+	if (can_restore_backup(c))
+		offer_backups(c);
 	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c))
 		offer_edit(c);
 	if (c->finding && !app_has_marks(c->app) &&
@@ -365,7 +395,7 @@ static bool has_offers(const struct call *c)
 {
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 
-	return app_has_marks(c->app) || call_has_drift(c) ||
+	return app_has_marks(c->app) || call_has_drift(c) || can_restore_backup(c) ||
 	       (stands_for_host(c) && host_has_steps(c->app->snap, c->subject.host)) ||
 	       (check && (check->steps || check->params));
 }

@@ -42,7 +42,8 @@ static void open_subject(const struct call *c)
 
 static bool can_open(const struct call *c)
 {
-	return !app_list(c->app) || has_subject(&c->subject);
+	return !app_list(c->app) || has_subject(&c->subject) ||
+	       (app_top(c->app)->class->contexts & IN_BACKUP);
 }
 
 const struct handler do_open = {.run = open_subject, .offered = can_open};

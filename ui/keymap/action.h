@@ -15,6 +15,7 @@ enum context {
 	IN_DIFF = 1 << 4,
 	IN_PROPOSAL = 1 << 5, /* a page or row that shows a proposal */
 	IN_REVIEW = 1 << 6,
+	IN_BACKUP = 1 << 7, /* a page that lists what a backup holds */
 	IN_DIALOG = 1 << 8, /* a dialog, where letters are typed into a field */
 	IN_ADOPT = 1 << 9,
 	IN_APPROVE = 1 << 10, /* the approval dialog, in addition to IN_DIALOG */
@@ -104,6 +105,8 @@ enum access {
 		"tick this step; the commit of the change records it")                             \
 	X(PROPOSE_STEP, "propose-step", "p", IN_RUNBOOK, CHANGE, do_propose_step, "propose",       \
 		"propose the commands of this step")                                               \
+	X(RESTORE_PATH, "restore-path", "p", IN_BACKUP, CHANGE, do_restore_path, "restore",        \
+		"propose to restore this file or directory of a backup")                           \
 	X(NEXT_STEP, "next-step", "tab", IN_RUNBOOK, VIEW, by_page, "next step",                   \
 		"go to the next step or link of a runbook")                                        \
 	X(PREVIOUS_STEP, "previous-step", "shift-tab", IN_RUNBOOK, VIEW, by_page, NULL,            \

@@ -328,6 +328,14 @@ void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal 
 		detail_pair(t, "commit", AS_TEXT, p->commit);
 }
 
+static void add_pane_items(struct text *t, struct draw *d, const struct snapshot *s,
+	const struct snap_host *h, enum pane pane)
+{
+	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++)
+		if (snapshot_pane(s, i) == pane)
+			add_items(t, d, &s->findings[i]);
+}
+
 static void add_subject(struct app *a, struct text *t, struct draw *d, const struct subject *about)
 {
 	if (about->proposal) {
@@ -345,7 +353,9 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 	} else if (about->host) {
 		const struct snap_host *h = snapshot_host(a->snap, about->host);
 
-		if (h)
+		if (h && about->type == SUBJECT_LIST)
+			add_pane_items(t, d, a->snap, h, about->list->pane);
+		else if (h)
 			add_host(a, t, d, h);
 	}
 }

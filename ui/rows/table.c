@@ -1,4 +1,4 @@
-/* Lists that are tables (model/table.h), including the Quorum, Backups and Containers panes. */
+/* Lists that are tables (model/table.h), including the Quorum and Containers panes. */
 #include "config.h"
 
 #include <stdio.h>
@@ -91,17 +91,6 @@ const struct rows_source rows_containers = {
 	.rows = rows_of_table,
 	.pane = PANE_CONTAINERS,
 	.good = "all ok",
-};
-
-const struct rows_source rows_backups = {
-	.name = "backups",
-	.aliases = "backup b",
-	.title = "Backups",
-	.empty = "no host has a backup check",
-	.help = "what needs a backup, and when it had one",
-	.rows = rows_of_table,
-	.pane = PANE_BACKUPS,
-	.good = "all fresh",
 };
 
 const struct rows_source rows_guests = {

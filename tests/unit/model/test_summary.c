@@ -68,10 +68,15 @@ static void check_pane(struct place *p, const struct rows_source *source,
 	enum finding_state worst;
 
 	rows_fill(&l, source, in);
-	HOLDS(p, l.row_count);
+	if (!l.row_count) {
+		HOLDS(p, f->state == FINDING_OK && !f->item_count);
+		list_finish(&l);
+		return;
+	}
 	worst = l.rows[0].state == FINDING_SUGGESTION ? FINDING_OK : l.rows[0].state;
 	HOLDS(p, worst == in->snap->state);
-	HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
+	if (!str_ends(l.summary, " unprotected"))
+		HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
 	for (size_t i = 0; i < l.row_count; i++)
 		explained |= str_eq(list_at(&l, i)->text, summary) ||
 			     (count_rules(f->causes) == 1 && repeats_a_rule(list_at(&l, i)));
