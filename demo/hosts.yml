@@ -14,7 +14,8 @@
 #   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
 
 # The demo has no other checks than these.
-checks: [borg, containers, cups, disk, honeypots, kubernetes-nodes, load, memory, pbs-backups, pihole, ports,
+checks: [backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load, memory,
+  pbs-backups, pihole, ports,
   proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, services, smart, sudoers,
   tls-endpoints, units, updates, ups, wireguard, zpool]
 
@@ -32,6 +33,8 @@ scenes:
     services.listeners.out: "/run/opsdeck-listeners\n"
     services.bastion.out: ""
     services.host.out: ""
+    jobs.cron.out: ""
+    jobs.users.out: ""
     /etc/sudoers: |
       Defaults env_reset
       root ALL=(ALL:ALL) ALL
@@ -153,6 +156,13 @@ scenes:
 
   # ---- by host ----
   attic:
+    backup-test.borg@%2Fsrv%2Fborg.out: |
+      running: no
+      since: 1790000000
+      outcome: passed
+      tested: ${midnight}
+      restored: 3
+      width: 2048
     updates.apt.out: |
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
       Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
@@ -166,6 +176,29 @@ scenes:
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   db1:
+    backup-test.restic@%2Fmnt%2Frestic.out: |
+      running: no
+      since: 1790000000
+      outcome: passed
+      tested: ${midnight}
+      restored: 3
+      width: 65536
+    dumps.files@%2Fvar%2Fbackups.out: |
+      ${repeat 6} complete ${midnight} 48211003 ./shop-${daily 0h}.sql.gz
+      complete ${midnight} 48211003 ./shop-${daily 0h}.sql.gz
+      end
+    jobs.cron.out: |
+      type=daemon
+      state=running
+      level=15
+      logged=1790000000
+
+      type=cron
+      file=/etc/cron.d/shop
+      account=postgres
+      program=vacuumdb
+      last=${midnight}
+      results=0
     services.host.out: |
       {"name": "postgresql:5432", "unit": "postgresql.service", "result": "answered", "text": "accepts clients", "ms": "3"}
     units.services.out: |
@@ -273,6 +306,23 @@ scenes:
       uptime ${uptime}
       d9c0e52dd152 ${usage 330}
   nas:
+    backup-test.restic@%2Fmnt%2Frestic.out: |
+      running: no
+      since: 1790000000
+      outcome: passed
+      tested: ${midnight}
+      restored: 3
+      width: 2048
+    browse.repositories.out: '{"type": "repository", "name": "/mnt/restic"}'
+    browse.snapshots.out: |
+      {"type": "snapshot", "name": "7c1e04b9", "time": "2026-11-22T23:10:00Z", "about": "nas", "paths": ["/tank/photos"]}
+      {"type": "snapshot", "name": "e35a90d2", "time": "2026-11-21T23:10:00Z", "about": "nas", "paths": ["/tank/photos"]}
+    browse.directory@%2F.out: '{"type": "directory", "name": "tank"}'
+    browse.directory@%2Ftank.out: '{"type": "directory", "name": "photos"}'
+    browse.directory@%2Ftank%2Fphotos.out: |
+      {"type": "directory", "name": "2025", "time": "2026-01-02T10:14:00Z", "about": "drwxr-x---"}
+      {"type": "directory", "name": "2026", "time": "2026-11-21T18:40:00Z", "about": "drwxr-x---"}
+      {"type": "file", "name": "albums.db", "time": "2026-11-21T18:41:00Z", "about": "-rw-r-----", "size": 8814592}
     units.services.out: |
       cron.service loaded active running cron
       smbd.service loaded active running smbd

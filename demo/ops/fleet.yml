@@ -23,7 +23,7 @@ hosts:
     transport: replay
     replay: hosts/nas
     tags: [linux, zfs, restic, ups, tls]
-    params: {restic_repos: [/mnt/restic], backup_hours: 24, ups: [rack],
+    params: {restic_repos: [{name: /mnt/restic, test_gb: 20}], backup_hours: 24, ups: [rack],
       tls_endpoints: [nas.example.org]}
   dns1: {transport: replay, replay: hosts/dns1, tags: [linux, pihole]}
   dns2:
@@ -61,8 +61,8 @@ hosts:
   db1:
     transport: replay
     replay: hosts/db1
-    tags: [linux, restic]
-    params: {restic_repos: [/mnt/restic], backup_hours: 24}
+    tags: [linux, restic, dumps]
+    params: {restic_repos: [{name: /mnt/restic, test_gb: 20}], backup_hours: 24, dump_dirs: [/var/backups]}
   mon: {transport: replay, replay: hosts/mon, tags: [linux, containers]}
   mail:
     transport: replay
@@ -95,4 +95,4 @@ hosts:
     transport: replay
     replay: hosts/attic
     tags: [linux, borg, smart]
-    params: {borg_repos: [/srv/borg], disks: [/dev/sda]}
+    params: {borg_repos: [{name: /srv/borg, test_gb: 20}], disks: [/dev/sda]}

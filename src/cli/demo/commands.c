@@ -115,6 +115,24 @@ static int inspect(struct buf *out, const struct host *h, const char *request, s
 	return 0;
 }
 
+/* List a demo host's backups with the sample browse.repositories, .snapshots or .directory@PATH. */
+static int browse(struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
+{
+	CLEANUP(sample_finish) struct sample s = {0};
+
+	if (lines->n > 3 && *lines->v[2])
+		replay_sample(
+			&s, h->replay, "browse", "directory", lines->v[3], BUF_MAX_DEFAULT, 0);
+	else if (lines->n > 1)
+		replay_sample(&s, h->replay, "browse", *lines->v[1] ? "snapshots" : "repositories",
+			NULL, BUF_MAX_DEFAULT, 0);
+	if (!s.out_len)
+		return err_set(
+			e, ERR_REFUSED, "the demo has only a few files in the backups of nas");
+	buf_add(out, s.out, s.out_len);
+	return 0;
+}
+
 /* Simulate a step, and append its inverse to `undo` unless that is NULL. */
 static int run_step(struct world *w, const struct job *j, const struct job_step *s,
 	struct job *undo, struct err *e)
@@ -181,6 +199,8 @@ static int answer_request(
 		return preview_steps(&r->out, spec->host, &lines, e);
 	if (str_eq(words.v[1], "inspect"))
 		return inspect(&r->out, spec->host, lines.v[1], e);
+	if (str_eq(words.v[1], "browse"))
+		return browse(&r->out, spec->host, &lines, e);
 	if (str_eq(words.v[1], "start"))
 		return start_job(&r->out, c, strchr(input, '\n') + 1, e);
 	if (str_eq(words.v[1], "undo"))

@@ -111,8 +111,10 @@ static void add_sample(struct buf *out, const char *text, const char *host, int6
 		add_value(out, name, host, now_ms);
 		if (!str_starts(name, "repeat "))
 			continue;
-		for (long day = strtol(name + 7, NULL, 10); day > 0; day--)
-			add_sample(out, line, host, now_ms - day * DAY_MS);
+		for (long day = strtol(name + 7, NULL, 10); day > 0; day--) {
+			add_sample(out, line + strspn(line, " "), host, now_ms - day * DAY_MS);
+			buf_adds(out, day > 1 ? "\n" : "");
+		}
 		end += strlen(line);
 	}
 	buf_adds(out, text);
