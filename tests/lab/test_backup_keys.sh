@@ -75,7 +75,7 @@ say "a series that has ended is retired"
 open_backups retire
 screen_wait 'web1:/srv/old on web1' 60
 keys m
-screen_wait 'add an exception' 60
+screen_wait 'Why' 60
 keys C-t C-t
 type_text 'It has moved.'
 screen_wait 'It has moved' 60
@@ -99,19 +99,14 @@ for program in restic borg; do
 	keys Enter
 	screen_wait '5%20 ü/ +d' 60
 	keys p
-	screen_read
-	keys A
-	screen_wait 'Why' 60
-	type_text 'It was deleted by mistake.'
-	screen_wait 'by mistake' 60
-	keys C-y
+	screen_approve web1 'It was deleted by mistake.'
 	screen_wait 'committed as' 120
-	screen_print
 	screen_close
 
 	open_backups $program-replace
+	screen_wait '◇ web1' 60
+	keys g
 	screen_wait 'restored by' 60
-	screen_print
 	keys p
 	screen_wait 'r +replace' 60
 	keys r

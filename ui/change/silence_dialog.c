@@ -8,6 +8,7 @@
 #include "model/finding/cause.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
+#include "ui/app/keyboard.h"
 #include "ui/app/selection.h"
 
 #define FORM_LINES 9
@@ -108,7 +109,7 @@ static void draw_choices(const struct silence_page *p, struct canvas *c, int x, 
 	}
 }
 
-static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)
+static void draw_form(struct silence_page *p, struct canvas *c, struct rect at, bool takes_keys)
 {
 	const struct frame f = {.title = p->ends ? "end" : "silence",
 		.right = p->sent ? "sending ..." : NULL,
@@ -126,7 +127,7 @@ static void draw_form(struct silence_page *p, struct canvas *c, struct rect at)
 	canvas_fit(c, x, in.y, limit, AS_DIM,
 		p->ends ? "It ends now. An exception is removed by a commit."
 			: choices[p->type].effect);
-	canvas_fit(c, x, in.y + 1, limit, AS_STRONG, "Why?");
+	canvas_fit(c, x, in.y + 1, limit, AS_STRONG, takes_keys ? "Why?" : "");
 	field_draw(&p->why, c, (struct rect){x + 6, in.y + 1, in.w - 8, in.h > 3 ? in.h - 3 : 1},
 		p->focus == &p->why);
 	if (p->ends)
@@ -148,7 +149,7 @@ static void draw_silence(struct app *a, void *state, struct draw *d, struct rect
 	form = rect_cut_bottom(&at, at.h >= FORM_LINES + 3 ? FORM_LINES : at.h);
 	if (at.h > 2)
 		draw_targets(&p->selections[p->type], d->c, &at);
-	draw_form(state, d->c, form);
+	draw_form(state, d->c, form, !keyboard_is_discarding(a->keyboard));
 }
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
