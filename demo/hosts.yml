@@ -14,10 +14,9 @@
 #   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
 
 # The demo has no other checks than these.
-checks: [backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load, memory,
-  pbs-backups, pihole, ports,
-  proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts, restic, services, smart, sudoers,
-  tls-endpoints, units, updates, ups, wireguard, zpool]
+checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load,
+  memory, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts,
+  restic, services, smart, sudoers, tls-endpoints, units, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
 units:
@@ -33,6 +32,9 @@ scenes:
     services.listeners.out: "/run/opsdeck-listeners\n"
     services.bastion.out: ""
     services.host.out: ""
+    backup-coverage.data.out: "type=host\n"
+    backup-coverage.borg@%2Fsrv%2Fborg.out: ""
+    backup-coverage.restic@%2Fmnt%2Frestic.out: ""
     jobs.cron.out: ""
     jobs.users.out: ""
     /etc/sudoers: |
@@ -176,6 +178,27 @@ scenes:
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   db1:
+    backup-coverage.data.out: |
+      type=data
+      name=postgresql 17/main
+      paths=/var/lib/postgresql/17/main
+      engine=postgresql
+      service=postgresql
+      disks=sda
+      files=900
+      bytes=700000000
+      oldest=1760000000
+
+      type=host
+    backup-coverage.dumps@%2Fvar%2Fbackups.out: |
+      type=dump
+      name=shop-*.sql.gz
+      engine=postgresql
+      extent=all
+      at=${midnight}
+
+      type=place
+      disks=sdb
     backup-test.restic@%2Fmnt%2Frestic.out: |
       running: no
       since: 1790000000
@@ -219,6 +242,17 @@ scenes:
       192.0.2.14 nas.example.org
       192.0.2.45 laser.example.org
   docs:
+    backup-coverage.data.out: |
+      type=data
+      name=volume paperless_media
+      paths=/var/lib/docker/volumes/paperless_media/_data
+      containers=paperless
+      disks=sda
+      files=900
+      bytes=700000000
+      oldest=1760000000
+
+      type=host
     disk.df.out: |
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
       /dev/sda1 ext4 ${full 2026-12-08T18:00:00Z} /

@@ -236,7 +236,7 @@ rules:
 items: |
   [.data[]? | select(.gone | not) | {name, state, text, backed_up, last, by: (.by // "" | ascii_downcase | words[0])}]
 columns:
-  - {name: backed_up, position: 15, help: "whether a backup holds the data: yes, same disk, or no"}
+  - {name: backed_up, position: 70, help: "whether a backup holds the data: yes, same disk, or no"}
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
 ok: >

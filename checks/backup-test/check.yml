@@ -96,6 +96,6 @@ items: |
   [.repos[] | {name, by: "\(.program) test", tested: (.tested // "never")} + judge]
 columns:
   - {name: by, position: 35, help: what makes the backups}
-  - {name: tested, unit: time, position: 32, help: when the backups were last tested}
+  - {name: tested, unit: time, position: 25, help: when the backups were last tested}
 ok: '"\([.repos[].tested | values] | length) of \(.repos | length | count_text("repository"; "repositories")) tested"'
 valid_until: '[] | next_time($now; 3600)'

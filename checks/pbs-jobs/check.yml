@@ -99,7 +99,7 @@ items: |
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
-  - {name: tested, unit: time, position: 32, help: when the backups were last tested}
+  - {name: tested, unit: time, position: 25, help: when the backups were last tested}
 ok: >
   [.jobs[] | select(.off | not)] | (map(select(.started)) | length) as $running
   | (length | count_text("job"; "jobs"))

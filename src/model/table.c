@@ -164,7 +164,8 @@ static bool needs_summary(const struct parts *all, const struct table_part *p, b
 		all->last_summary ? all->v[all->last_summary - 1].finding : NULL;
 
 	/* Many hosts have no services, jobs or data, and would crowd these tables. */
-	if (f->state == FINDING_OK && !for_one_host && str_in(f->check, often_empty))
+	if ((f->state == FINDING_OK || (f->expired && f->state == FINDING_UNKNOWN)) &&
+		!for_one_host && str_in(f->check, often_empty))
 		return false;
 	if (p->check->pane != PANE_QUORUM)
 		return summary_exceeds_items(f);

@@ -69,7 +69,8 @@ static void check_pane(struct place *p, const struct rows_source *source,
 
 	rows_fill(&l, source, in);
 	if (!l.row_count) {
-		HOLDS(p, f->state == FINDING_OK && !f->item_count);
+		HOLDS(p, !f->item_count &&
+				 (f->state == FINDING_OK || str_eq(l.summary, "incomplete")));
 		list_finish(&l);
 		return;
 	}
