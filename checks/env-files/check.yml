@@ -14,7 +14,9 @@ params:
   env_ignore: {type: list, help: paths to skip}
 commands:
   files:
-    argv: [/usr/bin/find, -H, "{env_dir}", -xdev, -maxdepth, "{env_depth}", -type, f, -name, "*.env", -ls,
+    argv: [/usr/bin/find, -H, "{env_dir}", -xdev, -maxdepth, "{env_depth}",
+      -name, "*opsdeck-data", -type, d, -user, root, -perm, "700", -prune,
+      -o, -type, f, -name, "*.env", -ls,
       -o, -type, f, -name, ".env.*", -ls]
     sudo: true
     exits: [0, 1]

@@ -13,14 +13,16 @@ commands:
   files:
     argv: [/usr/bin/find, /, -xdev, -path, /var/lib/docker, -prune, -o, -path, /var/lib/containers, -prune,
       -o, -path, /var/lib/containerd, -prune, -o, -path, /var/lib/machines, -prune, -o, -path, /var/lib/lxd, -prune,
-      -o, -path, /var/lib/lxc, -prune, -o, -perm, /6000, -type, f, -ls]
+      -o, -path, /var/lib/lxc, -prune, -o, -name, "*opsdeck-data", -type, d, -user, root, -perm, "700", -prune,
+      -o, -perm, /6000, -type, f, -ls]
     sudo: true
     exits: [0, 1]
     timeout: 25s
     read: {type: lines, empty: true}
   more:
     each: suid_paths
-    argv: [/usr/bin/find, "{each}", -xdev, -perm, /6000, -type, f, -ls]
+    argv: [/usr/bin/find, "{each}", -xdev, -name, "*opsdeck-data", -type, d, -user, root, -perm, "700", -prune,
+      -o, -perm, /6000, -type, f, -ls]
     sudo: true
     exits: [0, 1]
     timeout: 25s
