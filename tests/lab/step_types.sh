@@ -30,7 +30,7 @@ revert()
 refuses()
 {
 	propose_steps "${@:2}"
-	said=$(deck max proposal review "$id" 2>&1 </dev/null) && fail "a review of ${*:2}: $said"
+	said=$(deck max proposal review "$id" 2>&1 </dev/null) && fail "a review of ${*:2}: no refusal with /$1/: $said"
 	holds "$said" "$1" "the refusal"
 	deck max proposal withdraw "$id" -m no >/dev/null
 }

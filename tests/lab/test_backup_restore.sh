@@ -7,6 +7,8 @@
 . "$lab_dir/debs.sh"
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
+# shellcheck source=tests/lab/agent.sh
+. "$lab_dir/agent.sh"
 
 # store1 has Podman and the programs of the machine's own release. docker1 has Docker and those of Debian 13.
 host=${OPSDECK_RESTORE_HOST:-store1}
@@ -21,7 +23,7 @@ host_keys()
 	[ "$1" = bastion ] || echo "tags: [restic, borg], params: {restic_repos: [{name: /opt/restic, password_file: /etc/word}],
       borg_repos: [{name: /opt/borg}, {name: '$own', user: eve}]}"
 }
-boundary_of() { printf '%s\n' 'inspect command' 'never /srv/t/barred'; }
+boundary_of() { printf '%s\n' 'inspect *' 'inspect directory,size /var*' 'read /var/*' 'never /srv/t/barred'; }
 estate_adopt() { :; } # none of these checks has a reference
 
 # there SCRIPT [ARGUMENT...]
@@ -143,6 +145,8 @@ for source in "$restic" "$borg"; do
 	holds "$view" "snapshot [0-9a-f]{8} of $(date -u +%Y)-" "the review"
 	holds "$said" 'press 4' "the result"
 	there '! test -e "$1" && ! runuser -u eve -- test -e "$2"' "$odd" "$place" || fail "the restore is not private"
+	verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
+	on "$host" test ! -e "$odd" || fail "the rollback has left the parent"
 	apply committed "$replace"
 	holds "$view" 'belong to root, daemon, eve' "the review"
 	same "$(describe "$odd/in")" "$before" "the directory"
@@ -188,8 +192,21 @@ there 'systemctl stop reader'
 apply committed "$replace, stop: [site.service, site]"
 holds "$view" 'container site is stopped' "the review"
 
+say "the step is killed between its two renames"
+there 'echo new >/srv/t/barred.txt'
+used=$replace
+restore /srv/t/barred.txt "$borg"
+on "$host" install /dev/stdin /usr/sbin/mv <<-'END'
+	#!/bin/sh
+	[ "$3" = ./barred.txt ] || exec /usr/bin/mv "$@"
+	rm "$0"
+	kill -KILL $PPID
+END
+apply rolled-back "$replace"
+same "$(on "$host" cat /srv/t/barred.txt "$place" | xargs)" 'new old' "the present and the restored file"
+
 say "wrong steps are refused"
-refuses 'must be an ID' "$replace"
+refuses 'must be an ID' "$used"
 refuses 'not a declared' "backup: /srv/t, do: restore, repository: /opt/other, snapshot: abcdef12"
 refuses 'no snapshot' "backup: /srv/t, do: restore, repository: /opt/restic, snapshot: abcdef12"
 refuses 'does not have' "backup: '/srv/t/s*', do: restore, $restic"
@@ -198,6 +215,10 @@ refuses 'bars' "backup: /srv/t/barred/file, do: restore, $borg"
 
 say "set-ID files, capabilities and devices need a param, and replace needs a review"
 restore /srv/t/tools "$restic"
+for question in "directory $place" "file $place/setuid"; do
+	try_tool inspect "{\"host\": \"$host\", \"topic\": \"${question% *}\", \"name\": \"${question#* }\"}" >/dev/null || true
+	holds "$said" 'bars' "the agent's answer"
+done
 refuses 'setuid: keep' "$replace"
 refuses 'must be an ID' "${replace/tools/site}"
 inode=$(there 'stat -c %i /srv/t/tools')
@@ -233,8 +254,9 @@ holds "$said" 'has moved or changed' "the failure"
 same "$(there 'ls /home/eve/closed')" '' "the account's directory"
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
-fails_cleanly 'could not restore everything' /srv/forged "repository: /opt/borg, snapshot: '$(archive forged)'"
+change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
 same "$(there 'find /etc -name "planted*"')" '' "the planted files"
+holds "$said" 'could not restore everything' "the failure"
 restore /srv/t "repository: /opt/borg, snapshot: '$(archive linked)'"
 refuses 'has a link in the restored data' "$replace"
 
