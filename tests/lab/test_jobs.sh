@@ -24,27 +24,20 @@ lab_up
 install_build
 on web1 sh -es <<-'END'
 	umask 022
-	for program in rsnapshot kopia rclone restic resticprofile wiki-backup report; do
-		echo '#!/bin/sh' | install /dev/stdin /usr/local/bin/$program
-	done
+	echo '#!/bin/sh' | install /dev/stdin /usr/local/bin/report
 	echo '* * * * * luna /usr/local/bin/report sesame >/dev/null 2>&1' >/etc/cron.d/shop
 	echo '0 5 * * 0 root find /tmp -name thumbs' >/etc/cron.d/thumbs
 	echo '* * * * * root flock -n /run/slow tail -f /dev/null' >/etc/cron.d/slow
-	echo '20 2 13 7 * root /usr/local/bin/wiki-backup' >/etc/cron.d/wiki-backup
-	echo '30 3 * * * root /usr/local/bin/rsnapshot daily' >/etc/cron.d/rsnapshot
-	echo '0 3 * * * root /usr/local/bin/restic -r /srv/plain backup /etc/ssh' >/etc/cron.d/save-ssh
-	echo '0 4 * * * /usr/local/bin/rclone sync /srv/scans far:scans' | crontab -u luna -
 	# The lab masks Debian's own timers.
 	stock='apt-daily.timer apt-daily-upgrade.timer dpkg-db-backup.timer fstrim.timer'
 	systemctl -q unmask $stock
 	systemctl start $stock
 	systemctl start dpkg-db-backup.service
 END
-add_timer $system photos OnCalendar=weekly '/usr/local/bin/kopia snapshot create /srv/photos'
-add_timer $system profile-main OnCalendar=03:10 '/usr/local/bin/resticprofile --name main backup'
+add_timer $system photos OnCalendar=weekly /bin/true
 add_timer $system busy OnCalendar=daily '/bin/sleep infinity'
 add_timer $system mirror 'OnCalendar=*:*:*' '/bin/sh -c "test ! -e /run/stuck || sleep infinity"' '[Unit]' StartLimitIntervalSec=0
-on web1 systemctl start --no-block {photos,profile-main,busy,mirror}.timer busy.service
+on web1 systemctl start --no-block {photos,busy,mirror}.timer busy.service
 
 for h in "${all_hosts[@]}"; do
 	on "$h" sh -c 'userdel -r opsdeck-read; userdel -r opsdeck-apply; echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max' 2>/dev/null
@@ -70,12 +63,6 @@ done
 for name in busy.timer cron.d/slow; do
 	holds "$(rows jobs)" "$name.*running" "the jobs"
 done
-
-say "the jobs of any backup tool have a row"
-for name in rsnapshot photos.timer.*kopia crontabs/luna profile-main save-ssh wiki-backup; do
-	holds "$(rows backups)" "$name.*contents not checked" "the backups"
-done
-holds "$(rows suggestions)" wiki-backup "a backup that is not known to work"
 lacks "$(rows backups; rows suggestions)" 'thumbs|dpkg|apt|fstrim|e2scrub' "jobs that are no backups"
 
 say "a cron job starts to fail and a timer hangs"
@@ -91,30 +78,23 @@ until_true 300 "a message about the timer" was_sent 'mirror.timer: hangs'
 lacks "$(deck max check run web1 jobs --record)" sesame "the output of the check"
 
 say "other faults of timers and crontabs"
-on web1 sh -c 'useradd -m robin; useradd -m kim; printf "@daily root true" >/etc/cron.d/cut; systemctl restart cron'
+on web1 sh -c 'useradd -m kim; printf "@daily root true" >/etc/cron.d/cut; systemctl restart cron'
 add_timer $system ldap-backup "$yearly" /bin/false
-add_timer $system usb-backup "$yearly" /bin/true '[Unit]' ConditionPathIsMountPoint=/mnt/usb
 add_timer $system once "$yearly" /bin/true RemainAfterExit=yes
 add_timer $system forgotten "$yearly" /bin/true
 add_timer $system no-first-run OnUnitActiveSec=1h /bin/true
 add_timer $system needy OnActiveSec=2 /bin/true '[Unit]' {Requires,After}=ldap-backup.service
-add_timer /home/robin/.config/systemd/user home-backup "$yearly" '/usr/bin/restic -r sftp:nas.example:home backup %h'
 add_timer /home/kim/.config/systemd/user feeds OnActiveSec=1 /bin/false
 on web1 sh -es <<-'END'
-	chown -R robin: /home/robin
-	chmod 700 /home/robin
 	# The lab has no pam_systemd, which would set this.
 	printf '[Service]\nEnvironment=XDG_RUNTIME_DIR=/run/user/%%i\n' | install -D -m 644 /dev/stdin /etc/systemd/system/user@.service.d/lab.conf
 	systemctl daemon-reload
 	loginctl enable-linger kim
-	systemctl start ldap-backup.timer usb-backup.timer once.timer no-first-run.timer needy.timer usb-backup.service once.service
+	systemctl start ldap-backup.timer once.timer no-first-run.timer needy.timer once.service
 END
 for row in 'needy.timer.*did not start' 'feeds.timer .kim.*failed' 'once.timer.*RemainAfterExit' 'forgotten.timer.*not started' \
 	'no-first-run.timer.*no next time' 'cron.d/cut.*missing newline'; do
 	until_true 20 "$row" has_row jobs "$row"
-done
-for row in 'ldap-backup.*failed' 'usb-backup.*skipped' 'home-backup.*enable-linger robin'; do
-	holds "$(rows backups | grep warn)" "$row" "the backups"
 done
 
 say "an account can neither have root list a directory, nor block the check"

@@ -109,3 +109,14 @@ setup()
 	echo "@daily root job --password $(grep -o '\[secret-.*]' refs/a/cron)" >"$tmp/etc/crontab"
 	has "$(drift cron)" "root job --password"
 }
+
+# In the files of secrets/, words with FAKE are secrets, and words with KEEP are harmless.
+@test "an adoption hides unusual secrets, and keeps the settings beside them" {
+	install -m 644 "$src"/tests/program/secrets/* "$tmp/box"
+	lacks "$(drift; tool propose '{"try": true, "reason": "r", "steps": [{"adopt": "files", "host": "a"}]}')" FAKE
+	adopt a files >/dev/null
+	is "$(grep -rho 'KEEP[a-z]*' refs | sort)" "$(grep -rho 'KEEP[a-z]*' "$tmp/box" | sort)"
+	cmp "$tmp/box/guard-harmless" "refs/a/files$tmp/box/guard-harmless"
+	lacks "$(drift; git log -p --text)" FAKE
+	is "$(grep -rl --exclude-dir=runner FAKE "$tmp/.local/state")" ''
+}

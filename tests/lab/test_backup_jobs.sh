@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# After an enrolment with --yes, each kind of backup job has a lasting row.
+#
+# Each file in jobs/ is a case. Its `files` and stubs for its `programs` are created, and root runs `then`. `right` says what
+# must become of the rows that have one of its `names`: listed (there is one), flagged (one is not ok), alarm, or quiet (none).
+# shellcheck source=tests/lab/enrol.sh
+. "$(dirname -- "$0")/enrol.sh" "$@"
+
+all_hosts=(bastion web1) checks=(jobs timers cron units restic dumps coverage)
+
+# read_case FILE EXPRESSION: as `json`, for a YAML file.
+read_case() { /usr/bin/python3 -c 'import json, sys, yaml; print(json.dumps(yaml.safe_load(sys.stdin)))' <"$1" | json "$2"; }
+
+set_up_case()
+{
+	local path text mode
+	for path in $(read_case "$1" "' '.join([*d.get('files', []), *d.get('programs', [])])"); do
+		text=$(read_case "$1" "d.get('files', {}).get('$path', '#!/bin/sh')") mode=644
+		if [[ $text == '#!'* ]]; then mode=755; fi
+		on web1 install -D -m $mode /dev/stdin "$path" <<<"$text"
+	done
+	on web1 sh -ec "$(read_case "$1" "d.get('then', '')")" >/dev/null
+}
+
+lab_up
+install_build
+for file in "$lab_dir"/jobs/*.yml; do set_up_case "$file"; done
+give_max_his_key
+as max install -m 0600 /dev/stdin .ssh/config <<<'Host web1'
+as max opsdeck init ops --from-ssh-config >/dev/null
+refused 0 "the enrolment" deck max host enrol web1 --yes
+deck max server stop
+sweep
+
+problems=$(deck max status --json | json "'\n'.join('{host},{check},{state},{summary}'.format(**f) for f in d['findings'] if f['state'] != 'ok')" || true)
+all_rows=$({ deck max get backups --csv; deck max get suggestions --csv; echo "$problems"; } | tr -d '"')
+for file in "$lab_dir"/jobs/*.yml; do
+	say "${file##*/}"
+	rows=$(grep -F "$(read_case "$file" "'\n'.join(d['names'])")" <<<"$all_rows" || true)
+	echo "$rows"
+	case $(read_case "$file" "d['right']") in
+	listed) holds "$rows" 'contents not checked' "the rows" ;;
+	flagged) holds "$rows" '(^|,)(suggestion|warn|crit),' "the rows" ;;
+	alarm) holds "$rows" '(^|,)(warn|crit),' "the rows" ;;
+	quiet) same "$rows" '' "the rows" ;;
+	*) fail "the case has no right answer" ;;
+	esac
+done
