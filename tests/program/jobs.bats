@@ -17,7 +17,7 @@ setup()
 	{
 		echo 'BEGIN { *CORE::GLOBAL::time = sub () { $ENV{NOW} + (-e "stalled" ? 20 : 0) } }'
 		cat "$src"/src/host/jobs/{common,command,schedule,cron_log,cron,timers,main}.pl
-	} | sed -E "s#(['\" ])/(etc|run|proc|var|usr|lib)/#\1./\2/#g" >jobs.pl
+	} | sed -E "s#(['\" ])/(etc|run|proc|var|usr|lib|bin)/#\1./\2/#g" >jobs.pl
 	install /dev/stdin bin/journalctl <<-'END'
 		#!/bin/sh
 		case $* in *_UID=0*) tac journal ;; *) tac forged journal ;; esac
@@ -204,4 +204,23 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	chmod o+w etc/pve
 	is "$(values backup)" ''
 	has "$(report cron)" type=gap
+}
+
+@test "the path of a program can be quoted" {
+	printf '@reboot root %s\n' '"/opt/a-backup" x' "nice '/opt/my jobs/b-backup'" '"$HOME/c-backup"' '"/opt/nightly backup"' \
+		'"/opt/x -p a/sesame"' '"/opt/curl https://a/sesame"' >etc/crontab
+	is "$(values program)" 'a-backup b-backup c-backup job job job'
+	is "$(values backup | wc -w)" 4
+}
+
+@test "dash does not wait for a job with &>" {
+	ln -s "$(command -v dash)" bin/sh
+	{
+		printf '@reboot root %s\n' 'a &>/dev/null' 'b&>>log' "bash -c 'c &>log'" 'd "&>" >log 2>&1'
+		echo SHELL=/bin/bash
+		printf '@reboot root %s\n' 'e &>log' "sh -c 'f &>log'"
+	} >etc/crontab
+	is "$(report cron | grep doubt= | cut -d ' ' -f 2 | cut -d = -f 2 | xargs)" 'a job f'
+	ln -sf "$(command -v bash)" bin/sh
+	lacks "$(report cron)" doubt
 }

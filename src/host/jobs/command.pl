@@ -24,6 +24,14 @@ my %WRAPPERS = (
 my $TEST        = qr/test|\[+|command|which|mountpoint|pgrep|pidof|grep|ping6?|nc|on_ac_power|expr/;
 my $PREPARATION = qr/$TEST|cd|sleep|export|source|\.|set|umask|mkdir|mount|echo|date/;
 
+# Remove the quotes from the path of a program, unless they seem to enclose its arguments too.
+sub unquote_path {
+	my ($word) = @_;
+	my $path = $word =~ tr/"'\\//dr;
+	my $is_path = $path =~ m{^[/~.\$](?:[\w./+{}-]| \w)*$};
+	return $is_path ? $path : $word;
+}
+
 # Return the steps of a simple command. There are several if it passes a command line to a shell.
 sub unwrap {
 	my (@words) = @_;
@@ -41,7 +49,7 @@ sub unwrap {
 		} elsif ($needs_operand) {
 			$needs_operand = 0;
 		} elsif ($word !~ /=/) {
-			$program       = base_name($word);
+			$program       = base_name(unquote_path($word));
 			$wrapper       = $WRAPPERS{$program} or last;
 			$needs_operand = $wrapper->{operand};
 		}
@@ -80,6 +88,21 @@ sub main_steps {
 sub program_names {
 	my @names = map { $_->{program} =~ /^[\w.+-]{1,40}$/ ? $_->{program} : 'job' } main_steps(@_);
 	return @names ? @names : 'job';
+}
+
+# Return the programs of a command line for backup_tool. These words must not be printed.
+sub program_words {
+	return map { $_->{program} } main_steps(@_);
+}
+
+# True if dash gets to read "&>". It takes that for "&" and ">", and so does not wait for the job.
+sub detaches_by_mistake {
+	my ($shell, $command) = @_;
+	my $name = base_name($shell);
+	$name = base_name(readlink('/bin/sh') // '') if $name eq 'sh';
+	return 1 if $name eq 'dash' && ($command =~ s/\\.|$QUOTED|\s#.*/_/gr) =~ /(?<!&)&>/;
+	my ($inner_shell, $script) = $command =~ /\b(sh|dash) -[elux]*c ($QUOTED)/ or return 0;
+	return detaches_by_mistake($inner_shell, substr $script, 1, -1);
 }
 
 # True if a command line can exit with 0 although its main program has failed.

@@ -26,8 +26,10 @@ sub read_table {
 		return ();
 	}
 	my $changed = latest(map { (lstat)[10] // 0 } $path, $source);
+	my $shell   = 'sh';
 	my @jobs;
 	for my $line (split /\n/, read_file($source)) {
+		$shell = $1 if $line =~ m{^\s*SHELL\s*=\s*["']?([\w./-]{1,200})};
 		my ($schedule, $command) = substr($line, 0, 1500) =~ /^\s*(\@\w+|[\d*]\S*(?:\s+\S+){4})\s+(.+)/ or next;
 		my $account = $owner;
 		($account, $command) = $command =~ /^([\w.\@-]+)\s+(.+)/ or next if !defined $owner;
@@ -39,7 +41,7 @@ sub read_table {
 		($command) = $command =~ /^((?:\\.|[^%])*)/;
 		push @jobs, {
 			file => $path, name_in_log => $name_in_log, changed => $changed, account => $account, command => $command,
-			schedule => parse_schedule($schedule), key => job_key($account, $command),
+			schedule => parse_schedule($schedule), key => job_key($account, $command), shell => $shell,
 		};
 	}
 	return @jobs;
@@ -61,7 +63,8 @@ sub packaged_files {
 
 # Say why the exit status 0 does not show that a job has succeeded, or return undef.
 sub doubt_of {
-	my ($command) = @_;
+	my ($shell, $command) = @_;
+	return 'with &>, sh does not wait for it; write >FILE 2>&1' if detaches_by_mistake($shell, $command);
 	return 'anacron runs it' if $command =~ m{^[^|]*-x \S*/anacron[\s\]]*\|\|} && -x '/usr/sbin/anacron';
 	return hides_failure($command) ? 'its command line hides the exit status' : undef;
 }
@@ -99,14 +102,14 @@ sub print_cron_job {
 	my ($open)     = grep { $_->{result} eq 'open' } @runs;
 	my @results    = grep { $_ ne 'open' && $_ ne 'locked' } map { $_->{result} } @runs;
 	my $table = $job->{file} =~ m{/cron\.d/(.*)} ? $1 : '';
-	$job->{backup} = backup_tool("$table @programs", $job->{command});
+	$job->{backup} = backup_tool(join(' ', $table, program_words($job->{command})), $job->{command});
 	print_record(
 		type     => 'cron',
 		program  => $programs[0],
 		map({ $_ => $job->{$_} } qw(file account packaged backup)),
 		period   => $job->{schedule} && period_of($job->{schedule}),
 		guard    => guard_of($job->{command}),
-		doubt    => doubt_of($job->{command}),
+		doubt    => doubt_of($job->{shell}, $job->{command}),
 		single   => $job->{command} =~ /\b(?:flock|run-one|pgrep|pidof)\s/ ? 1 : undef,
 		obstacle => obstacle_of($job, $history, $last_start),
 		missed   => missed_start($job, $daemon, $history, $last_start),

@@ -14,7 +14,9 @@ sub backup_tool_of_service {
 	my ($name, $text) = @_;
 	return undef if $name eq 'dpkg-db-backup.service';
 	my @commands = map { substr s/^\{.*? argv\[\]=| ; ignore_errors=.*//gr, 0, 1500 } $text =~ /^ExecStart=(.*)/mg;
-	return backup_tool(join(' ', $name, map { program_names($_) } @commands), join ' ; ', @commands);
+	# systemctl shows no quotes, so a path with blanks is whole only in this field.
+	my @programs = map { base_name($_) } $text =~ /^ExecStart=\{ path=(.*?) ; /mg;
+	return backup_tool(join(' ', $name, @programs, map { program_words($_) } @commands), join ' ; ', @commands);
 }
 
 # Print these properties of the services that timers start, and the backup tool of each.
