@@ -42,8 +42,10 @@ facts: |
   # JSON since systemd 249; before, a table whose last columns are UNIT and ACTIVATES.
   def timers: if .[0] | startswith("[") then join("\n") | fromjson | .[]
     else .[] | words | {unit: .[-2], activates: .[-1]} | select(.unit // "" | endswith(".timer")) end;
-  # The check units raises the alarm for a failed service. A backup's row must show it all the same.
-  def without_second_alarm($service): if .failed and $service.backup == null then .state = "suggestion" else . end | del(.failed);
+  # The check units raises the alarm for a failed service. A reboot ends that alarm, so for a backup this check takes over.
+  def without_second_alarm($service):
+    if .failed and ($service.backup == null or $service.ActiveState == "failed") then .state = "suggestion" else . end
+    | del(.failed);
   def item($timer; $service): ($service.User | if IN(null, "") then "root" else . end) as $account
     | {name: .unit, last: .ran, account: (if $service.User == null then null else $account end)}
       + if $timer == null then ok("active") else $timer | timer_result($service; $now) end

@@ -46,3 +46,6 @@ for file in "$lab_dir"/jobs/*.yml; do
 	*) fail "the case has no right answer" ;;
 	esac
 done
+
+say "a failed backup raises one alarm"
+same "$(grep -c ldap-backup <<<"$problems")" 1 "the number of alarms"

@@ -1,11 +1,11 @@
 state: warn
-summary: 'ldap-backup.timer: the last run failed (exit status 1); once.timer: never runs again: remove RemainAfterExit from its service, and stop that;
-  usb-backup.timer: skipped, because a condition of its service is not met; forgotten.timer: never runs: the timer is enabled, but was not started; and
-  3 more'
+summary: 'once.timer: never runs again: remove RemainAfterExit from its service, and stop that;
+  usb-backup.timer: skipped, because a condition of its service is not met; forgotten.timer: never runs: the timer is enabled, but was not started;
+  mirror.timer: hangs: running since 2027-01-01T02:15:09Z, for more than 60 s; and 2 more'
 items:
 - {name: profile-main.timer, state: suggestion, text: no result since the boot; contents not checked}
 - {name: photos.timer, state: suggestion, text: no result since the boot; contents not checked}
-- {name: ldap-backup.timer, state: warn, text: the last run failed (exit status 1)}
+- {name: ldap-backup.timer, state: suggestion, text: the last run failed (exit status 1); contents not checked}
 - {name: once.timer, state: warn, text: 'never runs again: remove RemainAfterExit from its service, and stop that'}
 - {name: usb-backup.timer, state: warn, text: 'skipped, because a condition of its service is not met'}
 - {name: forgotten.timer, state: warn, text: 'never runs: the timer is enabled, but was not started'}
