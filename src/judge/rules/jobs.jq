@@ -7,6 +7,13 @@ def running_job($since; $period; $now):
   | if $now - $since > $limit then warn("hangs: running since \($since | todate), for more than \($limit | age_text)")
     else ok("running") end;
 
+# Say whether the contents of a job's backups are checked. Where a job writes is not known, since scripts are not read.
+def contents_note($job; $all):
+  [$all.dump_dirs | list[] | (objects | .name), strings] as $directories
+  | if $directories == [] or ($job.backup | IN("script", "tar", "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump") | not) then "contents not checked"
+    elif ($directories | length) == 1 then "what it writes to \($directories[0]) is checked"
+    else "what it writes to a declared dump directory is checked" end;
+
 # Move the item of a backup job to the table backups, unless its account has declared a repository for it, which has
 # rows of its own there. The job is a suggestion until it is known to work.
 def as_backup_job($job; $all):
@@ -16,7 +23,7 @@ def as_backup_job($job; $all):
   if $job.backup == null or is_declared("restic") or is_declared("borg") then .
   else . + {view: "backups", by: $job.backup}
     | if .state == "ok" and .last == null then .state = "suggestion" else . end
-    | if .state == "warn" then . else .text += "; contents not checked" end end;
+    | if .state == "warn" then . else .text += "; \(contents_note($job; $all))" end end;
 
 # Convert a time like "Sun 2026-11-22 06:00:19 UTC" to epoch seconds, and anything else to null.
 def unit_time: . // "" | words | if length == 4 then "\(.[1])T\(.[2])Z" | epoch else null end;
