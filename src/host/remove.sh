@@ -39,8 +39,23 @@ remove_rules() {
 	mv $file.new $file
 }
 
+# Any account can make a directory with such a name, so each is removed with its owner's rights.
+# What its owner cannot remove is not ours.
+remove_caches() {
+	local cache status
+	for cache in /var/tmp/opsdeck-cache.??????; do
+		status=$(stat -c '%u %A' "$cache" 2>/dev/null) || continue
+		if [ "${status#* }" = drwx------ ]; then
+			timeout 20 "$lib/opsdeck-as" "${status% *}:65534" rm -rf "$cache" >/dev/null 2>&1
+		fi
+	done
+}
+
 remove_installation() {
 	local login
+	case " $paths " in
+	*" $lib "*) remove_caches ;;
+	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths
 	remove_rules || note 'the rules of its logins in /etc/sudoers.d/zz-opsdeck'

@@ -49,3 +49,11 @@ done
 
 say "a failed backup raises one alarm"
 same "$(grep -c ldap-backup <<<"$problems")" 1 "the number of alarms"
+
+say "removing the host removes the caches of backup checks, but only with their owners' rights"
+for account in root luna kim; do
+	on web1 runuser -u $account -- sh -c "cd /; $(cat "$lab_dir/../../src/host/backup_cache.sh"); open_cache && touch \$cache/entry"
+done
+on web1 find /var/tmp -maxdepth 1 -user kim -exec install -D /dev/null {}/roots/kept ';'
+refused 0 "the removal" deck max host remove web1 --yes
+same "$(on web1 find /var/tmp -path '*/opsdeck-cache.*' -printf '%u ')" 'kim root root ' "the owners of what is left"
