@@ -1,6 +1,6 @@
 #!/bin/sh
-# Has the enrolment ask for directories that seem to hold dumps. It looks only at names, and opens no
-# file. A suggestion has no effect until an operator declares it.
+# Has the enrolment ask for directories that seem to hold dumps. It opens no dump and no
+# script. A suggestion has no effect until an operator declares it.
 
 # The input is the paths of dumps and archives. A directory counts if it is named like one for backups,
 # or has an SQL dump with a date: an archive alone is more often a download. Of a path, the part up to
@@ -82,7 +82,19 @@ suggest_directories() {
 	done
 }
 
+# Succeed if the host has a program that makes dumps, or a job whose name or line suggests them.
+may_make_dumps() {
+	command -v pg_dump || command -v mysqldump || command -v mariadb-dump || {
+		ls /etc/cron.*
+		find /etc/systemd/system -maxdepth 1 -type f
+		find /etc/crontab /etc/cron.d /var/spool/cron -maxdepth 2 -type f ! -path '*/at*/*' -exec timeout 2 head -c 65536 {} +
+	} | grep -aEi '^[^#]*(dump|backup|[ /]tar )'
+}
+
 if [ "$(id -u)" = 0 ]; then
 	say repository
+	if may_make_dumps >/dev/null 2>&1; then
+		words repository unknown user=root
+	fi
 	suggest_directories /var/backups /backup /backups /srv /opt /root /var/lib /var/opt /data /mnt /home
 fi

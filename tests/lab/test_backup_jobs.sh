@@ -50,6 +50,32 @@ done
 say "a failed backup raises one alarm"
 same "$(grep -c ldap-backup <<<"$problems")" 1 "the number of alarms"
 
+# enrol_with_directory ANSWER-TO ANSWER: name /srv/export in an enrolment, and answer the question that follows.
+enrol_with_directory()
+{
+	enrol_start web1
+	answer_last '^  Directory' /srv/export
+	answer_last "$1" "$2"
+	answer_last '^  Directory' ''
+	answer 'to make the changes' yes
+	enrol_end
+	sweep
+}
+
+say "a dump directory that is not suggested is declared and removed by answers"
+on web1 sh -ec 'rm /usr/bin/restic /usr/bin/pg_dump; install -d -o luna /srv/export; mv /var/backups/wiki.sql.gz /srv/export'
+enrol_with_directory '^  Account' luna
+holds "$(finding web1 dumps)" '^crit.*wiki.sql.gz is empty' "the dump"
+holds "$(deck max get backups --csv)" 'wiki-backup.*what it writes to /srv/export is checked' "its job"
+enrol_with_directory 'change or remove' remove
+lacks "$(as max cat fleet.yml)" dump "fleet.yml"
+
+say "a host without a sign of dumps is not asked for them"
+on web1 sh -c 'rm /etc/cron.d/wiki-backup /etc/cron.d/save-ssh /etc/systemd/system/*-backup.*'
+enrol_start web1
+answer_last 'to make the changes' yes
+enrol_end
+
 say "removing the host removes the caches of backup checks, but only with their owners' rights"
 for account in root luna kim; do
 	on web1 runuser -u $account -- sh -c "cd /; $(cat "$lab_dir/../../src/host/backup_cache.sh"); open_cache && touch \$cache/entry"

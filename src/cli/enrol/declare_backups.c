@@ -255,20 +255,27 @@ static void offer_suggestion(struct doc *declared, const struct doc *draft, cons
 		ask_entry(declared, draft, fields);
 }
 
+/* Return "change", "remove", or NULL at end of input. A new name needs no question. */
+static const char *ask_change_or_remove(const struct doc *declared, const char *name)
+{
+	if (doc_type(doc_get(declared, name)) == DOC_NULL)
+		return "change";
+	return ask_choice("  It is declared already. Type change or remove:",
+		(const char *const[]){"change", "remove", NULL});
+}
+
 /* Let the operator add, change or remove a backup repository. False if no name is entered. */
 static bool ask_further(struct doc *declared, const char *program)
 {
 	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
-	const char *name, *answer = "change";
+	const char *name, *answer;
 
 	out_printf("Name a %s repository to add, change or remove, or press Enter to continue.\n",
 		program);
 	if (!ask_field(entry, fields))
 		return false;
 	name = doc_get_str(entry, "name", "");
-	if (doc_type(doc_get(declared, name)) != DOC_NULL)
-		answer = ask_choice("  It is declared already. Type change or remove:",
-			(const char *const[]){"change", "remove", NULL});
+	answer = ask_change_or_remove(declared, name);
 	if (str_eq(answer, "remove"))
 		doc_set(declared, name, doc_new_null());
 	else if (answer)
@@ -446,7 +453,33 @@ static void offer_directory(struct doc *declared, const char *name, const char *
 		doc_set(declared, doc_get_str(entry, "name", ""), doc_copy(entry));
 }
 
-/* Offer the dump directories that a host suggests. A host without any causes no question. */
+/* Let the operator add, change or remove a dump directory. False if no name is entered. */
+static bool ask_further_directory(struct doc *declared, const char *host)
+{
+	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
+	const char *name, *answer;
+
+	out_printf("Name a dump directory of %s to add, change or remove, or press Enter.\n", host);
+	if (!ask_field(entry, &directory_field))
+		return false;
+	name = doc_get_str(entry, "name", "");
+	answer = ask_change_or_remove(declared, name);
+	if (str_eq(answer, "remove")) {
+		doc_set(declared, name, doc_new_null());
+	} else if (answer) {
+		const struct doc *old = doc_get(declared, name);
+		CLEANUP(doc_freep) struct doc *new = doc_copy(doc_get(old, "name") ? old : entry);
+
+		if (ask_field(new, &fields[1]))
+			doc_set(declared, name, TAKE(new));
+	}
+	return true;
+}
+
+/*
+ * Offer the dump directories that a host suggests. If it is enrolled alone and has some sign of
+ * dumps, which may be a suggestion without a name, ask for further ones.
+ */
 static void declare_directories(
 	const struct enrol *en, struct enrol_host *h, const struct doc *drafts)
 {
@@ -471,6 +504,9 @@ static void declare_directories(
 				name);
 		}
 	}
+	if (ask && en->options->host_count == 1 && (doc_len(drafts) || doc_len(declared)))
+		while (ask_further_directory(declared, h->name))
+			continue;
 	write_list(h, "dump_dirs", declared, "dumps");
 }
 
