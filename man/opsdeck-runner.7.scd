@@ -291,6 +291,9 @@ _/var/lib/opsdeck-host/copies_
 	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
 	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
 
+_/var/lib/opsdeck-backup-test/pbs_
+	The results of _opsdeck-pbs-test_, which restores a guest's configuration from each PBS storage.
+
 _/var/lib/opsdeck-backup-test/UID_, _/var/cache/opsdeck-backup-test/UID_
 	The results and logs of an account's backup tests, which _opsdeck-backup-test_ starts,
 	and the temporary files of the running test.

@@ -1,9 +1,10 @@
 title: Proxmox backup jobs
 about: >
   The cluster's vzdump jobs, and guests that no job backs up. It finds disabled jobs and a stopped scheduler; whether a
-  run succeeded is seen by the checks proxmox-tasks and vzdump.
+  run succeeded is seen by the checks proxmox-tasks and vzdump. Once a day, it restores a guest's configuration from each
+  Proxmox Backup Server storage, which shows that the node has the right key.
 system: Proxmox VE
-source: "pve-manager 9.2.11: PVE/API2/Backup.pm, PVE/API2/Cluster/BackupInfo.pm"
+source: "pve-manager 9.2.11: PVE/API2/Backup.pm, PVE/API2/Cluster/BackupInfo.pm; pve-storage 9.1.7: src/PVE/Storage/PBSPlugin.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 15m
@@ -12,6 +13,7 @@ detect: {paths: [/usr/bin/pvesh]}
 params:
   proxmox_jobs_off: {type: list, help: jobs that may be disabled}
   proxmox_not_backed_up: {type: list, help: ids of guests that need no backup}
+  proxmox_storage_ignore: {type: list, help: "storages or datastores to leave out, such as removable ones"}
 commands:
   jobs:
     argv: [/usr/bin/pvesh, get, /cluster/backup, --output-format, json]
@@ -29,7 +31,15 @@ commands:
     present: /usr/bin/pvescheduler
     exits: [0, 3]
     read: lines
+  restores:
+    argv: [/usr/local/lib/opsdeck/opsdeck-pbs-test]
+    sudo: true
+    present: /usr/local/lib/opsdeck/opsdeck-pbs-test
+    read: {type: table, columns: [storage, since, tried, tested, failures, outcome, volume], empty: true}
 facts: |
+  # The columns are explained in src/host/opsdeck-pbs-test.sh.
+  def restores: .restores.value[]? | select(.outcome != "unused" and (.storage | one_of($params.proxmox_storage_ignore) | not))
+    | . + ({since, tried, tested, failures} | with_entries({key, value: (.value | num)}));
   def ids: [. // "" | tostring | scan("[0-9]+")];
   # The members of a pool are not known here.
   def may_include($id): .pool != null or (.vmid | ids | holds($id)) or (.all == 1 and (.exclude | ids | holds($id) | not));
@@ -38,7 +48,7 @@ facts: |
   | [.jobs.value[]? | select(.enabled == 0 and .pool == null)] as $off
   | [[.jobs.value[]? | .vmid, .exclude | ids[]] | unique[] | . as $id
      | select(any($off[]; may_include($id)) and (any($on[]; may_include($id)) | not)) | {vmid: .}] as $dropped
-  | {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0],
+  | {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0], restores: [restores],
    jobs: [.jobs.value[]? | {name: .id, on: (.enabled != 0), schedule, storage}
      | .may_be_off = (.name | one_of($params.proxmox_jobs_off))],
    uncovered: [.uncovered.value + $dropped | unique_by(.vmid | tonumber)[] | {id: (.vmid | tostring), name}
@@ -56,15 +66,25 @@ rules:
       "no job backs up " + (.uncovered[:8] | map(.id + if .name == null then "" else " (\(.name))" end) | join(", "))
       + if (.uncovered | length) > 8 then " and \((.uncovered | length) - 8) more" else "" end
 items: |
+  # A server that does not answer is reported by the check proxmox-storage, and may be switched off for most of the day.
+  def judge_restore: ([.tested, .since] | max) as $last
+    | if .volume == null or .tried == null or $last == null then unknown("the result of its test cannot be read")
+      elif .outcome == "key" then crit("the encryption key is missing or wrong, so \(.volume) cannot be restored")
+      elif .failures >= 2 then crit("a restore fails: run pvesm extractconfig \(.volume)")
+      elif .outcome == "passed" then ok("restored the configuration from \(.volume)")
+      elif .tried - $last > 7 * 86400 then warn("no test has finished since \($last | todate[:10]): run pvesm list \(.storage)")
+      else ok("the test is running, or will be repeated") end;
   [.jobs[] | {name, id: "job/\(.name)"} + if .on then ok("\(.schedule) to \(.storage)")
      elif .may_be_off then ok("disabled, as allowed")
      else warn("disabled") end]
+  + [.restores[] | {name: "storage \(.storage)", by: "PBS test", tested: (if .tested > 0 then .tested else "never" end)} + judge_restore]
   # A finding holds 500 items. The rule counts all guests.
   + [.uncovered[:400][] | {name: "guest \(.id)", id: "guest/\(.id)", guest: .name, by: "no job", backup: "no job"}
      + warn("no job backs it up") + {in_summary: true}]
 columns:
   - {name: guest, position: 5, help: the name of the guest}
   - {name: by, position: 35, help: what makes the backups}
+  - {name: tested, unit: time, position: 32, help: when the backups were last tested}
   - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
 ok: >
   "\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, "

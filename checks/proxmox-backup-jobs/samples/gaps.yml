@@ -7,6 +7,7 @@ params:
   proxmox_not_backed_up:
   - 900
 samples:
+  restores: {exit: 0, stdout: ''}
   jobs:
     exit: 0
     stdout: |

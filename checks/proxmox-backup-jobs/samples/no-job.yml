@@ -2,6 +2,7 @@ about: no jobs
 origin: written
 now: '2026-11-22T01:00:00Z'
 samples:
+  restores: {exit: 0, stdout: ''}
   jobs:
     exit: 0
     stdout: |

@@ -2,6 +2,7 @@ about: the sudo lines are missing
 origin: written
 now: '2026-11-22T01:00:00Z'
 samples:
+  restores: {exit: 0, stdout: ''}
   jobs:
     exit: 1
     stdout: ''

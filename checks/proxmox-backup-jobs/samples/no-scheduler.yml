@@ -2,6 +2,7 @@ about: the scheduler has failed, which the jobs do not show
 origin: written
 now: '2026-11-22T07:00:00Z'
 samples:
+  restores: {exit: 0, stdout: ''}
   jobs:
     exit: 0
     stdout: |

@@ -3,6 +3,7 @@ origin: written
 now: '2026-11-22T07:00:00Z'
 params: {proxmox_jobs_off: [spare], proxmox_not_backed_up: [303]}
 samples:
+  restores: {exit: 0, stdout: ''}
   jobs:
     exit: 0
     stdout: |
