@@ -18,7 +18,7 @@ list_restic_backups() {
 
 list_borg_backups() {
 	is_busy && return
-	timeout 50 "$program_path" --bypass-lock list --format '{id} {archive}{NL}' | awk '{
+	read_only timeout 50 "$program_path" --bypass-lock list --format '{id} {archive}{NL}' | awk '{
 		series = name = substr($0, 66)
 		gsub(/20[0-9][0-9]-?[01][0-9][-0-9T:._]*/, "", series)
 		print $1 "\t" series "\t" name
@@ -38,7 +38,7 @@ list_files() {
 	restic) timeout 20 "$program_path" --no-cache --no-lock ls --json "$1" ;;
 	borg)
 		# borg expands placeholders such as {now} in the name.
-		timeout 20 "$program_path" --bypass-lock list --format '{type},"size":{size}{NL}' \
+		read_only timeout 20 "$program_path" --bypass-lock list --format '{type},"size":{size}{NL}' \
 			"::$(printf %s "$1" | sed 's/[{}]/&&/g')"
 		;;
 	esac </dev/null

@@ -295,12 +295,12 @@ run_borg() {
 	if is_busy; then
 		echo busy >stopped
 	fi
-	metered "$program_path" --bypass-lock "$@"
+	metered read_only "$program_path" --bypass-lock "$@"
 }
 
 # borg would expand braces in the name of an archive.
 borg_list() {
-	"$program_path" --bypass-lock list --short >archives && sed '/[{}]/d' archives
+	read_only "$program_path" --bypass-lock list --short >archives && sed '/[{}]/d' archives
 }
 
 # borg_files [ARCHIVE]: as restic_files. Paths with control characters are left out, and those with
@@ -339,7 +339,7 @@ borg_read() {
 		finish busy
 	fi
 	read_budget
-	reached=$(metered "$python" -I "${0%/*}/borg_read.py" "$position" \
+	reached=$(metered read_only "$python" -I "${0%/*}/borg_read.py" "$position" \
 		$((bytes_left * 9 / 10)) $((seconds_left * 9 / 10)) | tail -n 1)
 	if [ "${reached:-0}" -gt "$position" ]; then
 		# The last slice of a rotation is only a remainder.

@@ -243,6 +243,44 @@ is_busy() {
 	esac
 }
 
+# with_read_only_mount COMMAND...: run the command in a mount namespace in which it cannot write to
+# the repository. Descriptor 6 keeps the original mount busy, so that nobody takes its disk for unused.
+with_read_only_mount() {
+	set -- --mount --propagation slave \
+		sh -c 'mount -n --rbind "$0" "$0" && mount -n -o remount,bind,ro "$0" && exec "$@"' "$location" "$@"
+	if [ "$(id -u)" != 0 ]; then
+		set -- --map-current-user --keep-caps "$@"
+	fi
+	unshare "$@" 6<"$location/."
+}
+
+# read_only COMMAND...: a job can begin just after is_busy has looked. So keep borg from writing to a
+# local repository, provided that the host permits the namespace.
+read_only() {
+	if [ "$program:${location%%/*}" = borg: ] && with_read_only_mount true 2>/dev/null; then
+		with_read_only_mount "$@"
+	else
+		"$@"
+	fi
+}
+
+# run_program ARGUMENT...: fail with the status 75 if a job is writing to the repository. If borg wants
+# to rebuild the index, it has either met a job's commit, or the index is wrong and stays so.
+run_program() {
+	local status
+	for _ in first second; do
+		if is_busy; then
+			echo 'the repository is in use' >errors
+			return 75
+		fi
+		read_only env TMPDIR="$scratch" "$program_path" "$@" 2>errors && return
+		status=$?
+		grep -q '^OSError.*Read-only file system' errors || return $status
+	done
+	echo 'its index does not match its data; run borg check' >errors
+	return 2
+}
+
 case ${4-} in
 restic | borg) ;;
 *) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
@@ -320,7 +358,7 @@ if [ "${1-}" = browse ]; then
 	shift
 	browse "$@"
 else
-	TMPDIR=$scratch "$program_path" "$@" 2>"$scratch/errors"
+	run_program "$@"
 fi
 status=$?
 # Remove URL credentials and password commands from the error messages, since findings quote them.

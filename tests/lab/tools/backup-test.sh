@@ -142,6 +142,22 @@ tests_write_nothing()
 	find /srv/restic /srv/borg /home/luna/borg -newer /run/before | no grep .
 }
 
+# A repository without its index looks as it does in the middle of a job's commit.
+no_index_is_written()
+{
+	local account lib=/usr/local/lib/opsdeck
+	cp -a /srv/borg /srv/committing
+	rm /srv/committing/index.*
+	for account in root luna; do
+		chown -R $account: /srv/committing
+		$lib/opsdeck-as $account $lib/opsdeck-backup /srv/committing - /etc/password borg sizes
+		no $lib/opsdeck-as $account $lib/opsdeck-backup /srv/committing - /etc/password borg --bypass-lock list 2>&1 | grep 'run borg check'
+		no compgen -G '/srv/committing/index.*'
+	done
+	rm -r /srv/committing
+	$lib/opsdeck-as luna $lib/opsdeck-backup /home/luna/borg - /etc/password borg --bypass-lock list
+}
+
 # luna replaces her files with links to one that only root may read and write.
 links_give_nothing()
 {
@@ -214,7 +230,7 @@ repair_with_zeros()
 tool_judge()
 {
 	local story
-	for story in first_tests_pass tests_write_nothing links_give_nothing test_during_backups prune_during_tests; do
+	for story in first_tests_pass tests_write_nothing no_index_is_written links_give_nothing test_during_backups prune_during_tests; do
 		run_on store $story || { echo "$story has failed" && return 1; }
 	done
 }
