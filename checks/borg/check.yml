@@ -33,7 +33,16 @@ commands:
     read: {type: json, noise: true, empty: true}
     cap: 8M
     timeout: 60s
-  # `borg info` has sizes too, but would first read every archive to build a cache.
+  # The totals that archives record. This needs borg 1.2 and its Python modules.
+  info:
+    each: borg_repos
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
+      /usr/local/lib/opsdeck/opsdeck-backup, "{each}", "{each.env_file}", "{each.password_file}", borg, info, --json]
+    sudo: true
+    optional: true
+    read: {type: json, empty: true}
+    timeout: 60s
+  # The sums of their lists of files. This works with any borg, but gives up on a long or slow list.
   sizes:
     each: borg_repos
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{each.user}",
@@ -64,14 +73,18 @@ facts: |
        series: [$previous.series[]? | select(.repository == $name and (.name | one_of($params.borg_ignore) | not)) | .running = true],
        problem: $old.problem, locked_since: ($old.locked_since // $now)}
     | .listed = (.series != []);
-  def repository($sizes): . as $repository | ($sizes | backup_measured) as $measured
+  # A map from the names of archives to their recorded sizes. These include metadata, and so are never 0 by themselves.
+  def recorded_sizes: [.value | objects | .archives[]?] | by_name(.stats | if .nfiles == 0 then 0 else .original_size end);
+  # Use the recorded size of an archive whose list was not read to its end.
+  def or_recorded($size): if .partial != false and $size > .size then . + {size: $size, partial: false} else . end;
+  def repository($sizes; $recorded): . as $repository | ($sizes | backup_measured) as $measured
     # borg 1.1 also lists the checkpoints of backups that did not finish.
     | [.value | objects | .archives[]? | select(.name | contains(".checkpoint") | not)
-       | {path: .name, at: (.time + "Z" | epoch)} + $measured[.id // ""]] as $archives
+       | {path: .name, at: (.time + "Z" | epoch)} + $measured[.id // ""] | or_recorded($recorded[.path])] as $archives
     | ($archives | backup_named(series) | join_remarks | backup_groups($previous)) as $groups
     | {name, archives: ($archives | length), has: [$groups[] | .name, (.backups | max_by(.at) | prefix)],
        series: [$groups[] | select((.name | one_of($params.borg_ignore)) or all(.backups[]; is_ignored) | not)
-         | .running = ($sizes.value | list | holds("locked")) | backup_in($repository; $params.borg_repos)
+         | .running = ($sizes.value | list | holds("locked")) | .sized = ($sizes != null) | backup_in($repository; $params.borg_repos)
          | backup_series($previous; $params.borg_hours; $params.opsdeck_excepted)],
        listed: (.value | type == "object")} as $read
     | (.stderr | lines[0] | after_colon) as $said
@@ -84,8 +97,9 @@ facts: |
         elif $archives == [] then crit("the repository has no archives") + {last: "never"}
         elif $read.series == [] then unknown("all series are ignored: check borg_ignore")
         else null end)};
-  (.sizes.each | list | by_name(.)) as $sizes
-  | [.list.each[]? | select(.status == "ran") | if .exit == 75 then locked_repository else repository($sizes[.name]) end] as $repos
+  (.sizes.each | list | by_name(.)) as $sizes | (.info.each | list | by_name(recorded_sizes)) as $recorded
+  | [.list.each[]? | select(.status == "ran")
+     | if .exit == 75 then locked_repository else repository($sizes[.name]; $recorded[.name]) end] as $repos
   | {repos: ($repos | map({name, problem, archives, locked_since})), series: [$repos[].series[]],
      listed: ($repos != [] and all($repos[]; .listed)),
      archives: ([$repos[].archives] | add // 0)}

@@ -81,7 +81,7 @@ facts: |
     | ($errors | map(select(startswith("could not load snapshot"))) | length) as $unreadable
     | [sets($sizes | backup_measured) | map(select("\(.host):\(.paths | join(","))" | one_of($params.backup_ignore) | not))
        | join_changing_names | join_extended_sets[]
-       | {name: "\(.host):\(.paths | join(","))", backups, running: ($sizes.value | list | holds("locked"))}
+       | {name: "\(.host):\(.paths | join(","))", backups, running: ($sizes.value | list | holds("locked")), sized: ($sizes != null)}
        | select(.name | one_of($params.backup_ignore) | not) | backup_in($repository; $params.restic_repos)
        | backup_series($previous; $params.backup_hours; $params.opsdeck_excepted)] as $sets
     | {name, listed: (.exit == 0), snapshots: ($all | length), series: $sets, hosts: ([$all[].hostname] | unique),

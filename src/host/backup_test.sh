@@ -319,17 +319,6 @@ borg_print() {
 	run_borg extract --stdout "::$1" "pf:$2"
 }
 
-# Set $python to the interpreter that has borg's modules. A borg that is a single binary has none,
-# but the system's package may be installed too.
-find_python() {
-	for python in "$(head -c 256 "$program_path" | sed -n '1s,^#! *\(/[^ ]*/python[0-9.]*\).*,\1,p')" /usr/bin/python3; do
-		if [ -x "$python" ] && is_trusted "$python" && "$python" -I -c 'import borg.repository'; then
-			return 0
-		fi
-	done
-	return 1
-}
-
 borg_read() {
 	local reached
 	if ! find_python; then

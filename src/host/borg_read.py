@@ -7,8 +7,11 @@ bytes are their position, and prints each position before which all is well. See
 
 The exit status is 0 if no error was found, and 75 if the repository was changed meanwhile. Damage
 is reported in a line that begins with "damage:".
+
+borg_read.py info: print the sizes of recent archives, in the format of `borg info --json`.
 """
 import argparse
+import json
 import os
 import sys
 import time
@@ -123,6 +126,20 @@ class Reader:
         self.advance(PARTS)
 
 
+def print_info():
+    """Since borg 1.2, the header of an archive has its totals, however many files there are."""
+    repository = open_repository()
+    manifest, key = Manifest.load(repository, (Manifest.Operation.READ,))
+    archives = []
+    for entry in manifest.archives.list(sort_by=["ts"])[-50:]:
+        header = Archive(repository, key, manifest, entry.name).metadata
+        if "nfiles" in header:
+            stats = {"nfiles": header.nfiles, "original_size": header.size}
+            archives.append({"name": entry.name, "stats": stats})
+    print(json.dumps({"archives": archives}), flush=True)
+    leave(0)
+
+
 def main():
     """A compaction moves objects, so an error counts only if it recurs with a fresh index."""
     reader = Reader(*map(int, sys.argv[1:]))
@@ -143,4 +160,7 @@ def main():
     leave(CHANGED)
 
 
-main()
+if sys.argv[1:] == ["info"]:
+    print_info()
+else:
+    main()

@@ -8,7 +8,8 @@
 # Passwords stay on the host. The checks start this program through opsdeck-as, so it has only the
 # rights of the declared account. The installed file begins with is_trusted.sh.
 #
-# The argument `sizes` measures the recent backups instead; see backup_sizes.sh.
+# The argument `sizes` measures the recent backups instead; see backup_sizes.sh. `borg info --json`
+# is answered by borg_read.py, because borg itself would first read every archive to build a cache.
 #
 # The exit status is that of restic or borg, or 125 if the declaration cannot be used. It is 75
 # if borg was not started because a job is writing to the repository.
@@ -264,18 +265,29 @@ read_only() {
 	fi
 }
 
-# run_program ARGUMENT...: fail with the status 75 if a job is writing to the repository. If borg wants
-# to rebuild the index, it has either met a job's commit, or the index is wrong and stays so.
+# Set $python to the interpreter that has borg's modules. A borg that is a single binary has none,
+# but the system's package may be installed too.
+find_python() {
+	for python in "$(head -c 256 "$program_path" | sed -n '1s,^#! *\(/[^ ]*/python[0-9.]*\).*,\1,p')" /usr/bin/python3; do
+		if [ -x "$python" ] && is_trusted "$python" && "$python" -I -c 'import borg.repository'; then
+			return 0
+		fi
+	done
+	return 1
+}
+
+# run_program ARGUMENT...: if borg wants to rebuild the index, it has either met a job's commit, or
+# the index is wrong and stays so.
 run_program() {
 	local status
 	for _ in first second; do
+		read_only env TMPDIR="$scratch" "$program_path" "$@" 2>errors && return
+		status=$?
+		grep -q '^OSError.*Read-only file system' errors || return $status
 		if is_busy; then
 			echo 'the repository is in use' >errors
 			return 75
 		fi
-		read_only env TMPDIR="$scratch" "$program_path" "$@" 2>errors && return
-		status=$?
-		grep -q '^OSError.*Read-only file system' errors || return $status
 	done
 	echo 'its index does not match its data; run borg check' >errors
 	return 2
@@ -353,6 +365,11 @@ describe-snapshot | measure-path | restore-path)
 	exit
 	;;
 esac
+
+if [ "$program $*" = 'borg info --json' ]; then
+	find_python 2>/dev/null && read_only timeout 10 "$python" -I "${0%/*}/borg_read.py" info 2>/dev/null || exit 1
+	exit
+fi
 
 if [ "${1-}" = browse ]; then
 	shift

@@ -152,6 +152,7 @@ def backup_drop_name: "size of \(.row // .name) since \(.sizes.small_since | tod
 # Turn {name, backups: [{at, size, partial, problem}]} into the facts of a series. These keys are optional:
 #   repository, row  where the series is, and the name of its item
 #   hours, pause     the age that the operator allows, or the days until a known schedule runs again
+#   sized            true if the host was asked to measure the backups
 #   running          true if a backup is being made
 # $before is the previous facts, $hours the least age to allow, and $excepted the items with a lasting
 # exception. `seen` remembers the hours of earlier backups, so that pruning cannot change the schedule.
@@ -159,9 +160,10 @@ def backup_drop_name: "size of \(.row // .name) since \(.sizes.small_since | tod
 def backup_series($before; $hours; $excepted): . as $series
   | [$before | .series[]?, .unlisted[]? | select(.name == $series.name and .repository == $series.repository)][0] as $old
   | (.backups | sort_by(.at)) as $backups
-  | del(.backups, .hours, .pause) + ($backups | last // $old | {newest: (.at // .newest), size: (if .partial then null else .size end), problem})
+  | del(.backups, .hours, .pause, .sized) + ($backups | last // $old | {newest: (.at // .newest), size: (if .partial then null else .size end), problem})
   | .newest as $newest
   | if .size == null and $old.size == 0 and ($backups[-1].partial | not) and .repository then .size = 0 else . end
+  | .unmeasured = ($series.sized and $backups != [] and $backups[-1].size == null)
   | .days = ($backups | map(.at) | backup_days)
   | (.days + [$old.seen[]? * 3600 | select(. <= $newest)] | map(. - . % 3600) | backup_days) as $times
   | .seen = ($times | map(. / 3600))
@@ -212,12 +214,19 @@ def backup_rows($verdict): (.row // .name) as $name
     (select($verdict.state == "ok" and .retired and (.running | not)) | {name: "exception for \($name)"}
      + warn("the series has good backups again: remove the exception, which would hide its next failure"));
 
+# The row of a series in a repository is not simply ok if its newest backup might be empty.
+def backup_doubt($series):
+  if .state == "ok" and $series.unmeasured and ($series.running | not) then
+    . + suggestion("\(.text), but may be empty: its size could not be measured")
+  else . end;
+
 # The items for facts with `series`. One that ended a year before the others is not urgent.
 def backup_items($now): ([.series[].newest] | max) as $latest
-  | .series[]
+  | .series[] | . as $series
   | backup_rows(if .newest and .newest < ([$latest, $now] | min) - 366 * 86400 then
       warn("ended on \(.newest | todate[:10]): if that was intended, add an exception")
-    else backup_verdict($now) end);
+    else backup_verdict($now) end)
+  | backup_doubt($series);
 
 # The time of the newest backup of the series that has waited longest and is not retired. It is null
 # if one of them is useless, so that no change relies on it.

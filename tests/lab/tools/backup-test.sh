@@ -142,6 +142,15 @@ tests_write_nothing()
 	find /srv/restic /srv/borg /home/luna/borg -newer /run/before | no grep .
 }
 
+archives_record_their_sizes()
+{
+	local repository lib=/usr/local/lib/opsdeck
+	for repository in /home/luna/borg luna@localhost:borg; do
+		$lib/opsdeck-as luna $lib/opsdeck-backup $repository - /etc/password borg info --json |
+			grep -E '"old", "stats": ."nfiles": 1[0-9], "original_size": 83[0-9]{6}'
+	done
+}
+
 # A repository without its index looks as it does in the middle of a job's commit.
 no_index_is_written()
 {
@@ -230,7 +239,8 @@ repair_with_zeros()
 tool_judge()
 {
 	local story
-	for story in first_tests_pass tests_write_nothing no_index_is_written links_give_nothing test_during_backups prune_during_tests; do
+	for story in first_tests_pass tests_write_nothing archives_record_their_sizes no_index_is_written \
+		links_give_nothing test_during_backups prune_during_tests; do
 		run_on store $story || { echo "$story has failed" && return 1; }
 	done
 }
