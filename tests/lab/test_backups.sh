@@ -6,18 +6,39 @@
 . "$lab_dir/debs.sh"
 
 all_hosts=(bastion web1)
-checks=(restic borg dumps backup-presence)
+checks=(restic borg dumps backup-presence backup-test)
 packages='borgbackup postgresql mariadb-server sqlite3 zstd'
-sent=/var/lib/opsdeck/sent
+sent=/var/lib/opsdeck/sent tests=/var/lib/opsdeck-backup-test
+second=$tests/0/restic-$(printf /srv/second | sha256sum | cut -c 1-12)
 
 clean_up() { on bastion cat $sent; }
 was_sent() { on bastion grep -Eqs -- "$1" $sent; }
 dumps_are_read() { sweep && ! grep -q 'not read to its end yet' <<<"$(deck max get backups)"; }
+wait_for_tests() { on web1 find $tests -name lock -exec flock {} true ';'; }
+
+# next_day [STATE-DIRECTORY]: let the server start the next day's tests. A later sweep fetches their results.
+next_day()
+{
+	wait_for_tests
+	on web1 find "${1:-$tests}" -name started -delete
+	deck max check run web1 backup-test >/dev/null || true
+	wait_for_tests
+}
+
+# largest_file REPOSITORY
+largest_file() { on web1 find "$1/data" -type f -printf '%s %p\n' | sort -n | sed -n '$s/^[0-9]* //p'; }
+# shellcheck disable=SC2016 # for Perl
+flip_byte() { on web1 perl -e 'open F, "+<", shift or die; seek F, 1e5, 0; read F, $b, 1; seek F, 1e5, 0; print F ~$b' "$1"; }
+
+# How far the rotation of the large repository has come.
+position() { on web1 sed -n 's/^position: //p' "$second/result"; }
+
 all_are_ok()
 {
 	local check
+	next_day
 	until_true 120 "the verdicts" dumps_are_read
-	for check in restic borg dumps; do holds "$(finding web1 $check)" '^ok' "$1"; done
+	for check in restic borg dumps backup-test; do holds "$(finding web1 $check)" '^ok' "$1"; done
 }
 
 # Run the standard input on web1, where these functions make backups.
@@ -56,6 +77,11 @@ backup_jobs <<-'END'
 	for days in 3 2 1; do snapshot $days /srv/daily; archive $days /srv/daily; done
 	snapshot 1 /srv/photos
 	cp -a /srv/restic /srv/second
+	# Only an older snapshot has this file, which is too large to be read in one day.
+	head -c 40M /dev/urandom >/srv/large
+	RESTIC_REPOSITORY=/srv/second RESTIC_PACK_SIZE=4 snapshot 1 /srv/large
+	RESTIC_REPOSITORY=/srv/second snapshot 0 /srv/photos
+	rm /srv/large
 
 	postgres psql -qc 'CREATE TABLE t AS SELECT md5(n::text) FROM generate_series(1, 20000) n'
 	mariadb -e 'CREATE DATABASE wiki; CREATE TABLE wiki.t SELECT * FROM wiki.seq_1_to_20000'
@@ -87,14 +113,14 @@ on bastion sh -c 'echo "item dump_dirs /srv/forged" >>/usr/local/share/opsdeck/c
 enrol_start --all
 name_repository /srv/borg '' '' /root/pw ''
 name_repository ''
-answer_last 'Gigabytes a day' 0
+answer_last 'Gigabytes a day' ''
 answer_last 'Declare it' yes
 answer_last 'Declare it' yes
 name_repository /srv/restic '' '' /root/pw ''
 name_repository /srv/second '' '' /root/pw2 ''
 name_repository ''
-answer_last 'Gigabytes a day' 0
-answer_last 'Gigabytes a day' 0
+answer_last 'Gigabytes a day' ''
+answer_last 'Gigabytes a day' 0.04
 answer 'to make the changes' yes
 enrol_end
 lacks "$(as max cat fleet.yml)" forged "what is declared"
@@ -106,6 +132,11 @@ say "pruned repositories and running jobs stay quiet"
 backup_jobs <<-'END'
 	restic -q forget --keep-last 1 --prune
 	for name in daily weekly; do borg prune --keep-last 1 -a "$name-*"; done
+	borg compact
+END
+all_are_ok "pruned"
+same "$(on web1 grep -rlx 'outcome: passed' $tests | grep -vc "$second")" 2 "the tests of pruned repositories that passed"
+backup_jobs <<-'END'
 	hold() { systemd-run -q -u "held-$1" -E HOME=/root -E RESTIC_PASSWORD -E BORG_PASSPHRASE sh -c "$2"; }
 	hold restic 'sleep infinity | restic -r /srv/restic backup --stdin'
 	hold borg 'sleep infinity | borg create /srv/borg::held -'
@@ -115,7 +146,7 @@ backup_jobs <<-'END'
 END
 until_true 60 "the locks" on web1 sh -c 'ls /srv/restic/locks/* /srv/borg/lock.exclusive >/dev/null 2>&1'
 all_are_ok "pruned and running"
-! was_sent 'restic|borg|dumps' || fail "a false alarm: $(on bastion cat $sent)"
+! was_sent 'restic|borg|dumps|backup-' || fail "a false alarm: $(on bastion cat $sent)"
 
 say "bad backups reach the channel"
 backup_jobs <<-'END'
@@ -157,6 +188,26 @@ holds "$(finding web1 restic)" '^warn size of web1:/srv/photos' "the drop"
 deck max except web1 restic -m 'The photos have moved.'
 sweep
 holds "$(finding web1 restic)" '^ok' "the accepted drop"
+
+say "a missing pack reaches the channel on the next day, and a flipped byte within one rotation"
+lacks "$(on bastion cat $sent)" 'data is damaged' "the messages so far"
+on web1 rm "$(largest_file /srv/restic)"
+flip_byte "$(largest_file /srv/borg)"
+next_day
+sweep
+until_true 120 "a message about the pack" was_sent '/srv/restic: data is damaged'
+until_true 120 "a message about borg's byte" was_sent '/srv/borg: data is damaged'
+on web1 grep -Eqx 'width: ([0-9]{3,4}|16384|32768)' "$second/result" || fail "the rotation has only one slice"
+flip_byte "$(largest_file /srv/second)"
+parts=0 days=0
+until on web1 grep -qx 'outcome: damaged' "$second/result"; do
+	((parts < 65536 && days++ < 20)) || fail "a whole rotation has missed the byte"
+	before=$(position)
+	next_day "$second"
+	parts=$((parts + ($(position) - before + 65536) % 65536))
+done
+sweep
+until_true 120 "a message about restic's byte" was_sent '/srv/second: data is damaged'
 
 say "a wrong password reaches the channel"
 on web1 sh -c 'echo wrong >/root/pw2'
