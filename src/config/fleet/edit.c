@@ -256,7 +256,8 @@ static void edit_entry(struct edit *x, const struct doc *map, size_t i, const st
 	const struct doc *old = doc_value(map, i);
 	size_t key = key_offset(x, map, i), at;
 
-	if (doc_type(old) == DOC_MAP && doc_type(new) == DOC_MAP)
+	/* A block without entries would be null, so an empty map is written as a new value. */
+	if (doc_type(old) == DOC_MAP && doc_type(new) == DOC_MAP && doc_len(new))
 		edit_map(x, old, new);
 	else if (continues_list(old, new))
 		for (size_t k = doc_len(old); k < doc_len(new); k++)

@@ -115,6 +115,8 @@ static void replaces_removes_and_adds_hosts(void **state)
 			"hosts: {a: {read: x, sudo: all}}\n"},
 		{"hosts:\n  a:\n    read: x # why\n    jump: [b, c]\n", "a: {read: z, jump: null}",
 			"hosts:\n  a:\n    read: z # why\n"},
+		{"hosts:\n  a:\n    params:\n      x: [1]\n    port: 1\n", "a: {params: {x: null}}",
+			"hosts:\n  a:\n    params: {}\n    port: 1\n"},
 		{"hosts:\n  a:\n    found:\n    - /a\n    - /b\n    port: 1\n", "a: {found: [/b]}",
 			"hosts:\n  a:\n    found: [/b]\n    port: 1\n"},
 		{"hosts:\n  a:\n    port: 1\n# end\n", "{b: {port: 2, jump: null}, a: {read: x}}",
