@@ -171,6 +171,8 @@ scenes:
       Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
       Inst rsync [3.4.1+ds1-5] (3.4.1+ds1-6 Debian:13.2/stable [amd64])
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
+    borg.info@%2Fsrv%2Fborg.out: |
+      {"archives": [{"name": "nas", "stats": {"nfiles": 48200, "original_size": 182000000000}}]}
     borg.list@%2Fsrv%2Fborg.out: |
       {"archives": [
       ${repeat 11} {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"},
