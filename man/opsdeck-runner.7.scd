@@ -24,6 +24,9 @@ runs the commands of checks.
 Either key can ask the gate for the checksums of the installed files that every account can read.
 *opsdeck doctor* compares them with those of the files that an enrolment would install now.
 
+The apply key can list the snapshots of the declared backup repositories, and those of their directories
+that the boundary allows to be restored. The server shows these lists only to operators.
+
 The read key cannot send a command. It names those that the enrolment has listed on the host,
 with their params filled in. What a change of a check needs depends on what it changes:
 

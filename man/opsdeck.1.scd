@@ -86,7 +86,7 @@ Reviews
 	A review begins with what the change does, the findings that it is for, its risks,
 	how it is checked, and what happens if that fails. The risks come worst first: a
 	lock-out, root's rights, your own login, the votes that the cluster can lose, and
-	the newest backup. "Already" names what else has failed on the hosts. Unchanged lines are folded, and
+	the backups of the data that it touches. "Already" names what else has failed on the hosts. Unchanged lines are folded, and
 	steps that read the same on several hosts appear once; + unfolds, and w adds the
 	details. You can approve only the unified form, after each of its lines has been on
 	the screen. e edits the proposal into a new one, which replaces it.

@@ -38,7 +38,7 @@ query() {
 	restic) set -- --no-cache --no-lock "$@" ;;
 	borg) set -- --bypass-lock "$@" ;;
 	esac
-	TMPDIR=$scratch timeout $browse_seconds "$program_path" "$@" 2>"$scratch/errors"
+	read_only env TMPDIR="$scratch" timeout $browse_seconds "$program_path" "$@" 2>"$scratch/errors"
 	echo $? >"$scratch/status"
 }
 
