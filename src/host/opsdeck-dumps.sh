@@ -322,9 +322,15 @@ list_verdicts() {
 
 # ---- what the dumps are of, for opsdeck-coverage ----
 
+has_near_start() { $unpacker <"$file" 2>/dev/null | head -c 33554432 | grep -aEq "$1"; }
+
+# Succeed if $file defines tables, but has no section for their rows.
+is_only_schema() {
+	! has_near_start '^(COPY|INSERT|REPLACE|-- Dumping data) |TABLE DATA' && has_near_start 'CREATE TABLE '
+}
+
 # Print the engine that wrote $file, and whether the dump has one database, some, or all.
-name_engine() {
-	unpacker=$(choose_unpacker)
+read_header() {
 	$unpacker <"$file" 2>/dev/null | head -c 65536 | tr -d '\000' | awk '
 		NR == 1 && /^(PGDMP|toc[.]dat)/ || NR <= 8 && /^-- PostgreSQL database dump/ { engine = "postgresql" }
 		NR <= 8 && /^-- PostgreSQL database cluster dump/ { is_cluster = 1 }
@@ -333,6 +339,16 @@ name_engine() {
 		engine == "mysql" && /^-- Host: .*Database: *\r?$/ { all = 1 }
 		engine == "mysql" && /^-- Current Database: / { some = 1 }
 		END { print engine ? engine : is_cluster ? "roles" : "other", all ? "all" : some ? "some" : "one" }'
+}
+
+name_engine() {
+	local header
+	unpacker=$(choose_unpacker)
+	header=$(read_header)
+	if [ "${header% *}" != other ] && is_only_schema; then
+		header='schema one'
+	fi
+	echo "$header"
 }
 
 # Turn verdicts into "ENGINE one|some|all MODIFIED ./PATH" for each file that may be a good backup.

@@ -134,12 +134,13 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 }
 
 @test "the engine is named only for usable dumps" {
-	postgresql | gzip >a.sql.gz
+	postgresql | sed '3a COPY t FROM stdin;' | gzip >a.sql.gz
+	postgresql >e.sql
 	postgresql | sed 4,6d >b.sql
 	printf '%s\n' '-- PostgreSQL database cluster dump'{,' complete'} >c.sql
 	printf '%s\n' '-- MariaDB dump 10.19' '-- Host: localhost    Database: ' '-- Dump completed' >d.sql
 	age
 	wait_for all_are_read
 	is "$(TMPDIR=$tmp/var sh "$tmp/helper" "$PWD" --engines 3>&- | cut -d ' ' -f 1,2,4 | sort | xargs)" \
-		'mysql all ./d.sql postgresql one ./a.sql.gz roles one ./c.sql'
+		'mysql all ./d.sql postgresql one ./a.sql.gz roles one ./c.sql schema one ./e.sql'
 }
