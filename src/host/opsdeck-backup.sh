@@ -293,6 +293,25 @@ run_program() {
 	return 2
 }
 
+free_kilobytes() { df -Pk "$cache" | awk 'END { print $4 }'; }
+
+# Without a cache, `restic ls` asks remote storage once for each directory. The cache needs 2 GB of
+# free space, and is kept only while it is smaller than a quarter of what remains.
+list_with_cache() {
+	local status
+	if [ "${location#/}" != "$location" ] || ! open_cache || [ "$(free_kilobytes)" -lt 2000000 ]; then
+		"$program_path" --no-cache "$@"
+		return
+	fi
+	# Stop before opsdeck-as does, so that the size is still checked.
+	timeout 570 "$program_path" --cache-dir "$cache/restic" "$@"
+	status=$?
+	if [ "$(du -sk "$cache" | cut -f 1)" -gt $(($(free_kilobytes) / 4)) ]; then
+		rm -rf "$cache/restic"
+	fi
+	return $status
+}
+
 case ${4-} in
 restic | borg) ;;
 *) refuse 'usage: opsdeck-backup REPOSITORY ENV-FILE PASSWORD-FILE restic|borg ARGUMENT...' ;;
@@ -374,6 +393,8 @@ fi
 if [ "${1-}" = browse ]; then
 	shift
 	browse "$@"
+elif [ "$program ${1-}" = 'restic ls' ]; then
+	list_with_cache "$@" 2>"$scratch/errors"
 else
 	run_program "$@"
 fi

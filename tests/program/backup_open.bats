@@ -173,3 +173,15 @@ setup()
 	chown daemon srv/bin/restic
 	refused 125 'restic is not safe' open root /srv/repo - - restic
 }
+
+@test "a remote snapshot is listed with a cache if there is room" {
+	list() (
+		printf '%s\n' '#!/bin/sh' "echo disk 0 0 $2" | install /dev/stdin srv/bin/df
+		in_srv as_account root 60 env TMPDIR=/srv PATH=/srv/bin:/usr/bin:/bin \
+			sh -c "$(cat "$src/src/host/backup_cache.sh"); $opener" sh "$1" /srv/more - restic ls
+	)
+	printf '%s\n' '#!/bin/sh' 'echo "$1"' >srv/bin/restic
+	is "$(list b2:bucket 9000000)" --cache-dir
+	is "$(list b2:bucket 1000)" --no-cache
+	is "$(list /srv/repo 9000000)" --no-cache
+}
