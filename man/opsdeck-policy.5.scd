@@ -121,8 +121,8 @@ A change is refused if it breaks any limit that applies to one of its steps.
 *fresh_backup*
 	The greatest age that the backups of the host may have. The host's backup
 	checks that have the metric "age" decide, and each of them must have found a
-	backup. The limit also refuses a change that touches data which the check
-	backup-coverage has found in no backup, even if that finding has an exception.
+	backup. The limit also refuses a change that touches data for which the check
+	backup-coverage knows no backup of that age, even if that finding has an exception.
 
 *keep_quorum*
 	How many votes the cluster must still be able to lose while the host is down.

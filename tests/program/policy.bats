@@ -84,6 +84,9 @@ data_is()
 	for words in /srv/ab web 'docker, exec, other, psql'; do
 		lacks "$(review_of "$words")" "volume a:"
 	done
+	for words in 'docker, volume, prune' 'zfs, destroy, tank/x' '"rm -r /srv/ap*"'; do
+		has "$(review_of "$words")" "may delete data for which no backup is known"
+	done
 }
 
 @test "rights says what the agent may do" {
@@ -125,6 +128,14 @@ data_is()
 	data_is "$tmp/scratch" '"backed_up": "no"'
 	has "$("$opsdeck" policy explain "$id")" "refuses, volume a on here is in no backup"
 	has "$("$opsdeck" proposal review "$id")" "volume a: in no backup"
+
+	step="the data's own backup must be known and fresh"
+	for members in '"text": "cannot tell"' '"backed_up": "yes", "by": "borg /b", "last": 1000'; do
+		data_is "$tmp/scratch" "$members"
+		has "$("$opsdeck" policy explain "$id")" "refuses, volume a on here is in no known backup"
+	done
+	data_is "$tmp/scratch" "$members, \"newest\": $(date +%s)"
+	has "$("$opsdeck" policy explain "$id")" "limit 2: saved: holds"
 
 	step="a review names only the backup of what the change touches"
 	data_is "$tmp/scr" '"backed_up": "no"'

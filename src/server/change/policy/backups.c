@@ -13,6 +13,9 @@
 
 #define WORD_SEPARATORS " \t\n\"'`;&|<>()=,:*"
 
+/* A review shows an older backup as a warning. */
+#define RECENT_SECONDS (8 * 86400)
+
 static bool is_within(const char *path, const char *directory)
 {
 	size_t n = strlen(directory);
@@ -132,29 +135,60 @@ static bool is_in_no_backup(const struct doc *piece)
 	       doc_get_bool(piece, "waits", false);
 }
 
-const char *data_without_backup(const struct proposal *p, const struct decide_host *h)
+char *refuse_unsaved_data(
+	const struct decide_input *in, const struct decide_host *h, int64_t limit_ms)
 {
 	const struct doc *piece;
 
-	for (size_t at = 0; (piece = next_touched(p, h, &at));)
-		if (is_in_no_backup(piece))
-			return doc_get_str(piece, "name", "data");
+	for (size_t at = 0; (piece = next_touched(in->p, h, &at));) {
+		int64_t newest = doc_get_int(piece, "newest", doc_get_int(piece, "last", 0));
+
+		if (is_in_no_backup(piece) || newest < (in->now_ms - limit_ms) / 1000)
+			return xasprintf(
+				"%s on %s is in no %s: back it up, and run `opsdeck sweep %s`",
+				doc_get_str(piece, "name", "data"), h->host,
+				is_in_no_backup(piece) ? "backup"
+						       : "known backup that is recent enough",
+				h->host);
+	}
 	return NULL;
+}
+
+/* True if a command of the change has a word that usually deletes data. */
+static bool deletes_data(const struct proposal *p, const char *host)
+{
+	static const char *const deleting[] = {"rm", "shred", "truncate", "dd", "wipefs",
+		"blkdiscard", "lvremove", "vgremove", "destroy", "rollback", "prune", "dropdb",
+		"-delete", "--delete", "--volumes", NULL};
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	for (size_t i = 0; i < p->step_count; i++)
+		for (size_t k = 0; str_eq(p->steps[i].host, host) && k < p->steps[i].argv.n; k++)
+			add_words(&words, p->steps[i].argv.v[k]);
+	for (size_t i = 0; i < words.n; i++)
+		if (str_in(path_base(words.v[i]), deleting) ||
+			str_starts(path_base(words.v[i]), "mkfs"))
+			return true;
+	return false;
 }
 
 /* Say which backup holds a piece of data. The caller frees the result. */
 static char *describe_backup(const struct doc *piece, int64_t now_ms)
 {
 	const char *by = doc_get_str(piece, "by", NULL);
+	const char *verdict = doc_get_str(piece, "backed_up", NULL);
 	int64_t last = doc_get_int(piece, "last", 0), now = now_ms / 1000;
 	long long hours = last > 0 && last < now ? (now - last) / 3600 + 1 : 1;
 
+	if (is_in_no_backup(piece))
+		return xstrdup("in no backup");
 	if (!by || last <= 0)
-		return xstrdup(
-			is_in_no_backup(piece) ? "in no backup" : "no backup is known to hold it");
+		return xstrdup(doc_get_str(piece, "text", "no backup is known to hold it"));
 	return xasprintf("in %s, under %lld%s old%s", by, hours > 72 ? hours / 24 + 1 : hours,
 		hours > 72 ? "d" : "h",
-		str_eq(doc_get_str(piece, "backed_up", NULL), "yes") ? "" : ", on the same disk");
+		!verdict		 ? ", perhaps on the same disk"
+		: str_eq(verdict, "yes") ? ""
+					 : ", on the same disk");
 }
 
 static void add_lines(struct review *out, enum finding_state state, const struct groups *g)
@@ -179,10 +213,16 @@ void add_backup_risks(struct review *out, const struct decide_input *in)
 			const char *name = doc_get_str(piece, "name", "data");
 			CLEANUP_FREE char *with_host = xasprintf("%s on %s", name, h->host);
 			CLEANUP_FREE char *text = describe_backup(piece, in->now_ms);
+			bool is_recent =
+				doc_get_int(piece, "last", 0) > in->now_ms / 1000 - RECENT_SECONDS;
 
-			groups_add(doc_get_str(piece, "by", NULL) ? &held : &lacking, text,
+			groups_add(is_recent ? &held : &lacking, text,
 				in->host_count > 1 ? with_host : name);
 		}
+		/* The check knows neither all data of a host, nor each file of the data. */
+		if (deletes_data(in->p, h->host))
+			groups_add(&lacking,
+				"a command may delete data for which no backup is known", h->host);
 	}
 	add_lines(out, FINDING_WARN, &lacking);
 	add_lines(out, FINDING_OK, &held);

@@ -30,8 +30,9 @@ void judge_limits(struct verdict *v, const struct decide_input *in);
 
 /* ---- backups.c ---- */
 
-/* Return the name of data that the change touches and that is known to be in no backup, or NULL. */
-const char *data_without_backup(const struct proposal *p, const struct decide_host *h);
+/* If the change touches data with no backup within the limit, return a reason to free; or NULL. */
+char *refuse_unsaved_data(
+	const struct decide_input *in, const struct decide_host *h, int64_t limit_ms);
 /* Say for all data that the change touches which backup holds it. An approval binds none of this.
  */
 void add_backup_risks(struct review *out, const struct decide_input *in);

@@ -76,12 +76,11 @@ static const struct decide_host *facts_of(const struct decide_input *in, const c
 static char *check_backup(int64_t limit_ms, const struct decide_input *in, const char *host)
 {
 	const struct decide_host *h = facts_of(in, host);
-	const char *lacking = limit_ms && h ? data_without_backup(in->p, h) : NULL;
+	char *refusal = limit_ms && h ? refuse_unsaved_data(in, h, limit_ms) : NULL;
 	char age[AGE_MAX], limit[AGE_MAX];
 
-	if (lacking)
-		return xasprintf("%s on %s is in no backup: back it up, and run `opsdeck sweep %s`",
-			lacking, host, host);
+	if (refusal)
+		return refusal;
 	if (!limit_ms || (h && h->backup_age_ms >= 0 && h->backup_age_ms <= limit_ms))
 		return NULL;
 	age_format(limit, limit_ms);
