@@ -185,6 +185,7 @@ scenes:
       name=postgresql 17/main
       paths=/var/lib/postgresql/17/main
       engine=postgresql
+      names=shop
       service=postgresql
       disks=sda
       files=900

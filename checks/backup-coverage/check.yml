@@ -63,12 +63,12 @@ commands:
     present: /usr/bin/perl
     timeout: 30s
     read: {type: fields, separator: "=", blocks: true, empty: true}
-# Reviews read name, paths, steps, backed_up, by and last of each entry of `data`; see src/server/change/policy/backups.c.
+# Reviews read name, paths, steps, backed_up, by, last, newest and text of each entry of `data`; see src/server/change/policy/backups.c.
 facts: |
   # ---- what the host has said ----
 
   def records($type): .value[]? | select(.type == $type)
-    | reduce ("at", "bytes", "files", "oldest", "zfs", "databases") as $key (.; .[$key] = (.[$key] | num));
+    | reduce ("at", "held", "lacking", "piped", "files", "oldest", "zfs", "databases") as $key (.; .[$key] = (.[$key] | num));
 
   # The repositories or dump directories. `about` is null for one that could not be read.
   def places($command): .[$command].each[]?
@@ -87,23 +87,40 @@ facts: |
   #   {level, by, last}  a backup holds it: on the same disk (level 1) or elsewhere (level 2)
   #   {due, by}          the backup that follows the one made at `due` should hold it
   #   {unread}           a backup cannot be examined at present
-  #   {likely}           a backup seems to be meant for it, but its contents are not known
+  #   {unsure, last}     a backup has some or all of it, but that cannot be proved
+  #   {likely, last}     a backup seems to be meant for it, which does not make up for one that it has lost
   #   {doubt}            an unchecked backup could hold it
   #   {note}             something else that explains a gap
 
-  | def level_at($place): (.disks | list) as $own | if $own - ($place.about.disks | list) == $own then 2 else 1 end;
+  | def is_recent: . != null and $now - . < 35 * 86400;
 
-  # Excluding some files is normal, but a copy with less than a tenth of the bytes does not count.
-  def is_copy_of($piece): .files > 0 and ($piece.bytes < 65536 or .bytes * 10 >= $piece.bytes);
+  # Yield the level of a backup in a repository or directory.
+  def level_at($place): (.disks | list) as $own | ($place.about.disks | list) as $other
+    | if ($own + $other | holds("unknown")) and all($own, $other; any(.[]; startswith("server ") | not))
+      then {level: 1, disk_unknown: true}
+      else {level: (if $own - $other == $own then 2 else 1 end)} end;
+
+  # Excluding a few files is normal. What is neither held nor lacking may have come after the snapshot.
+  def is_whole: .held >= 50 and .lacking * 9 <= .held;
+
+  # Judge a copy that has some files, but is not whole. Several series may each have a part of the data.
+  def part_in($place): .name as $name | "\($place.by) has only about \([.held, 1] | max)% of it" as $text
+    | if .lacking < 10 then {unsure: "most of its files are newer than the backup in \($place.by)", last: .at, due: .at, by: $place.by}
+      elif .lacking <= 50 or ([$place.copies[] | select(.name == $name).held] | add) >= 90 then {unsure: $text}
+      else {due: .at, by: $place.by, note: $text} end;
+
+  def in_piped_dumps: select(.engine or .service) | $repositories[] | select(.about.piped | is_recent)
+    | {likely: "\(.by) has a dump, but its contents are not checked", last: .about.piped};
 
   def in_repositories: . as $piece | $repositories[] | . as $place
     | if .about == null then {unread: "\(.by) has not been read"}
-      elif .about.foreign then {note: "\(.by) has only backups of other host names"}
+      elif .about.foreign then {likely: "\(.by) has only backups of other host names, which are not checked"}
       else .copies[] | select(.name == $piece.name)
-        | if is_copy_of($piece) then {level: ($piece | level_at($place)), by: $place.by, last: .at, as_files: true}
-          elif .unsure then {unread: "cannot tell whether \($place.by) holds it"}
-          elif .files > 0 then
-            {due: .at, by: $place.by, note: "\($place.by) has only \(.bytes | bytes_text) of it"}
+        | if .at and (.at | is_recent | not) then {note: "the last backup in \($place.by) is over 35 days old"}
+          elif is_whole then ($piece | level_at($place)) + {by: $place.by, last: .at, as_files: true, lacking}
+          elif .unread then {unread: "a snapshot in \($place.by) has not been read"}
+          elif .unsure then {unsure: "cannot tell whether \($place.by) holds it", last: .at}
+          elif .files > 0 then part_in($place)
           else {note: "\($place.by) leaves it out"},
             # Data that was held gets another chance only if it has moved, or may have been empty at the time.
             (select(($before[$piece.name] | (.was_held | not) or .missed or .paths[0] != ($piece.paths | list[0]))
@@ -117,7 +134,8 @@ facts: |
 
   def telling_words: [ascii_downcase | scan("[a-z][a-z0-9]+")]
     - ["volume", "of", "data", "db", "database", "sql", "dump", "backup", "all", "var", "lib", "srv", "opt", "mnt", "home",
-       "docker", "pg", "postgres", "postgresql", "mysql", "mariadb"];
+       "docker", "pg", "postgres", "postgresql", "mysql", "mariadb", "dumps", "backups", "dumpall", "pgdump", "pgdumpall",
+       "mysqldump", "pgsql", "psql", "databases", "dbs", "alldb", "cluster", "full", "nightly", "hourly", "localhost", "tar"];
   def shares_word($words): .words - $words != .words;
   ($pieces | map(.words = if $directories == [] then [] else [.name] + (.containers | list) | join(" ") | telling_words end)) as $pieces
 
@@ -134,28 +152,58 @@ facts: |
         | map(select(. != []))[0] // [] | map(.name) end;
   ($dumps | map(.owners = owners)) as $dumps
 
-  # A dump on the same disk is safe if a repository elsewhere holds its directory.
-  | def evidence_of_dump($piece): . as $dump | {level: ($piece | level_at($dump.place)), by: "dump \(.file)", last: .at}
-    | ., (select(.level == 1) | {name: "dumps \($dump.place.name)", disks: $piece.disks, bytes: $dump.place.about.bytes}
-      | in_repositories | select(.level == 2 or .unread)
-      | if .level then {level, by: "dump \($dump.file) and \(.by)", last: ([.last, $dump.at] | min)} else . end);
+  # A dump on the same disk is safe if a repository elsewhere has a file of its series. The age is that of this file.
+  | def carried($piece): . as $dump | $repositories[] | . as $place
+    | if .about == null then {unread: "\(.by) has not been read"}
+      else select(($piece | level_at($place)).level == 2) | .copies[] | select(.name == "dumps \($dump.place.name)")
+        | [.series | list[] | split(" ") | select((.[1:] | join(" ")) == $dump.name) | .[0] | num][0] as $made
+        | if $made | is_recent then {level: 2, by: "dump \($dump.file) and \($place.by)", last: ([$made, .at] | min)}
+          elif .unread then {unread: "a snapshot in \($place.by) has not been read"}
+          else {due: .at, by: $place.by} end end;
 
-  # Dumps of single databases hold a server if there are as many series as it has databases. The oldest of them counts.
+  def evidence_of_dump($piece): . as $dump | ($piece | level_at($dump.place)) + {by: "dump \(.file)", last: .at}
+    | ., (select(.level == 1) | $dump | carried($piece));
+
+  def spaced: " \([ascii_downcase | scan("[a-z0-9]+")] | join(" ")) ";
+
+  # Return the database that a dump is named after, or null. shop_test.sql is not of the database shop if there are both.
+  def database_in($piece): (.name | split(".") | .[:([length - 1, 1] | max)] | join(".") | spaced) as $name
+    | [$piece.names | list[] | select(spaced as $part | $name | contains($part))] | max_by(length);
+
+  # A dump that is named after something else may have come from another host.
+  def fits($piece): .database or (.name | telling_words) == []
+    or shares_word($piece.words + ($host.names | list | map(split(".")[0]) | join(" ") | telling_words));
+
+  # Take a list of dumps for each database. At each level, the server is held as well as its worst database.
+  def weakest($piece): map([.[] | evidence_of_dump($piece)])
+    | (.[][] | select(.level | not)),
+      ((1, 2) as $level | map(map(select(.level >= $level)) | max_by(.last)) | select(all(.[]; . != null))
+       | min_by([.level, .last]) + {last: (map(.last) | min)});
+
+  # It takes a dump of the whole server, or one that is named after each of its databases.
   def in_own_dumps: . as $piece | ([.databases, 1] | max) as $needed
-    | [$dumps[] | select(.owners == [$piece.name])] | sort_by(-.at)
-    | (.[] | select(.extent == "all") | evidence_of_dump($piece)),
-      (map(select(.extent != "all")) | (unique_by(.name) | sort_by(-.at)) as $series | select(. != [])
-       | if ($series | length) >= $needed then .[] | select(.name == $series[$needed - 1].name) | evidence_of_dump($piece)
-         elif any(.[]; .extent == "some") then {likely: "\(.[0].file) may not have all of its \($needed) databases"}
-         else {due: .[0].at, by: "dumps \(.[0].place.name)", note: "there are dumps of only \($series | length) of its \($needed) databases"} end);
+    | [$dumps[] | select(.owners == [$piece.name]) | .database = database_in($piece)] | sort_by(-.at)
+    | (.[] | select(.extent == "all" or $needed == 1)
+       | if fits($piece) then evidence_of_dump($piece)
+         else {unsure: "\(.file) may be its dump: name that after its database, container or host", last: .at} end),
+      (map(select(.extent != "all" and $needed > 1)) | select(. != [])
+       | (map(select(.database)) | group_by(.database)) as $named | (unique_by(.database // .name) | length) as $count
+       | if ($named | length) >= $needed then $named | weakest($piece)
+         elif $count >= $needed or any(.[]; .extent == "some") then
+           {unsure: "cannot tell whether the dumps in \(.[0].place.name) have all of its \($needed) databases", last: .[-1].at}
+         else {due: .[0].at, by: "dumps \(.[0].place.name)", note: "there are dumps of only \($count) of its \($needed) databases"} end);
 
-  def in_dumps: . as $piece | in_own_dumps,
+  # A new server has a day in which the nightly job can dump it.
+  def in_next_dumps: select(.engine and ($before[.name] | (.was_held | not) and $now - (.missed // $now) < 26 * 3600))
+    | $directories[:1][] | {due: ($now - 26 * 3600), by};
+
+  def in_dumps: . as $piece | in_own_dumps, in_next_dumps, in_piped_dumps,
     (select(.engine) | $directories[] | select(.about == null or .about.busy) | {unread: "the \(.by) have not all been read"}),
     ($dumps[]
      | if (.owners | length > 1 and holds($piece.name)) then
          {doubt: "\(.file) may be its dump: name that after its container or cluster"}
        elif .engine != "other" then empty
-       elif shares_word($piece.words) then {likely: "\(.file) is named after it, but its contents are not checked"}
+       elif shares_word($piece.words) then {likely: "\(.file) is named after it, but its contents are not checked", last: .at}
        elif $piece.engine and (.name | test("[.](sql|dump)[.]")) then {doubt: "the contents of \(.file) are not checked"}
        else empty end);
 
@@ -169,8 +217,9 @@ facts: |
         else true end)
     | {doubt: "the contents of a backup job (\(.)) are not checked"};
 
-  # The hypervisor's backups are not known here.
-  def in_backups_of_guest: select($host.guest) | {note: "backups of the whole guest are not checked"};
+  # The hypervisor's backups are not known here. If the guest declares none of its own, it probably relies on them.
+  def in_backups_of_guest: select($host.guest) | "backups of the whole guest are not checked"
+    | if $repositories + $directories == [] then {note: ., excuses: true} else {note: .} end;
 
   def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest];
 
@@ -185,11 +234,15 @@ facts: |
 
   def is_first_look: $previous.data == null or ($previous.never_saw_containers and .containers);
 
-  def gap_text($held; $evidence; $old): [$evidence[].doubt | values] as $doubts
+  def gap_text($held; $evidence; $old): [$evidence[] | .doubt, .likely | values] as $doubts
     | if $held then ["its only \(if $doubts == [] then "" else "known " end)backup is on the same disk: \($held.by)"] + $doubts[:1]
       else ["\(if $old.was_held then "no longer in any" else "in no" end) \(if $doubts != [] or $host.guest then "known " else "" end)backup"]
         + ($doubts + [$evidence[].note | values])[:1] end
     | join("; ");
+
+  def held_text($held): "in \($held.by)"
+    + (if $held.lacking > 0 then " (except for about \($held.lacking)%)" else "" end)
+    + (if .engine and $held.as_files then " as files, which may be inconsistent if the database was running" else "" end);
 
   # `wanted` is the best level that a piece has had, and at least 1 if it came after the first look. Less than that is a
   # warning. `missed` is when it was first found lacking, so a backup that began earlier has not had its chance.
@@ -199,22 +252,30 @@ facts: |
     | ($held.level // 0) as $level
     | ([$level, $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
     | ($old.missed // $now) as $missed
-    | first_with(.due and .due < $missed and $now - .due < 35 * 86400) as $awaited
+    | first_with(.due and .due < $missed and (.due | is_recent)) as $awaited
     | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held)} + ($held | {by, last})
-    + if .files == 0 then ok("has no files") + {steps: null, paths: null, by: null, last: null}
-      elif $level == 2 then
-        ok("in \($held.by)\(if .engine and $held.as_files then " as files, which may be inconsistent if the database was running" else "" end)")
-        + {backed_up: "yes"}
+    + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
+    + if .files == 0 then
+        (if $old.was_held then suggestion("has no files any more") else ok("has no files other than logs and caches") end)
+        + {steps: null, paths: null, by: null, last: null, newest: null}
+      elif $level == 2 and .files then ok(held_text($held)) + {backed_up: "yes"}
       elif .files == null or (first_with(.unread) and ($level == 0 or $level < $wanted)) then
-        {missed: (if $old.was_held then $old.missed else $missed end)}
+        (if .files then first_with(.unread).unread else "its files cannot be listed, or are behind a link that others can change" end) as $why
+        | {missed: (if $old.was_held then $old.missed else $missed end), unread_since: ($old.unread_since // $now)}
+        + (if .files then {} else {by: null, last: null, newest: null} end)
         + if $old.state == "warn" or $old.backed_up == "no" then $old | {state, text, backed_up}
-          else suggestion(first_with(.unread).unread // "its files cannot be listed") end
+          # A loss must not stay hidden for ever.
+          elif $wanted > 0 and (.files or $old.was_held) and $now - ($old.unread_since // $now) > 5 * 86400 then {state: "unknown", text: $why}
+          else suggestion($why) end
+      elif first_with(.disk_unknown) then suggestion("in \(first_with(.disk_unknown).by), which may be on the same disk")
       elif $level < $wanted and $awaited and $old.state != "warn" then
         ok("waits for the next backup of \($awaited.by)") + {missed: $missed, waits: ($level == 0)}
+      elif first_with(.unsure) and ($level == 0 or $level < $wanted) then suggestion(first_with(.unsure).unsure) + {missed: $missed}
       elif $level == 0 and first_with(.likely) and ($old.was_held | not) then suggestion(first_with(.likely).likely)
-      else {state: (if $level < $wanted then "warn" else "suggestion" end), text: gap_text($held; $evidence; $old),
+      else {state: (if $level < $wanted and ($old.was_held or (first_with(.doubt or .excuses) | not)) then "warn" else "suggestion" end),
+            text: gap_text($held; $evidence; $old),
             missed: (if $level < $wanted then $missed else null end),
-            backed_up: (if $held then "same disk" elif first_with(.doubt) then null else "no" end)} end
+            backed_up: (if $held then "same disk" elif first_with(.doubt or .likely) then null else "no" end)} end
     | with_entries(select(.value));
 
   # Data that has gone is remembered for a month, so that it is neither new nor forgiven if it returns.

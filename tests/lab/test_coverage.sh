@@ -56,6 +56,7 @@ on_host <<-'END'
 	start old /opt/old
 	install -d -o postgres -m 700 /srv/backup/pg
 	runuser -u postgres createdb shop
+	runuser -u postgres -- psql -qc checkpoint
 	for days in 1 0; do runuser -u postgres pg_dump shop | gzip >/srv/backup/pg/shop-$(date -d "$days days ago" +%F).sql.gz; done
 	echo word >/root/pw
 	restic -q init

@@ -8,6 +8,7 @@ load ../tools/case.sh
 setup()
 {
 	start_case
+	umask 022
 	cd -P "$tmp"
 	root=$PWD
 	mkdir -p bin run proc/self proc/sys/kernel srv/{shop,wiki} lists
@@ -24,7 +25,7 @@ setup()
 		echo "$*" >>calls
 		case $* in
 		*' snapshots '* | *'{hostname}'*) cat snapshots ;;
-		*' ls '*) cat "lists/${12}" ;;
+		*' ls '*) cat "lists/${11}" ;;
 		*) cat archive ;;
 		esac
 	END
@@ -43,15 +44,20 @@ binds()
 # snapshot DAYS-AGO HOST PATHS FILE...
 snapshot()
 {
+	local file
 	printf -v id %064d $((++count))
-	printf '{"time":"%s","paths":["%s"],"hostname":"%s","id":"%s"},' "$(date -d "$1 days ago" -Ins | tr , .)" "$3" "$2" "$id" >>snapshots
-	printf '{"name":"x","type":"file","path":"%s","uid":0,"size":5}\n' "${@:4}" >"lists/$id"
+	printf '{"time":"%s","paths":["%s"],"hostname":"%s","id":"%s"},' "$(date -d "$1 days ago 2 seconds" -Ins | tr , .)" "$3" "$2" "$id" >>snapshots
+	for file in "${@:4}"; do
+		printf '{"name":"x","type":"file","path":"%s","uid":0,"size":5,"mtime":"2001-09-09T01:46:40Z","ctime":"%s"}\n' "$file" "${ctime-}"
+	done >"lists/$id"
 }
-held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/' | sed -n 's,^name=.*/,,p' | sort -u | xargs; }
+copies() { helper "${1-restic}" "${2-root}" /repo - -; }
+held() { copies "$@" | awk -v RS= '/held=100/' | sed -n 's,^name=.*/,,p' | sort -u | xargs; }
+shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 
 @test "system mounts and caches are no data, and a name cannot forge a line" {
-	binds / /etc /etc/localtime /var/run/docker.sock /var/log/app /srv/app/cache /etc/pihole '/srv/a\ntype=job'
-	is "$(sed -n 's/^name=//p' found | grep -vF "$root" | xargs)" '/etc/pihole /srv/a%0Atype=job'
+	binds / /etc /etc/localtime /var/run/docker.sock /var/log/app /srv/app/cache /lib64 /library /srv/workout-log /etc/pihole '/srv/a\ntype=job'
+	is "$(sed -n 's/^name=//p' found | grep -vF "$root" | xargs)" '/etc/pihole /library /srv/a%0Atype=job /srv/workout-log'
 	step="data outlasts its container"
 	has "$(cat found)" "name=$root/srv/shop"
 }
@@ -60,6 +66,9 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 	mkdir -p srv/shop/pg/{pg_multixact,base/{1,5,16384}} srv/wiki/{mysql,performance_schema,a,b}
 	touch srv/shop/pg/PG_VERSION srv/wiki/ibdata1
 	is "$(helper data | grep -E '^(engine|databases)=' | xargs)" 'databases=1 engine=postgresql databases=2 engine=mysql'
+	mkdir srv/shop/pg/global
+	perl -e 'print pack "(L a64)*", 1, "template1", 16384, "orders"' >srv/shop/pg/global/1262
+	is "$(helper data | sed -n 's/^names=//p' | sort | xargs)" 'a b orders web1'
 	truncate -s 5M srv/shop/upload
 	lacks "$(helper data)" postgresql
 }
@@ -88,7 +97,7 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 }
 
 @test "restic was given a relative path, or one through a link" {
-	snapshot 0 web1 "$root/srv" /shop/file
+	ctime=$(date -d "@$(stat -c %.9Z srv/shop/file)" -Ins | tr , .) snapshot 0 web1 "$root/srv" /shop/file
 	is "$(held)" shop
 	ln -s srv link
 	snapshot 0 web1 "$root/link/wiki" "$root/link/wiki/page"
@@ -97,7 +106,7 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 
 @test "under a relative path of borg, the same name is not enough" {
 	printf '%064d %s web1 daily\0' 1 "$(date +%s)" >snapshots
-	printf '%s\0' 'd 0 1.0 shop' "- 5 $(stat -c %.6Z srv/shop/file) shop/file" 'd 0 1.0 wiki' '- 5 1.0 wiki/page' >archive
+	printf '%s\0' 'd 0 1.0 1 shop' "- 5 $(stat -c %.6Z srv/shop/file) 1 shop/file" 'd 0 1.0 1 wiki' '- 5 1.0 1 wiki/page' >archive
 	is "$(held borg)" shop
 }
 
@@ -122,8 +131,76 @@ held() { helper "${1-restic}" "${2-root}" /repo - - | awk -v RS= '/files=[1-9]/'
 		3 1 0:40 /@data /btrfs rw - btrfs /dev/sdc rw
 		4 1 0:41 / /tank rw - zfs tank/data rw
 		5 1 0:42 / /nfs rw - nfs4 nas:/export rw
+		6 1 0:43 / /pool rw - fuse.mergerfs a:b rw
 	END
 	echo 'print join ",", map { join " ", disks_of_repository($_) } @ARGV' >>functions
 	is "$(perl functions /tanker '/my lvm/a' /btrfs /tank/a /nfs/a sftp:me@localhost:/tank ssh://far/tank b2:x:y)" \
 		'sda,sda sdb,sdb sdc,sdc,server nas,sdc,,'
+	is "$(perl functions /pool/a rest:http://localhost:8000/x s3:127.0.0.1:9000/b sftp:web1:/tank rclone:/tank rest:https://far/x)" \
+		'unknown,unknown,unknown,sdc,sdc,'
+}
+
+@test "a sample shows how much is excluded" {
+	truncate -s 4M srv/shop/file
+	(cd srv/shop && seq 3000 | xargs touch)
+	snapshot 0 web1 "$root/srv/shop" "$root/srv/shop/file"
+	[[ $(shares) == held=[123]?' lacking='[678]? ]]
+}
+
+@test "a busy file is lacking only if it is known to be older than the snapshot" {
+	truncate -s 1M srv/shop/db
+	snapshot 2 web1 "$root/srv/shop" "$root/srv/shop/file"
+	is "$(shares)" 'held=0 lacking=0'
+	sed -i 's/^since=.*/since=1/' state/*shop
+	snapshot 1 web1 "$root/srv/shop" "$root/srv/shop/file"
+	is "$(shares)" 'held=0 lacking=100'
+}
+
+@test "in a guessed place of restic, the same name is not enough" {
+	snapshot 0 web1 "$root/srv/shop" /file
+	is "$(held)" ''
+}
+
+@test "borg's hard links count, and borgmatic's dumps are noticed" {
+	printf '%064d 1000 web1 daily\0' 1 >snapshots
+	printf '%s\0' "h 0 1.0 1 ${root#/}/srv/shop/file" '- 9 1.0 1 root/.borgmatic/postgresql_databases/localhost/all' >archive
+	is "$(held borg)" shop
+	has "$(copies borg)" piped=1000
+}
+
+@test "a snapshot has a dump only if it has a file of its series" {
+	mkdir dumps
+	printf "postgresql one $(date +%s) ./%s-2026-12-25.sql\n" shop wiki >archive
+	helper dumps root "$root/dumps"
+	snapshot 0 web1 "$root/dumps" "$root"/dumps/{README,shop-2026-12-24.sql}
+	is "$(copies | grep -E '^(series|piped)=')" 'series=1000000000 shop-*.sql'
+	snapshot 0 web1 /all.sql /all.sql
+	has "$(copies)" piped=
+}
+
+@test "a huge or damaged snapshot does not hide the others" {
+	printf '{"time":"","tags":["%01200000d"]},' 0 >snapshots
+	snapshot 1 web1 "$root/srv/shop" "$root/srv/shop/file"
+	snapshot 0 web1 "$root/srv/wiki"
+	rm "lists/$id"
+	is "$(held)" shop
+	has "$(copies)" unread=1
+	is "$(grep -c ' ls .*01 ' calls)" 1
+}
+
+@test "a link that others can make is not followed" {
+	mkdir -m 777 srv/open
+	mkdir srv/open/own
+	ln -s "$root/srv" srv/open/own/link
+	ln -s ../wiki srv/shop/link
+	ln -s wiki srv/link
+	binds "$root"/srv/{shop,shop/link,open/own/link/wiki,link}
+	step="links of other accounts and of containers"
+	is "$(awk -v RS= '/files=/' found | sed -n 's,^name=.*/srv/,,p' | sort | xargs)" 'link shop wiki'
+}
+
+@test "a piece that hangs does not take the others with it" {
+	echo '$deadline = time + 3; print %{ unless_stuck(sub { POSIX::pause() }) };
+		$deadline += 600; print %{ unless_stuck(sub { +{ files => 1 } }) }' >>functions
+	is "$(perl functions)" files1
 }

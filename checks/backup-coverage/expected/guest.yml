@@ -6,4 +6,4 @@ items:
   text: in no known backup; backups of the whole guest are not checked
 - name: volume spool
   state: ok
-  text: has no files
+  text: has no files other than logs and caches

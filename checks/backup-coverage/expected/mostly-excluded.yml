@@ -1,6 +1,6 @@
 state: warn
-summary: 'volume shop_db: no longer in any backup; restic /mnt/restic has only 0.9 KiB of it'
+summary: 'volume shop_db: no longer in any backup; restic /mnt/restic has only about 1% of it'
 items:
 - name: volume shop_db
   state: warn
-  text: no longer in any backup; restic /mnt/restic has only 0.9 KiB of it
+  text: no longer in any backup; restic /mnt/restic has only about 1% of it

@@ -28,7 +28,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -44,7 +43,8 @@ samples:
         expected=1
         exists=1
         files=0
-        bytes=0
+        held=0
+        lacking=99
 
         type=place
         disks=sdb

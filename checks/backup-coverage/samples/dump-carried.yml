@@ -12,11 +12,11 @@ samples:
       name=postgresql 15/main
       paths=/var/lib/postgresql/15/main
       service=postgresql
+      names=shop
       engine=postgresql
       databases=1
       disks=sda
       files=900
-      bytes=40000000
 
       type=host
   dumps:
@@ -39,11 +39,13 @@ samples:
       stdout: |
         type=copy
         name=dumps /srv/dumps
+        series=1798074000 shop-*.sql
         at=1798164000
         expected=1
         exists=1
         files=40
-        bytes=5000000
+        held=100
+        lacking=0
 
         type=place
         disks=sdb

@@ -11,11 +11,11 @@ samples:
       name=postgresql 15/main
       paths=/var/lib/postgresql/15/main
       service=postgresql
+      names=shop
       engine=postgresql
       databases=1
       disks=sda
       files=900
-      bytes=40000000
 
       type=data
       name=volume wiki_db
@@ -23,7 +23,6 @@ samples:
       containers=wiki-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       engine=postgresql
       databases=1

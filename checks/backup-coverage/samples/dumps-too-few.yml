@@ -11,11 +11,11 @@ samples:
       name=postgresql 15/main
       paths=/var/lib/postgresql/15/main
       service=postgresql
+      names=shop
       engine=postgresql
       databases=3
       disks=sda
       files=900
-      bytes=40000000
 
       type=host
   dumps:

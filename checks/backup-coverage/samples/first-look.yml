@@ -14,7 +14,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -24,18 +23,17 @@ samples:
       containers=media-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
 
       type=data
       name=postgresql 15/main
       paths=/var/lib/postgresql/15/main
       service=postgresql
+      names=shop
       engine=postgresql
       databases=1
       disks=sda
       files=900
-      bytes=40000000
 
       type=host
   dumps:
@@ -62,7 +60,8 @@ samples:
         expected=1
         exists=1
         files=40
-        bytes=5000000
+        held=100
+        lacking=0
 
         type=place
         disks=sdb

@@ -11,7 +11,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -21,7 +20,6 @@ samples:
       containers=spool-1
       disks=sda
       files=0
-      bytes=0
       oldest=1794938400
 
       type=host

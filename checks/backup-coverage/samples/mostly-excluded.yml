@@ -27,7 +27,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -43,7 +42,8 @@ samples:
         expected=1
         exists=1
         files=40
-        bytes=900
+        held=1
+        lacking=99
 
         type=place
         disks=sdb

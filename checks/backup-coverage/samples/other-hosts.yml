@@ -13,7 +13,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 

@@ -36,7 +36,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -46,7 +45,6 @@ samples:
       containers=media-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
 
       type=host

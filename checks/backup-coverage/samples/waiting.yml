@@ -28,7 +28,6 @@ samples:
       containers=shop-db-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       projects=/srv/shop
 
@@ -38,7 +37,6 @@ samples:
       containers=wiki-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
 
       type=host
@@ -53,7 +51,8 @@ samples:
         expected=1
         exists=1
         files=40
-        bytes=5000000
+        held=100
+        lacking=0
 
         type=copy
         name=volume wiki

@@ -11,7 +11,6 @@ samples:
       containers=media-1
       disks=sda
       files=40
-      bytes=5000000
       oldest=1794938400
       zfs=1798174800
 

@@ -4,12 +4,14 @@
 # Debian's perl-base.
 #
 # It runs as root, but looks only at the names, sizes and times of data files, and prints none of
-# those names. Backups are listed by their declared accounts, whose output is not trusted.
+# those names. The exception is the list of a server's databases.
+# Backups are listed by their declared accounts, whose output is not trusted.
 use strict;
 use warnings;
 use Cwd qw(realpath);
-use Fcntl qw(LOCK_EX LOCK_NB);
+use Fcntl qw(LOCK_EX LOCK_NB O_NOFOLLOW S_ISLNK);
 use List::Util qw(any first max min sum0 uniq);
+use POSIX ();
 
 my $LIB   = '/usr/local/lib/opsdeck';
 my $STATE = '/var/lib/opsdeck-coverage';
@@ -27,7 +29,9 @@ sub read_file {
 }
 
 sub base_name { return $_[0] =~ s{.*/}{}sr }
-sub resolved  { return realpath($_[0]) // $_[0] }
+
+# Resolve a path in /dev or /sys. All others need real_path.
+sub resolved { return realpath($_[0]) // $_[0] }
 
 # Tell whether a path is a directory or lies beneath it.
 sub is_within {
@@ -36,17 +40,19 @@ sub is_within {
 }
 
 # Run a command, and call a function for each part of its output until that returns false. Return
-# the exit status, or -1 if the output was not read to its end.
+# the exit status, or -1 if the output was not read to its end. A part of over 1 MB is skipped.
 sub each_part {
 	my ($separator, $function, @command) = @_;
 	my $pid = open my $pipe, '-|', @command or return -1;
-	my ($rest, $is_wanted) = ('', 1);
+	my ($rest, $is_wanted, $is_skipping) = ('', 1, 0);
 	while ($is_wanted && sysread $pipe, $rest, 65536, length $rest) {
 		my @parts = split /\Q$separator/, $rest, -1;
-		$rest      = pop @parts;
-		$is_wanted = length $rest < 1e6 && !any { !$function->($_) } @parts;
+		$rest = pop @parts;
+		$is_skipping = 0 if $is_skipping && defined shift @parts;
+		($rest, $is_skipping) = (substr($rest, -length $separator), 1) if length $rest > 1e6;
+		$is_wanted = !any { !$function->($_) } @parts;
 	}
-	$function->($rest) if $is_wanted && length $rest;
+	$function->($rest) if $is_wanted && !$is_skipping && length $rest;
 	kill 'TERM', $pid unless $is_wanted;
 	close $pipe;
 	return !$is_wanted || $? & 127 ? -1 : $? >> 8;
@@ -88,7 +94,7 @@ sub json_strings {
 sub json_string { return (json_strings(@_))[0] // '' }
 
 # The output and the saved state are blocks of KEY=VALUE lines. A list repeats its key.
-my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects);
+my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects names series);
 
 sub format_records {
 	my $text = '';
@@ -132,3 +138,81 @@ sub undated {
 	return $_[0] =~ s/(?:20\d\d[-_.]?[01]\d|\d\d[-_.]?\d\d[-_.]?20\d\d|\d{6})(?:[-T:._h]?\d)*|\d+\z/*/gr
 		=~ s/(?<![a-z])(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?(?![a-z])/*/gir;
 }
+
+sub series_of_dump {
+	return undated($_[0] =~ s/(?:\.(?:\d\d?|gz|bz2|xz|zst|lz4))+\z//r) =~ s{\b(?:daily|weekly|monthly|last|latest)\b}{*}gr;
+}
+
+# In a child process, let go of the gate's pipes, but keep the given handles. If a descriptor were
+# closed behind Perl's back, Perl would lose the exit status of the next command that gets its number.
+sub detach {
+	my %is_kept = map { fileno($_) => 1 } @_;
+	POSIX::setsid();
+	open STDIN,  '<', '/dev/null';
+	open STDOUT, '>', '/dev/null';
+	POSIX::dup2(0, $_) for grep { !$is_kept{$_} } 3 .. 9;
+}
+
+my $deadline = $now + 48;
+
+# Return the record that a function makes, or an empty one if it hangs, as it may on a dead mount.
+# Each call gets a part of the time that is left, so that the later ones have their turn.
+sub unless_stuck {
+	my ($function) = @_;
+	return {} if time >= $deadline;
+	pipe my $reader, my $writer or return {};
+	my $pid = fork // return {};
+	if ($pid == 0) {
+		detach($writer);
+		print $writer format_records($function->());
+		close $writer;
+		POSIX::_exit(0);
+	}
+	close $writer;
+	vec(my $readable = '', fileno $reader, 1) = 1;
+	if (select($readable, undef, undef, max(1, ($deadline - time) / 5)) < 1) {
+		kill 'KILL', $pid;
+		return {};
+	}
+	my $record = parse_record(join '', <$reader>);
+	waitpid $pid, 0;
+	return { map { ($_ => $record->{$_}) } grep { !$IS_LIST{$_} || @{ $record->{$_} } } keys %$record };
+}
+
+# ---- paths that others can change ----
+
+# Such a handle only marks a file, so it does no harm if that is a device or a pipe.
+my $O_PATH = 010000000;
+
+# A container's root can make links in these directories that look like those of the host's root.
+my @container_paths;
+
+sub path_of_handle { return "/proc/$$/fd/" . fileno $_[0] }
+
+# Open a path one name at a time, and return a handle and the real path. Follow up to $links symbolic
+# links, but none that another account or a container could have made. Return nothing on failure.
+sub open_path {
+	my ($path, $links) = @_;
+	my @names = grep { length && $_ ne '.' } split m{/}, $path;
+	my ($real, $is_trusted) = ('', 1);
+	sysopen my $handle, '/', $O_PATH or return;
+	while (defined(my $name = shift @names)) {
+		return open_path(join('/', $real =~ s{/[^/]*\z}{}r, @names), $links) if $name eq '..';
+		my ($mode, $owner, $group) = (stat $handle)[ 2, 4, 5 ];
+		my $is_shared = $mode & ($group == 0 ? 002 : 022);
+		$is_trusted = 0 if ($owner != 0 && $owner != $>) || ($is_shared && !($mode & 01000));
+		my $entry = path_of_handle($handle) . "/$name";
+		sysopen my $next, $entry, $O_PATH | O_NOFOLLOW or return;
+		if (S_ISLNK((stat $next)[2])) {
+			return if !$links || !$is_trusted || $is_shared;
+			return if any { is_within($real, $_) } '/proc', @container_paths;
+			my $target = readlink($entry) // return;
+			return open_path(join('/', $target =~ m{^/} ? () : $real, $target, @names), $links - 1);
+		}
+		($handle, $real) = ($next, "$real/$name");
+	}
+	return ($handle, $real || '/');
+}
+
+# Return a path without its links, or as it is if they cannot be trusted.
+sub real_path { return (open_path($_[0], 40))[1] // $_[0] }

@@ -1,9 +1,56 @@
 
-# What a snapshot has of each piece of data.
+# What a snapshot has of each piece of data. A sample of the live files is looked up by name.
 #
 # A job may have named the data through a link or by a relative path, so there are several places
-# in a snapshot where it can be. A search is {piece, sample, places, expected}. A place is {path,
-# is_exact}, and counts what is found there.
+# in a snapshot where it can be. A search is {piece, places, expected}. A place is {path, is_exact},
+# and notes what is found there.
+
+my $SAMPLE_SIZE = 400;
+
+# A dump that was piped into a backup is at its top, or in borgmatic's directory.
+my $PIPED_DUMP = qr{^/(?:stdin|[^/]*\.(?:p?g?sql|(?:pg)?dump)(?:\.\w+)?)\z|borgmatic/[a-z]+_databases/};
+
+# Return a sample of the files beneath a path by their names, or undef if they cannot be listed.
+# This is priority sampling: large files are always chosen, and the weight of a small one includes
+# those that it stands for. The inode takes the place of a random number, to keep the choice stable.
+sub sample_files {
+	my ($path) = @_;
+	my ($threshold, $count, @files) = (0, 0);
+	my $trim = sub {
+		@files     = sort { $b->{priority} <=> $a->{priority} } @files;
+		$threshold = (splice @files, $SAMPLE_SIZE)[0]{priority} if @files > $SAMPLE_SIZE;
+	};
+	each_file($path, 60, sub {
+		my ($file) = @_;
+		$file->{weight}   = $file->{size} + 4096;
+		$file->{priority} = $file->{weight} / (1 - POSIX::fmod($file->{inode} % 1e9 * 0.6180339887499, 1));
+		push @files, $file if $file->{priority} > $threshold;
+		$trim->() if @files > 2 * $SAMPLE_SIZE;
+		return ++$count < 500_000;
+	}) or return undef;
+	$trim->();
+	$_->{weight} = max($_->{weight}, $threshold) for @files;
+	return { map { $_->{name} => $_ } @files };
+}
+
+# Give a piece its sample, and return that. The times of a busy file are always later than the
+# snapshot, so `since` remembers how long each name is known to have existed.
+sub take_sample {
+	my ($piece) = @_;
+	return $piece->{sample} if exists $piece->{sample};
+	my $path = $piece->{paths}[0];
+	$deadline = time + 100;
+	$piece->{sample} = defined unless_stuck(sub { glance_at($path) })->{files} ? sample_files($path) : undef;
+	# Dumps are found by the names of their series.
+	$piece->{sample} //= {} if $piece->{type} eq 'dumps';
+	return unless $piece->{sample};
+	my $file  = state_file('sample', $path);
+	my %since = map { ($_->{name} // '') => $_->{since} } load_records($file);
+	my @files = values %{ $piece->{sample} };
+	$_->{since} = $since{ $_->{name} } // $_->{changed} for @files;
+	save_records($file, map { +{ %$_{qw(name since)} } } @files);
+	return $piece->{sample};
+}
 
 # Return "/a/b", "/b" and "/" for "/a/b".
 sub tails_of {
@@ -15,7 +62,7 @@ sub add_place {
 	my ($index, $search, $path, $is_exact) = @_;
 	if (!$search->{places}{$path}) {
 		return if keys %{ $search->{places} } >= 200;
-		$search->{places}{$path} = { path => $path, files => 0, bytes => 0 };
+		$search->{places}{$path} = { path => $path, files => 0 };
 		push @{ $index->{$path} }, $search;
 	}
 	$search->{places}{$path}{is_exact} ||= $is_exact;
@@ -25,7 +72,7 @@ sub add_place {
 # which the snapshot may have it.
 sub add_root {
 	my ($index, $searches, $root, @tails) = @_;
-	my $real = resolved($root);
+	my $real = real_path($root);
 	for my $search (@$searches) {
 		for my $path (@{ $search->{piece}{paths} }) {
 			add_place($index, $search, $path, 1) if is_within($root, $path);
@@ -36,25 +83,40 @@ sub add_root {
 	}
 }
 
-# Count an entry of the snapshot at each place above it. $size is undefined unless it is a plain file.
+# Remember the newest file of each series of dumps.
+sub note_dump {
+	my ($place, $name, $size, $changed, $modified) = @_;
+	return if !$size || keys %{ $place->{dumps} } >= 1000;
+	$_ = max($_ // 0, int $modified) for $place->{dumps}{ series_of_dump($name) };
+}
+
+# Note an entry of the snapshot at each place above it. For a plain file, $details is a function that
+# returns its size, ctime and mtime.
 sub count_entry {
-	my ($index, $path, $size, $changed) = @_;
+	my ($index, $path, $details) = @_;
 	for (my $end = length $path; $end >= 0; $end = $end ? rindex $path, '/', $end - 1 : -1) {
 		my $above = substr($path, 0, $end) || '/';
 		for my $search (@{ $index->{$above} // next }) {
 			my $place = $search->{places}{$above};
 			$place->{exists} = 1;
-			next unless defined $size;
+			next unless $details;
 			$place->{files}++;
-			$place->{bytes} += $size;
+			my $name = substr($path, $end) =~ s{^/}{}r;
+			note_dump($place, $name, $details->()) if $search->{piece}{type} eq 'dumps' && $name =~ tr{/}{} < 4;
+			my $live = $search->{piece}{sample}{$name} or next;
+			$place->{found}{$name} = 1;
 			next if $place->{is_exact};
-			$search->{sample} //= { map { $_->{name} => $_ } @{ sample_files($search->{piece}{paths}[0]) // [] } };
-			my $live = $search->{sample}{ substr($path, $end) =~ s{^/}{}r } or next;
-			$place->{has_same_name} = 1 unless lstat $path;
-			# borg rounds a time to microseconds.
-			$place->{is_exact} = 1 if !defined $changed || ($size == $live->{size} && abs($changed - $live->{changed}) < 3e-6);
+			# A guessed place is proved by a file that has not changed. borg rounds to microseconds.
+			my ($size, $changed) = $details->();
+			$place->{is_exact} = $size == $live->{size} && abs($changed - $live->{changed}) < 3e-6;
 		}
 	}
+}
+
+sub restic_details {
+	my ($json) = @_;
+	my @times = map { epoch(qq{"$_}) + (/(\.\d+)/ ? $1 : 0) } map { json_string($json, $_) } qw(ctime mtime);
+	return ($json =~ /,"size":(\d{1,18})/ ? $1 : 0, @times);
 }
 
 # restic records the absolute paths of a job, but stores relative ones as they were given.
@@ -62,6 +124,7 @@ sub search_restic {
 	my ($repository, $snapshot, $searches) = @_;
 	my @roots = grep { tr{/}{} <= 32 } @{ $snapshot->{roots} };
 	my %index;
+	$snapshot->{piped} = any { $_ =~ $PIPED_DUMP } @roots;
 	add_root(\%index, $searches, $_, tails_of($_)) for @roots;
 	for my $path (keys %index) {
 		next unless any { is_within($path, $_) } @roots;
@@ -71,10 +134,11 @@ sub search_restic {
 	# Naming the places saves reading, but another account must not learn where the data is.
 	my @only = $repository->{account} eq 'root' ? sort keys %index : ();
 	return each_part("\n", sub {
-		my ($type, $path) = $_[0] =~ /,"type":"(\w+)","path":($JSON_STRING)/ or return 1;
-		count_entry(\%index, unquote($path), $type ne 'file' ? undef : $_[0] =~ /,"size":(\d{1,18})/ ? $1 : 0);
+		my ($json) = @_;
+		my ($type, $path) = $json =~ /,"type":"(\w+)","path":($JSON_STRING)/ or return 1;
+		count_entry(\%index, unquote($path), $type eq 'file' && sub { restic_details($json) });
 		return 1;
-	}, @{ $repository->{command} }, qw(ls --json --recursive), $snapshot->{id}, @only);
+	}, @{ $repository->{command} }, qw(ls --no-lock --json --recursive), $snapshot->{id}, @only);
 }
 
 # borg does not record the directory of a job. Under a relative path, the data is recognised by a
@@ -88,68 +152,101 @@ sub search_borg {
 		}
 	}
 	return each_part("\0", sub {
-		my ($type, $size, $changed, $name) = $_[0] =~ /^(.) (\d{1,18}) (-?\d+\.\d+) (.{1,4096})\z/s or return 1;
+		my ($type, $size, $changed, $modified, $name) = $_[0] =~ /^(.) (\d{1,18}) (-?\d+\.\d+) (-?\d{1,11}) (.{1,4096})\z/s or return 1;
 		my $path = $name eq '.' ? '/' : "/$name";
 		if ($type eq 'd' && !($root && is_within($path, $root)) && ++$root_count <= 1000) {
 			$root = $path;
 			add_root(\%index, $searches, $root);
 			$_->{expected} = 1 for grep { index("$_->{piece}{paths}[0]/", "$root/") >= 0 } @$searches;
 		}
-		count_entry(\%index, $path, $type =~ /[-h]/ ? $size : undef, $changed);
+		$snapshot->{piped} = 1 if $size && $path =~ $PIPED_DUMP;
+		count_entry(\%index, $path, $type =~ /[-h]/ ? sub { ($size, $changed, $modified) } : undef);
 		return 1;
-	}, @{ $repository->{command} }, qw(list --format), '{type} {size} {ctime:%s.%f} {path}{NUL}',
+	}, @{ $repository->{command} }, qw(list --format), '{type} {size} {ctime:%s.%f} {mtime:%s} {path}{NUL}',
 		'::' . $snapshot->{archive} =~ s/([{}])/$1$1/gr);
 }
 
-# Return a record for each piece, or nothing after an error. It has these keys:
-#   files, bytes  what the snapshot has of the piece
-#   exists        the snapshot has at least its directory
-#   expected      it lies beneath a path of the job
-#   unsure        the snapshot may have more of it
+# Return the percentage of a piece that is in the files which a function selects.
+sub share_of {
+	my ($piece, $selects) = @_;
+	my @files = values %{ $piece->{sample} } or return 0;
+	return int 0.5 + 100 * sum0(map { $_->{weight} } grep { $selects->() } @files) / sum0(map { $_->{weight} } @files);
+}
+
+# Return the result of a search, with these keys:
+#   held      the percentage of the piece that the snapshot has
+#   lacking   the percentage that it lacks, not counting files that may have come later
+#   files     how many files it has there
+#   series    "MODIFIED NAME" for each series of dumps that it has there
+#   exists    it has at least the directory
+#   expected  the piece lies beneath a path of the job
+#   unsure    it has the same names in a place that may or may not be the piece
+sub result_of {
+	my ($search, $snapshot) = @_;
+	my ($piece, @places) = ($search->{piece}, grep { $_->{exists} } values %{ $search->{places} });
+	for my $place (@places) {
+		$place->{held} = share_of($piece, sub { $place->{found}{ $_->{name} } });
+	}
+	my ($best) = sort { $b->{held} <=> $a->{held} || $b->{files} <=> $a->{files} } grep { $_->{is_exact} } @places;
+	return (expected => $search->{expected}, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
+	return (%$best{qw(held files exists)}, expected => $search->{expected},
+		lacking => share_of($piece, sub { !$best->{found}{ $_->{name} } && $_->{since} < $snapshot->{at} }),
+		series  => [ map {"$best->{dumps}{$_} $_"} sort keys %{ $best->{dumps} } ]);
+}
+
+sub new_answer {
+	my ($snapshot, $piece, %more) = @_;
+	return { type => 'copy', name => $piece->{name}, path => $piece->{paths}[0], %$snapshot{qw(id at piped)}, %more };
+}
+
+# Return an answer for each piece, or nothing after an error. It has `unread` if the time ran out.
 sub search_snapshot {
 	my ($repository, $snapshot, @pieces) = @_;
 	my @searches = map { { piece => $_, places => {} } } @pieces;
 	my $status = ($repository->{program} eq 'restic' ? \&search_restic : \&search_borg)->($repository, $snapshot, \@searches);
 	my $is_too_long = $status == 124 || $status == 137;
 	return if $status != 0 && !$is_too_long;
-	return map {
-		my @places = values %{ $_->{places} };
-		my ($best) = sort { $b->{files} <=> $a->{files} } grep { $_->{is_exact} && $_->{exists} } @places;
-		my $has_lookalike = !$best && $_->{expected} && any { $_->{has_same_name} } @places;
-		+{ type => 'copy', name => $_->{piece}{name}, path => $_->{piece}{paths}[0], %$snapshot{qw(id at)},
-			$best ? %$best{qw(files bytes exists)} : (), expected => $_->{expected},
-			unsure => ($is_too_long && @places > 0) || $has_lookalike || undef }
-	} @searches;
+	return map { new_answer($snapshot, $_->{piece}, result_of($_, $snapshot), unread => $is_too_long && keys %{ $_->{places} } > 0) } @searches;
 }
 
+sub is_this_host {
+	my $server = lc shift;
+	return $server =~ /^(?:localhost|127\.[\d.]+|\[::1\]|)\z/ || any { index("$server.", "$_.") == 0 || index("$_.", "$server.") == 0 } host_names();
+}
+
+# Return nothing for a repository on another machine.
 sub disks_of_repository {
 	my ($location) = @_;
-	my ($server, $path) = $location =~ m{^(?:local:|file://)?()(/.*)};
-	($server, $path) = $location =~ m{^(?:(?:sftp|ssh):(?://)?)?(?:[^@/]*@)?([^:/]+):?\d*(.*)} unless $path;
-	return unless defined $server && $server =~ /^(?:localhost|127\.0\.0\.1|)\z/;
-	return disks_of(resolved($path =~ m{^/(?![.~]/)} ? $path : '/home'));
+	return disks_of(real_path($1)) if $location =~ m{^(?:local:|file://|rclone:(?::local:)?)?(/.*)};
+	my ($service, $server, $path)
+		= $location =~ m{^(?:(rest|s3):(?:[a-z+]+://)?|(?:sftp|ssh):(?://)?)?(?:[^@/]*@)?(\[.*?\]|[^:/]*):?\d*(.*)};
+	return unless is_this_host($server);
+	return $service ? 'unknown' : disks_of(real_path($path =~ m{^/(?![.~]/)} ? $path : '/home'));
 }
 
-# Bring the saved answers up to date. A snapshot is searched only once for each piece. After an
-# error, the earlier answers stay.
+sub key_of_answer { return "@{ $_[0] }{qw(id name path)}" }
+
+# Bring the saved answers up to date. A snapshot is searched only once for each piece, even if a
+# later one fails. After an error, the earlier answers stay for a day.
 sub update_answers {
 	my ($repository, $file, @pieces) = @_;
 	my $all = list_snapshots($repository) or return;
 	my @own = own_snapshots(@$all);
-	my %saved = map { ("@$_{qw(id name path)}" => $_) } grep { $_->{type} eq 'copy' } load_records($file);
-	my @answers;
+	my %saved = map { key_of_answer($_) => $_ } load_records("$file+found");
+	my (@answers, $has_failed);
 	for my $snapshot (current_snapshots(@own)) {
-		my @new;
-		for my $piece (@pieces) {
-			my $answer = $saved{"$snapshot->{id} $piece->{name} $piece->{paths}[0]"};
-			push @{ $answer ? \@answers : \@new }, $answer // $piece;
+		if (my @new = grep { !$saved{ key_of_answer(new_answer($snapshot, $_)) } && take_sample($_) } @pieces) {
+			my @found = search_snapshot($repository, $snapshot, @new) or $has_failed = 1;
+			$saved{ key_of_answer($_) } = $_ for @found;
+			save_records("$file+found", values %saved);
 		}
-		next unless @new;
-		my @found = search_snapshot($repository, $snapshot, @new) or return;
-		push @answers, @found;
+		push @answers, map { $saved{ key_of_answer($_) } // $_ } map { new_answer($snapshot, $_, unread => 1) } @pieces;
 	}
+	save_records("$file+found", grep { $saved{ key_of_answer($_) } } @answers);
+	unlink grep { -M $_ > 60 } glob "$STATE/sample-*";
+	return if $has_failed && -e $file && -M _ < 1;
 	save_records($file, @answers, { type => 'place', disks => [ disks_of_repository($repository->{location}) ],
-		foreign => @$all > 0 && !@own });
+		foreign => @$all > 0 && !@own, piped => max(map { $_->{at} } grep { $_->{piped} } @answers) });
 }
 
 # Run a function in a process of its own, and wait for it for a while. A large snapshot takes longer
@@ -160,12 +257,7 @@ sub run_in_background {
 	flock $lock, LOCK_EX | LOCK_NB or return;
 	pipe my $ended, my $running or return;
 	if ((fork // return) == 0) {
-		POSIX::setsid();
-		open STDIN,  '<', '/dev/null';
-		open STDOUT, '>', '/dev/null';
-		# Let go of the gate's pipes. If a descriptor were closed behind Perl's back, Perl would lose
-		# the exit status of the next command that gets its number.
-		POSIX::dup2(0, $_) for grep { $_ != fileno $lock && $_ != fileno $running } 3 .. 9;
+		detach($lock, $running);
 		setpriority 0, 0, 10;
 		alarm 3 * 3600;
 		$function->();
@@ -181,12 +273,12 @@ sub run_in_background {
 sub report_repository {
 	my ($program, $account, $location, @files) = @_;
 	my @pieces = load_records("$STATE/data") or return;
+	@container_paths = map { @{ $_->{paths} } } grep { @{ $_->{containers} } } @pieces;
 	push @pieces, grep { $_->{used} > $now - 7 * $DAY } map { load_records($_) } glob "$STATE/dumps-*";
 	my @command = ("$LIB/opsdeck-as", $account, "$LIB/opsdeck-backup", $location, @files, $program,
-		$program eq 'restic' ? qw(--no-cache --no-lock) : '--bypass-lock');
+		$program eq 'restic' ? () : '--bypass-lock');
 	my $repository = { program => $program, location => $location, account => $account, command => \@command };
 	my $file = state_file($program, $account, $location);
-	require POSIX;
 	run_in_background("$file+lock", sub { update_answers($repository, $file, @pieces) });
 
 	# Claim nothing of a repository that has not been read for two days.
@@ -195,9 +287,11 @@ sub report_repository {
 	my $place   = pop @answers;
 	for my $piece (@answers ? @pieces : ()) {
 		my @own = grep { $_->{name} eq $piece->{name} && $_->{path} eq $piece->{paths}[0] } @answers;
-		print format_records({ type => 'copy', name => $piece->{name}, unsure => 1 }) unless @own;
-		@own = grep { $_->{files} || $_->{expected} || $_->{unsure} } @own;
-		print format_records(map { +{ %$_, id => undef, path => undef } } @own[ 0 .. min(7, $#own) ]);
+		print format_records({ type => 'copy', name => $piece->{name}, unread => 1 }) unless @own;
+		@own = grep { $_->{files} || $_->{expected} || $_->{unread} } @own;
+		my %is_series = map { $_ => 1 } @{ $piece->{series} };
+		$_->{series} = [ grep { $is_series{s/^\S+ //r} } @{ $_->{series} } ] for @own;
+		print format_records(map { +{ %$_, id => undef, path => undef, piped => undef } } @own[ 0 .. min(7, $#own) ]);
 	}
 	print format_records($place);
 }

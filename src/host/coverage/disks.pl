@@ -49,12 +49,15 @@ sub disks_of_device {
 
 my %devices_of_pool;
 
-# Return names for the disks of a resolved path. A file server counts as one disk.
+# Return names for the disks of a resolved path. A file server counts as one disk. The name
+# "unknown" stands for any of the host's disks.
 sub disks_of {
 	my ($path, $depth) = @_;
 	my $mount = mount_of($path) or return;
 	my ($type, $source) = @$mount{qw(type source)};
 	return "server $1" if $type =~ /^(?:nfs|cifs|smb|fuse\.sshfs)/ && $source =~ m{^(?://|[^@/]*@)?(\[.*?\]|[^:/]+)};
+	return "server $source" if $type =~ /^fuse\.(?:rclone|s3fs)\z/ && $source !~ m{^/};
+	return 'unknown' if $type =~ /^fuse(?:\.|\z)/;
 
 	my @devices = ("$ROOT/sys/dev/block/$mount->{device}");
 	my $fallback = "device $mount->{device}";

@@ -30,16 +30,18 @@ sub list_snapshots {
 	my ($repository) = @_;
 	my $is_restic = $repository->{program} eq 'restic';
 	my ($status, @parts) = $is_restic
-		? parts_of('{"time":', @{ $repository->{command} }, qw(snapshots --json))
+		? parts_of('{"time":', @{ $repository->{command} }, qw(--no-cache --no-lock snapshots --json))
 		: parts_of("\0", @{ $repository->{command} }, qw(list --format), '{id} {time:%s} {hostname} {archive}{NUL}');
 	return $status == 0 ? [ map { $is_restic ? restic_snapshot($_) : borg_snapshot($_) } @parts ] : undef;
 }
+
+sub host_names { return map { lc(read_file($_)) =~ /(\S+)/ } "$ROOT/proc/sys/kernel/hostname", "$LIB/name" }
 
 # Select the snapshots that have the name of this host, with or without its domain, or else its
 # name in fleet.yml.
 sub own_snapshots {
 	my @snapshots = @_;
-	for my $name (map { lc(read_file($_)) =~ /(\S+)/ } "$ROOT/proc/sys/kernel/hostname", "$LIB/name") {
+	for my $name (host_names()) {
 		my @own = grep { index(lc "$_->{host}.", "$name.") == 0 || index("$name.", lc "$_->{host}.") == 0 } @snapshots;
 		return @own if @own;
 	}

@@ -1,0 +1,33 @@
+about: the dump is named after another host
+origin: written
+now: '2026-12-25T06:00:00Z'
+params:
+  dump_dirs: [/srv/dumps]
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=postgresql 15/main
+      paths=/var/lib/postgresql/15/main
+      service=postgresql
+      names=shop
+      engine=postgresql
+      databases=1
+      disks=sda
+      files=900
+
+      type=host
+  dumps:
+    each:
+    - name: /srv/dumps
+      exit: 0
+      stdout: |
+        type=dump
+        name=nas-*.sql
+        engine=postgresql
+        extent=all
+        at=1798160400
+
+        type=place
+        disks=sdb
