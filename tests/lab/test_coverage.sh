@@ -88,10 +88,10 @@ answer 'to make the changes' yes
 enrol_end
 
 say "the first look"
-row_becomes 'volume shop_db +yes .*restic /mnt/usb/restic'
-row_becomes 'postgresql [0-9]+/main +yes .*dump .* and restic'
-row_becomes '/srv/media +same disk .*borg /srv/borg'
-row_becomes '/opt/old +no '
+row_becomes 'volume shop_db .*  yes .*restic /mnt/usb/restic'
+row_becomes 'postgresql [0-9]+/main .*  yes .*dump .* and restic'
+row_becomes '/srv/media .*  same disk .*borg /srv/borg'
+row_becomes '/opt/old .*  no '
 holds "$(finding docker1 backup-coverage)" '^ok 2 of 4' "old gaps"
 holds "$(finding bastion backup-coverage)" '^ok no database' "a host without data"
 
@@ -111,7 +111,7 @@ holds "$(finding docker1 backup-coverage)" '^ok 2 of 6' "without the repository"
 
 say "a new volume that no backup covers reaches the channel"
 on_host <<<'mv /mnt/usb/away /mnt/usb/restic; snapshot'
-row_becomes 'volume wiki +yes'
+row_becomes 'volume wiki .*  yes'
 until_true 120 "a message" was_sent 'volume scratchpad: in no known backup'
 ! was_sent 'volume wiki|/opt/old' || fail "a false alarm"
 
@@ -120,5 +120,5 @@ deck max except docker1 backup-coverage -m 'It needs no backup.'
 sweep
 holds "$(finding docker1 backup-coverage)" '^excepted' "the accepted gap"
 on_host <<<'snapshot --exclude shop_db'
-row_becomes 'volume shop_db +no .*no longer'
+row_becomes 'volume shop_db .*  no .*no longer'
 holds "$(finding docker1 backup-coverage)" '^warn.*volume shop_db' "the new gap"
