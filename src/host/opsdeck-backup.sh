@@ -203,6 +203,7 @@ read_env_file() {
 }
 
 export_password() {
+	export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=no
 	if [ "$password_file" != - ]; then
 		require_file "$password_file" "the password file"
 		export RESTIC_PASSWORD_FILE="$password_file" BORG_PASSCOMMAND="cat $password_file"
@@ -217,7 +218,7 @@ export_password() {
 		refuse "$env_file has no password: enrol the host to declare the file that has it, such as one that this file sources"
 	else
 		# The repository may be unencrypted. Without this, borg would try to ask for the passphrase.
-		export BORG_PASSCOMMAND=/bin/false
+		export BORG_PASSCOMMAND=/bin/false BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 	fi
 }
 
@@ -265,6 +266,23 @@ read_only() {
 	fi
 }
 
+# Anybody who can write to the storage can put a repository without a key there, and borg would then
+# ignore the password. So it is told to refuse unknown, unencrypted ones. But those in the mode
+# "authenticated" do have a key. Let borg get to know the repository once, and look at the type of key
+# that it has noted, on which it insists from then on. Type 2 means none.
+require_key() {
+	if [ "$program:$BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK" != borg:no ] || is_busy; then
+		return 0
+	fi
+	read_only env BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes TMPDIR="$scratch" \
+		timeout 30 "$program_path" --bypass-lock list --short --last 1 >/dev/null 2>&1
+	case $(find "$BORG_SECURITY_DIR" -name key-type -exec cat {} + 2>/dev/null) in
+	2) refuse 'it has a declared password but is not encrypted, so it may be forged: if it never was, declare it without one' ;;
+	[0-7]) ;;
+	*) rm -rf "$BORG_SECURITY_DIR" ;;
+	esac
+}
+
 # Set $python to the interpreter that has borg's modules. A borg that is a single binary has none,
 # but the system's package may be installed too.
 find_python() {
@@ -279,10 +297,14 @@ find_python() {
 # run_program ARGUMENT...: if borg wants to rebuild the index, it has either met a job's commit, or
 # the index is wrong and stays so.
 run_program() {
-	local status
-	for _ in first second; do
+	local status attempt
+	for attempt in first second; do
 		read_only env TMPDIR="$scratch" "$program_path" "$@" 2>errors && return
 		status=$?
+		if [ $attempt = first ] && grep -q '^Do you want to continue.* no (from BORG_UNKNOWN' errors; then
+			require_key
+			continue
+		fi
 		grep -q '^OSError.*Read-only file system' errors || return $status
 		if is_busy; then
 			echo 'the repository is in use' >errors
@@ -354,9 +376,12 @@ cd "$scratch" || exit 125
 
 # borg locks its cache even to list archives, and so would fail during a backup, or make one fail.
 export BORG_CACHE_DIR="$scratch/cache" BORG_SECURITY_DIR="$scratch/security"
-export BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes
 # Python would run modules from the home directory, which a service may share with others.
 export PYTHONNOUSERSITE=1
+
+case ${1-} in
+test | sizes | browse) require_key ;;
+esac
 
 # Neither program has a command "test". It comes from opsdeck-backup-test.
 if [ "${1-}" = test ]; then
@@ -375,9 +400,10 @@ if is_busy; then
 	exit 75
 fi
 
-# These requests come from the step type backup.
+# These requests come from the step type backup, which sees no messages, but only the exit status.
 case ${1-} in
 describe-snapshot | measure-path | restore-path)
+	(require_key) || exit 77
 	# shellcheck source=/dev/null
 	. "${0%/*}/backup_restore.sh"
 	serve_restore "$@"
