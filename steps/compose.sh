@@ -383,7 +383,7 @@ data_state() {
 	if [ "$verb" = up ]; then
 		advice=". Without \`data\`, the step uses the present data, which an older image may not understand"
 	fi
-	if [ "$project" != "$object" ] || ! among 'discard:* *:copy *:aside' "$verb:$type"; then
+	if [ "$project" != "$object" ] || [ "$type" = used ] || ! among 'discard:* *:copy *:aside' "$verb:$type"; then
 		refuse "\`data\` must be an ID that the check saved-data lists for this project; copies expire after $copy_days days$advice"
 	fi
 	echo "data $type $time $kib"

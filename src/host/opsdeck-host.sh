@@ -807,7 +807,7 @@ try_compose() {
 #   parts   for each volume or mount, the path of the saved data, a tab, and the path of the original
 
 mount_points() {
-	cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/\\040/ /g'
+	cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/\\040/ /g; s/\\134/\\/g'
 }
 
 # has_mount_point PATH: true if it is a mount point, or contains one.
@@ -815,12 +815,37 @@ has_mount_point() {
 	mount_points | path=$1/ awk 'index($0 "/", ENVIRON["path"]) == 1 { found = 1 } END { exit !found }'
 }
 
-# refuse_mounts_in ID: rm would also empty a file system that is mounted in the data set.
+# bind_mount_of PATH PROCESSES: print "MOUNT_POINT of process PID" for a mount whose source is the path
+# or lies below it, or nothing. PROCESSES is a pattern for the entries of /proc whose mounts are searched.
+bind_mount_of() (
+	# The kernel names a source by its device, and its path from the top of that file system.
+	source=$(path=$(printf %s/ "$1" | sed 's/\\/\\134/g; s/ /\\040/g') awk '
+		{ point = $5 == "/" ? "" : $5 }
+		index(ENVIRON["path"], point "/") == 1 && length(point) >= longest + 0 {
+			longest = length(point)
+			source = $3 " " ($4 == "/" ? "" : $4) substr(ENVIRON["path"], longest + 1)
+		}
+		END { print source }' /proc/self/mountinfo)
+	[ -n "$source" ] || exit 0
+	set +f
+	printf '%s\n' /proc/$2/mountinfo | xargs grep -asHF " ${source%/}" | source=$source awk '
+		index($3 " " $4 "/", ENVIRON["source"]) == 1 && $4 !~ /\/\/deleted$/ && !found++ {
+			split($1, file, "/")
+			print $5, "of process", file[3]
+		}'
+)
+
+# refuse_mounts_in ID: rm would also empty a file system that is mounted in the data set, and a mount
+# elsewhere that shows a part of it.
 refuse_mounts_in() {
-	local place
+	local place mount
 	while IFS=$tab read -r place _; do
 		if has_mount_point "$place"; then
 			refuse "a file system is mounted in $place: unmount it first"
+		fi
+		mount=$(bind_mount_of "$place" '[0-9]*')
+		if [ -n "$mount" ]; then
+			refuse "$place is still in use through the mount $mount: unmount that, or restart the process"
 		fi
 	done <"$data_index/$1/parts"
 }
