@@ -567,8 +567,9 @@ dot, or ends the name. If a file's name itself has something like %20, write tha
 
 The files go into a directory that only root can enter: _.opsdeck-data_ at the top of the path's file
 system, or else _/var/lib/opsdeck-data_. Exclude both from your backup jobs. A restore may take 12 hours. It
-stops before less than a tenth of the file system, or less than 4 GiB of a large one, is free. If it fails or
-is incomplete, its files are deleted. The host needs unshare of util-linux. All other files are
+stops when less than a tenth of the file system, or less than 4 GiB of a large one, is free, and its files are then
+deleted. If the backup is damaged, the step fails but keeps what it has got, which you can only copy by hand
+or discard. The host needs unshare and the mount option nosymfollow, as in Linux 5.10 with util-linux 2.38. All other files are
 read-only for restic and borg, and so for a command that fetches their password.
 
 *opsdeck get backups* then lists the data with an ID, which a second proposal names:
@@ -585,7 +586,7 @@ steps:
 The step stops what uses the path, sets the present data aside as a whole, renames the restored data into
 its place, and starts everything again. A rollback or a revert renames it back. Only *do*: discard deletes
 saved data. Missing directories above the path get the owner and mode that they have in the snapshot. If it
-does not have them, they are closed to others; the review shows how.
+does not have them, or if they had an ACL, only their owner can enter them, and the review warns of that.
 
 The review names what is stopped: the services that have a file open there, work there or mount it,
 the units that depend on these or start them, and the containers that mount it. Name any other under
@@ -597,13 +598,15 @@ The replacement is refused in these cases:
 
 - The path is or contains a mount point. Restore and replace its entries one by one, or copy the files by
   hand. The same goes for a directory that a rollback needs, such as all of _/etc_.
+- The path is or contains the source of a bind mount. Unmount that until the data is replaced.
 - The data is on another file system, because an ordinary account can write to the top of the path's.
 - The path has a symbolic link, or a container's mount would lead through one in the restored data.
 - An ordinary account can rename a directory above the path, and that directory has another owner or mode
   than in the snapshot.
-- The data has set-ID files, file capabilities or devices. Read their list on the host, and add "setuid: keep".
+- The data has set-ID files, file capabilities or devices. Read their list on the host, and delete them or add "setuid: keep".
 - An account other than root has restored it, and does not own the path, or the directory in which it is
-  missing. Such data has lost its owners. Declare the repository for root, or first make the path with that owner.
+  missing. Such data has lost its owners, and the account's group has only the rights of everybody.
+  Declare the repository for root, or first make the path with that owner.
 
 # REBOOTS
 

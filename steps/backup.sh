@@ -5,6 +5,7 @@
 # The data sets of this step have one part, and one of these types:
 #
 #   incomplete  a restore is running, or was cut short by a crash
+#   partial     a restore has failed; what it has got can only be copied by hand
 #   restored    the data has come from a backup
 #   replaced    the data was at the path until a `replace`
 #   absent      nothing was at the path until a `replace`; its revert names this data set
@@ -12,10 +13,13 @@
 #
 # They have more files in the index:
 #
-#   parents     "UID:GID MODE PATH" for the directories that were above the data, as far as known
+#   parents     "UID:GID MODE PATH" for the directories that were above the data, as far as known,
+#               and then "acl" if the mode does not tell their rights
 #   origin      "UID TEXT": the account that has restored it, and from where
 #   survey      lines for the review of `replace`
 #   privileged  the set-ID files, files with capabilities, and devices
+#   only-below  exists if the backup job was given only some paths below this one
+#   was-live    exists if the data has been at the path, and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
 
@@ -63,6 +67,14 @@ rights_of() {
 	stat -c '%u:%g %a' "$direct$1"
 }
 
+# acl_mark PATH: print " acl" if it may have an ACL. The ls of BusyBox does not tell.
+acl_mark() {
+	# shellcheck disable=SC2012 # only the mode is read
+	if ! ls --version >/dev/null 2>&1 || [ "$(ls -ldnq "$direct$1" | cut -c 11)" = + ]; then
+		echo ' acl'
+	fi
+}
+
 # type_of PATH: print d, - or l as ls(1) does, or nothing if it is missing.
 type_of() {
 	stat -c %A "$direct$1" 2>/dev/null | cut -c 1
@@ -76,6 +88,12 @@ describe() {
 # identity_of PATH: the number of the device is left out, since a boot can change it.
 identity_of() {
 	stat -c '%i %u:%g %a' "$1"
+}
+
+# birth_of PATH: print an identity that outlasts chmod and chown. The number of an inode can be used
+# again, so the owner has to stand in on a file system that keeps no time of birth.
+birth_of() {
+	TZ=UTC stat -c '%i born %w' "$1" | grep 'born [2-9]' || stat -c '%i of %u' "$1"
 }
 
 account_name() {
@@ -94,7 +112,8 @@ choose_store() {
 
 # rename_obstacle STORE: print why data from there cannot be renamed to the path, or nothing.
 rename_obstacle() {
-	local base next vital
+	local base next vital mount
+	mount=$(bind_mount_of "$path" self)
 	base=$(nearest_directory "${path%/*}")
 	next=${path#"$base"/}
 	for vital in "$lib" "$var" /etc/passwd /bin/sh /usr/bin/sh /usr/sbin /usr/lib; do
@@ -107,6 +126,8 @@ rename_obstacle() {
 		echo "its path has a symbolic link, or a file for a directory: remove that"
 	elif has_mount_point "$path"; then
 		echo "it is or contains a mount point: restore and replace its entries one by one"
+	elif [ -n "$mount" ]; then
+		echo "the bind mount ${mount%% *} would keep the present data: unmount that until it is replaced"
 	elif [ "$(store_of "$base/.")" != "$1" ]; then
 		echo "the saved data is on another file system: let only root write to $(top_of "$base")/ and restore it again"
 	fi
@@ -128,7 +149,8 @@ ask_repository() {
 			"$backup_password_file" "$backup_program" "$@" 2>/dev/null || echo "failed $?"
 	} | head -c 1000 | tr -c '\n -~' '?')
 	case $answer in
-	'failed 75') refuse "a job is writing to $repository: try again when it has ended" ;;
+	'failed 75') refuse "a job is writing to $repository: try again when it has ended, or if none runs, use \`borg break-lock\`" ;;
+	'failed 77') refuse "$repository has a declared password but is not encrypted, so it may be forged: if it never was, declare it without one" ;;
 	failed*) refuse "$backup_program cannot read this snapshot: see the checks $backup_program and backup-test, or choose another" ;;
 	esac
 	echo "$answer"
@@ -156,13 +178,13 @@ snapshot_text() {
 	old snapshot | sed -E 's/^(.{8})[^ ]* ([^ ]*) ?(.{0,100}).*/the snapshot \1 of \2 (\3)/'
 }
 
-# measure SECONDS: set $extent, $entries and $kib, as measure_path in backup_restore.sh describes them.
+# measure SECONDS: set $extent, $entries, $kib and $only_below; see measure_path in backup_restore.sh.
 measure() {
 	local answer
 	answer=$(ask_repository measure-path "$(snapshot_id)" "$path" "$1")
 	# The numbers are used in shell arithmetic.
-	read -r extent entries kib <<-END
-		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2}')
+	read -r extent entries kib only_below <<-END
+		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [01]')
 	END
 	case $extent:$entries in
 	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
@@ -180,17 +202,30 @@ spare_kib() {
 	}'
 }
 
-# need_room STORE
+# need_room STORE: the size in a snapshot is no reason to refuse, since files can be sparse or compressed.
 need_room() {
-	local spare
-	spare=$(spare_kib "${1%/*}/")
-	if ! [ "$spare" -ge "$kib" ]; then
-		refuse "it needs $(size_text "$kib") in $1, where only $(size_text "$spare") can be spared: make room, or restore a part of it"
+	if ! [ "$(spare_kib "${1%/*}/")" -gt 0 ]; then
+		refuse "no space can be spared in $1: make room"
 	fi
 }
 
+# disk_usage PATH: print its size for a review, which must not take long.
+disk_usage() {
+	local kib
+	kib=$(size_kib "$1" timeout $estimate_seconds)
+	if [ -n "$kib" ]; then
+		size_text "$kib"
+	else
+		echo "more than could be counted in $estimate_seconds seconds"
+	fi
+}
+
+warn_only_below() {
+	echo "warn ONLY PARTS OF IT WERE BACKED UP: the rest is missing after a replace, so consider a path further down"
+}
+
 restore_show() {
-	local store why extent entries kib least=''
+	local store why extent entries kib only_below least=''
 	need_repository
 	store=$(choose_store)
 	measure $estimate_seconds
@@ -199,32 +234,46 @@ restore_show() {
 	echo "note from $(snapshot_text), read as $backup_user"
 	echo "note into $store, which only root can enter; the present data is not touched"
 	echo "estimate $least$(size_text "$kib") in $entries files and directories; $(size_text "$(free_kib "${store%/*}/")") are free"
+	if exists "$path"; then
+		echo "estimate the present data takes $(disk_usage "$path")"
+	fi
+	# A partial count varies, and the approval is bound to the warnings.
+	if [ "$extent" = whole ] && [ "$kib" -gt "$(spare_kib "${store%/*}/")" ]; then
+		echo "warn it does not fit unless its files are sparse or compressed, and is stopped if space runs out"
+	fi
+	[ "$only_below" = 0 ] || warn_only_below
 	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
 		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
+		echo "warn the group of that account gets no more rights to them than everybody has"
 	fi
 	why=$(rename_obstacle "$store")
 	if [ -n "$why" ]; then
 		echo "warn replace cannot put it in place, since $why, or copy the files by hand"
 	fi
-	echo "rollback the restored files are deleted"
+	echo "rollback the restored files are deleted, except what can be saved from a damaged backup"
 	echo "revert discard $object"
 }
 
 # watch_restore PID DIRECTORY: wait for the process. End it if space runs out, or if the job is undone.
 watch_restore() {
+	local status=0
 	while identify "$1"; do
 		if ! [ "$(spare_kib "$2")" -gt 0 ]; then
 			kill -KILL "$1"
 			return 100
 		elif [ -h "${dir%/*}/verdict" ]; then
 			kill -KILL "$1"
+			return 101
 		fi
 		nap 0.2
 	done
-	wait "$1" || return 1
+	wait "$1" || status=$?
+	[ "$(spare_kib "$2")" -gt 0 ] || return 100
+	return $status
 }
 
-# extract STAGE UID: make this directory, and restore the path below STAGE/files.
+# extract STAGE UID: make this directory, and restore the path below STAGE/files. If the program
+# fails, the file $dir/failure says so.
 extract() (
 	mkdir -m 755 "$direct$1"
 	enter_dir "$1"
@@ -245,7 +294,9 @@ extract() (
 	case $status in
 	0) ;;
 	100) refuse "the restore was stopped before it filled the disk: make room, or restore a part of it" ;;
-	*) refuse "$backup_program could not restore everything; for the reason, run there: sudo cat $dir/messages" ;;
+	101) refuse "the restore was stopped, since the job is undone" ;;
+	78) refuse "a safe restore needs the mount option nosymfollow: upgrade to Linux 5.10 and util-linux 2.38, or run $backup_program by hand" ;;
+	*) echo "$backup_program could not restore everything" >"$dir/failure" ;;
 	esac
 )
 
@@ -256,46 +307,94 @@ restored_parents() {
 	for above in $(parents); do
 		copy=$1/files$(decode_path "$above")
 		if [ -z "$(find "$direct$copy" -maxdepth 0 -newer "$dir/begun")" ]; then
-			echo "$(rights_of "$copy") $above"
+			echo "$(rights_of "$copy") $above$(acl_mark "$copy")"
 		fi
 	done
 }
 
-# survey PLACE: print what matters about restored data, but no names: everybody can read a review.
+# find_saved EXPRESSION...: search $place by a relative name, so that no path gets longer than it was
+# during the restore.
+find_saved() (
+	enter_dir "${place%/*}" && find "${place##*/}" "$@"
+)
+
+# Print how many links surely stay in the data. After a name, which may be a link itself, ".." can lead
+# anywhere. With the find of BusyBox, the answer is 0.
+count_inner_links() {
+	find_saved -type l -printf '%d %l/\0' 2>/dev/null | tr '\n\000' '\001\n' | path=$path/ awk '
+		{
+			depth = $1
+			target = substr($0, length($1) + 2)
+			while (sub(/^[.][.]\/+/, "", target))
+				depth--
+			if (depth > 0 && !index(target, "/../") && (target !~ /^\// || index(target, ENVIRON["path"]) == 1))
+				count++
+		}
+		END { print count + 0 }'
+}
+
+# Print what matters about the data in $place, but no names: everybody can read a review.
 survey() {
-	local uid owners='' links writable
-	find "$direct$1" -exec stat -c '%u %A' {} + 2>/dev/null |
-		awk '{ count[$0]++ } END { for (key in count) print count[key], key }' >"$dir/modes"
-	if ! [ "$(count_modes .)" -ge "$entries" ]; then
-		refuse "only $(count_modes .) of $entries files and directories were restored: choose another snapshot, or a part of it"
-	fi
-	# shellcheck disable=SC2013 # a list of words
-	for uid in $(cut -d ' ' -f 2 "$dir/modes" | sort -un | sed '21s/.*/others/; 21q'); do
+	local modes uid owners='' links writable acls
+	modes=$(find_saved -exec ls -ldnq {} + 2>/dev/null |
+		awk '{ count[$3 " " $1]++ } END { for (key in count) print count[key], key }')
+	for uid in $(echo "$modes" | cut -d ' ' -f 2 | sort -un | sed '21s/.*/others/; 21q'); do
 		owners="${owners:+$owners, }$(account_name "$uid")"
 	done
-	links=$(count_modes '^l') writable=$(count_modes '^[^l].......w')
+	links=$(($(count_modes '^l') - $(count_inner_links)))
+	writable=$(count_modes '^[^l].......w') acls=$(count_modes '[+]$')
 	echo "note its $(count_modes .) files and directories belong to $owners"
-	[ "$links" = 0 ] || echo "note symbolic links, which can lead anywhere: $links"
+	[ "$links" = 0 ] || echo "warn symbolic links that can lead out of it: $links"
 	[ "$writable" = 0 ] || echo "warn files and directories that every account can write to: $writable"
+	[ "$acls" = 0 ] || echo "warn files and directories with ACLs, which can admit more accounts: $acls"
 	command -v getcap >/dev/null || echo "warn it was not searched for file capabilities, since the host lacks getcap"
 }
 
 # count_modes PATTERN: print how many of the surveyed files have such a mode.
 count_modes() {
-	awk -v pattern="$1" '$3 ~ pattern { count += $1 } END { print count + 0 }' "$dir/modes"
+	echo "$modes" | awk -v pattern="$1" '$3 ~ pattern { count += $1 } END { print count + 0 }'
 }
 
-# list_privileged PLACE
-list_privileged() (
-	enter_dir "${1%/*}" || exit
-	find "${1##*/}" -type b -o -type c -o -type f \( -perm -4000 -o -perm -2000 \) || exit
+list_privileged() {
+	find_saved -type b -o -type c -o -type f \( -perm -4000 -o -perm -2000 \) || return
 	if command -v getcap >/dev/null; then
-		find "${1##*/}" -type f -exec getcap {} +
+		find_saved -type f -exec getcap {} +
 	fi
-)
+}
+
+# Write the files "survey" and "privileged". Several reviews can do so at once.
+examine() {
+	if ! list_privileged >"$index/new.$$" 2>/dev/null; then
+		rm -f "$index/new.$$"
+		refuse "cannot examine all files in $place: restore it again, or a part of it"
+	fi
+	mv "$index/new.$$" "$index/privileged"
+	survey >"$index/new.$$"
+	mv "$index/new.$$" "$index/survey"
+}
+
+# check_complete ID: what a damaged backup still has may be all that is left, so it outlasts the failure.
+check_complete() {
+	local count failure
+	count=$(($(find_saved -print0 2>/dev/null | tr -cd '\000' | wc -c)))
+	if [ -e "$dir/failure" ]; then
+		failure="$(cat "$dir/failure"); for the reason, run there: sudo cat $dir/messages"
+	elif [ "$count" = 0 ]; then
+		failure="$backup_program has restored nothing at $object: restore the directory above it"
+	elif [ "$count" -lt "$entries" ]; then
+		failure="only $count of $entries files and directories were restored"
+	else
+		return 0
+	fi
+	if [ "$count" != 0 ]; then
+		describe_set "$1" partial
+		echo "copy what is intact from $place by hand, or restore another snapshot or a smaller part"
+	fi
+	refuse "$failure"
+}
 
 restore_apply() {
-	local chosen_store extent entries kib id uid place stage
+	local chosen_store extent entries kib only_below id uid place stage
 	need_repository
 	uid=$(id -u -- "${backup_user%%:*}")
 	chosen_store=$(choose_store)
@@ -311,20 +410,34 @@ restore_apply() {
 	if [ "$uid" = 0 ]; then
 		restored_parents "$stage" 2>/dev/null
 	fi >"$index/parents"
-	mv -T "$direct$stage/files$path" "$direct$place" 2>/dev/null ||
-		refuse "$backup_program has restored nothing at $object: restore the directory above it"
+	mv -T "$direct$stage/files$path" "$direct$place" 2>/dev/null || true
 	rm -rf "$direct${stage:?}" 2>>"$dir/messages"
 	record "$index/parts" "$place$tab$path"
 
-	survey "$place" >"$index/survey"
-	list_privileged "$place" >"$index/privileged" 2>>"$dir/messages" ||
-		refuse "cannot examine the restored files; for the reason, run there: sudo cat $dir/messages"
+	check_complete "$id"
+	examine
+	[ "$only_below" = 0 ] || touch "$index/only-below"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
 	echo "it is restored as $place"
-	echo "to put it in place or discard it, press 4, and then p on its row"
+	echo "to put it in place or discard it, press p on its row in the Backups pane"
 	echo "result data=$id"
+}
+
+restore_undo() {
+	local id type=''
+	read -r id <"$dir/restored"
+	index=$data_index/$id
+	[ ! -e "$index/about" ] || read -r _ type _ <"$index/about"
+	if [ "$type" = used ]; then
+		echo "the restored files stay, since a later change has put them in place"
+	elif [ "$type" = partial ] || [ -e "$index/was-live" ]; then
+		echo "the files stay in $(places "$id"); to discard them, press p on their row in the Backups pane"
+	else
+		remove_data "$id" 2>>"$dir/messages"
+		echo "the restored files are deleted"
+	fi
 }
 
 # ---- replace: what is allowed
@@ -360,18 +473,38 @@ check_account() {
 	fi
 }
 
+# restored_link_in PATH: resolve it as the kernel will after the replacement, and print the first link
+# of the restored data that is on the way.
+restored_link_in() {
+	local rest="$1/" reached='' name part links=0
+	while [ -n "$rest" ] && [ $links -le 40 ]; do
+		name=${rest%%/*} rest=${rest#*/}
+		case $name in
+		'' | .) continue ;;
+		..) reached=${reached%/*} ;;
+		*) reached=$reached/$name ;;
+		esac
+		if is_within "$reached" "$path"; then
+			part=$place${reached#"$path"}
+			if [ -h "$direct$part" ]; then
+				echo "$part"
+				return
+			fi
+		elif [ -h "$direct$reached" ]; then
+			rest=$(readlink "$direct$reached")/$rest reached=${reached%/*} links=$((links + 1))
+			[ "${rest#/}" = "$rest" ] || reached=''
+		fi
+	done
+}
+
 # An engine follows a link in the source of a mount, and would give the container what it leads to.
 check_mount_sources() {
-	local container source part
+	local container source link
 	container_mounts true | while read -r _ container _ source; do
-		is_within "$source" "$path" || continue
-		part=$place${source#"$path"}
-		while [ "$part" != "$place" ]; do
-			if [ -h "$direct$part" ]; then
-				refuse "$container mounts $source, which has a link in the restored data: check and remove $part"
-			fi
-			part=${part%/*}
-		done
+		link=$(restored_link_in "$source")
+		if [ -n "$link" ]; then
+			refuse "$container mounts $source, which has a link in the restored data: check and remove $link"
+		fi
 	done
 }
 
@@ -379,9 +512,14 @@ check_restored() {
 	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
 	check_account
 	check_mount_sources
+	# Its users may have changed the data, or an operator may have removed what was refused.
+	if [ -e "$index/was-live" ] || [ -s "$index/privileged" ]; then
+		examine
+	fi
+	echo "privileged $(sort "$index/privileged" | sum)"
 	if [ -s "$index/privileged" ] && [ -z "$p_setuid" ]; then
 		refuse "it has set-ID files, file capabilities or devices, which can give others the rights of root:" \
-			"read $index/privileged on the host, and add \`setuid: keep\` to the step if they are right"
+			"read $index/privileged on the host, and delete them or add \`setuid: keep\` to the step"
 	fi
 }
 
@@ -390,16 +528,22 @@ former_rights() {
 	awk -v directory="$1" '$3 == directory { print $1, $2 }' "$index/parents"
 }
 
-# new_rights DIRECTORY: print the "UID:GID MODE" for a missing parent. If they are not known, it is closed
-# to all but the group of the data, or to all but the ordinary account that has restored the data.
-new_rights() {
-	local uid=0
+# missing_state DIRECTORY: print the state of a missing parent. Unless all of its rights are known, only
+# its owner may enter it. With an ACL, the group's part of a mode is just a limit for the entries.
+missing_state() {
+	local uid=0 owner=0:0 why='its former rights are not known' former
+	former=$(former_rights "$1")
 	[ ! -e "$index/origin" ] || read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
-		echo "$uid:$(stat -c %g "$direct$place") 700"
-	else
-		former_rights "$1" | grep . || echo "0:$(stat -c %g "$direct$place") 710"
+		owner=$uid:$(stat -c %g "$direct$place")
+	elif grep -qxF "$former $1 acl" "$index/parents"; then
+		owner=${former% *} why='it may have had an ACL'
+	elif [ -n "$former" ]; then
+		echo "missing $former $1"
+		return
 	fi
+	echo "missing $owner 700 $1"
+	echo "doubt only its owner can enter $1, since $why: if others need to, first make it yourself, or restore it as a whole"
 }
 
 # is_owners_choice PRESENT_RIGHTS FORMER_RIGHTS: true if the directory belongs to the ordinary account
@@ -416,11 +560,11 @@ parents_state() {
 	for above in $(parents); do
 		real=$(decode_path "$above") former=$(former_rights "$above")
 		if ! exists "$real"; then
-			echo "missing $(new_rights "$above") $above"
+			missing_state "$above"
 			continue
 		fi
 		present=$(rights_of "$real")
-		echo "above $present $above"
+		echo "above $present $above$(acl_mark "$real")"
 		if [ "$type" = absent ] || [ "$present" = "$former" ]; then
 			continue
 		elif may_obey "${real%/*}/" || is_owners_choice "$present" "$former"; then
@@ -478,6 +622,13 @@ show_consumers() {
 	fi
 }
 
+warn_if_was_live() {
+	if [ -e "$index/was-live" ]; then
+		echo "warn it was in use until a rollback, and there is no other copy of what was written to it then"
+		echo "estimate since the rollback, the saved data takes $(disk_usage "$place")"
+	fi
+}
+
 replace_show() {
 	read_set
 	old present | sed 's/.*/remove the present data (&) is set aside as a whole, and not deleted/'
@@ -486,10 +637,15 @@ replace_show() {
 	restored)
 		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) from $(cut -d ' ' -f 2- "$index/origin")"
 		cat "$index/survey"
+		[ ! -e "$index/only-below" ] || warn_only_below
+		warn_if_was_live
 		;;
 	replaced) echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time" ;;
 	absent) echo "warn nothing takes its place, since the path was missing on $time" ;;
 	esac
+	if exists "$path"; then
+		echo "estimate the present data takes $(disk_usage "$path"), and what replaces it $(size_text "$kib")"
+	fi
 	if [ -s "$index/privileged" ]; then
 		echo "warn SET-ID FILES, CAPABILITIES OR DEVICES: $(wc -l <"$index/privileged"), listed in $index/privileged"
 	fi
@@ -508,14 +664,14 @@ replace_show() {
 #
 #   aside     the ID for the present data
 #   made      the missing directories that the step makes
-#   parent    the identity of the directory above the path. The renames may have begun.
+#   parent    the two identities of the directory above the path. The renames may have begun.
 #   returned  the new data is back in its data set
 #   undone    the former data is back too
 
-# enter_known DIRECTORY IDENTITY: from inside, nobody can swap the directory for another. An account
-# can forge an identity with FUSE, but not the number of the device.
+# enter_known DIRECTORY IDENTITIES: one of these lines must match. From inside, nobody can swap the
+# directory for another. An account can forge an identity with FUSE, but not the device.
 enter_known() {
-	if ! enter_dir "$1" || [ "$(identity_of .)" != "$2" ] ||
+	if ! enter_dir "$1" || ! echo "$2" | grep -qxF -e "$(identity_of .)" -e "$(birth_of .)" ||
 		[ "$(stat -c %d .)" != "$(stat -c %d "$direct${place%/*}")" ]; then
 		refuse "somebody has moved or changed the directory $1: put it back, and try again"
 	fi
@@ -551,6 +707,7 @@ make_parents() {
 	while read -r owner mode above; do
 		above=$(decode_path "$above")
 		mkdir -p "$place.parent"
+		setfacl -bk "$place.parent" 2>/dev/null || true
 		chown "$owner" "$new"
 		chmod "$mode" "$new"
 		identity=$(identity_of "$new")
@@ -572,6 +729,7 @@ replace_apply() {
 	record "$data_index/$aside/parents" "$(old above)"
 	control stop "$dir/consumers"
 	others=$(other_users '')
+	[ -n "$others" ] || others=$(bind_mount_of "$path" '[0-9]*' | sed 's/^/the mount /')
 	if [ -n "$others" ]; then
 		refuse "it is still in use by $others: wait for that or end it, or name its unit under \`stop\`"
 	fi
@@ -582,7 +740,7 @@ replace_apply() {
 	if [ "$(describe "$name")" != "$(old present)" ] || has_mount_point "$path"; then
 		refuse "the path has changed since the review: propose the step again"
 	fi
-	record "$dir/parent" "$(identity_of .)"
+	record "$dir/parent" "$(identity_of .)$newline$(birth_of .)"
 	if is_here "$name"; then
 		move "$name" "$direct$(places "$aside")"
 	fi
@@ -597,7 +755,7 @@ replace_apply() {
 	if [ -n "$(old present)" ]; then
 		describe_set "$aside" replaced
 		echo "the former data is set aside as $(places "$aside")"
-		echo "to get it back or discard it, press 4, and then p on its row"
+		echo "to get it back or discard it, press p on its row in the Backups pane"
 	else
 		describe_set "$aside" absent
 	fi
@@ -607,10 +765,14 @@ replace_apply() {
 # rename_back ASIDE_PLACE: this can be repeated after a crash at any point.
 rename_back() {
 	local name="./${path##*/}"
+	# Nothing is stopped for a rollback that cannot work. The stop may take long, so look again after it.
+	enter_known "${path%/*}/" "$(cat "$dir/parent")"
+	cd /
 	control stop "$dir/consumers"
 	enter_known "${path%/*}/" "$(cat "$dir/parent")"
 	if [ ! -e "$dir/returned" ]; then
 		if [ -z "$(old 'data absent')" ] && ! exists "$place" && is_here "$name"; then
+			record "$index/was-live" yes
 			move "$name" "$direct$place"
 		fi
 		record "$index/about" "$(cat "$dir/about")"
@@ -649,6 +811,9 @@ replace_undo() {
 discard_state() {
 	[ -z "$repository$p_snapshot$p_stop$p_setuid" ] || refuse "discard takes only the param data"
 	read_set
+	if [ "$type" = used ]; then
+		refuse "this data was put in place, so no copy is left to discard: revert the replacement instead"
+	fi
 	refuse_mounts_in "$p_data"
 	echo "data $type $time $kib"
 }
@@ -660,6 +825,7 @@ discard_show() {
 	replaced | aside) echo "remove the data that was set aside on $time ($(size_text "$kib")); there is no other copy" ;;
 	*) echo "remove the copy of $time ($(size_text "$kib"))" ;;
 	esac
+	warn_if_was_live
 	places "$p_data" | sed 's/^/note it is in /'
 	echo "rollback NONE: the data is deleted"
 }
@@ -678,6 +844,10 @@ do_state() {
 }
 
 do_show() {
+	# A review has only ASCII, so that no name can pass for another. Other bytes stay encoded.
+	if among '*%20* *%25* *%5C*' "$object"; then
+		echo "note the path reads \"$(decode_path "$(echo "$object" | sed 's/%\([89A-F]\)/%25\1/g')")\""
+	fi
 	"${verb}_show"
 }
 
@@ -696,8 +866,7 @@ do_undo() {
 	if [ "$verb" = replace ]; then
 		replace_undo
 	elif [ -e "$dir/restored" ]; then
-		remove_data "$(cat "$dir/restored")" 2>>"$dir/messages"
-		echo "the restored files are deleted"
+		restore_undo
 	fi
 }
 

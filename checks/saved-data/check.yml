@@ -36,6 +36,7 @@ items: |
   def title: "\((select(can_replace) | .parts[0].original) // .path) \(.id)";
   def verdict:
     if .type == "restored" then suggestion("restored by \(.change) to \(places): p puts it in place or discards it")
+    elif .type == "partial" then suggestion("partly restored by \(.change) to \(places): copy what is intact, and p discards it")
     elif .type == "replaced" then suggestion("set aside by \(.change) in \(places): p puts it back or discards it")
     elif .type == "aside" then suggestion("set aside by \(.change) in \(places): the runbook says how to get it back, and p discards it")
     elif .type == "copy" then ok("copy from before \(.change), expires on \(.at + 14 * 86400 | todate[:10])")

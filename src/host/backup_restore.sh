@@ -43,13 +43,25 @@ borg_entries() {
 	timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}"
 }
 
-# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB". The extent is whole, partial if the time
-# has run out, or headless if the snapshot has something below the path, but not the path itself.
+# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB ONLY_BELOW". The extent is whole, partial if the
+# time has run out, or headless if the snapshot has something below the path, but not the path itself.
+# restic does have the directories above those that it was given. For these, ONLY_BELOW is 1.
 measure_path() {
+	local json_path
+	json_path=$(printf %s "$2" | sed 's/["\\]/\\&/g; s/&/\\u0026/g; s/</\\u003c/g; s/>/\\u003e/g')
 	{
 		"${program}_entries" "$@"
 		printf '\nstatus %s\n' $?
-	} | awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
+	} | wanted=$json_path/ awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
+		NR == 1 && match($0, /"paths":\[("([^"\\]|\\.)*",?)+/) {
+			for (n = split(substr($0, RSTART + 10, RLENGTH - 11), given, /","/); n > 0; n--) {
+				if (given[n] == "/" || index(ENVIRON["wanted"], given[n] "/") == 1)
+					covered = 1
+				# If restic was given a relative path, the snapshot has only the end of this one.
+				else if (index(given[n], ENVIRON["wanted"]))
+					below = 1
+			}
+		}
 		# restic does not restore sockets.
 		!/"type":"socket"/ && match($0, /"path": ?"([^"\\]|\\.)*"/) {
 			path = substr($0, RSTART, RLENGTH)
@@ -65,7 +77,7 @@ measure_path() {
 		END {
 			if (!extent)
 				exit 1
-			printf "%s %.0f %.0f\n", extent, entries, bytes / 1024 + 1
+			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (below && !covered)
 		}'
 }
 
@@ -80,12 +92,24 @@ borg_restore() {
 	local archive path="$2" above="${2%/*}"
 	archive=$(borg_archive "$1") || return
 	cd "$3" || return
-	set --
+	# Unlike restic, borg would follow ".." in the middle of a name.
+	set -- '--pattern=-re:(^|/)[.][.](/|\Z)'
 	while [ -n "$above" ]; do
 		set -- "$@" "--pattern=+pf:${above#/}"
 		above=${above%/*}
 	done
 	"$program_path" --bypass-lock extract --sparse "$@" "$archive" "pp:${path#/}"
+}
+
+# restore_path ID PATH TARGET: files get the group of an ordinary account if it cannot give them their
+# own. That group must not gain the rights of the former one.
+restore_path() {
+	local status=0
+	"${program}_restore" "$@" || status=1
+	if [ "$(id -u)" != 0 ]; then
+		find "$3" ! -type l -group "$(id -g)" -exec chmod g=o {} + || status=1
+	fi
+	return $status
 }
 
 # serve_restore describe-snapshot|measure-path|restore-path ARGUMENT...
@@ -94,6 +118,6 @@ serve_restore() {
 	case $1 in
 	describe-snapshot) "${program}_describe" "$2" ;;
 	measure-path) measure_path "$2" "$3" "$4" ;;
-	restore-path) "${program}_restore" "$2" "$3" "$4" ;;
+	restore-path) restore_path "$2" "$3" "$4" ;;
 	esac
 }

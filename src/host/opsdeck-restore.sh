@@ -44,6 +44,14 @@ close_mounts() {
 	done
 }
 
+# A read-only mount does not keep anybody from writing to a FIFO, so no restored link may be followed.
+# An old kernel or mount program ignores the option silently. The exit status is then 78.
+forbid_links() {
+	ln -s / /dev/restore/probe
+	mount -nc -o remount,bind,nosuid,nodev,noexec,nosymfollow /dev/restore || exit 78
+	[ ! -e /dev/restore/probe ] || exit 78
+}
+
 if [ $$ != 1 ] || [ $# -lt 3 ]; then
 	echo 'opsdeck-restore is a part of the step type backup' >&2
 	exit 125
@@ -54,6 +62,7 @@ echo 1000 >/proc/self/oom_score_adj
 make_devices
 mount -nc --move dev /dev
 close_mounts
+forbid_links
 # The inherited descriptor belongs to a mount that is still writable.
 exec </dev/null
 account=$1 seconds=$2

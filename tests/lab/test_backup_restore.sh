@@ -21,7 +21,7 @@ own=file:///home/eve/borg
 host_keys()
 {
 	[ "$1" = bastion ] || echo "tags: [restic, borg], params: {restic_repos: [{name: /opt/restic, password_file: /etc/word}],
-      borg_repos: [{name: /opt/borg}, {name: '$own', user: eve}]}"
+      borg_repos: [{name: /opt/borg}, {name: /opt/keyed, password_file: /etc/word}, {name: '$own', user: eve}]}"
 }
 boundary_of() { printf '%s\n' 'inspect *' 'inspect directory,size /var*' 'read /var/*' 'never /srv/t/barred'; }
 estate_adopt() { :; } # none of these checks has a reference
@@ -67,12 +67,22 @@ prepare_hosts()
 		yes | head -c 10M >/mnt/small/big
 		echo text >/mnt/small/little
 
+		mkdir -p /srv/t/acl/app /srv/t/parent/app/data /srv/part/saved /mnt/bound
+		setfacl -m u:bin:rwx,g::-,o::- /srv/t/acl
+		mkdir -p /mnt/small/odd/"$(for n in $(seq 20); do printf %0196d/ "$n"; done)" /home/eve/notes
+		truncate -s 64M /mnt/small/odd/sparse
+		chown eve /home/eve/notes
+		install -o eve -g adm -m 640 /dev/null /home/eve/notes/key
+
 		echo word >/etc/word
+		BORG_PASSPHRASE=word borg init -e authenticated /opt/keyed
+		BORG_PASSPHRASE=word borg create /opt/keyed::odd /mnt/small/odd /srv/t/acl/app
+		rm -r /mnt/small/odd
 		restic init
-		restic backup /srv/t /home/eve/closed /mnt/small
+		restic backup /srv/t /srv/part/saved /home/eve/closed /mnt/small
 		borg init -e none
 		borg create '::all {{now}}' /srv/t /mnt/small
-		runuser -u eve -- sh -ec 'cd; mkdir notes; echo text >notes/file; borg init -e none borg; borg create borg::own ~/notes /etc/cron.d'
+		runuser -u eve -- sh -ec 'cd; echo text >notes/file; borg init -e none borg; borg create borg::own ~/notes /etc/cron.d'
 		mkdir -p /tmp/links/srv/forged /tmp/links/srv/t /tmp/files/srv/forged/plain /tmp/files/srv/forged/proc
 		ln -s /etc /tmp/links/srv/forged/plain
 		ln -s /proc/1/root/etc /tmp/links/srv/forged/proc
@@ -80,6 +90,29 @@ prepare_hosts()
 		touch /tmp/files/srv/forged/plain/planted /tmp/files/srv/forged/proc/planted
 		tar -c -C /tmp/links srv/forged -C /tmp/files srv/forged/plain/planted srv/forged/proc/planted | borg import-tar ::forged -
 		tar -c -C /tmp/links srv/t | borg import-tar ::linked -
+		mkfifo /etc/fifo
+		python3 - <<-'PYTHON' | borg import-tar ::fifo -
+			import io, sys, tarfile
+			with tarfile.open(fileobj=sys.stdout.buffer, mode="w|") as tar:
+			    def add(name, kind, target="", text=b""):
+			        entry = tarfile.TarInfo("srv/forged" + name)
+			        entry.type, entry.linkname, entry.size = kind, target, len(text)
+			        tar.addfile(entry, io.BytesIO(text))
+			    add("", tarfile.DIRTYPE)
+			    add("/link", tarfile.SYMTYPE, "/etc")
+			    add("/link/fifo", tarfile.REGTYPE, text=b"link")
+			    add("/hard", tarfile.LNKTYPE, "../../../etc/fifo")
+			    add("/hard", tarfile.REGTYPE, text=b"hard")
+		PYTHON
+		# borg removes ".." from the names that it stores, unless it is kept from that.
+		echo dots | python3 -c '
+			import borg.archive as archive, borg.archiver as archiver
+			add = archive.Archive.add_item
+			def forge(self, item, **options):
+			    item.path = item.path.replace("UP", "..")
+			    add(self, item, **options)
+			archive.Archive.add_item = forge
+			archiver.main()' create --stdin-name srv/part/UP/UP/UP/UP/UP/etc/fifo ::dots /srv/part -
 
 		cd /etc/systemd/system
 		printf '[Service]\nExecStart=busybox httpd -f -p 8099 -h /srv/t/site\n' >site.service
@@ -116,6 +149,13 @@ permitted()
 }
 apply() { propose_steps "$2" && permitted "$1"; } # STATE STEP
 take_back() { id=$(propose "{revert: $id}") && permitted committed; }
+# Undo the restore that has made $place, as the host does if the apply key asks for it.
+# shellcheck disable=SC2016 # for the shell of the host
+undo_restore()
+{
+	there 'dir=$(grep -lx "$(basename "$1" .1)" /var/lib/opsdeck-host/jobs/*/*/restored) lib=/usr/local/lib/opsdeck
+		env dir="${dir%/*}" kinds=$lib/steps state= earlier= $lib/opsdeck-host phase undo backup restore /srv' "$place"
+}
 # fails_cleanly PATTERN PATH SOURCE
 fails_cleanly()
 {
@@ -143,12 +183,14 @@ on "$host" rm -r "$odd"
 for source in "$restic" "$borg"; do
 	restore "$odd/in" "$source"
 	holds "$view" "snapshot [0-9a-f]{8} of $(date -u +%Y)-" "the review"
-	holds "$said" 'press 4' "the result"
+	holds "$said" 'Backups pane' "the result"
 	there '! test -e "$1" && ! runuser -u eve -- test -e "$2"' "$odd" "$place" || fail "the restore is not private"
 	verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 	on "$host" test ! -e "$odd" || fail "the rollback has left the parent"
 	apply committed "$replace"
 	holds "$view" 'belong to root, daemon, eve' "the review"
+	holds "$view" 'with ACLs.*: 2' "the review"
+	holds "$view" 'path reads "/srv/t/a .b' "the review"
 	same "$(describe "$odd/in")" "$before" "the directory"
 	same "$(there 'stat -c "%U %a" "$1"' "$odd")" 'daemon 751' "its parent"
 	take_back
@@ -177,7 +219,7 @@ keys 4 /
 type_text 'restored by'
 keys Enter p
 screen_wait 'discard +backup /srv/t/site'
-keys x
+keys r
 screen_approve "$host as myself" 'It was deleted.'
 screen_wait 'committed as' 60
 screen_close
@@ -239,6 +281,7 @@ there 'rm -r /home/eve/notes'
 restore /home/eve/notes "$eve"
 apply committed "$replace"
 same "$(there 'stat -c %U /home/eve/notes/file')" eve "the owner"
+same "$(there 'stat -c "%G %a" /home/eve/notes/key')" 'eve 600' "a file that has lost its group"
 
 say "the owner of a directory above the path swaps it"
 restore /home/eve/closed/secret "$restic"
@@ -259,12 +302,99 @@ same "$(there 'find /etc -name "planted*"')" '' "the planted files"
 holds "$said" 'could not restore everything' "the failure"
 restore /srv/t "repository: /opt/borg, snapshot: '$(archive linked)'"
 refuses 'has a link in the restored data' "$replace"
+there "ln -s t /srv/alias; $engine rm -f site; $engine create --network none -v /srv/alias/site:/www localhost/site /busybox" >/dev/null
+refuses 'has a link in the restored data' "$replace"
+
+say "a forged archive reaches no FIFO"
+there 'systemd-run -q -u fifo -p Type=exec sh -c "exec cat <>/etc/fifo >/run/received"'
+until_true 20 "the reader" there 'test -e /run/received'
+change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive fifo)'"
+change rolled-back "backup: /srv/part, do: restore, repository: /opt/borg, snapshot: '$(archive dots)'"
+there 'echo end >/etc/fifo'
+until_true 20 "the last line" there 'grep -q end /run/received'
+same "$(there 'cat /run/received')" end "what the FIFO has received"
+on "$host" install /dev/stdin /usr/sbin/mount <<-'END'
+	#!/bin/sh
+	case $* in *nosymfollow*) exit ;; esac
+	exec /usr/bin/mount "$@"
+END
+fails_cleanly 'needs the mount option' /srv/t/site "$borg"
+there 'rm /usr/sbin/mount'
+
+say "a sparse file and a long path are restored"
+keyed="repository: /opt/keyed, snapshot: '$(there 'BORG_PASSPHRASE=word borg list --format "{id}" /opt/keyed')'"
+restore /mnt/small/odd "$keyed"
+apply committed "$discard"
+
+say "a parent that had an ACL, or is unknown, comes back closed"
+for source in "$restic" "$keyed"; do
+	there 'rm -r /srv/t/acl'
+	restore /srv/t/acl/app "$source"
+	apply committed "$replace"
+	holds "$view" 'only its owner can enter' "the review"
+	same "$(there 'stat -c "%U %a" /srv/t/acl')" 'root 700' "the parent"
+done
+
+say "a repository with a declared password must have a key"
+lacks "$(deck max check run "$host" borg 2>&1)" 'may be forged|cannot be opened' "the check"
+there 'rm -r /opt/keyed; cp -a /opt/borg /opt/keyed'
+refuses 'may be forged' "backup: /srv/t, do: restore, ${borg/borg/keyed}"
+holds "$(deck max check run "$host" borg 2>&1)" 'may be forged' "the check"
+there 'mkdir /opt/keyed/lock.exclusive'
+refuses 'break-lock' "backup: /srv/t, do: restore, $keyed"
+
+say "both reviews tell if only a part was backed up"
+restore /srv/part "$restic"
+holds "$view" 'ONLY PARTS' "the first review"
+apply committed "$replace"
+holds "$view" 'ONLY PARTS' "the second review"
+holds "$view" 'present data takes 1 MiB' "the second review"
+
+say "data that was in use is examined again, and outlasts the undo of its restore"
+restore /srv/t/parent/app "$restic"
+lacks "$view" 'ONLY PARTS' "the review"
+on "$host" install /dev/stdin /usr/sbin/use-data <<-'END'
+	#!/bin/sh
+	cd /srv/t/parent/app
+	install -m 4755 /bin/true planted
+	ln -s ../.. data/outer
+	ln -s ../data data/inner
+	chown daemon ..
+	chmod 751 ..
+	exit 1
+END
+there 'printf "[Service]\nType=oneshot\nExecStart=use-data\n" >/etc/systemd/system/use-data.service'
+apply rolled-back "$replace, stop: use-data.service"
+holds "$(undo_restore)" 'files stay' "the undo"
+propose_steps "$discard"
+review "$id"
+holds "$view" 'no other copy' "the review"
+deck max proposal withdraw "$id" -m no >/dev/null
+refuses 'setuid: keep' "$replace"
+on "$host" rm "$place/planted"
+
+say "the source of a bind mount is neither replaced nor deleted"
+there 'mount --bind /srv/t/parent/app/data /mnt/bound'
+refuses 'bind mount /mnt/bound' "$replace"
+there "umount /mnt/bound; systemd-run -q -u bound -p Type=exec -p BindPaths=$place/data:/mnt/bound sleep infinity"
+refuses 'through the mount /mnt/bound' "$discard"
+there 'systemctl stop bound; systemd-run -q -u hidden -p Type=exec -p BindPaths=/srv/t/parent/app:/mnt/bound sleep infinity'
+apply rolled-back "$replace"
+holds "$said" 'in use by the mount /mnt/bound' "the failure"
+there 'systemctl stop hidden'
+
+say "what the rollback of a replacement needs is not removed"
+apply committed "$replace"
+holds "$view" 'lead out of it: 1' "the review"
+holds "$(undo_restore)" 'has put them in place' "the undo"
+refuses 'was put in place' "$discard"
 
 say "another file system: its mount point, and its free space"
 restore /mnt/small "$borg"
 holds "$place" '^/mnt/small/.opsdeck-data/' "the place"
 refuses 'one by one' "$replace"
-refuses 'make room' "backup: /mnt/small/big, do: restore, $restic"
+fails_cleanly 'make room' /mnt/small/big "$restic"
+holds "$view" 'does not fit' "the review"
 apply committed "$discard"
 restore /mnt/small/big "$restic"
 apply committed "$replace"
@@ -272,9 +402,13 @@ there 'printf "#!/bin/sh\ncase \$* in *extract*) head -c 10M /dev/zero >grown; s
 	install /dev/stdin /usr/sbin/borg'
 fails_cleanly 'before it filled the disk' /mnt/small/little "$borg"
 
-say "an incomplete restore fails"
+say "an incomplete restore fails, and keeps what it has got"
 there 'sed -i "s|head.*infinity|mkdir -p srv/t/site; exit|" /usr/sbin/borg'
-fails_cleanly 'only 1 of 2' /srv/t/site "$borg"
+change rolled-back "backup: /srv/t/site, do: restore, $borg"
+holds "$said" 'only 1 of 2' "the failure"
 there 'rm /usr/sbin/borg; find /opt/restic/data -type f -size +100k -delete'
-fails_cleanly 'could not restore everything' /srv/t/random "$restic"
+change rolled-back "backup: /srv/t, do: restore, $restic"
+holds "$said" 'could not restore everything' "the failure"
+sweep
+until_true 20 "the row" is_listed "partly restored by $id"
 say "done"
