@@ -209,8 +209,14 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 @test "the path of a program can be quoted" {
 	printf '@reboot root %s\n' '"/opt/a-backup" x' "nice '/opt/my jobs/b-backup'" '"$HOME/c-backup"' '"/opt/nightly backup"' \
 		'"/opt/x -p a/sesame"' '"/opt/curl https://a/sesame"' >etc/crontab
-	is "$(values program)" 'a-backup b-backup c-backup job job job'
+	is "$(values program)" 'a-backup job c-backup job job job'
 	is "$(values backup | wc -w)" 4
+}
+
+@test "only a plain path gives a job its name" {
+	printf '@reboot root %s\n' '"/opt/up key a/sesame"' 'sudo -u bin "/opt/x a/sesame"' 'PASS= "/a/sesame" x' \
+		'/opt/up\ -p\ a/sesame' '/opt/a=b/run sesame' '${X:=/opt/run} sesame' '<<<a/sesame gpg' >etc/crontab
+	is "$(values program)" 'job job job job job job job'
 }
 
 @test "dash does not wait for a job with &>" {

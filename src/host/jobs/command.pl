@@ -35,7 +35,7 @@ sub unquote_path {
 # Return the steps of a simple command. There are several if it passes a command line to a shell.
 sub unwrap {
 	my (@words) = @_;
-	my ($program, $wrapper, $needs_operand);
+	my ($program, $is_printable, $follows_empty_value, $wrapper, $needs_operand);
 	while (defined(my $word = shift @words)) {
 		if ($wrapper && $word =~ /^-/) {
 			if ($wrapper->{shell} && $word =~ /^-[elux]*c$/) {
@@ -48,7 +48,11 @@ sub unwrap {
 			shift @words if $2 eq '';
 		} elsif ($needs_operand) {
 			$needs_operand = 0;
-		} elsif ($word !~ /=/) {
+		} elsif ($word =~ /^["']?[A-Za-z_]\w*=(.*)/) {
+			# In "PASSWORD= a", the blank is probably a mistake.
+			$follows_empty_value = $1 eq '';
+		} else {
+			$is_printable  = !$follows_empty_value && unquote_path($word) =~ m{^[\w./+~\${}-]+$};
 			$program       = base_name(unquote_path($word));
 			$wrapper       = $WRAPPERS{$program} or last;
 			$needs_operand = $wrapper->{operand};
@@ -56,10 +60,11 @@ sub unwrap {
 	}
 	return () if !defined $program || $program =~ /^(?:[{}]|fi)$/;
 	return () if $program eq 'exit' && "@words" ne '0';
-	return { program => $program eq 'systemctl' && "@words" =~ /\bis-active\b/ ? 'test' : $program };
+	return { program => $program eq 'systemctl' && "@words" =~ /\bis-active\b/ ? 'test' : $program, is_printable => $is_printable };
 }
 
-# Return the steps of a command line as {program, then}, where `then` is the operator that follows.
+# Return the steps of a command line as {program, is_printable, then}, where `then` is the operator that
+# follows. A program is printable only if its whole word is a plain path.
 sub steps_of {
 	my ($command) = @_;
 	my (@steps, @words);
@@ -86,7 +91,7 @@ sub main_steps {
 
 # Return the names of the programs in a command line, beginning with the main one.
 sub program_names {
-	my @names = map { $_->{program} =~ /^[\w.+-]{1,40}$/ ? $_->{program} : 'job' } main_steps(@_);
+	my @names = map { $_->{is_printable} && $_->{program} =~ /^[\w.+-]{1,40}$/ ? $_->{program} : 'job' } main_steps(@_);
 	return @names ? @names : 'job';
 }
 
@@ -119,7 +124,7 @@ sub hides_failure {
 sub guard_of {
 	my ($command) = @_;
 	return 'filter' if $command =~ /[^|]\|\s*(?:\S*\/)?e?grep\s(?:'[^']*'|"[^"]*"|[^|;'"])*$/;
-	my ($tests) = $command =~ /^((?:[\s(!]*(?:\S*\/)?(?:$TEST|systemctl(?: -\S+)* is-active)\s[^|;]*?&&)+)/ or return undef;
+	my ($tests) = $command =~ /^((?:[\s(!]*+(?:\S*\/)?(?:$TEST|systemctl(?: -\S+)* is-active)\s[^|;]*?&&)+)/ or return undef;
 	return 'date' if $tests =~ /[(`]\s*(?:\w+=\S*\s+)*(?:\S*\/)?date\b/;
 	return $tests =~ /^\S+ -[xd] |^(?:command|which|mountpoint) / ? 'steady' : 'varying';
 }
