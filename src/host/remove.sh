@@ -42,8 +42,9 @@ remove_rules() {
 # Any account can make a directory with such a name, so each is removed with its owner's rights.
 # What its owner cannot remove is not ours.
 remove_caches() {
-	local cache status
+	local cache status deadline=$(($(date +%s) + 20))
 	for cache in /var/tmp/opsdeck-cache.??????; do
+		[ "$(date +%s)" -lt $deadline ] || break
 		status=$(stat -c '%u %A' "$cache" 2>/dev/null) || continue
 		if [ "${status#* }" = drwx------ ]; then
 			timeout 20 "$lib/opsdeck-as" "${status% *}:65534" rm -rf "$cache" >/dev/null 2>&1
