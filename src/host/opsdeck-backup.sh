@@ -251,6 +251,8 @@ with_read_only_mount() {
 	set -- --mount --propagation slave \
 		sh -c 'mount -n --rbind "$0" "$0" && mount -n -o remount,bind,ro "$0" && exec "$@"' "$location" "$@"
 	if [ "$(id -u)" != 0 ]; then
+		# All processes of an account can read those in its user namespaces, whatever their group.
+		[ "$(id -g)" = "$(id -g "$(id -un)")" ] || return 1
 		set -- --map-current-user --keep-caps "$@"
 	fi
 	unshare "$@" 6<"$location/."

@@ -185,3 +185,8 @@ setup()
 	is "$(list b2:bucket 1000)" --no-cache
 	is "$(list /srv/repo 9000000)" --no-cache
 }
+
+@test "borg gets no user namespace with a group that is not its account's" {
+	printf '%s\n' '#!/bin/sh' 'cat /proc/self/uid_map' >srv/bin/borg
+	is "$(open daemon:adm /srv/repo - - borg)" "$(cat /proc/self/uid_map)"
+}
