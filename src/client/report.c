@@ -172,7 +172,8 @@ void report_change_before(struct buf *out, const struct snapshot *s, const struc
 
 	if (p)
 		provenance_data(out, p->title,
-			"  began soon after %s (to undo it, propose {revert: %s})", p->id, p->id);
+			"  began soon after %s (if that is the cause, propose {revert: %s})", p->id,
+			p->id);
 }
 
 static void add_items(struct buf *out, const struct finding *f)

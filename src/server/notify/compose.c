@@ -112,7 +112,9 @@ static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t n
 	buf_addc(out, '\n');
 	if (t->after)
 		buf_addf(out,
-			"It began soon after %s (%s). To undo that: opsdeck proposal revert %s\n",
+			"It %s soon after %s (%s). If that is the cause: opsdeck proposal revert "
+			"%s\n",
+			t->finding->since_ms < t->after->created_ms ? "got worse" : "began",
 			t->after->id, t->after->title, t->after->id);
 }
 
