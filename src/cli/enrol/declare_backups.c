@@ -346,9 +346,14 @@ static void write_list(
 static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
 {
 	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
+	CLEANUP(doc_freep) struct doc *restic = read_list(h, "restic_repos");
+	CLEANUP(doc_freep) struct doc *borg = read_list(h, "borg_repos");
 	CLEANUP(doc_freep) struct doc *new = doc_new_map();
 
 	if (*name != '/' || strs_has(&h->host->without, "backup-presence"))
+		return;
+	/* It may have been declared for both programs by mistake. */
+	if (doc_type(entry) == DOC_NULL && (doc_get(restic, name) || doc_get(borg, name)))
 		return;
 	doc_set_str(new, "name", name);
 	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
