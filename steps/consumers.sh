@@ -33,9 +33,10 @@ unit_of() {
 		"/proc/$1/cgroup" 2>/dev/null | head -n 1
 }
 
-# Print the services for which systemd mounts the path, or a part of it.
+# Print the services for which systemd mounts or requires the path, or a part of it. This also finds
+# a service that has crashed, such as Debian's PostgreSQL.
 units_with_mounts() {
-	systemctl show -p Id,BindPaths,BindReadOnlyPaths,ReadWritePaths,StateDirectory '*.service' |
+	systemctl show -p Id,BindPaths,BindReadOnlyPaths,ReadWritePaths,RequiresMountsFor,StateDirectory '*.service' |
 		path=$path/ awk -v RS= -F '\n' '{
 			found = 0
 			for (i = 1; i <= NF; i++) {
@@ -59,7 +60,14 @@ may_stop() {
 	if names_access "$1" || among 'cron* anacron.* atd.* docker.* containerd.* podman* opsdeck* systemd-* *getty*' "$1"; then
 		return 1
 	fi
-	[ "$(systemctl show --value -p ActiveState,Transient -- "$1" | sort | xargs)" = 'active no' ]
+	case $(systemctl show -p ActiveState,SubState,Transient,Type -- "$1" | sort | xargs) in
+	*Transient=yes*) return 1 ;;
+	ActiveState=active\ *) ;;
+	*Type=oneshot) return 1 ;;
+	# Bad data is a likely reason why a daemon has failed.
+	ActiveState=failed* | *SubState=auto-restart*) ;;
+	*) return 1 ;;
+	esac
 }
 
 # with_dependents UNIT...: print them, and the active units that would stop with them or start them again.
@@ -204,6 +212,10 @@ control() {
 	for tool in systemctl docker podman; do
 		names=$(sed -n "s/^$tool //p" "$2" | paste -sd ' ')
 		[ -n "$names" ] || continue
+		if [ "$tool $1" = 'systemctl start' ]; then
+			# A unit that has failed too often would not start.
+			echo "$names" | xargs systemctl reset-failed -- 2>/dev/null || true
+		fi
 		# shellcheck disable=SC2086 # a list of words
 		if ! timeout 900 "$tool" "$1" -- $names; then
 			if [ "$tool" = systemctl ] || ! timeout 900 "$tool" "$1" -- $names; then

@@ -217,9 +217,8 @@ facts: |
         else true end)
     | {doubt: "the contents of a backup job (\(.)) are not checked"};
 
-  # The hypervisor's backups are not known here. If the guest declares none of its own, it probably relies on them.
-  def in_backups_of_guest: select($host.guest) | "backups of the whole guest are not checked"
-    | if $repositories + $directories == [] then {note: ., excuses: true} else {note: .} end;
+  # The hypervisor's backups are not known here.
+  def in_backups_of_guest: select($host.guest) | {note: "backups of the whole guest are not checked"};
 
   def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest];
 
@@ -250,13 +249,14 @@ facts: |
     | def first_with(f): $evidence | map(select(f))[0];
     ($evidence | map(select(.level)) | max_by([.level, (.as_files | not), .last])) as $held
     | ($held.level // 0) as $level
-    | ([$level, $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
+    | ([(select(.files > 0) | $level), $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
     | ($old.missed // $now) as $missed
     | first_with(.due and .due < $missed and (.due | is_recent)) as $awaited
     | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held)} + ($held | {by, last})
     + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
     + if .files == 0 then
-        (if $old.was_held then suggestion("has no files any more") else ok("has no files other than logs and caches") end)
+        (if $old.was_held then warn("its files are gone: restore them before their backups are pruned") + {wiped: true, missed: $now}
+         else ok("has no files other than logs and caches") end)
         + {steps: null, paths: null, by: null, last: null, newest: null}
       elif $level == 2 and .files then ok(held_text($held)) + {backed_up: "yes"}
       elif .files == null or (first_with(.unread) and ($level == 0 or $level < $wanted)) then
@@ -268,11 +268,11 @@ facts: |
           elif $wanted > 0 and (.files or $old.was_held) and $now - ($old.unread_since // $now) > 5 * 86400 then {state: "unknown", text: $why}
           else suggestion($why) end
       elif first_with(.disk_unknown) then suggestion("in \(first_with(.disk_unknown).by), which may be on the same disk")
-      elif $level < $wanted and $awaited and $old.state != "warn" then
+      elif $level < $wanted and $awaited and ($old.state != "warn" or $old.wiped) then
         ok("waits for the next backup of \($awaited.by)") + {missed: $missed, waits: ($level == 0)}
       elif first_with(.unsure) and ($level == 0 or $level < $wanted) then suggestion(first_with(.unsure).unsure) + {missed: $missed}
       elif $level == 0 and first_with(.likely) and ($old.was_held | not) then suggestion(first_with(.likely).likely)
-      else {state: (if $level < $wanted and ($old.was_held or (first_with(.doubt or .excuses) | not)) then "warn" else "suggestion" end),
+      else {state: (if $level < $wanted then "warn" else "suggestion" end),
             text: gap_text($held; $evidence; $old),
             missed: (if $level < $wanted then $missed else null end),
             backed_up: (if $held then "same disk" elif first_with(.doubt or .likely) then null else "no" end)} end

@@ -91,7 +91,7 @@ items: |
     elif is_overdue then warn("no test has finished since \(.tested // .since | day): \(obstacle)")
     elif .tested then judge_passed
     elif .running == "yes" then ok("the first test is running")
-    else ok("the first test will be repeated: \(obstacle)") end;
+    else suggestion("the first test will be repeated: \(obstacle)") end;
 
   [.repos[] | {name, by: "\(.program) test", tested: (.tested // "never")} + judge]
 columns:

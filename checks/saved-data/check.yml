@@ -33,7 +33,8 @@ items: |
   def places: [.parts[].place] | join(", ");
   def can_replace: .type == "restored" or .type == "replaced";
   # The path of a backup step has %XX for unusual bytes, unlike that of its part.
-  def title: "\((select(can_replace) | .parts[0].original) // .path) \(.id)";
+  def title: {restored: "restored ", replaced: "former ", aside: "former "}[.type]
+    + "\((select(can_replace) | .parts[0].original) // .path) \(.id)";
   def verdict:
     if .type == "restored" then suggestion("restored by \(.change) to \(places): p puts it in place or discards it")
     elif .type == "partial" then suggestion("partly restored by \(.change) to \(places): copy what is intact, and p discards it")

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # By keys alone, on a host that was only enrolled: a deleted directory comes back from restic and from borg, and a series is retired.
-# shellcheck disable=SC2016 # for the shell of the host
 # shellcheck source=tests/lab/enrol.sh
 . "$(dirname -- "$0")/enrol.sh" "$@"
 # shellcheck source=tests/lab/debs.sh
@@ -28,15 +27,48 @@ open_backups()
 	keys 4
 }
 
+# bring_back PROGRAM DIRECTORY...: restore a path of the newest snapshot, and put it in place. Each of
+# its directories must be the first of its list.
+bring_back()
+{
+	local directory
+	open_backups "$1-$2"
+	keys p
+	screen_wait 'o +restore' 60
+	keys o
+	select_row "opt/$1"
+	keys Enter
+	screen_wait ' [0-9a-f]{8}  web1' 60
+	for directory in "${@:2}"; do
+		keys Enter
+		screen_wait "$directory/ " 60
+	done
+	keys p
+	screen_approve web1 'It was lost by mistake.'
+	screen_wait 'committed as' 120
+	screen_close
+
+	open_backups "$1-$2-replace"
+	select_row 'restored /'
+	keys p
+	screen_wait 'r +replace' 60
+	keys r
+	screen_approve 'web1 as myself' 'These are the right files.'
+	screen_wait 'committed as' 120
+	screen_close
+}
+
 # browse KEY LINE...: send the runner a request, as a thief of that key could.
 browse() { printf '%s\n' '1 browse' "${@:2}" | on web1 /usr/local/lib/opsdeck/opsdeck-gate "$1" 2>&1 || true; }
 
 lab_up
 install_build
 on bastion rm /usr/bin/restic
-serve_package borgbackup web1
-on web1 sh -ec 'apt-get update; apt-get -y --no-install-recommends install borgbackup' >"$tmp/apt" 2>&1 ||
-	skip "cannot install borg: $(tail -n 3 "$tmp/apt")"
+serve_package 'borgbackup postgresql' web1
+on web1 sh -ec 'apt-get update; DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Options::=--force-unsafe-io \
+	--no-install-recommends install borgbackup postgresql' >"$tmp/apt" 2>&1 ||
+	skip "cannot install the programs: $(tail -n 3 "$tmp/apt")"
+# shellcheck disable=SC2016 # for the shell of the host
 on web1 sh -ec 'eval "$(cat)"' sh "$lost" <<-'END'
 	umask 022
 	export RESTIC_REPOSITORY=/opt/restic RESTIC_PASSWORD=word BORG_REPO=/opt/borg BORG_PASSPHRASE=word
@@ -87,34 +119,20 @@ screen_close
 for program in restic borg; do
 	say "a deleted directory comes back from $program"
 	on web1 rm -r "$lost"
-	open_backups $program
-	keys p
-	screen_wait 'o +restore' 60
-	keys o
-	select_row opt/$program
-	keys Enter
-	screen_wait ' [0-9a-f]{8}  web1' 60
-	keys Enter
-	screen_wait 'srv/ ' 60
-	keys Enter
-	screen_wait '5%20 ü/ +d' 60
-	keys p
-	screen_approve web1 'It was deleted by mistake.'
-	screen_wait 'committed as' 120
-	screen_close
-
-	open_backups $program-replace
-	screen_wait '◇ web1' 60
-	keys g
-	screen_wait 'restored by' 60
-	keys p
-	screen_wait 'r +replace' 60
-	keys r
-	screen_approve 'web1 as myself' 'These are the right files.'
-	screen_wait 'committed as' 120
-	screen_close
+	bring_back $program srv '5%20 ü'
 	same "$(listing)" "$before" "the owners, modes and contents"
 done
+
+say "a database that has crashed is started with its restored files"
+# shellcheck disable=SC2016 # for the shell of the host
+on web1 sh -ec 'cd /; systemctl start postgresql
+	runuser -u postgres -- psql -qc "CREATE TABLE t AS SELECT 42"
+	systemctl stop "postgresql@*"
+	BORG_PASSPHRASE=word borg create /opt/borg::web1-db /var/lib/postgresql
+	truncate -s 0 /var/lib/postgresql/*/main/global/pg_control
+	! systemctl start "postgresql@$(ls /etc/postgresql)-main" 2>/dev/null'
+bring_back borg var lib postgresql
+same "$(on web1 sh -c 'cd /; runuser -u postgres -- psql -Atc "TABLE t"')" 42 "the table"
 
 say "a long directory is cut, and says so"
 snapshot=$(browse apply /opt/restic | grep -Eo -m 1 '[0-9a-f]{64}')

@@ -166,6 +166,12 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		}
 		if (!object || !doc_get(step, "do"))
 			buf_adds(out, doc_get_str(step, "host", ""));
+		else if (doc_get(step, "data"))
+			buf_addf(out,
+				str_eq(doc_get_str(step, "do", ""), "replace")
+					? "%s on %s with its saved data"
+					: "the saved data of %s on %s",
+				object, doc_get_str(step, "host", ""));
 		else if (str_eq(object, "all"))
 			buf_addf(out, "%ss on %s", doc_key(step, 0), doc_get_str(step, "host", ""));
 		else

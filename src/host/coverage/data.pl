@@ -65,7 +65,7 @@ sub database_in {
 sub glance_at {
 	my ($path) = @_;
 	my @files;
-	each_file($path, 5, sub { push(@files, @_) < 2000 }) or return {};
+	each_file($path, 5, sub { push(@files, @_) < 2000 }) or return is_present($path) ? {} : { files => 0 };
 	my $is_database = any { $_->{name} =~ /(?:PG_VERSION|_fsm|ibdata1|\.ibd|\.frm)\z/ } @files;
 	return { files => scalar @files, oldest => min(map { int $_->{changed} } @files), $is_database ? database_in($path, @files) : () };
 }
