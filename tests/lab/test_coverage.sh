@@ -122,3 +122,10 @@ holds "$(finding docker1 backup-coverage)" '^excepted' "the accepted gap"
 on_host <<<'snapshot --exclude shop_db'
 row_becomes 'volume shop_db .*  no .*no longer'
 holds "$(finding docker1 backup-coverage)" '^warn.*volume shop_db' "the new gap"
+
+say "data that is deleted is reported, until it is back"
+on_host <<<'mv /srv/media /srv/lost'
+row_becomes '/srv/media .*its files are gone'
+until_true 120 "a message" was_sent '/srv/media'
+on_host <<<'mv /srv/lost /srv/media'
+row_becomes 'suggestion .*/srv/media .*  same disk'

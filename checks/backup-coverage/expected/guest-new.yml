@@ -1,9 +1,9 @@
-state: ok
-summary: 0 of 1 piece of data backed up on another disk; 1 suggestion
+state: warn
+summary: 'volume shop_db: in no known backup; backups of the whole guest are not checked'
 items:
 - name: volume shop_db
-  state: suggestion
-  text: in no known backup; backups of the whole guest are not checked
+  state: warn
+  text: 'in no known backup; backups of the whole guest are not checked'
 - name: volume spool
   state: ok
   text: has no files other than logs and caches

@@ -1,6 +1,6 @@
-state: ok
-summary: 0 of 1 piece of data backed up on another disk; 1 suggestion
+state: warn
+summary: 'volume shop_db: in no known backup; the contents of a backup job (kopia) are not checked'
 items:
 - name: volume shop_db
-  state: suggestion
-  text: in no known backup; the contents of a backup job (kopia) are not checked
+  state: warn
+  text: 'in no known backup; the contents of a backup job (kopia) are not checked'

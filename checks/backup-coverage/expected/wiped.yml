@@ -1,6 +1,6 @@
-state: ok
-summary: no database, volume or bind mount has data; 1 suggestion
+state: warn
+summary: 'volume shop_db: its files are gone: restore them before their backups are pruned'
 items:
 - name: volume shop_db
-  state: suggestion
-  text: has no files any more
+  state: warn
+  text: 'its files are gone: restore them before their backups are pruned'
