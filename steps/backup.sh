@@ -873,8 +873,6 @@ do_undo() {
 # Nothing may start on the wrong data, so this waits for a successful `undo`.
 do_settle() {
 	if [ -e "$dir/undone" ]; then
-		# A unit that has failed too often would not start.
-		sed -n 's/^systemctl //p' "$dir/ran" | xargs -r systemctl reset-failed -- 2>/dev/null || true
 		control start "$dir/ran"
 	fi
 }

@@ -22,7 +22,7 @@ restic_describe() {
 }
 
 borg_describe() {
-	"$program_path" --bypass-lock list --format '{id} {time:%Y-%m-%dT%H:%M:%SZ} {archive}{NUL}' >listed || return
+	read_only "$program_path" --bypass-lock list --format '{id} {time:%Y-%m-%dT%H:%M:%SZ} {archive}{NUL}' >listed || return
 	tr '\n\000' '?\n' <listed | sed -n "/^$1/p"
 }
 
@@ -40,7 +40,7 @@ restic_entries() {
 borg_entries() {
 	local archive
 	archive=$(borg_archive "$1") || return
-	timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}"
+	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}"
 }
 
 # measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB ONLY_BELOW". The extent is whole, partial if the

@@ -64,7 +64,7 @@ prepare_hosts()
 		install -d -m 700 /home/eve/closed
 		echo secret >/home/eve/closed/secret
 		mount -t tmpfs -o size=32m,mode=755 small /mnt/small
-		yes | head -c 10M >/mnt/small/big
+		head -c 10M /dev/zero | tr '\0' y >/mnt/small/big
 		echo text >/mnt/small/little
 
 		mkdir -p /srv/t/acl/app /srv/t/parent/app/data /srv/part/saved /mnt/bound
@@ -218,7 +218,7 @@ screen_wait "$host"
 keys 4 /
 type_text 'restored by'
 keys Enter p
-screen_wait 'discard +backup /srv/t/site'
+screen_wait 'discard +the saved data of /srv/t/site'
 keys r
 screen_approve "$host as myself" 'It was deleted.'
 screen_wait 'committed as' 60
