@@ -206,7 +206,7 @@ advance() {
 # ---- restic ----
 
 run_restic() {
-	metered "$program_path" --no-lock --cache-dir cache "$@"
+	metered restic_with_cache . "$seconds" --no-lock "$@"
 }
 
 # This reads only the names of files, and must work when the budget is spent.

@@ -245,17 +245,42 @@ is_busy() {
 	esac
 }
 
-# with_read_only_mount COMMAND...: run the command in a mount namespace in which it cannot write to
-# the repository. Descriptor 6 keeps the original mount busy, so that nobody takes its disk for unused.
-with_read_only_mount() {
-	set -- --mount --propagation slave \
-		sh -c 'mount -n --rbind "$0" "$0" && mount -n -o remount,bind,ro "$0" && exec "$@"' "$location" "$@"
+# in_namespace COMMAND...: run the command in a mount namespace of its own, or fail.
+in_namespace() {
 	if [ "$(id -u)" != 0 ]; then
 		# All processes of an account can read those in its user namespaces, whatever their group.
 		[ "$(id -g)" = "$(id -g "$(id -un)")" ] || return 1
+		# There, the files of root seem to belong to nobody, and ssh would reject its configuration.
+		[ "${location%%:*}" != sftp ] || return 1
 		set -- --map-current-user --keep-caps "$@"
 	fi
-	unshare "$@" 6<"$location/."
+	unshare --mount --propagation slave "$@"
+}
+
+# with_read_only_mount COMMAND...: run the command so that it cannot write to the repository.
+# Descriptor 6 keeps the original mount busy, so that nobody takes its disk for unused.
+with_read_only_mount() {
+	in_namespace sh -c 'mount -n --rbind "$0" "$0" && mount -n -o remount,bind,ro "$0" && exec "$@"' \
+		"$location" "$@" 6<"$location/."
+}
+
+# in_detached PARENT COMMAND...: run the command in PARENT/restic, with no way out through "..".
+in_detached() (
+	cd -P "$1" && mkdir -p restic || exit
+	shift
+	in_namespace sh -c 'mount -nc --bind restic restic && cd -P restic && umount -ncl . && exec "$@"' sh "$@"
+)
+
+# restic_with_cache PARENT SECONDS ARGUMENT...: restic names its cache after the repository's ID, which
+# could begin with "../", and deletes files there. So it gets a cache only if it cannot leave it.
+restic_with_cache() {
+	local parent="$1" limit="$2"
+	shift 2
+	if in_detached "$parent" timeout --foreground 9 true 2>/dev/null; then
+		in_detached "$parent" timeout --foreground "$limit" "$program_path" --cache-dir . "$@"
+	else
+		"$program_path" --no-cache "$@"
+	fi
 }
 
 # read_only COMMAND...: a job can begin just after is_busy has looked. So keep borg from writing to a
@@ -328,7 +353,7 @@ list_with_cache() {
 		return
 	fi
 	# Stop before opsdeck-as does, so that the size is still checked.
-	timeout 570 "$program_path" --cache-dir "$cache/restic" "$@"
+	restic_with_cache "$cache" 570 "$@"
 	status=$?
 	if [ "$(du -sk "$cache" | cut -f 1)" -gt $(($(free_kilobytes) / 4)) ]; then
 		rm -rf "$cache/restic"

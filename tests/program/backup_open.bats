@@ -190,3 +190,11 @@ setup()
 	printf '%s\n' '#!/bin/sh' 'cat /proc/self/uid_map' >srv/bin/borg
 	is "$(open daemon:adm /srv/repo - - borg)" "$(cat /proc/self/uid_map)"
 }
+
+@test "the ID of a repository cannot lead out of the cache" {
+	printf '%s\n' '#!/bin/sh' 'echo disk 0 0 9000000' | install /dev/stdin srv/bin/df
+	printf '%s\n' '#!/bin/sh' 'touch "$2/../../planted"' >srv/bin/restic
+	in_srv as_account root 60 env TMPDIR=/srv PATH=/srv/bin:/usr/bin:/bin \
+		sh -c "$(cat "$src/src/host/backup_cache.sh"); $opener" sh b2:bucket /srv/more - restic ls
+	has "$(find srv -name planted)" /restic/planted
+}
