@@ -590,7 +590,8 @@ does not have them, or if they had an ACL, only their owner can enter them, and 
 
 The review names what is stopped: the services that have a file open there, work there or mount it,
 the units that depend on these or start them, and the containers that mount it. Name any other under
-*stop*, such as a service that has crashed, or that opens its files only briefly. Logins, jobs, users'
+*stop*, such as a service that opens its files only briefly, or one that has crashed and whose unit
+does not name the path. Logins, jobs, users'
 services and containers with *--rm* are not stopped: the step fails while one of them has a file open there.
 With the find of BusyBox, open files are not seen.
 

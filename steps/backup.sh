@@ -19,6 +19,7 @@
 #   survey      lines for the review of `replace`
 #   privileged  the set-ID files, files with capabilities, and devices
 #   only-below  exists if the backup job was given only some paths below this one
+#   relative    exists if the job was given a relative path, so that the files may be from elsewhere
 #   was-live    exists if the data has been at the path, and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
@@ -70,8 +71,16 @@ rights_of() {
 # acl_mark PATH: print " acl" if it may have an ACL. The ls of BusyBox does not tell.
 acl_mark() {
 	# shellcheck disable=SC2012 # only the mode is read
-	if ! ls --version >/dev/null 2>&1 || [ "$(ls -ldnq "$direct$1" | cut -c 11)" = + ]; then
+	if ! ls --version >/dev/null 2>&1 || [ "$(ls -ldnq "$1" | cut -c 11)" = + ]; then
 		echo ' acl'
+	fi
+}
+
+# remove_acl DIRECTORY: a new directory inherits the default ACL of the top of its file system.
+remove_acl() {
+	setfacl -bk "$1" 2>/dev/null || true
+	if ls --version >/dev/null 2>&1 && [ -n "$(acl_mark "$1")" ]; then
+		refuse "the files would inherit an ACL from the top of their file system: install the package acl"
 	fi
 }
 
@@ -178,13 +187,13 @@ snapshot_text() {
 	old snapshot | sed -E 's/^(.{8})[^ ]* ([^ ]*) ?(.{0,100}).*/the snapshot \1 of \2 (\3)/'
 }
 
-# measure SECONDS: set $extent, $entries, $kib and $only_below; see measure_path in backup_restore.sh.
+# measure SECONDS: set $extent, $entries, $kib and $coverage; see measure_path in backup_restore.sh.
 measure() {
 	local answer
 	answer=$(ask_repository measure-path "$(snapshot_id)" "$path" "$1")
 	# The numbers are used in shell arithmetic.
-	read -r extent entries kib only_below <<-END
-		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [01]')
+	read -r extent entries kib coverage <<-END
+		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [012]')
 	END
 	case $extent:$entries in
 	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
@@ -225,7 +234,7 @@ warn_only_below() {
 }
 
 restore_show() {
-	local store why extent entries kib only_below least=''
+	local store why extent entries kib coverage least=''
 	need_repository
 	store=$(choose_store)
 	measure $estimate_seconds
@@ -241,7 +250,10 @@ restore_show() {
 	if [ "$extent" = whole ] && [ "$kib" -gt "$(spare_kib "${store%/*}/")" ]; then
 		echo "warn it does not fit unless its files are sparse or compressed, and is stopped if space runs out"
 	fi
-	[ "$only_below" = 0 ] || warn_only_below
+	case $coverage in
+	1) warn_only_below ;;
+	2) echo "warn replace cannot put it in place, since the job has used a relative path: copy the files by hand" ;;
+	esac
 	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
 		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
 		echo "warn the group of that account gets no more rights to them than everybody has"
@@ -279,7 +291,7 @@ extract() (
 	enter_dir "$1"
 	# The files must not inherit a group or an ACL from the top of the file system.
 	chmod g-s .
-	setfacl -bk . 2>/dev/null || true
+	remove_acl .
 	install -d -m 700 -o "$2" files tmp
 	# With a pipe, the program has no descriptor of a file outside its directory.
 	mkfifo "$dir/pipe"
@@ -307,7 +319,7 @@ restored_parents() {
 	for above in $(parents); do
 		copy=$1/files$(decode_path "$above")
 		if [ -z "$(find "$direct$copy" -maxdepth 0 -newer "$dir/begun")" ]; then
-			echo "$(rights_of "$copy") $above$(acl_mark "$copy")"
+			echo "$(rights_of "$copy") $above$(acl_mark "$direct$copy")"
 		fi
 	done
 }
@@ -335,7 +347,7 @@ count_inner_links() {
 
 # Print what matters about the data in $place, but no names: everybody can read a review.
 survey() {
-	local modes uid owners='' links writable acls
+	local modes uid owners='' links writable shared acls
 	modes=$(find_saved -exec ls -ldnq {} + 2>/dev/null |
 		awk '{ count[$3 " " $1]++ } END { for (key in count) print count[key], key }')
 	for uid in $(echo "$modes" | cut -d ' ' -f 2 | sort -un | sed '21s/.*/others/; 21q'); do
@@ -343,9 +355,11 @@ survey() {
 	done
 	links=$(($(count_modes '^l') - $(count_inner_links)))
 	writable=$(count_modes '^[^l].......w') acls=$(count_modes '[+]$')
+	shared=$(count_modes '^[^l]....w')
 	echo "note its $(count_modes .) files and directories belong to $owners"
 	[ "$links" = 0 ] || echo "warn symbolic links that can lead out of it: $links"
 	[ "$writable" = 0 ] || echo "warn files and directories that every account can write to: $writable"
+	[ "$shared" = 0 ] || echo "note files and directories that their group can write to: $shared"
 	[ "$acls" = 0 ] || echo "warn files and directories with ACLs, which can admit more accounts: $acls"
 	command -v getcap >/dev/null || echo "warn it was not searched for file capabilities, since the host lacks getcap"
 }
@@ -394,7 +408,7 @@ check_complete() {
 }
 
 restore_apply() {
-	local chosen_store extent entries kib only_below id uid place stage
+	local chosen_store extent entries kib coverage id uid place stage
 	need_repository
 	uid=$(id -u -- "${backup_user%%:*}")
 	chosen_store=$(choose_store)
@@ -416,7 +430,10 @@ restore_apply() {
 
 	check_complete "$id"
 	examine
-	[ "$only_below" = 0 ] || touch "$index/only-below"
+	case $coverage in
+	1) touch "$index/only-below" ;;
+	2) touch "$index/relative" ;;
+	esac
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
@@ -510,6 +527,9 @@ check_mount_sources() {
 
 check_restored() {
 	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
+	if [ -e "$index/relative" ]; then
+		refuse "the job has used a relative path, so these files may be from another directory: copy them from $place by hand"
+	fi
 	check_account
 	check_mount_sources
 	# Its users may have changed the data, or an operator may have removed what was refused.
@@ -547,30 +567,37 @@ missing_state() {
 }
 
 # is_owners_choice PRESENT_RIGHTS FORMER_RIGHTS: true if the directory belongs to the ordinary account
-# that owns the data, and is not known to have had another owner.
+# that owns the data. Unless it is known to have done so before, that account must own every file.
 is_owners_choice() {
-	local uid="${1%%:*}" former="${2:-$1}"
-	[ "$uid" != 0 ] && [ "$uid" = "${former%%:*}" ] && [ "$uid" = "$(stat -c %u "$direct$place")" ]
+	local uid="${1%%:*}"
+	if [ "$uid" = 0 ]; then
+		return 1
+	elif [ -n "$2" ]; then
+		[ "$uid" = "${2%%:*}" ] && [ "$uid" = "$(stat -c %u "$direct$place")" ]
+	else
+		[ -z "$({ find_saved ! -user "$uid" || echo failed; } 2>/dev/null | sed -n 1p)" ]
+	fi
 }
 
 # Print the state of the directories above the path. A closed directory may be all that has kept the
 # data private, and whoever can rename it can put an open one in its place.
 parents_state() {
-	local above real former present
+	local above real former present acl
 	for above in $(parents); do
 		real=$(decode_path "$above") former=$(former_rights "$above")
 		if ! exists "$real"; then
 			missing_state "$above"
 			continue
 		fi
-		present=$(rights_of "$real")
-		echo "above $present $above$(acl_mark "$real")"
-		if [ "$type" = absent ] || [ "$present" = "$former" ]; then
+		present=$(rights_of "$real") acl=$(acl_mark "$direct$real")
+		echo "above $present $above$acl"
+		if [ "$type" = absent ] || [ "$present$acl" = "$former" ]; then
 			continue
 		elif may_obey "${real%/*}/" || is_owners_choice "$present" "$former"; then
-			[ -z "$former" ] || echo "doubt $above had the owner and mode $former, and now has $present"
-		elif [ -z "$former" ]; then
-			echo "doubt an ordinary account can replace $above ($present), and the backup does not say whose it was"
+			[ "${former:-$present}" = "$present" ] || echo "doubt $above had the owner and mode $former, and now has $present"
+		elif [ -z "$former" ] || [ -n "$acl" ]; then
+			refuse "an ordinary account can replace $above, and its former rights are not fully known:" \
+				"restore that directory as a whole, or check it and copy the files from $place by hand"
 		else
 			refuse "an ordinary account may have swapped $above, which had the owner and mode $former: check it, and give it these again"
 		fi
@@ -679,9 +706,9 @@ enter_known() {
 
 # The state was read by name, one directory after the other. Compare it with the real way up from here.
 check_entered_parents() {
-	local owner mode up=.
-	old above | tac | while read -r owner mode _; do
-		if [ "$(stat -c '%u:%g %a' $up)" != "$owner $mode" ]; then
+	local owner mode acl up=.
+	old above | tac | while read -r owner mode _ acl; do
+		if [ "$(stat -c '%u:%g %a' $up)$(acl_mark $up)" != "$owner $mode${acl:+ acl}" ]; then
 			refuse "a directory above it has changed since the review: propose the step again"
 		fi
 		up=$up/..
@@ -707,7 +734,7 @@ make_parents() {
 	while read -r owner mode above; do
 		above=$(decode_path "$above")
 		mkdir -p "$place.parent"
-		setfacl -bk "$place.parent" 2>/dev/null || true
+		remove_acl "$place.parent"
 		chown "$owner" "$new"
 		chmod "$mode" "$new"
 		identity=$(identity_of "$new")

@@ -40,12 +40,13 @@ restic_entries() {
 borg_entries() {
 	local archive
 	archive=$(borg_archive "$1") || return
-	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}"
+	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}" --pattern=+pf:.
 }
 
-# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB ONLY_BELOW". The extent is whole, partial if the
+# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB SOURCE". The extent is whole, partial if the
 # time has run out, or headless if the snapshot has something below the path, but not the path itself.
-# restic does have the directories above those that it was given. For these, ONLY_BELOW is 1.
+# restic does have the directories above those that it was given. For these, SOURCE is 1. It is 2 if
+# the job has used a relative path, so that the files may be from elsewhere, and otherwise 0.
 measure_path() {
 	local json_path
 	json_path=$(printf %s "$2" | sed 's/["\\]/\\&/g; s/&/\\u0026/g; s/</\\u003c/g; s/>/\\u003e/g')
@@ -54,6 +55,7 @@ measure_path() {
 		printf '\nstatus %s\n' $?
 	} | wanted=$json_path/ awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
 		NR == 1 && match($0, /"paths":\[("([^"\\]|\\.)*",?)+/) {
+			is_doubtful = 1
 			for (n = split(substr($0, RSTART + 10, RLENGTH - 11), given, /","/); n > 0; n--) {
 				if (given[n] == "/" || index(ENVIRON["wanted"], given[n] "/") == 1)
 					covered = 1
@@ -61,6 +63,10 @@ measure_path() {
 				else if (index(given[n], ENVIRON["wanted"]))
 					below = 1
 			}
+		}
+		/"path": "[.]"/ {
+			is_doubtful = 1
+			next
 		}
 		# restic does not restore sockets.
 		!/"type":"socket"/ && match($0, /"path": ?"([^"\\]|\\.)*"/) {
@@ -77,7 +83,7 @@ measure_path() {
 		END {
 			if (!extent)
 				exit 1
-			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (below && !covered)
+			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (covered ? 0 : below ? 1 : 2 * is_doubtful)
 		}'
 }
 

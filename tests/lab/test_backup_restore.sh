@@ -296,6 +296,25 @@ apply rolled-back "$replace, stop: swap.service"
 holds "$said" 'has moved or changed' "the failure"
 same "$(there 'ls /home/eve/closed')" '' "the account's directory"
 
+say "a swap is not trusted if the backup lacks the directory, or if it has an ACL"
+there 'mkdir -p /srv/eve/closed/data /srv/eve/open; cd /srv/eve; chown eve . closed/data; chmod 750 closed open
+	echo secret >closed/data/secret; setfacl -m u:eve:rx open
+	borg create ::leaf /srv/eve/closed/data; borg create ::tree /srv/eve
+	runuser -u eve -- sh -c "mv closed moved; mkdir closed"'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive leaf)'"
+refuses 'not fully known' "$replace"
+there 'cd /srv/eve; runuser -u eve -- mv -T open closed'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive tree)'"
+refuses 'not fully known' "$replace"
+
+say "the files of a job with a relative path do not pass for those of another directory"
+there 'mkdir -p /srv/volume/srv/t; cd /srv/volume; date >srv/t/file; borg create ::relative .'
+snapshot=$(there 'cd /srv/volume; restic backup .' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
+for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(archive relative)'"; do
+	restore /srv/t/file "repository: $source"
+	refuses 'relative path' "$replace"
+done
+
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
 same "$(there 'find /etc -name "planted*"')" '' "the planted files"
