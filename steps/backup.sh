@@ -18,14 +18,14 @@
 #   origin      "UID TEXT": the account that has restored it, and from where
 #   survey      lines for the review of `replace`
 #   privileged  the set-ID files, files with capabilities, and devices
-#   only-below  exists if the backup job was given only some paths below this one
-#   relative    exists if the job was given a relative path, so that the files may be from elsewhere
+#   doubtful    exists if the job was not given this path or one above it, so that the files may be from elsewhere
 #   was-live    exists if the data has been at the path, and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
 
 restore_seconds=43200
 estimate_seconds=10
+doubt='the job has saved only parts of it, or has used a relative path: restore an absolute path that the job names'
 
 # The server writes %XX for the bytes that the words of a step cannot have.
 decode_path() {
@@ -187,13 +187,13 @@ snapshot_text() {
 	old snapshot | sed -E 's/^(.{8})[^ ]* ([^ ]*) ?(.{0,100}).*/the snapshot \1 of \2 (\3)/'
 }
 
-# measure SECONDS: set $extent, $entries, $kib and $coverage; see measure_path in backup_restore.sh.
+# measure SECONDS: set $extent, $entries, $kib and $doubtful; see measure_path in backup_restore.sh.
 measure() {
 	local answer
 	answer=$(ask_repository measure-path "$(snapshot_id)" "$path" "$1")
 	# The numbers are used in shell arithmetic.
-	read -r extent entries kib coverage <<-END
-		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [012]')
+	read -r extent entries kib doubtful <<-END
+		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [01]')
 	END
 	case $extent:$entries in
 	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
@@ -229,12 +229,8 @@ disk_usage() {
 	fi
 }
 
-warn_only_below() {
-	echo "warn ONLY PARTS OF IT WERE BACKED UP: the rest is missing after a replace, so consider a path further down"
-}
-
 restore_show() {
-	local store why extent entries kib coverage least=''
+	local store why extent entries kib doubtful least=''
 	need_repository
 	store=$(choose_store)
 	measure $estimate_seconds
@@ -250,10 +246,7 @@ restore_show() {
 	if [ "$extent" = whole ] && [ "$kib" -gt "$(spare_kib "${store%/*}/")" ]; then
 		echo "warn it does not fit unless its files are sparse or compressed, and is stopped if space runs out"
 	fi
-	case $coverage in
-	1) warn_only_below ;;
-	2) echo "warn replace cannot put it in place, since the job has used a relative path: copy the files by hand" ;;
-	esac
+	[ "$doubtful" = 0 ] || echo "warn replace cannot put it in place, since $doubt, or copy the files by hand"
 	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
 		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
 		echo "warn the group of that account gets no more rights to them than everybody has"
@@ -408,7 +401,7 @@ check_complete() {
 }
 
 restore_apply() {
-	local chosen_store extent entries kib coverage id uid place stage
+	local chosen_store extent entries kib doubtful id uid place stage
 	need_repository
 	uid=$(id -u -- "${backup_user%%:*}")
 	chosen_store=$(choose_store)
@@ -430,10 +423,7 @@ restore_apply() {
 
 	check_complete "$id"
 	examine
-	case $coverage in
-	1) touch "$index/only-below" ;;
-	2) touch "$index/relative" ;;
-	esac
+	[ "$doubtful" = 0 ] || touch "$index/doubtful"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
@@ -527,8 +517,8 @@ check_mount_sources() {
 
 check_restored() {
 	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
-	if [ -e "$index/relative" ]; then
-		refuse "the job has used a relative path, so these files may be from another directory: copy them from $place by hand"
+	if [ -e "$index/doubtful" ]; then
+		refuse "cannot replace it, since $doubt, or copy the files from $place by hand"
 	fi
 	check_account
 	check_mount_sources
@@ -591,13 +581,19 @@ parents_state() {
 		fi
 		present=$(rights_of "$real") acl=$(acl_mark "$direct$real")
 		echo "above $present $above$acl"
+		if grep -qsxF "$former $above acl" "$index/parents"; then
+			acl=' acl'
+		fi
 		if [ "$type" = absent ] || [ "$present$acl" = "$former" ]; then
 			continue
+		elif [ "$type" = restored ] && [ -n "$former" ] && ! among "0:* ${present%%:*}:*" "$former"; then
+			# That account has chosen what the snapshot has there, perhaps in an imitation of the path.
+			refuse "in the snapshot, $above belongs to another account (${former%%:*}): check the files, and copy them from $place by hand"
 		elif may_obey "${real%/*}/" || is_owners_choice "$present" "$former"; then
 			[ "${former:-$present}" = "$present" ] || echo "doubt $above had the owner and mode $former, and now has $present"
 		elif [ -z "$former" ] || [ -n "$acl" ]; then
 			refuse "an ordinary account can replace $above, and its former rights are not fully known:" \
-				"restore that directory as a whole, or check it and copy the files from $place by hand"
+				"check it, and copy the files from $place by hand"
 		else
 			refuse "an ordinary account may have swapped $above, which had the owner and mode $former: check it, and give it these again"
 		fi
@@ -664,7 +660,6 @@ replace_show() {
 	restored)
 		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) from $(cut -d ' ' -f 2- "$index/origin")"
 		cat "$index/survey"
-		[ ! -e "$index/only-below" ] || warn_only_below
 		warn_if_was_live
 		;;
 	replaced) echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time" ;;

@@ -43,10 +43,10 @@ borg_entries() {
 	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}" --pattern=+pf:.
 }
 
-# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB SOURCE". The extent is whole, partial if the
+# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB DOUBTFUL". The extent is whole, partial if the
 # time has run out, or headless if the snapshot has something below the path, but not the path itself.
-# restic does have the directories above those that it was given. For these, SOURCE is 1. It is 2 if
-# the job has used a relative path, so that the files may be from elsewhere, and otherwise 0.
+# DOUBTFUL is 1 if the job was not given this path or one above it. The snapshot then has only parts of
+# it, or, after a relative path, the files of another directory.
 measure_path() {
 	local json_path
 	json_path=$(printf %s "$2" | sed 's/["\\]/\\&/g; s/&/\\u0026/g; s/</\\u003c/g; s/>/\\u003e/g')
@@ -59,9 +59,6 @@ measure_path() {
 			for (n = split(substr($0, RSTART + 10, RLENGTH - 11), given, /","/); n > 0; n--) {
 				if (given[n] == "/" || index(ENVIRON["wanted"], given[n] "/") == 1)
 					covered = 1
-				# If restic was given a relative path, the snapshot has only the end of this one.
-				else if (index(given[n], ENVIRON["wanted"]))
-					below = 1
 			}
 		}
 		/"path": "[.]"/ {
@@ -83,14 +80,14 @@ measure_path() {
 		END {
 			if (!extent)
 				exit 1
-			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (covered ? 0 : below ? 1 : 2 * is_doubtful)
+			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (is_doubtful && !covered)
 		}'
 }
 
 # restic_restore ID PATH TARGET, borg_restore ID PATH TARGET: restore the path as TARGET/PATH. The
 # directories above it get their owners and modes, if the snapshot has them.
 restic_restore() {
-	"$program_path" --cache-dir "$scratch/cache" --no-lock restore "$1" --target "$3" \
+	restic_with_cache "$scratch" 0 --no-lock restore "$1" --target "$3" \
 		--include "$(printf %s "$2" | sed 's/[][*?\\]/\\&/g')"
 }
 

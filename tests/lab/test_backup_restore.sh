@@ -306,6 +306,9 @@ refuses 'not fully known' "$replace"
 there 'cd /srv/eve; runuser -u eve -- mv -T open closed'
 restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive tree)'"
 refuses 'not fully known' "$replace"
+there 'cd /srv/eve; mkdir closed/data; borg create ::with-acl /srv/eve; runuser -u eve -- sh -c "mv closed open; mv moved closed"'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive with-acl)'"
+refuses 'not fully known' "$replace"
 
 say "the files of a job with a relative path do not pass for those of another directory"
 there 'mkdir -p /srv/volume/srv/t; cd /srv/volume; date >srv/t/file; borg create ::relative .'
@@ -314,6 +317,9 @@ for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(arch
 	restore /srv/t/file "repository: $source"
 	refuses 'relative path' "$replace"
 done
+there 'cd /srv/volume; chown -R eve srv; borg create ::imitation srv'
+restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive imitation)'"
+refuses 'belongs to another account' "$replace"
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
@@ -362,16 +368,14 @@ holds "$(deck max check run "$host" borg 2>&1)" 'may be forged' "the check"
 there 'mkdir /opt/keyed/lock.exclusive'
 refuses 'break-lock' "backup: /srv/t, do: restore, $keyed"
 
-say "both reviews tell if only a part was backed up"
+say "a directory of which only a part was backed up is not replaced"
 restore /srv/part "$restic"
-holds "$view" 'ONLY PARTS' "the first review"
-apply committed "$replace"
-holds "$view" 'ONLY PARTS' "the second review"
-holds "$view" 'present data takes 1 MiB' "the second review"
+holds "$view" 'cannot put it in place' "the review"
+refuses 'only parts' "$replace"
 
 say "data that was in use is examined again, and outlasts the undo of its restore"
 restore /srv/t/parent/app "$restic"
-lacks "$view" 'ONLY PARTS' "the review"
+lacks "$view" 'cannot put it in place' "the review"
 on "$host" install /dev/stdin /usr/sbin/use-data <<-'END'
 	#!/bin/sh
 	cd /srv/t/parent/app
