@@ -305,13 +305,13 @@ extract() (
 	esac
 )
 
-# restored_parents STAGE: print the file "parents". A directory that is newer than the step was made
-# up by borg, because the archive does not have it.
+# restored_parents STAGE: print the file "parents". A directory of root that is newer than the step was
+# made up by borg, because the archive does not have it.
 restored_parents() {
 	local above copy
 	for above in $(parents); do
 		copy=$1/files$(decode_path "$above")
-		if [ -z "$(find "$direct$copy" -maxdepth 0 -newer "$dir/begun")" ]; then
+		if [ "$backup_program" = restic ] || [ -z "$(find "$direct$copy" -maxdepth 0 -user 0 -newer "$dir/begun")" ]; then
 			echo "$(rights_of "$copy") $above$(acl_mark "$direct$copy")"
 		fi
 	done
@@ -556,6 +556,30 @@ missing_state() {
 	echo "doubt only its owner can enter $1, since $why: if others need to, first make it yourself, or restore it as a whole"
 }
 
+# owns_all UID: true if every file of the data belongs to this ordinary account.
+owns_all() {
+	[ "$1" != 0 ] && [ -z "$({ find_saved ! -user "$1" || echo failed; } 2>/dev/null | sed -n 1p)" ]
+}
+
+# An account that can replace a directory above the path could also do so during the backup, with a link
+# to the files of others. Nothing in the snapshot would show that, so only its own files go there.
+check_controller() {
+	local above real controller=''
+	for above in $(parents); do
+		if [ -n "$controller" ]; then
+			owns_all "$controller" || refuse "an ordinary account can replace $above, and not all of the files are its own:" \
+				"restore that directory if the job saves all of it, or check the files and copy them from $place by hand"
+			return 0
+		fi
+		real=$(decode_path "$above")
+		if ! exists "$real"; then
+			controller=$(former_rights "$above" | sed -E '/^0:.*[0145]{2}$/d; s/:.*//')
+		elif ! may_obey "$real/"; then
+			controller=$(stat -c %u "$direct$real")
+		fi
+	done
+}
+
 # is_owners_choice PRESENT_RIGHTS FORMER_RIGHTS: true if the directory belongs to the ordinary account
 # that owns the data. Unless it is known to have done so before, that account must own every file.
 is_owners_choice() {
@@ -565,7 +589,7 @@ is_owners_choice() {
 	elif [ -n "$2" ]; then
 		[ "$uid" = "${2%%:*}" ] && [ "$uid" = "$(stat -c %u "$direct$place")" ]
 	else
-		[ -z "$({ find_saved ! -user "$uid" || echo failed; } 2>/dev/null | sed -n 1p)" ]
+		owns_all "$uid"
 	fi
 }
 
@@ -619,6 +643,7 @@ replace_state() {
 	echo "data $type $time $kib"
 	echo "identity $identity"
 	parents_state
+	[ "$type" != restored ] || check_controller
 	if exists "$path"; then
 		echo "present $(describe "$direct$path")"
 	fi

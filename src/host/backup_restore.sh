@@ -37,9 +37,27 @@ restic_entries() {
 	timeout "$3" "$program_path" --no-lock --no-cache ls --json --recursive "$1" "$2"
 }
 
+# borg drops the leading "/" or "../" of a path, so only the job's command line tells them apart. If that
+# has the start of our path as a relative one, print the entry that the path "." would have left.
+borg_note_relative() {
+	read_only "$program_path" --bypass-lock list --format '{id} {command_line}{NUL}' \
+		--glob-archives "$(printf %s "${3#::}" | sed 's/[[*?]/[&]/g')" >listed || return
+	tr "\n\000'" ' \n ' <listed | id=$1 path=$2 awk '
+		BEGIN { split(ENVIRON["path"], parts, "/") }
+		index($1, ENVIRON["id"]) == 1 {
+			for (i = 3; i <= NF; i++) {
+				word = $i "/"
+				sub(/^(.*\/)?[.][.]?\/+/, "", word)
+				if (index(word, parts[2] "/") == 1)
+					print "{\"path\": \".\"}"
+			}
+		}'
+}
+
 borg_entries() {
 	local archive
 	archive=$(borg_archive "$1") || return
+	borg_note_relative "$1" "$2" "$archive" || return
 	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}" --pattern=+pf:.
 }
 

@@ -292,6 +292,8 @@ refuses 'may have swapped' "$replace"
 there 'cd /home/eve; mv closed open; mv moved closed
 	printf "[Service]\nExecStart=sleep infinity\nExecStop=sh -c \"cd /home/eve; mv closed moved; mv open closed\"\n" \
 		>/etc/systemd/system/swap.service; systemctl start swap'
+refuses 'not all of the files are its own' "$replace"
+on "$host" chown eve "$place"
 apply rolled-back "$replace, stop: swap.service"
 holds "$said" 'has moved or changed' "the failure"
 same "$(there 'ls /home/eve/closed')" '' "the account's directory"
@@ -319,6 +321,9 @@ for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(arch
 done
 there 'cd /srv/volume; chown -R eve srv; borg create ::imitation srv'
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive imitation)'"
+refuses 'relative path' "$replace"
+there 'cd /srv/volume; touch -d 2099-01-01 srv srv/t; find srv | borg create --paths-from-stdin ::listed'
+restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive listed)'"
 refuses 'belongs to another account' "$replace"
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
