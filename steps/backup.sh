@@ -25,7 +25,7 @@
 
 restore_seconds=43200
 estimate_seconds=10
-doubt='the job has saved only parts of it, or has used a relative path: restore an absolute path that the job names'
+doubt='the job has saved only parts of it, names a part again, or has used a relative path: restore an absolute path that the job names'
 
 # The server writes %XX for the bytes that the words of a step cannot have.
 decode_path() {
@@ -564,19 +564,26 @@ owns_all() {
 # An account that can replace a directory above the path could also do so during the backup, with a link
 # to the files of others. Nothing in the snapshot would show that, so only its own files go there.
 check_controller() {
-	local above real controller=''
+	local above real rights controller=''
 	for above in $(parents); do
 		if [ -n "$controller" ]; then
 			owns_all "$controller" || refuse "an ordinary account can replace $above, and not all of the files are its own:" \
 				"restore that directory if the job saves all of it, or check the files and copy them from $place by hand"
-			return 0
 		fi
 		real=$(decode_path "$above")
 		if ! exists "$real"; then
-			controller=$(former_rights "$above" | sed -E '/^0:.*[0145]{2}$/d; s/:.*//')
-		elif ! may_obey "$real/"; then
-			controller=$(stat -c %u "$direct$real")
+			rights=$(former_rights "$above")
+		elif may_obey "$real/"; then
+			rights=''
+		else
+			rights=$(rights_of "$real")
 		fi
+		case $rights in
+		# Several accounts can write there, so no owner will do. The mask of an ACL is in the group's bits.
+		*[2367] | *[2367]?) controller=0 ;;
+		'' | 0:*) controller='' ;;
+		*) controller=${rights%%:*} ;;
+		esac
 	done
 }
 

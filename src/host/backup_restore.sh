@@ -38,7 +38,7 @@ restic_entries() {
 }
 
 # borg drops the leading "/" or "../" of a path, so only the job's command line tells them apart. If that
-# has the start of our path as a relative one, print the entry that the path "." would have left.
+# has the start of our path as a relative one, or a path deep below ours, print the entry that the path "." would have left.
 borg_note_relative() {
 	read_only "$program_path" --bypass-lock list --format '{id} {command_line}{NUL}' \
 		--glob-archives "$(printf %s "${3#::}" | sed 's/[[*?]/[&]/g')" >listed || return
@@ -46,6 +46,10 @@ borg_note_relative() {
 		BEGIN { split(ENVIRON["path"], parts, "/") }
 		index($1, ENVIRON["id"]) == 1 {
 			for (i = 3; i <= NF; i++) {
+				if ($(i - 1) ~ /^(-e|--exclude|--comment)$/)
+					continue
+				if (index($i, ENVIRON["path"] "/") == 1 && substr($i, length(ENVIRON["path"]) + 2) ~ /\/./)
+					print "{\"path\": \".\"}"
 				word = $i "/"
 				sub(/^(.*\/)?[.][.]?\/+/, "", word)
 				if (index(word, parts[2] "/") == 1)
@@ -77,6 +81,9 @@ measure_path() {
 			for (n = split(substr($0, RSTART + 10, RLENGTH - 11), given, /","/); n > 0; n--) {
 				if (given[n] == "/" || index(ENVIRON["wanted"], given[n] "/") == 1)
 					covered = 1
+				# The job has followed any link on the way to such a path.
+				else if (index(given[n], ENVIRON["wanted"]) == 1 && substr(given[n], length(ENVIRON["wanted"]) + 1) ~ /\//)
+					nested = 1
 			}
 		}
 		/"path": "[.]"/ {
@@ -98,7 +105,7 @@ measure_path() {
 		END {
 			if (!extent)
 				exit 1
-			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (is_doubtful && !covered)
+			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (nested || (is_doubtful && !covered))
 		}'
 }
 

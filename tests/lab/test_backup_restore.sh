@@ -326,6 +326,14 @@ there 'cd /srv/volume; touch -d 2099-01-01 srv srv/t; find srv | borg create --p
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive listed)'"
 refuses 'belongs to another account' "$replace"
 
+say "every account that could have put a link into the job's path counts"
+there 'mkdir -p /srv/shared/eve/app/data; chown -R daemon /srv/shared; chown eve /srv/shared/eve'
+snapshot=$(there 'restic backup /srv/shared /srv/shared/eve/app/data' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
+restore /srv/shared/eve/app/data "repository: /opt/restic, snapshot: '$snapshot'"
+refuses 'are its own' "$replace"
+restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
+refuses 'names a part again' "$replace"
+
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
 same "$(there 'find /etc -name "planted*"')" '' "the planted files"
