@@ -70,14 +70,19 @@ facts: |
     "/root/.ssh/authorized_keys": "0644", "/boot/grub/grub.cfg": "0644"};
   def entries: .value | list[] | split(":")
     | {name: (.[3:] | join(":")), mode: ("0000" + .[0] | .[-4:]), owner: .[1], group: .[2]};
-  # Whether a mode grants a right that the other one does not.
-  def rights: .[-3:] | explode[] | . - 48 | (. / 4 | floor), (. / 2 | floor) % 2, . % 2;
-  def exceeds($mode): [[rights], [$mode | tostring | rights]] | transpose | any(.[]; .[0] > .[1]);
+  # The nine permission bits of a mode, beginning with the owner's.
+  def rights: [tostring | "000" + . | .[-3:] | explode[] | . - 48 | (. / 4 | floor), (. / 2 | floor) % 2, . % 2];
+  # Whether a mode grants a right that the other one does not. The owner's right to execute opens nothing to others.
+  def exceeds($mode): [rights, ($mode | rights)] | transpose | del(.[2]) | any(.[]; .[0] > .[1]);
+  # The mode to advise, which only takes rights away. visudo accepts just one mode for its file.
+  def advised($mode): if .name == "/etc/sudoers" then $mode
+    else [.mode, $mode | rights] | transpose | map(min)
+      | ($mode | tostring | .[:-3]) + ([.[0:3], .[3:6], .[6:9] | 48 + 4 * .[0] + 2 * .[1] + .[2]] | implode) end;
   def problem($want): if $want.owner and $want.owner != .owner then "owned by \(.owner), not by \($want.owner)"
     elif $want.group and $want.group != .group then "group is \(.group), not \($want.group)"
     elif $want.mode == null then
       if .mode | endswith("0") then null else "others can open it (mode \(.mode)): run chmod o-rwx" end
-    elif .mode | exceeds($want.mode) then "mode is \(.mode): run chmod \($want.mode)" else null end;
+    elif .mode | exceeds($want.mode) then "mode is \(.mode): run chmod \(advised($want.mode))" else null end;
   def system_problem: if limits[.name] then problem({owner: "root", mode: limits[.name]})
     elif .mode != "1777" and (.mode | endswith("7") or endswith("3")) then
       "users can delete each other's files (mode \(.mode)): run chmod 1777"
