@@ -2,7 +2,8 @@ title: Block devices
 about: >
   The disks of this host by model, serial number and size, compared with refs/HOST/block-devices.
   Device letters change from boot to boot, serial numbers do not: a disk that is missing or new
-  shows. A disk without a serial number (a virtual one) is listed by its name.
+  shows. A disk without a serial number (a virtual one) is listed by its name. Volumes of ZFS, Ceph and DRBD
+  are left out, because they come and go with guests.
 system: util-linux
 list: 2
 applies: {tags: [block-devices]}
@@ -15,7 +16,7 @@ commands:
 facts: |
   def text: words | join("_");
   {disks: [.lsblk.value.blockdevices[]? | select(.type == "disk")
-    | select(.name | startswith("zram") or startswith("ram") or startswith("nbd") | not)
+    | select(.name | test("^(zram|ram|nbd|zd|rbd|drbd)[0-9]") | not)
     | {model: (.model // "disk" | text), serial: (.serial // .name | text), size}]}
 rules:
   - when: .disks == []

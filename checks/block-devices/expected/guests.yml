@@ -1,0 +1,2 @@
+state: ok
+summary: "1 disk as in the reference"
