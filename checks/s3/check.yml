@@ -24,6 +24,7 @@ commands:
     exits: any
     timeout: 15s
     read: http
+    cap: 2M # a bucket lists up to 1000 objects
     each: s3_endpoints
 facts: |
   {endpoints: [.endpoint.each[] | select(.status == "ran") | .value as $answer
