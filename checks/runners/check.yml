@@ -4,6 +4,7 @@ about: >
   with `gitlab-runner verify` whether the server knows the runner. From the servers in runner_apis it reads the list of
   runners.
 system: GitLab Runner, Gitea act_runner
+source: "gitlab-runner 19.3.0: commands/verify.go, network/gitlab.go, log/runner_formatter.go"
 list: 5
 applies: {tags: [runners]}
 every: 5m
@@ -42,12 +43,14 @@ facts: |
   def runner: {name: ([.description, .name, "runner \(.id)"] | map(select(. != null and . != "")) | first),
     paused: (.paused or .disabled),
     state: (if .status | one_of(["online", "idle", "active"]) then "online" else .status end)};
+  # gitlab-runner prints colour codes even without a terminal.
+  def messages: .verify.stderr // "" | lines[] | gsub("\u001b\\[[0-9;]*m"; "");
   {services: [.services.value[]? | select(.LoadState != "not-found")
      | {name: (.Id | rtrimstr(".service")), state: .ActiveState}],
    # "Verifying runner... is alive        runner=x7Kq2mZ4P"
-   verified: (if .verify.status != "ran" then null else [.verify.stderr | lines[] | split("Verifying runner... ")[1]
+   verified: (if .verify.status != "ran" then null else [messages | split("Verifying runner... ")[1]
      | select(. != null) | {name: "runner \(split("runner=")[1] | words[0])", result: split("  ")[0]}] end),
-   error: ([.verify.stderr // "" | lines[] | select(startswith("FATAL: ") or startswith("ERROR: "))] | first),
+   error: ([messages | select(startswith("FATAL: ") or startswith("ERROR: "))] | first),
    # GitLab answers with a list, Gitea with an object that has one.
    servers: [.api.each[]? | select(.status == "ran")
      | (.value.body | if type == "object" then .runners else . end) as $runners
