@@ -4,6 +4,7 @@ about: >
   /sys/devices/system/edac) and what rasdaemon recorded across boots. A module whose corrected errors keep coming is
   about to fail.
 system: EDAC
+source: "rasdaemon 0.6.8: ras-mc-ctl; Linux at 0b6c404a07e3: Documentation/ABI/testing/sysfs-devices-edac"
 list: 2
 applies: {tags: [ecc]}
 every: 10m
@@ -32,7 +33,8 @@ facts: |
   | (group_by(.at) | map({name: .[0].at} + from_entries
      | {name, label: (.label // ""), corrected: (.ce_count | num), uncorrected: (.ue_count | num)})) as $memory
   | {controllers: ($memory | map(select(.name | contains("/") | not))),
-     modules: ($memory | map(select(.name | contains("/")))),
+     # The directories csrowN count the same errors again, and have no label.
+     modules: ($memory | map(select(.name | contains("/") and (contains("/csrow") | not)))),
      # "Corrected on DIMM Label(s): 'CPU0_A1' location: 0:0:0:-1 errors: 12"
      recorded: [$recorded[]? | select(contains(" on DIMM Label")) | (split("errors: ")[1] | num) as $count
        | {name: "rasdaemon \(split("'")[1])", label: ""}
