@@ -4,13 +4,14 @@ about: >
   last sync failed. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of kubeadm on
   a control plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Argo CD
+source: "argo-cd 3.5.1: pkg/apis/application/v1alpha1/types.go, controller/health.go"
 list: 3
 applies: {tags: [argocd]}
 every: 2m
 params:
   argocd_outofsync: {type: list, help: applications that may be out of sync}
   argocd_suspended: {type: list, help: applications that may be suspended}
-  argocd_grace: {type: number, unit: minutes, default: 30, help: how long an application may be progressing}
+  argocd_grace: {type: number, unit: minutes, default: 30, help: how long an application may be syncing or progressing}
 commands:
   k3s:
     argv: [/usr/local/bin/k3s, kubectl, get, applications.argoproj.io, -A, -o, json,
@@ -46,6 +47,7 @@ facts: |
      apps: [$list.items[]? | .status.health as $health | .status.operationState as $operation
        | {name: .metadata.name, sync: .status.sync.status, health: $health.status, message: $health.message,
           operation: $operation.phase, result: $operation.message,
+          syncing_since: (if $operation.phase | IN("Running", "Terminating") then $operation.startedAt | epoch else null end),
           changed: ([$health.lastTransitionTime, $operation.finishedAt | epoch] | max),
           errors: [.status.conditions[]? | select(.type | endswith("Error")) | .type + (.message | after_colon)],
           warnings: [.status.conditions[]? | select(.type | endswith("Warning")) | .type]}]}
@@ -60,9 +62,11 @@ items: |
   .grace as $grace
   | [.apps[] | {name} +
       if .health == "Degraded" then crit("degraded\(.message | after_colon)")
+      elif .syncing_since and $now - .syncing_since <= $grace and .errors == [] then ok("being synced")
       elif .health == "Missing" then crit("missing from the cluster")
       elif .errors != [] then crit(.errors | join("; "))
       elif .operation == "Failed" or .operation == "Error" then crit("last sync failed\(.result | after_colon)")
+      elif .syncing_since then warn("syncing for more than \($grace / 60) minutes\(.result | after_colon)")
       elif .health == null and .sync == null then warn("not processed yet: is the application controller running?")
       elif .health == "Unknown" or .health == null then warn("health unknown\(.message | after_colon)")
       elif .sync == "Unknown" or .sync == null then warn("Argo CD cannot compare it with git")
@@ -74,8 +78,10 @@ items: |
       elif .warnings != [] then warn(.warnings | join(", "))
       elif .sync == "OutOfSync" then ok("\(.health | ascii_downcase), out of sync (allowed)")
       else ok("\(.health | ascii_downcase), synced") end]
-ok: '"\(.apps | length | count_text("application"; "applications")) healthy and in sync"'
+ok: >
+  "\(.apps | length | count_text("application"; "applications")) healthy and in sync"
+  + if any(.apps[]; .syncing_since) then ", or being synced" else "" end
 metrics:
   - {name: applications, unit: count, value: '.apps | length'}
   - {name: healthy, unit: count, value: '[.apps[] | select(.health == "Healthy")] | length'}
-valid_until: '[.apps[].changed + .grace + 1] | next_time($now; 86400)'
+valid_until: '[(.apps[] | .changed, .syncing_since) + .grace + 1] | next_time($now; 86400)'

@@ -5,6 +5,7 @@ about: >
   allows: through k3s on a k3s server, with the admin.conf of kubeadm on a control plane node, else with a read-only kubeconfig
   in the home of opsdeck-check.
 system: external-dns
+source: "external-dns 0.22.0: controller, charts/external-dns/templates"
 list: 3
 applies: {tags: [external-dns]}
 every: 5m

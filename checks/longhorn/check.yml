@@ -4,6 +4,7 @@ about: >
   that are nearly full. Runs kubectl the way the host allows: through k3s on a k3s server, with the admin.conf of
   kubeadm on a control plane node, else with a read-only kubeconfig in the home of opsdeck-check.
 system: Longhorn
+source: "longhorn-manager 1.12.1: k8s/pkg/apis/longhorn/v1beta2, controller/volume_controller.go, controller/monitor"
 list: 3
 applies: {tags: [longhorn]}
 every: 2m
@@ -48,13 +49,17 @@ facts: |
      volumes: [$list.items[]? | select(.kind == "Volume") | .status.kubernetesStatus as $claim
        | {name: (if ($claim.pvcName // "") == "" then .metadata.name else "\($claim.namespace)/\($claim.pvcName)" end),
           state: .status.state, robustness: .status.robustness, replicas: .spec.numberOfReplicas,
-          scheduled: (.status.conditions | condition("Scheduled")), restoring: .status.restoreRequired,
+          scheduled: (.status.conditions | condition("Scheduled")),
+          # A standby volume requires a restore until it is activated.
+          restoring: (.status.restoreRequired and (.status.isStandby | not)),
           snapshots: (.status.conditions | condition("TooManySnapshots").status)}],
      nodes: [$list.items[]? | select(.kind == "Node") | .metadata.name as $node | .spec as $spec
        | {name: "node \($node)", open: $spec.allowScheduling, ready: (.status.conditions | condition("Ready")),
           schedulable: (.status.conditions | condition("Schedulable").status),
           lacks: [.status.conditions[]? | select(.status == "False") | .type
-            | select(one_of(["MountPropagation", "RequiredPackages", "NFSClientInstalled", "KernelModulesLoaded"]))],
+            | select(one_of(["MountPropagation", "RequiredPackages", "NFSClientInstalled"]))],
+          # Longhorn asks for dm_crypt even if no volume is encrypted.
+          modules: (.status.conditions | condition("KernelModulesLoaded")),
           disks: [.status.diskStatus // {} | to_entries[] | $spec.disks[.key] as $disk | .value
             | {name: "disk \($node):\($disk.path)", open: $disk.allowScheduling,
                ready: (.conditions | condition("Ready")),
@@ -85,6 +90,7 @@ items: |
         elif .lacks != [] then warn("lacks \(.lacks | join(", "))")
         elif .open == false then ok("ready, scheduling disabled")
         elif .schedulable != "True" then warn("ready, but takes no new replicas")
+        elif .modules.status == "False" then suggestion("ready, but lacks kernel modules\(.modules.message | after_colon)")
         else ok("ready") end,
       (.disks[] | {name} +
         if .ready == null then unknown("has no Ready condition")

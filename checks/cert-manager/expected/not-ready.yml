@@ -19,4 +19,4 @@ items:
 metrics:
   certificates: 3.0
   left: -61200.0
-valid_until: "2026-11-22T15:00:00Z"
+valid_until: "2026-11-22T03:00:01Z"

@@ -39,7 +39,7 @@ samples:
                           }
                       ],
                       "notAfter": "2026-11-24T10:00:00Z",
-                      "notBefore": "2026-10-22T09:00:00Z",
+                      "notBefore": "2026-09-03T10:00:00Z",
                       "renewalTime": "2026-11-20T10:00:00Z",
                       "revision": 1
                   }
@@ -75,7 +75,7 @@ samples:
                           }
                       ],
                       "notAfter": "2026-12-02T10:00:00Z",
-                      "notBefore": "2026-10-22T09:00:00Z",
+                      "notBefore": "2026-09-03T10:00:00Z",
                       "renewalTime": "2026-12-01T10:00:00Z",
                       "revision": 1
                   }
@@ -111,7 +111,7 @@ samples:
                           }
                       ],
                       "notAfter": "2027-01-02T10:00:00Z",
-                      "notBefore": "2026-10-22T09:00:00Z",
+                      "notBefore": "2026-09-03T10:00:00Z",
                       "renewalTime": "2026-11-20T10:00:00Z",
                       "revision": 1
                   }
@@ -147,7 +147,7 @@ samples:
                           }
                       ],
                       "notAfter": "2027-01-20T10:00:00Z",
-                      "notBefore": "2026-10-22T09:00:00Z",
+                      "notBefore": "2026-09-03T10:00:00Z",
                       "renewalTime": "2026-12-21T10:00:00Z",
                       "revision": 1,
                       "failedIssuanceAttempts": 2,

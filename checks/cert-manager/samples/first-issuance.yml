@@ -34,14 +34,14 @@ samples:
                   "status": {
                       "conditions": [
                           {
-                              "lastTransitionTime": "2026-11-22T02:00:00Z",
+                              "lastTransitionTime": "2026-11-22T02:50:00Z",
                               "message": "Issuing certificate as Secret does not exist",
                               "reason": "DoesNotExist",
                               "status": "True",
                               "type": "Issuing"
                           },
                           {
-                              "lastTransitionTime": "2026-11-22T02:00:00Z",
+                              "lastTransitionTime": "2026-11-22T02:50:00Z",
                               "message": "Issuing certificate as Secret does not exist",
                               "reason": "DoesNotExist",
                               "status": "False",
