@@ -3,6 +3,7 @@ about: >
   Whether Anubis, the proxy that makes browsers solve a challenge before they reach a site, is running, and how often it
   challenged or denied requests.
 system: Anubis
+source: "anubis 1.27.0: lib/metrics/metrics.go, lib/anubis.go, lib/policy/policy.go"
 list: 4
 applies: {tags: [anubis]}
 every: 60s
@@ -29,6 +30,8 @@ commands:
 facts: |
   (.health.value.text // "" | trim) as $health
   | {trouble: (if $health == "OK" then null elif $health == "NOT OK" then crit("Anubis is not serving")
+       # Versions before 1.21 have only the metrics.
+       elif .health.value.code == 404 and (.metrics.value | length) > 0 then null
        else .health | http_problem("anubis"; false) end),
      metrics: .metrics.value}
 rules:
@@ -38,10 +41,8 @@ rules:
   - when: .trouble.state == "unknown"
     state: unknown
     say: .trouble.text
-  - when: .trouble == null and .metrics == []
-    state: unknown
-    say: '"the answer is not from Anubis: set the param anubis_url to its metrics address"'
-ok: '"Anubis is serving"'
+# Anubis prints a counter only after it has counted something.
+ok: '"Anubis is serving" + if .metrics == [] then ", but has counted no request yet" else "" end'
 metrics:
   - name: challenges
     unit: count

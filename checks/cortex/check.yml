@@ -2,13 +2,14 @@ title: Cortex
 about: >
   Whether Cortex answers, and whether some of its analyzers or responders are obsolete.
 system: Cortex
+source: "Cortex 4.1.0: StatusCtrl.scala, Authenticated.scala, ErrorHandler.scala"
 list: 4
 applies: {tags: [cortex]}
 every: 5m
 params:
   cortex_url: {type: text, default: "http://127.0.0.1:9001", help: the address of Cortex}
   cortex_curl_config: {type: text, default: /dev/null,
-    help: a curl config file on the host with the API key of a user who has only the role read; needed to check analyzers and responders}
+    help: a curl config file on the host with the API key of a user who has only the role read; needed to check the database and the analyzers and responders}
 commands:
   status:
     argv: [/usr/bin/curl, -sS, --max-time, "10", -K, "{cortex_curl_config}",
@@ -24,10 +25,14 @@ commands:
     timeout: 15s
     optional: true
 facts: |
-  {trouble: (.status | http_problem("cortex"; .versions.Cortex != null)),
-   version: (.status | body_object.versions.Cortex),
-   alerts: [.alerts.value.body | arrays[]],
-   key_refused: (is_set($params; "cortex_curl_config") and (.alerts.value.code == 401 or .alerts.value.code == 403))}
+  # /api/status does not use the database, so only the request with the key shows whether that works.
+  is_set($params; "cortex_curl_config") as $has_key
+  | ($has_key and (.alerts.value.code | IN(401, 403))) as $key_refused
+  | {trouble: ((.status | http_problem("cortex"; .versions.Cortex != null))
+       // if $has_key and ($key_refused | not) then .alerts | http_problem("cortex"; type == "array") else null end),
+     version: (.status | body_object.versions.Cortex),
+     alerts: [.alerts.value.body | arrays[]],
+     key_refused: $key_refused}
 rules:
   - when: .trouble.state == "crit"
     state: crit
@@ -37,7 +42,7 @@ rules:
     say: .trouble.text
   - when: .key_refused
     state: unknown
-    say: '"Cortex refuses the API key in the curl config file"'
+    say: '"Cortex refuses the API key in the curl config file, or cannot look it up in Elasticsearch"'
 items: |
   {ObsoleteAnalyzers: "some enabled analyzers are no longer in the catalogue",
    ObsoleteResponders: "some enabled responders are no longer in the catalogue"} as $texts

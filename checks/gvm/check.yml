@@ -1,7 +1,9 @@
 title: Greenbone vulnerability scans
 about: >
   When each scan task of Greenbone (GVM, OpenVAS) last finished, and the highest severity (CVSS) that it found.
+  Your overrides apply. Of a compliance audit, only the age is judged.
 system: Greenbone GVM
+source: "gvmd 26.36.1: src/gmp.c, src/manage.c; gvm-tools 26.1.0: gvmtools/cli.py"
 list: 4
 applies: {tags: [gvm]}
 every: 1h
@@ -41,10 +43,13 @@ items: |
   | [.tasks[] | {name} + if .severity >= $limit.crit then crit("severity \(.severity)")
      elif .severity >= $limit.warn then warn("severity \(.severity)")
      elif .status == "Stopped" or .status == "Interrupted" then warn("the last scan was \(.status | ascii_downcase)")
-     elif .severity == null and (.status == "Running" or .status == "Requested" or .status == "Queued") then
+     elif .scanned == null and (.status | IN("Requested", "Queued", "Running", "Processing")) then
        ok("the first scan is running")
-     elif .severity == null then warn("never scanned")
+     elif .scanned == null and .severity == null then warn("never scanned")
      elif .scanned < $now - $limit.days * 86400 then warn("last scanned more than \($limit.days) days ago")
+     elif .severity == null then ok("audited")
+     # -1 stands for false positives, -3 for errors, and -99 for a report without results.
+     elif .severity < -1 then warn("the last scan has no results: can the scanner reach its targets?")
      elif .severity <= 0 then ok("nothing found")
      else ok("severity \(.severity)") end]
 ok: '"\(.tasks | length | count_text("task"; "tasks")), no severity of \(.warn) or higher"'

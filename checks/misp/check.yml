@@ -2,6 +2,7 @@ title: MISP
 about: >
   Whether MISP answers and its background workers run. Without them, feeds are not fetched and events are not published.
 system: MISP
+source: "MISP 2.5.1: app/Model/Server.php, app/Controller/ServersController.php"
 list: 4
 applies: {tags: [misp]}
 every: 5m
@@ -26,12 +27,14 @@ commands:
     timeout: 15s
     optional: true
 facts: |
-  {trouble: (.workers | http_problem("misp"; any(.[]; .ok? != null))),
+  # If background jobs are turned off, the answer is a list with one sentence, in the user's language.
+  def is_turned_off: type == "array" and map(type) == ["string"];
+  {trouble: (.workers | http_problem("misp"; is_turned_off or any(.[]; .ok? != null))),
    version: (.version | body_object.version),
    jobs_max: $params.misp_jobs,
    queues: [.workers | body_object // {} | to_entries[] | select(.value.ok? != null)
      | {name: .key, jobs: .value.jobCount, ok: .value.ok, workers: (.value.workers | length),
-        dead: (.value.workers | map(select(.ok | not)) | length)}]}
+        dead: (.value.workers // [] | map(select(.ok | not)) | length)}]}
 rules:
   - when: .trouble.state == "crit"
     state: crit
@@ -47,7 +50,8 @@ items: |
      elif .jobs > $max then warn("more than \($max) jobs are waiting")
      elif .ok then ok(.workers | count_text("worker"; "workers"))
      else warn("MISP reports a problem") end]
-ok: '"MISP \(.version // "answers"), all workers are running"'
+ok: >
+  "MISP \(.version // "answers"), " + if .queues == [] then "background jobs are turned off" else "all workers are running" end
 metrics:
   - {name: jobs, unit: count, value: .queues | by_name(.jobs)}
 detect: {paths: [/var/www/MISP/app/Console/cake]}

@@ -1,8 +1,10 @@
 title: Packet filter of pfSense and OPNsense
 about: >
   Whether the packet filter pf is enabled, how full its state table is, and failed logins to the web interface. Install
-  the package sudo on the firewall.
+  the package sudo on the firewall. Set the log format of pfSense to RFC 5424: the other format has no time zone, so its
+  times are taken as UTC.
 system: pfSense, OPNsense
+source: "FreeBSD at 00fbe015e311: sbin/pfctl/pfctl_parser.c; the login messages of pfSense at 9363ac5b86 and OPNsense 26.7.2"
 list: 4
 applies: {tags: [pf]}
 every: 5m

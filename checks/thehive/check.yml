@@ -2,6 +2,7 @@ title: TheHive
 about: >
   Whether TheHive is healthy, and whether its connectors reach Cortex and MISP.
 system: TheHive
+source: "TheHive 4.1.24: controllers/v0/StatusCtrl.scala, Connector.scala; the source of version 5 is not public"
 list: 4
 applies: {tags: [thehive]}
 every: 60s
@@ -33,7 +34,7 @@ facts: |
      health: $health,
      version: $status.versions.TheHive,
      connectors: [$status.connectors // {} | to_entries[] | .key as $connector | .value | select(.enabled != false)
-       | if (.servers | length) == 0 then {name: $connector, status}
+       | if (.servers | length) == 0 then {name: $connector, status, unused: (.servers == [])}
          else .servers[] | {name: "\($connector) \(.name)", status} end],
      schema: [$status.schemaStatus[]? | select(.error != null or .currentVersion != .expectedVersion)
        | {name, error: (.error // "version \(.currentVersion), not \(.expectedVersion)")}]}
@@ -49,10 +50,12 @@ rules:
     say: '"TheHive reports an error"'
   - when: .health == "warning"
     state: warn
-    say: '"TheHive reports a warning"'
+    say: '"TheHive reports a warning: its database or a connector fails"'
 items: |
-  [.connectors[] | (.status | ascii_downcase) as $status
-   | {name, state: ({ok: "ok", warning: "warn"}[$status] // "crit"), text: $status}]
+  # A connector has no status, or CHECKING, until its servers have answered for the first time.
+  [.connectors[] | (.status // "checking" | ascii_downcase) as $status
+   | {name} + if .unused then warn("has no servers: add one, or disable the connector")
+     else {state: ({ok: "ok", checking: "ok", warning: "warn"}[$status] // "crit"), text: $status} end]
   + [.schema[] | {name: "schema \(.name)"} + warn(.error)]
 ok: '"TheHive \(.version) is \(.health)"'
 detect: {paths: [/opt/thehive/bin/thehive]}

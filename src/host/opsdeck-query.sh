@@ -239,7 +239,7 @@ asterisk-channels) exec /usr/sbin/asterisk -rx 'core show channels' ;;
 asterisk-contacts) exec /usr/sbin/asterisk -rx 'pjsip show contacts' ;;
 asterisk-registrations) exec /usr/sbin/asterisk -rx 'pjsip show registrations' ;;
 asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
-gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1'/>" ;;
+gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1 apply_overrides=1'/>" ;;
 http) http_get "$2" "$3" "$4" "${5:-}" ;;
 listeners) write_listeners ;;
 pihole-messages) pihole_get info/messages ;;

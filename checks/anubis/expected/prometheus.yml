@@ -1,2 +1,2 @@
 state: unknown
-summary: "the answer is not from Anubis: set the param anubis_url to its metrics address"
+summary: "unexpected answer (HTTP 404): check the param anubis_url"

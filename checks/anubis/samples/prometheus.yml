@@ -4,7 +4,10 @@ now: '2026-11-22T06:20:00Z'
 samples:
   health:
     exit: 0
-    stdout: "OK\n{\"content_type\":\"application/json\",\"errormsg\":null,\"exitcode\":0,\"http_code\":200,\"http_version\":\"1.1\",\"remote_ip\":\"127.0.0.1\",\"size_download\":0,\"ssl_verify_result\":0,\"time_total\":0.012,\"url\":\"http://127.0.0.1/\"}"
+    stdout: |
+      404 page not found
+
+      {"errormsg": null, "exitcode": 0, "http_code": 404, "time_total": 0.01}
   metrics:
     exit: 0
     stdout: |

@@ -1,4 +1,4 @@
-about: Cortex cannot reach its database; written to the source of Cortex 3
+about: Cortex answers with a server error
 origin: written
 now: '2026-11-22T06:20:00Z'
 samples:

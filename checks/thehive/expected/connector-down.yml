@@ -1,5 +1,5 @@
 state: crit
-summary: "cortex cortex1: error; TheHive reports a warning"
+summary: "cortex cortex1: error; TheHive reports a warning: its database or a connector fails"
 items:
   - name: cortex cortex1
     state: crit

@@ -1,5 +1,5 @@
 state: warn
-summary: "TheHive reports a warning; cortex cortex1: warning"
+summary: "TheHive reports a warning: its database or a connector fails; cortex cortex1: warning"
 items:
   - name: cortex cortex1
     state: warn

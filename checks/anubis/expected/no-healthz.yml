@@ -1,0 +1,2 @@
+state: ok
+summary: Anubis is serving

@@ -1,0 +1,2 @@
+state: ok
+summary: "Anubis is serving, but has counted no request yet"

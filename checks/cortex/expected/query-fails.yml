@@ -1,0 +1,2 @@
+state: crit
+summary: the server answers HTTP 500

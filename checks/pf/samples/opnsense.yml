@@ -1,0 +1,23 @@
+about: somebody guesses the password of OPNsense's web interface
+origin: written
+now: '2026-11-22T06:20:00Z'
+samples:
+  info:
+    exit: 0
+    stdout: "Status: Enabled for 12 days 03:04:05           Debug: Urgent\n\nState Table                          Total             Rate\n  current entries                      412               \n  searches                       991234            1.0/s\n  inserts                          9123            0.1/s\nCounters\n  match                            9999            0.0/s\nLimit Counters\n  max states per rule                 0            0.0/s\n"
+  memory:
+    exit: 0
+    stdout: |
+      states        hard limit     1000
+      src-nodes     hard limit     1000
+  filter:
+    exit: 0
+    stdout: |
+      <134>1 2026-11-22T06:12:42.868451+00:00 fw1.home.example filterlog 92653 - - 7,,,1000000102,em0,match,block,in,4,0x0,,64,1,0,DF,6,tcp,60,192.0.2.6,192.0.2.1,42970,80,0,S,5,,64240,,mss
+  logins:
+    exit: 0
+    stdout: |
+      <38>1 2026-11-22T06:10:00.000000+00:00 fw1.home.example audit 374 - [meta sequenceId="1"] /index.php: Web GUI authentication error for 'root' from 192.0.2.66
+      <38>1 2026-11-22T06:11:00.000000+00:00 fw1.home.example audit 374 - [meta sequenceId="1"] /index.php: Web GUI authentication error for 'root' from 192.0.2.66
+      <38>1 2026-11-22T06:12:00.000000+00:00 fw1.home.example audit 374 - [meta sequenceId="1"] /index.php: Web GUI authentication error for 'root' from 192.0.2.66
+      <38>1 2026-11-22T06:13:00.000000+00:00 fw1.home.example audit 374 - [meta sequenceId="1"] /index.php: Web GUI authentication error for 'root' from 192.0.2.66

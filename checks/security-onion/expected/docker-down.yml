@@ -1,0 +1,2 @@
+state: crit
+summary: Docker does not answer

@@ -1,0 +1,9 @@
+state: warn
+summary: "so-zeek: unhealthy"
+items:
+- name: so-nginx
+  state: ok
+  text: running
+- name: so-zeek
+  state: warn
+  text: unhealthy
