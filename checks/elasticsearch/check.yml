@@ -4,6 +4,7 @@ about: >
   Elasticsearch places no new shards; above the high one, it moves shards away; above the flood stage, it makes indices
   read-only. Works for OpenSearch too.
 system: Elasticsearch
+source: "elasticsearch-specification at 9d9b9a521: cluster/health, cat/allocation; elasticsearch at 14b3530038d2: the reference of the disk settings"
 list: 5
 applies: {tags: [elasticsearch]}
 every: 60s
@@ -37,20 +38,28 @@ commands:
     timeout: 15s
     optional: true
 facts: |
-  # A watermark is a share ("85%", "0.85") or the space to keep free ("20gb"); returns the share that may be used.
+  # The bytes of a size such as "20gb".
   def size: ascii_downcase | rtrimstr("b")
-    | num // ((.[:-1] | num) * {k: 1024, m: 1048576, g: 1073741824, t: 1099511627776}[.[-1:]]);
-  def share($total): if endswith("%") then (rtrimstr("%") | num) / 100
-    elif size <= 1 then size else 1 - size / $total end;
+    | num // ((.[:-1] | num) * pow(1024; {k: 1, m: 2, g: 3, t: 4, p: 5}[.[-1:]]));
+  # The share that "85%" or "0.85" stands for, or null for a size.
+  def share: if endswith("%") then (rtrimstr("%") | num) / 100 else num end;
+  # A node whose only data role is "frozen" fills its disk with a cache.
+  def is_frozen: .["node.role"] // "" | contains("f") and (test("[cdhsw]") | not);
   (.settings | body_object) as $settings
-  | def watermark($name; $default): "cluster.routing.allocation.disk.watermark.\($name)" as $key
-      | $settings | .transient[$key] // .persistent[$key] // .defaults[$key] // $default;
+  | def chosen($name): "cluster.routing.allocation.disk.\($name)" as $key | $settings | .transient[$key] // .persistent[$key];
+  def setting($name): chosen($name) // $settings.defaults["cluster.routing.allocation.disk.\($name)"];
+  # The most free space that a watermark demands, if there is a limit. Setting the watermark removes the default.
+  def headroom($name): "\($name).max_headroom" | if chosen($name) then chosen(.) else setting(.) end | values | size | select(. >= 0);
+  # The share of a disk that may be used. A watermark is either that share or the space to keep free.
+  def watermark($level; $default; $total): "watermark.\($level)" as $name | setting($name) // $default
+    | if share then [share, 1 - headroom($name) / $total] | max else 1 - size / $total end;
   {trouble: (.health | http_problem("elasticsearch"; .number_of_nodes != null)),
    cluster: (.health | body_object),
    yellow_ok: $params.elasticsearch_yellow,
    disks: [.allocation.value.body | arrays[] | select(.["disk.total"]) | (.["disk.total"] | num) as $total
-     | {name: .node, used: (1 - (.["disk.avail"] | num) / $total), low: (watermark("low"; "85%") | share($total)),
-        high: (watermark("high"; "90%") | share($total)), flood: (watermark("flood_stage"; "95%") | share($total))}]}
+     | {name: .node, used: (1 - (.["disk.avail"] | num) / $total),
+        exempt: (is_frozen or setting("threshold_enabled") == "false"), low: watermark("low"; "85%"; $total),
+        high: watermark("high"; "90%"; $total), flood: watermark("flood_stage"; "95%"; $total)}]}
 rules:
   - when: .trouble.state == "crit"
     state: crit
@@ -64,19 +73,23 @@ rules:
   - when: .cluster.status == "yellow" and (.yellow_ok | not)
     state: warn
     say: '"the cluster is yellow: \(.cluster.unassigned_shards | count_text("shard is"; "shards are")) unassigned"'
+  - when: .cluster.status | IN("unknown", "unavailable")
+    state: unknown
+    say: '"the health of the cluster is \(.cluster.status)"'
   - when: .cluster.timed_out
     state: warn
     say: '"the master node did not answer in time"'
 items: |
   [.disks[] | "disk \(.used | percent) full" as $full
-   | {name} + if .used >= .flood then crit("\($full), above the flood stage: indices are read-only")
+   | {name} + if .exempt then ok("\($full), the watermarks do not apply")
+     elif .used >= .flood then crit("\($full), above the flood stage: indices are read-only")
      elif .used >= .high then crit("\($full), above the high watermark: shards are moved away")
      elif .used >= .low then warn("\($full), above the low watermark: no new shards")
      else ok($full) end]
 ok: >
   .cluster.number_of_nodes as $nodes
   | "cluster \(.cluster.cluster_name) is \(.cluster.status), \($nodes | count_text("node"; "nodes"))"
-    + (if .disks == [] then "" else ", all disks below the watermarks" end)
+    + (if all(.disks[]; .exempt) then "" else ", all disks below the watermarks" end)
 metrics:
   - {name: unassigned, unit: count, value: .cluster.unassigned_shards}
   - {name: nodes, unit: count, value: .cluster.number_of_nodes}

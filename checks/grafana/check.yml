@@ -2,6 +2,7 @@ title: Grafana
 about: >
   Whether Grafana runs and reaches its database, and which of its alert rules fire.
 system: Grafana
+source: "grafana at 031712806f56: pkg/services/ngalert/api/prometheus/api_prometheus.go"
 list: 5
 applies: {tags: [grafana]}
 every: 60s
@@ -25,8 +26,13 @@ commands:
     timeout: 15s
     optional: true
 facts: |
-  def rule($folder): {name: "\($folder) \(.name)", state, level: (.labels.severity | severity_state),
-    error: (if .health == "error" then .lastError else null end)};
+  # A rule's severity can be a template, which is filled in only in the labels of its alerts.
+  def level: [(.alerts[]? | select(.state | startswith("Alerting") or startswith("Recovering")) | .labels.severity)
+    // .labels.severity | severity_state] | worst;
+  # A rule that is recovering keeps firing. Where missing data is allowed, an alert has the state "Normal (NoData)".
+  def rule($folder): {name: "\($folder) \(.name)", state: (if .state == "recovering" then "firing" else .state end), level: level,
+    no_data: any(.alerts[]?; .state | startswith("NoData")),
+    error: (if .health == "error" then .lastError // "" else null end)};
   (.health | body_object.database) as $database
   | {trouble: ((if $database then null else .health | http_problem("grafana"; .database != null) end)
        // (if is_set($params; "grafana_curl_config") then .rules | http_problem("grafana"; .data.groups != null) else null end)),
@@ -43,10 +49,11 @@ rules:
     state: crit
     say: '"Grafana cannot reach its database: \(.database)"'
 items: |
-  [.rules[]? | {name} + if .error then warn("cannot be evaluated: \(.error)")
-    elif .state == "firing" then {state: .level, text: "firing"}
-    elif .state == "pending" then ok("pending")
-    else empty end]
+  [.rules[]? | {name} + ([
+     (select(.state == "firing") | {state: .level, text: "firing"}),
+     (select(.state == "pending") | ok("pending")),
+     (select(.error) | warn("cannot be evaluated\(.error | after_colon)")),
+     (select(.no_data) | warn("its query returns no data"))] | select(. != []) | together(""))]
 ok: >
   ["database \(.database)",
    (.rules | values | "no critical or warning alerts from \(length | count_text("rule"; "rules"))")] | join(", ")

@@ -2,6 +2,7 @@ title: Jellyfin
 about: >
   Asks Jellyfin for its health (`/health`), which covers its database, and for its version.
 system: Jellyfin
+source: "jellyfin 10.11.0: Jellyfin.Server/HealthChecks and ServerSetupApp, Jellyfin.Api/Middleware"
 list: 5
 applies: {tags: [jellyfin]}
 every: 5m
@@ -26,17 +27,15 @@ commands:
     optional: true
 facts: |
   (.info | body_object) as $info
-  | {failure: (.health | curl_failure), code: .health.value.code,
+  | {failure: (.health | curl_failure), code: .health.value.code, redirect: .health.value.redirect,
      health: (.health.value.text // "" | trim | if one_of(["Healthy", "Degraded", "Unhealthy"]) then . else null end),
      version: $info.Version, wizard_open: ($info.StartupWizardCompleted == false)}
 rules:
   - when: .health == "Unhealthy"
     state: crit
-    say: '"Jellyfin is unhealthy: its database does not answer"'
-  - when: .health == "Degraded"
-    state: warn
-    say: '"Jellyfin is degraded"'
-  - when: .failure == null and .health == null and .code == 503
+    say: '"Jellyfin is unhealthy: it failed to start, or its database does not answer"'
+  # While it starts, version 10.11 answers Degraded, and earlier ones answer HTTP 503.
+  - when: .health == "Degraded" or (.failure == null and .health == null and .code == 503)
     state: warn
     say: '"Jellyfin is starting"'
   - when: .failure == null and .health == null and .code != 503 and .code >= 500
@@ -44,7 +43,9 @@ rules:
     say: '"Jellyfin answers HTTP \(.code)"'
   - when: .failure == null and .health == null and .code != null and .code < 500
     state: unknown
-    say: '"the answer is not from Jellyfin (HTTP \(.code)): check jellyfin_url"'
+    say: >
+      if .redirect then "the request is redirected to \(.redirect): correct jellyfin_url, which must include the base URL"
+      else "the answer is not from Jellyfin (HTTP \(.code)): check jellyfin_url" end
   - when: .wizard_open
     state: warn
     say: '"the startup wizard is unfinished: anybody who opens it becomes administrator"'

@@ -1,2 +1,2 @@
 state: warn
-summary: Jellyfin is degraded
+summary: Jellyfin is starting

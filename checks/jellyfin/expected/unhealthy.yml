@@ -1,2 +1,2 @@
 state: crit
-summary: "Jellyfin is unhealthy: its database does not answer"
+summary: "Jellyfin is unhealthy: it failed to start, or its database does not answer"

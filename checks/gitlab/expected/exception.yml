@@ -1,0 +1,2 @@
+state: crit
+summary: "not ready: Redis::CannotConnectError : connection refused"
