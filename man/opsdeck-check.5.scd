@@ -459,6 +459,9 @@ ok(T), suggestion(T), warn(T), crit(T), unknown(T)
 together("fine"), worst
 	One {state, text} from a list of them; the worst of a list of states.
 
+worst_items(50)
+	Shortens a list of items to that length, and keeps the worst.
+
 named("gitea")
 	An item from a {state, text}; nothing from null.
 

@@ -3,6 +3,7 @@ about: >
   Whether Falco is running, and what its rules reported recently. Priority Error and above is critical, Warning is a
   warning, lower ones are only listed.
 system: Falco (sysdig)
+source: "falco 0.44.1: userspace/engine/formats.cpp, userspace/falco/outputs_file.cpp and webserver.cpp"
 list: 4
 applies: {tags: [falco]}
 every: 5m
@@ -44,14 +45,15 @@ rules:
   - when: .events == null
     state: unknown
     say: >
-      "cannot read its events: enable json_output and file_output, and check the param falco_log"
+      "cannot read its events: enable json_output and file_output, and check the param falco_log;
+      if there has been no event yet, create the empty file"
 items: |
   {emergency: "crit", alert: "crit", critical: "crit", error: "crit", warning: "warn"} as $states
   | [.events // [] | group_by([.rule, .container])[] | .[0]
      | {name: (if .container == null or .container == "host" then .rule else "\(.rule) (\(.container))" end),
         state: ($states[.priority] // "ok"),
         text: ([([.priority, (.user | values | "user \(.)")] | join(", ")), .process] | join_nonempty(": "))}]
-  | .[:50]
+  | worst_items(50)
 ok: '"Falco is running, no critical or warning events in \(.minutes) minutes"'
 metrics:
   - {name: events, unit: count, value: '[.events[]] | length'}

@@ -76,7 +76,7 @@ rules:
 items: |
   {down: "crit", critical: "crit", warning: "warn", unknown: "unknown"} as $states
   | [.problems[] | {name, state: (if .handled then "ok" else $states[.level] end),
-      text: ([([.level, .handled] | join_nonempty(", ")), .text] | join_nonempty(": "))}] | .[:200]
+      text: ([([.level, .handled] | join_nonempty(", ")), .text] | join_nonempty(": "))}] | worst_items(200)
 ok: '"no open problems (\(.counts.num_hosts_up | count_text("host"; "hosts")))"'
 metrics:
   - {name: hosts_down, unit: count, value: .counts.num_hosts_down}

@@ -48,7 +48,7 @@ items: |
   {down: "crit", unreachable: "crit", critical: "crit", warning: "warn", unknown: "unknown"} as $states
   | [(.hosts, .services)[] | select($states[.level]) | {name, state: (if .handled then "ok" else $states[.level] end),
       text: ([([.level, .handled] | join_nonempty(", ")), .text] | join_nonempty(": "))}]
-  | .[:200]
+  | worst_items(200)
 ok: >
   "no open problems (\(.hosts | length | count_text("host"; "hosts")),
   \(.services | length | count_text("service"; "services")))"

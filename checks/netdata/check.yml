@@ -45,7 +45,7 @@ items: |
   [.raised[]? | {name: "\(.name) \(.chart)",
      state: (if .silenced then "ok" elif .status == "CRITICAL" then "crit" else "warn" end),
      text: ([(if .silenced then "silenced" else .status | ascii_downcase end), .info] | join_nonempty(": "))}]
-  | .[:100]
+  | worst_items(100)
 ok: '"no alarms raised\(if .normal then " (\(.normal) are normal)" else "" end)"'
 metrics:
   - {name: critical, unit: count, value: '.raised | map(select(.status == "CRITICAL")) | length'}

@@ -52,7 +52,7 @@ rules:
 items: |
   [.sensors[]? | select(.state != "ok" and .state != "paused")
    | {name, state: (if .state == "acknowledged" then "ok" else .state end),
-      text: ([.status, .message] | join_nonempty(": "))}] | .[:200]
+      text: ([.status, .message] | join_nonempty(": "))}] | worst_items(200)
 ok: '"none of \(.sensors | length | count_text("sensor"; "sensors")) is down"'
 metrics:
   - {name: down, unit: count, value: '.sensors | map(select(.state == "crit")) | length'}

@@ -73,7 +73,7 @@ items: |
    | {name: .signature, state: ([null, "crit", "warn"][$open.severity // 0] // "ok"),
       text: (["severity \(.severity)", .category, (if $open then null else "blocked" end),
         "from \($from[0])\(if $from[1] then " and others" else "" end)"] | join_nonempty(", "))}]
-  | .[:50]
+  | worst_items(50)
 ok: >
   "running\(if .dropped == null then "" else ", less than \(.drop_warn)% dropped" end), no critical or warning alerts"
 metrics:

@@ -2,6 +2,7 @@ title: Wazuh and OSSEC alerts
 about: >
   Recent alerts of a Wazuh or OSSEC manager.
 system: Wazuh, OSSEC
+source: "wazuh 4.14.0: src/analysisd/alerts, src/analysisd/format/json_extended.c"
 list: 4
 applies: {tags: [wazuh]}
 every: 5m
@@ -17,7 +18,7 @@ commands:
     argv: [/usr/local/lib/opsdeck/opsdeck-as, "{wazuh_user}:{wazuh_group}",
       /usr/bin/tail, -n, "2000", "{wazuh_alerts}"]
     sudo: true
-    read: lines
+    read: {type: lines, empty: true}
     cap: 2M
 facts: |
   # alerts.log: blocks that start with "** Alert EPOCH.N:"; the first and the last one may be incomplete.
@@ -30,7 +31,8 @@ facts: |
     text: .rule.description, place: "\(.agent.name)->\(.location)", ip: .data.srcip});
   $params.wazuh_minutes as $minutes
   | (.alerts.value | if .[0] // "" | startswith("{") then from_json else from_log end) as $alerts
-  | {found: ($alerts != []), minutes: $minutes,
+  # Wazuh begins an empty log every day.
+  | {found: ($alerts != [] or .alerts.value == []), minutes: $minutes,
      warn: $params.wazuh_warn, crit: $params.wazuh_crit,
      alerts: [$alerts[] | select($now - .at <= $minutes * 60)]}
 rules:
@@ -43,7 +45,7 @@ items: |
      | (map(.ip | values) | min) as $ip | .[0]
      | {name: .text, state: (if .level >= $limit.crit then "crit" else "warn" end),
         text: (["rule \(.rule)", "level \(.level)", .place, ($ip | values | "from \(.)")] | join_nonempty(", "))}]
-  | .[:50]
+  | worst_items(50)
 ok: '"no alerts of level \(.warn) or higher within \(.minutes) minutes"'
 metrics:
   - {name: alerts, unit: count, value: .alerts | length}

@@ -1,3 +1,3 @@
 state: unknown
-summary: "cannot read its events: enable json_output and file_output, and check the param falco_log"
+summary: "cannot read its events: enable json_output and file_output, and check the param falco_log; if there has been no event yet, create the empty file"
 valid_until: "2026-11-22T07:20:00Z"

@@ -54,6 +54,8 @@ def next_time($now; $within): map(select(. > $now)) + [$now + $within] | min;
 # ---- states ----
 def worst: if any(.[]; . == "crit") then "crit" elif any(.[]; . == "warn") then "warn"
   elif any(.[]; . == "unknown") then "unknown" else "ok" end;
+# At most $count items of a list. Those that are left out are never worse than those that are kept.
+def worst_items($count): if length > $count then sort_by({crit: 0, warn: 1, unknown: 2}[.state] // 3)[:$count] else . end;
 # One number per item, as a metric: .disks | by_name(.wear / 100). An error gives null.
 def by_name(figure): map({key: .name, value: (try figure catch null)}) | from_entries;
 # State and text of an item: {name} + warn("degraded").

@@ -1,0 +1,2 @@
+state: crit
+summary: "Write below /usr: critical"

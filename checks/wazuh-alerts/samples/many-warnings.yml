@@ -1,0 +1,58 @@
+about: fifty warnings must not displace a critical alert
+origin: written
+now: '2026-11-22T06:20:00Z'
+samples:
+  alerts:
+    exit: 0
+    stdout: |
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"500","level":7,"description":"Rule 500"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"501","level":7,"description":"Rule 501"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"502","level":7,"description":"Rule 502"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"503","level":7,"description":"Rule 503"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"504","level":7,"description":"Rule 504"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"505","level":7,"description":"Rule 505"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"506","level":7,"description":"Rule 506"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"507","level":7,"description":"Rule 507"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"508","level":7,"description":"Rule 508"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"509","level":7,"description":"Rule 509"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"510","level":7,"description":"Rule 510"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"511","level":7,"description":"Rule 511"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"512","level":7,"description":"Rule 512"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"513","level":7,"description":"Rule 513"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"514","level":7,"description":"Rule 514"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"515","level":7,"description":"Rule 515"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"516","level":7,"description":"Rule 516"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"517","level":7,"description":"Rule 517"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"518","level":7,"description":"Rule 518"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"519","level":7,"description":"Rule 519"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"520","level":7,"description":"Rule 520"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"521","level":7,"description":"Rule 521"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"522","level":7,"description":"Rule 522"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"523","level":7,"description":"Rule 523"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"524","level":7,"description":"Rule 524"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"525","level":7,"description":"Rule 525"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"526","level":7,"description":"Rule 526"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"527","level":7,"description":"Rule 527"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"528","level":7,"description":"Rule 528"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"529","level":7,"description":"Rule 529"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"530","level":7,"description":"Rule 530"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"531","level":7,"description":"Rule 531"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"532","level":7,"description":"Rule 532"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"533","level":7,"description":"Rule 533"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"534","level":7,"description":"Rule 534"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"535","level":7,"description":"Rule 535"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"536","level":7,"description":"Rule 536"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"537","level":7,"description":"Rule 537"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"538","level":7,"description":"Rule 538"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"539","level":7,"description":"Rule 539"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"540","level":7,"description":"Rule 540"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"541","level":7,"description":"Rule 541"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"542","level":7,"description":"Rule 542"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"543","level":7,"description":"Rule 543"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"544","level":7,"description":"Rule 544"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"545","level":7,"description":"Rule 545"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"546","level":7,"description":"Rule 546"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"547","level":7,"description":"Rule 547"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"548","level":7,"description":"Rule 548"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"549","level":7,"description":"Rule 549"},"agent":{"name":"a"},"location":"syslog"}
+      {"timestamp":"2026-11-22T07:19:00.000+0100","rule":{"id":"40112","level":12,"description":"Rule 40112"},"agent":{"name":"a"},"location":"syslog"}
