@@ -58,7 +58,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 
 *system*, *list*, *source*
 	For the catalogue: the product that it watches, its section (1 to 5), and the
-	makers' source code, with its version, that the check was compared with.
+	makers' source code or API description, with its version, that the check was compared
+	with. With source: none, the summary of each finding says that the check is untested.
 
 *runbook*
 	The name of its runbook, if that differs from the check's.

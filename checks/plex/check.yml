@@ -2,6 +2,7 @@ title: Plex Media Server
 about: >
   Checks that Plex Media Server answers (`/identity`), and with a token that its libraries are there.
 system: Plex
+source: none
 list: 5
 applies: {tags: [plex]}
 every: 5m

@@ -3,6 +3,7 @@ about: >
   Sensors that PRTG reports as down, unusual or in warning. PRTG runs on Windows, so the bastion asks it. Acknowledged
   sensors are listed but do not count; paused ones are left out.
 system: PRTG
+source: none
 list: 5
 applies: {tags: [prtg]}
 from: bastion

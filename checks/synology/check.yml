@@ -3,6 +3,7 @@ about: >
   The drives, storage pools and volumes of a Synology NAS as DSM judges them. `synowebapi` on the NAS asks the Web API
   SYNO.Storage.CGI.Storage.
 system: Synology DSM
+source: none
 list: 5
 applies: {tags: [synology]}
 every: 10m

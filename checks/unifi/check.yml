@@ -3,6 +3,7 @@ about: >
   Asks a UniFi access point, switch or gateway whether it is connected to its controller (`mca-cli-op info`), and the
   UniFi Network application whether it is up (`/status`).
 system: UniFi
+source: none
 list: 5
 applies: {tags: [unifi]}
 every: 5m

@@ -1,5 +1,17 @@
 #!/bin/sh
-# The table in checks/README.md lists every check as it is.
+# The table in checks/README.md lists every check as it is. Few checks are untested, and those say so.
 set -eu
 opsdeck=$PWD/opsdeck
-exec sh "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}/checks/table.sh" "$opsdeck" --check
+cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}/checks"
+sh ./table.sh "$opsdeck" --check
+
+untested=$(sed -n 's/^|[^|]*| \[\([^]]*\)\].* neither |$/\1/p' README.md | sort | xargs)
+marked=$(grep -lx 'source: none' -- */check.yml | cut -d/ -f1 | sort | xargs)
+if [ "$untested" != "$marked" ]; then
+	echo "FAIL: the untested checks are: $untested; but those with \"source: none\" are: $marked"
+	exit 1
+fi
+if [ "$(echo "$untested" | wc -w)" -gt 8 ]; then
+	echo "FAIL: more than eight checks are untested; record a sample or read the source: $untested"
+	exit 1
+fi

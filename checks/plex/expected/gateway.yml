@@ -1,2 +1,2 @@
 state: crit
-summary: Plex answers HTTP 502
+summary: Plex answers HTTP 502 (this check is untested)

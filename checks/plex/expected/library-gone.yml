@@ -1,2 +1,2 @@
 state: warn
-summary: "missing libraries: Music"
+summary: "missing libraries: Music (this check is untested)"

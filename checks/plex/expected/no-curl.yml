@@ -1,2 +1,2 @@
 state: unknown
-summary: "identity, sections: curl: command not found"
+summary: "identity, sections: curl: command not found (this check is untested)"

@@ -1,2 +1,2 @@
 state: ok
-summary: "running, version 1.41.3.9314-a0bfb8370"
+summary: "running, version 1.41.3.9314-a0bfb8370 (this check is untested)"

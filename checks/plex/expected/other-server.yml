@@ -1,2 +1,2 @@
 state: unknown
-summary: "the answer is not from Plex (HTTP 200): check plex_url"
+summary: "the answer is not from Plex (HTTP 200): check plex_url (this check is untested)"

@@ -1,5 +1,5 @@
 state: crit
-summary: "plex: connection refused"
+summary: "plex: connection refused (this check is untested)"
 items:
   - name: plex
     state: crit

@@ -1,5 +1,5 @@
 state: crit
-summary: "plex: request timed out"
+summary: "plex: request timed out (this check is untested)"
 items:
   - name: plex
     state: crit

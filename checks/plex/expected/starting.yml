@@ -1,2 +1,2 @@
 state: warn
-summary: Plex is starting or under maintenance
+summary: Plex is starting or under maintenance (this check is untested)

@@ -1,5 +1,5 @@
 state: crit
-summary: "fw1 Ping: Down: Request timed out (ICMP error # 11010); fw1 Disk: Warning: 92 % used; fw1 Traffic: Unusual: more than usual"
+summary: "fw1 Ping: Down: Request timed out (ICMP error # 11010); fw1 Disk: Warning: 92 % used; fw1 Traffic: Unusual: more than usual (this check is untested)"
 items:
   - name: fw1 Ping
     state: crit

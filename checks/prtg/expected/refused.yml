@@ -1,2 +1,2 @@
 state: crit
-summary: "no answer: Failed to connect to 127.0.0.1 port 9: Couldn't connect to server"
+summary: "no answer: Failed to connect to 127.0.0.1 port 9: Couldn't connect to server (this check is untested)"

@@ -1,2 +1,2 @@
 state: unknown
-summary: "storage: synowebapi: command not found"
+summary: "storage: synowebapi: command not found (this check is untested)"

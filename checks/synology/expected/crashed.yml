@@ -1,5 +1,5 @@
 state: crit
-summary: "pool reuse_1: crashed: its data is not accessible; /volume1: crashed; the system partition of DSM needs repair"
+summary: "pool reuse_1: crashed: its data is not accessible; /volume1: crashed; the system partition of DSM needs repair (this check is untested)"
 items:
   - name: pool reuse_1
     state: crit

@@ -1,5 +1,5 @@
 state: crit
-summary: "pool reuse_1: degraded: a drive is missing; Drive 2: failing: status crashed, SMART failing; /volume1: on a degraded pool"
+summary: "pool reuse_1: degraded: a drive is missing; Drive 2: failing: status crashed, SMART failing; /volume1: on a degraded pool (this check is untested)"
 items:
   - name: pool reuse_1
     state: crit

@@ -1,2 +1,2 @@
 state: unknown
-summary: DSM lists no drives and no pools
+summary: DSM lists no drives and no pools (this check is untested)

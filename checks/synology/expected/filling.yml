@@ -1,5 +1,5 @@
 state: warn
-summary: "/volume1: 89% used"
+summary: "/volume1: 89% used (this check is untested)"
 items:
   - name: pool reuse_1
     state: ok

@@ -1,5 +1,5 @@
 state: ok
-summary: "2 drives, 1 pool and 1 volume normal"
+summary: "2 drives, 1 pool and 1 volume normal (this check is untested)"
 items:
   - name: pool reuse_1
     state: ok

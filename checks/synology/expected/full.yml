@@ -1,5 +1,5 @@
 state: crit
-summary: "/volume1: 96% used"
+summary: "/volume1: 96% used (this check is untested)"
 items:
   - name: pool reuse_1
     state: ok

@@ -1,3 +1,3 @@
 state: unknown
 condition: sudo-missing
-summary: "storage: sudo: a password is required"
+summary: "storage: sudo: a password is required (this check is untested)"

@@ -1,5 +1,5 @@
 state: crit
-summary: "the system partition of DSM has crashed; /volume1: read-only"
+summary: "the system partition of DSM has crashed; /volume1: read-only (this check is untested)"
 items:
   - name: pool reuse_1
     state: ok

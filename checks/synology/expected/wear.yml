@@ -1,5 +1,5 @@
 state: warn
-summary: "pool reuse_1: needs attention; Drive 1: too many bad sectors; Drive 2: near the end of its life (4%); Drive 3: hotter than 55 °C; and 1 more"
+summary: "pool reuse_1: needs attention; Drive 1: too many bad sectors; Drive 2: near the end of its life (4%); Drive 3: hotter than 55 °C; and 1 more (this check is untested)"
 items:
   - name: pool reuse_1
     state: warn

@@ -1,2 +1,2 @@
 state: crit
-summary: the Network application answers HTTP 503
+summary: the Network application answers HTTP 503 (this check is untested)

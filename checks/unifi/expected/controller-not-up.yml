@@ -1,2 +1,2 @@
 state: crit
-summary: the Network application is not up
+summary: the Network application is not up (this check is untested)

@@ -1,5 +1,5 @@
 state: crit
-summary: "Network application: connection refused"
+summary: "Network application: connection refused (this check is untested)"
 items:
   - name: Network application
     state: crit

@@ -1,2 +1,2 @@
 state: ok
-summary: "Network application up, 8.6.9"
+summary: "Network application up, 8.6.9 (this check is untested)"

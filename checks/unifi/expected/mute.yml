@@ -1,2 +1,2 @@
 state: unknown
-summary: the device reports no status
+summary: the device reports no status (this check is untested)

@@ -1,2 +1,2 @@
 state: unknown
-summary: "status: was not run"
+summary: "status: was not run (this check is untested)"

@@ -116,9 +116,11 @@ static void add_type(struct buf *out, const struct check *c, size_t at)
 /* Say whether a check was verified with the real tool, the tool's source code, both or neither. */
 static const char *evidence(const struct check *c, bool ran)
 {
+	bool compared = c->upstream && !str_eq(c->upstream, CHECK_UNTESTED);
+
 	if (ran)
-		return c->upstream ? "real tool, source" : "real tool";
-	return c->upstream ? "source" : "neither";
+		return compared ? "real tool, source" : "real tool";
+	return compared ? "source" : "neither";
 }
 
 static void print_row(FILE *out, const struct check *c, const char *dir, const struct strs *broken)

@@ -11,6 +11,7 @@
 #include "judge/compare/parts.h"
 #include "judge/jq/program.h"
 #include "model/finding/values.h"
+#include "model/fleet/check.h"
 
 /* Size limits for the parts of a finding. */
 #define ITEMS_MAX 500
@@ -337,6 +338,13 @@ static void drop_zeros(struct finding *out)
 	out->metric_count = kept;
 }
 
+static void mark_as_untested(struct finding *out)
+{
+	CLEANUP_FREE char *summary = out->summary;
+
+	out->summary = xasprintf("%s (this check is untested)", summary);
+}
+
 void compare_run(struct finding *out, const struct compare_input *in)
 {
 	struct verdict_list verdicts = {0};
@@ -356,6 +364,8 @@ void compare_run(struct finding *out, const struct compare_input *in)
 		take_facts(out, in->previous);
 	}
 	verdict_conclude(out, &verdicts, in->name);
+	if (str_eq(doc_get_str(in->check, "source", ""), CHECK_UNTESTED))
+		mark_as_untested(out);
 	if (out->state == FINDING_UNKNOWN)
 		drop_zeros(out);
 	verdict_list_finish(&verdicts);

@@ -76,6 +76,9 @@ struct patience {
 #define EVERY_MIN_S 5
 #define EVERY_MAX_S (7 * 86400)
 
+/* The `source` of a check that was tested against neither the real tool nor its source code. */
+#define CHECK_UNTESTED "none"
+
 struct check {
 	char *name;
 	char *title;
