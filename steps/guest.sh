@@ -14,6 +14,12 @@ settings() {
 	"$tool" config "$object" "$@" | sed -n 's/^\(name\|hostname\|lock\|memory\|cores\|onboot\): /\1 /p'
 }
 
+# Print the guest's MAC addresses, which tell it from another that has had the same number.
+macs() {
+	sed -En '/^\[/q; s/^net[0-9]+: .*=(([0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2})(,.*)?$/mac \1/p' \
+		"/etc/pve/$configs/$object.conf" | tr A-F a-f
+}
+
 status() {
 	"$tool" status "$object" | sed -n 's/^status: //p'
 }
@@ -77,8 +83,12 @@ do_state() {
 		node=$(find /etc/pve/nodes -name "$object.conf" | cut -d / -f 5)
 		refuse "there is no such guest here${node:+: it is on $node}"
 	fi
+	if [ -n "$p_mac" ] && ! macs | grep -qxF "mac $p_mac"; then
+		refuse "another guest has this number now: it lacks the MAC address $p_mac"
+	fi
 	echo "status $(status)"
 	settings
+	macs
 }
 
 show_settings() {
@@ -122,8 +132,8 @@ do_show() {
 	echo "note $(old name)$(old hostname) is $(old status)"
 	echo "note this step type has not been tried on a real Proxmox node"
 	case $verb:$(old status) in
-	start:stopped) printf '%s\n' "rollback it is shut down" "revert shutdown $object" ;;
-	shutdown:running) printf '%s\n' "rollback it is started" "revert start $object" ;;
+	start:stopped) printf '%s\n' "rollback it is shut down" "revert shutdown $object${p_mac:+ mac=$p_mac}" ;;
+	shutdown:running) printf '%s\n' "rollback it is started" "revert start $object${p_mac:+ mac=$p_mac}" ;;
 	start:* | shutdown:*) echo revert ;;
 	reboot:*)
 		was 'status running' || refuse "it is not running: use do: start"
@@ -178,6 +188,11 @@ do_apply() {
 			echo "the change takes effect when the guest is rebooted"
 		fi
 		;;
+	shutdown | reboot)
+		process >"$dir/stopping"
+		act "$verb"
+		rm "$dir/stopping"
+		;;
 	*) act "$verb" ;;
 	esac
 }
@@ -208,6 +223,10 @@ do_undo() {
 }
 
 do_settle() {
+	# A shutdown that has timed out can still finish later.
+	if [ -e "$dir/stopping" ] && is running && [ "$(process)" = "$(cat "$dir/stopping")" ]; then
+		refuse "the guest's state is unknown, because it may still be stopping: watch '$tool status $object', and start it if it stops"
+	fi
 	case $verb:$(cat "$dir/status"):$earlier in
 	reboot:running:?*)
 		if is running; then

@@ -14,5 +14,6 @@ params:
   memory: {pattern: '[1-9][0-9]{1,7}', help: 'a number of MiB, for set'}
   cores: {pattern: '[1-9][0-9]{0,3}', help: 'a number, for set'}
   onboot: {pattern: '[01]', help: '1 or 0, for set; with 1 it starts when the node boots'}
+  mac: {pattern: '([0-9a-f]{2}:){5}[0-9a-f]{2}', help: 'a MAC address in lower case that the guest must have'}
 timeout: 1h
 interruptible: false
