@@ -204,3 +204,14 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 		$deadline += 600; print %{ unless_stuck(sub { +{ files => 1 } }) }' >>functions
 	is "$(perl functions)" files1
 }
+
+@test "a guest reports its MAC addresses, and whether data is on a virtual disk" {
+	mkdir -p sys/class/net/{eth0,veth1} sys/class/block/sda/device sys/dev/block
+	echo bc:24:11:9f:e7:ff >sys/class/net/eth0/address
+	echo 02:42:00:00:00:01 >sys/class/net/veth1/address
+	ln -s ../../class/block/sda sys/dev/block/8:1
+	lacks "$(helper data)" virtual=
+	echo 'QEMU HARDDISK' >sys/class/block/sda/device/model
+	echo "2 1 0:50 / $root/srv/wiki rw - nfs4 nas:/wiki rw" >>proc/self/mountinfo
+	is "$(helper data | grep -E '^(mounts|virtual|macs)=' | xargs)" "mounts=/ virtual=1 mounts=$root/srv/wiki macs=bc:24:11:9f:e7:ff"
+}

@@ -94,7 +94,7 @@ sub json_strings {
 sub json_string { return (json_strings(@_))[0] // '' }
 
 # The output and the saved state are blocks of KEY=VALUE lines. A list repeats its key.
-my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects names series);
+my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects mounts macs names series);
 
 sub format_records {
 	my $text = '';

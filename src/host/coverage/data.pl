@@ -74,7 +74,10 @@ sub glance_at {
 sub measured {
 	my ($piece) = @_;
 	my $path = $piece->{paths}[0];
-	return { %$piece, %{ unless_stuck(sub { glance_at($path) }) }, disks => [ disks_of($path) ], zfs => last_zfs_snapshot($path) };
+	my @disks = disks_of($path);
+	return { %$piece, %{ unless_stuck(sub { glance_at($path) }) }, disks => \@disks, zfs => last_zfs_snapshot($path),
+		mounts  => [ uniq map { $_->{point} } grep {$_} map { mount_of($_) } $path, mounted_paths($path) ],
+		virtual => @disks && !grep({ !is_virtual_disk($_) } @disks) ? 1 : undef };
 }
 
 my %is_stuck;
@@ -185,6 +188,12 @@ sub backup_jobs {
 		uniq map {/^backup=(.+)/} map { lines_of("$LIB/opsdeck-jobs", $_) } qw(cron timer-backups user-timers);
 }
 
+# Return the MAC addresses by which a Proxmox node may know this host.
+sub mac_addresses {
+	my @files = grep { !m{/net/(?:lo/|veth|docker|br-|cali|tap|fw)} } glob "$ROOT/sys/class/net/*/address";
+	return uniq map { read_file($_) =~ /^((?:\w\w:){5}\w\w)$/ } @files;
+}
+
 sub report_data {
 	my %known = map { $_->{name} => $_ } load_records("$STATE/data");
 	my (%pieces, $is_blind);
@@ -204,7 +213,8 @@ sub report_data {
 
 	my ($guest) = @pieces ? grep { $_ ne 'none' } lines_of('systemd-detect-virt') : ();
 	print format_records((map { +{ %{ measured($_) }, used => undef } } @pieces), @pieces ? backup_jobs() : (),
-		{ type => 'host', names => [ host_names() ], guest => $guest, blind => $is_blind, omitted => @omitted || undef });
+		{ type => 'host', names => [ host_names() ], guest => $guest, macs => [ mac_addresses() ],
+			blind => $is_blind, omitted => @omitted || undef });
 }
 
 # Print the newest usable file of each series in a directory of dumps. The directory is also saved

@@ -47,6 +47,12 @@ sub disks_of_device {
 	return @lower ? map { disks_of_device($_, $depth + 1) } @lower : base_name($device);
 }
 
+# True for a disk that QEMU provides, unlike one on a controller that is passed through, or on iSCSI.
+sub is_virtual_disk {
+	my ($name) = @_;
+	return $name =~ /^vd[a-z]+\z/ || $name =~ /^sd[a-z]+\z/ && read_file("$ROOT/sys/class/block/$name/device/model") =~ /^QEMU/;
+}
+
 my %devices_of_pool;
 
 # Return names for the disks of a resolved path. A file server counts as one disk. The name
