@@ -61,6 +61,7 @@ fleet:
           replay: {type: string, description: The directory of its recorded output.}
           jump: {$ref: "#/definitions/hosts", description: The jump hosts on the way to it.}
           behind: {$ref: "#/definitions/host", description: The switch or host that it depends on.}
+          guest: {type: string, description: "The Proxmox guest that it is, as CLUSTER/VMID/MAC."}
           read: {type: string, description: The login that runs checks.}
           apply: {type: string, description: The login that applies changes.}
           personal: {type: string, description: The approver's own login there.}

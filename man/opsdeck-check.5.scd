@@ -107,6 +107,7 @@ The worst state wins, and the summary joins the texts.
 	state other than ok counts like a rule. With in_summary: true, the item repeats a rule or
 	a line of drift: the summary has only that, and a table only the item. Its other
 	keys are the values of columns. With enrol: NAME, the cockpit's key E enrols that host.
+	The key hidden, here and in the facts, is reserved for values that opsdeck itself reads.
 
 	An item with the state suggestion leaves its finding ok, and is listed in the table
 	suggestions. An item can also name the *line* of its baseline that it is about. Then
@@ -416,7 +417,8 @@ $params
 	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
 	could have; in a check that uses it, all such paths are appended to the first command.
 	$params.opsdeck_excepted names the items that have an exception without an end, and
-	$params.opsdeck_tags the host's tags.
+	$params.opsdeck_tags the host's tags. Only backup-coverage gets $params.opsdeck_guest, the
+	last backup of the host's guest.
 
 $now
 	The time in epoch seconds. A check is judged again only if something that it uses

@@ -95,6 +95,10 @@ hosts:
 	as down if two or more hosts are behind it and all of them are down. A host
 	whose key or login is refused keeps its own finding.
 
+*guest*
+	The Proxmox guest that it is, as CLUSTER/VMID/MAC. The step {confirm: guests} writes
+	this; see *opsdeck-proposal*(5). Such a host needs no *behind* for its node.
+
 *usually_off*
 	If true, it is no problem that the host does not answer: it then counts as excepted.
 	While it is on, it is checked like any other, and a refused login is a problem. The

@@ -124,12 +124,15 @@ A change is refused if it breaks any limit that applies to one of its steps.
 	backup. The limit also refuses a change that touches data for which the check
 	backup-coverage knows no backup of that age, even if that finding has an exception.
 
+	For a host without such checks, the backup of its confirmed guest decides. A guest step needs
+	a backup of that guest. The backups of a node's guests count for the node only if it is rebooted.
+
 *keep_quorum*
 	How many votes the cluster must still be able to lose while the host is down.
 	With 0, the cluster must keep running; with 1, it must also survive the loss
 	of one more vote. The votes are counted again before each later wave. Members
 	in a single wave count as down together. A host that has no quorum already
-	may be changed, so that it can be repaired.
+	may be changed, so that it can be repaired. Guest steps do not take their node down.
 
 # AUTOMATIC CHANGES
 

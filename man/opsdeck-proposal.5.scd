@@ -223,6 +223,11 @@ which needs a permit.
 	{check: disk, do: disable, host: web1, reason: It has no disk of its own.}
 	```
 
+*confirm*
+	{confirm: guests} records in _fleet.yml_ which Proxmox guest each host is,
+	as *opsdeck get tree* shows it. Without
+	*host* or *hosts*, this takes up to 50 hosts whose guest has their name or address.
+
 *append*
 	Add *text* to the end of _runbooks/NAME.md_ or _memory/NAME.md_, or create the file. A
 	runbook that opsdeck comes with is copied into the ops repo first.

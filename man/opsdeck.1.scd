@@ -47,7 +47,7 @@ Hosts
 	proposal that would fix it.
 
 Tables
-	z turns a pane into a table, and :guests, :units, :certs, :updates and :sudo are
+	z turns a pane into a table, and :tree, :guests, :units, :certs, :updates and :sudo are
 	tables too. Checks declare their columns; see *opsdeck-check*(5). A narrow screen
 	drops columns from the right, and empty ones are hidden. *opsdeck get* prints all of
 	them. In Backups, DAYS has a square for each of the last 14 days with a backup.

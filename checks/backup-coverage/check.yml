@@ -3,8 +3,8 @@ system: Linux
 list: 1
 about: >
   Whether each database, volume and writable bind mount is in a backup on another disk. The check looks into this host's
-  newest snapshots in the declared restic and borg repositories, and counts declared dumps and ZFS snapshots. A gap that was
-  there at the first look is a suggestion, and a new one is a warning.
+  newest snapshots in the declared restic and borg repositories, and counts declared dumps, ZFS snapshots and the backups
+  of its Proxmox guest. A gap that was there at the first look is a suggestion, and a new one is a warning.
 applies: {tags: [linux]}
 every: 6h # as the check restic, so that a repository's disk wakes once for both
 fail_after: 1
@@ -217,8 +217,22 @@ facts: |
         else true end)
     | {doubt: "the contents of a backup job (\(.)) are not checked"};
 
-  # The hypervisor's backups are not known here.
-  def in_backups_of_guest: select($host.guest) | {note: "backups of the whole guest are not checked"};
+  # The backup of a container has some of its mount points, and that of a virtual machine has its virtual disks.
+  def is_part_of($backup):
+    if $backup.kind == "VM" then .virtual else any(.mounts | list[]; IN($backup.mounts // "" | words[] | ., rtrimstr("/"))) end;
+
+  # The server sets opsdeck_guest for a host whose guest is confirmed. It is empty while no backup of that guest counts.
+  def in_backups_of_guest: $params.opsdeck_guest as $backup | "\($backup.by) with the whole guest" as $by
+    | if $backup == null then select($host.guest) | {note: "backups of the whole guest are not checked"}
+      elif $backup.saved == null then "no sound backup of the whole guest is known" as $text
+        | if $before[.name].in_guest then {unread: $text, in_guest: true} else {note: $text} end
+      elif is_part_of($backup) | not then {note: "the backup of the guest leaves out this mount"}
+      elif $backup.saved | is_recent | not then {note: "the last backup of the guest is over 35 days old"}
+      elif $backup.partial then {unsure: "the backup of the guest leaves out a disk or path, which may have it"}
+      elif .oldest > $backup.saved and ($before[.name] | .in_guest or (.missed // $now) < $backup.saved | not) then
+        {due: $backup.saved, by: "the guest", note: "it is newer than the backup of the guest"}
+      else {by: $by, last: $backup.saved, as_files: true, in_guest: true}
+        + if $backup.elsewhere then {level: 2} else {level: 1, disk_unknown: true} end end;
 
   def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest];
 
@@ -253,6 +267,7 @@ facts: |
     | ($old.missed // $now) as $missed
     | first_with(.due and .due < $missed and (.due | is_recent)) as $awaited
     | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held)} + ($held | {by, last})
+    + {in_guest: any($evidence[]; .in_guest)}
     + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
     + if .files == 0 then
         (if $old.was_held then warn("its files are gone: restore them before their backups are pruned") + {wiped: true, missed: $now}
@@ -283,7 +298,7 @@ facts: |
     | select($now - .gone < 31 * 86400)] | sort_by(-.gone)[:60];
 
   if $host == null then $previous + {unlisted: (.data.status == "ran")}
-  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted,
+  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted, hidden: {macs: ($host.macs | list[:20] | join(" "))},
     owners: (if any($directories[]; .about == null or .about.busy) then $previous.owners else {} end
       + ([$dumps[] | select(.owners | length == 1) | {name: .file, owners}][:60] | by_name(.owners[0]))),
     never_saw_containers: ($host.blind and ($previous.data == null or $previous.never_saw_containers))} end

@@ -35,7 +35,26 @@ commands:
     exits: [0, 1, 2]
     read: {type: lines, empty: true}
     cap: 1M
+  configs:
+    argv: [/usr/local/lib/opsdeck/opsdeck-guests]
+    sudo: true
+    present: /usr/local/lib/opsdeck/opsdeck-guests
+    read: {type: fields, separator: "=", blocks: true}
 facts: |
+  # Numbers are reused, so a backup counts only if it has the guest's name, and was made after the guest got its number.
+  # Each run overwrites the log, so the last good backup is remembered.
+  def identified($cluster): "\($cluster)/\(.id)/\(.macs // "0" | words[0])" as $identity
+    | ($previous.known[.id] | if .identity == $identity then . else null end) as $old
+    | ([$old.since // if $previous.known then $now else 0 end, (.created | num)] | max) as $since
+    | [$old.backup, (select(.saved_name == .name)
+        | {saved: (.saved | num), by, elsewhere, partial, whole, mounts: (.mounts // "" | if length > 390 then "/" else . end)})]
+      as $backups
+    | {identity: $identity, since: $since, kind, backup: ($backups | map(select(.saved > $since)) | max_by(.saved))}
+      + if .here then {number: .id, called: .name, macs, ips} else {} end;
+  # All guests of the cluster, by number. A node that is shutting down cannot list them, but still has them.
+  def known: .configs.value[0].cluster as $cluster
+    | if $cluster then [.configs.value[] | select(.id) | {key: .id, value: identified($cluster)}] | from_entries
+      else $previous.known end;
   # A configuration also holds those of its snapshots. In each, `memory` comes before `onboot`: use the first.
   ([.onboot.value[]? | split(".conf:") | {id: (.[0] | split("/")[-1]), line: .[1]}] | group_by(.id)
    | map({key: .[0].id, value: (map(.line) | join("\n") | split("memory:")[:2] | join("") | contains("onboot: 1"))})
@@ -54,6 +73,7 @@ facts: |
    | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}
      + if .uptime > 0 then {memory: .mem, uptime, up: started} else {} end] as $all
   | {read: (.machines.status == "ran" and .containers.status == "ran"),
+     known: (known | if . then with_entries(.value.onboot = ($onboot[.key] // null)) else . end),
      missing: (($params.proxmox_guests | list | map(tostring)) - [$all[] | .id, .name]),
      guests: [$all[] | select(.template != 1 and (listed_in($params.proxmox_guests_ignore) | not))
        | .expected = listed_in($params.proxmox_guests) | .onboot = $onboot[.id]]}
@@ -69,9 +89,18 @@ rules:
 items: |
   def short: tostring | ascii_downcase | split(".")[0];
   def is_unwatched: $params.opsdeck_hosts != null and (short | IN($params.opsdeck_hosts[] | short) | not);
-  [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
-   | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up}
-   + if .status == "running" and (.name | is_unwatched) then
+  # What src/model/guests.c reads in order to match a guest with its host.
+  def hidden: del(.backup, .since) + .backup;
+  # A guest that is not judged here may still be a host, or have its last backup here. It gets no row in the table.
+  def others: [.guests[].id] as $judged | .known // {} | to_entries[]
+    | select((.value.number or .value.backup) and (.key | IN($judged[]) | not))
+    | {name: "guest \(.key)", view: "none", hidden: (.value | hidden)}
+      + ok(if .value.number then "its state is not checked" else "was backed up here, and is now on another node" end);
+  .known as $known
+  | [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
+   | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up,
+      hidden: (($known[.id] | hidden) + {halted: (if .status == "running" or .busy then null else .status end)})}
+   + if .status == "running" and (.name | is_unwatched) and ($known[.id].identity // "" | one_of($params.opsdeck_hosts) | not) then
        suggestion("running, but not in fleet.yml") + {enrol: (.name | short)}
      elif .status == "running" then ok("running")
      elif .status == "io-error" then crit("frozen by an I/O error: is its storage full or missing?")
@@ -83,11 +112,13 @@ items: |
      # The backup of a stopped virtual machine starts its process.
      elif .status == "prelaunch" and .lock == "backup" then ok($status)
      else warn("started, but not running (\(.status))") end]
+  + [others]
 columns:
   - {name: vmid, unit: count, position: 70, help: the number of the guest}
   - {name: memory, unit: bytes, position: 30, help: the memory that the guest uses}
   - {name: up, unit: time, position: 40, help: how long the guest has been running}
   - {name: guest, view: backups, position: 5, help: the name of the guest}
+  - {name: backup, unit: time, view: fleet, position: 60, value: "null", help: the newest backup of the host or its guest}
 steps:
   - {guest: "{vmid}", do: snapshot, name: "opsdeck-{time}"}
   - {guest: "{vmid}", do: start}

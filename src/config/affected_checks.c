@@ -55,7 +55,8 @@ static bool same_settings(const struct host *a, const struct host *b)
 	       strs_equal(&a->labels, &b->labels) && strs_equal(&a->groups, &b->groups) &&
 	       strs_equal(&a->without, &b->without) && strs_equal(&a->watch, &b->watch) &&
 	       str_eq(a->params, b->params) && str_eq(a->boundary, b->boundary) &&
-	       a->usually_off == b->usually_off && str_eq(a->behind, b->behind);
+	       a->usually_off == b->usually_off && str_eq(a->behind, b->behind) &&
+	       str_eq(a->guest, b->guest);
 }
 
 /* Add the names of host a's params that are missing or different on host b. */
@@ -123,6 +124,8 @@ static struct difference difference_of(const struct host *old, const struct host
 	add_other_params(&d.params, now, old);
 	if (!strs_equal(&old->watch, &now->watch))
 		strs_add(&d.params, "opsdeck_watch");
+	if (!str_eq(old->guest, now->guest))
+		strs_add(&d.params, "opsdeck_guest");
 	d.files = !strs_equal(&old->watch, &now->watch) || !str_eq(old->boundary, now->boundary);
 	return d;
 }

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "model/fleet/host.h"
+#include "model/guests.h"
 
 /* A host, or another device that hosts depend on, such as a switch. */
 struct node {
@@ -32,6 +33,12 @@ static struct node *node_named(const struct nodes *all, const char *name)
 	return bsearch(&(struct node){.name = name}, all->v, all->n, sizeof *all->v, by_name);
 }
 
+/* Return what the host depends on, or NULL. A guest's node counts while that is down. */
+static const char *parent_of(const struct snap_host *h)
+{
+	return guest_confirmed(h) && h->guest->node->down ? h->guest->node->name : h->behind;
+}
+
 static struct nodes make_nodes(struct snapshot *s)
 {
 	struct nodes all = {.v = xcalloc(2 * s->host_count + 1, sizeof *all.v)};
@@ -50,7 +57,7 @@ static struct nodes make_nodes(struct snapshot *s)
 		struct node *n = node_named(&all, s->hosts[i].name);
 
 		n->host = &s->hosts[i];
-		n->parent = n->host->behind ? node_named(&all, n->host->behind) : NULL;
+		n->parent = parent_of(n->host) ? node_named(&all, parent_of(n->host)) : NULL;
 	}
 	for (size_t i = 0; i < all.n; i++) {
 		struct node *up = all.v[i].parent;
@@ -132,7 +139,7 @@ void outages_find(struct snapshot *s)
 	size_t most = 0;
 
 	for (size_t i = 0; i < s->host_count; i++)
-		most += s->hosts[i].down && s->hosts[i].behind;
+		most += s->hosts[i].down && parent_of(&s->hosts[i]);
 	reset_outages(s, most);
 	if (!most)
 		return;
@@ -202,7 +209,9 @@ const struct finding **outages_and_findings(const struct snapshot *s, bool fold)
 		const struct snap_host *h = &s->hosts[i];
 
 		for (size_t k = h->first_finding; k < h->first_finding + h->finding_count; k++)
-			if (!fold || !h->outage || &s->findings[k] != h->down)
+			if (!fold ||
+				(&s->findings[k] == h->down ? !h->outage
+							    : !guests_explain(s, &s->findings[k])))
 				list[n++] = &s->findings[k];
 	}
 	return list;

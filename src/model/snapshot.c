@@ -18,6 +18,7 @@ static void host_clear(struct snap_host *h)
 	strs_finish(&h->groups);
 	free(h->error);
 	free(h->behind);
+	free(h->identity);
 }
 
 static void check_clear(struct snap_check *c)
@@ -86,6 +87,7 @@ void snapshot_free(struct snapshot *s)
 		check_clear(&s->checks[i]);
 	free(s->checks);
 	free(s->by_name);
+	free(s->guests);
 	free(s->check_of);
 	snap_proposals_free(s->proposals, s->proposal_count);
 	free(s);

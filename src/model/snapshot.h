@@ -16,6 +16,7 @@
 #include "base/strs.h"
 #include "model/finding/finding.h"
 #include "model/finding/silence.h"
+#include "model/finding/values.h"
 #include "model/fleet/check.h"
 #include "model/proposal/proposal.h"
 
@@ -31,6 +32,11 @@ struct snap_host {
 	char *behind;		      /* the host or switch that this host depends on; or NULL */
 	const struct finding *down;   /* the finding that reports the host as down; or NULL */
 	const struct finding *outage; /* the outage that includes this host; or NULL */
+	char *identity;		      /* the guest that fleet.yml names for this host; or NULL */
+	/* guests_find sets the next three members; see guests.h. */
+	const struct guest *guest; /* the guest that the host is, or seems to be; or NULL */
+	const char *doubt;	   /* why the host has no match, or that does not count; or NULL */
+	struct value macs;	   /* what the host reports; set only if there are guests */
 	/* snapshot_sum_host computes these from the host's findings: */
 	/* When the host's worst finding (or else the host) entered its current state. */
 	int64_t reason_ms;
@@ -129,6 +135,8 @@ struct snapshot {
 	const struct snap_check **check_of; /* the check of each finding; NULL if unknown */
 	struct finding *outages; /* groups of hosts that are down together; see outage.h */
 	size_t outage_count;
+	struct guest *guests; /* the guests of all Proxmox nodes; see guests.h */
+	size_t guest_count, guest_cap;
 	struct snap_check *checks;
 	size_t check_count, check_cap;
 	struct snap_proposal *proposals; /* the proposals: waiting ones first, then newest first */

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "model/displayed_state.h"
+#include "model/guests.h"
 
 /* ---- columns ---- */
 
@@ -386,6 +387,13 @@ struct table_part table_value(struct value *out, const struct table_part *row,
 			from = p;
 			*out = v;
 		}
+	}
+	/* A host without backups of its own shows that of its guest. */
+	if (!from.finding && guest_confirmed(host) && host->guest->saved &&
+		str_eq(c->name, "backup")) {
+		from = part_of(s, (size_t)(host->guest->finding - s->findings), now_ms);
+		from.item = host->guest->item;
+		out->number = (double)host->guest->saved;
 	}
 	return from;
 }

@@ -41,6 +41,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/backups.c \
 	src/server/change/policy/boundary.c \
 	src/server/change/policy/internal.h \
+	src/server/change/policy/downtime.c \
 	src/server/change/policy/groups.c src/server/change/policy/groups.h \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \

@@ -22,6 +22,8 @@ static const char *const migrations[] = {
 	,
 #include "store/migrations/21.sql.inc"
 	,
+#include "store/migrations/22.sql.inc"
+	,
 	NULL,
 };
 

@@ -36,7 +36,8 @@ CREATE TABLE host (
 	behind TEXT,
 	seq INTEGER NOT NULL DEFAULT 0,
 	number INTEGER UNIQUE,
-	folded INTEGER NOT NULL
+	folded INTEGER NOT NULL,
+	guest TEXT
 );
 CREATE INDEX host_folded ON host(folded);
 CREATE INDEX host_pos ON host(pos);

@@ -14,6 +14,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/check/limits.h"
+#include "model/guests.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
@@ -249,6 +250,50 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 	}
 }
 
+/* ---- guests ---- */
+
+static bool can_start_guest(const struct snap_host *h)
+{
+	return guest_confirmed(h) && !h->guest->node->error &&
+	       value_has_word(values_find(h->guest->item->values, "halted"), "stopped");
+}
+
+/* With the MAC address, the node refuses the step if another guest has taken the number. */
+static void offer_start(struct app *a, const struct guest *g)
+{
+	CLEANUP(doc_freep) struct doc *proposal = doc_new_map();
+	CLEANUP_FREE char *title = xasprintf(
+		"start %s, which is %s %s on %s", g->host->name, g->kind, g->vmid, g->node->name);
+	struct doc *steps = doc_new_list(), *step = doc_new_map();
+
+	doc_set_str(step, "guest", g->vmid);
+	doc_set_str(step, "do", "start");
+	doc_set_str(step, "mac", path_base(g->identity));
+	doc_set_str(step, "host", g->node->name);
+	doc_push(steps, step);
+	doc_set_str(proposal, "title", title);
+	doc_set_str(proposal, "reason", "(no reason yet)");
+	doc_set_str(proposal, "runbook", GUESTS_CHECK);
+	doc_set(proposal, "steps", steps);
+	add_entry(a, key_of("start"), "start", title + strlen("start "), proposal);
+}
+
+static void offer_confirm(struct app *a, const struct snap_host *h)
+{
+	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+	CLEANUP_FREE char *help = NULL;
+
+	doc_set_str(step, "confirm", "guests");
+	if (guests_to_confirm(a->snap))
+		add_entry(a, "c", "confirm", "which guest each host is, in one list", step);
+	if (!guest_is_unconfirmed(h) || guest_is_plausible(h))
+		return;
+	help = xasprintf("that %s is %s %s, although that is named %s", h->name, h->guest->kind,
+		h->guest->vmid, h->guest->name);
+	doc_set_str(step, "host", h->name);
+	add_entry(a, "i", "confirm", help, step);
+}
+
 /* ---- limits and files ---- */
 
 static void offer_limits(const struct call *c)
@@ -368,9 +413,13 @@ static void open_propose_menu(const struct call *c)
 		return;
 	}
 	menu_begin(c->app, "Propose", on_choice);
-	for (size_t i = 0; h && i < h->finding_count; i++)
+	if (can_start_guest(h) && !app_has_marks(c->app))
+		offer_start(c->app, h->guest);
+	for (size_t i = 0; h && !h->down && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
 			offer_steps(c, s->check_of[h->first_finding + i]);
+	if (h && stands_for_host(c) && !app_has_marks(c->app))
+		offer_confirm(c->app, h);
 	if (can_restore_backup(c))
 		offer_backups(c);
 	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c))
@@ -400,7 +449,12 @@ static bool host_has_steps(const struct snapshot *s, const char *host)
 static bool has_offers(const struct call *c)
 {
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
+	const struct snap_host *h = snapshot_host(c->app->snap, c->subject.host);
 
+	if (can_start_guest(h) ||
+		(h && stands_for_host(c) &&
+			(guest_is_unconfirmed(h) || guests_to_confirm(c->app->snap))))
+		return true;
 	return app_has_marks(c->app) || call_has_drift(c) || can_restore_backup(c) ||
 	       (stands_for_host(c) && host_has_steps(c->app->snap, c->subject.host)) ||
 	       (check && (check->steps || check->params));

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/forecast.h"
+#include "model/guests.h"
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
@@ -183,7 +184,9 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		r->text = xstrdup("not checked yet");
 		r->status = xasprintf("%s: not checked yet; E enrols it", h->name);
 	} else if (h->state == FINDING_UNREACHABLE) {
-		r->text = xstrdup(h->error ? h->error : "unreachable");
+		const char *why = h->guest && h->down ? h->down->summary : h->error;
+
+		r->text = xstrdup(why ? why : "unreachable");
 		r->status = xasprintf("%s is unreachable: %s", h->name, r->text);
 	} else if (!snapshot_has_findings(in->snap, h)) {
 		r->text = xstrdup("...");
@@ -235,8 +238,12 @@ static void host_rows(struct list *l, const struct rows_source *source, const st
 static void host_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
-	(void)source;
-	if (in->snap->suggestions)
+	size_t unconfirmed = guests_to_confirm(in->snap);
+
+	if (unconfirmed)
+		snprintf(out, size, "%zu  %s %zu to confirm", in->snap->host_count,
+			source == &rows_tree ? "p:" : ":tree", unconfirmed);
+	else if (in->snap->suggestions)
 		snprintf(out, size, "%zu  :suggestions %zu", in->snap->host_count,
 			in->snap->suggestions);
 	else
@@ -250,5 +257,77 @@ const struct rows_source rows_fleet = {
 	.empty = "fleet.yml lists no hosts",
 	.help = "all hosts, worst first",
 	.rows = host_rows,
+	.summary = host_summary,
+};
+
+/* ---- the tree of nodes and guests ---- */
+
+static void describe_in_tree(struct row *r, const struct rows_input *in)
+{
+	const struct snap_host *h = r->ref.host;
+	const char *note = guest_is_unconfirmed(h) ? "not confirmed" : h->doubt;
+
+	describe_host(r, in);
+	if (note)
+		str_set(h->state == FINDING_OK ? &r->remark : &r->right, note);
+	if (h->doubt)
+		str_set(&r->status, h->doubt);
+}
+
+static void add_tree_host(struct list *l, const struct snap_host *h)
+{
+	list_add_ref(l, (struct row_ref){.host = h, .describe = describe_in_tree}, strlen(h->name))
+		->state = h->state;
+}
+
+static void add_guests(struct list *l, const struct snap_host *node, int indent)
+{
+	const struct snapshot *s = l->input.snap;
+
+	for (size_t i = 0; i < s->guest_count; i++) {
+		const struct guest *g = &s->guests[i];
+		bool is_last = i + 1 == s->guest_count || g[1].node != node;
+		struct row *r;
+
+		if (g->node != node)
+			continue;
+		if (g->host)
+			add_tree_host(l, g->host);
+		else
+			rows_refer(l, g->finding, g->item, 0, rows_describe_finding);
+		r = list_at(l, l->row_count - 1);
+		r->dim |= !g->host && r->state == FINDING_OK;
+		free(r->name);
+		r->name = xasprintf("%*s%s %s %s %s", indent, "", is_last ? "╰─" : "├─", g->kind,
+			g->vmid, g->host ? g->host->name : g->name);
+		if (g->host)
+			add_guests(l, g->host, indent + 3);
+	}
+}
+
+static void tree_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	const struct snapshot *s = in->snap;
+
+	(void)source;
+	table_build(&l->table, s, TABLE_FLEET, NULL, in->now_ms);
+	for (int nodes = 1; nodes >= 0; nodes--) {
+		for (const struct snap_host *h = s->hosts; h && h < s->hosts + s->host_count; h++) {
+			if (h->guest ||
+				(snapshot_finding(s, h->name, GUESTS_CHECK) != NULL) != nodes)
+				continue;
+			add_tree_host(l, h);
+			add_guests(l, h, 0);
+		}
+	}
+}
+
+const struct rows_source rows_tree = {
+	.name = "tree",
+	.aliases = "t",
+	.title = "Fleet by node",
+	.empty = "fleet.yml lists no hosts",
+	.help = "all hosts, with guests below their Proxmox nodes",
+	.rows = tree_rows,
 	.summary = host_summary,
 };

@@ -32,8 +32,9 @@ struct rows_source {
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
-	rows_proposals, rows_findings, rows_guests, rows_checks, rows_runbooks, rows_notes,
-	rows_references, rows_timeline, rows_audit, rows_enrol, rows_auto, rows_silences;
+	rows_proposals, rows_findings, rows_tree, rows_guests, rows_checks, rows_runbooks,
+	rows_notes, rows_references, rows_timeline, rows_audit, rows_enrol, rows_auto,
+	rows_silences;
 
 /* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;

@@ -15,7 +15,7 @@
 	}
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
-	&rows_backups, &rows_containers, &rows_proposals, &rows_guests,
+	&rows_backups, &rows_containers, &rows_proposals, &rows_tree, &rows_guests,
 	TABLE("services", "svc", "Services", "sites and ports, and whether they answer"),
 	TABLE("units", "systemd", "Units", "the services of systemd"),
 	TABLE("jobs", "", "Jobs", "timers and cron jobs, and their results"),

@@ -14,6 +14,8 @@ samples:
     exit: 0
     stdout: |
       []
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

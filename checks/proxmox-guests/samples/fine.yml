@@ -14,6 +14,8 @@ samples:
     exit: 0
     stdout: |
       [{"vmid": 200, "name": "web", "status": "running", "cpus": 2, "maxmem": 2147483648, "mem": 1073741824, "uptime": 3600, "type": "lxc"}]
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

@@ -13,6 +13,8 @@ samples:
     exit: 0
     stdout: |
       []
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

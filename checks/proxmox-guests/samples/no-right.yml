@@ -12,6 +12,8 @@ samples:
     stdout: ''
     stderr: |
       sudo: a password is required
+  configs:
+    status: absent
   onboot:
     exit: 1
     stdout: ''

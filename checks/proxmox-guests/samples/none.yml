@@ -10,6 +10,8 @@ samples:
     exit: 0
     stdout: |
       []
+  configs:
+    status: absent
   onboot:
     exit: 2
     stdout: ''

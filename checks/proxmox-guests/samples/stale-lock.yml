@@ -13,6 +13,8 @@ samples:
     stdout: |
       [{"vmid": 310, "name": "app310", "status": "stopped", "lock": "backup"},
        {"vmid": 311, "name": "app311", "status": "stopped", "lock": "snapshot"}]
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

@@ -11,6 +11,8 @@ samples:
     exit: 0
     stdout: |
       [{"vmid": 310, "name": "app310", "status": "stopped", "lock": "backup"}]
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

@@ -14,6 +14,8 @@ samples:
     exit: 0
     stdout: |
       [{"vmid": 200, "name": "web", "status": "stopped", "cpus": 2, "maxmem": 2147483648, "mem": 0, "uptime": 0}, {"vmid": 201, "name": "copy", "status": "stopped", "cpus": 2, "maxmem": 2147483648, "mem": 0, "uptime": 0, "lock": "backup"}]
+  configs:
+    status: absent
   onboot:
     exit: 0
     stdout: |

@@ -236,6 +236,10 @@ static int read_host_fields(
 		.want = "a list of absolute paths"};
 	struct load_text replay = {
 		.key = "replay", .required = true, .max = 1024, .want = "a directory"};
+	struct load_text guest = {.key = "guest",
+		.max = 127,
+		.ok = guest_identity_ok,
+		.want = "CLUSTER/VMID/MAC, as the step {confirm: guests} writes it"};
 	int64_t port = 22;
 	bool enrolled = true;
 
@@ -246,6 +250,7 @@ static int read_host_fields(
 		load_names(l, d, what, "formerly", false, &h->formerly) ||
 		load_bool(l, d, what, "enrolled", &enrolled) ||
 		load_name(l, d, what, "behind", false, &h->behind) ||
+		load_text(l, d, what, &guest, &h->guest) ||
 		load_text(l, d, what, &scratch_dir, &h->scratch_dir) ||
 		(doc_get(d, "replay") && load_text(l, d, what, &replay, &h->replay)) ||
 		load_duration(l, d, what, "deadline", 1, 3600, &h->deadline_ms))
@@ -259,7 +264,8 @@ static int read_host(struct fleet_reader *r, const char *name, const struct doc 
 {
 	static const char *const keys[] = {"address", "port", "jump", "transport", "tags",
 		"secret_files", "read", "apply", "personal", "deadline", "scratch_dir", "replay",
-		"sudo", "found", "behind", "labels", "formerly", "enrolled", SETTINGS_KEYS, NULL};
+		"sudo", "found", "behind", "guest", "labels", "formerly", "enrolled", SETTINGS_KEYS,
+		NULL};
 	const struct load *l = &r->l;
 	struct host *h;
 	char what[80];

@@ -58,6 +58,10 @@ static const char opsdeck_pbs_test[] = "#!/bin/sh\n"
 #include "host/opsdeck-pbs-test.sh.inc"
 	;
 
+static const char opsdeck_guests[] =
+#include "host/opsdeck-guests.pl.inc"
+	;
+
 static const char backup_test_functions[] =
 #include "host/backup_test.sh.inc"
 	;
@@ -143,6 +147,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
+	strmap_set(out, "opsdeck-guests", opsdeck_guests);
 	strmap_set(out, "opsdeck-pbs-test", opsdeck_pbs_test);
 	strmap_set(out, "backup_test.sh", backup_test_functions);
 	strmap_set(out, "opsdeck-restore", opsdeck_restore);

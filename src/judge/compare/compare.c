@@ -4,6 +4,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/codec/doc.h"
@@ -112,7 +113,7 @@ static bool is_in_summary(const struct doc *item)
 }
 
 /* Encode an item's ID and its values for the check's columns; NULL if none. Caller frees. */
-static char *take_values(const struct doc *check, const struct doc *map)
+static char *take_values(const struct doc *check, const struct doc *map, const struct doc *hidden)
 {
 	const struct doc *columns = doc_get(check, "columns");
 	struct buf values = {0};
@@ -128,6 +129,9 @@ static char *take_values(const struct doc *check, const struct doc *map)
 
 		add_value(&values, name, doc_get(map, name));
 	}
+	for (size_t i = 0; doc_type(hidden) == DOC_MAP && i < doc_len(hidden); i++)
+		if (!strpbrk(doc_key(hidden, i), "\t\n"))
+			add_value(&values, doc_key(hidden, i), doc_value(hidden, i));
 	return values.len ? buf_take(&values) : NULL;
 }
 
@@ -157,7 +161,7 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
 		item->values = doc_get(in->check, "columns") || doc_get(at, VALUE_ENROL)
-				       ? take_values(in->check, at)
+				       ? take_values(in->check, at, doc_get(at, VALUES_HIDDEN))
 				       : NULL;
 		item->state = item_state(at, standing);
 		if (!finding_state_is_problem(item->state))
@@ -231,7 +235,8 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 	if (doc_get(in->check, "items") && doc_type(doc_get(result, "items")) != DOC_LIST)
 		verdict_add(l, FINDING_UNKNOWN, "items", "the check's items are not a list");
 	take_items(l, out, in, doc_get(result, "items"));
-	out->values = take_values(in->check, doc_get(result, "values"));
+	out->values = take_values(in->check, doc_get(result, "values"),
+		doc_get(doc_get(result, "facts"), VALUES_HIDDEN));
 	take_metrics(out, doc_get(result, "metrics"));
 	if (doc_type(until) == DOC_INT || doc_type(until) == DOC_REAL)
 		out->valid_until_ms = until_ms(doc_real(until));

@@ -44,3 +44,21 @@ bool value_is_empty(const struct value *v)
 {
 	return isnan(v->number) && !v->len;
 }
+
+struct value values_find(const char *values, const char *name)
+{
+	struct value v;
+
+	values_get(values, name, &v);
+	return v;
+}
+
+bool value_has_word(struct value v, const char *word)
+{
+	for (size_t at = 0, n; word && at < v.len; at += n + 1) {
+		n = strcspn(v.text + at, " \n");
+		if (n == strlen(word) && !memcmp(v.text + at, word, n))
+			return true;
+	}
+	return false;
+}

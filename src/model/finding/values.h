@@ -21,6 +21,8 @@ struct buf;
 #define VALUE_VIEW "view"
 /* Names the host that must be enrolled to fix the item. */
 #define VALUE_ENROL "enrol"
+/* In an item or the facts, a map of values that opsdeck itself reads, and that no table shows. */
+#define VALUES_HIDDEN "hidden"
 
 /* The value of a table cell: a number, a text, or both, such as 0.87 and "/srv". */
 struct value {
@@ -33,6 +35,10 @@ struct value {
 void values_add(struct buf *values, const char *name, double number, const char *text);
 /* Find a value by name. If there is none, *out is empty and the result is false. */
 bool values_get(const char *values, const char *name, struct value *out);
+/* Like values_get, but return the value. */
+struct value values_find(const char *values, const char *name);
 bool value_is_empty(const struct value *v);
+/* True if `word` (may be NULL) is among the blank-separated words of the value's text. */
+bool value_has_word(struct value v, const char *word);
 
 #endif

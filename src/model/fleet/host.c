@@ -3,6 +3,7 @@
 #include "model/fleet/host.h"
 
 #include <fnmatch.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -51,6 +52,7 @@ void host_finish(struct host *h)
 	strs_finish(&h->formerly);
 	strs_finish(&h->found);
 	free(h->behind);
+	free(h->guest);
 	*h = (struct host){0};
 }
 
@@ -128,6 +130,13 @@ bool fleet_reference_is_secret(const struct fleet *f, const char *path)
 	name = xstrndup(host, (size_t)(check - host));
 	h = fleet_host(f, name);
 	return h && strs_has(&h->secret_files, file);
+}
+
+bool guest_identity_ok(const char *s)
+{
+	int end = 0;
+
+	return sscanf(s, "%*[A-Za-z0-9_.-]/%*[0-9]/%*[0-9a-f:]%n", &end) == 0 && end && !s[end];
 }
 
 bool watch_pattern_ok(const char *s)

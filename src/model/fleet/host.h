@@ -83,6 +83,7 @@ struct host {
 	struct strs found; /* the paths that checks require and that exist on the host */
 	bool has_found;	   /* true if fleet.yml records which required paths exist on the host */
 	char *behind;	   /* the host or switch that this host depends on; or NULL */
+	char *guest;	   /* the identity of the Proxmox guest that this host is; or NULL */
 };
 
 struct fleet {
@@ -130,6 +131,8 @@ bool host_lacks(const struct host *h, const char *path);
  * only wildcard.
  */
 bool watch_pattern_ok(const char *s);
+/* True if the text has the form CLUSTER/VMID/MAC. */
+bool guest_identity_ok(const char *s);
 /* Parse a list of watched paths, and add each valid line that `out` does not have yet. */
 void watch_list_read(struct strs *out, const char *text, size_t n);
 /* Append the text of the watch list `old` (may be NULL), with `path` added or removed. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/names.h"
 
@@ -80,6 +81,15 @@ void step_finish(struct step *s)
 bool step_is(const struct step *s, const char *type)
 {
 	return str_eq(s->type, type);
+}
+
+const char *step_guest(const struct step *s)
+{
+	static const char *const tools[] = {"pct", "qm", NULL};
+
+	if (s->argv.n > 2 && str_in(path_base(s->argv.v[0]), tools))
+		return s->argv.v[2];
+	return step_is(s, "guest") ? s->object : NULL;
 }
 
 bool step_removes(const struct step *s)

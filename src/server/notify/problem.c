@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "config/notify_rules.h"
+#include "model/guests.h"
 #include "model/outage.h"
 
 bool problem_is_emergency(const struct problem *p)
@@ -125,7 +126,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	if (problem_is_emergency(&p) && !a->emergency)
 		p.silenced = false;
 	p.host_lost = h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;
-	p.held = is_held(&p);
+	p.held = is_held(&p) || (!problem_is_emergency(&p) && guests_explain(in->snap, f));
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
 	return p;

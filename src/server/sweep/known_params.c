@@ -9,10 +9,12 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
+#include "model/guests.h"
 #include "server/state/core.h"
 #include "server/state/lost_key.h"
 #include "config/check/argv.h"
 #include "config/estate.h"
+#include "server/state/snapshot.h"
 
 char *known_params(const struct server_core *core, const struct host *host, const char *release)
 {
@@ -59,20 +61,64 @@ static struct doc *host_names(const struct fleet *f)
 	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
 		doc_push_str(list, h->name);
 		doc_push_str(list, h->address);
+		if (h->guest)
+			doc_push_str(list, h->guest);
 		for (size_t i = 0; i < h->formerly.n; i++)
 			doc_push_str(list, h->formerly.v[i]);
 	}
 	return list;
 }
 
-char *known_params_for(const struct server_core *core, const struct host *host,
-	const struct check *c, const char *usual)
+static void finish_map(void *state)
+{
+	strmap_finish(state);
+}
+
+CORE_PART(guests_given, struct strmap, finish_map) /* each host's last opsdeck_guest, as JSON */
+
+/* Describe the newest backup of a host's guest. The map is empty if none counts. */
+static struct doc *guest_backup(const struct snapshot *snap, const char *host)
+{
+	static const char *const keys[] = {"kind", "by", "elsewhere", "partial", "mounts", NULL};
+	const struct guest *g = snap ? guest_confirmed(snapshot_host(snap, host)) : NULL;
+	struct doc *d = doc_new_map();
+
+	if (!g || !g->saved)
+		return d;
+	doc_set_int(d, "saved", g->saved);
+	for (size_t i = 0; keys[i]; i++) {
+		struct value v;
+
+		if (values_get(g->backup_values, keys[i], &v))
+			doc_set(d, keys[i], doc_new_strn(v.text, v.len));
+	}
+	return d;
+}
+
+void known_params_outdated(struct strs *hosts, struct server_core *core)
+{
+	const struct strmap *given = guests_given(core);
+	const struct snapshot *snap = given->keys.n ? core_snapshot(core, NULL) : NULL;
+
+	for (size_t i = 0; snap && i < given->keys.n; i++) {
+		const struct snap_host *h = snapshot_host(snap, given->keys.v[i]);
+		CLEANUP(doc_freep) struct doc *backup = guest_backup(snap, given->keys.v[i]);
+		CLEANUP_FREE char *text = json_text(backup);
+
+		if (h && h->identity && !str_eq(text, given->values.v[i]))
+			strs_add(hosts, h->name);
+	}
+}
+
+char *known_params_for(
+	struct server_core *core, const struct host *host, const struct check *c, const char *usual)
 {
 	const struct estate *in = core->estate;
 	CLEANUP(doc_freep) struct doc *params = NULL;
+	bool uses_guest = host->guest && str_eq(c->name, COVERAGE_CHECK);
 
 	if (!in ||
-		!(c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
+		!(uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
 			c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
@@ -84,6 +130,13 @@ char *known_params_for(const struct server_core *core, const struct host *host,
 			exceptions_lasting_items(&in->exceptions, host, c->name));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
+	if (uses_guest) {
+		struct doc *backup = guest_backup(core_snapshot(core, NULL), host->name);
+		CLEANUP_FREE char *text = json_text(backup);
+
+		strmap_set(guests_given(core), host->name, text);
+		doc_set(params, "opsdeck_guest", backup);
+	}
 	if (c->uses_unchosen)
 		doc_set(params, "opsdeck_unchosen", unchosen_checks(in->catalogue, host));
 	return json_text(params);

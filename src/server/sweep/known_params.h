@@ -5,6 +5,7 @@
 struct check;
 struct host;
 struct server_core;
+struct strs;
 
 /*
  * Return the parameters for a host's checks as JSON, extended with what the server knows, such as
@@ -16,7 +17,9 @@ char *known_params(const struct server_core *core, const struct host *host, cons
  * Extend a host's usual check parameters with the long lists that only some checks need. Return
  * NULL if this check needs none. The caller frees the result.
  */
-char *known_params_for(const struct server_core *core, const struct host *host,
-	const struct check *c, const char *usual);
+char *known_params_for(struct server_core *core, const struct host *host, const struct check *c,
+	const char *usual);
+/* Add the hosts for which the backup of their guest has changed since a check was told of it. */
+void known_params_outdated(struct strs *hosts, struct server_core *core);
 
 #endif

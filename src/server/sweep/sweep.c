@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
+#include "model/guests.h"
 #include "server/state/core.h"
 #include "server/state/snapshot.h"
 #include "config/affected_checks.h"
@@ -20,6 +21,7 @@
 #include "judge/worker/pool.h"
 #include "model/displayed_state.h"
 #include "server/socket/socket.h"
+#include "server/sweep/known_params.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "server/sweep/batch.h"
@@ -324,6 +326,16 @@ static void note_stored(struct sweep *s)
 	s->core->sweeps_stored += !overdue.n;
 }
 
+/* The coverage of backups is checked seldom, but must follow the backups of guests at once. */
+static void follow_guests(struct sweep *s)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	known_params_outdated(&hosts, s->core);
+	for (size_t i = 0; i < hosts.n; i++)
+		due_now(s->due, hosts.v[i], COVERAGE_CHECK);
+}
+
 static void on_done(void *arg)
 {
 	struct sweep *s = arg;
@@ -337,6 +349,7 @@ static void on_done(void *arg)
 	else if (!s->lost)
 		note_stored(s);
 	s->late |= s->outdated;
+	follow_guests(s);
 	if (s->on_end)
 		s->on_end(s->core, !s->outdated);
 	answer_joined(s);

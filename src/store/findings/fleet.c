@@ -12,15 +12,16 @@ static int put_host(struct store *s, const struct host *h, size_t pos, int64_t n
 
 	return db_run(s->db,
 		"INSERT INTO host(name, pos, address, transport, tags, groups, state, checked,"
-		" since_ms, at_ms, behind, number, folded)"
-		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8,"
+		" since_ms, at_ms, behind, guest, number, folded)"
+		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'unknown', 0, ?7, 0, ?8, ?9,"
 		" coalesce((SELECT max(number) FROM host), 0) + 1, ?7 / 60000 - ?2 * 137 % 360)"
 		" ON CONFLICT(name) DO UPDATE SET pos=?2, address=?3, transport=?4, tags=?5,"
-		" groups=?6, behind=?8 WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
-		" OR tags IS NOT ?5 OR groups IS NOT ?6 OR behind IS NOT ?8",
+		" groups=?6, behind=?8, guest=?9"
+		" WHERE pos<>?2 OR address IS NOT ?3 OR transport IS NOT ?4"
+		" OR tags IS NOT ?5 OR groups IS NOT ?6 OR behind IS NOT ?8 OR guest IS NOT ?9",
 		DB_ARGS(db_text(h->name), db_int((int64_t)pos), db_text(h->address),
 			db_text(transport_type_name(h->transport)), db_text(tags), db_text(groups),
-			db_int(now), db_text(h->behind)),
+			db_int(now), db_text(h->behind), db_text(h->guest)),
 		e);
 }
 

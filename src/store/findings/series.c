@@ -33,7 +33,7 @@ static const struct tier {
 #define STEP 0.01	/* share of a metric's limit by which a change forces a new point */
 
 /* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
-struct __attribute__((packed)) value {
+struct __attribute__((packed)) packed_value {
 	uint32_t series; /* the series id and the value are stored little-endian */
 	uint64_t bits;
 };
@@ -107,7 +107,7 @@ static void add_point(struct series *s, struct series_point p, size_t tier)
 
 static void add_reading(struct series_list *l, int64_t minute, const char *data, size_t len)
 {
-	for (struct value v; len >= sizeof v; data += sizeof v, len -= sizeof v) {
+	for (struct packed_value v; len >= sizeof v; data += sizeof v, len -= sizeof v) {
 		struct stored_series key, *found;
 		uint64_t bits;
 		double x;
@@ -336,8 +336,8 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 		if (i < known && (x == was || (isnan(x) && isnan(one->last))))
 			continue;
 		memcpy(&bits, &x, sizeof x);
-		buf_add(&data, &(struct value){htole32((uint32_t)one->id), htole64(bits)},
-			sizeof(struct value));
+		buf_add(&data, &(struct packed_value){htole32((uint32_t)one->id), htole64(bits)},
+			sizeof(struct packed_value));
 		if ((moved || isnan(x) != isnan(one->last)) &&
 			fold_points(s, one->id, &(struct series_point){f->at_ms / 1000, x, x, x}, 1,
 				e) != 0)

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/strs.h"
+#include "model/guests.h"
 #include "model/outage.h"
 #include "store/findings/alert.h"
 #include "store/findings/pack.h"
@@ -120,8 +121,9 @@ static void row_host_state(struct db_rows *q, struct snap_host *h)
 
 static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 {
-	struct db_rows *q = db_query(
-		d, "SELECT " HOST_STATE_COLS ", name, behind FROM host ORDER BY pos", DB_NONE, e);
+	struct db_rows *q = db_query(d,
+		"SELECT " HOST_STATE_COLS ", name, behind, guest FROM host ORDER BY pos", DB_NONE,
+		e);
 
 	while (db_next(q, e)) {
 		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
@@ -129,6 +131,7 @@ static int read_hosts(struct db *d, struct snapshot *s, struct err *e)
 		row_host_state(q, h);
 		h->name = db_col_dup(q, 5);
 		h->behind = db_col_dup(q, 6);
+		h->identity = db_col_dup(q, 7);
 	}
 	s->hosts_pending = s->host_count;
 	snapshot_index(s);
@@ -158,10 +161,13 @@ static int read_details(struct db *d, struct snapshot *s, size_t count, struct e
 #define HOST_FINDINGS "SELECT " FINDING_COLS " FROM finding j WHERE host=?1 AND held=0"
 
 static const char all_findings[] = HOST_FINDINGS " ORDER BY check_name";
-/* Select a host's findings that are not ok or have an alert. instr() is faster than a subquery. */
-static const char problems[] =
-	HOST_FINDINGS " AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
-		      " FROM alert WHERE host=?1), ','||check_name||',')) ORDER BY check_name";
+/* Select a host's findings that are not ok, have an alert, or tell which guest a host is.
+ * instr() is faster than a subquery. */
+static const char problems[] = HOST_FINDINGS
+	" AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
+	" FROM alert WHERE host=?1), ','||check_name||',')"
+	" OR check_name='" GUESTS_CHECK "' OR (check_name='" COVERAGE_CHECK "'"
+	" AND (SELECT guest FROM host WHERE name=?1) IS NOT NULL)) ORDER BY check_name";
 
 static struct finding *add_finding(struct snapshot *s, const struct snap_check *check)
 {
@@ -203,6 +209,7 @@ static int read_pending(struct db *d, struct snapshot *s, size_t hosts, struct e
 static void compute_summary(struct snapshot *s)
 {
 	snapshot_sum(s);
+	guests_find(s);
 	outages_find(s);
 }
 

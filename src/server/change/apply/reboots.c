@@ -31,6 +31,11 @@ static bool is_reboot(const struct strs *argv)
 	return str_eq(program, "reboot");
 }
 
+bool step_reboots(const struct step *s)
+{
+	return step_is(s, TYPE_REBOOT) || (s->argv.n && is_reboot(&s->argv));
+}
+
 static bool has_reboot(const struct proposal *p, const char *host, bool also_if_needed)
 {
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {

@@ -10,5 +10,7 @@
 bool proposal_reboots(const struct proposal *p, const char *host);
 /* Like proposal_reboots, but ignore steps that reboot the host only if needed. */
 bool proposal_must_reboot(const struct proposal *p, const char *host);
+/* True if the step may reboot its host. */
+bool step_reboots(const struct step *s);
 
 #endif

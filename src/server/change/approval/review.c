@@ -54,6 +54,8 @@ int change_verdict(
 					    .week_minute = week_minute(now),
 					    .hosts = facts.hosts,
 					    .host_count = facts.host_count,
+					    .snap = facts.snap,
+					    .own_macs = facts.own_macs,
 					    .applied = facts.applied,
 					    .applied_count = facts.applied_count});
 	if (rc == 0 && c->row.p.id && !c->p.hosts.n)

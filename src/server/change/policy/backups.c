@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "config/proposal/review.h"
+#include "model/guests.h"
 #include "server/change/policy/groups.h"
 #include "server/change/policy/internal.h"
 
@@ -172,20 +173,27 @@ static bool deletes_data(const struct proposal *p, const char *host)
 	return false;
 }
 
+/* Return "in BY, under 7h old" and `remark`. The caller frees the result. */
+static char *describe_age(const char *by, int64_t last, int64_t now_ms, const char *remark)
+{
+	long long hours = last < now_ms / 1000 ? (now_ms / 1000 - last) / 3600 + 1 : 1;
+
+	return xasprintf("in %s, under %lld%s old%s", by, hours > 72 ? hours / 24 + 1 : hours,
+		hours > 72 ? "d" : "h", remark);
+}
+
 /* Say which backup holds a piece of data. The caller frees the result. */
 static char *describe_backup(const struct doc *piece, int64_t now_ms)
 {
 	const char *by = doc_get_str(piece, "by", NULL);
 	const char *verdict = doc_get_str(piece, "backed_up", NULL);
-	int64_t last = doc_get_int(piece, "last", 0), now = now_ms / 1000;
-	long long hours = last > 0 && last < now ? (now - last) / 3600 + 1 : 1;
+	int64_t last = doc_get_int(piece, "last", 0);
 
 	if (is_in_no_backup(piece))
 		return xstrdup("in no backup");
 	if (!by || last <= 0)
 		return xstrdup(doc_get_str(piece, "text", "no backup is known to hold it"));
-	return xasprintf("in %s, under %lld%s old%s", by, hours > 72 ? hours / 24 + 1 : hours,
-		hours > 72 ? "d" : "h",
+	return describe_age(by, last, now_ms,
 		!verdict		 ? ", perhaps on the same disk"
 		: str_eq(verdict, "yes") ? ""
 					 : ", on the same disk");
@@ -198,6 +206,28 @@ static void add_lines(struct review *out, enum finding_state state, const struct
 
 		review_add_risk(out, state, "%s: %s", names, g->texts.v[i]);
 		review_last(out)->live = true;
+	}
+}
+
+/* Name the backup of the guest that a step acts on, or runs in. */
+static void add_guest(struct groups *held, struct groups *lacking, const struct decide_input *in,
+	const struct step *s)
+{
+	const char *vmid = step_guest(s);
+	const struct guest *g = vmid ? guest_on_node(in->snap, s->host, vmid)
+				     : guest_confirmed(snapshot_host(in->snap, s->host));
+	CLEANUP_FREE char *name =
+		vmid ? xasprintf("guest %s on %s", vmid, s->host) : xstrdup(s->host);
+	CLEANUP_FREE char *text = NULL;
+
+	/* The host keeps the old contents of files, so most steps need no backup. */
+	if (g && g->saved && (vmid || s->argv.n || step_is(s, "package"))) {
+		text = describe_age("a backup of the guest", g->saved, in->now_ms,
+			guest_backup_is_whole(g) ? "" : ", which leaves out some data");
+		groups_add(
+			g->saved > in->now_ms / 1000 - RECENT_SECONDS ? held : lacking, text, name);
+	} else if (vmid) {
+		groups_add(lacking, "in no known backup", name);
 	}
 }
 
@@ -224,6 +254,8 @@ void add_backup_risks(struct review *out, const struct decide_input *in)
 			groups_add(&lacking,
 				"a command may delete data for which no backup is known", h->host);
 	}
+	for (size_t i = 0; in->snap && i < in->p->step_count; i++)
+		add_guest(&held, &lacking, in, &in->p->steps[i]);
 	add_lines(out, FINDING_WARN, &lacking);
 	add_lines(out, FINDING_OK, &held);
 }

@@ -11,6 +11,9 @@
 
 /* Make the verdict at least as strict as `to`. Return true if `rule` now decides the verdict. */
 bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason);
+/* Raise the verdict because of a built-in rule. `s` is the step that triggers the rule, or NULL. */
+void apply_builtin_rule(
+	struct verdict *v, enum action to, const struct step *s, const char *reason);
 /*
  * Iterate over all that a proposal runs: steps, rollback steps, then verify entries. act_at sets
  * *out to a shallow copy of entry i, and returns false for a verify entry that is only a check.
@@ -36,6 +39,13 @@ char *refuse_unsaved_data(
 /* Say for all data that the change touches which backup holds it. An approval binds none of this.
  */
 void add_backup_risks(struct review *out, const struct decide_input *in);
+
+/* ---- downtime.c ---- */
+
+/* Forbid a change that would stop the guest in which the server runs. */
+void judge_bastion(struct verdict *v, const struct decide_input *in);
+/* Say what goes down with the guests and hosts that the change stops or restarts. */
+void add_downtime_risks(struct review *out, const struct decide_input *in);
 
 /* ---- boundary.c ---- */
 

@@ -238,5 +238,6 @@ void decide_risks(struct review *out, const struct decide_input *in)
 
 	proposal_changed_hosts(&hosts, in->p);
 	add_margin(out, in, &hosts);
+	add_downtime_risks(out, in);
 	add_backup_risks(out, in);
 }

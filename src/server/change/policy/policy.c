@@ -33,6 +33,7 @@ static char *text_to_type(const struct verdict *v, const struct proposal *p)
 void decide_verdict(struct verdict *v, const struct decide_input *in)
 {
 	*v = (struct verdict){.action = ACTION_APPROVE};
+	judge_bastion(v, in);
 	judge_steps(v, in);
 	judge_boundary(v, in);
 	judge_limits(v, in);

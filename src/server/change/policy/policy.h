@@ -50,6 +50,8 @@ struct decide_input {
 	size_t host_count;
 	const struct applied_change *applied; /* recent changes, for the policy's limits */
 	size_t applied_count;
+	const struct snapshot *snap; /* the current findings; may be NULL */
+	const char *own_macs; /* the bastion's MAC addresses, separated by blanks; may be NULL */
 };
 
 /* Compute the strictest verdict of all rules and limits. Free it with verdict_finish. */
@@ -64,7 +66,7 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 /* Why a keep_quorum limit refuses the plan, or NULL. The caller frees the result. */
 char *decide_quorum(const struct decide_input *in);
 
-/* Append quorum and backup risks to a review. Uses only the input's proposal, hosts and time. */
+/* Append the risks for quorum, other hosts and data to a review. The policy is not used. */
 void decide_risks(struct review *out, const struct decide_input *in);
 
 /* ERR_REFUSED if the change is forbidden, or `typed` is not the text that the verdict requires. */

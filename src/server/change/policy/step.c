@@ -232,9 +232,7 @@ static const struct policy_rule *find_rule(
 	return found;
 }
 
-/* Raise the verdict because of a built-in rule. `s` is the step that triggers the rule, or NULL. */
-static void apply_builtin_rule(
-	struct verdict *v, enum action to, const struct step *s, const char *reason)
+void apply_builtin_rule(struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
 	CLEANUP_FREE char *named =
 		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", s->object, reason) : NULL;

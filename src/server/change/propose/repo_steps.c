@@ -9,6 +9,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/guests.h"
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -25,17 +26,20 @@
 #include "config/upgrade.h"
 #include "server/repo/docs.h"
 #include "io/git/repo.h"
+#include "server/state/snapshot.h"
 
 #define PROSE_KEYS "title", "reason", "runbook", "expires", "what_changed"
 #define APPEND_WANT "runbooks/NAME.md or memory/NAME.md"
 #define APPEND_MAX 16384
+#define CONFIRM_MAX 50 /* the matches must fit into a proposal's reason */
 
 struct editing {
 	struct server_core *core;
 	struct strmap *texts;
 	const struct doc *step;
 	struct load l;
-	char *title, *reason; /* default title and reason of the proposal */
+	const struct snapshot *snap; /* set only while guests are confirmed */
+	char *title, *reason;	     /* default title and reason of the proposal */
 };
 
 /* Return the file's text with the edits so far, or NULL. The next edit invalidates the result. */
@@ -166,6 +170,49 @@ static int edit_param(struct editing *x)
 	return edit_hosts(x, &hosts, set_param);
 }
 
+static int set_guest(
+	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now)
+{
+	(void)now;
+	doc_set_str(changes, "guest", snapshot_host(x->snap, h->name)->guest->identity);
+	return 0;
+}
+
+/* Confirm the matches of the named hosts, or else those that the nodes' settings bear out. */
+static int edit_confirm(struct editing *x)
+{
+	static const char *const keys[] = {"confirm", "host", "hosts", PROSE_KEYS, NULL};
+	bool is_for_all = !doc_get(x->step, "host") && !doc_get(x->step, "hosts");
+	CLEANUP(strs_finish) struct strs hosts = {0}, lines = {0};
+
+	if (!str_eq(doc_get_str(x->step, "confirm", NULL), "guests"))
+		return load_err(&x->l, x->step, "the value of confirm must be guests");
+	if (doc_only_keys(x->step, x->l.name, "the step", keys, x->l.e) ||
+		(!is_for_all && read_hosts(&hosts, x, keys)) ||
+		!(x->snap = core_snapshot(x->core, x->l.e)))
+		return -1;
+	for (size_t i = 0; is_for_all && i < x->snap->host_count && hosts.n < CONFIRM_MAX; i++)
+		if (guest_is_plausible(&x->snap->hosts[i]) &&
+			fleet_host(x->core->estate->fleet, x->snap->hosts[i].name))
+			strs_add(&hosts, x->snap->hosts[i].name);
+	if (!hosts.n)
+		return err_set(x->l.e, ERR_INPUT,
+			"no unconfirmed guest has the name or address of its host: see `opsdeck "
+			"get tree`, and name a host");
+	for (size_t i = 0; i < hosts.n; i++) {
+		const struct snap_host *h = snapshot_host(x->snap, hosts.v[i]);
+
+		if (!h || !guest_is_unconfirmed(h))
+			return err_set(x->l.e, ERR_INPUT, "%s has no match to confirm: %s",
+				hosts.v[i], h && h->doubt ? h->doubt : "see `opsdeck get tree`");
+		strs_addf(&lines, "%s is %s %s (%s) on %s.", h->name, h->guest->kind,
+			h->guest->vmid, h->guest->name, h->guest->node->name);
+	}
+	x->title = xstrdup("confirm which guest each host is");
+	x->reason = strs_join(&lines, "\n");
+	return edit_hosts(x, &hosts, set_guest);
+}
+
 static bool is_turning_off(const struct editing *x)
 {
 	return str_eq(doc_get_str(x->step, "do", NULL), "disable");
@@ -275,6 +322,7 @@ static const struct {
 	{"param", edit_param},
 	{"check", edit_check},
 	{"append", edit_append},
+	{"confirm", edit_confirm},
 };
 #define EDITOR_COUNT (sizeof editors / sizeof *editors)
 

@@ -1,10 +1,14 @@
 #include "config.h"
 
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
+#include "model/guests.h"
 #include "server/change/state/state.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -41,26 +45,88 @@ static bool reports_backup_age(const struct check *c)
 	return found;
 }
 
+static int64_t guest_backup_age(const struct guest *g, int64_t now_ms)
+{
+	return g && g->saved ? llabs(now_ms - g->saved * 1000) : -1;
+}
+
 /* Return the present age in ms of the host's oldest backup, or -1 if a check found none. */
-static int64_t backup_age(
-	const struct estate *in, const struct snapshot *snap, const char *host, int64_t now_ms)
+static int64_t backup_age(const struct estate *in, const struct snapshot *snap, const char *host,
+	bool only_reboots, int64_t now_ms)
 {
 	const struct host *h = fleet_host(in->fleet, host);
 	int64_t oldest = -1;
+	/* The backups that a node makes hold its guests, and none of its own files. */
+	bool skips_guests = !only_reboots && snapshot_finding(snap, host, GUESTS_CHECK);
 
 	for (size_t i = 0; h && i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
 		const struct finding *f = snapshot_finding(snap, host, c->name);
 		double age = f ? metric_of(f, "age", -1) : -1;
 
-		if (!check_applies(c, h) || !reports_backup_age(c))
+		if (!check_applies(c, h) || !reports_backup_age(c) ||
+			(skips_guests &&
+				(str_eq(c->name, "vzdump") || str_eq(c->name, "pbs-backups"))))
 			continue;
 		if (age < 0)
 			return -1;
 		if ((int64_t)(age * 1000) + now_ms - f->at_ms > oldest)
 			oldest = (int64_t)(age * 1000) + now_ms - f->at_ms;
 	}
-	return oldest;
+	return oldest >= 0 ? oldest
+			   : guest_backup_age(guest_confirmed(snapshot_host(snap, host)), now_ms);
+}
+
+static void need_backup(struct decide_host *h, int64_t age_ms)
+{
+	if (h->backup_age_ms >= 0 && (age_ms < 0 || age_ms > h->backup_age_ms))
+		h->backup_age_ms = age_ms;
+}
+
+/* A step for a guest needs that guest's backup, and leaves the node in its cluster. */
+static void read_steps(struct decide_host *h, const struct estate *in, const struct snapshot *snap,
+	const struct proposal *p, int64_t now_ms)
+{
+	size_t guests = 0, reboots = 0, others = 0;
+
+	for (size_t i = 0; i < p->step_count + p->rollback_count; i++) {
+		const struct step *s =
+			i < p->step_count ? &p->steps[i] : &p->rollback[i - p->step_count];
+
+		if (!str_eq(s->host, h->host))
+			continue;
+		if (step_guest(s))
+			need_backup(h, guest_backup_age(guest_on_node(snap, s->host, step_guest(s)),
+					       now_ms));
+		if (step_is(s, "guest"))
+			guests++;
+		else if (step_is(s, TYPE_REBOOT))
+			reboots++;
+		else
+			others++;
+	}
+	if (guests && !reboots && !others)
+		h->in_cluster = false;
+	else
+		need_backup(h, backup_age(in, snap, h->host, !others, now_ms));
+}
+
+/* Return this machine's MAC addresses, separated by blanks. The caller frees the result. */
+static char *read_own_macs(void)
+{
+	struct buf macs = {0};
+	glob_t files = {0};
+
+	glob("/sys/class/net/*/address", 0, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		CLEANUP(buf_finish) struct buf line = {0};
+
+		if (!file_read(&line, files.gl_pathv[i], BUF_MAX_DEFAULT, NULL) &&
+			line.len == MAC_LEN + 1)
+			buf_addf(&macs, "%.*s ", MAC_LEN, line.data);
+	}
+	globfree(&files);
+	return buf_take(&macs);
 }
 
 /* Return the facts of the host's check backup-coverage, or NULL. The caller frees them. */
@@ -70,7 +136,7 @@ static struct doc *read_coverage(const struct server_core *core, const char *hos
 	struct finding f;
 	struct err e;
 
-	if (reader_finding(core->reader, host, "backup-coverage", &f, &e))
+	if (reader_finding(core->reader, host, COVERAGE_CHECK, &f, &e))
 		return NULL;
 	if (f.facts && json_read(&facts, f.facts, strlen(f.facts), "facts", NULL))
 		facts = NULL;
@@ -110,7 +176,7 @@ static void read_hosts(struct change_facts *out, const struct server_core *core,
 	out->host_count = p->hosts.n;
 	for (size_t i = 0; i < p->hosts.n; i++) {
 		read_host(&out->hosts[i], snap, p->hosts.v[i], now);
-		out->hosts[i].backup_age_ms = backup_age(core->estate, snap, p->hosts.v[i], now);
+		read_steps(&out->hosts[i], core->estate, snap, p, now);
 		out->hosts[i].coverage = read_coverage(core, p->hosts.v[i]);
 	}
 }
@@ -118,15 +184,17 @@ static void read_hosts(struct change_facts *out, const struct server_core *core,
 int change_facts_read(
 	struct change_facts *out, struct server_core *core, const struct proposal *p, struct err *e)
 {
-	const struct snapshot *snap;
+	const struct snapshot *snap = core_snapshot(core, e);
 	int64_t now = clock_wall(core->clock);
 
-	*out = (struct change_facts){0};
+	*out = (struct change_facts){.snap = snap};
+	if (!snap)
+		return -1;
+	out->own_macs = read_own_macs();
 	if (!core->estate->policy || !core->estate->policy->limit_count)
 		return 0;
 	if (reader_applied(
-		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e) ||
-		!(snap = core_snapshot(core, e))) {
+		    core->reader, now - LOOK_BACK_MS, &out->applied, &out->applied_count, e)) {
 		change_facts_finish(out);
 		return -1;
 	}
@@ -137,10 +205,13 @@ int change_facts_read(
 void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
 	const struct proposal *p)
 {
-	struct change_facts facts = {0};
+	struct change_facts facts = {.own_macs = read_own_macs()};
 
 	read_hosts(&facts, core, snap, p);
 	decide_risks(out, &(struct decide_input){.p = p,
+				  .fleet = core->estate->fleet,
+				  .snap = snap,
+				  .own_macs = facts.own_macs,
 				  .now_ms = clock_wall(core->clock),
 				  .hosts = facts.hosts,
 				  .host_count = facts.host_count});
@@ -152,6 +223,7 @@ void change_facts_finish(struct change_facts *f)
 	for (size_t i = 0; i < f->host_count; i++)
 		doc_free(f->hosts[i].coverage);
 	free(f->hosts);
+	free(f->own_macs);
 	applied_changes_free(f->applied, f->applied_count);
 	*f = (struct change_facts){0};
 }

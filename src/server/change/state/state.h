@@ -116,6 +116,8 @@ int binding_compare_targets(
 
 /* The facts needed to enforce any limits in policy.yml. Borrows from the proposal. */
 struct change_facts {
+	const struct snapshot *snap; /* borrowed; see core_snapshot */
+	char *own_macs;
 	struct decide_host *hosts;
 	size_t host_count;
 	struct applied_change *applied;

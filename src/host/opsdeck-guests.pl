@@ -1,0 +1,88 @@
+#!/usr/bin/perl
+# Print a record for each guest of this Proxmox VE cluster: what tells it from other guests, and the
+# last backup that this node has made under its number. Only files are read, because a call of the
+# API takes over a second. They all belong to root, and none of their secrets is printed.
+use strict;
+use warnings;
+use Digest::SHA qw(sha256_hex);
+
+sub read_file {
+	open my $file, '<', $_[0] or return '';
+	local $/;
+	return <$file> // '';
+}
+
+# Clusters often have the same name, but each has a certificate authority of its own.
+my $members = read_file('/etc/pve/.members');
+my ($this_node) = $members =~ /"nodename":\s*"([\w.-]+)"/ or die "/etc/pve is not mounted\n";
+my ($cluster) = $members =~ /"cluster":\s*\{\s*"name":\s*"([\w.-]+)"/;
+$cluster = ($cluster // $this_node) . '-' . substr sha256_hex(read_file('/etc/pve/pve-root-ca.pem')), 0, 6;
+
+my $has_excluded_paths = grep { read_file($_) =~ /^[^#\n]*exclude-path/m }
+	qw(/etc/vzdump.conf /etc/pve/jobs.cfg /etc/pve/vzdump.cron);
+
+# When a guest with each number was last created or destroyed, as far as the lists of tasks go back.
+my %reused;
+for my $tasks (map { read_file("/var/log/pve/tasks/$_") } qw(index.1 index active)) {
+	while ($tasks =~ /^UPID:[^:]+:\w+:\w+:([0-9A-F]{8}):(?:vz|qm)(?:create|destroy):(\d+):/mg) {
+		$reused{$2} = hex $1 if hex $1 > ($reused{$2} // 0);
+	}
+}
+
+# Return the mount points of a container that the backup has included, and that the next would too.
+sub included_mounts {
+	my ($config, $log) = @_;
+	my @volumes = grep {/,backup=(?:1|on|yes|true)\b/} $config =~ m{^mp\d+: ([^/].*)}mg;
+	return grep { $log =~ /INFO: including mount point \w+ \('\Q$_\E'\) in backup$/m }
+		'/', map {/,mp=([^,\s]+)(?:,|\z)/} @volumes;
+}
+
+sub is_on_other_storage {
+	my ($archive, $config) = @_;
+	return 1 if $archive =~ m{^(?:ct|vm)/};
+	my ($storage) = $archive =~ m{^/mnt/pve/([^/]+)/} or return 0;
+	return $config !~ /^\w+: \Q$storage\E:\d+\//m;
+}
+
+# Return the fields that describe the backup in a guest's log, if that has succeeded.
+sub last_backup {
+	my ($type, $id, $config) = @_;
+	my $path = "/var/log/vzdump/$type-$id.log";
+	my $log = read_file($path);
+	return if $log !~ /^\S+ \S+ INFO: Finished Backup of VM $id /m || $log =~ /^\S+ \S+ ERROR: Backup of VM/m;
+	my ($archive) = $log =~ /^\S+ \S+ INFO: creating [\w ]*archive '(.*)'$/m or return;
+	my ($name) = $log =~ /^\S+ \S+ INFO: (?:CT|VM) Name: (\S+)/m;
+	my $is_partial = $type eq 'lxc' ? $has_excluded_paths
+		: $log =~ /INFO: exclude disk '(?:ide|sata|scsi|virtio)\d/ || $config =~ /^\w+: .*,backup=(?:0|no|off|false)\b/m;
+	my @mounts = included_mounts($config, $log);
+	my @configured = $config =~ /^(?:rootfs|mp\d+|virtiofs\d+):/mg;
+	return (
+		saved      => (stat $path)[9],
+		saved_name => $name,
+		by         => $archive =~ m{^/} ? 'vzdump' : 'PBS',
+		elsewhere  => is_on_other_storage($archive, $config) ? 1 : 0,
+		partial    => $is_partial ? 1 : 0,
+		mounts     => "@mounts",
+		whole      => !$is_partial && @mounts == @configured ? 1 : 0,
+	);
+}
+
+print "cluster=$cluster\n";
+for my $path (glob '/etc/pve/nodes/*/{lxc,qemu-server}/*.conf') {
+	my ($node, $type, $id) = $path =~ m{([^/]+)/(lxc|qemu)[^/]*/(\d+)\.conf\z} or next;
+	# The sections of snapshots and pending changes follow the current settings.
+	my $config = read_file($path) =~ s/^\[.*//msr;
+	next if $config =~ /^template: 1/m;
+	my ($created) = sort { $b <=> $a } $reused{$id} // 0, $config =~ /^meta: .*\bctime=(\d+)/m;
+	my %record = (
+		id      => $id,
+		kind    => $type eq 'lxc' ? 'CT' : 'VM',
+		here    => $node eq $this_node ? 1 : 0,
+		name    => ($config =~ /^(?:host)?name: (\S+)/m)[0] // '',
+		macs    => lc join(' ', $config =~ /^net\d+: .*?=((?:[[:xdigit:]]{2}:){5}[[:xdigit:]]{2})(?:,|$)/mg),
+		ips     => join(' ', $config =~ /^(?:net|ipconfig)\d+: .*?\bip=([\d.]+)/mg),
+		created => $created,
+		last_backup($type, $id, $config),
+	);
+	print "\n", map {"$_=$record{$_}\n"} grep { $record{$_} } sort keys %record;
+}

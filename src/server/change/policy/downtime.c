@@ -1,0 +1,174 @@
+/* What goes down with the guests and hosts that a change stops, and whether the bastion does. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "config/proposal/review.h"
+#include "model/guests.h"
+#include "server/change/apply/reboots.h"
+#include "server/change/policy/internal.h"
+
+#define BASTION_MIN_MIB 256
+
+enum downtime { STAYS_UP, RESTARTS, STAYS_DOWN };
+
+static enum downtime guest_downtime(const struct step *s, const struct guest *g)
+{
+	static const char *const stopping[] = {
+		"shutdown", "stop", "destroy", "suspend", "rollback", NULL};
+	const char *verb = s->argv.n ? s->argv.v[1] : s->verb;
+
+	if (str_in(verb, stopping))
+		return STAYS_DOWN;
+	if (str_eq(verb, "migrate"))
+		return str_eq(g->kind, "CT") ? RESTARTS : STAYS_UP;
+	return str_eq(verb, "reboot") || str_eq(verb, "reset") ? RESTARTS : STAYS_UP;
+}
+
+static enum downtime host_downtime(const struct step *s)
+{
+	const char *program = s->argv.n ? path_base(s->argv.v[0]) : NULL;
+
+	if (step_reboots(s))
+		return RESTARTS;
+	if (str_eq(program, "shutdown") && !strs_has(&s->argv, "-c"))
+		return strs_has(&s->argv, "-r") ? RESTARTS : STAYS_DOWN;
+	if (str_eq(program, "systemctl"))
+		return strs_has(&s->argv, "poweroff") || strs_has(&s->argv, "halt") ? STAYS_DOWN
+										    : STAYS_UP;
+	return str_eq(program, "poweroff") || str_eq(program, "halt") ? STAYS_DOWN : STAYS_UP;
+}
+
+static bool starts_at_boot(const struct guest *g)
+{
+	return values_find(g->item->values, "onboot").len;
+}
+
+/* ---- the bastion ---- */
+
+static bool is_bastion(const struct decide_input *in, const struct guest *g)
+{
+	return !g->is_halted && guest_has_mac(g, in->own_macs);
+}
+
+/* Return what to do instead of a step that would stop the bastion, which is `g`; or NULL. */
+static const char *bastion_advice(
+	const struct decide_input *in, const struct step *s, const struct guest *g)
+{
+	const struct guest *named = guest_on_node(in->snap, s->host, step_guest(s));
+	const char *memory = strmap_get(&s->params, "memory");
+
+	if (str_eq(s->host, g->node->name) && host_downtime(s) == STAYS_DOWN)
+		return "migrate it in Proxmox first, or shut the node down by hand";
+	if (str_eq(s->host, g->node->name) && host_downtime(s) && !starts_at_boot(g))
+		return "let it start at boot first, by a guest step with `do: set, onboot: 1`";
+	/* If the step's node is not known to have this number, the bastion may just have moved. */
+	if (!str_eq(step_guest(s), g->vmid) || (named && named != g))
+		return NULL;
+	/* Even a restart fails, since the server delays its own end until the job has ended. */
+	if (guest_downtime(s, g) || str_eq(strmap_get(&s->params, "onboot"), "0") ||
+		(memory && strtol(memory, NULL, 10) < BASTION_MIN_MIB))
+		return "do this by hand in Proxmox, while no change is running";
+	return NULL;
+}
+
+void judge_bastion(struct verdict *v, const struct decide_input *in)
+{
+	for (size_t k = 0; in->snap && k < in->snap->guest_count; k++) {
+		const struct guest *g = &in->snap->guests[k];
+
+		for (size_t i = 0; is_bastion(in, g) && i < act_count(in->p); i++) {
+			struct step s;
+			const char *advice =
+				act_at(in->p, i, &s) ? bastion_advice(in, &s, g) : NULL;
+			CLEANUP_FREE char *reason = NULL;
+
+			if (!advice)
+				continue;
+			reason = xasprintf("%s %s on %s is the bastion, and opsdeck could not "
+					   "start it again: %s",
+				g->kind, g->vmid, g->node->name, advice);
+			apply_builtin_rule(v, ACTION_FORBID, NULL, reason);
+		}
+	}
+}
+
+/* ---- the review ---- */
+
+struct losses {
+	struct strs hosts;    /* the hosts that a step takes down */
+	struct strs guests;   /* the guests, by the names of their hosts if they have any */
+	struct strs for_good; /* the guests that do not come back with their node */
+	bool has_bastion;
+};
+
+static void losses_finish(struct losses *l)
+{
+	strs_finish(&l->hosts);
+	strs_finish(&l->guests);
+	strs_finish(&l->for_good);
+}
+
+static void lose_guest(
+	struct losses *l, const struct decide_input *in, const struct guest *g, bool with_node)
+{
+	size_t before = l->guests.n;
+
+	if (g->is_halted)
+		return;
+	l->has_bastion |= is_bastion(in, g);
+	for (size_t i = 0; i < in->snap->host_count; i++) {
+		const struct snap_host *h = &in->snap->hosts[i];
+
+		if (!guest_may_be(g, h))
+			continue;
+		strs_add_once(&l->hosts, h->name);
+		strs_addf(&l->guests, "%s%s", guest_confirmed(h) == g ? "" : "probably ", h->name);
+	}
+	if (l->guests.n == before)
+		strs_addf(&l->guests, "%s %s (%s)", g->kind, g->vmid, g->name);
+	if (with_node && !starts_at_boot(g))
+		strs_add(&l->for_good, l->guests.v[before]);
+}
+
+static void add_line(
+	struct review *out, enum finding_state state, const char *text, const struct strs *names)
+{
+	CLEANUP_FREE char *list = strs_join(names, ", ");
+
+	if (!names->n)
+		return;
+	review_add_risk(out, state, "%s: %s", text, list);
+	review_last(out)->live = true;
+}
+
+void add_downtime_risks(struct review *out, const struct decide_input *in)
+{
+	for (size_t i = 0; in->snap && i < act_count(in->p); i++) {
+		CLEANUP(losses_finish) struct losses l = {0};
+		CLEANUP_FREE char *text = NULL;
+		const struct guest *g;
+		struct step s;
+
+		if (!act_at(in->p, i, &s) || !s.host)
+			continue;
+		g = guest_on_node(in->snap, s.host, step_guest(&s));
+		if (g && guest_downtime(&s, g))
+			lose_guest(&l, in, g, false);
+		else if (host_downtime(&s))
+			strs_add(&l.hosts, s.host);
+		else
+			continue;
+		/* The list grows meanwhile, since a guest can be a node itself. */
+		for (size_t h = 0; h < l.hosts.n; h++)
+			for (size_t k = 0; k < in->snap->guest_count; k++)
+				if (str_eq(in->snap->guests[k].node->name, l.hosts.v[h]))
+					lose_guest(&l, in, &in->snap->guests[k], true);
+		text = xasprintf("%sdown on %s",
+			l.has_bastion ? "THE BASTION is among what goes " : "going ", s.host);
+		add_line(out, l.has_bastion ? FINDING_CRIT : FINDING_WARN, text, &l.guests);
+		add_line(out, FINDING_WARN, "not set to start at boot", &l.for_good);
+	}
+}

@@ -1,0 +1,406 @@
+#!/usr/bin/env bats
+# Hosts and the Proxmox guests that they are. opsdeck-guests and the step type guest run on a directory that stands for
+# /etc/pve, with configurations and logs as Proxmox VE 8.4 writes them. pvesh and pct are stand-ins.
+
+load ../tools/case.sh
+
+web_mac=bc:24:11:00:00:01
+other_mac=bc:24:11:00:00:02
+
+# container NODE VMID NAME MAC: create a running container.
+container()
+{
+	printf '%s\n' "hostname: $3" 'memory: 512' 'mp0: /tank/films,mp=/films' \
+		"net0: name=eth0,bridge=vmbr0,hwaddr=${4^^},ip=10.0.0.$2/24,type=veth" 'onboot: 1' \
+		"rootfs: tank:$2/vm-$2-disk-0.raw,size=102M" '' '[before]' 'net0: name=eth0,hwaddr=BC:24:11:00:00:99' \
+		>"$tmp/$1/etc/pve/lxc/$2.conf"
+	echo running >"$tmp/$1/$2.status"
+}
+
+# back_up NODE VMID NAME: log a backup of two hours ago.
+back_up()
+{
+	local log=$tmp/$1/var/log/vzdump/lxc-$2.log
+	printf '2026-12-30 22:35:32 INFO: %s\n' "Starting Backup of VM $2 (lxc)" "CT Name: $3" \
+		"including mount point rootfs ('/') in backup" "excluding bind mount point mp0 ('/films') from backup (not a volume)" \
+		"creating Proxmox Backup Server archive 'ct/$2/2026-12-30T22:35:32Z'" "Finished Backup of VM $2 (00:00:49)" >"$log"
+	touch -d '2 hours ago' "$log"
+}
+
+# has_mac HOST MAC: let a host report this address, and data on two mounts.
+has_mac()
+{
+	printf 'type=data\nname=%s\npaths=%s\nmounts=%s\nfiles=9\noldest=1700000000\n\n' shop /srv/shop / films /films /films
+	printf 'type=host\nguest=lxc\nmacs=%s\n' "$2"
+} >"$tmp/$1/backup-coverage.data.out"
+
+list_containers() # NODE
+{
+	local file id
+	for file in "$tmp/$1"/etc/pve/lxc/*.conf; do
+		[ -e "$file" ] || continue
+		id=$(basename "$file" .conf)
+		echo "{\"vmid\": $id, \"name\": \"$(field hostname: <"$file")\", \"status\": \"$(<"$tmp/$1/$id.status")\"}"
+	done | paste -sd ,
+}
+
+# Let the nodes answer. The second sweep gives the hosts' checks what the first has learned from the nodes.
+look()
+{
+	local node out
+	for node in pve1 pve2 far; do
+		out=$tmp/$node/proxmox-guests
+		sed -E "s#/(etc|var)/#$tmp/$node/\1/#g" "$src/src/host/opsdeck-guests.pl" | perl >"$out.configs.out"
+		echo "[$(list_containers $node)]" >"$out.containers.out"
+		echo '[]' >"$out.machines.out"
+		grep -r onboot: "$tmp/$node/etc/pve/lxc/" >"$out.onboot.out" || true
+	done
+	sweep
+	sweep
+}
+
+down() { for host; do echo "no route to $host" >"$tmp/$host/unreachable"; done; }
+stop() { echo stopped >"$tmp/$1/$2.status"; }
+migrate() { mv "$tmp/$1/etc/pve/lxc/$3.conf" "$tmp/$2/etc/pve/lxc/" && mv "$tmp/$1/$3.status" "$tmp/$2/"; }
+confirm() { must_commit "$(propose "{confirm: guests, ${1:-}}")" repo && sweep; }
+table() { "$opsdeck" get "$1" | tr -s '| ' ' '; }
+coverage() { table backups | grep " $1 ${2:-shop} "; }
+problems() { "$opsdeck" status | tr -s ' ' | grep -E '^\w+ \S+ (unreachable|warn|crit) '; }
+steps() { propose "{title: t, reason: r, runbook: proxmox-guests, steps: [$1], ${2:-}}"; }
+
+# menu HOST [ACTION...]: print the screen after p on that host.
+menu()
+{
+	printf '%s\n' "wait-for operator" 'key /' "type $1" 'key enter' 'key p' "${@:2}" "save-screen $tmp/screen" >"$tmp/script"
+	"$opsdeck" --script "$tmp/script" --size 120x30 && cat "$tmp/screen"
+}
+
+gets_nothing() # HOST
+{
+	local seen
+	seen=$(coverage "$1" && table fleet | grep " $1 " && menu "$1")
+	lacks "$seen" "in PBS"
+	lacks "$seen" "$1 2h"
+	lacks "$seen" "which is CT"
+}
+
+make_node() # NAME CLUSTER
+{
+	mkdir -p "$tmp/$1"/{etc/pve,var/log/{vzdump,pve/tasks}} "$tmp/$2/$1/lxc"
+	ln -s "$tmp/$2" "$tmp/$1/etc/pve/nodes"
+	ln -s "nodes/$1/lxc" "$tmp/$1/etc/pve/lxc"
+	echo "$2" >"$tmp/$1/etc/pve/pve-root-ca.pem"
+	printf '{\n"nodename": "%s",\n"cluster": { "name": "homelab", "version": 3 }\n}\n' "$1" >"$tmp/$1/etc/pve/.members"
+}
+
+# Steps run only on the local host, but the cockpit takes a script only if all hosts are replayed.
+make_pve1_local()
+{
+	sed -i "/pve1:/s#replay, replay: [^,]*#local, scratch_dir: $tmp/box#" fleet.yml
+	commit_and_accept
+}
+
+forbidden() # REASON STEP [KEYS]
+{
+	review "$(steps "${@:2}" | tee "$tmp/id")"
+	refused 3 "$1" approve_reviewed "$(<"$tmp/id")" pve1
+}
+
+# On a local pve1, the check reads the same files as a replay would.
+make_data()
+{
+	export OPSDECK_DATADIR=$tmp/share
+	mkdir -p "$tmp/share/checks"
+	ln -s "$src"/{runbooks,themes,data} "$tmp/share/"
+	cp -r "$src/steps" "$tmp/share/"
+	cp -r "$src"/checks/{reachable,backup-coverage,proxmox-guests,pbs-backups} "$tmp/share/checks/"
+	chmod -R u+w "$tmp"/share/{steps,checks}
+	awk -v out="$tmp/pve1/proxmox-guests" '/^  [a-z]+:$/ { name = $1; sub(":", "", name) } /^    (sudo|present):/ { next }
+		/^    argv:/ { $0 = "    argv: [/bin/cat, " out "." name ".out]" } 1' \
+		"$src/checks/proxmox-guests/check.yml" >"$tmp/share/checks/proxmox-guests/check.yml"
+	sed -i "/need_root/d; s#/etc/pve#$tmp/pve1&#g; s#tool=pct#PATH=$tmp:\$PATH &#" "$tmp/share/steps/guest.sh"
+	echo 'do_apply() { false; }' >"$tmp/share/steps/reboot.sh"
+	install /dev/stdin "$tmp/pct" <<-END
+		#!/bin/sh
+		case \$1 in
+		status) echo "status: \$(cat $tmp/pve1/\$2.status)" ;;
+		config) cat $tmp/pve1/etc/pve/lxc/\$2.conf ;;
+		start) echo running >$tmp/pve1/\$2.status ;;
+		shutdown) echo 'container did not stop' >&2 && exit 255 ;;
+		esac
+	END
+}
+
+constant_check() # NAME VIEW METRIC
+{
+	mkdir -p "checks/$1"
+	echo "{title: t, about: a, applies: {tags: [proxmox]}, view: $2, commands: {a: {argv: [/bin/echo, a], read: lines}},
+  facts: '{}', rules: [{when: 'false', state: warn, say: '\"bad\"'}], ok: '\"fine\"', metrics: [$3]}" >"checks/$1/check.yml"
+}
+
+add_host() # NAME KEYS
+{
+	mkdir -p "$tmp/$1"
+	echo "  $1: {transport: replay, replay: $tmp/$1, $2}" >>fleet.yml
+}
+
+setup()
+{
+	start_case
+	export OPSDECK_STATE=$tmp/state
+	mkdir "$tmp/state" "$tmp/box"
+	make_data
+	make_node pve1 home
+	make_node pve2 home
+	make_node far away
+	git init -q -b main "$tmp/ops"
+	cd "$tmp/ops"
+	echo 'rules: [{name: all, action: approve}]' >policy.yml
+	echo '{confirm_after: 1s, group_wait: 1s, group_every: 0s, briefing: never}' >notify.yml
+	echo "channels: {log: {type: program, run: [/usr/bin/tee, -a, $tmp/sent]}}" >"$tmp/state/serve.yml"
+	printf '%s\n' 'estate: guests' 'sweep: {every: 1d}' hosts: >fleet.yml
+	add_host pve1 'tags: [proxmox]'
+	mkdir boundary
+	echo 'may guest start * mac=*' >boundary/pve1
+	add_host pve2 'tags: [proxmox]'
+	add_host far 'tags: [proxmox]'
+	add_host web 'tags: [linux]'
+	add_host evil 'tags: [linux]'
+	git add -A
+	git commit -qm guests
+	container pve1 101 web $web_mac
+	back_up pve1 101 web
+	has_mac web $web_mac
+	has_mac evil bc:24:11:00:00:99
+}
+
+@test "a match counts once it is confirmed, and survives a migration" {
+	cp -r --no-preserve=mode "$src/checks/proxmox-nodes" "$tmp/share/checks/"
+	look
+	has "$(table tree)" "CT 101 web not confirmed"
+	gets_nothing web
+	menu web 'key c' 'wait-for web is CT 101 (web) on pve1'
+	must_commit P-1 repo
+	sweep
+	has "$(coverage web)" "in PBS with the whole guest"
+	has "$(coverage web films)" "leaves out this mount"
+	has "$(table fleet)" "web 2h"
+
+	migrate pve1 pve2 101
+	look
+	has "$(table tree | grep -A1 pve2)" "CT 101 web 2h"
+	is "$(table guests | grep -c 101)" 1
+	has "$(coverage web)" "in PBS"
+
+	step="a dead node is one finding, even if its last answer was an error"
+	echo 255 | tee "$tmp"/pve2/proxmox-guests.{configs,containers,machines}.rc
+	look
+	down pve2 web
+	echo '[{"type": "node", "name": "pve2", "online": 0}]' >"$tmp/pve1/proxmox-nodes.cluster.out"
+	look
+	has "$("$opsdeck" status pve1)" "pve2: offline"
+	is "$(problems | wc -l)" 1
+	has "$(problems)" "down with 1 host behind it"
+	wait_for grep -qF "pve2 and 1 host behind it" "$tmp/sent"
+
+	step="another node takes over"
+	migrate pve2 pve1 101
+	rm "$tmp/web/unreachable"
+	look
+	has "$(table tree | grep -A1 pve1)" "CT 101 web 2h"
+}
+
+@test "a stopped guest is one finding, and p starts it" {
+	look
+	confirm
+	stop pve1 101
+	down web
+	look
+	is "$(problems | wc -l)" 1
+	has "$(problems)" "CT 101 on pve1: stopped"
+	wait_for grep -qF "CT 101 on pve1: stopped" "$tmp/sent"
+	lacks "$(cat "$tmp/sent")" proxmox-guests
+	has "$(menu web)" "which is CT 101 on pve1"
+	menu web 'key t' 'wait-for P-2'
+	make_pve1_local
+	review P-2
+	has "$view" "mac=$web_mac"
+	must_commit P-2
+	is "$(cat "$tmp/pve1/101.status")" running
+
+	step="a guest that is no host keeps its alarm"
+	stop pve1 101
+	container pve1 102 cache $other_mac
+	stop pve1 102
+	look
+	has "$(problems)" "102 cache: stopped"
+}
+
+@test "a clone of the same name, and the same number in another cluster, are other guests" {
+	rm "$tmp"/pve1/var/log/vzdump/*
+	container pve1 102 web $other_mac
+	back_up pve1 102 web
+	container far 101 web bc:24:11:00:00:03
+	back_up far 101 web
+	stop pve1 102
+	stop far 101
+	look
+	confirm
+	has "$(cat fleet.yml)" "/101/$web_mac"
+	down web
+	look
+	gets_nothing web
+
+	step="the host is now the clone"
+	rm "$tmp/web/unreachable"
+	back_up pve1 101 web
+	has_mac web bc:24:11:00:00:04
+	look
+	has "$(table tree)" "no longer has the MAC address"
+	gets_nothing web
+}
+
+@test "a copy with the same MAC address suspends the match" {
+	look
+	confirm
+	container far 101 web $web_mac
+	look
+	has "$(table tree)" "several guests have its MAC address"
+	gets_nothing web
+	refused 2 "several guests" propose '{confirm: guests, host: web}'
+
+	step="only the copy is left"
+	rm "$tmp/pve1/etc/pve/lxc/101.conf"
+	stop far 101
+	down web
+	look
+	gets_nothing web
+}
+
+@test "a reused number inherits neither backups nor steps" {
+	look
+	confirm
+	container pve1 101 web bc:24:11:00:00:03
+	has_mac web bc:24:11:00:00:03
+	look
+	confirm
+	gets_nothing web
+
+	make_pve1_local
+	stop pve1 101
+	id=$(steps '{guest: 101, do: start, host: pve1}')
+	review "$id"
+	container pve1 101 web $other_mac
+	stop pve1 101
+	approve_reviewed "$id" pve1 || true
+	is "$(proposal_state "$id")" outdated
+	id=$(steps "{guest: 101, do: start, mac: '$web_mac', host: pve1}")
+	has "$("$opsdeck" proposal review "$id" 2>&1)" "another guest has this number"
+}
+
+@test "a number that was reused before the first look inherits no backup" {
+	printf 'UPID:pve1:00000A1B:000C3D4E:%08X:vzdestroy:101:root@pam: 0 OK\n' "$(date +%s)" >"$tmp/pve1/var/log/pve/tasks/index"
+	container pve1 102 evil bc:24:11:00:00:99
+	back_up pve1 102 former
+	look
+	confirm
+	gets_nothing web
+	gets_nothing evil
+}
+
+@test "a host that claims another's MAC address gains nothing" {
+	has_mac evil $web_mac
+	look
+	refused 2 "another host claims" propose '{confirm: guests, host: evil}'
+
+	step="a guest that is no host"
+	container pve1 102 vault $other_mac
+	back_up pve1 102 vault
+	has_mac evil $other_mac
+	look
+	confirm
+	lacks "$(cat fleet.yml)" /102/
+	has "$(menu evil)" "although that is named vault"
+	gets_nothing evil
+
+	step="a confirmed match stays"
+	has_mac evil $web_mac
+	look
+	gets_nothing evil
+	has "$(coverage web)" "in PBS"
+}
+
+@test "a backup that fails its verification does not count" {
+	add_host pbs 'tags: [pbs-client], params: {pbs_repository: main, pbs_password_file: /none}'
+	git commit -qam pbs
+	echo "[{\"backup-type\": \"ct\", \"backup-id\": \"101\", \"backup-time\": $(date +%s), \"size\": 9000,
+		\"verification\": {\"state\": \"failed\"}}]" >"$tmp/pbs/pbs-backups.snapshots.out"
+	look
+	confirm
+	gets_nothing web
+}
+
+@test "a review names the guest's own backup, and what goes down" {
+	add_host dns 'address: 10.0.0.102'
+	echo 'limits: [{name: saved, fresh_backup: 1d}]' >>policy.yml
+	sweep
+	make_pve1_local
+	container pve1 102 resolver $other_mac
+	sed -i /onboot/d "$tmp/pve1/etc/pve/lxc/102.conf"
+	look
+	confirm 'host: web'
+	review "$(steps '{reboot: now, host: pve1}')"
+	has "$view" "going down on pve1: web, probably dns"
+	has "$view" "not set to start at boot: probably dns"
+
+	review "$(steps '{guest: 102, do: snapshot, name: now, host: pve1}')"
+	has "$view" "guest 102 on pve1: in no known backup"
+	has "$view" "cannot be approved"
+	lacks "$view" "going down"
+
+	id=$(steps '{guest: 101, do: shutdown, host: pve1}')
+	review "$id"
+	has "$view" "in a backup of the guest, under 3h old, which leaves out some data"
+
+	step="a shutdown that times out"
+	said=$(approve_reviewed "$id" pve1 2>&1) || true
+	has "$said" "may still be stopping"
+	lacks "$said" "runs again"
+}
+
+@test "a node's votes and backups are not those of its guests" {
+	constant_check quorum quorum '{name: spare, unit: count, value: "1"}'
+	constant_check vzdump backups '{name: age, unit: seconds, value: "60"}'
+	echo 'limits: [{name: saved, fresh_backup: 1d}]' >>policy.yml
+	container pve1 102 cache $other_mac
+	sweep
+	make_pve1_local
+	look
+	forbidden "backups of pve1" '{guest: 102, do: snapshot, name: now, host: pve1}'
+	lacks "$view" "quorum margin"
+	forbidden "backups of pve1" '{command: [/bin/true], host: pve1}'
+	review "$(steps '{reboot: now, host: pve1}')"
+	has "$view" "quorum margin"
+	lacks "$view" "cannot be approved"
+}
+
+@test "a step that would stop the bastion is refused" {
+	sweep
+	make_pve1_local
+	container pve1 100 deck "$(cat /sys/class/net/lo/address)"
+	look
+	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16'; do
+		forbidden "is the bastion" "{guest: 100, do: $words, host: pve1}"
+	done
+	forbidden "by hand" "{command: [$tmp/pct, stop, '100'], host: pve1}"
+	forbidden "is the bastion" '{command: [/bin/true], host: pve1}' 'rollback: [{guest: 100, do: shutdown, host: pve1}]'
+	forbidden "migrate it" "{command: [$tmp/poweroff], host: pve1}"
+	review "$(steps '{guest: 100, do: snapshot, name: now, host: pve1}')"
+	lacks "$view" "cannot be approved"
+	review "$(steps '{reboot: now, host: pve1}')"
+	has "$view" "THE BASTION"
+
+	sed -i /onboot/d "$tmp/pve1/etc/pve/lxc/100.conf"
+	look
+	forbidden "onboot: 1" '{reboot: if-needed, host: pve1}'
+}
