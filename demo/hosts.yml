@@ -179,6 +179,8 @@ scenes:
        {"name": "nas", "start": "${daily 4h}.000000", "time": "${daily 4h}.000000"}]}
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
+  ci2:
+    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:10\n"
   db1:
     backup-coverage.data.out: |
       type=data
@@ -240,6 +242,8 @@ scenes:
       [
       ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
        {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]
+  dns1:
+    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:01\n"
   dns2:
     /etc/pihole/custom.list: |
       192.0.2.14 nas.example.org
@@ -268,6 +272,25 @@ scenes:
       598a97b123d6 ${usage 1130}
       86a1b907d54b ${usage 14}
   git:
+    backup-coverage.data.out: |
+      type=data
+      name=/srv/gitea
+      paths=/srv/gitea
+      mounts=/
+      containers=gitea
+      files=900
+      oldest=1760000000
+
+      type=data
+      name=/mnt/lfs
+      paths=/mnt/lfs
+      mounts=/mnt/lfs
+      containers=gitea
+      files=900
+      oldest=1760000000
+
+      type=host
+      macs=bc:24:11:5e:01:03
     tls-endpoints.endpoints@git.example.org.out: |
       CONNECTED(00000003)
       Verification: OK
@@ -289,6 +312,7 @@ scenes:
     wireguard.handshakes.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\t${midnight}\n"
     wireguard.keepalives.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\toff\n"
   mail:
+    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:00\n"
     units.services.out: |
       cron.service loaded active running cron
       dovecot.service loaded active running dovecot
@@ -436,6 +460,48 @@ scenes:
       printer laser is idle.  enabled since Mon Nov  2 09:00:00 2026
       printer label is idle.  enabled since Mon Nov  2 09:00:00 2026
   pve1:
+    proxmox-guests.configs.out: |
+      cluster=harbour-3fa9c1
+
+      id=100
+      kind=VM
+      name=mail
+      here=1
+      macs=bc:24:11:5e:01:00
+      saved=${midnight}
+      saved_name=mail
+      by=PBS
+      elsewhere=1
+      whole=1
+
+      id=101
+      kind=CT
+      name=dns1
+      here=1
+      macs=bc:24:11:5e:01:01
+      saved=${midnight}
+      saved_name=dns1
+      by=PBS
+      elsewhere=1
+      whole=1
+      mounts=/
+
+      id=102
+      kind=VM
+      name=lab
+      here=1
+      macs=bc:24:11:5e:01:02
+
+      id=103
+      kind=CT
+      name=git
+      here=1
+      macs=bc:24:11:5e:01:03
+      saved=${midnight}
+      saved_name=git
+      by=PBS
+      elsewhere=1
+      mounts=/
     proxmox-guests.machines.out: |
       [{"vmid": 100, "name": "mail", "status": "running", "qmpstatus": "running", "uptime": 1987200,
         "cpus": 2, "cpu": 0.05, "mem": 1395864371, "maxmem": 2147483648},
@@ -470,6 +536,30 @@ scenes:
       0x00000002          1    A,V,NMW 192.0.2.12
       0x00000000          1            Qdevice
   pve2:
+    proxmox-guests.configs.out: |
+      cluster=harbour-3fa9c1
+
+      id=110
+      kind=VM
+      name=ci2
+      here=1
+      macs=bc:24:11:5e:01:10
+      saved=${midnight}
+      saved_name=ci2
+      by=PBS
+      elsewhere=1
+      whole=1
+
+      id=111
+      kind=VM
+      name=siem
+      here=1
+      macs=bc:24:11:5e:01:11
+      saved=${midnight}
+      saved_name=siem
+      by=PBS
+      elsewhere=1
+      whole=1
     proxmox-guests.machines.out: |
       [{"vmid": 110, "name": "ci2", "status": "running", "qmpstatus": "running", "uptime": 1900800,
         "cpus": 2, "cpu": 0.03, "mem": 858993459, "maxmem": 2147483648},
@@ -497,6 +587,8 @@ scenes:
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:5403 0.0.0.0:* users:(("corosync-qnetd",pid=1034,fd=3))
+  siem:
+    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:11\n"
   trap:
     honeypots.cowrie.out: ""
   web1:

@@ -25,7 +25,11 @@ hosts:
     tags: [linux, zfs, restic, ups, tls]
     params: {restic_repos: [{name: /mnt/restic, test_gb: 20}], backup_hours: 24, ups: [rack],
       tls_endpoints: [nas.example.org]}
-  dns1: {transport: replay, replay: hosts/dns1, tags: [linux, pihole]}
+  dns1:
+    transport: replay
+    replay: hosts/dns1
+    guest: harbour-3fa9c1/101/bc:24:11:5e:01:01
+    tags: [linux, pihole]
   dns2:
     transport: replay
     replay: hosts/dns2
@@ -47,14 +51,15 @@ hosts:
   git:
     transport: replay
     replay: hosts/git
+    guest: harbour-3fa9c1/103/bc:24:11:5e:01:03
     tags: [linux, containers, tls]
     params: {tls_endpoints: [git.example.org]}
   ci1: {transport: replay, replay: hosts/ci1, tags: [linux]}
   ci2:
     transport: replay
     replay: hosts/ci2
+    guest: harbour-3fa9c1/110/bc:24:11:5e:01:10
     tags: [linux]
-    behind: pve2
   k1: {transport: replay, replay: hosts/k1, tags: [linux, kubernetes]}
   k2: {transport: replay, replay: hosts/k2, tags: [linux, kubernetes]}
   k3: {transport: replay, replay: hosts/k3, tags: [linux, kubernetes]}
@@ -67,6 +72,7 @@ hosts:
   mail:
     transport: replay
     replay: hosts/mail
+    guest: harbour-3fa9c1/100/bc:24:11:5e:01:00
     tags: [linux, tls]
     params: {tls_endpoints: [mail.example.org]}
   pbx: {transport: replay, replay: hosts/pbx, tags: [linux]}
@@ -83,8 +89,8 @@ hosts:
   siem:
     transport: replay
     replay: hosts/siem
+    guest: harbour-3fa9c1/111/bc:24:11:5e:01:11
     tags: [linux]
-    behind: pve2
   trap:
     transport: replay
     replay: hosts/trap
