@@ -121,6 +121,31 @@ int record_scan_commands(const struct doc *d, struct err *e)
 }
 
 /*
+ * Scan the content of each step under `key`, and remove it from the proposal. YAML may encode a
+ * file as one quoted line, in which a harmless value and the next line would look like one word.
+ */
+static int scan_contents(struct doc *proposal, const char *key, struct err *e)
+{
+	const struct doc *steps = doc_get(proposal, key);
+	struct doc *rest = doc_new_list();
+	int rc = 0;
+
+	for (size_t i = 0; !rc && i < doc_len(steps); i++) {
+		const struct doc *content = doc_get(doc_at(steps, i), "content");
+		struct doc *step = doc_copy(doc_at(steps, i));
+
+		if (doc_str(content)) {
+			rc = secret_scan(
+				"a step's content", doc_str(content), doc_str_len(content), e);
+			doc_set_str(step, "content", "");
+		}
+		doc_push(rest, step);
+	}
+	doc_set(proposal, key, rest);
+	return rc;
+}
+
+/*
  * Scan the record for secrets, except for the hosts' output. The output is already redacted, and a
  * false positive there would keep an applied change from ever being committed.
  */
@@ -128,10 +153,16 @@ static int scan_record(const struct commit_draft *m, struct err *e)
 {
 	struct commit_spec approved = *m->spec;
 	CLEANUP(buf_finish) struct buf yaml = {0}, message = {0};
+	CLEANUP(doc_freep) struct doc *change = NULL;
 
 	approved.outcome = NULL;
 	approved.verified = NULL;
 	commit_message(&message, &approved);
+	if (m->path && approved.proposal_doc) {
+		approved.proposal_doc = change = doc_copy(approved.proposal_doc);
+		if (scan_contents(change, "steps", e) || scan_contents(change, "rollback", e))
+			return -1;
+	}
 	if (m->path)
 		record_yaml(&yaml, &approved);
 	if (m->path && secret_scan(m->path, yaml.data, yaml.len, e))

@@ -458,6 +458,30 @@ static void a_secret_in_the_verdict_is_removed(void **state)
 	free(text);
 }
 
+static void set_content(struct place *p, const char *key, const char *content)
+{
+	struct doc *steps = doc_new_list(), *step = doc_new_map();
+
+	doc_set_str(step, "content", content);
+	doc_push(steps, step);
+	doc_set(p->change, key, steps);
+}
+
+/* A line that ends in a blank makes YAML quote the whole file, as happens with pihole.toml. */
+static void a_file_is_scanned_before_encoding(void **state)
+{
+	static const char *const keys[] = {"steps", "rollback"};
+	struct place *p = *state;
+	struct commit_spec spec = spec_for(p);
+
+	for (size_t i = 0; i < 2; i++) {
+		set_content(p, keys[i], "a = 1\n# x \npassword=hunter2\n");
+		FAILS(p, ERR_REFUSED, commit_preflight(p->r, &spec, &p->e));
+		set_content(p, keys[i], "a = 1\n# x \n  cli_pw = true\n");
+		OK(p, commit_preflight(p->r, &spec, &p->e));
+	}
+}
+
 static void adopt_writes_no_record_file(void **state)
 {
 	struct place *p = *state;
@@ -518,6 +542,7 @@ int main(void)
 		RECORD_TEST(missing_texts_are_refused),
 		RECORD_TEST(only_the_offered_commit_is_taken_back),
 		RECORD_TEST(secrets_prevent_the_commit),
+		RECORD_TEST(a_file_is_scanned_before_encoding),
 		RECORD_TEST(a_secret_in_output_is_removed),
 		RECORD_TEST(a_secret_in_the_verdict_is_removed),
 		RECORD_TEST(adopt_writes_no_record_file),
