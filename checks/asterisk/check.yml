@@ -1,7 +1,7 @@
 title: Asterisk, FreePBX
 about: >
-  Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), the phones that must be
-  reachable, and FreePBX's notifications.
+  Whether Asterisk answers, its registrations at providers (PJSIP and the old chan_sip), whether its trunks and
+  phones are reachable, and FreePBX's notifications.
 system: Asterisk, FreePBX
 list: 5
 applies: {tags: [asterisk]}
@@ -64,7 +64,10 @@ facts: |
   # "sip.example.net:5060  N  4912345  105  Registered  Sun, 22 Nov 2026 02:58:10"
   def chan_sip: .value // [] | .[] | words | select(.[1] == "N" or .[1] == "Y")
     | {name: .[2], server: .[0], state: (.[4] | if one_of(["Registered", "Rejected"]) then . else "Unregistered" end)};
+  def is_unknown_command: any(.value[]?; startswith("No such command"));
   {asked: (.channels.status == "ran"),
+   frozen: all(.channels, .registrations; .timed_out),
+   no_driver: all(.contacts, .sip; is_unknown_command),
    down: ("\(.channels.stderr)\(.channels.value)" | contains("Unable to connect to remote asterisk")),
    processes: (.process.value[0] | num),
    channels: number_before(" active channel"), calls: number_before(" active call"),
@@ -74,6 +77,12 @@ facts: |
    contacts: [.contacts | pjsip(["Avail", "Unavail", "Unknown", "NonQual", "Created"])],
    notes: [.notifications.value // [] | .[] | {level: (.level | num), text: .display_text}]}
 rules:
+  - when: .frozen
+    state: crit
+    say: '"Asterisk does not answer: restart it"'
+  - when: .no_driver
+    state: crit
+    say: '"no SIP driver is loaded, so no SIP call works"'
   - when: .down and .processes == 0
     state: crit
     say: '"Asterisk is not running"'
@@ -87,6 +96,16 @@ rules:
     state: unknown
     say: '"incomplete output of \(.cut | join(", "))"'
 items: |
+  def host: .server | split("@") | last | split(":")[0];
+  # A trunk's address has no user, or its name or server is that of a registration.
+  def is_trunk($registrations): (.server | contains("@") | not) or IN(.name; $registrations[].name) or IN(host; $registrations[] | host);
+  # The names of those contacts that answer at none of their addresses.
+  def silent_names: group_by(.name)[] | select(all(.state == "Unavail"))[0].name;
+  # A registration outlasts its provider by up to an hour, so a silent trunk counts. A single phone may
+  # just be switched off, so phones count only if all are silent.
+  def silent_contacts: .registrations as $registrations
+    | (.contacts | map(select(is_trunk($registrations)))) as $trunks
+    | [($trunks, (.contacts - $trunks | select(all(.state == "Unavail")))) | silent_names] | unique;
   . as $all
   | if .down then [] else
     [(.registrations[] | {name: "registration \(.name)"} + if .state == null then unknown("no state reported")
@@ -97,6 +116,7 @@ items: |
      ($params.asterisk_contacts | list[] | . as $name | [$all.contacts[] | select(.name == $name).state] as $states
       | {name: "contact \($name)"} + if $states == [] then warn("not registered")
         elif $states - ["Avail", "NonQual"] != $states then ok("reachable") else warn("not reachable") end),
+     (silent_contacts - ($params.asterisk_contacts | list | map(tostring)) | .[] | {name: "contact \(.)"} + warn("not reachable")),
      (.notes[] | select(.level < 600 and .level != 300)
       | {name: "FreePBX"} + if .level <= 100 then crit(.text) else warn(.text) end)] end
 ok: >

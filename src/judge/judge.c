@@ -85,6 +85,7 @@ static void read_command(struct judge_reading *g, const char *name, const struct
 			    !(s && (is_incomplete(s) || is_cut_document(p, command, s))),
 		.why = p->why,
 		.exit_status = s ? s->exit_status : -1,
+		.timed_out = s && s->status == SAMPLE_TIMEOUT,
 		.unfinished = s && s->out_len && s->out[s->out_len - 1] != '\n',
 		.err = p->err,
 		.value = p->value,

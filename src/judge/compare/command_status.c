@@ -36,6 +36,8 @@ static struct doc *read_doc(const struct compare_read *r)
 
 	doc_set_str(d, "status", read_status(r));
 	doc_set_int(d, "exit", r->exit_status);
+	if (r->timed_out)
+		doc_set_bool(d, "timed_out", true);
 	if (r->unfinished)
 		doc_set_bool(d, "unfinished", true);
 	doc_set_str(d, "stderr", r->err ? skip_sudo_warnings(r->err) : "");

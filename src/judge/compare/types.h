@@ -29,6 +29,7 @@ struct compare_read {
 	bool optional;	   /* true if a failure of the command does not make the finding unknown */
 	const char *why;   /* why the output could not be parsed; one line */
 	int exit_status;
+	bool timed_out;		 /* true if the command ran into its time limit */
 	bool unfinished;	 /* true if the output does not end with a newline */
 	const char *err;	 /* redacted stderr */
 	const struct doc *value; /* the parsed output, redacted */

@@ -1,0 +1,2 @@
+state: crit
+summary: "no SIP driver is loaded, so no SIP call works"

@@ -1,0 +1,2 @@
+state: crit
+summary: Asterisk is not running
