@@ -270,6 +270,11 @@ is_trusted FILE
 	*sudo*. During an adoption or a verification, a command on the bastion gets no reference.
 	It gets no output of a host behind a jump host or a ProxyCommand.
 
+	If the list has peers, the first line is that word and NAME=ADDRESS for each other host that
+	runs the check, beginning after this host. The address is "-" for the bastion, and empty for a
+	host with *jump*. During a verification the line is empty, since a change reaches one host
+	after another.
+
 *sudo*
 	If true, it runs as root, and otherwise as opsdeck-check; see THE GATE in
 	*opsdeck-runner*(7). The values of its params must then have no blanks, wildcards or quotes.
@@ -403,7 +408,7 @@ do.
 It is an object with one entry for each command: {status, exit, stderr, value}. The
 status is ran, absent (skipped), failed or sudo (not listed on the host). The value is null unless
 the command ran, so write (.x.value // []). unfinished: true means that the last line
-has no newline.
+has no newline, and timed_out: true that the command ran into its time limit.
 
 A command with *each* gives {status, each: [{name, item, status, exit, stderr,
 value}]}. With a baseline of lines, .reference lists its entries as {entry, except,

@@ -1,14 +1,14 @@
 title: Tailscale
 about: >
   Whether this node is connected to its tailnet, problems that tailscaled reports, when the keys of this and other nodes
-  expire, and whether UDP and relays work.
+  expire, whether UDP and relays work, and whether the next host of the fleet answers through the tailnet.
 system: Tailscale
 source: "tailscale 1.103.0: ipn/ipnstate, health, cmd/tailscale/cli/netcheck.go"
 list: 1
 applies: {tags: [tailscale]}
 every: 2m
 params:
-  tailscale_nodes: {type: list, help: nodes that must be online}
+  tailscale_nodes: {type: list, default: [], help: nodes that must be online and answer a ping}
   tailscale_expiry_days: {type: number, unit: days, default: 14, help: warn this long before a key expires}
 commands:
   status:
@@ -21,6 +21,14 @@ commands:
     optional: true
     timeout: 20s
     read: lines
+  pings:
+    script: ping.sh
+    argv: ["{tailscale_nodes}"]
+    input: [peers]
+    present: /usr/bin/tailscale
+    optional: true
+    timeout: 15s
+    read: {type: lines, empty: true}
 facts: |
   def node: {name: (.DNSName | split(".") | first // "" | ascii_downcase), host: (.HostName | ascii_downcase),
     online: .Online, expires: (.KeyExpiry | epoch | if . > 0 then . else null end)};
@@ -44,6 +52,7 @@ facts: |
      wanted: [$params.tailscale_nodes | list[] | ascii_downcase as $name
        # Only the DNS name is unique: a clone or an old installation has the same host name.
        | {name: ., node: ($nodes | map(select(.name == $name)) + map(select(.host == $name)) | first)}],
+     silent: ([.pings.value[]? | words | select(.[1] == "silent")[0]] | unique),
      udp: ($report // [] | field("UDP")),
      relays: ($report | map_unless_null(select(startswith("- ") and test("[0-9](m|µ)?s ")))),
      days: $params.tailscale_expiry_days}
@@ -81,13 +90,16 @@ rules:
     state: warn
     say: '"no relay (DERP) can be reached"'
 items: |
-  (.days * 86400) as $soon
+  def unreachable: crit("online, but does not answer a ping through the tailnet");
+  (.days * 86400) as $soon | .silent as $silent
   | if .state != "Running" then [] else [.wanted[] | .node.expires as $expires | {name}
       + if .node == null then crit("not in the tailnet")
         elif $expires != null and $expires <= $now then crit("its key has expired")
         elif .node.online | not then crit("offline")
+        elif .node.name | IN($silent[]) then unreachable
         elif $expires != null and $expires - $now < $soon then warn("its key expires on \($expires | todate[:10])")
-        else ok("online") end] end
+        else ok("online") end]
+      + [$silent - [.wanted[].node.name] | .[] | {name: .} + unreachable] end
 ok: >
   "connected as \(.self.name)"
   + (if .wanted == [] then "" else ", \(.wanted | length | count_text("node"; "nodes")) online" end)

@@ -14,3 +14,5 @@ samples:
     exit: 127
     stderr: |
       /bin/sh: 1: /usr/bin/tailscale: not found
+  pings:
+    status: absent

@@ -173,10 +173,11 @@ static int read_input(
 		const struct check_command *source = check_find_command(r->c, cmd->input.v[i]);
 
 		if (!str_eq(cmd->input.v[i], CHECK_INPUT_REFERENCE) &&
+			!str_eq(cmd->input.v[i], CHECK_INPUT_PEERS) &&
 			(!source || source->on_bastion || !cmd->on_bastion))
 			return load_err(&r->l, doc_get(d, "input"),
-				"%s: `input` can name only the reference and, for a command on the "
-				"bastion, earlier commands on the host",
+				"%s: `input` can name only the reference, peers and, for a "
+				"command on the bastion, earlier commands on the host",
 				what);
 	}
 	return 0;

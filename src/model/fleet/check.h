@@ -48,6 +48,7 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 #define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
 
 #define CHECK_INPUT_REFERENCE "reference"
+#define CHECK_INPUT_PEERS "peers"
 #define SERVICES_CHECK "services"
 
 struct check_command {
@@ -59,7 +60,7 @@ struct check_command {
 	char *each;	    /* a list parameter: the command runs once per element; or NULL */
 	const char *params; /* the check's param declarations; borrowed */
 	bool on_bastion;    /* true if the command runs on the bastion instead of the host */
-	struct strs input;  /* its standard input: CHECK_INPUT_REFERENCE, and names of commands */
+	struct strs input;  /* its standard input: CHECK_INPUT_*, and names of commands */
 	bool optional;	    /* true if the command may fail without making the finding unknown */
 	int64_t timeout_ms;
 	size_t cap; /* maximum number of bytes to keep of the command's stdout */

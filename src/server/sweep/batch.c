@@ -359,6 +359,18 @@ static void on_reference(void *arg, struct buf *out, const struct host *h, const
 		buf_add(out, file->data, file->len);
 }
 
+static void on_peers(void *arg, struct buf *out, const struct host *h, const struct check *c,
+	const struct check_command *cmd)
+{
+	const struct batch_spec *spec = &((struct check_batch *)arg)->spec;
+
+	(void)cmd;
+	/* A change reaches one host after another, so its verification must not compare them. */
+	if (!spec->proposed && spec->core->estate)
+		known_peers(out, spec->core->estate->fleet, h, c);
+	buf_addc(out, '\n');
+}
+
 static void on_collected(void *arg)
 {
 	struct check_batch *g = arg;
@@ -415,6 +427,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		.item_count = spec->item_count,
 		.watch = on_watch,
 		.reference = on_reference,
+		.peers = on_peers,
 		.on_host = on_host,
 		.on_done = on_collected,
 		.arg = g};

@@ -369,6 +369,9 @@ static char *make_input(const struct collect_job *j, const struct task *t)
 	const struct collect_spec *spec = &j->collect->spec;
 	struct buf text = {0};
 
+	/* The peers come first, so that no line from the host can pass for them. */
+	if (spec->peers && strs_has(&t->command->input, CHECK_INPUT_PEERS))
+		spec->peers(spec->arg, &text, j->result.host, t->check, t->command);
 	if (spec->reference && strs_has(&t->command->input, CHECK_INPUT_REFERENCE))
 		spec->reference(spec->arg, &text, j->result.host, t->check, t->command);
 	/* Behind a proxy, the host's address may belong to another machine on our network. */

@@ -60,8 +60,8 @@ struct collect_call {
 typedef int collect_watch_fn(void *arg, struct collect_call *out, const struct host *h,
 	const struct check *c, const struct check_command *cmd, struct err *e);
 
-/* Append the text of a check's reference, for a command that has the reference as its input. */
-typedef void collect_reference_fn(void *arg, struct buf *out, const struct host *h,
+/* Append a part of a command's standard input. */
+typedef void collect_input_fn(void *arg, struct buf *out, const struct host *h,
 	const struct check *c, const struct check_command *cmd);
 
 struct collect_spec {
@@ -73,8 +73,9 @@ struct collect_spec {
 	size_t item_count;
 	/* Remembers which hosts have no gate, to save a round trip. If NULL, no gate is used. */
 	struct doc *without_gate;
-	collect_watch_fn *watch; /* builds the request for watched files, if a check has any */
-	collect_reference_fn *reference; /* may be NULL */
+	collect_watch_fn *watch;     /* builds the request for watched files, if a check has any */
+	collect_input_fn *reference; /* appends the check's reference; may be NULL */
+	collect_input_fn *peers;     /* appends a line with the check's other hosts; may be NULL */
 	collect_host_fn *on_host;
 	collect_done_fn *on_done; /* called after the last host; may be NULL */
 	void *arg;

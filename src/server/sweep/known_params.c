@@ -141,3 +141,22 @@ char *known_params_for(
 		doc_set(params, "opsdeck_unchosen", unchosen_checks(in->catalogue, host));
 	return json_text(params);
 }
+
+void known_peers(
+	struct buf *out, const struct fleet *f, const struct host *host, const struct check *c)
+{
+	const struct host *self = fleet_host(f, host->name);
+
+	buf_adds(out, CHECK_INPUT_PEERS);
+	for (size_t i = 1; self && i < f->host_count; i++) {
+		const struct host *peer =
+			&f->hosts[((size_t)(self - f->hosts) + i) % f->host_count];
+
+		if (!check_applies(c, peer))
+			continue;
+		buf_addf(out, " %s=", peer->name);
+		/* Behind a jump host, the address may belong to another machine on our network. */
+		if (!peer->hop_count)
+			buf_adds(out, str_empty(peer->address) ? "-" : peer->address);
+	}
+}

@@ -2,7 +2,9 @@
 #ifndef OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 #define OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 
+struct buf;
 struct check;
+struct fleet;
 struct host;
 struct server_core;
 struct strs;
@@ -21,5 +23,10 @@ char *known_params_for(struct server_core *core, const struct host *host, const 
 	const char *usual);
 /* Add the hosts for which the backup of their guest has changed since a check was told of it. */
 void known_params_outdated(struct strs *hosts, struct server_core *core);
+
+/* Append the word "peers", and NAME=ADDRESS for each other host that runs the check. See `input`
+ * in opsdeck-check(5). */
+void known_peers(
+	struct buf *out, const struct fleet *f, const struct host *host, const struct check *c);
 
 #endif

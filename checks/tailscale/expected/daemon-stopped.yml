@@ -1,0 +1,2 @@
+state: crit
+summary: tailscaled is not running

@@ -1,0 +1,2 @@
+state: crit
+summary: "stopped: run tailscale up"

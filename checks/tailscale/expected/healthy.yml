@@ -1,0 +1,2 @@
+state: ok
+summary: connected as web1

@@ -1,0 +1,6 @@
+state: crit
+summary: "store1: offline"
+items:
+  - name: store1
+    state: crit
+    text: offline
