@@ -149,6 +149,8 @@ scenes:
       Id=pihole-FTL.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     pihole.status.out: "  [✓] FTL is listening on port 53\n  [✓] Pi-hole blocking is enabled\n"
+    pihole.dns.out: "port 53\nlocal NOERROR\nupstream NOERROR\n"
+    pihole.network.out: "network answers\n"
     pihole.summary.rc: absent
     pihole.messages.rc: absent
     pihole.gravity.out: "${midnight}\n"

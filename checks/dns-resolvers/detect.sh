@@ -30,13 +30,13 @@ read_as() (
 
 hosts_files() {
 	local file
-	read_as pihole /etc/pihole/custom.list /etc/pihole/hosts/custom.list
 	for file in $(added_hosts); do
 		read_as nobody "$file"
 	done
 }
 
-# Some names that unbound, dnsmasq, Pi-hole or BIND serve from their own configuration, each with a type.
+# Some names that unbound, dnsmasq or BIND serve from their own configuration, each with a type.
+# The check pihole reads the names of a Pi-hole at each run, so that removing one raises no alarm.
 own_names() {
 	{
 		cat /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d/*.conf /etc/dnsmasq.conf /etc/dnsmasq.d/* |

@@ -1,7 +1,7 @@
 title: Pi-hole
 about: >
-  Checks that Pi-hole (version 5.10 or later) is running and blocking, how old its block lists are, what it reports to its
-  operator, and whether your other Pi-holes know the same local names.
+  Checks that Pi-hole (version 5.10 or later) answers the network, resolves new names and blocks listed ones, how old its block
+  lists are, what it reports to its operator, and whether your other Pi-holes give the same answers for its local names.
 system: Pi-hole
 source: "pi-hole 6.2.2: pihole, advanced/Scripts/api.sh; FTL 6.4.1: src/api/stats.c, src/database"
 list: 1
@@ -9,7 +9,7 @@ applies: {tags: [pihole]}
 every: 5m
 params:
   pihole_gravity_days: {type: number, unit: days, default: 14, help: how old the block lists may be}
-  pihole_peers: {type: list, help: addresses of the other Pi-holes}
+  pihole_peers: {type: list, default: [], help: "addresses of the Pi-holes to compare with, instead of all in the fleet"}
 commands:
   # The command sources /etc/pihole/versions, which the account pihole can change.
   status:
@@ -33,14 +33,22 @@ commands:
     argv: [/usr/bin/stat, -c, "%Y", /etc/pihole/gravity.db]
     optional: true
     read: lines
-  peers:
-    each: pihole_peers
-    script: peer.sh
-    argv: ["{each}"]
-    optional: true
-    timeout: 60s
+  dns:
+    argv: [/usr/local/lib/opsdeck/opsdeck-as, pihole, /usr/local/lib/opsdeck/opsdeck-query, pihole-dns]
+    sudo: true
+    timeout: 20s
+    read: lines
+  network:
+    from: bastion
+    script: network.pl
+    argv: ["{address|-}", "{pihole_peers}"]
+    input: [peers, dns]
+    timeout: 30s
     read: {type: lines, empty: true}
 facts: |
+  # The words after $key, for each line of a command that begins with it.
+  def reported($key): .value[]? | words | select(.[0] == $key) | .[1:];
+  def first_word($key): [reported($key)][0][0];
   (.status.value // [] | join("\n")) as $status | (.summary.value // {}) as $summary
   | def says($text): $status | contains($text);
   {asked: (.status.status == "ran"),
@@ -57,13 +65,22 @@ facts: |
    messages: [.messages.value.messages[]? | {text: .plain, ends:
        (if .timestamp and (.type | one_of(["CONNECTION_ERROR", "DNSMASQ_WARN", "LOAD", "NTP", "RATE_LIMIT"]))
         then .timestamp + 86400 else null end)} | select(.ends == null or .ends > $now)],
-   peers: [.peers.each[]? | {name, error: (if .status == "ran" then null else .stderr end),
-     silent: (.value == ["silent"]), names: [.value[]? | select(contains("\t")) | split("\t")]}]}
+   silent: (.dns | first_word("local") == "silent"), upstream: (.dns | first_word("upstream")),
+   lists: (.dns | first_word("lists") | num), unblocked: (.dns | first_word("unblocked")),
+   network: (.network | first_word("network")), omitted: (.network | first_word("omitted")),
+   peers: [.network | reported("peer") | {name: .[0], result: .[1], count: (.[2] | num), names: .[3:]}]}
 rules:
   - when: .refused != null
     state: unknown
     say: '"its API refuses: \(.refused)"'
-  - when: .running and .api_failed
+  - when: .running and .silent
+    state: crit
+    say: '"is running, but answers no DNS queries: restart pihole-FTL"'
+  - when: .upstream | IN(null, "NOERROR", "NXDOMAIN") | not
+    state: crit
+    say: >
+      "cannot resolve new names (\(if .upstream == "silent" then "no answer" else .upstream end)): check its upstream servers"
+  - when: .running and .api_failed and (.silent | not)
     state: unknown
     say: '"cannot ask its API: see /var/log/pihole/webserver.log"'
   - when: .running == false
@@ -78,6 +95,10 @@ rules:
   - when: .running and .blocking == false
     state: warn
     say: '"blocking is disabled"'
+  - when: .blocking and .domains != 0 and (.lists == 0 or .unblocked != null)
+    state: warn
+    say: >
+      "does not block \(.unblocked // "any listed name"): enable its block lists and the group Default"
   - when: .running and .blocking == null
     state: unknown
     say: '"pihole status does not say whether blocking is enabled"'
@@ -97,11 +118,21 @@ rules:
       "Pi-hole reports: \(.messages[0].text)" +
       if .messages[1] == null then "" else " (and \(.messages | length - 1) more)" end
 items: |
-  [.peers[] | [.names[] | select(.[1] != .[2]) | .[0]] as $different | {name} +
-    if .error != null then unknown("could not be asked: \(.error)")
-    elif .silent then crit("does not answer")
-    elif $different != [] then warn("answers differently for \($different[:5] | join(", "))")
-    else ok("agrees on \(.names | length | count_text("local name"; "local names"))") end]
+  # By default, Pi-hole answers only its own subnet. If it has answered a bastion in another subnet
+  # before, the check services raises the alarm.
+  def network:
+    if . == "silent" then crit("does not answer the bastion: check dns.listeningMode and the firewall")
+    elif . == "answers" then ok("answers the bastion")
+    else suggestion("not tested or compared with other Pi-holes, since the bastion cannot ask it") end;
+  # A host of the fleet reports its own outage.
+  def peer:
+    if .result == "agrees" then ok("agrees on \(.count | count_text("local name"; "local names"))")
+    elif .result == "differs" then
+      warn("answers differently for \(.names | join(", "))\(.count - (.names | length) | if . > 0 then " and \(.) more" else "" end)")
+    elif .name | one_of($params.pihole_peers) then crit("does not answer")
+    else ok("not compared, since it does not answer the bastion") end;
+  [(.network | values | {name: "network"} + network), (.peers[] | {name} + peer),
+   (.omitted | values | {name: "local names"} + suggestion("there are too many, so \(.) are not compared"))]
 ok: '"running and blocking" + if .domains == null then "" else " (lists from \(.updated | todate[:10]))" end'
 metrics:
   - {name: queries, unit: count, value: .queries}

@@ -128,6 +128,81 @@ pihole_get() {
 	return $status
 }
 
+# Print "record NAME TYPE VALUE" for each local name. Versions 5 and 6 use different files.
+pihole_records() {
+	cat /etc/pihole/hosts/custom.list /etc/pihole/custom.list /etc/pihole/dnsmasq.conf \
+		/etc/dnsmasq.d/05-pihole-custom-cname.conf 2>/dev/null | awk '
+		function record(name, type, value) {
+			if (name ~ /^[a-z0-9_][a-z0-9_.-]*$/)
+				print "record", name, type, value
+		}
+		{ sub(/#.*/, ""); $0 = tolower($0) }
+		$1 ~ /^[0-9a-f]*[.:][0-9a-f.:]+$/ {
+			for (i = 2; i <= NF; i++)
+				record($i, index($1, ":") ? "AAAA" : "A", $1)
+		}
+		sub(/^cname=/, "") {
+			sub(/,[0-9]+$/, "")
+			n = split($0, names, ",")
+			for (i = 1; i < n; i++)
+				record(names[i], "CNAME", names[n])
+		}'
+}
+
+# pihole_ask PORT NAME: print the answer of the Pi-hole on this host.
+pihole_ask() {
+	dig -r @127.0.0.1 -p "$1" -q "$2" -t A +time=3 +tries=2 +noall +comments +answer
+}
+
+# pihole_status PORT NAME: print the status of that answer, or "silent".
+pihole_status() {
+	pihole_ask "$@" | awk -F 'status: |, id' '/HEADER/ { status = $2 } END { print status ? status : "silent" }'
+}
+
+pihole_sql() {
+	pihole-FTL sqlite3 -batch -readonly /etc/pihole/gravity.db "$1" 2>/dev/null
+}
+
+# pihole_blocking PORT: count the block lists in use, and ask for names from those of the group
+# Default. One blocked name is enough, since a rule may allow the others.
+pihole_blocking() {
+	local lists='FROM adlist JOIN adlist_by_group ON adlist_id = id WHERE enabled' name result=''
+	pihole_sql "SELECT 'lists ' || count(*) $lists AND group_id IN (SELECT id FROM [group] WHERE enabled)"
+	for name in $(pihole_sql "SELECT trim(domain, '|^') FROM gravity WHERE adlist_id IN (SELECT id $lists AND group_id = 0)
+		AND domain NOT IN (SELECT domain FROM domainlist) LIMIT 5"); do
+		result="unblocked $name"
+		# The form of a blocked answer depends on the version and on dns.blocking.mode.
+		if pihole_ask "$1" "$name" | grep -Eq 'EDE: 15|[[:blank:]](0\.0\.0\.0|127\.0\.0\.1)$|ANSWER: 0, AUTHORITY: 0'; then
+			result="blocked $name"
+			break
+		fi
+	done
+	printf '%s\n' "$result"
+}
+
+# Test Pi-hole as a client would. Only the account pihole can read the names to ask for.
+pihole_dns() {
+	local port status
+	if ! command -v dig >/dev/null; then
+		echo 'dig is not installed (package bind9-dnsutils)' >&2
+		return 127
+	fi
+	port=$(sed -n 's/^port=\([0-9]*\)$/\1/p' /etc/pihole/dnsmasq.conf 2>/dev/null)
+	port=${port:-53}
+	status=$(pihole_status "$port" pi.hole)
+	printf 'port %s\nlocal %s\n' "$port" "$status"
+	if [ "$status" = silent ]; then
+		return 0
+	fi
+	# FTL serves expired answers for an hour, so only a new name shows that the upstream is gone.
+	status=$(pihole_status "$port" "opsdeck-$(date +%s)-$$.example.com")
+	echo "upstream $status"
+	if [ "$status" != silent ]; then
+		pihole_blocking "$port"
+	fi
+	pihole_records
+}
+
 # is_running PROGRAM: any account can give its process any name, so compare the file that it runs.
 is_running() {
 	local executable
@@ -242,6 +317,7 @@ asterisk-sip) exec /usr/sbin/asterisk -rx 'sip show registry' ;;
 gvm-tasks) exec /usr/bin/gvm-cli --config "$2" socket --xml "<get_tasks filter='rows=-1 apply_overrides=1'/>" ;;
 http) http_get "$2" "$3" "$4" "${5:-}" ;;
 listeners) write_listeners ;;
+pihole-dns) pihole_dns ;;
 pihole-messages) pihole_get info/messages ;;
 pihole-summary) pihole_get stats/summary ;;
 repository) list_repository "$2" ;;

@@ -1,5 +1,5 @@
 state: unknown
 condition: sudo-missing
-summary: 'status: sudo: a password is required'
+summary: "status, dns: sudo: a password is required"
 metrics:
   gravity: 9000.0

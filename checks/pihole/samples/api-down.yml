@@ -17,3 +17,13 @@ samples:
     exit: 0
     stdout: |
       1795244400
+  dns:
+    exit: 0
+    stdout: |
+      port 53
+      local NOERROR
+      upstream NOERROR
+  network:
+    exit: 0
+    stdout: |
+      network answers

@@ -13,3 +13,13 @@ samples:
   summary: {exit: 0, stdout: '{"error":{"key":"unauthorized","message":"Unauthorized","hint":null},"took":3.1e-05}'}
   messages: {exit: 0, stdout: '{"error":{"key":"unauthorized","message":"Unauthorized","hint":null},"took":2.9e-05}'}
   gravity: {exit: 0, stdout: "1795200000\n"}
+  dns:
+    exit: 0
+    stdout: |
+      port 53
+      local NOERROR
+      upstream NOERROR
+  network:
+    exit: 0
+    stdout: |
+      network answers

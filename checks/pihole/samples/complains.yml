@@ -36,5 +36,13 @@ samples:
     exit: 0
     stdout: |
       1795320000
-  peers:
-    status: absent
+  dns:
+    exit: 0
+    stdout: |
+      port 53
+      local NOERROR
+      upstream NOERROR
+  network:
+    exit: 0
+    stdout: |
+      network answers

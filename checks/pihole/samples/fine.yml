@@ -42,8 +42,14 @@ samples:
     exit: 0
     stdout: |
       1795320000
-  peers:
-    each:
-    - name: 192.0.2.54
-      exit: 0
-      stdout: "nas.home.example\t192.0.2.10\t192.0.2.10\nproxy.home.example\t192.0.2.20\t192.0.2.20\n"
+  dns:
+    exit: 0
+    stdout: |
+      port 53
+      local NOERROR
+      upstream NOERROR
+  network:
+    exit: 0
+    stdout: |
+      network answers
+      peer 192.0.2.54 agrees 2

@@ -18,5 +18,11 @@ samples:
     exit: 0
     stdout: |
       1795320000
-  peers:
-    status: absent
+  dns:
+    exit: 1
+    stderr: |
+      sudo: a password is required
+  network:
+    exit: 0
+    stdout: |
+      network distant

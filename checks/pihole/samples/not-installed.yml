@@ -18,5 +18,11 @@ samples:
     exit: 1
     stderr: |
       /usr/bin/stat: cannot statx '/etc/pihole/gravity.db': No such file or directory
-  peers:
-    status: absent
+  dns:
+    exit: 1
+    stderr: |
+      sudo: /usr/local/bin/pihole: command not found
+  network:
+    exit: 0
+    stdout: |
+      network distant

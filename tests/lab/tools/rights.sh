@@ -76,6 +76,7 @@ make_pihole()
 	chmod +x /usr/local/bin/pihole
 	run_as pihole 'cd /etc/pihole; echo "touch /run/by-pihole 2>/dev/null" >versions; touch gravity.db'
 	blocking enabled
+	systemd-run -q -p Type=forking dnsmasq --no-resolv --no-ident --address=/#/192.0.2.1
 }
 blocking() { echo "blocking is $1" >/etc/pihole/state; }
 
@@ -108,26 +109,19 @@ turns pihole 'blocking disabled' 'blocking enabled' warn 'blocking is disabled'
 
 # ---- scripts that root runs on the files of a service
 
-# keeps_secret SCRIPT [ARGUMENT]: it runs dig, and the secret is in no query or command line.
+# keeps_secret SCRIPT: it runs dig, and the secret is in no query or command line.
 keeps_secret()
 {
 	local trace
-	trace=$(in_host rights strace -f -s 200 -e trace=execve,sendmsg,sendmmsg,sendto sh -c "$1" sh "${2:-}" 2>&1)
+	trace=$(in_host rights strace -f -s 200 -e trace=execve,sendmsg,sendmmsg,sendto sh -c "$1" 2>&1)
 	[[ $trace == *'execve("/usr/bin/dig"'* && $trace != *hunter2* ]]
-}
-start_dns() { pidof -q dnsmasq || systemd-run -q -p Type=forking dnsmasq --no-resolv --no-ident; }
-
-judge_peers()
-{
-	run_on rights 'start_dns; run_as pihole "cd /etc/pihole; rm -f custom.list; echo 192.0.2.1 nas -f/root/secret >custom.list"'
-	keeps_secret "$(cat "$tree/checks/pihole/peer.sh")" 127.0.0.1 &&
-		[[ $(in_host rights sh -s 127.0.0.1 <"$tree/checks/pihole/peer.sh") == nas* ]]
 }
 
 judge_resolvers()
 {
-	run_on rights 'start_dns; run_as pihole "ln -sf /root/secret /etc/pihole/custom.list"'
-	keeps_secret "$(shell_of dns-resolvers)" && keeps_secret "$(cat "$tree/checks/pihole/peer.sh")" 127.0.0.1
+	run_on rights 'run_as pihole "ln -sf /root/secret /etc/pihole/custom.list"
+		echo addn-hosts=/etc/pihole/custom.list >/etc/dnsmasq.conf'
+	keeps_secret "dig -v; $(shell_of dns-resolvers)"
 }
 
 judge_dnsmasq()

@@ -1,6 +1,8 @@
-about: Pi-hole 6 with FTL stopped; pihole status exits with 0 all the same
-origin: written
-now: '2026-11-22T06:30:00Z'
+about: "The unit is stopped"
+origin: made
+now: "2027-01-01T09:09:20Z"
+params:
+  name: web1
 samples:
   status:
     exit: 0
@@ -16,6 +18,11 @@ samples:
   gravity:
     exit: 0
     stdout: |
-      1795320000
-  peers:
-    status: absent
+      1798794500
+  dns:
+    exit: 0
+    stdout: |
+      port 53
+      local silent
+  network:
+    exit: 0

@@ -1,7 +1,0 @@
-state: warn
-summary: blocking is disabled
-metrics:
-  queries: 24980.0
-  blocked: 0.0482
-  domains: 131270.0
-  gravity: 9000.0

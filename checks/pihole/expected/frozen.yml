@@ -1,0 +1,2 @@
+state: crit
+summary: "is running, but answers no DNS queries: restart pihole-FTL"

@@ -1,2 +1,0 @@
-state: warn
-summary: "cannot read its block lists from gravity.db: run pihole -g"
