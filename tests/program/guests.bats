@@ -113,7 +113,7 @@ make_data()
 	mkdir -p "$tmp/share/checks"
 	ln -s "$src"/{runbooks,themes,data} "$tmp/share/"
 	cp -r "$src/steps" "$tmp/share/"
-	cp -r "$src"/checks/{reachable,backup-coverage,proxmox-guests,pbs-backups} "$tmp/share/checks/"
+	cp -r "$src"/checks/{reachable,backup-coverage,proxmox-guests,pbs-backups,unbound,qnetd} "$tmp/share/checks/"
 	chmod -R u+w "$tmp"/share/{steps,checks}
 	awk -v out="$tmp/pve1/proxmox-guests" '/^  [a-z]+:$/ { name = $1; sub(":", "", name) } /^    (sudo|present):/ { next }
 		/^    argv:/ { $0 = "    argv: [/bin/cat, " out "." name ".out]" } 1' \
@@ -341,7 +341,8 @@ setup()
 }
 
 @test "a review names the guest's own backup, and what goes down" {
-	add_host dns 'address: 10.0.0.102'
+	add_host dns 'address: 10.0.0.102, tags: [unbound, qnetd]'
+	add_host inner 'behind: web'
 	echo 'limits: [{name: saved, fresh_backup: 1d}]' >>policy.yml
 	sweep
 	make_pve1_local
@@ -352,6 +353,9 @@ setup()
 	review "$(steps '{reboot: now, host: pve1}')"
 	has "$view" "going down on pve1: web, probably dns"
 	has "$view" "not set to start at boot: probably dns"
+	has "$view" "LAST RESOLVER goes down: dns"
+	has "$view" "LOSES THE VOTE of: dns"
+	has "$view" "loses its route to: inner"
 
 	review "$(steps '{guest: 102, do: snapshot, name: now, host: pve1}')"
 	has "$view" "guest 102 on pve1: in no known backup"
@@ -361,6 +365,7 @@ setup()
 	id=$(steps '{guest: 101, do: shutdown, host: pve1}')
 	review "$id"
 	has "$view" "in a backup of the guest, under 3h old, which leaves out some data"
+	lacks "$view" RESOLVER
 
 	step="a shutdown that times out"
 	said=$(approve_reviewed "$id" pve1 2>&1) || true

@@ -144,8 +144,66 @@ static void add_line(
 	review_last(out)->live = true;
 }
 
+static bool is_reached_through(const struct fleet *f, const struct host *h, const struct strs *down)
+{
+	for (int links = 0; h && links < BEHIND_MAX; links++) {
+		for (size_t i = 0; i < h->hop_count; i++)
+			if (strs_has(down, h->hops[i].name))
+				return true;
+		if (h->behind && strs_has(down, h->behind))
+			return true;
+		h = h->behind ? fleet_host(f, h->behind) : NULL;
+	}
+	return false;
+}
+
+/* Return the finding of the host's resolver, or NULL. */
+static const struct finding *resolver_of(const struct snapshot *s, const char *host)
+{
+	static const char *const checks[] = {"pihole", "unbound", "dnsmasq", NULL};
+	const struct finding *f = NULL;
+
+	for (size_t i = 0; checks[i] && !f; i++)
+		f = snapshot_finding(s, host, checks[i]);
+	return f;
+}
+
+/* Say what depends on the hosts that a step takes down. `off` has those that other steps stop. */
+static void add_dependents(struct review *out, const struct decide_input *in, const struct step *s,
+	const struct strs *down, const struct strs *off)
+{
+	CLEANUP(strs_finish) struct strs resolvers = {0}, voters = {0}, cut_off = {0};
+	bool has_other_resolver = false;
+
+	for (size_t i = 0; i < in->snap->host_count; i++) {
+		const struct snap_host *h = &in->snap->hosts[i];
+		const struct finding *resolver = resolver_of(in->snap, h->name);
+
+		if (!strs_has(down, h->name)) {
+			has_other_resolver |= resolver && resolver->state != FINDING_CRIT &&
+					      !h->error && !strs_has(off, h->name);
+			if (is_reached_through(in->fleet, fleet_host(in->fleet, h->name), down))
+				strs_add(&cut_off, h->name);
+			continue;
+		}
+		if (resolver)
+			strs_add(&resolvers, h->name);
+		/* The review has other lines for the vote of the step's own host. */
+		if (!str_eq(h->name, s->host) &&
+			(snapshot_finding(in->snap, h->name, "qnetd") ||
+				snapshot_finding(in->snap, h->name, "quorum")))
+			strs_add(&voters, h->name);
+	}
+	if (!has_other_resolver)
+		add_line(out, FINDING_CRIT, "the LAST RESOLVER goes down", &resolvers);
+	add_line(out, FINDING_CRIT, "a cluster LOSES THE VOTE of", &voters);
+	add_line(out, FINDING_WARN, "opsdeck loses its route to", &cut_off);
+}
+
 void add_downtime_risks(struct review *out, const struct decide_input *in)
 {
+	CLEANUP(strs_finish) struct strs off = {0};
+
 	for (size_t i = 0; in->snap && i < act_count(in->p); i++) {
 		CLEANUP(losses_finish) struct losses l = {0};
 		CLEANUP_FREE char *text = NULL;
@@ -170,5 +228,8 @@ void add_downtime_risks(struct review *out, const struct decide_input *in)
 			l.has_bastion ? "THE BASTION is among what goes " : "going ", s.host);
 		add_line(out, l.has_bastion ? FINDING_CRIT : FINDING_WARN, text, &l.guests);
 		add_line(out, FINDING_WARN, "not set to start at boot", &l.for_good);
+		add_dependents(out, in, &s, &l.hosts, &off);
+		if ((g ? guest_downtime(&s, g) : host_downtime(&s)) == STAYS_DOWN)
+			strs_merge(&off, &l.hosts);
 	}
 }
