@@ -5,11 +5,20 @@
 use strict;
 use warnings;
 use Digest::SHA qw(sha256_hex);
+use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK SEEK_END);
 
+# No file in /etc/pve is larger than this.
+my $LIMIT = 1 << 20;
+
+# Return a regular file's text. A container can fill its backup's log with warnings, so the middle of
+# a long file is left out.
 sub read_file {
-	open my $file, '<', $_[0] or return '';
-	local $/;
-	return <$file> // '';
+	sysopen my $file, $_[0], O_RDONLY | O_NOFOLLOW | O_NONBLOCK or return '';
+	return '' if !-f $file;
+	read $file, my $text, $LIMIT or return '';
+	seek $file, -$LIMIT, SEEK_END if -s $file > 2 * $LIMIT;
+	read $file, $text, $LIMIT, length $text;
+	return $text;
 }
 
 # Clusters often have the same name, but each has a certificate authority of its own.
@@ -18,7 +27,8 @@ my ($this_node) = $members =~ /"nodename":\s*"([\w.-]+)"/ or die "/etc/pve is no
 my ($cluster) = $members =~ /"cluster":\s*\{\s*"name":\s*"([\w.-]+)"/;
 $cluster = ($cluster // $this_node) . '-' . substr sha256_hex(read_file('/etc/pve/pve-root-ca.pem')), 0, 6;
 
-my $has_excluded_paths = grep { read_file($_) =~ /^[^#\n]*exclude-path/m }
+# A link is not read, so it may hide such a setting.
+my $has_excluded_paths = grep { -l || read_file($_) =~ /^[^#\n]*exclude-path/m }
 	qw(/etc/vzdump.conf /etc/pve/jobs.cfg /etc/pve/vzdump.cron);
 
 # When a guest with each number was last created or destroyed, as far as the lists of tasks go back.
@@ -33,8 +43,15 @@ for my $tasks (map { read_file("/var/log/pve/tasks/$_") } qw(index.1 index activ
 sub included_mounts {
 	my ($config, $log) = @_;
 	my @volumes = grep {/,backup=(?:1|on|yes|true)\b/} $config =~ m{^mp\d+: ([^/].*)}mg;
-	return grep { $log =~ /INFO: including mount point \w+ \('\Q$_\E'\) in backup$/m }
+	return grep { $log =~ /^\S+ \S+ INFO: including mount point \w+ \('\Q$_\E'\) in backup$/m }
 		'/', map {/,mp=([^,\s]+)(?:,|\z)/} @volumes;
+}
+
+# True if a virtual machine has a disk that the backup has not included, or that the next would not.
+sub lacks_disk {
+	my ($config, $log) = @_;
+	my %disks = $config =~ /^((?:ide|sata|scsi|virtio)\d+): (?!.*\bmedia=cdrom)(.*)/mg;
+	return grep { $disks{$_} =~ /,backup=(?:0|no|off|false)\b/ || $log !~ /^\S+ \S+ INFO: include disk '$_'/m } keys %disks;
 }
 
 sub is_on_other_storage {
@@ -52,8 +69,7 @@ sub last_backup {
 	return if $log !~ /^\S+ \S+ INFO: Finished Backup of VM $id /m || $log =~ /^\S+ \S+ ERROR: Backup of VM/m;
 	my ($archive) = $log =~ /^\S+ \S+ INFO: creating [\w ]*archive '(.*)'$/m or return;
 	my ($name) = $log =~ /^\S+ \S+ INFO: (?:CT|VM) Name: (\S+)/m;
-	my $is_partial = $type eq 'lxc' ? $has_excluded_paths
-		: $log =~ /INFO: exclude disk '(?:ide|sata|scsi|virtio)\d/ || $config =~ /^\w+: .*,backup=(?:0|no|off|false)\b/m;
+	my $is_partial = $type eq 'lxc' ? $has_excluded_paths : lacks_disk($config, $log);
 	my @mounts = included_mounts($config, $log);
 	my @configured = $config =~ /^(?:rootfs|mp\d+|virtiofs\d+):/mg;
 	return (

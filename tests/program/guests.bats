@@ -44,13 +44,15 @@ list_containers() # NODE
 	done | paste -sd ,
 }
 
+read_configs() { sed -E "s#/(etc|var)/#$tmp/$1/\1/#g" "$src/src/host/opsdeck-guests.pl" | perl; }
+
 # Let the nodes answer. The second sweep gives the hosts' checks what the first has learned from the nodes.
 look()
 {
 	local node out
 	for node in pve1 pve2 far; do
 		out=$tmp/$node/proxmox-guests
-		sed -E "s#/(etc|var)/#$tmp/$node/\1/#g" "$src/src/host/opsdeck-guests.pl" | perl >"$out.configs.out"
+		read_configs $node >"$out.configs.out"
 		echo "[$(list_containers $node)]" >"$out.containers.out"
 		echo '[]' >"$out.machines.out"
 		grep -r onboot: "$tmp/$node/etc/pve/lxc/" >"$out.onboot.out" || true
@@ -408,4 +410,51 @@ setup()
 	sed -i /onboot/d "$tmp/pve1/etc/pve/lxc/100.conf"
 	look
 	forbidden "onboot: 1" '{reboot: if-needed, host: pve1}'
+}
+
+@test "opsdeck-guests knows what a backup leaves out, and prints no secret" {
+	has "$(read_configs pve1)" "mounts=/"
+	echo '#exclude-path: PATHLIST' >"$tmp/pve1/etc/vzdump.conf"
+	lacks "$(read_configs pve1)" partial
+	printf 'vzdump: nightly\n\texclude-path /srv\n' >"$tmp/pve1/etc/pve/jobs.cfg"
+	has "$(read_configs pve1)" partial=1
+
+	step="a virtual machine"
+	rm "$tmp/home/pve1/lxc/101.conf"
+	config=$tmp/home/pve1/qemu-server/200.conf log=$tmp/pve1/var/log/vzdump/qemu-200.log
+	install -Dm 644 /dev/stdin "$config" <<-END
+		#name: SECRET
+		cipassword: SECRET
+		ide2: local:200/vm-200-cloudinit.qcow2,media=cdrom
+		ipconfig0: gw=10.0.0.1,ip=10.0.0.200/24
+		meta: creation-qemu=7.2.22,ctime=1798669509
+		name: pbx
+		net0: virtio=BC:24:11:76:ED:47,bridge=vmbr0
+		scsi0: local:200/vm-200-disk-0.qcow2,size=52429K
+
+		[PENDING]
+		net1: virtio=BC:24:11:76:ED:48,bridge=vmbr0
+	END
+	printf '2026-12-30 22:35:32 INFO: %s\n' 'VM Name: pbx' "include disk 'scsi0' 'local:200/vm-200-disk-0.qcow2' 52429K" \
+		"creating vzdump archive '/var/lib/vz/dump/a.vma'" 'Finished Backup of VM 200 (00:00:49)' >"$log"
+	is "$(read_configs pve1 | grep -Ev '^(cluster|saved)=' | xargs)" \
+		'by=vzdump created=1798669509 here=1 id=200 ips=10.0.0.200 kind=VM macs=bc:24:11:76:ed:47 name=pbx saved_name=pbx whole=1'
+
+	step="a disk that is newer than the backup"
+	sed -i '1a scsi1: local:200/vm-200-disk-1.qcow2,size=1G' "$config"
+	has "$(read_configs pve1)" partial=1
+}
+
+@test "opsdeck-guests reads no link, pipe or endless log" {
+	log=$tmp/pve1/var/log/vzdump/lxc-101.log
+	last=$(tail -n 1 "$log")
+	sed -i '$d' "$log"
+	truncate -s 1G "$log"
+	printf '\n%s\n' "$last" >>"$log"
+	has "$(ulimit -v 200000 && read_configs pve1)" saved=
+
+	mkfifo "$tmp/pve1/var/log/pve/tasks/index"
+	mv "$log" "$tmp/other"
+	ln -s "$tmp/other" "$log"
+	lacks "$(read_configs pve1)" saved=
 }
