@@ -458,3 +458,17 @@ setup()
 	ln -s "$tmp/other" "$log"
 	lacks "$(read_configs pve1)" saved=
 }
+
+@test "a node that is not enrolled again keeps its alarms" {
+	cp "$src/checks/proxmox-guests/check.yml" "$tmp/share/checks/proxmox-guests/"
+	cp -r --no-preserve=mode "$src/checks/proxmox-nodes" "$tmp/share/checks/"
+	stop pve1 101
+	look
+	for command in "$tmp"/pve1/proxmox-{guests.configs,nodes.cluster}; do
+		: >"$command.out"
+		echo 1 >"$command.rc"
+		echo 'sudo: a password is required' >"$command.err"
+	done
+	sweep
+	has "$(problems)" "101 web: stopped"
+}

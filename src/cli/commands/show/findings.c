@@ -33,6 +33,12 @@ static bool lacks_result(const struct finding *f)
 	return f->expired || f->condition == CONDITION_NOT_CHECKED;
 }
 
+/* A check that may not run one command can still find a problem with its others. */
+static bool only_lacks_rights(const struct finding *f)
+{
+	return f->condition == CONDITION_SUDO_MISSING && f->state == FINDING_UNKNOWN;
+}
+
 static bool matches_filter(
 	const struct snapshot *s, const struct findings_filter *filter, const struct finding *f)
 {
@@ -87,8 +93,7 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 	size_t count = 0;
 
 	for (size_t i = 0; i < n; i++) {
-		if (list[i]->condition != CONDITION_SUDO_MISSING ||
-			!str_eq(list[i]->host, list[at]->host))
+		if (!only_lacks_rights(list[i]) || !str_eq(list[i]->host, list[at]->host))
 			continue;
 		if (i < at)
 			return 0;
@@ -144,8 +149,7 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 		add_hosts_down(&t, s);
 	for (size_t i = 0; i < n; i++) {
 		const struct finding *f = list[i];
-		size_t missing =
-			f->condition == CONDITION_SUDO_MISSING ? count_sudo_missing(list, n, i) : 1;
+		size_t missing = only_lacks_rights(f) ? count_sudo_missing(list, n, i) : 1;
 
 		if (!missing)
 			continue;
