@@ -93,7 +93,7 @@ do_state() {
 
 show_settings() {
 	local back key wanted value
-	back="set $object"
+	back="set $object${p_mac:+ mac=$p_mac}"
 	for key in $keys; do
 		case $key in
 		memory) wanted=$p_memory ;;
@@ -142,7 +142,7 @@ do_show() {
 		else
 			echo "rollback a reboot cannot be taken back"
 		fi
-		echo "revert reboot $object"
+		echo "revert reboot $object${p_mac:+ mac=$p_mac}"
 		;;
 	snapshot:*)
 		if grep -qxF "[$p_name]" "/etc/pve/$configs/$object.conf"; then

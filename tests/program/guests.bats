@@ -353,8 +353,8 @@ setup()
 	look
 	confirm 'host: web'
 	review "$(steps '{reboot: now, host: pve1}')"
-	has "$view" "going down on pve1: web, probably dns"
-	has "$view" "not set to start at boot: probably dns"
+	has "$view" "going down on pve1: web, CT 102 (resolver), probably dns"
+	has "$view" "not set to start at boot: CT 102 (resolver)"
 	has "$view" "LAST RESOLVER goes down: dns"
 	has "$view" "LOSES THE VOTE of: dns"
 	has "$view" "loses its route to: inner"
@@ -399,7 +399,13 @@ setup()
 	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16'; do
 		forbidden "is the bastion" "{guest: 100, do: $words, host: pve1}"
 	done
-	forbidden "by hand" "{command: [$tmp/pct, stop, '100'], host: pve1}"
+	for words in "pct, stop, '100'" "pct, shutdown, --timeout, '9', '100'" "lxc-stop, -n, '100'" 'pvenode, stopall' \
+		'pvesh, create, /nodes/pve1/lxc/100/status/stop' "ha-manager, set, 'ct:100', --state=stopped" \
+		'systemctl, stop, pve-container@100.service' 'systemctl, restart, pve-guests'; do
+		forbidden "is the bastion" "{command: [$tmp/$words], host: pve1}"
+	done
+	review "$(steps "{command: [$tmp/pct, stop, '1000'], host: pve1}, {command: [$tmp/pct, status, '100'], host: pve1}")"
+	lacks "$view" "is the bastion"
 	forbidden "is the bastion" '{command: [/bin/true], host: pve1}' 'rollback: [{guest: 100, do: shutdown, host: pve1}]'
 	forbidden "migrate it" "{command: [$tmp/poweroff], host: pve1}"
 	review "$(steps '{guest: 100, do: snapshot, name: now, host: pve1}')"
@@ -410,6 +416,15 @@ setup()
 	sed -i /onboot/d "$tmp/pve1/etc/pve/lxc/100.conf"
 	look
 	forbidden "onboot: 1" '{reboot: if-needed, host: pve1}'
+}
+
+@test "the bastion is not switched off from within" {
+	sed -i "/  web:/s#replay, replay: .*#local, scratch_dir: $tmp/box}#" fleet.yml
+	git commit -qam local
+	container pve1 100 deck "$(cat /sys/class/net/lo/address)"
+	look
+	review "$(steps "{command: [$tmp/poweroff], host: web}")"
+	has "$view" "is the bastion"
 }
 
 @test "opsdeck-guests knows what a backup leaves out, and prints no secret" {

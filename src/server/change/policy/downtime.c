@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -53,25 +54,52 @@ static bool is_bastion(const struct decide_input *in, const struct guest *g)
 	return !g->is_halted && guest_has_mac(g, in->own_macs);
 }
 
+/* True for a step like `lxc-stop -n 100` or a stop of pve-guests, in any order of its words. */
+static bool seems_to_stop(const struct step *s, const struct guest *g)
+{
+	static const char *const tools[] = {
+		"pct", "qm", "pvesh", "pvenode", "pve", "ha", "lxc", NULL};
+	static const char *const verbs[] = {"shutdown", "stop", "stopped", "stopall", "disabled",
+		"destroy", "suspend", "freeze", "kill", "reboot", "reset", "restart", NULL};
+	static const char *const all[] = {"guests", "stopall", NULL};
+	CLEANUP_FREE char *text = s->argv.n ? strs_join(&s->argv, " ")
+					    : xasprintf("%s %s", s->verb ? s->verb : "", s->object);
+	char *rest = text + (s->argv.n ? path_base(s->argv.v[0]) - s->argv.v[0] : 0);
+	bool has_tool = false, has_verb = false, has_guest = false;
+
+	for (const char *word; (word = strsep(&rest, " /:@=.-")) && !str_eq(word, "exec");) {
+		has_tool |= str_in(word, tools);
+		has_verb |= str_in(word, verbs);
+		has_guest |=
+			str_in(word, all) ? str_eq(s->host, g->node->name) : str_eq(word, g->vmid);
+	}
+	return has_tool && has_verb && has_guest && !step_script(s) && !step_changes_path(s);
+}
+
 /* Return what to do instead of a step that would stop the bastion, which is `g`; or NULL. */
 static const char *bastion_advice(
 	const struct decide_input *in, const struct step *s, const struct guest *g)
 {
-	const struct guest *named = guest_on_node(in->snap, s->host, step_guest(s));
+	const struct guest *named = guest_on_node(in->snap, s->host, g->vmid);
+	const struct snap_host *h = snapshot_host(in->snap, s->host);
+	const char *by_hand = "do this by hand in Proxmox, while no change is running";
 	const char *memory = strmap_get(&s->params, "memory");
 
 	if (str_eq(s->host, g->node->name) && host_downtime(s) == STAYS_DOWN)
 		return "migrate it in Proxmox first, or shut the node down by hand";
 	if (str_eq(s->host, g->node->name) && host_downtime(s) && !starts_at_boot(g))
 		return "let it start at boot first, by a guest step with `do: set, onboot: 1`";
+	if (h && (str_eq(h->transport, "local") || h == g->host) && host_downtime(s) == STAYS_DOWN)
+		return by_hand;
 	/* If the step's node is not known to have this number, the bastion may just have moved. */
-	if (!str_eq(step_guest(s), g->vmid) || (named && named != g))
+	if (!h || (named && named != g))
 		return NULL;
 	/* Even a restart fails, since the server delays its own end until the job has ended. */
-	if (guest_downtime(s, g) || str_eq(strmap_get(&s->params, "onboot"), "0") ||
-		(memory && strtol(memory, NULL, 10) < BASTION_MIN_MIB))
-		return "do this by hand in Proxmox, while no change is running";
-	return NULL;
+	if (str_eq(step_guest(s), g->vmid) &&
+		(guest_downtime(s, g) || str_eq(strmap_get(&s->params, "onboot"), "0") ||
+			(memory && strtol(memory, NULL, 10) < BASTION_MIN_MIB)))
+		return by_hand;
+	return seems_to_stop(s, g) ? by_hand : NULL;
 }
 
 void judge_bastion(struct verdict *v, const struct decide_input *in)
@@ -119,16 +147,20 @@ static void lose_guest(
 	if (g->is_halted)
 		return;
 	l->has_bastion |= is_bastion(in, g);
+	/* A host that merely claims the guest must not displace its name. */
+	if (guest_confirmed(g->host))
+		strs_add(&l->guests, g->host->name);
+	else
+		strs_addf(&l->guests, "%s %s (%s)", g->kind, g->vmid, g->name);
 	for (size_t i = 0; i < in->snap->host_count; i++) {
 		const struct snap_host *h = &in->snap->hosts[i];
 
 		if (!guest_may_be(g, h))
 			continue;
 		strs_add_once(&l->hosts, h->name);
-		strs_addf(&l->guests, "%s%s", guest_confirmed(h) == g ? "" : "probably ", h->name);
+		if (guest_confirmed(h) != g)
+			strs_addf(&l->guests, "probably %s", h->name);
 	}
-	if (l->guests.n == before)
-		strs_addf(&l->guests, "%s %s (%s)", g->kind, g->vmid, g->name);
 	if (with_node && !starts_at_boot(g))
 		strs_add(&l->for_good, l->guests.v[before]);
 }
