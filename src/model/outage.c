@@ -33,10 +33,17 @@ static struct node *node_named(const struct nodes *all, const char *name)
 	return bsearch(&(struct node){.name = name}, all->v, all->n, sizeof *all->v, by_name);
 }
 
-/* Return what the host depends on, or NULL. A guest's node counts while that is down. */
-static const char *parent_of(const struct snap_host *h)
+/*
+ * Return what the host depends on, or NULL. A guest's node counts while that is down, unless the
+ * node is itself behind the guest, as with a virtual router.
+ */
+static const char *parent_of(const struct snapshot *s, const struct snap_host *h)
 {
-	return guest_confirmed(h) && h->guest->node->down ? h->guest->node->name : h->behind;
+	const struct snap_host *node = guest_confirmed(h) ? h->guest->node : NULL, *up = node;
+
+	for (int links = 0; up && up != h && links < BEHIND_MAX; links++)
+		up = snapshot_host(s, up->behind);
+	return node && node->down && up != h ? node->name : h->behind;
 }
 
 static struct nodes make_nodes(struct snapshot *s)
@@ -57,7 +64,7 @@ static struct nodes make_nodes(struct snapshot *s)
 		struct node *n = node_named(&all, s->hosts[i].name);
 
 		n->host = &s->hosts[i];
-		n->parent = parent_of(n->host) ? node_named(&all, parent_of(n->host)) : NULL;
+		n->parent = parent_of(s, n->host) ? node_named(&all, parent_of(s, n->host)) : NULL;
 	}
 	for (size_t i = 0; i < all.n; i++) {
 		struct node *up = all.v[i].parent;
@@ -139,7 +146,7 @@ void outages_find(struct snapshot *s)
 	size_t most = 0;
 
 	for (size_t i = 0; i < s->host_count; i++)
-		most += s->hosts[i].down && parent_of(&s->hosts[i]);
+		most += s->hosts[i].down && parent_of(s, &s->hosts[i]);
 	reset_outages(s, most);
 	if (!most)
 		return;

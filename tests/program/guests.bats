@@ -427,6 +427,17 @@ setup()
 	has "$view" "is the bastion"
 }
 
+@test "a node behind its own guest is one finding with it" {
+	sed -i 's/pve1: {/&behind: web, /' fleet.yml
+	git commit -qam router
+	look
+	confirm
+	down pve1 web
+	look
+	is "$(problems | wc -l)" 1
+	has "$(problems)" "down with 1 host behind it"
+}
+
 @test "opsdeck-guests knows what a backup leaves out, and prints no secret" {
 	has "$(read_configs pve1)" "mounts=/"
 	echo '#exclude-path: PATHLIST' >"$tmp/pve1/etc/vzdump.conf"
