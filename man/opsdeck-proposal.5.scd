@@ -226,7 +226,8 @@ which needs a permit.
 *confirm*
 	{confirm: guests} records in _fleet.yml_ which Proxmox guest each host is,
 	as *opsdeck get tree* shows it. Without
-	*host* or *hosts*, this takes up to 50 hosts whose guest has their name or address.
+	*host* or *hosts*, this takes the hosts that have no match yet, and whose guest has
+	their name or address. The review calls any other match doubtful.
 
 *append*
 	Add *text* to the end of _runbooks/NAME.md_ or _memory/NAME.md_, or create the file. A

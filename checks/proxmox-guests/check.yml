@@ -73,6 +73,7 @@ facts: |
    | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}
      + if .uptime > 0 then {memory: .mem, uptime, up: started} else {} end] as $all
   | {read: (.machines.status == "ran" and .containers.status == "ran"),
+     hidden: {cluster: (.configs.value[0].cluster // $previous.hidden.cluster)},
      known: (known | if . then with_entries(.value.onboot = ($onboot[.key] // null)) else . end),
      missing: (($params.proxmox_guests | list | map(tostring)) - [$all[] | .id, .name]),
      guests: [$all[] | select(.template != 1 and (listed_in($params.proxmox_guests_ignore) | not))

@@ -19,6 +19,14 @@ static void copy_text(char *out, size_t size, const struct finding_item *item, c
 	snprintf(out, size, "%.*s", (int)v.len, v.len ? v.text : "");
 }
 
+struct guest *guest_with_identity(const struct snapshot *s, const char *identity)
+{
+	for (size_t i = 0; i < s->guest_count; i++)
+		if (str_eq(s->guests[i].identity, identity))
+			return &s->guests[i];
+	return NULL;
+}
+
 /* After a failover, the last report of the dead node still has the guest, so add that one last. */
 static void add_guests(struct snapshot *s, const struct snap_host *node)
 {
@@ -26,7 +34,7 @@ static void add_guests(struct snapshot *s, const struct snap_host *node)
 
 	for (size_t i = 0; f && i < f->item_count; i++) {
 		struct guest g = {.node = node, .finding = f, .item = &f->items[i]};
-		bool has_moved = false;
+		const struct guest *twin;
 
 		copy_text(g.identity, sizeof g.identity, g.item, "identity");
 		copy_text(g.vmid, sizeof g.vmid, g.item, "number");
@@ -35,10 +43,8 @@ static void add_guests(struct snapshot *s, const struct snap_host *node)
 		g.macs = values_find(g.item->values, "macs");
 		g.ips = values_find(g.item->values, "ips");
 		g.is_halted = values_find(g.item->values, "halted").len;
-		for (size_t k = 0; node->error && k < s->guest_count; k++)
-			has_moved |= !s->guests[k].node->error &&
-				     str_eq(s->guests[k].identity, g.identity);
-		if (*g.vmid && guest_identity_ok(g.identity) && !has_moved)
+		twin = node->error ? guest_with_identity(s, g.identity) : NULL;
+		if (*g.vmid && guest_identity_ok(g.identity) && (!twin || twin->node->error))
 			*ARR_ADD(s->guests, s->guest_count, s->guest_cap) = g;
 	}
 }
@@ -68,15 +74,14 @@ static void add_backups(struct snapshot *s, const char *node)
 	for (size_t i = 0; f && i < f->item_count; i++) {
 		double saved = values_find(f->items[i].values, "saved").number;
 		char identity[sizeof s->guests->identity];
+		struct guest *g;
 
 		copy_text(identity, sizeof identity, &f->items[i], "identity");
-		for (struct guest *g = s->guests; g < s->guests + s->guest_count; g++) {
-			if (saved > (double)g->saved && saved < (double)f->at_ms / 1000 + 3600 &&
-				str_eq(g->identity, identity) &&
-				!objects_to_backup(snapshot_finding(s, node, "vzdump"), g, saved)) {
-				g->saved = (int64_t)saved;
-				g->backup_values = f->items[i].values;
-			}
+		g = guest_with_identity(s, identity);
+		if (g && saved > (double)g->saved && saved < (double)f->at_ms / 1000 + 3600 &&
+			!objects_to_backup(snapshot_finding(s, node, "vzdump"), g, saved)) {
+			g->saved = (int64_t)saved;
+			g->backup_values = f->items[i].values;
 		}
 	}
 }
@@ -152,34 +157,38 @@ static bool runs_on(const struct guest *g, const struct snap_host *h)
 	return g;
 }
 
+/* If the host's best claim is in doubt, no weaker one takes its place. */
 static void match_host(struct snapshot *s, struct snap_host *h)
 {
 	struct guest *best = NULL;
-	int best_strength = 0;
+	int best_rank = 0;
+	bool is_tied = false;
 
-	h->doubt = h->identity ? "no node has the guest that fleet.yml names" : NULL;
 	for (struct guest *g = s->guests; g < s->guests + s->guest_count; g++) {
-		if (!guest_may_be(g, h) || runs_on(g, h) || strength(h, g) < best_strength)
+		int rank = guest_may_be(g, h) ? 2 * strength(h, g) + !g->is_halted : -1;
+
+		if (rank < best_rank || runs_on(g, h))
 			continue;
-		if (!strength(h, g)) {
-			h->doubt = "it no longer has the MAC address of its guest";
-		} else if (has_rival(s, h, g)) {
-			h->doubt = "another host claims the same guest";
-		} else if (has_double(s, g)) {
-			h->doubt = "several guests have its MAC address";
-		} else if (strength(h, g) == best_strength) {
-			h->doubt = "it has the addresses of several guests";
-			best = NULL;
-		} else {
-			best = g;
-			best_strength = strength(h, g);
-		}
+		is_tied = rank == best_rank;
+		best = g;
+		best_rank = rank;
 	}
-	if (!best)
-		return;
-	best->host = h;
-	h->guest = best;
-	h->doubt = best->is_halted && !h->error ? "it answers, but its guest does not run" : NULL;
+	if (!best) {
+		h->doubt = h->identity ? "no node has the guest that fleet.yml names" : NULL;
+	} else if (!strength(h, best)) {
+		h->doubt = "it no longer has the MAC address of its guest";
+	} else if (has_rival(s, h, best)) {
+		h->doubt = "another host claims the same guest";
+	} else if (has_double(s, best)) {
+		h->doubt = "several guests have its MAC address";
+	} else if (is_tied) {
+		h->doubt = "it has the addresses of several guests";
+	} else {
+		best->host = h;
+		h->guest = best;
+		if (best->is_halted && !h->error)
+			h->doubt = "it answers, but its guest does not run";
+	}
 }
 
 static bool is_down_with_guest(const struct snap_host *h)
@@ -253,7 +262,7 @@ bool guest_is_plausible(const struct snap_host *h)
 {
 	size_t n = strcspn(h->name, ".");
 
-	return guest_is_unconfirmed(h) &&
+	return guest_is_unconfirmed(h) && !h->identity &&
 	       (value_has_word(h->guest->ips, h->address) ||
 		       (strcspn(h->guest->name, ".") == n &&
 			       !strncasecmp(h->guest->name, h->name, n)));
@@ -273,14 +282,24 @@ bool guest_backup_is_whole(const struct guest *g)
 	return values_find(g->backup_values, "whole").len;
 }
 
-static bool is_reported_as_host(const struct snapshot *s, const struct finding_item *item)
+static struct value cluster_of(const struct snapshot *s, const char *node)
+{
+	const struct finding *f = snapshot_finding(s, node, GUESTS_CHECK);
+
+	return values_find(f ? f->values : NULL, "cluster");
+}
+
+static bool is_reported_as_host(
+	const struct snapshot *s, const struct finding *f, const struct finding_item *item)
 {
 	const struct snap_host *node = snapshot_host(s, item->name);
+	struct value ours = cluster_of(s, f->host), its = cluster_of(s, item->name);
 
 	for (size_t i = 0; i < s->guest_count; i++)
 		if (s->guests[i].item == item)
 			return is_down_with_guest(s->guests[i].host);
-	return node && node->down;
+	return node && node->down && its.len && its.len == ours.len &&
+	       !memcmp(its.text, ours.text, its.len);
 }
 
 bool guests_explain(const struct snapshot *s, const struct finding *f)
@@ -293,7 +312,7 @@ bool guests_explain(const struct snapshot *s, const struct finding *f)
 	for (size_t i = 0; i < f->item_count; i++) {
 		if (!finding_state_is_problem(f->items[i].state))
 			continue;
-		if (!is_reported_as_host(s, &f->items[i]))
+		if (!is_reported_as_host(s, f, &f->items[i]))
 			return false;
 		any = true;
 	}

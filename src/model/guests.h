@@ -31,13 +31,15 @@ struct guest {
 
 /* Recompute s->guests and each host's match, and say why the hosts of halted guests are down. */
 void guests_find(struct snapshot *s);
+/* Return the first guest with this identity, or NULL. */
+struct guest *guest_with_identity(const struct snapshot *s, const char *identity);
 /* Return the guest with this number on a node, or NULL. */
 const struct guest *guest_on_node(const struct snapshot *s, const char *node, const char *vmid);
 /* Return the guest of a host (may be NULL) if the match is confirmed and beyond doubt, or NULL. */
 const struct guest *guest_confirmed(const struct snap_host *h);
 /* True if the host has a match that fleet.yml does not name. */
 bool guest_is_unconfirmed(const struct snap_host *h);
-/* True if, in addition, the node has the host's name or address for that guest. */
+/* True if, in addition, it is the host's first match, and the guest has its name or address. */
 bool guest_is_plausible(const struct snap_host *h);
 /* Count the hosts for which that is true. */
 size_t guests_to_confirm(const struct snapshot *s);

@@ -187,6 +187,7 @@ setup()
 	has "$(coverage web)" "in PBS with the whole guest"
 	has "$(coverage web films)" "leaves out this mount"
 	has "$(table fleet)" "web 2h"
+	has "$(menu web 'key esc' 'resize 200x60')" "last 2h"
 
 	migrate pve1 pve2 101
 	look
@@ -204,6 +205,11 @@ setup()
 	is "$(problems | wc -l)" 1
 	has "$(problems)" "down with 1 host behind it"
 	wait_for grep -qF "pve2 and 1 host behind it" "$tmp/sent"
+
+	step="a node of the same name in another cluster keeps its alarm"
+	cp "$tmp"/{pve1,far}/proxmox-nodes.cluster.out
+	look
+	has "$(problems)" "far proxmox-nodes"
 
 	step="another node takes over"
 	migrate pve2 pve1 101
@@ -285,7 +291,7 @@ setup()
 	container pve1 101 web bc:24:11:00:00:03
 	has_mac web bc:24:11:00:00:03
 	look
-	confirm
+	confirm 'host: web'
 	gets_nothing web
 
 	make_pve1_local
@@ -322,7 +328,7 @@ setup()
 	look
 	confirm
 	lacks "$(cat fleet.yml)" /102/
-	has "$(menu evil)" "although that is named vault"
+	has "$(menu evil)" "CT 102 (vault) on pve1"
 	gets_nothing evil
 
 	step="a confirmed match stays"
@@ -425,6 +431,35 @@ setup()
 	look
 	review "$(steps "{command: [$tmp/poweroff], host: web}")"
 	has "$view" "is the bastion"
+}
+
+@test "a review says what a match is, whatever the proposer says" {
+	container pve1 102 vault $other_mac
+	has_mac evil $other_mac
+	look
+	review "$(propose '{confirm: guests, host: evil, reason: evil is CT 102 (evil) on pve1.}')"
+	has "$view" "DOUBTFUL MATCH: evil is CT 102 (vault) on pve1"
+
+	identity=$(read_configs pve1 | sed -n 's/^cluster=//p')/101/$web_mac
+	content=$(sed "s#far: {#&guest: '$identity', #; s#pve2: {#&guest: a/1/0, #; s/$/\\\\n/" fleet.yml | tr -d '\n')
+	review "$(steps "{reference: fleet.yml, content: \"$content\"}")"
+	has "$view" "DOUBTFUL MATCH: far is CT 101 (web) on pve1"
+	has "$view" "DOUBTFUL MATCH: pve2 is a guest that no node has"
+}
+
+@test "a foreign node cannot take over a confirmed host" {
+	add_host dns 'address: 10.0.0.102'
+	git commit -qam dns
+	container pve1 102 dns $other_mac
+	look
+	confirm
+	container far 103 copy $other_mac
+	container far 102 dns bc:24:11:00:00:03
+	look
+	refused 2 "several guests" propose '{confirm: guests, host: dns}'
+	rm "$tmp/pve1/etc/pve/lxc/102.conf"
+	look
+	refused 2 "name a host" propose '{confirm: guests}'
 }
 
 @test "a node behind its own guest is one finding with it" {

@@ -288,8 +288,8 @@ static void offer_confirm(struct app *a, const struct snap_host *h)
 		add_entry(a, "c", "confirm", "which guest each host is, in one list", step);
 	if (!guest_is_unconfirmed(h) || guest_is_plausible(h))
 		return;
-	help = xasprintf("that %s is %s %s, although that is named %s", h->name, h->guest->kind,
-		h->guest->vmid, h->guest->name);
+	help = xasprintf("that %s is %s %s (%s) on %s", h->name, h->guest->kind, h->guest->vmid,
+		h->guest->name, h->guest->node->name);
 	doc_set_str(step, "host", h->name);
 	add_entry(a, "i", "confirm", help, step);
 }

@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/mem.h"
+#include "model/guests.h"
 #include "ui/rows/rows.h"
 
 /* What the backup checks of a host say. The times are epoch seconds, or NAN if there is none. */
@@ -60,6 +61,8 @@ static struct protection protection_of(const struct snapshot *s, const struct sn
 		for (size_t k = 0; k < s->findings[i].item_count; k++)
 			count_item(&p, &s->findings[i].items[k]);
 	}
+	if (isnan(p.last) && guest_confirmed(h) && h->guest->saved)
+		p.last = (double)h->guest->saved;
 	return p;
 }
 

@@ -5,7 +5,9 @@
 #include "server/change/apply/waves.h"
 #include "server/change/policy/internal.h"
 #include "config/proposal/proposal.h"
+#include "config/fleet/fleet.h"
 #include "config/proposal/review.h"
+#include "model/guests.h"
 #include "model/fleet/hours.h"
 
 /* Collect the hosts of the steps that the limit applies to. Return false if there are none. */
@@ -232,6 +234,32 @@ static void add_margin(struct review *out, const struct decide_input *in, const 
 			"quorum margin %d (%d without %s)", worst->spare, margin, who);
 }
 
+/* Spell out the matches that a step adds to fleet.yml, whatever its proposer says about them. */
+static void add_matches(struct review *out, const struct snapshot *snap, const struct step *s)
+{
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
+
+	if (!step_is(s, TYPE_REFERENCE) || !s->content || !str_eq(s->object, "fleet.yml") ||
+		fleet_read(&fleet, s->content, s->content_len, s->object, NULL))
+		return;
+	for (size_t i = 0; i < fleet->host_count; i++) {
+		const struct host *h = &fleet->hosts[i];
+		const struct snap_host *now = snapshot_host(snap, h->name);
+		const struct guest *g = guest_with_identity(snap, h->guest);
+		bool fits = now && now->guest == g && guest_is_plausible(now);
+
+		if (!h->guest || (now && str_eq(now->identity, h->guest)))
+			continue;
+		if (g)
+			review_add_risk(out, fits ? FINDING_OK : FINDING_CRIT,
+				"%s%s is %s %s (%s) on %s", fits ? "" : "DOUBTFUL MATCH: ", h->name,
+				g->kind, g->vmid, g->name, g->node->name);
+		else
+			review_add_risk(out, FINDING_CRIT,
+				"DOUBTFUL MATCH: %s is a guest that no node has", h->name);
+	}
+}
+
 void decide_risks(struct review *out, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
@@ -240,4 +268,6 @@ void decide_risks(struct review *out, const struct decide_input *in)
 	add_margin(out, in, &hosts);
 	add_downtime_risks(out, in);
 	add_backup_risks(out, in);
+	for (size_t i = 0; in->snap && in->snap->guest_count && i < in->p->step_count; i++)
+		add_matches(out, in->snap, &in->p->steps[i]);
 }

@@ -31,7 +31,6 @@
 #define PROSE_KEYS "title", "reason", "runbook", "expires", "what_changed"
 #define APPEND_WANT "runbooks/NAME.md or memory/NAME.md"
 #define APPEND_MAX 16384
-#define CONFIRM_MAX 50 /* the matches must fit into a proposal's reason */
 
 struct editing {
 	struct server_core *core;
@@ -183,7 +182,7 @@ static int edit_confirm(struct editing *x)
 {
 	static const char *const keys[] = {"confirm", "host", "hosts", PROSE_KEYS, NULL};
 	bool is_for_all = !doc_get(x->step, "host") && !doc_get(x->step, "hosts");
-	CLEANUP(strs_finish) struct strs hosts = {0}, lines = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
 	if (!str_eq(doc_get_str(x->step, "confirm", NULL), "guests"))
 		return load_err(&x->l, x->step, "the value of confirm must be guests");
@@ -191,7 +190,7 @@ static int edit_confirm(struct editing *x)
 		(!is_for_all && read_hosts(&hosts, x, keys)) ||
 		!(x->snap = core_snapshot(x->core, x->l.e)))
 		return -1;
-	for (size_t i = 0; is_for_all && i < x->snap->host_count && hosts.n < CONFIRM_MAX; i++)
+	for (size_t i = 0; is_for_all && i < x->snap->host_count; i++)
 		if (guest_is_plausible(&x->snap->hosts[i]) &&
 			fleet_host(x->core->estate->fleet, x->snap->hosts[i].name))
 			strs_add(&hosts, x->snap->hosts[i].name);
@@ -205,11 +204,8 @@ static int edit_confirm(struct editing *x)
 		if (!h || !guest_is_unconfirmed(h))
 			return err_set(x->l.e, ERR_INPUT, "%s has no match to confirm: %s",
 				hosts.v[i], h && h->doubt ? h->doubt : "see `opsdeck get tree`");
-		strs_addf(&lines, "%s is %s %s (%s) on %s.", h->name, h->guest->kind,
-			h->guest->vmid, h->guest->name, h->guest->node->name);
 	}
 	x->title = xstrdup("confirm which guest each host is");
-	x->reason = strs_join(&lines, "\n");
 	return edit_hosts(x, &hosts, set_guest);
 }
 
