@@ -194,7 +194,10 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	ln -s "$root/srv" srv/open/own/link
 	ln -s ../wiki srv/shop/link
 	ln -s wiki srv/link
-	binds "$root"/srv/{shop,shop/link,open/own/link/wiki,link}
+	mkdir -p var/cache/app
+	ln -s "$root/srv/wiki" var/cache/app/link
+	ln -s ../var/cache/app srv/alias
+	binds "$root"/srv/{shop,shop/link,open/own/link/wiki,link,alias/link} "$root/var/cache/app"
 	step="links of other accounts and of containers"
 	is "$(awk -v RS= '/files=/' found | sed -n 's,^name=.*/srv/,,p' | sort | xargs)" 'link shop wiki'
 }

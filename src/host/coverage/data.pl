@@ -35,6 +35,7 @@ sub postgresql_names {
 	my ($directory, @numbers) = @_;
 	my ($handle) = open_path("$directory/global/1262", 0) or return;
 	return unless -f $handle;
+	local $) = '65534 65534';
 	local $> = (stat _)[4];
 	open my $file, '<', path_of_handle($handle) or return;
 	read $file, my $rows, 1e6 or return;
@@ -167,7 +168,9 @@ sub add_container_data {
 	return $status == 0 unless @ids;
 	my @lines = lines_of($program, qw(container inspect --format), $CONTAINER_FORMAT, @ids);
 	my @sources = uniq map { json_string($_, 'Source') } grep {/,"RW":true/} map { split /\t/ } @lines;
-	push @container_paths, located($_) for grep { m{^/} && s/^\Q$ROOT\E//r !~ $SYSTEM_PATH } sort @sources;
+	# A container that can write to one of these directories has the host anyway.
+	my $whole_system = qr{^\Q$ROOT\E/(?:etc|usr|run|var|var/run|var/lib|var/lib/docker)?\z};
+	push @container_paths, located($_) for grep { m{^/} && !/$whole_system/ } sort @sources;
 	for (sort @lines) {
 		my ($about, @mounted) = split /\t/ or next;
 		my $container = json_string($about, 'name') =~ s{^/|\.[a-z0-9]{25}\z}{}gr;
