@@ -16,7 +16,23 @@ static void describe_host(struct row *r, const struct rows_input *in)
 		*r->remark = '\0';
 }
 
-static void summarize(struct list *l, const struct rows_source *source)
+/* True if a finding of the pane is a problem, on the host that the list is about, or else on any.
+ */
+static bool has_problem(const struct rows_input *in, enum pane pane)
+{
+	const struct snap_host *h =
+		in->about && in->about->host ? snapshot_host(in->snap, in->about->host) : NULL;
+
+	if (!h)
+		return finding_state_is_problem(in->snap->pane_states[pane]);
+	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++)
+		if (snapshot_pane(in->snap, i) == pane &&
+			finding_state_is_problem(in->snap->findings[i].state))
+			return true;
+	return false;
+}
+
+static void summarize(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;
 	char total[32] = "";
@@ -31,7 +47,7 @@ static void summarize(struct list *l, const struct rows_source *source)
 		snprintf(l->summary, size, "%zu%s not ok", wrong, total);
 	else if (counts[FINDING_UNKNOWN])
 		snprintf(l->summary, size, "%zu%s unknown", counts[FINDING_UNKNOWN], total);
-	else if (source->pane && finding_state_is_problem(l->input.snap->pane_states[source->pane]))
+	else if (source->pane && has_problem(in, source->pane))
 		snprintf(l->summary, size, "incomplete");
 	else if (counts[FINDING_EXCEPTED])
 		snprintf(l->summary, size, "%zu%s excepted", counts[FINDING_EXCEPTED], total);
@@ -73,7 +89,7 @@ void rows_of_table(struct list *l, const struct rows_source *source, const struc
 	}
 	sort_by_deadline(l);
 	list_sort_worst(l);
-	summarize(l, source);
+	summarize(l, source, in);
 }
 
 const struct rows_source rows_table = {
@@ -159,7 +175,7 @@ static void quorum_rows(
 		last = f;
 	}
 	list_sort_worst(l);
-	summarize(l, source);
+	summarize(l, source, in);
 }
 
 const struct rows_source rows_quorum = {
