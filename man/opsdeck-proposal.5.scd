@@ -608,12 +608,28 @@ The replacement is refused in these cases:
 - The path is or contains the source of a bind mount. Unmount that until the data is replaced.
 - The data is on another file system, because an ordinary account can write to the top of the path's.
 - The path has a symbolic link, or a container's mount would lead through one in the restored data.
-- An ordinary account can rename a directory above the path, and that directory has another owner or mode
-  than in the snapshot.
-- The data has set-ID files, file capabilities or devices. Read their list on the host, and delete them or add "setuid: keep".
 - An account other than root has restored it, and does not own the path, or the directory in which it is
   missing. Such data has lost its owners, and the account's group has only the rights of everybody.
   Declare the repository for root, or first make the path with that owner.
+
+It is also refused if it has one of the following risks, unless the step names that, as in "accept: [origin, rights]".
+The review then describes each risk, and says where on the host the names of the files are listed. In the
+cockpit, the menu entry "accept" accepts the first two. A revert accepts the risks of the former data.
+
+*origin*
+	The files may be only a part of the directory, or from another one. The job was not given this
+	absolute path or one above it, or borg has read its paths from a file, or an ordinary account or a container could have
+	put a symbolic link into one of them. Data that an account other than root has restored always has this risk.
+
+*rights*
+	An ordinary account would gain something. It would find the files of others below a directory that it
+	can write to, or a file would have it as its new owner, or would be more open than it is now.
+	ACLs and shared directories with the sticky bit count too, and so does a directory above the path that is
+	missing, or is not known to have the rights that it had.
+	Accounts that can become root anyway do not count.
+
+*setuid*
+	The data has set-ID files, file capabilities or devices, or could not be examined.
 
 # REBOOTS
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of backup.yml; see RESTORING FROM A BACKUP in opsdeck-proposal(5). The runner reads this
-# file before each phase, with `set -efu`, after containers.sh, datasets.sh and consumers.sh.
+# file before each phase, with `set -efu`, after containers.sh, datasets.sh, consumers.sh and gains.sh.
 #
 # The data sets of this step have one part, and one of these types:
 #
@@ -17,15 +17,16 @@
 #               and then "acl" if the mode does not tell their rights
 #   origin      "UID TEXT": the account that has restored it, and from where
 #   survey      lines for the review of `replace`
-#   privileged  the set-ID files, files with capabilities, and devices
-#   doubtful    exists if the job was not given this path or one above it, so that the files may be from elsewhere
+#   risks       lines "REASON ACCOUNT NAME": the gains of gains.sh, and with the reason "setuid" the set-ID
+#               files, files with capabilities, and devices
+#   examined    the rights of the path and its parents for which the risks were listed, if that took long
+#   named       the answer of named_depth in backup_restore.sh
 #   was-live    exists if the data has been at the path, and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
 
 restore_seconds=43200
 estimate_seconds=10
-doubt='the job has saved only parts of it, names a part again, or has used a relative path: restore an absolute path that the job names'
 
 # The server writes %XX for the bytes that the words of a step cannot have.
 decode_path() {
@@ -167,7 +168,7 @@ ask_repository() {
 
 restore_state() {
 	local found
-	if [ -z "$repository" ] || [ -z "$p_snapshot" ] || [ -n "$p_data$p_stop$p_setuid" ]; then
+	if [ -z "$repository" ] || [ -z "$p_snapshot" ] || [ -n "$p_data$p_stop$p_accept" ]; then
 		refuse "restore needs the params repository and snapshot, and takes no others"
 	fi
 	need_repository
@@ -187,13 +188,13 @@ snapshot_text() {
 	old snapshot | sed -E 's/^(.{8})[^ ]* ([^ ]*) ?(.{0,100}).*/the snapshot \1 of \2 (\3)/'
 }
 
-# measure SECONDS: set $extent, $entries, $kib and $doubtful; see measure_path in backup_restore.sh.
+# measure SECONDS: set $extent, $entries and $kib; see measure_path in backup_restore.sh.
 measure() {
 	local answer
 	answer=$(ask_repository measure-path "$(snapshot_id)" "$path" "$1")
 	# The numbers are used in shell arithmetic.
-	read -r extent entries kib doubtful <<-END
-		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2} [01]')
+	read -r extent entries kib <<-END
+		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2}')
 	END
 	case $extent:$entries in
 	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
@@ -230,7 +231,7 @@ disk_usage() {
 }
 
 restore_show() {
-	local store why extent entries kib doubtful least=''
+	local store why extent entries kib least=''
 	need_repository
 	store=$(choose_store)
 	measure $estimate_seconds
@@ -246,7 +247,6 @@ restore_show() {
 	if [ "$extent" = whole ] && [ "$kib" -gt "$(spare_kib "${store%/*}/")" ]; then
 		echo "warn it does not fit unless its files are sparse or compressed, and is stopped if space runs out"
 	fi
-	[ "$doubtful" = 0 ] || echo "warn replace cannot put it in place, since $doubt, or copy the files by hand"
 	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
 		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
 		echo "warn the group of that account gets no more rights to them than everybody has"
@@ -341,13 +341,14 @@ count_inner_links() {
 # Print what matters about the data in $place, but no names: everybody can read a review.
 survey() {
 	local modes uid owners='' links writable shared acls
-	modes=$(find_saved -exec ls -ldnq {} + 2>/dev/null |
-		awk '{ count[$3 " " $1]++ } END { for (key in count) print count[key], key }')
+	modes=$(find_saved -exec stat -c '%u %A' {} + 2>/dev/null |
+		awk '{ count[$0]++ } END { for (key in count) print count[key], key }')
 	for uid in $(echo "$modes" | cut -d ' ' -f 2 | sort -un | sed '21s/.*/others/; 21q'); do
 		owners="${owners:+$owners, }$(account_name "$uid")"
 	done
 	links=$(($(count_modes '^l') - $(count_inner_links)))
-	writable=$(count_modes '^[^l].......w') acls=$(count_modes '[+]$')
+	writable=$(count_modes '^[^l].......w')
+	acls=$(for_saved ls -ldnq 2>/dev/null | grep -c '^[^ ]*+ ' || true)
 	shared=$(count_modes '^[^l]....w')
 	echo "note its $(count_modes .) files and directories belong to $owners"
 	[ "$links" = 0 ] || echo "warn symbolic links that can lead out of it: $links"
@@ -369,15 +370,32 @@ list_privileged() {
 	fi
 }
 
-# Write the files "survey" and "privileged". Several reviews can do so at once.
+# surroundings PARENTS_STATE: print the file "examined".
+surroundings() {
+	echo "$1$newline$(describe "$direct$path")"
+}
+
+# list_risks PARENTS_STATE WORK_DIRECTORY: print the file "risks".
+list_risks() {
+	list_privileged >"$2/privileged" &&
+		tr -c '\n -~' '?' <"$2/privileged" | sed "s|^|setuid several ${place%/*}/|" &&
+		list_gains "$(echo "$1" | sed -En 's/^(above|missing) //p')" "$(grep -sx '[0-9]*' "$index/named" || echo 0)" "$2"
+}
+
+# examine PARENTS_STATE: write the files "risks", "survey" and "examined".
 examine() {
-	if ! list_privileged >"$index/new.$$" 2>/dev/null; then
-		rm -f "$index/new.$$"
-		refuse "cannot examine all files in $place: restore it again, or a part of it"
+	local start work="$index/work"
+	start=$(date +%s)
+	rm -rf "$work" "$index/examined"
+	mkdir "$work"
+	surroundings "$1" >"$work/examined"
+	if ! list_risks "$1" "$work" >"$work/risks" 2>/dev/null; then
+		echo "unexamined several $place" >"$work/risks"
 	fi
-	mv "$index/new.$$" "$index/privileged"
-	survey >"$index/new.$$"
-	mv "$index/new.$$" "$index/survey"
+	survey >"$work/survey"
+	mv "$work/risks" "$work/survey" "$index"
+	[ $(($(date +%s) - start)) -le $estimate_seconds ] || mv "$work/examined" "$index"
+	rm -r "$work"
 }
 
 # check_complete ID: what a damaged backup still has may be all that is left, so it outlasts the failure.
@@ -396,20 +414,22 @@ check_complete() {
 	if [ "$count" != 0 ]; then
 		describe_set "$1" partial
 		echo "copy what is intact from $place by hand, or restore another snapshot or a smaller part"
+		echo "it was not examined: beware of links and set-user-ID files"
 	fi
 	refuse "$failure"
 }
 
 restore_apply() {
-	local chosen_store extent entries kib doubtful id uid place stage
+	local chosen_store extent entries kib named id uid place stage
 	need_repository
 	uid=$(id -u -- "${backup_user%%:*}")
 	chosen_store=$(choose_store)
 	measure 500
+	named=$(ask_repository named-depth "$(snapshot_id)" "$path")
 	need_room "$chosen_store"
 	open_store "$chosen_store"
 
-	# The working directory is a second part for now, so that it is removed with the data set.
+	# The working directory is a second part until the restore ends, so that it is removed with the data set.
 	new_set "$dir/restored" incomplete "$path$newline$path"
 	read -r id <"$dir/restored"
 	index=$data_index/$id place=$(places "$id" | sed -n 1p) stage=$(places "$id" | sed -n 2p)
@@ -422,9 +442,9 @@ restore_apply() {
 	record "$index/parts" "$place$tab$path"
 
 	check_complete "$id"
-	examine
-	[ "$doubtful" = 0 ] || touch "$index/doubtful"
+	record "$index/named" "$(echo "$named" | grep -Ex -m 1 '[0-9]{1,4}' || echo unknown)"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
+	examine "$(parents_state)"
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
 	echo "it is restored as $place"
@@ -507,7 +527,7 @@ restored_link_in() {
 # An engine follows a link in the source of a mount, and would give the container what it leads to.
 check_mount_sources() {
 	local container source link
-	container_mounts true | while read -r _ container _ source; do
+	printf '%s\n' "$mounts" | while read -r _ container _ source; do
 		link=$(restored_link_in "$source")
 		if [ -n "$link" ]; then
 			refuse "$container mounts $source, which has a link in the restored data: check and remove $link"
@@ -517,20 +537,8 @@ check_mount_sources() {
 
 check_restored() {
 	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
-	if [ -e "$index/doubtful" ]; then
-		refuse "cannot replace it, since $doubt, or copy the files from $place by hand"
-	fi
 	check_account
 	check_mount_sources
-	# Its users may have changed the data, or an operator may have removed what was refused.
-	if [ -e "$index/was-live" ] || [ -s "$index/privileged" ]; then
-		examine
-	fi
-	echo "privileged $(sort "$index/privileged" | sum)"
-	if [ -s "$index/privileged" ] && [ -z "$p_setuid" ]; then
-		refuse "it has set-ID files, file capabilities or devices, which can give others the rights of root:" \
-			"read $index/privileged on the host, and delete them or add \`setuid: keep\` to the step"
-	fi
 }
 
 # former_rights DIRECTORY: print the "UID:GID MODE" that it had above the saved data, or nothing.
@@ -556,83 +564,121 @@ missing_state() {
 	echo "doubt only its owner can enter $1, since $why: if others need to, first make it yourself, or restore it as a whole"
 }
 
-# owns_all UID: true if every file of the data belongs to this ordinary account.
-owns_all() {
-	[ "$1" != 0 ] && [ -z "$({ find_saved ! -user "$1" || echo failed; } 2>/dev/null | sed -n 1p)" ]
+# Print the state of the directories above the path.
+parents_state() {
+	local above real
+	for above in $(parents); do
+		real=$(decode_path "$above")
+		if exists "$real"; then
+			echo "above $(rights_of "$real") $above$(acl_mark "$direct$real")"
+		else
+			missing_state "$above"
+		fi
+	done
 }
 
-# An account that can replace a directory above the path could also do so during the backup, with a link
-# to the files of others. Nothing in the snapshot would show that, so only its own files go there.
-check_controller() {
-	local above real rights controller=''
-	for above in $(parents); do
-		if [ -n "$controller" ]; then
-			owns_all "$controller" || refuse "an ordinary account can replace $above, and not all of the files are its own:" \
-				"restore that directory if the job saves all of it, or check the files and copy them from $place by hand"
+# Read the state of the parents, and print a line "RISK TEXT" for each that is not known to be as it was.
+# A closed directory may be all that has kept the data private, and a former writer may have misled the job.
+parent_risks() {
+	local status owner mode above acl former
+	grep -v '^doubt' | while read -r status owner mode above acl && [ -n "$status" ]; do
+		former=$(former_rights "$above")
+		if [ "$status" = missing ]; then
+			echo "rights $above is missing, and would be made for $(account_text "${owner%:*}") with the mode $mode"
+		elif [ -n "$acl" ] || grep -qsxF "$former $above acl" "$index/parents"; then
+			echo "rights $above may have an ACL, or have had one, and ACLs are not compared"
+		elif [ -z "$former" ]; then
+			# These directories, and those at the top, are alike on every system.
+			if [ -n "${above%/*}" ] && ! among '/var/lib /usr/local' "$above"; then
+				echo "rights the backup does not show who could use $above, which now has the owner and mode $owner $mode"
+			fi
+		elif [ "$former" != "$owner $mode" ]; then
+			echo "rights $above had the owner and mode $former, and now has $owner $mode"
 		fi
-		real=$(decode_path "$above")
-		if ! exists "$real"; then
-			rights=$(former_rights "$above")
-		elif may_obey "$real/"; then
-			rights=''
-		else
-			rights=$(rights_of "$real")
+	done
+}
+
+# Print the risks of restored data that follow from the paths of its job. The owners of files do not show
+# where the root of a container can write.
+origin_risks() {
+	local uid named container source
+	read -r uid _ <"$index/origin"
+	if [ "$uid" != 0 ]; then
+		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there"
+	fi
+	if ! named=$(grep -sx '[0-9]*' "$index/named"); then
+		echo "origin the backup job does not name this absolute path or one above it, so the files may be only a part, or from elsewhere"
+		return
+	fi
+	mounts_of_path true | while read -r _ container _ source; do
+		if [ "$(printf %s "$source" | tr -cd / | wc -c)" -le $((named - 2)) ]; then
+			echo "origin the container $container could have put a link into a path of the backup job"
 		fi
-		case $rights in
-		# Several accounts can write there, so no owner will do. The mask of an ACL is in the group's bits.
-		*[2367] | *[2367]?) controller=0 ;;
-		'' | 0:*) controller='' ;;
-		*) controller=${rights%%:*} ;;
+	done | sort -u
+}
+
+# account_text UID|several
+account_text() {
+	if [ "$1" = several ]; then
+		echo 'several accounts'
+	else
+		echo "the account $(account_name "$1")"
+	fi
+}
+
+# Print a line "RISK TEXT" for each reason and account in the file "risks", without the names of files.
+describe_risks() {
+	local reason account owner count
+	awk '
+		!(($1 " " $2) in count) && ++accounts[$1] > 5 { $2 = "several" }
+		{ count[$1 " " $2]++ }
+		END { for (key in count) print key, count[key] }' "$index/risks" | sort | while read -r reason account count; do
+		owner=$(account_text "${account#*:}") account=$(account_text "${account%:*}")
+		case $reason in
+		setuid) echo "setuid it has set-ID files, file capabilities or devices ($count), which can give away the rights of root" ;;
+		foreign) echo "rights $account would reach files of $owner ($count), and could have led the backup job to them" ;;
+		owner) echo "rights $account would own files that now belong to others ($count)" ;;
+		mode) echo "rights files would get another group, or a more open mode than they have now ($count)" ;;
+		sticky) echo "rights $account could take names that become free in directories with the sticky bit ($count)" ;;
+		unexamined) echo "setuid its files could not all be examined, so they may give anybody any rights" ;;
+		acl) echo "rights files have ACLs now or in the saved data ($count), and those are not compared" ;;
+		link) echo "origin $account could have put a link into a path of the backup job" ;;
 		esac
 	done
 }
 
-# is_owners_choice PRESENT_RIGHTS FORMER_RIGHTS: true if the directory belongs to the ordinary account
-# that owns the data. Unless it is known to have done so before, that account must own every file.
-is_owners_choice() {
-	local uid="${1%%:*}"
-	if [ "$uid" = 0 ]; then
-		return 1
-	elif [ -n "$2" ]; then
-		[ "$uid" = "${2%%:*}" ] && [ "$uid" = "$(stat -c %u "$direct$place")" ]
-	else
-		owns_all "$uid"
+# find_risks PARENTS_STATE: print a line "RISK TEXT" for each thing that the step has to accept.
+find_risks() {
+	# Several reviews can run at once.
+	exec 8<"$index"
+	flock 8
+	# A review cannot wait for a large tree, so it takes the result of the restore if that still applies.
+	# The replacement itself then looks again.
+	if [ "$(surroundings "$1")" != "$(cat "$index/examined" 2>/dev/null)" ]; then
+		examine "$1"
 	fi
+	describe_risks
+	echo "$1" | parent_risks
+	[ "$type" != restored ] || origin_risks
 }
 
-# Print the state of the directories above the path. A closed directory may be all that has kept the
-# data private, and whoever can rename it can put an open one in its place.
-parents_state() {
-	local above real former present acl
-	for above in $(parents); do
-		real=$(decode_path "$above") former=$(former_rights "$above")
-		if ! exists "$real"; then
-			missing_state "$above"
-			continue
-		fi
-		present=$(rights_of "$real") acl=$(acl_mark "$direct$real")
-		echo "above $present $above$acl"
-		if grep -qsxF "$former $above acl" "$index/parents"; then
-			acl=' acl'
-		fi
-		if [ "$type" = absent ] || [ "$present$acl" = "$former" ]; then
-			continue
-		elif [ "$type" = restored ] && [ -n "$former" ] && ! among "0:* ${present%%:*}:*" "$former"; then
-			# That account has chosen what the snapshot has there, perhaps in an imitation of the path.
-			refuse "in the snapshot, $above belongs to another account (${former%%:*}): check the files, and copy them from $place by hand"
-		elif may_obey "${real%/*}/" || is_owners_choice "$present" "$former"; then
-			[ "${former:-$present}" = "$present" ] || echo "doubt $above had the owner and mode $former, and now has $present"
-		elif [ -z "$former" ] || [ -n "$acl" ]; then
-			refuse "an ordinary account can replace $above, and its former rights are not fully known:" \
-				"check it, and copy the files from $place by hand"
-		else
-			refuse "an ordinary account may have swapped $above, which had the owner and mode $former: check it, and give it these again"
-		fi
+# risks_state PARENTS_STATE: print the risks, and refuse unless the step accepts them all.
+risks_state() {
+	local risks needed risk text remedy more=''
+	risks=$(find_risks "$1")
+	[ -n "$risks" ] || return 0
+	needed=$(echo "$risks" | cut -d ' ' -f 1 | sort -u | paste -sd , | sed 's/,/, /g')
+	[ "$risks" = "${risks%"$newline"*}" ] || more=', among other risks'
+	remedy="add \`accept: [$needed]\`"
+	among '*setuid' "$needed" || remedy="press p and a on its row in the Backups pane, or $remedy"
+	echo "$risks" | while read -r risk text; do
+		among "*$risk*" "$p_accept" || refuse "$text$more: if that is right, $remedy"
+		echo "risk $text"
 	done
 }
 
 replace_state() {
-	local why base identity consumers
+	local why base identity mounts parents consumers
 	[ -z "$repository$p_snapshot" ] || refuse "replace takes its data from an earlier restore: leave out repository and snapshot"
 	read_set
 	base=$(nearest_directory "${path%/*}")
@@ -644,13 +690,18 @@ replace_state() {
 		refuse "$place is missing: mount its file system, or discard this data and restore it again"
 	elif [ "$type" = absent ] && ! exists "$path"; then
 		refuse "it is missing already, so there is nothing to do"
+	elif ! mounts=$(container_mounts true); then
+		refuse "Docker or Podman does not say what its containers mount: start or repair it"
 	elif [ "$type" = restored ]; then
 		check_restored
 	fi
 	echo "data $type $time $kib"
 	echo "identity $identity"
-	parents_state
-	[ "$type" != restored ] || check_controller
+	parents=$(parents_state)
+	[ -z "$parents" ] || printf '%s\n' "$parents"
+	if [ "$type" != absent ]; then
+		risks_state "$parents"
+	fi
 	if exists "$path"; then
 		echo "present $(describe "$direct$path")"
 	fi
@@ -700,16 +751,17 @@ replace_show() {
 	if exists "$path"; then
 		echo "estimate the present data takes $(disk_usage "$path"), and what replaces it $(size_text "$kib")"
 	fi
-	if [ -s "$index/privileged" ]; then
-		echo "warn SET-ID FILES, CAPABILITIES OR DEVICES: $(wc -l <"$index/privileged"), listed in $index/privileged"
+	old risk | sed 's/^/warn ACCEPTED RISK: /'
+	if [ -n "$(old risk)" ] && [ -s "$index/risks" ]; then
+		echo "note for the names of these files, run there: sudo cat $index/risks"
 	fi
 	old doubt | sed 's/^/warn /'
 	show_consumers
 	find_risk path "$path"
 	[ "$lockout" = - ] || show_access
 	echo "rollback the data is renamed back, and what runs now is started again"
-	# The result of `apply` supplies the ID.
-	echo "revert replace $object data=ID${p_stop:+ stop=$p_stop}"
+	# The result of `apply` supplies the ID. The former data must always be able to return, and its review lists the risks.
+	echo "revert replace $object data=ID accept=rights,setuid${p_stop:+ stop=$p_stop}"
 }
 
 # ---- replace: the renames
@@ -777,6 +829,12 @@ replace_apply() {
 	if [ ! -e "$dir/state" ]; then
 		refuse "replace needs a review of the data: propose it as a step of its own"
 	fi
+	if [ -e "$index/examined" ]; then
+		rm "$index/examined"
+		if [ "$(find_risks "$(parents_state)" | cut -d ' ' -f 2-)" != "$(old risk)" ]; then
+			refuse "its risks have changed since they were last examined: propose the step again"
+		fi
+	fi
 	open_store "${place%/*}"
 	new_set "$dir/aside" replaced "$path" "$p_data"
 	read -r aside <"$dir/aside"
@@ -808,6 +866,8 @@ replace_apply() {
 	await_consumers "$dir/consumers"
 	if [ -n "$(old present)" ]; then
 		describe_set "$aside" replaced
+		# The review of a revert may not have the time for this.
+		(index=$data_index/$aside place=$(places "$aside") && examine "$(parents_state)") || true
 		echo "the former data is set aside as $(places "$aside")"
 		echo "to get it back or discard it, press p on its row in the Backups pane"
 	else
@@ -826,6 +886,7 @@ rename_back() {
 	enter_known "${path%/*}/" "$(cat "$dir/parent")"
 	if [ ! -e "$dir/returned" ]; then
 		if [ -z "$(old 'data absent')" ] && ! exists "$place" && is_here "$name"; then
+			rm -f "$index/examined"
 			record "$index/was-live" yes
 			move "$name" "$direct$place"
 		fi
@@ -863,7 +924,7 @@ replace_undo() {
 # ---- discard
 
 discard_state() {
-	[ -z "$repository$p_snapshot$p_stop$p_setuid" ] || refuse "discard takes only the param data"
+	[ -z "$repository$p_snapshot$p_stop$p_accept" ] || refuse "discard takes only the param data"
 	read_set
 	if [ "$type" = used ]; then
 		refuse "this data was put in place, so no copy is left to discard: revert the replacement instead"

@@ -17,7 +17,9 @@ params:
   stop:
     pattern: '[A-Za-z0-9][A-Za-z0-9_.@:-]*(,[A-Za-z0-9][A-Za-z0-9_.@:-]*)*'
     help: more units (such as app.service) and containers for replace to stop and start
-  setuid: {pattern: keep, help: 'keep, to let replace install set-ID files, file capabilities and devices'}
+  accept:
+    pattern: '(origin|rights|setuid)(,(origin|rights|setuid))*'
+    help: 'the risks that replace may take: origin (which is not certain), rights (which accounts gain) and setuid'
 timeout: 15m
 interruptible: false
-include: [containers, datasets, consumers]
+include: [containers, datasets, consumers, gains]

@@ -112,31 +112,47 @@ engines() {
 	fi
 }
 
+# engine_mounts ENGINE false|true: ask one engine for container_mounts.
+engine_mounts() {
+	local ids
+	ids=$("$1" ps -q --all="$2") || return
+	# shellcheck disable=SC2016 # a template of the engine
+	echo "$ids" | xargs -r "$1" container inspect -f \
+		'{{$c := .}}{{range .Mounts}}{{$c.Name}} {{$c.HostConfig.AutoRemove}} {{println .Source}}{{end}}'
+}
+
 # container_mounts false|true: print "ENGINE CONTAINER AUTO_REMOVE SOURCE" for the mounts of the running
-# containers, or with "true" of all.
+# containers, or with "true" of all. Fail if an engine does not answer.
 container_mounts() {
-	local engine
+	local engine mounts
 	for engine in $(engines); do
-		# shellcheck disable=SC2016 # a template of the engine
-		"$engine" ps -q --all="$1" | xargs -r "$engine" container inspect -f \
-			'{{$c := .}}{{range .Mounts}}{{$c.Name}} {{$c.HostConfig.AutoRemove}} {{println .Source}}{{end}}' |
-			sed -n "s|^/*\([^ ]* [a-z]* /\)|$engine \1|p"
+		# A container can vanish between the two commands.
+		if mounts=$(engine_mounts "$engine" "$1" || engine_mounts "$engine" "$1"); then
+			printf '%s\n' "$mounts" | sed -n "s|^/*\([^ ]* [a-z]* /\)|$engine \1|p"
+		elif [ "$engine" != docker ] || command -v dockerd >/dev/null; then
+			return 1
+		fi
 	done 2>/dev/null
 }
 
-# using_containers true|false: print those that mount the path, and that are (or are not) removed when
-# they stop. One that mounts most of the system, as for monitoring, does not count.
-using_containers() {
+# mounts_of_path false|true: print those lines of container_mounts that concern the path. A container that
+# mounts most of the system, as for monitoring, does not count.
+mounts_of_path() {
 	local engine container auto_remove source
-	container_mounts false | while read -r engine container auto_remove source; do
-		if [ "$auto_remove" != "$1" ] || among '/ /var /var/lib /var/lib/docker /var/lib/docker/volumes' "$source"; then
+	container_mounts "$1" | while read -r engine container auto_remove source; do
+		if among '/ /var /var/lib /var/lib/docker /var/lib/docker/volumes' "$source"; then
 			continue
 		fi
 		source=$(readlink -f "$source" || echo "$source")
 		if is_within "$source" "$path" || is_within "$path" "$source"; then
-			echo "$engine $container"
+			one_line "$engine $container $auto_remove $source"
 		fi
 	done
+}
+
+# using_containers true|false: print those that run and mount the path, and that are (or are not) removed when they stop.
+using_containers() {
+	mounts_of_path false | awk -v auto_remove="$1" '$3 == auto_remove { print $1, $2 }'
 }
 
 # ---- consumers

@@ -54,4 +54,5 @@ columns:
   - {name: replaces, view: saved-data, help: the path that a backup step can replace with it}
 steps:
   - {backup: "{replaces}", do: replace, data: "{data}"}
+  - {backup: "{replaces}", do: replace, data: "{data}", accept: [origin, rights]}
   - {backup: "{path}", do: discard, data: "{data}"}

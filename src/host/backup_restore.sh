@@ -37,59 +37,19 @@ restic_entries() {
 	timeout "$3" "$program_path" --no-lock --no-cache ls --json --recursive "$1" "$2"
 }
 
-# borg drops the leading "/" or "../" of a path, so only the job's command line tells them apart. If that
-# has the start of our path as a relative one, or a path deep below ours, print the entry that the path "." would have left.
-borg_note_relative() {
-	read_only "$program_path" --bypass-lock list --format '{id} {command_line}{NUL}' \
-		--glob-archives "$(printf %s "${3#::}" | sed 's/[[*?]/[&]/g')" >listed || return
-	tr "\n\000'" ' \n ' <listed | id=$1 path=$2 awk '
-		BEGIN { split(ENVIRON["path"], parts, "/") }
-		index($1, ENVIRON["id"]) == 1 {
-			for (i = 3; i <= NF; i++) {
-				if ($(i - 1) ~ /^(-e|--exclude|--comment)$/)
-					continue
-				if (index($i, ENVIRON["path"] "/") == 1 && substr($i, length(ENVIRON["path"]) + 2) ~ /\/./)
-					print "{\"path\": \".\"}"
-				word = $i "/"
-				sub(/^(.*\/)?[.][.]?\/+/, "", word)
-				if (index(word, parts[2] "/") == 1)
-					print "{\"path\": \".\"}"
-			}
-		}'
-}
-
 borg_entries() {
 	local archive
 	archive=$(borg_archive "$1") || return
-	borg_note_relative "$1" "$2" "$archive" || return
-	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}" --pattern=+pf:.
+	read_only timeout "$3" "$program_path" --bypass-lock list --json-lines "$archive" "pp:${2#/}"
 }
 
-# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB DOUBTFUL". The extent is whole, partial if the
+# measure_path ID PATH SECONDS: print "EXTENT ENTRIES KIB". The extent is whole, partial if the
 # time has run out, or headless if the snapshot has something below the path, but not the path itself.
-# DOUBTFUL is 1 if the job was not given this path or one above it. The snapshot then has only parts of
-# it, or, after a relative path, the files of another directory.
 measure_path() {
-	local json_path
-	json_path=$(printf %s "$2" | sed 's/["\\]/\\&/g; s/&/\\u0026/g; s/</\\u003c/g; s/>/\\u003e/g')
 	{
 		"${program}_entries" "$@"
 		printf '\nstatus %s\n' $?
-	} | wanted=$json_path/ awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
-		NR == 1 && match($0, /"paths":\[("([^"\\]|\\.)*",?)+/) {
-			is_doubtful = 1
-			for (n = split(substr($0, RSTART + 10, RLENGTH - 11), given, /","/); n > 0; n--) {
-				if (given[n] == "/" || index(ENVIRON["wanted"], given[n] "/") == 1)
-					covered = 1
-				# The job has followed any link on the way to such a path.
-				else if (index(given[n], ENVIRON["wanted"]) == 1 && substr(given[n], length(ENVIRON["wanted"]) + 1) ~ /\//)
-					nested = 1
-			}
-		}
-		/"path": "[.]"/ {
-			is_doubtful = 1
-			next
-		}
+	} | awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
 		# restic does not restore sockets.
 		!/"type":"socket"/ && match($0, /"path": ?"([^"\\]|\\.)*"/) {
 			path = substr($0, RSTART, RLENGTH)
@@ -105,8 +65,55 @@ measure_path() {
 		END {
 			if (!extent)
 				exit 1
-			printf "%s %.0f %.0f %d\n", extent, entries, bytes / 1024 + 1, (nested || (is_doubtful && !covered))
+			printf "%s %.0f %.0f\n", extent, entries, bytes / 1024 + 1
 		}'
+}
+
+# restic_job_paths ID PATH, borg_job_paths ID: print the paths that the job was given, or "." if that is not known.
+restic_job_paths() {
+	# If a relative path begins with the same name as ours, restic adds "-1" to either of them.
+	"$program_path" --no-lock --no-cache ls --json "$1" "$(printf %s "$2" | cut -d / -f 1,2)-1" | head -n 2 >listed
+	sed -n '2s/.*/./p' listed
+	head -n 1 listed |
+		grep -Eo '"paths":\[("([^"\\]|\\.)*",?)+' | cut -c 10- | grep -Eo '"([^"\\]|\\.)*"' |
+		sed 's/^"//; s/"$//; s/\\\\/\\u005c/g; s/\\"/"/g; s/\\u0026/\&/g; s/\\u003c/</g; s/\\u003e/>/g; s/\\u005c/\\/g'
+}
+
+# borg keeps only the command line, quoted for a shell. Its other words pass for relative paths.
+borg_job_paths() {
+	local archive
+	archive=$(borg_archive "$1") || return
+	read_only "$program_path" --bypass-lock list --format '{id} {command_line}{NUL}' \
+		--glob-archives "$(printf %s "${archive#::}" | sed 's/[[*?]/[&]/g')" >listed || return
+	tr '\n\000' '\001\n' <listed | sed -n "s/^$1 //p" | { xargs printf '%s\n' || echo .; } | awk '
+		/^--(paths-from|pattern)/ { print "." }
+		NR > 1 && $0 != "" && !(previous ~ /^(-[a-z]*e|--exclude|--exclude-from|--comment)$/ && /^\//) { print }
+		{ previous = $0 }'
+}
+
+# named_depth ID PATH: if the job was surely given this path or one above it, print the number of names in
+# the longest of its paths that lead to the data or into it. Otherwise, print "unknown".
+named_depth() {
+	"${program}_job_paths" "$1" "$2" | path=$2/ awk '
+		function overlaps(given) { return index(ENVIRON["path"], given) == 1 || index(given, ENVIRON["path"]) == 1 }
+		{
+			given = $0 "/"
+			gsub(/\/+/, "/", given)
+		}
+		# borg stores "a" as it stores "/a", and can drop the part of a path that ends with dots.
+		given !~ /^\// || given ~ /\/[.][.]?\// {
+			sub(/^([.][.]?\/)+/, "", given)
+			if (overlaps("/" given) || given ~ /\/[.][.]?\//)
+				is_ambiguous = 1
+			next
+		}
+		overlaps(given) {
+			if (index(ENVIRON["path"], given) == 1)
+				is_named = 1
+			depth = gsub(/\//, "/", given) - 1
+			deepest = depth > deepest ? depth : deepest
+		}
+		END { print (is_named && !is_ambiguous ? deepest + 0 : "unknown") }'
 }
 
 # restic_restore ID PATH TARGET, borg_restore ID PATH TARGET: restore the path as TARGET/PATH. The
@@ -140,12 +147,13 @@ restore_path() {
 	return $status
 }
 
-# serve_restore describe-snapshot|measure-path|restore-path ARGUMENT...
+# serve_restore describe-snapshot|measure-path|named-depth|restore-path ARGUMENT...
 serve_restore() {
 	export TMPDIR="$scratch"
 	case $1 in
 	describe-snapshot) "${program}_describe" "$2" ;;
 	measure-path) measure_path "$2" "$3" "$4" ;;
+	named-depth) named_depth "$2" "$3" ;;
 	restore-path) restore_path "$2" "$3" "$4" ;;
 	esac
 }

@@ -60,6 +60,7 @@ for file in $({
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
+	steps/gains.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export command_script="$1" dump_name="$1" other_name="$1" line_break="$1"' ;;
 	tests/lab/test_*) check_story "$file" ;;

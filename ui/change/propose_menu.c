@@ -246,7 +246,11 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 			doc_set_str(proposal, "runbook", check->runbook);
 		doc_set(proposal, "steps", steps);
 		add_verify(proposal, c->app->snap, check->name);
-		add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
+		if (doc_get(pattern, "accept"))
+			add_entry(c->app, "a", "accept",
+				"the same, with the risks that its review lists", proposal);
+		else
+			add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
 	}
 }
 

@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# The declared account, the owner of a directory and a forged archive try to get more from a restore than they have.
+# shellcheck source=tests/lab/backups.sh
+. "$(dirname -- "$0")/backups.sh" "$@"
+
+say "set-ID files, capabilities and devices need a param, and replace needs a review"
+restore /srv/t/tools "$restic"
+for question in "directory $place" "file $place/setuid"; do
+	try_tool inspect "{\"host\": \"$host\", \"topic\": \"${question% *}\", \"name\": \"${question#* }\"}" >/dev/null || true
+	holds "$said" 'bars' "the agent's answer"
+done
+refuses 'set-ID files' "$replace"
+refuses 'must be an ID' "${replace/tools/site}"
+inode=$(there 'stat -c %i /srv/t/tools')
+verify="rollback: [{host: $host, $replace, accept: setuid}]" propose_steps 'command: [/bin/false]'
+permitted held
+same "$(there 'stat -c %i /srv/t/tools')" "$inode" "the directory after a rollback step"
+deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
+apply committed "$replace, accept: setuid"
+holds "$view" 'RISK: it has set-ID.*devices .3' "the review"
+
+say "what an ordinary account has restored replaces only its own data"
+restore /etc/cron.d "$eve"
+holds "$view" 'will belong to eve' "the review"
+refuses 'does not own /etc/cron.d' "$replace"
+apply committed "$discard"
+lacks "$(saved)" "$place" "the saved data"
+there 'rm -r /home/eve/notes'
+restore /home/eve/notes "$eve"
+refuses 'who else could write' "$replace, accept: rights"
+apply committed "$replace, accept: [origin, rights]"
+same "$(there 'stat -c %U /home/eve/notes/file')" eve "the owner"
+same "$(there 'stat -c "%G %a" /home/eve/notes/key')" 'eve 600' "a file that has lost its group"
+
+say "the owner of a directory above the path swaps it"
+restore /home/eve/closed/secret "$restic"
+there 'cd /home/eve; runuser -u eve -- sh -c "mv closed moved; ln -s /etc closed"'
+refuses 'symbolic link' "$replace"
+there 'cd /home/eve; runuser -u eve -- sh -c "rm closed; mkdir closed"'
+refuses 'eve would reach files of the account root' "$replace"
+there 'cd /home/eve; mv closed open; mv moved closed
+	printf "[Service]\nExecStart=sleep infinity\nExecStop=sh -c \"cd /home/eve; mv closed moved; mv open closed\"\n" \
+		>/etc/systemd/system/swap.service; systemctl start swap'
+apply rolled-back "$replace, accept: rights, stop: swap.service"
+holds "$said" 'has moved or changed' "the failure"
+same "$(there 'ls /home/eve/closed')" '' "the account's directory"
+
+say "a swap is not trusted if the backup lacks the directory, or if it has an ACL"
+there 'mkdir -p /srv/eve/closed/data /srv/eve/open; cd /srv/eve; chown eve . closed/data; chmod 750 closed open
+	echo secret >closed/data/secret; setfacl -m u:eve:rx open
+	borg create ::leaf /srv/eve/closed/data; borg create ::tree /srv/eve
+	runuser -u eve -- sh -c "mv closed moved; mkdir closed"'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive leaf)'"
+refuses 'would reach files' "$replace"
+there 'cd /srv/eve; runuser -u eve -- mv -T open closed'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive tree)'"
+refuses 'would reach files' "$replace"
+there 'cd /srv/eve; mkdir closed/data; borg create ::with-acl /srv/eve; runuser -u eve -- sh -c "mv closed open; mv moved closed"'
+restore /srv/eve/closed/data "repository: /opt/borg, snapshot: '$(archive with-acl)'"
+refuses 'would reach files' "$replace"
+
+say "the files of a job with a relative path do not pass for those of another directory"
+there 'mkdir -p /srv/volume/srv/t; cd /srv/volume; date >srv/t/file; borg create ::relative .'
+snapshot=$(there 'cd /srv/volume; restic backup .' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
+for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(archive relative)'"; do
+	restore /srv/t/file "repository: $source"
+	refuses 'does not name' "$replace, accept: rights"
+done
+there 'cd /srv/volume; chown -R eve srv; borg create ::imitation srv'
+restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive imitation)'"
+refuses 'does not name' "$replace, accept: rights"
+there 'cd /srv/volume; touch -d 2099-01-01 srv srv/t; find srv | borg create --paths-from-stdin ::listed'
+restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive listed)'"
+refuses 'had the owner' "$replace"
+snapshot=$(there 'cd /srv/volume; restic backup srv/t /srv/t' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
+restore /srv/t "repository: /opt/restic, snapshot: '$snapshot'"
+refuses 'does not name' "$replace, accept: [rights, setuid]"
+
+say "every account that could have put a link into the job's path counts"
+there 'mkdir -p /srv/shared/eve/app/data; chown -R daemon /srv/shared; chown eve /srv/shared/eve'
+snapshot=$(there 'restic backup /srv/shared /srv/shared/eve/app/data' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
+restore /srv/shared/eve/app/data "repository: /opt/restic, snapshot: '$snapshot'"
+refuses 'put a link' "$replace"
+restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
+refuses 'put a link' "$replace"
+
+say "a forged archive writes nothing outside its directory, and redirects no mount"
+change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
+same "$(there 'find /etc -name "planted*"')" '' "the planted files"
+holds "$said" 'could not restore everything' "the failure"
+restore /srv/t "repository: /opt/borg, snapshot: '$(archive linked)'"
+refuses 'has a link in the restored data' "$replace"
+there "ln -s t /srv/alias; $engine rm -f site; $engine create --network none -v /srv/alias/site:/www localhost/site /busybox" >/dev/null
+refuses 'has a link in the restored data' "$replace"
+
+say "a forged archive reaches no FIFO"
+there 'systemd-run -q -u fifo -p Type=exec sh -c "exec cat <>/etc/fifo >/run/received"'
+until_true 20 "the reader" there 'test -e /run/received'
+change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive fifo)'"
+change rolled-back "backup: /srv/part, do: restore, repository: /opt/borg, snapshot: '$(archive dots)'"
+there 'echo end >/etc/fifo'
+until_true 20 "the last line" there 'grep -q end /run/received'
+same "$(there 'cat /run/received')" end "what the FIFO has received"
+on "$host" install /dev/stdin /usr/sbin/mount <<-'END'
+	#!/bin/sh
+	case $* in *nosymfollow*) exit ;; esac
+	exec /usr/bin/mount "$@"
+END
+fails_cleanly 'needs the mount option' /srv/t/site "$borg"
+there 'rm /usr/sbin/mount'
+
+say "done"
