@@ -629,7 +629,7 @@ cockpit, the menu entry "accept" accepts the first two. A revert accepts the ris
 	Accounts that can become root anyway do not count.
 
 *setuid*
-	The data has set-ID files, file capabilities or devices, or could not be examined.
+	The data has set-ID files, file capabilities or devices, or could not be examined, as on a host without getcap.
 
 # REBOOTS
 

@@ -21,7 +21,7 @@
 #               files, files with capabilities, and devices
 #   examined    the rights of the path and its parents for which the risks were listed, if that took long
 #   named       the answer of named_depth in backup_restore.sh
-#   was-live    exists if the data has been at the path, and a rollback has brought it back
+#   was-live    the identity of the data, if it has been at the path and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
 
@@ -62,6 +62,14 @@ nearest_directory() {
 		above=${above%/*}
 	done
 	echo "$above"
+}
+
+# True if a link or a file stands where a directory above the path should be.
+has_link_above() {
+	local base next
+	base=$(nearest_directory "${path%/*}")
+	next=${path#"$base"/}
+	[ "$base" != "${path%/*}" ] && exists "$base/${next%%/*}"
 }
 
 # rights_of PATH: print "UID:GID MODE".
@@ -122,17 +130,16 @@ choose_store() {
 
 # rename_obstacle STORE: print why data from there cannot be renamed to the path, or nothing.
 rename_obstacle() {
-	local base next vital mount
+	local base vital mount
 	mount=$(bind_mount_of "$path" self)
 	base=$(nearest_directory "${path%/*}")
-	next=${path#"$base"/}
 	for vital in "$lib" "$var" /etc/passwd /bin/sh /usr/bin/sh /usr/sbin /usr/lib; do
 		if is_within "$vital" "$path"; then
 			echo "a rollback could not run without it: restore and replace only a part of it"
 			return
 		fi
 	done
-	if [ -h "$direct$path" ] || { [ "$base" != "${path%/*}" ] && exists "$base/${next%%/*}"; }; then
+	if [ -h "$direct$path" ] || has_link_above; then
 		echo "its path has a symbolic link, or a file for a directory: remove that"
 	elif has_mount_point "$path"; then
 		echo "it is or contains a mount point: restore and replace its entries one by one"
@@ -355,7 +362,6 @@ survey() {
 	[ "$writable" = 0 ] || echo "warn files and directories that every account can write to: $writable"
 	[ "$shared" = 0 ] || echo "note files and directories that their group can write to: $shared"
 	[ "$acls" = 0 ] || echo "warn files and directories with ACLs, which can admit more accounts: $acls"
-	command -v getcap >/dev/null || echo "warn it was not searched for file capabilities, since the host lacks getcap"
 }
 
 # count_modes PATTERN: print how many of the surveyed files have such a mode.
@@ -390,7 +396,7 @@ examine() {
 	mkdir "$work"
 	surroundings "$1" >"$work/examined"
 	if ! list_risks "$1" "$work" >"$work/risks" 2>/dev/null; then
-		echo "unexamined several $place" >"$work/risks"
+		echo "unexamined several $place" >>"$work/risks"
 	fi
 	survey >"$work/survey"
 	mv "$work/risks" "$work/survey" "$index"
@@ -426,6 +432,10 @@ restore_apply() {
 	chosen_store=$(choose_store)
 	measure 500
 	named=$(ask_repository named-depth "$(snapshot_id)" "$path")
+	# The job has followed any link above the path, and the snapshot shows a directory in its place.
+	if has_link_above; then
+		named=unknown
+	fi
 	need_room "$chosen_store"
 	open_store "$chosen_store"
 
@@ -525,20 +535,22 @@ restored_link_in() {
 }
 
 # An engine follows a link in the source of a mount, and would give the container what it leads to.
-check_mount_sources() {
+linked_mounts() {
 	local container source link
-	printf '%s\n' "$mounts" | while read -r _ container _ source; do
+	container_mounts true | while read -r _ container _ source; do
 		link=$(restored_link_in "$source")
 		if [ -n "$link" ]; then
-			refuse "$container mounts $source, which has a link in the restored data: check and remove $link"
+			one_line "$container mounts $source, which has a link in the $type data, $link"
 		fi
-	done
+	done | sort | tr -c '\n -~' '?'
 }
 
 check_restored() {
+	local linked
 	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
 	check_account
-	check_mount_sources
+	linked=$(linked_mounts)
+	[ -z "$linked" ] || refuse "${linked%%"$newline"*}: check and remove that"
 }
 
 # former_rights DIRECTORY: print the "UID:GID MODE" that it had above the saved data, or nothing.
@@ -588,8 +600,8 @@ parent_risks() {
 		elif [ -n "$acl" ] || grep -qsxF "$former $above acl" "$index/parents"; then
 			echo "rights $above may have an ACL, or have had one, and ACLs are not compared"
 		elif [ -z "$former" ]; then
-			# These directories, and those at the top, are alike on every system.
-			if [ -n "${above%/*}" ] && ! among '/var/lib /usr/local' "$above"; then
+			# These directories are alike on every system.
+			if ! among '/etc /home /opt /srv /usr /usr/local /var /var/lib' "$above"; then
 				echo "rights the backup does not show who could use $above, which now has the owner and mode $owner $mode"
 			fi
 		elif [ "$former" != "$owner $mode" ]; then
@@ -604,7 +616,8 @@ origin_risks() {
 	local uid named container source
 	read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
-		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there"
+		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there," \
+			"and lead the job to private files of $(account_text "$uid")"
 	fi
 	if ! named=$(grep -sx '[0-9]*' "$index/named"); then
 		echo "origin the backup job does not name this absolute path or one above it, so the files may be only a part, or from elsewhere"
@@ -617,20 +630,20 @@ origin_risks() {
 	done | sort -u
 }
 
-# account_text UID|several
+# account_text UID|several|others
 account_text() {
-	if [ "$1" = several ]; then
-		echo 'several accounts'
-	else
-		echo "the account $(account_name "$1")"
-	fi
+	case $1 in
+	several) echo 'any account that can write there' ;;
+	others) echo 'further accounts' ;;
+	*) echo "the account $(account_name "$1")" ;;
+	esac
 }
 
 # Print a line "RISK TEXT" for each reason and account in the file "risks", without the names of files.
 describe_risks() {
 	local reason account owner count
 	awk '
-		!(($1 " " $2) in count) && ++accounts[$1] > 5 { $2 = "several" }
+		!(($1 " " $2) in count) && ++accounts[$1] > 5 { $2 = $2 ~ /:0$/ ? "several:0" : "several:others" }
 		{ count[$1 " " $2]++ }
 		END { for (key in count) print key, count[key] }' "$index/risks" | sort | while read -r reason account count; do
 		owner=$(account_text "${account#*:}") account=$(account_text "${account%:*}")
@@ -638,9 +651,12 @@ describe_risks() {
 		setuid) echo "setuid it has set-ID files, file capabilities or devices ($count), which can give away the rights of root" ;;
 		foreign) echo "rights $account would reach files of $owner ($count), and could have led the backup job to them" ;;
 		owner) echo "rights $account would own files that now belong to others ($count)" ;;
-		mode) echo "rights files would get another group, or a more open mode than they have now ($count)" ;;
+		mode) echo "rights files would get another type or group, or a more open mode than they have now ($count)" ;;
 		sticky) echo "rights $account could take names that become free in directories with the sticky bit ($count)" ;;
-		unexamined) echo "setuid its files could not all be examined, so they may give anybody any rights" ;;
+		unexamined)
+			echo "rights its files could not all be examined, so any account may gain the files of others"
+			echo "setuid it may also have set-ID files, file capabilities or devices"
+			;;
 		acl) echo "rights files have ACLs now or in the saved data ($count), and those are not compared" ;;
 		link) echo "origin $account could have put a link into a path of the backup job" ;;
 		esac
@@ -658,6 +674,10 @@ find_risks() {
 		examine "$1"
 	fi
 	describe_risks
+	# By winning a race, an account can make restic record the capabilities of a program for any file of its own.
+	command -v getcap >/dev/null ||
+		echo "setuid it may have file capabilities, which cannot be seen until getcap (libcap2-bin) is installed"
+	linked_mounts | sed 's/^/rights /'
 	echo "$1" | parent_risks
 	[ "$type" != restored ] || origin_risks
 }
@@ -678,7 +698,7 @@ risks_state() {
 }
 
 replace_state() {
-	local why base identity mounts parents consumers
+	local why base identity parents consumers
 	[ -z "$repository$p_snapshot" ] || refuse "replace takes its data from an earlier restore: leave out repository and snapshot"
 	read_set
 	base=$(nearest_directory "${path%/*}")
@@ -690,7 +710,7 @@ replace_state() {
 		refuse "$place is missing: mount its file system, or discard this data and restore it again"
 	elif [ "$type" = absent ] && ! exists "$path"; then
 		refuse "it is missing already, so there is nothing to do"
-	elif ! mounts=$(container_mounts true); then
+	elif ! container_mounts true >/dev/null; then
 		refuse "Docker or Podman does not say what its containers mount: start or repair it"
 	elif [ "$type" = restored ]; then
 		check_restored
@@ -731,6 +751,9 @@ show_consumers() {
 warn_if_was_live() {
 	if [ -e "$index/was-live" ]; then
 		echo "warn it was in use until a rollback, and there is no other copy of what was written to it then"
+		if [ "$(birth_of "$direct$place")" != "$(cat "$index/was-live")" ]; then
+			echo "warn IT IS NOT THE RESTORED DATA: somebody had put this in its place before the rollback, so look at it first"
+		fi
 		echo "estimate since the rollback, the saved data takes $(disk_usage "$place")"
 	fi
 }
@@ -771,6 +794,7 @@ replace_show() {
 #   aside     the ID for the present data
 #   made      the missing directories that the step makes
 #   parent    the two identities of the directory above the path. The renames may have begun.
+#   placed    the identity of the new data
 #   returned  the new data is back in its data set
 #   undone    the former data is back too
 
@@ -857,6 +881,7 @@ replace_apply() {
 		move "$name" "$direct$(places "$aside")"
 	fi
 	if [ "$type" != absent ]; then
+		record "$dir/placed" "$(birth_of "$direct$place")"
 		move "$direct$place" "$name"
 	fi
 	cd /
@@ -887,7 +912,7 @@ rename_back() {
 	if [ ! -e "$dir/returned" ]; then
 		if [ -z "$(old 'data absent')" ] && ! exists "$place" && is_here "$name"; then
 			rm -f "$index/examined"
-			record "$index/was-live" yes
+			record "$index/was-live" "$(cat "$dir/placed" 2>/dev/null)"
 			move "$name" "$direct$place"
 		fi
 		record "$index/about" "$(cat "$dir/about")"

@@ -11,6 +11,12 @@ for question in "directory $place" "file $place/setuid"; do
 done
 refuses 'set-ID files' "$replace"
 refuses 'must be an ID' "${replace/tools/site}"
+there 'mv /usr/sbin/getcap /root'
+propose_steps "$replace, accept: setuid"
+review "$id"
+holds "$view" 'RISK: it may have file capabilities' "the review"
+deck max proposal withdraw "$id" -m no >/dev/null
+there 'mv /root/getcap /usr/sbin'
 inode=$(there 'stat -c %i /srv/t/tools')
 verify="rollback: [{host: $host, $replace, accept: setuid}]" propose_steps 'command: [/bin/false]'
 permitted held

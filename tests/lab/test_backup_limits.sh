@@ -48,7 +48,9 @@ holds "$(undo_restore)" 'files stay' "the undo"
 propose_steps "$discard"
 review "$id"
 holds "$view" 'no other copy' "the review"
+lacks "$view" 'NOT THE RESTORED' "the review"
 deck max proposal withdraw "$id" -m no >/dev/null
+there "cp -a $place $place.new; rm -r $place; mv $place.new $place"
 refuses 'accept: .*setuid' "$replace"
 on "$host" rm "$place/planted"
 refuses 'had the owner' "$replace"
@@ -66,6 +68,7 @@ there 'systemctl stop hidden'
 
 say "what the rollback of a replacement needs is not removed"
 apply committed "$replace"
+holds "$view" 'NOT THE RESTORED' "the review"
 holds "$view" 'lead out of it: 1' "the review"
 holds "$(undo_restore)" 'has put them in place' "the undo"
 refuses 'was put in place' "$discard"

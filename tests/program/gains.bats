@@ -24,7 +24,7 @@ setup()
 	umask 022
 	cd "$tmp"
 	printf '%s::/:\n' root:x:0:0 max:x:1000:1000 eve:x:1001:1001 luna:x:1002:1002 >passwd
-	printf '%s\n' root:x:0: docker:x:27:max max:x:1000: eve:x:1001: luna:x:1002:eve >group
+	printf '%s\n' root:x:0: docker:x:27:max max:x:1000: eve:x:1001: luna:x:1002: >group
 	mkdir busybox saved work
 	cp "$src/src/host/risks.txt" .
 	{
@@ -46,19 +46,16 @@ setup()
 
 	step="a foreign file"
 	file saved/$'a\n' 1002:1002 600
-	gains 'foreign 1001:1002 /srv/app/a?'
+	gains 'foreign 1001:1002 /srv/app/a%0A'
 	step="a file that is there already"
 	cp -a saved app
-	gains ''
-	step="another file of that name"
-	echo secret >saved/$'a\n'
-	gains 'foreign 1001:1002 /srv/app/a?'
+	gains 'foreign 1001:1002 /srv/app/a%0A'
 }
 
 @test "every writer of a parent counts, except administrators" {
-	gains '' '1000:1000 775'
+	gains '' '1000:1000 755'
 	step="the writers of a parent"
-	gains 'foreign 1001:0 /srv/app' '1001:1001 775'
+	gains 'foreign 1001:0 /srv/app' '1001:1001 755'
 	for rights in '1002:1002 775' '0:50 775' '0:0 777'; do
 		gains 'foreign several:0 /srv/app' "$rights"
 	done
@@ -82,7 +79,7 @@ setup()
 	ln -s closed app/taken
 	file saved/taken 1001:0 600
 	step="the present rights"
-	gains 'mode several /srv/app/closed,mode several /srv/app/group,owner 1001 /srv/app/taken'
+	gains 'mode several /srv/app/closed,mode several /srv/app/group,owner 1001 /srv/app/taken,mode several /srv/app/taken'
 }
 
 @test "nothing is learned through a link in the present data" {
@@ -90,13 +87,12 @@ setup()
 	ln -s ../private app/sub
 	file private/key 0:0 600
 	file saved/sub/key 0:0 644
-	gains ''
+	gains 'mode several /srv/app/sub'
 }
 
 @test "a sticky directory protects only the names that are taken" {
-	mkdir app
-	gains 'sticky several /srv' '0:0 1777'
-	chmod 1777 saved app
+	gains 'sticky several /srv,foreign several:0 /srv/app' '0:0 1777'
+	chmod 1777 saved
 	gains 'sticky several /srv/app'
 }
 
