@@ -367,6 +367,8 @@ const char *review_unread(struct review_page *r, const char *key)
 /* Why the change cannot be approved now, even if it was read; NULL if it can. */
 static const char *approval_obstacle(struct app *a, struct review_page *r)
 {
+	if (r->state == REVIEW_FAILED)
+		return "it cannot be approved, for the reason above";
 	if (r->state != REVIEW_SHOWN)
 		return r->state == REVIEW_ASKING ? "still reading the files on the hosts"
 						 : "this is not a fresh review";
