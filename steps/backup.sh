@@ -458,7 +458,7 @@ restore_apply() {
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
 	echo "it is restored as $place"
-	echo "to put it in place or discard it, press p on its row in the Backups pane"
+	echo "to put it in place or discard it, press p on its row in the Backups pane, which appears shortly"
 	echo "result data=$id"
 }
 
@@ -648,16 +648,16 @@ describe_risks() {
 		END { for (key in count) print key, count[key] }' "$index/risks" | sort | while read -r reason account count; do
 		owner=$(account_text "${account#*:}") account=$(account_text "${account%:*}")
 		case $reason in
-		setuid) echo "setuid it has set-ID files, file capabilities or devices ($count), which can give away the rights of root" ;;
-		foreign) echo "rights $account would reach files of $owner ($count), and could have led the backup job to them" ;;
-		owner) echo "rights $account would own files that now belong to others ($count)" ;;
-		mode) echo "rights files would get another type or group, or a more open mode than they have now ($count)" ;;
-		sticky) echo "rights $account could take names that become free in directories with the sticky bit ($count)" ;;
+		setuid) echo "setuid it has set-ID files, file capabilities or devices ($count in all), which can give away the rights of root" ;;
+		foreign) echo "rights $account would reach files of $owner ($count in all), which could have been private" ;;
+		owner) echo "rights $account would own files that now belong to others ($count in all)" ;;
+		mode) echo "rights files would get another type or group, or a more open mode than they have now ($count in all)" ;;
+		sticky) echo "rights $account could take names that become free in directories with the sticky bit ($count in all)" ;;
 		unexamined)
 			echo "rights its files could not all be examined, so any account may gain the files of others"
 			echo "setuid it may also have set-ID files, file capabilities or devices"
 			;;
-		acl) echo "rights files have ACLs now or in the saved data ($count), and those are not compared" ;;
+		acl) echo "rights files have ACLs now or in the saved data ($count in all), and those are not compared" ;;
 		link) echo "origin $account could have put a link into a path of the backup job" ;;
 		esac
 	done
@@ -690,9 +690,9 @@ risks_state() {
 	needed=$(echo "$risks" | cut -d ' ' -f 1 | sort -u | paste -sd , | sed 's/,/, /g')
 	[ "$risks" = "${risks%"$newline"*}" ] || more=', among other risks'
 	remedy="add \`accept: [$needed]\`"
-	among '*setuid' "$needed" || remedy="press p and a on its row in the Backups pane, or $remedy"
+	among '*setuid' "$needed" || remedy="go back to its row in the Backups pane and press p and a, or $remedy"
 	echo "$risks" | while read -r risk text; do
-		among "*$risk*" "$p_accept" || refuse "$text$more: if that is right, $remedy"
+		among "*$risk*" "$p_accept" || refuse "$text$more. To review and accept that, $remedy"
 		echo "risk $text"
 	done
 }
@@ -746,6 +746,10 @@ show_consumers() {
 	if [ -n "$others" ]; then
 		echo "estimate the step fails if it is still in use by $others"
 	fi
+	others=$(left_behind)
+	if [ -n "$others" ]; then
+		echo "estimate $others must log in again afterwards, or would go on working in the data that is set aside"
+	fi
 }
 
 warn_if_was_live() {
@@ -758,6 +762,16 @@ warn_if_was_live() {
 	fi
 }
 
+# Say how many files would be set aside although no backup may have them.
+show_newer() {
+	local taken count
+	taken=$(cut -d ' ' -f 6 "$index/origin")
+	if exists "$path" && taken=$(date -d "$taken" +%s 2>/dev/null); then
+		count=$(timeout $estimate_seconds find "$direct$path" -xdev -type f -newermt "@$taken" -printf . 2>/dev/null | wc -c)
+		[ "$count" = 0 ] || echo "estimate files that are newer than the snapshot, and are set aside too: at least $count"
+	fi
+}
+
 replace_show() {
 	read_set
 	old present | sed 's/.*/remove the present data (&) is set aside as a whole, and not deleted/'
@@ -766,6 +780,7 @@ replace_show() {
 	restored)
 		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) from $(cut -d ' ' -f 2- "$index/origin")"
 		cat "$index/survey"
+		show_newer
 		warn_if_was_live
 		;;
 	replaced) echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time" ;;
@@ -894,7 +909,7 @@ replace_apply() {
 		# The review of a revert may not have the time for this.
 		(index=$data_index/$aside place=$(places "$aside") && examine "$(parents_state)") || true
 		echo "the former data is set aside as $(places "$aside")"
-		echo "to get it back or discard it, press p on its row in the Backups pane"
+		echo "to get it back or discard it, press p on its row in the Backups pane, which appears shortly"
 	else
 		describe_set "$aside" absent
 	fi

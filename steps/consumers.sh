@@ -208,6 +208,16 @@ other_users() {
 	} | head -n 5 | paste -sd , | sed 's/,/, /g'
 }
 
+# Print on one line the accounts that have a terminal with its working directory in the data.
+left_behind() {
+	local pid
+	for pid in $(processes_with cwd); do
+		if among '/dev/pts/* /dev/tty*' "$(readlink "/proc/$pid/fd/0")"; then
+			stat -c %U "/proc/$pid" 2>/dev/null || true
+		fi
+	done | sort -u | head -n 5 | paste -sd , | sed 's/,/, /g'
+}
+
 # Copy those consumers from standard input that are running.
 only_running() {
 	local tool consumer

@@ -86,9 +86,9 @@ say "every account that could have put a link into the job's path counts"
 there 'mkdir -p /srv/shared/eve/app/data; chown -R daemon /srv/shared; chown eve /srv/shared/eve'
 snapshot=$(there 'restic backup /srv/shared /srv/shared/eve/app/data' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 restore /srv/shared/eve/app/data "repository: /opt/restic, snapshot: '$snapshot'"
-refuses 'put a link' "$replace"
+refuses 'put a link' "$replace, accept: rights"
 restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
-refuses 'put a link' "$replace"
+refuses 'put a link' "$replace, accept: rights"
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
