@@ -11,7 +11,7 @@
 
 # store1 has Podman and the programs of the machine's own release. docker1 has Docker and those of Debian 13.
 host=${OPSDECK_RESTORE_HOST:-store1}
-all_hosts=(bastion "$host") checks=(restic borg saved-data)
+all_hosts=(bastion "$host") checks=(restic borg saved-data ${more_check:+"$more_check"})
 engine=podman
 [ "$host" != docker1 ] || engine=docker
 odd='/srv/t/a [b]* \ü 5%'
@@ -19,7 +19,7 @@ own=file:///home/eve/borg
 
 host_keys()
 {
-	[ "$1" = bastion ] || echo "tags: [restic, borg], params: {restic_repos: [{name: /opt/restic, password_file: /etc/word}],
+	[ "$1" = bastion ] || echo "tags: [restic, borg${more_check:+, $more_check}], params: {restic_repos: [{name: /opt/restic, password_file: /etc/word}],
       borg_repos: [{name: /opt/borg}, {name: /opt/keyed, password_file: /etc/word}, {name: '$own', user: eve}]}"
 }
 boundary_of() { printf '%s\n' 'inspect *' 'inspect directory,size /var*' 'read /var/*' 'never /srv/t/barred'; }

@@ -32,6 +32,8 @@
 #define NAMED_MAX 4	     /* maximum number of failing services that a result names */
 #define LATENCY_COLUMN "ms"  /* a service has a value in this column if it has answered a probe */
 #define EXPIRY_COLUMN "ends" /* only a certificate has a value in this column */
+#define LOOP_CLEARED_MS                                                                            \
+	150000 /* a restart loop is reported until its container has run for 2 min */
 #define TITLE "test what worked before"
 
 /* What the latest round of checks has found on one host. */
@@ -321,6 +323,15 @@ static void report(struct regression_run *run, struct tested_host *t, const char
 	run->spec.on_step(run->spec.arg, &t->step);
 }
 
+/* How long a check that fails is given to recover, in milliseconds. */
+static int64_t recovery_time(const struct regression_run *run, const struct check *c)
+{
+	if (run->spec.after_rollback && str_eq(c->name, CONTAINERS_CHECK) &&
+		c->verify.within_ms < LOOP_CLEARED_MS)
+		return LOOP_CLEARED_MS;
+	return c->verify.within_ms;
+}
+
 static void compare_host(void *arg, struct host_result *result)
 {
 	struct regression_run *run = arg;
@@ -342,8 +353,8 @@ static void compare_host(void *arg, struct host_result *result)
 			strs_addf(&t->failures, "%s cannot be tested: %s", c->check->name,
 				c->judged ? c->answer.finding.summary : result->error.msg);
 		if (is_real && t->failures.n > failures &&
-			c->check->verify.within_ms > run->within_ms)
-			run->within_ms = c->check->verify.within_ms;
+			recovery_time(run, c->check) > run->within_ms)
+			run->within_ms = recovery_time(run, c->check);
 	}
 	report(run, t, "running");
 }
