@@ -861,6 +861,13 @@ make_parents() {
 	done <"$dir/made"
 }
 
+# examine_aside ID: the review of a revert may not have the time for this.
+examine_aside() {
+	local place index="$data_index/$1"
+	place=$(places "$1")
+	examine "$(parents_state)"
+}
+
 replace_apply() {
 	local aside others name="./${path##*/}"
 	read_set
@@ -906,8 +913,7 @@ replace_apply() {
 	await_consumers "$dir/consumers"
 	if [ -n "$(old present)" ]; then
 		describe_set "$aside" replaced
-		# The review of a revert may not have the time for this.
-		(index=$data_index/$aside place=$(places "$aside") && examine "$(parents_state)") || true
+		examine_aside "$aside" || true
 		echo "the former data is set aside as $(places "$aside")"
 		echo "to get it back or discard it, press p on its row in the Backups pane, which appears shortly"
 	else

@@ -12,7 +12,10 @@ sweep
 
 say "the crashes from before the rollback do not make it fail"
 restore /srv/t/site "$restic"
-apply rolled-back "$replace"
+propose_steps "$replace"
+review "$id"
+said=$(approve_reviewed "$id" "$host as myself" 2>&1) || true
+same "$(proposal_state "$id")" rolled-back "the state after the crashes ($said)"
 holds "$view" 'newer than the snapshot' "the review"
 holds "$view" 'eve must log in again' "the review"
 same "$(there 'docker exec picky /busybox cat /www/needed')" new "the container's file"

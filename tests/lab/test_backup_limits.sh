@@ -53,7 +53,7 @@ deck max proposal withdraw "$id" -m no >/dev/null
 there "cp -a $place $place.new; rm -r $place; mv $place.new $place"
 refuses 'accept: .*setuid' "$replace"
 on "$host" rm "$place/planted"
-refuses 'had the owner' "$replace"
+refuses 'accept: .rights]' "$replace"
 replace="$replace, accept: rights"
 
 say "the source of a bind mount is neither replaced nor deleted"
@@ -69,6 +69,7 @@ there 'systemctl stop hidden'
 say "what the rollback of a replacement needs is not removed"
 apply committed "$replace"
 holds "$view" 'NOT THE RESTORED' "the review"
+holds "$view" 'had the owner' "the review"
 holds "$view" 'lead out of it: 1' "the review"
 holds "$(undo_restore)" 'has put them in place' "the undo"
 refuses 'was put in place' "$discard"
