@@ -82,7 +82,7 @@ write_entries() {
 			[ "$(list_sum "$2")" != "$before" ] || sleep 1
 		done
 		chmod "$mode" "$2"
-		pkill -HUP -o -x -u pihole pihole-FTL || true' sh "$hosts_program" "$settings" "$1"
+		pkill -HUP -o -x -u pihole pihole-FTL || true' sh "$hosts_program" "$settings" "$1" >/dev/null
 }
 
 # filter_entries addresses|others: print the addresses of the step's name, or $entries without that
@@ -222,7 +222,7 @@ do_show() {
 
 do_save() {
 	read_entries
-	printf '%s\n' "$entries" >"$dir/before"
+	printf '%s\n' "$entries" >"$dir/entries"
 	entries_with "$(new_addresses)" >"$dir/after"
 }
 
@@ -250,7 +250,7 @@ do_undo() {
 	fi
 	# Restore the order and the comments too, unless somebody has changed another name meanwhile.
 	if [ "$entries" = "$(cat "$dir/after")" ]; then
-		write_entries "$(cat "$dir/before")"
+		write_entries "$(cat "$dir/entries")"
 	else
 		write_entries "$(entries_with "$(old addresses)")"
 	fi

@@ -21,8 +21,9 @@ phases()
 		as_pihole() { "$@"; }
 		need_root() { :; }
 		refuse() { echo "$*" >&2; exit 3; }
-		old() { sed "s/^$1 //" state; }
-		case $1 in undo) ;; *) do_state >state ;; esac
+		old() { printf "%s\n" "$state" | sed -n "s/^$1 //p"; }
+		case $1 in undo) ;; *) do_state >before ;; esac
+		state=$(cat before)
 		for phase in $1; do "do_$phase"; done' "$src/steps/dns.sh" "$1"
 }
 has_entries() { is "$(cat pihole.toml)" "$(settings "$@")"; }
@@ -43,7 +44,7 @@ setup()
 @test "only the named record changes, and a rollback restores it" {
 	said=$(phases 'show save apply' set nas 192.0.2.11,2001:DB8:0::1)
 	has "$said" 'revert set nas address=192.0.2.10'
-	lacks "$said$(cat state before)" hunter2
+	lacks "$said$(cat before after)" hunter2
 	has_entries '192.0.2.10 files # in the \"cellar\"' "${entries[1]}" '192.0.2.11 nas' '2001:db8::1 nas'
 	is "$(stat -c %a pihole.toml)" 640
 	answer=192.0.2.10 phases undo set nas 192.0.2.11,2001:DB8:0::1
@@ -55,6 +56,11 @@ setup()
 	settings '192.0.2.30 new' >pihole.toml
 	answer=192.0.2.20 phases undo remove nas2
 	has_entries '192.0.2.30 new' '192.0.2.20 nas2'
+}
+
+@test "the account cannot fill the job's log" {
+	echo 'echo flood' >>stubs/pkill
+	is "$(phases apply remove nas)" ''
 }
 
 @test "the old answer fails the step" {
