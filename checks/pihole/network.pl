@@ -13,6 +13,8 @@ use Socket qw(:addrinfo AF_INET AF_INET6 SOCK_DGRAM SOL_SOCKET SO_DONTROUTE inet
 
 # By default, Pi-hole refuses a client after 1000 queries in a minute.
 my $QUESTIONS_MAX = 250;
+# The peers share this time, so that a slow one cannot use up the 30 seconds of the command.
+my $COMPARE_SECONDS = 15;
 my $NAMES_SHOWN = 5;
 my %TYPE = (A => 1, CNAME => 5, AAAA => 28);
 
@@ -96,6 +98,8 @@ sub parse_records {
 	my %records;
 	for (@_) {
 		my ($name, $type, $value) = /^record ([\w.-]{1,253}) (A|AAAA|CNAME) (\S+)$/a or next;
+		# An empty label would end the name, and a long one would be read as a pointer.
+		next if $name =~ /^\.|\.\.|[^.]{64}/;
 		push @{$records{"$name $type"}}, $type eq 'CNAME' ? $value : inet_pton($type eq 'A' ? AF_INET : AF_INET6, $value);
 	}
 	return \%records;
@@ -104,10 +108,11 @@ sub parse_records {
 # Compare the answers of two servers. To save queries, our own is asked only if the peer's answer is not
 # the configured one. That can be right, since Pi-hole prefers the addresses in a client's subnet.
 sub compare {
-	my ($own, $peer, $records, @questions) = @_;
+	my ($own, $peer, $deadline, $records, @questions) = @_;
 	my %differs;
 	return 'silent' unless answers($peer);
 	for my $question (@questions) {
+		return 'silent' if time > $deadline;
 		my $answer = ask($peer, $question);
 		$differs{$question =~ s/ .*//r} ||= $answer ne fingerprint(@{$records->{$question}}) && $answer ne ask($own, $question);
 		# The peer has passed the name to a dead upstream, and each further name could take as long.
@@ -136,5 +141,6 @@ exit unless $may_compare && %peers;
 my $records = parse_records(@report);
 my @omitted = sort keys %$records;
 my @questions = splice @omitted, 0, $QUESTIONS_MAX;
-print "peer $_ ", compare($own, find_server($peers{$_}, 53), $records, @questions), "\n" for sort keys %peers;
+my $seconds = $COMPARE_SECONDS / keys %peers;
+print "peer $_ ", compare($own, find_server($peers{$_}, 53), time + $seconds, $records, @questions), "\n" for sort keys %peers;
 print 'omitted ' . @omitted . "\n" if @omitted;
