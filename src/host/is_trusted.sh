@@ -159,6 +159,7 @@ is_trusted() {
 			# Only crontab(1) has the group that can write here.
 			parent=$untrusted
 		elif is_filled_on_demand "$parent" "${3-}" && ! has_no_other_writer "$untrusted"; then
+			unresolved=$rest
 			if [ ! -e "$untrusted" ]; then
 				# shellcheck disable=SC2034 # for the caller
 				remedy=''
