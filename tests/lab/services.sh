@@ -90,11 +90,13 @@ make_docker1()
 	on docker1 docker compose -f $compose up -d >"$tmp/log" 2>&1 || fail "$(cat "$tmp/log")"
 }
 
+ssh_config_of_max() { printf 'Host %s\n' "${all_hosts[@]:1}"; }
+
 enrol_hosts()
 {
 	install_build
 	give_max_his_key
-	printf 'Host %s\n' "${all_hosts[@]:1}" | as max install -m 0600 /dev/stdin .ssh/config
+	ssh_config_of_max | as max install -m 0600 /dev/stdin .ssh/config
 	{
 		as max opsdeck init ops --from-ssh-config &&
 			as max sudo opsdeck setup --yes &&
