@@ -16,6 +16,7 @@
 #   parents     "UID:GID MODE PATH" for the directories that were above the data, as far as known,
 #               and then "acl" if the mode does not tell their rights
 #   origin      "UID TEXT": the account that has restored it, and from where
+#   program     restic or borg
 #   survey      lines for the review of `replace`
 #   risks       lines "REASON ACCOUNT NAME": the gains of gains.sh, and with the reason "setuid" the set-ID
 #               files, files with capabilities, and devices
@@ -381,11 +382,19 @@ surroundings() {
 	echo "$1$newline$(describe "$direct$path")"
 }
 
+# Print true if the data is from a job that follows a link which appears while it runs. restic opens each
+# file by its whole path, whereas borg holds the directories open.
+can_race() {
+	if [ -e "$index/origin" ] && ! grep -qsx borg "$index/program"; then
+		echo true
+	fi
+}
+
 # list_risks PARENTS_STATE WORK_DIRECTORY: print the file "risks".
 list_risks() {
 	list_privileged >"$2/privileged" &&
 		tr -c '\n -~' '?' <"$2/privileged" | sed "s|^|setuid several ${place%/*}/|" &&
-		list_gains "$(echo "$1" | sed -En 's/^(above|missing) //p')" "$(grep -sx '[0-9]*' "$index/named" || echo 0)" "$2"
+		list_gains "$(echo "$1" | sed -En 's/^(above|missing) //p')" "$(grep -sx '[0-9]*' "$index/named" || echo 0)" "$2" "$(can_race)"
 }
 
 # examine PARENTS_STATE: write the files "risks", "survey" and "examined".
@@ -453,6 +462,7 @@ restore_apply() {
 
 	check_complete "$id"
 	record "$index/named" "$(echo "$named" | grep -Ex -m 1 '[0-9]{1,4}' || echo unknown)"
+	record "$index/program" "$backup_program"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	examine "$(parents_state)"
 	sync -f "$direct$chosen_store/." "$index"
@@ -626,8 +636,19 @@ origin_risks() {
 	mounts_of_path true | while read -r _ container _ source; do
 		if [ "$(printf %s "$source" | tr -cd / | wc -c)" -le $((named - 2)) ]; then
 			echo "origin the container $container could have put a link into a path of the backup job"
+		elif [ -n "$(can_race)" ]; then
+			race_risk "the container $container"
 		fi
 	done | sort -u
+	# A volume outlasts its containers.
+	if [ -n "$(can_race)" ] && among '*/volumes/*' "$path/"; then
+		race_risk "a container that has used this volume"
+	fi
+}
+
+# race_risk WRITER
+race_risk() {
+	echo "origin $1 could have tricked restic into saving private files of others here, and would get them"
 }
 
 # account_text UID|several|others
@@ -658,6 +679,7 @@ describe_risks() {
 			echo "setuid it may also have set-ID files, file capabilities or devices"
 			;;
 		acl) echo "rights files have ACLs now or in the saved data ($count in all), and those are not compared" ;;
+		race) race_risk "$account" ;;
 		link) echo "origin $account could have put a link into a path of the backup job" ;;
 		esac
 	done

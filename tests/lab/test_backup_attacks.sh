@@ -47,7 +47,8 @@ refuses 'eve would reach files of the account root' "$replace"
 there 'cd /home/eve; mv closed open; mv moved closed
 	printf "[Service]\nExecStart=sleep infinity\nExecStop=sh -c \"cd /home/eve; mv closed moved; mv open closed\"\n" \
 		>/etc/systemd/system/swap.service; systemctl start swap'
-apply rolled-back "$replace, accept: rights, stop: swap.service"
+refuses 'eve could have tricked restic' "$replace, accept: rights"
+apply rolled-back "$replace, accept: [origin, rights], stop: swap.service"
 holds "$said" 'has moved or changed' "the failure"
 same "$(there 'ls /home/eve/closed')" '' "the account's directory"
 

@@ -12,7 +12,7 @@ say "a parent that had an ACL, or is unknown, comes back closed"
 for source in "$restic" "$keyed"; do
 	there 'rm -r /srv/t/acl'
 	restore /srv/t/acl/app "$source"
-	apply committed "$replace, accept: rights"
+	apply committed "$replace, accept: [origin, rights]"
 	holds "$view" 'only its owner can enter' "the review"
 	same "$(there 'stat -c "%U %a" /srv/t/acl')" 'root 700' "the parent"
 done

@@ -30,7 +30,7 @@ setup()
 	{
 		sed '/^case $#:/,$d; /^PATH=/d' "$src"/src/host/{is_trusted,no_links,opsdeck-host}.sh
 		cat "$src"/steps/{datasets,gains}.sh
-		echo 'kinds=/srv/steps path=/srv/app place=/srv/saved; list_gains "$1" "$2" /srv/work'
+		echo 'kinds=/srv/steps path=/srv/app place=/srv/saved; list_gains "$1" "$2" /srv/work "${can_race-}"'
 	} >functions
 	paths=$PATH
 	if command -v busybox >/dev/null; then
@@ -66,6 +66,14 @@ setup()
 	gains '' '' 3
 	step="a link in the job's path"
 	gains 'link 1001 /srv/app' '' 4
+}
+
+@test "any writer can race a job that opens files by their paths" {
+	export can_race=true
+	gains ''
+	step="a writer"
+	install -d -o 1001 saved/own saved/own/below
+	gains 'race 1001 /srv/app/own'
 }
 
 @test "rights that were taken away are a gain" {
