@@ -620,7 +620,8 @@ cockpit, the menu entry "accept" accepts the first two. A revert accepts the ris
 	The files may be only a part of the directory, or from another one. The job was not given this
 	absolute path or one above it, or borg has read its paths from a file, or an ordinary account or a container could have
 	put a symbolic link into one of them. Data that an account other than root has restored always has this risk.
-	So does data from restic in or above which an ordinary account or a container can write, since they can mislead a running job.
+	So does data from restic in or above which an ordinary account can write, or on a host with Docker or Podman,
+	and data from borg with hard links, *--read-special* or *--files-cache*: such a job can be misled.
 
 *rights*
 	An ordinary account would gain something. It would find the files of others below a directory that it

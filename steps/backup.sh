@@ -442,7 +442,7 @@ restore_apply() {
 	measure 500
 	named=$(ask_repository named-depth "$(snapshot_id)" "$path")
 	# The job has followed any link above the path, and the snapshot shows a directory in its place.
-	if has_link_above; then
+	if has_link_above && [ "$named" != unsafe ]; then
 		named=unknown
 	fi
 	need_room "$chosen_store"
@@ -461,7 +461,7 @@ restore_apply() {
 	record "$index/parts" "$place$tab$path"
 
 	check_complete "$id"
-	record "$index/named" "$(echo "$named" | grep -Ex -m 1 '[0-9]{1,4}' || echo unknown)"
+	record "$index/named" "$(echo "$named" | grep -Ex -m 1 '[0-9]{1,4}|unsafe' || echo unknown)"
 	record "$index/program" "$backup_program"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	examine "$(parents_state)"
@@ -629,21 +629,19 @@ origin_risks() {
 		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there," \
 			"and lead the job to private files of $(account_text "$uid")"
 	fi
-	if ! named=$(grep -sx '[0-9]*' "$index/named"); then
+	if grep -qsx unsafe "$index/named"; then
+		echo "origin borg can be tricked into mixing up the files of different accounts, since the data has hard links," \
+			"or its job uses --read-special or --files-cache; the job's paths were not checked"
+		return
+	elif ! named=$(grep -sx '[0-9]*' "$index/named"); then
 		echo "origin the backup job does not name this absolute path or one above it, so the files may be only a part, or from elsewhere"
 		return
 	fi
 	mounts_of_path true | while read -r _ container _ source; do
 		if [ "$(printf %s "$source" | tr -cd / | wc -c)" -le $((named - 2)) ]; then
 			echo "origin the container $container could have put a link into a path of the backup job"
-		elif [ -n "$(can_race)" ]; then
-			race_risk "the container $container"
 		fi
 	done | sort -u
-	# A volume outlasts its containers.
-	if [ -n "$(can_race)" ] && among '*/volumes/*' "$path/"; then
-		race_risk "a container that has used this volume"
-	fi
 }
 
 # race_risk WRITER
@@ -702,6 +700,10 @@ find_risks() {
 	linked_mounts | sed 's/^/rights /'
 	echo "$1" | parent_risks
 	[ "$type" != restored ] || origin_risks
+	# The present mounts do not show where containers could write during the backup.
+	if [ -n "$(can_race)" ] && [ -n "$(engines)" ]; then
+		race_risk "any container that has mounted it"
+	fi
 }
 
 # risks_state PARENTS_STATE: print the risks, and refuse unless the step accepts them all.

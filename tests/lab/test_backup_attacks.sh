@@ -12,17 +12,17 @@ done
 refuses 'set-ID files' "$replace"
 refuses 'must be an ID' "${replace/tools/site}"
 there 'mv /usr/sbin/getcap /root'
-propose_steps "$replace, accept: setuid"
+propose_steps "$replace, accept: [origin, setuid]"
 review "$id"
 holds "$view" 'RISK: it may have file capabilities' "the review"
 deck max proposal withdraw "$id" -m no >/dev/null
 there 'mv /root/getcap /usr/sbin'
 inode=$(there 'stat -c %i /srv/t/tools')
-verify="rollback: [{host: $host, $replace, accept: setuid}]" propose_steps 'command: [/bin/false]'
+verify="rollback: [{host: $host, $replace, accept: [origin, setuid]}]" propose_steps 'command: [/bin/false]'
 permitted held
 same "$(there 'stat -c %i /srv/t/tools')" "$inode" "the directory after a rollback step"
 deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
-apply committed "$replace, accept: setuid"
+apply committed "$replace, accept: [origin, setuid]"
 holds "$view" 'RISK: it has set-ID.*devices .3' "the review"
 
 say "what an ordinary account has restored replaces only its own data"
@@ -90,6 +90,13 @@ restore /srv/shared/eve/app/data "repository: /opt/restic, snapshot: '$snapshot'
 refuses 'put a link' "$replace, accept: rights"
 restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
 refuses 'put a link' "$replace, accept: rights"
+
+say "so do the options with which borg can be misled"
+for option in read-special files-cache=mtime,size; do
+	there "borg create --$option ::$option /srv/t/site"
+	restore /srv/t/site "repository: /opt/borg, snapshot: '$(archive $option)'"
+	refuses 'borg can be tricked' "$replace"
+done
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"

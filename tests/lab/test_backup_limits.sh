@@ -31,7 +31,7 @@ refuses 'only a part.*press p and a' "$replace"
 replace_by_keys a "restored /srv/part"
 
 say "data that was in use is examined again, and outlasts the undo of its restore"
-restore /srv/t/parent/app "$restic"
+restore /srv/t/parent/app "$borg"
 on "$host" install /dev/stdin /usr/sbin/use-data <<-'END'
 	#!/bin/sh
 	cd /srv/t/parent/app
@@ -82,7 +82,7 @@ fails_cleanly 'make room' /mnt/small/big "$restic"
 holds "$view" 'does not fit' "the review"
 apply committed "$discard"
 restore /mnt/small/big "$restic"
-apply committed "$replace"
+apply committed "$replace, accept: origin"
 there 'printf "#!/bin/sh\ncase \$* in *extract*) head -c 10M /dev/zero >grown; sleep infinity; esac; exec /usr/bin/borg \"\$@\"" |
 	install /dev/stdin /usr/sbin/borg'
 fails_cleanly 'before it filled the disk' /mnt/small/little "$borg"

@@ -12,6 +12,7 @@ for source in "$restic" "$borg"; do
 	holds "$view" "snapshot [0-9a-f]{8} of $(date -u +%Y)-" "the review"
 	holds "$said" 'Backups pane' "the result"
 	there '! test -e "$1" && ! runuser -u eve -- test -e "$2"' "$odd" "$place" || fail "the restore is not private"
+	refuses 'tricked' "$replace, accept: rights"
 	replace="$replace, accept: [origin, rights]"
 	verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 	on "$host" test ! -e "$odd" || fail "the rollback has left the parent"
@@ -29,7 +30,7 @@ done
 say "the data of a service and a container is replaced, rolled back and reverted"
 there 'echo new >/srv/t/site/page'
 restore /srv/t/site "$restic"
-refuses 'container site could have tricked restic' "$replace"
+refuses 'container that has mounted it could have tricked restic' "$replace"
 replace="$replace, accept: origin"
 verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 for name in site.service follower.service 'container site'; do holds "$view" "$name is stopped" "the review"; done
