@@ -16,15 +16,27 @@ params:
   proxmox_storage_ignore: {type: list, help: "storages or datastores to leave out, such as removable ones"}
 commands:
   jobs:
-    argv: [/usr/bin/pvesh, get, /cluster/backup, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /cluster/backup]
     sudo: true
     read: {type: json, noise: true}
     timeout: 30s
   uncovered:
-    argv: [/usr/bin/pvesh, get, /cluster/backup-info/not-backed-up, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /cluster/backup-info/not-backed-up]
     sudo: true
     read: {type: json, noise: true}
     timeout: 30s
+  members:
+    argv: [/usr/bin/cat, /etc/pve/.members]
+    sudo: true
+    present: /etc/pve/.members
+    optional: true
+    read: json
+  places:
+    argv: [/usr/bin/cat, /etc/pve/.vmlist]
+    sudo: true
+    present: /etc/pve/.vmlist
+    optional: true
+    read: json
   # A job's `next-run` is computed from the current time, so it never shows a missed run.
   scheduler:
     argv: [/usr/bin/systemctl, is-active, pvescheduler.service]
@@ -43,21 +55,28 @@ facts: |
   def ids: [. // "" | tostring | scan("[0-9]+")];
   # The members of a pool are not known here.
   def may_include($id): .pool != null or (.vmid | ids | holds($id)) or (.all == 1 and (.exclude | ids | holds($id) | not));
-  [.jobs.value[]? | select(.enabled != 0)] as $on
+  # Each problem is reported once: that of a guest by its node, and that of a job by the first node. This
+  # relies only on the other nodes that are hosts under their own names.
+  [.members.value | select(.nodename == $params.name) | .nodelist // {} | keys[]
+   | select(. != $params.name and one_of($params.opsdeck_hosts))] as $peers
+  | .places.value.ids as $places
+  | [.jobs.value[]? | select(.enabled != 0)] as $on
   # Proxmox counts the guests of a disabled job as backed up.
   | [.jobs.value[]? | select(.enabled == 0 and .pool == null)] as $off
   | [[.jobs.value[]? | .vmid, .exclude | ids[]] | unique[] | . as $id
      | select(any($off[]; may_include($id)) and (any($on[]; may_include($id)) | not)) | {vmid: .}] as $dropped
   | {read: (.jobs.status == "ran"), scheduler: .scheduler.value[0], restores: [restores],
+   first_node: ($peers | map(select(. < $params.name)) | min), has_peers: ($peers != []),
    jobs: [.jobs.value[]? | {name: .id, on: (.enabled != 0), schedule, storage}
      | .may_be_off = (.name | one_of($params.proxmox_jobs_off))],
    uncovered: [.uncovered.value + $dropped | unique_by(.vmid | tonumber)[] | {id: (.vmid | tostring), name}
+     | select($places[.id].node | IN($peers[]) | not)
      | select(.id | one_of($params.proxmox_not_backed_up | list | map(tostring)) | not)]}
 rules:
   - when: .scheduler | one_of(["inactive", "failed"])
     state: crit
     say: '"pvescheduler is not running, so no job starts on this node"'
-  - when: .read and all(.jobs[]; .on | not)
+  - when: .read and .first_node == null and all(.jobs[]; .on | not)
     state: crit
     say: '"no backup job is enabled"'
   - when: .uncovered != []
@@ -74,7 +93,7 @@ items: |
       elif .outcome == "passed" then ok("restored the configuration from \(.volume)")
       elif .tried - $last > 7 * 86400 then warn("no test has finished since \($last | todate[:10]): run pvesm list \(.storage)")
       else ok("the test is running, or will be repeated") end;
-  [.jobs[] | {name, id: "job/\(.name)"} + if .on then ok("\(.schedule) to \(.storage)")
+  [select(.first_node == null) | .jobs[] | {name, id: "job/\(.name)"} + if .on then ok("\(.schedule) to \(.storage)")
      elif .may_be_off then ok("disabled, as allowed")
      else warn("disabled") end]
   + [.restores[] | {name: "storage \(.storage)", by: "PBS test", tested: (if .tested > 0 then .tested else "never" end)} + judge_restore]
@@ -88,7 +107,9 @@ columns:
   - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
 ok: >
   "\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, "
-  + if all(.jobs[]; .on) then "every guest has one" else "\([.jobs[] | select(.on | not)] | length) disabled as allowed" end
+  + if all(.jobs[]; .on) then "every guest \(if .has_peers then "of this node " else "" end)has one"
+    elif .first_node then "\(.first_node) reports on the others"
+    else "\([.jobs[] | select(.on | not)] | length) disabled as allowed" end
 metrics:
   - {name: jobs, unit: count, value: '[.jobs[] | select(.on)] | length'}
   - {name: uncovered, unit: count, value: .uncovered | length}

@@ -18,13 +18,13 @@ params:
   proxmox_lock_hours: {type: number, unit: hours, default: 3, help: how long a task such as a backup may keep a guest down}
 commands:
   machines:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --full, "1", --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /nodes/localhost/qemu, --full, "1"]
     sudo: true
     read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   containers:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/lxc, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /nodes/localhost/lxc]
     sudo: true
     read: {type: json, noise: true}
     cap: 2M

@@ -13,7 +13,7 @@ fail_after: 2
 detect: {paths: [/etc/pve/ha/resources.cfg]}
 commands:
   status:
-    argv: [/usr/bin/pvesh, get, /cluster/ha/status/current, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /cluster/ha/status/current]
     sudo: true
     read: json
     timeout: 30s

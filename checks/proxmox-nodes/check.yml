@@ -13,15 +13,14 @@ params:
   proxmox_nodes: {type: list, help: nodes that must exist}
 commands:
   cluster:
-    argv: [/usr/bin/pvesh, get, /cluster/status, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /cluster/status]
     sudo: true
     read: {type: json, noise: true}
     timeout: 30s
   versions:
-    argv: [/usr/bin/pveversion, -v]
+    argv: [/usr/bin/dpkg-query, -W, -f, '${Package}: ${Version}\n', pve-manager]
     optional: true
     read: fields
-    timeout: 30s
 facts: |
   (.cluster.value // []) as $status
   | {read: (.cluster.status == "ran"), cluster: ($status | map(select(.type == "cluster")) | first),

@@ -13,7 +13,7 @@ params:
   replication_crit: {type: integer, unit: count, default: 3, help: critical from this many failures in a row}
 commands:
   jobs:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/replication, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /nodes/localhost/replication]
     sudo: true
     read: json
     timeout: 30s

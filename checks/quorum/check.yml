@@ -17,13 +17,6 @@ commands:
     present: /usr/sbin/corosync-quorumtool
     exits: [0, 2]
     read: lines
-  pvecm:
-    argv: [/usr/bin/pvecm, status]
-    sudo: true
-    present: /usr/bin/pvecm
-    optional: true
-    exits: [0, 2]
-    read: lines
   nodes:
     argv: [/usr/sbin/corosync-cmapctl, nodelist.node]
     sudo: true
@@ -46,7 +39,7 @@ facts: |
   # "nodelist.node.0.name (str) = pve1", and likewise its nodeid and ring0_addr
   | [.nodes.value // {} | to_entries | group_by(.key | split(".")[2])[]
      | map(.key |= (split(".")[-1] | words[0])) | from_entries | select(.name != null)] as $named
-  | (.quorumtool.value // .pvecm.value // []) as $lines
+  | (.quorumtool.value // []) as $lines
   | [$lines[] | select(startswith("0x")) | words] as $rows
   | ([$rows[] | select(.[2] == "Qdevice") | .[1] | num] | first) as $device_votes
   | {read: ($lines != []), unit: .unit.value[0], nodes: [$rows[] | select(.[2] != "Qdevice") | node],

@@ -35,21 +35,21 @@ commands:
     read: {type: table, header: true, columns: [mode, links, user, group, size, at, name], empty: true}
     cap: 1M
   machines:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/qemu, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /nodes/localhost/qemu, --full, "1"]
     sudo: true
     present: /usr/bin/pvesh
     read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   containers:
-    argv: [/usr/bin/pvesh, get, /nodes/localhost/lxc, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /nodes/localhost/lxc]
     sudo: true
     present: /usr/bin/pvesh
     read: {type: json, noise: true}
     cap: 2M
     timeout: 40s
   jobs:
-    argv: [/usr/bin/pvesh, get, /cluster/backup, --output-format, json]
+    argv: [/usr/local/lib/opsdeck/opsdeck-pvesh, /cluster/backup]
     sudo: true
     optional: true
     present: /usr/bin/pvesh

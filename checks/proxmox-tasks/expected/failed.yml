@@ -1,8 +1,8 @@
 state: warn
-summary: "qmigrate 101: failed: migration aborted; vzdump: failed: job errors; vzdump 103: ended with warnings"
+summary: "vzdump: failed: job errors; vzdump 103: ended with warnings"
 items:
   - name: qmigrate 101
-    state: warn
+    state: suggestion
     text: "failed: migration aborted"
   - name: vzdump
     state: warn

@@ -1,2 +1,2 @@
 state: ok
-summary: "no task failed in the last 26 h"
+summary: "no scheduled task failed in the last 26 h"

@@ -27,8 +27,6 @@ samples:
           Nodeid      Votes    Qdevice Name
       0x00000001          1    192.0.2.21 (local)
       0x00000002          1    192.0.2.22
-  pvecm:
-    status: absent
   nodes:
     exit: 0
     stdout: |

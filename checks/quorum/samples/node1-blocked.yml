@@ -5,8 +5,6 @@ samples:
   quorumtool:
     exit: 2
     stdout: "Quorum information\n------------------\nDate:             Sun Nov 22 02:49:14 2026\nQuorum provider:  corosync_votequorum\nNodes:            1\nNode ID:          0x00000001\nRing ID:          1.d\nQuorate:          No\n\nVotequorum information\n----------------------\nExpected votes:   3\nHighest expected: 3\nTotal votes:      1\nQuorum:           2 Activity blocked\nFlags:            Qdevice \n\nMembership information\n----------------------\n    Nodeid      Votes    Qdevice Name\n0x00000001          1   A,NV,NMW 10.213.91.11 (local)\n0x00000000          0            Qdevice (votes 1)\n"
-  pvecm:
-    status: absent
   nodes:
     exit: 0
     stdout: |

@@ -10,8 +10,6 @@ samples:
       \ votes:   3\nHighest expected: 3\nTotal votes:      3\nQuorum:           2  \nFlags:          \
       \  Quorate Qdevice \n\nMembership information\n----------------------\n    Nodeid      Votes   \
       \ Qdevice Name\n0x00000001          1    A,V,NMW 10.213.91.11 (local)\n"
-  pvecm:
-    status: absent
   nodes:
     exit: 0
     stdout: 'nodelist.node.0.name (str) = node1

@@ -5,8 +5,6 @@ samples:
   quorumtool:
     exit: 0
     stdout: "Quorum information\n------------------\nDate:             Sun Nov 22 02:47:59 2026\nQuorum provider:  corosync_votequorum\nNodes:            2\nNode ID:          0x00000001\nRing ID:          1.9\nQuorate:          Yes\n\nVotequorum information\n----------------------\nExpected votes:   3\nHighest expected: 3\nTotal votes:      3\nQuorum:           2  \nFlags:            Quorate Qdevice \n\nMembership information\n----------------------\n    Nodeid      Votes    Qdevice Name\n0x00000001          1    A,V,NMW 10.213.91.11 (local)\n0x00000002          1    A,V,NMW 10.213.91.12\n0x00000000          1            Qdevice\n"
-  pvecm:
-    status: absent
   nodes:
     exit: 0
     stdout: |

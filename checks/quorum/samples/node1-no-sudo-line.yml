@@ -6,8 +6,6 @@ samples:
     exit: 1
     stderr: |
       sudo: a password is required
-  pvecm:
-    status: absent
   nodes:
     exit: 1
     stderr: |

@@ -6,8 +6,6 @@ samples:
     exit: 1
     stderr: |
       Cannot initialize CMAP service
-  pvecm:
-    status: absent
   nodes:
     exit: 1
     stderr: |

@@ -28,8 +28,6 @@ samples:
       0x00000001          1  NA,NV,NMW 192.0.2.21 (local)
       0x00000002          1  NA,NV,NMW 192.0.2.22
       0x00000000          0            Qdevice (votes 1)
-  pvecm:
-    status: absent
   nodes:
     exit: 0
     stdout: |

@@ -3,8 +3,6 @@ origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
   quorumtool:
-    status: absent
-  pvecm:
     exit: 0
     stdout: |
       Quorum information

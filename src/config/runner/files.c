@@ -62,6 +62,10 @@ static const char opsdeck_guests[] =
 #include "host/opsdeck-guests.pl.inc"
 	;
 
+static const char opsdeck_pvesh[] =
+#include "host/opsdeck-pvesh.pl.inc"
+	;
+
 static const char backup_test_functions[] =
 #include "host/backup_test.sh.inc"
 	;
@@ -148,6 +152,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
 	strmap_set(out, "opsdeck-guests", opsdeck_guests);
+	strmap_set(out, "opsdeck-pvesh", opsdeck_pvesh);
 	strmap_set(out, "opsdeck-pbs-test", opsdeck_pbs_test);
 	strmap_set(out, "backup_test.sh", backup_test_functions);
 	strmap_set(out, "opsdeck-restore", opsdeck_restore);

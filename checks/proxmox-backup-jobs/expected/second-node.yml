@@ -1,0 +1,2 @@
+state: warn
+summary: "no job backs up 102, 103"
