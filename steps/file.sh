@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of file.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after paths.sh.
+# with `set -efu`, after paths.sh and corosync.sh.
 
 new_mode=0644
 # cron ignores an account's crontab unless it has the mode 0600.
@@ -552,13 +552,25 @@ show_existing_file() {
 	esac
 }
 
+show_clustered() {
+	if [ -n "$p_owner$p_group$p_mode" ]; then
+		refuse "/etc/pve sets owner and mode itself: leave them out"
+	elif grep -qs '"quorate": *0' /etc/pve/.members; then
+		refuse "/etc/pve is read-only, since this node has no quorum: use another node, or see the runbook quorum"
+	elif is_corosync; then
+		show_corosync
+	else
+		echo "note all nodes of a cluster share this file"
+	fi
+}
+
 do_show() {
 	local fate
 	if ! is_root && [ ! -w "$parent" ]; then
 		need_root
 	fi
-	if is_clustered && [ -n "$p_owner$p_group$p_mode" ]; then
-		refuse "/etc/pve sets owner and mode itself: leave them out"
+	if is_clustered; then
+		show_clustered
 	fi
 	# Compare the content too: a public decoy may have taken the place of a private file.
 	if is_open_to_all && as_anybody cat "$object" 2>/dev/null | is_described; then
@@ -688,6 +700,9 @@ do_apply() {
 	*) refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
 	esac
 	make_content
+	if is_corosync; then
+		check_corosync
+	fi
 	content=$(name_content <"$dir/new")
 	# Mark content with a named secret as sealed before writing it, so that the server can never
 	# read it.
@@ -731,6 +746,7 @@ do_healthy() {
 	local now
 	case $object in
 	/etc/pve/*.fw) sleep 15 ;;
+	/etc/pve/corosync.conf) await_corosync ;;
 	esac
 	now=$(describe_as_root)
 	if [ "$verb" = remove ]; then
@@ -788,6 +804,8 @@ do_undo() {
 	if grep -qx absent "$dir/was"; then
 		rm -f "$name"
 		echo "the new file is removed again"
+	elif is_corosync; then
+		undo_corosync
 	else
 		put "$dir/old" "$(saved owner)" "$(saved mode)"
 		echo "the old file is back"

@@ -245,6 +245,10 @@ find_validator() {
 	/etc/postgresql/*/*/postgresql.conf | /etc/postgresql/*/*/conf.d/*.conf)
 		use postgres exact "/usr/lib/postgresql/$version/bin/postgres" -C port -D "/etc/postgresql/$version/$cluster"
 		;;
+	/etc/pve/datacenter.cfg) use root rough check_quiet pvesh get /cluster/options ;;
+	/etc/pve/jobs.cfg) use root rough check_quiet pvesh get /cluster/backup ;;
+	/etc/pve/storage.cfg) use root rough check_quiet pvesh get /storage ;;
+	/etc/pve/*.fw) use root rough check_quiet pve-firewall compile ;;
 	/etc/rsyslog.conf | /etc/rsyslog.d/*) use root rough rsyslogd -N1 ;;
 	/etc/samba/smb.conf) use root rough testparm -s "$file" ;;
 	/etc/unbound/*) use root rough unbound-checkconf ;;
@@ -267,6 +271,14 @@ check_fstab() {
 	findmnt --version >/dev/null || return $untested
 	sed -E 's/.*[[:blank:],](nofail|noauto).*//' /etc/fstab >"$dir/fstab"
 	! findmnt --verify --tab-file "$dir/fstab" 2>&1 | grep -E 'parse error at|required source: |unreachable source: /dev/'
+}
+
+# check_quiet COMMAND...: the commands of Proxmox complain of a line that they cannot parse, but succeed.
+check_quiet() {
+	local errors
+	errors=$("$@" 2>&1 >/dev/null || echo "$1 has failed")
+	printf '%s\n' "$errors"
+	[ -z "$errors" ]
 }
 
 # check_pg_hba VERSION/CLUSTER: only a running server can parse this file. That does not load it.

@@ -16,6 +16,9 @@
 #include "base/err.h"
 #include "base/codec/redact/redact.h"
 
+#define CLUSTER_DIR "/etc/pve/" /* shared by the nodes of a Proxmox VE cluster */
+#define COROSYNC_CONF CLUSTER_DIR "corosync.conf"
+
 /* True if the file's content must never be shown: an env file, one of `secret_files` (may be NULL),
  * or a backup copy of either. A relative path matches below any directory. */
 bool file_is_secret(const struct strs *secret_files, const char *path);
@@ -23,6 +26,9 @@ bool file_is_secret(const struct strs *secret_files, const char *path);
 bool file_is_text(const char *s, size_t n);
 /* True for files that only root may read, but that are meant to be reviewed, such as sudoers. */
 bool file_lists_rights(const char *path);
+/* True for the files in CLUSTER_DIR that count as public, since Proxmox keeps their secrets
+ * elsewhere. */
+bool file_is_cluster_setting(const char *path);
 /*
  * True if the file may be shown without an operator's release. `is_public` means that every account
  * on the host can read the file. Call file_is_secret first.

@@ -73,7 +73,7 @@ static void set_owner(struct doc *step, const struct step *s, const struct targe
 	CLEANUP_FREE char *owner = target_value(old, "owner"), *mode = target_value(old, "mode");
 	char *colon = owner ? strchr(owner, ':') : NULL;
 
-	if (!colon)
+	if (!colon || str_starts(s->object, CLUSTER_DIR))
 		return;
 	*colon = '\0';
 	for (size_t i = 0; i < 3; i++) {
@@ -82,6 +82,21 @@ static void set_owner(struct doc *step, const struct step *s, const struct targe
 		if (step_removes(s) || strmap_get(&s->params, names[i]))
 			doc_set_str(step, names[i], str_eq(value, "0") ? "root" : value);
 	}
+}
+
+/* Proxmox ignores a corosync.conf with an older version, so give it the one after that of `newer`.
+ */
+static void raise_config_version(struct buf *text, const char *newer)
+{
+	static const char key[] = " config_version:";
+	CLEANUP_FREE char *old = xstrdup(buf_str(text));
+	const char *line = strstr(old, key), *version = strstr(newer, key);
+
+	if (!line || !version)
+		return;
+	buf_reset(text);
+	buf_addf(text, "%.*s%s %lu%s", (int)(line - old), old, key,
+		strtoul(version + strlen(key), NULL, 10) + 1, line + strcspn(line, "\n"));
 }
 
 static int add_file(struct revert *u, size_t i, const struct target *old, struct err *e)
@@ -110,6 +125,8 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 	if (file_exists(path) &&
 		!file_loses_secret(buf_str(&bytes), step_shows_file(s) ? s->content : NULL) &&
 		(step_shows_file(s) || step_removes(s))) {
+		if (s->content && str_eq(s->object, COROSYNC_CONF))
+			raise_config_version(&bytes, s->content);
 		doc_set(step, "content_base64", doc_new_base64(buf_str(&bytes), bytes.len));
 	} else {
 		copy = xstrndup(id, MANIFEST_COPY_LEN);

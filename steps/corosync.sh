@@ -1,0 +1,73 @@
+#!/bin/sh
+# What file.sh does for the corosync.conf of a Proxmox VE cluster. Proxmox copies that file to all nodes and
+# makes corosync load it as soon as it is written, even if it is broken. It ignores a file whose
+# config_version is lower than the present one.
+
+is_corosync() {
+	[ "$object" = /etc/pve/corosync.conf ]
+}
+
+# config_version FILE: print it, or 0 unless the file has exactly one.
+config_version() {
+	awk '/^[ \t]*config_version[ \t]*:/ { count++; sub(/^[^:]*:[ \t]*/, ""); version = $0 }
+		END { print (count == 1 && version ~ /^[1-9][0-9]*[ \t]*$/ && version + 0 < 1e9 ? version + 0 : 0) }' "$1"
+}
+
+# Print the config_version with which each present member of the cluster runs.
+member_versions() {
+	corosync-cmapctl runtime.members. | awk -F '[. ]' '
+		$4 == "config_version" { version[$3] = $NF }
+		$4 == "status" && $NF == "joined" { print version[$3] }'
+}
+
+is_quorate() {
+	corosync-quorumtool -s | grep '^Quorate: *Yes' >/dev/null
+}
+
+show_corosync() {
+	if [ "$verb" != write ] || was absent; then
+		refuse "this file can only be edited: use pvecm to create or leave a cluster"
+	fi
+	echo "warn corosync loads it on ALL NODES at once; if that costs the quorum, IT CANNOT BE ROLLED BACK"
+	echo "note it is written only if its config_version is above $(config_version "$object"), and \`corosync -t\` accepts it"
+	echo "note all members must then run with it, and keep the quorum"
+}
+
+check_corosync() {
+	local version
+	version=$(config_version "$object")
+	if [ "$(config_version "$dir/new")" -le "$version" ]; then
+		refuse "Proxmox needs a higher config_version for each change: set it to $((version + 1))"
+	elif ! corosync -t -c "$dir/new" >"$dir/validator" 2>&1; then
+		refuse "\`corosync -t\` finds an error; to see it, run there: sudo cat $dir/validator"
+	fi
+	member_versions >"$dir/members"
+}
+
+# Wait until all former members have run with the present file for five seconds, which is longer than
+# corosync needs to notice a lost member.
+await_corosync() {
+	local good=0 version
+	version=$(config_version "$object")
+	for _ in $(seq 30); do
+		if is_quorate && [ "$(member_versions | grep -cx "$version")" -ge "$(wc -l <"$dir/members")" ]; then
+			good=$((good + 1))
+		else
+			good=0
+		fi
+		[ $good -le 5 ] || return 0
+		sleep 1
+	done
+	refuse "corosync does not run with version $version on all members, or has no quorum: see its journal"
+}
+
+# The old settings return under a new version.
+undo_corosync() {
+	local version
+	is_quorate || refuse "/etc/pve is read-only without quorum: follow the runbook quorum; the old file is $dir/old"
+	version=$(($(config_version "$object") + 1))
+	sed "/^[[:blank:]]*config_version[[:blank:]]*:/s/:.*/: $version/" "$dir/old" >"$dir/renumbered"
+	put "$dir/renumbered"
+	await_corosync
+	echo "the old settings are back, with config_version $version; that line shows as drift until you adopt it"
+}
