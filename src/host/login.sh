@@ -161,12 +161,28 @@ offer_configuration() {
 		/etc/apache2/apache2.conf /etc/apache2/sites-available /etc/apache2/sites-enabled /etc/haproxy/haproxy.cfg \
 		/etc/docker/daemon.json /etc/fail2ban/jail.local /etc/fail2ban/jail.d /etc/samba/smb.conf /etc/exports \
 		/etc/postfix/main.cf /etc/unbound/unbound.conf /etc/unbound/unbound.conf.d /etc/dnsmasq.conf /etc/dnsmasq.d \
-		/etc/bind/named.conf.local /etc/bind/named.conf.options /etc/corosync/corosync.conf \
-		/etc/pve/storage.cfg /etc/pve/datacenter.cfg /etc/pve/jobs.cfg /etc/pve/firewall /etc/asterisk/pjsip.conf; do
+		/etc/bind/named.conf.local /etc/bind/named.conf.options /etc/asterisk/pjsip.conf; do
 		if [ -e $path ] && [ ! -h $path ]; then
 			say watch $path
 		fi
 	done
+}
+
+# The settings of a Proxmox VE cluster that change only when somebody changes them. Those of guests, HA resources
+# and replication also change with a backup or a migration. user.cfg can have secrets, so it stays private.
+offer_cluster_files() {
+	local name
+	for name in corosync.conf datacenter.cfg jobs.cfg storage.cfg ha/groups.cfg ha/rules.cfg; do
+		say watch /etc/pve/$name
+		say line read /etc/pve/$name
+	done
+	for name in firewall user.cfg priv/authorized_keys; do
+		say watch /etc/pve/$name
+	done
+	say line read '/etc/pve/firewall/*.fw'
+	if [ -e /etc/pve/corosync.conf ] && [ -r /etc/corosync/corosync.conf ]; then
+		say corosync "$(sha256sum </etc/corosync/corosync.conf | cut -c 1-64)"
+	fi
 }
 
 offer_compose_files() {
@@ -193,6 +209,8 @@ offer_boundary_lines
 offer_configuration
 offer_compose_files
 if [ -d /etc/pve ]; then
-	say watch /etc/pve/priv/authorized_keys
+	offer_cluster_files
+elif [ -f /etc/corosync/corosync.conf ]; then
+	say watch /etc/corosync/corosync.conf
 fi
 say in

@@ -135,6 +135,10 @@ describe_entries() {
 		if [ "$closed" = - ] && [ $((0x$1 & 4)) != 0 ]; then
 			access=public
 		fi
+		# Proxmox takes the write bits away while the node has no quorum.
+		case $object:$1 in
+		/etc/pve/*:??[0-7]?) set -- "$(printf %x $((0x$1 | 0200)))" "$2" "$3" "$4" "$5" ;;
+		esac
 		printf 'entry %s %s %s %s %s\n' $access "$1" "$2" "$3" "$object"
 		# find does not descend into a directory on another file system.
 		if [ $((0x$1 >> 12)) = 4 ] && [ "${device:=$5}" != "$5" ]; then

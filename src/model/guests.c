@@ -289,17 +289,22 @@ static struct value cluster_of(const struct snapshot *s, const char *node)
 	return values_find(f ? f->values : NULL, "cluster");
 }
 
+bool nodes_share_cluster(const struct snapshot *s, const char *one, const char *other)
+{
+	struct value a = cluster_of(s, one), b = cluster_of(s, other);
+
+	return a.len && a.len == b.len && !memcmp(a.text, b.text, a.len);
+}
+
 static bool is_reported_as_host(
 	const struct snapshot *s, const struct finding *f, const struct finding_item *item)
 {
 	const struct snap_host *node = snapshot_host(s, item->name);
-	struct value ours = cluster_of(s, f->host), its = cluster_of(s, item->name);
 
 	for (size_t i = 0; i < s->guest_count; i++)
 		if (s->guests[i].item == item)
 			return is_down_with_guest(s->guests[i].host);
-	return node && node->down && its.len && its.len == ours.len &&
-	       !memcmp(its.text, ours.text, its.len);
+	return node && node->down && nodes_share_cluster(s, f->host, item->name);
 }
 
 bool guests_explain(const struct snapshot *s, const struct finding *f)

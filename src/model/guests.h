@@ -50,6 +50,8 @@ bool guest_may_be(const struct guest *g, const struct snap_host *h);
 bool guest_has_mac(const struct guest *g, const char *macs);
 /* True if the guest's backup leaves out no disk, mount point or path. */
 bool guest_backup_is_whole(const struct guest *g);
+/* True if these two hosts are nodes of the same cluster. */
+bool nodes_share_cluster(const struct snapshot *s, const char *one, const char *other);
 /* True if a node's finding says only that guests or nodes are off whose hosts are reported down. */
 bool guests_explain(const struct snapshot *s, const struct finding *f);
 

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
+#include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "cli/enrol/steps.h"
 #include "config/runner/boundary.h"
@@ -36,6 +38,8 @@ static bool may_offer(const char *line, const struct catalogue *c)
 		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
 		!strchr(line, '*');
 
+	if (str_starts(line, "read /") && file_is_cluster_setting(line + strlen("read ")))
+		known = true;
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		known = known || str_eq(line, fixed[i]);
 	return known && !boundary_line_as_root(line, c) &&
@@ -99,16 +103,46 @@ static char *default_boundary(const struct enrol *en, const struct enrol_host *h
 	return buf_take(&text);
 }
 
-void enrol_plan_watch(struct enrol_host *h)
+/* True if another node with the same corosync.conf watches the cluster's files, or is about to. */
+static bool is_cluster_watched(const struct enrol *en, const struct enrol_host *h)
+{
+	const struct fleet *fleet = en->clone.accepted->fleet;
+	const struct enrol_host *earlier;
+
+	for (size_t i = 0; (earlier = enrol_next(en, &i)) && earlier != h;)
+		if (strs_equal(&earlier->corosync, &h->corosync) &&
+			doc_get(earlier->changes, "watch"))
+			return true;
+	for (size_t i = 0; i < fleet->host_count; i++) {
+		const struct host *node = &fleet->hosts[i];
+		CLEANUP_FREE char *path =
+			xasprintf("refs/%s/" WATCH_CHECK COROSYNC_CONF, node->name);
+		CLEANUP(buf_finish) struct buf text = {0};
+		char sum[SHA256_HEX];
+
+		if (str_eq(node->name, h->name) ||
+			estate_dir_read(en->clone.dir, path, &text, NULL))
+			continue;
+		sha256_hex(sum, buf_str(&text), text.len);
+		if (strs_has(&h->corosync, sum))
+			return true;
+	}
+	return false;
+}
+
+void enrol_plan_watch(const struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(strs_finish) struct strs paths = {0};
 	const char *boundary = h->boundary ? h->boundary : "";
+	bool skips_cluster = h->corosync.n && is_cluster_watched(en, h);
 
 	if (h->host->has_found || h->host->scratch_dir)
 		return;
 	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
 		const char *path = h->found_watch.v[i];
 
+		if (skips_cluster && str_starts(path, CLUSTER_DIR))
+			continue;
 		if (is_plain_path(path) && !strs_has(&paths, path) &&
 			(!access_for(path) || !h->boundary || strstr(boundary, path)))
 			strs_add(&paths, path);

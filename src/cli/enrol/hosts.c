@@ -51,6 +51,7 @@ void enrol_finish(struct enrol *en)
 		strs_finish(&h->has);
 		strs_finish(&h->barred);
 		strs_finish(&h->cluster);
+		strs_finish(&h->corosync);
 		strs_finish(&h->pending);
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);

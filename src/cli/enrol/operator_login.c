@@ -271,6 +271,7 @@ static void take_login(struct enrol_host *h, const struct child_result *r)
 	enrol_take_lines(&h->has, &r->out, "opsdeck:has ");
 	enrol_take_lines(&h->barred, &r->out, "opsdeck:barred ");
 	enrol_take_lines(&h->cluster, &r->out, "opsdeck:cluster ");
+	enrol_take_lines(&h->corosync, &r->out, "opsdeck:corosync ");
 	enrol_take_lines(&h->lacks, &r->out, "opsdeck:lacks ");
 	enrol_take_lines(&h->found_watch, &r->out, "opsdeck:watch ");
 	enrol_take_lines(&h->found_lines, &r->out, "opsdeck:line ");

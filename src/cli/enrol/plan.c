@@ -256,7 +256,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 		if (sudo)
 			enrol_plan_boundary(en, h);
 		if (!doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch"))
-			enrol_plan_watch(h);
+			enrol_plan_watch(en, h);
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;

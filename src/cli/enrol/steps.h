@@ -31,6 +31,7 @@ struct enrol_host {
 	struct strs has;	  /* features detected on the host, such as "sudo" or "dropbear" */
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
 	struct strs cluster;	  /* the name of the host's Proxmox cluster, if any */
+	struct strs corosync;	  /* the SHA-256 of that cluster's corosync.conf */
 	struct strs lacks;	  /* missing programs that the runner needs */
 	struct strs found_watch;  /* files and directories that could be watched */
 	struct strs found_lines;  /* boundary lines that the host suggested */
@@ -106,7 +107,7 @@ int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 /* Choose a host's boundary: the file in the operator's work tree, or else a new default. */
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
 /* Plan the watched files of a newly enrolled host. Call this after enrol_plan_boundary. */
-void enrol_plan_watch(struct enrol_host *h);
+void enrol_plan_watch(const struct enrol *en, struct enrol_host *h);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
  */
 void enrol_changed_files(struct strmap *out, const struct enrol *en);

@@ -3,6 +3,7 @@
 #include "base/codec/redact/private_files.h"
 
 #include <ctype.h>
+#include <fnmatch.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -62,6 +63,16 @@ bool file_lists_rights(const char *path)
 
 	return lists_root_commands(path) || str_eq(base, "authorized_keys") ||
 	       str_eq(base, "authorized_keys2");
+}
+
+bool file_is_cluster_setting(const char *path)
+{
+	static const char *const names[] = {"etc/pve/corosync.conf", "etc/pve/datacenter.cfg",
+		"etc/pve/jobs.cfg", "etc/pve/storage.cfg", "etc/pve/ha/groups.cfg",
+		"etc/pve/ha/rules.cfg", NULL};
+
+	path += *path == '/';
+	return str_in(path, names) || !fnmatch("etc/pve/firewall/*.fw", path, FNM_PATHNAME);
 }
 
 bool file_is_text(const char *s, size_t n)
@@ -201,7 +212,7 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	 */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
-	if (is_plain_crontab(path, s, n))
+	if (is_plain_crontab(path, s, n) || file_is_cluster_setting(path))
 		is_public = true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&

@@ -3,6 +3,7 @@
 #include "server/change/run/expected_changes.h"
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "base/clock.h"
 #include "server/change/apply/waves.h"
 #include "server/change/run/update_references.h"
@@ -62,6 +63,29 @@ static int expect_on(struct server_core *core, const struct proposal *plan,
 	return 0;
 }
 
+/* A file that is written through one node of a cluster also changes on the node that watches it. */
+static int expect_on_other_nodes(struct server_core *core, const struct proposal *plan,
+	struct expected_change window, struct err *e)
+{
+	char check[] = WATCH_CHECK;
+	CLEANUP_FREE char *cause = xstrdup(window.proposal);
+
+	window.check = check;
+	window.cause = cause;
+	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++) {
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		if (step_changes_path(s))
+			follow_hosts(&hosts, core, s);
+		for (size_t i = 0; i < hosts.n; i++) {
+			window.host = hosts.v[i];
+			if (!str_eq(window.host, s->host) && store_expect(core->store, &window, e))
+				return -1;
+		}
+	}
+	return 0;
+}
+
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e)
 {
@@ -82,5 +106,5 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 		if (expect_on(core, &wave->plan, window, e))
 			return -1;
 	}
-	return 0;
+	return expect_on_other_nodes(core, &wave->plan, window, e);
 }

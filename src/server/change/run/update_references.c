@@ -19,6 +19,8 @@
 #include "config/estate.h"
 #include "config/references.h"
 #include "judge/compare/compare.h"
+#include "model/guests.h"
+#include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
 
 #define NAME "{name}"
@@ -244,14 +246,14 @@ static bool can_be_watched(const struct written *w)
 
 /* Add the reference updates for a file or path step to *refs, given the step's result line. */
 static void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
-	const char *result)
+	const char *host, const char *result)
 {
 	const struct catalogue *all = core->estate->catalogue;
 	const struct check *files = catalogue_check(all, WATCH_CHECK);
 	struct written w = {.refs = refs,
 		.core = core,
 		.step = s,
-		.host = fleet_host(core->estate->fleet, s->host)};
+		.host = fleet_host(core->estate->fleet, host)};
 	CLEANUP(strs_finish) struct strs words = {0};
 	bool covered = false;
 
@@ -272,6 +274,20 @@ static void follow_file(struct proposal *refs, const struct server_core *core, c
 	else if (!watch_covers(&w.host->watch, s->object))
 		return;
 	update_watch_list(&w);
+}
+
+void follow_hosts(struct strs *out, struct server_core *core, const struct step *s)
+{
+	const struct fleet *fleet = core->estate->fleet;
+	const struct snapshot *snap =
+		str_starts(s->object, CLUSTER_DIR) ? core_snapshot(core, NULL) : NULL;
+
+	for (size_t i = 0; snap && i < fleet->host_count; i++)
+		if (watch_covers(&fleet->hosts[i].watch, s->object) &&
+			nodes_share_cluster(snap, s->host, fleet->hosts[i].name))
+			strs_add(out, fleet->hosts[i].name);
+	if (!out->n)
+		strs_add(out, s->host);
 }
 
 /* ---- which changed lines a change explains ---- */
@@ -542,7 +558,7 @@ static bool is_done(const struct change *c, const char *host, size_t waves)
 	return waves >= all->n || waves_find(all, host) < waves;
 }
 
-void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
+void follow_references(struct proposal *out, struct server_core *core, const struct change *c,
 	size_t waves, bool with_own)
 {
 	const struct outcome *o = &c->row.outcome;
@@ -554,9 +570,14 @@ void follow_references(struct proposal *out, const struct server_core *core, con
 			follow_put(out, s->object, s->content, s->content_len);
 	if (!waves || !core->estate)
 		return;
-	for (const struct step *s = c->p.steps; s < end; s++)
+	for (const struct step *s = c->p.steps; s < end; s++) {
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
 		if (step_changes_path(s) && is_done(c, s->host, waves))
-			follow_file(out, core, s, outcome_result(o, s));
+			follow_hosts(&hosts, core, s);
+		for (size_t i = 0; i < hosts.n; i++)
+			follow_file(out, core, s, hosts.v[i], outcome_result(o, s));
+	}
 	for (size_t i = 0; i < o->followed.keys.n; i++) {
 		CLEANUP_FREE char *host =
 			xstrndup(o->followed.keys.v[i], strcspn(o->followed.keys.v[i], "/"));

@@ -8,7 +8,7 @@
  * Build the reference updates that follow from the first `waves` groups of changed hosts. If
  * `with_own` is set, add the updates that the proposal lists explicitly. The caller finishes *out.
  */
-void follow_references(struct proposal *out, const struct server_core *core, const struct change *c,
+void follow_references(struct proposal *out, struct server_core *core, const struct change *c,
 	size_t waves, bool with_own);
 
 /*
@@ -40,5 +40,9 @@ bool follow_intends(const struct refs *refs, const struct proposal *plan, const 
 const struct step *follow_own_reference(const struct proposal *plan, const char *key);
 /* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
 void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
+
+/* Add the hosts whose references follow a file or path step: the step's own, or for a file of a
+ * Proxmox cluster, the nodes that watch it. */
+void follow_hosts(struct strs *out, struct server_core *core, const struct step *s);
 
 #endif

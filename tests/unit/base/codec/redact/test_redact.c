@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "base/buf.h"
+#include "base/codec/redact/private_files.h"
 #include "base/codec/redact/redact.h"
 
 static const struct redact redact = {.key = "estate", .key_len = 6};
@@ -453,6 +454,45 @@ static void a_long_line_is_quick(void **state)
 	}
 }
 
+#define FINGERPRINT                                                                                \
+	"09:54:ef:3a:88:1c:d0:7b:42:9e:a1:5f:c3:66:2d:b8:09:54:ef:3a:88:1c:d0:7b:42:9e:a1:5f:c3:"  \
+	"66:2d:b8"
+
+static void the_settings_of_a_cluster_are_open_unless_they_have_a_secret(void **state)
+{
+	static const struct {
+		const char *path, *text;
+		bool is_open;
+	} files[] = {
+		{COROSYNC_CONF,
+			"totem {\n  secauth: on\n  token: 10000\n  token_coefficient: 125\n}\n",
+			true},
+		{"/etc/pve/storage.cfg",
+			"pbs: pbs\n\tfingerprint " FINGERPRINT "\n\tusername backup@pbs!pve1\n",
+			true},
+		{"/etc/pve/storage.cfg", "pbs: pbs\n\tencryption-key " FINGERPRINT "\n", true},
+		{"/etc/pve/storage.cfg", "cifs: nas\n\tpassword hunter2Hunter\n", false},
+		{"/etc/pve/jobs.cfg",
+			"vzdump: backup-8f3a91c2-77d1\n\tnotes-template {{guestname}}\n", true},
+		{"/etc/pve/datacenter.cfg", "keyboard: en-us\n", true},
+		{"/etc/pve/datacenter.cfg", "http_proxy: http://max:hunter2@proxy.example\n",
+			false},
+		{"/etc/pve/firewall/cluster.fw", "[RULES]\nIN SSH(ACCEPT) -log nolog\n", true},
+		{"/etc/pve/user.cfg", "user:root@pam:1:0:::\n", false},
+		{"/etc/pve/priv/storage/pbs.pw", "word\n", false},
+	};
+	int wrong = 0;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+		if (file_is_open(files[i].path, false, files[i].text, strlen(files[i].text)) !=
+			files[i].is_open) {
+			print_error("wrongly classed: %s", files[i].text);
+			wrong++;
+		}
+	assert_int_equal(wrong, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -467,6 +507,7 @@ int main(void)
 		cmocka_unit_test(another_estate_gives_other_tokens),
 		cmocka_unit_test(another_crontab_gives_other_tokens),
 		cmocka_unit_test(a_table_of_secrets_shows_only_its_names),
+		cmocka_unit_test(the_settings_of_a_cluster_are_open_unless_they_have_a_secret),
 		cmocka_unit_test(json_stays_json),
 		cmocka_unit_test(without_a_key_nothing_is_done),
 	};
