@@ -15,8 +15,8 @@
 
 # The demo has no other checks than these.
 checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load,
-  memory, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes, quorum, reachable, restarts,
-  restic, services, smart, sudoers, tls-endpoints, units, updates, ups, wireguard, zpool]
+  logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes,
+  quorum, reachable, restarts, restic, services, smart, sudoers, tls-endpoints, units, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
 units:
@@ -32,9 +32,13 @@ scenes:
     services.listeners.out: "/run/opsdeck-listeners\n"
     services.bastion.out: ""
     services.host.out: ""
-    backup-coverage.data.out: "type=host\n"
+    backup-coverage.data.out: "type=host\nsystem=Debian 13\n"
     backup-coverage.borg@%2Fsrv%2Fborg.out: ""
     backup-coverage.restic@%2Fmnt%2Frestic.out: ""
+    logins.last.out: "mira pts/0 192.0.2.10 Tue Nov 10 08:31 - 08:44 (00:13)\n"
+    logins.who.out: ""
+    package-log.upgrades.out: ""
+    package-log.zone.out: "+0000\n"
     jobs.cron.out: ""
     jobs.users.out: ""
     /etc/sudoers: |
@@ -182,7 +186,7 @@ scenes:
     smart.disks@%2Fdev%2Fsda.err: "sudo: a password is required\n"
     smart.disks@%2Fdev%2Fsda.rc: "1"
   ci2:
-    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:10\n"
+    backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:10\n"
   db1:
     backup-coverage.data.out: |
       type=data
@@ -197,6 +201,7 @@ scenes:
       oldest=1760000000
 
       type=host
+      system=Debian 13
     backup-coverage.dumps@%2Fvar%2Fbackups.out: |
       type=dump
       name=shop-*.sql.gz
@@ -245,7 +250,7 @@ scenes:
       ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
        {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]
   dns1:
-    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:01\n"
+    backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:01\n"
   dns2:
     /etc/pihole/custom.list: |
       192.0.2.14 nas.example.org
@@ -262,6 +267,7 @@ scenes:
       oldest=1760000000
 
       type=host
+      system=Debian 13
     disk.df.out: |
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
       /dev/sda1 ext4 ${full 2026-12-08T18:00:00Z} /
@@ -274,6 +280,8 @@ scenes:
       598a97b123d6 ${usage 1130}
       86a1b907d54b ${usage 14}
   git:
+    services.host.out: |
+      {"name": "https://git.example.org/", "container": "gitea", "result": "answered", "text": "HTTP 200", "ms": "38"}
     backup-coverage.data.out: |
       type=data
       name=/srv/gitea
@@ -292,6 +300,7 @@ scenes:
       oldest=1760000000
 
       type=host
+      system=Debian 13
       macs=bc:24:11:5e:01:03
     tls-endpoints.endpoints@git.example.org.out: |
       CONNECTED(00000003)
@@ -314,7 +323,9 @@ scenes:
     wireguard.handshakes.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\t${midnight}\n"
     wireguard.keepalives.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\toff\n"
   mail:
-    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:00\n"
+    services.host.out: |
+      {"name": "postfix:25", "unit": "postfix.service", "result": "answered", "text": "greets clients", "ms": "9"}
+    backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:00\n"
     units.services.out: |
       cron.service loaded active running cron
       dovecot.service loaded active running dovecot
@@ -590,7 +601,7 @@ scenes:
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:5403 0.0.0.0:* users:(("corosync-qnetd",pid=1034,fd=3))
   siem:
-    backup-coverage.data.out: "type=host\nmacs=bc:24:11:5e:01:11\n"
+    backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:11\n"
   trap:
     honeypots.cowrie.out: ""
   web1:
@@ -630,6 +641,9 @@ scenes:
       printer label disabled since Mon Nov 23 16:02:00 2026 -
       	paper tray is empty
   installer:
+    logins.last.out: |
+      mira pts/0 192.0.2.10 Mon Nov 23 21:06 - 21:09 (00:03)
+      mira pts/0 192.0.2.10 Tue Nov 10 08:31 - 08:44 (00:13)
     /etc/sudoers.d/backup: |
       # The nightly backup reads /etc.
       backup ALL=(root) NOPASSWD: /usr/bin/tar *
@@ -684,6 +698,7 @@ scenes:
                   sdf     ONLINE       0     0     0
       errors: No known data errors
   restart-loop:
+    package-log.upgrades.out: "2026-11-24 03:08:40 upgrade docker-ce:amd64 28.5.1 28.5.2\n"
     services.host.out: |
       {"name": "https://films.example.org/", "container": "jellyfin", "result": "error", "text": "HTTP 502"}
       {"name": "https://music.example.org/", "container": "navidrome", "result": "answered", "text": "HTTP 200", "ms": "18"}

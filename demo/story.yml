@@ -67,7 +67,7 @@ events:
   - at: 2026-11-24T03:31:00Z
     propose:
       title: pin jellyfin at 10.10.3
-      reason: A timer pulled jellyfin:latest at 03:10, and it has restarted every 20 seconds since. 10.10.3 ran for weeks.
+      reason: Docker's upgrade pulled jellyfin:latest at 03:10, and it has restarted every 20 seconds since. 10.10.3 ran for weeks.
       runbook: containers
       steps:
         - file: /srv/media/compose.yml

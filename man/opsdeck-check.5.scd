@@ -502,6 +502,10 @@ certificate_limit($params; "tls_warn_days"; 1 / 4)
 next_time($now; 86400)
 	For *valid_until*: the next time in a list, a day away at most.
 
+events
+	Turns a list of {at, text} into a value for the key hidden of the facts. The host's page
+	and timeline show the last ten.
+
 body_object, curl_failure, http_problem("NAME"; VALID)
 	For the type http: the JSON answer; why there was none; what is wrong with it.
 

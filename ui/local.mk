@@ -61,6 +61,7 @@ libui_a_SOURCES = \
 	ui/page/finding.c \
 	ui/page/graph.c \
 	ui/page/home.c \
+	ui/page/host.c \
 	ui/page/list.c \
 	ui/page/logs.c \
 	ui/page/page.h \
@@ -73,6 +74,7 @@ libui_a_SOURCES = \
 	ui/rows/backups.c \
 	ui/rows/enrol.c \
 	ui/rows/fleet.c \
+	ui/rows/host.c ui/rows/host.h \
 	ui/rows/rows.c ui/rows/rows.h \
 	ui/rows/silence.c \
 	ui/rows/sites.c \

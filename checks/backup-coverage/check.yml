@@ -298,7 +298,8 @@ facts: |
     | select($now - .gone < 31 * 86400)] | sort_by(-.gone)[:60];
 
   if $host == null then $previous + {unlisted: (.data.status == "ran")}
-  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted, hidden: {macs: ($host.macs | list[:20] | join(" "))},
+  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted,
+    hidden: {macs: ($host.macs | list[:20] | join(" ")), system: ($host.system | if . then tostring[:40] else . end)},
     owners: (if any($directories[]; .about == null or .about.busy) then $previous.owners else {} end
       + ([$dumps[] | select(.owners | length == 1) | {name: .file, owners}][:60] | by_name(.owners[0]))),
     never_saw_containers: ($host.blind and ($previous.data == null or $previous.never_saw_containers))} end

@@ -65,6 +65,7 @@ facts: |
       elif $previous.booted != null and (.uptime == $previous.uptime
         or (.uptime > $previous.uptime and ($now - .uptime - $previous.booted | fabs) < 60)) then $previous.booted
       else $now - .uptime | floor end)
+  | .hidden = ([{at: .booted, text: "booted"}] | events)
   | .cpu = (if .ticks == null or $previous.ticks == null then null
       elif .booted != $previous.booted or .ticks.all < $previous.ticks.all then null
       elif .ticks.all == $previous.ticks.all then $previous.cpu

@@ -32,7 +32,8 @@ commands:
     read: {type: lines, empty: true}
 facts: |
   # USER TTY [FROM] WEEKDAY ...
-  def place: if IN(null, "0.0.0.0", "::", "-", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun") then "local"
+  def is_weekday: IN("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
+  def place: if IN(null, "0.0.0.0", "::", "-") or is_weekday then "local"
     elif split(".") | length == 4 and $params.logins_network < 4
     then (split(".")[:$params.logins_network] | join(".")) + ".*" else . end;
   # tmux, screen and terminal emulators record each window of a user who is already logged in.
@@ -40,9 +41,16 @@ facts: |
     | . == "local" or startswith("tmux(") or contains(":S.") or (startswith(":") and (startswith("::") | not)));
   # The last line is "wtmp begins ..." or "btmp begins ...".
   def entries: .value | list[] | words | select(.[1] != "begins");
-  {no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
-   places: [.last, .recent | entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not)
-     | "\(.[0]) \(.[2] | place)"],
+  def logins: entries | select(IN(.[0]; "reboot", "shutdown", "runlevel") or is_window | not);
+  # The time follows the weekday, as in "Sun Nov 22 05:12". It has no year, so take the one in which the weekday fits.
+  def login_time: (if .[2] | is_weekday then .[2:6] else .[3:7] end) as [$weekday, $month, $day, $time]
+    | [($now | todate[:4] | tonumber) - (0, 1) | "\($month) \($day) \($time):00 \(.)" | ctime | values
+       | select(["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][(. / 86400 | floor) % 7] == $weekday)] | first;
+  def login_event: {at: login_time,
+    text: "login of \(.[0]) \(if .[2] | place == "local" then "on \(.[1])" else "from \(.[2])" end)"};
+  {hidden: ([.last | logins][:30] | map(login_event) | events),
+   no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
+   places: [.last, .recent | logins | "\(.[0]) \(.[2] | place)"],
    known: [.reference | list[] | select(.reason == null) | .entry],
    # NAME MARK LINE DATE TIME IDLE PID (FROM). Only logins have a mark.
    users: [.who.value | list[] | words | select(IN(.[1]; "+", "-", "?"))
@@ -59,6 +67,7 @@ ok: >
 metrics:
   - {name: users, unit: count, value: .users | length}
   - {name: failed, unit: count, value: .failed}
+valid_until: $now + 86400
 baseline:
   type: lines
   from: .places + .known | unique

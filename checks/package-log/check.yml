@@ -19,6 +19,10 @@ commands:
     argv: [/usr/bin/env, -u, TZ, date, "+%z"]
     read: lines
 facts: |
+  def named: ([.[-3:][].text] | join(", ")) + if .[3] then " and \(length - 3) more" else "" end;
+  # Upgrades that follow each other within ten minutes belong to one run.
+  def runs: reduce (.[] | select(.at != null)) as $upgrade ([];
+    if . != [] and $upgrade.at - .[-1][-1].at < 600 then .[-1] += [$upgrade] else . + [[$upgrade]] end);
   # 2026-11-22 06:25:11 upgrade openssh-server:amd64 1:9.2p1-2+deb12u5 1:9.2p1-2+deb12u6
   (.zone.value | list | first) as $zone
   | [.upgrades.value | list | .[-500:][] | words
@@ -28,8 +32,8 @@ facts: |
   # The server reads first, last and packages.
   | {logged: (.upgrades.status == "ran"), first: $recent[0].at, last: $last,
      readable: (("2026-01-01T00:00:00\($zone)" | epoch) != null and ($all == [] or $last != null)),
-     packages: (([$recent[-3:][].text] | join(", "))
-       + if $recent[3] then " and \(($recent | length) - 3) more" else "" end)}
+     packages: ($recent | named),
+     hidden: ($all | runs | map({at: .[0].at, text: "upgrade of \(named)"}) | events)}
 rules:
   - when: .readable | not
     state: unknown

@@ -37,7 +37,7 @@ hosts:
   media:
     transport: replay
     replay: hosts/media
-    tags: [linux, containers]
+    tags: [linux, containers, package-log]
   web1:
     transport: replay
     replay: hosts/web1

@@ -143,13 +143,15 @@ static void add_part(struct parts *all, struct table_part p)
 	*ARR_ADD(all->v, all->n, all->cap) = p;
 }
 
+/* Keep each host's worst finding. Among equals, prefer the check that is named like its table. */
 static void add_for_host(struct parts *all, struct table_part p)
 {
 	struct table_part *last = all->n ? &all->v[all->n - 1] : NULL;
 
 	if (!last || !str_eq(last->finding->host, p.finding->host)) {
 		add_part(all, p);
-	} else if (is_worse(&p, last)) {
+	} else if (is_worse(&p, last) ||
+		   (!is_worse(last, &p) && str_eq(p.check->name, p.check->view))) {
 		p.index = last->index;
 		*last = p;
 	}

@@ -208,6 +208,13 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	is "$(perl functions)" files1
 }
 
+@test "a host reports the name of its system" {
+	lacks "$(helper data)" system=
+	mkdir -p usr/lib
+	printf '%s\n' 'PRETTY_NAME="Other"' 'NAME="Debian GNU/Linux"' 'VERSION_ID="13"' >usr/lib/os-release
+	is "$(helper data | grep ^system=)" "system=Debian 13"
+}
+
 @test "a guest reports its MAC addresses, and whether data is on a virtual disk" {
 	mkdir -p sys/class/net/{eth0,veth1} sys/class/block/sda/device sys/dev/block
 	echo bc:24:11:9f:e7:ff >sys/class/net/eth0/address

@@ -27,6 +27,7 @@ few_keys() {
 }
 few_keys 15 demo-drift.script
 few_keys 6 demo-tasks.script
+few_keys 4 demo-host.script
 
 cd "$tmp"
 echo "wait-for last 32h ago" | cat - "$here/demo-drift.script" "$here/demo-morning.script" >script
@@ -41,5 +42,6 @@ HOME=$tmp/home XDG_STATE_HOME=$tmp/home OPSDECK_REPO=$tmp/home OPSDECK_STATE=$tm
 	TMPDIR=$tmp/tmp TAR_OPTIONS=--bad LC_ALL=C.UTF-8 "$@" "$opsdeck" demo --script script --size 80x24
 [ "$(find . | sort)" = "$before" ] || fail "the demo left files: $(find .)"
 
-printf 'resize 120x40\nwait-for nas:/tank/photos  last 32h ago\nresize 80x24\n' | cat - "$here/demo-tasks.script" >script
+printf 'resize 120x40\nwait-for nas:/tank/photos  last 32h ago\nresize 80x24\n' |
+	cat - "$here/demo-host.script" "$here/demo-tasks.script" >script
 HOME=$tmp/home TMPDIR=$tmp/tmp LC_ALL=C.UTF-8 "$opsdeck" demo --script script --size 80x24

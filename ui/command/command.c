@@ -32,7 +32,7 @@ static void run_host(struct app *a, const char *arg)
 	if (!snapshot_host(a->snap, arg))
 		app_error(a, "fleet.yml has no host \"%s\"", arg);
 	else
-		page_open_list(a, &rows_findings, arg, NULL);
+		app_open(a, &page_host, &(struct subject){.host = arg});
 }
 
 static void run_briefing(struct app *a, const char *arg)
@@ -68,7 +68,7 @@ static const struct command {
 	enum action_id action;
 } commands[] = {
 	{{"home", "h", "back to the six panes"}, run_home, DO_COUNT},
-	{{"host", "", "HOST: all findings of a host"}, run_host, DO_COUNT},
+	{{"host", "", "HOST: the page of a host"}, run_host, DO_COUNT},
 	{{"briefing", "", "the last 24 hours, and what is coming"}, run_briefing, DO_COUNT},
 	{{"policy", "pol", "policy.yml: which changes need which approval"}, run_policy, DO_COUNT},
 	{{"fleet.yml", "", "fleet.yml: the hosts"}, run_fleet_file, DO_COUNT},
@@ -227,11 +227,13 @@ void command_offers(struct app *a, const struct field *f, struct buf *out)
 {
 	struct completions o = {.names = out};
 
-	if (field_text(f)[0])
+	if (field_text(f)[0]) {
 		collect_completions(a, &o, field_text(f));
-	else /* nothing is typed: suggest the lists that the home page does not show */
+	} else { /* nothing is typed: suggest what the home page does not show */
+		buf_adds(out, "a host's name, or  ");
 		for (size_t i = HOME_PANES; rows_sources[i]; i++)
 			buf_addf(out, "%s  ", rows_sources[i]->name);
+	}
 	free(o.prefix);
 }
 

@@ -31,10 +31,16 @@ static void open_subject(const struct call *c)
 		change_open_proposal(c->app, s);
 	else if (s->type == SUBJECT_AUTO_RULE)
 		app_act(c->app, DO_REVIEW);
+	else if (s->type == SUBJECT_METRIC)
+		app_act(c->app, DO_GRAPH);
+	else if (s->type == SUBJECT_RIGHTS)
+		app_act(c->app, DO_RIGHTS);
 	else if (pages[s->type])
 		app_open(c->app, pages[s->type], s);
 	else if (s->type == SUBJECT_PLAIN && s->host && s->check)
 		app_open(c->app, s->drift_group ? &page_drift_group : &page_finding, s);
+	else if (s->host && !s->check && !s->list)
+		app_open(c->app, &page_host, s);
 	else if (has_subject(s))
 		page_open_list(c->app, &rows_findings, s->host,
 			s->type == SUBJECT_CHECK ? s->name : s->check);

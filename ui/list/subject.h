@@ -12,6 +12,8 @@ enum subject_type {
 	SUBJECT_OUTAGE,	   /* an outage; subject.name is the switch or host that is down */
 	SUBJECT_CONDITION, /* all findings with one condition, such as a missing reference */
 	SUBJECT_CHECK,
+	SUBJECT_METRIC, /* the metric subject.name of a finding */
+	SUBJECT_RIGHTS, /* what the agent may do on a host */
 	SUBJECT_COMMIT,
 	SUBJECT_SILENCE,
 	SUBJECT_ENROL, /* one host to enrol or, if none is named, all that need enrolment */

@@ -13,6 +13,7 @@
 #define VALUE_COLUMN 11
 #define SPARK 24 /* width of a sparkline, in characters */
 #define SPARK_COLUMN 33
+#define BEFORE_MAX 5 /* the most events that are shown before a problem */
 
 void detail_pair(struct text *t, const char *name, enum role_id role, const char *value)
 {
@@ -231,8 +232,27 @@ static const char *remedy(enum finding_condition c)
 	return NULL;
 }
 
+static void add_before(
+	struct text *t, struct draw *d, const struct finding *f, const struct list *recent)
+{
+	char when[CLOCK_MAX];
+	int shown = 0;
+
+	text_add(t, AS_DIM, "\n Just before, on this host (not necessarily the cause):\n");
+	for (size_t i = 0; i < recent->row_count && shown < BEFORE_MAX; i++) {
+		if (!rows_is_just_before(&recent->rows[i], f))
+			continue;
+		draw_clock_text(when, recent->rows[i].age_ms, d->now_ms);
+		text_addf(t, AS_AGE, " %s  ", when);
+		text_column(t, t->column, AS_TEXT, recent->rows[i].text);
+		shown++;
+	}
+	if (!shown)
+		text_column(t, 1, AS_DIM, "no login, upgrade, boot or change is known");
+}
+
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
-	const struct series *past, size_t past_count)
+	const struct series *past, size_t past_count, const struct list *recent)
 {
 	const struct snap_check *c = snapshot_check(a->snap, f->check);
 	const struct snap_proposal *change = snapshot_change_before(a->snap, f);
@@ -267,6 +287,8 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 		text_break(t);
 		text_column(t, 1, AS_STRONG, remedy(f->condition));
 	}
+	if (recent && finding_state_is_problem(f->state) && f->state != FINDING_UNKNOWN)
+		add_before(t, d, f, recent);
 	add_answer(a, t, d, f);
 	add_items(t, d, f);
 	add_metrics(t, f, past, past_count);
@@ -344,18 +366,18 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 		if (p)
 			detail_proposal(t, d, p);
 	} else if (about->type == SUBJECT_OUTAGE && outage_named(a->snap, about->name)) {
-		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0);
+		detail_finding(a, t, d, outage_named(a->snap, about->name), NULL, 0, NULL);
 	} else if (about->host && about->check) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
 
 		if (f)
-			detail_finding(a, t, d, f, NULL, 0);
+			detail_finding(a, t, d, f, NULL, 0, NULL);
 	} else if (about->host) {
 		const struct snap_host *h = snapshot_host(a->snap, about->host);
 
-		if (h && about->type == SUBJECT_LIST)
+		if (h && about->type == SUBJECT_LIST && about->list->pane)
 			add_pane_items(t, d, a->snap, h, about->list->pane);
-		else if (h)
+		else if (h && about->type != SUBJECT_LIST)
 			add_host(a, t, d, h);
 	}
 }

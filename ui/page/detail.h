@@ -16,9 +16,10 @@ void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms,
 
 /* Add the notes about a finding or, if `check` is NULL, about a host. */
 void detail_notes(struct app *a, struct text *t, const char *host, const char *check);
-/* Add the details of a finding. `past` holds the history of the finding's metrics. */
+/* Add the details of a finding. `past` holds the history of the finding's metrics, and `recent`
+ * (may be NULL) the host's rows_recent. */
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
-	const struct series *past, size_t past_count);
+	const struct series *past, size_t past_count, const struct list *recent);
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p);
 void detail_title(const struct subject *about, char *out, size_t size);
 /* Draw a frame with the details of the selected row; `t` is scratch space. */

@@ -22,6 +22,8 @@ struct finding_page {
 	struct diff *diff;   /* differences from the reference, or NULL if there is no drift */
 	struct series *past; /* history of the finding's metrics */
 	size_t past_count;
+	struct subject host;
+	struct list recent; /* what has happened to the host */
 	struct text text, beside;
 	struct runbook_pane runbook;
 	/* The remaining members are used only by the diff page. */
@@ -34,6 +36,7 @@ static void refresh(struct app *a, void *state)
 	struct finding_page *p = state;
 	const char *host = p->about.host, *check = p->about.check;
 	const struct snap_check *c = check ? snapshot_check(a->snap, check) : NULL;
+	struct rows_input in = app_rows_input(a, &p->host);
 	struct err e;
 
 	runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, &p->about);
@@ -51,6 +54,7 @@ static void refresh(struct app *a, void *state)
 	summary_update_finding(&p->finding, a->snap, app_now(a));
 	if (reader_series(a->reader, host, check, &p->past, &p->past_count, &e) < 0)
 		p->past_count = 0;
+	rows_fill(&p->recent, &rows_recent, &in);
 	p->diff = difftext_read(&p->finding);
 }
 
@@ -59,6 +63,7 @@ static void open_finding(struct app *a, void *state, const struct subject *subje
 	struct finding_page *p = state;
 
 	p->about = *subject;
+	p->host.host = subject->host;
 	p->style = (struct difftext){.context = 3};
 	text_init(&p->text, &a->now, 0);
 	text_init(&p->beside, &a->now, 0);
@@ -72,6 +77,7 @@ static void close_finding(void *state)
 	finding_finish(&p->finding);
 	diff_free(p->diff);
 	series_list_free(p->past, p->past_count);
+	list_finish(&p->recent);
 	text_finish(&p->text);
 	text_finish(&p->beside);
 	runbook_pane_finish(&p->runbook);
@@ -110,7 +116,7 @@ static void draw_finding(struct app *a, void *state, struct draw *d, struct rect
 	text_clear(&p->text);
 	p->text.wrap = text_wrap_in(at);
 	if (p->found)
-		detail_finding(a, &p->text, d, &p->finding, p->past, p->past_count);
+		detail_finding(a, &p->text, d, &p->finding, p->past, p->past_count, &p->recent);
 	else
 		text_add(&p->text, AS_DIM, " this finding no longer exists");
 	if (p->diff && !beside) {

@@ -70,16 +70,17 @@ static bool is_named(const char *metric, const char *name)
 	return str_starts(metric, name) && strcspn(metric, " ") == strlen(name);
 }
 
-/* Rank a metric to choose which graph opens. In order of weight: the metric belongs to the selected
- * item, the list is sorted by the metric, the finding is a problem, the value is a high
- * percentage. */
+/* Rank a metric to choose which graph opens. In order of weight: the row names it, it belongs to
+ * the selected item, the list is sorted by the metric, the finding is a problem, the value is a
+ * high percentage. */
 static double score_metric(const struct figure *f, const struct call *c)
 {
 	const struct metric *m = f->metric;
 	const char *item = strchr(m->name, ' ');
 	const struct list *l = app_list(c->app);
 
-	return 16 * (item && str_eq(item + 1, c->subject.item)) +
+	return 32 * str_eq(m->name, c->subject.name) +
+	       16 * (item && str_eq(item + 1, c->subject.item)) +
 	       8 * (l && is_named(m->name, l->order.column)) +
 	       4 * (f->finding == c->finding && f->finding->state != FINDING_OK) +
 	       (str_eq(m->unit, "ratio") ? 1 + fmin(fmax(m->value, 0), 1) : 0);

@@ -1,15 +1,11 @@
 #include "config.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "base/buf.h"
-#include "base/strs.h"
-#include "base/codec/doc.h"
 #include "ui/app/selection.h"
 #include "ui/page/detail.h"
 #include "ui/page/page.h"
-#include "ui/page/rights.h"
 
 #define WIDE 160 /* screen width from which details are shown beside the list */
 
@@ -18,7 +14,6 @@ struct list_page {
 	struct subject about;
 	struct list list;
 	struct text detail;
-	struct rights rights; /* the agent's rights; only on the page of a host */
 };
 
 static void refresh(struct app *a, void *state)
@@ -48,72 +43,18 @@ static void close_list(void *state)
 
 	list_finish(&p->list);
 	text_finish(&p->detail);
-	rights_finish(&p->rights);
-}
-
-/* True if the page shows a single host, with the host's facts and findings. */
-static bool is_host(const struct list_page *p)
-{
-	return p->source == &rows_findings && p->about.host && !p->about.check;
-}
-
-static void on_rights(struct app *a, void *state, const struct doc *result, const struct err *error)
-{
-	(void)a;
-	rights_take(&((struct list_page *)state)->rights, result, error);
 }
 
 static const char *title_of(const struct list_page *p)
 {
 	enum finding_condition c;
 
-	if (is_host(p))
-		return "Host";
 	if (p->source == &rows_table)
 		return p->about.name;
 	if (p->about.type == SUBJECT_CONDITION && finding_condition_parse(p->about.name, &c) &&
 		rows_condition(c))
 		return rows_condition(c);
 	return p->source->title;
-}
-
-/* Draw the host's address, tags and rights, and shrink *at by the rows used. */
-static void draw_host(struct app *a, struct list_page *p, struct draw *d, struct rect *at)
-{
-	const struct snap_host *h = snapshot_host(a->snap, p->about.host);
-	CLEANUP_FREE char *tags = NULL;
-	char ago[AGO_MAX], line[256];
-
-	if (!h || at->h < 6)
-		return;
-	tags = strs_join(&h->tags, " ");
-	draw_ago_text(d, ago, h->at_ms);
-	snprintf(line, sizeof line, "%s  %s  %s  %s%s", h->address ? h->address : "",
-		h->transport ? h->transport : "", tags, h->at_ms ? "checked " : "not checked yet",
-		ago);
-	canvas_fit(d->c, at->x + 1, at->y, at->x + at->w, AS_DIM, line + strspn(line, " "));
-	rights_request(&p->rights, a, p, h->name, on_rights);
-	canvas_fit(d->c, at->x + 1, at->y + 1, at->x + at->w - 1, AS_DIM,
-		doc_get_str(p->rights.answer, "summary", ""));
-	if (h->error)
-		canvas_fit(d->c, at->x + 1, at->y + 2, at->x + at->w, AS_CRIT, h->error);
-	at->y += 3;
-	at->h -= 3;
-}
-
-/* Draw the notes on the host in at most a third of *at, and shrink *at accordingly. */
-static void draw_notes(struct app *a, const char *host, struct draw *d, struct rect *at)
-{
-	int most = at->h / 3, rows;
-	CLEANUP(text_finish) struct text t = {0};
-
-	text_init(&t, d->c, text_wrap_in(*at));
-	detail_notes(a, &t, host, NULL);
-	rows = (int)t.line_count + 2;
-	if (t.line_count && most > 2)
-		text_draw_framed(&t, d, rect_cut_bottom(at, rows < most ? rows : most),
-			&(struct frame){
-				.title = rows > most ? "Notes  (all are in :notes)" : "Notes"});
 }
 
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
@@ -133,11 +74,7 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	f.bad = p->list.crit && !p->list.clock;
 	if (d->c->w >= WIDE)
 		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w / 3), &p->list);
-	if (is_host(p))
-		draw_notes(a, p->about.host, d, &at);
 	at = list_frame(&p->list, d->c, at, f);
-	if (is_host(p))
-		draw_host(a, p, d, &at);
 	list_draw(&p->list, d, at, true);
 	list_draw_more(&p->list, d->c);
 }
@@ -154,8 +91,7 @@ static void crumb(void *state, struct buf *out)
 				   ? title_of(p)
 				   : p->source->name;
 
-	buf_addf(out, "%s%s%s", is_host(p) ? "" : name, p->about.host && !is_host(p) ? " " : "",
-		p->about.host ? p->about.host : "");
+	buf_addf(out, "%s%s%s", name, p->about.host ? " " : "", p->about.host ? p->about.host : "");
 }
 
 const struct page_class page_list = {
@@ -198,17 +134,5 @@ static void open_timeline(const struct call *c)
 	page_open_list(c->app, &rows_timeline, NULL, NULL);
 }
 
-static void open_rights(const struct call *c)
-{
-	rights_open(c->app, c->subject.host);
-}
-
-/* The footer offers "rights" only on a host's page, though the key works elsewhere. */
-static bool is_on_host_page(const struct call *c)
-{
-	return app_top(c->app)->class == &page_list && is_host(c->state);
-}
-
-const struct handler do_rights = {.run = open_rights, .offered = is_on_host_page};
 const struct handler do_history = {.run = open_history};
 const struct handler do_timeline = {.run = open_timeline};

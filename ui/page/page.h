@@ -11,8 +11,8 @@
 
 struct runbook_pane;
 
-extern const struct page_class page_home, page_list, page_finding, page_diff, page_drift_group,
-	page_doc, page_commit, page_briefing, page_runbook;
+extern const struct page_class page_home, page_host, page_list, page_finding, page_diff,
+	page_drift_group, page_doc, page_commit, page_briefing, page_runbook;
 
 /* Open a list, limited to `host` and `check`. Both strings are copied, and may be NULL. */
 void page_open_list(

@@ -18,8 +18,7 @@
 
 /* ---- a healthy host ---- */
 
-/* The check's metric "NAME" or "NAME ITEM" with the highest value; or NULL. */
-static const struct metric *highest(
+const struct metric *rows_metric(
 	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name)
 {
 	const struct finding *f = snapshot_finding(s, h->name, check);
@@ -52,9 +51,9 @@ static void add_spark(struct buf *out, struct reader *reader, const struct snap_
 /* Summarize a host's load, memory and fullest disk: "load 0.4 mem 61% / 71%". Caller frees. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
-	const struct metric *load = highest(in->snap, h, "load", "load1");
-	const struct metric *memory = highest(in->snap, h, "memory", "memory");
-	const struct metric *disk = highest(in->snap, h, "disk", "disk");
+	const struct metric *load = rows_metric(in->snap, h, "load", "load1");
+	const struct metric *memory = rows_metric(in->snap, h, "memory", "memory");
+	const struct metric *disk = rows_metric(in->snap, h, "disk", "disk");
 	struct buf out = {0};
 
 	if (load)

@@ -179,30 +179,9 @@ static size_t name_cells(const struct finding *f, const struct subject *about)
 	return strlen(f->check) + (about->host ? 0 : strlen(f->host) + 2);
 }
 
-/* What a finding has measured for its host, as in "cpu 12%  load 0.4". Caller frees. */
-static char *figures_of(const struct finding *f, const struct rows_input *in)
-{
-	const struct snap_check *check = snapshot_check(in->snap, f->check);
-	struct buf out = {0};
-
-	for (size_t i = 0; check && i < check->columns.n; i++) {
-		const struct column *c = &check->columns.v[i];
-		struct value v;
-
-		values_get(f->values, c->name, &v);
-		if (!c->of_host || !str_eq(c->view, "fleet") || value_is_empty(&v))
-			continue;
-		buf_addf(&out, "%s%s ", out.len ? "  " : "", c->name);
-		table_format(&out, c->unit, &v, in->now_ms);
-	}
-	return out.data;
-}
-
 static void describe_named(struct row *r, const struct rows_input *in)
 {
 	rows_describe_finding(r, in);
-	if (in->about->host && r->state == FINDING_OK && !r->right)
-		r->right = figures_of(r->ref.finding, in);
 	name_finding(r, in->about);
 }
 

@@ -38,6 +38,10 @@ extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backup
 
 /* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;
+/* What has happened to one host, the newest first. Only changes of state have a sign. */
+extern const struct rows_source rows_recent;
+/* True if a row of rows_recent is from the hour before the finding's problem can have begun. */
+bool rows_is_just_before(const struct row *r, const struct finding *f);
 /* The list of sites, which exists only in the view of all sites. */
 extern const struct rows_source rows_sites;
 #define ROWS_AT_SITE "shown only in a site's own cockpit: see :sites"
@@ -57,6 +61,9 @@ void rows_of_table(struct list *l, const struct rows_source *source, const struc
 struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
 	size_t name_cells, row_describe_fn *describe);
 void rows_describe_finding(struct row *r, const struct rows_input *in);
+/* The check's metric "NAME" or "NAME ITEM" with the highest value; or NULL. */
+const struct metric *rows_metric(
+	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name);
 /* The proposal that waits for approval and concerns this finding, if the finding is not ok; or
  * NULL. */
 const struct snap_proposal *rows_remedy(const struct snapshot *s, const struct finding *f);

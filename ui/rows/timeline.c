@@ -19,6 +19,8 @@
 #define COMMITS_MAX 500
 #define TOGETHER_MS 60000 /* equal state changes this close in time share a timeline row */
 #define NAMED_MAX 3	  /* a timeline row names at most this many hosts */
+#define HOUR_MS INT64_C(3600000)
+#define APPLIED_DAYS 90 /* for how long a change counts as recent */
 
 static struct row *add_event(struct list *l, char *key, int64_t at_ms, const char *who)
 {
@@ -152,6 +154,35 @@ static int64_t add_transitions(struct list *l, const struct rows_input *in)
 	cut = n == TRANSITIONS_MAX ? t[n - 1].at_ms : 0;
 	transitions_free(t, n);
 	return cut;
+}
+
+/* ---- what a host has logged ---- */
+
+/* Add the logins, upgrades and boots that the host's checks report. The host can forge them. */
+static void add_logged(struct list *l, const struct rows_input *in)
+{
+	const struct snap_host *h = snapshot_host(in->snap, in->about->host);
+
+	for (size_t i = 0; h && i < h->finding_count; i++) {
+		const struct finding *f = &in->snap->findings[h->first_finding + i];
+
+		for (int k = 0;; k++) {
+			CLEANUP_FREE char *name = xasprintf(VALUE_EVENT "%d", k);
+			struct value v;
+			struct row *r;
+
+			if (!values_get(f->values, name, &v))
+				break;
+			if (!(v.number > 0 && v.number * 1000 <= (double)in->now_ms))
+				continue;
+			r = add_event(l, xasprintf("%s/%s", f->check, name),
+				(int64_t)v.number * 1000, h->name);
+			r->text = xstrndup(v.text, v.len);
+			r->status = xasprintf("%s reports: %s", h->name, r->text);
+			subject_copy(
+				&r->subject, &(struct subject){.host = h->name, .check = f->check});
+		}
+	}
 }
 
 /* ---- proposals ---- */
@@ -399,6 +430,8 @@ static void timeline_rows(
 	if (!in->reader)
 		return;
 	add_commits(l, in);
+	if (!in->about->check)
+		add_logged(l, in);
 	if (!of_file)
 		cut = add_transitions(l, in);
 	for (size_t i = 0; !of_file && i < s->proposal_count && i < PROPOSALS_MAX; i++)
@@ -424,3 +457,38 @@ const struct rows_source rows_timeline = {
 	.help = "changes of state, proposals and commits, the newest first",
 	.rows = timeline_rows,
 };
+
+/* ---- the recent past of one host ---- */
+
+static void recent_rows(
+	struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct applied_change *v;
+	size_t n;
+
+	(void)source;
+	if (!in->reader ||
+		reader_applied(in->reader, in->now_ms - APPLIED_DAYS * 24 * HOUR_MS, &v, &n, NULL))
+		return;
+	add_transitions(l, in);
+	add_logged(l, in);
+	for (size_t i = 0; i < n; i++) {
+		const struct snap_proposal *p = strs_has(&v[i].hosts, in->about->host)
+							? snapshot_proposal(in->snap, v[i].id)
+							: NULL;
+
+		if (p)
+			add_proposal_event(l, p, "applied", v[i].at_ms, p->id)->text =
+				xasprintf("%s %s: %s", p->id, proposal_status(p), p->title);
+	}
+	applied_changes_free(v, n);
+	sort_by_time(l);
+}
+
+const struct rows_source rows_recent = {.rows = recent_rows};
+
+bool rows_is_just_before(const struct row *r, const struct finding *f)
+{
+	return r->age_ms <= f->since_ms && r->age_ms >= f->since_ms - f->every_ms - HOUR_MS &&
+	       !(r->sign && str_eq(r->subject.check, f->check));
+}

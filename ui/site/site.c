@@ -150,7 +150,7 @@ int site_open(struct app *a, enum address_type type, const struct subject *about
 	if (type == ADDRESS_PROPOSAL)
 		change_open_proposal(a, about);
 	else if (type == ADDRESS_HOST)
-		page_open_list(a, &rows_findings, about->host, NULL);
+		app_open(a, &page_host, about);
 	else if (type != ADDRESS_HOME && open_finding(a, type, *about, e))
 		return -1;
 	a->exit_depth = type == ADDRESS_HOME ? 0 : a->page_count;

@@ -197,6 +197,12 @@ sub mac_addresses {
 	return uniq map { read_file($_) =~ /^((?:\w\w:){5}\w\w)$/ } @files;
 }
 
+# Return a name such as "Debian 13", for the host's page.
+sub system_name {
+	my %release = map { read_file($_) =~ /^(NAME|VERSION_ID)="?([\w .\/-]+)/mg } grep { -f } "$ROOT/usr/lib/os-release";
+	return join(' ', grep { defined } @release{qw(NAME VERSION_ID)}) =~ s{ GNU/Linux}{}r || undef;
+}
+
 sub report_data {
 	my %known = map { $_->{name} => $_ } load_records("$STATE/data");
 	my (%pieces, $is_blind);
@@ -217,7 +223,7 @@ sub report_data {
 	my ($guest) = @pieces ? grep { $_ ne 'none' } lines_of('systemd-detect-virt') : ();
 	print format_records((map { +{ %{ measured($_) }, used => undef } } @pieces), @pieces ? backup_jobs() : (),
 		{ type => 'host', names => [ host_names() ], guest => $guest, macs => [ mac_addresses() ],
-			blind => $is_blind, omitted => @omitted || undef });
+			system => system_name(), blind => $is_blind, omitted => @omitted || undef });
 }
 
 # Print the newest usable file of each series in a directory of dumps. The directory is also saved

@@ -51,6 +51,10 @@ def ctime: [try (words - ["GMT"] | .[-4:] | join(" ") | strptime("%b %d %H:%M:%S
 # The first future time of a list, but at most $within seconds from now. For valid_until.
 def next_time($now; $within): map(select(. > $now)) + [$now + $within] | min;
 
+# Turn a list of {at, text} into the hidden values from which the cockpit shows the last ten events of a host.
+def events: map(select(.at != null)) | unique_by([-.at, .text])[:10]
+  | with_entries({key: "event\(.key)", value: {value: .value.at, text: .value.text[:200]}});
+
 # ---- states ----
 def worst: if any(.[]; . == "crit") then "crit" elif any(.[]; . == "warn") then "warn"
   elif any(.[]; . == "unknown") then "unknown" else "ok" end;

@@ -23,6 +23,8 @@ struct buf;
 #define VALUE_ENROL "enrol"
 /* In an item or the facts, a map of values that opsdeck itself reads, and that no table shows. */
 #define VALUES_HIDDEN "hidden"
+/* The hidden values event0, event1, ... have the time and text of what happened on the host. */
+#define VALUE_EVENT "event"
 
 /* The value of a table cell: a number, a text, or both, such as 0.87 and "/srv". */
 struct value {

@@ -1,0 +1,268 @@
+/* The sections of a host's page. Most take their rows from the list that has the details. */
+#include "config.h"
+
+#include "ui/rows/host.h"
+
+#include <stdlib.h>
+
+#include "base/mem.h"
+#include "model/guests.h"
+
+struct row *rows_add_link(struct list *l, const char *label, char *text, struct subject to)
+{
+	struct row *r = list_add(l, label);
+
+	r->name = xstrdup(label);
+	r->text = text;
+	r->status = xstrdup(text);
+	subject_copy(&r->subject, &to);
+	return r;
+}
+
+static void show_state(struct row *r, enum finding_state state)
+{
+	r->sign = true;
+	if (finding_state_rank(state) > finding_state_rank(r->state))
+		r->state = state;
+}
+
+static struct row *copy_row(struct list *l, const char *section, const struct row *from)
+{
+	CLEANUP_FREE char *key = xasprintf("%s/%s", section, from->key);
+	struct row *r = rows_add_link(l, key, xstrdup(from->text), from->subject);
+
+	str_set(&r->status, from->status);
+	r->right = xstrdup(from->right);
+	r->state = from->state;
+	r->sign = from->sign;
+	r->dim = from->dim;
+	*r->name = '\0';
+	return r;
+}
+
+/* Add a section of at most `most` rows. If more are needed, the last names the rest, and opens
+ * `all`. */
+static void add_section(
+	struct list *l, const char *label, struct list *from, size_t most, struct subject all)
+{
+	size_t first = l->row_count, n = from->row_count, shown = n > most ? most - 1 : n;
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	for (size_t i = 0; i < shown; i++)
+		copy_row(l, label, list_at(from, i));
+	if (shown < n) {
+		all.type = SUBJECT_LIST;
+		struct row *rest = rows_add_link(l, label, NULL, all);
+
+		for (size_t i = shown; i < n; i++) {
+			const struct row *r = list_at(from, i);
+
+			strs_addf(&names, "%s %s", finding_state_sign(r->state, false),
+				r->subject.item ? r->subject.item : r->text);
+			show_state(rest, r->state);
+		}
+		*rest->name = '\0';
+		rest->text = strs_join(&names, "  ");
+		rest->right = shown ? xasprintf("%zu more", names.n) : NULL;
+		rest->status = xstrdup(rest->text);
+	}
+	if (n)
+		str_set(&l->rows[first].name, label);
+}
+
+/* ---- is it well? ---- */
+
+/* Below a problem, name the last thing that was done to the host before it, if there is any. */
+static void add_evidence(struct list *l, const struct finding *f, const struct list *recent)
+{
+	for (const struct row *r = recent->rows; r && r < recent->rows + recent->row_count; r++)
+		if (!r->sign && rows_is_just_before(r, f)) {
+			CLEANUP_FREE char *section = xasprintf("before %s", f->check);
+			CLEANUP_FREE char *text = xasprintf("↳ just before: %s", r->text);
+			struct row *copy = copy_row(l, section, r);
+
+			str_set(&copy->text, text);
+			copy->dim = true;
+			return;
+		}
+}
+
+void rows_host_problems(struct list *l, const struct snap_host *h, const struct list *recent)
+{
+	CLEANUP(list_finish) struct list all = {0};
+	CLEANUP_FREE char *tags = strs_join(&h->tags, " ");
+	const char *access = NULL; /* says if the keys are not confined, or sudo is missing */
+	size_t problems = 0, ok = 0;
+	struct row *r;
+
+	rows_fill(&all, &rows_findings, &l->input);
+	for (size_t i = 0; i < all.row_count; i++) {
+		const struct finding *f = all.rows[i].ref.finding;
+		bool is_shown = f->state != FINDING_OK && !f->expired &&
+				f->condition != CONDITION_NOT_CHECKED &&
+				!guests_explain(l->input.snap, f);
+
+		ok += f->state == FINDING_OK;
+		if (f->state == FINDING_OK && str_eq(f->check, "reachable"))
+			access = f->summary;
+		if (!is_shown && !l->filter.text) /* a filter searches all findings */
+			continue;
+		r = copy_row(l, "", list_at(&all, i));
+		str_set(&r->name, f->check);
+		r->age_ms = all.rows[i].age_ms;
+		r->stale = all.rows[i].stale;
+		if (finding_state_is_problem(f->state) && !problems++)
+			add_evidence(l, f, recent);
+	}
+	r = rows_add_link(l, "Checks",
+		h->checked ? xasprintf("%zu of %zu are ok%s%s", ok, h->finding_count,
+				     access ? " · " : "", access ? access : "")
+			   : xstrdup("not checked yet"),
+		(struct subject){.host = h->name, .list = &rows_findings});
+	free(r->status);
+	r->status = xasprintf("tags: %s", *tags ? tags : "none");
+	if (!problems)
+		show_state(r, h->state);
+}
+
+/* ---- where does it run, and what depends on it? ---- */
+
+static void add_node(struct list *l, const struct snap_host *h)
+{
+	const struct guest *g = h->guest;
+	const char *note = guest_is_unconfirmed(h) ? "not confirmed" : h->doubt;
+
+	if (g)
+		rows_add_link(l, "Runs on",
+			xasprintf("%s, as %s %s%s%s", g->node->name, g->kind, g->vmid,
+				note ? "; " : "", note ? note : ""),
+			(struct subject){.host = g->node->name});
+	else if (l->input.snap->guest_count &&
+		 !snapshot_finding(l->input.snap, h->name, GUESTS_CHECK))
+		rows_add_link(l, "Runs on", xstrdup(note ? note : "no known Proxmox node"),
+			(struct subject){.type = SUBJECT_LIST, .list = &rows_tree})
+			->dim = !note;
+}
+
+/* Add the guests of a host and the hosts behind it, and then whatever depends on those. */
+static void add_dependents(struct list *l, const struct snapshot *s, const char *host)
+{
+	CLEANUP(strs_finish) struct strs down = {0};
+
+	strs_add(&down, host);
+	for (size_t i = 0; i < down.n; i++) {
+		for (const struct guest *g = s->guests; g && g < s->guests + s->guest_count; g++) {
+			struct subject to = {.host = g->node->name,
+				.check = GUESTS_CHECK,
+				.item = g->item->name};
+			bool is_host = guest_confirmed(g->host);
+
+			if (g->is_halted || !str_eq(g->node->name, down.v[i]))
+				continue;
+			show_state(
+				rows_add_link(l, g->identity,
+					xasprintf("%s (%s %s)", is_host ? g->host->name : g->name,
+						g->kind, g->vmid),
+					is_host ? (struct subject){.host = g->host->name} : to),
+				is_host ? g->host->state : g->item->state);
+			if (g->host)
+				strs_add_once(&down, g->host->name);
+		}
+		for (const struct snap_host *h = s->hosts; h < s->hosts + s->host_count; h++) {
+			if (!str_eq(h->behind, down.v[i]) || strs_has(&down, h->name))
+				continue;
+			show_state(rows_add_link(l, h->name,
+					   xasprintf("%s (behind %s)", h->name, h->behind),
+					   (struct subject){.host = h->name}),
+				h->state);
+			strs_add(&down, h->name);
+		}
+	}
+}
+
+void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
+{
+	const struct snapshot *s = l->input.snap;
+	const struct metric *own = rows_metric(s, h, "quorum", "own_votes");
+	const struct metric *spare = rows_metric(s, h, "quorum", "spare");
+	CLEANUP(list_finish) struct list lost = {0};
+
+	add_node(l, h);
+	if (own && spare && !h->error && spare->value >= 0 && own->value > spare->value)
+		show_state(rows_add_link(&lost, "/quorum", xstrdup("the quorum of its cluster"),
+				   (struct subject){.host = h->name, .check = "quorum"}),
+			FINDING_WARN);
+	add_dependents(&lost, s, h->name);
+	add_section(l, "Takes down", &lost, most + 2,
+		snapshot_finding(s, h->name, GUESTS_CHECK)
+			? (struct subject){.list = &rows_tree}
+			: (struct subject){.list = &rows_fleet, .name = h->name});
+}
+
+/* ---- what does it serve, and is it backed up? ---- */
+
+static void add_guest_backup(struct list *l, const struct guest *g, int64_t now_ms)
+{
+	struct value by = values_find(g->backup_values, "by");
+	char ago[AGO_MAX];
+
+	ago_format(ago, now_ms - g->saved * 1000);
+	rows_add_link(l, "guest",
+		xasprintf("%s, %.*s, %s",
+			guest_backup_is_whole(g) ? "the whole guest" : "a part of the guest",
+			(int)by.len, by.len ? by.text : "", ago),
+		(struct subject){.type = SUBJECT_LIST, .list = &rows_backups});
+}
+
+/* Add the host's rows of a table, or else the text `none`, unless that is NULL. */
+static void add_table(
+	struct list *l, const struct snap_host *h, const char *view, size_t most, const char *none)
+{
+	static const char *const quiet[] = {COVERAGE_CHECK, "saved-data", SERVICES_CHECK, NULL};
+	const struct rows_source *source = rows_source_find(l->input.snap, view);
+	struct subject all = {.type = SUBJECT_LIST, .list = source, .host = h->name};
+	CLEANUP(list_finish) struct list table = {.wide = true}, rows = {0};
+
+	if (source == &rows_backups && guest_confirmed(h) && h->guest->saved)
+		add_guest_backup(&rows, h->guest, l->input.now_ms);
+	rows_fill(&table, source, &l->input);
+	for (size_t i = 0; i < table.row_count; i++) {
+		const struct row *r = list_at(&table, i);
+
+		/* "No volume has data" would look like a good backup. Problems have their own rows.
+		 */
+		if (r->ref.item || !str_in(r->subject.check, quiet))
+			copy_row(&rows, view, r);
+	}
+	if (!rows.row_count && none)
+		rows_add_link(&rows, view, xstrdup(none), all)->dim = true;
+	add_section(l, source->title, &rows, most, all);
+}
+
+void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)
+{
+	const struct finding *restarts = snapshot_finding(l->input.snap, h->name, "restarts");
+
+	add_table(l, h, "services", most, "none are known");
+	add_table(l, h, "containers", most - 1, NULL);
+	add_table(l, h, "backups", most + 1,
+		l->input.snap->mirror ? "none of its own are known" : "none are known");
+	add_table(l, h, "updates", most, NULL);
+	if (restarts && values_find(restarts->values, "reboot").len)
+		str_set(&l->rows[l->row_count - 1].right, "reboot needed");
+}
+
+/* ---- what has happened to it? ---- */
+
+void rows_host_recent(struct list *l, const struct list *recent, size_t most)
+{
+	for (size_t i = 0; i < recent->row_count && i < most; i++) {
+		struct row *r = copy_row(l, "Recently", &recent->rows[i]);
+		char when[CLOCK_MAX];
+
+		draw_clock_text(when, recent->rows[i].age_ms, l->input.now_ms);
+		free(r->text);
+		r->text = xasprintf("%s  %s", when, recent->rows[i].text);
+		str_set(&r->name, i ? "" : "Recently");
+	}
+}
