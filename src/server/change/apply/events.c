@@ -213,20 +213,25 @@ static void read_expiry(struct apply *a, const char *event)
 			"%s rolled the change back by itself: %s", current_job(a)->job.host, why);
 }
 
-/* Cut the "result" line off a step's output, if its type prints one. Return its value. */
-static const char *cut_result(const struct job_step *s, char *output)
+/* Cut the "result" line out of a step's output, if its type prints one. The caller frees its value.
+ */
+static char *cut_result(const struct job_step *s, char *output)
 {
 	static const char *const types[] = {
 		TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE, TYPE_BACKUP, NULL};
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
 	CLEANUP_FREE char *type = xstrndup(s->words, strcspn(s->words, " "));
+	char *value, *rest;
 
 	if (!line || !str_in(type, types))
 		return NULL;
 	line += *line == '\n';
-	line[strcspn(line, "\n")] = '\0';
-	*line = '\0';
-	return line + strlen(RESULT);
+	rest = line + strcspn(line, "\n");
+	value = xstrndup(line + strlen(RESULT), (size_t)(rest - line) - strlen(RESULT));
+	/* What follows says why the step has not become healthy. */
+	rest += *rest == '\n';
+	memmove(line, rest, strlen(rest) + 1);
+	return value;
 }
 
 static void store_result(struct apply *a, const struct job_step *s, const char *result)
@@ -297,9 +302,10 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	/* A container's log must not forge a result, and long output must not hide one. */
 	if (!str_eq(type->name, "evidence")) {
 		CLEANUP_FREE char *uncut = output_text(a, base64, HELD_OUTPUT_MAX);
+		CLEANUP_FREE char *result = cut_result(&job->steps[step - 1], uncut);
 
-		cut_result(&job->steps[step - 1], output);
-		store_result(a, &job->steps[step - 1], cut_result(&job->steps[step - 1], uncut));
+		free(cut_result(&job->steps[step - 1], output));
+		store_result(a, &job->steps[step - 1], result);
 	}
 	end_step(a, status ? "failed" : "ok", output, is_held);
 }
