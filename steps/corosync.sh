@@ -49,7 +49,7 @@ check_corosync() {
 await_corosync() {
 	local good=0 version
 	version=$(config_version "$object")
-	for _ in $(seq 30); do
+	for _ in $(seq 18); do
 		if is_quorate && [ "$(member_versions | grep -cx "$version")" -ge "$(wc -l <"$dir/members")" ]; then
 			good=$((good + 1))
 		else

@@ -6,7 +6,7 @@ about: >
   survives. A cluster stays quorate after its reserve is gone: act then, not when it stops.
 applies: {tags: [cluster]}
 every: 60s
-verify: {within: 2m, stays: 10s}
+verify: {within: 2m, stays: 10s, after: file write /etc/pve/corosync.conf}
 view: quorum
 # Not corosync.conf: Debian's package installs an example.
 detect: {paths: [/run/corosync.pid, /etc/corosync/authkey]}

@@ -37,6 +37,11 @@ $API{'get /cluster/status'} = sub {
 	return [typed(id => 'cluster', type => 'cluster', name => 'lab', nodes => 2, quorate => 0 + is_quorate(), version => config_version()), @nodes];
 };
 
+$API{'get /cluster/options'} = sub {
+	warn "parse error in 'datacenter.cfg' - 'keyboard'\n" if read_file('/etc/pve/datacenter.cfg') =~ /^keyboard: \w{3}/m;
+	return {};
+};
+
 $API{'get /cluster/resources'} = sub {
 	my @all = map { +{%{summary($_)}, id => "$_->{type}/$_->{vmid}", node => $_->{node}, template => 0} } all_guests();
 	for my $node (qw(node1 node2)) {
