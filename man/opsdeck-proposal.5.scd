@@ -617,11 +617,10 @@ The review then describes each risk, and says where on the host the names of the
 cockpit, the menu entry "accept" accepts the first two. A revert accepts the risks of the former data.
 
 *origin*
-	The files may be only a part of the directory, or from another one. The job was not given this
-	absolute path or one above it, or borg has read its paths from a file, or an ordinary account or a container could have
-	put a symbolic link into one of them. Data that an account other than root has restored always has this risk.
-	So does data from restic in or above which an ordinary account can write, or on a host with Docker or Podman,
-	and data from borg with hard links, *--read-special* or *--files-cache*: such a job can be misled.
+	An ordinary account or a container could have tricked the backup job into saving the files of others. That is so
+	if such an account can write in or above the data, or has restored it, if the host has Docker or Podman, or if
+	data from borg has hard links. Or the files may be only a part of the directory, or from another one, because
+	the job was not given this absolute path or one above it.
 
 *rights*
 	An ordinary account would gain something. It would find the files of others below a directory that it

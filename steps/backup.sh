@@ -16,12 +16,11 @@
 #   parents     "UID:GID MODE PATH" for the directories that were above the data, as far as known,
 #               and then "acl" if the mode does not tell their rights
 #   origin      "UID TEXT": the account that has restored it, and from where
-#   program     restic or borg
 #   survey      lines for the review of `replace`
 #   risks       lines "REASON ACCOUNT NAME": the gains of gains.sh, and with the reason "setuid" the set-ID
 #               files, files with capabilities, and devices
 #   examined    the rights of the path and its parents for which the risks were listed, if that took long
-#   named       the answer of named_depth in backup_restore.sh
+#   named       the answer of describe_job in backup_restore.sh
 #   was-live    the identity of the data, if it has been at the path and a rollback has brought it back
 #
 # The repository, the declared account and the owners of the directories above the path may be hostile.
@@ -382,19 +381,11 @@ surroundings() {
 	echo "$1$newline$(describe "$direct$path")"
 }
 
-# Print true if the data is from a job that follows a link which appears while it runs. restic opens each
-# file by its whole path, whereas borg holds the directories open.
-can_race() {
-	if [ -e "$index/origin" ] && ! grep -qsx borg "$index/program"; then
-		echo true
-	fi
-}
-
 # list_risks PARENTS_STATE WORK_DIRECTORY: print the file "risks".
 list_risks() {
 	list_privileged >"$2/privileged" &&
 		tr -c '\n -~' '?' <"$2/privileged" | sed "s|^|setuid several ${place%/*}/|" &&
-		list_gains "$(echo "$1" | sed -En 's/^(above|missing) //p')" "$(grep -sx '[0-9]*' "$index/named" || echo 0)" "$2" "$(can_race)"
+		list_gains "$(echo "$1" | sed -En 's/^(above|missing) //p')" "$([ -e "$index/origin" ] && echo true)" "$2"
 }
 
 # examine PARENTS_STATE: write the files "risks", "survey" and "examined".
@@ -440,10 +431,10 @@ restore_apply() {
 	uid=$(id -u -- "${backup_user%%:*}")
 	chosen_store=$(choose_store)
 	measure 500
-	named=$(ask_repository named-depth "$(snapshot_id)" "$path")
+	named=$(ask_repository describe-job "$(snapshot_id)" "$path")
 	# The job has followed any link above the path, and the snapshot shows a directory in its place.
-	if has_link_above && [ "$named" != unsafe ]; then
-		named=unknown
+	if has_link_above; then
+		named=${named#named}
 	fi
 	need_room "$chosen_store"
 	open_store "$chosen_store"
@@ -461,8 +452,7 @@ restore_apply() {
 	record "$index/parts" "$place$tab$path"
 
 	check_complete "$id"
-	record "$index/named" "$(echo "$named" | grep -Ex -m 1 '[0-9]{1,4}|unsafe' || echo unknown)"
-	record "$index/program" "$backup_program"
+	record "$index/named" "$named"
 	record "$index/origin" "$uid $(snapshot_text) in $repository"
 	examine "$(parents_state)"
 	sync -f "$direct$chosen_store/." "$index"
@@ -620,33 +610,29 @@ parent_risks() {
 	done
 }
 
-# Print the risks of restored data that follow from the paths of its job. The owners of files do not show
-# where the root of a container can write.
+# Print the risks of restored data that its files do not show. Nothing tells where containers could write
+# at the time of the backup.
 origin_risks() {
-	local uid named container source
+	local uid
 	read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
 		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there," \
 			"and lead the job to private files of $(account_text "$uid")"
 	fi
-	if grep -qsx unsafe "$index/named"; then
-		echo "origin borg can be tricked into mixing up the files of different accounts, since the data has hard links," \
-			"or its job uses --read-special or --files-cache; the job's paths were not checked"
-		return
-	elif ! named=$(grep -sx '[0-9]*' "$index/named"); then
+	if ! grep -qsw named "$index/named"; then
 		echo "origin the backup job does not name this absolute path or one above it, so the files may be only a part, or from elsewhere"
-		return
 	fi
-	mounts_of_path true | while read -r _ container _ source; do
-		if [ "$(printf %s "$source" | tr -cd / | wc -c)" -le $((named - 2)) ]; then
-			echo "origin the container $container could have put a link into a path of the backup job"
-		fi
-	done | sort -u
+	if ! grep -qsw plain "$index/named"; then
+		echo "origin it may have hard links, with which any account can trick borg into mixing up its files with those of others"
+	fi
+	if [ -n "$(engines)" ]; then
+		writer_risk "any container that has mounted it"
+	fi
 }
 
-# race_risk WRITER
-race_risk() {
-	echo "origin $1 could have tricked restic into saving private files of others here, and would get them"
+# writer_risk WRITER: both restic and borg can be misled in several ways, and the snapshot then looks honest.
+writer_risk() {
+	echo "origin $1 could have tricked the backup job into saving private files of others here, and would get them"
 }
 
 # account_text UID|several|others
@@ -677,8 +663,7 @@ describe_risks() {
 			echo "setuid it may also have set-ID files, file capabilities or devices"
 			;;
 		acl) echo "rights files have ACLs now or in the saved data ($count in all), and those are not compared" ;;
-		race) race_risk "$account" ;;
-		link) echo "origin $account could have put a link into a path of the backup job" ;;
+		writer) writer_risk "$account" ;;
 		esac
 	done
 }
@@ -700,10 +685,6 @@ find_risks() {
 	linked_mounts | sed 's/^/rights /'
 	echo "$1" | parent_risks
 	[ "$type" != restored ] || origin_risks
-	# The present mounts do not show where containers could write during the backup.
-	if [ -n "$(can_race)" ] && [ -n "$(engines)" ]; then
-		race_risk "any container that has mounted it"
-	fi
 }
 
 # risks_state PARENTS_STATE: print the risks, and refuse unless the step accepts them all.

@@ -13,8 +13,7 @@
 #   mode      the entry at the path has another type or group now, or gives fewer rights to its group or to everybody
 #   acl       the entry has an ACL in the data or at the path
 #   sticky    the account can take any name in this sticky directory that is free, even for a moment
-#   link      the account can write to this directory, and the job would have followed a link in it
-#   race      the account can write to this directory, and so swap an entry for a link while the job reads it
+#   writer    the account can write to this directory, and so could have misled the backup job
 #
 # Nothing that an ordinary account can arrange may lessen the gains. So a foreign entry counts even if it
 # seems to be there already, and a group counts whatever members it has today.
@@ -86,9 +85,9 @@ administrators() {
 	done
 }
 
-# gains_from_writers ADMINISTRATORS NAMED_DEPTH CAN_RACE: read the entries of the parents and the data.
+# gains_from_writers ADMINISTRATORS IS_RESTORED: read the entries of the parents and the data.
 gains_from_writers() {
-	awk -v administrators="$1" -v named_depth="$2" -v can_race="$3" -v top="$(printf %s "$path" | tr -cd / | wc -c)" '
+	awk -v administrators="$1" -v is_restored="$2" -v top="$(printf %s "$path" | tr -cd / | wc -c)" '
 		function both(one, other) {
 			return one == "" || one == other ? other : other == "" ? one : "several"
 		}
@@ -103,9 +102,7 @@ gains_from_writers() {
 		# A closed entry counts too, since many services give all of their files to their account when they start.
 		depth >= top + 0 && outer != "" && outer != $1 { print "foreign", outer ":" $1, name }
 		$4 != "d" || own == "" { next }
-		# Neither restic nor borg follows a link at the very end of a path.
-		depth <= named_depth - 2 { print "link", own, name }
-		can_race == "true" && writer[depth] != outer { print "race", own, name }
+		is_restored == "true" && writer[depth] != outer { print "writer", own, name }
 		depth >= top - 1 && int($3 / 1000) % 2 { print "sticky", own, name }'
 }
 
@@ -137,10 +134,9 @@ gains_over_present() {
 		}'
 }
 
-# list_gains PARENTS NAMED_DEPTH WORK_DIRECTORY CAN_RACE: print the gains, or fail if the data cannot be read.
+# list_gains PARENTS IS_RESTORED WORK_DIRECTORY: print the gains, or fail if the data cannot be read.
 # PARENTS has a line "UID:GID MODE PATH" for each directory above the path, from the top down.
-# NAMED_DEPTH is the number of names in the longest path of the job that concerns the data, or 0.
-# CAN_RACE is true if the job has opened its files by their whole paths.
+# IS_RESTORED is true if the data has come from a backup.
 list_gains() {
 	local administrators
 	{
@@ -148,7 +144,7 @@ list_gains() {
 		entries_of for_saved
 	} >"$3/saved" || return
 	administrators=$(administrators "$3/saved")
-	gains_from_writers "$administrators" "$2" "$4" <"$3/saved" || return
+	gains_from_writers "$administrators" "$2" <"$3/saved" || return
 
 	exists "$path" || return 0
 	acl_gains || return

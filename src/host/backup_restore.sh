@@ -69,8 +69,7 @@ measure_path() {
 		}'
 }
 
-# restic_job_paths ID PATH, borg_job_paths ID PATH: print the paths that the job was given, or "." if that is
-# not known. A line "!" means that files may have got the contents of others.
+# restic_job_paths ID PATH, borg_job_paths ID: print the paths that the job was given, or "." if that is not known.
 restic_job_paths() {
 	# If a relative path begins with the same name as ours, restic adds "-1" to either of them.
 	"$program_path" --no-lock --no-cache ls --json "$1" "$(printf %s "$2" | cut -d / -f 1,2)-1" | head -n 2 >listed
@@ -81,28 +80,22 @@ restic_job_paths() {
 }
 
 # borg keeps only the command line, quoted for a shell. Its other words pass for relative paths.
-# borg takes a reused inode number for a hard link. With --read-special it follows links to devices, and
-# --files-cache can make it mistake a new file for the former one. Options can be abbreviated.
 borg_job_paths() {
 	local archive
 	archive=$(borg_archive "$1") || return
-	{ borg_entries "$1" "$2" 300 || printf '\nfailed\n'; } | sed -En '/^failed$|"mode": "h/ { s/.*/!/p; q; }'
 	read_only "$program_path" --bypass-lock list --format '{id} {command_line}{NUL}' \
 		--glob-archives "$(printf %s "${archive#::}" | sed 's/[[*?]/[&]/g')" >listed || return
 	tr '\n\000' '\001\n' <listed | sed -n "s/^$1 //p" | { xargs printf '%s\n' || echo .; } | awk '
 		/^--(paths-from|pattern)/ { print "." }
-		/^--(rea|file|ignore-i)/ { print "!" }
 		NR > 1 && $0 != "" && !(previous ~ /^(-[a-z]*e|--exclude|--exclude-from|--comment)$/ && /^\//) { print }
 		{ previous = $0 }'
 }
 
-# named_depth ID PATH: if the job was surely given this path or one above it, print the number of names in
-# the longest of its paths that lead to the data or into it. Otherwise, print "unknown". Print "unsafe"
-# if the job could have mixed up files.
-named_depth() {
+# describe_job ID PATH: print "named" if the job was surely given this path or one above it. Then print "plain"
+# unless the data may have hard links from borg, which takes any reused inode number for one.
+describe_job() {
 	"${program}_job_paths" "$1" "$2" | path=$2/ awk '
 		function overlaps(given) { return index(ENVIRON["path"], given) == 1 || index(given, ENVIRON["path"]) == 1 }
-		$0 == "!" { is_unsafe = 1 }
 		{
 			given = $0 "/"
 			gsub(/\/+/, "/", given)
@@ -114,13 +107,11 @@ named_depth() {
 				is_ambiguous = 1
 			next
 		}
-		overlaps(given) {
-			if (index(ENVIRON["path"], given) == 1)
-				is_named = 1
-			depth = gsub(/\//, "/", given) - 1
-			deepest = depth > deepest ? depth : deepest
-		}
-		END { print (is_unsafe ? "unsafe" : is_named && !is_ambiguous ? deepest + 0 : "unknown") }'
+		index(ENVIRON["path"], given) == 1 { is_named = 1 }
+		END { if (is_named && !is_ambiguous) print "named" }'
+	if [ "$program" = restic ] || ! { borg_entries "$1" "$2" 300 || printf '\nfailed\n'; } | grep -Eq '^failed$|"mode": "h'; then
+		echo plain
+	fi
 }
 
 # restic_restore ID PATH TARGET, borg_restore ID PATH TARGET: restore the path as TARGET/PATH. The
@@ -154,13 +145,13 @@ restore_path() {
 	return $status
 }
 
-# serve_restore describe-snapshot|measure-path|named-depth|restore-path ARGUMENT...
+# serve_restore describe-snapshot|measure-path|describe-job|restore-path ARGUMENT...
 serve_restore() {
 	export TMPDIR="$scratch"
 	case $1 in
 	describe-snapshot) "${program}_describe" "$2" ;;
 	measure-path) measure_path "$2" "$3" "$4" ;;
-	named-depth) named_depth "$2" "$3" ;;
+	describe-job) describe_job "$2" "$3" ;;
 	restore-path) restore_path "$2" "$3" "$4" ;;
 	esac
 }

@@ -429,7 +429,7 @@ fi
 
 # These requests come from the step type backup, which sees no messages, but only the exit status.
 case ${1-} in
-describe-snapshot | measure-path | named-depth | restore-path)
+describe-snapshot | measure-path | describe-job | restore-path)
 	(require_key) || exit 77
 	# shellcheck source=/dev/null
 	. "${0%/*}/backup_restore.sh"

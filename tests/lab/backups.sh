@@ -131,13 +131,15 @@ archive() { there 'borg list --format "{id}" -a "$1"' "$1"; }
 pages() { there "busybox wget -qO- 127.0.0.1:8099/page; $engine exec site /busybox wget -qO- 127.0.0.1/page" | xargs; }
 
 # restore PATH SOURCE: set $place to where the data is, and $replace and $discard to the steps for it.
+# $strict is a replacement that does not even accept the risk of a host with containers.
 restore()
 {
 	local data
 	change committed "backup: '$1', do: restore, $2"
 	place=$(grep -o 'restored as /[^ ]*' <<<"$said" | cut -d ' ' -f 3)
 	data=$(basename "$place" .1)
-	replace="backup: '$1', do: replace, data: $data" discard="backup: '$1', do: discard, data: $data"
+	strict="backup: '$1', do: replace, data: $data"
+	replace="$strict, accept: origin" discard="backup: '$1', do: discard, data: $data"
 }
 # permitted STATE: approve the proposal $id with a permit.
 permitted()

@@ -12,17 +12,17 @@ done
 refuses 'set-ID files' "$replace"
 refuses 'must be an ID' "${replace/tools/site}"
 there 'mv /usr/sbin/getcap /root'
-propose_steps "$replace, accept: [origin, setuid]"
+propose_steps "$strict, accept: [origin, setuid]"
 review "$id"
 holds "$view" 'RISK: it may have file capabilities' "the review"
 deck max proposal withdraw "$id" -m no >/dev/null
 there 'mv /root/getcap /usr/sbin'
 inode=$(there 'stat -c %i /srv/t/tools')
-verify="rollback: [{host: $host, $replace, accept: [origin, setuid]}]" propose_steps 'command: [/bin/false]'
+verify="rollback: [{host: $host, $strict, accept: [origin, setuid]}]" propose_steps 'command: [/bin/false]'
 permitted held
 same "$(there 'stat -c %i /srv/t/tools')" "$inode" "the directory after a rollback step"
 deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
-apply committed "$replace, accept: [origin, setuid]"
+apply committed "$strict, accept: [origin, setuid]"
 holds "$view" 'RISK: it has set-ID.*devices .3' "the review"
 
 say "what an ordinary account has restored replaces only its own data"
@@ -33,8 +33,8 @@ apply committed "$discard"
 lacks "$(saved)" "$place" "the saved data"
 there 'rm -r /home/eve/notes'
 restore /home/eve/notes "$eve"
-refuses 'who else could write' "$replace, accept: rights"
-apply committed "$replace, accept: [origin, rights]"
+refuses 'eve could have tricked' "$strict, accept: rights"
+apply committed "$strict, accept: [origin, rights]"
 same "$(there 'stat -c %U /home/eve/notes/file')" eve "the owner"
 same "$(there 'stat -c "%G %a" /home/eve/notes/key')" 'eve 600' "a file that has lost its group"
 
@@ -47,8 +47,8 @@ refuses 'eve would reach files of the account root' "$replace"
 there 'cd /home/eve; mv closed open; mv moved closed
 	printf "[Service]\nExecStart=sleep infinity\nExecStop=sh -c \"cd /home/eve; mv closed moved; mv open closed\"\n" \
 		>/etc/systemd/system/swap.service; systemctl start swap'
-refuses 'eve could have tricked restic' "$replace, accept: rights"
-apply rolled-back "$replace, accept: [origin, rights], stop: swap.service"
+refuses 'eve could have tricked' "$strict, accept: rights"
+apply rolled-back "$strict, accept: [origin, rights], stop: swap.service"
 holds "$said" 'has moved or changed' "the failure"
 same "$(there 'ls /home/eve/closed')" '' "the account's directory"
 
@@ -71,32 +71,27 @@ there 'mkdir -p /srv/volume/srv/t; cd /srv/volume; date >srv/t/file; borg create
 snapshot=$(there 'cd /srv/volume; restic backup .' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(archive relative)'"; do
 	restore /srv/t/file "repository: $source"
-	refuses 'does not name' "$replace, accept: rights"
+	refuses 'does not name' "$strict, accept: rights"
 done
 there 'cd /srv/volume; chown -R eve srv; borg create ::imitation srv'
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive imitation)'"
-refuses 'does not name' "$replace, accept: rights"
+refuses 'accept: .origin' "$strict, accept: rights"
 there 'cd /srv/volume; touch -d 2099-01-01 srv srv/t; find srv | borg create --paths-from-stdin ::listed'
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive listed)'"
 refuses 'had the owner' "$replace"
 snapshot=$(there 'cd /srv/volume; restic backup srv/t /srv/t' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 restore /srv/t "repository: /opt/restic, snapshot: '$snapshot'"
-refuses 'does not name' "$replace, accept: [rights, setuid]"
+propose_steps "$strict, accept: [origin, rights, setuid]"
+review "$id"
+holds "$view" 'does not name' "the review"
 
 say "every account that could have put a link into the job's path counts"
 there 'mkdir -p /srv/shared/eve/app/data; chown -R daemon /srv/shared; chown eve /srv/shared/eve'
 snapshot=$(there 'restic backup /srv/shared /srv/shared/eve/app/data' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 restore /srv/shared/eve/app/data "repository: /opt/restic, snapshot: '$snapshot'"
-refuses 'put a link' "$replace, accept: rights"
+refuses 'daemon could have tricked' "$strict, accept: rights"
 restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
-refuses 'put a link' "$replace, accept: rights"
-
-say "so do the options with which borg can be misled"
-for option in read-special files-cache=mtime,size; do
-	there "borg create --$option ::$option /srv/t/site"
-	restore /srv/t/site "repository: /opt/borg, snapshot: '$(archive $option)'"
-	refuses 'borg can be tricked' "$replace"
-done
+refuses 'daemon could have tricked' "$strict, accept: rights"
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"

@@ -12,7 +12,7 @@ sweep
 
 say "the crashes from before the rollback do not make it fail"
 restore /srv/t/site "$restic"
-propose_steps "$replace, accept: origin"
+propose_steps "$replace"
 review "$id"
 said=$(approve_reviewed "$id" "$host as myself" 2>&1) || true
 same "$(proposal_state "$id")" rolled-back "the state after the crashes ($said)"

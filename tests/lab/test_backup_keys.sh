@@ -52,7 +52,8 @@ bring_back()
 	select_row 'restored /'
 	keys p
 	screen_wait 'r +replace' 60
-	keys "${replace_key:-r}"
+	# Data that ordinary accounts can write to has risks, which have to be accepted.
+	keys a
 	screen_approve 'web1 as myself' 'These are the right files.'
 	screen_wait 'committed as' 120
 	screen_close
@@ -119,8 +120,7 @@ screen_close
 for program in restic borg; do
 	say "a deleted directory comes back from $program"
 	on web1 rm -r "$lost"
-	# One account's file in the directory of another is a risk, which has to be accepted.
-	replace_key=a bring_back $program srv '5%20 ü'
+	bring_back $program srv '5%20 ü'
 	same "$(listing)" "$before" "the owners, modes and contents"
 done
 

@@ -12,7 +12,7 @@ say "a parent that had an ACL, or is unknown, comes back closed"
 for source in "$restic" "$keyed"; do
 	there 'rm -r /srv/t/acl'
 	restore /srv/t/acl/app "$source"
-	apply committed "$replace, accept: [origin, rights]"
+	apply committed "$strict, accept: [origin, rights]"
 	holds "$view" 'only its owner can enter' "the review"
 	same "$(there 'stat -c "%U %a" /srv/t/acl')" 'root 700' "the parent"
 done
@@ -27,11 +27,11 @@ refuses 'break-lock' "backup: /srv/t, do: restore, $keyed"
 
 say "a directory of which only a part was backed up is replaced only if that is accepted"
 restore /srv/part "$restic"
-refuses 'only a part.*press p and a' "$replace"
+refuses 'only a part.*press p and a' "$strict"
 replace_by_keys a "restored /srv/part"
 
 say "data that was in use is examined again, and outlasts the undo of its restore"
-restore /srv/t/parent/app "$borg"
+restore /srv/t/parent/app "$restic"
 on "$host" install /dev/stdin /usr/sbin/use-data <<-'END'
 	#!/bin/sh
 	cd /srv/t/parent/app
@@ -53,8 +53,8 @@ deck max proposal withdraw "$id" -m no >/dev/null
 there "cp -a $place $place.new; rm -r $place; mv $place.new $place"
 refuses 'accept: .*setuid' "$replace"
 on "$host" rm "$place/planted"
-refuses 'accept: .rights]' "$replace"
-replace="$replace, accept: rights"
+refuses 'accept: .origin, rights]' "$replace"
+replace="$strict, accept: [origin, rights]"
 
 say "the source of a bind mount is neither replaced nor deleted"
 there 'mount --bind /srv/t/parent/app/data /mnt/bound'
@@ -82,7 +82,7 @@ fails_cleanly 'make room' /mnt/small/big "$restic"
 holds "$view" 'does not fit' "the review"
 apply committed "$discard"
 restore /mnt/small/big "$restic"
-apply committed "$replace, accept: origin"
+apply committed "$replace"
 there 'printf "#!/bin/sh\ncase \$* in *extract*) head -c 10M /dev/zero >grown; sleep infinity; esac; exec /usr/bin/borg \"\$@\"" |
 	install /dev/stdin /usr/sbin/borg'
 fails_cleanly 'before it filled the disk' /mnt/small/little "$borg"

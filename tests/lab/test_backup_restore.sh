@@ -12,13 +12,14 @@ for source in "$restic" "$borg"; do
 	holds "$view" "snapshot [0-9a-f]{8} of $(date -u +%Y)-" "the review"
 	holds "$said" 'Backups pane' "the result"
 	there '! test -e "$1" && ! runuser -u eve -- test -e "$2"' "$odd" "$place" || fail "the restore is not private"
-	refuses 'tricked' "$replace, accept: rights"
-	replace="$replace, accept: [origin, rights]"
+	refuses 'tricked' "$strict, accept: rights"
+	replace="$strict, accept: [origin, rights]"
 	verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 	on "$host" test ! -e "$odd" || fail "the rollback has left the parent"
 	apply committed "$replace"
 	holds "$view" 'belong to root, daemon, eve' "the review"
 	holds "$view" 'ACCEPTED RISK: .* is missing' "the review"
+	[ "$source" = "$restic" ] || holds "$view" 'RISK: it may have hard links' "the review"
 	holds "$view" 'with ACLs.*: 2' "the review"
 	holds "$view" 'path reads "/srv/t/a .b' "the review"
 	same "$(describe "$odd/in")" "$before" "the directory"
@@ -30,8 +31,7 @@ done
 say "the data of a service and a container is replaced, rolled back and reverted"
 there 'echo new >/srv/t/site/page'
 restore /srv/t/site "$restic"
-refuses 'container that has mounted it could have tricked restic' "$replace"
-replace="$replace, accept: origin"
+refuses 'container that has mounted it could have tricked' "$strict"
 verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 for name in site.service follower.service 'container site'; do holds "$view" "$name is stopped" "the review"; done
 until_true 20 "the pages" pages
@@ -44,7 +44,7 @@ same "$(pages)" 'new new' "the pages after the revert"
 say "it is deleted under them, and put back by keys"
 there 'rm -r /srv/t/site'
 restore /srv/t/site "$borg"
-replace_by_keys r 'restored by'
+replace_by_keys a 'restored by'
 same "$(pages)" 'old old' "the pages"
 
 say "a single file is not replaced while a job has it open"

@@ -4,12 +4,12 @@
 
 load ../tools/case.sh
 
-# gains EXPECTED [PARENT [NAMED_DEPTH]]: these are the gains if the directory "saved" becomes /srv/app.
+# gains EXPECTED [PARENT [IS_RESTORED]]: these are the gains if the directory "saved" becomes /srv/app.
 gains()
 {
 	for tools in $paths; do
 		is "$(unshare -m sh -efuc 'mount --bind passwd /etc/passwd; mount --bind group /etc/group; mount --bind . /srv
-			PATH=$0; exec sh -efu ./functions "$@"' "$tools" "${2:-0:0 755} /srv" "${3:-0}" 2>&1 | paste -sd ,)" "$1"
+			PATH=$0; exec sh -efu ./functions "$@"' "$tools" "${2:-0:0 755} /srv" "${3:-}" 2>&1 | paste -sd ,)" "$1"
 	done
 }
 
@@ -30,7 +30,7 @@ setup()
 	{
 		sed '/^case $#:/,$d; /^PATH=/d' "$src"/src/host/{is_trusted,no_links,opsdeck-host}.sh
 		cat "$src"/steps/{datasets,gains}.sh
-		echo 'kinds=/srv/steps path=/srv/app place=/srv/saved; list_gains "$1" "$2" /srv/work "${can_race-}"'
+		echo 'kinds=/srv/steps path=/srv/app place=/srv/saved; list_gains "$1" "$2" /srv/work'
 	} >functions
 	paths=$PATH
 	if command -v busybox >/dev/null; then
@@ -61,19 +61,11 @@ setup()
 	done
 }
 
-@test "a job follows links in its paths, but not at their end" {
-	chown 1001 saved
-	gains '' '' 3
-	step="a link in the job's path"
-	gains 'link 1001 /srv/app' '' 4
-}
-
-@test "any writer can race a job that opens files by their paths" {
-	export can_race=true
-	gains ''
+@test "any writer could have misled the backup job" {
+	gains '' '' true
 	step="a writer"
 	install -d -o 1001 saved/own saved/own/below
-	gains 'race 1001 /srv/app/own'
+	gains 'writer 1001 /srv/app/own' '' true
 }
 
 @test "rights that were taken away are a gain" {
