@@ -145,23 +145,26 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 
 static void add_scope(struct buf *out, const struct topic *t, size_t n)
 {
-	bool one_host = true, one_check = true, one_outage = t->outage != NULL;
+	bool one_check = true, one_outage = t->outage != NULL;
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
-	for (size_t i = 1; i < n; i++) {
-		one_host &= str_eq(t[i].finding->host, t->finding->host);
+	for (size_t i = 0; i < n; i++) {
+		strs_add_once(&hosts, t[i].finding->host);
 		one_check &= str_eq(t[i].finding->check, t->finding->check);
 		one_outage &= str_eq(t[i].outage, t->outage);
 	}
 	if (!one_check)
-		buf_addf(out, "%zu findings%s", n, one_host ? " on " : "");
+		buf_addf(out, "%zu findings on ", n);
 	else if (!is_about_host(t))
 		buf_addf(out, "%s on ", t->finding->check);
 	if (one_outage)
 		add_outage(out, t, n);
-	else if (one_host)
-		buf_adds(out, t->finding->host);
-	else if (one_check)
-		buf_addf(out, "%zu hosts", n);
+	else if (hosts.n == 1)
+		buf_adds(out, hosts.v[0]);
+	else if (hosts.n == 2)
+		buf_addf(out, "%s and %s", hosts.v[0], hosts.v[1]);
+	else
+		buf_addf(out, "%s and %zu other hosts", hosts.v[0], hosts.n - 1);
 }
 
 static char *make_title(const struct message *m, const struct topic *t, size_t n)

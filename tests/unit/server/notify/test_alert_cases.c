@@ -69,12 +69,12 @@ static struct row {
 		"01:00 w0[12] disk warn;01:05 w* disk ok;01:10 w0[12] disk warn;01:15 w* disk ok;"
 		"01:20 w0[12] disk warn;01:25 w* disk ok;01:30 w01 disk warn;01:30 w02 disk crit;"
 		"04:00 end",
-		.messages = "01:02:30 warn: disk on 2 hosts\n"
-			    "01:07:30 resolved: disk on 2 hosts (silent)\n"
-			    "01:12:30 warn: disk on 2 hosts\n"
-			    "01:17:30 resolved: disk on 2 hosts (silent)\n"
-			    "01:22:30 warn: disk on 2 hosts\n"
-			    "01:27:30 flapping: disk on 2 hosts (silent)\n"
+		.messages = "01:02:30 warn: disk on w01 and w02\n"
+			    "01:07:30 resolved: disk on w01 and w02 (silent)\n"
+			    "01:12:30 warn: disk on w01 and w02\n"
+			    "01:17:30 resolved: disk on w01 and w02 (silent)\n"
+			    "01:22:30 warn: disk on w01 and w02\n"
+			    "01:27:30 flapping: disk on w01 and w02 (silent)\n"
 			    "01:32:30 crit: disk on w02\n"
 			    "02:00:30 warn: disk on w01\n"},
 	{"flapping between warn and crit",
@@ -94,7 +94,7 @@ static struct row {
 			    "01:32:30 resolved: load on w01 (silent)\n"},
 	{"losing sight of a problem is no improvement",
 		"01:00 w0[12] load crit;01:10 w0[12] load unknown;01:15 w02 load crit;02:00 end",
-		"01:02:30 crit: load on 2 hosts\n"
+		"01:02:30 crit: load on w01 and w02\n"
 		"01:22:30 unknown: load on w01\n",
 		.text = "unknown for 12m"},
 	{"a rule can leave unknown to the briefing", "01:00 w01 load unknown;02:00 end", "",
@@ -116,11 +116,11 @@ static struct row {
 	{"12 hosts fall within 30 s",
 		"01:00 w0* reachable unreachable;01:00:20 w1[012] reachable unreachable;"
 		"01:00:20 w1* reachable sweep;02:00 end",
-		"01:02:30 unreachable: 12 hosts\n",
+		"01:02:30 unreachable: w01 and 11 other hosts\n",
 		.text = "w01, w02, w03, w04, w05, w06, w07, w08, w09, w10, w11, w12: unreachable"},
 	{"another host falls 2 min later",
 		"01:00 w0* reachable unreachable;01:02 w13 reachable unreachable;02:00 end",
-		.messages = "01:02:30 unreachable: 9 hosts\n"
+		.messages = "01:02:30 unreachable: w01 and 8 other hosts\n"
 			    "01:07:30 unreachable: w13\n"},
 	{"a host that is down has no messages for its checks",
 		"01:00 w01 [dlu]* crit;04:00 w01 reachable unreachable;06:00 w01 reachable ok;"
@@ -134,14 +134,14 @@ static struct row {
 			    "01:22:30 resolved: the bastion reaches 32 hosts again (silent)\n"
 			    "01:22:30 unreachable: w20\n"},
 	{"the same drift on 20 hosts", "01:00 w* disk drift;02:00 end",
-		"01:02:30 drift: disk on 20 hosts\n",
+		"01:02:30 drift: disk on w01 and 19 other hosts\n",
 		.text = "w19, w20: drift for 2m: it is drift\n"},
 
 	{"crit is repeated after 4 h, then daily", "01:00 w0[12] updates crit;54:00 end",
-		.messages = "01:02:30 crit: updates on 2 hosts\n"
-			    "05:02:30 still crit: updates on 2 hosts\n"
-			    "29:02:30 still crit: updates on 2 hosts\n"
-			    "53:02:30 still crit: updates on 2 hosts\n"},
+		.messages = "01:02:30 crit: updates on w01 and w02\n"
+			    "05:02:30 still crit: updates on w01 and w02\n"
+			    "29:02:30 still crit: updates on w01 and w02\n"
+			    "53:02:30 still crit: updates on w01 and w02\n"},
 	{"warn is not repeated", "01:00 w01 disk warn;30:00 end",
 		.messages = "01:02:30 warn: disk on w01\n"},
 	{"no reminder from an old result", "01:00 w01 updates crit;05:01 w01 updates ok;05:30 end",
@@ -163,10 +163,10 @@ static struct row {
 		.rules = QUIET "rules: [{states: crit, notify: now}]"},
 	{"an emergency is repeated until it is over",
 		"03:00 w0[123] quorum lost;03:40 w* quorum ok;05:00 end",
-		"03:00:20 emergency: quorum on 3 hosts\n"
-		"03:15:20 emergency: quorum on 3 hosts\n"
-		"03:30:20 emergency: quorum on 3 hosts\n"
-		"03:42:30 resolved: quorum on 3 hosts (silent)\n",
+		"03:00:20 emergency: quorum on w01 and 2 other hosts\n"
+		"03:15:20 emergency: quorum on w01 and 2 other hosts\n"
+		"03:30:20 emergency: quorum on w01 and 2 other hosts\n"
+		"03:42:30 resolved: quorum on w01 and 2 other hosts (silent)\n",
 		.rules = QUIET},
 	{"an emergency is repeated until it is silenced",
 		"03:00 w01 quorum lost;03:20 w01 quorum ack;05:00 end",
@@ -334,8 +334,8 @@ static struct row {
 		"01:00 w0[123] disk crit;01:00 w0[123] disk /a;01:01 w04 disk crit;"
 		"01:01 w04 disk /a;01:03 w05 disk crit;01:03 w05 disk /a;"
 		"04:00 end",
-		.messages = "01:02:30 crit: disk on 3 hosts\n"
-			    "01:07:30 crit: disk on 2 hosts\n"},
+		.messages = "01:02:30 crit: disk on w01 and 2 other hosts\n"
+			    "01:07:30 crit: disk on w04 and w05\n"},
 	{"changing names cause no storm",
 		"01:00 w01 disk crit;01:00 w01 disk /a;01:03 w01 disk /b;"
 		"01:06 w01 disk /c;01:09 w01 disk /d;01:12 w01 disk /e;"

@@ -235,7 +235,7 @@ static void a_lively_night(void **state)
 	show(n, "pve1", "quorum", "node1-blocked");
 	show(n, "pve2", "quorum", "node1-blocked");
 	run_until(n, AT(5, 1));
-	assert_string_equal(sent(n, "title"), "emergency: quorum on 2 hosts\n");
+	assert_string_equal(sent(n, "title"), "emergency: quorum on pve1 and pve2\n");
 	restart(n);
 	run_until(n, AT(5, 10));
 	show(n, "pve1", "quorum", "node1-fine");
