@@ -138,7 +138,7 @@ do_show() {
 	reboot:*)
 		was 'status running' || refuse "it is not running: use do: start"
 		if [ -n "$earlier" ]; then
-			echo "rollback it is rebooted again"
+			echo "rollback the reboot is repeated once the earlier steps are undone"
 		else
 			echo "rollback a reboot cannot be taken back"
 		fi

@@ -208,7 +208,7 @@ show_way_back() {
 	echo "revert ${back:+$back $object}"
 	if [ "$back" = "$verb" ]; then
 		if [ -n "$earlier" ]; then
-			echo "rollback it is ${verb}ed again"
+			echo "rollback the $verb is repeated once the earlier steps are undone"
 		else
 			echo "rollback a $verb cannot be taken back"
 		fi

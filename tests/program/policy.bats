@@ -142,7 +142,7 @@ data_is()
 	lacks "$("$opsdeck" proposal review "$id")" "volume a"
 	data_is "$tmp/scratch" '"backed_up": "yes", "by": "borg /b", "last": '"$(date +%s)"
 	young=$("$opsdeck" proposal review "$id")
-	has "$young" "volume a: in borg /b, under 1h old"
+	has "$(tr -s " " <<<"$young")" "Backup volume a: in borg /b, under 1h old"
 
 	step="an approval outlasts the ageing of a backup"
 	data_is "$tmp/scratch" '"backed_up": "same disk", "by": "borg /b", "last": '$(($(date +%s) - 3660))

@@ -92,7 +92,8 @@ static int preview_steps(
 			preview_file(out, h->name, words.v[2]);
 			continue;
 		}
-		show = xasprintf(i > 1 ? "revert %s %s\nrollback it is %sed again"
+		show = xasprintf(i > 1 ? "revert %s %s\nrollback the %s is repeated once the "
+					 "earlier steps are undone"
 				       : "revert %s %s\nrollback a %s cannot be taken back",
 			words.v[1], words.v[2], words.v[1]);
 		add_encoded(out, "show", show, strlen(show));

@@ -204,7 +204,10 @@ static void add_lines(struct review *out, enum finding_state state, const struct
 	for (size_t i = 0; i < g->n; i++) {
 		CLEANUP_FREE char *names = some_names(&g->names[i]);
 
-		review_add_risk(out, state, "%s: %s", names, g->texts.v[i]);
+		if (state == FINDING_OK)
+			review_add_key(out, "Backup", SAFE_TEXT, "%s: %s", names, g->texts.v[i]);
+		else
+			review_add_risk(out, state, "%s: %s", names, g->texts.v[i]);
 		review_last(out)->live = true;
 	}
 }
