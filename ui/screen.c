@@ -203,14 +203,17 @@ static int draw_site_trouble(struct app *a, const struct draw *d, int x, int lim
 {
 	const struct snapshot *s = a->snap;
 	const struct snap_site *silent = NULL, *troubled = NULL;
-	size_t count = 0;
+	CLEANUP(buf_finish) struct buf names = {0};
+	size_t count = 0, problems = 0;
 	char text[62];
 
 	for (size_t i = 0; i < s->site_count; i++) {
 		if (snap_site_is_silent(&s->sites[i], d->now_ms) && !count++)
 			silent = &s->sites[i];
-		if (s->sites[i].problem && !troubled)
-			troubled = &s->sites[i];
+		if (!s->sites[i].problem || snap_site_is_silent(&s->sites[i], d->now_ms))
+			continue;
+		troubled = &s->sites[i];
+		buf_addf(&names, "%s%s", problems++ ? ", " : "", troubled->name);
 	}
 	if (s->server_error)
 		x = draw_badge(a, x, limit, AS_ALARM, "NOT UP TO DATE");
@@ -218,11 +221,15 @@ static int draw_site_trouble(struct app *a, const struct draw *d, int x, int lim
 		snprintf(text, sizeof text, "NO DATA FROM %.32s", silent->name);
 	else if (count)
 		snprintf(text, sizeof text, "NO DATA FROM %zu SITES", count);
-	else if (troubled && !s->server_error)
+	if (count)
+		x = draw_badge(a, x, limit, AS_ALARM, text);
+	if (!troubled || s->server_error)
+		return x;
+	if (problems == 1)
 		snprintf(text, sizeof text, "%.28s: %.30s", troubled->name, troubled->problem);
 	else
-		return x;
-	return draw_badge(a, x, limit, count ? AS_ALARM : AS_WARN, text);
+		snprintf(text, sizeof text, "problems at %.48s", buf_str(&names));
+	return draw_badge(a, x, limit, AS_WARN, text);
 }
 
 static int draw_silence(struct app *a, struct draw *d, int x, int limit)

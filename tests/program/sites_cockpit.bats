@@ -48,6 +48,9 @@ setup()
 	screen=$(screen_of redraw)
 	echo "$screen" | grep -Eq '^ opsdeck  home (now|[0-9]+[sm])  vps (now|[0-9]+[sm]) .* 4 hosts +● 3 ≠ 1' || fail "$screen"
 	has "$screen" "vps/$id"
+	has "$(all_sites proposal list)" "vps/$id"
+	has "$(all_sites status vps)" vps/web1
+	lacks "$(all_sites status home --all)" vps/
 	has "$(screen_of 'type :sites;key enter')" "2 hosts, 1 not ok"
 	has "$(screen_of 'type :audit;key enter')" "shown only in a site"
 	has "$(screen_of 'type :adopt;key enter')" "shown only in a site"
@@ -189,4 +192,11 @@ setup()
 	times=$(all_sites history | grep -o '^20[^ ]*')
 	[ "$(echo "$times" | wc -l)" -gt 1 ] || fail "too little history: $times"
 	is "$times" "$(echo "$times" | sort -r)"
+	has "$(all_sites history --limit 1)" "$(head -1 <<<"$times")"
+
+	step="the header names each site that has a problem"
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], isolation_level=None).executescript(sys.argv[2])' \
+		"$tmp/home/mirror/store.db" "UPDATE site SET problem = 'full', swept_ms = $(date +%s)000, every_ms = 3600000;
+		DELETE FROM meta WHERE name = 'server_error'"
+	has "$(screen_of 'resize 120x24')" "problems at home, vps"
 }

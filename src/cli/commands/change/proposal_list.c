@@ -106,7 +106,7 @@ const struct cmd_row cmd_proposal_list = {
 		       "the last sweep found. Finished proposals are listed only with --all.",
 	.example = "opsdeck proposal list --all",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_all),
+	.options = OPTIONS(&opt_json, &opt_all, &opt_sites),
 	.needs_paths = true,
 	.run = run_proposals,
 };

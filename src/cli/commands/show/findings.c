@@ -43,6 +43,7 @@ static bool matches_filter(
 	const struct snapshot *s, const struct findings_filter *filter, const struct finding *f)
 {
 	return (!filter->host || str_eq(filter->host, f->host)) &&
+	       (!filter->site || filter->site == snapshot_site(s, f->host)) &&
 	       (!filter->check || str_eq(filter->check, f->check)) &&
 	       (filter->state == FINDING_STATE_COUNT || filter->state == f->state) &&
 	       (!filter->problems || (is_problem(s, f) && !lacks_result(f)));
@@ -103,12 +104,14 @@ static size_t count_sudo_missing(const struct finding **list, size_t n, size_t a
 }
 
 /* Add rows for hosts that are down but do not have the check "reachable". */
-static void add_hosts_down(struct out_table *t, const struct snapshot *s)
+static void add_hosts_down(
+	struct out_table *t, const struct snapshot *s, const struct snap_site *site)
 {
 	char age[16];
 
 	for (const struct snap_host *h = s->hosts; h < s->hosts + s->host_count; h++)
-		if (h->error && !h->outage && !snapshot_finding(s, h->name, "reachable"))
+		if ((!site || site == snapshot_site(s, h->name)) && h->error && !h->outage &&
+			!snapshot_finding(s, h->name, "reachable"))
 			out_state_row(t, h->state,
 				(const char *[]){h->name, "-", finding_state_name(h->state),
 					out_age(age, sizeof age, h->since_ms), h->error});
@@ -146,7 +149,7 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 	char age[16], checks[32], state[48];
 
 	if (filter->problems)
-		add_hosts_down(&t, s);
+		add_hosts_down(&t, s, filter->site);
 	for (size_t i = 0; i < n; i++) {
 		const struct finding *f = list[i];
 		size_t missing = only_lacks_rights(f) ? count_sudo_missing(list, n, i) : 1;

@@ -10,6 +10,8 @@
 #include "store/read.h"
 
 #define LIMIT_DEFAULT 50
+/* A site that reconnects delivers old changes late, so this many more are read and sorted. */
+#define LATE_MAX 50000
 
 /* Sort transitions by time: they are stored in batches per host or site, not in time order. */
 static int newest_first(const void *left, const void *right)
@@ -62,16 +64,17 @@ static int run_history(struct cmd *c, struct err *e)
 	size_t n;
 
 	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
-		reader_transitions(r, host, check, limit, &t, &n, e))
+		reader_transitions(r, host, check,
+			limit + (cmd_option(c, &opt_sites) ? LATE_MAX : 0), &t, &n, e))
 		return -1;
 	/* A host that has left the fleet may still have a history. */
 	if (!n && cmd_check_names(c, host, check, e))
 		return -1;
 	arr_sort(t, n, sizeof *t, newest_first);
 	if (cmd_json(c))
-		print_json(t, n);
+		print_json(t, n < limit ? n : limit);
 	else
-		print_table(t, n);
+		print_table(t, n < limit ? n : limit);
 	transitions_free(t, n);
 	return 0;
 }

@@ -6,9 +6,10 @@
 #include "model/finding/finding.h"
 
 struct findings_filter {
-	const char *host, *check; /* show only this host and check; NULL matches all */
-	enum finding_state state; /* the state to show; FINDING_STATE_COUNT for all */
-	bool problems;		  /* true to omit findings that are ok, excepted or not recent */
+	const char *host, *check;     /* show only this host and check; NULL matches all */
+	const struct snap_site *site; /* show only this site; NULL matches all */
+	enum finding_state state;     /* the state to show; FINDING_STATE_COUNT for all */
+	bool problems; /* true to omit findings that are ok, excepted or not recent */
 };
 
 /* Print the findings as a table, worst first, and then what to do about common conditions. */

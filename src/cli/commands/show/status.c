@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include <string.h>
+
 #include "base/clock.h"
 #include "cli/commands/show/show.h"
 #include "base/codec/doc.h"
@@ -209,7 +211,14 @@ static int run_status(struct cmd *c, struct err *e)
 			"--only must be ok, drift, warn, crit, unknown, unreachable or excepted, "
 			"not %s",
 			only);
-	if (cmd_snapshot(c, &s, e) || known_names(s, filter.host, filter.check, e))
+	if (cmd_snapshot(c, &s, e))
+		return -1;
+	if (filter.host && !strchr(filter.host, '/') && snapshot_site(s, filter.host)) {
+		filter.site = snapshot_site(s, filter.host);
+		filter.host = NULL;
+		filter.problems = !only && !filter.check && !cmd_option(c, &opt_all);
+	}
+	if (known_names(s, filter.host, filter.check, e))
 		return -1;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = whole ? status_doc(s) : doc_new_map();
@@ -222,7 +231,7 @@ static int run_status(struct cmd *c, struct err *e)
 		print_sites(s);
 	else if (whole)
 		print_head(s);
-	if (!only && !filter.check)
+	if (!only && !filter.check && !filter.site)
 		print_unwatched(s, filter.host);
 	if (whole)
 		print_counts(s);
@@ -245,6 +254,7 @@ const struct cmd_row cmd_status = {
 	.description =
 		"Without arguments, it summarizes all hosts and lists the problems. With HOST, it "
 		"lists all findings of that host; '*' stands for every host. No host is contacted. "
+		"With --sites, HOST may be a site, whose problems are then listed. "
 		"A good result counts as unknown while its host is unreachable, and once it is "
 		"older than three intervals of its check or of the sweep.",
 	.example = "opsdeck status web1",
