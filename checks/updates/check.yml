@@ -122,10 +122,11 @@ facts: |
   # /var/lib/apt/lists/deb.debian.org_debian_dists_bookworm_InRelease:Valid-Until: Fri, 25 Dec 2026 23:22:31 UTC
   | [.expiry.value | list[] | split(":Valid-Until:") | {list: (.[0] | split("/") | last),
        until: (.[1] | words | "\(.[2]) \(.[1]) \(.[4]) \(.[3])" | ctime)}] as $expiry
-  | {updates: ([$apt[], ($dnf[] | select(words | length == 3)),
-                (.apk.value | list[] | select(contains("upgradable from:"))),
-                (.pacman.value | list[] | select(contains(" -> "))),
-                (.zypper.value | list[] | select(startswith("v ")))] | length),
+  | [($apt[] | words[1]), ($dnf[] | words | select(length == 3) | .[0]),
+     (.apk.value | list[] | select(contains("upgradable from:")) | words[0]),
+     (.pacman.value | list[] | select(contains(" -> ")) | words[0]),
+     (.zypper.value | list[] | select(startswith("v ")) | split("|")[2] // "" | trim)] as $packages
+  | {updates: ($packages | length), packages: (($packages[:5] | join(", ")) + if $packages[5] then ", ..." else "" end),
      security: ([($apt[] | select(split("(")[1] | contains("ecurity")) | words[1]), $advisories[], $patches[]]
                 | unique),
      marked: (.apt.status == "ran" or .advisories.status == "ran" or .patches.status == "ran"),
@@ -184,12 +185,14 @@ rules:
 items: '[.security[:20][] | {name: ., state: "warn", in_summary: true, text: "security update"}]'
 ok: >
   if .updates == 0 then "no updates available"
-  else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", none for security" else "" end)" end
+  else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", none for security" else "" end): "
+    + .packages end
 columns:
   - {name: updates, unit: count, view: [updates, fleet], position: 40, help: updates that are not installed yet,
      value: if .counted then .updates else null end}
   - {name: security, unit: count, position: 45, help: security updates that are not installed yet,
      value: if .counted and .marked then .security | length else null end}
+  - {name: packages, position: 60, help: the first of the packages that have updates, value: .packages}
 steps:
   - {package: all, do: upgrade}
   - {package: all, do: refresh}

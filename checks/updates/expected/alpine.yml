@@ -1,5 +1,5 @@
 state: ok
-summary: "1 update available"
+summary: "1 update available: busybox-1.36.1-r29"
 metrics:
   updates: 1.0
   security: 0.0
