@@ -104,6 +104,7 @@ scenes:
       0da2e7fa0ba9 ${usage 38}
       aeafa7587164 ${usage 52}
   cluster:
+    load.since.out: "1${uptime} 0\n" # longer than that of any guest
     services.host.out: |
       {"name": "pveproxy:8006", "unit": "pveproxy.service", "result": "answered", "text": "HTTP 200", "ms": "24"}
     units.services.out: |

@@ -11,7 +11,7 @@ roles:
   title-focus: {fg: "#e6e9ef", fg16: bright-white, attrs: [bold]}
   age: {fg: "#8d95a3", fg16: bright-black}
   stale: {fg: "#f5ee8c", fg16: yellow}
-  bar: {fg: "#8d95a3", fg16: bright-black}
+  bar: {fg: "#8fb4d9", fg16: cyan}
   key: {fg: "#8fb4d9", fg16: cyan}
   hint: {fg: "#8d95a3", fg16: bright-black}
   ok: {fg: "#5fafff", fg16: cyan}

@@ -11,7 +11,7 @@ roles:
   title-focus: {fg: "#14181f", fg16: black, attrs: [bold]}
   age: {fg: "#5f6672", fg16: bright-black}
   stale: {fg: "#855800", fg16: yellow}
-  bar: {fg: "#5f6672", fg16: bright-black}
+  bar: {fg: "#1f5f99", fg16: blue}
   key: {fg: "#1f5f99", fg16: blue}
   hint: {fg: "#5f6672", fg16: bright-black}
   ok: {fg: "#23702a", fg16: green}

@@ -119,7 +119,7 @@ columns:
   - {name: memory, unit: bytes, position: 30, help: the memory that the guest uses}
   - {name: up, unit: time, position: 40, help: how long the guest has been running}
   - {name: guest, view: backups, position: 5, help: the name of the guest}
-  - {name: backup, unit: time, view: fleet, position: 60, value: "null", help: the newest backup of the host or its guest}
+  - {name: backup, unit: time, view: fleet, position: 35, value: "null", help: the newest backup of the host or its guest}
 steps:
   - {guest: "{vmid}", do: snapshot, name: "opsdeck-{time}"}
   - {guest: "{vmid}", do: start}

@@ -105,7 +105,7 @@ items: |
     | .votes + if any($cluster.nodes[]; .name != $name and .fault == null) then 0 else $cluster.device_votes // 0 end;
   [(.nodes[] | member(.name) + {votes, reboot: without(at_stake)}
      + if .fault == null then ok("member") else warn("member; quorum device: \(.fault)") end),
-   (.missing[] | member(.) + warn("not a member")),
+   (.missing[] | member(.) + {reboot: "is missing"} + warn("not a member")),
    # The lowest address of a member tells clusters apart. The check qdevice makes the same id.
    .removed as $removed | (.device_votes | numbers
      | {name: "qdevice", id: "qdevice/\([$cluster.nodes[].name] | min)", votes: .}

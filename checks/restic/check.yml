@@ -115,7 +115,7 @@ columns:
   - name: backup
     unit: time
     view: fleet
-    position: 60
+    position: 35
     help: the newest backup of the series that has waited longest
     value: if .never then "never" else backup_oldest end
 ok: >

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "model/finding/values.h"
+#include "model/guests.h"
 
 static void worsen(enum finding_state *state, enum finding_state part)
 {
@@ -65,6 +66,14 @@ static void update_host(struct snapshot *s, struct snap_host *h, bool no_contact
 {
 	enum finding_state before = h->state;
 
+	/* A node is no worse for reporting that another host is down. */
+	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
+		struct finding *f = &s->findings[i];
+
+		f->folded = !no_contact && guests_explain(s, f) && !finding_is_stale(f, now_ms);
+		if (f->folded)
+			h->state = FINDING_OK;
+	}
 	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
 		struct finding *f = &s->findings[i];
 
@@ -74,7 +83,7 @@ static void update_host(struct snapshot *s, struct snap_host *h, bool no_contact
 		if (snapshot_pane(s, i) != PANE_DRIFT || !only_breaks_rules(f, now_ms))
 			worsen(&s->pane_states[snapshot_pane(s, i)], f->state);
 		worsen(&s->state, f->state);
-		if (h->state != FINDING_UNREACHABLE)
+		if (h->state != FINDING_UNREACHABLE && !f->folded)
 			worsen(&h->state, f->state);
 	}
 	if (h->state != before || h->suggestions)

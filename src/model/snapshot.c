@@ -238,7 +238,7 @@ const struct finding *snapshot_reason(const struct snapshot *s, const struct sna
 	for (size_t i = 0; i < h->finding_count && h->first_finding + i < s->finding_count; i++) {
 		const struct finding *f = &s->findings[h->first_finding + i];
 
-		if (f->state != h->state || f->condition == CONDITION_NOT_CHECKED)
+		if (f->state != h->state || f->folded || f->condition == CONDITION_NOT_CHECKED)
 			continue;
 		if (!newest || (f->expired == newest->expired ? f->since_ms > newest->since_ms
 							      : newest->expired))

@@ -54,13 +54,6 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 /* Read the history of metrics. A NULL `host` or `check` means all hosts or all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
-/*
- * Read the hourly points of one metric, with each hour's last value: enough to cover a day. The
- * last 6 hours may lack changes below 1% of the metric's limit. Call series_finish, also after an
- * error.
- */
-int reader_day(struct reader *r, const char *host, const char *check, const char *name,
-	struct series *out, struct err *e) WARN_UNUSED;
 /* Read the history of state changes, newest first. A NULL `host` or `check` matches all. */
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;

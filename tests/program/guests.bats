@@ -202,6 +202,8 @@ setup()
 	echo '[{"type": "node", "name": "pve2", "online": 0}]' >"$tmp/pve1/proxmox-nodes.cluster.out"
 	look
 	has "$("$opsdeck" status pve1)" "pve2: offline"
+	has "$(table fleet)" "ok pve1"
+	lacks "$(table fleet)" "offline"
 	is "$(problems | wc -l)" 1
 	has "$(problems)" "down with 1 host behind it"
 	wait_for grep -qF "pve2 and 1 host behind it" "$tmp/sent"

@@ -402,7 +402,7 @@ static void make_review(struct review *v)
 	review_last(v)->state = FINDING_DRIFT;
 	review_last(v)->live = true;
 	review_add_risk(v, FINDING_WARN, "/etc/sudoers.d/luna: it decides who may use sudo");
-	review_add_risk(v, FINDING_OK, "newest backup under 6h old");
+	review_add_key(v, "Backup", SAFE_TEXT, "/srv: in restic, under 6h old");
 	review_add(v, REVIEW_KEY, "Checked\tOn web1: sudoers must be ok");
 	review_add(v, REVIEW_KEY, "Rollback\tthe old file is put back");
 	review_add(v, REVIEW_KEY, "Reason\tluna says:");

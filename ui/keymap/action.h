@@ -56,7 +56,7 @@ enum access {
 		"enlarge this pane into a table, or show all again")                               \
 	X(SORT, "sort", "> <", IN_LIST, VIEW, do_sort, "sort",                                     \
 		"choose a column to sort by, and see what the columns mean")                       \
-	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
+	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, NULL, "open a view by its name")      \
 	X(LONGER, "longer", "-", IN_GRAPH, VIEW, by_page, "longer",                                \
 		"show a longer time, up to two years")                                             \
 	X(SHORTER, "shorter", "+", IN_GRAPH, VIEW, by_page, "shorter",                             \
@@ -73,7 +73,7 @@ enum access {
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
 		"propose to restore a drift, or else a step, an edit or a limit for this row")     \
-	X(COMMAND, "command", ":", IN_ANY, VIEW, do_command, NULL, "open a view by its name")      \
+	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"follow the logs behind this row")                                                 \
 	X(GRAPH, "graph", "f", IN_FINDING, VIEW, do_graph, "graph",                                \

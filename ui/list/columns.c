@@ -248,6 +248,8 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 {
 	*t = (struct layout){0};
 	list_columns(&t->columns, l, false);
+	if (str_eq(l->table.view, "quorum")) /* its items are hosts too */
+		t->columns.v[1].name = "seen by";
 	measure(l, &t->columns, d);
 	memcpy(t->widths, l->cells.v, sizeof t->widths);
 	for (size_t i = 1; i + 1 < t->columns.n; i++) {
@@ -260,16 +262,13 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 	draw_headings(t, l, d->c, at);
 }
 
-/* Draw a bar for a ratio from 0 to 1, with a resolution of half a cell. */
+/* Draw a bar for a ratio from 0 to 1. It is thin, so that those of neighbouring rows stay apart. */
 static void draw_bar(struct canvas *c, struct rect *cell, enum role_id role, double ratio)
 {
-	int halves = isnan(ratio) ? 0 : (int)lround(fmin(fmax(ratio, 0), 1) * 2 * BAR);
+	int full = isnan(ratio) ? 0 : (int)lround(fmin(fmax(ratio, 0), 1) * BAR);
 
 	for (int i = 0; !isnan(ratio) && i < BAR && i < cell->w; i++)
-		canvas_repeat(c, cell->x + i, cell->y, 1, role,
-			2 * i + 1 < halves ? "█"
-			: 2 * i < halves   ? "▌"
-					   : "░");
+		canvas_repeat(c, cell->x + i, cell->y, 1, role, i < full ? "━" : "·");
 	cell->x += BAR + 1;
 	cell->w -= BAR + 1;
 }
@@ -285,6 +284,16 @@ static enum role_id value_role(const struct row *r, const struct table_part *fro
 		(from->item && from->item == r->ref.item))
 		return AS_TEXT;
 	return state_role(table_part_state(from));
+}
+
+/* True for a good certificate or series of backups, whose text says what its columns show. */
+static bool repeats_columns(const struct row *r)
+{
+	struct value v;
+
+	return r->state == FINDING_OK && r->ref.item &&
+	       (values_get(r->ref.item->values, "ends", &v) ||
+		       values_get(r->ref.item->values, "days", &v));
 }
 
 void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
@@ -311,6 +320,8 @@ void layout_draw(const struct layout *t, const struct list *l, const struct row 
 		} else if (c->field == ROW_REMARK) {
 			int tail = r->right ? canvas_cells(d->c, r->right) + 1 : 0;
 
+			if (repeats_columns(r))
+				buf_reset(&text);
 			role = role == AS_STRONG ? AS_TEXT : AS_DIM;
 			if (tail > 1 && cell.w - tail >= REMARK_MIN - 6)
 				draw_cell(

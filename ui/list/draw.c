@@ -38,7 +38,7 @@ static void draw_row(
 	char age[16], clock[CLOCK_MAX];
 
 	if (w->clock) {
-		draw_clock_text(clock, r->age_ms, d->now_ms);
+		draw_date_text(clock, r->age_ms, d->now_ms);
 		canvas_right(c, x, y, x + w->clock, AS_AGE, clock);
 		x += w->clock + 2;
 	} else if (r->age_ms) {
@@ -68,19 +68,6 @@ static void draw_row(
 	if (r->text)
 		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM,
 			r->text + r->head + (r->head && x == start ? 2 : 0));
-}
-
-static int clock_width(const struct list *l, const struct draw *d)
-{
-	char clock[CLOCK_MAX];
-	int width = 0;
-
-	for (size_t i = l->top; l->clock && i < l->row_count && i < l->top + (size_t)l->height;
-		i++) {
-		draw_clock_text(clock, l->rows[i].age_ms, d->now_ms);
-		width = canvas_cells(d->c, clock) > width ? canvas_cells(d->c, clock) : width;
-	}
-	return width;
 }
 
 /* Highlight the selected row. Skip the state symbol, to send fewer colour changes. */
@@ -138,7 +125,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
 	measure(l, d->c, at.w, &w);
-	w.clock = clock_width(l, d);
+	w.clock = l->clock ? (int)sizeof "Nov 24 03:10" - 1 : 0;
 	if (is_table)
 		layout_begin(&layout, l, d, cells);
 	for (int y = 0; y < at.h && l->top + (size_t)y < l->row_count; y++) {

@@ -68,7 +68,7 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 
 	buf_reset(text);
 	if (l->clock) {
-		draw_clock_text(clock, r->age_ms, l->input.now_ms);
+		draw_date_text(clock, r->age_ms, l->input.now_ms);
 		buf_addf(text, "%s ", clock);
 	}
 	buf_adds(text, r->name ? r->name : "");

@@ -104,11 +104,15 @@ static void read_levels(struct app *a, struct graph_page *p)
 	p->levels.n = 0;
 	app_limits(a, &limits, p->about.host, p->about.check);
 	for (const struct check_limit *l = limits.v; l && l < limits.v + limits.n; l++) {
-		CLEANUP_FREE char *text = xasprintf("%s %g ", l->name, l->value);
+		bool warns = strstr(l->name, "warn");
+		CLEANUP_FREE char *text = xasprintf("%s at %g%s ",
+			warns			  ? "warning"
+			: strstr(l->name, "crit") ? "critical"
+						  : "limit",
+			l->value, str_eq(l->unit, "percent") ? "%" : "");
 
 		if (l->metric && is_named(p->about.name, l->metric) && l->value > 0)
-			add_mark(&p->levels, l->in_metric,
-				strstr(l->name, "warn") ? AS_WARN : AS_CRIT, " ", text);
+			add_mark(&p->levels, l->in_metric, warns ? AS_WARN : AS_CRIT, " ", text);
 	}
 }
 

@@ -132,15 +132,21 @@ static void backup_rows(
 	size_t kept = 0;
 	int unprotected = 0;
 
-	for (size_t i = 0; !l->wide && i < in->snap->host_count; i++) {
+	for (size_t i = 0; i < in->snap->host_count; i++) {
+		if (in->about && in->about->host &&
+			!str_eq(in->about->host, in->snap->hosts[i].name))
+			continue;
+
 		struct protection p = protection_of(in->snap, &in->snap->hosts[i]);
 
 		unprotected += p.missing + p.same_disk;
 		summarized[i] = p.missing || p.same_disk || !isnan(p.last) || !isnan(p.tested);
-		if (summarized[i])
+		if (summarized[i] && !l->wide)
 			add_host(l, in->snap->hosts[i].name, &p, in->now_ms);
 	}
 	rows_of_table(l, source, in);
+	if (unprotected && (str_eq(l->summary, source->good) || str_ends(l->summary, "excepted")))
+		snprintf(l->summary, sizeof l->summary, "%d unprotected", unprotected);
 	if (l->wide)
 		return;
 
@@ -153,8 +159,6 @@ static void backup_rows(
 			row_finish(r);
 	}
 	l->row_count = kept;
-	if (unprotected && (str_eq(l->summary, source->good) || str_ends(l->summary, "excepted")))
-		snprintf(l->summary, sizeof l->summary, "%d unprotected", unprotected);
 }
 
 const struct rows_source rows_backups = {

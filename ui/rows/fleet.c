@@ -8,13 +8,10 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
-#include "model/finding/forecast.h"
 #include "model/guests.h"
-#include "store/read.h"
 #include "ui/rows/rows.h"
 
 #define OTHERS_MAX 18 /* screen columns for the names of further failing checks */
-#define SPARK 3
 
 /* ---- a healthy host ---- */
 
@@ -34,21 +31,7 @@ const struct metric *rows_metric(
 	return best;
 }
 
-static void add_spark(struct buf *out, struct reader *reader, const struct snap_host *h,
-	const struct metric *disk)
-{
-	char spark[4 * SPARK + 1];
-	CLEANUP(series_finish) struct series s = {0};
-
-	if (reader && reader_day(reader, h->name, "disk", disk->name, &s, NULL) == 0 &&
-		s.point_count > 1) {
-		s.seen_s = h->at_ms / 1000;
-		forecast_spark(spark, SPARK, &s, forecast_spark_seconds(&s));
-		buf_addf(out, " %s", spark);
-	}
-}
-
-/* Summarize a host's load, memory and fullest disk: "load 0.4 mem 61% / 71%". Caller frees. */
+/* Summarize a host's load, memory and fullest disk: "load 0.4 mem 61% disk / 71%". Caller frees. */
 static char *vitals(const struct snap_host *h, const struct rows_input *in)
 {
 	const struct metric *load = rows_metric(in->snap, h, "load", "load1");
@@ -60,13 +43,8 @@ static char *vitals(const struct snap_host *h, const struct rows_input *in)
 		buf_addf(&out, "load %.1f", load->value);
 	if (memory)
 		buf_addf(&out, "%smem %2.0f%%", out.len ? "  " : "", memory->value * 100);
-	if (disk) {
-		const char *mount = strchr(disk->name, ' ');
-
-		buf_addf(&out, "%s%s %2.0f%%", out.len ? "  " : "", mount ? mount + 1 : disk->name,
-			disk->value * 100);
-		add_spark(&out, in->reader, h, disk);
-	}
+	if (disk)
+		buf_addf(&out, "%s%s %2.0f%%", out.len ? "  " : "", disk->name, disk->value * 100);
 	if (!out.len)
 		buf_addf(&out, "%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
 	return buf_take(&out);
@@ -165,7 +143,7 @@ static void describe_host(struct row *r, const struct rows_input *in)
 {
 	const struct snap_host *h = r->ref.host;
 	const struct finding **bad = xcalloc(h->finding_count + 1, sizeof *bad);
-	size_t n = 0, expired = 0;
+	size_t n = 0, expired = 0, folded = 0;
 
 	r->sign = true;
 	r->dim = !h->checked;
@@ -176,7 +154,9 @@ static void describe_host(struct row *r, const struct rows_input *in)
 
 		r->stale |= finding_is_stale(f, in->now_ms);
 		expired += f->expired;
-		if (f->state != FINDING_OK && !f->expired && f->condition != CONDITION_NOT_CHECKED)
+		folded += f->folded;
+		if (f->state != FINDING_OK && !f->expired && !f->folded &&
+			f->condition != CONDITION_NOT_CHECKED)
 			bad[n++] = f;
 	}
 	if (!h->checked) {
@@ -198,6 +178,8 @@ static void describe_host(struct row *r, const struct rows_input *in)
 			h->finding_count);
 	} else {
 		describe_healthy(r, h, in);
+		if (folded)
+			str_set(&r->status, "it reports only that other hosts are down");
 	}
 	show_silence(r, h, in);
 	free(bad);

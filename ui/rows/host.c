@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "model/guests.h"
 
@@ -99,8 +100,7 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 	for (size_t i = 0; i < all.row_count; i++) {
 		const struct finding *f = all.rows[i].ref.finding;
 		bool is_shown = f->state != FINDING_OK && !f->expired &&
-				f->condition != CONDITION_NOT_CHECKED &&
-				!guests_explain(l->input.snap, f);
+				f->condition != CONDITION_NOT_CHECKED && !f->folded;
 
 		ok += f->state == FINDING_OK;
 		if (f->state == FINDING_OK && str_eq(f->check, "reachable"))
@@ -193,7 +193,9 @@ void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
 				   (struct subject){.host = h->name, .check = "quorum"}),
 			FINDING_WARN);
 	add_dependents(&lost, s, h->name);
-	add_section(l, "Takes down", &lost, most + 2,
+	for (size_t i = 0; i < lost.row_count; i++)
+		lost.rows[i].right = xstrdup("goes down with it");
+	add_section(l, "Needed by", &lost, most + 2,
 		snapshot_finding(s, h->name, GUESTS_CHECK)
 			? (struct subject){.list = &rows_tree}
 			: (struct subject){.list = &rows_fleet, .name = h->name});
@@ -214,6 +216,27 @@ static void add_guest_backup(struct list *l, const struct guest *g, int64_t now_
 		(struct subject){.type = SUBJECT_LIST, .list = &rows_backups});
 }
 
+/* Add a service's time, or a container's memory and image, to the text of its row. */
+static void add_figures(struct row *r, const struct finding_item *item)
+{
+	static const struct {
+		const char *name, *suffix;
+		enum column_unit unit;
+	} shown[] = {
+		{"ms", " ms", UNIT_NUMBER}, {"memory", "", UNIT_BYTES}, {"image", "", UNIT_TEXT}};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct value v;
+
+	buf_adds(&text, r->text);
+	for (size_t i = 0; item && i < sizeof shown / sizeof *shown; i++)
+		if (values_get(item->values, shown[i].name, &v)) {
+			buf_adds(&text, " · ");
+			table_format(&text, shown[i].unit, &v, 0);
+			buf_adds(&text, shown[i].suffix);
+		}
+	str_set(&r->text, buf_str(&text));
+}
+
 /* Add the host's rows of a table, or else the text `none`, unless that is NULL. */
 static void add_table(
 	struct list *l, const struct snap_host *h, const char *view, size_t most, const char *none)
@@ -232,7 +255,7 @@ static void add_table(
 		/* "No volume has data" would look like a good backup. Problems have their own rows.
 		 */
 		if (r->ref.item || !str_in(r->subject.check, quiet))
-			copy_row(&rows, view, r);
+			add_figures(copy_row(&rows, view, r), r->ref.item);
 	}
 	if (!rows.row_count && none)
 		rows_add_link(&rows, view, xstrdup(none), all)->dim = true;
@@ -260,9 +283,10 @@ void rows_host_recent(struct list *l, const struct list *recent, size_t most)
 		struct row *r = copy_row(l, "Recently", &recent->rows[i]);
 		char when[CLOCK_MAX];
 
-		draw_clock_text(when, recent->rows[i].age_ms, l->input.now_ms);
+		draw_date_text(when, recent->rows[i].age_ms, l->input.now_ms);
 		free(r->text);
 		r->text = xasprintf("%s  %s", when, recent->rows[i].text);
+		r->sign = false; /* it would look like a present problem */
 		str_set(&r->name, i ? "" : "Recently");
 	}
 }

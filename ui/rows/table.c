@@ -55,13 +55,14 @@ static void summarize(struct list *l, const struct rows_source *source, const st
 		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
 }
 
-/* If the table has a deadline column, such as an expiry date, sort the earliest first. */
-static void sort_by_deadline(struct list *l)
+/* Sort by the earliest deadline, or by the column that is named like its table, as "updates" is. */
+static void sort_by_urgency(struct list *l)
 {
 	struct order chosen = l->order;
 	size_t i = 0;
 
-	while (i < l->table.column_count && l->table.columns[i]->unit != UNIT_DEADLINE)
+	while (i < l->table.column_count && l->table.columns[i]->unit != UNIT_DEADLINE &&
+		!str_eq(l->table.columns[i]->name, l->table.view))
 		i++;
 	if (i == l->table.column_count)
 		return;
@@ -87,7 +88,7 @@ void rows_of_table(struct list *l, const struct rows_source *source, const struc
 		r->ref.parts = p;
 		r->ref.host = t->by_host ? snapshot_host(in->snap, p->finding->host) : NULL;
 	}
-	sort_by_deadline(l);
+	sort_by_urgency(l);
 	list_sort_worst(l);
 	summarize(l, source, in);
 }

@@ -413,7 +413,7 @@ static void explain_drift(struct list *l)
 	for (size_t i = 0; i < l->row_count; i++)
 		if (l->rows[i].sign && l->rows[i].state == FINDING_DRIFT) {
 			add_separator(l, l->rows[i].age_ms,
-				"changes made outside opsdeck have no author");
+				"author unknown; the host's page lists logins");
 			return;
 		}
 }

@@ -76,6 +76,17 @@ void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms)
 		out[0] = '\0';
 }
 
+void draw_date_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms)
+{
+	bool near = llabs(now_ms - at_ms) < INT64_C(300) * 86400 * 1000;
+	time_t at = (time_t)(at_ms / 1000);
+	struct tm tm;
+
+	if (!localtime_r(&at, &tm) ||
+		!strftime(out, CLOCK_MAX, near ? "%b %d %H:%M" : "%b %d  %Y", &tm))
+		out[0] = '\0';
+}
+
 char *localize_times(const char *text, int64_t now_ms)
 {
 	const size_t n = strlen("2026-11-24T03:10:00Z");

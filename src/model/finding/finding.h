@@ -81,6 +81,7 @@ struct finding {
 	unsigned char rules_fired; /* number of the check's rules that matched, capped at 2 */
 	bool differs;
 	bool expired; /* true if a good result is too old to trust; see displayed_state.h */
+	bool folded;  /* true if it only repeats that other hosts are down; set with `expired` */
 };
 
 void finding_finish(struct finding *f);

@@ -468,20 +468,3 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 	}
 	return rc;
 }
-
-int reader_day(struct reader *r, const char *host, const char *check, const char *name,
-	struct series *out, struct err *e)
-{
-	struct db_rows *q;
-
-	*out = (struct series){0};
-	q = db_query(reader_db(r, e),
-		"SELECT * FROM (SELECT at, last FROM point WHERE tier=1 AND series="
-		"(SELECT id FROM series WHERE host=? AND check_name=? AND name=?)"
-		" ORDER BY at DESC LIMIT 25) ORDER BY at",
-		DB_ARGS(db_text(host), db_text(check), db_text(name)), e);
-	while (db_next(q, e))
-		*ARR_ADD(out->points, out->point_count, out->point_cap) =
-			(struct series_point){.at_s = db_col_int(q, 0), .last = real_or_nan(q, 1)};
-	return db_end(q);
-}
