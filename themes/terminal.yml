@@ -11,7 +11,7 @@ roles:
   title-focus: {attrs: [bold]}
   age: {attrs: [dim]}
   stale: {fg16: yellow}
-  bar: {fg16: cyan}
+  bar: {}
   key: {fg16: cyan}
   hint: {attrs: [dim]}
   ok: {fg16: green}
