@@ -56,8 +56,10 @@ static bool objects_to_backup(const struct finding *f, const struct guest *g, do
 
 	for (size_t i = 0; f && i < f->item_count; i++) {
 		const char *values = f->items[i].values;
+		struct value kind = values_find(values, "kind");
 
-		if (value_has_word(values_find(values, VALUE_ID), id))
+		if (value_has_word(values_find(values, VALUE_ID), id) &&
+			(!kind.len || value_has_word(kind, g->kind)))
 			return f->items[i].state == FINDING_CRIT ||
 			       value_has_word(values_find(values, "verified"), "FAILED") ||
 			       ((double)f->at_ms / 1000 > saved &&

@@ -246,13 +246,21 @@ static int by_id(const void *a, const void *b)
 	return c ? c : (x->index > y->index) - (x->index < y->index);
 }
 
-/* True if items share an id but not a name, such as guest 100 in two clusters. */
+/* True if items share an id but not a name or kind, such as guest 100 in two clusters. */
 static bool is_ambiguous(const struct table_part *p, size_t n)
 {
-	for (size_t i = 1; i < n; i++)
-		if (p[i].check == p[i - 1].check && !str_eq(p[i].item->name, p[i - 1].item->name))
+	bool has_container = false, has_machine = false;
+
+	for (size_t i = 0; n > 1 && i < n; i++) {
+		struct value kind = values_find(p[i].item->values, "kind");
+
+		if (i && p[i].check == p[i - 1].check &&
+			!str_eq(p[i].item->name, p[i - 1].item->name))
 			return true;
-	return false;
+		has_container |= value_has_word(kind, "CT");
+		has_machine |= value_has_word(kind, "VM");
+	}
+	return has_container && has_machine;
 }
 
 /*

@@ -348,6 +348,12 @@ setup()
 	look
 	confirm
 	gets_nothing web
+
+	step="a virtual machine with the same number is another guest"
+	sed -i 's/"ct"/"vm"/' "$tmp/pbs/pbs-backups.snapshots.out"
+	look
+	has "$(coverage web)" "in PBS"
+	lacks "$(table backups | grep vm/101)" web
 }
 
 @test "a review names the guest's own backup, and what goes down" {
