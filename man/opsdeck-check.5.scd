@@ -180,7 +180,9 @@ Such a table has the host, the item's name, the columns, and the item's text.
 *steps*
 	What the key p offers for a row: a list of steps as in *opsdeck-proposal*(5), without
 	a host, like {container: "{item}", do: restart}. {item}, {time} and {COLUMN} are
-	filled in, and a step is offered only if the row has these values.
+	filled in, and a step is offered only if the row has these values. With guest: "{item}",
+	the step goes to the node of the guest whose row has the id guest/VMID, or else to that of
+	the host's confirmed guest.
 
 # PARAMS
 

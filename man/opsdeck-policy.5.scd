@@ -125,7 +125,8 @@ A change is refused if it breaks any limit that applies to one of its steps.
 	backup-coverage knows no backup of that age, even if that finding has an exception.
 
 	For a host without such checks, the backup of its confirmed guest decides. A guest step needs
-	a backup of that guest. The backups of a node's guests count for the node only if it is rebooted.
+	a backup of that guest, unless it makes or schedules one, or takes a snapshot without a name.
+	The backups of a node's guests count for the node only if it is rebooted.
 
 *keep_quorum*
 	How many votes the cluster must still be able to lose while the host is down.

@@ -389,6 +389,9 @@ A change of several hosts goes to the first host that its steps name, then to th
 next two, then four, and so on. A host that has a quorum check or is rebooted is
 always a wave by itself. Each wave is applied and verified before the next one starts.
 
+Snapshots of guests without a *name* must be the first steps. They are all taken at the
+start of the first wave, and expire only if the last wave succeeds.
+
 A verify entry for a host that is not changed, such as a load balancer, must pass
 after every wave. An entry for a changed host must pass after its own wave and
 each later one, unless it is a command that runs only once. To test something

@@ -294,6 +294,11 @@ _/var/lib/opsdeck-host/copies_
 	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
 	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
 
+_/etc/pve/priv/opsdeck-snapshots_
+	A record of each snapshot that a guest step has taken. At most once an hour, a job or
+	the check files starts the removal of those that have expired. To keep a snapshot for
+	good, replace its description in Proxmox.
+
 _/var/lib/opsdeck-backup-test/pbs_
 	The results of _opsdeck-pbs-test_, which restores a guest's configuration from each PBS storage.
 

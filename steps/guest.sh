@@ -6,6 +6,7 @@ tool=qm configs=qemu-server
 if [ -e "/etc/pve/lxc/$object.conf" ]; then
 	tool=pct configs=lxc
 fi
+config=/etc/pve/$configs/$object.conf
 keys="${p_memory:+memory} ${p_cores:+cores} ${p_onboot:+onboot}"
 
 # Print the guest's settings. Without --current, they include values that are pending until a
@@ -14,10 +15,32 @@ settings() {
 	"$tool" config "$object" "$@" | sed -n 's/^\(name\|hostname\|lock\|memory\|cores\|onboot\): /\1 /p'
 }
 
-# Print the guest's MAC addresses, which tell it from another that has had the same number.
-macs() {
-	sed -En '/^\[/q; s/^net[0-9]+: .*=(([0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2})(,.*)?$/mac \1/p' \
-		"/etc/pve/$configs/$object.conf" | tr A-F a-f
+# section [SNAPSHOT]: print the guest's present configuration, or that of a snapshot.
+section() {
+	name=${1:+[$1]} awk '/^\[/ { current = $0; next } current == ENVIRON["name"]' "$config"
+}
+
+setting() {
+	section | sed -n "s/^$1: //p"
+}
+
+# disks [SNAPSHOT]: print "DISK VOLUME,OPTIONS" for each disk and mount point.
+disks() {
+	section "${1-}" | sed -En '/media=cdrom/d; s/^(rootfs|(mp|ide|sata|scsi|virtio)[0-9]+): /\1 /p'
+}
+
+# Print what tells the guest from another that has had the same number.
+identity() {
+	echo "tool $tool"
+	section | sed -En 's/^net[0-9]+: .*=(([0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2})(,.*)?$/mac \1/p
+		s/^smbios1: .*uuid=([0-9A-Fa-f-]+).*/uuid \1/p' | tr A-F a-f
+}
+
+# The state is compared when a job starts, but a later step or a rollback can run hours after that.
+need_same_guest() {
+	if [ "$(identity)" != "$(printf '%s\n' "$state" | grep -E '^(tool|mac|uuid) ')" ]; then
+		refuse "the guest has moved, or another has taken its number: propose the step again"
+	fi
 }
 
 status() {
@@ -79,16 +102,42 @@ do_state() {
 	local node
 	need_root
 	[ -d /etc/pve/nodes ] || refuse "this host is not a Proxmox VE node"
-	if [ ! -e "/etc/pve/$configs/$object.conf" ]; then
+	if [ ! -e "$config" ]; then
 		node=$(find /etc/pve/nodes -name "$object.conf" | cut -d / -f 5)
-		refuse "there is no such guest here${node:+: it is on $node}"
+		refuse "there is no such guest here${node:+: it is on $node, so propose the step again}"
 	fi
-	if [ -n "$p_mac" ] && ! macs | grep -qxF "mac $p_mac"; then
+	if [ -n "$p_mac" ] && ! identity | grep -qxF "mac $p_mac"; then
 		refuse "another guest has this number now: it lacks the MAC address $p_mac"
 	fi
 	echo "status $(status)"
 	settings
-	macs
+	identity
+	if [ -n "$p_name" ]; then
+		echo "taken $(snapshot_time "$p_name")"
+	fi
+	case $verb in
+	backup) choose_storage ;;
+	schedule) choose_job ;;
+	resize) choose_disk ;;
+	esac
+}
+
+check_params() {
+	local allowed='' key
+	case $verb in
+	snapshot | rollback | discard) allowed=name ;;
+	backup) allowed=storage ;;
+	schedule) allowed=job ;;
+	resize) allowed='disk size' ;;
+	migrate) allowed=to ;;
+	set) allowed='memory cores onboot' ;;
+	esac
+	for key in $keys ${p_name:+name} ${p_to:+to} ${p_storage:+storage} ${p_job:+job} ${p_disk:+disk} ${p_size:+size}; do
+		among "$allowed" "$key" || refuse "$verb does not take '$key': leave it out"
+	done
+	case $verb:$p_to$p_memory$p_cores$p_onboot in
+	migrate: | set:) refuse "$verb needs a param: $allowed" ;;
+	esac
 }
 
 show_settings() {
@@ -120,17 +169,18 @@ show_settings() {
 }
 
 do_show() {
-	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
-	case $verb:${p_name:+name}${p_to:+to}:$(echo $keys) in
-	snapshot:name: | migrate:to: | set::?* | start:: | shutdown:: | reboot::) ;;
-	*) refuse "snapshot needs the param 'name', migrate needs 'to', and set needs 'memory', 'cores' or 'onboot'; the other verbs take none" ;;
-	esac
+	check_params
+	if [ "$verb" != shutdown ] && grep -qs '"quorate": 0' /etc/pve/.members; then
+		refuse "the node has no quorum: see the runbook quorum"
+	fi
+	if [ "$(setting template)" = 1 ] && among 'start snapshot resize' "$verb"; then
+		refuse "it is a template: clone it in Proxmox"
+	fi
 	if [ -n "$(old lock)" ]; then
-		refuse "the guest is locked for $(old lock): try again when that has ended"
+		refuse "the guest is locked for $(old lock): try again when that has ended, or run '$tool unlock $object' if no task is running"
 	fi
 	among 'running stopped' "$(old status)" || refuse "it is $(old status): resume it first"
 	echo "note $(old name)$(old hostname) is $(old status)"
-	echo "note this step type has not been tried on a real Proxmox node"
 	case $verb:$(old status) in
 	start:stopped) printf '%s\n' "rollback it is shut down" "revert shutdown $object${p_mac:+ mac=$p_mac}" ;;
 	shutdown:running) printf '%s\n' "rollback it is started" "revert start $object${p_mac:+ mac=$p_mac}" ;;
@@ -144,12 +194,6 @@ do_show() {
 		fi
 		echo "revert reboot $object${p_mac:+ mac=$p_mac}"
 		;;
-	snapshot:*)
-		if grep -qxF "[$p_name]" "/etc/pve/$configs/$object.conf"; then
-			refuse "it has a snapshot of this name"
-		fi
-		printf '%s\n' "rollback the snapshot stays" revert
-		;;
 	migrate:*)
 		[ -d "/etc/pve/nodes/$p_to" ] || refuse "the cluster has no node $p_to"
 		case $tool:$(old status) in
@@ -161,16 +205,26 @@ do_show() {
 	set:*)
 		show_settings
 		;;
+	*) "show_$verb" ;;
 	esac
 }
 
 do_save() {
+	need_same_guest
+	if [ -n "$p_name" ] && ! was "taken $(snapshot_time "$p_name")"; then
+		refuse "the snapshot is no longer the one that the review showed: propose the step again"
+	fi
 	status >"$dir/status"
 }
 
 do_apply() {
 	case $verb in
-	snapshot) "$tool" snapshot "$object" "$p_name" ;;
+	snapshot) take_snapshot ;;
+	rollback) roll_back ;;
+	discard) discard_snapshot ;;
+	backup) back_up ;;
+	schedule) add_to_job ;;
+	resize) resize_disk ;;
 	migrate)
 		case $tool:$(status) in
 		qm:running) set -- --online 1 --with-local-disks 1 ;;
@@ -201,15 +255,28 @@ do_undo() {
 	local key
 	case $verb:$(cat "$dir/status") in
 	migrate:*)
-		if [ ! -e "/etc/pve/$configs/$object.conf" ]; then
+		if [ ! -e "$config" ]; then
 			refuse "the guest has moved to $p_to: migrate it back there"
 		fi
 		;;
+	snapshot:*)
+		if [ -e "$dir/snapshot" ]; then
+			echo "the snapshot $(cat "$dir/snapshot") stays: to go back to it, press p on the host"
+		fi
+		;;
+	schedule:*)
+		if job_has_guest "$(old job)"; then
+			edit_job remove >/dev/null
+			echo "the guest is out of the job again"
+		fi
+		;;
 	start:stopped)
+		need_same_guest
 		act shutdown
 		echo "the guest is stopped again"
 		;;
 	set:*)
+		need_same_guest
 		for key in $keys; do
 			case $key:$(old "$key") in
 			memory:) "$tool" set "$object" --memory 512 ;;
@@ -229,13 +296,24 @@ do_settle() {
 	fi
 	case $verb:$(cat "$dir/status"):$earlier in
 	reboot:running:?*)
+		need_same_guest
 		if is running; then
 			act reboot
 		else
 			act start
 		fi
 		;;
-	shutdown:running:* | reboot:running:*) act start ;;
+	shutdown:running:* | reboot:running:*)
+		need_same_guest
+		act start
+		;;
+	rollback:running:*)
+		if is running; then
+			return 0
+		fi
+		need_same_guest
+		act start
+		;;
 	*) return 0 ;;
 	esac
 	echo "the guest runs again"

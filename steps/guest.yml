@@ -1,15 +1,29 @@
 about: >-
-  Control a virtual machine or container of Proxmox VE, on the node that has it. set changes memory,
-  cores or onboot; a running virtual machine may need a reboot step after it. A snapshot is never
-  rolled back or removed, and a migration has no rollback. This step type follows the source of qm 9.2 and
-  pct 6.1, and has NOT been tried on a real Proxmox node.
-object: {name: VMID, pattern: '[1-9][0-9]{2,8}', help: the number of a guest}
-verbs: [start, shutdown, reboot, snapshot, migrate, set]
-does: {shutdown: shut down the guest, set: configure the guest}
-destructive: [shutdown, reboot, migrate]
+  Control a virtual machine or container of Proxmox VE, on the node that has it. In place of the number
+  and the node, you can name a host whose guest is confirmed. {guest: web1, do: snapshot} as the first
+  step protects a risky change; the snapshot is removed 7 days after that has succeeded. rollback goes
+  back to a snapshot, and must be proposed by itself. discard removes a snapshot that opsdeck has taken.
+  backup makes a backup now, schedule adds the guest to a backup job, and resize enlarges a disk. set
+  changes memory, cores or onboot; a running virtual machine may need a reboot step after it.
+object: {name: VMID, pattern: '[1-9][0-9]{2,8}', help: 'the number of a guest (or the name of its host, in a step without host)'}
+verbs: [start, shutdown, reboot, snapshot, rollback, discard, backup, schedule, resize, migrate, set]
+does:
+  shutdown: shut down the guest
+  set: configure the guest
+  snapshot: take a snapshot of the guest
+  rollback: go back to a snapshot of the guest
+  discard: remove a snapshot of the guest
+  backup: back up the guest
+  schedule: schedule backups of the guest
+  resize: enlarge a disk of the guest
+destructive: [shutdown, reboot, migrate, rollback, discard]
 timer: [start, shutdown, reboot, set]
 params:
-  name: {pattern: '[A-Za-z][A-Za-z0-9_-]{1,39}', help: 'the name of a new snapshot'}
+  name: {pattern: '[A-Za-z][A-Za-z0-9_-]{1,39}', help: 'the name of a snapshot; a new one with a name does not expire'}
+  storage: {pattern: '[A-Za-z][A-Za-z0-9_.-]*', help: "a storage, for backup; by default that of the guest's job"}
+  job: {pattern: '[A-Za-z0-9][A-Za-z0-9_:.-]*', help: 'the ID of a backup job, for schedule; by default the first that fits'}
+  disk: {pattern: 'rootfs|(mp|ide|sata|scsi|virtio)[0-9]+|/[^,]+', help: 'a disk such as scsi0, or a mount point, for resize'}
+  size: {pattern: '[1-9][0-9]{0,5}G', help: 'the new size, such as 20G, for resize; by default a quarter more'}
   to: {pattern: '[A-Za-z0-9][A-Za-z0-9-]*', help: 'the name of the node in Proxmox, for migrate'}
   memory: {pattern: '[1-9][0-9]{1,7}', help: 'a number of MiB, for set'}
   cores: {pattern: '[1-9][0-9]{0,3}', help: 'a number, for set'}
@@ -17,3 +31,4 @@ params:
   mac: {pattern: '([0-9a-f]{2}:){5}[0-9a-f]{2}', help: 'a MAC address in lower case that the guest must have'}
 timeout: 1h
 interruptible: false
+include: [guest_snapshots, guest_storage]

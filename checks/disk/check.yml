@@ -81,6 +81,8 @@ items: |
      text: "\(.used | percent) full, \(.free * 1024 | bytes_text) left"}]
   + [.inodes[], .tmpfs_inodes[] | row + {state: state($params.inodes_warn; $params.inodes_crit),
        text: "\(.used | percent) of the inodes used"} | select(.state != "ok")]
+steps:
+  - {guest: "{item}", do: resize, disk: "{item}"}
 ok: '.disks | max_by(.used) | "the fullest disk is \(.mount): \(.used | percent) full, \(.free * 1024 | bytes_text) left"'
 columns:
   - {name: used, unit: ratio, help: how full it is; the space reserved for root counts as used}

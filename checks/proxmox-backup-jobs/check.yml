@@ -105,6 +105,9 @@ columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: tested, unit: time, position: 32, help: when the backups were last tested}
   - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
+steps:
+  - {guest: "{item}", do: schedule}
+  - {guest: "{item}", do: backup}
 ok: >
   "\([.jobs[] | select(.on)] | length | count_text("job"; "jobs")) enabled, "
   + if all(.jobs[]; .on) then "every guest \(if .has_peers then "of this node " else "" end)has one"

@@ -3,14 +3,16 @@ about: >
   Virtual machines and containers of this node that should run and do not. A guest should run if it
   starts at boot, or if the host's param proxmox_guests lists its id or name. Templates do not
   count, nor do the guests in proxmox_guests_ignore. A virtual machine that is paused or frozen is
-  always reported. A running guest whose name is not that of a host is a suggestion.
+  always reported. A running guest whose name is not that of a host is a suggestion. It also lists the snapshots
+  that opsdeck has taken.
 system: Proxmox VE
 source: "qemu-server 9.2.6: src/PVE/QemuServer.pm; pve-container 6.1.10: src/PVE/LXC.pm"
 list: 2
 applies: {tags: [proxmox]}
 every: 2m
 view: guests
-verify: {within: 5m, stays: 30s}
+# A guest must still be running after a reboot, a rollback or a resize.
+verify: {within: 5m, stays: 30s, after: guest r*}
 detect: {paths: [/usr/bin/pvesh]}
 params:
   proxmox_guests: {type: list, help: ids or names of guests that must run}
@@ -41,6 +43,9 @@ commands:
     present: /usr/local/lib/opsdeck/opsdeck-guests
     read: {type: fields, separator: "=", blocks: true}
 facts: |
+  # The snapshots that opsdeck has taken of a guest, the oldest first.
+  def snapshots: [.snapshots // "" | words[] | split(",") | {name: .[0], taken: (.[1] | num), change: .[2], expiry: .[3]}]
+    | sort_by(.taken);
   # Numbers are reused, so a backup counts only if it has the guest's name, and was made after the guest got its number.
   # Each run overwrites the log, so the last good backup is remembered.
   def identified($cluster): "\($cluster)/\(.id)/\(.macs // "0" | words[0])" as $identity
@@ -50,7 +55,8 @@ facts: |
         | {saved: (.saved | num), by, elsewhere, partial, whole, mounts: (.mounts // "" | if length > 390 then "/" else . end)})]
       as $backups
     | {identity: $identity, since: $since, kind, backup: ($backups | map(select(.saved > $since)) | max_by(.saved))}
-      + if .here then {number: .id, called: .name, macs, ips} else {} end;
+      + if .here then {number: .id, called: .name, macs, ips} else {} end
+      + if .snapshots then {snapshots: snapshots} else {} end;
   # All guests of the cluster, by number. A node that is shutting down cannot list them, but still has them.
   def known: .configs.value[0].cluster as $cluster
     | if $cluster then [.configs.value[] | select(.id) | {key: .id, value: identified($cluster)}] | from_entries
@@ -91,7 +97,16 @@ items: |
   def short: tostring | ascii_downcase | split(".")[0];
   def is_unwatched: $params.opsdeck_hosts != null and (short | IN($params.opsdeck_hosts[] | short) | not);
   # What src/model/guests.c reads in order to match a guest with its host.
-  def hidden: del(.backup, .since) + .backup;
+  def hidden: del(.backup, .since, .snapshots) + .backup + {snapshot: .snapshots[-1].name};
+  # The node removes a snapshot within about an hour of its expiry.
+  def judge_snapshot: (.expiry | num) as $expiry
+    | if .expiry == "never" then ok("taken by \(.change), and kept until p discards it")
+      elif $expiry == null then suggestion("kept, since \(.change) has not succeeded: p goes back to it or discards it")
+      elif $now > $expiry + 86400 then warn("expired on \($expiry | todate[:10]), but is still there: p discards it")
+      else ok("from before \(.change), expires on \($expiry | todate[:10])") end;
+  def snapshot_rows: .known[]? | . as $guest | .snapshots[]?
+    | {name: "snapshot \(.name) of \($guest.number)", id: "guest/\($guest.number)/\(.name)", view: "backups",
+       guest: $guest.called, snapshot: .name} + judge_snapshot;
   # A guest that is not judged here may still be a host, or have its last backup here. It gets no row in the table.
   def others: [.guests[].id] as $judged | .known // {} | to_entries[]
     | select((.value.number or .value.backup) and (.key | IN($judged[]) | not))
@@ -113,18 +128,22 @@ items: |
      # The backup of a stopped virtual machine starts its process.
      elif .status == "prelaunch" and .lock == "backup" then ok($status)
      else warn("started, but not running (\(.status))") end]
-  + [others]
+  + [others, snapshot_rows]
 columns:
   - {name: vmid, unit: count, position: 70, help: the number of the guest}
   - {name: memory, unit: bytes, position: 30, help: the memory that the guest uses}
   - {name: up, unit: time, position: 40, help: how long the guest has been running}
   - {name: guest, view: backups, position: 5, help: the name of the guest}
   - {name: backup, unit: time, view: fleet, position: 35, value: "null", help: the newest backup of the host or its guest}
+  - {name: snapshot, view: saved-data, help: the name by which a guest step knows the snapshot}
 steps:
-  - {guest: "{vmid}", do: snapshot, name: "opsdeck-{time}"}
+  - {guest: "{vmid}", do: snapshot}
+  - {guest: "{vmid}", do: backup}
   - {guest: "{vmid}", do: start}
   - {guest: "{vmid}", do: shutdown}
   - {guest: "{vmid}", do: reboot}
+  - {guest: "{item}", do: rollback, name: "{snapshot}"}
+  - {guest: "{item}", do: discard, name: "{snapshot}"}
 ok: >
   if .guests == [] then "no guests on this node" else
   "\([.guests[] | select(.status == "running")] | length) of \(.guests | length

@@ -206,6 +206,9 @@ columns:
   - {name: days, unit: days, position: 30, help: the days of the last two weeks that have a backup}
   - {name: size, unit: bytes, position: 40, help: the size of the newest backup}
   - {name: backup, unit: time, view: guests, position: 60, help: when the newest backup of the guest was made}
+steps:
+  - {guest: "{item}", do: backup}
+  - {guest: "{item}", do: schedule}
 ok: >
   if .guests == [] then "no guest on this node needs a backup"
   else "\(.guests | length | count_text("guest"; "guests")) backed up"

@@ -83,6 +83,19 @@ sub last_backup {
 	);
 }
 
+# Return "NAME,TIME,CHANGE,EXPIRY" for each snapshot that matches its record. The runner describes these.
+sub own_snapshots {
+	my ($id, $path) = @_;
+	my (undef, %sections) = split /^\[([^]\n]*)\]$/m, read_file($path), -1;
+	my @found;
+	for my $name (sort grep {/\A[\w-]+\z/} keys %sections) {
+		my ($taken, $job, $expiry) = split ' ', read_file("/etc/pve/priv/opsdeck-snapshots/$id.$name");
+		next if !$job || $sections{$name} !~ /^snaptime: \Q$taken\E$/m || $sections{$name} !~ /^#opsdeck \Q$job\E$/m;
+		push @found, join ',', $name, $taken, $job =~ s/^(P-\d+).*/$1/r, $expiry // '';
+	}
+	return @found;
+}
+
 print "cluster=$cluster\n";
 for my $path (glob '/etc/pve/nodes/*/{lxc,qemu-server}/*.conf') {
 	my ($node, $type, $id) = $path =~ m{([^/]+)/(lxc|qemu)[^/]*/(\d+)\.conf\z} or next;
@@ -100,5 +113,6 @@ for my $path (glob '/etc/pve/nodes/*/{lxc,qemu-server}/*.conf') {
 		created => $created,
 		last_backup($type, $id, $config),
 	);
+	$record{snapshots} = join ' ', own_snapshots($id, $path) if $record{here};
 	print "\n", map {"$_=$record{$_}\n"} grep { $record{$_} } sort keys %record;
 }

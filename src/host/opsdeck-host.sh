@@ -52,6 +52,7 @@ permit_max_seconds=43200
 undo_minutes=1440
 data_days=30
 copy_days=14
+snapshot_days=7
 boot_seconds=120
 timers_max=32
 inspect_seconds=40
@@ -73,6 +74,7 @@ fi
 self=$lib/opsdeck-host
 data_dir=${var%/*}/opsdeck-data
 data_index=$data_dir/index
+snapshot_index=$own_dir/etc/pve/priv/opsdeck-snapshots
 
 # ---- helpers
 
@@ -878,12 +880,41 @@ expire_copies() {
 	done
 }
 
+# The snapshots that guest steps take are recorded in $snapshot_index, which all nodes of a cluster share.
+# Each has a file VMID.NAME with the line "TIME JOB". A second line says when it expires, or "never".
+
+# Start the time of the selected job's snapshots. The server keeps that job only if its whole change succeeds.
+schedule_expiry() {
+	local name
+	[ -e "$job/snapshots" ] || return 0
+	while read -r name; do
+		echo $(($(date +%s) + snapshot_days * 86400)) >>"$snapshot_index/$name"
+	done <"$job/snapshots"
+}
+
+expire_snapshots() {
+	local name kinds="$lib/steps" dir=/nonexistent state='' earlier=''
+	find "$snapshot_index" -type f | sed 's|.*/||' | while read -r name; do
+		words="guest discard ${name%%.*} name=${name#*.}"
+		if check_step $words && ! is_barred "${name%%.*}"; then
+			run_phase expire 86400
+		fi
+	done
+}
+
 # No daemon runs here, so sweeps and jobs start the expiry. They do not wait for it.
 start_expiry() {
 	if [ -d "$data_index" ]; then
 		(
 			exec </dev/null >/dev/null 2>&1
 			expire_copies &
+		)
+	fi
+	if [ -d "$snapshot_index" ] && [ -z "$(find "$var/last-expiry" -mmin -60 2>/dev/null)" ]; then
+		(
+			exec </dev/null >/dev/null 2>&1
+			touch "$var/last-expiry"
+			expire_snapshots &
 		)
 	fi
 }
@@ -1050,6 +1081,7 @@ system() {
 #   salt      a secret of its sender, the same for all jobs of a change on this host
 #   halted    exists if a rollback step has failed
 #   hold      exists if a failed step must not start a rollback
+#   snapshots the records of the snapshots that expire if the job is kept
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and saved files
 
@@ -1754,6 +1786,7 @@ keep() {
 		return 0
 	fi
 	if [ "$(last_event)" != "end kept" ]; then
+		schedule_expiry
 		note "end kept"
 	fi
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/codec/doc.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "model/finding/values.h"
 #include "model/fleet/host.h"
@@ -296,6 +298,33 @@ bool nodes_share_cluster(const struct snapshot *s, const char *one, const char *
 	struct value a = cluster_of(s, one), b = cluster_of(s, other);
 
 	return a.len && a.len == b.len && !memcmp(a.text, b.text, a.len);
+}
+
+const struct guest *guest_of_item(
+	const struct snapshot *s, const struct finding *f, const char *item)
+{
+	const struct guest *found = NULL;
+	char id[32] = "", vmid[16];
+
+	for (size_t i = 0; i < f->item_count; i++)
+		if (str_eq(f->items[i].name, item))
+			copy_text(id, sizeof id, &f->items[i], VALUE_ID);
+	if (sscanf(id, "guest/%15[0-9]", vmid) != 1)
+		return cluster_of(s, f->host).len ? NULL
+						  : guest_confirmed(snapshot_host(s, f->host));
+	for (const struct guest *g = s->guests; g && g < s->guests + s->guest_count; g++)
+		if (str_eq(g->vmid, vmid) && nodes_share_cluster(s, g->node->name, f->host) &&
+			(!found || str_eq(g->node->name, f->host)))
+			found = g;
+	return found;
+}
+
+void guest_aim_step(struct doc *step, const struct guest *g)
+{
+	doc_set_str(step, "guest", g->vmid);
+	doc_set_str(step, "host", g->node->name);
+	if (g->macs.len)
+		doc_set_str(step, "mac", path_base(g->identity));
 }
 
 static bool is_reported_as_host(

@@ -14,6 +14,8 @@
 #define COVERAGE_CHECK "backup-coverage"
 #define MAC_LEN 17
 
+struct doc;
+
 struct guest {
 	const struct snap_host *node;
 	const struct snap_host *host; /* the host that it is, or seems to be; or NULL */
@@ -37,6 +39,11 @@ struct guest *guest_with_identity(const struct snapshot *s, const char *identity
 const struct guest *guest_on_node(const struct snapshot *s, const char *node, const char *vmid);
 /* Return the guest of a host (may be NULL) if the match is confirmed and beyond doubt, or NULL. */
 const struct guest *guest_confirmed(const struct snap_host *h);
+/* Return the guest that an item of a node is about, or for other items the host's own; or NULL. */
+const struct guest *guest_of_item(
+	const struct snapshot *s, const struct finding *f, const char *item);
+/* Set a guest step's number and node, and the MAC address by which the node knows the guest. */
+void guest_aim_step(struct doc *step, const struct guest *g);
 /* True if the host has a match that fleet.yml does not name. */
 bool guest_is_unconfirmed(const struct snap_host *h);
 /* True if, in addition, it is the host's first match, and the guest has its name or address. */

@@ -58,6 +58,7 @@ libcore_a_SOURCES += \
 	src/server/change/propose/restore.c \
 	src/server/change/propose/revert.c \
 	src/server/change/propose/shorthand.c \
+	src/server/change/run/backup_job.c src/server/change/run/backup_job.h \
 	src/server/change/run/commit.c src/server/change/run/commit.h \
 	src/server/change/run/expected_changes.c src/server/change/run/expected_changes.h \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \

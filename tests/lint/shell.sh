@@ -33,7 +33,7 @@ check_part() {
 # shellcheck disable=SC2016 # code for shellcheck
 context_of() {
 	sed -n -e '/^params:/,/^[a-z]/s/^  \([a-z]*\):.*/export p_\1="$1";/p' \
-		-e '/^include: /{ s/^include: //; s/[][,]//g; s|[a-z][a-z]*|. steps/&.sh;|gp; }' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
+		-e '/^include: /{ s/^include: //; s/[][,]//g; s|[a-z][a-z_]*|. steps/&.sh;|gp; }' "${1%.sh}.yml" 2>/dev/null | tr '\n' ' '
 }
 
 # ShellCheck analyses a library again for each script that reads it, which takes ten times as long as a story of the
@@ -49,7 +49,7 @@ check_story() {
 
 # shellcheck disable=SC2016 # code for shellcheck
 runner=$(printf ' %s="$1"' phase kind verb object state earlier dir lib var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days \
-	backup_user backup_env_file backup_password_file backup_program)
+	snapshot_index snapshot_days backup_user backup_env_file backup_password_file backup_program)
 set --
 # shellcheck disable=SC2086 # a list of words
 for file in $({
@@ -59,6 +59,7 @@ for file in $({
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
+	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
 	steps/gains.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;

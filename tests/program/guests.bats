@@ -12,7 +12,7 @@ container()
 {
 	printf '%s\n' "hostname: $3" 'memory: 512' 'mp0: /tank/films,mp=/films' \
 		"net0: name=eth0,bridge=vmbr0,hwaddr=${4^^},ip=10.0.0.$2/24,type=veth" 'onboot: 1' \
-		"rootfs: tank:$2/vm-$2-disk-0.raw,size=102M" '' '[before]' 'net0: name=eth0,hwaddr=BC:24:11:00:00:99' \
+		"rootfs: tank:$2/vm-$2-disk-0.raw,size=102M" '' '[before]' 'rootfs: tank:disk' 'snaptime: 900' 'net0: name=eth0,hwaddr=BC:24:11:00:00:99' \
 		>"$tmp/$1/etc/pve/lxc/$2.conf"
 	echo running >"$tmp/$1/$2.status"
 }
@@ -83,7 +83,7 @@ gets_nothing() # HOST
 	seen=$(coverage "$1" && table fleet | grep " $1 " && menu "$1")
 	lacks "$seen" "in PBS"
 	lacks "$seen" "$1 2h"
-	lacks "$seen" "which is CT"
+	lacks "$(tr -s " " <<<"$seen")" "start $1, which is CT"
 }
 
 make_node() # NAME CLUSTER
@@ -120,7 +120,7 @@ make_data()
 	awk -v out="$tmp/pve1/proxmox-guests" '/^  [a-z]+:$/ { name = $1; sub(":", "", name) } /^    (sudo|present):/ { next }
 		/^    argv:/ { $0 = "    argv: [/bin/cat, " out "." name ".out]" } 1' \
 		"$src/checks/proxmox-guests/check.yml" >"$tmp/share/checks/proxmox-guests/check.yml"
-	sed -i "/need_root/d; s#/etc/pve#$tmp/pve1&#g; s#tool=pct#PATH=$tmp:\$PATH &#" "$tmp/share/steps/guest.sh"
+	sed -i "/need_root/d; s#/etc/pve#$tmp/pve1&#g; s#tool=pct#PATH=$tmp:\$PATH &#" "$tmp"/share/steps/guest*.sh
 	echo 'do_apply() { false; }' >"$tmp/share/steps/reboot.sh"
 	install /dev/stdin "$tmp/pct" <<-END
 		#!/bin/sh
@@ -129,8 +129,12 @@ make_data()
 		config) cat $tmp/pve1/etc/pve/lxc/\$2.conf ;;
 		start) echo running >$tmp/pve1/\$2.status ;;
 		shutdown) echo 'container did not stop' >&2 && exit 255 ;;
+		snapshot) printf '\\n[%s]\\n#%s\\nsnaptime: 1000\\n' "\$3" "\$5" >>$tmp/pve1/etc/pve/lxc/\$2.conf ;;
+		delsnapshot) sed -i "/^.\$3]/,/^snaptime/d" $tmp/pve1/etc/pve/lxc/\$2.conf ;;
 		esac
 	END
+	printf '#!/bin/sh\ncat %s\n' "$tmp/feature" | install /dev/stdin "$tmp/pvesh"
+	echo '{"hasFeature":1}' >"$tmp/feature"
 }
 
 constant_check() # NAME VIEW METRIC
@@ -373,7 +377,7 @@ setup()
 	has "$view" "LOSES THE VOTE of: dns"
 	has "$view" "loses its route to: inner"
 
-	review "$(steps '{guest: 102, do: snapshot, name: now, host: pve1}')"
+	review "$(steps '{guest: 102, do: set, cores: 2, host: pve1}')"
 	has "$view" "guest 102 on pve1: in no known backup"
 	has "$view" "cannot be approved"
 	lacks "$view" "going down"
@@ -397,7 +401,7 @@ setup()
 	sweep
 	make_pve1_local
 	look
-	forbidden "backups of pve1" '{guest: 102, do: snapshot, name: now, host: pve1}'
+	forbidden "backups of pve1" '{guest: 102, do: set, cores: 2, host: pve1}'
 	lacks "$view" "quorum margin"
 	forbidden "backups of pve1" '{command: [/bin/true], host: pve1}'
 	review "$(steps '{reboot: now, host: pve1}')"
@@ -410,19 +414,22 @@ setup()
 	make_pve1_local
 	container pve1 100 deck "$(cat /sys/class/net/lo/address)"
 	look
-	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16'; do
+	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16' 'rollback, name: before'; do
 		forbidden "is the bastion" "{guest: 100, do: $words, host: pve1}"
 	done
 	for words in "pct, stop, '100'" "pct, shutdown, --timeout, '9', '100'" "lxc-stop, -n, '100'" 'pvenode, stopall' \
 		'pvesh, create, /nodes/pve1/lxc/100/status/stop' "ha-manager, set, 'ct:100', --state=stopped" \
+		"pct, shut, '100'" "pct, ro, '100', before" "pct, set, '100', --onboot, '0'" "pct, set, '100', -onb=no" \
+		"pct, set, '100', --delete, onboot" "pct, set, '100', --mem, '16'" "pct, exec, '100', --, poweroff" 'pvenode, stopa' \
 		'systemctl, stop, pve-container@100.service' 'systemctl, restart, pve-guests'; do
 		forbidden "is the bastion" "{command: [$tmp/$words], host: pve1}"
 	done
-	review "$(steps "{command: [$tmp/pct, stop, '1000'], host: pve1}, {command: [$tmp/pct, status, '100'], host: pve1}")"
+	review "$(steps "{command: [$tmp/pct, stop, '1000'], host: pve1}, {command: [$tmp/pct, status, '100'], host: pve1},
+		{command: [$tmp/pct, set, '100', --onboot, '1', --memory, '2048'], host: pve1}")"
 	lacks "$view" "is the bastion"
 	forbidden "is the bastion" '{command: [/bin/true], host: pve1}' 'rollback: [{guest: 100, do: shutdown, host: pve1}]'
 	forbidden "migrate it" "{command: [$tmp/poweroff], host: pve1}"
-	review "$(steps '{guest: 100, do: snapshot, name: now, host: pve1}')"
+	review "$(steps '{guest: 100, do: set, cores: 2, host: pve1}')"
 	lacks "$view" "cannot be approved"
 	review "$(steps '{reboot: now, host: pve1}')"
 	has "$view" "THE BASTION"
@@ -430,6 +437,106 @@ setup()
 	sed -i /onboot/d "$tmp/pve1/etc/pve/lxc/100.conf"
 	look
 	forbidden "onboot: 1" '{reboot: if-needed, host: pve1}'
+}
+
+# Confirm the guest of web, and let it have snapshots.
+prepare_snapshots()
+{
+	config=$tmp/pve1/etc/pve/lxc/101.conf runner=$tmp/state/runner/pve1
+	sed -i /^mp0/d "$config"
+	echo 'zfspool: tank' >"$tmp/pve1/etc/pve/storage.cfg"
+	look
+	confirm
+	make_pve1_local
+}
+
+review_says() { has "$("$opsdeck" proposal review "$(steps "$2")" 2>&1)" "$1"; } # TEXT STEP
+
+expire() # NAME
+{
+	kinds=$runner/steps sh "$runner/opsdeck-host" -C "$runner" phase expire guest discard 101 "name=$1" || true
+}
+
+@test "only an own snapshot of a change that has succeeded expires" {
+	prepare_snapshots
+	id=$(steps '{guest: web, do: snapshot}, {command: [/bin/false], host: pve1}')
+	has "$(approve "$id" pve1 2>&1)" "to go back to it"
+	must_commit "$(steps '{guest: web, do: snapshot}, {command: [/bin/true], host: pve1}')" pve1
+	read -r failed name < <(grep -o 'opsdeck-P[^]]*' "$config" | xargs)
+	records=$runner/etc/pve/priv/opsdeck-snapshots
+	expire "$name"
+	has "$(<"$config")" "[$name]"
+	sed -i '2s/.*/1/' "$records"/*
+	expire "$failed"
+	has "$(<"$config")" "[$failed]"
+
+	step="another snapshot has the same name"
+	cp "$config" "$records/101.$name" "$tmp/"
+	for edit in 's/^snaptime: 1000/snaptime: 1001/' '/^#/d' '1i lock: backup'; do
+		sed -i "$edit" "$config"
+		expire "$name"
+		has "$(<"$config")" "[$name]"
+		cp "$tmp/101.conf" "$config"
+		cp "$tmp/101.$name" "$records/"
+	done
+
+	step="it is due"
+	expire "$name"
+	lacks "$(<"$config")" "[$name]"
+	review_says "first remove $failed" '{guest: web, do: rollback, name: before}'
+}
+
+@test "a review refuses a snapshot or a rollback that cannot work" {
+	prepare_snapshots
+	review_says "remove it in Proxmox" '{guest: web, do: discard, name: before}'
+	review_says "reserves the name" '{guest: web, do: snapshot, name: vzdump}'
+	review_says "it has before" '{guest: web, do: rollback}'
+	refused 2 "before all other steps" steps '{guest: web, do: start}, {guest: web, do: snapshot}'
+	forbidden "its own approval" '{command: [/bin/true], host: pve1}' 'rollback: [{guest: web, do: rollback, name: before}]'
+	printf '#!/bin/sh\necho disk@before; echo disk@__replicate_101-0_1__; echo disk@hourly\n' | install /dev/stdin "$tmp/zfs"
+	review_says "first remove disk@hourly" '{guest: web, do: rollback, name: before}'
+	echo '{"hasFeature":0}' >"$tmp/feature"
+	review_says "storage has no snapshots" '{guest: web, do: snapshot}'
+	sed -i '1i lock: backup' "$config"
+	review_says "pct unlock 101" '{guest: web, do: snapshot, name: now}'
+}
+
+@test "a step for a host never reaches another guest" {
+	container pve1 102 web $other_mac
+	has_mac evil $other_mac
+	prepare_snapshots
+	refused 2 "not a host with a confirmed guest" steps '{guest: evil, do: snapshot}'
+
+	step="the guest is replaced while the job runs"
+	id=$(steps "{command: [/bin/cp, -b, ${config/101.conf/102.conf}, $config], host: pve1}, {guest: web, do: snapshot, name: now}")
+	has "$(approve "$id" pve1 2>&1)" "another has taken its number"
+	mv "$config~" "$config"
+
+	step="a restored copy appears after the review"
+	look
+	id=$(steps '{guest: web, do: rollback, name: before}')
+	review "$id"
+	container pve2 103 web $web_mac
+	look
+	refused 3 "may be another guest" approve_reviewed "$id" pve1
+}
+
+@test "p offers a backup, a job and a larger disk for the right guest" {
+	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
+	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out
+	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 10 990 1% /' | tee "$tmp"/{web,evil}/disk.inodes.out
+	container pve1 102 vault $other_mac
+	container far 102 vault bc:24:11:00:00:03
+	has_mac evil $other_mac
+	echo '[]' >"$tmp/pve2/proxmox-backup-jobs.jobs.out"
+	echo '[{"name": "vault", "type": "lxc", "vmid": 102}]' >"$tmp/pve2/proxmox-backup-jobs.uncovered.out"
+	look
+	confirm
+	lacks "$(menu evil)" resize
+	lacks "$(menu evil)" "which is CT"
+	has "$(menu web | tr -s ' ')" "backup web, which is CT 101"
+	menu web 'key z' 'wait-for resize guest 101 on pve1'
+	has "$(menu pve2 | tr -s ' ')" "schedule guest 102 on pve1"
 }
 
 @test "the bastion is not switched off from within" {

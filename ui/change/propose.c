@@ -11,6 +11,7 @@
 #include "base/codec/json.h"
 #include "base/codec/yaml.h"
 #include "config/proposal/proposal.h"
+#include "model/guests.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/lend_terminal.h"
@@ -24,7 +25,8 @@
 struct proposing {
 	const char *title;
 	char *refusal;
-	struct draft draft; /* the temporary file, if the proposal comes from an editor */
+	struct draft draft;  /* the temporary file, if the proposal comes from an editor */
+	struct doc *request; /* what to send once its trial has passed */
 	bool from_menu;
 	struct text text;
 };
@@ -95,6 +97,7 @@ static void close_page(void *state)
 	struct proposing *p = state;
 
 	free(p->refusal);
+	doc_free(p->request);
 	draft_finish(&p->draft);
 	text_finish(&p->text);
 }
@@ -340,3 +343,76 @@ static bool can_edit(const struct call *c)
 }
 
 const struct handler do_edit = {.run = edit, .offered = can_edit};
+
+/* ---- taking snapshots first ---- */
+
+/* Return a snapshot step for each guest among the hosts whose node has no step yet. Caller frees.
+ */
+static struct doc *snapshot_steps(const struct call *c)
+{
+	const struct snap_proposal *p = c->proposal;
+	struct doc *steps = doc_new_list(), *step;
+
+	for (size_t i = 0; is_editable(p) && i < p->hosts.n; i++) {
+		const struct guest *g = guest_confirmed(snapshot_host(c->app->snap, p->hosts.v[i]));
+
+		if (!g || strs_has(&p->hosts, g->node->name))
+			continue;
+		doc_push(steps, step = doc_new_map());
+		guest_aim_step(step, g);
+		doc_set_str(step, "do", "snapshot");
+	}
+	return steps;
+}
+
+static void on_tried(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct proposing *p = state;
+
+	(void)result;
+	if (error || app_top(a)->state != p)
+		refuse(p, error ? error->msg : "You have left this page: try again.");
+	else
+		app_request(a, REQUEST_PROPOSE, TAKE(p->request), NULL, on_answer);
+}
+
+/* Try the new proposal before it replaces the old one, since a node may refuse the snapshot. */
+static void snapshot_first(const struct call *c)
+{
+	CLEANUP_FREE char *text = NULL;
+	struct doc *proposal, *steps, *trial;
+	struct proposing *p;
+	struct err e;
+
+	if (read_text(&text, c->app, &c->subject, &e) ||
+		yaml_read(&proposal, text, strlen(text), c->proposal->id, &e)) {
+		app_error(c->app, "snapshot: %s", e.msg);
+		return;
+	}
+	steps = snapshot_steps(c);
+	for (size_t i = 0; i < doc_len(doc_get(proposal, "steps")); i++)
+		doc_push(steps, doc_copy(doc_at(doc_get(proposal, "steps"), i)));
+	doc_set(proposal, "steps", steps);
+	doc_set(trial = doc_new_map(), "proposal", proposal);
+	doc_set_str(trial, "replaces", c->proposal->id);
+	propose(c->app, p = app_open(c->app, &page_send, NULL), "Snapshot first", NULL);
+	p->from_menu = review_current(c->app) && review_current(c->app)->tentative;
+	p->draft.is_proposal = true;
+	p->request = doc_copy(trial);
+	doc_set_bool(trial, "try", true);
+	app_request(c->app, REQUEST_PROPOSE, trial, NULL, on_tried);
+}
+
+static bool can_snapshot_first(const struct call *c)
+{
+	CLEANUP(doc_freep) struct doc *steps = snapshot_steps(c);
+
+	return doc_len(steps);
+}
+
+const struct handler do_snapshot_first = {
+	.run = snapshot_first,
+	.offered = can_snapshot_first,
+	.refusal = "snapshot: this needs a waiting change of a confirmed guest, without steps on "
+		   "its node",
+};

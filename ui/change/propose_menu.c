@@ -86,6 +86,8 @@ static struct doc *fill_template(
 	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
 {
 	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+	const char *guest = doc_get_str(pattern, "guest", NULL);
+	const struct guest *g = guest ? guest_of_item(a->snap, f, item) : NULL;
 
 	for (size_t i = 0; i < doc_len(pattern); i++) {
 		const struct doc *value = doc_value(pattern, i);
@@ -102,7 +104,9 @@ static struct doc *fill_template(
 			doc_set_str(step, doc_key(pattern, i), texts.v[0]);
 	}
 	doc_set_str(step, "host", f->host);
-	return TAKE(step);
+	if (g && (str_eq(guest, "{item}") || str_eq(doc_get_str(step, "guest", ""), g->vmid)))
+		guest_aim_step(step, g);
+	return g || !str_eq(guest, "{item}") ? TAKE(step) : NULL;
 }
 
 /* The name of the finding's only item that is not ok; NULL if there are none or several. */
@@ -188,7 +192,8 @@ static const char *key_of(const char *verb)
 {
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
 		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
-		{"upgrade", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"}};
+		{"upgrade", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"},
+		{"rollback", "g"}, {"backup", "k"}, {"schedule", "j"}, {"resize", "z"}};
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (str_eq(verb, keys[i][0]))
@@ -256,30 +261,42 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 
 /* ---- guests ---- */
 
-static bool can_start_guest(const struct snap_host *h)
-{
-	return guest_confirmed(h) && !h->guest->node->error &&
-	       value_has_word(values_find(h->guest->item->values, "halted"), "stopped");
-}
-
-/* With the MAC address, the node refuses the step if another guest has taken the number. */
-static void offer_start(struct app *a, const struct guest *g)
+static void offer_guest_step(
+	struct app *a, const struct guest *g, const char *verb, const char *snapshot)
 {
 	CLEANUP(doc_freep) struct doc *proposal = doc_new_map();
-	CLEANUP_FREE char *title = xasprintf(
-		"start %s, which is %s %s on %s", g->host->name, g->kind, g->vmid, g->node->name);
+	CLEANUP_FREE char *title =
+		snapshot ? xasprintf("%s %s to the snapshot %s", verb, g->host->name, snapshot)
+			 : xasprintf("%s %s, which is %s %s on %s", verb, g->host->name, g->kind,
+				   g->vmid, g->node->name);
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
 
-	doc_set_str(step, "guest", g->vmid);
-	doc_set_str(step, "do", "start");
-	doc_set_str(step, "mac", path_base(g->identity));
-	doc_set_str(step, "host", g->node->name);
+	guest_aim_step(step, g);
+	doc_set_str(step, "do", verb);
+	if (snapshot)
+		doc_set_str(step, "name", snapshot);
 	doc_push(steps, step);
 	doc_set_str(proposal, "title", title);
 	doc_set_str(proposal, "reason", "(no reason yet)");
 	doc_set_str(proposal, "runbook", GUESTS_CHECK);
 	doc_set(proposal, "steps", steps);
-	add_entry(a, key_of("start"), "start", title + strlen("start "), proposal);
+	add_entry(a, key_of(verb), verb, title + strlen(verb) + 1, proposal);
+}
+
+/* These steps run on the node, so they are also offered for a host that is down. */
+static void offer_guest_steps(struct app *a, const struct guest *g, bool with_backups)
+{
+	struct value newest = values_find(g->item->values, "snapshot");
+	CLEANUP_FREE char *snapshot = newest.len ? xstrndup(newest.text, newest.len) : NULL;
+
+	if (value_has_word(values_find(g->item->values, "halted"), "stopped"))
+		offer_guest_step(a, g, "start", NULL);
+	if (snapshot)
+		offer_guest_step(a, g, "rollback", snapshot);
+	if (with_backups)
+		offer_guest_step(a, g, "backup", NULL);
+	if (with_backups && !g->saved)
+		offer_guest_step(a, g, "schedule", NULL);
 }
 
 static void offer_confirm(struct app *a, const struct snap_host *h)
@@ -417,8 +434,9 @@ static void open_propose_menu(const struct call *c)
 		return;
 	}
 	menu_begin(c->app, "Propose", on_choice);
-	if (can_start_guest(h) && !app_has_marks(c->app))
-		offer_start(c->app, h->guest);
+	if (guest_confirmed(h) && !h->guest->node->error && !app_has_marks(c->app))
+		offer_guest_steps(c->app, h->guest,
+			stands_for_host(c) || str_eq(c->subject.check, COVERAGE_CHECK));
 	for (size_t i = 0; h && !h->down && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
 			offer_steps(c, s->check_of[h->first_finding + i]);
@@ -455,7 +473,7 @@ static bool has_offers(const struct call *c)
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 	const struct snap_host *h = snapshot_host(c->app->snap, c->subject.host);
 
-	if (can_start_guest(h) ||
+	if (guest_confirmed(h) ||
 		(h && stands_for_host(c) &&
 			(guest_is_unconfirmed(h) || guests_to_confirm(c->app->snap))))
 		return true;

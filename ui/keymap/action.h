@@ -88,6 +88,8 @@ enum access {
 		"approve the change, after reading all of it")                                     \
 	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE | IN_PROPOSAL, CHANGE, by_page,       \
 		"reject", "reject the proposal; roll back a change that did not finish")           \
+	X(SNAPSHOT_FIRST, "snapshot-first", "p", IN_REVIEW, CHANGE, do_snapshot_first, "snapshot", \
+		"propose this change with a snapshot of its guests first")                         \
 	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, CHANGE, do_commit_again, "commit again", \
 		"retry the git commit of an applied change")                                       \
 	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT | IN_FINDING, CHANGE, do_revert,          \

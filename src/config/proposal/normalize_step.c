@@ -71,6 +71,9 @@ char *step_encode_word(const struct step *s, const char *key, char *word)
 	bool is_url = str_eq(key, "repository");
 	struct buf out = {0};
 
+	/* The runner takes no word that ends with a slash. */
+	if (step_is(s, "guest") && str_eq(key, "disk") && str_eq(word, "/"))
+		str_set(&word, "rootfs");
 	if (str_empty(word) || !step_is(s, TYPE_BACKUP))
 		return word;
 

@@ -92,6 +92,17 @@ const char *step_guest(const struct step *s)
 	return step_is(s, "guest") ? s->object : NULL;
 }
 
+bool step_is_precaution(const struct step *s)
+{
+	return step_is(s, "guest") && str_eq(s->verb, "snapshot") &&
+	       !strmap_get(&s->params, "name");
+}
+
+bool step_does_to_guest(const struct step *s, const char *verb)
+{
+	return step_guest(s) && str_starts(verb, s->argv.n ? s->argv.v[1] : s->verb);
+}
+
 bool step_removes(const struct step *s)
 {
 	return (step_is(s, TYPE_FILE) || step_is(s, TYPE_REFERENCE)) && str_eq(s->verb, "remove");

@@ -50,6 +50,10 @@ void step_finish(struct step *s);
 bool step_is(const struct step *s, const char *type);
 /* Return the number of the guest that a guest step, or a command of pct or qm, names; or NULL. */
 const char *step_guest(const struct step *s);
+/* True for a guest step that takes a snapshot without a name, which protects the other steps. */
+bool step_is_precaution(const struct step *s);
+/* True for a guest step with this verb, and for pct or qm with the verb or an abbreviation. */
+bool step_does_to_guest(const struct step *s, const char *verb);
 /* True if the step removes a file or a reference. */
 bool step_removes(const struct step *s);
 /* True if the step has the type "file" or "path", and so changes a path on the host. */

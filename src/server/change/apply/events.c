@@ -218,7 +218,7 @@ static void read_expiry(struct apply *a, const char *event)
 static char *cut_result(const struct job_step *s, char *output)
 {
 	static const char *const types[] = {
-		TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE, TYPE_BACKUP, NULL};
+		TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE, TYPE_BACKUP, "guest", NULL};
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
 	CLEANUP_FREE char *type = xstrndup(s->words, strcspn(s->words, " "));
 	char *value, *rest;
@@ -254,8 +254,13 @@ static void store_result(struct apply *a, const struct job_step *s, const char *
 /* True if the event undid a step. A restart or reload cannot be undone, only repeated. */
 static bool undoes_step(const struct event_type *type, const struct job_step *s)
 {
+	static const char *const lasting[] = {"guest snapshot", "guest rollback", "guest discard",
+		"guest backup", "guest resize", NULL};
 	const char *verb = strchr(s->words, ' ') + 1;
 
+	for (size_t i = 0; str_eq(type->name, "undo") && lasting[i]; i++)
+		if (str_starts(s->words, lasting[i]))
+			return false;
 	if (str_eq(type->name, "undo"))
 		return !str_starts(verb, "restart ") && !str_starts(verb, "reload ");
 	return str_eq(type->name, "rollback");

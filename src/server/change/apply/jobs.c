@@ -128,7 +128,7 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 static struct planned_job *find_job(const struct maker *m, const char *host)
 {
 	for (size_t i = m->first; i < m->jobs->n; i++)
-		if (str_eq(m->jobs->v[i].job.host, host))
+		if (str_eq(m->jobs->v[i].job.host, host) && !m->jobs->v[i].is_precaution)
 			return &m->jobs->v[i];
 	return NULL;
 }
@@ -160,7 +160,8 @@ static struct job_step *add_step(const struct maker *m, struct planned_job *j, c
 static bool was_changed(const struct plan_part *part, const struct step *s, size_t in_this_job)
 {
 	for (const struct step *t = part->plan.steps; t + in_this_job < s; t++)
-		if (step_is(t, s->type) && str_eq(t->object, s->object) && str_eq(t->host, s->host))
+		if (step_is(t, s->type) && str_eq(t->object, s->object) &&
+			str_eq(t->host, s->host) && !step_is_precaution(t))
 			return true;
 	return false;
 }
@@ -187,6 +188,9 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 			j = &m->jobs->v[m->jobs->n - 1];
 		if (!j || !str_eq(j->job.host, s->host))
 			j = add_job(m, s->host);
+		j->is_precaution = step_is_precaution(s);
+		if (j->is_precaution)
+			j->job.confirm_seconds = 0;
 		added = add_step(m, j, s);
 		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);

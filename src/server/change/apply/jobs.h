@@ -40,8 +40,9 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
-	bool lacks_backup; /* true if a step goes on without a complete copy of its data */
-	bool access;	   /* true if a step of the job could break logins to the host */
+	bool is_precaution; /* it only takes snapshots, which expire once it is kept */
+	bool lacks_backup;  /* true if a step goes on without a complete copy of its data */
+	bool access;	    /* true if a step of the job could break logins to the host */
 };
 
 /* The jobs of a plan, in starting order. */

@@ -97,7 +97,7 @@ bool regression_needs_operator(const struct proposal *plan, const struct catalog
 
 		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh"))
 			return true;
-		can_undo = can_undo || (type && type->has_undo);
+		can_undo = can_undo || (type && type->has_undo && !step_is_precaution(s));
 	}
 	return plan->rollback_count || !can_undo;
 }

@@ -10,12 +10,26 @@
 #include "config/proposal/proposal.h"
 #include "model/fleet/check.h"
 
+/* Count the snapshots that precede other steps on hosts. They run at the start of the first wave.
+ */
+static size_t count_precautions(const struct proposal *p)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < p->step_count; i++)
+		if (step_is_precaution(&p->steps[i]))
+			n++;
+		else if (p->steps[i].host)
+			return n;
+	return 0;
+}
+
 /* Describe what the plan does on a host, omitting the contents of files. Caller frees. */
 static char *outline_steps(const struct proposal *p, const char *host)
 {
 	struct buf b = {.max = (size_t)-1};
 
-	for (size_t i = 0; i < p->step_count; i++) {
+	for (size_t i = count_precautions(p); i < p->step_count; i++) {
 		const struct step *s = &p->steps[i];
 
 		if (!str_eq(s->host, host))
@@ -44,7 +58,7 @@ static bool list_hosts(struct strs *hosts, const struct proposal *p)
 {
 	bool comes_back = false;
 
-	for (size_t i = 0; i < p->step_count; i++) {
+	for (size_t i = count_precautions(p); i < p->step_count; i++) {
 		const char *host = p->steps[i].host;
 
 		if (host && !strs_has(hosts, host))
@@ -145,7 +159,8 @@ void plan_part_init(struct plan_part *out, const struct proposal *p, const struc
 	part->rollback = xcalloc(p->rollback_count + 1, sizeof *p->rollback);
 	out->targets = xcalloc(p->step_count + 1, sizeof *targets);
 	for (size_t i = 0; i < p->step_count; i++)
-		if (in_part(waves, p->steps[i].host, from, to)) {
+		if (i < count_precautions(p) ? !from && to
+					     : in_part(waves, p->steps[i].host, from, to)) {
 			out->targets[part->step_count] = targets[i];
 			part->steps[part->step_count++] = p->steps[i];
 		}

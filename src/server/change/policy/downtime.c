@@ -17,15 +17,17 @@ enum downtime { STAYS_UP, RESTARTS, STAYS_DOWN };
 
 static enum downtime guest_downtime(const struct step *s, const struct guest *g)
 {
-	static const char *const stopping[] = {
-		"shutdown", "stop", "destroy", "suspend", "rollback", NULL};
-	const char *verb = s->argv.n ? s->argv.v[1] : s->verb;
+	static const char *const stopping[] = {"shutdown", "stop", "destroy", "suspend", NULL};
 
-	if (str_in(verb, stopping))
-		return STAYS_DOWN;
-	if (str_eq(verb, "migrate"))
+	for (size_t i = 0; stopping[i]; i++)
+		if (step_does_to_guest(s, stopping[i]))
+			return STAYS_DOWN;
+	if (step_does_to_guest(s, "rollback"))
+		return s->argv.n ? STAYS_DOWN : RESTARTS;
+	if (step_does_to_guest(s, "migrate"))
 		return str_eq(g->kind, "CT") ? RESTARTS : STAYS_UP;
-	return str_eq(verb, "reboot") || str_eq(verb, "reset") ? RESTARTS : STAYS_UP;
+	return step_does_to_guest(s, "reboot") || step_does_to_guest(s, "reset") ? RESTARTS
+										 : STAYS_UP;
 }
 
 static enum downtime host_downtime(const struct step *s)
@@ -54,22 +56,41 @@ static bool is_bastion(const struct decide_input *in, const struct guest *g)
 	return !g->is_halted && guest_has_mac(g, in->own_macs);
 }
 
+/* True for a verb or option that stops a guest or cuts it off. Proxmox accepts abbreviations. */
+static bool is_stopping_word(const char *word, const char *rest, const struct guest *g)
+{
+	static const char *const verbs[] = {"shutdown", "stopped", "stopall", "disabled", "destroy",
+		"suspend", "freeze", "kill", "reboot", "reset", "restart", "rollback", NULL};
+	long value = rest ? strtol(rest, NULL, 10) : 0;
+
+	if (strlen(word) < 2)
+		return false;
+	for (size_t i = 0; verbs[i]; i++)
+		if (str_starts(verbs[i], word))
+			return true;
+	return (str_starts("onboot", word) && value != 1) ||
+	       (str_starts("memory", word) && value < BASTION_MIN_MIB) || str_eq(word, "net0") ||
+	       ((str_starts("migrate", word) || str_starts("relocate", word)) &&
+		       str_eq(g->kind, "CT"));
+}
+
 /* True for a step like `lxc-stop -n 100` or a stop of pve-guests, in any order of its words. */
 static bool seems_to_stop(const struct step *s, const struct guest *g)
 {
 	static const char *const tools[] = {
-		"pct", "qm", "pvesh", "pvenode", "pve", "ha", "lxc", NULL};
-	static const char *const verbs[] = {"shutdown", "stop", "stopped", "stopall", "disabled",
-		"destroy", "suspend", "freeze", "kill", "reboot", "reset", "restart", NULL};
+		"pct", "qm", "pvesh", "pvenode", "pve", "ha", "lxc", "vzdump", NULL};
+	static const char *const halts[] = {"poweroff", "halt", "shutdown", "reboot", NULL};
 	static const char *const all[] = {"guests", "stopall", NULL};
 	CLEANUP_FREE char *text = s->argv.n ? strs_join(&s->argv, " ")
 					    : xasprintf("%s %s", s->verb ? s->verb : "", s->object);
 	char *rest = text + (s->argv.n ? path_base(s->argv.v[0]) - s->argv.v[0] : 0);
-	bool has_tool = false, has_verb = false, has_guest = false;
+	bool has_guest = str_starts(rest, "pvenode sto") && str_eq(s->host, g->node->name);
+	bool has_tool = false, has_verb = false, is_inside = false;
 
-	for (const char *word; (word = strsep(&rest, " /:@=.-")) && !str_eq(word, "exec");) {
+	for (const char *word; (word = strsep(&rest, " /:@=.,;-"));) {
+		is_inside |= str_eq(word, "exec");
 		has_tool |= str_in(word, tools);
-		has_verb |= str_in(word, verbs);
+		has_verb |= str_in(word, halts) || (!is_inside && is_stopping_word(word, rest, g));
 		has_guest |=
 			str_in(word, all) ? str_eq(s->host, g->node->name) : str_eq(word, g->vmid);
 	}
@@ -245,6 +266,10 @@ void add_downtime_risks(struct review *out, const struct decide_input *in)
 		if (!act_at(in->p, i, &s) || !s.host)
 			continue;
 		g = guest_on_node(in->snap, s.host, step_guest(&s));
+		if (g && step_is_precaution(&s) && !guest_confirmed(g->host))
+			review_add_risk(out, FINDING_WARN,
+				"the snapshot is of %s %s, which is no confirmed host", g->kind,
+				g->vmid);
 		if (g && guest_downtime(&s, g))
 			lose_guest(&l, in, g, false);
 		else if (host_downtime(&s))

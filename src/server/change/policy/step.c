@@ -11,6 +11,7 @@
 #include "config/runbook.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
+#include "model/guests.h"
 
 bool raise_action(struct verdict *v, enum action to, const char *rule, const char *reason)
 {
@@ -39,8 +40,6 @@ static const struct {
 	{"apt-get", {"remove", "purge", "autoremove"}},
 	{"apt", {"remove", "purge"}},
 	{"dpkg", {"--purge", "--remove"}},
-	{"qm", {"destroy", "stop"}},
-	{"pct", {"destroy", "stop"}},
 	{"restic", {"forget", "prune"}},
 	{"borg", {"delete", "prune"}},
 	{"mdadm", {"--zero-superblock", "--stop"}},
@@ -54,6 +53,9 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 
 	if (!s->argv.n)
 		return type && strs_has(&type->destructive, s->verb);
+	if (step_does_to_guest(s, "destroy") || step_does_to_guest(s, "stop") ||
+		step_does_to_guest(s, "rollback"))
+		return true;
 	program = path_base(s->argv.v[0]);
 	/* A script could do anything, so it counts as destructive. */
 	if (step_script(s) || str_starts(program, "mkfs") || str_in(program, destructive_programs))
@@ -282,6 +284,18 @@ static void judge_step(
 			"`runbook: NAME`");
 }
 
+/* A step with a MAC address means a certain host, so that host must still be this guest. */
+static void judge_match(struct verdict *v, const struct snapshot *snap, const struct step *s)
+{
+	const struct guest *g = guest_on_node(snap, s->host, step_guest(s));
+
+	for (size_t i = 0; g && strmap_get(&s->params, "mac") && i < snap->host_count; i++)
+		if (snap->hosts[i].doubt && str_eq(snap->hosts[i].identity, g->identity))
+			apply_builtin_rule(v, ACTION_FORBID, s,
+				"its host may be another guest now: see `opsdeck get tree`, or "
+				"propose the step with the number and without `mac`");
+}
+
 void judge_steps(struct verdict *v, const struct decide_input *in)
 {
 	const size_t verify_at = in->p->step_count + in->p->rollback_count;
@@ -291,6 +305,12 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 		if (!act_at(in->p, i, &s))
 			continue;
 		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
+		if (in->snap)
+			judge_match(v, in->snap, &s);
+		if (step_does_to_guest(&s, "rollback") && verify_at > 1)
+			apply_builtin_rule(v, ACTION_FORBID, &s,
+				"going back to a snapshot loses data, so it needs its own "
+				"approval: propose it as the only step");
 		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
 			apply_builtin_rule(v, ACTION_FORBID, &s, "a verify command is destructive");
 	}

@@ -227,6 +227,11 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {
 		if (check_reboot(p, s, e))
 			return -1;
+		if (s > p->steps && step_is_precaution(s) && !step_is_precaution(s - 1))
+			return err_set(e, ERR_INPUT,
+				"put the snapshot of guest %s before all other steps, or give it a "
+				"name",
+				s->object);
 		name_images(s, core, p);
 		add_checks(p, s, core->estate, snap);
 	}

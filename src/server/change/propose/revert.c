@@ -475,7 +475,10 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
 			"none of the change's steps can be reverted automatically: propose the "
-			"steps that revert it");
+			"steps that revert it%s",
+			u->c.p.step_count && step_is_precaution(u->c.p.steps)
+				? ", or press p on the host to go back to its snapshot"
+				: "");
 	add_prose(full, u);
 	return 0;
 }

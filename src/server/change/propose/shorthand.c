@@ -18,7 +18,9 @@
 #include "config/manifest.h"
 #include "config/note.h"
 #include "config/proposal/proposal.h"
+#include "model/guests.h"
 #include "server/repo/adopt.h"
+#include "server/state/snapshot.h"
 
 #define LEFT_OUT_NAMED 5
 #define LEFT_OUT_BYTES 200
@@ -336,9 +338,31 @@ static void expand_group(struct doc *step, const struct fleet *f)
 		doc_set_strs(step, "hosts", &hosts);
 }
 
-static void expand_groups(struct doc *given, const struct fleet *f)
+/* If a guest step names a host instead of a number and a node, aim it at that host's guest. */
+static int expand_guest(struct doc *step, struct server_core *core, struct err *e)
+{
+	const char *name = doc_get_str(step, "guest", NULL);
+	const struct snapshot *snap;
+	const struct snap_host *h;
+
+	if (!name || doc_get(step, "host") || doc_get(step, "hosts"))
+		return 0;
+	if (!(snap = core_snapshot(core, e)))
+		return -1;
+	h = snapshot_host(snap, name);
+	if (!guest_confirmed(h))
+		return err_set(e, ERR_INPUT,
+			"%.64s is not a host with a confirmed guest: see `opsdeck get tree`, or "
+			"give the guest's number, and its node as `host`",
+			name);
+	guest_aim_step(step, h->guest);
+	return 0;
+}
+
+static int expand_names(struct doc *given, struct server_core *core, struct err *e)
 {
 	static const char *const keys[] = {"steps", "verify", "rollback"};
+	int rc = 0;
 
 	for (size_t k = 0; k < sizeof keys / sizeof *keys; k++) {
 		const struct doc *list = doc_get(given, keys[k]);
@@ -351,16 +375,19 @@ static void expand_groups(struct doc *given, const struct fleet *f)
 		for (size_t i = 0; i < doc_len(list); i++) {
 			struct doc *step = doc_copy(doc_at(list, i));
 
-			expand_group(step, f);
+			expand_group(step, core->estate->fleet);
+			rc = rc ? rc : expand_guest(step, core, e);
 			doc_push(expanded, step);
 		}
 		doc_set(given, keys[k], expanded);
 	}
+	return rc;
 }
 
 void change_expand(struct req *r, struct doc *given, const char *name, expanded_fn *fn)
 {
 	struct expansion *x;
+	struct err e = {0};
 
 	if (is_short(given)) {
 		struct doc *steps = doc_new_list();
@@ -368,7 +395,11 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 		doc_push(steps, given);
 		doc_set(given = doc_new_map(), "steps", steps);
 	}
-	expand_groups(given, r->core->estate->fleet);
+	if (expand_names(given, r->core, &e)) {
+		req_fail(r, &e);
+		doc_free(given);
+		return;
+	}
 	if (!has_short_steps(given)) {
 		fn(r, given);
 		doc_free(given);

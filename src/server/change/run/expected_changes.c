@@ -75,8 +75,7 @@ static int expect_on_other_nodes(struct server_core *core, const struct proposal
 	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++) {
 		CLEANUP(strs_finish) struct strs hosts = {0};
 
-		if (step_changes_path(s))
-			follow_hosts(&hosts, core, s);
+		follow_hosts(&hosts, core, s);
 		for (size_t i = 0; i < hosts.n; i++) {
 			window.host = hosts.v[i];
 			if (!str_eq(window.host, s->host) && store_expect(core->store, &window, e))

@@ -20,6 +20,7 @@
 #include "config/references.h"
 #include "judge/compare/compare.h"
 #include "model/guests.h"
+#include "server/change/run/backup_job.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
 
@@ -244,7 +245,7 @@ static bool can_be_watched(const struct written *w)
 	       !strs_has(&w->host->without, WATCH_CHECK);
 }
 
-/* Add the reference updates for a file or path step to *refs, given the step's result line. */
+/* Add the reference updates for a file, path or guest step to *refs, given its result line. */
 static void follow_file(struct proposal *refs, const struct server_core *core, const struct step *s,
 	const char *host, const char *result)
 {
@@ -257,6 +258,14 @@ static void follow_file(struct proposal *refs, const struct server_core *core, c
 	CLEANUP(strs_finish) struct strs words = {0};
 	bool covered = false;
 
+	if (w.host && step_guest(s)) {
+		const char *jobs = WATCH_CHECK JOBS_FILE;
+		CLEANUP_FREE char *text = backup_job_patch(current_text(&w, jobs), result);
+
+		if (text)
+			put_reference(&w, jobs, text);
+		return;
+	}
 	strs_split(&words, result, ' ');
 	if (!w.host || str_eq(s->object, GATE_ROOT_LIST) || !read_result(&w, &words) ||
 		!manifest_fits_git(w.entry.path) ||
@@ -279,14 +288,17 @@ static void follow_file(struct proposal *refs, const struct server_core *core, c
 void follow_hosts(struct strs *out, struct server_core *core, const struct step *s)
 {
 	const struct fleet *fleet = core->estate->fleet;
+	const char *path = step_does_to_guest(s, "schedule") ? JOBS_FILE
+			   : step_changes_path(s)	     ? s->object
+							     : "";
 	const struct snapshot *snap =
-		str_starts(s->object, CLUSTER_DIR) ? core_snapshot(core, NULL) : NULL;
+		str_starts(path, CLUSTER_DIR) ? core_snapshot(core, NULL) : NULL;
 
 	for (size_t i = 0; snap && i < fleet->host_count; i++)
-		if (watch_covers(&fleet->hosts[i].watch, s->object) &&
+		if (watch_covers(&fleet->hosts[i].watch, path) &&
 			nodes_share_cluster(snap, s->host, fleet->hosts[i].name))
 			strs_add(out, fleet->hosts[i].name);
-	if (!out->n)
+	if (*path && !out->n)
 		strs_add(out, s->host);
 }
 
@@ -573,7 +585,7 @@ void follow_references(struct proposal *out, struct server_core *core, const str
 	for (const struct step *s = c->p.steps; s < end; s++) {
 		CLEANUP(strs_finish) struct strs hosts = {0};
 
-		if (step_changes_path(s) && is_done(c, s->host, waves))
+		if (s->host && is_done(c, s->host, waves))
 			follow_hosts(&hosts, core, s);
 		for (size_t i = 0; i < hosts.n; i++)
 			follow_file(out, core, s, hosts.v[i], outcome_result(o, s));

@@ -1,0 +1,11 @@
+/* How the reference of Proxmox's jobs.cfg follows a step that adds a guest to a backup job. */
+#ifndef OPSDECK_SERVER_CHANGE_RUN_BACKUP_JOB_H
+#define OPSDECK_SERVER_CHANGE_RUN_BACKUP_JOB_H
+
+#define JOBS_FILE "/etc/pve/jobs.cfg"
+
+/* Apply a step's result, "JOB KEY OLD_LIST [NEW_LIST]", to the text. Return NULL if either is NULL,
+ * or if the job's list had drifted. The caller frees the new text. */
+char *backup_job_patch(const char *text, const char *result);
+
+#endif

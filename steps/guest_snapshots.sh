@@ -1,0 +1,184 @@
+#!/bin/sh
+# The verbs snapshot, rollback and discard of guest.sh. The runner describes $snapshot_index.
+
+# snapshot_time NAME: print when the snapshot was taken, or nothing if there is none.
+snapshot_time() {
+	section "$1" | sed -n 's/^snaptime: //p'
+}
+
+snapshot_names() {
+	sed -n '/^\[PENDING\]$/d; s/^\[\([A-Za-z0-9_-]*\)\]$/\1/p' "$config"
+}
+
+# is_own_snapshot NAME: anybody who may take snapshots can copy a name and a description, but cannot
+# choose the time or write a record.
+is_own_snapshot() {
+	local taken its_job
+	{ read -r taken its_job <"$snapshot_index/$object.$1"; } 2>/dev/null &&
+		[ "$(snapshot_time "$1")" = "$taken" ] &&
+		section "$1" | grep -qxF "#opsdeck $its_job"
+}
+
+# storage_settings [SNAPSHOT]: print the type and the settings of each storage that the guest uses.
+storage_settings() {
+	local storage
+	for storage in $(disks "${1-}" | sed -n 's/^[^ ]* \([^/:]*\):.*/\1/p'); do
+		entry storage.cfg "$storage"
+	done
+}
+
+# True if the guest's storage can take a snapshot of all its disks.
+has_snapshot_feature() {
+	local answer
+	answer=$(pvesh get "/nodes/localhost/${configs%-server}/$object/feature" --feature snapshot --output-format json) ||
+		refuse "Proxmox does not say whether the guest can have snapshots: see 'pvesm status' on the node"
+	printf '%s\n' "$answer" | grep -Eq '"hasFeature": ?(1|true)'
+}
+
+# ---- snapshot
+
+show_snapshot() {
+	local mounts instead="back the guest up instead, with p on its row or do: backup"
+	case $p_name in
+	vzdump | current | [Pp][Ee][Nn][Dd][Ii][Nn][Gg]) refuse "Proxmox reserves the name $p_name: choose another, or leave it out" ;;
+	?*) [ -z "$(old taken)" ] || refuse "it has a snapshot of this name: choose another, or leave it out" ;;
+	esac
+	mounts=$(disks | awk '$2 ~ /^\// { print $1 }' | paste -sd ' ')
+	if [ -n "$mounts" ]; then
+		refuse "a bind mount or device ($mounts) prevents snapshots: $instead"
+	fi
+	has_snapshot_feature || refuse "its storage has no snapshots: $instead; or move its disks to ZFS or LVM-thin"
+	if [ -n "$p_name" ]; then
+		echo "note a snapshot with a name stays until you discard it"
+	else
+		echo "note the snapshot is removed $snapshot_days days after this change has succeeded"
+	fi
+	if storage_settings | grep -qx 'type lvmthin'; then
+		echo "note on LVM-thin, a guest cannot migrate while it has a snapshot"
+	fi
+	printf '%s\n' "rollback the snapshot stays; going back to it needs its own approval" revert
+}
+
+take_snapshot() {
+	local its_job name taken
+	its_job=$(basename "${dir%/*}")
+	# A proposal can run twice, so the name also has a part of the job's random text.
+	name=${p_name:-$(printf 'opsdeck-%s\n' "$its_job" | sed -E 's/^(opsdeck-P-[0-9]+-.{4}).*/\1/')}
+	"$tool" snapshot "$object" "$name" --description "opsdeck $its_job"
+	taken=$(snapshot_time "$name")
+	if [ -z "$taken" ] || section "$name" | grep -q '^snapstate:'; then
+		refuse "Proxmox has not finished the snapshot $name: see the guest's tasks"
+	fi
+	echo "$name" >"$dir/snapshot"
+	mkdir -p "$snapshot_index"
+	echo "$taken $its_job${p_name:+${newline}never}" >"$snapshot_index/$object.$name"
+	if [ -z "$p_name" ]; then
+		echo "$object.$name" >>"${dir%/*}/snapshots"
+	fi
+	echo "took the snapshot $name"
+}
+
+# ---- rollback
+
+need_snapshot() {
+	local names
+	if [ -z "$(old taken)" ]; then
+		names=$(snapshot_names | paste -sd ' ')
+		refuse "'name' must be one of the guest's snapshots, and it has ${names:-none}"
+	fi
+}
+
+newer_snapshots() {
+	local name
+	for name in $(snapshot_names); do
+		if [ "$(snapshot_time "$name")" -gt "$(old taken)" ] || section "$name" | grep -qxF "parent: $p_name"; then
+			echo "$name"
+		fi
+	done
+}
+
+# Print the snapshots that other programs, such as sanoid, have since taken of the guest's ZFS volumes.
+# Proxmox itself removes those of its replication.
+newer_zfs_snapshots() {
+	local volume settings
+	for volume in $(disks "$p_name" | sed 's/^[^ ]* //; s/,.*//'); do
+		settings=$(entry storage.cfg "${volume%%:*}")
+		if [ "$(value_in "$settings" type)" = zfspool ]; then
+			zfs list -H -t snapshot -o name -s creation "$(value_in "$settings" pool)/${volume##*[:/]}" |
+				name=$p_name awk -F @ 'found && $2 !~ /^__replicate_/; $2 == ENVIRON["name"] { found = 1 }'
+		fi
+	done
+}
+
+show_rollback() {
+	local newer changed
+	need_snapshot
+	if section "$p_name" | grep -q '^snapstate:'; then
+		refuse "the snapshot is incomplete: choose another, or restore a backup in Proxmox"
+	fi
+	if storage_settings "$p_name" | grep -Eqx 'type (zfspool|zfs|lvm)|snapshot-as-volume-chain 1'; then
+		newer=$(newer_snapshots | paste -sd ' ')
+		newer=${newer:-$(newer_zfs_snapshots | paste -sd ' ')}
+		[ -z "$newer" ] || refuse "its storage can only go back to the newest snapshot: first remove $newer"
+	fi
+	echo "warn ALL DATA that the guest has written since $(date -d "@$(old taken)" '+%F %R %Z') IS LOST"
+	is_own_snapshot "$p_name" || echo "warn opsdeck has not taken this snapshot"
+	# The values can be secret, so only the keys are shown.
+	changed=$({ section && section "$p_name"; } | sort | uniq -u |
+		sed -En '/^(parent|snaptime|vmgenid|vmstate|running[a-z-]*|unused[0-9]+):/d; s/^([a-z0-9_.-]+):.*/\1/p' | uniq | paste -sd ' ')
+	if [ -n "$changed" ]; then
+		echo "warn these settings go back too: $changed"
+	fi
+	if was 'status running'; then
+		echo "note the guest is switched off without a shutdown, and started again"
+	fi
+	echo "rollback NONE: to keep the newer data, back the guest up first"
+}
+
+roll_back() {
+	[ ! -e "$dir/undoes" ] || refuse "going back to a snapshot is never automatic"
+	need_snapshot
+	"$tool" rollback "$object" "$p_name"
+	if [ "$(setting parent)" != "$p_name" ] || [ -n "$(setting lock)" ]; then
+		refuse "Proxmox has not finished the rollback: see the guest's tasks"
+	fi
+	if was 'status running'; then
+		act start
+	fi
+}
+
+# ---- discard
+
+need_own_snapshot() {
+	is_own_snapshot "$p_name" || refuse "opsdeck has not taken this snapshot: remove it in Proxmox"
+}
+
+show_discard() {
+	need_snapshot
+	need_own_snapshot
+	echo "rollback NONE: the snapshot is gone"
+}
+
+discard_snapshot() {
+	need_own_snapshot
+	"$tool" delsnapshot "$object" "$p_name"
+	[ -z "$(snapshot_time "$p_name")" ] || refuse "Proxmox has not removed the snapshot: see the guest's tasks"
+	rm "$snapshot_index/$object.$p_name"
+}
+
+# The runner calls this for each record, outside any job. Only the node that has the guest acts.
+do_expire() {
+	local record="$snapshot_index/$object.$p_name" expires
+	if [ ! -e "$config" ]; then
+		if [ "$(grep -c "^\"$object\":" /etc/pve/.vmlist)" = 0 ]; then
+			rm "$record"
+		fi
+	elif [ -n "$(setting lock)" ]; then
+		return 0
+	elif ! is_own_snapshot "$p_name"; then
+		rm "$record"
+	elif expires=$(sed -n '2{/^[0-9]*$/p;}' "$record") && [ -n "$expires" ] && [ "$expires" -le "$(date +%s)" ]; then
+		discard_snapshot
+		logger -t opsdeck "removed the expired snapshot $p_name of guest $object"
+	fi
+}

@@ -1,0 +1,219 @@
+#!/bin/sh
+# The verbs backup, schedule and resize of guest.sh. What a step leaves open is chosen in the phase
+# `state`, so the approval is bound to that choice.
+
+# entry FILE ID: print "type TYPE" and the settings of a storage or a job.
+entry() {
+	id=$2 awk '/^[a-z]+:/ { wanted = $2 "" == ENVIRON["id"]; if (wanted) print "type", substr($1, 1, length($1) - 1); next }
+		wanted && NF { $1 = $1; print }' "/etc/pve/$1"
+}
+
+# value_in SETTINGS KEY
+value_in() {
+	printf '%s\n' "$1" | sed -n "s/^$2 //p"
+}
+
+# job_setting JOB KEY
+job_setting() {
+	value_in "$(entry jobs.cfg "$1")" "$2"
+}
+
+# Print the backup jobs that are enabled and run on this node.
+active_jobs() {
+	local name node
+	[ -e /etc/pve/jobs.cfg ] || return 0
+	sed -n 's/^vzdump: *//p' /etc/pve/jobs.cfg | while read -r name; do
+		node=$(job_setting "$name" node)
+		if [ "$(job_setting "$name" enabled)" != 0 ] && { [ -z "$node" ] || [ -e "/etc/pve/nodes/$node/$configs/$object.conf" ]; }; then
+			echo "$name"
+		fi
+	done
+}
+
+# job_guests JOB vmid|exclude: print one number on each line.
+job_guests() {
+	job_setting "$1" "$2" | tr -cs 0-9 '\n'
+}
+
+job_has_guest() {
+	if [ -n "$(job_setting "$1" pool)" ]; then
+		pool=$(job_setting "$1" pool) awk -F : '$1 == "pool" && $2 == ENVIRON["pool"] { print $4 }' /etc/pve/user.cfg | grep -qw "$object"
+	elif [ "$(job_setting "$1" all)" = 1 ]; then
+		! job_guests "$1" exclude | grep -qx "$object"
+	else
+		job_guests "$1" vmid | grep -qx "$object"
+	fi
+}
+
+warn_of_left_out_disks() {
+	local names
+	names=$(disks | awk '/,backup=(0|no|off|false)/ || ($1 ~ /^mp/ && ($2 ~ /^\// || !/,backup=/)) { print $1 }' | paste -sd ' ')
+	if [ -n "$names" ]; then
+		echo "warn a backup leaves out $names"
+	fi
+}
+
+# ---- backup
+
+# Prefer the storage of the guest's own job, and then that of any job.
+choose_storage() {
+	local usable name own='' others=''
+	usable=$(pvesm status --content backup | awk '$3 == "active" { print $1 }' | sort | paste -sd ' ')
+	[ -n "$usable" ] || refuse "no storage for backups is active on this node: see 'pvesm status'"
+	for name in $(active_jobs); do
+		if job_has_guest "$name"; then
+			own="$own $(job_setting "$name" storage)"
+		else
+			others="$others $(job_setting "$name" storage)"
+		fi
+	done
+	# shellcheck disable=SC2086 # lists of words
+	set -- $p_storage $own $others $usable
+	among "$usable" "$1" || refuse "$1 cannot take a backup now: set 'storage' to one of $usable"
+	echo "storage $1"
+}
+
+show_backup() {
+	echo "note the backup goes to the storage $(old storage), and no older one is removed"
+	warn_of_left_out_disks
+	if [ "$tool" = pct ] && was 'status running'; then
+		echo "note on a storage without snapshots, the container is paused for a part of the backup"
+	fi
+	printf '%s\n' "rollback the backup stays" revert
+}
+
+list_backups() {
+	pvesm list "$(old storage)" --content backup --vmid "$object"
+}
+
+back_up() {
+	local new
+	list_backups >"$dir/backups"
+	if ! vzdump "$object" --storage "$(old storage)" --mode snapshot --compress zstd --prune-backups keep-all=1 >"$dir/vzdump" 2>&1; then
+		refuse "$(grep ERROR "$dir/vzdump" | tail -n 1 | grep . || tail -n 1 "$dir/vzdump")"
+	fi
+	new=$(list_backups | awk 'FILENAME != "-" { old[$1]; next } /:backup\// && !($1 in old) { print $1 }' "$dir/backups" -)
+	[ -n "$new" ] || refuse "vzdump has ended, but $(old storage) has no new backup of the guest: see the node's tasks"
+	echo "made $new"
+}
+
+# ---- schedule
+
+# A pool also gives people rights to its guests, so the job of a pool is never chosen.
+choose_job() {
+	local name usable=''
+	for name in $(active_jobs); do
+		if job_has_guest "$name"; then
+			[ "${p_job:-$name}" != "$name" ] || refuse "the job $name has this guest already: name another 'job', or use do: backup"
+		elif [ -z "$(job_setting "$name" pool)" ]; then
+			usable="$usable $name"
+		fi
+	done
+	[ -n "$usable" ] || refuse "no enabled job on this node has a list of guests: create one in Proxmox under Datacenter, Backup, or add the guest to a job's pool"
+	# shellcheck disable=SC2086 # lists of words
+	set -- $p_job $usable
+	among "$usable" "$1" || refuse "'job' must be one of$usable"
+	echo "job $1"
+	echo "jobs$usable"
+	echo "runs $(job_setting "$1" schedule) to $(job_setting "$1" storage)"
+	echo "mode $(job_setting "$1" mode)"
+}
+
+show_schedule() {
+	echo "add $object to the backup job $(old job) ($(old runs))"
+	was "jobs $(old job)" || echo "note 'job' can be any of $(old jobs)"
+	if was 'mode stop'; then
+		echo "warn this job shuts its guests down for each backup"
+	fi
+	warn_of_left_out_disks
+	echo "rollback it is taken out of the job again"
+}
+
+# edit_job add|remove: read the list again, since other steps may have changed it.
+edit_job() {
+	local name key=vmid before list
+	name=$(old job)
+	if [ "$(job_setting "$name" all)" = 1 ]; then
+		key=exclude
+	fi
+	before=$(job_setting "$name" $key)
+	list=$(job_guests "$name" $key | grep -vx "$object" | paste -sd ,)
+	case $1:$key in
+	add:vmid | remove:exclude) list=${list:+$list,}$object ;;
+	esac
+	if [ -n "$list" ]; then
+		pvesh set "/cluster/backup/$name" "--$key" "$list"
+	else
+		pvesh set "/cluster/backup/$name" --delete $key
+	fi
+	# With this line, the reference of jobs.cfg follows the change.
+	echo "result $name $key $before $(job_setting "$name" $key)"
+}
+
+add_to_job() {
+	edit_job add
+	job_has_guest "$(old job)" || refuse "the job $(old job) still lacks the guest: add it in Proxmox"
+}
+
+# ---- resize
+
+# disk_mib DISK: print its size, or 0 if it has none.
+disk_mib() {
+	setting "$1" | tr , '\n' | awk -F = '$1 == "size" { size = $2 * 1024 ^ (index("KMGT", substr($2, length($2))) - 2) } END { printf "%d\n", size }'
+}
+
+choose_disk() {
+	local wanted="${p_disk:-rootfs}" all name
+	all=$(disks | cut -d ' ' -f 1 | paste -sd ' ')
+	case $tool:$wanted in
+	pct:/*) name=$(disks | sed 's/$/,/' | grep -F ",mp=$wanted," | cut -d ' ' -f 1) ;;
+	# The node does not know what a virtual machine has mounted, so it must have only one disk.
+	qm:/* | qm:rootfs) name=$all ;;
+	*) name=$wanted ;;
+	esac
+	among "$all" "$name" || refuse "the node cannot tell which disk $wanted is: set 'disk' to one of $all"
+	echo "disk $name"
+	echo "mib $(disk_mib "$name")"
+}
+
+# By default, a disk grows by a quarter, rounded up to whole GiB.
+new_gib() {
+	if [ -n "$p_size" ]; then
+		echo "${p_size%G}"
+	else
+		echo $((($(old mib) * 5 / 4 + 1023) / 1024))
+	fi
+}
+
+show_resize() {
+	local volume free growth
+	volume=$(setting "$(old disk)")
+	if among '/*' "$volume" || was 'mib 0'; then
+		refuse "$(old disk) is a bind mount or a device, or has no size limit: make room in ${volume%%[:,]*} on the node"
+	fi
+	growth=$(($(new_gib) * 1024 - $(old mib)))
+	[ $growth -gt 0 ] || refuse "a disk can only grow: 'size' must be more than $(old mib) MiB"
+	free=$(pvesm status --storage "${volume%%:*}" | awk '$3 == "active" { printf "%d", $6 / 1024 }')
+	if [ "${free:-0}" -lt $growth ]; then
+		refuse "the storage ${volume%%:*} has only ${free:-0} MiB free: make room there, or give a smaller 'size'"
+	fi
+	printf '%s\n' "remove $(old disk) $(old mib) MiB" "add $(old disk) $(($(new_gib) * 1024)) MiB"
+	echo "estimate the storage ${volume%%:*} has $((free / 1024)) GiB free"
+	if [ "$tool" = qm ]; then
+		echo "warn only the disk grows: then enlarge the partition and the file system in the guest, as the runbook proxmox-guests says"
+	fi
+	echo "rollback NONE: a disk cannot shrink"
+}
+
+# pct exits with 0 even if its task fails, or if only the volume has grown.
+resize_disk() {
+	local said
+	if ! said=$("$tool" resize "$object" "$(old disk)" "$(new_gib)G" 2>&1) ||
+		[ "$(disk_mib "$(old disk)")" -lt $(($(new_gib) * 1024)) ]; then
+		refuse "the disk has not grown: $said"
+	fi
+	case $said in
+	*'Failed to update'*) refuse "the disk has grown, but its file system has not: run resize2fs on the volume (${said##*filesystem: })" ;;
+	esac
+	echo "$(old disk) now has $(new_gib) GiB"
+}
