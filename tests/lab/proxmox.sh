@@ -155,7 +155,7 @@ make_node() # NODE
 		find /etc/pve -type f -exec chmod 640 {} + -o -type d -exec chmod 2755 {} + -exec setfacl -dm o::- {} +
 		chmod -R go= /etc/pve/priv
 
-		for program in sbin/pct sbin/qm bin/pvesh bin/pvecm bin/pvenode bin/pveversion bin/vzdump bin/pmxcfs; do
+		for program in sbin/pct sbin/qm sbin/pvesm bin/pvesh bin/pvecm bin/pvenode bin/pveversion bin/vzdump bin/pmxcfs; do
 			install /run/lab/pve/bin/main "/usr/$program"
 		done
 		cp /run/lab/pve/bin/*.service /etc/systemd/system/

@@ -2,7 +2,7 @@
 use strict;
 use warnings;
 
-our (%PROGRAM, %API, $SHARED, $NODE);
+our (%PROGRAM, %API, %OPTION, $SHARED, $NODE);
 
 # A story keeps a backup running by creating the file vzdump.slow.
 sub back_up {
@@ -39,6 +39,12 @@ $PROGRAM{vzdump} = sub {
 };
 
 $API{'get /cluster/backup'} = sub { [map { +{%$_, 'next-run' => time + 3600} } sections('jobs.cfg')] };
+
+$API{'set /cluster/backup/([\w-]+)'} = sub {
+	my $jobs = read_file('/etc/pve/jobs.cfg');
+	$jobs =~ s/^vzdump: $_[0]\n(?:\t.*\n)*?\tvmid \K.*/$OPTION{vmid}/m or die "no such vzdump job\n";
+	write_file('/etc/pve/jobs.cfg', $jobs);
+};
 
 $API{'get /cluster/backup-info/not-backed-up'} = sub {
 	my %has_job = map { $_ => 1 } map { split /,/, $_->{vmid} // '' } sections('jobs.cfg');
