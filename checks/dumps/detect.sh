@@ -28,8 +28,8 @@ directory != "" && !seen[kind]++ { print directory, parent }'
 find_directories() {
 	local root
 	for root; do
-		timeout 2 find "$root" -maxdepth 4 \( -name '.*' -o -name "*$line_break*" -o -name node_modules -o -name overlay2 \) \
-			-prune -o -type f -mtime -62 -print |
+		timeout 2 find "$root" -maxdepth 4 \( -name '.*' -o -name "*$line_break*" -o -name node_modules -o -name overlay2 \
+			-o -name pve-cluster \) -prune -o -type f -mtime -62 -print |
 			grep -aE "$dump_name" | grep -aEv "$other_name" | awk "$print_directories" | head -n 24
 	done
 }
