@@ -29,19 +29,19 @@ setup()
 }
 
 @test "the guests are asked for again after any change" {
-	answers $guests 1
+	answers "$guests" 1
 	statistics running
-	answers $guests 1
+	answers "$guests" 1
 	statistics stopped
-	answers $guests 2
+	answers "$guests" 2
 	sed -i s/4/5/ etc/pve/.vmlist
-	answers $guests 3
+	answers "$guests" 3
 	echo UPID >var/log/pve/tasks/active
-	answers $guests 4
+	answers "$guests" 4
 	sed -i 's/: 1/: 0/' etc/pve/.members
-	answers $guests 5
+	answers "$guests" 5
 	touch -d '16 minutes ago' run/opsdeck-pvesh/*
-	answers $guests 6
+	answers "$guests" 6
 }
 
 @test "nothing is kept of a failure, or while pvestatd hangs" {
