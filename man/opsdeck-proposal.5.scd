@@ -623,7 +623,8 @@ cockpit, the menu entry "accept" accepts the first two. A revert accepts the ris
 	An ordinary account or a container could have tricked the backup job into saving the files of others. That is so
 	if such an account can write in or above the data, or has restored it, if the host has Docker or Podman, or if
 	data from borg has hard links. Or the files may be only a part of the directory, or from another one, because
-	the job was not given this absolute path or one above it.
+	the job was not given just this absolute path or one above it. Or the snapshot may be forged, because the repository is
+	remote or others can write to it.
 
 *rights*
 	An ordinary account would gain something. It would find the files of others below a directory that it

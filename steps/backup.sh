@@ -620,10 +620,13 @@ origin_risks() {
 			"and lead the job to private files of $(account_text "$uid")"
 	fi
 	if ! grep -qsw named "$index/named"; then
-		echo "origin the backup job does not name this absolute path or one above it, so the files may be only a part, or from elsewhere"
+		echo "origin the backup job does not name just this absolute path or one above it, so the files may be only a part, or from elsewhere"
 	fi
 	if ! grep -qsw plain "$index/named"; then
 		echo "origin it may have hard links, with which any account can trick borg into mixing up its files with those of others"
+	fi
+	if ! grep -qsw own "$index/named"; then
+		echo "origin the repository is remote, or others can write to it, and they can forge a snapshot even without its password"
 	fi
 	if [ -n "$(engines)" ]; then
 		writer_risk "any container that has mounted it"

@@ -93,6 +93,14 @@ refuses 'daemon could have tricked' "$strict, accept: rights"
 restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
 refuses 'daemon could have tricked' "$strict, accept: rights"
 
+say "so does whoever can write to the repository, and a deeper path of the job"
+there 'chown eve /opt/restic/snapshots'
+restore /srv/t/site "$restic"
+refuses 'forge a snapshot' "$strict"
+there 'chown root /opt/restic/snapshots; borg create ::deeper /srv/t/site /srv/t/site/page'
+restore /srv/t/site "repository: /opt/borg, snapshot: '$(archive deeper)'"
+refuses 'does not name just' "$strict"
+
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
 same "$(there 'find /etc -name "planted*"')" '' "the planted files"
