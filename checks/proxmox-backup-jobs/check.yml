@@ -55,9 +55,9 @@ facts: |
   def ids: [. // "" | tostring | scan("[0-9]+")];
   # The members of a pool are not known here.
   def may_include($id): .pool != null or (.vmid | ids | holds($id)) or (.all == 1 and (.exclude | ids | holds($id) | not));
-  # Each problem is reported once: that of a guest by its node, and that of a job by the first node. This
-  # relies only on the other nodes that are hosts under their own names.
-  [.members.value | select(.nodename == $params.name) | .nodelist // {} | keys[]
+  # Each warning is reported once: that of a guest by its node, and that of a job by the first node. This
+  # relies only on the other nodes that are online, and are hosts under their own names.
+  [.members.value | select(.nodename == $params.name) | .nodelist // {} | to_entries[] | select(.value.online == 1) | .key
    | select(. != $params.name and one_of($params.opsdeck_hosts))] as $peers
   | .places.value.ids as $places
   | [.jobs.value[]? | select(.enabled != 0)] as $on
@@ -76,7 +76,7 @@ rules:
   - when: .scheduler | one_of(["inactive", "failed"])
     state: crit
     say: '"pvescheduler is not running, so no job starts on this node"'
-  - when: .read and .first_node == null and all(.jobs[]; .on | not)
+  - when: .read and all(.jobs[]; .on | not)
     state: crit
     say: '"no backup job is enabled"'
   - when: .uncovered != []

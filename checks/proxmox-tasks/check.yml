@@ -27,8 +27,7 @@ facts: |
   # A backup of several guests names neither them nor its job. Only the time of day tells the jobs apart.
   def repeats($task): (.starttime - $task.starttime + 120) | . >= 86400 and . % 86400 <= 240;
   # A script repeats its command for longer than a person does.
-  def keeps_failing: ([.[] | select(failed | not) | .endtime] | max) as $last_success
-    | [.[].endtime | select(. > $last_success)] | . != [] and max - min >= 3000;
+  def keeps_failing: [.[] | select(failed and $now - .endtime < 8 * 86400) | .endtime] | . != [] and max - min >= 3000;
   def is_guest_command: .type != "vzdump" and (.type | test("^(vz|qm|resize$|move_volume$|pu(sh|ll)_file$)"));
   def decisive: if .[0] | .type == "vzdump" and (.id // "") == "" then . as $runs
       | map(select(failed) | . as $task | select(any($runs[]; repeats($task)) | not)) else . end

@@ -10,4 +10,4 @@ samples:
        {"type": "pull_file", "id": "101", "endtime": 1795308060, "status": "failed to open /nothing"},
        {"type": "pull_file", "id": "101", "endtime": 1795308000, "status": "failed to open /nothing"},
        {"type": "pull_file", "id": "101", "endtime": 1795300060, "status": "OK"},
-       {"type": "pull_file", "id": "101", "endtime": 1795300000, "status": "failed to open /nothing"}]
+       {"type": "pull_file", "id": "101", "endtime": 1790000000, "status": "failed to open /nothing"}]
