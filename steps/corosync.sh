@@ -7,9 +7,9 @@ is_corosync() {
 	[ "$object" = /etc/pve/corosync.conf ]
 }
 
-# config_version FILE: print it, or 0 unless the file has exactly one.
+# config_version FILE: print it, or 0 unless the file has exactly one. Proxmox would also take it from a comment.
 config_version() {
-	awk '/^[ \t]*config_version[ \t]*:/ { count++; sub(/^[^:]*:[ \t]*/, ""); version = $0 }
+	awk '/config_version/ { count++; sub(/^[ \t]*config_version[ \t]*:[ \t]*/, ""); version = $0 }
 		END { print (count == 1 && version ~ /^[1-9][0-9]*[ \t]*$/ && version + 0 < 1e9 ? version + 0 : 0) }' "$1"
 }
 
@@ -18,6 +18,24 @@ member_versions() {
 	corosync-cmapctl runtime.members. | awk -F '[. ]' '
 		$4 == "config_version" { version[$3] = $NF }
 		$4 == "status" && $NF == "joined" { print version[$3] }'
+}
+
+# vital_settings FILE: print what corosync accepts in a test, although a change would split the running cluster.
+vital_settings() {
+	awk -F '[ \t]*:[ \t]*' -v members=" $(corosync-cmapctl runtime.members. | awk -F . '/= joined$/ { printf "%s ", $3 }')" '
+		{ gsub(/^[ \t]+|[ \t]+$/, "") }
+		$1 ~ /^(cluster_name|secauth|crypto_.*|key|keyfile|transport|provider|expected_votes)$/ { print $1, $2 }
+		/^node[ \t]*[{]/ { split("", node) }
+		{ node[$1] = $2 }
+		/^}/ && index(members, " " node["nodeid"] " ") {
+			print node["nodeid"], node["name"], node["quorum_votes"]
+			split("", node)
+		}' "$1" | sort
+}
+
+# Proxmox has a stricter parser of its own.
+proxmox_parses() {
+	[ ! -e /usr/share/perl5/PVE/Corosync.pm ] || perl -MPVE::Corosync -0777 -ne 'PVE::Corosync::parse_conf("new", $_)' <"$1"
 }
 
 is_quorate() {
@@ -37,9 +55,14 @@ check_corosync() {
 	local version
 	version=$(config_version "$object")
 	if [ "$(config_version "$dir/new")" -le "$version" ]; then
-		refuse "Proxmox needs a higher config_version for each change: set it to $((version + 1))"
+		refuse "Proxmox needs a higher config_version for each change: set it to $((version + 1)), and name it only once"
 	elif ! corosync -t -c "$dir/new" >"$dir/validator" 2>&1; then
 		refuse "\`corosync -t\` finds an error; to see it, run there: sudo cat $dir/validator"
+	elif ! proxmox_parses "$dir/new" >"$dir/validator" 2>&1; then
+		refuse "Proxmox cannot parse it; for the reason, run there: sudo cat $dir/validator"
+	elif [ "$(vital_settings "$object")" != "$(vital_settings "$dir/new")" ]; then
+		refuse "it changes the name, transport or encryption of the cluster, or a member's name, ID or votes," \
+			"which could not be rolled back: do that by hand as pvecm(1) describes, and adopt the drift"
 	fi
 	member_versions >"$dir/members"
 }
@@ -65,6 +88,9 @@ await_corosync() {
 undo_corosync() {
 	local version
 	is_quorate || refuse "/etc/pve is read-only without quorum: follow the runbook quorum; the old file is $dir/old"
+	if ! cmp -s "$object" "$dir/new" && ! cmp -s "$object" "$dir/renumbered"; then
+		refuse "somebody has changed it again, perhaps by adding a node: take the edit back with a new one"
+	fi
 	version=$(($(config_version "$object") + 1))
 	sed "/^[[:blank:]]*config_version[[:blank:]]*:/s/:.*/: $version/" "$dir/old" >"$dir/renumbered"
 	put "$dir/renumbered"

@@ -248,7 +248,7 @@ find_validator() {
 	/etc/pve/datacenter.cfg) use root rough check_quiet pvesh get /cluster/options ;;
 	/etc/pve/jobs.cfg) use root rough check_quiet pvesh get /cluster/backup ;;
 	/etc/pve/storage.cfg) use root rough check_quiet pvesh get /storage ;;
-	/etc/pve/*.fw) use root rough check_quiet pve-firewall compile ;;
+	/etc/pve/firewall/cluster.fw) use root rough check_quiet pve-firewall compile ;;
 	/etc/rsyslog.conf | /etc/rsyslog.d/*) use root rough rsyslogd -N1 ;;
 	/etc/samba/smb.conf) use root rough testparm -s "$file" ;;
 	/etc/unbound/*) use root rough unbound-checkconf ;;

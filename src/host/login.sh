@@ -169,14 +169,14 @@ offer_configuration() {
 }
 
 # The settings of a Proxmox VE cluster that change only when somebody changes them. Those of guests, HA resources
-# and replication also change with a backup or a migration. user.cfg can have secrets, so it stays private.
+# and replication also change with a backup or a migration. Files that can have secrets stay private.
 offer_cluster_files() {
 	local name
 	for name in corosync.conf datacenter.cfg jobs.cfg storage.cfg ha/groups.cfg ha/rules.cfg; do
 		say watch /etc/pve/$name
 		say line read /etc/pve/$name
 	done
-	for name in firewall user.cfg priv/authorized_keys; do
+	for name in firewall user.cfg domains.cfg vzdump.cron priv/authorized_keys; do
 		say watch /etc/pve/$name
 	done
 	say line read '/etc/pve/firewall/*.fw'

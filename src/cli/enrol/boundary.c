@@ -120,7 +120,7 @@ static bool is_cluster_watched(const struct enrol *en, const struct enrol_host *
 		CLEANUP(buf_finish) struct buf text = {0};
 		char sum[SHA256_HEX];
 
-		if (str_eq(node->name, h->name) ||
+		if (str_eq(node->name, h->name) || !watch_covers(&node->watch, COROSYNC_CONF) ||
 			estate_dir_read(en->clone.dir, path, &text, NULL))
 			continue;
 		sha256_hex(sum, buf_str(&text), text.len);
@@ -141,7 +141,7 @@ void enrol_plan_watch(const struct enrol *en, struct enrol_host *h)
 	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
 		const char *path = h->found_watch.v[i];
 
-		if (skips_cluster && str_starts(path, CLUSTER_DIR))
+		if (skips_cluster && str_starts(path, CLUSTER_DIR) && !str_eq(path, CLUSTER_KEYS))
 			continue;
 		if (is_plain_path(path) && !strs_has(&paths, path) &&
 			(!access_for(path) || !h->boundary || strstr(boundary, path)))

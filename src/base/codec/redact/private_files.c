@@ -200,6 +200,18 @@ static bool is_plain_crontab(const char *path, const char *s, size_t n)
 	return true;
 }
 
+/* True if a line has a URL with a login, or USER%PASSWORD as for CIFS. */
+static bool has_inline_password(const char *s, size_t n)
+{
+	CLEANUP_FREE char *copy = xstrndup(s, n);
+	char *rest;
+
+	for (char *line = strtok_r(copy, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
+		if (!fnmatch("*://*@*", line, 0) || !fnmatch("*user*%*", line, 0))
+			return true;
+	return false;
+}
+
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf shown = {0};
@@ -212,7 +224,8 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	 */
 	if (lists_root_commands(path) || (file_lists_rights(path) && has_only_keys(s, n)))
 		return true;
-	if (is_plain_crontab(path, s, n) || file_is_cluster_setting(path))
+	if (is_plain_crontab(path, s, n) ||
+		(file_is_cluster_setting(path) && !has_inline_password(s, n)))
 		is_public = true;
 	file_redact(&shown, &redact_keyless, path, s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&

@@ -88,7 +88,7 @@ static void set_owner(struct doc *step, const struct step *s, const struct targe
  */
 static void raise_config_version(struct buf *text, const char *newer)
 {
-	static const char key[] = " config_version:";
+	static const char key[] = "config_version:";
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
 	const char *line = strstr(old, key), *version = strstr(newer, key);
 

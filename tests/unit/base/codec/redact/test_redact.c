@@ -475,9 +475,10 @@ static void the_settings_of_a_cluster_are_open_unless_they_have_a_secret(void **
 		{"/etc/pve/jobs.cfg",
 			"vzdump: backup-8f3a91c2-77d1\n\tnotes-template {{guestname}}\n", true},
 		{"/etc/pve/datacenter.cfg", "keyboard: en-us\n", true},
-		{"/etc/pve/datacenter.cfg", "http_proxy: http://max:hunter2@proxy.example\n",
+		{"/etc/pve/datacenter.cfg", "http_proxy: http://max:hun/ter#2@proxy.example\n",
 			false},
 		{"/etc/pve/firewall/cluster.fw", "[RULES]\nIN SSH(ACCEPT) -log nolog\n", true},
+		{"/etc/pve/storage.cfg", "cifs: nas\n\tusername max%hunter2\n", false},
 		{"/etc/pve/user.cfg", "user:root@pam:1:0:::\n", false},
 		{"/etc/pve/priv/storage/pbs.pw", "word\n", false},
 	};
