@@ -589,7 +589,7 @@ title: Put the uploads back
 reason: The restored files are complete.
 runbook: saved-data
 steps:
-  - {backup: /srv/wiki/uploads, do: replace, data: 20261122-070500, host: web1}
+  - {backup: /srv/wiki/uploads, do: replace, data: 20261122-070500, accept: origin, host: web1}
 ```
 
 The step stops what uses the path, sets the present data aside as a whole, renames the restored data into
@@ -617,21 +617,19 @@ The replacement is refused in these cases:
 
 It is also refused if it has one of the following risks, unless the step names that, as in "accept: [origin, rights]".
 The review then describes each risk, and says where on the host the names of the files are listed. In the
-cockpit, the menu entry "accept" accepts the first two. A revert accepts the risks of the former data.
+cockpit, the menu entry "replace" accepts the first, and "accept" the first two. A revert accepts the risks of the former data.
 
 *origin*
-	An ordinary account or a container could have tricked the backup job into saving the files of others. That is so
-	if such an account can write in or above the data, or has restored it, if the host has Docker or Podman, or if
-	data from borg has hard links. Or the files may be only a part of the directory, or from another one, because
-	the job was not given just this absolute path or one above it. Or the snapshot may be forged, because the repository is
-	remote or others can write to it.
+	All restored data has this risk. Whoever could write to the repository or to a path of the job may have
+	forged the snapshot, or led the job to the files of others.
 
 *rights*
 	An ordinary account would gain something. It would find the files of others below a directory that it
 	can write to, or a file would have it as its new owner, or would be more open than it is now.
 	ACLs and shared directories with the sticky bit count too, and so does a directory above the path that is
 	missing, or is not known to have the rights that it had.
-	Accounts that can become root anyway do not count.
+	Accounts that can become root anyway do not count. Data also has this risk if an account other than root has
+	restored it, or if its job was not given just this absolute path or one above it.
 
 *setuid*
 	The data has set-ID files, file capabilities or devices, or could not be examined, as on a host without getcap.

@@ -610,32 +610,20 @@ parent_risks() {
 	done
 }
 
-# Print the risks of restored data that its files do not show. Nothing tells where containers could write
-# at the time of the backup.
+# Print the risks of restored data that its files do not show. There are many ways to mislead restic and borg, or
+# to forge a snapshot, and the result looks honest. So no snapshot is ever taken for genuine.
 origin_risks() {
 	local uid
 	read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
-		echo "origin only root can restore owners and the rights of groups, so it is not known who else could write there," \
+		echo "rights only root can restore owners and the rights of groups, so it is not known who else could write there," \
 			"and lead the job to private files of $(account_text "$uid")"
 	fi
 	if ! grep -qsw named "$index/named"; then
-		echo "origin the backup job does not name just this absolute path or one above it, so the files may be only a part, or from elsewhere"
+		echo "rights the backup job does not name just this absolute path or one above it, so the files may be only a part, or from elsewhere"
 	fi
-	if ! grep -qsw plain "$index/named"; then
-		echo "origin it may have hard links, with which any account can trick borg into mixing up its files with those of others"
-	fi
-	if ! grep -qsw own "$index/named"; then
-		echo "origin the repository is remote, or others can write to it, and they can forge a snapshot even without its password"
-	fi
-	if [ -n "$(engines)" ]; then
-		writer_risk "any container that has mounted it"
-	fi
-}
-
-# writer_risk WRITER: both restic and borg can be misled in several ways, and the snapshot then looks honest.
-writer_risk() {
-	echo "origin $1 could have tricked the backup job into saving private files of others here, and would get them"
+	echo "origin a snapshot cannot be proved genuine: whoever could write to its repository or to a path of its job," \
+		"even from a container, may have forged it or led the job to private files"
 }
 
 # account_text UID|several|others
@@ -666,7 +654,7 @@ describe_risks() {
 			echo "setuid it may also have set-ID files, file capabilities or devices"
 			;;
 		acl) echo "rights files have ACLs now or in the saved data ($count in all), and those are not compared" ;;
-		writer) writer_risk "$account" ;;
+		writer) echo "origin $account could have tricked the backup job into saving private files of others here, and would get them" ;;
 		esac
 	done
 }

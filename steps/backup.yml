@@ -19,7 +19,7 @@ params:
     help: more units (such as app.service) and containers for replace to stop and start
   accept:
     pattern: '(origin|rights|setuid)(,(origin|rights|setuid))*'
-    help: 'the risks that replace may take: origin (which is not certain), rights (which accounts gain) and setuid'
+    help: 'the risks that replace may take: origin (needed for all restored data), rights (which accounts gain) and setuid'
 timeout: 15m
 interruptible: false
 include: [containers, datasets, consumers, gains]

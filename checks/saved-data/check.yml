@@ -53,6 +53,6 @@ columns:
   - {name: data, view: saved-data, help: the ID by which a step names the data}
   - {name: replaces, view: saved-data, help: the path that a backup step can replace with it}
 steps:
-  - {backup: "{replaces}", do: replace, data: "{data}"}
+  - {backup: "{replaces}", do: replace, data: "{data}", accept: origin}
   - {backup: "{replaces}", do: replace, data: "{data}", accept: [origin, rights]}
   - {backup: "{path}", do: discard, data: "{data}"}

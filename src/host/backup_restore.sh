@@ -91,19 +91,8 @@ borg_job_paths() {
 		{ previous = $0 }'
 }
 
-# True if the repository is a local one that only this account can change. A password is no protection, since
-# whoever can write to the storage and to one saved file can have the job encrypt a forged snapshot.
-is_own_repository() {
-	local directory="${location#file://}" open
-	[ "${directory#/}" != "$directory" ] && is_trusted "$directory" &&
-		open=$(find "$directory/" ! -user "$(id -u)" -o -perm -020 -o -perm -002) && [ -z "$open" ]
-}
-
-# describe_job ID PATH: print those of these words that are certain:
-#
-#   named   the job was given this path or one above it, and none below it, which could have led through a link
-#   plain   the data has no hard links from borg, which takes any reused inode number for one
-#   own     see is_own_repository
+# describe_job ID PATH: print "named" if the job was surely given this path or one above it, and none below it,
+# which could have led through a link.
 describe_job() {
 	"${program}_job_paths" "$1" "$2" | path=$2/ awk '
 		function overlaps(given) { return index(ENVIRON["path"], given) == 1 || index(given, ENVIRON["path"]) == 1 }
@@ -121,12 +110,6 @@ describe_job() {
 		index(ENVIRON["path"], given) == 1 { is_named = 1 }
 		index(given, ENVIRON["path"]) == 1 && given != ENVIRON["path"] { is_ambiguous = 1 }
 		END { if (is_named && !is_ambiguous) print "named" }'
-	if [ "$program" = restic ] || ! { borg_entries "$1" "$2" 300 || printf '\nfailed\n'; } | grep -Eq '^failed$|"mode": "h'; then
-		echo plain
-	fi
-	if is_own_repository; then
-		echo own
-	fi
 }
 
 # restic_restore ID PATH TARGET, borg_restore ID PATH TARGET: restore the path as TARGET/PATH. The

@@ -131,7 +131,7 @@ archive() { there 'borg list --format "{id}" -a "$1"' "$1"; }
 pages() { there "busybox wget -qO- 127.0.0.1:8099/page; $engine exec site /busybox wget -qO- 127.0.0.1/page" | xargs; }
 
 # restore PATH SOURCE: set $place to where the data is, and $replace and $discard to the steps for it.
-# $strict is a replacement that does not even accept the risk of a host with containers.
+# $strict is a replacement that does not even accept the risk that all restored data has.
 restore()
 {
 	local data
@@ -149,6 +149,14 @@ permitted()
 	same "$(proposal_state "$id")" "$1" "$id ($said)"
 }
 apply() { propose_steps "$2" && permitted "$1"; } # STATE STEP
+has_risk() # PATTERN: the replacement needs `accept: rights`, and its review then names this risk.
+{
+	refuses 'accept: .origin, rights' "$replace"
+	propose_steps "$strict, accept: [origin, rights, setuid]"
+	review "$id"
+	holds "$view" "RISK: .*$1" "the review"
+	deck max proposal withdraw "$id" -m no >/dev/null
+}
 take_back() { id=$(propose "{revert: $id}") && permitted committed; }
 # Undo the restore that has made $place, as the host does if the apply key asks for it.
 # shellcheck disable=SC2016 # for the shell of the host

@@ -71,19 +71,17 @@ there 'mkdir -p /srv/volume/srv/t; cd /srv/volume; date >srv/t/file; borg create
 snapshot=$(there 'cd /srv/volume; restic backup .' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 for source in "/opt/restic, snapshot: '$snapshot'" "/opt/borg, snapshot: '$(archive relative)'"; do
 	restore /srv/t/file "repository: $source"
-	refuses 'does not name' "$strict, accept: rights"
+	has_risk 'does not name'
 done
 there 'cd /srv/volume; chown -R eve srv; borg create ::imitation srv'
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive imitation)'"
-refuses 'accept: .origin' "$strict, accept: rights"
+has_risk 'does not name'
 there 'cd /srv/volume; touch -d 2099-01-01 srv srv/t; find srv | borg create --paths-from-stdin ::listed'
 restore /srv/t/file "repository: /opt/borg, snapshot: '$(archive listed)'"
 refuses 'had the owner' "$replace"
 snapshot=$(there 'cd /srv/volume; restic backup srv/t /srv/t' | sed -n 's/^snapshot \(.*\) saved$/\1/p')
 restore /srv/t "repository: /opt/restic, snapshot: '$snapshot'"
-propose_steps "$strict, accept: [origin, rights, setuid]"
-review "$id"
-holds "$view" 'does not name' "the review"
+has_risk 'does not name'
 
 say "every account that could have put a link into the job's path counts"
 there 'mkdir -p /srv/shared/eve/app/data; chown -R daemon /srv/shared; chown eve /srv/shared/eve'
@@ -93,13 +91,10 @@ refuses 'daemon could have tricked' "$strict, accept: rights"
 restore /srv/shared "repository: /opt/restic, snapshot: '$snapshot'"
 refuses 'daemon could have tricked' "$strict, accept: rights"
 
-say "so does whoever can write to the repository, and a deeper path of the job"
-there 'chown eve /opt/restic/snapshots'
-restore /srv/t/site "$restic"
-refuses 'forge a snapshot' "$strict"
-there 'chown root /opt/restic/snapshots; borg create ::deeper /srv/t/site /srv/t/site/page'
+say "a deeper path of the job may have led through a link"
+there 'borg create ::deeper /srv/t/site /srv/t/site/page'
 restore /srv/t/site "repository: /opt/borg, snapshot: '$(archive deeper)'"
-refuses 'does not name just' "$strict"
+has_risk 'does not name'
 
 say "a forged archive writes nothing outside its directory, and redirects no mount"
 change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"

@@ -52,8 +52,7 @@ bring_back()
 	select_row 'restored /'
 	keys p
 	screen_wait 'r +replace' 60
-	# Data that ordinary accounts can write to has risks, which have to be accepted.
-	keys a
+	keys "${replace_key:-r}"
 	screen_approve 'web1 as myself' 'These are the right files.'
 	screen_wait 'committed as' 120
 	screen_close
@@ -120,7 +119,8 @@ screen_close
 for program in restic borg; do
 	say "a deleted directory comes back from $program"
 	on web1 rm -r "$lost"
-	bring_back $program srv '5%20 ü'
+	# One account's file in the directory of another is a risk, which has to be accepted.
+	replace_key=a bring_back $program srv '5%20 ü'
 	same "$(listing)" "$before" "the owners, modes and contents"
 done
 

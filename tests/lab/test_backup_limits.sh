@@ -27,7 +27,7 @@ refuses 'break-lock' "backup: /srv/t, do: restore, $keyed"
 
 say "a directory of which only a part was backed up is replaced only if that is accepted"
 restore /srv/part "$restic"
-refuses 'only a part.*press p and a' "$strict"
+refuses 'only a part.*press p and a' "$replace"
 replace_by_keys a "restored /srv/part"
 
 say "data that was in use is examined again, and outlasts the undo of its restore"

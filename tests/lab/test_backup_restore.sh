@@ -19,7 +19,6 @@ for source in "$restic" "$borg"; do
 	apply committed "$replace"
 	holds "$view" 'belong to root, daemon, eve' "the review"
 	holds "$view" 'ACCEPTED RISK: .* is missing' "the review"
-	[ "$source" = "$restic" ] || holds "$view" 'RISK: it may have hard links' "the review"
 	holds "$view" 'with ACLs.*: 2' "the review"
 	holds "$view" 'path reads "/srv/t/a .b' "the review"
 	same "$(describe "$odd/in")" "$before" "the directory"
@@ -31,7 +30,7 @@ done
 say "the data of a service and a container is replaced, rolled back and reverted"
 there 'echo new >/srv/t/site/page'
 restore /srv/t/site "$restic"
-refuses 'container that has mounted it could have tricked' "$strict"
+refuses 'cannot be proved genuine' "$strict"
 verify="verify: [{command: [/bin/false], host: $host}]" apply rolled-back "$replace"
 for name in site.service follower.service 'container site'; do holds "$view" "$name is stopped" "the review"; done
 until_true 20 "the pages" pages
@@ -44,7 +43,7 @@ same "$(pages)" 'new new' "the pages after the revert"
 say "it is deleted under them, and put back by keys"
 there 'rm -r /srv/t/site'
 restore /srv/t/site "$borg"
-replace_by_keys a 'restored by'
+replace_by_keys r 'restored by'
 same "$(pages)" 'old old' "the pages"
 
 say "a single file is not replaced while a job has it open"

@@ -251,9 +251,9 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 			doc_set_str(proposal, "runbook", check->runbook);
 		doc_set(proposal, "steps", steps);
 		add_verify(proposal, c->app->snap, check->name);
-		if (doc_get(pattern, "accept"))
+		if (doc_len(doc_get(pattern, "accept")) > 1)
 			add_entry(c->app, "a", "accept",
-				"the same, with the risks that its review lists", proposal);
+				"the same, even if accounts gain rights by it", proposal);
 		else
 			add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
 	}
