@@ -15,7 +15,7 @@
 
 # The demo has no other checks than these.
 checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load,
-  logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes,
+  logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes, qnetd,
   quorum, reachable, restarts, restic, services, smart, sudoers, tls-endpoints, units, updates, ups, wireguard, zpool]
 
 # The scene that follows when a unit is restarted: the first whose condition holds.
@@ -598,6 +598,18 @@ scenes:
       0x00000002          1    A,V,NMW 192.0.2.12 (local)
       0x00000000          1            Qdevice
   qnet:
+    qnetd.unit.out: "active\n"
+    qnetd.status.out: "Connected clients: 2\nConnected clusters: 1\n"
+    qnetd.list.out: |
+      Cluster "harbour":
+          Node ID 1:
+              Configured node list: 1, 2
+              Membership node list: 1, 2
+              Vote: No change (ACK)
+          Node ID 2:
+              Configured node list: 1, 2
+              Membership node list: 1, 2
+              Vote: No change (ACK)
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:5403 0.0.0.0:* users:(("corosync-qnetd",pid=1034,fd=3))
@@ -720,6 +732,14 @@ scenes:
       7e89d2a13077   jellyfin/jellyfin:10.10.3     Up About a minute (healthy)     jellyfin
       ec16ae183b0c   deluan/navidrome:0.58         Up 3 weeks                      navidrome
       aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
+  one-client:
+    qnetd.status.out: "Connected clients: 1\nConnected clusters: 1\n"
+    qnetd.list.out: |
+      Cluster "harbour":
+          Node ID 1:
+              Configured node list: 1, 2
+              Membership node list: 1
+              Vote: No change (ACK)
   alone:
     proxmox-nodes.cluster.out: |
       [{"type": "cluster", "name": "harbour", "nodes": 2, "quorate": 1},

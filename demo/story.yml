@@ -86,7 +86,8 @@ events:
       verify: [{check: containers, host: media}]
   - {at: 2026-11-24T06:40:00Z, sweep: {pve2: null, ci2: null, siem: null}}
   # The cluster keeps its quorum by the vote of qnet.
-  - {at: 2026-11-24T06:41:00Z, sweep: {pve2: down, ci2: down, siem: down, pve1: alone}}
+  - {at: 2026-11-24T06:41:00Z, sweep: {pve2: down, ci2: down, siem: down, pve1: alone, qnet: one-client}}
+  - {at: 2026-11-24T06:42:00Z, sweep: {qnet: null}}
   - at: 2026-11-24T06:52:00Z
     propose:
       title: unlock restic and back up again
@@ -99,5 +100,5 @@ events:
   - {at: 2026-11-24T07:11:48Z, sweep: all}
 
   # While the cockpit is open.
-  - {at: 2026-11-24T07:14:30Z, sweep: {pve2: up, pve1: pve1}}
+  - {at: 2026-11-24T07:14:30Z, sweep: {pve2: up, pve1: pve1, qnet: qnet}}
   - {at: 2026-11-24T07:14:50Z, sweep: {ci2: up, siem: up}}

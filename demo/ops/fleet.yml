@@ -13,7 +13,7 @@ hosts:
     replay: hosts/pve2
     tags: [linux, proxmox, cluster]
     without: [proxmox-backup-jobs] # pve1 reports them for the whole cluster
-  qnet: {transport: replay, replay: hosts/qnet, tags: [linux]}
+  qnet: {transport: replay, replay: hosts/qnet, tags: [linux, qnetd]}
   pbs:
     transport: replay
     replay: hosts/pbs

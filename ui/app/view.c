@@ -54,7 +54,7 @@ bool app_set_filter(struct app *a, const char *text)
 	else if (changed)
 		refresh_top(a);
 	if (changed && *text && app_list(a) && f == &app_list(a)->filter)
-		list_to(app_list(a), false); /* go to the first match of the new filter */
+		list_to_match(app_list(a));
 	return true;
 }
 

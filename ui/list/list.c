@@ -202,6 +202,21 @@ void list_to(struct list *l, bool last)
 		select_near(l, last ? l->row_count - 1 : 0);
 }
 
+void list_to_match(struct list *l)
+{
+	size_t best = 0;
+
+	for (size_t i = l->row_count; l->filter.text && !l->filter.tag && i-- > 0;) {
+		const struct snap_host *h = l->rows[i].ref.host;
+
+		if (h && filter_occurs(&l->filter, h->name))
+			best = i;
+		if (h && str_eq(h->name, l->filter.text))
+			break;
+	}
+	select_near(l, best);
+}
+
 bool list_is_marked(const struct list *l, size_t i)
 {
 	CLEANUP_FREE char *key = list_key(l, i);

@@ -120,6 +120,8 @@ void list_sort_worst(struct list *l);
 const struct row *list_row(const struct list *l);
 void list_move(struct list *l, long by);
 void list_to(struct list *l, bool last);
+/* Go to the host that the filter names, else to one whose name matches, else to the first row. */
+void list_to_match(struct list *l);
 /* Move the cursor to the row at screen position (x, y); false if there is no row. */
 bool list_click(struct list *l, int x, int y);
 bool list_is_marked(const struct list *l, size_t i);

@@ -39,7 +39,6 @@ static void refresh(struct app *a, void *state)
 	struct rows_input in = app_rows_input(a, &p->host);
 	struct err e;
 
-	runbook_pane_load(&p->runbook, a, c ? c->runbook : NULL, &p->about);
 	finding_finish(&p->finding);
 	diff_free(p->diff);
 	p->diff = NULL;
@@ -52,6 +51,9 @@ static void refresh(struct app *a, void *state)
 	if (!p->found)
 		return;
 	summary_update_finding(&p->finding, a->snap, app_now(a));
+	/* A runbook's heading names a fault, which would mislead beside a finding that is ok. */
+	runbook_pane_load(
+		&p->runbook, a, c && p->finding.state != FINDING_OK ? c->runbook : NULL, &p->about);
 	if (reader_series(a->reader, host, check, &p->past, &p->past_count, &e) < 0)
 		p->past_count = 0;
 	rows_fill(&p->recent, &rows_recent, &in);

@@ -281,7 +281,7 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 	const struct home *h = state;
 
 	if (action == DO_COMMAND)
-		return h->zoom ? NULL : "views";
+		return h->zoom ? NULL : "view/host";
 	if (action == DO_TIMELINE || (action == DO_NEXT_PANE && !has_guests(h)))
 		return h->zoom ? NULL : usual;
 	return usual;

@@ -11,8 +11,6 @@
 #include "model/guests.h"
 #include "ui/rows/rows.h"
 
-#define OTHERS_MAX 18 /* screen columns for the names of further failing checks */
-
 /* ---- a healthy host ---- */
 
 const struct metric *rows_metric(
@@ -96,28 +94,21 @@ static const char *after_name(const struct finding *f)
 	return str_starts(text, f->check) && text[n] == ' ' ? text + n + 1 : text;
 }
 
-/* Describe a host's worst problem in full; for other problems, name only the check. */
+/* Describe a host's worst problem in full, and count the others. The status line has them all. */
 static void describe_problems(
 	struct row *r, const struct finding **bad, size_t n, const struct rows_input *in)
 {
-	CLEANUP(buf_finish) struct buf others = {0}, status = {0};
+	CLEANUP(buf_finish) struct buf status = {0};
 	CLEANUP_FREE char *text = NULL;
 
 	qsort(bad, n, sizeof *bad, by_worst_then_newest);
 	text = localize_times(after_name(bad[0]), in->now_ms);
 	r->text = xasprintf("%s  %s", bad[0]->check, text);
-	for (size_t i = 1; i < n; i++) {
-		if (i > 1 && others.len + 2 + strlen(bad[i]->check) > OTHERS_MAX) {
-			buf_addf(&others, " +%zu", n - i);
-			break;
-		}
-		buf_addf(&others, "%s+%s", i > 1 ? " " : "", bad[i]->check);
-	}
 	buf_addf(&status, "%s on %s: %s", bad[0]->check, bad[0]->host, text_of(bad[0]));
 	for (size_t i = 1; i < n; i++)
 		buf_addf(&status, "  %s %s: %s", finding_state_sign(bad[i]->state, false),
 			bad[i]->check, text_of(bad[i]));
-	r->right = buf_take(&others);
+	r->right = n > 1 ? xasprintf("+%zu", n - 1) : xstrdup("");
 	r->status = localize_times(buf_str(&status), in->now_ms);
 	rows_show_remedy(r, bad[0], in);
 }

@@ -4,10 +4,15 @@
 #include "ui/rows/host.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
 #include "model/guests.h"
+
+#define GUEST_BACKUP_AGE                                                                           \
+	(8 * 86400) /* seconds for which a backup looks good; allows weekly jobs                   \
+		     */
 
 struct row *rows_add_link(struct list *l, const char *label, char *text, struct subject to)
 {
@@ -73,14 +78,17 @@ static void add_section(
 
 /* ---- is it well? ---- */
 
-/* Below a problem, name the last thing that was done to the host before it, if there is any. */
+/* Below a problem, name the last thing that was done to the host before it, but only once. */
 static void add_evidence(struct list *l, const struct finding *f, const struct list *recent)
 {
 	for (const struct row *r = recent->rows; r && r < recent->rows + recent->row_count; r++)
 		if (!r->sign && rows_is_just_before(r, f)) {
-			CLEANUP_FREE char *section = xasprintf("before %s", f->check);
+			CLEANUP_FREE char *key = xasprintf("before/%s", r->key);
 			CLEANUP_FREE char *text = xasprintf("↳ just before: %s", r->text);
-			struct row *copy = copy_row(l, section, r);
+
+			if (list_find(l, key) < l->row_count)
+				return;
+			struct row *copy = copy_row(l, "before", r);
 
 			str_set(&copy->text, text);
 			copy->dim = true;
@@ -93,7 +101,9 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 	CLEANUP(list_finish) struct list all = {0};
 	CLEANUP_FREE char *tags = strs_join(&h->tags, " ");
 	const char *access = NULL; /* says if the keys are not confined, or sudo is missing */
-	size_t problems = 0, ok = 0;
+	CLEANUP(buf_finish) struct buf text = {0};
+	const char *down = NULL; /* what the folded findings are about */
+	size_t problems = 0, ok = 0, folded = 0;
 	struct row *r;
 
 	rows_fill(&all, &rows_findings, &l->input);
@@ -103,6 +113,10 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 				f->condition != CONDITION_NOT_CHECKED && !f->folded;
 
 		ok += f->state == FINDING_OK;
+		folded += f->folded;
+		for (size_t k = 0; f->folded && k < f->item_count; k++)
+			if (finding_state_is_problem(f->items[k].state))
+				down = down ? "other hosts" : f->items[k].name;
 		if (f->state == FINDING_OK && str_eq(f->check, "reachable"))
 			access = f->summary;
 		if (!is_shown && !l->filter.text) /* a filter searches all findings */
@@ -111,13 +125,19 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 		str_set(&r->name, f->check);
 		r->age_ms = all.rows[i].age_ms;
 		r->stale = all.rows[i].stale;
-		if (finding_state_is_problem(f->state) && !problems++)
+		problems += finding_state_is_problem(f->state);
+		if (finding_state_is_problem(f->state))
 			add_evidence(l, f, recent);
 	}
-	r = rows_add_link(l, "Checks",
-		h->checked ? xasprintf("%zu of %zu are ok%s%s", ok, h->finding_count,
-				     access ? " · " : "", access ? access : "")
-			   : xstrdup("not checked yet"),
+	if (h->state == FINDING_UNREACHABLE && !ok)
+		buf_adds(&text, "unknown while it is down");
+	else
+		buf_addf(&text, "%zu of %zu are ok", ok, h->finding_count);
+	if (down)
+		buf_addf(&text, ", %zu reported with %s", folded, down);
+	if (access)
+		buf_addf(&text, " · %s", access);
+	r = rows_add_link(l, "Checks", xstrdup(h->checked ? buf_str(&text) : "not checked yet"),
 		(struct subject){.host = h->name, .list = &rows_findings});
 	free(r->status);
 	r->status = xasprintf("tags: %s", *tags ? tags : "none");
@@ -134,12 +154,14 @@ static void add_node(struct list *l, const struct snap_host *h)
 
 	if (g)
 		rows_add_link(l, "Runs on",
-			xasprintf("%s, as %s %s%s%s", g->node->name, g->kind, g->vmid,
-				note ? "; " : "", note ? note : ""),
+			xasprintf("%s%s, as %s %s%s%s", g->node->name,
+				g->node->state == FINDING_UNREACHABLE ? " (which is down)" : "",
+				g->kind, g->vmid, note ? "; " : "", note ? note : ""),
 			(struct subject){.host = g->node->name});
 	else if (l->input.snap->guest_count &&
 		 !snapshot_finding(l->input.snap, h->name, GUESTS_CHECK))
-		rows_add_link(l, "Runs on", xstrdup(note ? note : "no known Proxmox node"),
+		rows_add_link(l, "Runs on",
+			xstrdup(note ? note : "probably its own hardware, or another hypervisor"),
 			(struct subject){.type = SUBJECT_LIST, .list = &rows_tree})
 			->dim = !note;
 }
@@ -185,6 +207,7 @@ void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
 	const struct snapshot *s = l->input.snap;
 	const struct metric *own = rows_metric(s, h, "quorum", "own_votes");
 	const struct metric *spare = rows_metric(s, h, "quorum", "spare");
+	const struct finding *witness = snapshot_finding(s, h->name, "qnetd");
 	CLEANUP(list_finish) struct list lost = {0};
 
 	add_node(l, h);
@@ -192,6 +215,10 @@ void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
 		show_state(rows_add_link(&lost, "/quorum", xstrdup("the quorum of its cluster"),
 				   (struct subject){.host = h->name, .check = "quorum"}),
 			FINDING_WARN);
+	for (size_t i = 0; witness && i < witness->item_count; i++)
+		rows_add_link(&lost, witness->items[i].name,
+			xasprintf("a vote in the cluster %s", witness->items[i].name),
+			(struct subject){.host = h->name, .check = "qnetd"});
 	add_dependents(&lost, s, h->name);
 	for (size_t i = 0; i < lost.row_count; i++)
 		lost.rows[i].right = xstrdup("goes down with it");
@@ -206,14 +233,29 @@ void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
 static void add_guest_backup(struct list *l, const struct guest *g, int64_t now_ms)
 {
 	struct value by = values_find(g->backup_values, "by");
+	bool is_good = guest_backup_is_whole(g) && now_ms / 1000 - g->saved < GUEST_BACKUP_AGE;
 	char ago[AGO_MAX];
 
 	ago_format(ago, now_ms - g->saved * 1000);
-	rows_add_link(l, "guest",
-		xasprintf("%s, %.*s, %s",
-			guest_backup_is_whole(g) ? "the whole guest" : "a part of the guest",
-			(int)by.len, by.len ? by.text : "", ago),
-		(struct subject){.type = SUBJECT_LIST, .list = &rows_backups});
+	show_state(rows_add_link(l, "guest",
+			   xasprintf("%s, %.*s, %s",
+				   guest_backup_is_whole(g) ? "the whole guest"
+							    : "a part of the guest",
+				   (int)by.len, by.len ? by.text : "", ago),
+			   (struct subject){.type = SUBJECT_LIST, .list = &rows_backups}),
+		is_good ? FINDING_OK : FINDING_SUGGESTION);
+}
+
+/* True for a series that is named after another guest or host: "vm/100", "nas" or "nas:/tank". */
+static bool is_backup_of_other(
+	const struct snapshot *s, const struct snap_host *h, const struct row *r)
+{
+	const char *item = r->subject.item ? r->subject.item : "";
+	CLEANUP_FREE char *name = xstrndup(item, strcspn(item, ": "));
+
+	if (str_starts(name, "vm/") || str_starts(name, "ct/"))
+		return !h->guest || !str_eq(name + 3, h->guest->vmid);
+	return snapshot_host(s, name) && !str_eq(name, h->name);
 }
 
 /* Add a service's time, or a container's memory and image, to the text of its row. */
@@ -242,24 +284,30 @@ static void add_table(
 	struct list *l, const struct snap_host *h, const char *view, size_t most, const char *none)
 {
 	static const char *const quiet[] = {COVERAGE_CHECK, "saved-data", SERVICES_CHECK, NULL};
+	static const char *const stores[] = {"pbs-backups", "borg", "restic", NULL};
 	const struct rows_source *source = rows_source_find(l->input.snap, view);
 	struct subject all = {.type = SUBJECT_LIST, .list = source, .host = h->name};
-	CLEANUP(list_finish) struct list table = {.wide = true}, rows = {0};
+	CLEANUP(list_finish) struct list table = {.wide = true}, rows = {0}, others = {0};
 
 	if (source == &rows_backups && guest_confirmed(h) && h->guest->saved)
 		add_guest_backup(&rows, h->guest, l->input.now_ms);
 	rows_fill(&table, source, &l->input);
 	for (size_t i = 0; i < table.row_count; i++) {
 		const struct row *r = list_at(&table, i);
+		bool is_other =
+			str_in(r->subject.check, stores) && is_backup_of_other(l->input.snap, h, r);
 
 		/* "No volume has data" would look like a good backup. Problems have their own rows.
 		 */
 		if (r->ref.item || !str_in(r->subject.check, quiet))
-			add_figures(copy_row(&rows, view, r), r->ref.item);
+			add_figures(copy_row(is_other ? &others : &rows, view, r), r->ref.item);
 	}
 	if (!rows.row_count && none)
-		rows_add_link(&rows, view, xstrdup(none), all)->dim = true;
+		rows_add_link(&rows, view,
+			xstrdup(others.row_count ? "none of its own are known" : none), all)
+			->dim = true;
 	add_section(l, source->title, &rows, most, all);
+	add_section(l, "Backups of", &others, most, all);
 }
 
 void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)

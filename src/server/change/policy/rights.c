@@ -162,7 +162,7 @@ static char *summary_of(const struct rights *r)
 	struct buf out = {0};
 
 	if (!host_has_runner(r->h))
-		return xstrdup("the agent may only read findings: the host has no boundary");
+		return xstrdup("the agent may only read findings: it can change nothing here");
 	for (enum action a = 0; a < ACTION_FORBID; a++)
 		for (size_t i = 0; i < r->steps[a].n && out.len < 400; i++)
 			buf_addf(&out, "%s%s", out.len ? "; " : "if you approve, the agent may ",
