@@ -15,6 +15,13 @@ apt() {
 # dpkg does not bring back a configuration file that a file step has removed, and the package may fail without it.
 with_missing='-o Dpkg::Options::=--force-confmiss'
 
+# Proxmox supports only full upgrades, because its new packages often replace old ones.
+if is_node; then
+	upgrade_all=dist-upgrade with_removals='upgrade all'
+else
+	upgrade_all='--with-new-pkgs upgrade' with_removals='use do: install'
+fi
+
 # Run apt, and print the end of its output only if it fails.
 run_apt() {
 	if apt "$@" >"$dir/apt" 2>&1; then
@@ -30,10 +37,19 @@ simulate() {
 	local said
 	if ! said=$(apt --simulate "$@" 2>&1); then
 		refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ' |
-			sed '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
+			sed -e "/remove is disabled/s/[.]*\$/; to allow that, $with_removals/" \
+				-e '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
 	fi
 	printf '%s\n' "$said" | sed -nE -e 's/^Inst (\S+) \[(\S+)\] \((\S+).*/\1 \2 \3/p' \
 		-e 's/^Inst (\S+) \((\S+).*/\1 - \2/p' -e 's/^(Remv|Purg) (\S+) \[(\S+)\].*/\2 \3 -/p' | sort
+}
+
+# Print the packages that an upgrade of all leaves at an old version.
+kept_back() {
+	if [ "$verb $object" = 'upgrade all' ]; then
+		# shellcheck disable=SC2086 # a list of words
+		apt --simulate $upgrade_all 2>/dev/null | awk '/^[^ ]/ { listed = /kept back|deferred/; next } listed'
+	fi
 }
 
 # Packages from one source must often have the same version, so pin them all.
@@ -53,6 +69,8 @@ simulate_version() {
 
 # exact 2|3: print the arguments that make apt install the old (2) or the new (3) versions.
 exact() {
+	# Otherwise apt would add the packages of the same source that it has kept back.
+	echo '-o APT::Get::Upgrade-By-Source-Package=false'
 	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }'
 }
 
@@ -170,6 +188,9 @@ do_state() {
 		[ "$object" = all ] || refuse "refresh takes only the name all"
 		return
 	fi
+	if [ "$verb" = upgrade ]; then
+		need_idle_node
+	fi
 	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
 		true
 	if [ -n "$unfinished" ]; then
@@ -177,7 +198,7 @@ do_state() {
 	fi
 	# shellcheck disable=SC2086 # a list of words
 	case $verb:$object:$p_version in
-	upgrade:all:) moves=$(simulate --with-new-pkgs upgrade) ;;
+	upgrade:all:) moves=$(simulate $upgrade_all) ;;
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
 	install:*:) moves=$(simulate install $names) ;;
@@ -190,6 +211,10 @@ do_state() {
 		fi
 		;;
 	esac
+	name=$(printf '%s\n' "$moves" | awk '$1 ~ /^(proxmox-ve|pve-manager)$/ && $3 == "-" { print $1; exit }')
+	if [ -n "$name" ]; then
+		refuse "apt would remove $name, and so Proxmox itself: check that the package sources of Debian and Proxmox are complete and for the same release"
+	fi
 	# The runner has checked only the named packages against the boundary. Check their
 	# dependencies too.
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
@@ -265,6 +290,19 @@ show_side_effects() {
 	done)
 }
 
+# Say where the step does more or less than its words suggest.
+show_extent() {
+	if [ "$verb" != remove ]; then
+		# shellcheck disable=SC2046 # a list of words
+		list 'warn apt REMOVES' $(old simulation | awk '$3 == "-" { print $1 }')
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	list 'warn KEPT BACK by a hold or by dependencies (name them in a step to learn why):' $(kept_back)
+	if is_node && [ "$verb" = upgrade ] && [ "$object" != all ]; then
+		echo "warn Proxmox expects all packages of a node to be upgraded together"
+	fi
+}
+
 do_show() {
 	local name from to lost
 	if [ "$verb" = refresh ]; then
@@ -280,6 +318,7 @@ do_show() {
 			echo "add $name $to"
 		fi
 	done
+	show_extent
 	if [ -z "$state" ]; then
 		echo "warn apt has nothing to do"
 		echo "revert"
@@ -322,6 +361,8 @@ do_apply() {
 		run_apt --error-on=any update
 		return
 	fi
+	# shellcheck disable=SC2046 # a list of words
+	list 'KEPT BACK:' $(kept_back)
 	[ -n "$state" ] || return 0
 	# The package lists may have changed since the review, so simulate again.
 	# shellcheck disable=SC2046 # a list of words

@@ -9,6 +9,7 @@
 #include "server/change/apply/reboots.h"
 #include "config/proposal/proposal.h"
 #include "model/fleet/check.h"
+#include "model/guests.h"
 
 /* Count the snapshots that precede other steps on hosts. They run at the start of the first wave.
  */
@@ -76,10 +77,11 @@ bool waves_keep_order(const struct proposal *p)
 	return list_hosts(&hosts, p) && !same_on_all(p, &hosts);
 }
 
-static bool has_quorum_check(const struct host *h, const struct catalogue *c)
+static bool is_voter_or_node(const struct host *h, const struct catalogue *c)
 {
 	for (size_t i = 0; h && i < c->check_count; i++)
-		if (c->checks[i].pane == PANE_QUORUM && check_applies(&c->checks[i], h))
+		if ((c->checks[i].pane == PANE_QUORUM || str_eq(c->checks[i].name, GUESTS_CHECK)) &&
+			check_applies(&c->checks[i], h))
 			return true;
 	return false;
 }
@@ -98,7 +100,7 @@ void waves_make(struct waves *out, const struct proposal *p, const struct fleet 
 		 * Change these hosts one at a time: keep_quorum assumes that only one member is
 		 * lost, and a rebooting host may be the standby or the jump host of another.
 		 */
-		bool alone = has_quorum_check(fleet_host(f, hosts.v[i]), c) ||
+		bool alone = is_voter_or_node(fleet_host(f, hosts.v[i]), c) ||
 			     proposal_reboots(p, hosts.v[i]);
 
 		if (!wave || (!keep_order && (alone || wave->n == room))) {

@@ -15,8 +15,8 @@
 struct catalogue;
 
 /* Add the waves of a plan to `out`, in the order in which the steps name the hosts. A host that has
- * a quorum check or is rebooted is a wave by itself. A plan that goes back and forth between hosts
- * with different steps is a single wave, to preserve the order of the steps. */
+ * a quorum check or guests, or is rebooted, is a wave by itself. A plan that goes back and forth
+ * between hosts with different steps is a single wave, to preserve the order of the steps. */
 void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
 	const struct catalogue *c);
 
