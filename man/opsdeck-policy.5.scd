@@ -131,9 +131,13 @@ A change is refused if it breaks any limit that applies to one of its steps.
 *keep_quorum*
 	How many votes the cluster must still be able to lose while the host is down.
 	With 0, the cluster must keep running; with 1, it must also survive the loss
-	of one more vote. The votes are counted again before each later wave. Members
+	of one more vote. The votes are counted again before each wave. Members
 	in a single wave count as down together. A host that has no quorum already
 	may be changed, so that it can be repaired. Guest steps do not take their node down.
+
+	A step that stops a host with the check qnetd, its guest, its node or its daemon, or
+	that changes its packages, counts as the loss of the quorum device. This holds for every
+	cluster that has such a device, if the limit applies to the reboot of one of its members.
 
 # AUTOMATIC CHANGES
 

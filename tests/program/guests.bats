@@ -372,10 +372,12 @@ setup()
 	confirm 'host: web'
 	review "$(steps '{reboot: now, host: pve1}')"
 	has "$view" "going down on pve1: web, CT 102 (resolver), probably dns"
-	has "$view" "not set to start at boot: CT 102 (resolver)"
+	lacks "$view" "not set to start at boot"
 	has "$view" "LAST RESOLVER goes down: dns"
 	has "$view" "LOSES THE VOTE of: dns"
 	has "$view" "loses its route to: inner"
+	review "$(steps "{command: [$tmp/reboot], host: pve1}")"
+	has "$view" "not set to start at boot: CT 102 (resolver)"
 
 	review "$(steps '{guest: 102, do: set, cores: 2, host: pve1}')"
 	has "$view" "guest 102 on pve1: in no known backup"

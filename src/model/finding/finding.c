@@ -155,3 +155,11 @@ bool finding_names_problem(const char *s)
 
 	return finding_verdict_parse(s, &state) && state != FINDING_OK;
 }
+
+double finding_metric(const struct finding *f, const char *name, double missing)
+{
+	for (size_t i = 0; i < f->metric_count; i++)
+		if (str_eq(f->metrics[i].name, name))
+			return f->metrics[i].value;
+	return missing;
+}

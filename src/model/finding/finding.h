@@ -85,6 +85,8 @@ struct finding {
 };
 
 void finding_finish(struct finding *f);
+/* Return the value of the finding's metric of this name, or `missing` if it has none. */
+double finding_metric(const struct finding *f, const char *name, double missing);
 void findings_free(struct finding *f, size_t n);
 
 const char *finding_state_name(enum finding_state s);

@@ -9,6 +9,7 @@
 #include "config/proposal/review.h"
 #include "model/guests.h"
 #include "server/change/apply/reboots.h"
+#include "server/change/apply/waves.h"
 #include "server/change/policy/internal.h"
 
 #define BASTION_MIN_MIB 256
@@ -186,6 +187,60 @@ static void lose_guest(
 		strs_add(&l->for_good, l->guests.v[before]);
 }
 
+static void find_losses(struct losses *l, const struct decide_input *in, const struct step *s)
+{
+	const struct guest *g = guest_on_node(in->snap, s->host, step_guest(s));
+
+	if (g && guest_downtime(s, g))
+		lose_guest(l, in, g, false);
+	else if (host_downtime(s))
+		strs_add(&l->hosts, s->host);
+	/* The list grows meanwhile, since a guest can be a node itself. A reboot step starts the
+	 * guests of its own host again. */
+	for (size_t h = 0; h < l->hosts.n; h++)
+		for (size_t k = 0; k < in->snap->guest_count; k++)
+			if (str_eq(in->snap->guests[k].node->name, l->hosts.v[h]))
+				lose_guest(
+					l, in, &in->snap->guests[k], h || !step_is(s, TYPE_REBOOT));
+}
+
+/* True if the step may stop the daemon of a quorum device, without stopping its host. */
+static bool may_stop_qnetd(const struct step *s)
+{
+	CLEANUP_FREE char *words = s->argv.n ? strs_join(&s->argv, " ") : xstrdup(s->object);
+
+	if (step_is(s, TYPE_PACKAGE))
+		return !str_eq(s->verb, "refresh");
+	return strstr(words, "qnetd") && !strstr(words, "qnetd-tool") && !step_changes_path(s);
+}
+
+void decide_device_losses(struct strs *down, const struct decide_input *in)
+{
+	CLEANUP(strs_finish) struct strs changed = {0}, stopped_from = {0};
+
+	for (size_t i = 0; in->snap && i < act_count(in->p); i++) {
+		CLEANUP(losses_finish) struct losses l = {0};
+		struct step s;
+
+		if (!act_at(in->p, i, &s) || !s.host)
+			continue;
+		find_losses(&l, in, &s);
+		if (may_stop_qnetd(&s))
+			strs_add_once(&l.hosts, s.host);
+		for (size_t k = 0; k < l.hosts.n; k++)
+			if (snapshot_finding(in->snap, l.hosts.v[k], "qnetd")) {
+				strs_merge(down, &l.hosts);
+				strs_add_once(&stopped_from, s.host);
+			}
+		/* Steps of one wave follow each other before the votes are back. */
+		if (i < in->p->step_count && !step_guest(&s) &&
+			(strs_has(&stopped_from, s.host) || waves_keep_order(in->p)))
+			strs_add_once(&changed, s.host);
+	}
+	if (down->n)
+		strs_merge(down, &changed);
+}
+
 static void add_line(
 	struct review *out, enum finding_state state, const char *text, const struct strs *names)
 {
@@ -270,17 +325,7 @@ void add_downtime_risks(struct review *out, const struct decide_input *in)
 			review_add_risk(out, FINDING_WARN,
 				"the snapshot is of %s %s, which is no confirmed host", g->kind,
 				g->vmid);
-		if (g && guest_downtime(&s, g))
-			lose_guest(&l, in, g, false);
-		else if (host_downtime(&s))
-			strs_add(&l.hosts, s.host);
-		else
-			continue;
-		/* The list grows meanwhile, since a guest can be a node itself. */
-		for (size_t h = 0; h < l.hosts.n; h++)
-			for (size_t k = 0; k < in->snap->guest_count; k++)
-				if (str_eq(in->snap->guests[k].node->name, l.hosts.v[h]))
-					lose_guest(&l, in, &in->snap->guests[k], true);
+		find_losses(&l, in, &s);
 		text = xasprintf("%sdown on %s",
 			l.has_bastion ? "THE BASTION is among what goes " : "going ", s.host);
 		add_line(out, l.has_bastion ? FINDING_CRIT : FINDING_WARN, text, &l.guests);

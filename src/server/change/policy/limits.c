@@ -139,6 +139,50 @@ static char *check_quorum(
 		h->spare - h->votes, h->spare - h->votes == 1 ? "" : "s", keep);
 }
 
+/* Return the votes that a quorum device gives, according to a member's check quorum (may be NULL).
+ */
+static double device_votes(const struct finding *f, int64_t now_ms)
+{
+	for (size_t i = 0; f && !finding_is_stale(f, now_ms) && i < f->item_count; i++)
+		if (str_eq(f->items[i].name, "qdevice"))
+			return values_find(f->items[i].values, "votes").number;
+	return 0;
+}
+
+/* Check keep_quorum for a plan that stops a quorum device. All clusters with a device may use it.
+ */
+static char *check_device(const struct policy_limit *l, const struct decide_input *in)
+{
+	CLEANUP(strs_finish) struct strs down = {0};
+	double lost = 0;
+
+	if (l->keep_quorum >= 0)
+		decide_device_losses(&down, in);
+	for (size_t i = 0; i < down.n; i++) {
+		const struct finding *f = snapshot_finding(in->snap, down.v[i], "quorum");
+
+		lost += device_votes(f, in->now_ms) > 0 ? finding_metric(f, "own_votes", 1) : 0;
+	}
+	for (size_t i = 0; down.n && i < in->snap->host_count; i++) {
+		struct step s = {.type = (char *)TYPE_REBOOT,
+			.verb = (char *)"host",
+			.object = (char *)"now",
+			.host = in->snap->hosts[i].name};
+		const struct finding *f = snapshot_finding(in->snap, s.host, "quorum");
+		double votes = device_votes(f, in->now_ms);
+		CLEANUP_FREE char *mismatch = scope_mismatch(&l->scope, in, &s);
+
+		if (votes > 0 && !mismatch &&
+			finding_metric(f, "spare", 0) - votes - lost < l->keep_quorum)
+			return xasprintf("the cluster of %s cannot spare its quorum device %s",
+				s.host,
+				lost > 0 ? "and a node at once: change them one after the other, "
+					   "or move the device off that node"
+					 : "now: bring its other votes back first");
+	}
+	return NULL;
+}
+
 static char *check_limit(
 	const struct policy_limit *l, const struct decide_input *in, const struct strs *hosts)
 {
@@ -167,7 +211,7 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 		bool concerned = hosts_in_scope(&hosts, l, in);
 		CLEANUP_FREE char *why = concerned ? check_limit(l, in, &hosts) : NULL;
 
-		if (why)
+		if (why || (why = check_device(l, in)))
 			strs_addf(&v->explain, "%s: refuses, %s", name, why);
 		else
 			strs_addf(&v->explain, "%s: %s", name,
@@ -192,6 +236,8 @@ char *decide_quorum(const struct decide_input *in)
 		hosts_in_scope(&hosts, l, in);
 		for (size_t k = 0; !why && k < hosts.n; k++)
 			why = check_quorum(l->keep_quorum, in, &hosts, hosts.v[k]);
+		if (!why)
+			why = check_device(l, in);
 	}
 	return why;
 }

@@ -65,6 +65,8 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 
 /* Why a keep_quorum limit refuses the plan, or NULL. The caller frees the result. */
 char *decide_quorum(const struct decide_input *in);
+/* Add the quorum devices that the plan stops, and the hosts that are down at the same time. */
+void decide_device_losses(struct strs *down, const struct decide_input *in);
 
 /* Append the risks for quorum, other hosts and data to a review. The policy is not used. */
 void decide_risks(struct review *out, const struct decide_input *in);

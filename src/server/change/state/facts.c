@@ -14,19 +14,12 @@
 #include "base/codec/json.h"
 #include "server/state/snapshot.h"
 #include "config/estate.h"
+#include "config/proposal/proposal.h"
 #include "model/fleet/hours.h"
 #include "server/sweep/batch.h"
 
 /* The longest period that a budget in policy.yml can have (see config/policy.c). */
 #define LOOK_BACK_MS ((int64_t)30 * 86400 * 1000)
-
-static double metric_of(const struct finding *f, const char *name, double missing)
-{
-	for (size_t i = 0; i < f->metric_count; i++)
-		if (str_eq(f->metrics[i].name, name))
-			return f->metrics[i].value;
-	return missing;
-}
 
 /* True for a backup check that reports the age of backups in the metric "age". */
 static bool reports_backup_age(const struct check *c)
@@ -62,7 +55,7 @@ static int64_t backup_age(const struct estate *in, const struct snapshot *snap, 
 	for (size_t i = 0; h && i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
 		const struct finding *f = snapshot_finding(snap, host, c->name);
-		double age = f ? metric_of(f, "age", -1) : -1;
+		double age = f ? finding_metric(f, "age", -1) : -1;
 
 		if (!check_applies(c, h) || !reports_backup_age(c) ||
 			(skips_guests &&
@@ -148,13 +141,13 @@ static struct doc *read_coverage(const struct server_core *core, const char *hos
 
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms)
 {
-	double spare = metric_of(f, "spare", -1);
+	double spare = finding_metric(f, "spare", -1);
 
 	if (!str_eq(f->check, "quorum"))
 		return;
 	h->in_cluster = true;
 	h->is_out = f->state == FINDING_CRIT && spare < 0 && !finding_is_stale(f, now_ms);
-	h->votes = (int)metric_of(f, "own_votes", 1);
+	h->votes = (int)finding_metric(f, "own_votes", 1);
 	h->spare = finding_is_stale(f, now_ms) || spare < 0 ? -1 : (int)spare;
 }
 
@@ -233,7 +226,7 @@ void change_facts_finish(struct change_facts *f)
 struct recount {
 	struct server_core *core;
 	const struct proposal *wave;
-	const char *proposer;
+	const struct snap_proposal *p;
 	quorum_fn *fn;
 	void *arg;
 };
@@ -246,13 +239,16 @@ static int judge_quorum(const struct recount *r, struct err *e)
 
 	if (change_facts_read(&facts, r->core, r->wave, e))
 		return -1;
-	/* Enforce keep_quorum even if quorum is lost: this change may have caused the loss. */
-	for (size_t i = 0; i < facts.host_count; i++)
+	/* Enforce keep_quorum even if quorum is lost, if an earlier wave may have caused that. */
+	for (size_t i = 0; r->p->state != PROPOSAL_APPROVED && i < facts.host_count; i++)
 		facts.hosts[i].is_out = false;
 	why = decide_quorum(&(struct decide_input){.p = r->wave,
 		.fleet = r->core->estate->fleet,
 		.policy = r->core->estate->policy,
-		.proposer = r->proposer,
+		.proposer = r->p->proposer,
+		.snap = facts.snap,
+		.own_macs = facts.own_macs,
+		.now_ms = clock_wall(r->core->clock),
 		.week_minute = week_minute(clock_wall(r->core->clock)),
 		.hosts = facts.hosts,
 		.host_count = facts.host_count});
@@ -261,12 +257,11 @@ static int judge_quorum(const struct recount *r, struct err *e)
 	return rc;
 }
 
-static void on_recounted(void *arg, struct host_result *result)
+static void on_recounted(void *arg)
 {
 	CLEANUP_FREE struct recount *r = arg;
 	struct err e = {0};
 
-	(void)result; /* the quorum check's result is read from the store instead */
 	r->fn(r->arg, judge_quorum(r, &e) ? &e : NULL);
 }
 
@@ -283,29 +278,28 @@ static bool needs_recount(const struct estate *in, const char *host)
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg)
 {
-	const char *host = NULL; /* a cluster member is always alone in its wave */
-	const struct check *check;
-	const struct host *h;
-	struct recount *r;
-	struct err e = {0};
+	const struct fleet *f = core->estate->fleet;
+	struct batch_spec batch = {
+		.core = core, .fresh = true, .store = true, .on_done = on_recounted};
+	CLEANUP(strs_finish) struct strs down = {0};
+	size_t cap = 0;
 
-	for (size_t i = 0; !host && i < wave->step_count; i++)
-		host = wave->steps[i].host;
-	if (!needs_recount(core->estate, host)) {
+	decide_device_losses(
+		&down, &(struct decide_input){
+			       .p = wave, .snap = core_snapshot(core, NULL), .own_macs = ""});
+	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++)
+		if ((down.n || proposal_has_step_on(wave, h->name)) &&
+			needs_recount(core->estate, h->name)) {
+			CLEANUP_FREE struct batch_item *item =
+				batch_one(h, catalogue_check(core->estate->catalogue, "quorum"));
+
+			*ARR_ADD(batch.items, batch.item_count, cap) = *item;
+		}
+	if (!batch.item_count) {
 		fn(arg, NULL);
 		return;
 	}
-	if (batch_find(&h, &check, core, host, "quorum", &e)) {
-		fn(arg, &e);
-		return;
-	}
-	r = xcalloc(1, sizeof *r);
-	*r = (struct recount){core, wave, c->row.p.proposer, fn, arg};
-	batch_start(&(struct batch_spec){.core = core,
-		.items = batch_one(h, check),
-		.item_count = 1,
-		.fresh = true,
-		.store = true,
-		.on_host = on_recounted,
-		.arg = r});
+	batch.arg =
+		xmemdup(&(struct recount){core, wave, &c->row.p, fn, arg}, sizeof(struct recount));
+	batch_start(&batch);
 }

@@ -135,9 +135,9 @@ void change_risks(struct review *out, const struct server_core *core, const stru
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 
 /*
- * If the policy has keep_quorum and `wave` changes a member of a cluster, count the cluster's votes
- * again. `fn` is called once, perhaps immediately, with the refusal or NULL. Borrows `c` and `wave`
- * until then.
+ * If the policy has keep_quorum and `wave` changes a member of a cluster or stops its quorum
+ * device, count the votes again. `fn` is called once, perhaps immediately, with the refusal or
+ * NULL. Borrows `c` and `wave` until then.
  */
 typedef void quorum_fn(void *arg, const struct err *e);
 void change_check_quorum(struct server_core *core, const struct change *c,
