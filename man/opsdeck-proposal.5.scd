@@ -386,8 +386,8 @@ or arguments for that.
 # WAVES
 
 A change of several hosts goes to the first host that its steps name, then to the
-next two, then four, and so on. A host that has a quorum check or is rebooted is
-always a wave by itself. Each wave is applied and verified before the next one starts.
+next two, then four, and so on. A host that has a quorum check, is a Proxmox node
+or is rebooted is always a wave by itself. Each wave is applied and verified before the next one starts.
 
 Snapshots of guests without a *name* must be the first steps. They are all taken at the
 start of the first wave, and expire only if the last wave succeeds.
@@ -468,6 +468,10 @@ configuration files, running services that use the packages, and signs that a
 reboot will be needed. It refuses an upgrade that would remove or downgrade a
 package or change a held one, and a host on which dpkg has not finished. The
 proposal becomes outdated if the simulation changes.
+
+An upgrade of *all* lists the packages that apt keeps back. On a Proxmox node it is a
+dist-upgrade, and the review names the packages that this removes. No step removes
+proxmox-ve or pve-manager.
 
 apt waits up to 60 seconds for the lock, and is never killed. Questions get their
 default answers. A package may restart its own services; opsdeck restarts only what
@@ -647,10 +651,20 @@ steps:
 ```
 
 The review lists the checks that must be ok again before the next host follows. The limit
-*keep_quorum* in *opsdeck-policy*(5) refuses the reboot of a cluster member whose vote is
-needed. It does not count a quorum device; the review warns of that instead. If the change
-fails, the other steps on that host are rolled back without a second reboot. The bastion
-itself has to be rebooted by hand.
+*keep_quorum* in *opsdeck-policy*(5) refuses the reboot of a cluster member or quorum device
+whose vote is needed. If one of the checks fails, the other steps on that host are rolled back
+without a second reboot.
+
+A Proxmox node is not upgraded or rebooted while it backs up, restores, clones or moves a guest.
+If such a task begins during the node's earlier steps, the reboot waits up to 55 minutes for it.
+After the boot, the node starts the guests that ran before, also those without onboot. If one
+of them stays off, or a service of a confirmed guest does not come back, the change stops and
+names it. Guests are not migrated first.
+
+A change may reboot the bastion or its node. If the server is stopped while it waits for a
+reboot, the next server verifies that host and goes on with the others. The rest becomes a new
+proposal instead if two hours have passed, if anything that the approval binds has changed, or
+if a step needs the approver's session for a secret or a test login.
 
 # SEE ALSO
 

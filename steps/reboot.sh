@@ -14,22 +14,65 @@ reason() {
 	fi
 }
 
+guests_unit=/etc/systemd/system/opsdeck-guests.service
+guests_link=/etc/systemd/system/multi-user.target.wants/opsdeck-guests.service
+
+# Print the numbers of the running guests, separated by commas.
+running_guests() {
+	{
+		pct list | awk '$2 == "running" { print $1 }'
+		qm list | awk 'NF > 3 && $(NF - 3) == "running" { print $1 }'
+	} | grep -x '[0-9]\+' | paste -sd ,
+}
+
+# Let the next boot start the guests that run now, by a unit that removes itself. The server cannot
+# do that, because it may need one of them to reach this node.
+remember_guests() {
+	local guests
+	guests=$(running_guests)
+	[ -n "$guests" ] || return 0
+	printf '%s\n' '[Unit]' 'Description=opsdeck: start the guests that ran before the reboot' \
+		After=pve-guests.service '' '[Service]' Type=oneshot KillMode=process \
+		"ExecStart=/bin/rm -f $guests_unit $guests_link" \
+		"ExecStart=-/usr/bin/pvenode startall --force 1 --vms $guests" >$guests_unit
+	ln -sf $guests_unit $guests_link
+	sync $guests_unit "${guests_unit%/*}" "${guests_link%/*}"
+	echo "guests to be started again: $guests"
+}
+
+# A backup may have begun during the earlier steps. Wait for it, since a refusal would roll them back.
+await_idle_node() {
+	local end
+	read_clock
+	end=$((now + 3300 * 100))
+	while [ -n "$(copying_task)" ] && [ "$now" -lt $end ]; do
+		sleep 2
+		[ ! -h "$dir/../verdict" ] || refuse "the change was stopped before the reboot"
+		read_clock
+	done
+	need_idle_node
+}
+
 # ---- phases
 
-# No check counts the vote of a quorum device, so the approved state lists the clusters that use it.
+# The approved state lists the clusters that use this quorum device, since their nodes may not be watched.
 do_state() {
 	need_root
 	[ -d /run/systemd/system ] || refuse "this host does not run systemd: use a command step"
-	if systemctl -q is-active opsdeck.service; then
-		refuse "opsdeck's server runs here, and could not verify it: reboot this host by hand"
+	if systemctl -q is-active opsdeck.service && [ "$(systemctl is-enabled opsdeck.service)" != enabled ]; then
+		refuse "opsdeck's server runs here, and would not start again: enable opsdeck.service first"
 	fi
-	echo "boot $(cat /proc/sys/kernel/random/boot_id)"
+	need_idle_node
+	# A guest may be restarted with its node, earlier in the same change.
+	if is_node || ! systemd-detect-virt -q; then
+		echo "boot $(cat /proc/sys/kernel/random/boot_id)"
+	fi
 	corosync-qnetd-tool -l 2>/dev/null | awk '$1 == "Cluster" { name = $2 } $1 == "Node" { n[name]++ }
 		END { for (name in n) print "voters", n[name], name }' | tr -d '":' | sort
 }
 
 do_show() {
-	local why count cluster guests
+	local why count cluster
 	why=$(reason)
 	case $object:$why:$earlier in
 	if-needed::) echo "note nothing asks for a reboot now" ;;
@@ -43,9 +86,11 @@ do_show() {
 			echo "warn the cluster $cluster loses the vote of this quorum device for a while"
 		fi
 	done
-	guests=$(find /etc/pve/qemu-server/ /etc/pve/lxc/ -name '*.conf' 2>/dev/null | wc -l)
-	if [ "$guests" != 0 ]; then
-		echo "warn its $guests guests go down with it; only those with onboot start again"
+	if is_node; then
+		echo "note the guests that run are shut down and started again, also those without onboot"
+	fi
+	if systemctl -q is-active opsdeck.service; then
+		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"
 	fi
 	if grep -qs '^[^#]\S*\s\+\S\+\s\+\(none\|-\)\(\s\|$\)' /etc/crypttab; then
 		echo "warn an encrypted disk may wait for its passphrase"
@@ -60,9 +105,13 @@ do_apply() {
 		echo "not rebooted: nothing asks for it"
 		return
 	fi
+	if is_node; then
+		await_idle_node
+		remember_guests
+	fi
 	: >/run/opsdeck-reboot
 	if ! systemctl reboot; then
-		rm /run/opsdeck-reboot || return
+		rm -f /run/opsdeck-reboot $guests_unit $guests_link || return
 		refuse "systemd refuses to reboot"
 	fi
 	echo "it reboots${why:+: $why}"

@@ -106,6 +106,13 @@ static void on_signal(void *arg, int signo)
 {
 	struct server *s = arg;
 
+	/* The reboot may be waiting for this very machine. The store has all that the next server
+	 * needs. */
+	if (changes_await_reboot(&s->core)) {
+		log_line(&s->log, LOG_LEVEL_INFO, "signal %d: the change goes on at the next start",
+			signo);
+		_exit(0);
+	}
 	log_line(&s->log, LOG_LEVEL_INFO, "signal %d: stopping%s", signo,
 		s->core.holds ? " after the running change" : "");
 	core_stop(&s->core);

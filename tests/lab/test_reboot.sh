@@ -29,7 +29,8 @@ on node1 touch -d '1 hour ago' /run/opsdeck-reboot
 change committed 'reboot: if-needed'
 holds "$said" 'not rebooted' "the record"
 holds "$view" 'NO WAY BACK: it is not undone' "the review"
-host=bastion refuses 'reboot this host by hand' 'reboot: now'
+on bastion systemctl -q disable opsdeck.service
+host=bastion refuses 'enable opsdeck.service first' 'reboot: now'
 refused 2 "a step after the reboot" propose_steps 'reboot: now' 'file: /etc/motd, content: x'
 holds "$said" 'step 2 would run while node1 reboots' "the reason"
 

@@ -94,6 +94,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, interrupted, STR)},
 	{FIELD(outcome, resolved, STR)},
 	{FIELD(outcome, rest, STR)},
+	{FIELD(outcome, awaits_reboot, BOOL)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
 	{FIELD(outcome, undone, STRS)},

@@ -89,7 +89,8 @@ struct outcome {
 	char *rollback;		/* "done", or why the rollback failed */
 	char *interrupted;	/* why the result of a job on a host is unknown */
 	char *resolved;		/* the operator's reason for closing the change by hand */
-	char *rest; /* id of the follow-up proposal for the hosts that were not reached */
+	char *rest;	    /* id of the follow-up proposal for the hosts that were not reached */
+	bool awaits_reboot; /* the current wave reboots a host, and no verify entry has begun */
 	int64_t waves_done;
 	struct strmap hosts; /* maps each host to its outcome in words, if there are several */
 	struct strs undone;  /* the hosts on which a step was undone */

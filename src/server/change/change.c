@@ -13,6 +13,7 @@
 #include "server/change/approval/review.h"
 #include "server/change/inspect/question.h"
 #include "server/change/auto_rule/auto_rule.h"
+#include "server/change/run/progress.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"
@@ -271,4 +272,9 @@ static void upkeep(void *arg)
 void changes_start(struct server_core *core)
 {
 	upkeep(core);
+}
+
+bool changes_await_reboot(struct server_core *core)
+{
+	return changes_of(core)->run && changes_of(core)->run->outcome->awaits_reboot;
 }

@@ -19,5 +19,7 @@ int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
  * expires old proposals, and repeats both every minute.
  */
 void changes_start(struct server_core *core);
+/* True if the running change reboots a host, which has not come back yet. */
+bool changes_await_reboot(struct server_core *core);
 
 #endif

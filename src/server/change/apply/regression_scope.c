@@ -7,6 +7,8 @@
 #include "base/mem.h"
 #include "config/proposal/proposal.h"
 #include "config/references.h"
+#include "model/guests.h"
+#include "server/change/apply/reboots.h"
 
 #define UPSTREAM_KEY " upstream="
 
@@ -75,10 +77,31 @@ static void add_check(
 		strs_add(out, name);
 }
 
+bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, const char *host)
+{
+	const struct guest *g = snap ? guest_confirmed(snapshot_host(snap, host)) : NULL;
+
+	return g && proposal_reboots(plan, g->node->name);
+}
+
+static bool upgrades(const struct proposal *plan, const char *host)
+{
+	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++)
+		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh") &&
+			str_eq(s->host, host))
+			return true;
+	return false;
+}
+
 void regression_checks(struct strs *out, const struct regression_scope *scope, const struct host *h)
 {
-	bool is_changed = proposal_has_step_on(scope->plan, h->name);
+	bool is_changed = proposal_has_step_on(scope->plan, h->name) ||
+			  reboots_node_of(scope->plan, scope->snap, h->name);
 
+	if (upgrades(scope->plan, h->name) || proposal_reboots(scope->plan, h->name)) {
+		add_check(out, scope->catalogue, h, "quorum");
+		add_check(out, scope->catalogue, h, GUESTS_CHECK);
+	}
 	if (is_changed || proxies_to_changed_host(scope, h))
 		add_check(out, scope->catalogue, h, SERVICES_CHECK);
 	if (is_changed) {

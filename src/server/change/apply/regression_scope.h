@@ -10,6 +10,7 @@
 #include "model/proposal/proposal.h"
 
 struct refs;
+struct snapshot;
 
 #define CONTAINERS_CHECK "containers"
 
@@ -17,11 +18,16 @@ struct regression_scope {
 	const struct proposal *plan;
 	const struct fleet *fleet;
 	const struct catalogue *catalogue;
-	const struct refs *refs; /* may be NULL */
+	const struct refs *refs;     /* may be NULL */
+	const struct snapshot *snap; /* may be NULL */
 };
 
+/* True if the host is a confirmed guest of a node that the plan reboots. `snap` may be NULL. */
+bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, const char *host);
+
 /* Add the names of the checks to compare on a host: services, units, containers and DNS names if
- * the plan changes the host, and services if the host's sites pass requests to a changed host. */
+ * the plan changes the host or reboots its node; votes and guests if it upgrades or reboots the
+ * host; and services if the host's sites pass requests to a changed host. */
 void regression_checks(
 	struct strs *out, const struct regression_scope *scope, const struct host *h);
 /* True if only an operator may roll the plan back after a service has stopped working: the rollback

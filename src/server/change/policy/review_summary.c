@@ -407,7 +407,7 @@ static char *verify_text(const struct decide_review *in, const struct verify *c)
 static void group_regression_checks(
 	struct groups *g, struct strs *hosts, const struct decide_review *in)
 {
-	const struct regression_scope scope = {in->p, in->fleet, in->catalogue, in->refs};
+	const struct regression_scope scope = {in->p, in->fleet, in->catalogue, in->refs, in->snap};
 
 	for (size_t i = 0; in->fleet && i < in->fleet->host_count; i++) {
 		CLEANUP(strs_finish) struct strs checks = {0};

@@ -7,6 +7,8 @@
 #include "base/clock.h"
 #include "server/change/apply/waves.h"
 #include "server/change/run/update_references.h"
+#include "server/change/apply/regression_scope.h"
+#include "server/state/snapshot.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "store/findings/alert.h"
@@ -42,6 +44,30 @@ static bool follows_file(const struct server_core *core, const struct proposal *
 			refs_cover(core->refs, h, c, s->object))
 			return true;
 	return false;
+}
+
+/* A reboot takes the node's guests away, and the rest of its cluster misses it. A lost quorum is an
+ * emergency, which is reported at once all the same. */
+static int expect_reboot(struct server_core *core, const struct proposal *plan,
+	struct expected_change window, struct err *e)
+{
+	static const char *const cluster[] = {
+		"quorum", "qdevice", "qnetd", "proxmox-nodes", "proxmox-ha", NULL};
+	const struct snapshot *snap = core_snapshot(core, e);
+
+	window.cause = (char *)window.proposal;
+	for (size_t i = 0; snap && i < snap->host_count; i++) {
+		window.host = snap->hosts[i].name;
+		window.check = NULL;
+		if (reboots_node_of(plan, snap, window.host) &&
+			store_expect(core->store, &window, e))
+			return -1;
+		for (size_t k = 0; (window.check = (char *)cluster[k]); k++)
+			if (snapshot_finding(snap, window.host, window.check) &&
+				store_expect(core->store, &window, e))
+				return -1;
+	}
+	return snap ? 0 : -1;
 }
 
 static int expect_on(struct server_core *core, const struct proposal *plan,
@@ -97,6 +123,8 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 	if (c->row.p.state != PROPOSAL_APPLYING && c->row.p.state != PROPOSAL_APPLIED)
 		return store_end_expected(core->store, c->row.p.id, e);
 	window.until_ms = window.from_ms + EXPECTED_MS;
+	if (c->row.outcome.awaits_reboot && expect_reboot(core, &wave->plan, window, e))
+		return -1;
 	for (size_t i = 0; i < c->p.hosts.n; i++) {
 		CLEANUP_FREE char *cause = cause_on(c->row.p.id, wave, c->p.hosts.v[i]);
 

@@ -107,6 +107,7 @@ bool run_set_state(struct change_run *run, enum proposal_state to, const char *n
 	struct err e = {0};
 
 	row->p.state = to;
+	run->outcome->awaits_reboot &= to == PROPOSAL_APPLYING || to == PROPOSAL_APPLIED;
 	row->p.rolled_back = run->outcome->undone.n > 0;
 	row->p.moved_ms = clock_wall(run->core->clock);
 	str_set(&row->p.note, note);

@@ -17,6 +17,7 @@ struct change_run {
 	struct job_list jobs;	   /* the jobs for all hosts of the change */
 	struct apply *apply;
 	bool resumed;		/* true if the change was interrupted, and is now being resumed */
+	bool may_go_on;		/* true if it was interrupted by a reboot, and not long ago */
 	bool may_have_verified; /* true if the current wave's verification may have begun earlier */
 	int64_t applied_ms;	/* monotonic time when the current wave of hosts began */
 	bool lost_login;	/* true if the verification could not log in */

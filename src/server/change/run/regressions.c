@@ -19,15 +19,19 @@
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "config/references.h"
+#include "io/ssh/ssh.h"
 #include "model/finding/cause.h"
 #include "model/finding/values.h"
+#include "model/guests.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/approval/review.h"
 #include "server/change/run/run.h"
+#include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
 
-#define PAUSE_MS 2000	 /* pause between two rounds of checks */
-#define FIRST_INDEX 5000 /* step number under which the first host's result is reported */
+#define PAUSE_MS 2000	    /* pause between two rounds of checks */
+#define BOOT_PAUSE_MS 10000 /* the same after a guest has refused a login, to avoid a ban */
+#define FIRST_INDEX 5000    /* step number under which the first host's result is reported */
 #define AFTER_ROLLBACK_INDEX 7000
 #define NAMED_MAX 4	     /* maximum number of failing services that a result names */
 #define LATENCY_COLUMN "ms"  /* a service has a value in this column if it has answered a probe */
@@ -54,6 +58,7 @@ struct regression_run {
 	int64_t began_ms;   /* monotonic time of the first round of checks */
 	int64_t within_ms;  /* how long the checks that have failed are given to recover */
 	bool may_settle;    /* true if the change has run programs on a real host */
+	bool was_refused;   /* true if a guest has refused a login while it was booting */
 	bool passed_before; /* true if the previous round of checks found no failure */
 };
 
@@ -61,8 +66,8 @@ struct regression_run {
 static void start_batch(const struct regression_spec *spec, struct batch_spec batch)
 {
 	const struct estate *in = spec->core->estate;
-	const struct regression_scope scope = {
-		spec->wave, in->fleet, in->catalogue, spec->core->refs};
+	const struct regression_scope scope = {spec->wave, in->fleet, in->catalogue,
+		spec->core->refs, core_snapshot(spec->core, NULL)};
 	size_t item_cap = 0;
 
 	for (size_t i = 0; i < in->fleet->host_count; i++) {
@@ -107,6 +112,12 @@ static bool is_broken(const struct finding_item *item)
 	return values_get(item->values, VALUE_BROKEN, &mark);
 }
 
+/* A guest that is off counts as failed here, even if it is not set to start at boot. */
+static enum finding_state state_of(const struct finding_item *item)
+{
+	return values_find(item->values, "halted").len ? FINDING_CRIT : item->state;
+}
+
 /* A site works until its certificate has expired, and then the site's own item fails. */
 static bool is_certificate(const struct check *c, const struct finding_item *item)
 {
@@ -139,7 +150,7 @@ static enum finding_state state_to_record(
 	if (str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item) &&
 		(strstr(present, line) || str_starts(present, line + 1)))
 		return FINDING_OK;
-	return item->state;
+	return state_of(item);
 }
 
 static void record_host(void *arg, struct host_result *result)
@@ -206,7 +217,7 @@ static bool is_worse(
 	enum finding_state state;
 
 	if (find_state_before(&state, before, item->name))
-		return finding_state_rank(item->state) > finding_state_rank(state);
+		return finding_state_rank(state_of(item)) > finding_state_rank(state);
 	/* A new service must work too. But a repair can reveal one that was broken all along. */
 	return item->state == FINDING_CRIT && !run->spec.after_rollback &&
 	       !strstr(before, "\tcrit\n");
@@ -217,17 +228,21 @@ static bool is_worse(
 static bool is_down(const struct proposal *wave, const char *host, const struct check *c,
 	const struct finding_item *item)
 {
-	if (!str_eq(c->name, CONTAINERS_CHECK))
+	if (!str_eq(c->name, CONTAINERS_CHECK) && !str_eq(c->name, GUESTS_CHECK) &&
+		c->pane != PANE_QUORUM)
 		return item->state == FINDING_CRIT || item->state == FINDING_DRIFT;
 	for (const struct step *s = wave->steps; s < wave->steps + wave->step_count; s++) {
 		if (!str_eq(s->host, host))
 			continue;
 		if (step_is(s, "container") && str_eq(s->object, item->name))
 			return false;
+		if ((s->argv.n || str_eq(s->verb, "shutdown")) &&
+			value_has_word(values_find(item->values, "number"), step_guest(s)))
+			return false;
 		if (step_is(s, "compose") && item->state == FINDING_WARN)
 			return false;
 	}
-	return finding_state_is_problem(item->state);
+	return finding_state_is_problem(state_of(item));
 }
 
 /* Add the differences from the recorded state, as "+LINE" and "-LINE". */
@@ -337,12 +352,21 @@ static void compare_host(void *arg, struct host_result *result)
 	struct regression_run *run = arg;
 	struct tested_host *t = find_or_add_host(run, result->host->name);
 	bool is_real = result->host->transport != TRANSPORT_REPLAY;
+	struct server_core *core = run->spec.core;
+	const struct check *guests = catalogue_check(core->estate->catalogue, GUESTS_CHECK);
+	bool may_boot =
+		guests && reboots_node_of(run->spec.wave, core_snapshot(core, NULL), t->step.host);
 
+	if (may_boot && result->error.code == ERR_REFUSED) {
+		ssh_unblock(core->transports[TRANSPORT_SSH], t->step.host);
+		run->was_refused = true;
+	}
 	forget_round(t);
 	run->may_settle |= is_real && plan_runs_programs_on(run->spec.wave, result->host->name);
 	for (const struct check_result *c = result->checks;
 		c < result->checks + result->check_count; c++) {
 		size_t failures = t->failures.n;
+		int64_t within_ms = recovery_time(run, may_boot ? guests : c->check);
 
 		if (has_result(c))
 			compare_check(run, t, c);
@@ -352,9 +376,8 @@ static void compare_host(void *arg, struct host_result *result)
 		else
 			strs_addf(&t->failures, "%s cannot be tested: %s", c->check->name,
 				c->judged ? c->answer.finding.summary : result->error.msg);
-		if (is_real && t->failures.n > failures &&
-			recovery_time(run, c->check) > run->within_ms)
-			run->within_ms = recovery_time(run, c->check);
+		if (is_real && t->failures.n > failures && within_ms > run->within_ms)
+			run->within_ms = within_ms;
 	}
 	report(run, t, "running");
 }
@@ -419,7 +442,8 @@ static void on_round_done(void *arg)
 		return;
 	}
 	run->passed_before = passed;
-	loop_timer_add(run->spec.core->loop, PAUSE_MS, start_round, run);
+	loop_timer_add(run->spec.core->loop, run->was_refused ? BOOT_PAUSE_MS : PAUSE_MS,
+		start_round, run);
 }
 
 static void start_round(void *arg)

@@ -6,8 +6,10 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "config/estate.h"
 #include "io/ssh/ssh.h"
 #include "server/change/apply/apply.h"
+#include "server/change/apply/reboots.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
@@ -17,6 +19,8 @@
 
 /* The first number for step results after a server restart; high, to keep the earlier results. */
 #define RESUMED_INDEX 2000
+/* A server that comes back later than this after a reboot starts no further wave. */
+#define GO_ON_MS 7200000
 
 /* Carry out an approved change. Each function starts one asynchronous phase, and the callback
  * stores the new state before it starts the next:
@@ -70,12 +74,34 @@ static void end_partial(struct change_run *run, const char *why)
 
 static void start_next_wave(struct change_run *run);
 
+/* Fail unless a restarted server may start the next wave under the same approval. */
+static int check_resumed(struct change_run *run, struct err *e)
+{
+	const struct proposal *p = &run->wave.plan;
+
+	if (!run->may_go_on)
+		return err_set(e, ERR_CONFLICT, "the server stopped before the next wave");
+	select_wave(run, run->done);
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->host &&
+			(step_fetches(s) || proposal_needs_own_login(p,
+						    fleet_host(run->core->estate->fleet, s->host),
+						    run->wave.targets)))
+			return err_set(e, ERR_CONFLICT,
+				"the steps on %s need the approver's session, which has ended",
+				s->host);
+	/* The state of each host is compared when its wave starts. */
+	return binding_check(run->core, &run->c, run->c.row.binding.targets, e);
+}
+
 static void after_wave(struct change_run *run)
 {
+	struct err e = {0};
+
 	if (run->done >= run->waves->n)
 		run_commit_and_end(run);
-	else if (run->resumed)
-		end_partial(run, "the server stopped before the next wave");
+	else if (run->resumed && check_resumed(run, &e))
+		end_partial(run, e.msg);
 	else
 		start_next_wave(run);
 }
@@ -332,6 +358,9 @@ static void start_apply(void *arg, const char *failed)
 		return;
 	}
 	run->applied_ms = clock_mono(run->core->clock);
+	run->may_have_verified = false;
+	for (size_t i = 0; i < run->wave.plan.step_count; i++)
+		run->outcome->awaits_reboot |= step_reboots(&run->wave.plan.steps[i]);
 	if (run_set_state(run, PROPOSAL_APPLYING, NULL))
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
 }
@@ -411,7 +440,8 @@ static void on_programs(void *arg, struct doc *programs, const struct err *error
 
 static void on_quorum(void *arg, const struct err *e)
 {
-	struct apply_env env = wave_env(arg);
+	struct change_run *run = arg;
+	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c);
 
 	if (e)
 		end_outdated(arg, e);
@@ -464,10 +494,7 @@ static struct change_run *new_run(
 
 void change_run_start(struct server_core *core, struct change *c, struct req *r)
 {
-	struct change_run *run = new_run(core, c, r, false);
-	struct apply_env env = change_env(core, &run->c);
-
-	programs_read_start(&env, on_programs, run);
+	start_next_wave(new_run(core, c, r, false));
 }
 
 void change_run_stop(struct server_core *core, const char *why)
@@ -484,10 +511,12 @@ void change_run_resume(struct server_core *core, struct change *c)
 	const struct snap_proposal *p = &run->c.row.p;
 
 	run->applied_ms = clock_mono(core->clock) - (clock_wall(core->clock) - p->moved_ms);
+	run->may_go_on = run->outcome->awaits_reboot &&
+			 llabs(clock_wall(core->clock) - p->moved_ms) < GO_ON_MS;
 	if (p->state == PROPOSAL_APPLYING) {
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
 	} else if (p->state == PROPOSAL_APPLIED) {
-		run->may_have_verified = true;
+		run->may_have_verified = !run->outcome->awaits_reboot;
 		start_verify(run);
 	} else if (p->state == PROPOSAL_FAILED) {
 		run->why = xstrdup(p->note ? p->note : "it failed");

@@ -91,7 +91,7 @@ void ask_to_keep(const struct own_login_spec *spec, const char *objection);
  */
 struct verify_spec {
 	struct server_core *core;
-	const struct change *change;
+	struct change *change;
 	struct apply_env env; /* the plan and context for the current wave of hosts */
 	int64_t applied_ms;   /* monotonic time when the current wave of hosts began */
 	bool resumed;	     /* true after a server restart, so that no verify command runs twice */
@@ -112,7 +112,8 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 /* Start no further step of the change that is being applied, if any, and roll back what was done.
  */
 void change_run_stop(struct server_core *core, const char *why);
-/* After a restart: find out how the jobs have ended, and go on from there. Starts no job. */
+/* After a restart: find out how the jobs have ended, and go on from there. Further waves start only
+ * if the server was waiting for a reboot. */
 void change_run_resume(struct server_core *core, struct change *c);
 /* Resolve an interrupted or held change, and commit the record. `rollback` first undoes the
  * jobs. */

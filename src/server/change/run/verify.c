@@ -127,7 +127,8 @@ static void on_login(void *arg, const char *failed)
 	schedule_next(v);
 }
 
-/* Test the login on the next SSH host. Return false if no host is left. */
+/* Test the login on the next SSH host, or wait for the reboot of the bastion. Return false if no
+ * host is left. */
 static bool start_next_login(struct verify_run *v)
 {
 	const struct verify_spec *spec = &v->spec;
@@ -138,7 +139,9 @@ static bool start_next_login(struct verify_run *v)
 		if (v->next_host == v->hosts.n)
 			return false;
 		h = fleet_host(spec->env.fleet, v->hosts.v[v->next_host++]);
-	} while (!h || h->transport != TRANSPORT_SSH);
+	} while (!h || (h->transport != TRANSPORT_SSH &&
+			       !(h->transport == TRANSPORT_LOCAL &&
+				       proposal_reboots(spec->env.plan, h->name))));
 	begin_step(v, &v->login, h->name,
 		xstrdup(may_reboot && proposal_must_reboot(spec->env.plan, h->name)
 				? "wait for the reboot"
@@ -419,8 +422,18 @@ static bool start_following(struct verify_run *v)
 /* Start the next part of the verification. Return false if nothing is left to do. */
 static bool start_next(struct verify_run *v)
 {
+	struct err e = {0};
+
 	if (!v->waited && start_next_login(v))
 		return true;
+	/* From here on, a restarted server must not run the verify commands again. */
+	if (v->spec.outcome->awaits_reboot) {
+		v->spec.outcome->awaits_reboot = false;
+		if (store_put_proposal(v->spec.core->store, &v->spec.change->row, &e)) {
+			v->failed = xstrdup(e.msg);
+			return false;
+		}
+	}
 	return start_following(v) || start_next_probe(v) || start_next_round(v) ||
 	       start_last_round(v) || start_next_login(v);
 }
