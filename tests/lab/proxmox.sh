@@ -189,3 +189,30 @@ confirm_guests()
 	decide committed
 	sweep
 }
+
+# Shorten the times for which checks must stay ok after a change, and for which guests may stay away.
+hurry_checks()
+{
+	on bastion sh -ec 'cd /usr/local/share/opsdeck/checks
+		sed -i "s/stays: [0-9]*s/stays: 1s/" */check.yml
+		sed -i "s/within: 5m/within: 45s/" proxmox-guests/check.yml
+		systemctl restart opsdeck.service'
+	until_true 60 "the server" server_answers
+}
+
+# look_at STEPS [MORE-YAML]: propose them as $id, in place of the last. $view has the review or its refusal, on one line.
+look_at()
+{
+	[ -z "${looked_at:-}" ] || deck max proposal withdraw "$looked_at" -m Seen. >/dev/null 2>&1 || true
+	id=$(propose "{title: A change, reason: To be verified., runbook: quorum, steps: [$1], ${2:-}}")
+	looked_at=$id
+	view=$(deck max proposal review "$id" 2>&1 </dev/null | tr -s ' \n' ' ') || true
+}
+
+# Review $id, and set $shown and $typed to what its approval needs.
+prepare_approval()
+{
+	local answer
+	answer=$(deck max proposal review "$id" --json </dev/null)
+	shown=$(json_field review_hash <<<"$answer") typed=$(json_field confirm <<<"$answer")
+}
