@@ -68,7 +68,6 @@ holds "$said" 'cannot spare its quorum device now' "an approval just after a nod
 
 say "a dead node is one finding with its guests, and the device must stay"
 until_true 60 "the outage" is_reported '^node2 .*down with 1 host behind it'
-problems
 lacks "$(problems)" '^web1|proxmox-' "the findings"
 for step in 'guest: 103, do: shutdown, host: node1' 'reboot: now, host: store1' 'package: all, do: upgrade, host: store1' \
 	'unit: corosync-qnetd.service, do: restart, host: store1'; do

@@ -108,6 +108,7 @@ say "one proposal upgrades and reboots everything, and the server goes on after 
 since=$(date +%s) order='hosts: [node1, store1, bastion, node2]'
 look_at "{package: all, do: upgrade, $order}, {reboot: if-needed, $order}" 'verify: [{command: [/bin/true], host: node1}]'
 holds "$view" 'node1, then store1, then bastion, then node2' "the order"
+holds "$view" 'all guests and services must work as before' "what is compared"
 begin_change
 comes_to committed
 for node in "${nodes[@]}"; do

@@ -99,8 +99,8 @@ void regression_checks(struct strs *out, const struct regression_scope *scope, c
 			  reboots_node_of(scope->plan, scope->snap, h->name);
 
 	if (upgrades(scope->plan, h->name) || proposal_reboots(scope->plan, h->name)) {
-		add_check(out, scope->catalogue, h, "quorum");
 		add_check(out, scope->catalogue, h, GUESTS_CHECK);
+		add_check(out, scope->catalogue, h, "quorum");
 	}
 	if (is_changed || proxies_to_changed_host(scope, h))
 		add_check(out, scope->catalogue, h, SERVICES_CHECK);

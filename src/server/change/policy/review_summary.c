@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "base/codec/diff.h"
 #include "server/change/apply/jobs.h"
+#include "model/guests.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/policy/groups.h"
 #include "server/change/policy/internal.h"
@@ -402,6 +403,15 @@ static char *verify_text(const struct decide_review *in, const struct verify *c)
 		times.len ? ", repeated," : "", buf_str(&times), buf_str(&command));
 }
 
+static const char *compared_objects(const char *first_check)
+{
+	if (str_eq(first_check, GUESTS_CHECK))
+		return "guests and services";
+	if (str_eq(first_check, "quorum"))
+		return "votes and services";
+	return str_eq(first_check, "dns-server") ? "DNS names" : first_check;
+}
+
 /* Describe the checks that are compared before and after the change, and list their hosts.
  * To save lines, the word "services" also stands for the units and containers. */
 static void group_regression_checks(
@@ -416,8 +426,7 @@ static void group_regression_checks(
 		regression_checks(&checks, &scope, &in->fleet->hosts[i]);
 		if (!checks.n)
 			continue;
-		text = xasprintf("all %s must work as before%s",
-			str_eq(checks.v[0], "dns-server") ? "DNS names" : checks.v[0],
+		text = xasprintf("all %s must work as before%s", compared_objects(checks.v[0]),
 			regression_needs_operator(in->p, in->catalogue)
 				? ", or the change waits for you"
 				: "");
