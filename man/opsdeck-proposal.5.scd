@@ -390,7 +390,8 @@ next two, then four, and so on. A host that has a quorum check, is a Proxmox nod
 or is rebooted is always a wave by itself. Each wave is applied and verified before the next one starts.
 
 Snapshots of guests without a *name* must be the first steps. They are all taken at the
-start of the first wave, and expire only if the last wave succeeds.
+start of the first wave, and expire only if the last wave succeeds. If a guest step names
+a host, the server notes that in *guest_of*, and refuses the step once the host is another guest.
 
 A verify entry for a host that is not changed, such as a load balancer, must pass
 after every wave. An entry for a changed host must pass after its own wave and

@@ -325,6 +325,8 @@ void guest_aim_step(struct doc *step, const struct guest *g)
 	doc_set_str(step, "host", g->node->name);
 	if (g->macs.len)
 		doc_set_str(step, "mac", path_base(g->identity));
+	if (guest_confirmed(g->host))
+		doc_set_str(step, "guest_of", g->host->name);
 }
 
 static bool is_reported_as_host(

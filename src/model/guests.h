@@ -42,7 +42,7 @@ const struct guest *guest_confirmed(const struct snap_host *h);
 /* Return the guest that an item of a node is about, or for other items the host's own; or NULL. */
 const struct guest *guest_of_item(
 	const struct snapshot *s, const struct finding *f, const char *item);
-/* Set a guest step's number and node, and the MAC address by which the node knows the guest. */
+/* Set a guest step's number and node, and the guest's MAC address and confirmed host. */
 void guest_aim_step(struct doc *step, const struct guest *g);
 /* True if the host has a match that fleet.yml does not name. */
 bool guest_is_unconfirmed(const struct snap_host *h);

@@ -523,6 +523,21 @@ expire() # NAME
 	refused 3 "may be another guest" approve_reviewed "$id" pve1
 }
 
+@test "a step for a host is refused once the host is a clone" {
+	container pve1 102 web $other_mac
+	prepare_snapshots
+	id=$(steps '{guest: web, do: rollback, name: before}')
+	has_mac web $other_mac
+	look
+	review "$id"
+	has "$view" "may be another guest"
+
+	step="the new match is confirmed"
+	confirm 'host: web'
+	review "$id"
+	refused 3 "may be another guest" approve_reviewed "$id" pve1
+}
+
 @test "p offers a backup, a job and a larger disk for the right guest" {
 	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
 	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out

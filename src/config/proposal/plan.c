@@ -26,6 +26,7 @@ static const struct field_info plan_step_fields[] = {
 	{FIELD(step, copy_text, STR)},
 	{FIELD(step, harmless, BOOL)},
 	{FIELD(step, argv, STRS)},
+	{FIELD(step, guest_of, STR)},
 	{FIELD(step, undoes, STR)},
 	{0},
 };

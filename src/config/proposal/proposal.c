@@ -229,6 +229,8 @@ static int check_keys(
 	strs_split(&keys, "do host hosts timeout undoes", ' ');
 	if (str_eq(k->name, TYPE_FILE))
 		strs_split(&keys, "content content_base64 from_reference harmless edited", ' ');
+	if (str_eq(k->name, "guest"))
+		strs_add(&keys, "guest_of");
 	for (size_t i = 0; i < k->param_count; i++)
 		strs_add(&keys, k->params[i].name);
 	return doc_only_keys(d, r->l.name, what, (const char *const *)keys.v, r->l.e);
@@ -262,6 +264,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 		read_params(r, d, what, k, s) ||
 		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
 		load_text(&r->l, d, what, &undoes_key, &s->undoes) ||
+		load_name(&r->l, d, what, "guest_of", false, &s->guest_of) ||
 		load_bool(&r->l, d, what, "harmless", &s->harmless) ||
 		load_name(&r->l, d, what, "edited", false, &s->edited))
 		return -1;

@@ -48,6 +48,8 @@ static struct doc *step_doc(const struct step *s, bool hide_secrets)
 		set_content(d, s, hide_secrets);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		doc_set_str(d, s->params.keys.v[i], s->params.values.v[i]);
+	if (s->guest_of)
+		doc_set_str(d, "guest_of", s->guest_of);
 	if (s->undoes)
 		doc_set_str(d, "undoes", s->undoes);
 	if (s->harmless)

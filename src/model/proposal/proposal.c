@@ -73,6 +73,7 @@ void step_finish(struct step *s)
 	free(s->from_reference);
 	free(s->edited);
 	free(s->copy_text);
+	free(s->guest_of);
 	free(s->undoes);
 	strs_finish(&s->argv);
 	*s = (struct step){0};

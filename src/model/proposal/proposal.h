@@ -43,6 +43,7 @@ struct step {
 	char *copy_text; /* redacted text of the saved copy that a file step restores; or NULL */
 	bool harmless; /* true if the proposer says that the file's apparent secrets are not real */
 	struct strs argv; /* program and arguments of a command step */
+	char *guest_of;	  /* for a guest step, the host whose guest is meant; or NULL */
 	char *undoes;	  /* for a rollback step, text that identifies the step to undo; or NULL */
 };
 

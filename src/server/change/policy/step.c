@@ -284,16 +284,20 @@ static void judge_step(
 			"`runbook: NAME`");
 }
 
-/* A step with a MAC address means a certain host, so that host must still be this guest. */
+/* A step that means a host needs that host to be this guest still. A revert has only `mac`. */
 static void judge_match(struct verdict *v, const struct snapshot *snap, const struct step *s)
 {
 	const struct guest *g = guest_on_node(snap, s->host, step_guest(s));
+	bool is_other =
+		s->guest_of && (!g || guest_confirmed(snapshot_host(snap, s->guest_of)) != g);
 
 	for (size_t i = 0; g && strmap_get(&s->params, "mac") && i < snap->host_count; i++)
-		if (snap->hosts[i].doubt && str_eq(snap->hosts[i].identity, g->identity))
-			apply_builtin_rule(v, ACTION_FORBID, s,
-				"its host may be another guest now: see `opsdeck get tree`, or "
-				"propose the step with the number and without `mac`");
+		is_other |= str_eq(snap->hosts[i].identity, g->identity) &&
+			    !guest_confirmed(&snap->hosts[i]);
+	if (is_other)
+		apply_builtin_rule(v, ACTION_FORBID, s,
+			"its host may be another guest now: see `opsdeck get tree`, then "
+			"propose the step again, by the host's name or by number and node alone");
 }
 
 void judge_steps(struct verdict *v, const struct decide_input *in)
