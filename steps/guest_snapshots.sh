@@ -156,6 +156,9 @@ need_own_snapshot() {
 show_discard() {
 	need_snapshot
 	need_own_snapshot
+	if [ -z "$(sed 1d "$snapshot_index/$object.$p_name")" ]; then
+		echo "warn its change has not succeeded, so this snapshot may be the only way back"
+	fi
 	echo "rollback NONE: the snapshot is gone"
 }
 

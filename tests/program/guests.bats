@@ -538,6 +538,23 @@ expire() # NAME
 	refused 3 "may be another guest" approve_reviewed "$id" pve1
 }
 
+@test "no command goes back to a snapshot or removes one in passing" {
+	prepare_snapshots
+	path=/nodes/pve1/lxc/101/snapshot/before harmless='{command: [/bin/true], host: pve1}'
+	forbidden "its own approval" "$harmless" "rollback: [{command: [$tmp/pvesh, create, $path/rollback], host: pve1}]"
+	for words in "pvesh, cr, $path/rollback/" "pvesh, del, $path" "pct, dels, '101', before"; do
+		forbidden "is destructive" "$harmless" "verify: [{command: [$tmp/$words], host: pve1}]"
+	done
+}
+
+@test "a failure does not remove a snapshot" {
+	prepare_snapshots
+	approve "$(steps '{guest: web, do: snapshot}, {command: [/bin/false], host: pve1}')" pve1 || true
+	discard="{guest: web, do: discard, name: $(grep -o 'opsdeck-P[^]]*' "$config")}"
+	forbidden "a failure must not" '{command: [/bin/false], host: pve1}' "rollback: [$discard]"
+	review_says "has not succeeded" "$discard"
+}
+
 @test "p offers a backup, a job and a larger disk for the right guest" {
 	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
 	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out

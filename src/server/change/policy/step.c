@@ -46,6 +46,27 @@ static const struct {
 	{"cryptsetup", {"luksErase", "luksFormat"}},
 };
 
+static bool calls_pvesh(const struct step *s, const char *verb, const char *pattern)
+{
+	if (s->argv.n < 3 || !str_eq(path_base(s->argv.v[0]), "pvesh"))
+		return false;
+	for (size_t i = 2; i < s->argv.n; i++)
+		if (!fnmatch(pattern, s->argv.v[i], 0))
+			return str_starts(verb, s->argv.v[1]);
+	return false;
+}
+
+static bool goes_back_to_snapshot(const struct step *s)
+{
+	return step_does_to_guest(s, "rollback") || calls_pvesh(s, "create", "*/rollback*");
+}
+
+static bool removes_snapshot(const struct step *s)
+{
+	return step_does_to_guest(s, s->argv.n ? "delsnapshot" : "discard") ||
+	       calls_pvesh(s, "delete", "*/snapshot/*");
+}
+
 static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 {
 	const struct step_type *type = catalogue_type(c, s->type);
@@ -54,7 +75,7 @@ static bool step_is_destructive(const struct step *s, const struct catalogue *c)
 	if (!s->argv.n)
 		return type && strs_has(&type->destructive, s->verb);
 	if (step_does_to_guest(s, "destroy") || step_does_to_guest(s, "stop") ||
-		step_does_to_guest(s, "rollback"))
+		goes_back_to_snapshot(s) || removes_snapshot(s))
 		return true;
 	program = path_base(s->argv.v[0]);
 	/* A script could do anything, so it counts as destructive. */
@@ -311,12 +332,15 @@ void judge_steps(struct verdict *v, const struct decide_input *in)
 		judge_step(v, in, &s, i < in->p->step_count && in->restores && in->restores[i]);
 		if (in->snap)
 			judge_match(v, in->snap, &s);
-		if (step_does_to_guest(&s, "rollback") && verify_at > 1)
+		if (goes_back_to_snapshot(&s) && verify_at > 1)
 			apply_builtin_rule(v, ACTION_FORBID, &s,
 				"going back to a snapshot loses data, so it needs its own "
 				"approval: propose it as the only step");
 		if (i >= verify_at && step_is_destructive(&s, in->catalogue))
 			apply_builtin_rule(v, ACTION_FORBID, &s, "a verify command is destructive");
+		if (i >= in->p->step_count && removes_snapshot(&s))
+			apply_builtin_rule(v, ACTION_FORBID, &s,
+				"a failure must not remove a snapshot: discard it afterwards");
 	}
 	if (!in->p->step_count)
 		apply_builtin_rule(v, ACTION_FORBID, NULL, "the proposal has no steps");
