@@ -555,6 +555,13 @@ expire() # NAME
 	review_says "has not succeeded" "$discard"
 }
 
+@test "a rollback step never belongs to a snapshot" {
+	prepare_snapshots
+	both='{guest: web, do: snapshot}, {command: [/bin/true], host: pve1}'
+	refused 2 "undoes no step" steps "$both" 'rollback: [{command: [/bin/true], host: pve1, undoes: snapshot}]'
+	steps "$both" 'rollback: [{command: [/bin/true], host: pve1}]'
+}
+
 @test "p offers a backup, a job and a larger disk for the right guest" {
 	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
 	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out

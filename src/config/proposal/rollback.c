@@ -44,12 +44,14 @@ static bool has_words(const struct step *s, const char *undoes)
 }
 
 /* True if a rollback step's `undoes` text names this step. Unless `exactly` is set, a part of the
- * step's text is enough, and NULL matches any step on a host. */
+ * step's text is enough, and NULL matches any step on a host. A guest's snapshot is never undone.
+ */
 static bool matches(const struct step *s, const char *undoes, bool exactly)
 {
 	CLEANUP_FREE char *text = text_of(s);
 
-	return s->host && (str_eq(text, undoes) || (!exactly && (!undoes || has_words(s, undoes))));
+	return s->host && !step_is_precaution(s) &&
+	       (str_eq(text, undoes) || (!exactly && (!undoes || has_words(s, undoes))));
 }
 
 const struct step *proposal_undone_step(const struct proposal *p, const struct step *rollback)
