@@ -562,6 +562,22 @@ expire() # NAME
 	steps "$both" 'rollback: [{command: [/bin/true], host: pve1}]'
 }
 
+@test "a review names the changed guests that get no snapshot" {
+	container pve1 102 web $other_mac
+	sed -i /^mp0/d "$tmp/pve1/etc/pve/lxc/102.conf"
+	has_mac evil $other_mac
+	prepare_snapshots
+	confirm 'host: evil'
+	review_says "no snapshot is taken first of: web" '{guest: evil, do: snapshot}, {guest: web, do: set, cores: 2}'
+	review "$(steps '{guest: web, do: snapshot}, {guest: web, do: set, cores: 2}')"
+	lacks "$view" "no snapshot is taken"
+	lacks "$view" "NOT THAT HOST"
+	review_says "CT 102 is called web, but is NOT THAT HOST" '{guest: 102, do: set, cores: 2, host: pve1}'
+	sed -i -E "/  web:/s#replay, replay: [^,]*#local, scratch_dir: $tmp/box#; /  web:/s/linux//" fleet.yml
+	commit_and_accept
+	review_says "no snapshot is taken first of: web" '{guest: evil, do: snapshot}, {command: [/bin/true], host: web}'
+}
+
 @test "p offers a backup, a job and a larger disk for the right guest" {
 	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
 	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out

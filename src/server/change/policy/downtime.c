@@ -308,10 +308,38 @@ static void add_dependents(struct review *out, const struct decide_input *in, co
 	add_line(out, FINDING_WARN, "opsdeck loses its route to", &cut_off);
 }
 
+static bool is_namesake(const struct snapshot *snap, const struct guest *g)
+{
+	const struct guest *real = guest_confirmed(snapshot_host(snap, g->name));
+
+	return real && real != g;
+}
+
+/* A change that begins with snapshots looks safe, so name the guests that it leaves without one. */
+static void add_unprotected(struct review *out, const struct decide_input *in)
+{
+	CLEANUP(strs_finish) struct strs saved = {0}, unsaved = {0};
+
+	for (size_t i = 0; in->snap && i < in->p->step_count && step_is_precaution(in->p->steps);
+		i++) {
+		const struct step *s = &in->p->steps[i];
+		const struct guest *g = guest_on_node(in->snap, s->host, step_guest(s));
+		const struct snap_host *h = g ? g->host : snapshot_host(in->snap, s->host);
+
+		if (g && guest_confirmed(h) && step_does_to_guest(s, "snapshot"))
+			strs_add(&saved, h->name);
+		else if (h && (h->guest || h->identity) && !step_is_precaution(s) &&
+			 !strs_has(&saved, h->name))
+			strs_add_once(&unsaved, h->name);
+	}
+	add_line(out, FINDING_WARN, "no snapshot is taken first of", &unsaved);
+}
+
 void add_downtime_risks(struct review *out, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs off = {0};
 
+	add_unprotected(out, in);
 	for (size_t i = 0; in->snap && i < act_count(in->p); i++) {
 		CLEANUP(losses_finish) struct losses l = {0};
 		CLEANUP_FREE char *text = NULL;
@@ -321,6 +349,10 @@ void add_downtime_risks(struct review *out, const struct decide_input *in)
 		if (!act_at(in->p, i, &s) || !s.host)
 			continue;
 		g = guest_on_node(in->snap, s.host, step_guest(&s));
+		if (g && is_namesake(in->snap, g))
+			review_add_risk(out, FINDING_WARN,
+				"%s %s is called %s, but is NOT THAT HOST", g->kind, g->vmid,
+				g->name);
 		if (g && step_is_precaution(&s) && !guest_confirmed(g->host))
 			review_add_risk(out, FINDING_WARN,
 				"the snapshot is of %s %s, which is no confirmed host", g->kind,
