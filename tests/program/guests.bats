@@ -578,6 +578,29 @@ expire() # NAME
 	review_says "no snapshot is taken first of: web" '{guest: evil, do: snapshot}, {command: [/bin/true], host: web}'
 }
 
+is_being_kept() { [ "$(readlink "$runner"/var/jobs/"$1"-*-1/verdict)" = keep ]; }
+has_ended() { [[ $(proposal_state "$1") =~ committed|held ]]; }
+
+@test "a snapshot's time starts only when a restart can no longer fail its change" {
+	prepare_snapshots
+	# With a pipe in place of the record, the runner waits just before it writes the expiry.
+	install /dev/stdin "$tmp/block" <<-END
+		#!/bin/sh
+		set -- $runner/etc/pve/priv/opsdeck-snapshots/*
+		mkfifo $tmp/record && ln -sf $tmp/record "\$1"
+	END
+	id=$(steps "{guest: web, do: snapshot}, {command: [$tmp/block], host: pve1}" 'verify: [{command: [/bin/true], host: pve1}]')
+	approve "$id" pve1 3>&- &
+	wait_for is_being_kept "$id"
+	kill -9 "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+	rm "$tmp/record"
+	wait $! || true
+	sweep
+	wait_for has_ended "$id"
+	is "$(proposal_state "$id")" committed
+	test -s "$tmp/record"
+}
+
 @test "p offers a backup, a job and a larger disk for the right guest" {
 	cp -r --no-preserve=mode "$src"/checks/{disk,proxmox-backup-jobs} "$tmp/share/checks/"
 	printf '%s\n' Filesystem '/dev/loop0 ext4 1000 990 10 99% /' | tee "$tmp"/{web,evil}/disk.df.out

@@ -95,8 +95,7 @@ static void end_job(struct apply *a, enum apply_end end, char *why)
 		events_abandon_step(a);
 	if (a->phase != APPLY_START)
 		lease_end(TAKE(a->progress[a->at].lease));
-	/* A snapshot that does not expire is no reason to fail a change. */
-	if (end > a->end && !(a->phase == APPLY_KEEP && current_job(a)->is_precaution)) {
+	if (end > a->end) {
 		a->end = end;
 		str_set(&a->why, why);
 	}
@@ -173,7 +172,7 @@ static bool may_retry(const struct apply *a)
 
 	if (a->phase == APPLY_REVOKE || (a->refusals >= REFUSALS_MAX && !j->reboots))
 		return false;
-	if (!a->stopped)
+	if (!a->stopped && a->phase != APPLY_RELEASE)
 		patience_ms += j->reboots ? REBOOT_MS : j->longest_ms;
 	if (!a->stopped && a->phase != APPLY_KEEP)
 		patience_ms += 2 * j->job.confirm_seconds * 1000;
@@ -285,13 +284,6 @@ static void send_request(void *arg)
 
 /* ---- running all jobs of a phase ---- */
 
-/* True while the last wave is being kept, unless an operator is closing a failed change. */
-static bool has_succeeded(const struct apply *a)
-{
-	return a->wave == a->spec.jobs->v[a->spec.jobs->n - 1].wave && a->end == APPLY_DONE &&
-	       !a->spec.is_resolving;
-}
-
 /* Return the first request to send to the runner for the current job, or NULL to skip the job. */
 static const char *first_request(const struct apply *a)
 {
@@ -304,7 +296,9 @@ static const char *first_request(const struct apply *a)
 			return NULL;
 		return p->started ? "status" : "start";
 	case APPLY_KEEP:
-		return (current_job(a)->is_precaution ? has_succeeded(a) : in_wave) ? "keep" : NULL;
+		return in_wave && !current_job(a)->is_precaution ? "keep" : NULL;
+	case APPLY_RELEASE:
+		return current_job(a)->is_precaution ? "keep" : NULL;
 	case APPLY_DISARM:
 		return in_wave && current_job(a)->job.confirm_seconds ? "disarm" : NULL;
 	case APPLY_UNDO:
@@ -343,16 +337,13 @@ static bool stops_at_failure(const struct apply *a)
 static void next_job(void *arg)
 {
 	struct apply *a = arg;
-	size_t n = a->spec.jobs->n, first = 0;
+	size_t n = a->spec.jobs->n;
 	apply_end_fn *fn = a->on_end;
 	CLEANUP_FREE char *why = NULL;
 
 	a->timer = NULL;
-	/* The jobs that have taken snapshots are kept last. */
-	while (a->phase == APPLY_KEEP && first < n && a->spec.jobs->v[first].is_precaution)
-		first++;
 	while (a->visited < n && (a->end == APPLY_DONE || !stops_at_failure(a))) {
-		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : (first + a->visited) % n;
+		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited;
 		a->visited++;
 		a->request = first_request(a);
 		if (a->request) {

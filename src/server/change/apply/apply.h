@@ -50,9 +50,10 @@ void apply_note_remains(char **note, const struct apply *a, size_t wave, const s
 enum apply_phase {
 	APPLY_START, /* runs the jobs until one fails; the caller must then run APPLY_UNDO */
 	APPLY_KEEP,
-	APPLY_DISARM, /* stops the rollback timers; the jobs can still be kept or undone */
-	APPLY_UNDO,   /* undoes the jobs in reverse order; but see proposal_lacks_backup */
-	APPLY_REVOKE, /* tries once to revoke the permits of all jobs that have not started */
+	APPLY_RELEASE, /* keeps the jobs that have taken snapshots, so that these expire */
+	APPLY_DISARM,  /* stops the rollback timers; the jobs can still be kept or undone */
+	APPLY_UNDO,    /* undoes the jobs in reverse order; but see proposal_lacks_backup */
+	APPLY_REVOKE,  /* tries once to revoke the permits of all jobs that have not started */
 };
 
 /* Called from the event loop when a phase of the change ends. `why` is NULL on success. */

@@ -155,3 +155,21 @@ void run_commit_and_end(struct change_run *run)
 {
 	change_commit_start(run->core, &run->c, on_committed, run);
 }
+
+/* A snapshot that does not expire is no reason to fail a change. */
+static void on_released(void *arg, enum apply_end end, const char *why)
+{
+	(void)end;
+	(void)why;
+	run_commit_and_end(arg);
+}
+
+/* Snapshots may expire only now that the success is stored: until then, a restart verifies again.
+ */
+void run_end_verified(struct change_run *run)
+{
+	if (run->jobs.n && run->jobs.v[0].is_precaution && !run->outcome->overruled)
+		apply_run(run->apply, APPLY_RELEASE, 0, on_released);
+	else
+		run_commit_and_end(run);
+}

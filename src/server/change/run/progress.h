@@ -36,6 +36,8 @@ void run_on_step(void *arg, const struct step_run *s);
 /* Revoke unused permits, answer the approver with the result or the error `e`, and free the run. */
 void run_end(struct change_run *run, const struct err *e);
 void run_commit_and_end(struct change_run *run);
+/* Like run_commit_and_end, but first start the time of the snapshots of a verified change. */
+void run_end_verified(struct change_run *run);
 /* Stop applying a change whose state cannot be stored. upkeep() later resumes the change from the
  * last stored state. */
 void run_abort(struct change_run *run, const struct err *e);

@@ -99,7 +99,7 @@ static void after_wave(struct change_run *run)
 	struct err e = {0};
 
 	if (run->done >= run->waves->n)
-		run_commit_and_end(run);
+		run_end_verified(run);
 	else if (run->resumed && check_resumed(run, &e))
 		end_partial(run, e.msg);
 	else
@@ -523,7 +523,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 		run->rollback_to = run->done ? PROPOSAL_PARTIAL : PROPOSAL_ROLLED_BACK;
 		apply_run(run->apply, APPLY_UNDO, run->done, on_rolled_back);
 	} else if (p->state == PROPOSAL_VERIFIED) {
-		run_commit_and_end(run);
+		run_end_verified(run);
 	} else {
 		after_wave(run);
 	}
