@@ -106,6 +106,8 @@ facts: |
        | map({key: (.vmid | tostring), value: {name, template: (.template == 1), unlocked: (.lock == null), uptime}})
        | from_entries
      else null end) as $here
+  # The logs and archives of a container say nothing about a virtual machine with the same number, and vice versa.
+  | ["lxc-\(.machines.value[]?.vmid)", "qemu-\(.containers.value[]?.vmid)"] as $other_kind
   | (if .dumps | .status == "ran" or no_dir then [$dir + .dumps.value[]?.name] else null end) as $files
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:00:03 INFO: creating vzdump archive '/var/lib/vz/dump/...'"
   # "/var/log/vzdump/qemu-101.log:2026-11-22 02:01:44 INFO: Finished Backup of VM 101 (00:01:41)"
@@ -116,10 +118,11 @@ facts: |
         elif $files != null and contains("archive '\($dir)") then {lost: (split("'")[1] | one_of($files) | not)}
         elif contains("archive '") then {elsewhere: true}
         else {} end))) as $runs
-  | [.logs.value[]? | select(.name // "" | endswith(".log"))
+  | [.logs.value[]? | select(.name // "" | endswith(".log") and (.[:-4] | one_of($other_kind) | not))
      | {id: (.name[:-4] | split("-")[-1]), logged: (.at | num)} + $runs[.name]] as $logs
   | [.dumps.value[]? | select(.name | startswith("vzdump-") and (contains(".vma") or contains(".tar") or endswith(".tgz")))
      | select(.name | endswith(".notes") or endswith(".protected") or endswith(".dat") | not)
+     | select(.name | split("-")[1:3] | join("-") | one_of($other_kind) | not)
      | {id: (.name | split("-")[2]), at: (.at | num), size: (.size | num)}] as $archives
   | ($params.vzdump_hours * 3600) as $limit
   # After a long pause, the previous facts may have missed a backup.
@@ -127,7 +130,8 @@ facts: |
   | {limit: $limit, judged: $now, read: (.log.status == "ran" and .logs.status == "ran"),
      # The first backup creates the directory of the logs.
      error: ([.log, .logs | select(.exit == 2 and ($here == null or (no_dir | not))) | last_error] | first),
-     unlisted_logs: (($runs | length) > 0 and $logs == [] or any(.logs.value[]?; .at | num == null)),
+     unlisted_logs: (($runs | length) > 0 and all(.logs.value[]?; .name // "" | endswith(".log") | not)
+       or any(.logs.value[]?; .at | num == null)),
      lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_dir)),
      here: (if $here then ($here | with_entries(select(.value.template | not)) | keys)
               - ($params.vzdump_ignore | ids) - ($params.proxmox_not_backed_up | ids)
