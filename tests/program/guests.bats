@@ -578,6 +578,18 @@ expire() # NAME
 	review_says "no snapshot is taken first of: web" '{guest: evil, do: snapshot}, {command: [/bin/true], host: web}'
 }
 
+@test "the rest of a partial change takes its snapshots again" {
+	echo "  box: {transport: local, scratch_dir: $tmp/box}" >>fleet.yml
+	git commit -qam box
+	prepare_snapshots
+	id=$(steps '{guest: web, do: snapshot}, {command: [/bin/true], host: box}, {command: [/bin/false], host: pve1}')
+	review "$id"
+	approve_reviewed "$id" "$(sed -n 's/.*by typing .\(.*\). (.*/\1/p' <<<"$view")" || true
+	is "$(proposal_state "$id")" partial
+	review "P-$((${id#P-} + 1))"
+	has "$view" "1. pve1: guest snapshot 101"
+}
+
 is_being_kept() { [ "$(readlink "$runner"/var/jobs/"$1"-*-1/verdict)" = keep ]; }
 has_ended() { [[ $(proposal_state "$1") =~ committed|held ]]; }
 

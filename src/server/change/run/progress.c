@@ -2,11 +2,14 @@
 
 #include "server/change/run/progress.h"
 
+#include <string.h>
+
 #include "base/clock.h"
 #include "base/codec/doc.h"
 #include "base/fields.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "config/proposal/proposal.h"
 #include "model/finding/message.h"
 #include "server/change/inspect/held_output.h"
 #include "server/change/propose/propose.h"
@@ -50,6 +53,24 @@ void run_abort(struct change_run *run, const struct err *e)
 	run_end(run, e);
 }
 
+/* The rest may be approved days later, so it takes the snapshots again, except of finished hosts.
+ */
+static void repeat_precautions(struct proposal *rest, const struct change_run *run)
+{
+	if (step_is_precaution(rest->steps))
+		return;
+	for (size_t i = run->c.p.step_count; i--;) {
+		const struct step *s = &run->c.p.steps[i];
+
+		if (!step_is_precaution(s) ||
+			(s->guest_of && waves_find(run->waves, s->guest_of) < run->done))
+			continue;
+		memmove(rest->steps + 1, rest->steps, rest->step_count++ * sizeof *s);
+		rest->steps[0] = *s;
+	}
+	proposal_collect_hosts(rest);
+}
+
 /* Put the hosts that were not changed into a new proposal, since they need a new approval. */
 static int propose_rest(struct change_run *run, struct err *e)
 {
@@ -57,6 +78,7 @@ static int propose_rest(struct change_run *run, struct err *e)
 
 	plan_part_init(
 		&rest, &run->c.p, run->c.row.binding.targets, run->waves, run->done, run->waves->n);
+	repeat_precautions(&rest.plan, run);
 	if (change_propose_rest(&run->outcome->rest, run->core, &run->c, &rest.plan, e))
 		return -1;
 	free(run->c.row.p.note);
