@@ -49,11 +49,14 @@ measure_path() {
 	{
 		"${program}_entries" "$@"
 		printf '\nstatus %s\n' $?
-	} | awk -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
+	} | awk -v program="$program" -v depth="$(printf %s "$2" | tr -cd / | wc -c)" '
 		# restic does not restore sockets.
 		!/"type":"socket"/ && match($0, /"path": ?"([^"\\]|\\.)*"/) {
 			path = substr($0, RSTART, RLENGTH)
 			sub(/^"path": ?"\/?/, "", path)
+			# borg stores a file twice if two paths of the job lead to it.
+			if (program == "borg" && seen[path]++)
+				next
 			if (split(path, parts, "/") == depth)
 				has_top = 1
 			entries++
