@@ -60,6 +60,7 @@ look_at '{guest: 103, do: reboot, host: node1}'
 lacks "$view" 'cannot be approved' "the device alone"
 
 say "the votes are counted again at the approval"
+look_at '{unit: corosync-qnetd.service, do: restart, host: store1}'
 prepare_approval
 machine stop node2
 until_true 60 "node1 misses node2" has_votes node1 2
