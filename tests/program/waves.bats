@@ -191,6 +191,19 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
 	is "$(cat "$tmp/n2/f")" 1
 }
 
+@test "a quorum device is not stopped while nobody can count the votes" {
+	mkdir checks/qnetd
+	sed 's/\[cluster\]/[qnetd]/' checks/quorum/check.yml >checks/qnetd/check.yml
+	sed -i '/^  a:/s/}$/, tags: [qnetd]}/' fleet.yml
+	git add -A && git commit -qm "a quorum device"
+	plan='{title: t, reason: r, steps: [{command: [/usr/bin/true, stop, qnetd], host: a}]}'
+	"$opsdeck" sweep >/dev/null
+	lacks "$(waves_of <<<"$plan")" "no check says"
+	rm "$tmp/n1/f"
+	"$opsdeck" sweep >/dev/null || true
+	has "$(waves_of <<<"${plan/stop/kill}")" "no check says whether"
+}
+
 @test "a command that nothing checks is not called verified" {
 	id=$(echo '{title: run, reason: why not, steps: [{command: [/usr/bin/true], hosts: [a, b]}]}' |
 		"$opsdeck" proposal new - | sed 's/ .*//')

@@ -154,6 +154,8 @@ static double device_votes(const struct finding *f, int64_t now_ms)
 static char *check_device(const struct policy_limit *l, const struct decide_input *in)
 {
 	CLEANUP(strs_finish) struct strs down = {0};
+	const char *member = NULL;
+	bool is_counted = false;
 	double lost = 0;
 
 	if (l->keep_quorum >= 0)
@@ -172,14 +174,22 @@ static char *check_device(const struct policy_limit *l, const struct decide_inpu
 		double votes = device_votes(f, in->now_ms);
 		CLEANUP_FREE char *mismatch = scope_mismatch(&l->scope, in, &s);
 
-		if (votes > 0 && !mismatch &&
-			finding_metric(f, "spare", 0) - votes - lost < l->keep_quorum)
+		if (!f || mismatch)
+			continue;
+		member = s.host;
+		is_counted |= !finding_is_stale(f, in->now_ms) &&
+			      (f->state == FINDING_CRIT || finding_metric(f, "spare", -1) >= 0);
+		if (votes > 0 && finding_metric(f, "spare", 0) - votes - lost < l->keep_quorum)
 			return xasprintf("the cluster of %s cannot spare its quorum device %s",
 				s.host,
 				lost > 0 ? "and a node at once: change them one after the other, "
 					   "or move the device off that node"
 					 : "now: bring its other votes back first");
 	}
+	if (member && !is_counted)
+		return xasprintf("no check says whether the cluster of %s can spare its quorum "
+				 "device: see its check quorum, or wait until that has run",
+			member);
 	return NULL;
 }
 
