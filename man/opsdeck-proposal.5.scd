@@ -654,18 +654,21 @@ steps:
 The review lists the checks that must be ok again before the next host follows. The limit
 *keep_quorum* in *opsdeck-policy*(5) refuses the reboot of a cluster member or quorum device
 whose vote is needed. If one of the checks fails, the other steps on that host are rolled back
-without a second reboot.
+without a second reboot. If they have changed packages, the change waits for an operator
+instead, also after a freeze, unless the rollback timer has to end a lock-out.
 
 A Proxmox node is not upgraded or rebooted while it backs up, restores, clones or moves a guest.
-If such a task begins during the node's earlier steps, the reboot waits up to 55 minutes for it.
+If such a task begins during the node's earlier steps, the reboot waits up to 55 minutes for it,
+and for any vote that the cluster loses meanwhile.
 After the boot, the node starts the guests that ran before, also those without onboot. If one
 of them stays off, or a service of a confirmed guest does not come back, the change stops and
 names it. Guests are not migrated first.
 
-A change may reboot the bastion or its node. If the server is stopped while it waits for a
+A change may reboot the bastion or its node. If the server is stopped while it waits for that
 reboot, the next server verifies that host and goes on with the others. The rest becomes a new
-proposal instead if two hours have passed, if anything that the approval binds has changed, or
-if a step needs the approver's session for a secret or a test login.
+proposal instead if two hours have passed, if anything that the approval binds has changed, if
+the policy forbids the next wave at that hour, or if a step needs the approver's session for a
+secret or a test login. A server that is stopped during any other reboot starts no further wave.
 
 # SEE ALSO
 

@@ -334,8 +334,8 @@ do_show() {
 	if [ -z "$lost" ]; then
 		echo "rollback the old versions are installed, and new packages removed"
 	fi
-	for name in $(old simulation | cut -d ' ' -f 1); do
-		if [ "$verb" != upgrade ] && names_access "$name"; then
+	for name in $(old simulation | awk -v verb="$verb" 'verb != "upgrade" || $3 == "-" { print $1 }'); do
+		if names_access "$name"; then
 			show_access
 			break
 		fi

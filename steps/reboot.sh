@@ -40,17 +40,27 @@ remember_guests() {
 	echo "guests to be started again: $guests"
 }
 
+# Print the number of votes that the node's cluster has now, or 0.
+cluster_votes() {
+	corosync-quorumtool -s 2>/dev/null | awk '/^Total votes:/ { n = $3 } END { print n + 0 }'
+}
+
 # A backup may have begun during the earlier steps. Wait for it, since a refusal would roll them back.
+# The server has counted the votes before this wait, so wait also for any that go missing meanwhile.
 await_idle_node() {
-	local end
+	local end votes
+	votes=$(cluster_votes)
 	read_clock
 	end=$((now + 3300 * 100))
-	while [ -n "$(copying_task)" ] && [ "$now" -lt $end ]; do
+	while [ -n "$(copying_task)" ] || [ "$(cluster_votes)" -lt "$votes" ]; do
+		if [ "$now" -ge $end ]; then
+			need_idle_node
+			refuse "the cluster has lost a vote while the reboot was waiting: bring it back first"
+		fi
 		sleep 2
 		[ ! -h "$dir/../verdict" ] || refuse "the change was stopped before the reboot"
 		read_clock
 	done
-	need_idle_node
 }
 
 # ---- phases
@@ -88,6 +98,10 @@ do_show() {
 	done
 	if is_node; then
 		echo "note the guests that run are shut down and started again, also those without onboot"
+		echo "note Proxmox also starts the guests with onboot that are stopped now"
+	fi
+	if among "$earlier" package; then
+		echo "note if a check fails after this step, the packages stay, and the change waits for you"
 	fi
 	if systemctl -q is-active opsdeck.service; then
 		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"

@@ -63,6 +63,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/expected_changes.c src/server/change/run/expected_changes.h \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
+	src/server/change/run/resume.c \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \
 	src/server/change/run/ask_approver.c \

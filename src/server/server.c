@@ -109,7 +109,7 @@ static void on_signal(void *arg, int signo)
 	/* The reboot may be waiting for this very machine. The store has all that the next server
 	 * needs. */
 	if (changes_await_reboot(&s->core)) {
-		log_line(&s->log, LOG_LEVEL_INFO, "signal %d: the change goes on at the next start",
+		log_line(&s->log, LOG_LEVEL_INFO, "signal %d: the next server resumes the change",
 			signo);
 		_exit(0);
 	}

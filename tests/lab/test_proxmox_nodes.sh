@@ -152,6 +152,16 @@ until_true 60 "the alarm" was_sent "$id has failed"
 lacks "$(was_sent .)" 'votes|not connected|offline|web[12]' "the messages"
 deck max proposal approve "$id" --keep -m "It is not needed." >/dev/null
 
+say "a server that an operator has stopped during another host's reboot starts no further wave"
+rm "$pve/go"
+look_at '{reboot: now, hosts: [node2, store1]}'
+begin_change
+until_true 60 "node2 is away" has_votes node1 2
+on bastion systemctl restart opsdeck.service
+touch "$pve/go"
+comes_to partial
+holds "$said" 'the server stopped before the next wave' "the reason"
+
 say "after its own reboot, the server does only what is still as it was approved"
 on bastion sh -c "echo 'sed -i /web1/d /var/lib/opsdeck/state/known_hosts' >>/usr/local/bin/witness"
 look_at '{reboot: now, host: bastion}, {file: /etc/motd, content: new, hosts: [web2, web1]}'

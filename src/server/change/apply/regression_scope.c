@@ -93,6 +93,14 @@ static bool upgrades(const struct proposal *plan, const char *host)
 	return false;
 }
 
+bool boots_new_packages(const struct proposal *plan)
+{
+	for (size_t i = 0; i < plan->hosts.n; i++)
+		if (upgrades(plan, plan->hosts.v[i]) && proposal_reboots(plan, plan->hosts.v[i]))
+			return true;
+	return false;
+}
+
 void regression_checks(struct strs *out, const struct regression_scope *scope, const struct host *h)
 {
 	bool is_changed = proposal_has_step_on(scope->plan, h->name) ||

@@ -24,6 +24,8 @@ struct regression_scope {
 
 /* True if the host is a confirmed guest of a node that the plan reboots. `snap` may be NULL. */
 bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, const char *host);
+/* True if the plan changes the packages of a host and may reboot it. */
+bool boots_new_packages(const struct proposal *plan);
 
 /* Add the names of the checks to compare on a host: services, units, containers and DNS names if
  * the plan changes the host or reboots its node; votes and guests if it upgrades or reboots the

@@ -50,6 +50,7 @@ int change_verdict(
 					    .runbook = runbook,
 					    .proposer = c->row.p.proposer,
 					    .frozen = frozen,
+					    .has_begun = c->row.p.state == PROPOSAL_WAVE_DONE,
 					    .now_ms = now,
 					    .week_minute = week_minute(now),
 					    .hosts = facts.hosts,

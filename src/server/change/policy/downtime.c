@@ -204,6 +204,21 @@ static void find_losses(struct losses *l, const struct decide_input *in, const s
 					l, in, &in->snap->guests[k], h || !step_is(s, TYPE_REBOOT));
 }
 
+bool decide_reboots_bastion(const struct decide_input *in)
+{
+	for (const struct step *s = in->p->steps; s < in->p->steps + in->p->step_count; s++) {
+		const struct host *h = step_reboots(s) ? fleet_host(in->fleet, s->host) : NULL;
+		CLEANUP(losses_finish) struct losses l = {0};
+
+		if (!h)
+			continue;
+		find_losses(&l, in, s);
+		if (l.has_bastion || h->transport == TRANSPORT_LOCAL)
+			return true;
+	}
+	return false;
+}
+
 /* True if the step may stop the daemon of a quorum device, without stopping its host. */
 static bool may_stop_qnetd(const struct step *s)
 {

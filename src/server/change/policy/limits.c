@@ -158,7 +158,7 @@ static char *check_device(const struct policy_limit *l, const struct decide_inpu
 	bool is_counted = false;
 	double lost = 0;
 
-	if (l->keep_quorum >= 0)
+	if (l->keep_quorum >= 0 && !in->has_begun)
 		decide_device_losses(&down, in);
 	for (size_t i = 0; i < down.n; i++) {
 		const struct finding *f = snapshot_finding(in->snap, down.v[i], "quorum");
@@ -198,6 +198,8 @@ static char *check_limit(
 {
 	char *why = check_window(l, in);
 
+	if (in->has_begun)
+		return why;
 	if (!why && l->runbook && str_empty(in->p->runbook))
 		why = xstrdup("it needs a runbook, and the proposal names none");
 	if (!why)

@@ -44,6 +44,7 @@ struct decide_input {
 	const char *runbook; /* accepted text of the proposal's runbook; or NULL */
 	const char *proposer;
 	const char *frozen; /* why changes are frozen; or NULL */
+	bool has_begun;	    /* true between two waves; of the limits, only the windows count then */
 	int64_t now_ms;
 	int week_minute; /* local time as a minute of the week; see model/fleet/hours.h */
 	const struct decide_host *hosts;
@@ -65,6 +66,8 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 
 /* Why a keep_quorum limit refuses the plan, or NULL. The caller frees the result. */
 char *decide_quorum(const struct decide_input *in);
+/* True if a step reboots the bastion or its node. */
+bool decide_reboots_bastion(const struct decide_input *in);
 /* Add the quorum devices that the plan stops, and the hosts that are down at the same time. */
 void decide_device_losses(struct strs *down, const struct decide_input *in);
 

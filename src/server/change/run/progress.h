@@ -42,4 +42,9 @@ void run_end_verified(struct change_run *run);
  * last stored state. */
 void run_abort(struct change_run *run, const struct err *e);
 
+/* True if a restarted server finds that the current wave has just rebooted the bastion. */
+bool run_follows_own_reboot(struct change_run *run);
+/* Fail unless a restarted server may start the current wave under the same approval. */
+int run_check_resumed(struct change_run *run, struct err *e) WARN_UNUSED;
+
 #endif

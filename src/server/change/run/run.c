@@ -6,7 +6,6 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "config/estate.h"
 #include "io/ssh/ssh.h"
 #include "server/change/apply/apply.h"
 #include "server/change/apply/reboots.h"
@@ -19,8 +18,6 @@
 
 /* The first number for step results after a server restart; high, to keep the earlier results. */
 #define RESUMED_INDEX 2000
-/* A server that comes back later than this after a reboot starts no further wave. */
-#define GO_ON_MS 7200000
 
 /* Carry out an approved change. Each function starts one asynchronous phase, and the callback
  * stores the new state before it starts the next:
@@ -74,33 +71,16 @@ static void end_partial(struct change_run *run, const char *why)
 
 static void start_next_wave(struct change_run *run);
 
-/* Fail unless a restarted server may start the next wave under the same approval. */
-static int check_resumed(struct change_run *run, struct err *e)
-{
-	const struct proposal *p = &run->wave.plan;
-
-	if (!run->may_go_on)
-		return err_set(e, ERR_CONFLICT, "the server stopped before the next wave");
-	select_wave(run, run->done);
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (s->host &&
-			(step_fetches(s) || proposal_needs_own_login(p,
-						    fleet_host(run->core->estate->fleet, s->host),
-						    run->wave.targets)))
-			return err_set(e, ERR_CONFLICT,
-				"the steps on %s need the approver's session, which has ended",
-				s->host);
-	/* The state of each host is compared when its wave starts. */
-	return binding_check(run->core, &run->c, run->c.row.binding.targets, e);
-}
-
 static void after_wave(struct change_run *run)
 {
 	struct err e = {0};
 
-	if (run->done >= run->waves->n)
+	if (run->done >= run->waves->n) {
 		run_end_verified(run);
-	else if (run->resumed && check_resumed(run, &e))
+		return;
+	}
+	select_wave(run, run->done);
+	if (run->resumed && run_check_resumed(run, &e))
 		end_partial(run, e.msg);
 	else
 		start_next_wave(run);
@@ -175,9 +155,20 @@ static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 		on_rollback_verified(run, why, end != APPLY_DONE);
 }
 
+static void on_disarmed(void *arg, enum apply_end end, const char *why);
+
 static void start_rollback(struct change_run *run, const char *why, enum proposal_state to)
 {
+	bool ends_lockout =
+		(run->lost_login || run->lost_own_login) && apply_has_timer(run->apply, run->done);
+
 	str_set(&run->why, why);
+	/* Only an operator may take away the packages that a host has booted with. */
+	if (run->c.row.p.state == PROPOSAL_APPLIED && !ends_lockout &&
+		boots_new_packages(&run->wave.plan)) {
+		apply_run(run->apply, APPLY_DISARM, run->done, on_disarmed);
+		return;
+	}
 	run->rollback_to = run->done ? PROPOSAL_PARTIAL : to;
 	str_set(&run->outcome->failed, why);
 	if (run->rollback_to != PROPOSAL_OUTDATED && !run_set_state(run, PROPOSAL_FAILED, run->why))
@@ -452,7 +443,6 @@ static void on_quorum(void *arg, const struct err *e)
 /* Start the next wave of hosts after checking quorum: a cluster may have lost a member by now. */
 static void start_next_wave(struct change_run *run)
 {
-	select_wave(run, run->done);
 	change_check_quorum(run->core, &run->c, &run->wave.plan, on_quorum, run);
 }
 
@@ -511,12 +501,13 @@ void change_run_resume(struct server_core *core, struct change *c)
 	const struct snap_proposal *p = &run->c.row.p;
 
 	run->applied_ms = clock_mono(core->clock) - (clock_wall(core->clock) - p->moved_ms);
-	run->may_go_on = run->outcome->awaits_reboot &&
-			 llabs(clock_wall(core->clock) - p->moved_ms) < GO_ON_MS;
+	run->may_have_verified = p->state == PROPOSAL_APPLIED && !run->outcome->awaits_reboot;
+	run->may_go_on = run_follows_own_reboot(run);
+	/* The next state gets a new time, which must not make an old change look recent. */
+	run->outcome->awaits_reboot &= run->may_go_on || p->state == PROPOSAL_APPLIED;
 	if (p->state == PROPOSAL_APPLYING) {
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
 	} else if (p->state == PROPOSAL_APPLIED) {
-		run->may_have_verified = !run->outcome->awaits_reboot;
 		start_verify(run);
 	} else if (p->state == PROPOSAL_FAILED) {
 		run->why = xstrdup(p->note ? p->note : "it failed");

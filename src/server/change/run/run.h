@@ -113,7 +113,7 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
  */
 void change_run_stop(struct server_core *core, const char *why);
 /* After a restart: find out how the jobs have ended, and go on from there. Further waves start only
- * if the server was waiting for a reboot. */
+ * if the server was waiting for the bastion's reboot. */
 void change_run_resume(struct server_core *core, struct change *c);
 /* Resolve an interrupted or held change, and commit the record. `rollback` first undoes the
  * jobs. */

@@ -1,0 +1,47 @@
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "base/clock.h"
+#include "base/mem.h"
+#include "config/estate.h"
+#include "server/change/approval/review.h"
+#include "server/change/run/progress.h"
+
+/* A server that comes back later than this after a reboot starts no further wave. */
+#define GO_ON_MS 7200000
+
+bool run_follows_own_reboot(struct change_run *run)
+{
+	CLEANUP(change_facts_finish) struct change_facts facts = {0};
+
+	return run->outcome->awaits_reboot &&
+	       llabs(clock_wall(run->core->clock) - run->c.row.p.moved_ms) < GO_ON_MS &&
+	       change_facts_read(&facts, run->core, &run->wave.plan, NULL) == 0 &&
+	       decide_reboots_bastion(&(struct decide_input){.p = &run->wave.plan,
+		       .fleet = run->core->estate->fleet,
+		       .snap = facts.snap,
+		       .own_macs = facts.own_macs});
+}
+
+int run_check_resumed(struct change_run *run, struct err *e)
+{
+	const struct proposal *p = &run->wave.plan;
+	CLEANUP(verdict_finish) struct verdict v = {0};
+
+	if (!run->may_go_on)
+		return err_set(e, ERR_CONFLICT, "the server stopped before the next wave");
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (s->host &&
+			(step_fetches(s) || proposal_needs_own_login(p,
+						    fleet_host(run->core->estate->fleet, s->host),
+						    run->wave.targets)))
+			return err_set(e, ERR_CONFLICT,
+				"the steps on %s need the approver's session, which has ended",
+				s->host);
+	/* The state of each host is compared when its wave starts. */
+	if (binding_check(run->core, &run->c, run->c.row.binding.targets, e) ||
+		change_verdict(&v, run->core, &(struct change){.row = run->c.row, .p = *p}, e))
+		return -1;
+	return decide_confirm(&v, v.confirm, e);
+}

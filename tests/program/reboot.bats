@@ -1,0 +1,114 @@
+#!/usr/bin/env bats
+# What happens around a reboot. The steps are stand-ins; tests/lab/test_proxmox_nodes.sh has the real ones.
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+
+	opsdeck=$build/tests/tools/moved_clock
+	export TZ=UTC
+	set_clock 12:00
+	# An ops repo cannot override these types, and the real ones would change this machine.
+	cd "$tmp/data"
+	rm steps
+	cp -rL --no-preserve=mode "$src/steps" .
+	mkdir "$tmp/a" "$tmp/b"
+	mkfifo "$tmp/hold"
+	for type in reboot package; do sed '/^include:/d; /^destructive:/d' "$src/steps/$type.yml" >steps/$type.yml; done
+	echo "do_apply() { cat $tmp/hold; }" >steps/reboot.sh
+	printf '%s\n' "do_apply() { echo new >$tmp/version; }" "do_undo() { echo old >$tmp/version; }" >steps/package.sh
+	git init -q -b main "$tmp/ops"
+	cd "$tmp/ops"
+	echo "{estate: e, hosts: {a: {transport: local, scratch_dir: $tmp/a}, b: {transport: local, scratch_dir: $tmp/b}}}" >fleet.yml
+	cat >policy.yml <<-END
+		rules: [{name: lunch, hours: [12:30-12:50], action: forbid}]
+		limits: [{name: by day, window: [11:00-13:00, 14:00-18:00]}]
+	END
+	git add -A && git commit -qm "an estate"
+}
+
+set_clock() { echo $(($(date -d "${day:=$(date +%F)} $1" +%s) - $(date +%s))) >"$tmp/clock"; }
+has_ended() { "$opsdeck" sweep >/dev/null && git log -1 | grep "Proposal: $id" >/dev/null; }
+
+# come_back_at TIME [STEP]: stop the server while the bastion reboots. $said is what the next server makes of the change.
+come_back_at()
+{
+	id=$(propose "{title: t, reason: r, steps: [{reboot: if-needed, host: a}, ${2:+$2,} {file: $tmp/b/f, host: b, content: x}]}")
+	approve "$id" '2 hosts' >/dev/null 2>&1 &
+	exec 5>"$tmp/hold"
+	kill "$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')"
+	wait $! || true
+	exec 5>&-
+	set_clock "$1"
+	wait_for has_ended
+	said=$("$opsdeck" proposal show "$id")
+}
+
+# with_step TYPE: run the standard input with the functions of a real step.
+with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
+
+@test "the server goes on after its own reboot" {
+	come_back_at 12:10
+	is "$(cat "$tmp/b/f")" x
+}
+
+@test "it does not go on outside the policy's window" {
+	come_back_at 13:10
+	has "$said" "allowed only during"
+}
+
+@test "it does not go on in forbidden hours" {
+	come_back_at 12:40
+	has "$said" lunch
+}
+
+@test "it does not go on after two hours" {
+	come_back_at 14:10
+	has "$said" "stopped before the next wave"
+}
+
+@test "it does not go on without the approver's secret" {
+	mkdir -p "$tmp/.config/opsdeck"
+	echo 'mail: [echo, hunter2]' >"$tmp/.config/opsdeck/secrets.yml"
+	come_back_at 12:10 '{secret: mail, do: fetch, host: b}'
+	has "$said" "need the approver's session"
+}
+
+@test "only an operator downgrades a host that has rebooted" {
+	ln -sf /dev/null "$tmp/hold"
+	id=$(propose '{title: t, reason: r, steps: [{package: all, do: upgrade, host: a}, {reboot: if-needed, host: a}],
+		verify: [{command: [/usr/bin/false], host: a}]}')
+	has "$(approve "$id" a 2>&1 || true)" "NOT ROLLED BACK"
+	is "$(cat "$tmp/version")" new
+	"$opsdeck" proposal reject "$id" -m "It was better before." --roll-back
+	is "$(cat "$tmp/version")" old
+}
+
+@test "a node does not reboot if a vote was lost during a backup" {
+	install /dev/stdin "$tmp/corosync-quorumtool" <<<$'#!/bin/sh\necho "Total votes:      $total"'
+	PATH=$tmp:$PATH refused 1 "has lost a vote" with_step reboot <<-'END'
+		export total=3 task=vzdump now=0
+		copying_task() { echo "$task"; }
+		sleep() { total=2 task=; }
+		read_clock() { now=$((now + 100000)); }
+		need_idle_node() { true; }
+		refuse() { echo "$1" >&2; exit 1; }
+		await_idle_node
+	END
+}
+
+@test "an upgrade that removes sudo can lock people out" {
+	said=$(
+		with_step package <<-'END'
+			for name in list show_extent show_revert show_side_effects is_offered; do eval "$name() { true; }"; done
+			old() { echo "$state"; }
+			names_access() { [ "$1" = sudo ]; }
+			show_access() { echo "access $state"; }
+			verb=upgrade
+			for state in 'sudo 1 2' 'sudo 1 -'; do do_show; done
+		END
+	)
+	is "$(grep ^access <<<"$said")" "access sudo 1 -"
+}
