@@ -6,12 +6,13 @@
 use strict;
 use warnings;
 use Digest::SHA qw(sha256_hex);
+use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK);
 
 my $CACHE = '/run/opsdeck-pvesh';
 
 # The files of /etc/pve that begin with a dot are made while they are read, so they are read in one piece.
 sub read_file {
-	open my $file, '<', $_[0] or return '';
+	sysopen my $file, $_[0], O_RDONLY | O_NOFOLLOW | O_NONBLOCK or return '';
 	sysread $file, my $text, 1 << 24;
 	return $text // '';
 }

@@ -54,6 +54,11 @@ setup()
 	answers /cluster/status 4
 }
 
+@test "a pipe in place of the list of tasks does not block it" {
+	mkfifo var/log/pve/tasks/active
+	answers /nodes/localhost/tasks 1
+}
+
 @test "the jobs and the HA manager are asked for when their files say something else" {
 	answers /cluster/backup 1
 	echo 'vzdump: nightly' >etc/pve/jobs.cfg
