@@ -779,8 +779,12 @@ replace_show() {
 		show_newer
 		warn_if_was_live
 		;;
-	replaced) echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time" ;;
-	absent) echo "warn nothing takes its place, since the path was missing on $time" ;;
+	replaced)
+		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time"
+		echo "note if a revert has set it aside, it is from a snapshot, which cannot be proved genuine"
+		warn_if_was_live
+		;;
+	absent) echo "warn nothing takes its place, since the path was missing on $time; whoever can write to its directory can take the name" ;;
 	esac
 	if exists "$path"; then
 		echo "estimate the present data takes $(disk_usage "$path"), and what replaces it $(size_text "$kib")"
