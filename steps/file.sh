@@ -481,7 +481,9 @@ show_new_file() {
 	if [ "$verb" = remove ]; then
 		refuse "it does not exist: there is nothing to remove"
 	fi
-	if is_root; then
+	if is_clustered; then
+		echo "note a new file, whose owner and mode Proxmox sets"
+	elif is_root; then
 		echo "note a new file: ${p_owner:-root}:${p_group:-root}, ${p_mode:-$new_mode}"
 	else
 		echo "note a new file: ${p_mode:-$new_mode}"

@@ -23,7 +23,7 @@ params:
   storage: {pattern: '[A-Za-z][A-Za-z0-9_.-]*', help: "a storage, for backup; by default that of the guest's job"}
   job: {pattern: '[A-Za-z0-9][A-Za-z0-9_:.-]*', help: 'the ID of a backup job, for schedule; by default the first that fits'}
   disk: {pattern: 'rootfs|(mp|ide|sata|scsi|virtio)[0-9]+|/[^,]+', help: 'a disk such as scsi0, or a mount point, for resize'}
-  size: {pattern: '[1-9][0-9]{0,5}G', help: 'the new size, such as 20G, for resize; by default a quarter more'}
+  size: {pattern: '[1-9][0-9]{0,5}G', help: 'the new size in whole GiB, such as 20G, for resize; by default a quarter more, rounded up'}
   to: {pattern: '[A-Za-z0-9][A-Za-z0-9-]*', help: 'the name of the node in Proxmox, for migrate'}
   memory: {pattern: '[1-9][0-9]{1,7}', help: 'a number of MiB, for set'}
   cores: {pattern: '[1-9][0-9]{0,3}', help: 'a number, for set'}
