@@ -132,6 +132,7 @@ show_rollback() {
 	if was 'status running'; then
 		echo "note the guest is switched off without a shutdown, and started again"
 	fi
+	echo "note files that opsdeck has changed since then will show as drift"
 	echo "rollback NONE: to keep the newer data, back the guest up first"
 }
 
