@@ -142,6 +142,9 @@ struct proposal {
 /* The proposer names that the server uses for automatic changes, and for changes to be approved. */
 #define PROPOSER_POLICY "(policy)"
 #define PROPOSER_SERVER "(opsdeck)"
+/* The proposer names of routine updates, and of updates to a new major version. */
+#define PROPOSER_UPDATES "(updates)"
+#define PROPOSER_MAJOR "(major updates)"
 
 /* The operator must also type these words to approve a change that uses their own SSH login. */
 #define CONFIRM_PERSONAL " as myself"
