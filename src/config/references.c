@@ -52,7 +52,7 @@ struct refs *refs_read(
 
 struct refs *refs_merge(struct refs *old, struct refs *changes)
 {
-	struct refs *r = xcalloc(1, sizeof *r);
+	struct refs *r = xcalloc(1, sizeof *r), merged;
 	size_t i = 0, k = 0;
 
 	while (i < refs_count(old) || k < changes->count) {
@@ -69,9 +69,15 @@ struct refs *refs_merge(struct refs *old, struct refs *changes)
 		i += order <= 0;
 		k += order >= 0;
 	}
-	refs_free(old);
 	refs_free(changes);
-	return r;
+	if (!old)
+		return r;
+	/* Keep the address, which running changes and reviews still use. */
+	merged = *r;
+	*r = *old;
+	*old = merged;
+	refs_free(r);
+	return old;
 }
 
 void reference_files_free(struct reference_file *f, size_t n)
