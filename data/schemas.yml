@@ -89,6 +89,7 @@ policy:
     freeze: {type: boolean, description: "While it is true, no change can be approved."}
     freeze_reason: {type: string}
     expires: {$ref: "#/definitions/duration", description: How long a proposal waits for a decision.}
+    maintenance: {$ref: "#/definitions/texts", examples: [sun 02:00-05:00], description: When scheduled changes start.}
     eligible: {description: Obsolete and ignored.}
     rules:
       description: How a step is approved. The first rule that matches decides.

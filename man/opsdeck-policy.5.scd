@@ -35,6 +35,10 @@ limits:
 	How long a proposal waits for a decision, from 1m to 7d (3d). An approval is bound to
 	the state that its review shows, however old the proposal is.
 
+*maintenance*
+	The hours in which scheduled changes start, in the bastion's local time, like [sun 02:00-05:00].
+	The default is [02:00-05:00]. See THE QUEUE in *opsdeck-proposal*(5).
+
 *freeze*, *freeze_reason*
 	While *freeze* is true, no change can be approved. *opsdeck freeze* does the
 	same at once, without a commit.

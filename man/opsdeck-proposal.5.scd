@@ -423,7 +423,7 @@ waiting
 	*opsdeck proposal retry*.
 
 queued
-	It is approved, and about to start.
+	It is approved, and its note says what it waits for; see THE QUEUE.
 
 running
 	It is being applied, verified, rolled back or committed.
@@ -447,6 +447,38 @@ have a finer name for programs, such as "proposed" or "committed".
 
 If a change did not succeed, the subject of its commit begins with "Failed", "Rolled
 back", "Partly rolled back", "Partly applied" or "Resolved".
+
+# THE QUEUE
+
+A change is approved either for now or for the next maintenance window (*maintenance* in
+*opsdeck-policy*(5)). Until it starts, *opsdeck proposal cancel* takes the approval back. The queue
+survives a restart of the server, and a freeze holds it.
+
+Up to 16 changes run at the same time. Two changes run one after the other if they touch:
+
+- the same host, or a host and its node, jump host or reverse proxy;
+- two voters or Proxmox nodes, even of different clusters;
+- two resolvers, or both hosts of a group that has just two.
+
+A change of the ops repo's configuration runs alone, and so does a reboot of the bastion. Changes
+start in the order of their approval. Of the updates, images go first, then packages, then those
+that reboot, and the bastion last. A new version goes to one host first, and each success allows one
+more at the same time. Unless you watch it, a change of a resolver waits while the other one is down.
+
+When its turn comes, the policy and all that the review bound are checked again. A change becomes
+_outdated_, and waits for a new decision, if:
+
+- anything differs from the review;
+- one of its versions has failed on another host since the review;
+- a change that it had to wait for has failed, and is not rolled back;
+- its window has ended, or it was approved for now and has waited for six hours.
+
+No wave of hosts starts outside the window, and each host checks that by its own clock. A wave that
+has started is finished. The next briefing says what was done, what was rolled back and what waits.
+If you sign your commits, they are missing until you run *opsdeck proposal retry*.
+
+A change cannot be scheduled if it needs your login afterwards, a secret from you, or a passphrase
+at the console, or if its data gets no complete copy.
 
 # PACKAGES
 

@@ -21,6 +21,7 @@
 #define AHEAD_MS (14 * DAY_MS)
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* maximum bytes of a quoted text */
+#define NOTE_MAX 170	/* the same for the reason why a change has failed */
 #define SECTION_MIN 380 /* bytes reserved for each remaining section of the briefing */
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
@@ -41,13 +42,13 @@ struct briefing {
 };
 
 /* Return `text` shortened to one line. The result is valid until the next call. */
-static const char *shorten_text(struct briefing *b, const char *text)
+static const char *shorten_to(struct briefing *b, const char *text, size_t max)
 {
 	buf_reset(&b->quote);
 	for (size_t n; text && *text; text += n) {
 		int32_t cp;
 
-		if (b->quote.len >= QUOTE_MAX) {
+		if (b->quote.len >= max) {
 			buf_adds(&b->quote, "...");
 			break;
 		}
@@ -55,6 +56,11 @@ static const char *shorten_text(struct briefing *b, const char *text)
 		safe_text(&b->quote, text, n, SAFE_TEXT);
 	}
 	return buf_str(&b->quote);
+}
+
+static const char *shorten_text(struct briefing *b, const char *text)
+{
+	return shorten_to(b, text, QUOTE_MAX);
 }
 
 /* Append the current entry to the briefing or, if space is short, count the items as omitted. */
@@ -382,7 +388,12 @@ static int add_attention(struct briefing *b, struct err *e)
 
 static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 {
-	provenance_data(&b->entry, shorten_text(b, p->title), "%s %s", p->id, proposal_status(p));
+	bool has_host = p->hosts.n == 1;
+
+	provenance_data(&b->entry, shorten_text(b, p->title), "%s %s%s%s", p->id,
+		proposal_status(p), has_host ? " on " : "", has_host ? p->hosts.v[0] : "");
+	if (p->note && p->state != PROPOSAL_PROPOSED)
+		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
 	end_entry(b, 1);
 }
 
@@ -401,23 +412,29 @@ static int add_waiting(struct briefing *b, struct err *e)
 	return 0;
 }
 
-static int add_automatic(struct briefing *b, struct err *e)
+static bool has_run(enum proposal_state s)
 {
-	struct applied_change *ran;
-	size_t n;
-	int rc = 0;
+	return s == PROPOSAL_COMMITTED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
+	       str_starts(proposal_state_text(s), "running");
+}
 
-	if (reader_applied(b->reader, b->spec->since_ms, &ran, &n, e))
-		return -1;
-	for (size_t i = 0; !rc && i < n; i++) {
-		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+/* List the changes that have run while nobody watched, the failed ones first. */
+static int add_unattended(struct briefing *b, struct err *e)
+{
+	for (int succeeded = 0; succeeded <= 1; succeeded++)
+		for (size_t i = b->snap->proposal_count; i--;) {
+			const struct snap_proposal *p = &b->snap->proposals[i];
+			CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
-		rc = reader_proposal(b->reader, ran[i].id, &row, e);
-		if (!rc && str_eq(row.p.proposer, PROPOSER_POLICY))
-			add_proposal(b, &row.p);
-	}
-	applied_changes_free(ran, n);
-	return rc;
+			if (p->moved_ms <= b->spec->since_ms || !str_starts(p->id, "P-") ||
+				succeeded != (p->state == PROPOSAL_COMMITTED) || !has_run(p->state))
+				continue;
+			if (reader_proposal(b->reader, p->id, &row, e))
+				return -1;
+			if (row.decision.unattended || str_eq(p->proposer, PROPOSER_POLICY))
+				add_proposal(b, &row.p);
+		}
+	return 0;
 }
 
 static const struct {
@@ -430,7 +447,7 @@ static const struct {
 	{"Within 14 days", add_deadlines},
 	{"Exceptions that end", add_ending_exceptions},
 	{"Proposals that wait", add_waiting},
-	{"Ran automatically", add_automatic},
+	{"Ran unattended", add_unattended},
 };
 
 #define SECTION_COUNT (sizeof sections / sizeof *sections)

@@ -292,13 +292,16 @@ static int read_all(
 static int read_top(const struct policy_reader *r, const struct doc *top)
 {
 	/* The obsolete key `eligible` is accepted and ignored, so that old policies load. */
-	static const char *const keys[] = {
-		"freeze", "freeze_reason", "expires", "eligible", "rules", "limits", NULL};
+	static const char *const keys[] = {"freeze", "freeze_reason", "expires", "maintenance",
+		"eligible", "rules", "limits", NULL};
 
 	r->p->expires_default_ms = (int64_t)3 * 86400 * 1000;
+	if (!doc_get(top, "maintenance"))
+		strs_add(&r->p->maintenance, "02:00-05:00");
 	if (doc_type(top) == DOC_NULL)
 		return 0;
 	if (doc_only_keys(top, r->l.name, "the policy", keys, r->l.e) || read_freeze(r, top) ||
+		read_hours(r, top, "the policy", "maintenance", &r->p->maintenance) ||
 		load_duration(&r->l, top, "the policy", "expires", EXPIRES_MIN_S, EXPIRES_MAX_S,
 			&r->p->expires_default_ms))
 		return -1;

@@ -48,7 +48,9 @@ request_max_bytes=4000000
 jobs_max_kib=262144
 copies_max_kib=65536
 reserve_kib=4096
-permit_max_seconds=43200
+permit_max_days=16
+permit_max_seconds=$((permit_max_days * 86400))
+clock_skew_seconds=60
 undo_minutes=1440
 data_days=30
 copy_days=14
@@ -1610,7 +1612,8 @@ make_room() {
 	if [ -d "$var/logs" ]; then
 		find "$var/logs" -type f -mtime +$data_days -exec rm -f {} +
 	fi
-	find "$var/permits" "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
+	find "$var/permits" -type f -mtime +$permit_max_days -exec rm -f {} +
+	find "$var/new" "$var/waiting" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
 	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
 	# The apply key must not be able to fill the disk, nor to block a job that has a permit.
 	if ! [ "$1" -lt $jobs_max_kib ] && [ ! -e "$var/permits/$hash" ]; then
@@ -1631,6 +1634,16 @@ publish_job() {
 	sync "$new/log" "$new" || exit
 	mv -T "$new" "$job" 2>/dev/null || return
 	sync "$var/jobs"
+}
+
+# check_window START END: a scheduled job names its maintenance window, and its permit covers these
+# times. Our own clock decides, so a wrong clock on the bastion starts nothing by day.
+check_window() {
+	local time
+	time=$(date +%s)
+	if ! [ $((time + clock_skew_seconds)) -ge "${1-}" ] || ! [ "$time" -lt "${2-}" ]; then
+		refuse "it is $(date -u '+%F %R') UTC here, which is outside the maintenance window"
+	fi
 }
 
 # unpack_step WORD...: store the next step. Set $outside if it needs a permit.
@@ -1660,6 +1673,7 @@ unpack_line() {
 	case $n:$key in
 	0:job) ;;
 	0:salt) printf '%s\n' "$rest" >"$new/salt" || exit ;;
+	0:window) check_window $rest ;;
 	0:confirm)
 		if ! is_number "${rest% [01]}" || [ "${rest% [01]}" = "$rest" ] || [ "${rest% *}" -gt 3600 ]; then
 			refuse "invalid confirmation timeout"

@@ -55,13 +55,13 @@ enum request_flag {
 	X(RIGHTS, "rights", handle_rights, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET) \
 	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
-		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES | REQ_FLEET)               \
+		REQ_AUDITED | REQ_COMMITS | REQ_FETCHES | REQ_FLEET)                               \
+	X(UNQUEUE, "unqueue", handle_unqueue, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
 	X(CONFIRM, "confirm", handle_confirm, ROLE_O, REQ_AUDITED)                                 \
 	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
 	X(RESOLVE, "resolve", handle_resolve, ROLE_O,                                        \
 		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
-	X(COMMIT, "commit", handle_commit, ROLE_O,                                                 \
-		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FETCHES)                           \
+	X(COMMIT, "commit", handle_commit, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FETCHES)        \
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
 	X(ADD_AUTO, "add-auto", handle_add_auto, ROLE_O, REQ_AUDITED | REQ_FLEET)                  \
 	X(STOP_AUTO, "stop-auto", handle_stop_auto, ROLE_O, REQ_AUDITED)                           \

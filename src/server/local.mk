@@ -11,6 +11,8 @@ libcore_a_SOURCES += \
 	src/server/change/change.c src/server/change/change.h \
 	src/server/change/explain_policy.c \
 	src/server/change/freeze.c \
+	src/server/change/queue/order.c src/server/change/queue/order.h \
+	src/server/change/queue/queue.c src/server/change/queue/queue.h \
 	src/server/change/apply/apply.c src/server/change/apply/apply.h \
 	src/server/change/apply/events.c \
 	src/server/change/apply/internal.h \
@@ -26,6 +28,8 @@ libcore_a_SOURCES += \
 	src/server/change/approval/permits.c \
 	src/server/change/approval/rejections.c src/server/change/approval/rejections.h \
 	src/server/change/approval/review.c src/server/change/approval/review.h \
+	src/server/change/approval/schedule.c \
+	src/server/change/approval/verdict.c \
 	src/server/change/auto/auto.c src/server/change/auto/auto.h \
 	src/server/change/auto/request.c \
 	src/server/change/auto_rule/auto_rule.h \
@@ -71,6 +75,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/verify.c \
 	src/server/change/state/binding.c \
 	src/server/change/state/facts.c \
+	src/server/change/state/failures.c \
 	src/server/change/state/program_hashes.c src/server/change/state/program_hashes.h \
 	src/server/change/state/restores.c \
 	src/server/change/state/state.c src/server/change/state/state.h \

@@ -25,6 +25,7 @@
 #include "base/mem.h"
 #include "server/change/auto/auto.h"
 #include "server/change/change.h"
+#include "server/change/queue/queue.h"
 #include "server/state/serve_file.h"
 #include "server/state/agent_identity.h"
 #include "server/state/lost_key.h"
@@ -80,8 +81,9 @@ static void linger_over(void *arg)
 	struct server *s = arg;
 
 	s->linger = NULL;
-	if (s->core.holds || ask_is_busy(&s->core) || heartbeat_is_busy(&s->core) ||
-		alerts_busy(s->alerts) || watchdog_is_busy(s->watchdog) ||
+	if (s->core.holds || core_must_stay(&s->core) || ask_is_busy(&s->core) ||
+		heartbeat_is_busy(&s->core) || alerts_busy(s->alerts) ||
+		watchdog_is_busy(s->watchdog) ||
 		outbox_keeps_server(&s->core, clock_mono(s->core.clock) - s->idle_ms))
 		s->linger = loop_timer_add(s->core.loop, HOLD_RETRY_MS, linger_over, s);
 	else if (!socket_client_count(s->core.socket))
@@ -328,6 +330,7 @@ static void allow_many_files(void)
 static void after_sweep(struct server_core *core, bool current)
 {
 	incoming_refresh(core, true);
+	queue_wake(core);
 	if (current)
 		auto_after_sweep(core);
 }

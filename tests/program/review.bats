@@ -156,20 +156,13 @@ setup()
 }
 
 @test "whoever approves in vain is told, and the audit log has the refusal" {
-	mkfifo "$tmp/gate"
-	first=$(propose "{title: wait, reason: why, steps: [{command: [/usr/bin/cat, $tmp/gate], host: db1, timeout: 200s}]}")
 	second=$(propose "{title: new, reason: why, steps: [{file: $tmp/box/new, host: docs, content: text}]}")
-	review "$first"
-	approve_reviewed "$first" db1 >/dev/null &
-	winner=$!
-	is_running() { [ "$(proposal_state "$first")" = applying ]; }
-	until_true is_running
+	git commit -q --allow-empty -m "Nobody has accepted this"
 	operate "$second" "wait-for read all of it;approve;type Mine;next-field;type docs;confirm
 		wait-for another approval came first: committed as" &
-	is_refused() { "$opsdeck" server audit | grep -q ' approve  *refused .*a change is being applied'; }
+	is_refused() { "$opsdeck" server audit | grep -q ' approve  *refused '; }
 	until_true is_refused
-	: >"$tmp/gate"
-	wait $winner || fail "the change"
+	git reset -q --hard HEAD^
 	must_commit "$second" docs
 	wait $! || fail "the cockpit"
 }

@@ -316,7 +316,7 @@ revert c' "$tmp/link"
 @test "a permit is for one job, on one host, for a while" {
 	shell_job permitted "echo >>$tmp/count"
 	has "$(permit 600 other)" "not as other"
-	has "$(permit 50000)" "at most"
+	has "$(permit 2000000)" "at most"
 	has "$(runner permit ../../boundary 60 "$host")" "invalid hash"
 	permit 0
 	has "$(start)" "has expired"

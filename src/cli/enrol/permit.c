@@ -46,7 +46,7 @@ static int read_job(struct job *job, const struct doc *entry, struct err *e)
 /* Verify that the operator typed their consent to permits, and that each job matches the review. */
 static int check_jobs(const struct doc *args, const struct doc *answer, struct err *e)
 {
-	const struct doc *list = doc_get(answer, "permit");
+	const struct doc *list = doc_get(answer, "permit"), *window = doc_get(args, "window");
 	CLEANUP(review_finish) struct review review = {0};
 	CLEANUP_FREE bool *used = NULL;
 	CLEANUP(strmap_finish) struct strmap secrets = {0};
@@ -69,6 +69,11 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 		if (read_job(&job, doc_at(list, i), e) ||
 			job_check_review(&job, &review, &secrets, used, e))
 			return -1;
+		if (job.window_start != doc_get_int(window, "start_ms", 0) / 1000 ||
+			job.window_end != doc_get_int(window, "end_ms", 0) / 1000)
+			return err_set(e, ERR_REFUSED,
+				"the server asks for a permit for another time than you approved: "
+				"do not trust this server");
 	}
 	return 0;
 }
@@ -172,6 +177,9 @@ static int install_permit(struct permit_session *s, struct own_ssh *ssh, const s
 
 	if (read_job(&job, entry, e))
 		return -1;
+	/* A permit may last for days only if its job names the window in which it can run. */
+	if (!job.window_end && seconds > RUNNER_PERMIT_MAX_S)
+		seconds = RUNNER_PERMIT_MAX_S;
 	sha256_hex(hash, doc_str(text), doc_str_len(text));
 	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, job.host);
 	if (run_as_root(ssh, &s->sudo, route, job.host, script, e))

@@ -34,6 +34,9 @@ void job_finish(struct job *j)
 void job_encode(struct buf *out, const struct job *j)
 {
 	buf_addf(out, "job %s %s\nsalt %s\n", j->name, j->host, j->salt);
+	if (j->window_end)
+		buf_addf(out, "window %lld %lld\n", (long long)j->window_start,
+			(long long)j->window_end);
 	if (j->confirm_seconds)
 		buf_addf(out, "confirm %lld %d\n", (long long)j->confirm_seconds, j->outlasts_boot);
 	for (const struct job_step *s = j->steps; s && s < j->steps + j->step_count; s++) {
@@ -77,6 +80,9 @@ static void decode_line(struct job *j, const char *key, const char *rest)
 		j->host = xstrdup(blank + 1);
 	} else if (str_eq(key, "salt")) {
 		take_hash(j->salt, rest);
+	} else if (str_eq(key, "window") && blank) {
+		j->window_start = strtoll(rest, NULL, 10);
+		j->window_end = strtoll(blank, NULL, 10);
 	} else if (str_eq(key, "confirm")) {
 		j->confirm_seconds = strtoll(rest, NULL, 10);
 		j->outlasts_boot = str_eq(blank, " 1");

@@ -4,6 +4,7 @@
  *
  *   job P-12-9f3a0c1d2b4e5f60-1 web1
  *   salt HEX
+ *   window START END                   epoch seconds; missing unless the job is scheduled
  *   confirm 90 0                       missing if the job has no timer
  *   step file write /etc/motd          or "rollback ...": run it after the others were undone
  *   kind SHA256-OF-THE-SCRIPT
@@ -47,6 +48,7 @@ struct job_step {
 struct job {
 	char *name, *host;
 	char salt[SHA256_HEX]; /* random, so that the job's logged hash cannot confirm guesses */
+	int64_t window_start, window_end; /* when the host accepts the job; 0 = at any time */
 	/* Seconds until the host undoes the job, unless confirmed or extended; 0 = never. */
 	int64_t confirm_seconds;
 	bool outlasts_boot; /* if false, a reboot rolls the job back immediately */

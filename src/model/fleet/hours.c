@@ -7,7 +7,10 @@
 #include <time.h>
 
 #include "base/clock.h"
+#include "base/mem.h"
 #include "base/names.h"
+
+#define MINUTE_MS 60000
 
 static const char *const day_names[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
 
@@ -170,4 +173,27 @@ bool hours_any_contain(const struct strs *hours, int minute)
 		if (hours_contain(hours->v[i], minute))
 			return true;
 	return false;
+}
+
+/* Counting minutes gives the right answer when the clocks change, which can skip a week's hours. */
+struct period hours_next(const struct strs *hours, int64_t wall_ms)
+{
+	struct period p = {.start_ms = wall_ms - wall_ms % MINUTE_MS};
+
+	for (int n = 0; n < 2 * WEEK_MINUTES && !hours_any_contain(hours, week_minute(p.start_ms));
+		n++)
+		p.start_ms += MINUTE_MS;
+	p.end_ms = p.start_ms;
+	for (int n = 0; n < DAY_MINUTES && hours_any_contain(hours, week_minute(p.end_ms)); n++)
+		p.end_ms += MINUTE_MS;
+	return p;
+}
+
+char *period_text(struct period p)
+{
+	int start = week_minute(p.start_ms), end = week_minute(p.end_ms);
+	const char *day = day_names[start / DAY_MINUTES];
+
+	return xasprintf("%c%s %02d:%02d-%02d:%02d", *day - 'a' + 'A', day + 1, start / 60 % 24,
+		start % 60, end / 60 % 24, end % 60);
 }

@@ -19,6 +19,15 @@ bool hours_valid(const char *text);
 bool hours_contain(const char *text, int week_minute);
 bool hours_any_contain(const struct strs *hours, int week_minute);
 
+struct period {
+	int64_t start_ms, end_ms;
+};
+
+/* Return the first period within valid `hours` from the minute of wall_ms on, cut after a day. */
+struct period hours_next(const struct strs *hours, int64_t wall_ms);
+/* Format a period in local time: "Sat 02:00-05:00". The caller frees the result. */
+char *period_text(struct period p);
+
 /* Validate a local start time: "03:00" (daily), "mon-fri 22:00" or "2027-01-10 22:00". */
 bool start_valid(const char *text);
 /*

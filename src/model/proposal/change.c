@@ -28,6 +28,7 @@ const struct field_info binding_fields[] = {
 	{FIELD(binding, programs, STRMAP)},
 	{FIELD(binding, blobs, STRMAP)},
 	{FIELD(binding, hostkeys, STRMAP)},
+	{FIELD(binding, failed, STRS)},
 	{FIELD_AS("waves", binding, waves.v, ARRAY), FIELD_OF(strs, wave_fields)},
 	{0},
 };
@@ -51,6 +52,10 @@ const struct field_info decision_fields[] = {
 	{FIELD(decision, permits, STR)},
 	{FIELD(decision, rule, STR)},
 	{FIELD(decision, rule_commit, STR)},
+	{FIELD(decision, action, INT)},
+	{FIELD(decision, from_ms, INT)},
+	{FIELD(decision, until_ms, INT)},
+	{FIELD(decision, unattended, BOOL)},
 	{FIELD(decision, first, POINTER), FIELD_OF(decision, decision_fields)},
 	{0},
 };

@@ -15,6 +15,7 @@
 #include "model/proposal/target.h"
 
 #define KEEP_SECONDS 30 /* how long an approver has to keep a change that a probe objects to */
+#define QUEUE_WAIT_MS 21600000 /* how long a change that is approved for now may wait */
 
 /* The groups of hosts (waves) to which a change is applied, one group after another. */
 struct waves {
@@ -30,6 +31,7 @@ struct binding {
 	struct strmap blobs;	/* path in the ops repo -> git blob id */
 	struct strmap hostkeys; /* maps each host to a hash of its SSH keys, address and login */
 	struct waves waves;
+	struct strs failed; /* the changes that had failed before the review; not compared */
 };
 
 /* Who agreed to a commit, or rejected a proposal, and why. */
@@ -49,6 +51,10 @@ struct decision {
 	char *nonce;		    /* random text that makes the change's job names unique */
 	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
 	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
+	int64_t action;		  /* the enum action that the policy required */
+	int64_t from_ms;	  /* start of the maintenance window; 0 if approved for now */
+	int64_t until_ms;	  /* the change does not start after this time */
+	bool unattended;	  /* true if the approver does not wait for the change */
 	struct decision *first;	  /* the earlier approval, if two are needed; or NULL */
 };
 

@@ -239,6 +239,7 @@ void policy_free(struct policy *p)
 	free(p->rules);
 	free(p->limits);
 	free(p->freeze_reason);
+	strs_finish(&p->maintenance);
 	free(p);
 }
 

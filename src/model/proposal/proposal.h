@@ -199,6 +199,7 @@ struct policy {
 	bool freeze; /* true if changes are frozen, so that all approvals are refused */
 	char *freeze_reason;
 	int64_t expires_default_ms;
+	struct strs maintenance; /* the hours in which scheduled changes start; never empty */
 };
 
 /* The policy's verdict on whether and how a proposal can be approved. */

@@ -8,11 +8,11 @@
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "server/change/apply/waves.h"
 #include "server/change/approval/rejections.h"
 #include "server/change/approval/review.h"
 #include "server/change/inspect/question.h"
 #include "server/change/auto_rule/auto_rule.h"
+#include "server/change/queue/queue.h"
 #include "server/change/run/progress.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
@@ -21,12 +21,16 @@
 #include "server/repo/remote.h"
 
 #define UPKEEP_MS 60000
-#define REASON_MAX 2000 /* maximum bytes of a reason, which is copied into the audit log */
+#define NEXT_APPROVAL_MS 1000 /* how long the queue waits for the next approval of a set */
+#define NEXT_PERMIT_MS 60000  /* the same while the approver leaves permits */
+#define REASON_MAX 2000	      /* maximum bytes of a reason, which is copied into the audit log */
 
-/* Approve a proposal. Request: {id, review_hash, reason or taken, typed?, ticked?, nonce?}.
- * Response: see change_answer; sent when the change has ended. If permits are needed, the response
- * asks for them instead, and nothing is stored. The client then repeats the request with the
- * permits' nonce. */
+/*
+ * Approve a proposal. Request: {id, review_hash, reason or taken, typed?, ticked?, nonce?, window?,
+ * detach?}. Response: see change_answer; sent when the change has ended, or at once with `window`
+ * (see change_offer_window) or `detach`. If permits are needed, the response asks for them instead,
+ * and nothing is stored. The client then repeats the request with the permits' nonce.
+ */
 int handle_approve(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
@@ -36,6 +40,9 @@ int handle_approve(struct req *r, struct err *e)
 
 	if (question_is_named(r))
 		return question_approve(r, e);
+	if (id && (core->stopping || changes_find_run(core, id)))
+		return err_set(e, ERR_BUSY, "%s; try again later",
+			core->stopping ? "the server is stopping" : "this change is being applied");
 	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
 		change_preflight(core, &c, e))
 		return -1;
@@ -43,14 +50,18 @@ int handle_approve(struct req *r, struct err *e)
 		question = change_ask_secrets(&c, r);
 	if (!c.row.decision.waits && !question && !doc_get(r->args, "nonce"))
 		question = change_ask_permits(core, &c);
-	if (question)
+	if (c.row.decision.unattended)
+		queue_pause(core, question ? NEXT_PERMIT_MS : NEXT_APPROVAL_MS);
+	if (question) {
 		req_answer(r, question);
-	else if (change_store_approval(core, &c, r, e))
+		return 0;
+	}
+	if (change_store_approval(core, &c, r, e))
 		return -1;
-	else if (c.row.decision.waits)
-		change_answer(r, &c.row);
-	else
-		change_run_start(core, &c, r);
+	if (c.row.decision.waits || c.row.decision.unattended)
+		change_answer(TAKE(r), &c.row);
+	if (!c.row.decision.waits)
+		queue_add(core, &c, r);
 	return 0;
 }
 
@@ -112,7 +123,8 @@ static int close_proposal(struct req *r, enum proposal_state to, struct err *e)
 		return err_set(e, ERR_CONFLICT,
 			"%s did not finish: run `opsdeck proposal review %s`", id, id);
 	if (p->state == PROPOSAL_APPROVED)
-		return err_set(e, ERR_CONFLICT, "%s is %s", id, proposal_status(p));
+		return err_set(e, ERR_CONFLICT,
+			"%s is queued: an operator can run `opsdeck proposal cancel %s`", id, id);
 	if (to == PROPOSAL_REJECTED && doc_get_bool(r->args, "note", false) &&
 		rejections_keep_reason(&note, r, id, reason, e))
 		return -1;
@@ -174,6 +186,16 @@ static bool may_commit(const struct snap_proposal *p)
 	return proposal_state_needs_record(p->state) && str_empty(p->commit);
 }
 
+/* A change commits its own record, and the configuration must not change under another change. */
+static int check_may_record(struct server_core *core, const struct change *c, struct err *e)
+{
+	bool edits_repo = false;
+
+	for (size_t i = 0; i < c->p.step_count; i++)
+		edits_repo |= !c->p.steps[i].host;
+	return edits_repo || changes_find_run(core, c->p.id) ? core_check_idle(core, e) : 0;
+}
+
 /* Request: {id}. Response: see change_answer. Try again to commit the record of a change. */
 int handle_commit(struct req *r, struct err *e)
 {
@@ -181,7 +203,7 @@ int handle_commit(struct req *r, struct err *e)
 	struct doc *offer = NULL;
 	const char *id = req_str(r, "id", e);
 
-	if (!id || change_load(r->core, id, &c, e))
+	if (!id || change_load(r->core, id, &c, e) || check_may_record(r->core, &c, e))
 		return -1;
 	if (!may_commit(&c.row.p))
 		return err_set(e, ERR_CONFLICT, "proposal %s is %s: there is nothing to commit", id,
@@ -212,21 +234,26 @@ static void set_state(struct server_core *core, const struct snap_proposal *p,
 	log_failure(core, p->id, rc, &e);
 }
 
-/* Resume an unfinished change: retry the commit, or ask the hosts for the state of the jobs. */
+/* Resume an unfinished change: queue it, ask the hosts about its jobs, or retry the commit. */
 static void resume_change(struct server_core *core, const struct snap_proposal *p)
 {
 	CLEANUP(change_finish) struct change c = {0};
 	struct err e = {0};
 	int rc;
 
-	if (changes_of(core)->run || !core->estate)
+	if (!core->estate || changes_find_run(core, p->id) || queue_has(core, p->id))
 		return;
 	rc = change_load(core, p->id, &c, &e) ? -1 : binding_check_size(&c, &e);
 	/* A commit that only waits for its approver's signature has not failed. */
-	if (rc == 0 && !p->unrecorded)
+	if (rc == 0 && p->state == PROPOSAL_APPROVED)
+		queue_add(core, &c, NULL);
+	else if (rc == 0 && !p->unrecorded)
 		change_run_resume(core, &c);
-	else if (rc == 0 && change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row))
+	else if (rc == 0 && !check_may_record(core, &c, &e) &&
+		 change_commit(core, &c, NULL, NULL, &e) && !change_is_unsigned(&c.row))
 		rc = -1;
+	else if (rc && p->state == PROPOSAL_APPROVED)
+		set_state(core, p, PROPOSAL_OUTDATED, e.msg);
 	log_failure(core, p->id, rc, &e);
 }
 
@@ -240,16 +267,7 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 
 	if ((p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED) && expired)
 		set_state(core, p, PROPOSAL_EXPIRED, NULL);
-	else if (p->unrecorded)
-		resume_change(core, p);
-	else if (changes_of(core)->run)
-		return;
-	else if (p->state == PROPOSAL_APPROVED)
-		set_state(core, p, PROPOSAL_OUTDATED,
-			"the server stopped before anything was applied: review it and approve it "
-			"again");
-	else if (p->state == PROPOSAL_APPLYING || p->state == PROPOSAL_APPLIED ||
-		 p->state == PROPOSAL_FAILED || waves_passed(p->state))
+	else if (p->unrecorded || p->state == PROPOSAL_APPROVED || change_is_stalled(core, p))
 		resume_change(core, p);
 }
 
@@ -271,10 +289,14 @@ static void upkeep(void *arg)
 
 void changes_start(struct server_core *core)
 {
+	changes_of(core)->on_end = queue_wake;
 	upkeep(core);
 }
 
 bool changes_await_reboot(struct server_core *core)
 {
-	return changes_of(core)->run && changes_of(core)->run->outcome->awaits_reboot;
+	for (const struct change_run *run = changes_of(core)->runs; run; run = run->next)
+		if (run->outcome->awaits_reboot)
+			return true;
+	return false;
 }

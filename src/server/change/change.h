@@ -1,9 +1,9 @@
 /*
  * The life of one change: an agent proposes it (propose/), an operator reviews (approval/) and
- * approves it, the server applies and verifies it and commits the record to the ops repo (run/).
- * The files here handle the requests that change a proposal's state, freezes, and recovery after a
- * crash.  Start reading at approval/approval.c, then run/run.c; the states and the allowed moves
- * between them are in model/proposal/proposal.h.
+ * approves it, it waits for its turn (queue/), and the server applies and verifies it and commits
+ * the record to the ops repo (run/). The files here handle the requests that change a proposal's
+ * state, freezes, and recovery after a crash.  Start reading at approval/approval.c, then
+ * run/run.c; the states and the allowed moves between them are in model/proposal/proposal.h.
  */
 #ifndef OPSDECK_SERVER_CHANGE_CHANGE_H
 #define OPSDECK_SERVER_CHANGE_CHANGE_H
@@ -19,7 +19,7 @@ int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
  * expires old proposals, and repeats both every minute.
  */
 void changes_start(struct server_core *core);
-/* True if the running change reboots a host, which has not come back yet. */
+/* True if a running change reboots a host, which has not come back yet. */
 bool changes_await_reboot(struct server_core *core);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "io/git/repo.h"
 #include "server/change/change.h"
+#include "server/change/queue/queue.h"
 #include "server/change/run/run.h"
 
 int change_restore_freeze(struct server_core *core, struct err *e)
@@ -49,6 +50,7 @@ int handle_freeze(struct req *r, struct err *e)
 	if ((off ? unfreeze(core, e) : freeze(core, text, e)) ||
 		req_audit(r, off ? "unfrozen" : "frozen", NULL, doc_copy(detail), e))
 		return -1;
+	queue_wake(core);
 	req_answer(r, NULL);
 	return 0;
 }

@@ -4,6 +4,7 @@
 
 #include <stddef.h>
 
+#include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
@@ -78,6 +79,11 @@ int core_check_fleet(const struct server_core *core, struct err *e)
 		return err_set(e, ERR_CONFLICT,
 			"no accepted fleet.yml is in force: `opsdeck repo validate` says why");
 	return 0;
+}
+
+bool core_must_stay(const struct server_core *core)
+{
+	return core->has_queue || clock_wall(core->clock) < core->stay_until_ms;
 }
 
 void core_stop(struct server_core *core)

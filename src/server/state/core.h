@@ -100,6 +100,8 @@ struct server_core {
 	int holds;	     /* number of unreleased core_hold calls */
 	int64_t holds_taken; /* counts core_hold calls, to detect that a change ran meanwhile */
 	bool stopping;
+	bool has_queue;	       /* true if approved changes wait for their start */
+	int64_t stay_until_ms; /* wall-clock time by which scheduled changes are reported */
 	struct sweep *sweep;
 	struct core_state *parts; /* the modules' private state; see core_part */
 	struct socket_server *socket;
@@ -136,6 +138,8 @@ int core_check_idle(const struct server_core *core, struct err *e) WARN_UNUSED;
 /* Fail with ERR_CONFLICT if no fleet.yml has been accepted and loaded. */
 int core_check_fleet(const struct server_core *core, struct err *e) WARN_UNUSED;
 
+/* True if even an on-demand server must stay and sweep without a client, for queued changes. */
+bool core_must_stay(const struct server_core *core);
 /* Stop the server after the current event, or when the last hold is released. */
 void core_stop(struct server_core *core);
 

@@ -457,8 +457,9 @@ static void tick(void *arg)
 	if (!s->core->estate)
 		return;
 	s->late = true;
-	/* An on-demand server sweeps only while a client is connected. */
-	if (s->core->on_demand && !s->owed && !socket_client_count(s->core->socket))
+	/* An on-demand server sweeps only while a client is connected, or for its queue. */
+	if (s->core->on_demand && !s->owed && !core_must_stay(s->core) &&
+		!socket_client_count(s->core->socket))
 		s->watching_ms = now;
 	else if (s->run)
 		check_idle_hosts(s);

@@ -192,7 +192,8 @@ static void on_failure(struct apply *a, const struct transport_result *r, const 
 	a->refusals += refused;
 	if (starting && (final || !r->started)) {
 		a->progress[a->at].started = false;
-		fail_job(a, APPLY_FAILED, e->msg);
+		/* A scheduled change that no host has begun may be approved again. */
+		fail_job(a, j->job.window_end && !a->at ? APPLY_OUTDATED : APPLY_FAILED, e->msg);
 		return;
 	}
 	if (final || !may_retry(a) || (timed && refused && a->phase == APPLY_KEEP)) {

@@ -117,6 +117,10 @@ static struct planned_job *add_job(const struct maker *m, const char *host)
 	j->job.outlasts_boot = j->job.confirm_seconds && (j->reboots || runs_command(p, host));
 	j->job.name = xasprintf("%s-%s-%zu", m->env->plan->id, m->nonce, m->jobs->n);
 	j->job.host = xstrdup(host);
+	if (m->env->decision && m->env->decision->from_ms) {
+		j->job.window_start = m->env->decision->from_ms / 1000;
+		j->job.window_end = m->env->decision->until_ms / 1000;
+	}
 	j->wave = m->wave;
 	seed = xasprintf("job salt %s-%s %s", p->id, m->nonce, host);
 	hmac_sha256_hex(

@@ -77,7 +77,7 @@ bool waves_keep_order(const struct proposal *p)
 	return list_hosts(&hosts, p) && !same_on_all(p, &hosts);
 }
 
-static bool is_voter_or_node(const struct host *h, const struct catalogue *c)
+bool host_is_voter_or_node(const struct host *h, const struct catalogue *c)
 {
 	for (size_t i = 0; h && i < c->check_count; i++)
 		if ((c->checks[i].pane == PANE_QUORUM || str_eq(c->checks[i].name, GUESTS_CHECK)) &&
@@ -100,7 +100,7 @@ void waves_make(struct waves *out, const struct proposal *p, const struct fleet 
 		 * Change these hosts one at a time: keep_quorum assumes that only one member is
 		 * lost, and a rebooting host may be the standby or the jump host of another.
 		 */
-		bool alone = is_voter_or_node(fleet_host(f, hosts.v[i]), c) ||
+		bool alone = host_is_voter_or_node(fleet_host(f, hosts.v[i]), c) ||
 			     proposal_reboots(p, hosts.v[i]);
 
 		if (!wave || (!keep_order && (alone || wave->n == room))) {

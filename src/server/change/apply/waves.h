@@ -52,5 +52,7 @@ bool waves_passed(enum proposal_state state);
 /* Record in a change's outcome what happened on each host, such as "rolled back". */
 void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
 	enum proposal_state state);
+/* True if the host (may be NULL) votes in a cluster, or runs Proxmox guests. */
+bool host_is_voter_or_node(const struct host *h, const struct catalogue *c);
 
 #endif

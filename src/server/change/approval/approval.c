@@ -68,8 +68,8 @@ static char *permits_text(const struct verdict *v, const char *approver)
 }
 
 /* Validate an approval without contacting the hosts; change_run_start checks the hosts later. */
-static int check_approval(struct server_core *core, const struct decision *a,
-	const struct change *c, const struct req *r, struct verdict *v, struct err *e)
+static int check_approval(struct server_core *core, struct decision *a, const struct change *c,
+	const struct req *r, struct verdict *v, struct err *e)
 {
 	const struct snap_proposal *p = &c->row.p;
 
@@ -87,7 +87,8 @@ static int check_approval(struct server_core *core, const struct decision *a,
 	/* Validate the proposal again: a host may have left fleet.yml since the review. */
 	if (accepted_is_tip(core, e) ||
 		proposal_check(&c->p, core->estate->fleet, core->estate->catalogue, e) ||
-		change_verdict(v, core, c, e) || decide_confirm(v, a->typed, e))
+		binding_check_size(c, e) || change_read_schedule(a, c, r, e) ||
+		change_verdict_at(v, core, c, a->from_ms, e) || decide_confirm(v, a->typed, e))
 		return -1;
 	if (v->action == ACTION_TWO_PERSON && r->uid == c->row.proposer_uid)
 		return err_set(e, ERR_REFUSED,
@@ -173,8 +174,9 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	CLEANUP(decision_finish) struct decision d = {0};
 
 	if (read_approval(&d, c, r, e) || read_nonce(&d, r, e) ||
-		check_approval(r->core, &d, c, r, &v, e) || binding_check_size(c, e))
+		check_approval(r->core, &d, c, r, &v, e))
 		return -1;
+	d.action = v.action;
 	d.reason_by = written_by(&d, c, r);
 	d.permits = permits_text(&v, r->user);
 	set_decision(r->core, c, &v, &d);
@@ -202,9 +204,20 @@ static int write_approval(
 int change_store_approval(
 	struct server_core *core, struct change *c, const struct req *r, struct err *e)
 {
-	if (!c->row.decision.waits)
-		c->row.p.state = PROPOSAL_APPROVED;
+	const struct decision *d = &c->row.decision;
+	struct snap_proposal *p = &c->row.p;
+	CLEANUP_FREE char *window = period_text((struct period){d->from_ms, d->until_ms});
+	/* A change that does not start must wait for a new decision, and not expire. */
+	int64_t expires_ms =
+		d->until_ms + (d->unattended ? core->estate->policy->expires_default_ms : 0);
+
+	if (!d->waits) {
+		p->state = PROPOSAL_APPROVED;
+		p->expires_ms = p->expires_ms > expires_ms ? p->expires_ms : expires_ms;
+	}
 	change_note_approvals(c);
+	if (!d->waits && d->from_ms)
+		p->note = xasprintf("scheduled for %s", window);
 	/* All or nothing: the audit log must name the approver of every approved change. */
 	if (store_begin(core->store, e))
 		return -1;

@@ -53,12 +53,15 @@ static struct doc *route_to(
 	return route;
 }
 
-/* Return how long permits must last: the last job waits until all others are verified. */
+/* Return how long permits must last: the change may be queued, and its last job waits until all
+ * others are verified. */
 static int64_t permit_seconds(
 	const struct job_list *jobs, const struct apply_env *env, size_t waves)
 {
-	int64_t ms = SPARE_MS;
+	int64_t ms = SPARE_MS + env->decision->until_ms - env->decision->at_ms;
 
+	if (env->decision->from_ms)
+		return ms / 1000;
 	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
 		ms += j->total_ms + (j->reboots ? SPARE_MS : 0) + j->job.confirm_seconds * 1000;
 	for (size_t i = 0; i < env->plan->verify_count; i++) {

@@ -9,13 +9,11 @@
 #include "server/state/audit.h"
 #include "config/roles.h"
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
 #include "server/change/inspect/question.h"
-#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/state/program_hashes.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -24,47 +22,31 @@
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
 #include "config/references.h"
-#include "model/fleet/hours.h"
 #include "io/git/repo.h"
 
-/* ---- the verdict ---- */
-
-int change_verdict(
-	struct verdict *out, struct server_core *core, const struct change *c, struct err *e)
-{
-	CLEANUP_FREE bool *restores = change_restores(core, &c->p);
-	CLEANUP_FREE char *frozen = change_frozen(core);
-	int64_t now = clock_wall(core->clock);
-	CLEANUP(change_facts_finish) struct change_facts facts = {0};
-	CLEANUP_FREE char *runbook = NULL;
-	int rc = change_facts_read(&facts, core, &c->p, e);
-
-	if (c->p.runbook && reader_doc(core->reader, "runbook", c->p.runbook, &runbook, NULL))
-		runbook = NULL;
-	if (rc == 0)
-		decide_verdict(out, &(struct decide_input){.p = &c->p,
-					    .fleet = core->estate->fleet,
-					    .policy = core->estate->policy,
-					    .catalogue = core->estate->catalogue,
-					    .restores = restores,
-					    .runbook = runbook,
-					    .proposer = c->row.p.proposer,
-					    .frozen = frozen,
-					    .has_begun = c->row.p.state == PROPOSAL_WAVE_DONE,
-					    .now_ms = now,
-					    .week_minute = week_minute(now),
-					    .hosts = facts.hosts,
-					    .host_count = facts.host_count,
-					    .snap = facts.snap,
-					    .own_macs = facts.own_macs,
-					    .applied = facts.applied,
-					    .applied_count = facts.applied_count});
-	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
-		rc = auto_judge_grant(out, core, c->row.p.id, e);
-	return rc;
-}
-
 /* ---- the review ---- */
+
+/* Judge a change for now or, if the policy allows it only then, for the next maintenance window. */
+static int judge_for_review(struct verdict *out, struct review *risks, struct server_core *core,
+	const struct change *c, struct err *e)
+{
+	CLEANUP(verdict_finish) struct verdict later = {0};
+
+	if (change_verdict(out, core, c, e))
+		return -1;
+	if (out->action != ACTION_FORBID)
+		return 0;
+	if (change_verdict_at(&later, core, c, change_next_window(core).start_ms, e))
+		return -1;
+	if (later.action == ACTION_FORBID)
+		return 0;
+	review_add_risk(risks, FINDING_WARN,
+		"it can be approved only for the maintenance window (%s)", out->rule);
+	verdict_finish(out);
+	*out = later;
+	later = (struct verdict){0};
+	return 0;
+}
 
 /* For each step, append the current text of the ops repo file that the step writes, or "". */
 static int read_references(
@@ -141,7 +123,7 @@ static int make_review(
 	drift_warn(&warnings, core, &c->p, targets);
 	binding_finish(&c->row.binding);
 	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
-		change_verdict(&verdict, core, c, e) ||
+		judge_for_review(&verdict, &risks, core, c, e) ||
 		read_references(&references, core, &c->p, e) ||
 		rejections_topic(&topic, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
@@ -149,6 +131,7 @@ static int make_review(
 		!(snap = core_snapshot(core, e)))
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
+	change_add_failures(&risks, core, &c->row.binding);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
 				       .plan = c->row.p.plan,
@@ -385,6 +368,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "runbook", c->row.p.runbook);
 	doc_set_strs(result, "hosts", &c->row.p.hosts);
 	doc_set_int(result, "expires_ms", c->row.p.expires_ms);
+	change_offer_window(result, r->core, c);
 	req_answer(r, result);
 }
 

@@ -6,6 +6,7 @@
 #ifndef OPSDECK_SERVER_CHANGE_APPROVAL_REVIEW_H
 #define OPSDECK_SERVER_CHANGE_APPROVAL_REVIEW_H
 
+#include "model/fleet/hours.h"
 #include "server/change/state/state.h"
 
 /* ---- drift_warnings.c ---- */
@@ -19,7 +20,7 @@ void drift_warn(struct strs *warnings, const struct server_core *core, const str
 /* Explain why a check failed to verify a change; for drift, add what to propose. Caller frees. */
 char *drift_explain(const struct finding *f, const struct check *check);
 
-/* ---- review.c ---- */
+/* ---- verdict.c ---- */
 
 /*
  * Judge the plan by the policy and boundaries of the accepted commit. The caller finishes *out. A
@@ -27,6 +28,12 @@ char *drift_explain(const struct finding *f, const struct check *check);
  */
 int change_verdict(struct verdict *out, struct server_core *core, const struct change *c,
 	struct err *e) WARN_UNUSED;
+/* Like change_verdict, but judge the policy's hours for the time at_ms, unless that is past. */
+int change_verdict_at(struct verdict *out, struct server_core *core, const struct change *c,
+	int64_t at_ms, struct err *e) WARN_UNUSED;
+
+/* ---- review.c ---- */
+
 /* Convert a verdict to the form that is stored and sent to clients. The caller frees the result. */
 struct doc *change_verdict_doc(const struct verdict *v);
 /* Respond with the review that change `c` would get, but store nothing. Takes ownership of `c`. */
@@ -53,6 +60,20 @@ struct doc *change_ask_permits(struct server_core *core, const struct change *c)
  * return the answer that asks for the missing values, which the caller frees; otherwise NULL.
  */
 struct doc *change_ask_secrets(struct change *c, const struct req *r);
+
+/* ---- schedule.c ---- */
+
+/* Return the next maintenance window, or the rest of the present one. */
+struct period change_next_window(const struct server_core *core);
+/* Say why a plan can run only while its approver is connected (a static string), or return NULL. */
+const char *change_needs_approver(
+	const struct server_core *core, const struct proposal *p, const struct target *targets);
+/* Add `window: {start_ms, end_ms}` or `unschedulable: WHY` to the answer to a review. */
+void change_offer_window(struct doc *answer, struct server_core *core, const struct change *c);
+/* Read `window` and `detach` from an approval. ERR_REFUSED if somebody must attend the change,
+ * ERR_CONFLICT if the window is not one that a review could have offered. */
+int change_read_schedule(
+	struct decision *d, const struct change *c, const struct req *r, struct err *e) WARN_UNUSED;
 
 /* ---- approval.c ---- */
 

@@ -109,7 +109,7 @@ static int check_history(const struct auto_job *j, struct err *e)
 
 static int check_server(const struct autonomy *a, struct err *e)
 {
-	if (changes_of(a->core)->run || a->core->stopping)
+	if (changes_of(a->core)->runs || a->core->stopping)
 		return refuse(e, "another change is being applied, or the server is stopping");
 	for (size_t i = 0; i < a->snap->proposal_count; i++) {
 		const struct snap_proposal *p = &a->snap->proposals[i];

@@ -219,6 +219,30 @@ bool decide_reboots_bastion(const struct decide_input *in)
 	return false;
 }
 
+bool decide_changes_bastion(const struct decide_input *in)
+{
+	for (size_t i = 0; i < in->p->hosts.n; i++) {
+		const struct snap_host *h = snapshot_host(in->snap, in->p->hosts.v[i]);
+
+		if (h && (str_eq(h->transport, "local") || str_eq(h->address, "localhost") ||
+				 str_eq(h->address, "127.0.0.1") ||
+				 (h->guest && is_bastion(in, h->guest))))
+			return true;
+	}
+	return decide_reboots_bastion(in);
+}
+
+void decide_losses(struct strs *down, const struct decide_input *in)
+{
+	for (const struct step *s = in->p->steps; s < in->p->steps + in->p->step_count; s++) {
+		CLEANUP(losses_finish) struct losses l = {0};
+
+		if (s->host)
+			find_losses(&l, in, s);
+		strs_merge(down, &l.hosts);
+	}
+}
+
 /* True if the step may stop the daemon of a quorum device, without stopping its host. */
 static bool may_stop_qnetd(const struct step *s)
 {
@@ -280,8 +304,7 @@ static bool is_reached_through(const struct fleet *f, const struct host *h, cons
 	return false;
 }
 
-/* Return the finding of the host's resolver, or NULL. */
-static const struct finding *resolver_of(const struct snapshot *s, const char *host)
+const struct finding *decide_resolver_of(const struct snapshot *s, const char *host)
 {
 	static const char *const checks[] = {"pihole", "unbound", "dnsmasq", NULL};
 	const struct finding *f = NULL;
@@ -300,7 +323,7 @@ static void add_dependents(struct review *out, const struct decide_input *in, co
 
 	for (size_t i = 0; i < in->snap->host_count; i++) {
 		const struct snap_host *h = &in->snap->hosts[i];
-		const struct finding *resolver = resolver_of(in->snap, h->name);
+		const struct finding *resolver = decide_resolver_of(in->snap, h->name);
 
 		if (!strs_has(down, h->name)) {
 			has_other_resolver |= resolver && resolver->state != FINDING_CRIT &&

@@ -68,6 +68,12 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h);
 char *decide_quorum(const struct decide_input *in);
 /* True if a step reboots the bastion or its node. */
 bool decide_reboots_bastion(const struct decide_input *in);
+/* True if it does that, or changes the bastion in another way. */
+bool decide_changes_bastion(const struct decide_input *in);
+/* Add the hosts that are down at some time during the plan. */
+void decide_losses(struct strs *down, const struct decide_input *in);
+/* Return the finding of the host's resolver, or NULL. */
+const struct finding *decide_resolver_of(const struct snapshot *s, const char *host);
 /* Add the quorum devices that the plan stops, and the hosts that are down at the same time. */
 void decide_device_losses(struct strs *down, const struct decide_input *in);
 

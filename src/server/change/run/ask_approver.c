@@ -24,12 +24,23 @@
 
 struct own_login {
 	struct own_login_spec spec;
+	struct own_login *next;
 	struct strs hosts;
 	struct loop_timer *timer;
 	int64_t began_ms; /* wall-clock time when the login test began */
 	bool lost_login;
 	char *objection; /* what has failed, if the approver is asked to keep the change; or NULL */
 };
+
+/* Return the link to a change's open question, or the end of the list. */
+static struct own_login **find_question(struct server_core *core, const char *id)
+{
+	struct own_login **link = &changes_of(core)->own_logins;
+
+	while (*link && !str_eq((*link)->spec.change->row.p.id, id))
+		link = &(*link)->next;
+	return link;
+}
 
 static void report_login(const struct own_login *o, const char *host, const char *why)
 {
@@ -51,7 +62,7 @@ static void end_own_login(struct own_login *o, struct req *r, size_t at, const c
 {
 	CLEANUP_FREE char *failed = why ? xasprintf(TITLE " on %s: %s", o->hosts.v[at], why) : NULL;
 
-	changes_of(o->spec.core)->own_login = NULL;
+	*find_question(o->spec.core, o->spec.change->row.p.id) = o->next;
 	loop_timer_del(o->timer);
 	*o->spec.req = r;
 	for (size_t i = 0; i < o->hosts.n && (!why || i <= at); i++)
@@ -76,8 +87,8 @@ static void on_timeout(void *arg)
  * request for another login. */
 int handle_confirm(struct req *r, struct err *e)
 {
-	struct own_login *o = changes_of(r->core)->own_login;
 	const char *id = req_str(r, "id", e), *error = doc_get_str(r->args, "error", NULL);
+	struct own_login *o = *find_question(r->core, id);
 	const struct redact redact = core_redact(r->core);
 	CLEANUP_FREE char *plain = error ? redact_str(&redact, error) : NULL;
 	CLEANUP(buf_finish) struct buf why = {0};
@@ -85,7 +96,7 @@ int handle_confirm(struct req *r, struct err *e)
 
 	if (!id)
 		return -1;
-	if (!o || !str_eq(id, o->spec.change->row.p.id))
+	if (!o)
 		return err_set(e, ERR_CONFLICT,
 			"the change %.32s no longer waits for your answer: see `opsdeck "
 			"proposal show %.32s`",
@@ -120,7 +131,7 @@ static void send_question(struct own_login *o)
 		doc_set_str(question, "objection", o->objection);
 	else
 		doc_set_strs(question, "login", &o->hosts);
-	changes_of(o->spec.core)->own_login = o;
+	*find_question(o->spec.core, o->spec.change->row.p.id) = o;
 	o->timer = loop_timer_add(o->spec.core->loop, wait_ms, on_timeout, o);
 	req_answer(TAKE(*o->spec.req), question);
 }

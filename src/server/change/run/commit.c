@@ -222,23 +222,17 @@ int change_commit(struct server_core *core, struct change *c, struct req *r, str
 	return -1;
 }
 
-static void on_written(void *arg)
-{
-	struct committing *x = arg;
-
-	if (accept_record(x) && !change_is_unsigned(&x->c->row))
-		log_line(x->core->log, LOG_LEVEL_WARN, "%s: %s", x->c->row.p.id, x->e.msg);
-	x->fn(x->arg);
-	committing_finish(x);
-	free(x);
-}
-
+/* Write and accept the commit in one event, so that no other change commits in between. */
 static void on_started(void *arg)
 {
 	struct committing *x = arg;
 
 	write_record(x);
-	loop_timer_add(x->core->loop, 0, on_written, x);
+	if (accept_record(x) && !change_is_unsigned(&x->c->row))
+		log_line(x->core->log, LOG_LEVEL_WARN, "%s: %s", x->c->row.p.id, x->e.msg);
+	x->fn(x->arg);
+	committing_finish(x);
+	free(x);
 }
 
 static void on_fetched(void *arg)

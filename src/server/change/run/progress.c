@@ -16,6 +16,49 @@
 #include "server/change/run/commit.h"
 #include "server/change/run/expected_changes.h"
 #include "server/notify/deliver/outbox.h"
+#include "server/state/snapshot.h"
+
+struct change_run *changes_find_run(struct server_core *core, const char *id)
+{
+	struct change_run *run = changes_of(core)->runs;
+
+	while (run && !str_eq(run->c.row.p.id, id))
+		run = run->next;
+	return run;
+}
+
+bool change_is_stalled(struct server_core *core, const struct snap_proposal *p)
+{
+	return (p->state == PROPOSAL_APPLYING || p->state == PROPOSAL_APPLIED ||
+		       p->state == PROPOSAL_FAILED || waves_passed(p->state)) &&
+	       !changes_find_run(core, p->id);
+}
+
+char *change_find_stalled(struct server_core *core)
+{
+	const struct snapshot *snap = core_snapshot(core, NULL);
+
+	for (size_t i = 0; snap && i < snap->proposal_count; i++)
+		if (change_is_stalled(core, &snap->proposals[i]))
+			return xasprintf("waits until %s is resumed", snap->proposals[i].id);
+	return NULL;
+}
+
+static void unlink_run(struct change_run *run)
+{
+	struct changes *changes = changes_of(run->core);
+	struct change_run **link = &changes->runs;
+	enum proposal_state state = run->c.row.p.state;
+
+	while (*link != run)
+		link = &(*link)->next;
+	*link = run->next;
+	if (str_eq(run->c.row.p.proposer, PROPOSER_POLICY))
+		changes->by_policy = changes->halted = false;
+	if (state == PROPOSAL_COMMITTED || state == PROPOSAL_UNCOMMITTED)
+		change_versions(&changes->proven, &run->c.row.binding);
+	changes->on_end(run->core);
+}
 
 static void on_revoked(void *arg, enum apply_end end, const char *why)
 {
@@ -25,8 +68,7 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	if (end != APPLY_DONE)
 		log_line(core->log, LOG_LEVEL_WARN, "%s: cannot revoke a permit: %s",
 			run->c.row.p.id, why);
-	changes_of(core)->run = NULL;
-	changes_of(core)->by_policy = changes_of(core)->halted = false;
+	unlink_run(run);
 	if (run->req && run->error.code)
 		req_fail(run->req, &run->error);
 	else if (run->req)

@@ -8,8 +8,9 @@
 
 struct change_run {
 	struct server_core *core;
+	struct change_run *next; /* the next running change */
 	struct change c;
-	struct req *req;	   /* request to answer when the change ends; NULL after restart */
+	struct req *req;	   /* request to answer when the change ends; or NULL */
 	const struct waves *waves; /* the approved order of the hosts; borrowed from the change */
 	struct outcome *outcome;   /* the change's results so far; borrowed */
 	size_t done;		   /* number of waves of hosts that are verified */
@@ -27,6 +28,13 @@ struct change_run {
 	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
 	struct err error; /* if set, the client's request fails with this error */
 };
+
+/* Return the run of a proposal, or NULL. */
+struct change_run *changes_find_run(struct server_core *core, const char *id);
+/* True if the store says that a change is under way on its hosts, but it has no run. */
+bool change_is_stalled(struct server_core *core, const struct snap_proposal *p);
+/* Say which change is stalled, or return NULL. The caller frees the result. */
+char *change_find_stalled(struct server_core *core);
 
 /* Store the change's new state and results. If that fails, stop the change and return false. */
 bool run_set_state(struct change_run *run, enum proposal_state to, const char *note);

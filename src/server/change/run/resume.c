@@ -31,14 +31,9 @@ int run_check_resumed(struct change_run *run, struct err *e)
 
 	if (!run->may_go_on)
 		return err_set(e, ERR_CONFLICT, "the server stopped before the next wave");
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (s->host &&
-			(step_fetches(s) || proposal_needs_own_login(p,
-						    fleet_host(run->core->estate->fleet, s->host),
-						    run->wave.targets)))
-			return err_set(e, ERR_CONFLICT,
-				"the steps on %s need the approver's session, which has ended",
-				s->host);
+	if (change_needs_approver(run->core, p, run->wave.targets))
+		return err_set(e, ERR_CONFLICT,
+			"the next steps need the approver's session, which has ended");
 	/* The state of each host is compared when its wave starts. */
 	if (binding_check(run->core, &run->c, run->c.row.binding.targets, e) ||
 		change_verdict(&v, run->core, &(struct change){.row = run->c.row, .p = *p}, e))

@@ -340,11 +340,14 @@ static void start_apply(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
 	CLEANUP_FREE char *frozen = change_frozen(run->core);
+	const struct decision *d = &run->c.row.decision;
+	int64_t now = clock_wall(run->core->clock);
 	struct err e = {0};
 
 	(void)failed;
-	if (frozen) {
-		err_set(&e, ERR_REFUSED, "%s", frozen);
+	if (frozen || (d->from_ms && (now < d->from_ms || now >= d->until_ms))) {
+		err_set(&e, ERR_REFUSED, "%s",
+			frozen ? frozen : "the maintenance window has ended");
 		end_outdated(run, &e);
 		return;
 	}
@@ -477,7 +480,8 @@ static struct change_run *new_run(
 		apply_assume_started(
 			run->apply, run->done - (run->done && waves_passed(run->c.row.p.state)));
 	select_wave(run, run->done);
-	changes_of(core)->run = run;
+	run->next = changes_of(core)->runs;
+	changes_of(core)->runs = run;
 	core_hold(core);
 	return run;
 }
@@ -487,11 +491,17 @@ void change_run_start(struct server_core *core, struct change *c, struct req *r)
 	start_next_wave(new_run(core, c, r, false));
 }
 
+void change_run_cancel(struct server_core *core, struct change *c, struct req *r, const char *why)
+{
+	struct change_run *run = new_run(core, c, r, false);
+
+	if (run_set_state(run, PROPOSAL_OUTDATED, why))
+		run_end(run, NULL);
+}
+
 void change_run_stop(struct server_core *core, const char *why)
 {
-	struct change_run *run = changes_of(core)->run;
-
-	if (run)
+	for (struct change_run *run = changes_of(core)->runs; run; run = run->next)
 		apply_stop(run->apply, why);
 }
 

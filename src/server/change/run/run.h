@@ -109,8 +109,9 @@ void verify_start(const struct verify_spec *spec);
 
 /* Check that nothing has changed since the review, then apply, verify and commit. */
 void change_run_start(struct server_core *core, struct change *c, struct req *r);
-/* Start no further step of the change that is being applied, if any, and roll back what was done.
- */
+/* Revoke the permits of a change that has not started, and let it wait for a new decision. */
+void change_run_cancel(struct server_core *core, struct change *c, struct req *r, const char *why);
+/* Start no further step of any running change, and roll back what was done. */
 void change_run_stop(struct server_core *core, const char *why);
 /* After a restart: find out how the jobs have ended, and go on from there. Further waves start only
  * if the server was waiting for the bastion's reboot. */

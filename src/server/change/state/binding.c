@@ -153,6 +153,7 @@ int binding_make(struct binding *out, struct server_core *core, const struct cha
 		.target_cap = c->p.step_count};
 	strmap_from_doc(&out->programs, c->programs);
 	waves_make(&out->waves, &c->p, core->estate->fleet, core->estate->catalogue);
+	change_list_failed(&out->failed, core);
 	if (add_blobs(&out->blobs, core, &c->p, e))
 		return -1;
 	return add_hostkeys(&out->hostkeys, core, &c->p, e);

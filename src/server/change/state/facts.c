@@ -107,7 +107,7 @@ static void read_steps(struct decide_host *h, const struct estate *in, const str
 }
 
 /* Return this machine's MAC addresses, separated by blanks. The caller frees the result. */
-static char *read_own_macs(void)
+char *change_own_macs(void)
 {
 	struct buf macs = {0};
 	glob_t files = {0};
@@ -185,7 +185,7 @@ int change_facts_read(
 	*out = (struct change_facts){.snap = snap};
 	if (!snap)
 		return -1;
-	out->own_macs = read_own_macs();
+	out->own_macs = change_own_macs();
 	if (!core->estate->policy || !core->estate->policy->limit_count)
 		return 0;
 	if (reader_applied(
@@ -200,7 +200,7 @@ int change_facts_read(
 void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
 	const struct proposal *p)
 {
-	struct change_facts facts = {.own_macs = read_own_macs()};
+	struct change_facts facts = {.own_macs = change_own_macs()};
 
 	read_hosts(&facts, core, snap, p);
 	decide_risks(out, &(struct decide_input){.p = p,

@@ -34,6 +34,7 @@ static void changes_finish(void *state)
 
 	loop_timer_del(changes->upkeep);
 	doc_free(changes->bases);
+	strs_finish(&changes->proven);
 }
 
 struct changes *changes_of(struct server_core *core)
@@ -229,6 +230,7 @@ struct apply_env change_env(struct server_core *core, const struct change *c)
 		.refs = core->refs,
 		.plan = &c->p,
 		.secrets = &c->secrets,
+		.decision = &c->row.decision,
 		.redact = core_redact(core),
 	};
 }

@@ -24,8 +24,10 @@ struct repo_change;
 /* ---- state.c ---- */
 
 struct changes {
-	struct change_run *run;	     /* the only change that is being applied, or NULL */
-	struct own_login *own_login; /* the approver's pending login test, or NULL */
+	struct change_run *runs;      /* the list of changes that are being applied */
+	struct own_login *own_logins; /* the list of questions that approvers have not answered */
+	struct strs proven; /* each version, once for each recent change that has installed it */
+	void (*on_end)(struct server_core *core); /* called when a change has ended */
 	struct loop_timer *upkeep;
 	bool attempting;   /* true if a proposal made by an auto rule is being reviewed */
 	bool by_policy;	   /* true if the running change was approved by an auto rule */
@@ -131,6 +133,8 @@ void change_facts_finish(struct change_facts *f);
 /* Append the quorum and backup risks of a proposal, even if the policy has no limits. */
 void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
 	const struct proposal *p);
+/* Return the bastion's MAC addresses, separated by blanks. The caller frees the result. */
+char *change_own_macs(void);
 /* Take the votes from a finding of the check "quorum". */
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 
@@ -142,6 +146,15 @@ void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t 
 typedef void quorum_fn(void *arg, const struct err *e);
 void change_check_quorum(struct server_core *core, const struct change *c,
 	const struct proposal *wave, quorum_fn *fn, void *arg);
+
+/* ---- failures.c ---- */
+
+/* Append what a reviewed change installs: "NAME=VERSION" of packages, and the digests of images. */
+void change_versions(struct strs *out, const struct binding *b);
+/* Append the ids of the recent changes that have failed. */
+void change_list_failed(struct strs *out, struct server_core *core);
+/* Add a risk for each change in b->failed that had one of the same versions. */
+void change_add_failures(struct review *risks, struct server_core *core, const struct binding *b);
 
 /* ---- restores.c ---- */
 

@@ -589,10 +589,10 @@ static void the_briefing_sums_up_a_day(void **state)
 		"\nWithin 14 days (2)\nh1 units is full in 2d | disk /\n"
 		"h1 reachable expires in 3d | a.pem\n"
 		"\nProposals that wait (1)\nP-1 waiting (for approval) | failed\n"
-		"\nRan automatically (1)\nP-2 running (applying) | failed\n");
+		"\nRan unattended (1)\nP-2 running (applying) | failed\n");
 	pass(p, DAY + 1);
 	assert_null(strstr(briefing(p), "Came and went"));
-	assert_null(strstr(briefing(p), "Ran automatically"));
+	assert_null(strstr(briefing(p), "Ran unattended"));
 }
 
 static void the_briefing_is_short_and_marks_what_hosts_say(void **state)
@@ -612,7 +612,7 @@ static void the_briefing_is_short_and_marks_what_hosts_say(void **state)
 	}
 	OK(store_commit(p->s, &p->e));
 	HAS(briefing(p), "and on 499 more hosts");
-	HAS(p->text.data, "Ran automatically (500)\nP-");
+	HAS(p->text.data, "Ran unattended (500)\nP-");
 	assert_in_range(p->text.len, 1, BRIEFING_MAX);
 	strs_split(&lines, p->text.data, '\n');
 	for (size_t i = 0; i < lines.n; i++) {

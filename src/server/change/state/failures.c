@@ -1,0 +1,61 @@
+/* The versions that a change installs, and the changes that have failed with them. */
+#include "config.h"
+
+#include "base/mem.h"
+#include "config/proposal/review.h"
+#include "server/change/state/state.h"
+#include "server/state/snapshot.h"
+
+void change_versions(struct strs *out, const struct binding *b)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	for (size_t i = 0; i < b->target_count; i++)
+		if (b->targets[i].state)
+			strs_split(&lines, b->targets[i].state, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+
+		strs_split(&words, lines.v[i], ' ');
+		if (words.n == 4 && str_eq(words.v[0], "simulation") && !str_eq(words.v[3], "-"))
+			strs_addf(out, "%s=%s", words.v[1], words.v[3]);
+		else if (words.n == 3 && str_eq(words.v[0], "pull"))
+			strs_add(out, words.v[2]);
+	}
+}
+
+static bool has_failed(enum proposal_state s)
+{
+	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
+	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED;
+}
+
+void change_list_failed(struct strs *out, struct server_core *core)
+{
+	const struct snapshot *snap = core_snapshot(core, NULL);
+
+	for (size_t i = 0; snap && i < snap->proposal_count; i++)
+		if (has_failed(snap->proposals[i].state))
+			strs_add(out, snap->proposals[i].id);
+}
+
+void change_add_failures(struct review *risks, struct server_core *core, const struct binding *b)
+{
+	CLEANUP(strs_finish) struct strs ours = {0};
+
+	change_versions(&ours, b);
+	for (size_t i = 0; ours.n && i < b->failed.n; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		CLEANUP(strs_finish) struct strs theirs = {0};
+		CLEANUP_FREE char *hosts = NULL;
+		struct err e;
+
+		if (store_get_proposal(core->store, b->failed.v[i], &row, &e))
+			continue;
+		change_versions(&theirs, &row.binding);
+		hosts = strs_join(&row.p.hosts, ", ");
+		if (strs_overlap(&ours, &theirs))
+			review_add_risk(risks, FINDING_CRIT,
+				"the same version has FAILED on %s (%s)", hosts, row.p.id);
+	}
+}
