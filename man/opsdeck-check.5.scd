@@ -184,6 +184,20 @@ Such a table has the host, the item's name, the columns, and the item's text.
 	the step goes to the node of the guest whose row has the id guest/VMID, or else to that of
 	the host's confirmed guest.
 
+# OFFERS
+
+The facts of a check whose view is updates can have *offers*, a list of {name, class, title,
+reason, steps, why_not, updates}. The name identifies the offer on its host, and updates is a list
+of {what, from, to, class, notes}. The class is security, patch, minor, digest or major. An offer that
+is only reported has why_not instead of steps. The steps name no host. They can only update
+packages or images, refresh the package lists, and reboot if that is needed.
+
+For each of the first 64 offers, the server keeps one waiting proposal, with the check's runbook.
+Its proposer is "(updates)", or "(major updates)" for the class major. It is replaced when the
+offer changes or after 30 days, and withdrawn when the offer is gone. A proposal that is approved
+stays as it is. After a rejection or a failure, the next proposal comes when the versions change;
+see *retry* in *opsdeck-proposal*(5).
+
 # PARAMS
 
 *params* declares each value that a host can set in _fleet.yml_. If two names differ

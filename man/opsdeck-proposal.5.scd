@@ -258,6 +258,9 @@ which needs a permit.
 	the change installed a package and wrote a configuration file that it brings, that
 	file stays, as it does after "apt-get remove".
 
+*retry*
+	{retry: P-1} proposes an update of the server's again, after it has failed or was rejected.
+
 # VERIFICATION
 
 After the steps, opsdeck logs in again to each changed SSH host, with the read

@@ -56,6 +56,7 @@ libcore_a_SOURCES += \
 	src/server/change/propose/adopt_step.c \
 	src/server/change/propose/add_implied_steps.c \
 	src/server/change/propose/edit.c \
+	src/server/change/propose/offers.c src/server/change/propose/offers.h \
 	src/server/change/propose/options.c \
 	src/server/change/propose/propose.c src/server/change/propose/propose.h \
 	src/server/change/propose/repo_steps.c \

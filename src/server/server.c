@@ -26,6 +26,7 @@
 #include "server/change/auto/auto.h"
 #include "server/change/change.h"
 #include "server/change/queue/queue.h"
+#include "server/change/propose/offers.h"
 #include "server/state/serve_file.h"
 #include "server/state/agent_identity.h"
 #include "server/state/lost_key.h"
@@ -331,8 +332,10 @@ static void after_sweep(struct server_core *core, bool current)
 {
 	incoming_refresh(core, true);
 	queue_wake(core);
-	if (current)
-		auto_after_sweep(core);
+	if (!current)
+		return;
+	auto_after_sweep(core);
+	offers_after_sweep(core);
 }
 
 static int start_server(struct server *s, const struct serve_spec *spec, struct err *e)

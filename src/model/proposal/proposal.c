@@ -256,6 +256,11 @@ void verdict_finish(struct verdict *v)
 	*v = (struct verdict){0};
 }
 
+bool proposer_is_updates(const char *proposer)
+{
+	return str_eq(proposer, PROPOSER_UPDATES) || str_eq(proposer, PROPOSER_MAJOR);
+}
+
 bool proposer_has_login(const char *proposer, const char *login)
 {
 	CLEANUP_FREE char *by = xasprintf(" (by %s)", login);

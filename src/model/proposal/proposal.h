@@ -229,6 +229,8 @@ void verdict_finish(struct verdict *v);
  * "luna" is ignored, since a client can claim any name.
  */
 bool proposer_has_login(const char *proposer, const char *login);
+/* True for PROPOSER_UPDATES and PROPOSER_MAJOR. */
+bool proposer_is_updates(const char *proposer);
 /* In a proposer name of the form "AGENT (by LOGIN)", find the " (by LOGIN)"; or return NULL. */
 const char *proposer_by(const char *proposer);
 

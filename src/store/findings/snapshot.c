@@ -67,7 +67,7 @@ static int read_meta(struct db *d, struct snapshot *s, struct err *e)
 		db_one_int(&s->fleet_seq, 0, d, "SELECT n FROM counter WHERE name='fleet'", DB_NONE,
 			e) != 0)
 		return -1;
-	q = db_query(d, "SELECT name, value FROM meta", DB_NONE, e);
+	q = db_query(d, "SELECT name, value FROM meta WHERE name NOT GLOB 'offers *'", DB_NONE, e);
 	while (db_next(q, e))
 		set_field(s, db_col_text(q, 0), db_col_text(q, 1));
 	return db_end(q);

@@ -223,6 +223,9 @@ static int check_waiting(struct server_core *core, const char *plan, const char 
 		const struct snap_proposal *p = &snap->proposals[i];
 		bool is_own = proposer_has_login(p->proposer, user) && (by_agent || !p->agent);
 
+		/* Updates have a limit of their own, and must not crowd out other proposals. */
+		if (proposer_is_updates(p->proposer))
+			continue;
 		recent += p->created_ms > hour_ago && is_own;
 		if (!proposal_state_waits(p->state) ||
 			(replaced ? strs_has(replaced, p->id) : !!p->agent))
@@ -480,6 +483,25 @@ static void on_expanded(struct req *r, const struct doc *full)
 		on_read(x);
 }
 
+/* Replace the shorthand {retry: ID} by the text of that proposal, which must be an update. */
+static int expand_retry(struct doc **given, const struct req *r, struct err *e)
+{
+	const char *id = doc_get_str(*given, "retry", NULL);
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+	if (!id || doc_len(*given) != 1)
+		return 0;
+	if (store_get_proposal(r->core->store, id, &row, e))
+		return -1;
+	if (!proposer_is_updates(row.p.proposer) || !proposal_state_is_final(row.p.state) ||
+		!row.source)
+		return err_set(
+			e, ERR_INPUT, "%s is not an update that has failed or was rejected", id);
+	doc_free(*given);
+	*given = change_json(row.source);
+	return 0;
+}
+
 /* Submit a proposal. Request: {proposal, name?, agent?, replaces?, try?, brief?}. Response: see
  * change_answer; with `try`, the review (with `brief`, only the verdict), and nothing is stored. */
 int handle_propose(struct req *r, struct err *e)
@@ -487,7 +509,7 @@ int handle_propose(struct req *r, struct err *e)
 	bool by_agent = r->role != ROLE_OPERATOR || doc_get(r->args, "agent");
 	CLEANUP(doc_freep) struct doc *given = NULL;
 
-	if (read_argument(&given, r, e))
+	if (read_argument(&given, r, e) || expand_retry(&given, r, e))
 		return -1;
 	/* Agents may not send a whole fleet.yml: even a short one can take minutes to load. */
 	for (size_t i = 0; by_agent && i < doc_len(doc_get(given, "steps")); i++)

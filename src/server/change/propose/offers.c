@@ -1,0 +1,269 @@
+#include "config.h"
+
+#include "server/change/propose/offers.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/hash.h"
+#include "base/mem.h"
+#include "config/estate.h"
+#include "config/proposal/proposal.h"
+#include "server/change/propose/propose.h"
+#include "server/state/snapshot.h"
+
+#define OFFERS_MAX 64 /* maximum offers of one finding that are proposed */
+#define LIFETIME_MS ((int64_t)30 * 24 * 3600 * 1000)
+
+/* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
+static const struct {
+	const char *words, *params[4];
+} update_steps[] = {
+	{"package upgrade all", {"offer", "except"}},
+	{"package full-upgrade all", {"offer", "except"}},
+	{"package refresh all", {"daily"}},
+	{"compose update /*", {"from", "to", "in"}},
+	{"compose patch /*", {"from", "to", "in"}},
+	{"reboot host if-needed", {NULL}},
+};
+
+/*
+ * The offers of one finding. For the name of each, the store has a record {id, versions, content}:
+ * its last proposal, and hashes of the versions and of the title and steps that were proposed.
+ */
+struct offers {
+	struct server_core *core;
+	const struct check *check;
+	const struct finding *finding;
+	struct doc *records; /* the records that will be stored */
+};
+
+CORE_PART(last_pass_ms, int64_t, NULL)
+
+static bool is_update_step(const struct step *s)
+{
+	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->type, s->verb, s->object);
+
+	for (size_t i = 0; i < sizeof update_steps / sizeof *update_steps; i++) {
+		bool fits = !fnmatch(update_steps[i].words, words, 0);
+
+		for (size_t k = 0; k < s->params.keys.n; k++)
+			fits = fits && str_in(s->params.keys.v[k], update_steps[i].params);
+		if (fits)
+			return true;
+	}
+	return false;
+}
+
+/* Nothing in an offer is trusted. The caller always finishes *p. */
+static int read_offer(
+	struct proposal *p, const struct offers *o, const struct doc *offer, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	const struct doc *given = doc_get(offer, "steps");
+	struct doc *steps = doc_new_list();
+
+	doc_set_str(d, "title", doc_get_str(offer, "title", NULL));
+	doc_set_str(d, "reason", doc_get_str(offer, "reason", NULL));
+	doc_set_str(d, "runbook", o->check->runbook);
+	doc_set(d, "steps", steps);
+	for (size_t i = 0; i < doc_len(given); i++) {
+		struct doc *step = doc_copy(doc_at(given, i));
+
+		if (doc_type(step) == DOC_MAP)
+			doc_set_str(step, "host", o->finding->host);
+		doc_push(steps, step);
+	}
+	if (proposal_from_doc(p, d, "the offer", o->core->estate->catalogue, e))
+		return -1;
+	for (size_t i = 0; i < p->step_count; i++)
+		if (!is_update_step(&p->steps[i]))
+			return err_set(e, ERR_REFUSED, "step %zu is not an update", i + 1);
+	return change_complete(o->core, p, e);
+}
+
+/* Return the record of an offer, still without an id. Caller frees. */
+static struct doc *new_record(const struct doc *offer)
+{
+	const struct doc *updates = doc_get(offer, "updates");
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct doc *record = doc_new_map();
+	char hash[SHA256_HEX];
+
+	for (size_t i = 0; i < doc_len(updates); i++)
+		buf_addf(&text, "%s %s\n", doc_get_str(doc_at(updates, i), "what", ""),
+			doc_get_str(doc_at(updates, i), "to", ""));
+	sha256_hex(hash, buf_str(&text), text.len);
+	doc_set_str(record, "versions", hash);
+	buf_addf(&text, "%s %s", doc_get_str(offer, "class", ""), doc_get_str(offer, "title", ""));
+	json_write(&text, doc_get(offer, "steps"));
+	sha256_hex(hash, buf_str(&text), text.len);
+	doc_set_str(record, "content", hash);
+	return record;
+}
+
+/* Propose an offer and record that. An offer that cannot be proposed is only logged. */
+static int propose_offer(struct offers *o, const char *name, const struct doc *offer, struct err *e)
+{
+	bool is_major = str_eq(doc_get_str(offer, "class", NULL), "major");
+	const char *proposer = is_major ? PROPOSER_MAJOR : PROPOSER_UPDATES;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP(proposal_finish) struct proposal p = {0};
+	struct doc *record;
+	struct err why;
+
+	if (read_offer(&p, o, offer, &why) || change_check_own(o->core, &p, proposer, &why)) {
+		log_line(o->core->log, LOG_LEVEL_WARN,
+			"%s: cannot propose the update of %.200s: %s", o->finding->host, name,
+			why.msg);
+		return 0;
+	}
+	if (change_propose_own(&row, o->core, &p, proposer, -1, e))
+		return -1;
+	doc_set(o->records, name, record = new_record(offer));
+	doc_set_str(record, "id", row.p.id);
+	row.p.expires_ms = row.p.created_ms + LIFETIME_MS;
+	return store_put_proposal(o->core->store, &row, e);
+}
+
+static bool is_undecided(const struct snap_proposal *p)
+{
+	return proposal_may_move(p->state, PROPOSAL_WITHDRAWN);
+}
+
+static int withdraw(
+	struct server_core *core, const struct snap_proposal *p, const char *why, struct err *e)
+{
+	if (store_set_proposal_state(core->store, p->id, p->state, PROPOSAL_WITHDRAWN, why, e))
+		return -1;
+	return core_audit(core, "withdrawn", p->id, NULL, e);
+}
+
+/* True if the recorded proposal `p` still stands for the offer, which is NULL if it has vanished.
+ */
+static bool still_stands(const struct offers *o, const struct snap_proposal *p,
+	const struct doc *record, const struct doc *offer)
+{
+	CLEANUP(doc_freep) struct doc *now = offer ? new_record(offer) : NULL;
+
+	if (is_undecided(p))
+		return doc_equal(doc_get(record, "content"), doc_get(now, "content"));
+	/* What a host reported before the end of a change may be half of that change. */
+	if (!proposal_state_is_final(p->state) || o->finding->at_ms < p->moved_ms)
+		return true;
+	if (p->state == PROPOSAL_EXPIRED)
+		return false;
+	/* A rejection or a failure is remembered even if the offer is missing for a while. */
+	if (!offer)
+		return p->state != PROPOSAL_COMMITTED;
+	return doc_equal(doc_get(record, "versions"), doc_get(now, "versions"));
+}
+
+/* Bring the proposals in line with `offered`. Both maps have the names of offers as their keys. */
+static int follow_offers(
+	struct offers *o, const struct doc *records, const struct doc *offered, struct err *e)
+{
+	for (size_t i = 0; i < doc_len(records); i++) {
+		const struct doc *record = doc_value(records, i);
+		const struct doc *offer = doc_get(offered, doc_key(records, i));
+		const char *why = offer ? "replaced by a newer update" : "no longer offered";
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e))
+			return -1;
+		if (still_stands(o, &row.p, record, offer))
+			doc_set(o->records, doc_key(records, i), doc_copy(record));
+		else if (is_undecided(&row.p) && withdraw(o->core, &row.p, why, e))
+			return -1;
+	}
+	for (size_t i = 0; i < doc_len(offered); i++)
+		if (!doc_get(o->records, doc_key(offered, i)) &&
+			propose_offer(o, doc_key(offered, i), doc_value(offered, i), e))
+			return -1;
+	return 0;
+}
+
+static int follow_finding(
+	struct server_core *core, const struct check *c, const struct finding *f, struct err *e)
+{
+	CLEANUP_FREE char *key = xasprintf("offers %s %s", f->host, c->name);
+	CLEANUP_FREE char *before = store_get(core->store, key), *after = NULL;
+	CLEANUP(doc_freep) struct doc *facts = change_json(f->facts), *old = change_json(before);
+	CLEANUP(doc_freep) struct doc *offered = doc_new_map(), *records = doc_new_map();
+	const struct doc *list = doc_get(facts, "offers");
+	int rc;
+
+	/* A check that could not look has not found that the updates are gone. */
+	if (doc_type(list) != DOC_LIST || (f->state == FINDING_UNKNOWN && !doc_len(list)))
+		return 0;
+	for (size_t i = 0; i < doc_len(list) && doc_len(offered) < OFFERS_MAX; i++) {
+		const struct doc *offer = doc_at(list, i);
+
+		if (doc_len(doc_get(offer, "steps")) && !doc_get_str(offer, "why_not", NULL))
+			doc_set(offered, doc_get_str(offer, "name", ""), doc_copy(offer));
+	}
+	if (!doc_len(offered) && !before)
+		return 0;
+	if (store_begin(core->store, e))
+		return -1;
+	rc = follow_offers(&(struct offers){core, c, f, records}, old, offered, e);
+	after = doc_len(records) ? json_text(records) : NULL;
+	if (rc == 0 && !doc_equal(old, records))
+		rc = store_set(core->store, key, after, e);
+	return store_end(core->store, rc, e);
+}
+
+/* List the hosts on which the check has run since the last pass. */
+static void find_checked_hosts(struct strs *out, struct server_core *core, const struct check *c)
+{
+	const struct snapshot *snap = core_snapshot(core, NULL);
+
+	for (size_t i = 0; snap && i < snap->host_count; i++) {
+		const struct finding *f = snapshot_finding(snap, snap->hosts[i].name, c->name);
+
+		if (f && f->at_ms >= *last_pass_ms(core))
+			strs_add(out, f->host);
+	}
+}
+
+static int withdraw_for_removed_hosts(struct server_core *core, struct err *e)
+{
+	const struct snapshot *snap = core_snapshot(core, e);
+
+	for (size_t i = 0; snap && i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+
+		if (proposer_is_updates(p->proposer) && is_undecided(p) && p->hosts.n &&
+			!fleet_host(core->estate->fleet, p->hosts.v[0]) &&
+			withdraw(core, p, "the host is no longer in fleet.yml", e))
+			return -1;
+	}
+	return snap ? 0 : -1;
+}
+
+void offers_after_sweep(struct server_core *core)
+{
+	const struct catalogue *all = core->estate->catalogue;
+	struct err e = {0};
+
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {
+		CLEANUP(strs_finish) struct strs hosts = {0};
+
+		if (str_eq(c->view, "updates"))
+			find_checked_hosts(&hosts, core, c);
+		for (size_t i = 0; i < hosts.n; i++) {
+			CLEANUP(finding_finish) struct finding f = {0};
+
+			if (reader_finding(core->reader, hosts.v[i], c->name, &f, &e) ||
+				follow_finding(core, c, &f, &e))
+				log_line(core->log, LOG_LEVEL_ERROR, "updates: %s", e.msg);
+		}
+	}
+	if (withdraw_for_removed_hosts(core, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "updates: %s", e.msg);
+	*last_pass_ms(core) = clock_wall(core->clock);
+}
