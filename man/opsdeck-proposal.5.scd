@@ -466,7 +466,9 @@ Up to 16 changes run at the same time. Two changes run one after the other if th
 A change of the ops repo's configuration runs alone, and so does a reboot of the bastion. Changes
 start in the order of their approval. Of the updates, images go first, then packages, then those
 that reboot, and the bastion last. A new version goes to one host first, and each success allows one
-more at the same time. Unless you watch it, a change of a resolver waits while the other one is down.
+more at the same time. If you approve a single change for now, you watch it, and leaving before
+its start cancels it. Any other change also waits while the partner of its host is broken, or while a failed change
+of the host waits for you. All wait while the policy refuses them, or commits are not accepted; later changes may then overtake them.
 
 When its turn comes, the policy and all that the review bound are checked again. A change becomes
 _outdated_, and waits for a new decision, if:
@@ -476,7 +478,7 @@ _outdated_, and waits for a new decision, if:
 - a change that it had to wait for has failed, and is not rolled back;
 - its window has ended, or it was approved for now and has waited for six hours.
 
-No wave of hosts starts outside the window, and each host checks that by its own clock. A wave that
+No job starts outside the window, and each host checks that by its own clock. A job that
 has started is finished. The next briefing says what was done, what was rolled back and what waits.
 If you sign your commits, they are missing until you run *opsdeck proposal retry*.
 

@@ -166,7 +166,7 @@ nor your SSH agent. The login is the one that ssh knows for the host's name, or 
 
 If one host fails, nothing starts, and the proposal keeps waiting. A permit lasts as
 long as the change may wait and take, at most 12 hours. A scheduled job names the start and the end of its
-maintenance window, and its permit holds only then, by the host's clock (which may be a minute slow).
+maintenance window, and its permit holds only then, by the host's clock (which may be five minutes slow).
 If the change is cancelled or ends early, the permits
 that are left are cancelled. The commit names who left them in the trailer Permit,
 and sudo's log has the hash. Automatic changes never get a permit.

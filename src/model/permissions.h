@@ -59,8 +59,7 @@ enum request_flag {
 	X(UNQUEUE, "unqueue", handle_unqueue, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \
 	X(CONFIRM, "confirm", handle_confirm, ROLE_O, REQ_AUDITED)                                 \
 	X(REJECT, "reject", handle_reject, ROLE_O, REQ_AUDITED | REQ_COMMITS)                      \
-	X(RESOLVE, "resolve", handle_resolve, ROLE_O,                                        \
-		REQ_AUDITED | REQ_COMMITS | REQ_EXCLUSIVE | REQ_FLEET)                             \
+	X(RESOLVE, "resolve", handle_resolve, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FLEET)       \
 	X(COMMIT, "commit", handle_commit, ROLE_O, REQ_AUDITED | REQ_COMMITS | REQ_FETCHES)        \
 	X(FREEZE, "freeze", handle_freeze, ROLE_O, REQ_AUDITED)                                    \
 	X(ADD_AUTO, "add-auto", handle_add_auto, ROLE_O, REQ_AUDITED | REQ_FLEET)                  \

@@ -156,9 +156,9 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	wait_for is_in "$other" committed
 	says "$second" "works on other hosts"
 	release a bad
-	wait_for says "$second" "the same version has failed on a ($first)"
+	wait_for says "$second" "the same version has FAILED on a ($first)"
 	request approve "$reviewed"
-	wait_for says "$late" "the same version has failed"
+	wait_for says "$late" "the same version has FAILED"
 	must_commit "$second" b
 	has "$view" "the same version has FAILED on a"
 }
@@ -169,6 +169,37 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	release c bad
 	wait_for says "$second" "is not rolled back"
 	is_in "$second" outdated
+	other=$(write a one "$(held a)")
+	detach "$second" "$other"
+	wait_for says "$second" "while c is broken"
+	"$opsdeck" proposal approve "$first" --keep -m "It works."
+	wait_for is_in "$second" committed
+	release a good
+}
+
+@test "the hosts of a pair are never in one wave" {
+	review "$(propose '{title: t, reason: r, steps: [{package: lib, do: upgrade, hosts: [b, c, d]}]}')"
+	has "$view" "b, then c, then d"
+}
+
+@test "changes that are due together keep to the budget" {
+	echo "limits: [{name: slowly, budget: {all: 1/1d}}]" >>policy.yml
+	git commit -qam "a budget"
+	first=$(write a one) second=$(write b one)
+	schedule "$first" && schedule "$second"
+	set_clock 0 && sweep
+	wait_for says "$second" "1 is allowed"
+}
+
+@test "an approver who leaves before the start takes the approval along" {
+	first=$(write a one "$(held a)") second=$(upgrade a luks)
+	detach "$first"
+	wait_for is_in "$first" applied
+	approve "$second" a >"$tmp/said" &
+	wait_for grep -q "waits for $first" "$tmp/said"
+	kill_tree $!
+	release a good
+	wait_for says "$second" "session ended"
 }
 
 @test "only the offered window can be chosen, and only for a change that nobody must attend" {

@@ -24,6 +24,7 @@
 #include "io/ssh/hostkey/known_hosts.h"
 
 #define SSH_PORT 22
+#define WINDOW_MAX_S 86400
 
 struct permit_session {
 	struct own_sudo sudo;
@@ -69,7 +70,8 @@ static int check_jobs(const struct doc *args, const struct doc *answer, struct e
 		if (read_job(&job, doc_at(list, i), e) ||
 			job_check_review(&job, &review, &secrets, used, e))
 			return -1;
-		if (job.window_start != doc_get_int(window, "start_ms", 0) / 1000 ||
+		if (job.window_end > doc_get_int(window, "start_ms", 0) / 1000 + WINDOW_MAX_S ||
+			job.window_start != doc_get_int(window, "start_ms", 0) / 1000 ||
 			job.window_end != doc_get_int(window, "end_ms", 0) / 1000)
 			return err_set(e, ERR_REFUSED,
 				"the server asks for a permit for another time than you approved: "

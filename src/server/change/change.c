@@ -161,7 +161,7 @@ int handle_resolve(struct req *r, struct err *e)
 	const char *id = req_str(r, "id", e), *reason = id ? req_str(r, "reason", e) : NULL;
 	bool rollback = doc_get_bool(r->args, "rollback", false);
 
-	if (!reason || change_load(r->core, id, &c, e))
+	if (!reason || change_load(r->core, id, &c, e) || queue_check_free(r->core, &c, e))
 		return -1;
 	if (c.row.p.state != PROPOSAL_INTERRUPTED && c.row.p.state != PROPOSAL_HELD)
 		return err_set(e, ERR_CONFLICT,

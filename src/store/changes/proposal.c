@@ -374,7 +374,8 @@ int store_put_step_run(
 int store_expire_proposals(struct store *s, struct err *e)
 {
 	return write_run(s,
-		"UPDATE proposal SET expires_ms=min(expires_ms, ?)"
+		"UPDATE proposal SET expires_ms=min(expires_ms, ?),"
+		" state=replace(state, 'approved', 'outdated')"
 		" WHERE state IN ('proposed', 'outdated', 'approved')",
 		DB_ARGS(db_int(clock_wall(s->clock))), e);
 }

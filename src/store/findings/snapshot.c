@@ -11,7 +11,7 @@
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
-#define FINISHED_MAX 200 /* maximum number of finished proposals in a snapshot */
+#define FINISHED_MAX 200 /* maximum number of finished proposals of a kind in a snapshot */
 
 /* Copy one of the store's key-value settings into the matching member of the snapshot. */
 static void set_field(struct snapshot *s, const char *key, const char *value)
@@ -324,7 +324,7 @@ static int read_topic(struct db *d, struct snap_proposal *p, int64_t n, struct e
 static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 {
 	struct db_rows *q;
-	size_t finished = 0;
+	size_t finished[2] = {0}; /* without and with a commit, so that a flood hides no change */
 	int rc = 0;
 
 	q = db_query(d,
@@ -338,7 +338,8 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 		struct snap_proposal *p;
 
 		if (proposal_state_parse(db_col_text(q, 5), &state) &&
-			proposal_state_is_final(state) && finished++ >= FINISHED_MAX)
+			proposal_state_is_final(state) &&
+			finished[!db_col_null(q, 11)]++ >= FINISHED_MAX)
 			continue;
 		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
 		row_snap_proposal(q, p);

@@ -77,7 +77,7 @@ bool waves_keep_order(const struct proposal *p)
 	return list_hosts(&hosts, p) && !same_on_all(p, &hosts);
 }
 
-bool host_is_voter_or_node(const struct host *h, const struct catalogue *c)
+static bool is_voter_or_node(const struct host *h, const struct catalogue *c)
 {
 	for (size_t i = 0; h && i < c->check_count; i++)
 		if ((c->checks[i].pane == PANE_QUORUM || str_eq(c->checks[i].name, GUESTS_CHECK)) &&
@@ -86,11 +86,31 @@ bool host_is_voter_or_node(const struct host *h, const struct catalogue *c)
 	return false;
 }
 
+void host_add_teams(
+	struct strs *out, const struct host *h, const struct fleet *f, const struct catalogue *c)
+{
+	static const char *const resolvers[] = {"pihole", "unbound", "dnsmasq", NULL};
+
+	if (is_voter_or_node(h, c))
+		strs_add_once(out, "the cluster");
+	for (size_t i = 0; h && i < c->check_count; i++)
+		if (str_in(c->checks[i].name, resolvers) && check_applies(&c->checks[i], h))
+			strs_add_once(out, TEAM_RESOLVERS);
+	for (size_t i = 0; h && i < h->groups.n; i++) {
+		size_t members = 0;
+
+		for (size_t k = 0; k < f->host_count; k++)
+			members += strs_has(&f->hosts[k].groups, h->groups.v[i]);
+		if (members == 2)
+			strs_addf(out, "the group %s", h->groups.v[i]);
+	}
+}
+
 void waves_make(struct waves *out, const struct proposal *p, const struct fleet *f,
 	const struct catalogue *c)
 {
 	struct strs *wave = NULL;
-	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0}, in_wave = {0};
 	bool keep_order = waves_keep_order(p);
 	size_t room = 0;
 
@@ -100,14 +120,19 @@ void waves_make(struct waves *out, const struct proposal *p, const struct fleet 
 		 * Change these hosts one at a time: keep_quorum assumes that only one member is
 		 * lost, and a rebooting host may be the standby or the jump host of another.
 		 */
-		bool alone = host_is_voter_or_node(fleet_host(f, hosts.v[i]), c) ||
+		bool alone = is_voter_or_node(fleet_host(f, hosts.v[i]), c) ||
 			     proposal_reboots(p, hosts.v[i]);
+		CLEANUP(strs_finish) struct strs teams = {0};
 
-		if (!wave || (!keep_order && (alone || wave->n == room))) {
+		host_add_teams(&teams, fleet_host(f, hosts.v[i]), f, c);
+		if (!wave || (!keep_order && (alone || wave->n == room ||
+						     strs_overlap(&teams, &in_wave)))) {
+			strs_finish(&in_wave);
 			room = alone || !wave ? 1 : 2 * wave->n;
 			wave = ARR_ADD(out->v, out->n, out->cap);
 		}
 		strs_add(wave, hosts.v[i]);
+		strs_copy(&in_wave, &teams);
 	}
 }
 

@@ -52,7 +52,13 @@ bool waves_passed(enum proposal_state state);
 /* Record in a change's outcome what happened on each host, such as "rolled back". */
 void waves_report(struct outcome *o, const struct proposal *p, const struct waves *waves,
 	enum proposal_state state);
-/* True if the host (may be NULL) votes in a cluster, or runs Proxmox guests. */
-bool host_is_voter_or_node(const struct host *h, const struct catalogue *c);
+
+#define TEAM_RESOLVERS "the resolvers"
+/*
+ * Add the names of the teams in which a host (may be NULL) stands in for others: the cluster, the
+ * resolvers, and each group of exactly two. Findings name no cluster, so all clusters count as one.
+ */
+void host_add_teams(
+	struct strs *out, const struct host *h, const struct fleet *f, const struct catalogue *c);
 
 #endif

@@ -209,7 +209,7 @@ int change_store_approval(
 	CLEANUP_FREE char *window = period_text((struct period){d->from_ms, d->until_ms});
 	/* A change that does not start must wait for a new decision, and not expire. */
 	int64_t expires_ms =
-		d->until_ms + (d->unattended ? core->estate->policy->expires_default_ms : 0);
+		d->unattended ? d->until_ms + core->estate->policy->expires_default_ms : 0;
 
 	if (!d->waits) {
 		p->state = PROPOSAL_APPROVED;

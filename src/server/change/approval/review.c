@@ -118,6 +118,7 @@ static int make_review(
 	const struct snapshot *snap;
 	CLEANUP(topic_finish) struct topic topic = {0};
 	const struct redact redact = core_redact(core);
+	CLEANUP_FREE char *failure = NULL;
 	char hash[SHA256_HEX];
 
 	drift_warn(&warnings, core, &c->p, targets);
@@ -131,7 +132,8 @@ static int make_review(
 		!(snap = core_snapshot(core, e)))
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
-	change_add_failures(&risks, core, &c->row.binding);
+	if ((failure = change_find_failed_version(core, &c->row.binding, false)))
+		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
 				       .plan = c->row.p.plan,

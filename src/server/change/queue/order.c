@@ -13,27 +13,6 @@
 #include "server/change/apply/waves.h"
 #include "server/state/snapshot.h"
 
-#define RESOLVERS "the resolvers"
-
-/* Lock what the host provides together with others. Findings do not name a cluster, so all clusters
- * count as one. A group of exactly two hosts is taken for a redundant pair. */
-static void lock_redundancy(
-	struct locks *l, const struct estate *in, const struct snapshot *snap, const struct host *h)
-{
-	if (host_is_voter_or_node(h, in->catalogue))
-		strs_add_once(&l->exclusive, "the cluster");
-	if (decide_resolver_of(snap, h->name))
-		strs_add_once(&l->exclusive, RESOLVERS);
-	for (size_t i = 0; i < h->groups.n; i++) {
-		size_t members = 0;
-
-		for (size_t k = 0; k < in->fleet->host_count; k++)
-			members += strs_has(&in->fleet->hosts[k].groups, h->groups.v[i]);
-		if (members == 2)
-			strs_addf(&l->exclusive, "the group %s", h->groups.v[i]);
-	}
-}
-
 /* Share the hosts without which a locked host cannot be reached. The list grows meanwhile. */
 static void lock_routes(struct locks *l, const struct fleet *fleet, const struct snapshot *snap)
 {
@@ -96,11 +75,12 @@ void locks_make(struct locks *out, struct server_core *core, const struct change
 	for (size_t i = 0; i < c->p.step_count; i++)
 		lock_step(out, snap, &c->p.steps[i]);
 	decide_losses(&out->exclusive, &in);
+	strs_copy(&out->changed, &out->exclusive);
 	for (const struct host *h = fleet->hosts; h && h < fleet->hosts + fleet->host_count; h++) {
 		CLEANUP(strs_finish) struct strs checks = {0};
 
 		if (strs_has(&out->exclusive, h->name))
-			lock_redundancy(out, estate, snap, h);
+			host_add_teams(&out->exclusive, h, fleet, estate->catalogue);
 		/* A proxy's sites are tested too, so another change behind it would get the blame.
 		 */
 		regression_checks(&checks, &scope, h);
@@ -119,6 +99,7 @@ void locks_make(struct locks *out, struct server_core *core, const struct change
 void locks_finish(struct locks *l)
 {
 	strs_finish(&l->exclusive);
+	strs_finish(&l->changed);
 	strs_finish(&l->shared);
 	strs_finish(&l->versions);
 }
@@ -145,8 +126,6 @@ static char *explain_failure(struct server_core *core, const char *id, const str
 		return xasprintf("%s has failed", id);
 	locks_make(&held, core, &failed);
 	hosts = strs_join(&failed.p.hosts, ", ");
-	if (strs_overlap(&held.versions, &l->versions))
-		return xasprintf("the same version has failed on %s (%s)", hosts, id);
 	if (proposal_state_waits(failed.row.p.state) && locks_overlap(&held, l))
 		return xasprintf("%s has failed on %s, and is not rolled back", id, hosts);
 	return NULL;
@@ -155,7 +134,7 @@ static char *explain_failure(struct server_core *core, const char *id, const str
 char *order_find_failure(struct server_core *core, const struct change *c, const struct locks *l)
 {
 	CLEANUP(strs_finish) struct strs failed = {0};
-	char *why = NULL;
+	char *why = change_find_failed_version(core, &c->row.binding, true);
 
 	change_list_failed(&failed, core);
 	for (size_t i = 0; !why && i < failed.n; i++)
@@ -164,26 +143,56 @@ char *order_find_failure(struct server_core *core, const struct change *c, const
 	return why;
 }
 
+/* Return the id of a failed change of the host that waits for an operator, or NULL. */
+static const char *unfinished_on(const struct snapshot *snap, const char *host)
+{
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+
+		if ((p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED) &&
+			strs_has(&p->hosts, host))
+			return p->id;
+	}
+	return NULL;
+}
+
+/* If all of a team's hosts that the change leaves alone are broken, return one of them. */
+static const char *broken_partner(const struct estate *in, const struct snapshot *snap,
+	const struct locks *l, const char *team)
+{
+	const char *broken = NULL;
+
+	for (size_t i = 0; i < snap->host_count; i++) {
+		const struct snap_host *h = &snap->hosts[i];
+		const struct finding *resolver =
+			str_eq(team, TEAM_RESOLVERS) ? decide_resolver_of(snap, h->name) : NULL;
+		CLEANUP(strs_finish) struct strs teams = {0};
+
+		host_add_teams(&teams, fleet_host(in->fleet, h->name), in->fleet, in->catalogue);
+		if (!strs_has(&teams, team) || strs_has(&l->changed, h->name))
+			continue;
+		if (!h->error && !unfinished_on(snap, h->name) &&
+			!(resolver && resolver->state == FINDING_CRIT))
+			return NULL;
+		broken = h->name;
+	}
+	return broken;
+}
+
 char *order_find_outage(struct server_core *core, const struct change *c, const struct locks *l)
 {
 	const struct snapshot *snap = core_snapshot(core, NULL);
-	const char *failed_resolver = NULL;
-	bool has_other_resolver = false;
 
-	for (size_t i = 0; snap && i < snap->host_count; i++) {
-		const struct snap_host *h = &snap->hosts[i];
-		const struct finding *resolver = decide_resolver_of(snap, h->name);
+	for (size_t i = 0; snap && i < l->exclusive.n; i++) {
+		const char *name = l->exclusive.v[i], *other;
+		const struct snap_host *h = snapshot_host(snap, name);
 
-		if (h->error && c->row.decision.from_ms && strs_has(&c->p.hosts, h->name))
-			return xasprintf("%s does not answer", h->name);
-		if (!resolver || strs_has(&l->exclusive, h->name))
-			continue;
-		if (h->error || resolver->state == FINDING_CRIT)
-			failed_resolver = h->name;
-		else
-			has_other_resolver = true;
+		if (h && h->error && c->row.decision.from_ms && strs_has(&c->p.hosts, name))
+			return xasprintf("%s does not answer", name);
+		if (h && (other = unfinished_on(snap, name)))
+			return xasprintf("an operator must finish %s first", other);
+		if (!h && (other = broken_partner(core->estate, snap, l, name)))
+			return xasprintf("%s cannot do without it while %s is broken", name, other);
 	}
-	if (failed_resolver && !has_other_resolver && strs_has(&l->exclusive, RESOLVERS))
-		return xasprintf("the other resolver, %s, is down", failed_resolver);
 	return NULL;
 }

@@ -11,7 +11,8 @@ enum rank { RANK_FIRST, RANK_PACKAGES, RANK_REBOOT, RANK_BASTION };
  * several hosts provide together, such as "the cluster". */
 struct locks {
 	const char *id;	       /* the proposal's id; borrowed from the change */
-	struct strs exclusive; /* what the change modifies, interrupts or tests */
+	struct strs changed;   /* the hosts that the change modifies or interrupts */
+	struct strs exclusive; /* these, their teams, and the hosts that it tests */
 	struct strs shared;    /* what must stay up for it, such as a jump host */
 	struct strs versions;  /* see change_versions */
 	bool runs_alone;
@@ -26,7 +27,7 @@ bool locks_conflict(const struct locks *a, const struct locks *b);
 
 /* Say which change has failed since the review of `c` in a way that calls for a new decision. */
 char *order_find_failure(struct server_core *core, const struct change *c, const struct locks *l);
-/* Say why a change that nobody watches must wait: its host is down, or the other resolver is. */
+/* Say why a change that nobody watches must wait: its host is broken, or the partner is. */
 char *order_find_outage(struct server_core *core, const struct change *c, const struct locks *l);
 
 #endif

@@ -44,6 +44,7 @@ struct pass {
 	size_t count, cap;
 	struct strs trying; /* each version, once for every running change that installs it */
 	size_t running;
+	bool is_starting; /* true if a running change has not ended a step yet */
 };
 
 static void queue_finish(void *state)
@@ -71,6 +72,21 @@ bool queue_has(struct server_core *core, const char *id)
 	return find_entry(queue_of(core), id);
 }
 
+int queue_check_free(struct server_core *core, const struct change *c, struct err *e)
+{
+	CLEANUP(locks_finish) struct locks ours = {0};
+
+	locks_make(&ours, core, c);
+	for (const struct change_run *run = changes_of(core)->runs; run; run = run->next) {
+		CLEANUP(locks_finish) struct locks theirs = {0};
+
+		locks_make(&theirs, core, &run->c);
+		if (locks_conflict(&ours, &theirs))
+			return core_check_idle(core, e);
+	}
+	return 0;
+}
+
 /* ---- may a change start? These functions return a reason, which the caller frees, or NULL. ----
  */
 
@@ -88,16 +104,14 @@ static char *explain_void(struct server_core *core, const struct entry *x)
 
 	if (x->is_new)
 		return NULL;
+	if (!row->decision.unattended && !is_attended(x))
+		return xstrdup("the approver's session ended before it started");
 	if (now >= row->decision.until_ms)
 		return xasprintf("%s (%s)",
 			row->decision.from_ms ? "it missed its window" : "it waited for too long",
 			row->p.note ? row->p.note : "the server was stopped");
-	if (now >= row->p.expires_ms)
-		return xstrdup("the store was restored from a backup");
 	if (proposal_check(&x->c.p, core->estate->fleet, core->estate->catalogue, &e))
 		return xstrdup(e.msg);
-	if (!is_attended(x) && change_needs_approver(core, &x->c.p, row->binding.targets))
-		return xstrdup("it needs the approver's session, which has ended");
 	return NULL;
 }
 
@@ -136,6 +150,10 @@ static char *explain_turn(const struct pass *p, const struct locks *l)
 		if (count_of(&p->trying, l->versions.v[i]) >
 			count_of(&changes_of(p->core)->proven, l->versions.v[i]))
 			return xstrdup("waits until the new version works on other hosts");
+	/* A budget counts a change only from its first step. */
+	for (size_t i = 0; p->is_starting && i < p->core->estate->policy->limit_count; i++)
+		if (p->core->estate->policy->limits[i].all.changes)
+			return xstrdup("waits for other changes");
 	return p->running < RUNNING_MAX ? NULL : xstrdup("waits for other changes");
 }
 
@@ -190,6 +208,7 @@ static void try_entry(struct pass *p, struct entry *x)
 	if (must_wait(core, x, explain_refusal(core, x)) ||
 		(!is_attended(x) && must_wait(core, x, order_find_outage(core, &x->c, &x->locks))))
 		return;
+	p->is_starting = true;
 	take_locks(p, &x->locks, true);
 	change_run_start(core, &x->c, x->req);
 }
@@ -214,6 +233,7 @@ static void try_entries(struct server_core *core, struct entry **due, size_t cou
 
 		locks_make(&l, core, &run->c);
 		take_locks(&p, &l, true);
+		p.is_starting |= !run->outcome->step_count;
 	}
 	for (size_t i = 0; i < count; i++)
 		locks_make(&due[i]->locks, core, &due[i]->c);
@@ -326,6 +346,7 @@ int handle_unqueue(struct req *r, struct err *e)
 	const char *id = req_str(r, "id", e);
 	struct entry *x = id ? find_entry(queue_of(r->core), id) : NULL;
 	CLEANUP_FREE char *why = xasprintf("cancelled by %s", r->user);
+	CLEANUP(change_finish) struct change c = {0};
 
 	if (!id)
 		return -1;
@@ -333,14 +354,19 @@ int handle_unqueue(struct req *r, struct err *e)
 		return err_set(e, ERR_CONFLICT,
 			"%s has started: `opsdeck freeze` stops all changes, and rolls them back",
 			id);
-	if (!x)
+	/* Ask the store, since a cancellation that could not be stored has left no entry. */
+	if (change_load(r->core, id, &c, e))
+		return -1;
+	if (c.row.p.state != PROPOSAL_APPROVED)
 		return err_set(
-			e, ERR_CONFLICT, "%.32s is not queued: see `opsdeck proposal list`", id);
-	if (x->req) {
+			e, ERR_CONFLICT, "%s is not queued, but %s", id, proposal_status(&c.row.p));
+	if (x && x->req) {
 		err_set(e, ERR_CONFLICT, "%s was %s", id, why);
 		req_fail(x->req, e);
 	}
-	change_run_cancel(r->core, &x->c, r, why);
+	if (x)
+		change_finish(&x->c);
+	change_run_cancel(r->core, &c, r, why);
 	drop_taken(queue_of(r->core));
 	queue_wake(r->core);
 	return 0;

@@ -55,9 +55,21 @@ static void unlink_run(struct change_run *run)
 	*link = run->next;
 	if (str_eq(run->c.row.p.proposer, PROPOSER_POLICY))
 		changes->by_policy = changes->halted = false;
-	if (state == PROPOSAL_COMMITTED || state == PROPOSAL_UNCOMMITTED)
+	if ((state == PROPOSAL_COMMITTED || state == PROPOSAL_UNCOMMITTED) &&
+		!run->outcome->overruled)
 		change_versions(&changes->proven, &run->c.row.binding);
 	changes->on_end(run->core);
+}
+
+static void note_permit(struct change_run *run)
+{
+	CLEANUP_FREE char *note = run->c.row.p.note;
+	struct err e;
+
+	run->c.row.p.note =
+		xasprintf("%s; its permit could not be revoked, and lasts until it expires", note);
+	if (store_put_proposal(run->core->store, &run->c.row, &e))
+		log_line(run->core->log, LOG_LEVEL_ERROR, "%s: %s", run->c.row.p.id, e.msg);
 }
 
 static void on_revoked(void *arg, enum apply_end end, const char *why)
@@ -68,6 +80,8 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	if (end != APPLY_DONE)
 		log_line(core->log, LOG_LEVEL_WARN, "%s: cannot revoke a permit: %s",
 			run->c.row.p.id, why);
+	if (end != APPLY_DONE && run->c.row.p.state == PROPOSAL_OUTDATED)
+		note_permit(run);
 	unlink_run(run);
 	if (run->req && run->error.code)
 		req_fail(run->req, &run->error);

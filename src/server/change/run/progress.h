@@ -54,5 +54,7 @@ void run_abort(struct change_run *run, const struct err *e);
 bool run_follows_own_reboot(struct change_run *run);
 /* Fail unless a restarted server may start the current wave under the same approval. */
 int run_check_resumed(struct change_run *run, struct err *e) WARN_UNUSED;
+/* Say why the current wave must not start now, or return NULL. The caller frees the result. */
+char *run_find_obstacle(struct change_run *run);
 
 #endif

@@ -1,3 +1,4 @@
+/* Whether a running change may go on with its next wave. */
 #include "config.h"
 
 #include <stdlib.h>
@@ -39,4 +40,17 @@ int run_check_resumed(struct change_run *run, struct err *e)
 		change_verdict(&v, run->core, &(struct change){.row = run->c.row, .p = *p}, e))
 		return -1;
 	return decide_confirm(&v, v.confirm, e);
+}
+
+char *run_find_obstacle(struct change_run *run)
+{
+	const struct decision *d = &run->c.row.decision;
+	int64_t now = clock_wall(run->core->clock);
+	char *frozen = change_frozen(run->core);
+
+	if (frozen)
+		return frozen;
+	if (d->from_ms && (now < d->from_ms || now >= d->until_ms))
+		return xstrdup("the maintenance window has ended");
+	return change_find_failed_version(run->core, &run->c.row.binding, true);
 }

@@ -339,15 +339,12 @@ static void end_outdated(struct change_run *run, const struct err *why);
 static void start_apply(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *frozen = change_frozen(run->core);
-	const struct decision *d = &run->c.row.decision;
-	int64_t now = clock_wall(run->core->clock);
+	CLEANUP_FREE char *obstacle = run_find_obstacle(run);
 	struct err e = {0};
 
 	(void)failed;
-	if (frozen || (d->from_ms && (now < d->from_ms || now >= d->until_ms))) {
-		err_set(&e, ERR_REFUSED, "%s",
-			frozen ? frozen : "the maintenance window has ended");
+	if (obstacle) {
+		err_set(&e, ERR_REFUSED, "%s", obstacle);
 		end_outdated(run, &e);
 		return;
 	}
