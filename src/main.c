@@ -50,13 +50,19 @@ static char *visit_path(const struct paths *place)
 	return xasprintf("%s.visit", own);
 }
 
-static int show_demo(struct ui_spec *spec, const struct demo *demo, struct err *e)
+static int show_demo(struct ui_spec *spec, const struct cmd *c, struct err *e)
 {
+	const struct demo *demo = c->demo;
+	CLEANUP(strs_finish) struct strs command = {0};
+
+	strs_add(&command, c->self);
+	strs_addf(&command, "--state=%s", demo->state);
+	strs_addf(&command, "--socket=%s", demo->socket);
 	spec->state = demo->state;
 	spec->socket = demo->socket;
 	spec->visit = demo->visit;
 	spec->start = NULL;
-	spec->command = NULL;
+	spec->command = &command;
 	spec->permit_answer = NULL;
 	spec->host = "bastion";
 	spec->demo_clock = demo_clock_face(demo->clock);
@@ -90,7 +96,7 @@ static int cockpit(struct cmd *c, struct err *e)
 	if (spec.open && !spec.socket)
 		return err_set(e, ERR_INPUT, "choose either --open or --sites");
 	if (c->demo)
-		return show_demo(&spec, c->demo, e);
+		return show_demo(&spec, c, e);
 	if (spec.script && spec.socket && script_check_isolation(&c->paths, e))
 		return -1;
 	own_command(&command, c);

@@ -5,6 +5,7 @@ libcore_a_SOURCES += \
 	src/base/err.c src/base/err.h \
 	src/base/fields.c src/base/fields.h \
 	src/base/file.c src/base/file.h \
+	src/base/groups.c src/base/groups.h \
 	src/base/hash.c src/base/hash.h \
 	src/base/log.c src/base/log.h \
 	src/base/mem.c src/base/mem.h \

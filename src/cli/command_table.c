@@ -25,6 +25,7 @@
 	X(proposal_review)                                                                         \
 	X(proposal_approve)                                                                        \
 	X(proposal_reject)                                                                         \
+	X(proposal_cancel)                                                                         \
 	X(proposal_withdraw)                                                                       \
 	X(proposal_revert)                                                                         \
 	X(proposal_output)                                                                         \

@@ -13,8 +13,10 @@ libcore_a_SOURCES += \
 	src/cli/check/test.c src/cli/check/test.h \
 	src/cli/commands/change/drift_adopt.c \
 	src/cli/commands/change/decide.h \
+	src/cli/commands/change/approval.c \
 	src/cli/commands/change/decide_commits.c \
 	src/cli/commands/change/decide_key.c \
+	src/cli/commands/change/decide_set.c \
 	src/cli/commands/change/freeze.c \
 	src/cli/commands/change/policy.c \
 	src/cli/commands/change/proposal_close.c \

@@ -16,6 +16,7 @@
 #include "store/findings/briefing.h"
 #include "store/changes/audit.h"
 #include "store/read.h"
+#include "model/pending_decisions.h"
 
 #define DAY_MS ((int64_t)86400000)
 #define AHEAD_MS (14 * DAY_MS)
@@ -400,15 +401,21 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 /* List waiting proposals: first the stuck ones, then those that need a review. */
 static int add_waiting(struct briefing *b, struct err *e)
 {
+	CLEANUP_FREE char *updates = pending_updates_title(b->snap);
+
 	(void)e;
 	for (int fresh = 0; fresh <= 1; fresh++)
 		for (size_t i = 0; i < b->snap->proposal_count; i++) {
 			const struct snap_proposal *p = &b->snap->proposals[i];
 
-			if (proposal_state_waits(p->state) &&
+			if (proposal_state_waits(p->state) && !pending_is_update(p) &&
 				(p->state == PROPOSAL_PROPOSED) == fresh)
 				add_proposal(b, p);
 		}
+	if (updates) {
+		provenance_own(&b->entry, "%s", updates);
+		end_entry(b, 1);
+	}
 	return 0;
 }
 

@@ -312,22 +312,38 @@ static void wait_progress(void *arg, const struct doc *doc)
 	w->progress(w->arg, doc);
 }
 
+/* Wait until the connection is ready, then send and receive what is possible. */
+static void exchange(struct client *c)
+{
+	struct pollfd p = {.fd = c->fd, .events = (short)(c->out.len ? POLLIN | POLLOUT : POLLIN)};
+
+	if (!c->broken && poll(&p, 1, -1) < 0 && errno != EINTR)
+		set_broken(c, ERR_FAIL, "cannot wait for the server");
+	flush_output(c);
+	receive(c);
+	handle_messages(c);
+}
+
+void client_wait(struct client *c, client_answer_fn *answer, size_t most)
+{
+	for (;; exchange(c)) {
+		size_t open = 0;
+
+		for (size_t i = 0; i < c->pending_count; i++)
+			open += c->pending[i].answer == answer;
+		if (open <= most)
+			return;
+	}
+}
+
 int client_call(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress_fn, void *arg, struct doc **result, struct err *e)
 {
 	struct waiting w = {.progress = progress_fn, .arg = arg};
 
 	client_send(c, request, args, progress_fn ? wait_progress : NULL, wait_answer, &w);
-	while (!w.done) {
-		struct pollfd p = {
-			.fd = c->fd, .events = (short)(c->out.len ? POLLIN | POLLOUT : POLLIN)};
-
-		if (!c->broken && poll(&p, 1, -1) < 0 && errno != EINTR)
-			set_broken(c, ERR_FAIL, "cannot wait for the server");
-		flush_output(c);
-		receive(c);
-		handle_messages(c);
-	}
+	while (!w.done)
+		exchange(c);
 	if (w.failed)
 		return err_set(e, w.error.code, "%s", w.error.msg);
 	if (result)

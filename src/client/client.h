@@ -7,6 +7,7 @@
 #define OPSDECK_CLIENT_CLIENT_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "model/permissions.h"
@@ -73,6 +74,8 @@ void client_send(struct client *c, enum request request, struct doc *args,
 int client_call(struct client *c, enum request request, struct doc *args,
 	client_progress_fn *progress, void *arg, struct doc **result, struct err *e) WARN_UNUSED;
 
+/* Without an event loop, wait until at most `most` requests with this callback are unanswered. */
+void client_wait(struct client *c, client_answer_fn *answer, size_t most);
 /* After a `stop` request, wait until the server has exited; ERR_TIMEOUT after `ms`. */
 int client_wait_end(struct client *c, int64_t ms, struct err *e) WARN_UNUSED;
 /* True if the answer to an approval asks for the operator's own login (cli/enrol/permit.h). */

@@ -26,6 +26,7 @@ libcore_a_SOURCES += \
 	src/config/gate/gate.c src/config/gate/gate.h \
 	src/config/gate/install.c src/config/gate/install.h \
 	src/config/proposal/match_finding.c \
+	src/config/proposal/condense.c src/config/proposal/condense.h \
 	src/config/proposal/fold_review.c src/config/proposal/fold_review.h \
 	src/config/proposal/job.c src/config/proposal/job.h \
 	src/config/proposal/normalize_step.c src/config/proposal/normalize_step.h \

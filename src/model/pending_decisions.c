@@ -18,9 +18,45 @@ bool pending_is_id(const char *id)
 
 const char *pending_how_to_reject(const char *id)
 {
+	if (str_eq(id, PENDING_UPDATES))
+		return "reject each update by its id: see `opsdeck proposal list --all`";
 	if (pending_key_host(id))
 		return "the key stays untrusted until you approve it: fix the host, or remove it";
 	return "to reject commits, undo them with `git revert`, and approve the result";
+}
+
+bool pending_is_update(const struct snap_proposal *p)
+{
+	return str_eq(p->proposer, PROPOSER_UPDATES) &&
+	       (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED);
+}
+
+char *pending_updates_title(const struct snapshot *s)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->proposal_count; i++)
+		if (pending_is_update(&s->proposals[i])) {
+			strs_merge(&hosts, &s->proposals[i].hosts);
+			n++;
+		}
+	if (hosts.n == 1)
+		return xasprintf("%zu routine update%s on %s", n, n == 1 ? "" : "s", hosts.v[0]);
+	return n ? xasprintf("%zu routine updates on %zu hosts", n, hosts.n) : NULL;
+}
+
+size_t pending_count_proposals(const struct snapshot *s)
+{
+	size_t others = 0;
+	bool has_updates = false;
+
+	for (size_t i = 0; i < s->proposal_count; i++)
+		if (pending_is_update(&s->proposals[i]))
+			has_updates = true;
+		else
+			others += proposal_state_waits(s->proposals[i].state);
+	return others + has_updates;
 }
 
 void pending_list(struct strmap *out, const struct snapshot *s)

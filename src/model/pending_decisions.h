@@ -7,6 +7,7 @@
 
 #include "model/snapshot.h"
 
+#define PENDING_UPDATES "updates" /* all routine updates, which are one decision */
 #define PENDING_COMMITS "commits"
 #define PENDING_KEY "key:" /* id prefix for a host key that awaits approval: "key:web1" */
 
@@ -18,5 +19,11 @@ bool pending_is_id(const char *id);
 const char *pending_how_to_reject(const char *id);
 /* Map the ids of pending commits and host keys to titles. A multi-site mirror has none. */
 void pending_list(struct strmap *out, const struct snapshot *s);
+/* True for a routine update that waits for its approval, and so is part of PENDING_UPDATES. */
+bool pending_is_update(const struct snap_proposal *p);
+/* Return a title such as "12 routine updates on 6 hosts", or NULL if none wait. Caller frees. */
+char *pending_updates_title(const struct snapshot *s);
+/* Count the proposals that wait for a person. All routine updates count as one. */
+size_t pending_count_proposals(const struct snapshot *s);
 
 #endif

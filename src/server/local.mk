@@ -46,7 +46,6 @@ libcore_a_SOURCES += \
 	src/server/change/policy/boundary.c \
 	src/server/change/policy/internal.h \
 	src/server/change/policy/downtime.c \
-	src/server/change/policy/groups.c src/server/change/policy/groups.h \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \
 	src/server/change/policy/review_summary.c \

@@ -32,6 +32,8 @@ setup()
 	step="the approval is typed"
 	id=$(propose_rule)
 	refused 3 "type \`auto\`" approve "$id" repo
+	step="a rule is never part of a set"
+	refused 3 "review it alone" "$opsdeck" proposal review "$id" updates
 	confirm_and_sweep "$id" auto
 	approved=$(git rev-parse HEAD)
 	has "$(cat policy.yml)" "# a comment"

@@ -21,7 +21,7 @@ opsdeck()
 	"$opsdeck" "$@" || return
 	case "$1 ${2:-}" in
 	"drift adopt") shift 2 && adopt "$@" ;;
-	"proposal review") must_commit "$3" ;;
+	"proposal review") [ "$3" = updates ] || must_commit "$3" ;;
 	esac
 }
 

@@ -39,6 +39,9 @@ setup()
 	is_hidden "$shown"
 	refused 5 "review it again" "$opsdeck" proposal approve "$id" --review-hash 0 -m x
 
+	step="a question is never part of a set"
+	refused 3 "review it alone" "$opsdeck" proposal review "$id" updates
+
 	step="a rejection reveals nothing"
 	"$opsdeck" proposal reject "$id" -m "it has a salt" >/dev/null
 	hears "> it has a salt"

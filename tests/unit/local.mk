@@ -36,6 +36,7 @@ UNIT_TESTS = \
 	tests/unit/config/fleet/test_edit \
 	tests/unit/config/fleet/test_fleet \
 	tests/unit/config/gate/test_gate \
+	tests/unit/config/proposal/test_condense \
 	tests/unit/config/proposal/test_fold \
 	tests/unit/config/proposal/test_job \
 	tests/unit/config/proposal/test_proposal \

@@ -22,8 +22,10 @@
 struct approve {
 	struct subject about;
 	char *plan, *shown, *fingerprint;
-	char *confirm;	/* the word to type as confirmation; NULL or "" if none is needed */
-	char *question; /* what approval does, such as "trust this key"; NULL for a change */
+	char *confirm;	    /* the word to type as confirmation; NULL or "" if none is needed */
+	char *question;	    /* what approval does, such as "trust this key"; NULL for a change */
+	struct doc *window; /* the window for which the change is approved, or NULL for now */
+	char *when;	    /* that window as text */
 	struct field why, typed;
 	bool taken;	 /* true if the approval's reason was copied from the proposal */
 	bool placed;	 /* true once the change has been scrolled to its first step */
@@ -44,6 +46,8 @@ static void open_approve(struct app *a, void *state, const struct subject *subje
 		p->confirm = xstrdup(r->confirm);
 		p->question = xstrdup(r->question);
 		p->confirming = r->question;
+		p->window = r->later ? doc_copy(r->window) : NULL;
+		p->when = r->later ? xstrdup(r->when) : NULL;
 	}
 }
 
@@ -56,6 +60,8 @@ static void close_approve(void *state)
 	free(p->fingerprint);
 	free(p->confirm);
 	free(p->question);
+	doc_free(p->window);
+	free(p->when);
 	field_finish(&p->why);
 	field_finish(&p->typed);
 }
@@ -138,7 +144,8 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 		p->placed = true;
 		review_draw_change(a, r, d, at, false);
 	}
-	snprintf(title, sizeof title, "approve %s", p->about.proposal);
+	snprintf(title, sizeof title, "approve %s%s%s", p->about.proposal, p->when ? " for " : "",
+		p->when ? p->when : "");
 	if (ticked)
 		snprintf(right, sizeof right, "%zu runbook step%s ticked", ticked,
 			ticked == 1 ? "" : "s");
@@ -244,6 +251,8 @@ static void approve(struct app *a, struct approve *p)
 	doc_set_str(args, "review_hash", p->shown);
 	doc_set_str(args, "reason", field_text(&p->why));
 	doc_set_bool(args, "taken", p->taken);
+	if (p->window)
+		doc_set(args, "window", doc_copy(p->window));
 	if (!str_empty(p->confirm))
 		doc_set_str(args, "typed", field_text(&p->typed));
 	runbook = &review_current(a)->beside;
@@ -349,6 +358,8 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, why);
 	else if (p->question)
 		buf_addf(out, "press %s to %s", k, p->question);
+	else if (p->when)
+		buf_addf(out, "%s approves plan %.8s for %s", k, p->plan, p->when);
 	else
 		buf_addf(out, "%s approves plan %.8s and applies it now", k, p->plan);
 }

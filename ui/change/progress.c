@@ -254,6 +254,8 @@ static const char *explain_no_steps(const struct progress_page *p, const struct 
 {
 	if (s && s->question)
 		return " waiting for the hosts ...";
+	if (s && s->state == PROPOSAL_APPROVED && s->note)
+		return " no step has run yet";
 	if (p->waiting)
 		return " checking that nothing has changed since the review ...";
 	if (s && s->state == PROPOSAL_COMMITTED)
@@ -323,6 +325,8 @@ static void status(struct app *a, void *state, struct buf *out)
 
 	if (p->waiting)
 		buf_adds(out, "running; you can leave this review, but do not quit");
+	else if (s && s->state == PROPOSAL_APPROVED)
+		buf_adds(out, "queued; press x to cancel it");
 	else if (s && s->commit)
 		buf_addf(out, "%s%s as %.7s; press ⏎ to open it",
 			p->refused ? "another approval came first: " : "",

@@ -27,8 +27,9 @@
 static void clear_review(struct review_page *r)
 {
 	char **strings[] = {&r->why, &r->plan, &r->reason, &r->runbook, &r->confirm, &r->forbidden,
-		&r->note, &r->question, &r->fingerprint};
+		&r->note, &r->question, &r->fingerprint, &r->when};
 
+	doc_free(TAKE(r->window));
 	review_finish(&r->review);
 	for (size_t i = 0; i < sizeof strings / sizeof *strings; i++) {
 		free(*strings[i]);
@@ -142,6 +143,8 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	r->plan = xstrdup(doc_get_str(result, "plan", ""));
 	r->reason = xstrdup(doc_get_str(result, "reason", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
+	r->window = doc_get(result, "window") ? doc_copy(doc_get(result, "window")) : NULL;
+	r->when = r->window ? review_window_text(r->window) : xstrdup(review_unschedulable(result));
 	if (pending_is_id(r->about.proposal))
 		read_pending(r, result);
 	else
@@ -400,10 +403,13 @@ static void approve(const struct call *c)
 	struct review_page *r = c->state;
 	const char *why = approval_obstacle(c->app, r);
 
+	r->later = c->action == DO_SCHEDULE;
 	if (why && why == r->forbidden) /* the policy may allow the change by now */
 		app_error(c->app, "approve: forbidden (press a to check again): %s", why);
 	else if (why)
 		app_error(c->app, "approve: %s", why);
+	else if (r->later && !r->window)
+		app_error(c->app, "only now: %s", r->when);
 	else
 		app_open(c->app, &page_approve, &c->subject);
 }
@@ -414,6 +420,11 @@ static bool can_approve(const struct call *c)
 
 	return r->state == REVIEW_SHOWN && !r->changed && r->at == PROPOSAL_PROPOSED && !r->sides &&
 	       r->action != ACTION_FORBID;
+}
+
+static bool can_schedule(const struct call *c)
+{
+	return can_approve(c) && ((const struct review_page *)c->state)->window;
 }
 
 static void reject(const struct call *c)
@@ -514,6 +525,7 @@ static const struct page_action actions[] = {
 	{DO_BACK, leave_review, NULL},
 	{DO_CLOSE, leave_review, NULL},
 	{DO_APPROVE, approve, can_approve},
+	{DO_SCHEDULE, approve, can_schedule},
 	{DO_REJECT, reject, can_reject},
 	{DO_REVIEW, read_again, is_outdated},
 	{DO_OPEN, read_again, NULL},
@@ -543,6 +555,8 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, why);
 	else if (r->question)
 		buf_addf(out, "you have read all of it; press A to %s", r->question);
+	else if (r->window && !r->folds)
+		buf_addf(out, "you have read all of it; press A to approve, or W for %s", r->when);
 	else
 		buf_addf(out, "you have read all of it; press A to approve%s",
 			r->folds ? ", or + for the unchanged lines" : "");

@@ -16,6 +16,7 @@
 #include "ui/widget/reviewtext.h"
 
 struct app;
+struct doc;
 
 struct review_page {
 	struct subject about;
@@ -31,10 +32,13 @@ struct review_page {
 	char shown[SHA256_HEX]; /* hash of `review`, computed by the client */
 	char *plan, *reason, *runbook;
 	enum action action;
-	char *fingerprint; /* fingerprint of the host key under review */
-	char *confirm;	   /* the word that the operator must type to approve, if required */
-	char *question;	   /* what approval does, such as "trust this key"; NULL for a change */
-	char *forbidden;   /* why the policy forbids the change, if it does */
+	char *fingerprint;  /* fingerprint of the host key under review */
+	char *confirm;	    /* the word that the operator must type to approve, if required */
+	char *question;	    /* what approval does, such as "trust this key"; NULL for a change */
+	char *forbidden;    /* why the policy forbids the change, if it does */
+	struct doc *window; /* the next maintenance window, or NULL if the change cannot wait */
+	char *when;	    /* that window as text, or else why there is none */
+	bool later;	    /* true if the approval dialog was opened to schedule the change */
 	enum proposal_state at;
 	bool changed; /* true if the proposal's state changed after the review was fetched */
 	bool fresh;   /* true if the displayed text reflects the current review */

@@ -8,6 +8,7 @@
 /* The page that Enter opens for each type of row. Other types open a list of findings. */
 static const struct page_class *const pages[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_LIST] = &page_list,
+	[SUBJECT_UPDATES] = &page_list,
 	[SUBJECT_OUTAGE] = &page_list,
 	[SUBJECT_CONDITION] = &page_list,
 	[SUBJECT_COMMIT] = &page_commit,

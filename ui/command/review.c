@@ -1,9 +1,11 @@
-/* The keys that open the review of something that waits for a decision. */
+/* The keys that open the review of something that waits for a decision, or cancel an approval. */
 #include "config.h"
 
 #include "base/codec/doc.h"
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
+#include "ui/app/lend_terminal.h"
+#include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/review.h"
 
@@ -28,12 +30,60 @@ static void review_auto_rule(struct app *a, const char *name)
 	app_request(a, REQUEST_ADD_AUTO, args, NULL, on_rule_proposed);
 }
 
+/* List the proposals of the marked rows, or else that of the selected row. */
+static void list_selected(struct strs *ids, const struct call *c)
+{
+	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
+
+	for (size_t i = 0; i < (l ? l->row_count : 1); i++) {
+		const struct subject *s;
+
+		if (l && !list_is_marked(l, i))
+			continue;
+		s = l ? &list_at(l, i)->subject : &c->subject;
+		if (s->proposal || s->type == SUBJECT_UPDATES)
+			strs_add_once(ids, s->proposal ? s->proposal : PENDING_UPDATES);
+	}
+}
+
+/* Run `opsdeck proposal review` on the terminal, which ssh and sudo may need anyway. */
+static void review_set(struct app *a, const struct strs *ids)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+
+	if (!a->spec->command || a->snap->mirror) {
+		app_error(a, "review several proposals in the cockpit of their own bastion");
+		return;
+	}
+	strs_copy(&argv, a->spec->command);
+	strs_split(&argv, "proposal review --", ' ');
+	strs_copy(&argv, ids);
+	if (app_run(a, "review", &argv, 0) == 0)
+		app_unmark(a);
+}
+
+static void review_updates(const struct call *c)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+
+	strs_add(&ids, PENDING_UPDATES);
+	review_set(c->app, &ids);
+}
+
+const struct handler do_review_updates = {.run = review_updates};
+
 static void review_selected(const struct call *c)
 {
 	const struct snap_proposal *remedy = rows_remedy(c->app->snap, c->finding);
+	CLEANUP(strs_finish) struct strs ids = {0};
 
+	list_selected(&ids, c);
+	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES))
+		review_set(c->app, &ids);
+	else if (ids.n && app_has_marks(c->app))
+		change_open_proposal(c->app, &(struct subject){.proposal = ids.v[0]});
 	/* Let the proposal's state choose the page: an interrupted change shows its progress. */
-	if (c->proposal && proposal_state_waits(c->proposal->state) && app_list(c->app))
+	else if (c->proposal && proposal_state_waits(c->proposal->state) && app_list(c->app))
 		change_open_proposal(c->app, &c->subject);
 	else if (c->subject.proposal)
 		app_open(c->app, &page_review, &c->subject);
@@ -46,7 +96,7 @@ static void review_selected(const struct call *c)
 static bool has_proposal(const struct call *c)
 {
 	return c->subject.proposal || c->subject.type == SUBJECT_AUTO_RULE ||
-	       rows_remedy(c->app->snap, c->finding);
+	       c->subject.type == SUBJECT_UPDATES || rows_remedy(c->app->snap, c->finding);
 }
 
 const struct handler do_review = {.run = review_selected, .offered = has_proposal};
@@ -57,3 +107,35 @@ static void review_commits(const struct call *c)
 }
 
 const struct handler do_incoming = {.run = review_commits};
+
+static void on_cancelled(
+	struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	(void)state;
+	if (error)
+		app_error(a, "cancel: %s", error->msg);
+	else
+		app_info(a, "%s is cancelled, and waits for a decision again",
+			doc_get_str(result, "id", "the change"));
+}
+
+static void cancel_selected(const struct call *c)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+
+	list_selected(&ids, c);
+	for (size_t i = 0; i < ids.n; i++) {
+		struct doc *args = doc_new_map();
+
+		doc_set_str(args, "id", ids.v[i]);
+		app_request(c->app, REQUEST_UNQUEUE, args, NULL, on_cancelled);
+	}
+	app_unmark(c->app);
+}
+
+static bool is_queued(const struct call *c)
+{
+	return c->proposal && c->proposal->state == PROPOSAL_APPROVED;
+}
+
+const struct handler do_unqueue = {.run = cancel_selected, .offered = is_queued};

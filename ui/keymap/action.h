@@ -29,8 +29,9 @@ enum context {
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
 	IN_AUTO_RULE = 1 << 19, /* a row that shows a rule for automatic changes */
 	IN_GRAPH = 1 << 20,
-	IN_FILE = 1 << 21, /* a page or row that shows a file of the ops repo */
-	IN_ANY = 1 << 22,  /* every page except dialogs */
+	IN_FILE = 1 << 21,    /* a page or row that shows a file of the ops repo */
+	IN_UPDATES = 1 << 22, /* the row that stands for all routine updates */
+	IN_ANY = 1 << 23,     /* every page except dialogs */
 };
 
 /* The privileges that an action requires; app_forbidden enforces them. */
@@ -67,8 +68,8 @@ enum access {
 		"show the previous figure's graph")                                                \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
-	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE, CHANGE,      \
-		do_review, "review", "read exactly what a proposed change would do")               \
+	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE | IN_UPDATES, \
+		CHANGE, do_review, "review", "read exactly what a proposed change would do")       \
 	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
@@ -86,6 +87,10 @@ enum access {
 		do_runbook, "runbook", "read the runbook: what to do about it")                    \
 	X(APPROVE, "approve", "A", IN_REVIEW | IN_PROPOSAL, CHANGE, by_page, "approve",            \
 		"approve the change, after reading all of it")                                     \
+	X(SCHEDULE, "schedule", "W", IN_REVIEW, CHANGE, by_page, "later",                          \
+		"approve the change for the next maintenance window")                              \
+	X(UNQUEUE, "unqueue", "x", IN_PROPOSAL, CHANGE, do_unqueue, "cancel",                      \
+		"cancel a queued change, or all marked ones")                                      \
 	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE | IN_PROPOSAL, CHANGE, by_page,       \
 		"reject", "reject the proposal; roll back a change that did not finish")           \
 	X(SNAPSHOT_FIRST, "snapshot-first", "p", IN_REVIEW, CHANGE, do_snapshot_first, "snapshot", \
@@ -135,7 +140,7 @@ enum access {
 	X(TAKE_REASON, "take-reason", "ctrl-t", IN_APPROVE, CHANGE, by_page, "proposer's reason",  \
 		"take the proposer's reason; the commit says whose words it has")                  \
 	X(MARK, "mark", "space", IN_LIST, VIEW, do_mark, NULL,                                     \
-		"mark this row, to restore, adopt or check several")                               \
+		"mark this row, to review, restore, adopt or check several")                       \
 	X(MARK_RANGE, "mark-range", "v", IN_LIST, VIEW, do_mark, NULL,                             \
 		"begin or end a range of marks")                                                   \
 	X(SORT_REVERSE, "sort-reverse", "I", IN_LIST, VIEW, do_sort, NULL, "reverse the order")    \
@@ -180,6 +185,8 @@ enum access {
 		"end all automatic changes")                                                       \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \
 		"review the new commits in the ops repo")                                          \
+	X(UPDATES, "review-updates", "M", IN_ANY, CHANGE, do_review_updates, NULL,                 \
+		"review all routine updates together")                                             \
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEW, do_filter, "filter",                     \
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \

@@ -13,6 +13,7 @@ const struct subject_row subject_table[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_COMMIT] = {.contexts = IN_COMMIT},
 	[SUBJECT_SILENCE] = {.contexts = IN_SILENCE, .exclusive = true},
 	[SUBJECT_ENROL] = {.contexts = IN_ENROL, .exclusive = true},
+	[SUBJECT_UPDATES] = {.contexts = IN_UPDATES},
 	[SUBJECT_AUTO_RULE] = {.contexts = IN_AUTO_RULE},
 	[SUBJECT_REFERENCE] = {.contexts = IN_FILE,
 		.document = "reference",

@@ -94,8 +94,34 @@ static void add_pending(struct list *l, const struct snapshot *s)
 	}
 }
 
+static void add_updates(struct list *l, const struct snapshot *s)
+{
+	char *title = pending_updates_title(s);
+	struct row *r;
+
+	if (!title)
+		return;
+	r = list_add(l, PENDING_UPDATES);
+	r->state = FINDING_DRIFT;
+	r->name = xstrdup("all");
+	r->text = title;
+	r->status = xasprintf("%s: review them together, or open the row", title);
+	r->subject.type = SUBJECT_UPDATES;
+	r->subject.list = &rows_proposals;
+	r->subject.name = xstrdup(PROPOSER_UPDATES);
+}
+
 /* The sort order of the list of proposals. Within each rank, the newest comes first. */
-enum rank { RANK_STUCK, RANK_OWN, RANK_URGENT, RANK_AGENT, RANK_ENDED, RANK_DROPPED, RANK_COUNT };
+enum rank {
+	RANK_STUCK,
+	RANK_OWN,
+	RANK_URGENT,
+	RANK_AGENT,
+	RANK_UPDATE,
+	RANK_ENDED,
+	RANK_DROPPED,
+	RANK_COUNT
+};
 
 #define FOLD_FROM 3 /* minimum number of an agent's proposals to collapse into one row */
 
@@ -118,12 +144,17 @@ static bool is_urgent(const struct snapshot *s, const struct snap_proposal *p)
 
 static enum rank rank_of(const struct snapshot *s, const struct snap_proposal *p)
 {
+	bool is_update = proposer_is_updates(p->proposer);
+
 	if (is_stuck(p->state))
 		return RANK_STUCK;
-	if (p->agent && (p->state == PROPOSAL_WITHDRAWN || p->state == PROPOSAL_EXPIRED))
+	if ((p->agent || is_update) &&
+		(p->state == PROPOSAL_WITHDRAWN || p->state == PROPOSAL_EXPIRED))
 		return RANK_DROPPED;
 	if (proposal_state_is_final(p->state))
 		return RANK_ENDED;
+	if (is_update)
+		return RANK_UPDATE;
 	if (!p->agent || !proposal_state_waits(p->state)) /* proposed by a person, or approved */
 		return RANK_OWN;
 	return is_urgent(s, p) ? RANK_URGENT : RANK_AGENT;
@@ -152,7 +183,7 @@ static void add_fold(struct list *l, const struct snap_proposal *newest, bool wa
 static bool folds_with(
 	const struct list *l, const struct snap_proposal *p, const struct snap_proposal *first)
 {
-	return str_eq(p->agent, first->agent) && !str_eq(p->id, l->selected);
+	return p->agent && str_eq(p->agent, first->agent) && !str_eq(p->id, l->selected);
 }
 
 /* If an agent has many proposals of equal priority, add one row for them all and return true. */
@@ -162,6 +193,8 @@ static bool fold(struct list *l, const struct snapshot *s, enum rank *ranks, siz
 	enum rank rank = ranks[first];
 	size_t count = 0;
 
+	if (pending_is_update(p)) /* add_updates has made their row */
+		return true;
 	if ((rank != RANK_AGENT && rank != RANK_DROPPED) || !folds_with(l, p, p))
 		return false;
 	for (size_t i = first; i < s->proposal_count; i++)
@@ -185,7 +218,9 @@ static void proposal_rows(
 
 	(void)source;
 	for (size_t i = 0; i < s->proposal_count; i++)
-		ranks[i] = agent && !str_eq(agent, s->proposals[i].agent)
+		ranks[i] = agent && !str_eq(agent, s->proposals[i].agent) &&
+					   !(in->about->type == SUBJECT_UPDATES &&
+						   str_eq(agent, s->proposals[i].proposer))
 				   ? RANK_COUNT
 				   : rank_of(s, &s->proposals[i]);
 	for (enum rank rank = 0; rank < RANK_COUNT; rank++) {
@@ -193,6 +228,8 @@ static void proposal_rows(
 			add_pending(l, s);
 			rows_add_stopped_rules(l, in);
 		}
+		if (rank == RANK_UPDATE && !agent && !l->filter.text)
+			add_updates(l, s);
 		for (size_t i = 0; i < s->proposal_count; i++)
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);
@@ -203,14 +240,16 @@ static void proposal_summary(
 	const struct rows_source *source, const struct rows_input *in, char *out, size_t size)
 {
 	CLEANUP(strmap_finish) struct strmap pending = {0};
-	size_t waiting;
+	size_t waiting, queued = 0;
 
 	(void)source;
 	pending_list(&pending, in->snap);
-	waiting = pending.keys.n;
+	waiting = pending.keys.n + pending_count_proposals(in->snap);
 	for (size_t i = 0; i < in->snap->proposal_count; i++)
-		waiting += proposal_state_waits(in->snap->proposals[i].state);
-	if (waiting)
+		queued += in->snap->proposals[i].state == PROPOSAL_APPROVED;
+	if (queued)
+		snprintf(out, size, "%zu waiting, %zu queued", waiting, queued);
+	else if (waiting)
 		snprintf(out, size, "%zu waiting", waiting);
 	else
 		snprintf(out, size, "none waiting");

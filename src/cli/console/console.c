@@ -187,6 +187,11 @@ bool console_ask_secret(const char *question, char *out, size_t size)
 	return *out;
 }
 
+bool console_page_review(const struct buf *text, const struct buf *colours)
+{
+	return page_text(buf_str(text), text->len, buf_str(colours), false);
+}
+
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
@@ -195,7 +200,7 @@ int console_review(const struct doc *answer, bool unfolded, bool *read, struct e
 	if (review_from_answer(&v, answer, e))
 		return -1;
 	out_format_review(&text, &colours, &v, unfolded);
-	*read = page_text(buf_str(&text), text.len, buf_str(&colours), false);
+	*read = console_page_review(&text, &colours);
 	out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
 	return 0;
 }

@@ -11,6 +11,7 @@
 
 #include "base/err.h"
 
+struct buf;
 struct doc;
 
 /* True if standard input and output are both terminals. */
@@ -20,6 +21,8 @@ bool console_is_terminal(void);
  * text was shown, which an approval requires. Without a terminal, do not page.
  */
 bool console_page(const char *s, size_t n);
+/* Page the result of out_format_review. Return true if all of it was shown. */
+bool console_page_review(const struct buf *text, const struct buf *colours);
 /* Page the review in an answer of the server, and then print the review's hash. *read says whether
  * the whole review was shown. Fails as review_from_answer. */
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;

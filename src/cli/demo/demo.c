@@ -40,6 +40,7 @@ static void isolate_environment(const char *directory)
 	unsetenv("XDG_CONFIG_HOME");
 	unsetenv("XDG_STATE_HOME");
 	unsetenv("SSH_AUTH_SOCK");
+	setenv("OPSDECK_DEMO", "1", 1); /* for the subcommands that the cockpit starts */
 	setenv("TZ", "UTC", 1);
 	tzset();
 }

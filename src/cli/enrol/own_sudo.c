@@ -24,7 +24,6 @@
 struct dialogue {
 	struct own_sudo *shared;
 	const char *name;
-	const struct machine *machine;
 	int to, from;
 	int64_t end_ms;
 	struct buf output; /* output since the last password prompt */
@@ -50,27 +49,52 @@ static void send_text(struct dialogue *d, const char *text)
 	signal(SIGPIPE, was);
 }
 
-/* Return a machine's sudo password buffer. If there is none, create it (`make`) or return NULL. */
-static char *own_password(struct own_sudo *s, const struct machine *m, bool make)
+/* Return a host's own sudo password. If there is none, create it (`make`) or return NULL. */
+static struct own_password *own_password(struct own_sudo *s, const char *host, bool make)
 {
 	struct own_password *p = s->others;
 
-	while (p && p->machine != m)
+	while (p && !str_eq(p->host, host))
 		p = p->next;
 	if (!p && make) {
 		p = xcalloc(1, sizeof *p);
-		*p = (struct own_password){.next = s->others, .machine = m};
+		*p = (struct own_password){.next = s->others, .host = xstrdup(host)};
 		s->others = p;
 	}
-	return p ? p->text : NULL;
+	return p;
+}
+
+/*
+ * Replace a refused password by one that was typed for another host, if the operator agrees, or
+ * else wipe it. sudo allows three attempts, and the last one is left to the operator.
+ */
+static void replace_password(const struct dialogue *d, struct own_password *own)
+{
+	explicit_bzero(own->text, PASSWORD_MAX);
+	own->asked = own->shared = false;
+	for (struct own_password *p = own->next; p && d->shared->may_share && d->prompts == 2;
+		p = p->next) {
+		CLEANUP_FREE char *question = xasprintf("%s refused that. Offer what you typed for "
+							"%s to all hosts that refuse? [y/N]",
+			d->name, p->host);
+
+		if (!p->asked && *p->text)
+			p->shared = console_ask_word(question, "y");
+		p->asked = true;
+		if (p->shared) {
+			memcpy(own->text, p->text, PASSWORD_MAX);
+			own->asked = true;
+			return;
+		}
+	}
 }
 
 /* Answer sudo's prompt: try the password shared by all hosts, then ask for this host's password. */
 static int answer_prompt(struct dialogue *d, struct err *e)
 {
 	bool first = !d->prompts++, given;
-	char *own = own_password(d->shared, d->machine, !first);
-	char *password = own ? own : d->shared->password;
+	struct own_password *own = own_password(d->shared, d->name, !first);
+	char *password = own ? own->text : d->shared->password;
 	CLEANUP_FREE char *question =
 		first ? xasprintf("sudo password (for %s, and offered once to each further host):",
 				d->name)
@@ -82,7 +106,7 @@ static int answer_prompt(struct dialogue *d, struct err *e)
 	if (!first && !d->shared->worked) /* the shared password may have been mistyped */
 		explicit_bzero(d->shared->password, PASSWORD_MAX);
 	if (!first)
-		explicit_bzero(own, PASSWORD_MAX);
+		replace_password(d, own);
 	prctl(PR_SET_DUMPABLE, 0); /* hide the password from core dumps and ptrace */
 	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
@@ -135,7 +159,7 @@ static int check_exit(const struct dialogue *d, int status, struct err *e)
 {
 	const char *output = buf_str(&d->output), *started = strstr(output, STARTED "\n");
 
-	if (started && d->prompts == 1 && !own_password(d->shared, d->machine, false))
+	if (started && d->prompts == 1 && !own_password(d->shared, d->name, false))
 		d->shared->worked = true;
 	if (started)
 		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
@@ -152,6 +176,7 @@ static void forget_others(struct own_sudo *s)
 		struct own_password *p = s->others;
 
 		s->others = p->next;
+		free(p->host);
 		explicit_bzero(p, sizeof *p);
 		free(p);
 	}
@@ -160,7 +185,7 @@ static void forget_others(struct own_sudo *s)
 int own_sudo_run(struct own_sudo *s, const struct machine *m, const char *name, const char *script,
 	bool as_root, struct buf *output, struct err *e)
 {
-	struct dialogue d = {.shared = s, .name = name, .machine = m, .output.max = OUTPUT_MAX};
+	struct dialogue d = {.shared = s, .name = name, .output.max = OUTPUT_MAX};
 	CLEANUP(buf_finish) struct buf call = {0}, input = {0};
 	CLEANUP(strs_finish) struct strs argv = {0};
 	bool is_long = strlen(script) > ARGUMENT_MAX;

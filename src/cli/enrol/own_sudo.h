@@ -17,7 +17,9 @@ struct machine;
 /* A password that was typed for one host. */
 struct own_password {
 	struct own_password *next;
-	const struct machine *machine; /* the password's machine; never dereferenced */
+	char *host;
+	bool asked;  /* true if the operator need not be asked whether to share the password */
+	bool shared; /* true if it may be offered to other hosts that refuse the first password */
 	char text[PASSWORD_MAX];
 };
 
@@ -25,7 +27,8 @@ struct own_password {
 struct own_sudo {
 	char password[PASSWORD_MAX];
 	struct own_password *others; /* passwords of hosts that refused the shared password */
-	bool remember; /* true to keep per-host passwords; the machines must outlive this struct */
+	bool remember;		     /* true to keep per-host passwords */
+	bool may_share; /* true to ask whether such a password may be tried on further hosts */
 	const char *withhold; /* if set, the reason not to send a sudo password to the host */
 	bool forget_tickets;  /* true to ignore cached credentials (sudo -k) */
 	bool worked;	      /* true if some host has accepted the shared sudo password */

@@ -203,7 +203,7 @@ static int install_permits(
 	for (size_t i = 0; !rc && i < doc_len(list); i++)
 		rc = install_permit(s, ssh, doc_at(list, i), doc_get_int(answer, "seconds", 0), e);
 	own_ssh_free(ssh);
-	if (!doc_get_bool(answer, "asks_again", false))
+	if (!doc_get_bool(answer, "asks_again", false) && !s->sudo.remember)
 		own_sudo_finish(&s->sudo);
 	if (!rc)
 		doc_set_str(args, "nonce", doc_get_str(answer, "nonce", ""));
@@ -249,13 +249,30 @@ static bool wants_to_keep(const char *objection)
 	return console_ask_word_within("If this was intended, type keep:", "keep", KEEP_SECONDS);
 }
 
+static struct permit_session *new_session(void)
+{
+	struct permit_session *s = xcalloc(1, sizeof *s);
+
+	s->routes = doc_new_map();
+	return s;
+}
+
+struct permit_session *permit_session_for_set(void)
+{
+	struct permit_session *s = new_session();
+
+	s->sudo.remember = s->sudo.may_share = true;
+	return s;
+}
+
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
 	const struct doc *answer, struct err *e)
 {
-	if (!*session) {
-		*session = xcalloc(1, sizeof **session);
-		(*session)->routes = doc_new_map();
-	}
+	/* The demo's hosts could have the names of real ones. */
+	if (getenv("OPSDECK_DEMO") && !doc_get(answer, "objection"))
+		return err_set(e, ERR_REFUSED, "the demo never uses your own login");
+	if (!*session)
+		*session = new_session();
 	if (doc_get(answer, "fetch"))
 		return fetch_secrets(args, answer, e) ? err_prefix(e, "not approved") : 0;
 	if (doc_get(answer, "permit"))

@@ -33,6 +33,8 @@ struct permit_session;
  */
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
 	const struct doc *answer, struct err *e) WARN_UNUSED;
+/* Return a session for several approvals, which keeps the sudo passwords until it is freed. */
+struct permit_session *permit_session_for_set(void);
 /* Wipes the sudo password. NULL is allowed. */
 void permit_session_free(struct permit_session *s);
 

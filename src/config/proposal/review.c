@@ -4,13 +4,16 @@
 
 #include <limits.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/buf.h"
+#include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
 
 #define TAB_COLUMNS 8
+#define DAY_SECONDS 86400
 
 static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_type type,
 	const char *name, enum safe_mode mode, const char *fmt, va_list ap)
@@ -223,4 +226,24 @@ int review_from_answer(struct review *out, const struct doc *answer, struct err 
 	review_finish(out);
 	return err_set(e, ERR_CONFLICT,
 		"the review's text does not match its hash; it cannot be approved");
+}
+
+char *review_window_text(const struct doc *window)
+{
+	time_t start = doc_get_int(window, "start_ms", 0) / 1000;
+	time_t end = doc_get_int(window, "end_ms", 0) / 1000;
+	char from[48] = "?", to[48] = "?";
+	struct tm tm;
+
+	if (localtime_r(&start, &tm))
+		strftime(from, sizeof from, "%a %d %b %H:%M", &tm);
+	/* A permit lasts as long as the window, so a long window must not look like a short one. */
+	if (localtime_r(&end, &tm))
+		strftime(to, sizeof to, end - start < DAY_SECONDS ? "-%H:%M" : " to %F %H:%M", &tm);
+	return window ? xasprintf("%s%s", from, to) : NULL;
+}
+
+const char *review_unschedulable(const struct doc *answer)
+{
+	return doc_get_str(answer, "unschedulable", "it cannot wait for a maintenance window");
 }

@@ -46,4 +46,10 @@ struct doc *review_answer(const struct review *v, char hash[SHA256_HEX]);
  * `review_hash`. Free *out with review_finish; after a failure *out is empty. */
 int review_from_answer(struct review *out, const struct doc *answer, struct err *e) WARN_UNUSED;
 
+/* Format the `window` of an answer in local time, as "Sat 02 Jan 02:00-05:00". Return NULL if
+ * `window` is NULL. Caller frees. */
+char *review_window_text(const struct doc *window);
+/* Return why an answer has no window. The text is borrowed. */
+const char *review_unschedulable(const struct doc *answer);
+
 #endif

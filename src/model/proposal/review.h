@@ -29,6 +29,8 @@ enum review_type {
 
 /* The label of the lines in a review that say what can go wrong. */
 #define REVIEW_RISKS "Risks"
+/* The start of the risk that only points to the warnings of the steps. */
+#define REVIEW_SEE_WARNINGS "read the warning"
 
 struct review_line {
 	enum review_type type;

@@ -85,6 +85,42 @@ static int run_retry(struct cmd *c, struct err *e)
 	return request_state_change(c, REQUEST_COMMIT, e);
 }
 
+static int run_cancel(struct cmd *c, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+	int status = 0;
+
+	if (set_list_ids(&ids, c, true, e))
+		return -1;
+	if (!ids.n)
+		out_printf("no routine updates are queued\n");
+	/* Begin with the last, which could otherwise start once those before it are cancelled. */
+	for (size_t i = ids.n; i-- > 0;) {
+		struct doc *args = doc_new_map();
+
+		doc_set_str(args, "id", ids.v[i]);
+		if (cmd_call(c, REQUEST_UNQUEUE, args, NULL, e)) {
+			out_error("%s", e->msg);
+			status = -1;
+		} else {
+			out_printf("%s is cancelled, and waits for a decision again\n", ids.v[i]);
+		}
+	}
+	return status ? err_set(e, e->code, "not everything was cancelled") : 0;
+}
+
+const struct cmd_row cmd_proposal_cancel = {
+	.name = "proposal cancel",
+	.args = "ID...",
+	.help = "take back the approval of a queued change",
+	.description = "This works until the change starts. The proposal then waits for a decision "
+		       "again. The ID \"updates\" stands for all routine updates that are queued.",
+	.example = "opsdeck proposal cancel P-4",
+	.group = GROUP_CHANGE,
+	.needs_paths = true,
+	.run = run_cancel,
+};
+
 const struct cmd_row cmd_proposal_withdraw = {
 	.name = "proposal withdraw",
 	.args = "ID -m REASON",

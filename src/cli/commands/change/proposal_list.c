@@ -15,7 +15,7 @@
 
 static const struct cmd_option opt_all = {
 	.name = "all",
-	.help = "also list finished proposals",
+	.help = "also list finished proposals, and each routine update",
 };
 
 static struct doc *proposal_doc(const struct snap_proposal *p)
@@ -75,7 +75,12 @@ static void print_table(const struct cmd *c, const struct snapshot *s, const str
 		CLEANUP_FREE char *text =
 			named ? xasprintf("%s: %s", p->proposer, p->title) : xstrdup(p->title);
 
-		if (is_listed(c, p))
+		if (p->state == PROPOSAL_APPROVED && p->note) {
+			CLEANUP_FREE char *title = text;
+
+			text = xasprintf("%s: %s", p->note, title);
+		}
+		if (is_listed(c, p) && (!pending_is_update(p) || cmd_option(c, &opt_all)))
 			out_row(&t, (const char *[]){p->id, proposal_status(p),
 					    out_age(age, sizeof age, p->moved_ms),
 					    named ? "agent" : p->proposer, hosts, text});
@@ -87,10 +92,13 @@ static int run_proposals(struct cmd *c, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	CLEANUP(strmap_finish) struct strmap pending = {0};
+	CLEANUP_FREE char *updates = NULL;
 
 	if (cmd_snapshot(c, &s, e))
 		return -1;
 	pending_list(&pending, s);
+	if ((updates = pending_updates_title(s)))
+		strmap_set(&pending, PENDING_UPDATES, updates);
 	if (cmd_json(c))
 		print_json(c, s, &pending);
 	else

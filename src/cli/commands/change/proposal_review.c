@@ -13,11 +13,16 @@
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 #include "cli/enrol/permit.h"
+#include "config/proposal/review.h"
 
 static const struct cmd_option opt_confirm = {
 	.name = "confirm",
 	.arg = "WORD",
 	.help = "the confirmation word, if the policy requires one",
+};
+static const struct cmd_option opt_window = {
+	.name = "window",
+	.help = "apply it in the next maintenance window, instead of now",
 };
 static const struct cmd_option opt_note = {
 	.name = "note",
@@ -42,7 +47,8 @@ struct review_cmd {
 	struct client *client;
 	const char *id;
 	struct doc *shown;
-	bool review_again; /* true if the output of an agent's command needs review next */
+	const struct doc *window; /* the window for which to approve, or NULL for now */
+	bool review_again;	  /* true if the output of an agent's command needs review next */
 };
 
 static void print_progress(void *arg, const struct doc *p)
@@ -80,44 +86,26 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 		out_printf("%s %s%s%s%s%s\n", r->id, status, commit ? ": commit " : "",
 			commit ? commit : "", note ? ": " : "", note ? note : "");
 	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed") ||
-		str_eq(state, "answered"))
+		str_eq(state, "answered") || str_eq(state, "approved"))
 		return 0;
 	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
 		r->id, status, note ? ": " : "", note ? note : "");
 }
 
-/* Send the approval, and provide the signatures and logins that the server asks for. */
-static int send_approval(
-	const struct review_cmd *r, struct doc *args, struct doc **result, struct err *e)
-{
-	struct permit_session *session = NULL;
-	enum request request = REQUEST_APPROVE;
-	int rc;
-
-	do {
-		doc_free(TAKE(*result));
-		rc = sign_call(r->client, request, doc_copy(args), cmd_clone(r->cmd),
-			cmd_json(r->cmd) ? NULL : print_progress, NULL, result, e);
-	} while (!rc && client_login_is_asked(*result) &&
-		 !(rc = permit_answer(&session, &request, args, *result, e)));
-	permit_session_free(session);
-	return rc;
-}
-
 static int approve(const struct review_cmd *r, const char *shown, const char *reason,
 	const char *typed, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *args = doc_new_map(), *result = NULL;
+	CLEANUP(doc_freep) struct doc *args = approval_args(r->id, shown, reason, typed);
+	CLEANUP(doc_freep) struct doc *result = NULL;
+	struct permit_session *session = NULL;
+	int rc;
 
-	doc_set_str(args, "id", r->id);
-	doc_set_str(args, "review_hash", shown);
-	if (str_eq(reason, "."))
-		doc_set_bool(args, "taken", true);
-	else if (reason)
-		doc_set_str(args, "reason", reason);
-	if (typed)
-		doc_set_str(args, "typed", typed);
-	return send_approval(r, args, &result, e) ? -1 : print_result(r, result, e);
+	if (r->window)
+		doc_set(args, "window", doc_copy(r->window));
+	rc = approval_send(r->cmd, r->client, &session, args,
+		cmd_json(r->cmd) ? NULL : print_progress, &result, e);
+	permit_session_free(session);
+	return rc ? -1 : print_result(r, result, e);
 }
 
 static int reject(const struct review_cmd *r, const char *reason, struct err *e)
@@ -138,20 +126,10 @@ static int ask_approval(const struct review_cmd *r, struct err *e)
 	const struct doc *verdict = doc_get(r->shown, "verdict");
 	const char *confirm = doc_get_str(verdict, "confirm", NULL);
 	CLEANUP_FREE char *reason =
-		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
-			    "says so; an empty answer cancels):");
-	const char *word = confirm ? confirm : "approve";
+		approval_ask(doc_get_str(verdict, "reason", ""), confirm, r->window);
 
-	if (str_blank(reason)) {
-		out_printf("left as it is\n");
-		return 0;
-	}
-	out_printf("%s\n", doc_get_str(verdict, "reason", ""));
-	out_printf("type %s to approve and apply it now;", word);
-	if (console_ask_word(" anything else cancels:", word))
-		return approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e);
-	out_printf("left as it is\n");
-	return 0;
+	return reason ? approve(r, doc_get_str(r->shown, "review_hash", ""), reason, confirm, e)
+		      : 0;
 }
 
 static int ask_reject(const struct review_cmd *r, struct err *e)
@@ -187,7 +165,8 @@ static int ask_decision(struct review_cmd *r, bool read, struct err *e)
 	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
 	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
 	bool forbidden = str_eq(action, "forbid");
-	CLEANUP_FREE char *choice = NULL;
+	CLEANUP_FREE char *choice = NULL, *offer = approval_choices(doc_get(r->shown, "window"));
+	CLEANUP_FREE char *prompt = xasprintf("\n%s, [r]eject, or leave it (default):", offer);
 	int rc = 0;
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))
@@ -197,11 +176,12 @@ static int ask_decision(struct review_cmd *r, bool read, struct err *e)
 	if (forbidden)
 		choice = console_ask("\nthe policy forbids it; [r]eject, or leave it (default):");
 	else if (read)
-		choice = console_ask("\n[a]pprove, [r]eject, or leave it (default):");
+		choice = console_ask(prompt);
 	else
 		choice = console_ask(
 			"\nonly what was shown can be approved; [r]eject, or leave it (default):");
-	if (read && !forbidden && str_eq(choice, "a"))
+	r->window = str_eq(choice, "w") ? doc_get(r->shown, "window") : NULL;
+	if (read && !forbidden && (str_eq(choice, "a") || r->window))
 		rc = ask_approval(r, e);
 	else if (str_eq(choice, "r"))
 		rc = ask_reject(r, e);
@@ -214,6 +194,7 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 {
 	struct doc *args = doc_new_map();
 	bool read = false;
+	CLEANUP_FREE char *when = NULL;
 	CLEANUP(doc_freep) struct doc *answer = NULL;
 
 	doc_set_str(args, "id", r->id);
@@ -228,6 +209,10 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 		return -1;
 	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
 		doc_get_str(answer, "status", "?"));
+	if (doc_get(answer, "unschedulable"))
+		out_data("only now", "%s", review_unschedulable(answer));
+	else if (!console_is_terminal() && (when = review_window_text(doc_get(answer, "window"))))
+		out_printf("window %s\n", when);
 	return console_is_terminal() ? ask_decision(r, read, e) : 0;
 }
 
@@ -271,6 +256,19 @@ static int with_proposal(
 
 static int approve_by_options(struct review_cmd *r, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *answer = NULL;
+
+	if (cmd_option(r->cmd, &opt_window)) {
+		struct doc *args = doc_new_map();
+
+		doc_set_str(args, "id", r->id);
+		if (client_call(r->client, REQUEST_REVIEW, args, NULL, NULL, &answer, e))
+			return -1;
+		if (!(r->window = doc_get(answer, "window")))
+			return err_set(e, ERR_REFUSED,
+				"%s can only be approved without --window: %s", r->id,
+				review_unschedulable(answer));
+	}
 	return approve(r, cmd_option(r->cmd, &opt_review_hash), cmd_option(r->cmd, &opt_reason),
 		cmd_option(r->cmd, &opt_confirm), e);
 }
@@ -282,6 +280,8 @@ static int reject_by_options(struct review_cmd *r, struct err *e)
 
 static int run_review(struct cmd *c, struct err *e)
 {
+	if (set_is_named(c))
+		return set_review(c, e);
 	if (str_eq(c->args[0], PENDING_COMMITS))
 		return commits_review(c, e);
 	if (pending_key_host(c->args[0]))
@@ -314,6 +314,9 @@ static int run_approve(struct cmd *c, struct err *e)
 {
 	const char *value;
 
+	if ((set_is_named(c) || cmd_option(c, &opt_window)) &&
+		(pending_is_id(c->args[0]) || cmd_option(c, &opt_keep)))
+		return err_set(e, ERR_INPUT, "approve %s alone, and without --window", c->args[0]);
 	if (str_eq(c->args[0], PENDING_COMMITS)) {
 		value = require_option(c, &opt_review_hash, e);
 		return value ? commits_approve(c, value, e) : -1;
@@ -329,12 +332,14 @@ static int run_approve(struct cmd *c, struct err *e)
 			opt_reason.name);
 	if (cmd_option(c, &opt_keep))
 		return unfinished_close(c, false, cmd_option(c, &opt_reason), e);
+	if (set_is_named(c))
+		return set_approve(c, cmd_option(c, &opt_confirm), cmd_option(c, &opt_window), e);
 	return with_proposal(c, approve_by_options, e);
 }
 
 static int run_reject(struct cmd *c, struct err *e)
 {
-	if (pending_is_id(c->args[0]))
+	if (pending_is_id(c->args[0]) || set_is_named(c))
 		return err_set(e, ERR_INPUT, "%s", pending_how_to_reject(c->args[0]));
 	if (cmd_option(c, &opt_roll_back))
 		return unfinished_close(c, true, cmd_option(c, &opt_reason), e);
@@ -343,7 +348,7 @@ static int run_reject(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_proposal_review = {
 	.name = "proposal review",
-	.args = "ID",
+	.args = "ID...",
 	.help = "review a waiting item, then approve or reject it",
 	.description = "ID is a proposal such as P-4, \"commits\" for new commits in the ops repo, "
 		       "or key:HOST for the SSH key of a host or of its jump host. "
@@ -351,7 +356,9 @@ const struct cmd_row cmd_proposal_review = {
 		       "asks whether to "
 		       "approve it, reject it, or leave it. Give the reason in your own words, or "
 		       "type a single dot to use the proposer's. Without a terminal, it only "
-		       "prints the review and its hash.",
+		       "prints the review and its hash. Several proposals are reviewed together, "
+		       "with one reason and one confirmation; \"updates\" stands for all routine "
+		       "updates that wait.",
 	.example = "opsdeck proposal review P-4",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_unfold, &opt_note),
@@ -361,18 +368,19 @@ const struct cmd_row cmd_proposal_review = {
 
 const struct cmd_row cmd_proposal_approve = {
 	.name = "proposal approve",
-	.args = "ID",
+	.args = "ID...",
 	.help = "approve what you have reviewed",
 	.description = "This is for scripts. A proposal needs --review-hash and -m, commits need "
 		       "--review-hash, a host key needs --fingerprint, and a change that did not "
 		       "finish needs --keep and -m. "
 		       "HASH is what the last `opsdeck proposal review` "
-		       "printed; if anything has changed since, nothing is applied. You are the "
+		       "printed for the same IDs; if anything has changed since, nothing is "
+		       "applied. You are the "
 		       "author of the commit, and your own git signs it if commit.gpgsign is set.",
 	.example = "opsdeck proposal approve P-4 --review-hash \"$hash\" -m \"as agreed\"",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason, &opt_fingerprint,
-		&opt_keep),
+	.options = OPTIONS(&opt_json, &opt_review_hash, &opt_confirm, &opt_reason, &opt_window,
+		&opt_fingerprint, &opt_keep),
 	.needs_paths = true,
 	.run = run_approve,
 };

@@ -9,6 +9,7 @@
 #include "base/safe.h"
 #include "cli/commands/show/show.h"
 #include "model/snapshot.h"
+#include "model/pending_decisions.h"
 
 static void add_family(struct buf *out, const char *name, const char *help)
 {
@@ -38,8 +39,6 @@ static void begin_series(struct buf *out, const char *name, const struct finding
 
 static void add_totals(struct buf *out, const struct snapshot *s)
 {
-	size_t waiting = 0;
-
 	add_family(out, "last_sweep_timestamp_seconds", "End of the last sweep.");
 	buf_addf(out, "opsdeck_last_sweep_timestamp_seconds %lld\n",
 		(long long)s->sweep.last_ended_ms / 1000);
@@ -49,10 +48,8 @@ static void add_totals(struct buf *out, const struct snapshot *s)
 	for (enum finding_state i = 0; i < FINDING_SUGGESTION; i++)
 		buf_addf(out, "opsdeck_hosts{state=\"%s\"} %zu\n", finding_state_name(i),
 			s->states[i]);
-	for (size_t i = 0; i < s->proposal_count; i++)
-		waiting += s->proposals[i].state == PROPOSAL_PROPOSED;
 	add_family(out, "proposals_waiting", "Proposals that wait for a decision.");
-	buf_addf(out, "opsdeck_proposals_waiting %zu\n", waiting);
+	buf_addf(out, "opsdeck_proposals_waiting %zu\n", pending_count_proposals(s));
 }
 
 static void add_findings(struct buf *out, const struct snapshot *s)

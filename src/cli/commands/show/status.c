@@ -9,6 +9,7 @@
 #include "config/finding_json.h"
 #include "config/known_names.h"
 #include "model/snapshot.h"
+#include "model/pending_decisions.h"
 
 static const struct cmd_option opt_all = {
 	.name = "all",
@@ -33,15 +34,6 @@ static void count_states(
 			n[s->findings[i].state]++;
 	}
 	n[FINDING_SUGGESTION] = s->suggestions;
-}
-
-static size_t count_waiting(const struct snapshot *s)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < s->proposal_count; i++)
-		n += proposal_state_waits(s->proposals[i].state);
-	return n;
 }
 
 /* Return the oldest last-check time of hosts not switched off; 0 if any host never answered. */
@@ -102,7 +94,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_str(d, "remote_error", s->remote_error);
 	doc_set(d, "counts", counts);
 	doc_set_int(d, "not_checked", (int64_t)not_checked);
-	doc_set_int(d, "proposals_waiting", (int64_t)count_waiting(s));
+	doc_set_int(d, "proposals_waiting", (int64_t)pending_count_proposals(s));
 	doc_set(d, "swept", time_to_doc(s->sweep.ended_ms));
 	doc_set(d, "hosts", hosts);
 	return d;
@@ -191,8 +183,9 @@ static void print_counts(const struct snapshot *s)
 			s->silences[SILENCE_FINDING] + s->silences[SILENCE_HOSTS]);
 	if (not_checked)
 		out_printf("%zu not checked yet  ", not_checked);
-	out_printf("%zu proposal%s waiting  oldest check %s\n\n", count_waiting(s),
-		count_waiting(s) == 1 ? "" : "s", out_age(age, sizeof age, oldest_check_ms(s)));
+	out_printf("%zu proposal%s waiting  oldest check %s\n\n", pending_count_proposals(s),
+		pending_count_proposals(s) == 1 ? "" : "s",
+		out_age(age, sizeof age, oldest_check_ms(s)));
 }
 
 static int run_status(struct cmd *c, struct err *e)

@@ -9,7 +9,7 @@
 #include "base/mem.h"
 #include "config/proposal/review.h"
 #include "model/guests.h"
-#include "server/change/policy/groups.h"
+#include "base/groups.h"
 #include "server/change/policy/internal.h"
 
 #define WORD_SEPARATORS " \t\n\"'`;&|<>()=,:*"

@@ -15,7 +15,7 @@
 #include "server/change/apply/jobs.h"
 #include "model/guests.h"
 #include "server/change/apply/regression_scope.h"
-#include "server/change/policy/groups.h"
+#include "base/groups.h"
 #include "server/change/policy/internal.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
@@ -349,7 +349,7 @@ static void count_warnings(
 		if (steps->lines[i].type == REVIEW_WARN && !strs_has(&texts, steps->lines[i].text))
 			strs_add(&texts, steps->lines[i].text);
 	if (texts.n)
-		review_add_risk(v, FINDING_WARN, "read the warning%s marked ! below",
+		review_add_risk(v, FINDING_WARN, REVIEW_SEE_WARNINGS "%s marked ! below",
 			texts.n > 1 ? "s" : "");
 }
 

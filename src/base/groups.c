@@ -1,6 +1,6 @@
 #include "config.h"
 
-#include "server/change/policy/groups.h"
+#include "base/groups.h"
 
 #include "base/mem.h"
 

@@ -1,6 +1,6 @@
-/* Merges the statements of a review that apply to several hosts or steps. */
-#ifndef OPSDECK_SERVER_CHANGE_POLICY_GROUPS_H
-#define OPSDECK_SERVER_CHANGE_POLICY_GROUPS_H
+/* Merges statements that apply to several things, such as the hosts or steps of a review. */
+#ifndef OPSDECK_BASE_GROUPS_H
+#define OPSDECK_BASE_GROUPS_H
 
 #include "base/strs.h"
 

@@ -1,0 +1,68 @@
+/* The parts of an approval that one proposal and a set have in common. */
+#include "config.h"
+
+#include "base/mem.h"
+#include "base/codec/doc.h"
+#include "client/sign.h"
+#include "cli/commands/change/decide.h"
+#include "cli/console/console.h"
+#include "cli/console/out.h"
+#include "cli/enrol/permit.h"
+#include "config/proposal/review.h"
+
+char *approval_choices(const struct doc *window)
+{
+	CLEANUP_FREE char *when = review_window_text(window);
+
+	return when ? xasprintf("[a]pprove now, in the [w]indow (%s)", when) : xstrdup("[a]pprove");
+}
+
+char *approval_ask(const char *risk, const char *confirm, const struct doc *window)
+{
+	CLEANUP_FREE char *when = review_window_text(window);
+	CLEANUP_FREE char *reason =
+		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
+			    "says so; an empty answer cancels):");
+	const char *word = str_empty(confirm) ? "approve" : confirm;
+
+	if (!str_blank(reason)) {
+		if (risk)
+			out_printf("%s\n", risk);
+		out_printf("type %s to approve and apply it %s%s;", word, when ? "on " : "now",
+			when ? when : "");
+		if (console_ask_word(" anything else cancels:", word))
+			return TAKE(reason);
+	}
+	out_printf("left as it is\n");
+	return NULL;
+}
+
+struct doc *approval_args(const char *id, const char *hash, const char *reason, const char *typed)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", id);
+	doc_set_str(args, "review_hash", hash);
+	if (str_eq(reason, "."))
+		doc_set_bool(args, "taken", true);
+	else if (reason)
+		doc_set_str(args, "reason", reason);
+	if (typed)
+		doc_set_str(args, "typed", typed);
+	return args;
+}
+
+int approval_send(const struct cmd *c, struct client *client, struct permit_session **session,
+	struct doc *args, client_progress_fn *progress, struct doc **result, struct err *e)
+{
+	enum request request = REQUEST_APPROVE;
+	int rc;
+
+	do {
+		doc_free(TAKE(*result));
+		rc = sign_call(
+			client, request, doc_copy(args), cmd_clone(c), progress, NULL, result, e);
+	} while (!rc && client_login_is_asked(*result) &&
+		 !(rc = permit_answer(session, &request, args, *result, e)));
+	return rc;
+}

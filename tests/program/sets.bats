@@ -1,0 +1,116 @@
+#!/usr/bin/env bats
+# Several proposals with one review and one approval. The check and the step for packages are stand-ins.
+
+load ../tools/case.sh
+load ../tools/terminal.sh
+
+setup()
+{
+	start_case
+
+	export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
+	cd "$tmp/data"
+	rm steps
+	cp -rL --no-preserve=mode "$src/steps" "$src/themes" .
+	cat >steps/package.sh <<-'END'
+		do_state() { [ "$object" != broken ] || refuse "apt is broken"; [ "$object" != luks ] || echo "attended it needs a passphrase"; }
+		do_show() { printf '%s\n' 'remove curl 1' 'add curl 2'; }
+		do_apply() { [ "$object" != bad ]; }
+		do_undo() { true; }
+	END
+	git init -q -b main "$tmp/ops"
+	cd "$tmp/ops"
+	mkdir -p "$tmp/box" checks/offers
+	printf '%s\n' 'estate: e' 'hosts:' "  "{a,b,c}": {transport: local, scratch_dir: $tmp/box, tags: [offers]}" >fleet.yml
+	cat >checks/offers/check.yml <<-'END'
+		title: Offers
+		about: It always offers an update.
+		runbook: updates
+		view: updates
+		applies: {tags: [offers]}
+		commands: {list: {argv: [/bin/echo, curl], read: lines}}
+		facts: '{offers: [{name: "packages", class: "patch", title: "New curl", reason: "r", steps: [{package: "all", do: "upgrade"}]}]}'
+		items: '[]'
+		ok: '"fine"'
+	END
+	hours=$(date -d '+3 hours' +%R)-$(date -d '+4 hours' +%R)
+	echo "maintenance: [$hours]" >policy.yml
+	git add -A && git commit -qm "an estate"
+	sweep
+}
+
+clean_up() { terminal kill-server 2>/dev/null || true; }
+asks_again() { [ "$(terminal capture-pane -p | grep -c "leave all")" = 2 ]; }
+upgrade() { propose "{title: upgrade $1, reason: my reason, steps: [{package: $1, do: upgrade, host: a}]}" >/dev/null; }
+states() { for id; do proposal_state "P-$id"; done | paste -sd ' '; }
+review_set() { view=$("$opsdeck" proposal review "$@" </dev/null) && shown=$(field review-hash <<<"$view"); }
+approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reason" "$@" </dev/null; }
+
+@test "a set has one hash and one confirmation, and goes on after a failure" {
+	upgrade broken && upgrade bad && upgrade luks
+	review_set P-{1,4,5,6}
+	has "$view" "P-1 a: package upgrade all"
+	has "$view" "my reason"
+	has "$(grep 'Left out' <<<"$view")" "apt is broken"
+	has "$(grep 'Only now' <<<"$view")" "P-6: it needs a passphrase"
+	step="another set"
+	refused 5 "review them again" approve_set P-{2,4,5,6} --confirm "3 changes"
+	step="the words of one member"
+	refused 3 "3 changes" approve_set P-{1,4,5,6} --confirm a
+	step="the results"
+	refused 1 "1 of 3 did not succeed" approve_set P-{6,5,4,1} --confirm "3 changes"
+	has "$said" "P-1 done"
+	is "$(states 1 4 5 6)" "committed proposed rolled-back committed"
+}
+
+@test "the routine updates are one decision, and can be scheduled and cancelled" {
+	is "$("$opsdeck" proposal list | wc -l)" 1
+	has "$("$opsdeck" briefing)" "3 routine updates on 3 hosts"
+	upgrade luks
+	review_set updates P-4
+	has "$view" "a, b, c: curl 1 -> 2"
+	refused 0 "P-4 still waits" approve_set updates P-4 --confirm "4 changes" --window
+	has "$said" "$hours"
+	is "$(states 1 2 3 4)" "approved approved approved proposed"
+	has "$("$opsdeck" proposal list | grep P-1)" "${hours%-*}"
+	refused 5 "P-4 is not queued" "$opsdeck" proposal cancel updates P-4
+	has "$("$opsdeck" proposal list)" "3 routine updates"
+	step="one proposal"
+	review P-4
+	refused 3 "passphrase" approve_set P-4 --confirm a --window
+	review P-1
+	refused 0 "P-1 queued" approve_set P-1 --confirm a --window
+}
+
+@test "the commits of a set are signed" {
+	ssh-keygen -q -t ed25519 -N '' -f "$tmp/key"
+	git config --global commit.gpgsign true
+	git config --global gpg.format ssh
+	git config --global user.signingkey "$tmp/key.pub"
+	review_set P-1 P-2
+	approve_set P-1 P-2 --confirm "2 changes"
+	is "$(git log -2 --format=raw | grep -c '^gpgsig')" 2
+}
+
+@test "the cockpit reviews marked rows together, schedules and cancels" {
+	terminal new-session -d -x 120 -y 50
+	cockpit "$opsdeck"
+	shows operator
+	shows "1 waiting"
+	keys 6 Enter Space Space Space a
+	shows "leave all"
+	enter "P-1 -c"
+	shows "=== 1. a: package upgrade all"
+	until_true asks_again
+	enter w
+	shows "own words"
+	enter weekly
+	shows "anything else cancels"
+	enter "2 changes"
+	shows "Press Enter"
+	keys Enter
+	shows "scheduled for"
+	leave
+	run_cockpit 120x40 "wait-for operator;wait-for 1 waiting, 2 queued;pane-6;top;open;open;wait-for W for;schedule;type why;next-field;type c;confirm;wait-for press x to cancel;unqueue;wait-for is cancelled"
+	is "$(states 1 2 3)" "approved approved outdated"
+}

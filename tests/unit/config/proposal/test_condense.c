@@ -1,0 +1,111 @@
+/* The text of a set is short, and hides nothing that changes. */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "config/proposal/condense.h"
+
+#define OFFER "kReason\t(updates) says:\n"
+#define UPGRADE OFFER "=1. a: package upgrade all\n"
+#define HEX "0123456789abcdef"
+#define IMAGE "app:2@sha256:" HEX HEX HEX HEX
+
+/* The first character of each line is its type; "r" is a risk. */
+static bool add(struct condensed *c, const char *text)
+{
+	static const enum review_type types[] = {['k'] = REVIEW_KEY,
+		['r'] = REVIEW_KEY,
+		['='] = REVIEW_HEAD,
+		[' '] = REVIEW_SAME,
+		['-'] = REVIEW_REMOVED,
+		['+'] = REVIEW_ADDED,
+		['!'] = REVIEW_WARN};
+	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		review_add(&v, types[(int)*lines.v[i]], lines.v[i] + 1);
+		review_last(&v)->state = *lines.v[i] == 'r' ? FINDING_WARN : FINDING_OK;
+	}
+	return condensed_add(c, "P-1", &v);
+}
+
+static void expect_lines(const struct condensed *c, size_t first, const char *wanted)
+{
+	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	condensed_write(&v, c);
+	for (size_t i = first; i < v.line_count; i++)
+		buf_addf(&text, "%s\n", v.lines[i].text);
+	assert_string_equal(buf_str(&text), wanted);
+}
+
+static void thirty_hosts_share_their_lines(void **state)
+{
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	for (int i = 0; i < 30; i++) {
+		CLEANUP_FREE char *text =
+			xasprintf(OFFER "rRisks\tyour login, once, on h%d\n"
+					"=1. h%d: package upgrade all offer=%d\n-ssl 1\n+ssl "
+					"2\n-libssl 1\n+libssl 2\n%s",
+				i, i, i, i == 7 ? "-vim 1\n+vi 1\n!no way back" : "-vim 1\n+vim 3");
+
+		assert_true(add(&c, text));
+	}
+	expect_lines(&c, 1,
+		"Versions\tall hosts: ssl, libssl 1 -> 2\n"
+		"Versions\tall hosts but h7: vim 1 -> 3\n"
+		"Adds\tP-1 h7: vi 1\n"
+		"REMOVES\tP-1 h7: vim 1\n"
+		"Risks\tall hosts: your login, once\n"
+		"Risks\tP-1 h7: no way back\n");
+}
+
+static void an_image_is_named_once(void **state)
+{
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	add(&c, OFFER "=1. a: compose update /x from=app:1 to=" IMAGE "\n-app:1\n+" IMAGE
+		      "\n+db:9");
+	expect_lines(&c, 0,
+		"Does\tP-1 a: compose update /x from=app:1 to=app:2@sha256:0123456789ab\n"
+		"Adds\tP-1 a: db:9\n");
+}
+
+static void only_routine_updates_are_condensed(void **state)
+{
+	static const char *const others[] = {UPGRADE "=2. a: command run /bin/sh",
+		UPGRADE "=2. b: reboot host now", UPGRADE "=Rollback of 1. a: reboot host now",
+		UPGRADE "=2. ops repo: policy.yml", UPGRADE " hidden data",
+		"kReason\tluna says:\n=1. a: package upgrade all"};
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		assert_false(add(&c, others[i]));
+	expect_lines(&c, 0, "");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(thirty_hosts_share_their_lines),
+		cmocka_unit_test(an_image_is_named_once),
+		cmocka_unit_test(only_routine_updates_are_condensed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
