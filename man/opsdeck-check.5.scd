@@ -182,7 +182,8 @@ Such a table has the host, the item's name, the columns, and the item's text.
 	a host, like {container: "{item}", do: restart}. {item}, {time} and {COLUMN} are
 	filled in, and a step is offered only if the row has these values. With guest: "{item}",
 	the step goes to the node of the guest whose row has the id guest/VMID, or else to that of
-	the host's confirmed guest.
+	the host's confirmed guest. {hidden.KEY} is a value under the item's key hidden. A step for the
+	ops repo, such as *param*, can have a *title*, whose first word names it in the menu.
 
 # OFFERS
 

@@ -91,6 +91,15 @@ setup()
 	one_line "either --json or --csv" "$opsdeck" get queues --json --csv
 }
 
+@test "an entry is added to a param that is a list" {
+	sed -i 's/^params:/&\n  queue_names: {type: list, help: some queues}/' checks/queues/check.yml
+	commit_and_accept
+	must_commit "$(propose '{param: queue_names, add: mail, host: a}')" repo
+	must_commit "$(propose '{param: queue_names, add: print, host: a}')" repo
+	has "$(cat fleet.yml)" '[mail, print]'
+	refused 2 "not a list" propose '{param: queue_warn, add: mail, host: b}'
+}
+
 @test "a param that does not fit is refused" {
 	refused 2 "there is no host c" limit 5 c
 	refused 2 'did you mean "queue_warn"?' propose "{param: queue_wran, value: 5, host: a}"

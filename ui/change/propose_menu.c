@@ -53,6 +53,8 @@ static bool add_field(
 		buf_adds(out, item);
 		return true;
 	}
+	if (str_starts(name, CHECK_HIDDEN_PREFIX))
+		name += strlen(CHECK_HIDDEN_PREFIX);
 	values_get(f->values, name, &v);
 	for (size_t i = 0; i < f->item_count && value_is_empty(&v); i++)
 		if (str_eq(f->items[i].name, item))
@@ -161,9 +163,12 @@ static void add_objects(struct buf *out, const struct doc *steps)
 	for (size_t i = 0; i < doc_len(steps) && i < NAMED_MAX; i++) {
 		const struct doc *step = doc_at(steps, i);
 		const char *object = doc_str(doc_value(step, 0));
+		const char *title_rest = strchr(doc_get_str(step, "title", ""), ' ');
 		CLEANUP(strs_finish) struct strs words = {0};
 
 		buf_adds(out, i ? ", " : "");
+		if (title_rest)
+			buf_addf(out, "%s on ", title_rest + 1);
 		if (!object && doc_strs(&words, doc_value(step, 0))) {
 			for (size_t k = 0; k < words.n; k++)
 				buf_addf(out, "%s ", k ? words.v[k] : path_base(words.v[k]));
@@ -193,7 +198,8 @@ static const char *key_of(const char *verb)
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
 		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
 		{"upgrade", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"},
-		{"rollback", "g"}, {"backup", "k"}, {"schedule", "j"}, {"resize", "z"}};
+		{"rollback", "g"}, {"backup", "k"}, {"schedule", "j"}, {"resize", "z"},
+		{"skip", "s"}, {"stay", "t"}};
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (str_eq(verb, keys[i][0]))
@@ -236,7 +242,9 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 	for (size_t i = 0; i < doc_len(patterns); i++) {
 		const struct doc *pattern = doc_at(patterns, i);
 		struct doc *steps = steps_for(c, pattern, check->name);
-		const char *verb = doc_get_str(pattern, "do", doc_key(pattern, 0));
+		const char *label = doc_get_str(
+			doc_at(steps, 0), "title", doc_get_str(pattern, "do", doc_key(pattern, 0)));
+		CLEANUP_FREE char *verb = xstrndup(label, strcspn(label, " "));
 		CLEANUP(doc_freep) struct doc *proposal = doc_new_map();
 		CLEANUP(buf_finish) struct buf objects = {0};
 		CLEANUP_FREE char *title = NULL;

@@ -83,7 +83,8 @@ static int read_step_text(const struct load *l, const struct doc *text, const st
 		CLEANUP_FREE char *name = xstrndup(at + 1, strcspn(at + 1, "}"));
 
 		if (!strchr(at++, '}') ||
-			(!str_eq(name, "item") && !str_eq(name, "time") && !has_column(c, name)))
+			(!str_eq(name, "item") && !str_eq(name, "time") && !has_column(c, name) &&
+				!str_starts(name, CHECK_HIDDEN_PREFIX)))
 			return load_err(l, text,
 				"unknown {%.64s}: use {item}, {time} or the name of a column",
 				name);

@@ -44,7 +44,8 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 /* Placeholders for the `logs` setting of check.yml, besides the names of columns. */
 #define CHECK_LOGS_ITEM "{item}"
-#define CHECK_LOGS_STEM "{stem}" /* placeholder for an item's name up to its last dot */
+#define CHECK_HIDDEN_PREFIX "hidden." /* in a step's placeholder, for a value without a column */
+#define CHECK_LOGS_STEM "{stem}"      /* placeholder for an item's name up to its last dot */
 #define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
 
 #define CHECK_INPUT_REFERENCE "reference"

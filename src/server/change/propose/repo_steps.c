@@ -151,9 +151,32 @@ static int set_param(
 	return 0;
 }
 
+/* The host's list may come from its groups, whose entries it then keeps. */
+static int add_to_param(
+	struct doc *changes, struct editing *x, const struct host *h, const struct doc *now)
+{
+	const char *param = doc_get_str(x->step, "param", "");
+	CLEANUP(doc_freep) struct doc *present = json_parse(h->params);
+	const struct doc *old = doc_get(present, param);
+	CLEANUP(strs_finish) struct strs entries = {0};
+	struct doc *params;
+
+	(void)now;
+	if (doc_str(old))
+		strs_add(&entries, doc_str(old));
+	else if (old && !doc_strs(&entries, old))
+		return load_err(&x->l, x->step, "%s is not a list of texts: set its value", param);
+	strs_add_once(&entries, doc_get_str(x->step, "add", ""));
+	doc_set(changes, "params", params = doc_new_map());
+	doc_set_strs(params, param, &entries);
+	return 0;
+}
+
 static int edit_param(struct editing *x)
 {
-	static const char *const keys[] = {"param", "value", "host", "hosts", PROSE_KEYS, NULL};
+	static const char *const keys[] = {
+		"param", "value", "add", "host", "hosts", PROSE_KEYS, NULL};
+	const char *added = doc_get_str(x->step, "add", NULL);
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	CLEANUP(buf_finish) struct buf value = {0};
 	CLEANUP_FREE char *param = NULL, *names = NULL;
@@ -161,10 +184,16 @@ static int edit_param(struct editing *x)
 	if (read_hosts(&hosts, x, keys) ||
 		load_name(&x->l, x->step, "the step", "param", true, &param))
 		return -1;
+	names = strs_join(&hosts, ", ");
+	if (doc_get(x->step, "add")) {
+		if (!added || doc_get(x->step, "value"))
+			return load_err(&x->l, x->step, "add takes one text, in place of a value");
+		x->title = xasprintf("add %.60s to %s on %.60s", added, param, names);
+		return edit_hosts(x, &hosts, add_to_param);
+	}
 	if (!doc_get(x->step, "value"))
 		return load_err(&x->l, x->step, "the step needs a value; null removes the param");
 	json_write(&value, doc_get(x->step, "value"));
-	names = strs_join(&hosts, ", ");
 	x->title = xasprintf("set %s to %.32s on %.80s", param, buf_str(&value), names);
 	return edit_hosts(x, &hosts, set_param);
 }
