@@ -272,7 +272,8 @@ _/usr/local/lib/opsdeck_
 	call _opsdeck-as_ to run a command under another account, _opsdeck-dumps_ to read dumps, and _opsdeck-backup_ to open a
 	declared repository. _opsdeck-jobs_ reports on cron jobs and timers, and keeps what it has read
 	of cron's log in _/var/lib/opsdeck-jobs_. _opsdeck-coverage_ finds the host's data in its backups, and
-	keeps the answers in _/var/lib/opsdeck-coverage_.
+	keeps the answers in _/var/lib/opsdeck-coverage_. _opsdeck-images_ asks registries for newer images, and keeps
+	their answers in _/var/lib/opsdeck-images_.
 
 _/etc/systemd/system/cron.service.d/zz-opsdeck.conf_
 	Makes Debian's cron log the results of its jobs.

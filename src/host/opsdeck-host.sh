@@ -9,6 +9,7 @@
 #                                          without rights
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
+#   opsdeck-host obeys PATH...             fail, and say why, if an ordinary account can change a path
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
@@ -601,6 +602,17 @@ may_obey() {
 		explain_distrust
 		return 1
 	fi
+}
+
+# obeys PATH...: may_obey for the helpers of checks.
+obeys() {
+	local kinds="$lib/steps" path
+	for path; do
+		if ! may_obey "$path"; then
+			one_line "$distrust"
+			return 1
+		fi
+	done
 }
 
 # Set $admin_groups to the groups whose members can become root, in the format of is_trusted.
@@ -2006,10 +2018,7 @@ case $#:${1-} in
 	select_job "$2"
 	"$1"
 	;;
-*:phase)
-	shift
-	phase "$@"
-	;;
+*:phase | *:obeys) "$@" ;;
 *:view)
 	shift
 	serve_view "$@"

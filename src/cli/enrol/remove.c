@@ -24,7 +24,8 @@
 		     "/opsdeck-boot.service " UNITS                                                \
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
-		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-jobs " CRON_DROP_IN
+		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
+		     " /var/lib/opsdeck-jobs " CRON_DROP_IN
 
 static const char remove_script[] =
 #include "host/remove.sh.inc"

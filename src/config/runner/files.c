@@ -102,6 +102,15 @@ static const char opsdeck_coverage[] =
 #include "host/coverage/main.pl.inc"
 	;
 
+static const char opsdeck_images[] =
+#include "host/images/common.pl.inc"
+#include "host/images/tags.pl.inc"
+#include "host/images/registry.pl.inc"
+#include "host/images/candidates.pl.inc"
+#include "host/images/projects.pl.inc"
+#include "host/images/main.pl.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -160,6 +169,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "borg_read.py", borg_read);
 	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
 	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
+	strmap_set(out, "opsdeck-images", opsdeck_images);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

@@ -1,0 +1,108 @@
+#!/usr/bin/perl
+# opsdeck-images finds updates for the images of the running Compose projects. The installed program
+# consists of the files in this directory, and ends with main.pl. It needs Debian's perl-base, and curl.
+#
+# Root asks Docker and reads the compose files. Only a child process without rights talks to a
+# registry, and root stores and prints that child's answer without parsing it.
+use strict;
+use warnings;
+use Fcntl qw(LOCK_EX LOCK_NB O_NONBLOCK O_RDONLY);
+use List::Util qw(any first uniq);
+use POSIX ();
+
+my $LIB    = '/usr/local/lib/opsdeck';
+my $STATE  = '/var/lib/opsdeck-images';
+my $LOGINS = '/root/.docker/config.json';
+my $CERTS  = '/etc/docker/certs.d';
+my $NOBODY = 65533;    # See as_nobody in the runner.
+my $HOUR   = 3600;
+my $DIGEST = qr/sha256:[0-9a-f]{64}/;
+my $TAG    = qr/\w[\w.-]{0,127}/a;
+my $now    = time;
+
+my $BYTES_MAX = 8e6;
+
+# Return the start of what a handle has. The result is longer than $BYTES_MAX if there is more.
+sub read_all {
+	read $_[0], my $text, $BYTES_MAX + 1;
+	return $text // '';
+}
+
+sub read_file {
+	sysopen my $file, $_[0], O_RDONLY | O_NONBLOCK or return '';
+	return -f $file ? read_all($file) : '';
+}
+
+sub files_in {
+	my ($path) = @_;
+	opendir my $directory, $path or return;
+	return map {"$path/$_"} sort grep { !/^\./ } readdir $directory;
+}
+
+# Return the output of a command, and leave its status in $?.
+sub output_of {
+	open my $pipe, '-|', 'timeout', 20, @_ or die "cannot run $_[0]\n";
+	my $text = read_all($pipe);
+	close $pipe;
+	return $text;
+}
+
+# ---- JSON, for which perl-base has no module ----
+
+# Parse the value at the present position of $_. Escaped characters beyond ASCII become "?".
+sub next_value {
+	my ($depth) = @_;
+	die "its answer is not valid JSON\n" if $depth > 30;
+	if (/\G\s*"/gc) {
+		my $text = '';
+		while (/\G(?:([^"\\]+)|\\u([0-9a-fA-F]{4})|\\(.))/gc) {
+			$text .= $1 // (defined $2 ? (hex $2 < 128 ? chr hex $2 : '?') : $3 =~ tr/bfnrt/\b\f\n\r\t/r);
+		}
+		return $text if /\G"/gc;
+	} elsif (/\G\s*([\[{])/gc) {
+		my ($is_list, @values) = ($1 eq '[');
+		until (/\G\s*[\]}]/gc) {
+			push @values, next_value($depth + 1);
+			/\G\s*[,:]/gc;
+		}
+		return $is_list ? \@values : {@values};
+	} elsif (/\G\s*(-?\d[\d.eE+-]*|true|false|null)/gc) {
+		return $1 eq 'null' ? undef : $1 eq 'false' ? 0 : "$1";
+	}
+	die "its answer is not valid JSON\n";
+}
+
+sub from_json {
+	local $_ = $_[0];
+	return next_value(0);
+}
+
+# Every scalar becomes a string, and a reference to a scalar is taken for finished JSON.
+sub to_json {
+	my ($value) = @_;
+	return $$value if ref $value eq 'SCALAR';
+	return '[' . join(',', map { to_json($_) } @$value) . ']' if ref $value eq 'ARRAY';
+	return '"' . $value =~ s/([^ -~]|["\\])/sprintf '\u%04x', ord $1/ger . '"' unless ref $value;
+	my @keys = grep { defined $value->{$_} } sort keys %$value;
+	return '{' . join(',', map { to_json($_) . ':' . to_json($value->{$_}) } @keys) . '}';
+}
+
+# ---- the names of images ----
+
+# Split REPOSITORY[:TAG][@DIGEST], and find its registry and its path there. Return undef if it is invalid.
+sub parse_name {
+	my ($repository, $tag, $pin) = $_[0] =~ m{^((?:[a-z0-9.-]+:\d+/)?[a-z0-9][a-z0-9._/-]*)(?::($TAG))?(?:@($DIGEST))?\z}
+		or return undef;
+	my ($registry, $path) = $repository =~ m{^(localhost|[^/]*[.:][^/]*)/(.+)} ? ($1, $2) : ('docker.io', $repository);
+	$registry = 'docker.io'     if $registry eq 'index.docker.io';
+	$path     = "library/$path" if $registry eq 'docker.io' && $path !~ m{/};
+	$tag //= 'latest' unless $pin;
+	return { repository => $repository, registry => $registry, path => $path, tag => $tag, pin => $pin };
+}
+
+# Replace the names that follow "image:" in a compose file, except in comments. The server does the same
+# to the file's reference, in src/server/change/run/image_edits.c.
+sub replace_images {
+	my ($text, %new_name) = @_;
+	return $text =~ s{(#.*)|(image: *+(?:&[\w.:/@-]*+ *+)?+["']?+)([\w.:/@-]*)}{$1 // $2 . ($new_name{$3} // $3)}gaer;
+}

@@ -1,0 +1,106 @@
+
+# ---- the running projects, and whether their files can be edited ----
+
+sub ask_docker {
+	my $text = output_of('docker', @_);
+	die "Docker does not answer\n" if $?;
+	return $text;
+}
+
+# Docker fails if one of the objects has just been removed, but still describes the others.
+sub inspect {
+	my ($type, @names) = @_;
+	return unless @names;
+	my $objects = eval { from_json(output_of('docker', $type, 'inspect', '--', @names)) } or die "Docker does not answer\n";
+	return @$objects;
+}
+
+sub compose_label { return $_[0]{Config}{Labels}{"com.docker.compose.$_[1]"} // '' }
+
+# Tell whether a `never` line of the boundary names one of these paths or containers.
+sub is_barred {
+	my @patterns = map { quotemeta(s{/\z}{}r) =~ s/\\\*/.*/gr } read_file("$LIB/boundary") =~ /^[ \t]*never[ \t]+(\S+)/mg;
+	return any { my $name = $_; any { $name =~ m{^$_(?:/|\z)}s } @patterns } @_;
+}
+
+# Return why no registry is asked about an image, or undef.
+sub why_unasked {
+	my ($written, $name, $running) = @_;
+	return 'it is named by a digest alone' if !$name || !defined $name->{tag} || $written =~ /^(?:sha256:)?[0-9a-f]{64}\z/;
+	my $was_pulled = sub {
+		any { $_ && "@$_{qw(registry path)}" eq "@$name{qw(registry path)}" } map { parse_name($_) } map { @{ $_->{RepoDigests} } } @_;
+	};
+	# With containerd's image store, an image loses its digest when its tag moves on.
+	return $was_pulled->($running) || !@{ $running->{RepoTags} } && $was_pulled->(inspect('image', $written))
+		? undef : 'it did not come from a registry';
+}
+
+# Return a list of {directory, name, files, images}, where the images are a map by their names in the compose files.
+sub running_projects {
+	my @containers = inspect('container', split ' ', ask_docker(qw(ps -q -f label=com.docker.compose.oneoff=False)));
+	my %image_of   = map { ($_->{Id} => $_) } inspect('image', uniq map { $_->{Image} } @containers);
+	my %projects;
+	for my $container (sort { $a->{Created} cmp $b->{Created} } @containers) {
+		my ($directory, $running) = (compose_label($container, 'project.working_dir'), $image_of{ $container->{Image} });
+		# A container inherits the labels of its image, which must not choose the files that root reads.
+		next if !$directory || !$running || any { compose_label($running, "project.$_") } qw(working_dir config_files);
+		my $project = $projects{$directory} //= { directory => $directory, name => compose_label($container, 'project'), files => [] };
+		$project->{files} = [ uniq @{ $project->{files} }, split /,/, compose_label($container, 'project.config_files') ];
+		$project->{is_barred} ||= is_barred($directory, substr($container->{Name}, 1), @{ $project->{files} });
+		my $written = $container->{Config}{Image};
+		my $name    = parse_name($written);
+		$project->{images}{$written} //= { written => $written, name => $name, running => $running,
+			unasked => compose_label($running, 'project') eq $project->{name} ? 'the project builds it' : why_unasked($written, $name, $running) };
+	}
+	return grep { !$_->{is_barred} } @projects{ sort keys %projects };
+}
+
+sub images_of { return map { @{ $_->{images} }{ sort keys %{ $_->{images} } } } @_ }
+
+# Return why root must not rely on one of these paths, or undef.
+sub distrust {
+	my $reason = output_of('/bin/sh', "$LIB/opsdeck-host", 'obeys', @_) =~ s/\n//r;
+	return $? ? $reason || 'the host has no runner' : undef;
+}
+
+# Return why no step can update the project, or undef. Root reads its files only in that case.
+sub project_obstacle {
+	my ($project) = @_;
+	my @paths = ($project->{directory}, @{ $project->{files} });
+	return 'its path has unusual characters' if any { !m{^/[!-\[\]-~]+\z} } @paths;
+	return distrust(@paths) // (-f ($paths[1] // '') ? undef : 'its compose file is not on this host');
+}
+
+# Return the git checkout that has a file, or undef. git itself would run what the checkout's settings name.
+sub checkout_of {
+	my ($file) = @_;
+	# etckeeper only records what happens in /etc.
+	for (my $top = $file; $top =~ s{/[^/]*\z}{} && $top && $top ne '/etc';) {
+		next unless lstat "$top/.git";
+		my $index = distrust("$top/.git/index") ? '' : read_file("$top/.git/index");
+		# Other formats of the index do not have whole names.
+		return $top if $index !~ /^DIRC\0\0\0[\2\3]/ || length $index > $BYTES_MAX || index($index, substr($file, 1 + length $top) . "\0") > 0;
+	}
+	return undef;
+}
+
+# Return why the tags in a compose file must be left alone, or undef.
+sub file_obstacle {
+	my ($project, $file) = @_;
+	my $checkout = checkout_of($file);
+	return "git tracks its compose file in $checkout: change the tag there" if $checkout;
+	return 'Ansible or another tool writes its compose file: change the tag there' if substr(read_file($file), 0, 1024)
+		=~ /#.*(?:ansible.managed|(?:managed|generated) by|auto-?generated|automatically generated|will be overwritten)/i;
+	return "$file is a link, or not in the project's directory: change the tag there"
+		if -l $file || (stat $file)[3] != 1 || $file !~ m{^\Q$project->{directory}\E/\w[\w.-]*\z}a;
+	return undef;
+}
+
+# Return (in => FILES) if a step can change the tag of an image, and otherwise (fixed => WHY).
+sub place_of_tag {
+	my ($project, $written) = @_;
+	my @files = grep { my $text = read_file($_); replace_images($text, $written => '') ne $text } @{ $project->{files} };
+	return (fixed => 'its name comes from a variable or another file, or was edited since the start: change the tag there') unless @files;
+	my $obstacle = first {defined} map { file_obstacle($project, $_) } @files;
+	return $obstacle ? (fixed => $obstacle) : (in => [ map {s{.*/}{}r} @files ]);
+}

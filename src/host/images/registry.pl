@@ -1,0 +1,209 @@
+
+# ---- asking a registry ----
+#
+# The functions after without_rights run only in its child. They die with a sentence for the operator.
+
+my $PAGES_MAX      = 100;
+my $RATE_LIMITED   = 'it limits the number of requests (HTTP 429)';
+my $MANIFEST_TYPES = join ', ', map {"application/vnd.$_+json"}
+	qw(oci.image.index.v1 oci.image.manifest.v1 docker.distribution.manifest.list.v2 docker.distribution.manifest.v2);
+
+# These registries have their logins tested at another host.
+my %LOGIN_SERVER = ('docker.io' => 'https://auth.docker.io', 'registry.gitlab.com' => 'https://gitlab.com');
+
+my ($docker_settings, %authorization_of);
+
+sub is_in_network {
+	my ($address, $network) = map { /^(\d+)\.(\d+)\.(\d+)\.(\d+)(?:[:\/]\d+)?\z/ ? unpack 'B*', pack 'C*', $1, $2, $3, $4 : '' } @_;
+	return $address && $network && index($address, substr $network, 0, $_[1] =~ s{.*/}{}r) == 0;
+}
+
+# Tell whether Docker's settings do without TLS for the host and port of a URL.
+sub is_insecure {
+	my $server = origin_of($_[0]) =~ s{.*/}{}r;
+	my $config = $docker_settings->{RegistryConfig};
+	return !($config->{IndexConfigs}{$server}{Secure} // 1)
+		|| any { is_in_network($server =~ s/^localhost\b/127.0.0.1/r, $_) } @{ $config->{InsecureRegistryCIDRs} // [] };
+}
+
+# Return how to reach the repository of a parsed name, by the settings and logins of Docker.
+sub find_access {
+	my ($name) = @_;
+	my $registry = $name->{registry};
+	$docker_settings //= from_json(output_of(qw(docker info --format), '{{json .}}'));
+	my $logins = eval { from_json(read_file($LOGINS))->{auths} } // {};
+	my $key    = first { s{^https?://|/.*}{}gr =~ s/^index\.(?=docker\.io\z)//r eq $registry } sort keys %$logins;
+	my @certificates = map { read_file($_) } grep {/\.crt\z/} files_in("$CERTS/$registry");
+	return {
+		%$name,
+		origin       => 'https://' . ($registry eq 'docker.io' ? 'registry-1.docker.io' : $registry),
+		login        => $key && $logins->{$key}{auth},
+		certificates => join("\n", @certificates),
+	};
+}
+
+sub drop_rights {
+	$) = "$NOBODY $NOBODY";
+	POSIX::setgid($NOBODY);
+	POSIX::setuid($NOBODY);
+	POSIX::_exit(1) if $< != $NOBODY || $> != $NOBODY;
+}
+
+# Return the text that a function returns in a child process, or '' if that fails or takes too long.
+sub without_rights {
+	my ($seconds, $function) = @_;
+	my $pid = open(my $pipe, '-|') // return '';
+	if ($pid == 0) {
+		chdir '/';
+		open STDERR, '>', '/dev/null';
+		drop_rights() if $> == 0;
+		%ENV = (PATH => $ENV{PATH}, https_proxy => $docker_settings->{HttpsProxy} // '',
+			no_proxy => 'localhost,127.0.0.1,' . ($docker_settings->{NoProxy} // ''));
+		alarm $seconds;
+		print eval { $function->() } // '';
+		close STDOUT;
+		POSIX::_exit(0);
+	}
+	my $text = read_all($pipe);
+	return close $pipe ? $text =~ tr/ -~//cdr : '';
+}
+
+# Return a file without a name that has this text, and that curl inherits.
+sub unnamed_file {
+	local $^F = 1000;
+	open my $file, '+>', undef or die "/tmp is not writable\n";
+	(syswrite($file, $_[0]) // -1) == length $_[0] or die "/tmp is full\n";
+	return $file;
+}
+
+# The pattern admits no user name, so that curl and we agree about the host.
+sub origin_of {
+	$_[0] =~ m{^(https?://[A-Za-z0-9.-]+(?::\d+)?)(?:[/?][!-~]*)?\z} or die "it refers to an invalid address\n";
+	return $1;
+}
+
+sub host_of { return origin_of($_[0]) =~ s{.*/|:\d+\z}{}gr }
+
+# Make one request. Return the headers by their names in small letters, with ":status" and ":body".
+sub run_curl {
+	my ($access, $method, $url, $authorization) = @_;
+	my $is_insecure = is_insecure($access->{origin}) && is_insecure($url);
+	die "it refers to an address without TLS\n" if $url =~ /^http:/ && !$is_insecure;
+	# Every account can see the arguments of curl, so the headers are in a file.
+	my @files = map { unnamed_file($_) }
+		"Accept: $MANIFEST_TYPES, */*\n" . ($authorization ? "Authorization: $authorization\n" : ''), $access->{certificates};
+	my ($headers, $certificates) = map { '/dev/fd/' . fileno $_ } @files;
+	my $text = output_of(qw(curl -q --silent --globoff --suppress-connect-headers --connect-timeout 8 --header), "\@$headers",
+		$method eq 'HEAD' ? '--head' : '--include',
+		$is_insecure ? '--insecure' : $access->{certificates} ? ('--cacert', $certificates) : (), $url);
+	my %failure = (6 => 'its name is not found', 7 => 'it refuses the connection', 28 => 'it does not answer', 35 => 'TLS fails',
+		60 => 'its certificate is not trusted', 124 => 'it does not answer', 127 => 'curl is not installed');
+	die $failure{ $? >> 8 } // 'its answer is cut short', "\n" if $? || length $text > $BYTES_MAX;
+	my ($head, $body) = split /\r\n\r\n/, $text, 2;
+	my %reply = (':status' => $head =~ /^HTTP\S* (\d{3})/ ? $1 : 0, ':body' => $body);
+	$reply{ lc $1 } = $2 while $head =~ /^([\w-]+): *([^\r\n]*)/mg;
+	return \%reply;
+}
+
+# A login goes only to its registry's host, and only for a challenge that the registry itself has made.
+sub login_for {
+	my ($access, $challenger, $url) = @_;
+	my $is_own = host_of($url) eq host_of($access->{origin}) || origin_of($url) eq ($LOGIN_SERVER{ $access->{registry} } // '');
+	return $access->{login} && $is_own && $challenger eq $access->{origin} ? "Basic $access->{login}" : undef;
+}
+
+sub need_success {
+	my ($reply) = @_;
+	my $status = $reply->{':status'};
+	die "$RATE_LIMITED\n" if $status == 429;
+	die "it wants a login that root's Docker does not have in config.json\n" if $status == 401 || $status == 403;
+	die "it answers with HTTP $status\n" if $status != 200;
+	return $reply;
+}
+
+# Return the Authorization header that answers a challenge.
+sub answer_challenge {
+	my ($access, $origin, $challenge) = @_;
+	return login_for($access, $origin, $origin) if $challenge !~ /^Bearer /i;
+	my %field = (realm => '', scope => "repository:$access->{path}:pull", $challenge =~ /\b(realm|service)="([^"]*)"/g);
+	my $query = join '&', map { "$_=" . $field{$_} =~ s/([^\w.-])/sprintf '%%%02X', ord $1/ger } grep { $field{$_} } qw(service scope);
+	my $url   = $field{realm} . ($field{realm} =~ /\?/ ? '&' : '?') . $query;
+	my $grant = from_json(need_success(run_curl($access, 'GET', $url, login_for($access, $origin, $url)))->{':body'});
+	return 'Bearer ' . ($grant->{token} // $grant->{access_token} // '') =~ tr/!-~//cdr;
+}
+
+sub absolute_url {
+	my ($base, $url) = @_;
+	return $url =~ m{^/} ? origin_of($base) . $url : $url;
+}
+
+# Like run_curl, but follow redirects and answer challenges. A token is valid only for the origin that asked for it.
+sub request {
+	my ($access, $method, $url) = @_;
+	my %has_answered;
+	for (1 .. 8) {
+		my $origin = origin_of($url);
+		my $reply  = run_curl($access, $method, $url, $authorization_of{$origin});
+		if ($reply->{':status'} =~ /^30[12378]/) {
+			$url = absolute_url($url, $reply->{location} // '');
+		} elsif ($reply->{':status'} == 401 && !$has_answered{$origin}++) {
+			$authorization_of{$origin} = answer_challenge($access, $origin, $reply->{'www-authenticate'} // '');
+		} else {
+			return { %$reply, ':url' => $url };
+		}
+	}
+	die "it redirects too often\n";
+}
+
+# Like Docker, use plain HTTP for an insecure registry that has no TLS.
+sub choose_scheme {
+	my ($access) = @_;
+	$access->{origin} =~ s/^https/http/ if is_insecure($access->{origin}) && !eval { run_curl($access, 'HEAD', "$access->{origin}/v2/") };
+}
+
+sub url_of { return "$_[0]{origin}/v2/$_[0]{path}/$_[1]" }
+
+sub list_tags {
+	my ($access) = @_;
+	my ($url, @tags) = url_of($access, 'tags/list?n=1000');
+	for (1 .. $PAGES_MAX) {
+		my $reply = need_success(request($access, 'GET', $url));
+		push @tags, grep {/^$TAG\z/} @{ from_json($reply->{':body'})->{tags} // die "it lists no tags\n" };
+		my ($next) = ($reply->{link} // '') =~ /<([^<>]*)>[^,<]*rel="?next/ or return uniq @tags;
+		$url = absolute_url($reply->{':url'}, $next);
+		last if @tags > 1000 * $PAGES_MAX;
+	}
+	die "its list of tags is too long to read to the end\n";
+}
+
+# Return the digest behind a tag or digest, or undef if there is none. HEAD does not count as a pull.
+sub digest_of {
+	my ($access, $reference) = @_;
+	my $reply = request($access, 'HEAD', url_of($access, "manifests/$reference"));
+	return undef if $reply->{':status'} == 404;
+	(need_success($reply)->{'docker-content-digest'} // '') =~ /^($DIGEST)\z/ or die "it names no digest\n";
+	return $1;
+}
+
+sub get_document {
+	my ($access, $type, $digest) = @_;
+	($digest // '') =~ /^$DIGEST\z/ or die "it names an invalid digest\n";
+	return from_json(need_success(request($access, 'GET', url_of($access, "$type/$digest")))->{':body'});
+}
+
+# Return the ID and the configuration of the image for the platform of the running one, or nothing.
+sub get_configuration {
+	my ($access, $digest, $running) = @_;
+	my $fits = sub {
+		my $has_variant = $running->{Architecture} eq 'arm' && $running->{Variant} && $_[0]{variant};
+		!any { ($_[0]{ lc $_ } // '') ne $running->{$_} } qw(Os Architecture), $has_variant ? 'Variant' : ();
+	};
+	my $manifest = get_document($access, 'manifests', $digest);
+	if ($manifest->{manifests}) {
+		my $entry = first { $fits->($_->{platform}) } @{ $manifest->{manifests} } or return;
+		$manifest = get_document($access, 'manifests', $entry->{digest});
+	}
+	my $id = $manifest->{config}{digest} or return;
+	my $configuration = get_document($access, 'blobs', $id);
+	return $fits->($configuration) ? ($id, $configuration) : ();
+}
