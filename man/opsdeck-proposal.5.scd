@@ -207,7 +207,8 @@ which needs a permit.
 	Add this line to the boundary of *host*; see *opsdeck-runner*(7).
 
 *param*
-	Set this param of *host* or *hosts* to *value* in _fleet.yml_; null removes it.
+	Set this param of *host* or *hosts* to *value* in _fleet.yml_; null removes it. In place of
+	*value*, *add* adds one entry to a list.
 
 	```
 	# proposal.yml
@@ -548,6 +549,29 @@ the boundary has "inspect container-log", operators see the last lines with the 
 agent can inspect the container-log _NAME_.failed. The containers of other users than
 root, and Compose with Podman, are not supported. A project is not started if an ordinary
 account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
+
+# IMAGE UPDATES
+
+The check image-updates proposes compose steps with the verbs update and patch. The host pulls
+each image under *to* by its digest, so a tag that moves later does not matter. It then replaces the names under
+*from* where they follow "image:" in the files under *in*, which may be private. A name gets
+the digest only if it had one. The references follow.
+
+The step goes on like up, with a copy of the data, but only for the running services and those that they
+depend on. All other images stay as they are, even if their tags have moved. If the registry
+no longer has a digest, nothing is changed.
+
+patch can only raise the last number of a version such as 2.4.1, or take a new digest for
+it. So its boundary line is not as good as root, as long as you trust the image's publisher:
+
+```
+# boundary/web1
+may compose patch /srv/wiki in=compose.yaml from=example/wiki:2.4.* to=example/wiki:2.4.*
+```
+
+If the project has such a line, the registry must also confirm that the tag still has the digest. And
+the step fails if other edits of the files would replace, add or remove a container; this test needs
+a Compose that has *--dry-run*.
 
 # THE DATA OF A COMPOSE PROJECT
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of compose.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh, datasets.sh and volumes.sh.
+# with `set -efu`, after containers.sh, datasets.sh, volumes.sh and image_updates.sh.
 
 p_engine=docker
 choose_engine
@@ -372,6 +372,29 @@ steps_with() {
 	done
 }
 
+# restore_tags FILE: it has lines "ID NAME", or does not exist.
+restore_tags() {
+	grep -s . "$1" | xargs -r -L 1 docker tag
+}
+
+# Compose selects images by tag, and a tag may have moved. So until the phase ends, point each tag at
+# the image that was running.
+lend_old_tags() {
+	local image id present
+	trap 'restore_tags "$dir/lent"' EXIT
+	: >>"$dir/lent"
+	pick "$services" <"$dir/before" | while read -r _ _ _ image id; do
+		present=$(image_id "$image")
+		if [ "sha256:$present" = "$id" ]; then
+			continue
+		fi
+		if [ -n "$present" ] && ! grep -qF " $image" "$dir/lent"; then
+			echo "$present $image" >>"$dir/lent"
+		fi
+		docker tag "$id" "$image"
+	done
+}
+
 # ---- phases
 
 # Print "data TYPE TIME KIB" for the data set that the step names.
@@ -380,7 +403,7 @@ data_state() {
 	if [ -e "$data_index/$p_data/about" ]; then
 		read -r _ type time kib _ project <"$data_index/$p_data/about"
 	fi
-	if [ "$verb" = up ]; then
+	if [ "$verb" != discard ]; then
 		advice=". Without \`data\`, the step uses the present data, which an older image may not understand"
 	fi
 	if [ "$project" != "$object" ] || [ "$type" = used ] || ! among 'discard:* *:copy *:aside' "$verb:$type"; then
@@ -428,11 +451,25 @@ do_state() {
 	fi
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
 	echo "files $(describe_files | sort | keyed_sum)"
+	if is_update; then
+		update_state
+	elif [ -n "$p_from$p_to$p_in" ]; then
+		refuse "only update and patch take the params from, to and in"
+	fi
 	for image in $(echo "$p_images" | tr , ' '); do
 		if [ -z "$(image_id "$image")" ]; then
 			bind_image "$image"
 		fi
 	done
+}
+
+show_pending_edits() {
+	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
+		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
+		if [ "$verb" = up ]; then
+			echo "note if such an edit names a new image that fails, that service stays down until you put the old name back"
+		fi
+	fi
 }
 
 show_containers() {
@@ -450,12 +487,7 @@ show_containers() {
 	done
 	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
 		sed 's/.*/warn & has several containers, and gets as many as its files say/'
-	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
-		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
-		if [ "$verb" = up ]; then
-			echo "note if such an edit names a new image that fails, that service stays down until you put the old name back"
-		fi
-	fi
+	show_pending_edits
 	if [ "$verb" != down ]; then
 		# shellcheck disable=SC2046 # a list of words
 		describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
@@ -473,7 +505,7 @@ show_data_set() {
 	END
 	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
 	case $verb:$type in
-	up:*)
+	up:* | update:* | patch:*)
 		echo "warn THE DATA GOES BACK TO $time; what was written since then is set aside"
 		echo "estimate going back to the data of $time takes $(size_text "$kib"), and restarts the whole project"
 		;;
@@ -487,7 +519,7 @@ show_data_set() {
 # `apply` can be sure of an upgrade, since it sees the files that the earlier steps have written.
 expects_upgrade() {
 	# shellcheck disable=SC2046 # a list of words
-	among "$earlier" image || ! among "$(old container | cut -d ' ' -f 3)" $(echo "$p_images" | tr , ' ')
+	is_update || among "$earlier" image || ! among "$(old container | cut -d ' ' -f 3)" $(echo "$p_images" | tr , ' ')
 }
 
 show_data() {
@@ -530,6 +562,10 @@ do_show() {
 		return
 	fi
 	list_containers_once
+	if is_update; then
+		show_update
+		return
+	fi
 	old pull | sed 's/^/add /'
 	if [ "$verb" != down ]; then
 		# Whoever proposes can name any path, and must not learn about protected
@@ -591,6 +627,9 @@ do_save() {
 	each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
 	options >"$dir/options"
 	old_options >"$dir/old-options"
+	if is_update; then
+		cp "$dir/old-options" "$dir/options"
+	fi
 	# shellcheck disable=SC2046 # a list of words
 	describe_containers $(pick "$services" <"$dir/before" | cut -d ' ' -f 2) |
 		awk '$2 == "running" && $4 != "unhealthy" { print $1 }' >"$dir/well"
@@ -689,6 +728,9 @@ print_result() {
 	if [ -n "$p_mounts" ] || present_mounts | grep 'true$' | grep -qvxFf "$dir/old-mounts"; then
 		params="$params mounts=change"
 	fi
+	if is_update; then
+		params=$params$(cat "$dir/result")
+	fi
 	if [ -n "$params" ]; then
 		echo "result$params"
 	fi
@@ -707,7 +749,9 @@ do_apply() {
 	need_trusted_files
 	check_variables
 	wanted=$services
-	if [ -z "$wanted" ]; then
+	if is_update; then
+		wanted=$(services_to_update)
+	elif [ -z "$wanted" ]; then
 		wanted=$(compose config --services)
 		wanted=$({ echo "$wanted" && had 1; } | xargs -n 1 | sort -u)
 	fi
@@ -717,7 +761,11 @@ do_apply() {
 	names=$(future_containers $wanted)
 	# shellcheck disable=SC2086 # a list of words
 	refuse_barred $names
-	pull_images
+	if is_update; then
+		prepare_update "$wanted"
+	else
+		pull_images
+	fi
 	# shellcheck disable=SC2086 # a list of words
 	images=$(compose config --images $wanted)
 	for image in $images; do
@@ -775,6 +823,9 @@ do_evidence() {
 do_undo() {
 	local container
 	undo_data
+	if is_update; then
+		undo_update
+	fi
 	[ -e "$dir/touched" ] || return 0
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
@@ -804,10 +855,9 @@ need_old_images() {
 	fi
 }
 
-# Bring the old containers back. Compose selects images by tag, and a tag may have moved. So point
-# each tag temporarily at the image that was running.
+# Bring the old containers back.
 do_settle() {
-	local image id present stopped running scale lost
+	local stopped running scale lost
 	if [ "$(steps_with previous)" != "$(steps_with restored)" ]; then
 		refuse "the old images are not started, since the old data is not back: fix that error, and roll back again"
 	elif [ ! -s "$dir/before" ] || [ "$(steps_with touched | sed -n 1p)" != "$dir" ]; then
@@ -820,19 +870,7 @@ do_settle() {
 	if [ -n "$services" ]; then
 		start_again "$services"
 	fi
-	# shellcheck disable=SC2031 # each loop has its own variables
-	trap 'while read -r id image; do docker tag "$id" "$image"; done <"$dir/lent"' EXIT
-	: >>"$dir/lent"
-	pick "$services" <"$dir/before" | while read -r _ _ _ image id; do
-		present=$(image_id "$image")
-		if [ "sha256:$present" = "$id" ]; then
-			continue
-		fi
-		if [ -n "$present" ] && ! grep -qF " $image" "$dir/lent"; then
-			echo "$present $image" >>"$dir/lent"
-		fi
-		docker tag "$id" "$image"
-	done
+	lend_old_tags
 	services=${services:+$services $(containers | cat "$dir/before" - | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
 	stopped=$(had 0) running=$(had 1)
 	if [ -n "$stopped$running" ]; then

@@ -7,13 +7,18 @@ about: >-
   whole project is stopped and its data is copied. A rollback goes back to the images that ran and to
   that copy, and sets the newer data aside; discard deletes such data. Volumes are never removed. A
   volume may begin with ~ only while a container shows whose home that is, so not in a new project or
-  after down.
+  after down. update changes tags in the files and goes on like up; patch may raise only their last number.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
-verbs: [up, down, discard]
-does: {up: bring up the containers of, down: take down the containers of, discard: delete saved data of}
+verbs: [up, down, discard, update, patch]
+does:
+  up: bring up the containers of
+  down: take down the containers of
+  discard: delete saved data of
+  update: update the images of
+  patch: update the images of
 destructive: [down, discard]
-timer: [up, down]
-as_root: [up, down, discard]
+timer: [up, down, update, patch]
+as_root: [up, down, discard, update]
 params:
   services:
     pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*(,[A-Za-z0-9][A-Za-z0-9_.-]*)*'
@@ -22,6 +27,15 @@ params:
   images:
     pattern: '[a-z0-9][A-Za-z0-9._:/@-]*(,[a-z0-9][A-Za-z0-9._:/@-]*)*'
     help: images to pull if the host lacks them; the server adds those that are new in the compose file
+  from:
+    pattern: '[a-z0-9][A-Za-z0-9._:/@-]*(,[a-z0-9][A-Za-z0-9._:/@-]*)*'
+    help: the images to update, as the project names them now
+  to:
+    pattern: '[a-z0-9][A-Za-z0-9._:/-]*@sha256:[0-9a-f]{64}(,[a-z0-9][A-Za-z0-9._:/-]*@sha256:[0-9a-f]{64})*'
+    help: for each image under from, its new NAME:TAG@sha256:DIGEST
+  in:
+    pattern: '[A-Za-z0-9_][A-Za-z0-9_.-]*(,[A-Za-z0-9_][A-Za-z0-9_.-]*)*'
+    help: the compose files in DIR that an update edits; none if only the digests behind the tags change
   project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory'}
   files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
   env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
@@ -32,4 +46,4 @@ params:
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, datasets, volumes]
+include: [containers, datasets, volumes, image_updates]

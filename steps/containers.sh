@@ -99,20 +99,31 @@ bind_image() {
 	echo "pull $1 $digest"
 }
 
+# repository_of IMAGE: print the name without its tag and digest.
+repository_of() {
+	set -- "${1%@*}"
+	case ${1##*/} in
+	*:*) echo "${1%:*}" ;;
+	*) echo "$1" ;;
+	esac
+}
+
+# pull_digest IMAGE DIGEST
+pull_digest() {
+	local said
+	if ! said=$("$engine" pull -q "$(repository_of "$1")@$2" 2>&1); then
+		refuse "cannot pull $1: $(echo "$said" | tail -n 1)"
+	fi
+}
+
 # Pull what bind_image has printed, by its digest.
 pull_images() {
-	local image digest repository said
+	local image digest
 	old pull | while read -r image digest; do
-		repository=${image%@*}
-		case ${repository##*/} in
-		*:*) repository=${repository%:*} ;;
-		esac
-		if ! said=$("$engine" pull -q "$repository@$digest" 2>&1); then
-			refuse "cannot pull $image: $(echo "$said" | tail -n 1)"
-		fi
+		pull_digest "$image" "$digest"
 		case $image in
 		*@*) ;;
-		*) "$engine" tag "$repository@$digest" "$image" ;;
+		*) "$engine" tag "$(repository_of "$image")@$digest" "$image" ;;
 		esac
 		echo "$image is $digest"
 	done

@@ -59,6 +59,7 @@ for file in $({
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
+	steps/image_updates.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//')" ;;
 	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
 	steps/gains.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;

@@ -20,7 +20,7 @@
 #include "config/runbook.h"
 
 #define TIMEOUT_MAX_S 3600
-#define WORD_MAX 1024 /* maximum length of a step's object or param value */
+#define WORD_MAX 4096 /* maximum length of a step's object or param value */
 
 struct proposal_reader {
 	struct load l;

@@ -174,7 +174,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 
 	strs_split(&words, inverse, ' ');
 	/* Some params are known only after the step has run, such as the ID of the data's copy. */
-	if (step_is(s, TYPE_BACKUP) || (step_is(s, TYPE_COMPOSE) && str_starts(inverse, "up ")))
+	if (step_is(s, TYPE_BACKUP) || (step_is(s, TYPE_COMPOSE) && !str_starts(inverse, "down ")))
 		strs_split(&words, outcome_result(&u->c.row.outcome, s), ' ');
 	for (size_t i = 2; type && i < words.n; i++)
 		for (const struct step_param *p = type->params;

@@ -2,6 +2,7 @@
 #ifndef OPSDECK_SERVER_CHANGE_RUN_UPDATE_REFERENCES_H
 #define OPSDECK_SERVER_CHANGE_RUN_UPDATE_REFERENCES_H
 
+#include "server/change/run/file_references.h"
 #include "server/change/state/state.h"
 
 /*
@@ -38,8 +39,6 @@ bool follow_intends(const struct refs *refs, const struct proposal *plan, const 
 	const struct check *c, const char *item, const struct strs *changes);
 /* Return the plan's step that writes the reference "HOST/CHECK", or NULL. */
 const struct step *follow_own_reference(const struct proposal *plan, const char *key);
-/* Set the content of a reference step in *refs, or add that step. NULL removes the file. */
-void follow_put(struct proposal *refs, const char *path, const char *data, size_t n);
 
 /* Add the hosts whose references follow a file or path step: the step's own, or for a file of a
  * Proxmox cluster, the nodes that watch it. */

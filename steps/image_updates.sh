@@ -1,0 +1,272 @@
+#!/bin/sh
+# The verbs update and patch, for compose.sh. They pull images by their digests, change the tags in the
+# compose files, and then go on like `up`. For each edited file, $dir has old.NAME and new.NAME.
+
+is_update() {
+	among 'update patch' "$verb"
+}
+
+# True if no permit may stand behind the step, so that a stolen apply key could have chosen it.
+is_under_narrow_line() {
+	[ "$verb" = patch ] && has_line compose patch "$object" ''
+}
+
+edited_files() {
+	echo "$p_in" | tr , '\n' | sort -u
+}
+
+# Print "OLD NEW DIGEST" for each image, with the names as in the compose files. The new name has the
+# digest only if the old one has.
+image_changes() {
+	echo "$p_from $p_to" | awk '{
+		split($2, to, ",")
+		for (i = 1; i <= split($1, from, ","); i++) {
+			split(to[i], part, "@")
+			print from[i], (from[i] ~ /@/ ? to[i] : part[1]), part[2]
+		}
+	}'
+}
+
+# Copy standard input with the new names in the place of the old.
+replace_images() {
+	# shellcheck disable=SC2046 # a list of words
+	"$lib/opsdeck-images" replace $(image_changes | cut -d ' ' -f 1,2)
+}
+
+# running_id IMAGE: print the ID of the image that the project had under this name before the step.
+running_id() {
+	old container | awk -v name="$1" '$3 == name && !found++ { print $4 }'
+}
+
+# registry_digest IMAGE: print what the registry has. Only the first way does not count as a pull.
+registry_digest() {
+	"$lib/opsdeck-images" digest "$1" 2>/dev/null | grep . || ask_docker "$1" 2>/dev/null
+}
+
+# local_id REPOSITORY DIGEST: print the image's ID if the host has it. A revert may give an ID as the digest.
+local_id() {
+	image_id "$1@$2" | grep . || image_id "$2"
+}
+
+check_update_params() {
+	if [ -z "$p_from" ] || [ -z "$p_to" ] || [ "$(echo "$p_from" | tr -cd ,)" != "$(echo "$p_to" | tr -cd ,)" ] ||
+		[ -n "$(echo "$p_from" | tr , '\n' | sort | uniq -d)" ]; then
+		refuse "$verb needs each image once under \`from\`, and as many under \`to\`"
+	elif [ -n "$p_services$p_images$p_project$p_files$p_env" ]; then
+		refuse "$verb does not take the params services, images, project, files and env"
+	fi
+}
+
+# check_change OLD NEW DIGEST
+check_change() {
+	local repository
+	repository=$(repository_of "$1")
+	if ! containers | cut -d ' ' -f 4 | grep -qxF -- "$1"; then
+		refuse "no container of the project has the image $1"
+	elif [ "$(repository_of "$2")" != "$repository" ]; then
+		refuse "an update keeps the name $repository: for another image, edit the file and use up"
+	elif [ "$1" != "$2" ] && [ -z "$p_in" ]; then
+		refuse "name the compose file that has $1 under \`in\`"
+	elif [ "$verb" = patch ] && ! "$lib/opsdeck-images" is-patch "$1" "$2"; then
+		refuse "patch can only raise the last number of a version, or change its digest: use update"
+	fi
+	if is_under_narrow_line; then
+		if [ "$(registry_digest "${2%@*}")" != "$3" ]; then
+			refuse "the registry does not confirm that ${2%@*} has this digest: wait for the next offer, or use update"
+		fi
+	elif [ -z "$(local_id "$repository" "$3")" ] && [ "$(registry_digest "$repository@$3")" != "$3" ]; then
+		refuse "$(registry_of "$1") does not answer, or no longer has this digest of ${2%@*}: try again later"
+	fi
+}
+
+# need_editable NAME: no ordinary account can change a file that passes, or the way to it.
+need_editable() {
+	local file="$object/$1"
+	if ! labelled config_files | grep -qxF -- "$file"; then
+		refuse "the project was not started with $1"
+	fi
+	refuse_barred "$file"
+	may_obey "$file" || refuse "$distrust"
+	if [ "$(stat -c '%F %h' "$file")" != 'regular file 1' ]; then
+		refuse "$1 is a link, or not a plain file: edit the real file, and use up"
+	fi
+}
+
+# The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
+update_state() {
+	local old new digest name
+	check_update_params
+	for name in $(edited_files); do
+		need_editable "$name"
+	done
+	while read -r old new digest; do
+		check_change "$old" "$new" "$digest" </dev/null
+		echo "pull ${new%@*} $digest"
+	done <<-END
+		$(image_changes)
+	END
+}
+
+show_update() {
+	local old new digest from='' to=''
+	while read -r old new digest; do
+		echo "remove $old"
+		echo "add ${new%@*}@$digest"
+		case $old in
+		*@*) ;;
+		*) old=$old@$(running_id "$old") ;;
+		esac
+		from=$from,$new to=$to,$old
+	done <<-END
+		$(image_changes)
+	END
+	may_use "$(old_options)" || refuse "$distrust"
+	show_pending_edits
+	show_data
+	show_rollback "the old tags and images come back, with any data that was copied; newer data is set aside"
+	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_stays:+ stays=$p_stays}"
+}
+
+# ---- applying
+
+# Pull all images before anything is changed.
+pull_updates() {
+	local new digest repository
+	image_changes | while read -r _ new digest; do
+		repository=$(repository_of "$new")
+		if [ -z "$(local_id "$repository" "$digest")" ]; then
+			pull_digest "$new" "$digest"
+		fi
+	done
+}
+
+# refuse_other_edits 'SERVICE...': no review has shown what somebody has edited since the containers were
+# made. Only Compose knows whether that would change them. It also removes those that the files lack.
+refuse_other_edits() {
+	# shellcheck disable=SC2086 # a list of words
+	compose --progress plain --dry-run up --no-start --pull never --no-build --remove-orphans $1 >/dev/null
+	if ! grep -q 'Container ' "$view.out" "$view.err"; then
+		refuse "Compose does not say what it would do: use update"
+	elif grep -Eq '(Container|Network|Volume) .* (Recreate|Creating|Removing)' "$view.out" "$view.err"; then
+		refuse "its files have other edits that are not in effect yet: take them back, or apply them with \`do: up\`"
+	fi
+}
+
+# put_compose_file NAME SOURCE: replace the file by a rename, and keep its owner, mode and ACL.
+put_compose_file() (
+	may_obey "$object/$1" || refuse "$distrust"
+	staged=$object/.opsdeck-new.$1
+	umask 077
+	rm -f "$staged"
+	cp -a "$2" "$staged"
+	sync "$staged"
+	mv -T "$staged" "$object/$1"
+	sync "$object"
+)
+
+# keep_content NAME SOURCE: keep a copy as the file step does, and print its content ID.
+keep_content() {
+	local object="$object/$1" content
+	content=$(name_content <"$2")
+	keep_copy "$content" <"$2"
+	echo "$content"
+}
+
+edit_compose_file() {
+	local old new
+	need_editable "$1"
+	cp -a "$object/$1" "$dir/old.$1"
+	cp -a "$dir/old.$1" "$dir/edit"
+	replace_images <"$dir/old.$1" >"$dir/edit"
+	old=$(keep_content "$1" "$dir/old.$1")
+	new=$(keep_content "$1" "$dir/edit")
+	if is_sealed "$old"; then
+		true >"$var/sealed/$new"
+	fi
+	sync "$dir/old.$1" "$dir/edit" "$var/sealed"
+	mv "$dir/edit" "$dir/new.$1"
+	sync "$dir"
+	put_compose_file "$1" "$dir/new.$1"
+	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
+}
+
+# edit_compose_files 'SERVICE...': Compose must then see the new names of the images, and no other change.
+# shellcheck disable=SC2086 # a list of words
+edit_compose_files() {
+	local name expected
+	[ -n "$p_in" ] || return 0
+	compose config $1 >/dev/null
+	expected=$(replace_images <"$view.out" | sum)
+	for name in $(edited_files); do
+		edit_compose_file "$name"
+	done
+	# The view still has the files that were replaced.
+	need_trusted_files
+	compose config $1 >/dev/null
+	if [ "$(sum <"$view.out")" != "$expected" ]; then
+		refuse "a tag is also set elsewhere, or used for more than an image: edit the files, and use up"
+	fi
+}
+
+# Give the new images their names. $dir/retagged has "ID NAME" for the names that meant another image before.
+tag_updates() {
+	local new digest
+	image_changes | awk '$2 !~ /@/' | while read -r _ new digest; do
+		{ awk -v name="$new" '$2 == name { print $1 }' "$dir/lent" && image_id "$new"; } |
+			awk -v name="$new" 'NR == 1 { print $1, name }' >>"$dir/retagged"
+		sync "$dir/retagged"
+		record "$dir/lent" "$(awk -v name="$new" '$2 != name' "$dir/lent")"
+		docker tag "$(local_id "$(repository_of "$new")" "$digest")" "$new"
+		echo "$new is $digest"
+	done
+}
+
+# Print the old images with the digests of their registries, by which a revert can pull them again.
+old_digests() {
+	local old id
+	image_changes | while read -r old _; do
+		id=$(running_id "$old")
+		{
+			echo "$old"
+			docker image inspect -f '{{range .RepoDigests}}{{println .}}{{end}}' "$id" |
+				grep -F "$(repository_of "$old" | sed 's|^docker[.]io/||; s|^library/||')@" || echo "@$id"
+		} | awk -F @ -v name="${old%@*}" 'NF == 2 && !found++ { print name "@" $2 }'
+	done | paste -sd ,
+}
+
+# Print the running services, and those that they depend on.
+services_to_update() {
+	local running
+	running=$(had 1)
+	[ -n "$running" ] || refuse "no container of the project is running"
+	# shellcheck disable=SC2086 # a list of words
+	compose config --services $running
+}
+
+# prepare_update 'SERVICE...'
+prepare_update() {
+	pull_updates
+	printf ' to=%s' "$(old_digests)" >"$dir/result"
+	# The update of another project may have moved the tag of an image that this step does not name.
+	lend_old_tags
+	if is_under_narrow_line; then
+		refuse_other_edits "$1"
+	fi
+	edit_compose_files "$1"
+	tag_updates
+}
+
+undo_update() {
+	local name
+	restore_tags "$dir/lent"
+	restore_tags "$dir/retagged"
+	for name in $(edited_files); do
+		if [ ! -e "$dir/new.$name" ] || cmp -s "$object/$name" "$dir/old.$name"; then
+			continue
+		elif may_obey "$object/$name" && ! cmp -s "$object/$name" "$dir/new.$name" && cp -a "$object/$name" "$dir/found.$name"; then
+			echo "$name had been changed again; that version is in $dir/found.$name"
+		fi
+		put_compose_file "$name" "$dir/old.$name"
+		echo "the old tags are back in $name"
+	done
+}
