@@ -10,7 +10,7 @@ view: updates
 params:
   image_days: {type: number, unit: days, default: 180, help: how old an image may be}
   images: {type: list,
-    help: "images, each NAME:TAG, that skopeo (1.8 or later) looks up in the registry without a login"}
+    help: "images outside Compose projects, each NAME:TAG, that skopeo (1.8 or later) looks up in the registry without a login"}
 # Only the fields that are needed: command lines and labels can hold secrets.
 commands:
   podman_images:

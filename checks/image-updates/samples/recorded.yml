@@ -1,0 +1,12 @@
+about: a registry in the lab, with a new tag, a new digest and two major versions
+origin: made
+now: 2027-01-05T12:00:00Z
+samples:
+  images:
+    exit: 0
+    stdout: |
+      {"answer":{"asked":"1798820325","candidates":[{"class":"major","digest":"sha256:02be81fe0f8c00dd03b14a07c900eead3f4b2be9a86dc00ab2d938674372ac87","seen":"1798820325","tag":"2.0.0","verb":"update","version":"2.0.0"},{"class":"minor","digest":"sha256:7e8d91ee4d526e6afe759661412c0731a994dc34e9f96e36c14366607568ec5a","notes":"https://github.com/example/app/releases","seen":"1798820325","tag":"1.1.0","verb":"update","version":"1.1.0"}],"version":"1.0.0"},"directory":"/srv/shop","image":"127.0.0.1:5000/app:1.0.0","in":["compose.yaml"],"name":"shop","registry":"127.0.0.1:5000","repository":"127.0.0.1:5000/app","tag":"1.0.0"}
+      {"answer":{"asked":"1798820325","candidates":[{"class":"digest","digest":"sha256:4dc52fb7a9adc804f9eb0e9dec117c622ccd65c28b879859aff4d358c803079c","seen":"1798820325","tag":"latest","verb":"update","version":"2.1.0"}],"version":"2.0.0"},"directory":"/srv/shop","image":"127.0.0.1:5000/proxy:latest","in":["compose.yaml"],"name":"shop","registry":"127.0.0.1:5000","repository":"127.0.0.1:5000/proxy","tag":"latest"}
+      {"answer":{"asked":"1798820325","candidates":[{"class":"major","digest":"sha256:f0c712bd843c40d47879bd171046896f6b013ddf98f595b88b3fe4e1a7611aec","seen":"1798820325","tag":"17","verb":"update","version":"17"}],"database":"1","version":"16"},"directory":"/srv/shop","image":"127.0.0.1:5000/store:16","in":["compose.yaml"],"name":"shop","registry":"127.0.0.1:5000","repository":"127.0.0.1:5000/store","tag":"16"}
+      {"answer":{"asked":"1798820325","candidates":[{"class":"digest","digest":"sha256:4dc52fb7a9adc804f9eb0e9dec117c622ccd65c28b879859aff4d358c803079c","seen":"1798820325","tag":"latest","verb":"update","version":"2.1.0"}],"version":"2.0.0"},"directory":"/srv/wiki","image":"127.0.0.1:5000/proxy:latest","in":["compose.yaml"],"name":"wiki","registry":"127.0.0.1:5000","repository":"127.0.0.1:5000/proxy","tag":"latest"}
+      {"answer":{"asked":"1798820325","candidates":[],"version":"3.0"},"directory":"/srv/wiki","image":"127.0.0.1:5000/wiki:3.0@sha256:e003b9b5d15f7a2a67937a6ac47e488bacbc448d55388c2a3594f1b0a47dc55b","name":"wiki","pin":"sha256:e003b9b5d15f7a2a67937a6ac47e488bacbc448d55388c2a3594f1b0a47dc55b","registry":"127.0.0.1:5000","repository":"127.0.0.1:5000/wiki","tag":"3.0"}

@@ -1,0 +1,183 @@
+#!/usr/bin/env bats
+# What opsdeck-images finds, with the real curl and stand-ins for Docker and a registry. tests/lab/test_image_updates.sh
+# has the real ones.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	mkdir bin shop
+	cat "$src"/src/host/images/{common,tags,registry,candidates,projects}.pl |
+		sed -E "s#^(my .(LIB|STATE|LOGINS) *= ).*#\1'$PWD/\2';#" >functions
+	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
+}
+
+start_registry() # LINE...
+{
+	command -v curl >/dev/null || skip "curl is not installed"
+	printf '%s\n' "$@" >tags
+	mkdir LIB
+	touch fault LIB/opsdeck-host
+	python3 "$src/tests/tools/registry.py" 3>&- &
+	wait_for test -s port
+	registry=127.0.0.1:$(cat port)
+	echo "{\"auths\": {\"$registry\": {\"auth\": \"bG9naW4=\"}}}" >LOGINS
+	printf '%s\n' '#!/bin/sh' 'cat "docker-$1"' | install /dev/stdin bin/docker
+	PATH=$PWD/bin:$PATH
+	echo 1 >docker-ps
+	echo '{"RegistryConfig": {"InsecureRegistryCIDRs": ["127.0.0.0/8"]}}' >docker-info
+}
+
+runs() # NAME:TAG [VERSION-LABEL]: the project has this image, which was built in 2024.
+{
+	local key=com.docker.compose.project
+	echo "services: {app: {image: '$registry/$1'}}" >shop/compose.yaml
+	echo "[{\"Name\": \"/shop-app-1\", \"Image\": \"1\", \"Config\": {\"Image\": \"$registry/$1\", \"Labels\":
+		{\"$key\": \"shop\", \"$key.working_dir\": \"$PWD/shop\", \"$key.config_files\": \"$PWD/shop/compose.yaml\"}}}]" >docker-container
+	echo "[{\"Id\": \"1\", \"Created\": \"2024-01-01T00:00:00Z\", \"Os\": \"linux\", \"Architecture\": \"amd64\",
+		\"RepoDigests\": [\"$registry/${1%:*}@sha256:$(printf %064d 0)\"],
+		\"Config\": {\"Labels\": {\"org.opencontainers.image.version\": \"${2-}\"}}}]" >docker-image
+}
+
+report() { perl helper report 2>&1; }
+
+# Ask again, and print the class and tag of each candidate, and any error.
+found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(class|tag|error)":"[^"]*' || true; } | cut -d '"' -f 4 | paste -sd ' '; }
+
+@test "the tag rule" {
+	cat functions - >rule <<-'END'
+		while (<STDIN>) {
+			my ($tag, $wanted, @tags) = split;
+			my ($best) = newer_tags($tag, @tags);
+			my $got = $best ? class_of_change(parse_tag($tag), $best) . ":$best->{tag}" : 'none';
+			print "$tag: $got\n" if $got ne $wanted;
+		}
+	END
+	perl rule >wrong 2>&1 <<-'END'
+		1.4.9 patch:1.4.10 1.4.8 1.4.10 1.5 2 latest 1.5.0-rc1 1.5.0rc1 1.5.0_beta
+		1.4 minor:1.12 1.5 1.12 1.13.0
+		7 major:8 7.1 8 20260101
+		3.2.1 none 22.04.1 2024.1.1 3.2.1 v3.2.1
+		v1.0.0 minor:v1.1.0 1.1.0 v1.1.0
+		v1.0.0 minor:1.1.0 1.1.0
+		2.1-slim minor:2.2-slim 2.3 2.3-slim-arm 2.2-slim
+		2.1.0-pg15 none 2.1.0-pg16 2.2.0-pg16
+		2.1.0-20 none 2.1.0-22
+		2.1.0-alpine3.20 none 2.1.0-alpine3.21
+		2.1.0-1 patch:2.1.0-2 2.1.0-2
+		2.1.0-r9-ls40 patch:2.1.0-r10-ls41 2.1.0-r10-ls41 2.1.0-r9-ls42
+		3.0.0-beta.9 patch:3.0.0-rc.1 3.0.0-alpha.20 3.0.0-rc.1
+		5.1-20260101 patch:5.1-20260201 5.1-20260201 5.1-20251201
+		5.1-0a1b2c3 minor:5.2-9f8e7d6 5.1-fffffff 5.2-9f8e7d6
+		lts-4.0 minor:lts-4.1 lts-4.1 edge-4.2 4.3
+		2026-01-30 minor:2026-02-01 2026-02-01 2026.03.01
+		pr-12 none pr-13
+		1234567 none 2345678
+		latest none 1.0
+	END
+	is "$(cat wrong)" ''
+}
+
+@test "a patch raises only the last number" {
+	for tags in '1.2.3 1.2.10' 'v16.3-alpine v16.4-alpine' '16 16'; do
+		perl helper is-patch "a:${tags% *}" "a:${tags#* }" || fail "$tags is refused"
+	done
+	for tags in '1.2.3 1.3.3' '1.2.3 1.2.2' '1.2.3 1.2.4-debug' '1.2.3 1.2.4.1' '16 17' 'latest latest' 'os-3.1 os-3.1'; do
+		! perl helper is-patch "a:${tags% *}" "a:${tags#* }" || fail "$tags passes for a patch"
+	done
+}
+
+@test "only whole names of images are replaced" {
+	text=$'x-image: &i a:N\r\n  image: "a:N" # image: a:1\n  b: {image: a:N, command: a:1}\n  image: a:10\n  image: b/a:1'
+	is "$(printf %s "${text//N/1}" | perl helper replace a:1 a:2 a:2 a:3)" "${text//N/2}"
+}
+
+@test "the best of each series is found, sparingly" {
+	start_registry '1.0.0 2023' '1.0.1 2025' '1.0.2 2025' '1.1.0 2025' '1.8.0 2025 - s390x' '1.9.0 2020' '2.0.0 2025'
+	runs app:1.0.0
+	is "$(found)" 'major 2.0.0 minor 1.1.0 patch 1.0.2'
+	: >requests
+	has "$(report)" '"in":["compose.yaml"]'
+	is "$(cat requests)" ''
+
+	step="an earlier candidate stays, with its age, and is not fetched again"
+	sed -i 's/"seen":"[0-9]*"/"seen":"5"/g' STATE/*
+	echo '1.0.3 2025' >>tags
+	is "$(found)" 'major 2.0.0 minor 1.1.0 patch 1.0.3 patch 1.0.2'
+	has "$(report)" '"seen":"5","tag":"1.0.2"'
+	is "$(grep -c 'GET.*/manifests/' requests)" 2
+}
+
+@test "a login goes to no other address" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	is "$(found)" 'minor 1.1'
+	has "$(grep token requests)" 'Basic bG9naW4='
+	echo realm >fault
+	is "$(found)" 'minor 1.1'
+	is "$(grep ^127.0.0.2 requests | cut -d ' ' -f 4 | uniq)" None
+}
+
+@test "a part of the list is no answer" {
+	start_registry '1.0 2023' '1.1 2025'
+	runs app:1.0
+	echo cut >fault
+	is "$(found)" 'its answer is cut short'
+	echo limit >fault
+	has "$(found)" 'HTTP 429'
+}
+
+@test "a new digest is major unless a version says otherwise" {
+	start_registry
+	while read -r image old new wanted; do
+		runs "$image" "$old"
+		echo "${image#*:} 2025 $new" >tags
+		is "$image $old $new $(found | cut -d ' ' -f 1)" "$image $old $new $wanted"
+	done <<-'END'
+		app:latest - - major
+		app:latest 1.2 v1.3.0-ls4 digest
+		app:latest 1.2 2.0 major
+		app:latest 1.2 1.1
+		app:latest 24.04 24.04 major
+		app:3 - - digest
+		mariadb:11 11.4.1 11.8.1 major
+	END
+}
+
+@test "files of others are left alone" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	git init -q shop
+	touch shop/other
+	git -C shop add other
+	has "$(report)" '"in":'
+	git -C shop add compose.yaml
+	has "$(report)" '"fixed":"git tracks'
+	sed -i 's/:1.0/:${TAG}/' shop/compose.yaml
+	has "$(report)" '"fixed":"its name comes from a variable'
+	echo 'never shop-*' >LIB/boundary
+	is "$(report)" ''
+}
+
+@test "root does not read the answers of a registry" {
+	[ "$(id -u)" = 0 ] || skip "this needs root"
+	is "$(echo 'print without_rights(60, sub { "$< $> $( $)" })' | cat functions - | perl | tr ' ' '\n' | uniq)" 65533
+}
+
+@test "the menu of a row proposes to skip the version, or to stay on the series" {
+	export OPSDECK_STATE=$tmp/state
+	git init -q -b main ops
+	mkdir ops/checks
+	sed -n 's/^ *\({.*traefik\)/\1/p' "$src/checks/image-updates/samples/week.yml" >image-updates.images.out
+	cd ops
+	cp -r "$src"/checks/{reachable,image-updates} checks
+	printf 'estate: images\nhosts:\n  a: {transport: replay, replay: %s, tags: [compose]}\n' "$tmp" >fleet.yml
+	git add -A && git commit -qm "an estate"
+	sweep
+	menu='wait-for operator;command;type updates;key enter;wait-for v3.2.0;filter;type v3.2.0;key enter;bottom;propose;wait-for traefik:v3.2.0 on a'
+	run_cockpit 120x30 "$menu;key t;wait-for image_series"
+	has "$(cat "$tmp/screen")" 'stay on the series traefik:2 on a'
+}
