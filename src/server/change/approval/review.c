@@ -128,11 +128,14 @@ static int make_review(
 		read_references(&references, core, &c->p, e) ||
 		rejections_topic(&topic, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
-		binding_make(&c->row.binding, core, c, targets, e) ||
-		!(snap = core_snapshot(core, e)))
+		binding_make(&c->row.binding, core, c, targets, e))
+		return -1;
+	/* This replaces the server's snapshot, so it must come before that is borrowed. */
+	failure = change_find_failed_version(core, &c->row.binding, false);
+	if (!(snap = core_snapshot(core, e)))
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
-	if ((failure = change_find_failed_version(core, &c->row.binding, false)))
+	if (failure)
 		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
