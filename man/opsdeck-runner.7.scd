@@ -75,7 +75,7 @@ never /etc/nginx/tls/*
 may file write /etc/motd
 may file write /srv/www/* owner=www-data mode=0644
 may unit reload nginx.service
-may package upgrade *
+may package upgrade * offer=* except=*
 inspect *
 inspect journal nginx.service
 inspect log /var/log/nginx/*error.log

@@ -15,12 +15,7 @@ apt() {
 # dpkg does not bring back a configuration file that a file step has removed, and the package may fail without it.
 with_missing='-o Dpkg::Options::=--force-confmiss'
 
-# Proxmox supports only full upgrades, because its new packages often replace old ones.
-if is_node; then
-	upgrade_all=dist-upgrade with_removals='upgrade all'
-else
-	upgrade_all='--with-new-pkgs upgrade' with_removals='use do: install'
-fi
+daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
 
 # Run apt, and print the end of its output only if it fails.
 run_apt() {
@@ -37,7 +32,7 @@ simulate() {
 	local said
 	if ! said=$(apt --simulate "$@" 2>&1); then
 		refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ' |
-			sed -e "/remove is disabled/s/[.]*\$/; to allow that, $with_removals/" \
+			sed -e "/remove is disabled/s/[.]*\$/; to allow that, use do: full-upgrade for all, or do: install/" \
 				-e '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
 	fi
 	printf '%s\n' "$said" | sed -nE -e 's/^Inst (\S+) \[(\S+)\] \((\S+).*/\1 \2 \3/p' \
@@ -46,9 +41,97 @@ simulate() {
 
 # Print the packages that an upgrade of all leaves at an old version.
 kept_back() {
-	if [ "$verb $object" = 'upgrade all' ]; then
+	if [ "$object" = all ]; then
+		apt --simulate dist-upgrade 2>/dev/null | moved=$(present) awk '
+			BEGIN { split(ENVIRON["moved"], names); for (i in names) moved[names[i]] }
+			/^[^ ]/ { listed = /kept back|deferred|be upgraded/; next }
+			listed { for (i = 1; i <= NF; i++) if (!($i in moved)) print $i }'
+	fi
+}
+
+# Print the packages that the simulation on standard input removes.
+removals() {
+	awk '$3 == "-" { print $1 }'
+}
+
+# Print the database servers that the simulation on standard input takes to another major version.
+# The check updates has the same rule.
+database_majors() {
+	awk 'function series(version, numbers) {
+			sub(/^[0-9]+:/, "", version)
+			split(version, numbers, /[^0-9]+/)
+			return numbers[1] ($1 ~ /^(mariadb|mysql|mongodb)/ ? "." numbers[2] : "")
+		}
+		$1 ~ /^(postgresql|(mariadb|mysql|mysql-community|mongodb-org|redis)-server|influxdb|elasticsearch)$/ &&
+			$2 != "-" && $3 != "-" && series($2) != series($3) { print $1 }'
+}
+
+# simulate_all NAME...: simulate an upgrade of all but these packages.
+simulate_all() {
+	local moves name
+	# Not local: the trap runs after this function has returned.
+	pins=$(mktemp)
+	trap 'rm -f "$pins"' EXIT
+	for name; do
+		if [ "$(installed "$name")" != - ]; then
+			dpkg-query -W -f 'Package: src:${source:Package}:any\nPin: version ${Version}\nPin-Priority: 1001\n\n' "$name"
+		fi
+	done >"$pins"
+	cat /etc/apt/preferences >>"$pins" 2>/dev/null || true
+	moves=$(simulate -o "Dir::Etc::Preferences=$pins" dist-upgrade) || exit
+	# Proxmox supports only full upgrades, because its new packages often replace old ones.
+	if [ "$verb" = upgrade ] && [ -n "$(echo "$moves" | removals)" ] && ! is_node; then
+		moves=$(simulate -o "Dir::Etc::Preferences=$pins" --with-new-pkgs upgrade) || exit
+	fi
+	for name; do
+		if echo "$moves" | cut -d ' ' -f 1 | grep -qxF "$name"; then
+			refuse "apt cannot upgrade the other packages without changing $name: name them instead of all"
+		fi
+	done
+	echo "$moves"
+}
+
+# is_possible SIMULATION: true if apt can still make exactly these changes.
+is_possible() {
+	local state
+	state=$(echo "$1" | sed 's/^/simulation /')
+	# shellcheck disable=SC2046 # a list of words
+	[ -n "$1" ] && [ "$(simulate install $(exact 3) 2>/dev/null)" = "$1" ]
+}
+
+# An offer may run days after its review, when apt would choose more. So its first simulation is saved,
+# and used for as long as it is possible. Any other result makes an approval outdated.
+simulate_offer() {
+	local saved moves majors
+	saved=$var/upgrades/$(echo "$verb $p_offer $p_except" | sum)
+	if moves=$(cat "$saved" 2>/dev/null) && is_possible "$moves"; then
+		touch "$saved"
+		echo "$moves"
+		return
+	fi
+	moves=$(simulate_all "$@") || exit
+	majors=$(echo "$moves" | database_majors)
+	if [ -n "$majors" ]; then
 		# shellcheck disable=SC2086 # a list of words
-		apt --simulate $upgrade_all 2>/dev/null | awk '/^[^ ]/ { listed = /kept back|deferred/; next } listed'
+		moves=$(simulate_all "$@" $majors) || exit
+	fi
+	mkdir -p "${saved%/*}"
+	echo "$moves" >"$saved"
+	# The read key gets here too, and must not be able to fill the disk.
+	# shellcheck disable=SC2012 # the names are hashes
+	(cd "${saved%/*}" && ls -t | tail -n +101 | xargs -r rm -f)
+	echo "$moves"
+}
+
+# need_files SIMULATION: refuse if the lists name a file that the archive no longer has. What has not
+# arrived within the time of this phase is left to `apply`.
+need_files() {
+	local state
+	state=$(echo "$1" | sed 's/^/simulation /')
+	# shellcheck disable=SC2046 # a list of words
+	timeout 60 apt-get -qy --download-only install $(exact 3) >"$dir/apt" 2>&1 || true
+	if grep -q '^E: Failed to fetch' "$dir/apt"; then
+		refuse "the reviewed versions cannot be downloaded: refresh the package lists"
 	fi
 }
 
@@ -109,6 +192,14 @@ is_offered() {
 	apt-cache madison "$1" | grep -F " $2 |" | grep -q 'Packages$'
 }
 
+# Print NAME=VERSION for each old version that the archive no longer has. One call of apt can take a second.
+lost_versions() {
+	{
+		present | xargs -r apt-cache madison | grep 'Packages$' || true
+		old simulation
+	} | awk '$2 == "|" { offered[$1, $3]; next } $2 != "-" && !(($1, $2) in offered) { print $1 "=" $2 }'
+}
+
 # Print "PATH MD5" for the configuration files of these packages.
 conffiles() {
 	if [ $# != 0 ]; then
@@ -116,31 +207,90 @@ conffiles() {
 	fi
 }
 
+# The services that have loaded a file of these packages. An account can name the cgroups below that of
+# its service, so only the first service in a path counts.
+loading_services() {
+	[ $# != 0 ] || return 0
+	# shellcheck disable=SC2062 # the argument is a path
+	dpkg-query -L "$@" 2>/dev/null | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
+		sed 's/maps$/cgroup/' | xargs -r cat 2>/dev/null |
+		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
+}
+
 # The running services that these packages contain, or that have loaded one of their files.
 services() {
-	local files maps unit
+	local unit
 	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
 		return 0
 	fi
-	files=$(dpkg-query -L "$@" 2>/dev/null) || true
-	maps=$(
-		set +f
-		# shellcheck disable=SC2062 # the argument is a path
-		printf '%s\n' "$files" | grep -E '[.]so\b|bin/|libexec/' | grep -lsFf - /proc/[0-9]*/maps
-	) || true
 	{
-		printf '%s\n' "$files" | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
-		if [ -n "$maps" ]; then
-			# An account can name the cgroups below its own, and systemctl takes patterns.
-			# shellcheck disable=SC2046 # a list of words
-			sed -n 's|^[^:]*:[^:]*:/system[.]slice\(/.*\)*/\([A-Za-z0-9_.@:\\-]*[.]service\).*|\2|p' \
-				$(echo "$maps" | sed 's/maps$/cgroup/') 2>/dev/null || true
-		fi
+		dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+		loading_services "$@"
 	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | while read -r unit; do
 		if systemctl -q is-active -- "$unit"; then
 			echo "$unit"
 		fi
 	done
+}
+
+# For refuse_barred_unit.
+refuse_barred() {
+	local name
+	for name; do
+		! is_barred "$name" || refuse "the boundary bars $name"
+	done
+}
+
+# remedy UNIT: print how an offer gets a service off its old files: by a restart, by a reboot if a restart
+# would end sessions, guests, the network or a vote, or not at all.
+remedy() {
+	local how=restart
+	case $1 in
+	*getty* | ssh*@* | *@*:* | *@[0-9]*-[0-9]* | unattended-upgrades.* | rc-local.*) how=none ;;
+	# With a broken configuration, sshd would not come back.
+	ssh.service) sshd -t >/dev/null 2>&1 || how=none ;;
+	fail2ban.* | crowdsec.*) ;;
+	dbus* | [gx]dm* | sddm.* | lightdm.* | wpa_supplicant* | frr.* | bird* | ovs* | opsdeck* | vault.* | openbao.*) how=reboot ;;
+	docker.* | containerd.* | k3s* | kubelet.* | lx[cd]* | incus* | libvirt* | virtlo* | qemu* | qmeventd.*) how=reboot ;;
+	corosync.* | pacemaker.* | pve-* | *watchdog* | ceph* | gluster* | *iscsi* | nfs-* | multipathd.*) how=reboot ;;
+	*)
+		if names_access "$1"; then
+			how=reboot
+		# A job must not run twice, and a container has files of its own under the same names.
+		elif systemctl show -- "$1" | grep -Eq -e '^(Type=oneshot|Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer)' \
+			-e '^Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
+			how=none
+		fi
+		;;
+	esac
+	(refuse_barred_unit "$1") 2>/dev/null || how=none
+	echo $how
+}
+
+# Print "REMEDY UNIT" for each service that an offer leaves with old files.
+remedies() {
+	local unit
+	[ -n "$p_offer" ] || return 0
+	# shellcheck disable=SC2046 # a list of words
+	for unit in $(loading_services $(present)); do
+		echo "$(remedy "$unit") $unit"
+	done
+}
+
+# Deal with the services that the packages have not restarted themselves.
+restart_services() {
+	local how unit
+	while read -r how unit; do
+		if ! grep -qxF "$unit $(invocation "$unit")" "$dir/units"; then
+			continue
+		elif [ "$how" = restart ]; then
+			echo "$unit" >>"$dir/restarted"
+			timeout 600 systemctl try-restart -- "$unit" || refuse "$unit does not start with the new packages"
+			echo "$unit was restarted"
+		elif [ "$how" = reboot ]; then
+			touch /run/reboot-required
+		fi
+	done <"$dir/remedies"
 }
 
 # list TEXT WORD...: print one line, unless there are no words.
@@ -178,42 +328,24 @@ invocation() {
 	systemctl show --value -p InvocationID -- "$1"
 }
 
-# ---- phases
-
-do_state() {
-	local unfinished moves name
-	need_root
-	command -v apt-get >/dev/null || refuse "this host has no apt"
-	if [ "$verb" = refresh ]; then
-		[ "$object" = all ] || refuse "refresh takes only the name all"
-		return
-	fi
-	if [ "$verb" = upgrade ]; then
-		need_idle_node
-	fi
-	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
-		true
-	if [ -n "$unfinished" ]; then
-		refuse "dpkg has not finished ${unfinished%% *}: run \`dpkg --configure -a\` there"
-	fi
-	# shellcheck disable=SC2086 # a list of words
+check_words() {
 	case $verb:$object:$p_version in
-	upgrade:all:) moves=$(simulate $upgrade_all) ;;
-	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
-	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
-	install:*:) moves=$(simulate install $names) ;;
-	install:*) moves=$(simulate_version) ;;
-	remove:*)
-		# shellcheck disable=SC2086 # a list of words
-		moves=$(simulate remove $names)
-		if echo "$moves" | grep -q ' [^-]\S*$'; then
-			refuse "apt would install other packages instead: install those first"
-		fi
-		;;
+	*upgrade:all: | refresh:all:) ;;
+	full-upgrade:* | refresh:*) refuse "$verb takes only the name all" ;;
+	*) [ -z "$p_offer$p_except" ] || refuse "offer and except are only for an upgrade of all" ;;
 	esac
+}
+
+# check_moves SIMULATION: refuse what the step's words, or the boundary, do not allow.
+check_moves() {
+	local moves="$1" name
 	name=$(printf '%s\n' "$moves" | awk '$1 ~ /^(proxmox-ve|pve-manager)$/ && $3 == "-" { print $1; exit }')
 	if [ -n "$name" ]; then
 		refuse "apt would remove $name, and so Proxmox itself: check that the package sources of Debian and Proxmox are complete and for the same release"
+	fi
+	name=$(echo "$moves" | removals | head -n 1)
+	if [ "$verb" = upgrade ] && [ -n "$name" ]; then
+		refuse "apt would remove $name: to allow that, use do: full-upgrade"
 	fi
 	# The runner has checked only the named packages against the boundary. Check their
 	# dependencies too.
@@ -226,6 +358,45 @@ do_state() {
 			refuse "apt would remove $name too: name it in the step"
 		fi
 	done
+}
+
+# ---- phases
+
+do_state() {
+	local unfinished moves
+	need_root
+	command -v apt-get >/dev/null || refuse "this host has no apt"
+	check_words
+	case $verb in
+	refresh) return ;;
+	*upgrade) need_idle_node ;;
+	esac
+	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
+		true
+	if [ -n "$unfinished" ]; then
+		refuse "dpkg has not finished ${unfinished%% *}: run \`dpkg --configure -a\` there"
+	fi
+	# shellcheck disable=SC2046,SC2086 # a list of words
+	case $verb:$object:$p_version$p_offer in
+	*upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
+	*upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
+	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
+	install:*:) moves=$(simulate install $names) ;;
+	install:*) moves=$(simulate_version) ;;
+	remove:*)
+		# shellcheck disable=SC2086 # a list of words
+		moves=$(simulate remove $names)
+		if echo "$moves" | grep -q ' [^-]\S*$'; then
+			refuse "apt would install other packages instead: install those first"
+		fi
+		;;
+	esac
+	check_moves "$moves"
+	# Only a job has a directory. A review downloads nothing.
+	if [ -n "$p_offer" ] && [ -n "$moves" ] && [ "$dir" != /nonexistent ]; then
+		need_files "$moves"
+	fi
 	if [ -n "$moves" ]; then
 		echo "$moves" | sed 's/^/simulation /'
 	fi
@@ -255,6 +426,17 @@ show_revert() {
 	esac
 }
 
+# shellcheck disable=SC2046 # lists of words
+show_services() {
+	local all
+	if [ -z "$p_offer" ]; then
+		list 'warn services that use it, and may need a restart:' $(services $(present))
+	fi
+	all=$(remedies)
+	list 'note the services that use it are restarted, at present:' $(echo "$all" | sed -n 's/^restart //p')
+	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p')
+}
+
 show_side_effects() {
 	local lock=/var/lib/dpkg/lock-frontend inode pid line name
 	if ! inode=$(stat -c %i $lock 2>/dev/null); then
@@ -275,8 +457,7 @@ show_side_effects() {
 			echo "${line% *}"
 		fi
 	done)
-	# shellcheck disable=SC2046 # a list of words
-	list 'warn services that use it, and may need a restart:' $(services $(present))
+	show_services
 	if [ -e /run/reboot-required ]; then
 		echo "warn the host already needs a reboot"
 	fi
@@ -294,10 +475,10 @@ show_side_effects() {
 show_extent() {
 	if [ "$verb" != remove ]; then
 		# shellcheck disable=SC2046 # a list of words
-		list 'warn apt REMOVES' $(old simulation | awk '$3 == "-" { print $1 }')
+		list 'warn apt REMOVES' $(old simulation | removals)
 	fi
 	# shellcheck disable=SC2046 # a list of words
-	list 'warn KEPT BACK by a hold or by dependencies (name them in a step to learn why):' $(kept_back)
+	list 'warn KEPT BACK by a hold, by dependencies or by this step (name them in a step to learn why):' $(kept_back)
 	if is_node && [ "$verb" = upgrade ] && [ "$object" != all ]; then
 		echo "warn Proxmox expects all packages of a node to be upgraded together"
 	fi
@@ -307,7 +488,11 @@ do_show() {
 	local name from to lost
 	if [ "$verb" = refresh ]; then
 		echo "rollback the lists stay refreshed"
-		echo "revert"
+		if [ -n "$p_daily" ]; then
+			echo "note apt will refresh the lists every day, until you remove $daily_file"
+		else
+			echo "revert"
+		fi
 		return
 	fi
 	old simulation | while read -r name from to; do
@@ -324,17 +509,13 @@ do_show() {
 		echo "revert"
 		return
 	fi
-	lost=$(old simulation | while read -r name from _; do
-		if [ "$from" != - ] && ! is_offered "$name" "$from"; then
-			echo "$name=$from"
-		fi
-	done)
+	lost=$(lost_versions)
 	# shellcheck disable=SC2086 # a list of words
 	list 'warn NO ROLLBACK: the archive no longer has' $lost
 	if [ -z "$lost" ]; then
 		echo "rollback the old versions are installed, and new packages removed"
 	fi
-	for name in $(old simulation | awk -v verb="$verb" 'verb != "upgrade" || $3 == "-" { print $1 }'); do
+	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade/ || $3 == "-" { print $1 }'); do
 		if names_access "$name"; then
 			show_access
 			break
@@ -352,6 +533,7 @@ do_save() {
 	for unit in $(services $(present)); do
 		echo "$unit $(invocation "$unit")"
 	done >"$dir/units"
+	remedies >"$dir/remedies"
 }
 
 # What needs attention is printed first, because long output is cut.
@@ -359,6 +541,10 @@ do_apply() {
 	local moves name unit run line
 	if [ "$verb" = refresh ]; then
 		run_apt --error-on=any update
+		if [ -n "$p_daily" ]; then
+			echo 'APT::Periodic::Update-Package-Lists "1";' >$daily_file
+			systemctl -q is-active apt-daily.timer || echo "NO DAILY REFRESH until apt-daily.timer is started"
+		fi
 		return
 	fi
 	# shellcheck disable=SC2046 # a list of words
@@ -384,6 +570,7 @@ do_apply() {
 		# shellcheck disable=SC2086 # a list of words
 		apt-mark manual $names >/dev/null
 	fi
+	restart_services
 	if [ -e /run/reboot-required ] || [ -n "$(needs_boot)" ]; then
 		echo "A REBOOT IS NEEDED"
 	fi
@@ -445,4 +632,12 @@ do_undo() {
 		refuse "$wrong"
 	fi
 	echo "the old versions are back"
+}
+
+do_settle() {
+	if [ -s "$dir/restarted" ]; then
+		xargs -d '\n' systemctl reset-failed -- <"$dir/restarted" 2>/dev/null || true
+		xargs -d '\n' timeout 600 systemctl restart -- <"$dir/restarted"
+		echo "the services were restarted again"
+	fi
 }

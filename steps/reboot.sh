@@ -14,6 +14,36 @@ reason() {
 	fi
 }
 
+# Print why this host cannot boot without a person, or nothing. The step reboot and the check updates
+# have the same function.
+boot_passphrase() {
+	local name device key options
+	if [ -e /etc/crypttab ] && [ ! -r /etc/crypttab ]; then
+		echo "an encrypted disk may need a passphrase at boot"
+	fi
+	grep -s '^\s*[^#[:space:]]' /etc/crypttab | while read -r name device key options; do
+		case ${key:-none},$options, in
+		*,noauto,*) continue ;;
+		*,keyscript=*decrypt_keyctl,* | *,tpm2-pin=[yt1]*) ;;
+		*,tpm2-device=* | *,keyscript=*) continue ;;
+		none,* | -,*) ;;
+		*) continue ;;
+		esac
+		# Only root can ask whether Clevis unlocks this very disk.
+		if command -v clevis-luks-list >/dev/null &&
+			{ [ "$(id -u)" != 0 ] || clevis luks list -d "$(findfs "$device")" 2>/dev/null | grep -q .; }; then
+			continue
+		fi
+		if [ ! -e "/etc/cryptsetup-keys.d/$name.key" ]; then
+			echo "the encrypted disk $name needs a passphrase at boot"
+		fi
+	done
+	# A dataset whose key is not loaded, such as a received backup, is not needed now either.
+	if [ -e /sys/module/zfs ] && zfs list -H -o keylocation,keystatus 2>/dev/null | grep -q '^prompt\savailable'; then
+		echo "a ZFS dataset needs a passphrase at boot"
+	fi
+}
+
 guests_unit=/etc/systemd/system/opsdeck-guests.service
 guests_link=/etc/systemd/system/multi-user.target.wants/opsdeck-guests.service
 
@@ -73,10 +103,12 @@ do_state() {
 		refuse "opsdeck's server runs here, and would not start again: enable opsdeck.service first"
 	fi
 	need_idle_node
-	# A guest may be restarted with its node, earlier in the same change.
-	if is_node || ! systemd-detect-virt -q; then
+	# A guest may be restarted with its node, earlier in the same change. With if-needed, a boot
+	# since the review does no harm.
+	if [ "$object" = now ] && { is_node || ! systemd-detect-virt -q; }; then
 		echo "boot $(cat /proc/sys/kernel/random/boot_id)"
 	fi
+	boot_passphrase | sed 's/^/attended /'
 	corosync-qnetd-tool -l 2>/dev/null | awk '$1 == "Cluster" { name = $2 } $1 == "Node" { n[name]++ }
 		END { for (name in n) print "voters", n[name], name }' | tr -d '":' | sort
 }
@@ -106,9 +138,7 @@ do_show() {
 	if systemctl -q is-active opsdeck.service; then
 		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"
 	fi
-	if grep -qs '^[^#]\S*\s\+\S\+\s\+\(none\|-\)\(\s\|$\)' /etc/crypttab; then
-		echo "warn an encrypted disk may wait for its passphrase"
-	fi
+	old attended | sed 's/^/warn /'
 }
 
 # A program can delay the shutdown, so /run/opsdeck-reboot tells the server that it is pending.

@@ -6,7 +6,7 @@ about: >
   was given.
 applies: {tags: [qnetd]}
 every: 60s
-verify: {within: 2m, stays: 10s, after: 'package upgrade *'}
+verify: {within: 2m, stays: 10s, after: 'package *upgrade *'}
 view: quorum
 fail_after: 2
 params:

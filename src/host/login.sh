@@ -135,8 +135,8 @@ offer_boundary_lines() {
 		say line read /var/spool/cron/crontabs/root
 	fi
 	if has_program apt-get; then
-		say line may package refresh all
-		say line may package upgrade '*'
+		say line may package refresh all daily=true
+		say line may package upgrade '*' 'offer=*' 'except=*'
 	fi
 	systemctl list-units --type=service --state=running,failed --plain --full --no-legend 2>/dev/null |
 		with_parents | sort -u | while read -r unit; do

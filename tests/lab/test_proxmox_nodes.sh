@@ -83,14 +83,16 @@ accept >/dev/null
 
 say "a review shows what apt removes and what it keeps back"
 look_at '{package: all, do: upgrade, host: node1}'
+holds "$view" 'apt would remove lab-old' "a node is not upgraded in part"
+look_at '{package: all, do: full-upgrade, host: node1}'
 holds "$view" 'apt REMOVES lab-old' "a node"
 lacks "$view" 'KEPT BACK' "a node"
 look_at '{package: all, do: upgrade, host: store1}'
 holds "$view" 'KEPT BACK[^:]*: pve-manager' "another host"
 look_at '{package: pve-manager, do: upgrade, host: node1}'
-holds "$view" 'to allow that, upgrade all' "a single package"
+holds "$view" 'to allow that, use do: full-upgrade' "a single package"
 publish node1 '*'
-for step in 'all, do: upgrade' 'lab-common, do: install' 'proxmox-ve, do: remove'; do
+for step in 'all, do: full-upgrade' 'lab-common, do: install' 'proxmox-ve, do: remove'; do
 	look_at "{package: $step, host: node1}"
 	holds "$view" 'apt would remove proxmox-ve' "Proxmox itself is protected"
 done
@@ -106,7 +108,7 @@ end_backup
 
 say "one proposal upgrades and reboots everything, and the server goes on after each of its own reboots"
 since=$(date +%s) order='hosts: [node1, store1, bastion, node2]'
-look_at "{package: all, do: upgrade, $order}, {reboot: if-needed, $order}" 'verify: [{command: [/bin/true], host: node1}]'
+look_at "{package: all, do: full-upgrade, $order}, {reboot: if-needed, $order}" 'verify: [{command: [/bin/true], host: node1}]'
 holds "$view" 'node1, then store1, then bastion, then node2' "the order"
 holds "$view" 'all guests and services must work as before' "what is compared"
 begin_change
@@ -122,8 +124,6 @@ same "$(events bastion)" 'down,upgrade,down' "what happened on the bastion"
 for host in web1 web2; do answers_ssh $host || fail "$host is not back"; done
 same "$(cd "$pve/running" && echo *)" '100 101 102 200' "the guests that run"
 holds "$(ops_git log -1 --format=%B main)" "^Proposal: $id\$" "the commit"
-look_at '{package: all, do: upgrade, host: store1}'
-holds "$view" 'KEPT BACK[^:]*: pve-manager' "a second upgrade"
 
 say "a reboot waits for a backup that has just begun, and raises no alarm"
 touch "$pve/vzdump.slow" "$pve/200.broken"

@@ -102,7 +102,7 @@ with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
 @test "an upgrade that removes sudo can lock people out" {
 	said=$(
 		with_step package <<-'END'
-			for name in list show_extent show_revert show_side_effects is_offered; do eval "$name() { true; }"; done
+			for name in list show_extent show_revert show_side_effects lost_versions; do eval "$name() { true; }"; done
 			old() { echo "$state"; }
 			names_access() { [ "$1" = sudo ]; }
 			show_access() { echo "access $state"; }
@@ -111,4 +111,19 @@ with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
 		END
 	)
 	is "$(grep ^access <<<"$said")" "access sudo 1 -"
+}
+
+@test "a disk that needs a passphrase is recognized, by the step and the check alike" {
+	function_of() { sed -n "s|/etc/|$tmp/|g; s|/sys/module/zfs|$tmp|; /^boot_passphrase/,/^}/p" "$src/$1"; }
+	ask() { PATH=$tmp:$PATH sh -efuc "$(function_of steps/reboot.sh); boot_passphrase" | sed 's/ needs.*//; s/.* //' | xargs; }
+	program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$tmp/$1"; }
+	is "$(function_of checks/updates/apt.sh)" "$(function_of steps/reboot.sh)"
+	printf '%s\n' '# old /dev/a' 'bare /dev/a' ' root UUID=1 none luks' 'dash /dev/a - luks' 'file /dev/a /key luks' \
+		'tpm /dev/a none tpm2-device=auto' 'pin /dev/a - tpm2-device=auto,tpm2-pin=yes' 'usb /dev/a none luks,noauto' \
+		'cached /dev/a group keyscript=decrypt_keyctl' >"$tmp/crypttab"
+	program zfs "printf 'prompt\tunavailable\nfile:///key\tavailable\n'"
+	command -v clevis || is "$(ask)" "bare root dash pin cached"
+	for name in clevis clevis-luks-list findfs; do program $name 'echo 1: tang'; done
+	program zfs "printf 'prompt\tavailable\n'"
+	is "$(ask)" dataset
 }

@@ -31,8 +31,8 @@ static const char *const key_files[] = {"/root/.ssh/authorized_keys", "/root/.ss
 static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
-		"read /var/spool/cron/crontabs/root", "may package refresh all",
-		"may package upgrade *", "inspect container,container-log *",
+		"read /var/spool/cron/crontabs/root", "may package refresh all daily=true",
+		"may package upgrade * offer=* except=*", "inspect container,container-log *",
 		"inspect log /var/log/nginx/*error.log", "inspect log /var/log/apache2/*error.log"};
 	bool known =
 		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&

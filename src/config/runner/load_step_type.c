@@ -28,6 +28,11 @@ static bool is_word(const char *s)
 	return *s && strlen(s) <= 32 && !s[strspn(s, "abcdefghijklmnopqrstuvwxyz")];
 }
 
+static bool is_verb(const char *s)
+{
+	return *s && *s != '-' && !s[strspn(s, "abcdefghijklmnopqrstuvwxyz-")];
+}
+
 static bool is_free_name(const char *s)
 {
 	return !str_in(s, reserved) && is_word(s);
@@ -81,7 +86,7 @@ static int read_subset(const struct load *l, const struct doc *top, const char *
 	const struct step_type *k, struct strs *out)
 {
 	if (load_texts(l, top, "the step type",
-		    &(struct load_text){key, false, 32, .ok = is_word, .want = WORD_WANT}, true,
+		    &(struct load_text){key, false, 32, .ok = is_verb, .want = WORD_WANT}, true,
 		    out))
 		return -1;
 	for (size_t i = 0; i < out->n; i++)
@@ -113,7 +118,7 @@ static int read_does(const struct load *l, const struct doc *does, struct step_t
 
 static int read_verbs(const struct load *l, const struct doc *top, struct step_type *k)
 {
-	static const struct load_text verbs = {"verbs", true, 32, .ok = is_word, .want = WORD_WANT};
+	static const struct load_text verbs = {"verbs", true, 32, .ok = is_verb, .want = WORD_WANT};
 	CLEANUP(strs_finish) struct strs usual = {0};
 
 	if (load_texts(l, top, "the step type", &verbs, true, &k->verbs) ||
