@@ -89,6 +89,7 @@ scenes:
     services.host.out: |
       {"name": "https://www.example.org/", "container": "caddy", "result": "answered", "text": "HTTP 200", "ms": "31"}
     updates.apt.out: |
+      Unenrolled
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
       Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
       Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
@@ -173,6 +174,7 @@ scenes:
       restored: 3
       width: 2048
     updates.apt.out: |
+      Unenrolled
       Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
       Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
       Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
@@ -245,6 +247,7 @@ scenes:
       Id=postgresql.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     updates.apt.out: |
+      Unenrolled
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     restic.snapshots@%2Fmnt%2Frestic.out: |
       [
@@ -337,6 +340,7 @@ scenes:
       Id=postfix.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     updates.apt.out: |
+      Unenrolled
       Inst postfix [3.10.4-1] (3.10.5-1 Debian:13.2/stable [amd64])
       Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     tls-endpoints.endpoints@mail.example.org.out: |

@@ -100,7 +100,7 @@ ok: >
   else "no reboot needed (services are only checked with needrestart)" end
 columns:
   - name: reboot
-    view: [updates, fleet]
+    view: fleet
     position: 50
     help: whether a new kernel, new microcode or a package needs a reboot
     value: >

@@ -8,7 +8,6 @@ system: unattended-upgrades
 list: 1
 applies: {tags: [linux]}
 every: 1h
-view: updates
 params:
   unattended_days: {type: number, unit: days, default: 3, help: how old the last run may be}
 commands:

@@ -2,20 +2,22 @@ title: Pending updates
 about: >
   Available updates that are not installed, according to the host's own package lists, and whether these lists are there
   and up to date; packages on hold count too (apt, dnf, zypper, apk and pacman). apk and pacman do not mark security
-  updates.
+  updates. Those of apt arrive as proposals, and are an alarm only once they have waited too long.
 system: Package updates
 list: 1
 applies: {tags: [linux]}
 every: 1h
 view: updates
 params:
+  updates_days: {type: number, unit: days, default: 10, help: how long a proposed update may wait before it counts as missing}
+  updates_skip: {type: list, help: 'versions that are not proposed, each PACKAGE=VERSION'}
   updates_security_crit: {type: integer, unit: count, default: 25,
     help: critical when this many security updates are missing}
   updates_warn: {type: integer, unit: count, default: 100, help: warn when this many other updates are missing}
   updates_lists_days: {type: number, unit: days, default: 7, help: how old the package lists may be}
 commands:
   apt:
-    argv: [/usr/bin/apt-get, -s, --ignore-hold, -o, "Debug::NoLocking=true", dist-upgrade]
+    script: apt.sh
     present: /usr/bin/apt-get
     exits: [0, 100]
     timeout: 30s
@@ -104,8 +106,83 @@ commands:
     present: /usr/bin/pacman
     read: lines
 facts: |
-  # Inst curl [7.88.1-10+deb12u12] (7.88.1-10+deb12u14 Debian-Security:12/stable-security [amd64])
-  [.apt.value | list[] | select(startswith("Inst "))] as $apt
+  # The words after $key, for each line of apt.sh that begins with it.
+  def lines_of($key): .[] | select(startswith($key + " ")) | words[1:];
+  # curl [7.88.1-10+deb12u12] (7.88.1-10+deb12u14 Debian-Security:12/stable-security [amd64])
+  # A new dependency has no old version, and is not an update of its own.
+  def upgrade: select(length > 2 and (.[1] | startswith("[")))
+    | {what: .[0], from: .[1][1:-1], to: .[2][1:], origin: (.[3:] | join(" ") | split(")")[0] // "")};
+  # The indented lines "NAME (OLD => NEW)" list all updates, also those that apt leaves out.
+  def listed: .[] | select(contains(" => ")) | words | select(length == 4)
+    | {what: .[0], from: .[1][1:], to: .[3][:-1], origin: ""};
+  def by_package: map({key: .what, value: .}) | from_entries;
+  # The step package has the same rule.
+  def is_database_major:
+    def differs($count): [.from, .to | split(":")[-1] | [splits("[^0-9]+")][:$count]] | .[0] != .[1];
+    if .what | IN("postgresql", "redis-server", "influxdb", "elasticsearch") then differs(1)
+    else (.what | IN("mariadb-server", "mysql-server", "mysql-community-server", "mongodb-org-server")) and differs(2) end;
+  def is_skipped: "\(.what)=\(.to)" | one_of($params.updates_skip);
+  def notes_link($homepage):
+    if .origin | startswith("Debian") then "https://tracker.debian.org/pkg/\(.source)"
+    else $homepage | select(. != null and length < 100 and (startswith("https://") or startswith("http://"))) end;
+  # Packages from one source that have one version are left out together.
+  def leave_out(condition; change): [.[] | select(condition) | {source, from}] as $left
+    | map(if {source, from} | IN($left[]) then change | .except = true else . end);
+  # All updates of apt. Those that are only reported have why_not.
+  def apt_updates:
+    ([lines_of("Package") | {what: .[0], held: (.[1] == "hold"), source: .[2], homepage: .[3]}] | by_package) as $about
+    | [(listed, (lines_of("Held")[1:] | upgrade) | .why_not = "kept back by apt"), (lines_of("Inst") | upgrade)]
+    | [by_package[] | $about[.what | split(":")[0] // ""] as $package
+       | .source = ($package.source // .what)
+       | .notes = (notes_link($package.homepage) // null)
+       | .class = (if .origin | contains("ecurity") then "security" else "patch" end)
+       | if $package.held then .why_not = "on hold" else . end]
+    | leave_out(is_database_major; .class = "major" | .why_not = "a major version of a database: upgrade it by hand")
+    | leave_out(is_skipped; .why_not = "skipped");
+
+  # A number that changes with the versions.
+  def checksum: reduce (map("\(.what) \(.from) \(.to)") | join(" ") | explode[]) as $code
+    (0; . * 257 + $code | . - (. / 999999937 | floor) * 999999937) | tostring;
+  # Facts have a limited size, so the end of a long list becomes one entry.
+  def shortened($count): sort_by(.class != "security", .to != "removed", .what)
+    | if length > $count + 1 then .[:$count] + [{what: "\(length - $count) more packages", to: "set \(checksum)", class: .[$count].class}]
+      else . end
+    | map({what, from, to, class, notes});
+  def worst_class: if any(.[]; .class == "security") then "security" else .[0].class end;
+  def upgrade_title: length as $count | shortened(1)[0]
+    | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
+      + if $count > 1 then " and \($count - 1 | count_text("more package"; "more packages"))" else "" end;
+  def foresees_reboot: any(.[].what; IN("libc6", "dbus", "systemd", "proxmox-default-kernel") or endswith("-microcode")
+    or startswith("linux-image-") or startswith("proxmox-kernel-") or startswith("pve-kernel-"));
+  # The offer for the updates that can be installed. $host is {removed, except, reboot, attended}.
+  def upgrade_offer($host): ($host.reboot != null or foresees_reboot) as $reboots
+    | {name: "packages", class: worst_class, title: upgrade_title, updates: (. + $host.removed | shortened(100)),
+       reason: (["apt has \(length | count_text("update"; "updates")), \(map(select(.class == "security")) | length) of them for security.",
+         (select($reboots and $host.attended) | "Reboot the host yourself afterwards: \($host.attended).")] | join(" ")),
+       steps: [{package: "all", do: (if $host.removed == [] then "upgrade" else "full-upgrade" end), offer: checksum}
+               + if $host.except == [] then {} else {except: $host.except} end,
+         (select($reboots and $host.attended == null) | {reboot: "if-needed"})]};
+  def reboot_offer($host):
+    {name: "packages", class: "patch", title: "Reboot to finish earlier updates", reason: "Installed updates need a reboot.",
+     updates: [{what: "reboot", to: "after \($host.reboot | todate[:10])", class: "patch"}]}
+    + if $host.attended then {why_not: "reboot it yourself: \($host.attended)"} else {steps: [{reboot: "if-needed"}]} end;
+  # Debian refreshes the lists only if it is told to.
+  def refresh_offer:
+    {name: "package lists", class: "patch", title: "Refresh the package lists, now and every day",
+     reason: "The lists are from \(todate[:10]), so newer updates are not seen.",
+     updates: [{what: "package lists", to: "after \(todate[:10])", class: "patch"}],
+     steps: [{package: "all", do: "refresh", daily: true}]};
+  def reports: group_by(.why_not)[] | {name: .[0].why_not, why_not: .[0].why_not, class: worst_class, updates: shortened(25)};
+  def offers($apt; $old_lists):
+    {removed: [$apt | lines_of("Remv") | {what: .[0], from: .[1][1:-1], to: "removed", class: "patch"}],
+     except: (map(select(.except)) | unique_by(.source, .from) | map(.what)),
+     reboot: ([$apt | lines_of("Reboot")[0] | num][0]), attended: ([$apt | lines_of("Attended") | join(" ")][0])} as $host
+    | [(map(select(.why_not == null))
+        | if . != [] then upgrade_offer($host) elif $host.reboot then reboot_offer($host) else empty end),
+       ($old_lists | values | refresh_offer), (map(select(.why_not)) | reports)]
+    | if $apt | holds("Unenrolled") then map(del(.steps) | .why_not //= "enrol the host to get a proposal") else . end;
+
+  (.apt.value | list) as $apt
   # kernel.x86_64 5.14.0-427.20.1.el9_4 baseos. The replaced packages follow below "Obsoleting Packages".
   | ("\n" + (.dnf.value | list | join("\n")) | split("\nObsoleting")[0] | lines) as $dnf
   # ALSA-2026:3837 Important/Sec. PACKAGE, or of dnf5: FEDORA-2026-1 security Important PACKAGE DATE
@@ -122,13 +199,25 @@ facts: |
   # /var/lib/apt/lists/deb.debian.org_debian_dists_bookworm_InRelease:Valid-Until: Fri, 25 Dec 2026 23:22:31 UTC
   | [.expiry.value | list[] | split(":Valid-Until:") | {list: (.[0] | split("/") | last),
        until: (.[1] | words | "\(.[2]) \(.[1]) \(.[4]) \(.[3])" | ctime)}] as $expiry
-  | [($apt[] | words[1]), ($dnf[] | words | select(length == 3) | .[0]),
+  | [($dnf[] | words | select(length == 3) | .[0]),
      (.apk.value | list[] | select(contains("upgradable from:")) | words[0]),
      (.pacman.value | list[] | select(contains(" -> ")) | words[0]),
-     (.zypper.value | list[] | select(startswith("v ")) | split("|")[2] // "" | trim)] as $packages
+     (.zypper.value | list[] | select(startswith("v ")) | split("|")[2] // "" | trim)] as $others
+  | ($apt | apt_updates) as $of_apt
+  | ($of_apt | map(.what) + $others) as $packages
+  | ($advisories + $patches | unique) as $advised
+  | ($of_apt + [($advised[] | {what: ., class: "security"}), ($others[] | {what: ., class: "patch"})
+       | .why_not = "install it by hand"]) as $all
+  # When each package was first seen to have an update.
+  | [$all | sort_by(.class != "security")[:500][] | select(.except | not)
+     | {key: .what, value: ($previous.since[.what] // $now), class, why_not}] as $waiting
+  # Nothing else would tell anybody of an update that gets no proposal, so that counts as missing at once.
+  | ($apt | holds("Unenrolled")) as $unenrolled
+  | [$waiting[] | select(.why_not or $unenrolled or .value + $params.updates_days * 86400 <= $now)] as $overdue
   | {updates: ($packages | length), packages: (($packages[:5] | join(", ")) + if $packages[5] then ", ..." else "" end),
-     security: ([($apt[] | select(split("(")[1] | contains("ecurity")) | words[1]), $advisories[], $patches[]]
-                | unique),
+     security: ($all | map(select(.class == "security")) | length), since: ($waiting | from_entries),
+     missing: ($overdue | map(select(.class == "security")) | length),
+     other: ($overdue | map(select(.class != "security")) | length),
      marked: (.apt.status == "ran" or .advisories.status == "ran" or .patches.status == "ran"),
      broken: (if .apt.status == "ran" and .apt.exit == 100 then .apt | last_error | ltrimstr("E: ") | trim else null end),
      sources: (if .sources.status == "ran" and .indexes.status == "ran" then $sources | length else null end),
@@ -143,10 +232,11 @@ facts: |
      unindexed: (.index.status == "ran" and .index.value == []),
      fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
      days: $params.updates_lists_days}
-  | .other = .updates - (.security | length)
   | .counted = (.broken == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
+  | (if $apt != [] and .fetched < $now - 3 * 86400 then .fetched else null end) as $old_lists
+  | .offers = (if .counted then $all | offers($apt; $old_lists) else null end)
 rules:
   - when: .sources == 0
     state: unknown
@@ -170,35 +260,46 @@ rules:
   - when: .unindexed
     state: warn
     say: '"the package lists are more than 7 days old: newer updates are missing"'
-  - when: .security != [] and (.security | length) < .security_crit
+  - when: .missing > 0 and .missing < .security_crit
     state: warn
-    say: '"\(.security | length | count_text("security update is"; "security updates are")) not installed"'
-  - when: (.security | length) >= .security_crit
+    say: '"\(.missing | count_text("security update is"; "security updates are")) not installed"'
+  - when: .missing >= .security_crit
     state: crit
-    say: '"\(.security | length) security updates are not installed"'
+    say: '"\(.missing) security updates are not installed"'
   - when: .other >= $params.updates_warn
     state: warn
     say: '"\(.other | count_text("other update is"; "other updates are")) not installed"'
   - when: .fetched != null and .fetched < $now - .days * 86400
     state: warn
     say: '"the package lists are from \(.fetched | todate | .[:10]): newer updates are missing"'
-items: '[.security[:20][] | {name: ., state: "warn", in_summary: true, text: "security update"}]'
+items: |
+  .since as $since
+  | [.offers[]? | .why_not as $why_not | .updates[]
+     | (.class == "security" and $since[.what] != null
+        and ($why_not != null or $since[.what] + $params.updates_days * 86400 <= $now)) as $is_missing
+     | {name: .what, from, to, class, notes, state: (if $is_missing then "warn" else "ok" end), in_summary: $is_missing,
+        hidden: (if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
+        text: ([(select(.class == "security") | "security update"), $why_not] | join_nonempty(", "))}]
 ok: >
   if .updates == 0 then "no updates available"
-  else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", none for security" else "" end): "
+  else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", \(if .security > 0 then .security else "none" end) for security" else "" end): "
     + .packages end
 columns:
-  - {name: updates, unit: count, view: [updates, fleet], position: 40, help: updates that are not installed yet,
+  - {name: updates, unit: count, view: fleet, position: 40, help: updates that are not installed yet,
      value: if .counted then .updates else null end}
-  - {name: security, unit: count, position: 45, help: security updates that are not installed yet,
-     value: if .counted and .marked then .security | length else null end}
-  - {name: packages, position: 60, help: the first of the packages that have updates, value: .packages}
+  - {name: from, position: 10, help: the version that is in use}
+  - {name: to, position: 20, help: the version that is available}
+  - {name: class, position: 30, help: 'security, patch, minor, digest or major'}
+  - {name: notes, position: 70, help: where to read what has changed}
 steps:
   - {package: all, do: upgrade}
-  - {package: all, do: refresh}
+  - {package: all, do: refresh, daily: "true"}
+  - {param: updates_skip, add: "{hidden.version}", title: "skip {hidden.version}"}
 metrics:
   - {name: updates, unit: count, value: .updates}
-  - {name: security, unit: count, value: .security | length}
+  - {name: security, unit: count, value: .security}
 valid_until: >
-  (.days * 86400 + 1) as $old | [.fetched, .expiry[].until | values | . + $old | select(. > $now)] | min // ($now + 86400)
+  (.days * 86400 + 1) as $old
+  | [(.fetched, .expiry[].until | values + $old), (.fetched | values + 3 * 86400 + 1), .since[] + $params.updates_days * 86400]
+  | map(select(. > $now)) | min // ($now + 86400)
 detect: {paths: [/usr/bin/apt-get, /usr/bin/dnf, /usr/bin/zypper, /sbin/apk, /usr/bin/pacman]}

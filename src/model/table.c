@@ -160,13 +160,13 @@ static void add_for_host(struct parts *all, struct table_part p)
 /* True if the finding needs a row of its own. Cluster nodes that agree share one row. */
 static bool needs_summary(const struct parts *all, const struct table_part *p, bool for_one_host)
 {
-	static const char *const often_empty[] = {
-		SERVICES_CHECK, "jobs", "backup-coverage", "saved-data", NULL};
+	static const char *const often_empty[] = {SERVICES_CHECK, "jobs", "backup-coverage",
+		"saved-data", "updates", "restarts", NULL};
 	const struct finding *f = p->finding;
 	const struct finding *last =
 		all->last_summary ? all->v[all->last_summary - 1].finding : NULL;
 
-	/* Many hosts have no services, jobs or data, and would crowd these tables. */
+	/* Many hosts have no services, jobs, data or updates, and would crowd these tables. */
 	if ((f->state == FINDING_OK || (f->expired && f->state == FINDING_UNKNOWN)) &&
 		!for_one_host && str_in(f->check, often_empty))
 		return false;
@@ -218,9 +218,22 @@ static int by_suggestion(const void *a, const void *b)
 	return c ? c : (x->index > y->index) - (x->index < y->index);
 }
 
-static void sort_suggestions(struct parts *all)
+static bool is_for_security(const struct table_part *p)
 {
-	arr_sort(all->v, all->n, sizeof *all->v, by_suggestion);
+	return p->item && value_has_word(values_find(p->item->values, "class"), "security");
+}
+
+static int security_first(const void *a, const void *b)
+{
+	const struct table_part *x = a, *y = b;
+	int c = is_for_security(y) - is_for_security(x);
+
+	return c ? c : (x->index > y->index) - (x->index < y->index);
+}
+
+static void sort_parts(struct parts *all, int (*compare)(const void *, const void *))
+{
+	arr_sort(all->v, all->n, sizeof *all->v, compare);
 	for (size_t i = 0; i < all->n; i++)
 		all->v[i].index = i;
 }
@@ -350,7 +363,9 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 		add_items(&all, p, view);
 	}
 	if (str_eq(view, TABLE_SUGGESTIONS))
-		sort_suggestions(&all);
+		sort_parts(&all, by_suggestion);
+	else if (str_eq(view, "updates"))
+		sort_parts(&all, security_first);
 	t->parts = all.v;
 	make_rows(t, all.n, host);
 }

@@ -8,7 +8,7 @@ pack() # NAME VERSION [DEPENDS [FIELD]]: of the files added since the last call
 {
 	add_file 644 DEBIAN/control <<-END
 		Package: $1
-		Source: lab
+		Source: ${deb_source:-lab}
 		Version: $2
 		Architecture: all
 		Maintainer: Max <max@lab.example>

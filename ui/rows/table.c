@@ -55,7 +55,7 @@ static void summarize(struct list *l, const struct rows_source *source, const st
 		snprintf(l->summary, size, "%s", l->row_count ? source->good : "none");
 }
 
-/* Sort by the earliest deadline, or by the column that is named like its table, as "updates" is. */
+/* Sort by the earliest deadline, or by the column that is named like its table. */
 static void sort_by_urgency(struct list *l)
 {
 	struct order chosen = l->order;

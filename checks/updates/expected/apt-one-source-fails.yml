@@ -3,4 +3,4 @@ summary: "no package list from https://enterprise.proxmox.com/debian/pve bookwor
 metrics:
   updates: 0.0
   security: 0.0
-valid_until: "2026-12-27T20:53:21Z"
+valid_until: "2026-12-23T20:53:21Z"

@@ -3,4 +3,4 @@ summary: "apt-get update no longer fetches http://deb.debian.org/debian-security
 metrics:
   updates: 0.0
   security: 0.0
-valid_until: "2026-12-27T20:53:21Z"
+valid_until: "2026-12-23T20:53:21Z"

@@ -3,4 +3,4 @@ summary: no updates available
 metrics:
   updates: 0.0
   security: 0.0
-valid_until: "2026-11-29T06:00:14Z"
+valid_until: "2026-11-25T06:00:14Z"

@@ -3,4 +3,4 @@ summary: "apt cannot install anything: dpkg was interrupted, you must manually r
 metrics:
   updates: 0.0
   security: 0.0
-valid_until: "2026-11-28T22:26:41Z"
+valid_until: "2026-11-24T22:26:41Z"

@@ -3,5 +3,5 @@ summary: no updates available
 metrics:
   updates: 0.0
   security: 0.0
-valid_until: "2026-11-28T22:26:41Z"
-host_columns: {updates: 0, security: 0}
+valid_until: "2026-11-24T22:26:41Z"
+host_columns: {updates: 0}

@@ -1,6 +1,7 @@
-about: more updates than the host's own limits allow
+about: more updates than the host's own limits allow, and they have waited for two weeks
 origin: written
 now: "2026-11-22T06:40:00Z"
+previous: {since: {curl: 1794000000, libcurl4: 1794000000, tzdata: 1794000000}}
 params:
   updates_security_crit: 2
   updates_warn: 1

@@ -4,7 +4,7 @@
 
 tool_packages='apt-utils dpkg-dev needrestart nginx-light'
 tool_fleet='tags: [linux]
-params: {updates_warn: 2, restarts_days: 0}'
+params: {updates_warn: 2, updates_days: 0, restarts_days: 0}'
 
 lab_deb() # ROOT NAME VERSION SUITE
 {

@@ -1,0 +1,76 @@
+#!/bin/sh
+# Print apt's simulation of a full upgrade, and these lines:
+#
+#   Held Inst ...                      what apt would install if no package were on hold
+#   Package NAME WANT SOURCE HOMEPAGE  about a package that has an update; WANT is "hold" if it is on hold
+#   Reboot TIME                        the host, which has booted at that time, needs a reboot
+#   Attended WHY                       it cannot boot without a person
+#   Unenrolled                         opsdeck cannot install packages here
+# shellcheck disable=SC3043 # dash has local
+set -f
+export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
+
+simulate() {
+	apt-get -s -V -o Debug::NoLocking=true "$@" dist-upgrade
+}
+
+# Print why this host cannot boot without a person, or nothing. The step reboot and the check updates
+# have the same function.
+boot_passphrase() {
+	local name device key options
+	if [ -e /etc/crypttab ] && [ ! -r /etc/crypttab ]; then
+		echo "an encrypted disk may need a passphrase at boot"
+	fi
+	grep -s '^\s*[^#[:space:]]' /etc/crypttab | while read -r name device key options; do
+		case ${key:-none},$options, in
+		*,noauto,*) continue ;;
+		*,keyscript=*decrypt_keyctl,* | *,tpm2-pin=[yt1]*) ;;
+		*,tpm2-device=* | *,keyscript=*) continue ;;
+		none,* | -,*) ;;
+		*) continue ;;
+		esac
+		# Only root can ask whether Clevis unlocks this very disk.
+		if command -v clevis-luks-list >/dev/null &&
+			{ [ "$(id -u)" != 0 ] || clevis luks list -d "$(findfs "$device")" 2>/dev/null | grep -q .; }; then
+			continue
+		fi
+		if [ ! -e "/etc/cryptsetup-keys.d/$name.key" ]; then
+			echo "the encrypted disk $name needs a passphrase at boot"
+		fi
+	done
+	# A dataset whose key is not loaded, such as a received backup, is not needed now either.
+	if [ -e /sys/module/zfs ] && zfs list -H -o keylocation,keystatus 2>/dev/null | grep -q '^prompt\savailable'; then
+		echo "a ZFS dataset needs a passphrase at boot"
+	fi
+}
+
+# The same conditions as for the step `reboot: if-needed`.
+needs_reboot() {
+	[ -e /run/reboot-required ] || { [ ! -e /run/systemd/container ] &&
+		[ -n "$(find /boot -maxdepth 1 -type f -name 'vmlinuz-*' -newerct "@$booted" 2>/dev/null)" ]; }
+}
+
+simulation=$(simulate)
+status=$?
+printf '%s\n' "$simulation"
+case $simulation in
+*'kept back'*) simulate --ignore-hold | sed -n 's/^Inst /Held &/p' ;;
+esac
+names=$(printf '%s\n' "$simulation" | sed -n 's/^  *\([^ ]*\) (.* => .*/\1/p')
+if [ -n "$names" ]; then
+	# shellcheck disable=SC2086 # a list of words
+	dpkg-query -W -f 'Package ${Package} ${db:Status-Want} ${source:Package} ${Homepage}\n' -- $names
+fi
+booted=$(sed -n 's/^btime //p' /proc/stat)
+if [ -d /run/systemd/system ]; then
+	if needs_reboot; then
+		echo "Reboot $booted"
+	fi
+	boot_passphrase | sed 's/^/Attended /'
+else
+	echo "Attended this host does not run systemd"
+fi
+if [ ! -e /usr/local/lib/opsdeck/opsdeck-host ]; then
+	echo Unenrolled
+fi
+exit $status

@@ -1,0 +1,37 @@
+about: a reboot is pending on a host with an encrypted disk
+origin: written
+now: "2026-11-22T06:40:00Z"
+samples:
+  apt:
+    exit: 0
+    stdout: |
+      0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.
+      Reboot 1794000000
+      Attended the encrypted disk root needs a passphrase at boot
+  lists:
+    exit: 1
+    stdout: |
+      1795300000:/var/lib/apt/lists
+      1795300000:/var/lib/apt/lists/partial
+    stderr: |
+      stat: cannot statx '/var/lib/apt/periodic/update-success-stamp': No such file or directory
+  dnf:
+    status: absent
+  advisories:
+    status: absent
+  fetched:
+    status: absent
+  apk:
+    status: absent
+  index:
+    status: absent
+  zypper:
+    status: absent
+  patches:
+    status: absent
+  repositories:
+    status: absent
+  pacman:
+    status: absent
+  databases:
+    status: absent

@@ -1,0 +1,136 @@
+#!/usr/bin/env bash
+# Package updates arrive as proposals, and exactly the reviewed versions are installed, with the restarts that they
+# need. The host has the boundary lines that the enrolment offers. Its only archive is built here.
+# shellcheck source=tests/lab/common.sh
+. "$(dirname -- "$0")/common.sh" "$@"
+# shellcheck source=tests/lab/debs.sh
+. "$lab_dir/debs.sh"
+
+fleet_yml()
+{
+	cat <<-END
+		estate: lab
+		sweep: {every: 10m, deadline: 2m}
+		hosts:
+		  bastion: {address: $("$lab" addr bastion)}
+		  web1: {address: $("$lab" addr web1), tags: [linux], params: {updates_skip: [lab-skip=2]}}
+	END
+}
+boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may package refresh all daily=true' 'never barred'; }
+
+release() { deb_source=$1 pack "$@"; } # NAME VERSION [DEPENDS [FIELD]]
+list_only() { on web1 sh -ec "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
+versions() { on web1 dpkg-query -W "$@" | cut -f 2 | paste -sd ' '; }
+pids() { on web1 systemctl show -p MainPID --value "$@"; }
+preview() { printf '1 preview\n%s\n' "$1" | on web1 /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true; } # STEP
+state_of() { preview "$1" | sed -n 's/^state //p' | base64 -d; }
+
+next_offer() # sweep, and review the newest proposal
+{
+	sweep
+	id=$(deck max proposal list --all | grep -o 'P-[0-9]*' | sort -V | tail -n 1)
+	review "$id"
+}
+ends_as() # STATE WHAT [TYPED]
+{
+	said=$(approve_reviewed "$id" "${3:-web1}" 2>&1) || true
+	same "$(proposal_state "$id")" "$1" "$2 ($said)"
+}
+
+all_hosts=(bastion web1) checks=(sudoers updates)
+estate_make
+
+mkdir -m 755 "$tmp/archive"
+for version in 1 2; do
+	on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-web
+	release lab-web $version '' 'Homepage: https://web.example/'
+	for name in lab-held lab-skip postgresql; do release $name $version; done
+done
+release lab-late 1
+release lab-old 1
+release lab-late 3
+release lab-late 4
+add_file 755 usr/sbin/lab-web <<<broken
+release lab-web 5
+release lab-new 6 '' 'Conflicts: lab-old'
+release lab-late 6 lab-new
+tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
+on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
+list_only 1
+on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old postgresql; apt-mark hold lab-held' >/dev/null </dev/null
+for unit in site barred lxcfs; do
+	on web1 sh -ec "cat >/etc/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
+done
+on web1 systemd-run -q --service-type=exec -u job /usr/sbin/lab-web infinity
+
+say "old lists are refreshed, from now on by apt itself"
+on web1 sh -ec 'cd /srv/archive; cat index-[12] >Packages; find /var/lib/apt -exec touch -d "4 days ago" {} +'
+next_offer
+ends_as committed "the refresh"
+holds "$(on web1 apt-config dump)" 'Update-Package-Lists "1"' "apt's settings"
+
+say "what is left out is shown"
+next_offer
+say "$view"
+table=$(deck max get updates)
+say "$table"
+for row in 'lab-web +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip.*skipped' 'postgresql .*major'; do
+	holds "$table" "$row" "the table"
+done
+holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
+lacks "$view" 'reboot host' "the review"
+lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself keeps a database back"
+
+say "a file that the archive has lost makes the change outdated"
+on web1 mv /srv/archive/lab-web_2.deb /srv
+ends_as outdated "a lost file"
+on web1 mv /srv/lab-web_2.deb /srv/archive
+
+say "an update that appears after the review is not installed"
+review "$id"
+list_only '[1-3]'
+site=$(pids site) others=$(pids barred lxcfs job)
+ends_as committed "an unrelated update"
+same "$(versions lab-held lab-late lab-skip lab-web postgresql)" '1 1 1 2 1' "the versions"
+[ "$(pids site)" != "$site" ] || fail "the service was not restarted"
+same "$(pids barred lxcfs job)" "$others" "the services that must not be restarted"
+
+say "one of them calls for a reboot, which is left out if it needs a passphrase"
+next_offer
+holds "$view" 'reboot host if-needed' "a pending reboot"
+on web1 sh -c 'echo "vault /dev/sdz none luks" >/etc/crypttab'
+next_offer
+lacks "$view" 'reboot host' "a passphrase"
+holds "$view" 'Reboot the host yourself' "a passphrase"
+holds "$(state_of 'reboot host if-needed')" '^attended .*vault' "the state of a reboot"
+
+say "a version that has left the lists, a new hold and another installed version make the change outdated"
+list_only '[124]'
+ends_as outdated "a version that is gone"
+review "$id"
+on web1 apt-mark hold lab-late
+ends_as outdated "a hold"
+on web1 apt-mark unhold lab-late
+review "$id"
+on web1 dpkg -i /srv/archive/lab-late_3.deb >/dev/null
+ends_as outdated "another installed version"
+
+say "a service that does not start gets its old version back"
+list_only '[1235]'
+next_offer
+ends_as rolled-back "a broken service"
+on web1 systemctl -q is-active site || fail "the service does not run after the rollback"
+
+say "a removal is destructive, and outside the boundary"
+list_only '[1236]'
+lacks "$(state_of 'package upgrade all offer=2')" lab-old "an upgrade removes nothing"
+on web1 ln -s true /usr/bin/pveversion
+holds "$(preview 'package upgrade all')" 'apt would remove lab-old' "an upgrade removes nothing on a node"
+on web1 rm /usr/bin/pveversion
+next_offer
+holds "$view" 'apt REMOVES lab-old' "a removal"
+holds "$view" destructive "a removal"
+give_max_his_key
+ends_as committed "a removal" 'web1 as myself'
+same "$(versions lab-late lab-new)" '6 6' "the versions"
+say "done"
