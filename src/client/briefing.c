@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/groups.h"
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/safe.h"
@@ -398,6 +399,26 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	end_entry(b, 1);
 }
 
+/* Say why approved updates wait for a decision again, once for each reason. */
+static void add_returned_updates(struct briefing *b)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+
+	for (size_t i = b->snap->proposal_count; i--;) {
+		const struct snap_proposal *p = &b->snap->proposals[i];
+
+		if (pending_is_update(p) && p->state == PROPOSAL_OUTDATED && p->note && p->hosts.n)
+			groups_add(&g, p->note, p->hosts.v[0]);
+	}
+	for (size_t i = 0; i < g.n; i++) {
+		CLEANUP_FREE char *hosts = strs_join(&g.names[i], ", ");
+
+		provenance_data(
+			&b->entry, shorten_to(b, g.texts.v[i], NOTE_MAX), "not run on %s", hosts);
+		end_entry(b, 1);
+	}
+}
+
 /* List waiting proposals: first the stuck ones, then those that need a review. */
 static int add_waiting(struct briefing *b, struct err *e)
 {
@@ -415,6 +436,7 @@ static int add_waiting(struct briefing *b, struct err *e)
 	if (updates) {
 		provenance_own(&b->entry, "%s", updates);
 		end_entry(b, 1);
+		add_returned_updates(b);
 	}
 	return 0;
 }
