@@ -366,7 +366,7 @@ void out_format_review(
 		[REVIEW_ADDED] = GREEN,
 		[REVIEW_NOTE] = CYAN,
 		[REVIEW_FOLD] = CYAN,
-		[REVIEW_WARN] = YELLOW};
+		[REVIEW_WARN] = BOLD};
 	CLEANUP(review_finish) struct review v = {0};
 	size_t width = terminal_width();
 
@@ -374,13 +374,15 @@ void out_format_review(
 	text->max = colours->max = (size_t)-1; /* never truncate a review */
 	for (size_t i = 0; i < v.line_count; i++) {
 		const struct review_line *l = &v.lines[i];
+		char style = l->state ? (char)state_colour[l->state] : colour[l->type];
 		size_t at = text->len;
 
+		if (style == YELLOW) /* whole lines in yellow cannot be read on a light terminal */
+			style = BOLD;
 		format_line(text, &v, i, width);
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
-				buf_addc(colours,
-					l->state ? (char)state_colour[l->state] : colour[l->type]);
+				buf_addc(colours, style);
 	}
 }
 
