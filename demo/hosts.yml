@@ -14,17 +14,21 @@
 #   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
 
 # The demo has no other checks than these.
-checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, jobs, kubernetes-nodes, load,
-  logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs, proxmox-guests, proxmox-nodes, qnetd,
-  quorum, reachable, restarts, restic, services, smart, sudoers, tls-endpoints, units, updates, ups, wireguard, zpool]
+checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, image-updates, jobs,
+  kubernetes-nodes, load, logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs,
+  proxmox-guests, proxmox-nodes, qnetd, quorum, reachable, restarts, restic, services, smart, sudoers,
+  tls-endpoints, units, updates, ups, wireguard, zpool]
 
-# The scene that follows when a unit is restarted: the first whose condition holds.
+# The scene that follows a step, by its unit or other object: the first whose condition holds.
 units:
   media.service:
     - {if: /srv/media/compose.yml, has: "jellyfin:latest", scene: restart-loop}
     - {scene: jellyfin-runs}
   restic-backup.service:
     - {scene: backup-made}
+  all: [{scene: packages-upgraded}]
+  /srv/web: [{scene: images-updated}]
+  /srv/gitea: [{scene: images-updated}]
 
 scenes:
   # ---- by tag ----
@@ -74,8 +78,11 @@ scenes:
       ssh.service loaded active running ssh
     units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
-    updates.apt.out: "0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n"
+    updates.apt.out: &no-updates "0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n"
     updates.lists.out: "${midnight}:/var/lib/apt/lists\n"
+  compose:
+    image-updates.images.out: &no-images |
+      {"name": "app", "directory": "/srv/app", "image": "app:1", "repository": "app", "tag": "1", "answer": {"version": "1"}}
   containers:
     units.services.out: |
       cron.service loaded active running cron
@@ -88,11 +95,6 @@ scenes:
   web:
     services.host.out: |
       {"name": "https://www.example.org/", "container": "caddy", "result": "answered", "text": "HTTP 200", "ms": "31"}
-    updates.apt.out: |
-      Unenrolled
-      Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
-      Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
-      Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))
       tcp LISTEN 0 128 0.0.0.0:443 0.0.0.0:* users:(("docker-proxy",pid=972,fd=3))
@@ -173,13 +175,6 @@ scenes:
       tested: ${midnight}
       restored: 3
       width: 2048
-    updates.apt.out: |
-      Unenrolled
-      Inst base-files [13.8] (13.8+deb13u1 Debian:13.2/stable [amd64])
-      Inst curl [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
-      Inst libcurl4t64 [8.14.1-2] (8.14.1-2+deb13u1 Debian:13.2/stable [amd64])
-      Inst rsync [3.4.1+ds1-5] (3.4.1+ds1-6 Debian:13.2/stable [amd64])
-      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     borg.info@%2Fsrv%2Fborg.out: |
       {"archives": [{"name": "nas", "stats": {"nfiles": 48200, "original_size": 182000000000}}]}
     borg.list@%2Fsrv%2Fborg.out: |
@@ -246,9 +241,6 @@ scenes:
     units.shown.out: "Id=cron.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=postgresql.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
-    updates.apt.out: |
-      Unenrolled
-      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     restic.snapshots@%2Fmnt%2Frestic.out: |
       [
       ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
@@ -339,10 +331,6 @@ scenes:
       Id=dovecot.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=postfix.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n\n\
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
-    updates.apt.out: |
-      Unenrolled
-      Inst postfix [3.10.4-1] (3.10.5-1 Debian:13.2/stable [amd64])
-      Inst tzdata [2025b-4] (2025b-5 Debian:13.2/stable [amd64])
     tls-endpoints.endpoints@mail.example.org.out: |
       CONNECTED(00000003)
       Verification: OK
@@ -758,3 +746,39 @@ scenes:
           Nodeid      Votes    Qdevice Name
       0x00000001          1    A,V,NMW 192.0.2.11 (local)
       0x00000000          1            Qdevice
+
+  # ---- the week's updates ----
+  updates-web:
+    updates.apt.out: &updates |
+      Inst curl [8.14.1-2] (8.14.1-3 Debian:13.2/stable [amd64])
+      Inst libssl3t64 [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+      Inst openssl [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+    image-updates.images.out: >
+      {"name": "web", "directory": "/srv/web", "image": "caddy:2.10", "repository": "caddy", "tag": "2.10", "in": ["compose.yml"],
+      "answer": {"version": "2.10", "candidates": [{"tag": "2.11", "version": "2.11", "seen": "1794900000", "verb": "update", "class": "minor",
+      "notes": "https://github.com/caddyserver/caddy/releases",
+      "digest": "sha256:093dac35674029aeeb0b6746c84e991a7b99642e71e2ab4db8001c09ed3f054a"}]}}
+  updates-git:
+    updates.apt.out: *updates
+    image-updates.images.out: >
+      {"name": "gitea", "directory": "/srv/gitea", "image": "gitea/gitea:1.25", "repository": "gitea/gitea", "tag": "1.25", "in": ["compose.yml"],
+      "answer": {"version": "1.25", "candidates": [{"tag": "1.26", "version": "1.26", "seen": "1794900000", "verb": "update", "class": "minor",
+      "notes": "https://github.com/go-gitea/gitea/releases",
+      "digest": "sha256:e87ab0067179cc389da8ef85787d5e80823b96947df420593fb5064c6911d3bb"}]}}
+  updates-docs:
+    updates.apt.out: *updates
+    image-updates.images.out: >
+      {"name": "paperless", "directory": "/srv/paperless", "image": "redis:8", "repository": "redis", "tag": "8", "in": ["compose.yml"],
+      "answer": {"version": "8", "candidates": [{"tag": "9", "version": "9", "seen": "1794900000", "verb": "update", "class": "major",
+      "digest": "sha256:ba2e779006c7b4376373ec88a5501d369d53cf47ed11c604428c63057b2a2117"}], "database": "1"}}
+  updates-db:
+    updates.apt.out: *updates
+  updates-mail:
+    updates.apt.out: |
+      Inst libssl3t64 [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+      Inst openssl [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+      Inst postfix [3.10.4-1] (3.10.5-1 Debian:13.2/stable [amd64])
+  packages-upgraded:
+    updates.apt.out: *no-updates
+  images-updated:
+    image-updates.images.out: *no-images

@@ -97,6 +97,8 @@ events:
         - {unit: restic-unlock.service, do: restart, host: nas}
         - {unit: restic-backup.service, do: restart, host: nas}
       verify: [{check: restic, host: nas}]
+  - at: 2026-11-24T07:00:00Z
+    sweep: {web1: updates-web, web2: updates-web, git: updates-git, docs: updates-docs, db1: updates-db, mail: updates-mail}
   - {at: 2026-11-24T07:11:48Z, sweep: all}
 
   # While the cockpit is open.

@@ -108,6 +108,7 @@ The worst state wins, and the summary joins the texts.
 	a line of drift: the summary has only that, and a table only the item. Its other
 	keys are the values of columns. With enrol: NAME, the cockpit's key E enrols that host.
 	The key hidden, here and in the facts, is reserved for values that opsdeck itself reads.
+	In the view updates, hidden.offer is the title of the offer that applies the item.
 
 	An item with the state suggestion leaves its finding ok, and is listed in the table
 	suggestions. An item can also name the *line* of its baseline that it is about. Then

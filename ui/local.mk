@@ -82,6 +82,7 @@ libui_a_SOURCES = \
 	ui/rows/store.c \
 	ui/rows/table.c \
 	ui/rows/timeline.c \
+	ui/rows/updates.c \
 	ui/rows/visit.c ui/rows/visit.h \
 	ui/site/address.c ui/site/address.h \
 	ui/site/site.c ui/site/site.h \

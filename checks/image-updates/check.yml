@@ -88,7 +88,7 @@ facts: |
   [.images.value[]? | .version = .answer.version | .candidates = candidates] as $images
   | [$images | group_by([.directory, family])[] | keep_together[] | updates] as $updates
   | {offers: ($updates | group_by([.directory, .class == "major"]) | map(offer)),
-     updates: ($updates | map({project, what, from, to, class, notes, why_not, present, version})),
+     updates: ($updates | map({project, directory, what, from, to, class, notes, why_not, present, version})),
      unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, what: .repository, from: .tag, registry, error: .answer.error, asked: (.answer.asked | num)}],
      answered: ($images | map(select(.answer and .answer.error == null)) | length),
@@ -108,11 +108,16 @@ items: |
     elif .asked and $now - .asked > 7 * 86400 then unknown("\(.registry) cannot be asked since \(.asked | todate[:10]): \(.error)")
     else suggestion("\(.registry) cannot be asked: \(.error)") end;
 
+  # The title of the offer that applies an update, or null.
+  def offer_title($offers): (.directory + if .class == "major" then " major" else "" end) as $name
+    | if .why_not then null else [$offers[] | select(.name == $name) | .title][0] end;
+
   # An image can have several rows, whose names must differ.
   def numbered: group_by(.name) | map(to_entries[] | .value + if .key > 0 then {name: "\(.value.name) (\(.key + 1))"} else {} end);
 
-  [(.updates[] | .what as $what
-    | {name: name, from, to, class, notes, hidden: {version: "\(.what):\(.to)", series: ((series | values | "\($what):\(.)") // null)}}
+  [(.offers as $offers | .updates[] | .what as $what
+    | {name: name, from, to, class, notes,
+       hidden: {offer: offer_title($offers), version: "\(.what):\(.to)", series: ((series | values | "\($what):\(.)") // null)}}
       + ok(if .why_not then "not proposed: \(.why_not)" else "can be updated" end)),
    (.unanswered[] | {name: name, from} + unanswered)]
   | numbered

@@ -274,11 +274,11 @@ rules:
     say: '"the package lists are from \(.fetched | todate | .[:10]): newer updates are missing"'
 items: |
   .since as $since
-  | [.offers[]? | .why_not as $why_not | .updates[]
+  | [.offers[]? | .why_not as $why_not | (if $why_not then null else .title end) as $offer | .updates[]
      | (.class == "security" and $since[.what] != null
         and ($why_not != null or $since[.what] + $params.updates_days * 86400 <= $now)) as $is_missing
      | {name: .what, from, to, class, notes, state: (if $is_missing then "warn" else "ok" end), in_summary: $is_missing,
-        hidden: (if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
+        hidden: ({$offer} + if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
         text: ([(select(.class == "security") | "security update"), $why_not] | join_nonempty(", "))}]
 ok: >
   if .updates == 0 then "no updates available"

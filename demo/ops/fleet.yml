@@ -41,18 +41,18 @@ hosts:
   web1:
     transport: replay
     replay: hosts/web1
-    tags: [linux, containers]
+    tags: [linux, containers, compose]
     labels: [web]
   web2:
     transport: replay
     replay: hosts/web2
-    tags: [linux, containers]
+    tags: [linux, containers, compose]
     labels: [web]
   git:
     transport: replay
     replay: hosts/git
     guest: harbour-3fa9c1/103/bc:24:11:5e:01:03
-    tags: [linux, containers, tls]
+    tags: [linux, containers, compose, tls]
     params: {tls_endpoints: [git.example.org]}
   ci1: {transport: replay, replay: hosts/ci1, tags: [linux]}
   ci2:
@@ -85,7 +85,7 @@ hosts:
   docs:
     transport: replay
     replay: hosts/docs
-    tags: [linux, containers]
+    tags: [linux, containers, compose]
   siem:
     transport: replay
     replay: hosts/siem

@@ -75,6 +75,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	has "$("$opsdeck" proposal list | grep P-1)" "${hours%-*}"
 	refused 5 "P-4 is not queued" "$opsdeck" proposal cancel updates P-4
 	has "$("$opsdeck" proposal list)" "3 routine updates"
+	has "$("$opsdeck" briefing | grep cancelled)" "not run on a, b, c"
 	step="one proposal"
 	review P-4
 	refused 3 "passphrase" approve_set P-4 --confirm a --window
@@ -113,4 +114,12 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	leave
 	run_cockpit 120x40 "wait-for operator;wait-for 1 waiting, 2 queued;pane-6;top;open;open;wait-for W for;schedule;type why;next-field;type c;confirm;wait-for press x to cancel;unqueue;wait-for is cancelled"
 	is "$(states 1 2 3)" "approved approved outdated"
+	step="several are cancelled"
+	cockpit "$opsdeck"
+	shows operator
+	keys 6 j Space Space x
+	shows "Press Enter"
+	keys Enter
+	shows "3 routine updates"
+	leave
 }

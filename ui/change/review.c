@@ -144,7 +144,8 @@ static void on_review(struct app *a, void *state, const struct doc *result, cons
 	r->reason = xstrdup(doc_get_str(result, "reason", ""));
 	r->runbook = xstrdup(doc_get_str(result, "runbook", NULL));
 	r->window = doc_get(result, "window") ? doc_copy(doc_get(result, "window")) : NULL;
-	r->when = r->window ? review_window_text(r->window) : xstrdup(review_unschedulable(result));
+	r->when = r->window ? review_window_text(r->window)
+			    : xstrdup(doc_get_str(result, "unschedulable", NULL));
 	if (pending_is_id(r->about.proposal))
 		read_pending(r, result);
 	else
@@ -409,7 +410,7 @@ static void approve(const struct call *c)
 	else if (why)
 		app_error(c->app, "approve: %s", why);
 	else if (r->later && !r->window)
-		app_error(c->app, "only now: %s", r->when);
+		app_error(c->app, "only now: %s", r->when ? r->when : "it is not a change");
 	else
 		app_open(c->app, &page_approve, &c->subject);
 }
@@ -555,6 +556,8 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, why);
 	else if (r->question)
 		buf_addf(out, "you have read all of it; press A to %s", r->question);
+	else if (!r->window && r->when)
+		buf_addf(out, "you have read all of it; press A to approve, only now: %s", r->when);
 	else if (r->window && !r->folds)
 		buf_addf(out, "you have read all of it; press A to approve, or W for %s", r->when);
 	else

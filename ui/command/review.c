@@ -46,19 +46,21 @@ static void list_selected(struct strs *ids, const struct call *c)
 	}
 }
 
-/* Run `opsdeck proposal review` on the terminal, which ssh and sudo may need anyway. */
-static void review_set(struct app *a, const struct strs *ids)
+/* Run `opsdeck proposal VERB IDS` on the terminal, which ssh and sudo may need anyway. */
+static void run_on_set(struct app *a, const char *verb, const struct strs *ids)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 
 	if (!a->spec->command || a->snap->mirror) {
-		app_error(a, "review several proposals in the cockpit of their own bastion");
+		app_error(a, "%s several proposals in the cockpit of their own bastion", verb);
 		return;
 	}
 	strs_copy(&argv, a->spec->command);
-	strs_split(&argv, "proposal review --", ' ');
+	strs_add(&argv, "proposal");
+	strs_add(&argv, verb);
+	strs_add(&argv, "--");
 	strs_copy(&argv, ids);
-	if (app_run(a, "review", &argv, 0) == 0)
+	if (app_run(a, verb, &argv, 0) == 0)
 		app_unmark(a);
 }
 
@@ -67,10 +69,17 @@ static void review_updates(const struct call *c)
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	strs_add(&ids, PENDING_UPDATES);
-	review_set(c->app, &ids);
+	run_on_set(c->app, "review", &ids);
 }
 
-const struct handler do_review_updates = {.run = review_updates};
+/* The key works everywhere, but the footer names it only beside an update. */
+static const char *updates_hint(const struct call *c)
+{
+	return c->proposal && pending_is_update(c->proposal) && app_list(c->app) ? "review all"
+										 : NULL;
+}
+
+const struct handler do_review_updates = {.run = review_updates, .hint = updates_hint};
 
 static void review_selected(const struct call *c)
 {
@@ -79,7 +88,7 @@ static void review_selected(const struct call *c)
 
 	list_selected(&ids, c);
 	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES))
-		review_set(c->app, &ids);
+		run_on_set(c->app, "review", &ids);
 	else if (ids.n && app_has_marks(c->app))
 		change_open_proposal(c->app, &(struct subject){.proposal = ids.v[0]});
 	/* Let the proposal's state choose the page: an interrupted change shows its progress. */
@@ -124,10 +133,12 @@ static void cancel_selected(const struct call *c)
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	list_selected(&ids, c);
-	for (size_t i = 0; i < ids.n; i++) {
+	if (ids.n > 1) {
+		run_on_set(c->app, "cancel", &ids);
+	} else if (ids.n) {
 		struct doc *args = doc_new_map();
 
-		doc_set_str(args, "id", ids.v[i]);
+		doc_set_str(args, "id", ids.v[0]);
 		app_request(c->app, REQUEST_UNQUEUE, args, NULL, on_cancelled);
 	}
 	app_unmark(c->app);

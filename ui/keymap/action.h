@@ -70,6 +70,8 @@ enum access {
 		"show what differs from the reference")                                            \
 	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE | IN_UPDATES, \
 		CHANGE, do_review, "review", "read exactly what a proposed change would do")       \
+	X(UPDATES, "review-updates", "M", IN_ANY, CHANGE, do_review_updates, "review all",         \
+		"review all routine updates together")                                             \
 	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
@@ -185,8 +187,6 @@ enum access {
 		"end all automatic changes")                                                       \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \
 		"review the new commits in the ops repo")                                          \
-	X(UPDATES, "review-updates", "M", IN_ANY, CHANGE, do_review_updates, NULL,                 \
-		"review all routine updates together")                                             \
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEW, do_filter, "filter",                     \
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \

@@ -257,6 +257,9 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 
 		if (t->widths[i] < head && (t->widths[i] || is_sorted_by(l, &t->columns.v[i])))
 			t->widths[i] = head;
+		/* Half a link is of no use, and the status line has all of it. */
+		if (str_eq(l->table.view, "updates") && str_eq(t->columns.v[i].name, "notes"))
+			t->widths[i] = 0;
 	}
 	fit_columns(t, l, at.w);
 	draw_headings(t, l, d->c, at);

@@ -310,6 +310,32 @@ static void add_table(
 	add_section(l, "Backups of", &others, most, all);
 }
 
+/* Add the updates that wait, are queued or run. Without any, add the summary of each check. */
+static void add_updates(struct list *l, const struct snap_host *h, size_t most)
+{
+	const struct snapshot *s = l->input.snap;
+	struct subject all = {.type = SUBJECT_LIST, .list = &rows_updates, .host = h->name};
+	CLEANUP(list_finish) struct list open = {0}, summaries = {0};
+
+	for (size_t i = 0; i < s->proposal_count; i++) {
+		const struct snap_proposal *p = &s->proposals[i];
+		CLEANUP_FREE char *brief = rows_proposal_brief(p);
+
+		if (proposer_is_updates(p->proposer) && strs_has(&p->hosts, h->name) &&
+			!proposal_state_is_final(p->state))
+			rows_add_link(&open, p->id, xasprintf("%s · %s", brief, p->title),
+				(struct subject){.proposal = p->id});
+	}
+	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
+		const struct finding *f = &s->findings[i];
+
+		if (s->check_of[i] && str_eq(s->check_of[i]->view, rows_updates.name) && f->summary)
+			show_state(rows_add_link(&summaries, f->check, xstrdup(f->summary), all),
+				f->state);
+	}
+	add_section(l, rows_updates.title, open.row_count ? &open : &summaries, most, all);
+}
+
 void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)
 {
 	const struct finding *restarts = snapshot_finding(l->input.snap, h->name, "restarts");
@@ -318,7 +344,7 @@ void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)
 	add_table(l, h, "containers", most - 1, NULL);
 	add_table(l, h, "backups", most + 1,
 		l->input.snap->mirror ? "none of its own are known" : "none are known");
-	add_table(l, h, "updates", most, NULL);
+	add_updates(l, h, most);
 	if (restarts && values_find(restarts->values, "reboot").len)
 		str_set(&l->rows[l->row_count - 1].right, "reboot needed");
 }

@@ -32,9 +32,9 @@ struct rows_source {
 };
 
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
-	rows_proposals, rows_findings, rows_tree, rows_guests, rows_checks, rows_runbooks,
-	rows_notes, rows_references, rows_timeline, rows_audit, rows_enrol, rows_auto,
-	rows_silences;
+	rows_proposals, rows_findings, rows_tree, rows_guests, rows_updates, rows_checks,
+	rows_runbooks, rows_notes, rows_references, rows_timeline, rows_audit, rows_enrol,
+	rows_auto, rows_silences;
 
 /* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;
@@ -85,6 +85,8 @@ size_t rows_enrol_hosts(struct strs *out, const struct snapshot *s, const struct
 
 /* The finding state whose colour and symbol represent a proposal's state. */
 enum finding_state rows_proposal_severity(enum proposal_state s);
+/* Describe a proposal as "P-4 waiting", with its note if it has one. Caller frees. */
+char *rows_proposal_brief(const struct snap_proposal *p);
 /* Return the length of a commit message's body (may be NULL) without opsdeck's trailers. */
 size_t rows_reason_length(const char *body);
 

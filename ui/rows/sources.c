@@ -21,7 +21,7 @@ const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &row
 	TABLE("jobs", "", "Jobs", "timers and cron jobs, and their results"),
 	TABLE("certs", "certificates tls", "Certificates",
 		"certificates, the next to expire first"),
-	TABLE("updates", "upgrades", "Updates", "pending upgrades, and hosts that need a reboot"),
+	&rows_updates,
 	TABLE("sudo", "boundary", "Sudo",
 		"what sudo permits on each host, and what it has refused"),
 	&(const struct rows_source){.name = TABLE_SUGGESTIONS,

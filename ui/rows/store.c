@@ -46,6 +46,14 @@ enum finding_state rows_proposal_severity(enum proposal_state s)
 	return FINDING_OK;
 }
 
+char *rows_proposal_brief(const struct snap_proposal *p)
+{
+	const char *status = proposal_status(p);
+
+	return xasprintf("%s %.*s%s%s", p->id, (int)strcspn(status, " "), status,
+		p->note ? ": " : "", p->note ? p->note : "");
+}
+
 /* True if the proposal is stuck until an operator acts. */
 static bool is_stuck(enum proposal_state s)
 {
@@ -64,7 +72,9 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
 	r->dim = r->state == FINDING_OK;
 	r->name = xstrdup(p->id);
-	r->text = xasprintf("%s: %s", hosts, p->title);
+	r->text = p->state == PROPOSAL_APPROVED && p->note
+			  ? xasprintf("%s: %s · %s", hosts, p->note, p->title)
+			  : xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
 		r->right = xstrndup(status, strcspn(status, " "));
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;

@@ -205,6 +205,9 @@ static void add_proposal(struct list *l, const struct snap_proposal *p, bool mir
 	bool waits = p->state == PROPOSAL_PROPOSED;
 	struct row *r;
 
+	/* Routine updates come and go daily. Only a decision about one is an event. */
+	if (str_eq(p->proposer, PROPOSER_UPDATES) && (waits || p->state == PROPOSAL_WITHDRAWN))
+		return;
 	if (!waits && (mirror || p->state != PROPOSAL_COMMITTED)) {
 		r = add_proposal_event(l, p, "moved", p->moved_ms, p->id);
 		r->state = rows_proposal_severity(p->state);

@@ -2,6 +2,7 @@
 
 #include "cli/demo/commands.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -72,6 +73,24 @@ static void preview_file(struct buf *out, const char *host, const char *name)
 	add_encoded(out, "content", buf_str(&text), text.len);
 }
 
+/* Preview an upgrade of the packages that the host's sample of apt lists. */
+static void preview_packages(struct buf *out, const struct host *h)
+{
+	CLEANUP(sample_finish) struct sample s = {0};
+	CLEANUP(buf_finish) struct buf state = {0}, show = {0};
+	char name[64], from[64], to[64];
+
+	replay_sample(&s, h->replay, "updates", "apt", NULL, BUF_MAX_DEFAULT, 0);
+	for (const char *at = s.out; at && (at = strstr(at, "Inst ")); at++)
+		if (sscanf(at, "Inst %63s [%63[^]]] (%63s", name, from, to) == 3) {
+			buf_addf(&state, "simulation %s %s %s\n", name, from, to);
+			buf_addf(&show, "remove %s %s\nadd %s %s\n", name, from, name, to);
+		}
+	buf_adds(&show, "rollback the old versions are installed");
+	add_encoded(out, "state", buf_str(&state), state.len);
+	add_encoded(out, "show", show.data, show.len);
+}
+
 /* Simulate the runner's preview: report the current state of each step's file or service. */
 static int preview_steps(
 	struct buf *out, const struct host *h, const struct strs *lines, struct err *e)
@@ -82,12 +101,22 @@ static int preview_steps(
 		CLEANUP_FREE char *show = NULL;
 
 		strs_split(&words, lines->v[i], ' ');
+		buf_adds(out, "step\n");
+		if (str_starts(lines->v[i], "package upgrade all")) {
+			preview_packages(out, h);
+			continue;
+		}
+		if (str_starts(lines->v[i], "compose update ")) {
+			show = xstrdup("rollback the old images come back, with their data");
+			add_encoded(out, "show", show, strlen(show));
+			continue;
+		}
 		if (!str_eq(words.v[0], TYPE_FILE) && !str_starts(lines->v[i], "unit re") &&
 			!str_starts(lines->v[i], "container restart "))
 			return err_set(e, ERR_REFUSED,
-				"the demo runs no commands: it only changes files and restarts "
+				"the demo runs no commands: it only changes files, installs "
+				"updates, and restarts "
 				"services and containers");
-		buf_adds(out, "step\n");
 		if (str_eq(words.v[0], TYPE_FILE)) {
 			preview_file(out, h->name, words.v[2]);
 			continue;
