@@ -20,17 +20,48 @@ member_versions() {
 		$4 == "status" && $NF == "joined" { print version[$3] }'
 }
 
-# vital_settings FILE: print what corosync accepts in a test, although a change would split the running cluster.
+# corosync_settings FILE: print "SECTION.KEY VALUE" for each setting. Nodes, and keys that are repeated, get
+# numbers. A line that corosync and Proxmox might read differently is printed after the word "unclear".
+corosync_settings() {
+	tr '\0' '\1' <"$1" | awk '
+		length($0) > 500 { print "unclear", $0; next }
+		/^[ \t]*(#|$)/ { next }
+		/^[ \t]*[a-z0-9_]+[ \t]+[{][ \t]*$/ { path = path $1 ($1 == "node" ? "-" (++nodes) : "") "."; next }
+		/^[ \t]*[}][ \t]*$/ { sub(/[^.]*[.]$/, "", path); next }
+		/^[ \t]*[a-z0-9_]+:[ \t]+[!-~]+[ \t]*$/ && !/[#{}]/ {
+			key = path substr($1, 1, length($1) - 1)
+			print key, $2, ++seen[key]
+			next
+		}
+		{ print "unclear", path, $0 }'
+}
+
+# vital_settings FILE: print what corosync accepts in a test, although a change could split the cluster, either
+# at once or when the next node restarts.
 vital_settings() {
-	awk -F '[ \t]*:[ \t]*' -v members=" $(corosync-cmapctl runtime.members. | awk -F . '/= joined$/ { printf "%s ", $3 }')" '
-		{ gsub(/^[ \t]+|[ \t]+$/, "") }
-		$1 ~ /^(cluster_name|secauth|crypto_.*|key|keyfile|transport|provider|expected_votes)$/ { print $1, $2 }
-		/^node[ \t]*[{]/ { split("", node) }
-		{ node[$1] = $2 }
-		/^}/ && index(members, " " node["nodeid"] " ") {
-			print node["nodeid"], node["name"], node["quorum_votes"]
-			split("", node)
-		}' "$1" | sort
+	corosync_settings "$1" | awk '
+		$1 == "totem.config_version" { print $1 }
+		$1 ~ /^totem[.](cluster_name|secauth|crypto_.*|key|keyfile|transport|ip_version|nodeid)$/
+		$1 ~ /^totem[.]interface[.](mcastport|knet_transport)$/
+		$1 ~ /^nodelist[.]/ && $1 !~ /[.]ring[0-7]_addr$/
+		$1 ~ /^quorum[.]/ && $1 !~ /^quorum[.]device[.](net[.]|.*timeout$)/' | sort
+}
+
+unclear_lines() {
+	corosync_settings "$1" | sed -n '/^unclear /p'
+}
+
+# keeps_working_link FILE: true if it still has a link that now connects this node with all other members.
+keeps_working_link() {
+	local link
+	for link in $(corosync-cfgtool -s | awk -v members="$(member_versions | wc -l)" '
+		$2 == "ID" { link = $3; reached = 0 }
+		$1 == "status" || ($NF ~ /^(localhost|connected|connected:1)$/ && ++reached == members + 0) { print link }'); do
+		if corosync_settings "$1" | grep "^nodelist[.]node-1[.]ring${link}_addr " >/dev/null; then
+			return 0
+		fi
+	done
+	return 1
 }
 
 # Proxmox has a stricter parser of its own.
@@ -60,9 +91,14 @@ check_corosync() {
 		refuse "\`corosync -t\` finds an error; to see it, run there: sudo cat $dir/validator"
 	elif ! proxmox_parses "$dir/new" >"$dir/validator" 2>&1; then
 		refuse "Proxmox cannot parse it; for the reason, run there: sudo cat $dir/validator"
+	elif [ -n "$(unclear_lines "$dir/new")" ] && [ "$(unclear_lines "$dir/new")" != "$(unclear_lines "$object")" ]; then
+		refuse "corosync and Proxmox might read it differently: give each \`key: value\`, \`section {\`, \`}\`" \
+			"and comment a short line of its own"
 	elif [ "$(vital_settings "$object")" != "$(vital_settings "$dir/new")" ]; then
-		refuse "it changes the name, transport or encryption of the cluster, or a member's name, ID or votes," \
+		refuse "it changes the name, transport, encryption, nodes or votes of the cluster," \
 			"which could not be rolled back: do that by hand as pvecm(1) describes, and adopt the drift"
+	elif ! keeps_working_link "$dir/new"; then
+		refuse "it keeps no link that connects all members: add the new link first, and see \`corosync-cfgtool -s\`"
 	fi
 	member_versions >"$dir/members"
 }

@@ -50,7 +50,7 @@ say "a broken or outdated corosync.conf is not written"
 change rolled-back 'corosync -t. finds an error' "$(edit_corosync 3 4 'interface {')"
 change rolled-back 'set it to 4' "$(edit_corosync 3 2 'token: 9000')"
 change rolled-back 'only once' "$(edit_corosync 3 4 '# config_version: 99')"
-change rolled-back 'ID or votes' "{host: node2, file: $conf, edit: [
+change rolled-back 'nodes or votes' "{host: node2, file: $conf, edit: [
 	{old: 'config_version: 3', new: 'config_version: 4'}, {old: 'nodeid: 1', new: 'nodeid: 7'}]}"
 corosync_has 3 "$token"
 
