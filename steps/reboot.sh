@@ -47,19 +47,19 @@ boot_passphrase() {
 guests_unit=/etc/systemd/system/opsdeck-guests.service
 guests_link=/etc/systemd/system/multi-user.target.wants/opsdeck-guests.service
 
-# Print the numbers of the running guests, separated by commas.
+# Print the numbers of the running guests, separated by commas. This fails while pve-cluster restarts.
 running_guests() {
+	local containers machines
+	containers=$(pct list) && machines=$(qm list) || return
 	{
-		pct list | awk '$2 == "running" { print $1 }'
-		qm list | awk 'NF > 3 && $(NF - 3) == "running" { print $1 }'
+		echo "$containers" | awk '$2 == "running" { print $1 }'
+		echo "$machines" | awk 'NF > 3 && $(NF - 3) == "running" { print $1 }'
 	} | grep -x '[0-9]\+' | paste -sd ,
 }
 
-# Let the next boot start the guests that run now, by a unit that removes itself. The server cannot
+# Let the next boot start $guests, by a unit that removes itself. The server cannot
 # do that, because it may need one of them to reach this node.
 remember_guests() {
-	local guests
-	guests=$(running_guests)
 	[ -n "$guests" ] || return 0
 	printf '%s\n' '[Unit]' 'Description=opsdeck: start the guests that ran before the reboot' \
 		After=pve-guests.service '' '[Service]' Type=oneshot KillMode=process \
@@ -75,18 +75,43 @@ cluster_votes() {
 	corosync-quorumtool -s 2>/dev/null | awk '/^Total votes:/ { n = $3 } END { print n + 0 }'
 }
 
-# A backup may have begun during the earlier steps. Wait for it, since a refusal would roll them back.
-# The server has counted the votes before this wait, so wait also for any that go missing meanwhile.
-await_idle_node() {
-	local end votes
-	votes=$(cluster_votes)
+# Print "COUNT CLUSTER" for the nodes that are connected to the quorum device on this host.
+device_voters() {
+	corosync-qnetd-tool -l 2>/dev/null | awk '$1 == "Cluster" { name = $2 } $1 == "Node" { n[name]++ }
+		END { for (name in n) print n[name], name }' | tr -d '":' | sort
+}
+
+# True if a vote is missing that was there when the job began. An earlier step may have stopped corosync on purpose.
+has_lost_vote() {
+	local before votes
+	before=$(old votes) votes=$(cluster_votes)
+	if among "$earlier" unit && [ "$votes$(device_voters)" = 0 ]; then
+		return 1
+	fi
+	[ "$votes" -lt "${before:-0}" ] || { [ -n "$(old voters)" ] && [ "$(device_voters)" != "$(old voters)" ]; }
+}
+
+# Set $obstacle to the reason why the host cannot reboot now. If there is none, set $guests.
+find_obstacle() {
+	local task
+	task=$(copying_task "$locking_tasks") obstacle='' guests=''
+	if [ -n "$task" ]; then
+		obstacle="the task $task is still running on this node: try again when it has ended"
+	elif has_lost_vote; then
+		obstacle="the cluster has lost a vote since this change began: bring it back first"
+	elif is_node && ! guests=$(running_guests 2>/dev/null); then
+		obstacle="Proxmox does not say which guests run: see 'pct list' and 'qm list'"
+	fi
+}
+
+# During the earlier steps, a backup may have begun, or the cluster may have lost a vote that the server
+# has counted. Wait, since a refusal would roll those steps back.
+await_safe_moment() {
+	local end obstacle
 	read_clock
 	end=$((now + 3300 * 100))
-	while [ -n "$(copying_task)" ] || [ "$(cluster_votes)" -lt "$votes" ]; do
-		if [ "$now" -ge $end ]; then
-			need_idle_node
-			refuse "the cluster has lost a vote while the reboot was waiting: bring it back first"
-		fi
+	while find_obstacle && [ -n "$obstacle" ]; do
+		[ "$now" -lt $end ] || refuse "$obstacle"
 		sleep 2
 		[ ! -h "$dir/../verdict" ] || refuse "the change was stopped before the reboot"
 		read_clock
@@ -109,8 +134,8 @@ do_state() {
 		echo "boot $(cat /proc/sys/kernel/random/boot_id)"
 	fi
 	boot_passphrase | sed 's/^/attended /'
-	corosync-qnetd-tool -l 2>/dev/null | awk '$1 == "Cluster" { name = $2 } $1 == "Node" { n[name]++ }
-		END { for (name in n) print "voters", n[name], name }' | tr -d '":' | sort
+	cluster_votes | sed '/^0$/d; s/^/votes /'
+	device_voters | sed 's/^/voters /'
 }
 
 do_show() {
@@ -143,16 +168,14 @@ do_show() {
 
 # A program can delay the shutdown, so /run/opsdeck-reboot tells the server that it is pending.
 do_apply() {
-	local why
+	local why guests
 	why=$(reason)
 	if [ "$object" = if-needed ] && [ -z "$why" ]; then
 		echo "not rebooted: nothing asks for it"
 		return
 	fi
-	if is_node; then
-		await_idle_node
-		remember_guests
-	fi
+	await_safe_moment
+	remember_guests
 	: >/run/opsdeck-reboot
 	if ! systemctl reboot; then
 		rm -f /run/opsdeck-reboot $guests_unit $guests_link || return

@@ -86,17 +86,45 @@ with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
 	is "$(cat "$tmp/version")" old
 }
 
-@test "a node does not reboot if a vote was lost during a backup" {
+# reboot_after EVENTS: begin a job on a node with three votes, run these commands, and print the guests that
+# the reboot would start again.
+reboot_after()
+{
 	install /dev/stdin "$tmp/corosync-quorumtool" <<<$'#!/bin/sh\necho "Total votes:      $total"'
-	PATH=$tmp:$PATH refused 1 "has lost a vote" with_step reboot <<-'END'
-		export total=3 task=vzdump now=0
-		copying_task() { echo "$task"; }
-		sleep() { total=2 task=; }
-		read_clock() { now=$((now + 100000)); }
-		need_idle_node() { true; }
-		refuse() { echo "$1" >&2; exit 1; }
-		await_idle_node
+	install /dev/stdin "$tmp/corosync-qnetd-tool" <<<$'#!/bin/sh\necho Cluster lab; printf "Node ID %s\n" $clients'
+	PATH=$tmp:$PATH with_step reboot <<-END
+		export total=3 clients='1 2' now=0
+		for name in need_root need_idle_node qm sleep refuse; do eval "\$name() { true; }"; done
+		systemctl() { false; }
+		among() { false; }
+		state=\$(do_state)
+		old() { echo "\$state" | sed -n "s/^\$1 //p"; }
+		pct() { [ -z "\$is_restarting" ] && echo 103 running; }
+		copying_task() { echo "\$task"; }
+		read_clock() { now=\$((now + 100000)); }
+		refuse() { echo "\$1" >&2; exit 1; }
+		$1
+		await_safe_moment
+		echo "\$guests"
 	END
+}
+
+@test "a host does not reboot if a vote was lost during its upgrade or a backup" {
+	for events in total=2 clients=1 'task=vzdump; sleep() { total=2 task=; }'; do
+		refused 1 "has lost a vote" reboot_after "$events"
+	done
+}
+
+@test "a reboot waits for the services that an upgrade has restarted" {
+	is "$(reboot_after 'total=0; sleep() { total=3; }')" 103
+	is "$(reboot_after 'is_restarting=1; sleep() { is_restarting=; }')" 103
+}
+
+@test "a reboot waits for a snapshot, but an upgrade does not" {
+	echo 'UPID:pve1:00000010:00000020:6B37C000:vzdelsnapshot:101:root@pam: 0' >"$tmp/active"
+	sed "s#/var/log/pve/tasks#$tmp#; s#/usr/bin/pveversion#/bin/sh#" "$src/steps/node.sh" >"$tmp/node.sh"
+	said=$(with_step reboot <<<". $tmp/node.sh; identify() { identity=16:32:x; }; need_idle_node; find_obstacle; echo \$obstacle")
+	has "$said" "vzdelsnapshot is still running"
 }
 
 @test "an upgrade that removes sudo can lock people out" {
