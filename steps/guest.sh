@@ -26,7 +26,7 @@ setting() {
 
 # disks [SNAPSHOT]: print "DISK VOLUME,OPTIONS" for each disk and mount point.
 disks() {
-	section "${1-}" | sed -En '/media=cdrom/d; s/^(rootfs|(mp|ide|sata|scsi|virtio)[0-9]+): /\1 /p'
+	section "${1-}" | sed -En '/,media=cdrom(,|$)/d; s/^(rootfs|(mp|ide|sata|scsi|virtio)[0-9]+): /\1 /p'
 }
 
 # Print what tells the guest from another that has had the same number.
