@@ -27,6 +27,9 @@ facts: |
      lost: ([$peers[].node] - [$peers[] | select(.connected) | .node] | unique),
      rings: [$lines[] | select(.line | startswith("\tstatus\t=")) | {link, status: .line[10:]}
              | .good = (.status == "OK" or (.status | endswith("no faults")))]}
+  # If all that is wrong is one missing node, and its host is down, only that host is reported.
+  | ([$peers[] | select(.connected | not) | .node] | unique) as $affected
+  | .hidden = {absent_id: (if (.lost | length) == 1 and $affected == .lost then .lost[0] | num else null end)}
 rules:
   - when: .peers + .rings == []
     state: unknown

@@ -63,6 +63,11 @@ facts: |
   | .fatal = [.spare as $spare | .voters[] | select(.votes > $spare) | .name]
   | .survives = ([.spare as $spare | .voters | map(.votes) | sort | reverse as $largest
       | range(length + 1) | select(($largest[:.] | add // 0) <= $spare)] | max)
+  # If all that is wrong is one missing node, and its host is down, only that host is reported.
+  | ([$named[].nodeid | num] - [.nodes[].id]) as $absent_ids
+  | (.quorate == "Yes" and all(.nodes[]; .fault == null) and .device_votes != 0) as $is_sound
+  | .hidden = {node_id: ([.nodes[] | select(.local) | .id][0] // $previous.hidden.node_id),
+      absent_id: (if $is_sound and ($absent_ids | length) == 1 then $absent_ids[0] else null end)}
 rules:
   - when: (.read | not) and (.unit == "failed" or .unit == "inactive")
     state: crit

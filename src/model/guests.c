@@ -340,11 +340,41 @@ static bool is_reported_as_host(
 	return node && node->down && nodes_share_cluster(s, f->host, item->name);
 }
 
+/* True if this node is in the cluster that a member's or a quorum device's finding is about. */
+static bool is_about_cluster_of(const struct snapshot *s, const struct finding *f, const char *node)
+{
+	struct value name = values_find(f->values, "cluster_name"), own = cluster_of(s, node);
+
+	if (!name.len)
+		return nodes_share_cluster(s, f->host, node);
+	return own.len == name.len + strlen("-abcdef") && !memcmp(own.text, name.text, name.len);
+}
+
+/* A check of corosync has the value `absent_id` if its only complaint is one missing node. */
+static bool misses_only_dead_node(const struct snapshot *s, const struct finding *f)
+{
+	double id = values_find(f->values, "absent_id").number;
+
+	for (size_t i = 0; id > 0 && i < s->host_count; i++) {
+		const struct snap_host *h = &s->hosts[i];
+		const struct finding *own = h->down ? snapshot_finding(s, h->name, "quorum") : NULL;
+
+		if (own && values_find(own->values, "node_id").number == id &&
+			is_about_cluster_of(s, f, h->name))
+			return true;
+	}
+	return false;
+}
+
 bool guests_explain(const struct snapshot *s, const struct finding *f)
 {
 	bool any = false;
 
-	if ((f->state != FINDING_WARN && f->state != FINDING_CRIT) || f->rules_fired ||
+	if (f->state != FINDING_WARN && f->state != FINDING_CRIT)
+		return false;
+	if (misses_only_dead_node(s, f))
+		return true;
+	if (f->rules_fired ||
 		(!str_eq(f->check, GUESTS_CHECK) && !str_eq(f->check, "proxmox-nodes")))
 		return false;
 	for (size_t i = 0; i < f->item_count; i++) {

@@ -59,7 +59,7 @@ bool guest_has_mac(const struct guest *g, const char *macs);
 bool guest_backup_is_whole(const struct guest *g);
 /* True if these two hosts are nodes of the same cluster. */
 bool nodes_share_cluster(const struct snapshot *s, const char *one, const char *other);
-/* True if a node's finding says only that guests or nodes are off whose hosts are reported down. */
+/* True if a finding says only that guests or nodes are off whose hosts are reported down. */
 bool guests_explain(const struct snapshot *s, const struct finding *f);
 
 #endif

@@ -499,6 +499,8 @@ expire() # NAME
 	review_says "first remove disk@hourly" '{guest: web, do: rollback, name: before}'
 	echo '{"hasFeature":0}' >"$tmp/feature"
 	review_says "storage has no snapshots" '{guest: web, do: snapshot}'
+	sed -i '1i mp0: /tank/films,mp=/media=cdrom' "$config"
+	review_says "device (mp0)" '{guest: web, do: snapshot, name: other}'
 	sed -i '1i lock: backup' "$config"
 	review_says "pct unlock 101" '{guest: web, do: snapshot, name: now}'
 }
@@ -667,6 +669,39 @@ has_ended() { [[ $(proposal_state "$1") =~ committed|held ]]; }
 	rm "$tmp/pve1/etc/pve/lxc/102.conf"
 	look
 	refused 2 "name a host" propose '{confirm: guests}'
+}
+
+# votes NODE OWN_ID DEVICE_VOTES [OTHER_ID]: let corosync on a node of a cluster of two report its members.
+votes()
+{
+	local total=$(($# - 2 + $3)) link=${4:+connected}
+	printf '%s\n' "Nodes: $(($# - 2))" "Quorate: $([ $total -ge 2 ] && echo Yes || echo No)" 'Expected votes: 3' "Total votes: $total" \
+		'Quorum: 2' "0x$2 1 A,V,NMW 10.0.0.$2 (local)" ${4:+"0x$4 1 A,V,NMW 10.0.0.$4"} "0x0 $3 Qdevice" >"$tmp/$1/quorum.quorumtool.out"
+	printf 'nodelist.node.%s = %s\n' '0.name (str)' a '0.nodeid (u32)' 1 '1.name (str)' b '1.nodeid (u32)' 2 >"$tmp/$1/quorum.nodes.out"
+	printf '%s\n' "Local node ID $2," 'LINK ID 0' "nodeid: $((3 - $2)): ${link:-disconnected}" >"$tmp/$1/corosync-links.links.out"
+}
+
+@test "the cluster's checks do not repeat that a node is dead" {
+	cp -r --no-preserve=mode "$src"/checks/{quorum,corosync-links} "$tmp/share/checks/"
+	sed -i 's/\[proxmox/&, cluster/; /web:/s/linux/qnetd/' fleet.yml
+	sed -i s/homelab/other/ "$tmp/far/etc/pve/.members"
+	git commit -qam cluster
+	printf '%s\n' 'Cluster "homelab":' '    Node ID 1:' 'Configured node list: 1, 2' 'Membership node list: 1' 'Vote: ACK (ACK)' \
+		>"$tmp/web/qnetd.list.out"
+	printf 'Connected %s: 1\n' clients clusters >"$tmp/web/qnetd.status.out"
+	votes pve1 1 1
+	votes pve2 2 1 1
+	votes far 2 1 1
+	look
+	down far
+	look
+	is "$(problems | grep -cE '^(pve1|web) ')" 3
+	down pve2
+	look
+	is "$(problems | cut -d ' ' -f 1 | sort | xargs)" "far pve2"
+	votes pve1 1 0
+	look
+	has "$(problems)" "NO QUORUM"
 }
 
 @test "a node behind its own guest is one finding with it" {
