@@ -272,7 +272,7 @@ static void compare_check(
 		item++) {
 		if (is_certificate(c->check, item))
 			continue;
-		working += item->state == FINDING_OK;
+		working += !finding_state_is_problem(state_of(item));
 		t->was_probed |= item->state == FINDING_OK &&
 				 values_get(item->values, LATENCY_COLUMN, &latency);
 		if (!is_down(run->spec.wave, host, c->check, item) || !is_worse(run, before, item))
