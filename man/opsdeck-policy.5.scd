@@ -120,7 +120,7 @@ A change is refused if it breaks any limit that applies to one of its steps.
 	The days and hours in which changes may run.
 
 *runbook*
-	If true, the proposal must name a runbook.
+	If true, the proposal must name a runbook that is shipped or accepted.
 
 *fresh_backup*
 	The greatest age that the backups of the host may have. The host's backup

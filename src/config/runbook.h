@@ -25,6 +25,7 @@ struct runbook {
 
 /* True for a valid runbook name: a path below the directory of runbooks, without ".md". */
 bool runbook_name_ok(const char *name);
+#define RUNBOOK_REVERT "revert" /* the shipped runbook that a revert names by default */
 #define RUNBOOK_NAME_MAX 200
 #define RUNBOOK_NAME_WANT "the name of a runbook, such as disk or storage/swap-disk"
 

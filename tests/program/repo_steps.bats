@@ -100,6 +100,7 @@ setup()
 	has "$said" "may propose {\"file\":\"$tmp/a/*\""
 	refused 3 "not the vault" propose "{title: t, reason: r, steps: [$vault]}" --agent luna
 	send 1 "add \`runbook: NAME\`" '{"command": ["/usr/bin/rm", "/nonexistent"], "host": "a"}'
+	send 1 "a runbook that exists" '{"command": ["/usr/bin/rm", "/nonexistent"], "host": "a"}' '"runbook": "invented"'
 	ln -s motd "$tmp/a/link"
 	send 1 "through a link" "{\"file\": \"$tmp/a/link\", \"host\": \"a\", \"content\": \"x\"}"
 	is "$("$opsdeck" proposal list --all | wc -l)" "$count"

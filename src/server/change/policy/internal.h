@@ -64,4 +64,10 @@ char *some_names(const struct strs *names);
 /* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
 const char *shown_with_tag(const char *line, const char *tag);
 
+/* True unless the proposal names a runbook that is shipped or accepted. */
+bool lacks_runbook(const struct decide_input *in);
+#define NEEDS_RUNBOOK                                                                              \
+	"needs a runbook that exists: add `runbook: NAME`, such as updates, units or "             \
+	"files; `opsdeck get runbooks` lists them"
+
 #endif

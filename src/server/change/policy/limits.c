@@ -200,8 +200,8 @@ static char *check_limit(
 
 	if (in->has_begun)
 		return why;
-	if (!why && l->runbook && str_empty(in->p->runbook))
-		why = xstrdup("it needs a runbook, and the proposal names none");
+	if (!why && l->runbook && lacks_runbook(in))
+		why = xstrdup("it " NEEDS_RUNBOOK);
 	if (!why)
 		why = check_budget(&l->all, in, NULL);
 	for (size_t i = 0; !why && i < hosts->n; i++) {
@@ -228,7 +228,7 @@ void judge_limits(struct verdict *v, const struct decide_input *in)
 		else
 			strs_addf(&v->explain, "%s: %s", name,
 				concerned ? "holds" : "does not apply to this change");
-		v->is_final = v->is_final || (concerned && l->runbook && str_empty(in->p->runbook));
+		v->is_final = v->is_final || (concerned && l->runbook && lacks_runbook(in));
 		for (size_t k = 0; k < hosts.n; k++)
 			v->is_final = v->is_final ||
 				      takes_too_many(l->keep_quorum, in, &hosts, hosts.v[k]);

@@ -20,13 +20,13 @@ struct rights {
 
 static enum action judge_alone(const struct rights *r, struct step s, char *object)
 {
-	static char runbook[] = "any";
-	struct proposal p = {.steps = &s, .step_count = 1, .runbook = runbook};
+	struct proposal p = {.steps = &s, .step_count = 1};
 	struct decide_input in = r->in;
 	CLEANUP(verdict_finish) struct verdict v = {0};
 
 	s.object = object;
 	in.p = &p;
+	in.runbook = "any";
 	judge_steps(&v, &in);
 	return v.action;
 }

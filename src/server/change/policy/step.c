@@ -267,6 +267,11 @@ void apply_builtin_rule(struct verdict *v, enum action to, const struct step *s,
 	raise_action(v, to, "built in", named ? named : reason);
 }
 
+bool lacks_runbook(const struct decide_input *in)
+{
+	return !in->runbook && !in->has_begun && !str_eq(in->p->runbook, RUNBOOK_REVERT);
+}
+
 /* Apply the policy to one step. Set `restores` if the step only resets a file to the reference. */
 static void judge_step(
 	struct verdict *v, const struct decide_input *in, const struct step *s, bool restores)
@@ -299,10 +304,8 @@ static void judge_step(
 	if (step_is_destructive(s, in->catalogue))
 		apply_builtin_rule(v, ACTION_TYPED, s,
 			step_script(s) ? "a script can do anything" : "it is destructive");
-	if (step_is_destructive(s, in->catalogue) && str_empty(in->p->runbook))
-		apply_builtin_rule(v, ACTION_FORBID, s,
-			"a destructive step needs a runbook, and the proposal has none: add "
-			"`runbook: NAME`");
+	if (step_is_destructive(s, in->catalogue) && lacks_runbook(in))
+		apply_builtin_rule(v, ACTION_FORBID, s, "a destructive step " NEEDS_RUNBOOK);
 }
 
 /* A step that means a host needs that host to be this guest still. A revert has only `mac`. */

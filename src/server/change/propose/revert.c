@@ -21,8 +21,10 @@
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/proposal.h"
+#include "config/runbook.h"
 #include "config/runner/runner.h"
 #include "server/repo/record.h"
+#include "store/read.h"
 
 #define HISTORY 1000 /* number of commits to search for the change to revert */
 #define NOTES_MAX 30 /* maximum number of remarks in a revert's reason */
@@ -450,7 +452,7 @@ static void add_prose(struct doc *full, const struct revert *u)
 {
 	const struct repo_commit *commit = &u->log[u->at];
 	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
-	CLEANUP_FREE char *title = xasprintf("Revert %s: %s", name, commit->subject);
+	CLEANUP_FREE char *title = xasprintf("Revert %s: %s", name, commit->subject), *text = NULL;
 	CLEANUP(buf_finish) struct buf why = {0};
 
 	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
@@ -460,8 +462,10 @@ static void add_prose(struct doc *full, const struct revert *u)
 		buf_addf(&why, "\n%zu more such notes are left out.", u->notes.n - NOTES_MAX);
 	doc_set_str(full, "title", title);
 	doc_set_str(full, "reason", buf_str(&why));
-	if (u->c.p.runbook || u->destroys)
-		doc_set_str(full, "runbook", u->c.p.runbook ? u->c.p.runbook : "revert");
+	if (u->c.p.runbook && !reader_doc(u->core->reader, "runbook", u->c.p.runbook, &text, NULL))
+		doc_set_str(full, "runbook", u->c.p.runbook);
+	else if (u->c.p.runbook || u->destroys)
+		doc_set_str(full, "runbook", RUNBOOK_REVERT);
 }
 
 static int make_proposal(struct doc *full, struct revert *u, struct err *e)

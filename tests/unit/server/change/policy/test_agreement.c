@@ -111,7 +111,7 @@ static const struct {
 		"limit 1: l: holds", NULL},
 	/* runbook and backup */
 	{LIMIT("runbook: true"), FILE_ON("nas"), ACTION_FORBID,
-		"refuses, it needs a runbook, and the proposal names none", NULL},
+		"refuses, it needs a runbook that exists", NULL},
 	{LIMIT("runbook: true, types: [unit]"), FILE_ON("nas"), ACTION_APPROVE,
 		"does not apply to this change", NULL},
 	{LIMIT("fresh_backup: 24h"), FILE_ON("web1"), ACTION_APPROVE, "limit 1: l: holds", NULL},

@@ -63,6 +63,7 @@ static void judge(struct world *w)
 	struct decide_input in = {
 		.p = &w->p, .fleet = w->fleet, .policy = w->policy, .catalogue = shipped_types()};
 
+	in.runbook = str_eq(w->p.runbook, "x") ? "# The only runbook" : NULL;
 	decide_verdict(&w->v, &in);
 }
 
@@ -226,6 +227,9 @@ static void actions(void **state)
 		{"destructive without a runbook", APPROVE_ALL,
 			HEAD "  - {command: [/usr/bin/rm, -rf, /srv], host: here}\n", false,
 			ACTION_FORBID},
+		{"destructive with an invented one", APPROVE_ALL,
+			"runbook: y\n" HEAD "  - {command: [/usr/bin/rm, -rf, /srv], host: here}\n",
+			false, ACTION_FORBID},
 		{"destructive with one", APPROVE_ALL,
 			"runbook: x\n" HEAD "  - {command: [/usr/bin/rm, -rf, /srv], host: here}\n",
 			false, ACTION_TYPED},
