@@ -681,7 +681,9 @@ votes()
 	printf '%s\n' "Local node ID $2," 'LINK ID 0' "nodeid: $((3 - $2)): ${link:-disconnected}" >"$tmp/$1/corosync-links.links.out"
 }
 
-@test "the cluster's checks do not repeat that a node is dead" {
+# Let pve1 and pve2 run corosync. web is their quorum device, and misses pve2.
+add_corosync()
+{
 	cp -r --no-preserve=mode "$src"/checks/{quorum,corosync-links} "$tmp/share/checks/"
 	sed -i 's/\[proxmox/&, cluster/; /web:/s/linux/qnetd/' fleet.yml
 	sed -i s/homelab/other/ "$tmp/far/etc/pve/.members"
@@ -689,9 +691,44 @@ votes()
 	printf '%s\n' 'Cluster "homelab":' '    Node ID 1:' 'Configured node list: 1, 2' 'Membership node list: 1' 'Vote: ACK (ACK)' \
 		>"$tmp/web/qnetd.list.out"
 	printf 'Connected %s: 1\n' clients clusters >"$tmp/web/qnetd.status.out"
-	votes pve1 1 1
+	votes pve1 1 1 2
 	votes pve2 2 1 1
 	votes far 2 1 1
+}
+
+@test "a dead node's vote gets no message of its own" {
+	add_corosync
+	look
+	down pve2
+	look
+	votes pve1 1 1
+	look
+	stop pve1 101
+	look
+	wait_for grep -qF "101 web: stopped" "$tmp/sent"
+	lacks "$(<"$tmp/sent")" "of 3 votes"
+	lacks "$(<"$tmp/sent")" "no link"
+}
+
+@test "a node that dies during its checks is still one finding" {
+	add_corosync
+	container pve2 102 evil $other_mac
+	has_mac evil $other_mac
+	look
+	confirm
+	rm "$tmp"/pve2/*.out
+	sweep
+	sweep
+	has "$(table findings | grep 'pve2 quorum')" unknown
+	votes pve1 1 1
+	down pve2 evil
+	look
+	is "$(problems | cut -d ' ' -f 1)" pve2
+}
+
+@test "the cluster's checks do not repeat that a node is dead" {
+	add_corosync
+	votes pve1 1 1
 	look
 	down far
 	look

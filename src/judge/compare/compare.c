@@ -350,6 +350,15 @@ static void mark_as_untested(struct finding *out)
 	out->summary = xasprintf("%s (this check is untested)", summary);
 }
 
+/* A node that dies during a check must stay known as a member of its cluster, with its guests. The
+ * checks that say so take this from their previous facts if no command answers. */
+static bool identifies_node(const struct doc *facts)
+{
+	const struct doc *hidden = doc_get(facts, VALUES_HIDDEN);
+
+	return doc_get(hidden, "cluster") || doc_get(hidden, "node_id");
+}
+
 void compare_run(struct finding *out, const struct compare_input *in)
 {
 	struct verdict_list verdicts = {0};
@@ -358,7 +367,7 @@ void compare_run(struct finding *out, const struct compare_input *in)
 	if (in->problem) {
 		verdict_add(&verdicts, FINDING_UNKNOWN, "problem", "the check is broken: %s",
 			in->problem);
-	} else if (compare_reads(&verdicts, in)) {
+	} else if (compare_reads(&verdicts, in) || identifies_node(in->previous)) {
 		judge_plugins(&verdicts, out, in);
 		result = run_program(&verdicts, in);
 		if (result)
