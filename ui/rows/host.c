@@ -114,7 +114,9 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 
 		ok += f->state == FINDING_OK;
 		folded += f->folded;
-		for (size_t k = 0; f->folded && k < f->item_count; k++)
+		/* The items of the checks of corosync do not name hosts. */
+		for (size_t k = 0;
+			f->folded && str_starts(f->check, "proxmox-") && k < f->item_count; k++)
 			if (finding_state_is_problem(f->items[k].state))
 				down = down ? "other hosts" : f->items[k].name;
 		if (f->state == FINDING_OK && str_eq(f->check, "reachable"))
@@ -134,7 +136,7 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 	else
 		buf_addf(&text, "%zu of %zu are ok", ok, h->finding_count);
 	if (down)
-		buf_addf(&text, ", %zu reported with %s", folded, down);
+		buf_addf(&text, ", %zu reported with %s", folded, down ? down : "a dead node");
 	if (access)
 		buf_addf(&text, " · %s", access);
 	r = rows_add_link(l, "Checks", xstrdup(h->checked ? buf_str(&text) : "not checked yet"),
