@@ -135,7 +135,7 @@ void rows_host_problems(struct list *l, const struct snap_host *h, const struct 
 		buf_adds(&text, "unknown while it is down");
 	else
 		buf_addf(&text, "%zu of %zu are ok", ok, h->finding_count);
-	if (down)
+	if (folded)
 		buf_addf(&text, ", %zu reported with %s", folded, down ? down : "a dead node");
 	if (access)
 		buf_addf(&text, " · %s", access);
