@@ -479,6 +479,7 @@ _outdated_, and waits for a new decision, if:
 - a change that it had to wait for has failed, and is not rolled back;
 - its window has ended, or it was approved for now and has waited for six hours.
 
+If a host is not ready, as during a backup, a scheduled change tries again every five minutes.
 No job starts outside the window, and each host checks that by its own clock. A job that
 has started is finished. The next briefing says what was done, what was rolled back and what waits.
 If you sign your commits, they are missing until you run *opsdeck proposal retry*.

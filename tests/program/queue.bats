@@ -20,6 +20,7 @@ setup()
 		do_apply() { true; }
 		do_undo() { [ "$object" != stuck ]; }
 	END
+	echo "[ ! -e $tmp/busy ] || refuse 'a backup is running'" >>steps/package.sh
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	printf '%s\n' 'estate: e' 'groups: {pair: [c, d]}' 'hosts:' >fleet.yml
@@ -124,6 +125,19 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 		is_in "$id" outdated
 	done
 	is "$(ls "$tmp/a")" ""
+}
+
+@test "a host that is not ready is tried again in the window" {
+	id=$(upgrade a lib)
+	schedule "$id"
+	touch "$tmp/busy"
+	set_clock 0 && sweep
+	wait_for says "$id" "a backup is running"
+	rm "$tmp/busy"
+	kill_server # a running server takes up to a minute to look at it again
+	echo 600 >"$tmp/clock"
+	sweep
+	wait_for is_in "$id" committed
 }
 
 @test "no wave starts after the window" {

@@ -54,6 +54,7 @@ struct decision {
 	int64_t action;		  /* the enum action that the policy required */
 	int64_t from_ms;	  /* start of the maintenance window; 0 if approved for now */
 	int64_t until_ms;	  /* the change does not start after this time */
+	int64_t retry_ms;	  /* when to try again, after a host was not ready */
 	bool unattended;	  /* true if the approver does not wait for the change */
 	struct decision *first;	  /* the earlier approval, if two are needed; or NULL */
 };

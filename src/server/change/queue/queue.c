@@ -259,6 +259,7 @@ static bool is_due(struct server_core *core, struct entry *x)
 	if (x->req)
 		return true;
 	return clock_wall(core->clock) >= x->c.row.decision.from_ms &&
+	       clock_wall(core->clock) >= x->c.row.decision.retry_ms &&
 	       clock_mono(core->clock) >= queue_of(core)->paused_until_ms &&
 	       !must_wait(core, x, change_find_stalled(core));
 }

@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/codec/doc.h"
+#include "base/event/loop.h"
 #include "base/fields.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -17,6 +18,8 @@
 #include "server/change/run/expected_changes.h"
 #include "server/notify/deliver/outbox.h"
 #include "server/state/snapshot.h"
+
+#define RETRY_MS 300000 /* pause before a scheduled change tries a host again */
 
 struct change_run *changes_find_run(struct server_core *core, const char *id)
 {
@@ -101,6 +104,44 @@ void run_end(struct change_run *run, const struct err *e)
 	if (e)
 		run->error = *e;
 	apply_run(run->apply, APPLY_REVOKE, 0, on_revoked);
+}
+
+void run_end_outdated(struct change_run *run, const struct err *why)
+{
+	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
+
+	if (run->done) {
+		str_set(&run->outcome->failed, why->msg);
+		if (run_set_state(run, PROPOSAL_PARTIAL, why->msg))
+			run_commit_and_end(run);
+	} else if (run_set_state(run, PROPOSAL_OUTDATED, note)) {
+		run_end(run, why);
+	}
+}
+
+static void on_postponed(void *arg)
+{
+	on_revoked(arg, APPLY_DONE, NULL);
+}
+
+void run_end_unready(struct change_run *run, const struct err *why)
+{
+	struct server_core *core = run->core;
+	struct proposal_row *row = &run->c.row;
+	struct err e;
+
+	if (run->done || !row->decision.from_ms) {
+		run_end_outdated(run, why);
+		return;
+	}
+	row->decision.retry_ms = clock_wall(core->clock) + RETRY_MS;
+	if (core->stay_until_ms < row->decision.retry_ms)
+		core->stay_until_ms = row->decision.retry_ms;
+	str_set(&row->p.note, why->msg);
+	if (store_put_proposal(core->store, row, &e))
+		run_abort(run, &e);
+	else
+		loop_timer_add(core->loop, 0, on_postponed, run);
 }
 
 void run_abort(struct change_run *run, const struct err *e)

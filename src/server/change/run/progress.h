@@ -43,6 +43,11 @@ void run_on_step(void *arg, const struct step_run *s);
 
 /* Revoke unused permits, answer the approver with the result or the error `e`, and free the run. */
 void run_end(struct change_run *run, const struct err *e);
+/* End a change whose next wave must not start. */
+void run_end_outdated(struct change_run *run, const struct err *why);
+/* The same if a host is not ready, as during a backup. But a scheduled change that has not begun
+ * keeps its permits, and returns to the queue. */
+void run_end_unready(struct change_run *run, const struct err *why);
 void run_commit_and_end(struct change_run *run);
 /* Like run_commit_and_end, but first start the time of the snapshots of a verified change. */
 void run_end_verified(struct change_run *run);

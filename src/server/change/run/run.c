@@ -61,14 +61,6 @@ static void compare_services(
 
 /* ---- between waves ---- */
 
-/* Stop between two waves of hosts, and record the change as partly done. */
-static void end_partial(struct change_run *run, const char *why)
-{
-	str_set(&run->outcome->failed, why);
-	if (run_set_state(run, PROPOSAL_PARTIAL, why))
-		run_commit_and_end(run);
-}
-
 static void start_next_wave(struct change_run *run);
 
 static void after_wave(struct change_run *run)
@@ -81,7 +73,7 @@ static void after_wave(struct change_run *run)
 	}
 	select_wave(run, run->done);
 	if (run->resumed && run_check_resumed(run, &e))
-		end_partial(run, e.msg);
+		run_end_outdated(run, &e);
 	else
 		start_next_wave(run);
 }
@@ -333,8 +325,6 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 	}
 }
 
-static void end_outdated(struct change_run *run, const struct err *why);
-
 /* Once the state `applying` is stored, a restarted server never starts the wave's jobs again. */
 static void start_apply(void *arg, const char *failed)
 {
@@ -345,7 +335,7 @@ static void start_apply(void *arg, const char *failed)
 	(void)failed;
 	if (obstacle) {
 		err_set(&e, ERR_REFUSED, "%s", obstacle);
-		end_outdated(run, &e);
+		run_end_outdated(run, &e);
 		return;
 	}
 	run->applied_ms = clock_mono(run->core->clock);
@@ -374,16 +364,6 @@ static void note_drift(struct change_run *run)
 
 /* ---- before the first command of each wave: is everything as it was approved? ---- */
 
-static void end_outdated(struct change_run *run, const struct err *why)
-{
-	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
-
-	if (run->done)
-		end_partial(run, why->msg);
-	else if (run_set_state(run, PROPOSAL_OUTDATED, note))
-		run_end(run, why);
-}
-
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct change_run *run = arg;
@@ -391,10 +371,10 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	struct err e = {0};
 
 	if (error) {
-		end_outdated(run, error);
+		run_end_unready(run, error);
 	} else if (binding_check(run->core, &run->c, targets, &e) ||
 		   revert_keep(run->core, &run->c, targets, &e)) {
-		end_outdated(run, &e);
+		run_end_outdated(run, &e);
 	} else {
 		note_drift(run);
 	}
@@ -408,7 +388,7 @@ static void on_wave_targets(void *arg, struct target *targets, const struct err 
 	struct err e = {0};
 
 	if (error || binding_compare_targets(run->wave.targets, targets, count, &e))
-		end_outdated(run, error ? error : &e);
+		run_end_outdated(run, error ? error : &e);
 	else
 		note_drift(run);
 	targets_free(targets, count);
@@ -423,7 +403,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *error
 
 	env.for_operator = true;
 	if (error || binding_check_programs(&run->c, programs, &e))
-		end_outdated(run, error ? error : &e);
+		run_end_outdated(run, error ? error : &e);
 	else
 		targets_read_start(&env, run->done ? on_wave_targets : on_targets, run);
 	doc_free(programs);
@@ -435,7 +415,7 @@ static void on_quorum(void *arg, const struct err *e)
 	struct apply_env env = run->done ? wave_env(run) : change_env(run->core, &run->c);
 
 	if (e)
-		end_outdated(arg, e);
+		run_end_unready(run, e);
 	else
 		programs_read_start(&env, on_programs, arg);
 }
