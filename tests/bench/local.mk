@@ -26,7 +26,9 @@ bench-change: all
 	$(top_srcdir)/tests/bench/change .
 bench-guest: all
 	$(top_srcdir)/tests/bench/guest .
-.PHONY: bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
+bench-updates: all
+	$(top_srcdir)/tests/bench/updates .
+.PHONY: bench-updates bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
 CLEANFILES += tests/bench/judge tests/bench/fleet_server tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 
