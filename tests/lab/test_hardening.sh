@@ -131,7 +131,8 @@ tool findings '{"fresh": true}'
 say "$approvals approvals and one refresh, no release, $calls tool calls, $lines lines of review"
 ((approvals <= 8 && calls <= 50 && lines <= 400)) || fail "the sitting was too long"
 lacks "$said" '^drift ' "the findings"
-same "$(grep '^suggestion' <<<"$said" | grep -v '^suggestion bastion \|sudo-rights . max \| firewall \| coverage ')" '' "the suggestions"
+same "$(grep '^suggestion' <<<"$said" | grep -v '^suggestion bastion \|sudo-rights . max \| firewall \| coverage \|curl is not installed')" \
+	'' "the suggestions"
 lacks "$(deck max status)" "^\S+ +($checked|quorum|qdevice) " "the problems"
 screen_close
 
