@@ -330,7 +330,7 @@ invocation() {
 
 check_words() {
 	case $verb:$object:$p_version in
-	*upgrade:all: | refresh:all:) ;;
+	upgrade:all: | full-upgrade:all: | refresh:all:) ;;
 	full-upgrade:* | refresh:*) refuse "$verb takes only the name all" ;;
 	*) [ -z "$p_offer$p_except" ] || refuse "offer and except are only for an upgrade of all" ;;
 	esac
@@ -378,8 +378,8 @@ do_state() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	case $verb:$object:$p_version$p_offer in
-	*upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
-	*upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:all: | full-upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:all:"$p_offer" | full-upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
 	install:*:) moves=$(simulate install $names) ;;
@@ -538,7 +538,7 @@ do_save() {
 
 # What needs attention is printed first, because long output is cut.
 do_apply() {
-	local moves name unit run line
+	local moves name unit run line no_remove=''
 	if [ "$verb" = refresh ]; then
 		run_apt --error-on=any update
 		if [ -n "$p_daily" ]; then
@@ -561,8 +561,12 @@ do_apply() {
 	if [ -n "$(present)" ]; then
 		with_missing=
 	fi
+	# Packages can still change while apt waits for its lock.
+	if [ -z "$(old simulation | removals)" ]; then
+		no_remove=--no-remove
+	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
-	if ! run_apt $with_missing --mark-auto install $(exact 3); then
+	if ! run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
 		differences 3
 		return 1
 	fi

@@ -81,6 +81,10 @@ holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
 lacks "$view" 'reboot host' "the review"
 lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself keeps a database back"
 
+say "the name of a package cannot pass for an upgrade of all"
+holds "$(preview 'package install x-upgrade:all')" 'Unable to locate' "a name that ends like the verb"
+holds "$(preview 'package upgrade libupgrade:all offer=1')" 'only for an upgrade of all' "such a name in an offer"
+
 say "a file that the archive has lost makes the change outdated"
 on web1 mv /srv/archive/lab-web_2.deb /srv
 ends_as outdated "a lost file"
@@ -92,6 +96,7 @@ list_only '[1-3]'
 site=$(pids site) others=$(pids barred lxcfs job)
 ends_as committed "an unrelated update"
 same "$(versions lab-held lab-late lab-skip lab-web postgresql)" '1 1 1 2 1' "the versions"
+holds "$(on web1 cat /var/log/apt/history.log)" ' --no-remove ' "the arguments of apt"
 [ "$(pids site)" != "$site" ] || fail "the service was not restarted"
 same "$(pids barred lxcfs job)" "$others" "the services that must not be restarted"
 
