@@ -26,6 +26,7 @@ screen_open max max "--version; stty rows 500; opsdeck proposal review ${ids[*]}
 reply 'leave all' a
 reply 'own words' 'One reason.'
 reply 'type 5 changes as myself' '5 changes as myself'
+screen_wait 'can get the password: web1, node1, store1, node2[.]' 120
 reply 'sudo password \(for web1' first
 reply 'node1.* refused that' second
 reply 'node2.* Offer what you typed for node1' y
@@ -34,4 +35,20 @@ screen_close
 for id in "${ids[@]}"; do
 	same "$(proposal_state "$id")" committed "$id"
 done
+
+say "max declines to share a password"
+ids=()
+for name in web1 store1; do
+	ids+=("$(as_user luna propose "{title: A change, reason: r, steps: [{command: [/usr/bin/mkdir, /srv/e], host: $name}]}")")
+done
+screen_open max max "--version; stty rows 500; opsdeck proposal review ${ids[*]}; echo status \$?; cat"
+reply 'leave all' a
+reply 'own words' 'Another reason.'
+reply 'type 2 changes as myself' '2 changes as myself'
+screen_wait 'sudo password' 120
+keys Enter
+reply 'for web1.* only' first
+reply 'for store1.* only' first
+screen_wait 'status 0' 120
+screen_close
 say "done"

@@ -89,25 +89,48 @@ static void replace_password(const struct dialogue *d, struct own_password *own)
 	}
 }
 
+/*
+ * In a set, return whether a host gets the shared password, and ask for that if there is none yet.
+ * A host can join a set by offering an update, so the question names them all.
+ */
+static bool shares_password(struct own_sudo *s, const char *name)
+{
+	CLEANUP_FREE char *host = xstrndup(name, strcspn(name, " "));
+	CLEANUP_FREE char *all = strs_join(s->hosts, ", ");
+	CLEANUP_FREE char *question =
+		xasprintf("These hosts can get the password: %s.\n"
+			  "sudo password (for %s first; or Enter to be asked for each host):",
+			all, name);
+
+	if (s->ask_each || !strs_has(s->hosts, host) || own_password(s, name, false))
+		return false;
+	s->ask_each = !*s->password && !console_ask_secret(question, s->password, PASSWORD_MAX);
+	s->may_share &= !s->ask_each;
+	return !s->ask_each;
+}
+
 /* Answer sudo's prompt: try the password shared by all hosts, then ask for this host's password. */
 static int answer_prompt(struct dialogue *d, struct err *e)
 {
 	bool first = !d->prompts++, given;
-	struct own_password *own = own_password(d->shared, d->name, !first);
-	char *password = own ? own->text : d->shared->password;
-	CLEANUP_FREE char *question =
-		first ? xasprintf("sudo password (for %s, and offered once to each further host):",
-				d->name)
-		      : xasprintf("%s refused that. sudo password for this host only:", d->name);
+	CLEANUP_FREE char *question = NULL;
+	struct own_password *own;
+	char *password;
 
 	if (d->shared->withhold)
 		return err_set(
 			e, ERR_REFUSED, "sudo wants a password, but %s", d->shared->withhold);
+	prctl(PR_SET_DUMPABLE, 0); /* hide the password from core dumps and ptrace */
+	own = own_password(d->shared, d->name,
+		!first || (d->shared->hosts && !shares_password(d->shared, d->name)));
+	password = own ? own->text : d->shared->password;
+	question = first ? xasprintf("sudo password (for %s%s):", d->name,
+				   own ? " only" : ", and offered once to each further host")
+			 : xasprintf("%s refused that. sudo password for this host only:", d->name);
 	if (!first && !d->shared->worked) /* the shared password may have been mistyped */
 		explicit_bzero(d->shared->password, PASSWORD_MAX);
 	if (!first)
 		replace_password(d, own);
-	prctl(PR_SET_DUMPABLE, 0); /* hide the password from core dumps and ptrace */
 	given = *password || console_ask_secret(question, password, PASSWORD_MAX);
 	send_text(d, password);
 	buf_reset(&d->output);

@@ -11,6 +11,7 @@
 
 struct buf;
 struct machine;
+struct strs;
 
 #define PASSWORD_MAX 1024
 
@@ -29,10 +30,12 @@ struct own_sudo {
 	struct own_password *others; /* passwords of hosts that refused the shared password */
 	bool remember;		     /* true to keep per-host passwords */
 	bool may_share; /* true to ask whether such a password may be tried on further hosts */
-	const char *withhold; /* if set, the reason not to send a sudo password to the host */
-	bool forget_tickets;  /* true to ignore cached credentials (sudo -k) */
-	bool worked;	      /* true if some host has accepted the shared sudo password */
-	bool refused;	      /* true if the last script lacked a sudo password or sudo rights */
+	const struct strs *hosts; /* if set, the only hosts that may get the shared password */
+	bool ask_each;		  /* true if the operator has declined to share a password */
+	const char *withhold;	  /* if set, the reason not to send a sudo password to the host */
+	bool forget_tickets;	  /* true to ignore cached credentials (sudo -k) */
+	bool worked;		  /* true if some host has accepted the shared sudo password */
+	bool refused; /* true if the last script lacked a sudo password or sudo rights */
 };
 
 /*

@@ -257,11 +257,12 @@ static struct permit_session *new_session(void)
 	return s;
 }
 
-struct permit_session *permit_session_for_set(void)
+struct permit_session *permit_session_for_set(const struct strs *hosts)
 {
 	struct permit_session *s = new_session();
 
 	s->sudo.remember = s->sudo.may_share = true;
+	s->sudo.hosts = hosts;
 	return s;
 }
 

@@ -14,6 +14,7 @@
 
 struct doc;
 struct permit_session;
+struct strs;
 
 /*
  * Do what the server asks for after an approval, and set *request and `args` to the next
@@ -33,8 +34,11 @@ struct permit_session;
  */
 int permit_answer(struct permit_session **session, enum request *request, struct doc *args,
 	const struct doc *answer, struct err *e) WARN_UNUSED;
-/* Return a session for several approvals, which keeps the sudo passwords until it is freed. */
-struct permit_session *permit_session_for_set(void);
+/*
+ * Return a session for several approvals, which keeps the sudo passwords until it is freed. Only
+ * `hosts` share the first password; the list is borrowed.
+ */
+struct permit_session *permit_session_for_set(const struct strs *hosts);
 /* Wipes the sudo password. NULL is allowed. */
 void permit_session_free(struct permit_session *s);
 

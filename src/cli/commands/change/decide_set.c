@@ -40,6 +40,7 @@ struct set {
 	size_t failures;
 	/* The rest describes the members that are not left out; see sum_up. */
 	size_t count;
+	struct strs permit_hosts;
 	const struct doc *window;
 	char confirm[48]; /* the words to type, or "" if no member needs any */
 	char hash[SHA256_HEX];
@@ -55,6 +56,7 @@ static void set_finish(struct set *s)
 	}
 	free(s->members);
 	strs_finish(&s->ids);
+	strs_finish(&s->permit_hosts);
 }
 
 static const char *verdict_of(const struct member *m, const char *key)
@@ -123,15 +125,21 @@ static void sum_up(struct set *s)
 
 	s->count = 0;
 	s->window = NULL;
+	strs_finish(&s->permit_hosts);
 	for (const struct member *m = s->members; m < s->end; m++) {
 		const char *confirm = verdict_of(m, "confirm");
+		CLEANUP(strs_finish) struct strs hosts = {0};
 
 		if (m->left_out)
 			continue;
 		s->count++;
 		s->window = s->window ? s->window : doc_get(m->answer, "window");
 		typed |= confirm != NULL;
-		personal |= confirm && str_ends(confirm, CONFIRM_PERSONAL);
+		if (confirm && str_ends(confirm, CONFIRM_PERSONAL)) {
+			personal = true;
+			doc_strs(&hosts, doc_get(m->answer, "hosts"));
+			strs_merge(&s->permit_hosts, &hosts);
+		}
 		buf_addf(&hashes, "%s %s\n", m->id, doc_get_str(m->answer, "review_hash", ""));
 	}
 	sha256_hex(s->hash, buf_str(&hashes), hashes.len);
@@ -312,7 +320,7 @@ static void approve_member(struct set *s, struct member *m, struct permit_sessio
 
 static int approve_set(struct set *s, const char *reason, bool later, struct err *e)
 {
-	struct permit_session *session = permit_session_for_set();
+	struct permit_session *session = permit_session_for_set(&s->permit_hosts);
 	CLEANUP_FREE char *when = review_window_text(s->window);
 	size_t queued = 0;
 
