@@ -79,6 +79,7 @@ for row in 'lab-web +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip
 done
 holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
 lacks "$view" 'reboot host' "the review"
+holds "$(deck max proposal review updates </dev/null)" 'Restarts +site' "the review of the set"
 lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself keeps a database back"
 
 say "the name of a package cannot pass for an upgrade of all"

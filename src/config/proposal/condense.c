@@ -13,6 +13,7 @@
 #define CHECKSUM " offer="
 #define DIGEST "sha256:"
 #define DIGEST_SHOWN 12
+#define RESTARTS "the services that use it are restarted, at present: " /* see steps/package.sh */
 
 /* The types of lines, in the order in which they are shown. A line is stored as "DIGIT TEXT". */
 enum topic { UPGRADE, ADDITION, REMOVAL, DANGER, WARNING, REMARK, TOPIC_COUNT };
@@ -33,6 +34,7 @@ void condensed_finish(struct condensed *c)
 {
 	groups_finish(&c->steps);
 	groups_finish(&c->lines);
+	groups_finish(&c->restarts);
 	strs_finish(&c->hosts);
 }
 
@@ -134,6 +136,15 @@ static bool names_image(const char *steps, const char *text)
 	return str_starts(steps, TYPE_COMPOSE) && !strchr(text, ' ') && strstr(steps, text);
 }
 
+static void add_restarts(struct condensed *c, const char *label, const char *names)
+{
+	CLEANUP(strs_finish) struct strs units = {0};
+
+	strs_split(&units, names, ' ');
+	for (size_t i = 0; i < units.n; i++)
+		groups_add(&c->restarts, units.v[i], label);
+}
+
 bool condensed_add(struct condensed *c, const char *id, const struct review *v)
 {
 	CLEANUP(strs_finish) struct strs list = {0};
@@ -156,6 +167,8 @@ bool condensed_add(struct condensed *c, const char *id, const struct review *v)
 			add_line(c, label, l->type == REVIEW_ADDED ? ADDITION : REMOVAL, l->text);
 		} else if (l->type == REVIEW_WARN) {
 			add_line(c, label, WARNING, l->text);
+		} else if (l->type == REVIEW_NOTE && str_starts(l->text, RESTARTS)) {
+			add_restarts(c, label, l->text + strlen(RESTARTS));
 		} else if (review_value(l)) {
 			add_key(c, label, steps, l);
 		}
@@ -218,6 +231,19 @@ static void write_topic(struct review *out, const struct condensed *c, enum topi
 	}
 }
 
+static void write_restarts(struct review *out, const struct condensed *c)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+
+	for (size_t i = 0; i < c->restarts.n; i++) {
+		CLEANUP_FREE char *who = name_updates(c, &c->restarts.names[i]);
+
+		buf_addf(&text, "%s%s (%s)", i ? ", " : "", c->restarts.texts.v[i], who);
+	}
+	if (text.len)
+		review_add_key(out, "Restarts", SAFE_TEXT, "%s", buf_str(&text));
+}
+
 void condensed_write(struct review *out, const struct condensed *c)
 {
 	for (size_t i = 0; i < c->steps.n; i++) {
@@ -226,6 +252,7 @@ void condensed_write(struct review *out, const struct condensed *c)
 		review_add_key(out, "Does", SAFE_TEXT, "%s: %s", labels, c->steps.texts.v[i]);
 		abbreviate_digests(review_last(out)->text);
 	}
+	write_restarts(out, c);
 	for (enum topic topic = 0; topic < TOPIC_COUNT; topic++)
 		write_topic(out, c, topic);
 }

@@ -10,8 +10,9 @@
 
 /* The routine updates of a set. Each is known by a label such as "P-4 web1". Start with {0}. */
 struct condensed {
-	struct groups steps; /* each sequence of steps, with the labels of its updates */
-	struct groups lines; /* each version or warning, with the labels of its updates */
+	struct groups steps;	/* each sequence of steps, with the labels of its updates */
+	struct groups lines;	/* each version or warning, with the labels of its updates */
+	struct groups restarts; /* the updates that restart each service */
 	struct strs hosts;
 };
 

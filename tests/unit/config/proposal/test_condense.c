@@ -15,6 +15,7 @@
 
 #define OFFER "kReason\t(updates) says:\n"
 #define UPGRADE OFFER "=1. a: package upgrade all\n"
+#define RESTARTS "nthe services that use it are restarted, at present: "
 #define HEX "0123456789abcdef"
 #define IMAGE "app:2@sha256:" HEX HEX HEX HEX
 
@@ -27,6 +28,7 @@ static bool add(struct condensed *c, const char *text)
 		[' '] = REVIEW_SAME,
 		['-'] = REVIEW_REMOVED,
 		['+'] = REVIEW_ADDED,
+		['n'] = REVIEW_NOTE,
 		['!'] = REVIEW_WARN};
 	CLEANUP(review_finish) struct review v = {0};
 	CLEANUP(strs_finish) struct strs lines = {0};
@@ -73,6 +75,16 @@ static void thirty_hosts_share_their_lines(void **state)
 		"Risks\tP-1 h7: no way back\n");
 }
 
+static void restarts_share_one_line(void **state)
+{
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	add(&c, UPGRADE RESTARTS "cron db");
+	add(&c, OFFER "=1. b: package upgrade all\n" RESTARTS "cron");
+	expect_lines(&c, 1, "Restarts\tcron (a, b), db (P-1 a)\n");
+}
+
 static void an_image_is_named_once(void **state)
 {
 	CLEANUP(condensed_finish) struct condensed c = {0};
@@ -103,6 +115,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(thirty_hosts_share_their_lines),
+		cmocka_unit_test(restarts_share_one_line),
 		cmocka_unit_test(an_image_is_named_once),
 		cmocka_unit_test(only_routine_updates_are_condensed),
 	};
