@@ -107,11 +107,25 @@ update_state() {
 	END
 }
 
+# warn_unconfirmed IMAGE DIGEST DEADLINE: the reader goes by the tag, but the digest decides what runs. No
+# registry is asked after the deadline, so that one that is down cannot prevent a revert.
+warn_unconfirmed() {
+	if is_under_narrow_line || { [ "$(date +%s)" -lt "$3" ] && [ "$(registry_digest "$1")" = "$2" ]; }; then
+		return 0
+	elif [ -z "$(image_id "$(repository_of "$1")@$2")" ] && [ -n "$(image_id "$2")" ]; then
+		echo "warn UNKNOWN ORIGIN: a local image that is named only by its ID becomes $1, and it can be ANY program"
+	else
+		echo "warn the registry does not confirm that $1 has this digest now: it may be another version"
+	fi
+}
+
 show_update() {
-	local old new digest from='' to=''
+	local old new digest from='' to='' deadline
+	deadline=$(($(date +%s) + 20))
 	while read -r old new digest; do
 		echo "remove $old"
 		echo "add ${new%@*}@$digest"
+		warn_unconfirmed "${new%@*}" "$digest" "$deadline" </dev/null
 		case $old in
 		*@*) ;;
 		*) old=$old@$(running_id "$old") ;;

@@ -55,6 +55,7 @@ image_proposal 'shop: app 1.0.0 to 2.0.0' >/dev/null
 say "the tag moves, and the containers restart, after the review"
 id=$(image_proposal 'shop: app 1.0.0 to 1.1.0, proxy latest to')
 review "$id"
+lacks "$view" 'does not confirm|UNKNOWN ORIGIN' "the review of a true digest"
 publish app:1.1.0 moved
 on docker1 sh -c 'echo old >/srv/shop/app/rows; docker restart shop-app-1' >/dev/null
 said=$(approve_reviewed "$id" docker1 2>&1) || fail "$said"
@@ -66,6 +67,11 @@ say "a pinned image gets its new digest, and the other keeps its image although 
 publish wiki:3.1 two
 pinned="compose: /srv/wiki, do: update, in: compose.yaml, stays: 1s, from: '$registry/wiki:3.0@$(digest_of wiki:3.0)'"
 refuses 'no longer has this digest' "$pinned, to: '$registry/wiki:3.1@sha256:$(printf %064d 0)'"
+review_digest() { review "$(propose "{title: t, reason: r, steps: [{host: docker1, $pinned, to: '$registry/wiki:3.1@$1'}]}")"; }
+review_digest "$(digest_of wiki:3.0)"
+holds "$view" 'does not confirm' "the digest of another tag"
+review_digest "$(on docker1 docker inspect -f '{{.Image}}' shop-store-1)"
+holds "$view" 'UNKNOWN ORIGIN' "the ID of another image"
 change committed "$pinned, to: '$registry/wiki:3.1@$(digest_of wiki:3.1)'"
 same "$(versions_of wiki)" 'one two' "the images of the other project"
 holds "$(on docker1 cat /srv/wiki/compose.yaml)" "wiki:3.1@$(digest_of wiki:3.1)" "the pinned file"
