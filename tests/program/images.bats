@@ -11,7 +11,7 @@ setup()
 	cd -P "$tmp"
 	mkdir bin shop
 	cat "$src"/src/host/images/{common,tags,registry,candidates,projects}.pl |
-		sed -E "s#^(my .(LIB|STATE|LOGINS) *= ).*#\1'$PWD/\2';#" >functions
+		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#" >functions
 	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
 }
 
@@ -19,11 +19,14 @@ start_registry() # LINE...
 {
 	command -v curl >/dev/null || skip "curl is not installed"
 	printf '%s\n' "$@" >tags
+	command -v openssl >/dev/null || skip "openssl is not installed"
+	openssl req -x509 -newkey ed25519 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.2 -keyout - >tls.crt 2>/dev/null
 	mkdir LIB
 	touch fault LIB/opsdeck-host
 	python3 "$src/tests/tools/registry.py" 3>&- &
 	wait_for test -s port
 	registry=127.0.0.1:$(cat port)
+	install -D tls.crt "CERTS/$registry/ca.crt"
 	echo "{\"auths\": {\"$registry\": {\"auth\": \"bG9naW4=\"}}}" >LOGINS
 	printf '%s\n' '#!/bin/sh' 'cat "docker-$1"' | install /dev/stdin bin/docker
 	PATH=$PWD/bin:$PATH
@@ -119,6 +122,18 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	echo realm >fault
 	is "$(found)" 'minor 1.1'
 	is "$(grep ^127.0.0.2 requests | cut -d ' ' -f 4 | uniq)" None
+}
+
+@test "only the registry itself may do without TLS" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	for fault in plain-realm plain-blob; do
+		echo $fault >fault
+		is "$(found)" 'it refers to an address without TLS'
+	done
+	echo realm >fault
+	rm -r CERTS
+	is "$(found)" 'its certificate is not trusted'
 }
 
 @test "a part of the list is no answer" {

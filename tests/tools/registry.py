@@ -2,10 +2,12 @@
 """A registry that behaves like the public ones: with tokens, pages, indexes, and blobs at another address.
 
 It works in the current directory. The file "tags" has lines "TAG YEAR [VERSION-LABEL [ARCHITECTURE]]", and "fault"
-may name a misbehaviour. It writes its port to "port", and each request to "requests".
+may name a misbehaviour. It writes its port to "port", and each request to "requests". The other address has TLS,
+with the key and the certificate in "tls.crt".
 """
 import hashlib
 import json
+import ssl
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -45,9 +47,11 @@ class Registry(BaseHTTPRequestHandler):
             return 200, {}, documents[name]
         if self.headers["Authorization"] != "Bearer ticket":
             realm = url_of(other if fault == "realm" else main)
+            if fault == "plain-realm":
+                realm = url_of(plain)
             return 401, {"WWW-Authenticate": f'Bearer realm="{realm}/token",service="test"'}, {}
         if "/blobs/" in self.path:
-            return 307, {"Location": url_of(other) + self.path}, {}
+            return 307, {"Location": url_of(plain if fault == "plain-blob" else other) + self.path}, {}
         if name.startswith("list?n="):
             return 200, {"Link": '</v2/app/tags/list?last=1>; rel="next"'}, {"tags": list(tags)[:1]}
         if name.startswith("list?last="):
@@ -57,6 +61,7 @@ class Registry(BaseHTTPRequestHandler):
 
     def do_GET(self):
         status, headers, body = self.answer()
+        headers.setdefault("Content-Length", len(json.dumps(body)))
         self.send_response(status)
         for header in headers.items():
             self.send_header(*header)
@@ -68,10 +73,14 @@ class Registry(BaseHTTPRequestHandler):
 
 
 def url_of(server):
-    return "http://%s:%d" % server.server_address
+    return ("https" if server is other else "http") + "://%s:%d" % server.server_address
 
 
-main, other = (HTTPServer((address, 0), Registry) for address in ("127.0.0.1", "127.0.0.2"))
-threading.Thread(target=other.serve_forever).start()
+main, other, plain = (HTTPServer((address, 0), Registry) for address in ("127.0.0.1", "127.0.0.2", "127.0.0.1"))
+tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain("tls.crt")
+other.socket = tls.wrap_socket(other.socket, server_side=True)
+for server in other, plain:
+    threading.Thread(target=server.serve_forever).start()
 Path("port").write_text(str(main.server_port))
 main.serve_forever()

@@ -87,7 +87,8 @@ sub host_of { return origin_of($_[0]) =~ s{.*/|:\d+\z}{}gr }
 # Make one request. Return the headers by their names in small letters, with ":status" and ":body".
 sub run_curl {
 	my ($access, $method, $url, $authorization) = @_;
-	my $is_insecure = is_insecure($access->{origin}) && is_insecure($url);
+	# Docker calls all of 127.0.0.0/8 insecure, but a registry must not send us to other services there.
+	my $is_insecure = origin_of($url) eq $access->{origin} && is_insecure($url);
 	die "it refers to an address without TLS\n" if $url =~ /^http:/ && !$is_insecure;
 	# Every account can see the arguments of curl, so the headers are in a file.
 	my @files = map { unnamed_file($_) }
