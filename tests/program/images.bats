@@ -145,6 +145,18 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	has "$(found)" 'HTTP 429'
 }
 
+@test "neither an empty document nor a date in the future hides an update" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	echo empty-manifests >fault
+	is "$(found)" 'its manifest names no image'
+	echo empty-blobs >fault
+	is "$(found)" 'its image names no platform'
+	: >fault
+	sed -i s/2024-/2099-/ docker-image
+	is "$(found)" 'minor 1.1'
+}
+
 @test "a new digest is major unless a version says otherwise" {
 	start_registry
 	while read -r image old new wanted; do

@@ -43,6 +43,8 @@ class Registry(BaseHTTPRequestHandler):
         name = self.path.split("/")[-1]
         if name.startswith("token"):
             return 200, {}, {"token": "ticket"}
+        if name in documents and fault == "empty-" + self.path.split("/")[-2]:
+            return 200, {}, {}
         if self.server is other:
             return 200, {}, documents[name]
         if self.headers["Authorization"] != "Bearer ticket":

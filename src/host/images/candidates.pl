@@ -79,7 +79,8 @@ sub examine_tag {
 	my $image = describe_digest($search, $digest);
 	my $built = build_time($running->{Created});
 	return if !$image->{id} || $is_same_tag && $image->{id} eq $running->{Id};
-	return if $built && $image->{built} && $image->{built} < $built;
+	# A build time in the future would hide every update.
+	return if $built && $built <= $now && $image->{built} && $image->{built} < $built;
 	my ($old, $new) = $is_same_tag ? ($search->{version}, version_of($search, $tag, $image->{label}))
 		: map { parse_tag($_) } $present_tag, $tag;
 	return if $old && $new && compare_versions($new, $old) < 0;

@@ -200,11 +200,14 @@ sub get_configuration {
 		!any { ($_[0]{ lc $_ } // '') ne $running->{$_} } qw(Os Architecture), $has_variant ? 'Variant' : ();
 	};
 	my $manifest = get_document($access, 'manifests', $digest);
-	if ($manifest->{manifests}) {
+	if (@{ $manifest->{manifests} // [] }) {
 		my $entry = first { $fits->($_->{platform}) } @{ $manifest->{manifests} } or return;
 		$manifest = get_document($access, 'manifests', $entry->{digest});
 	}
-	my $id = $manifest->{config}{digest} or return;
+	# Docker runs neither the first format of manifests nor artifacts such as Helm charts.
+	return if $manifest->{fsLayers} || ($manifest->{config}{mediaType} // 'image') !~ /image|octet-stream/;
+	my $id = $manifest->{config}{digest} or die "its manifest names no image\n";
 	my $configuration = get_document($access, 'blobs', $id);
+	die "its image names no platform\n" unless $configuration->{os} && $configuration->{architecture};
 	return $fits->($configuration) ? ($id, $configuration) : ();
 }
