@@ -59,16 +59,17 @@ check_update_params() {
 
 # check_change OLD NEW DIGEST
 check_change() {
-	local repository
+	local repository id
 	repository=$(repository_of "$1")
-	if ! containers | cut -d ' ' -f 4 | grep -qxF -- "$1"; then
+	id=$(containers | awk -v name="$1" '$4 == name && !found++ { print $5 }')
+	if [ -z "$id" ]; then
 		refuse "no container of the project has the image $1"
 	elif [ "$(repository_of "$2")" != "$repository" ]; then
 		refuse "an update keeps the name $repository: for another image, edit the file and use up"
 	elif [ "$1" != "$2" ] && [ -z "$p_in" ]; then
 		refuse "name the compose file that has $1 under \`in\`"
-	elif [ "$verb" = patch ] && ! "$lib/opsdeck-images" is-patch "$1" "$2"; then
-		refuse "patch can only raise the last number of a version, or change its digest: use update"
+	elif [ "$verb" = patch ] && ! "$lib/opsdeck-images" is-patch "$1" "$2" "$id"; then
+		refuse "patch can only raise the last number of a version, or change its digest, and keeps a database in its series: use update"
 	fi
 	if is_under_narrow_line; then
 		if [ "$(registry_digest "${2%@*}")" != "$3" ]; then

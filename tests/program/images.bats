@@ -93,6 +93,21 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	done
 }
 
+@test "a patch keeps a database in its series" {
+	printf '%s\n' '#!/bin/sh' "echo '[{\"Config\": {\"Volumes\": {\"/var/lib/mysql\": {}}}}]'" | install /dev/stdin bin/docker
+	while read -r wanted name old new id; do
+		is "$name:$old $(PATH=$PWD/bin:$PATH perl helper is-patch "$name:$old" "$name:$new" "$id" 2>&1 && echo yes || echo no)" "$name:$old $wanted"
+	done <<-'END'
+		no mariadb 10.5 10.11
+		no mariadb 11 11
+		no postgres 9.5 9.6
+		no store 10.5 10.11 1
+		yes mariadb 10.5.1 10.5.2
+		yes mariadb 10.5 10.5
+		yes postgres 16.3 16.4
+	END
+}
+
 @test "only whole names of images are replaced" {
 	text=$'x-image: &i a:N\r\n  image: "a:N" # image: a:1\n  b: {image: a:N, command: a:1}\n  image: a:10\n  image: b/a:1'
 	is "$(printf %s "${text//N/1}" | perl helper replace a:1 a:2 a:2 a:3)" "${text//N/2}"

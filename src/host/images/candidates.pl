@@ -86,7 +86,7 @@ sub examine_tag {
 	return if $old && $new && compare_versions($new, $old) < 0;
 	my $class = class_of_update($search, $tag, $old, $new);
 	return { tag => $tag, digest => $digest, version => version_text($new), class => $class, seen => $image->{seen},
-		notes => $image->{notes}, verb => $class ne 'major' && is_patch($present_tag, $tag) ? 'patch' : 'update' };
+		notes => $image->{notes}, verb => $class ne 'major' && is_patch($present_tag, $tag, $search->{database}) ? 'patch' : 'update' };
 }
 
 # Return the candidates, the highest first.

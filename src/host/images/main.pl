@@ -88,15 +88,22 @@ sub print_digest {
 	print "$digest\n" if $digest =~ /^$DIGEST\z/;
 }
 
+# The running image, if its ID is given, reveals a database that has an unusual name.
+sub need_patch {
+	my ($old, $new) = map { parse_name($_) // exit 1 } @_[ 0, 1 ];
+	my ($running) = inspect('image', $_[2] || ());
+	exit 1 unless defined $old->{tag} && is_patch($old->{tag}, $new->{tag} // '', database_numbers($old, $running // {}));
+}
+
 # The last three are for the compose step.
 my %ACTIONS = (
 	report     => \&report,
 	refresh    => \&refresh,
 	digest     => \&print_digest,
 	replace    => sub { local $/; print replace_images(<STDIN> // '', @_) },
-	'is-patch' => sub { exit !is_patch(map { (parse_name($_) // {})->{tag} // '' } @_) },
+	'is-patch' => \&need_patch,
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW\n";
+	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

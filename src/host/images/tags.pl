@@ -68,9 +68,11 @@ sub newer_tags {
 }
 
 # Tell whether a tag with a version stays the same, or only the last of its several numbers rises.
+# The first $fixed numbers, which decide the format of a database, must be in the tag and stay the same.
 sub is_patch {
-	my ($old, $new) = @_;
+	my ($old, $new, $fixed) = @_;
 	my $parsed = parse_tag($old) or return 0;
+	return 0 if @{ $parsed->{numbers} } - ($old eq $new ? 0 : 1) < $fixed;
 	return !$parsed->{prefix} if $old eq $new;
 	my ($start, $number, $end) = $old =~ /^((?:[a-z][a-z0-9]*-)*?v?(?:\d+\.)+)(\d+)(-.*|)\z/ or return 0;
 	return $new =~ /^\Q$start\E(\d{1,9})\Q$end\E\z/ && $1 > $number;
