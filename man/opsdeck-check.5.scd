@@ -195,6 +195,7 @@ is only reported has why_not instead of steps. The steps name no host. They can 
 packages or images, refresh the package lists, and reboot if that is needed.
 
 For each of the first 64 offers, the server keeps one waiting proposal, with the check's runbook.
+A host gets at most 100 new ones in a day (UTC).
 Its proposer is "(updates)", or "(major updates)" for the class major. It is replaced when the
 offer changes or after 30 days, and withdrawn when the offer is gone. A proposal that is approved
 stays as it is. After a rejection or a failure, the next proposal comes when the versions change;

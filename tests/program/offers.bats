@@ -105,7 +105,22 @@ states() { for id; do proposal_state "P-$id" 2>/dev/null | grep . || echo none; 
 }
 
 @test "a flood of offers is cut off, and blocks no other proposal" {
+	day=$(date -u +%F)
 	report "$(for n in {1..70}; do offer "x$n" 1; done)"
 	is "$(states 64 65)" "proposed none"
+	step="the budget of a day outlasts the server"
+	"$opsdeck" server stop
+	report "$(for n in {1..40}; do offer "x$n" 2; done)"
+	[ "$(date -u +%F)" != "$day" ] || is "$(states 100 101)" "proposed none"
 	propose '{title: t, reason: r, steps: [{package: all, do: upgrade, host: a}]}'
+}
+
+@test "an offer outlives a proposal that was pruned" {
+	export OPSDECK_STATE=$tmp/state
+	report "$(offer x 1)" "$(offer y 1)"
+	"$opsdeck" server stop
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' "$tmp/state/store.db" \
+		'DELETE FROM proposal_text WHERE n = 1; DELETE FROM proposal WHERE n = 1'
+	report "$(offer x 2)"
+	is "$(states 2 3)" "withdrawn proposed"
 }

@@ -17,7 +17,9 @@
 #include "server/state/snapshot.h"
 
 #define OFFERS_MAX 64 /* maximum offers of one finding that are proposed */
-#define LIFETIME_MS ((int64_t)30 * 24 * 3600 * 1000)
+#define DAILY_MAX 100 /* maximum new proposals for one host in a day */
+#define DAY_MS ((int64_t)24 * 3600 * 1000)
+#define LIFETIME_MS (30 * DAY_MS)
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
@@ -106,6 +108,22 @@ static struct doc *new_record(const struct doc *offer)
 	return record;
 }
 
+/* Count a proposal against the host's budget for this day (UTC), or fail if that is used up. */
+static int spend_budget(const struct offers *o, struct err *e)
+{
+	CLEANUP_FREE char *key = xasprintf("offers-budget %s", o->finding->host);
+	CLEANUP_FREE char *before = store_get(o->core->store, key), *after = NULL;
+	CLEANUP(doc_freep) struct doc *spent = change_json(before);
+	long long day = clock_wall(o->core->clock) / DAY_MS;
+	long long count = doc_get_int(spent, "day", 0) == day ? doc_get_int(spent, "count", 0) : 0;
+
+	if (count >= DAILY_MAX)
+		return err_set(e, ERR_LIMIT,
+			"the host has had %d today, so it waits until tomorrow", DAILY_MAX);
+	after = xasprintf("{\"day\": %lld, \"count\": %lld}", day, count + 1);
+	return store_set(o->core->store, key, after, e);
+}
+
 /* Propose an offer and record that. An offer that cannot be proposed is only logged. */
 static int propose_offer(struct offers *o, const char *name, const struct doc *offer, struct err *e)
 {
@@ -116,7 +134,8 @@ static int propose_offer(struct offers *o, const char *name, const struct doc *o
 	struct doc *record;
 	struct err why;
 
-	if (read_offer(&p, o, offer, &why) || change_check_own(o->core, &p, proposer, &why)) {
+	if (read_offer(&p, o, offer, &why) || change_check_own(o->core, &p, proposer, &why) ||
+		spend_budget(o, &why)) {
 		log_line(o->core->log, LOG_LEVEL_WARN,
 			"%s: cannot propose the update of %.200s: %s", o->finding->host, name,
 			why.msg);
@@ -173,8 +192,12 @@ static int follow_offers(
 		const char *why = offer ? "replaced by a newer update" : "no longer offered";
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
-		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e))
+		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e)) {
+			if (e->code ==
+				ERR_MISSING) /* the proposal was pruned, so drop its record */
+				continue;
 			return -1;
+		}
 		if (still_stands(o, &row.p, record, offer))
 			doc_set(o->records, doc_key(records, i), doc_copy(record));
 		else if (is_undecided(&row.p) && withdraw(o->core, &row.p, why, e))
