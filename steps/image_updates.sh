@@ -205,20 +205,30 @@ edit_compose_file() {
 	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
 }
 
+# effective_config CHANGES: print the last output of `compose config` with these changes to the images of its
+# services, and without the extensions, which have no effect. This tests replace_images, and so cannot use it.
+effective_config() {
+	changes=$1 awk '
+		BEGIN { for (i = split(ENVIRON["changes"], words); i > 0; i -= 3) new[words[i - 2]] = words[i - 1] }
+		/^[^ ]/ { section = $1 }
+		section == "services:" && /^    image: / { $2 = ($2 in new) ? new[$2] : $2 }
+		section !~ /^x-/' "$view.out"
+}
+
 # edit_compose_files 'SERVICE...': Compose must then see the new names of the images, and no other change.
 # shellcheck disable=SC2086 # a list of words
 edit_compose_files() {
 	local name expected
 	[ -n "$p_in" ] || return 0
 	compose config $1 >/dev/null
-	expected=$(replace_images <"$view.out" | sum)
+	expected=$(effective_config "$(image_changes)" | sum)
 	for name in $(edited_files); do
 		edit_compose_file "$name"
 	done
 	# The view still has the files that were replaced.
 	need_trusted_files
 	compose config $1 >/dev/null
-	if [ "$(sum <"$view.out")" != "$expected" ]; then
+	if [ "$(effective_config '' | sum)" != "$expected" ]; then
 		refuse "a tag is also set elsewhere, or used for more than an image: edit the files, and use up"
 	fi
 }

@@ -17,6 +17,7 @@ prepare_hosts()
 	on docker1 tee /srv/shop/compose.override.yaml >/dev/null <<-END
 		x-image: &app "$registry/app:1.2.3"
 		services:
+		  proxy: {labels: {base_image: "$registry/app:1.2.3", hint: "see image: $registry/app:1.2.3"}}
 		  app: {depends_on: {migrate: {condition: service_completed_successfully}}}
 		  migrate: {image: *app, network_mode: none, command: [cat, /version]}
 		  worker: {image: *app, network_mode: "service:app"}
@@ -54,6 +55,13 @@ on docker1 sed -i /hostname/d /srv/shop/compose.yaml
 say "a tag in a file that the step does not name"
 change rolled-back "$(patch 1.2.3 1.2.4 | sed 's/, compose.override.yaml//')"
 holds "$said" 'also set elsewhere' "the reason"
+
+say "a key that is called image, but is not the image of a service"
+relabel() { on docker1 sh -ec "cd /srv/shop; sed -i '/labels/s/{$1:/{$2:/' compose.override.yaml; docker compose --progress quiet up -d"; }
+relabel base_image image
+change rolled-back "$(patch 1.2.3 1.2.4)"
+holds "$said" 'more than an image' "the reason"
+relabel image base_image
 
 say "a private file and an open one are patched, and their references follow"
 change committed "$(patch 1.2.3 1.2.4)"

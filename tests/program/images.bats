@@ -110,6 +110,7 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 
 @test "only whole names of images are replaced" {
 	text=$'x-image: &i a:N\r\n  image: "a:N" # image: a:1\n  b: {image: a:N, command: a:1}\n  image: a:10\n  image: b/a:1'
+	text+=$'\n  base_image: a:1\n  command: echo image: a:1\n  c: {init: true, image: a:N}'
 	is "$(printf %s "${text//N/1}" | perl helper replace a:1 a:2 a:2 a:3)" "${text//N/2}"
 }
 

@@ -8,17 +8,27 @@
 #include "base/mem.h"
 #include "base/strs.h"
 
-#define KEY "image:"
-#define NAME_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.:/@-"
+#define KEY_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
+#define NAME_CHARS KEY_CHARS ":/@"
+
+/* True if the text starts with the key "image", or with one like "x-app-image". */
+static bool is_image_key(const char *text)
+{
+	const char *at = text + strspn(text, " ");
+	CLEANUP_FREE char *key = xstrndup(at, strspn(at, KEY_CHARS));
+
+	return at[strlen(key)] == ':' &&
+	       (str_eq(key, "image") || (str_starts(key, "x-") && str_ends(key, "image")));
+}
 
 /* Return the start of the next image's name outside a comment, or the end of the text. */
-static const char *find_name(const char *at)
+static const char *find_name(const char *start, const char *at)
 {
-	while (*at && !str_starts(at, KEY))
+	while (*at && !((at == start || strchr("\n{,", at[-1])) && is_image_key(at)))
 		at += *at == '#' ? strcspn(at, "\n") : 1;
 	if (!*at)
 		return at;
-	at += strlen(KEY);
+	at += strcspn(at, ":") + 1;
 	at += strspn(at, " ");
 	if (*at == '&') {
 		at += 1 + strspn(at + 1, NAME_CHARS);
@@ -41,8 +51,8 @@ char *image_edits_apply(const char *text, const char *from, const char *to)
 			new.v[i][strcspn(new.v[i], "@")] = '\0';
 		strmap_set(&names, old.v[i], new.v[i]);
 	}
-	while (*text) {
-		const char *at = find_name(text);
+	for (const char *start = text; *text;) {
+		const char *at = find_name(start, text);
 		CLEANUP_FREE char *name = xstrndup(at, strspn(at, NAME_CHARS));
 
 		buf_add(&out, text, (size_t)(at - text));
