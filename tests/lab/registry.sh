@@ -72,6 +72,6 @@ find_image_updates()
 image_proposal()
 {
 	local list
-	list=$(deck max proposal list)
+	list=$(deck max proposal list --all | grep -F "waiting (")
 	grep -E "Update $1" <<<"$list" | grep -Eo 'P-[0-9]+' || fail "no proposal for $1 in: $list"
 }
