@@ -23,12 +23,13 @@ move_clock +15h
 until_true 300 "the end of the queue" has_proposals 0 'queued|running'
 proposals
 same "$(count_proposals outdated)" 11 "the changes that wait for a new decision"
+holds "$(deck max briefing)" 'outside the maintenance window' "the reason"
 for host in "${all_hosts[@]}"; do same "$(upgrades_on "$host")" 0 "the upgrades of $host"; done
 move_clock +0
 
 say "after the next approval a tag moves, a resolver goes down, and the server is killed"
 set_local_time 01:58
-until_true 60 "the server" sweep
+until_true 60 "the server" deck max sweep
 approve_the_week
 deck max freeze
 publish wiki:1.0.1 moved
