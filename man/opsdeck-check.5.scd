@@ -201,6 +201,10 @@ offer changes or after 30 days, and withdrawn when the offer is gone. A proposal
 stays as it is. After a rejection or a failure, the next proposal comes when the versions change;
 see *retry* in *opsdeck-proposal*(5).
 
+The checks updates and image-updates also have the fact *automatic*. Under "security" or "patch:DIR",
+it has the part of an offer that an auto rule may install, with that offer's name. A project also has
+the lists files and series for its boundary line. An item's hidden value rule names its entry.
+
 # PARAMS
 
 *params* declares each value that a host can set in _fleet.yml_. If two names differ

@@ -106,6 +106,11 @@ update_state() {
 	done <<-END
 		$(image_changes)
 	END
+	# An auto rule needs to know that a health check tests each of the new images.
+	# shellcheck disable=SC2046 # a list of words
+	if among "$(each '{{if .State.Health}}{{.Config.Image}}{{end}}')" $(echo "$p_from" | tr , ' '); then
+		echo "healthcheck all"
+	fi
 }
 
 # warn_unconfirmed IMAGE DIGEST DEADLINE: the reader goes by the tag, but the digest decides what runs. No

@@ -66,7 +66,16 @@ database_majors() {
 			$2 != "-" && $3 != "-" && series($2) != series($3) { print $1 }'
 }
 
-# simulate_all NAME...: simulate an upgrade of all but these packages.
+# simulate_security OPTION...: simulate the security updates that remove nothing, with what they need.
+# The check updates knows them by the same word in their origin.
+simulate_security() {
+	local wanted
+	wanted=$(apt --simulate "$@" --with-new-pkgs upgrade | sed -nE 's/^Inst (\S+) \[\S+\] \(\S+ [^)]*ecurity.*/\1/p')
+	# shellcheck disable=SC2086 # a list of words
+	simulate "$@" --no-remove --only-upgrade install $wanted
+}
+
+# simulate_all NAME...: simulate all upgrades, or those for security, except for these packages.
 simulate_all() {
 	local moves name
 	# Not local: the trap runs after this function has returned.
@@ -78,7 +87,11 @@ simulate_all() {
 		fi
 	done >"$pins"
 	cat /etc/apt/preferences >>"$pins" 2>/dev/null || true
-	moves=$(simulate -o "Dir::Etc::Preferences=$pins" dist-upgrade) || exit
+	if [ "$object" = security ]; then
+		moves=$(simulate_security -o "Dir::Etc::Preferences=$pins") || exit
+	else
+		moves=$(simulate -o "Dir::Etc::Preferences=$pins" dist-upgrade) || exit
+	fi
 	# Proxmox supports only full upgrades, because its new packages often replace old ones.
 	if [ "$verb" = upgrade ] && [ -n "$(echo "$moves" | removals)" ] && ! is_node; then
 		moves=$(simulate -o "Dir::Etc::Preferences=$pins" --with-new-pkgs upgrade) || exit
@@ -103,7 +116,7 @@ is_possible() {
 # and used for as long as it is possible. Any other result makes an approval outdated.
 simulate_offer() {
 	local saved moves majors
-	saved=$var/upgrades/$(echo "$verb $p_offer $p_except" | sum)
+	saved=$var/upgrades/$(echo "$verb $object $p_offer $p_except" | sum)
 	if moves=$(cat "$saved" 2>/dev/null) && is_possible "$moves"; then
 		touch "$saved"
 		echo "$moves"
@@ -330,7 +343,7 @@ invocation() {
 
 check_words() {
 	case $verb:$object:$p_version in
-	upgrade:all: | full-upgrade:all: | refresh:all:) ;;
+	upgrade:all: | upgrade:security: | full-upgrade:all: | refresh:all:) ;;
 	full-upgrade:* | refresh:*) refuse "$verb takes only the name all" ;;
 	*) [ -z "$p_offer$p_except" ] || refuse "offer and except are only for an upgrade of all" ;;
 	esac
@@ -378,8 +391,8 @@ do_state() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	case $verb:$object:$p_version$p_offer in
-	upgrade:all: | full-upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
-	upgrade:all:"$p_offer" | full-upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:all: | upgrade:security: | full-upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:all:"$p_offer" | upgrade:security:"$p_offer" | full-upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
 	install:*:) moves=$(simulate install $names) ;;

@@ -1,6 +1,7 @@
 about: >-
   Upgrade, install or remove Debian packages with apt, or refresh the package lists. The name all
-  stands for every package, with upgrade, full-upgrade and refresh. An upgrade installs new dependencies, but
+  stands for every package, with upgrade, full-upgrade and refresh; with upgrade, security stands for the security updates.
+  An upgrade installs new dependencies, but
   removes nothing; full-upgrade also removes what is in the way. The review shows apt's simulation, and exactly
   those versions are installed. So a refresh or a new source needs a proposal of its own. Edited
   configuration files are kept, and a revert leaves those that the packages brought. A rollback needs the old versions in the archive.

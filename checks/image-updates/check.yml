@@ -85,10 +85,24 @@ facts: |
        title: title, reason: reason, updates: map({what, from, to, class, notes})}
       + if .[0].why_not then {why_not: .[0].why_not} else {steps: [step]} end;
 
+  # ---- what an auto rule may install
+
+  # An image's name up to the last number of its tag. Nothing if the tag has fewer than three numbers.
+  def patch_series: "\(.repository):\(.tag // "" | match("^([a-z][a-z0-9]*-)*?v?([0-9]+[.]){2,}(?=[0-9])").string)";
+
+  def only_patches: ([patch_series] != []) as $has_series
+    | .candidates |= map(select($has_series and .verb == "patch" and (.class | IN("patch", "digest"))));
+
+  # For the images of one project: the words of its boundary line, and the patches that wait, even behind a minor version.
+  def automatic: {files: ([.[].in[]?] | unique), series: (map(patch_series) | unique)}
+    + ([map(only_patches) | group_by(family)[] | keep_together[] | updates | select(.why_not == null)]
+       | if . == [] then {} else offer | {name, title, reason, steps} end);
+
   [.images.value[]? | .version = .answer.version | .candidates = candidates] as $images
   | [$images | group_by([.directory, family])[] | keep_together[] | updates] as $updates
   | {offers: ($updates | group_by([.directory, .class == "major"]) | map(offer)),
      updates: ($updates | map({project, directory, what, from, to, class, notes, why_not, present, version})),
+     automatic: ($images | group_by(.directory) | map({key: "patch:\(.[0].directory)", value: automatic}) | from_entries),
      unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, what: .repository, from: .tag, registry, error: .answer.error, asked: (.answer.asked | num)}],
      answered: ($images | map(select(.answer and .answer.error == null)) | length),
@@ -117,7 +131,8 @@ items: |
 
   [(.offers as $offers | .updates[] | .what as $what
     | {name: name, from, to, class, notes,
-       hidden: {offer: offer_title($offers), version: "\(.what):\(.to)", series: ((series | values | "\($what):\(.)") // null)}}
+       hidden: {offer: offer_title($offers), rule: "patch:\(.directory)",
+                version: "\(.what):\(.to)", series: ((series | values | "\($what):\(.)") // null)}}
       + ok(if .why_not then "not proposed: \(.why_not)" else "can be updated" end)),
    (.unanswered[] | {name: name, from} + unanswered)]
   | numbered

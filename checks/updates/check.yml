@@ -181,6 +181,12 @@ facts: |
         | if . != [] then upgrade_offer($host) elif $host.reboot then reboot_offer($host) else empty end),
        ($old_lists | values | refresh_offer), (map(select(.why_not)) | reports)]
     | if $apt | holds("Unenrolled") then map(del(.steps) | .why_not //= "enrol the host to get a proposal") else . end;
+  # What an auto rule may install of the offer $whole: the security updates, without a reboot.
+  def security_part($whole): map(select(.class == "security" and .why_not == null))
+    | if . == [] or $whole.steps == null then {}
+      else {name: $whole.name, title: "\(upgrade_title), for security",
+            reason: "apt has \(length | count_text("security update"; "security updates")).",
+            steps: [$whole.steps[0] + {package: "security", do: "upgrade"}]} end;
 
   (.apt.value | list) as $apt
   # kernel.x86_64 5.14.0-427.20.1.el9_4 baseos. The replaced packages follow below "Obsoleting Packages".
@@ -237,6 +243,8 @@ facts: |
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
   | (if $apt != [] and .fetched < $now - 3 * 86400 then .fetched else null end) as $old_lists
   | .offers = (if .counted then $all | offers($apt; $old_lists) else null end)
+  | .offers[0] as $whole
+  | .automatic = (if $apt == [] or $unenrolled then null else {security: ($of_apt | security_part($whole))} end)
 rules:
   - when: .sources == 0
     state: unknown
@@ -280,6 +288,7 @@ items: |
      | {name: .what, from, to, class, notes, state: (if $is_missing then "warn" else "ok" end), in_summary: $is_missing,
         hidden: ({$offer} + if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
         text: ([(select(.class == "security") | "security update"), $why_not] | join_nonempty(", "))}]
+  | map(.hidden.rule = "security")
 ok: >
   if .updates == 0 then "no updates available"
   else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", \(if .security > 0 then .security else "none" end) for security" else "" end): "
