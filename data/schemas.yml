@@ -110,7 +110,7 @@ policy:
           hours: {$ref: "#/definitions/texts"}
           destructive: {type: boolean}
           action: {enum: [approve, typed, two-person, forbid, auto]}
-          from: {enum: [reference], description: Where an auto rule takes a file from.}
+          from: {enum: [reference, security, patch], description: Where an auto rule takes a file or its updates from.}
           budget: {$ref: "#/definitions/budget"}
           sample: {description: Obsolete and ignored.}
           expires: {type: string, description: The date on which an auto rule ends.}

@@ -57,7 +57,7 @@ to. A key that is left out matches every step.
 	The step's host.
 
 *paths*, *units*
-	Shell patterns for the step's file or unit. A pattern for one of the files
+	Shell patterns for the step's file or unit, or with types: [compose] for its directory. A pattern for one of the files
 	that exceptions.yml has replaced also matches exceptions.yml. Later rules
 	are then tried too, and the stricter action applies.
 
@@ -148,7 +148,7 @@ A change is refused if it breaks any limit that applies to one of its steps.
 An auto rule covers one step on the hosts of one group. The step either restores
 a file to its reference (/etc/motd@web), or restarts a unit that the check
 "units" reports as crit (nginx.service@web). A rule can also cover a single
-host (/etc/motd@host:web1).
+host (/etc/motd@host:web1). A rule can install updates too; see below.
 
 Once you have approved an auto rule, the server proposes its step after a sweep
 and applies it, on one host at a time. The commit has the trailers
@@ -181,6 +181,31 @@ UTC, and at most 90 days after the approval. You can edit these terms, and add
 A rule does not act without its approval, which is kept in the store. If the
 store is lost, each auto rule must be approved again.
 
+## Updates
+
+With types: [package] and from: security, a rule installs apt's security updates
+and what they need, and restarts the services that use them. With types: [compose],
+from: patch and a directory under *paths*, it raises the last number of that project's tags, or
+takes a new digest. The tags must have three numbers or more, like 1.2.3.
+
+*opsdeck policy auto add* also proposes the boundary line that a host lacks. You
+then type "auto as myself". A project's line names the present series, so add the rule
+again after a minor update.
+
+At a sweep in the maintenance window, the server proposes that part of a waiting update as
+"(auto updates)", and queues it. So the server must be running then. A rule tries each
+host once in 12 hours. *opsdeck policy explain* HOST says why it does not act. These wait
+for a person:
+
+- Other updates, removals and reboots.
+- Packages on a host without a probed service. Images without a health check, unless
+  a service of their project is probed.
+- Updates whose proposal a person has scheduled or rejected, a version that has failed, and a
+  project whose data cannot be copied completely.
+
+Debian's archive often lacks the old version of a package. The rule acts even so, and a failure
+then waits for an operator. When a rule stops, its queued changes are taken back.
+
 ## What is left to a person
 
 - A finding that is silenced or excepted, or in which more is
@@ -201,7 +226,8 @@ the step and waits for a person. The Proposals pane and *opsdeck status* name
 the reason:
 
 failed, rejected, corrected, back within 24 h
-	A change of this kind went wrong, whoever approved it.
+	A change of this kind went wrong, whoever approved it. For updates, only a failure
+	of an automatic change counts.
 
 budget used up
 	The rule would have to act more often than its budget allows.
@@ -209,11 +235,12 @@ budget used up
 too much is broken
 	More than two hosts, and more than a fifth of all, are crit or unreachable.
 	Or the check "quorum" shows that a cluster cannot lose another member, or does
-	not know its votes.
+	not know its votes. For an hour after an approved reboot, the rules only wait.
 
 reference, check, runbook, boundary or hosts changed
 	The check includes the host's params. The boundary includes the host's sudoers
-	reference, the address and the apply login.
+	reference, the address and the apply login. Skipped versions, and the boundary lines of
+	rules for updates, do not count.
 
 no operator seen for 7 days
 	No operator has opened the cockpit, or reviewed, decided, adopted or accepted

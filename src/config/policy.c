@@ -169,20 +169,27 @@ static int read_budgets(const struct policy_reader *r, const struct doc *d, cons
 static int check_auto_scope(const struct policy_reader *r, const struct doc *d, const char *what,
 	const struct policy_scope *s)
 {
-	bool file = strs_has(&s->types, "file") && s->paths.n && *s->paths.v[0] == '/' &&
-		    str_eq(doc_get_str(d, "from", NULL), "reference");
+	const char *from = doc_get_str(d, "from", NULL);
+	bool path = s->paths.n && *s->paths.v[0] == '/' &&
+		    ((strs_has(&s->types, "file") && str_eq(from, "reference")) ||
+			    (strs_has(&s->types, "compose") && str_eq(from, "patch")));
+	bool security = strs_has(&s->types, "package") && str_eq(from, "security");
 	bool unit = strs_has(&s->types, "unit") && s->units.n && !doc_get(d, "from");
 	const char *object;
 
-	if (s->types.n != 1 || s->paths.n + s->units.n != 1 || !(file || unit))
+	if (s->types.n != 1 || s->paths.n + s->units.n != (security ? 0 : 1) ||
+		!(path || unit || security))
 		return load_err(&r->l, d,
 			"%s: a rule with action auto needs `types: [file]`, `from: reference` and "
-			"one path, or `types: [unit]` and one unit",
+			"one path, or `types: [unit]` and one unit; for updates, see "
+			"opsdeck-policy(5)",
 			what);
 	if (s->groups.n + s->hosts.n != 1)
 		return load_err(
 			&r->l, d, "%s: a rule with action auto needs one group or one host", what);
-	object = file ? s->paths.v[0] : s->units.v[0];
+	if (security)
+		return 0;
+	object = path ? s->paths.v[0] : s->units.v[0];
 	if (never_automatic(object))
 		return load_err(&r->l, d, "%s: %.200s cannot be automatically changed: %s", what,
 			object, never_automatic(object));

@@ -334,8 +334,8 @@ static void after_sweep(struct server_core *core, bool current)
 	queue_wake(core);
 	if (!current)
 		return;
-	auto_after_sweep(core);
 	offers_after_sweep(core);
+	auto_after_sweep(core);
 }
 
 static int start_server(struct server *s, const struct serve_spec *spec, struct err *e)

@@ -2,6 +2,8 @@
 #include "config.h"
 
 #include "base/codec/doc.h"
+#include "base/mem.h"
+#include "model/finding/values.h"
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
 #include "ui/app/lend_terminal.h"
@@ -29,6 +31,32 @@ static void review_auto_rule(struct app *a, const char *name)
 	doc_set_str(args, "id", name);
 	app_request(a, REQUEST_ADD_AUTO, args, NULL, on_rule_proposed);
 }
+
+/* Return the object of the auto rule for the selected update. It is empty for other rows. */
+static struct value rule_of(const struct call *c)
+{
+	for (size_t i = 0; c->finding && i < c->finding->item_count; i++)
+		if (str_eq(c->finding->items[i].name, c->subject.item))
+			return values_find(c->finding->items[i].values, "rule");
+	return (struct value){0};
+}
+
+static bool has_rule(const struct call *c)
+{
+	return rule_of(c).len;
+}
+
+static void automate(const struct call *c)
+{
+	struct value rule = rule_of(c);
+	CLEANUP_FREE char *name =
+		xasprintf("%.*s@host:%s", (int)rule.len, rule.text, c->finding->host);
+
+	review_auto_rule(c->app, name);
+}
+
+const struct handler do_automate = {
+	.run = automate, .offered = has_rule, .refusal = "select an update in :updates"};
 
 /* List the proposals of the marked rows, or else that of the selected row. */
 static void list_selected(struct strs *ids, const struct call *c)

@@ -183,6 +183,8 @@ enum access {
 	X(PANE_6, "pane-6", "6", IN_HOME, VIEW, by_page, NULL, "go to Proposals")                  \
 	X(FREEZE, "freeze", "F", IN_ANY, URGENT, do_freeze, NULL,                                  \
 		"freeze or unfreeze all changes")                                                  \
+	X(AUTOMATE, "automate", "T", IN_FINDING, CHANGE, do_automate, "automate",                  \
+		"propose a rule that installs such updates without asking")                        \
 	X(STOP_AUTO, "stop-auto", "K", IN_ANY, URGENT, do_stop_auto, NULL,                         \
 		"end all automatic changes")                                                       \
 	X(INCOMING, "incoming", "i", IN_ANY, VIEW, do_incoming, NULL,                              \

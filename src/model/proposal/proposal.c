@@ -258,7 +258,8 @@ void verdict_finish(struct verdict *v)
 
 bool proposer_is_updates(const char *proposer)
 {
-	return str_eq(proposer, PROPOSER_UPDATES) || str_eq(proposer, PROPOSER_MAJOR);
+	return str_eq(proposer, PROPOSER_UPDATES) || str_eq(proposer, PROPOSER_MAJOR) ||
+	       str_eq(proposer, PROPOSER_AUTO_UPDATES);
 }
 
 bool proposer_has_login(const char *proposer, const char *login)

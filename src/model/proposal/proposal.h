@@ -145,6 +145,8 @@ struct proposal {
 /* The proposer names of routine updates, and of updates to a new major version. */
 #define PROPOSER_UPDATES "(updates)"
 #define PROPOSER_MAJOR "(major updates)"
+/* The proposer name of the part of a routine update that an auto rule installs. */
+#define PROPOSER_AUTO_UPDATES "(auto updates)"
 
 /* The operator must also type these words to approve a change that uses their own SSH login. */
 #define CONFIRM_PERSONAL " as myself"
@@ -229,7 +231,7 @@ void verdict_finish(struct verdict *v);
  * "luna" is ignored, since a client can claim any name.
  */
 bool proposer_has_login(const char *proposer, const char *login);
-/* True for PROPOSER_UPDATES and PROPOSER_MAJOR. */
+/* True for PROPOSER_UPDATES, PROPOSER_MAJOR and PROPOSER_AUTO_UPDATES. */
 bool proposer_is_updates(const char *proposer);
 /* In a proposer name of the form "AGENT (by LOGIN)", find the " (by LOGIN)"; or return NULL. */
 const char *proposer_by(const char *proposer);

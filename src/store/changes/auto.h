@@ -17,7 +17,7 @@ enum case_type {
 	CASE_APPROVED, /* a person approved the step as proposed */
 	CASE_REJECTED,
 	CASE_CORRECTED, /* an operator approved a different change to the same file */
-	CASE_ASKED,	/* the decision was left to a person, because the auto rule is stopped */
+	CASE_ASKED,	/* the server has proposed the step, but no auto rule has approved it */
 	CASE_AUTOMATIC,
 	CASE_TYPE_COUNT
 };

@@ -96,8 +96,8 @@ int set_list_ids(struct strs *out, struct cmd *c, bool queued, struct err *e)
 /* A question of an agent, and the start of an auto rule, always need a decision of their own. */
 static bool needs_own_review(const struct member *m)
 {
-	bool starts_rule =
-		str_eq(verdict_of(m, "confirm"), "auto") && !doc_len(doc_get(m->answer, "hosts"));
+	const char *word = verdict_of(m, "confirm");
+	bool starts_rule = str_eq(word, "auto") || str_eq(word, "auto" CONFIRM_PERSONAL);
 
 	return pending_is_id(m->id) || verdict_of(m, "question") || starts_rule;
 }

@@ -79,7 +79,7 @@ static void print_proposed(const struct cmd *c, const struct doc *d)
 static int run_add(struct cmd *c, struct err *e)
 {
 	const char *object = c->args[1];
-	const char *suffix = strpbrk(object, "/.") ? "" : ".service";
+	const char *suffix = strpbrk(object, "/.") || str_eq(object, "security") ? "" : ".service";
 	CLEANUP_FREE char *name = xasprintf("%s%s@%s", object, suffix, c->args[0]);
 	struct doc *args = doc_new_map();
 
@@ -127,9 +127,11 @@ const struct cmd_row cmd_policy_auto_list = {
 
 const struct cmd_row cmd_policy_auto_add = {
 	.name = "policy auto add",
-	.args = "HOST|GROUP UNIT|PATH",
-	.help = "propose to restart a unit or restore a file without asking",
-	.description = "The result is a proposal that adds a rule to policy.yml; type \"auto\" to "
+	.args = "HOST|GROUP UNIT|PATH|security",
+	.help = "propose to repair or update something without asking",
+	.description = "The rule restarts a unit, restores a file, installs security updates, or "
+		       "installs patch versions of the Compose project in a directory. "
+		       "The result is a proposal that adds a rule to policy.yml; type \"auto\" to "
 		       "approve it. The same command starts a rule that has stopped or was written "
 		       "by hand. If a group has the name of a host, write host:NAME for the host.",
 	.example = "opsdeck policy auto add web1 nginx.service",

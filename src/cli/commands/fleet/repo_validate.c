@@ -69,8 +69,9 @@ static void check_auto_rules(struct strs *problems, const struct policy *p)
 	for (size_t i = 0; p && i < p->rule_count; i++) {
 		const struct policy_scope *s = &p->rules[i].scope;
 		const struct strs *objects = s->paths.n ? &s->paths : &s->units;
+		bool repairs = s->units.n || strs_has(&s->types, "file");
 
-		if (p->rules[i].automatic && as_root_object(objects->v[0]))
+		if (p->rules[i].automatic && repairs && as_root_object(objects->v[0]))
 			strs_addf(problems,
 				"policy.yml: rule %zu: %.200s cannot be automatically changed: %s. "
 				"Remove the rule, and approve this repair by hand",

@@ -38,8 +38,7 @@ const char *change_needs_approver(
 	return NULL;
 }
 
-/* Say why a reviewed change must not run while nobody watches, or return NULL. Caller frees. */
-static char *explain_attended(const struct server_core *core, const struct change *c)
+char *change_explain_attended(const struct server_core *core, const struct change *c)
 {
 	const struct binding *b = &c->row.binding;
 	char *why = xstrdup(change_needs_approver(core, &c->p, b->targets));
@@ -54,7 +53,7 @@ static char *explain_attended(const struct server_core *core, const struct chang
 void change_offer_window(struct doc *answer, struct server_core *core, const struct change *c)
 {
 	struct period next = change_next_window(core);
-	CLEANUP_FREE char *why = explain_attended(core, c);
+	CLEANUP_FREE char *why = change_explain_attended(core, c);
 	CLEANUP(verdict_finish) struct verdict v = {0};
 	struct doc *window;
 	struct err e;
@@ -78,7 +77,7 @@ int change_read_schedule(
 
 	d->until_ms = d->at_ms + QUEUE_WAIT_MS;
 	d->unattended = window || doc_get_bool(r->args, "detach", false);
-	if (d->unattended && (why = explain_attended(r->core, c)))
+	if (d->unattended && (why = change_explain_attended(r->core, c)))
 		return err_set(e, ERR_REFUSED,
 			"%s cannot run unattended, because %s: approve it by itself, for now",
 			c->row.p.id, why);

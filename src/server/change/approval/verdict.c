@@ -43,7 +43,7 @@ int change_verdict_at(struct verdict *out, struct server_core *core, const struc
 					    .own_macs = facts.own_macs,
 					    .applied = facts.applied,
 					    .applied_count = facts.applied_count});
-	if (rc == 0 && c->row.p.id && !c->p.hosts.n)
+	if (rc == 0 && c->row.p.id && c->p.step_count && !c->p.steps[0].host)
 		rc = auto_judge_grant(out, core, c->row.p.id, e);
 	return rc;
 }

@@ -1,4 +1,4 @@
-/* After a sweep, propose and approve fixes for the faults that auto rules cover. */
+/* After a sweep, propose and approve the repairs and updates that auto rules cover. */
 #include "config.h"
 
 #include "server/change/auto/auto.h"
@@ -6,12 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/clock.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
+#include "server/change/propose/offers.h"
 #include "server/change/propose/propose.h"
+#include "server/change/queue/queue.h"
 #include "server/change/run/run.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/refuse_secrets.h"
@@ -21,6 +24,7 @@
 #include "server/repo/remote.h"
 
 #define PLANS_MAX 50 /* maximum plans per auto rule and sweep; planning blocks the server */
+#define RETRY_MS (AUTO_DAY_MS / 2) /* a rule tries to update a host once in a night */
 
 static const char holds_secret[] = "the file now holds a secret, which only a person may take out";
 
@@ -107,7 +111,8 @@ static int check_history(const struct auto_job *j, struct err *e)
 	return 0;
 }
 
-static int check_server(const struct autonomy *a, struct err *e)
+/* A repair starts at once, and runs alone. */
+static int check_idle(const struct autonomy *a, struct err *e)
 {
 	if (changes_of(a->core)->runs || a->core->stopping)
 		return refuse(e, "another change is being applied, or the server is stopping");
@@ -117,7 +122,30 @@ static int check_server(const struct autonomy *a, struct err *e)
 		if (p->unrecorded || p->state == PROPOSAL_HELD || p->state == PROPOSAL_INTERRUPTED)
 			return err_set(e, ERR_REFUSED, "an operator must finish %s first", p->id);
 	}
-	return accepted_is_tip(a->core, e);
+	return 0;
+}
+
+static bool is_window_open(const struct server_core *core)
+{
+	int64_t start_ms = change_next_window(core).start_ms;
+
+	return start_ms <= clock_wall(core->clock);
+}
+
+static int check_server(const struct auto_job *j, struct err *e)
+{
+	CLEANUP_FREE char *outage = auto_outage(j->a);
+
+	if (outage && !auto_stopped(j->k)) /* a stopped rule only proposes its repair */
+		return refuse(e, outage);
+	if (!auto_is_update(j->k->object) && check_idle(j->a, e))
+		return -1;
+	return accepted_is_tip(j->a->core, e);
+}
+
+static const char *proposer_of(const struct auto_rule *k)
+{
+	return auto_is_update(k->object) ? PROPOSER_AUTO_UPDATES : PROPOSER_POLICY;
 }
 
 /* An auto rule replaces one person's approval. All other rules and limits still apply. */
@@ -125,9 +153,11 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 {
 	struct server_core *core = j->a->core;
 	CLEANUP(verdict_finish) struct verdict v = {0};
+	CLEANUP_FREE char *proposer = xstrdup(proposer_of(j->k));
+	int64_t at_ms = auto_is_update(j->k->object) ? change_next_window(core).start_ms : 0;
 
-	if (change_verdict(&v, core,
-		    &(struct change){.p = *p, .row.p.proposer = (char *)PROPOSER_POLICY}, e))
+	if (change_verdict_at(
+		    &v, core, &(struct change){.p = *p, .row.p.proposer = proposer}, at_ms, e))
 		return -1;
 	if (v.action > ACTION_TYPED)
 		return err_set(e, ERR_REFUSED, "%s, by %s%s%s", action_name(v.action), v.rule,
@@ -135,6 +165,9 @@ static int check_policy(const struct auto_job *j, const struct proposal *p, stru
 	if (v.auto_rule != (size_t)(j->k->in_policy - core->estate->policy->rules) + 1)
 		return refuse(e, "an earlier rule of policy.yml takes precedence, or the time is "
 				 "outside the auto rule's hours");
+	if (v.outside && at_ms)
+		return refuse(e, "the update is outside the boundary: add the rule again, which "
+				 "also proposes the line");
 	if (v.outside)
 		return err_set(
 			e, ERR_REFUSED, "the automatic fix is outside the boundary: %s", v.outside);
@@ -189,6 +222,50 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 		       : 0;
 }
 
+static int check_last_attempt(const struct auto_job *j, struct err *e)
+{
+	const struct auto_case *c = last_case(j);
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+
+	if (!c || (proposal_state_is_final(c->state) && j->a->now_ms - c->at_ms >= RETRY_MS))
+		return 0;
+	if (store_get_proposal(j->a->core->store, c->proposal, &row, e))
+		return -1;
+	return err_set(e, ERR_REFUSED, "the last attempt, %s, is %s%s%s", c->proposal,
+		proposal_status(&row.p), row.p.note ? ": " : "", row.p.note ? row.p.note : "");
+}
+
+/* Build the proposal for the waiting updates that the rule covers. The caller finishes *p. */
+static int make_update(struct proposal *p, const struct auto_job *j, struct err *e)
+{
+	struct server_core *core = j->a->core;
+	const struct finding *f = auto_finding(j->a, j->h, j->k->object);
+	const char *unfit = auto_unfit(core, j->h, j->k->object);
+	CLEANUP(doc_freep) struct doc *part = auto_read_offer(core, j->h, j->k->object);
+	CLEANUP_FREE char *object = NULL;
+
+	if (unfit || !f || has_silence(core, f))
+		return refuse(e, unfit ? unfit : "the finding has a silence or an exception");
+	if (offers_read_part(p, core, f, part, e))
+		return -1;
+	object = p->step_count == 1 ? auto_object_of(p->steps) : NULL;
+	if (!str_eq(object, j->k->object))
+		return refuse(e, "the host offers more than the rule covers");
+	return check_policy(j, p, e) || change_check_own(core, p, proposer_of(j->k), e) ? -1 : 0;
+}
+
+/* Build what the rule would do on the host, or say why it does nothing. The caller finishes *p. */
+static int plan_job(struct proposal *p, const struct auto_job *j, struct err *e)
+{
+	if (auto_is_update(j->k->object))
+		return check_last_attempt(j, e) || check_server(j, e) || make_update(p, j, e) ? -1
+											      : 0;
+	return check_finding(j, e) || check_history(j, e) || check_server(j, e) ||
+			       make_proposal(p, j, e)
+		       ? -1
+		       : 0;
+}
+
 /* ---- approving the proposal ---- */
 
 /* An automatic change that is proposed but not yet approved. The server does not exit meanwhile. */
@@ -211,6 +288,26 @@ static int check_review(const struct change *c, struct err *e)
 	return rc;
 }
 
+/* Most reviews of an update have warnings, so test for what calls for a person. */
+static int schedule_update(const struct auto_job *j, struct change *c, struct err *e)
+{
+	struct period window = change_next_window(j->a->core);
+	struct decision *d = &c->row.decision;
+	CLEANUP_FREE char *why = change_explain_attended(j->a->core, c);
+	CLEANUP(proposal_finish) struct proposal again = {0};
+	char *over = auto_over_budget(j->a, j->k, j->h->name);
+
+	if (over)
+		return auto_stop(j->a, j->k->grant, over, e) ? -1 : refuse(e, over);
+	if (why || (why = auto_explain_review(j->a->core, c)))
+		return refuse(e, why);
+	d->action = ACTION_TYPED;
+	d->unattended = true;
+	d->from_ms = window.start_ms;
+	d->until_ms = window.end_ms;
+	return make_update(&again, j, e); /* a person may have decided during the review */
+}
+
 /* Store an approval like an operator's, but in the name of the auto rule. */
 static int approve_by_rule(const struct auto_job *j, struct change *c, struct err *e)
 {
@@ -224,7 +321,8 @@ static int approve_by_rule(const struct auto_job *j, struct change *c, struct er
 		.reason = xstrdup(c->p.reason),
 		.rule = xstrdup(j->k->in_policy->name),
 		.rule_commit = xstrdup(j->k->grant->commit)};
-	if (check_review(c, e) || change_preflight(j->a->core, c, e))
+	if ((auto_is_update(j->k->object) ? schedule_update(j, c, e) : check_review(c, e)) ||
+		change_preflight(j->a->core, c, e))
 		return -1;
 	return change_store_approval(j->a->core, c, NULL, e);
 }
@@ -241,11 +339,14 @@ static int recheck_and_approve(
 		return refuse(e, "the auto rule was stopped");
 	if (c) {
 		j.h = fleet_host(a->core->estate->fleet, c->p.steps[0].host);
-		if (check_finding(&j, e) || check_server(a, e) || check_policy(&j, &c->p, e))
+		if ((!auto_is_update(j.k->object) && check_finding(&j, e)) || check_server(&j, e) ||
+			check_policy(&j, &c->p, e))
 			return -1;
 		if (approve_by_rule(&j, c, e) == 0)
 			return 0;
 	}
+	if (auto_is_update(j.k->object)) /* nothing has run, so the other hosts can go on */
+		return -1;
 	if (auto_stop(
 		    a, j.k->grant, xasprintf("failed: %s could not be applied", t->id), &failed) ||
 		auto_publish(a, &failed))
@@ -272,12 +373,13 @@ static void on_reviewed(void *arg, struct change *reviewed, const struct err *er
 	CLEANUP(change_finish) struct change c = {0};
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 
-	changes_of(core)->attempting = false;
+	changes_of(core)->attempting--;
 	if (autonomy_update(&a, core, &e) || (reviewed && change_load(core, t->id, &c, &e)) ||
 		recheck_and_approve(&a, t, reviewed ? &c : NULL, &e)) {
 		withdraw_proposal(core, t->id, PROPOSAL_PROPOSED, e.msg);
+	} else if (c.row.decision.unattended) {
+		queue_add(core, &c, NULL);
 	} else {
-		changes_of(core)->by_policy = true;
 		change_run_start(core, &c, NULL);
 	}
 	free(t->id);
@@ -300,24 +402,37 @@ static int start_auto_change(const struct auto_job *j, struct proposal *p, struc
 	char *over = auto_stopped(j->k) ? NULL : auto_over_budget(j->a, j->k, j->h->name);
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	struct attempt *t;
-	bool ask;
+	bool ask, is_update = auto_is_update(j->k->object);
 
 	if (over && auto_stop(j->a, j->k->grant, over, e))
 		return -1;
 	ask = auto_stopped(j->k);
-	if (change_propose_own(&row, core, p, ask ? PROPOSER_SERVER : PROPOSER_POLICY, -1, e))
+	if (ask && is_update) /* the whole update already waits for a person */
+		return 0;
+	if (change_propose_own(&row, core, p, ask ? PROPOSER_SERVER : proposer_of(j->k), -1, e) ||
+		((ask || is_update) && auto_note(core, row.p.id, &p->steps[0], CASE_ASKED, e)))
 		return -1;
 	if (ask) {
-		int rc = auto_note(core, row.p.id, &p->steps[0], CASE_ASKED, e);
 		change_review_start(core, row.p.id, true, NULL, NULL);
-		return rc;
+		return 0;
 	}
 	t = xcalloc(1, sizeof *t);
 	*t = (struct attempt){core, xstrdup(row.p.id), xstrdup(j->k->name)};
-	changes_of(core)->attempting = true;
+	changes_of(core)->attempting++;
 	core_hold(core);
 	remote_fetch(core, 0, on_fetched, t);
 	return 0;
+}
+
+static bool is_due(const struct auto_job *j)
+{
+	struct err why;
+
+	if (auto_is_update(j->k->object))
+		return !auto_stopped(j->k) && is_window_open(j->a->core);
+	return !changes_of(j->a->core)->attempting && !check_finding(j, &why) &&
+	       !check_history(j, &why) &&
+	       auto_finding(j->a, j->h, j->k->object)->at_ms >= j->a->snap->sweep.started_ms;
 }
 
 static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
@@ -330,25 +445,23 @@ static int run_rule(struct autonomy *a, struct auto_rule *k, struct err *e)
 		CLEANUP(proposal_finish) struct proposal p = {0};
 		struct err why; /* an ignored error; `opsdeck policy explain` shows the same */
 
-		if (changes_of(a->core)->attempting)
-			break;
-		if (!auto_rule_has(k, j.h) || check_finding(&j, &why) || check_history(&j, &why) ||
-			auto_finding(a, j.h, k->object)->at_ms < a->snap->sweep.started_ms)
+		if (!auto_rule_has(k, j.h) || !is_due(&j))
 			continue;
-		plans++;
-		if (check_server(a, &why) == 0 && make_proposal(&p, &j, &why) == 0)
+		if (plan_job(&p, &j, &why) == 0)
 			rc = start_auto_change(&j, &p, e);
+		plans += p.step_count > 0;
 	}
 	return rc;
 }
 
-/* Withdraw automatic proposals left by a crash, or by a file that changed at the last moment. */
+/* Withdraw automatic proposals left by a crash, or taken back before they started. */
 static void withdraw_leftovers(const struct autonomy *a)
 {
 	for (size_t i = 0; a->snap && i < a->snap->proposal_count; i++) {
 		const struct snap_proposal *p = &a->snap->proposals[i];
 
-		if (str_eq(p->proposer, PROPOSER_POLICY) &&
+		if ((str_eq(p->proposer, PROPOSER_POLICY) ||
+			    str_eq(p->proposer, PROPOSER_AUTO_UPDATES)) &&
 			proposal_may_move(p->state, PROPOSAL_WITHDRAWN))
 			withdraw_proposal(a->core, p->id, p->state, p->note);
 	}
@@ -382,11 +495,12 @@ static char *explain_job(const struct auto_job *j)
 		return xstrdup(auto_unfit(j->a->core, j->h, j->k->object));
 	if (auto_stopped(j->k))
 		return xasprintf("stopped: %s", auto_stopped(j->k));
-	if (check_finding(j, &e) || check_history(j, &e) || check_server(j->a, &e) ||
-		make_proposal(&p, j, &e))
+	if (plan_job(&p, j, &e))
 		why = xstrdup(e.msg);
 	else
 		why = auto_over_budget(j->a, j->k, j->h->name);
+	if (!why && auto_is_update(j->k->object))
+		why = xasprintf("the rule tries this in the maintenance window: %s", p.title);
 	return why ? why : xstrdup("the rule acts when the check has run again");
 }
 

@@ -10,10 +10,12 @@
 #include "server/change/auto/auto.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/propose/propose.h"
-#include "server/change/run/run.h"
+#include "server/change/queue/queue.h"
+#include "server/change/run/progress.h"
 #include "base/codec/doc.h"
 #include "base/codec/yaml.h"
 #include "config/estate.h"
+#include "config/load.h"
 #include "config/policy.h"
 #include "config/proposal/proposal.h"
 #include "io/git/repo.h"
@@ -30,19 +32,42 @@ static void add_list(struct buf *out, const char *key, const char *word)
 	buf_addc(out, '\n');
 }
 
-static char *rule_text(const struct auto_rule *k, const char *date)
+/* How the rules of each type are written. */
+struct wording {
+	const char *name, *action, *keys;
+	const char *list, *item; /* the key that has the file, unit or project, and its value */
+};
+
+static struct wording wording_of(const char *object)
 {
-	bool file = *k->object == '/';
-	CLEANUP_FREE char *name = xasprintf("%.36s %s on %.30s", path_base(k->object),
-		file ? "back" : "restart", k->group ? k->group : k->host);
+	if (auto_project(object))
+		return (struct wording){"patches", "install patch versions of",
+			"types: [compose]\nfrom: patch", "paths", auto_project(object)};
+	if (auto_is_update(object))
+		return (struct wording){"updates", "install", "types: [package]\nfrom: security",
+			NULL, "security updates"};
+	if (*object == '/')
+		return (struct wording){
+			"back", "restore", "types: [file]\nfrom: reference", "paths", object};
+	return (struct wording){"restart", "restart", "types: [unit]", "units", object};
+}
+
+static char *rule_text(const struct auto_rule *k, const struct fleet *fleet, const char *date)
+{
+	const struct wording w = wording_of(k->object);
+	CLEANUP_FREE char *name = xasprintf(
+		"%.36s %s on %.30s", path_base(k->object), w.name, k->group ? k->group : k->host);
 	struct buf out = {0};
 
 	buf_adds(&out, "name: ");
 	yaml_write_word(&out, name);
-	buf_adds(&out, file ? "\ntypes: [file]\nfrom: reference\n" : "\ntypes: [unit]\n");
-	add_list(&out, file ? "paths" : "units", k->object);
+	buf_addf(&out, "\n%s\n", w.keys);
+	if (w.list)
+		add_list(&out, w.list, w.item);
 	add_list(&out, k->group ? "groups" : "hosts", k->group ? k->group : k->host);
-	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: 5/1d}\nexpires: %s", date);
+	/* An update can come for every host, in two nights that are less than a day apart. */
+	buf_addf(&out, "action: auto\nbudget: {host: 1/1h, all: %zu/1d}\nexpires: %s",
+		auto_is_update(k->object) && k->group ? 2 * fleet->host_count : 5, date);
 	return buf_take(&out);
 }
 
@@ -58,7 +83,7 @@ static int new_policy(
 
 	time_format(date, a->now_ms + AUTO_TERM_MS);
 	date[sizeof "2000-01-01" - 1] = '\0';
-	rule = rule_text(k, date);
+	rule = rule_text(k, core->estate->fleet, date);
 	if (repo_read(core->repo, core->accepted, "policy.yml", PROPOSAL_CONTENT_MAX, &old, e) &&
 		e->code != ERR_MISSING)
 		rc = -1;
@@ -76,7 +101,7 @@ static void describe_rule(struct buf *out, const struct auto_rule *k)
 	char host_period[AGE_MAX], all_period[AGE_MAX];
 
 	buf_addf(out, "For up to 90 days, the server will %s %s on %s%s without asking.",
-		*k->object == '/' ? "restore" : "restart", k->object,
+		wording_of(k->object).action, wording_of(k->object).item,
 		k->group ? "the hosts of the group " : "", k->group ? k->group : k->host);
 	if (!k->in_policy)
 		return;
@@ -88,6 +113,22 @@ static void describe_rule(struct buf *out, const struct auto_rule *k)
 		buf_addf(out, " The rule is stopped now: %s.", auto_stopped(k));
 }
 
+/* If the host lacks the boundary line of the rule, add it to the edited files, `texts`. */
+static int add_boundary_line(struct strmap *texts, struct server_core *core, const struct host *h,
+	const char *object, struct err *e)
+{
+	CLEANUP_FREE char *line = auto_boundary_line(core, h, object);
+	CLEANUP(doc_freep) struct doc *step = doc_new_map(), *prose = NULL;
+	CLEANUP(strs_finish) struct strs present = {0};
+
+	strs_split(&present, h->boundary ? h->boundary : "", '\n');
+	if (!line || strs_has(&present, line) || auto_unfit(core, h, object))
+		return 0;
+	doc_set_str(step, "boundary", line);
+	doc_set_str(step, "host", h->name);
+	return repo_step_apply(&prose, texts, core, step, &(struct load){.name = h->name, .e = e});
+}
+
 static int make_rule_proposal(
 	struct proposal *p, const struct autonomy *a, const struct auto_rule *k, struct err *e)
 {
@@ -95,6 +136,8 @@ static int make_rule_proposal(
 	struct doc *steps = doc_new_list(), *step = doc_new_map();
 	CLEANUP_FREE char *title = xasprintf("Start the auto rule %.170s", k->name);
 	CLEANUP(buf_finish) struct buf policy = {0}, why = {0};
+	CLEANUP(strmap_finish) struct strmap texts = {0};
+	const struct fleet *fleet = a->core->estate->fleet;
 	char id[REPO_ID_HEX];
 
 	doc_push(steps, step);
@@ -108,13 +151,39 @@ static int make_rule_proposal(
 	doc_set_str(step, "reference", "policy.yml");
 	doc_set_str(step, "content", buf_str(&policy));
 	doc_set_str(step, "edited", *id ? id : EDITED_NONE);
-	return proposal_from_doc(p, d, "the auto rule", a->core->estate->catalogue, e);
+	for (size_t i = 0; i < fleet->host_count; i++)
+		if (auto_rule_has(k, &fleet->hosts[i]) &&
+			add_boundary_line(&texts, a->core, &fleet->hosts[i], k->object, e))
+			return -1;
+	if (repo_steps_add(steps, &texts, a->core, e) ||
+		proposal_from_doc(p, d, "the auto rule", a->core->estate->catalogue, e))
+		return -1;
+	return change_complete(a->core, p, e);
+}
+
+/* Like auto_rule_get, but a path that is no watched file may be the directory of a project. */
+static const struct auto_rule *get_rule(struct autonomy *a, const char *name, struct err *e)
+{
+	const struct fleet *fleet = a->core->estate->fleet;
+	const struct auto_rule *k = auto_rule_get(a, name, e);
+	CLEANUP_FREE char *project = xasprintf(AUTO_PATCH "%s", k ? k->object : "");
+	CLEANUP_FREE char *other = xasprintf(AUTO_PATCH "%s", name);
+
+	for (const struct host *h = fleet->hosts; k && h < fleet->hosts + fleet->host_count; h++) {
+		CLEANUP(doc_freep)
+		struct doc *offer =
+			auto_rule_has(k, h) ? auto_read_offer(a->core, h, project) : NULL;
+
+		if (offer && !auto_check(a->core, h, k->object))
+			return auto_rule_get(a, other, e);
+	}
+	return k;
 }
 
 static int propose_rule(struct proposal_row *row, struct autonomy *a, const struct req *r,
 	const char *name, struct err *e)
 {
-	const struct auto_rule *k = auto_rule_get(a, name, e);
+	const struct auto_rule *k = get_rule(a, name, e);
 	CLEANUP_FREE char *obstacle = NULL, *basis = NULL;
 	CLEANUP(proposal_finish) struct proposal p = {0};
 
@@ -161,10 +230,12 @@ int handle_stop_auto(struct req *r, struct err *e)
 	struct changes *changes = changes_of(core);
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 
-	if (changes->by_policy) {
-		changes->halted = true;
-		change_run_stop(core, AUTO_HALTED);
-	}
+	for (struct change_run *run = changes->runs; run; run = run->next)
+		if (run->c.row.decision.rule) {
+			strs_add(&changes->halted, run->c.row.p.id);
+			apply_stop(run->apply, AUTO_HALTED);
+		}
+	queue_wake(core);
 	if (store_stop_grants(core->store, NULL, why, e) ||
 		(core->estate && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
 		return -1;

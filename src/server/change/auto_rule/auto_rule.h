@@ -1,8 +1,9 @@
 /*
  * src/server/change/auto_rule/ decides what an auto rule may cover, and what stops the rule;
- * server/change/auto/auto.h acts on these decisions. An object is an absolute path or the name of a
- * unit. Read object.c next, then history.c and stop.c. For src/server/change/ only. The functions
- * fail only on a store error, or if the rules are loaded before any fleet.yml is accepted.
+ * server/change/auto/auto.h acts on these decisions. An object is an absolute path, the name of a
+ * unit, AUTO_SECURITY, or AUTO_PATCH and the directory of a Compose project. Read object.c next,
+ * then history.c and stop.c. For src/server/change/ only. The functions fail only on a store error,
+ * or if the rules are loaded before any fleet.yml is accepted.
  */
 #ifndef OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
 #define OPSDECK_SERVER_CHANGE_AUTO_RULE_AUTO_RULE_H
@@ -15,11 +16,22 @@
 
 /* ---- object.c ---- */
 
-/* Return the check that watches this file or unit on the host, or NULL. */
+#define AUTO_SECURITY "security"
+#define AUTO_PATCH "patch:"
+#define AUTO_SECURITY_LINE "may package upgrade security offer=* except=*"
+#define AUTO_PATCH_LINE "may compose patch "
+
+/* Return the directory of the project that the object names, or NULL. */
+const char *auto_project(const char *object);
+bool auto_is_update(const char *object);
+/* Return the object of the rule that could cover this step. Caller frees. */
+char *auto_object_of(const struct step *s);
+/* Return the check that watches this object on the host, or NULL. */
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object);
 /* Return why no auto rule may fix this file or unit on the host, or NULL if a rule may. */
-const char *auto_unfit(const struct server_core *core, const struct host *h, const char *object);
+const char *auto_repair_unfit(
+	const struct server_core *core, const struct host *h, const char *object);
 
 enum fault {
 	FAULT_NONE,
@@ -38,10 +50,21 @@ enum fault auto_fault(struct server_core *core, const struct host *h, const char
 #define BASIS_DIGITS 32
 const char *auto_basis(struct server_core *core, const struct host *h, const char *object);
 
+/* ---- updates.c: the caller frees the results that are not const ---- */
+
+/* Return what the host reports for a rule with this object, or NULL. */
+struct doc *auto_read_offer(struct server_core *core, const struct host *h, const char *object);
+/* Return the boundary line that such a rule needs on the host, or NULL. */
+char *auto_boundary_line(struct server_core *core, const struct host *h, const char *object);
+/* Like auto_repair_unfit, but also for updates. */
+const char *auto_unfit(struct server_core *core, const struct host *h, const char *object);
+/* Say what in the review of an update calls for a person, or return NULL. */
+char *auto_explain_review(struct server_core *core, const struct change *c);
+
 /* ---- history.c ---- */
 
 struct auto_rule {
-	char *name; /* the rule's name: FILE_OR_UNIT@GROUP or FILE_OR_UNIT@host:HOST */
+	char *name; /* the rule's name: OBJECT@GROUP or OBJECT@host:HOST */
 	const char *object, *group, *host;
 	const struct policy_rule *in_policy; /* the rule in policy.yml; NULL if only proposed */
 	struct auto_grant *grant;	     /* the rule's latest committed approval; or NULL */
@@ -55,7 +78,7 @@ struct autonomy {
 	struct snapshot *snap; /* the current findings; NULL if there are no auto rules */
 	struct auto_rule *rules;
 	size_t rule_count, rule_cap;
-	char *proposed; /* owns the strings of an auto rule that is not yet in policy.yml */
+	struct strs texts; /* owns the strings of the rules that are not in core->estate */
 };
 
 /* Load the auto rules and their history. The caller finishes *a, also after an error. */
@@ -63,7 +86,7 @@ int autonomy_load(struct autonomy *a, struct server_core *core, struct err *e) W
 void autonomy_finish(struct autonomy *a);
 struct auto_rule *auto_rule_find(const struct autonomy *a, const char *name);
 /* Return the auto rule named OBJECT@GROUP or OBJECT@[host:]HOST, adding to *a a rule that is not in
- * policy.yml. Call only once for each *a. NULL with ERR_MISSING for an unknown group or host. */
+ * policy.yml. NULL with ERR_MISSING for an unknown group or host. */
 struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err *e);
 bool auto_rule_has(const struct auto_rule *k, const struct host *h);
 bool auto_rule_has_case(
@@ -83,6 +106,10 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 
 /* ---- stop.c ---- */
 
+/* Say why no auto rule may act at present, or return NULL. The caller frees the result. */
+char *auto_outage(const struct autonomy *a);
+/* Say why the approval that a rule has given no longer holds, or return NULL. Caller frees. */
+char *auto_explain_void(const struct autonomy *a, const struct decision *d);
 /* Return why an auto rule is inactive, or NULL. */
 const char *auto_stopped(const struct auto_rule *k);
 /* Stop an auto rule by revoking its approval. Takes ownership of `why`. */

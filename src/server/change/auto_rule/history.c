@@ -24,13 +24,14 @@ int auto_note(struct server_core *core, const char *id, const struct step *s, en
 {
 	struct auto_case c = {.proposal = xstrdup(id),
 		.host = s->host,
-		.object = object_of(s),
+		.object = auto_object_of(s),
 		.type = type,
 		.at_ms = clock_wall(core->clock)};
 	int rc;
 
 	rc = store_put_case(core->store, &c, e);
 	free(c.proposal);
+	free(c.object);
 	return rc;
 }
 
@@ -55,7 +56,7 @@ static int note_steps(
 		const struct host *h = object ? fleet_host(core->estate->fleet, s->host) : NULL;
 		bool other_bytes;
 
-		if (!h || auto_unfit(core, h, object))
+		if (!h || auto_repair_unfit(core, h, object))
 			continue;
 		other_bytes = step_is(s, TYPE_FILE) && !restores[i];
 		if (other_bytes && type != CASE_REJECTED)
@@ -119,6 +120,15 @@ static struct auto_rule *add_rule(struct autonomy *a, struct auto_rule k)
 	return &a->rules[a->rule_count - 1];
 }
 
+static const char *object_in_scope(struct autonomy *a, const struct policy_scope *s)
+{
+	if (!s->paths.n)
+		return s->units.n ? s->units.v[0] : AUTO_SECURITY;
+	strs_addf(&a->texts, "%s%s", strs_has(&s->types, TYPE_COMPOSE) ? AUTO_PATCH : "",
+		s->paths.v[0]);
+	return a->texts.v[a->texts.n - 1];
+}
+
 static void find_rules(struct autonomy *a)
 {
 	const struct policy *p = a->core->estate->policy;
@@ -128,7 +138,7 @@ static void find_rules(struct autonomy *a)
 
 		if (p->rules[i].automatic)
 			add_rule(a, (struct auto_rule){.in_policy = &p->rules[i],
-					    .object = s->paths.n ? s->paths.v[0] : s->units.v[0],
+					    .object = object_in_scope(a, s),
 					    .group = s->groups.n ? s->groups.v[0] : NULL,
 					    .host = s->hosts.n ? s->hosts.v[0] : NULL});
 	}
@@ -139,15 +149,14 @@ struct auto_rule *auto_rule_get(struct autonomy *a, const char *name, struct err
 	const struct fleet *fleet = a->core->estate->fleet;
 	const char *at = strrchr(name, '@'); /* use the last @: a unit's name may have an @ */
 	struct auto_rule k = {0};
-	const char *target = "";
+	const char *target;
 
 	if (!a->snap && core_take_snapshot(&a->snap, a->core, e))
 		return NULL;
-	k.object = a->proposed = xstrdup(name);
-	if (at) {
-		a->proposed[at - name] = '\0';
-		target = &a->proposed[at - name + 1];
-	}
+	strs_addn(&a->texts, name, at ? (size_t)(at - name) : strlen(name));
+	strs_add(&a->texts, at ? at + 1 : "");
+	k.object = a->texts.v[a->texts.n - 2];
+	target = a->texts.v[a->texts.n - 1];
 	if (strs_has(&fleet->groups, target))
 		k.group = target;
 	else
@@ -205,7 +214,7 @@ void autonomy_finish(struct autonomy *a)
 	for (size_t i = 0; i < a->rule_count; i++)
 		free(a->rules[i].name);
 	free(a->rules);
-	free(a->proposed);
+	strs_finish(&a->texts);
 	snapshot_free(a->snap);
 	auto_history_finish(&a->history);
 	*a = (struct autonomy){0};

@@ -27,16 +27,35 @@ static const struct reference_file *reference_of(const struct server_core *core,
 	return refs_find(core->refs, name);
 }
 
+const char *auto_project(const char *object)
+{
+	return str_starts(object, AUTO_PATCH "/") ? object + strlen(AUTO_PATCH) : NULL;
+}
+
+bool auto_is_update(const char *object)
+{
+	return str_eq(object, AUTO_SECURITY) || auto_project(object);
+}
+
+char *auto_object_of(const struct step *s)
+{
+	return xasprintf("%s%s",
+		step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "patch") ? AUTO_PATCH : "", s->object);
+}
+
 const struct check *auto_check(
 	const struct server_core *core, const struct host *h, const char *object)
 {
 	const struct catalogue *all = core->estate->catalogue;
+	const char *name = "units";
 
+	if (auto_is_update(object))
+		name = auto_project(object) ? "image-updates" : "updates";
 	for (size_t i = 0; i < all->check_count; i++) {
 		const struct check *c = &all->checks[i];
 		bool watches = *object == '/' ? c->baseline == BASELINE_TREE &&
 							reference_of(core, h, c, object)
-					      : str_eq(c->name, "units");
+					      : str_eq(c->name, name);
 
 		if (watches && check_applies(c, h))
 			return c;
@@ -137,7 +156,8 @@ static bool is_our_file(const struct server_core *core, const struct host *h, co
 	       str_eq(path, p->known_hosts);
 }
 
-const char *auto_unfit(const struct server_core *core, const struct host *h, const char *object)
+const char *auto_repair_unfit(
+	const struct server_core *core, const struct host *h, const char *object)
 {
 	const struct check *c = auto_check(core, h, object);
 
@@ -234,6 +254,19 @@ static void add_file(struct buf *part, const struct reference_file *f)
 	buf_addf(part, "%s %s\n", f->path, hash);
 }
 
+/* A skipped version only narrows what a rule does, so it does not stop the rules. */
+static void add_params(struct buf *part, const struct host *h)
+{
+	static const char *const skips[] = {"updates_skip", "image_skip", "image_series", NULL};
+	CLEANUP(doc_freep) struct doc *all = change_json(h->params), *kept = doc_new_map();
+
+	for (size_t i = 0; i < doc_len(all); i++)
+		if (!str_in(doc_key(all, i), skips))
+			doc_set(kept, doc_key(all, i), doc_copy(doc_value(all, i)));
+	json_write(part, kept);
+}
+
+/* The lines that come with a rule for updates must stop neither that rule nor the others. */
 static void add_boundary(struct buf *part, const struct server_core *core, const struct host *h)
 {
 	size_t n;
@@ -241,7 +274,11 @@ static void add_boundary(struct buf *part, const struct server_core *core, const
 
 	for (size_t i = 0; i < n; i++)
 		add_file(part, &files[i]);
-	buf_adds(part, h->boundary ? h->boundary : "");
+	for (const char *line = h->boundary; !str_empty(line); line += n + (line[n] == '\n')) {
+		n = strcspn(line, "\n");
+		if (!str_starts(line, AUTO_PATCH_LINE) && !str_starts(line, AUTO_SECURITY_LINE))
+			buf_addf(part, "%.*s\n", (int)n, line);
+	}
 	buf_addf(part, "%s %s %d %s %d %s\n", h->name, h->address ? h->address : "", h->port,
 		h->user[IDENTITY_APPLY], (int)h->sudo, h->scratch_dir ? h->scratch_dir : "");
 }
@@ -268,7 +305,8 @@ static char *make_basis(struct server_core *core, const struct host *h, const ch
 			json_write(&part, ignored);
 	}
 	add_hash(&out, &part);
-	buf_addf(&part, "%s %s", c ? c->digest : "", h->params ? h->params : "");
+	buf_addf(&part, "%s ", c ? c->digest : "");
+	add_params(&part, h);
 	add_hash(&out, &part);
 	if (c && !reader_doc(
 			 core->reader, "runbook", c->runbook ? c->runbook : c->name, &runbook, &e))

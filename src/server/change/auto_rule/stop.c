@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "server/change/apply/reboots.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/policy/internal.h"
 #include "base/codec/doc.h"
@@ -16,6 +17,7 @@
 #include "model/fleet/as_root.h"
 
 #define ABSENCE_MS (7 * AUTO_DAY_MS)
+#define REBOOT_MS 3600000   /* how long the findings may still show an approved reboot */
 #define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 
 /* Findings do not name their cluster, so any cluster without spare votes stops all auto rules. */
@@ -42,7 +44,7 @@ static char *cluster_stop(const struct autonomy *a)
 				: NULL;
 }
 
-static char *estate_stop(const struct autonomy *a)
+char *auto_outage(const struct autonomy *a)
 {
 	size_t broken = a->snap->states[FINDING_CRIT] + a->snap->states[FINDING_UNREACHABLE];
 
@@ -53,6 +55,32 @@ static char *estate_stop(const struct autonomy *a)
 		return xasprintf("too much is broken: %zu of %zu hosts are crit or unreachable",
 			broken, a->snap->host_count);
 	return cluster_stop(a);
+}
+
+static bool has_recent_reboot(const struct autonomy *a)
+{
+	for (size_t i = 0; i < a->snap->proposal_count; i++) {
+		const struct snap_proposal *p = &a->snap->proposals[i];
+		CLEANUP(change_finish) struct change c = {0};
+		struct err e;
+
+		if (llabs(a->now_ms - p->moved_ms) > REBOOT_MS ||
+			change_load(a->core, p->id, &c, &e) ||
+			(p->state != PROPOSAL_APPLYING && !c.row.outcome.step_count))
+			continue;
+		for (size_t k = 0; k < c.p.hosts.n; k++)
+			if (proposal_reboots(&c.p, c.p.hosts.v[k]))
+				return true;
+	}
+	return false;
+}
+
+/* The outage that an approved reboot causes only makes the rules wait. */
+static char *estate_stop(const struct autonomy *a)
+{
+	CLEANUP_FREE char *why = auto_outage(a);
+
+	return why && a->snap->agent_separated && has_recent_reboot(a) ? NULL : TAKE(why);
 }
 
 static char *basis_stop(const struct autonomy *a, const struct auto_rule *k, const char *before)
@@ -93,7 +121,7 @@ static bool has_failed(const struct auto_case *c)
 	if (c->type == CASE_ASKED)
 		return false;
 	if (s == PROPOSAL_OUTDATED || s == PROPOSAL_WITHDRAWN || s == PROPOSAL_EXPIRED)
-		return c->type == CASE_AUTOMATIC;
+		return c->type == CASE_AUTOMATIC && !auto_is_update(c->object);
 	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
 	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED ||
 	       s == PROPOSAL_REJECTED;
@@ -130,7 +158,7 @@ static char *grant_stop(const struct autonomy *a, const struct auto_rule *k)
 {
 	char *why;
 
-	if (as_root_object(k->object))
+	if (!auto_is_update(k->object) && as_root_object(k->object))
 		return xstrdup("as good as root access: remove the rule from policy.yml");
 	if ((why = basis_stop(a, k, k->grant->basis)))
 		return why;
@@ -176,6 +204,14 @@ char *auto_over_budget(const struct autonomy *a, const struct auto_rule *k, cons
 const char *auto_stopped(const struct auto_rule *k)
 {
 	return k->grant ? k->grant->stop : "not approved on this server";
+}
+
+char *auto_explain_void(const struct autonomy *a, const struct decision *d)
+{
+	for (const struct auto_rule *k = a->rules; k && k < a->rules + a->rule_count; k++)
+		if (!auto_stopped(k) && str_eq(k->grant->commit, d->rule_commit))
+			return NULL;
+	return xasprintf("the auto rule \"%s\" has stopped", d->rule);
 }
 
 int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e)
@@ -238,7 +274,7 @@ static int judge_grant(
 		why = auto_cannot_start(&a, k);
 	if (why)
 		raise_action(v, ACTION_FORBID, "auto rule", why);
-	str_set(&v->confirm, "auto");
+	str_set(&v->confirm, v->permit_by_approver.n ? "auto" CONFIRM_PERSONAL : "auto");
 	return rc;
 }
 

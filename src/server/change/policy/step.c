@@ -166,6 +166,8 @@ char *scope_mismatch(
 	const char *unit = step_is(s, "unit") ? s->object : NULL;
 	const char *path = step_changes_path(s) || step_is(s, TYPE_REFERENCE) ? s->object : NULL;
 
+	if (scope->types.n == 1 && step_is(s, TYPE_COMPOSE))
+		path = s->object;
 	if (scope->types.n && !strs_has(&scope->types, s->type))
 		return not_among("the step type is not", &scope->types);
 	if (scope->destructive && !step_is_destructive(s, in->catalogue))

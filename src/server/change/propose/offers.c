@@ -20,12 +20,14 @@
 #define DAILY_MAX 100 /* maximum new proposals for one host in a day */
 #define DAY_MS ((int64_t)24 * 3600 * 1000)
 #define LIFETIME_MS (30 * DAY_MS)
+#define RECORDS_KEY "offers %s %s" /* the host and the check */
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
 	const char *words, *params[4];
 } update_steps[] = {
 	{"package upgrade all", {"offer", "except"}},
+	{"package upgrade security", {"offer", "except"}},
 	{"package full-upgrade all", {"offer", "except"}},
 	{"package refresh all", {"daily"}},
 	{"compose update /*", {"from", "to", "in"}},
@@ -213,7 +215,7 @@ static int follow_offers(
 static int follow_finding(
 	struct server_core *core, const struct check *c, const struct finding *f, struct err *e)
 {
-	CLEANUP_FREE char *key = xasprintf("offers %s %s", f->host, c->name);
+	CLEANUP_FREE char *key = xasprintf(RECORDS_KEY, f->host, c->name);
 	CLEANUP_FREE char *before = store_get(core->store, key), *after = NULL;
 	CLEANUP(doc_freep) struct doc *facts = change_json(f->facts), *old = change_json(before);
 	CLEANUP(doc_freep) struct doc *offered = doc_new_map(), *records = doc_new_map();
@@ -238,6 +240,26 @@ static int follow_finding(
 	if (rc == 0 && !doc_equal(old, records))
 		rc = store_set(core->store, key, after, e);
 	return store_end(core->store, rc, e);
+}
+
+int offers_read_part(struct proposal *p, struct server_core *core, const struct finding *f,
+	const struct doc *part, struct err *e)
+{
+	const struct offers o = {core, catalogue_check(core->estate->catalogue, f->check), f, NULL};
+	CLEANUP_FREE char *key = xasprintf(RECORDS_KEY, f->host, f->check);
+	CLEANUP_FREE char *text = store_get(core->store, key);
+	CLEANUP(doc_freep) struct doc *records = change_json(text);
+	const char *id = doc_get_str(doc_get(records, doc_get_str(part, "name", "")), "id", NULL);
+	CLEANUP(proposal_row_finish) struct proposal_row whole = {0};
+
+	if (!id || !doc_len(doc_get(part, "steps")))
+		return err_set(e, ERR_MISSING, "no update that the rule covers is waiting");
+	if (store_get_proposal(core->store, id, &whole, e))
+		return -1;
+	if (!is_undecided(&whole.p))
+		return err_set(e, ERR_REFUSED, "a person has decided on these updates: %s is %s",
+			id, proposal_status(&whole.p));
+	return read_offer(p, &o, part, e);
 }
 
 /* List the hosts on which the check has run since the last pass. */

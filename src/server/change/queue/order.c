@@ -89,8 +89,7 @@ void locks_make(struct locks *out, struct server_core *core, const struct change
 	}
 	strs_copy(&out->shared, &c->p.hosts);
 	lock_routes(out, fleet, snap);
-	if (str_eq(c->row.p.proposer, PROPOSER_UPDATES) ||
-		str_eq(c->row.p.proposer, PROPOSER_MAJOR))
+	if (proposer_is_updates(c->row.p.proposer))
 		out->rank = rank_of_update(&in);
 	out->runs_alone |= out->rank == RANK_BASTION || decide_reboots_bastion(&in) ||
 			   str_eq(c->row.p.proposer, PROPOSER_POLICY);

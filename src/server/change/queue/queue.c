@@ -14,6 +14,7 @@
 #include "config/notify_rules.h"
 #include "config/proposal/proposal.h"
 #include "server/change/approval/review.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/queue/order.h"
 #include "server/change/run/progress.h"
 #include "server/change/run/run.h"
@@ -126,6 +127,8 @@ static char *explain_refusal(struct server_core *core, const struct entry *x)
 	if (change_verdict(&v, core, &x->c, &e) || decide_confirm(&v, v.confirm, &e) ||
 		change_preflight(core, &x->c, &e))
 		return xstrdup(e.msg);
+	if (x->c.row.decision.rule && (v.outside || !v.auto_rule))
+		return xstrdup("the auto rule or the boundary no longer covers it");
 	if (v.action > x->c.row.decision.action)
 		return xasprintf("the policy now asks for a stricter approval (%s)", v.rule);
 	return NULL;
@@ -264,6 +267,26 @@ static bool is_due(struct server_core *core, struct entry *x)
 	       !must_wait(core, x, change_find_stalled(core));
 }
 
+/* Take back a change whose auto rule has stopped. The rules are loaded into *a once for a pass. */
+static bool rule_allows(struct server_core *core, struct autonomy *a, struct entry *x)
+{
+	CLEANUP_FREE char *why = NULL;
+	struct err e;
+
+	if (!x->c.row.decision.rule)
+		return true;
+	if (!a->core && autonomy_update(a, core, &e)) {
+		autonomy_finish(a);
+		return !must_wait(core, x, xstrdup(e.msg));
+	}
+	if ((why = auto_explain_void(a, &x->c.row.decision))) {
+		change_run_cancel(core, &x->c, NULL, why);
+		return false;
+	}
+	/* The order is known only when the rules have approved all that they will. */
+	return !changes_of(core)->attempting && !must_wait(core, x, auto_outage(a));
+}
+
 /* Remove the entries whose change a run has taken. */
 static void drop_taken(struct queue *q)
 {
@@ -291,11 +314,12 @@ static void start_what_can(struct server_core *core)
 {
 	struct queue *q = queue_of(core);
 	CLEANUP_FREE struct entry **due = xcalloc(q->count + 1, sizeof *due);
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
 	int64_t pause_ms = q->paused_until_ms - clock_mono(core->clock);
 	size_t count = 0;
 
 	for (size_t i = 0; !core->stopping && i < q->count; i++)
-		if (is_due(core, &q->entries[i]))
+		if (is_due(core, &q->entries[i]) && rule_allows(core, &a, &q->entries[i]))
 			due[count++] = &q->entries[i];
 	if (count)
 		try_entries(core, due, count);

@@ -431,7 +431,8 @@ static void start_round(void *arg);
 static void on_round_done(void *arg)
 {
 	struct regression_run *run = arg;
-	CLEANUP_FREE char *frozen = run->spec.after_rollback ? NULL : change_frozen(run->spec.core);
+	CLEANUP_FREE char *frozen =
+		run->spec.after_rollback ? NULL : change_halted(run->spec.core, run->spec.plan->id);
 	bool has_time = clock_mono(run->spec.core->clock) - run->began_ms < run->within_ms;
 	bool passed = true;
 

@@ -46,7 +46,7 @@ char *run_find_obstacle(struct change_run *run)
 {
 	const struct decision *d = &run->c.row.decision;
 	int64_t now = clock_wall(run->core->clock);
-	char *frozen = change_frozen(run->core);
+	char *frozen = change_halted(run->core, run->c.row.p.id);
 
 	if (frozen)
 		return frozen;

@@ -443,7 +443,7 @@ static void verify_next(void *arg)
 	struct verify_run *v = arg;
 
 	if (!v->failed && !v->spec.after_rollback)
-		v->failed = change_frozen(v->spec.core);
+		v->failed = change_halted(v->spec.core, v->spec.change->row.p.id);
 	if (v->failed || !start_next(v))
 		end_verify(v);
 }

@@ -35,6 +35,7 @@ static void changes_finish(void *state)
 	loop_timer_del(changes->upkeep);
 	doc_free(changes->bases);
 	strs_finish(&changes->proven);
+	strs_finish(&changes->halted);
 }
 
 struct changes *changes_of(struct server_core *core)
@@ -46,10 +47,14 @@ struct changes *changes_of(struct server_core *core)
 
 char *change_frozen(struct server_core *core)
 {
-	char *why =
-		changes_of(core)->halted ? xstrdup(AUTO_HALTED) : store_get(core->store, "frozen");
+	char *why = store_get(core->store, "frozen");
 
 	return why ? why : repo_frozen(core->repo);
+}
+
+char *change_halted(struct server_core *core, const char *id)
+{
+	return strs_has(&changes_of(core)->halted, id) ? xstrdup(AUTO_HALTED) : change_frozen(core);
 }
 
 void change_finish(struct change *c)

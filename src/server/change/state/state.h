@@ -29,17 +29,18 @@ struct changes {
 	struct strs proven; /* each version, once for each recent change that has installed it */
 	void (*on_end)(struct server_core *core); /* called when a change has ended */
 	struct loop_timer *upkeep;
-	bool attempting;   /* true if a proposal made by an auto rule is being reviewed */
-	bool by_policy;	   /* true if the running change was approved by an auto rule */
-	bool halted;	   /* true if an operator has stopped the running automatic change */
-	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
+	size_t attempting;  /* the number of proposals of auto rules that are being reviewed */
+	struct strs halted; /* the ids of the automatic changes that an operator has stopped */
+	struct doc *bases;  /* cached hashes of what the approvals of auto rules depend on */
 };
 #define AUTO_HALTED "an operator ended all automatic changes"
 /* Return the server's state for changes, which `core` owns. Never NULL. */
 struct changes *changes_of(struct server_core *core);
 
-/* Return why changes are frozen or the running change was halted, or NULL. Caller frees. */
+/* Return why changes are frozen, or NULL. Caller frees. */
 char *change_frozen(struct server_core *core);
+/* The same, but also say if the running change `id` alone was stopped. */
+char *change_halted(struct server_core *core, const char *id);
 
 struct change {
 	struct proposal_row row;
