@@ -204,6 +204,7 @@ see *retry* in *opsdeck-proposal*(5).
 The checks updates and image-updates also have the fact *automatic*. Under "security" or "patch:DIR",
 it has the part of an offer that an auto rule may install, with that offer's name. A project also has
 the lists files and series for its boundary line. An item's hidden value rule names its entry.
+On a Proxmox node, "security" has only the key proxmox.
 
 # PARAMS
 

@@ -186,7 +186,7 @@ store is lost, each auto rule must be approved again.
 With types: [package] and from: security, a rule installs apt's security updates
 and what they need, and restarts the services that use them. With types: [compose],
 from: patch and a directory under *paths*, it raises the last number of that project's tags, or
-takes a new digest. The tags must have three numbers or more, like 1.2.3.
+takes a new digest. The tags must have three numbers or more, like 1.2.3. A project may have 32 series.
 
 *opsdeck policy auto add* also proposes the boundary line that a host lacks. You
 then type "auto as myself". A project's line names the present series, so add the rule
@@ -198,10 +198,12 @@ host once in 12 hours. *opsdeck policy explain* HOST says why it does not act. T
 for a person:
 
 - Other updates, removals and reboots.
-- Packages on a host without a probed service. Images without a health check, unless
-  a service of their project is probed.
+- Packages on a host without a probed service, or on a Proxmox node, which needs full upgrades.
+- Images none of whose own containers has a health check or a probed service.
 - Updates whose proposal a person has scheduled or rejected, a version that has failed, and a
   project whose data cannot be copied completely.
+
+These conditions are tested again when a queued update starts. A new silence or skip also takes it back.
 
 Debian's archive often lacks the old version of a package. The rule acts even so, and a failure
 then waits for an operator. When a rule stops, its queued changes are taken back.
@@ -227,7 +229,11 @@ the reason:
 
 failed, rejected, corrected, back within 24 h
 	A change of this kind went wrong, whoever approved it. For updates, only a failure
-	of an automatic change counts.
+	of an automatic change counts. But the rule also stops if you reject or cancel an update
+	of these packages or this project that the server has proposed, except a major version.
+
+not verified
+	An automatic update was kept, but no probe or health check has tested it.
 
 budget used up
 	The rule would have to act more often than its budget allows.

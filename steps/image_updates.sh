@@ -106,11 +106,12 @@ update_state() {
 	done <<-END
 		$(image_changes)
 	END
-	# An auto rule needs to know that a health check tests each of the new images.
-	# shellcheck disable=SC2046 # a list of words
-	if among "$(each '{{if .State.Health}}{{.Config.Image}}{{end}}')" $(echo "$p_from" | tr , ' '); then
-		echo "healthcheck all"
-	fi
+	# If no health check tests an image, an auto rule needs a probe of one of its containers.
+	for old in $(echo "$p_from" | tr , ' '); do
+		if ! among "$(each '{{if .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
+			echo "unchecked$(containers | awk -v image="$old" '$4 == image { printf " %s", $2 }')"
+		fi
+	done
 }
 
 # warn_unconfirmed IMAGE DIGEST DEADLINE: the reader goes by the tag, but the digest decides what runs. No

@@ -347,6 +347,9 @@ check_words() {
 	full-upgrade:* | refresh:*) refuse "$verb takes only the name all" ;;
 	*) [ -z "$p_offer$p_except" ] || refuse "offer and except are only for an upgrade of all" ;;
 	esac
+	if [ "$verb:$object" = upgrade:security ] && is_node; then
+		refuse "a Proxmox node needs full upgrades: upgrade all instead"
+	fi
 }
 
 # check_moves SIMULATION: refuse what the step's words, or the boundary, do not allow.

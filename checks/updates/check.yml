@@ -244,7 +244,9 @@ facts: |
   | (if $apt != [] and .fetched < $now - 3 * 86400 then .fetched else null end) as $old_lists
   | .offers = (if .counted then $all | offers($apt; $old_lists) else null end)
   | .offers[0] as $whole
-  | .automatic = (if $apt == [] or $unenrolled then null else {security: ($of_apt | security_part($whole))} end)
+  | .automatic = (if $apt == [] or $unenrolled then null
+      elif any($apt[]; . == "Proxmox") then {security: {proxmox: true}}
+      else {security: ($of_apt | security_part($whole))} end)
 rules:
   - when: .sources == 0
     state: unknown

@@ -38,7 +38,7 @@ setup()
 		do_undo() { true; }
 	END
 	printf '%s() { true; }\n' do_state do_apply >steps/reboot.sh
-	echo 'simulation ssl 1 2' >"$tmp/bound"
+	printf '%s\n' 'simulation ssl 1 2' 'unchecked shop-app-1' >"$tmp/bound"
 	echo good >"$tmp/result"
 	mkfifo "$tmp/hold"
 	git init -q -b main "$tmp/ops"
@@ -81,13 +81,14 @@ offer_image() # [TAG]
 	  to: 'app:${1:-1.2.4}@sha256:$(printf %064d 0)'}]"
 	cat >"$tmp/a.image-updates" <<-END
 		offers: [{${offer//$'\n\t'/}}]
-		automatic: {"patch:/srv/shop": {${offer//$'\n\t'/}, files: [c.yml, "x backup=none"], series: ["app:1.2.", "app:1.", "*:1.2.", "x\nmay:1.2."]}}
+		automatic: {"patch:/srv/shop": {${offer//$'\n\t'/}, files: [c.yml, "x backup=none"], series: ["app:1.2.", "app:1.", "*:1.2.", "reg:5000/a1.2.", "x\nmay:1.2."]}}
 	END
 }
 propose_rule() { "$opsdeck" policy auto add "$@" | sed 's/ .*//'; }
 start_rule() { must_commit "$(propose_rule "$@")" auto; }
 id_of() { "$opsdeck" proposal list --all | grep -F "$1" | grep -o '^P-[0-9]*' | sort -V | tail -n 1; }
 is_in() { [ "$(proposal_state "$1")" = "$2" ]; }
+is_decided() { ! is_in "$1" proposed; }
 explains() { [[ $("$opsdeck" policy explain "$1") == *"$2"* ]]; }
 runs() { [ "$(wc -l <"$tmp/applied")" = "$1" ]; }
 parts() { for host in a b; do proposal_state "$(id_of part-of-$host)"; done | sort | xargs; }
@@ -139,7 +140,9 @@ declines() # DAY REASON
 	printf '%s\n' 'simulation ssl 1 2' 'attended it needs a passphrase' >"$tmp/bound"
 	declines 1 "needs a passphrase"
 	"$opsdeck" proposal reject "$(id_of all-of-a)" -m no
-	declines 2 "a person has decided"
+	declines 2 "stopped: rejected"
+	start_rule a security
+	declines 3 "a person has decided"
 }
 
 @test "a project's rule has a narrow line, and needs a test of that project" {
@@ -150,8 +153,10 @@ declines() # DAY REASON
 	offer_image 1.3.0
 	declines -1 "outside the boundary"
 	offer_image
-	echo 'container app shop-app-1 app:1.2.3 id' >"$tmp/bound"
+	printf '%s\n' 'container db shop-db-1 db:1 id' 'unchecked shop-app-1' >"$tmp/bound"
+	serve a 'ms: 1, container: shop-db-1'
 	declines -1 "no health check"
+	sweep
 	serve a 'ms: 1, container: shop-app-1'
 	night
 	wait_for is_in "$(id_of '(auto')" committed
@@ -195,6 +200,22 @@ declines() # DAY REASON
 	wait_for is_in "$(id_of part-of-a)" rolled-back
 }
 
+@test "a crash does not undo the end of the automatic changes" {
+	start_rule a security
+	ln -f "$tmp/hold" "$tmp/result"
+	night
+	wait_for test -e "$tmp/applied"
+	rm "$tmp/a.services" && mkfifo "$tmp/a.services"
+	echo good >"$tmp/result"
+	pid=$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')
+	# The pipe opens when the verification reads it.
+	{ "$opsdeck" policy auto stop && kill -9 "$pid"; } 8>"$tmp/a.services"
+	wait_for test ! -e "/proc/$pid/exe"
+	rm "$tmp/a.services" && serve a 'ms: 1'
+	sweep
+	wait_for is_in "$(id_of part-of-a)" rolled-back
+}
+
 @test "the outage of an approved reboot only makes the rules wait" {
 	start_rule a security
 	must_commit "$(propose '{title: t, reason: r, runbook: updates, steps: [{reboot: if-needed, host: c}]}')" c
@@ -202,6 +223,75 @@ declines() # DAY REASON
 	sweep
 	has "$("$opsdeck" policy explain a)" 'on a: too much is broken'
 	declines 0 'stopped: too much is broken'
+}
+
+# Leave the update of a in the queue, behind a person's change, until release is called.
+queue_update()
+{
+	start_rule a security
+	own=$(propose "{title: mine, reason: r, steps: [{file: $tmp/a/x, host: a, content: x}],
+  verify: [{command: [/usr/bin/grep, -q, good, $tmp/hold], host: a, timeout: 200s}]}")
+	approve "$own" a >/dev/null &
+	wait_for is_in "$own" applied
+	night
+	wait_for is_in "$(id_of part-of-a)" approved
+}
+release() # REASON
+{
+	echo good >"$tmp/hold"
+	wait $!
+	declines 0 "$1"
+}
+
+@test "a silence takes back a queued update" {
+	queue_update
+	"$opsdeck" silence a updates -m no
+	release "has a silence"
+}
+
+@test "a skip takes back a queued update" {
+	queue_update
+	skip=$(propose '{param: updates_skip, add: ssl=2, host: a}')
+	approve "$skip" repo >/dev/null &
+	wait_for is_decided "$skip"
+	release "skipped versions have changed"
+}
+
+@test "a cancellation stops the rule" {
+	queue_update
+	"$opsdeck" proposal cancel "$(id_of part-of-a)"
+	release "stopped: rejected"
+}
+
+@test "an update does not start without its probe" {
+	queue_update
+	serve a ''
+	release "no probed service"
+}
+
+@test "an update that was not verified stops the rule" {
+	start_rule a security
+	ln -f "$tmp/hold" "$tmp/result"
+	night
+	wait_for test -e "$tmp/applied"
+	serve a ''
+	echo good >"$tmp/result"
+	wait_for has_ended
+	serve a 'ms: 1'
+	sweep
+	explains a 'stopped: not verified'
+}
+
+@test "no rule covers a Proxmox node, countless series or a change of series" {
+	sed -i 's/{security: {/&proxmox: true, /' "$tmp/b.updates"
+	sed "s/series: ./&$(seq -s ' ' -f '"app:1.%g.",' 40) /" "$tmp/a.image-updates" >"$tmp/b.image-updates"
+	offer_image 1.3.0
+	sed -i 's/series: ./&"app:1.3.", /' "$tmp/a.image-updates"
+	sweep
+	refused 3 "needs full upgrades" "$opsdeck" policy auto add b security
+	refused 3 "too many" "$opsdeck" policy auto add b /srv/shop
+	start_rule a /srv/shop
+	declines 0 "leaves the series"
 }
 
 @test "one key on an update proposes its rule" {

@@ -51,6 +51,7 @@ struct decision {
 	char *nonce;		    /* random text that makes the change's job names unique */
 	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
 	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
+	char *params;		  /* automatic update: the host's params at the approval */
 	int64_t action;		  /* the enum action that the policy required */
 	int64_t from_ms;	  /* start of the maintenance window; 0 if approved for now */
 	int64_t until_ms;	  /* the change does not start after this time */
@@ -89,6 +90,7 @@ struct outcome {
 	struct strmap items_before, lines_before;
 	struct strs probed;   /* the changed hosts whose services have answered probes afterwards */
 	struct strs untested; /* the hosts whose services could not be read before the change */
+	char *answering;      /* the first host's latest probes; see auto_list_probed */
 	char *overruled; /* what had stopped working when the approver kept the change anyway */
 	int64_t checks_planned; /* total number of verifications planned for the change */
 	char *unverified;	/* why the verification failed */

@@ -290,6 +290,7 @@ static void upkeep(void *arg)
 void changes_start(struct server_core *core)
 {
 	changes_of(core)->on_end = queue_wake;
+	changes_of(core)->check_auto = auto_check_start;
 	upkeep(core);
 }
 

@@ -254,6 +254,24 @@ static int make_update(struct proposal *p, const struct auto_job *j, struct err 
 	return check_policy(j, p, e) || change_check_own(core, p, proposer_of(j->k), e) ? -1 : 0;
 }
 
+int auto_check_start(struct server_core *core, const struct change *c, struct err *e)
+{
+	CLEANUP(autonomy_finish) struct autonomy a = {0};
+	CLEANUP(proposal_finish) struct proposal again = {0};
+	struct auto_job j = {.a = &a, .h = fleet_host(core->estate->fleet, c->p.steps[0].host)};
+
+	if (autonomy_update(&a, core, e))
+		return -1;
+	if (!j.h || !(j.k = auto_rule_behind(&a, &c->row.decision)))
+		return refuse(e, "the auto rule was stopped");
+	/* The offer shows a new skip only after its check has run again. */
+	if (!str_eq(j.h->params, c->row.decision.params))
+		return refuse(e, "the skipped versions have changed");
+	if (c->row.outcome.untested.n || !auto_can_verify(c))
+		return refuse(e, "no health check or probed service could verify the update");
+	return make_update(&again, &j, e);
+}
+
 /* Build what the rule would do on the host, or say why it does nothing. The caller finishes *p. */
 static int plan_job(struct proposal *p, const struct auto_job *j, struct err *e)
 {
@@ -303,6 +321,7 @@ static int schedule_update(const struct auto_job *j, struct change *c, struct er
 		return refuse(e, why);
 	d->action = ACTION_TYPED;
 	d->unattended = true;
+	d->params = xstrdup(j->h->params);
 	d->from_ms = window.start_ms;
 	d->until_ms = window.end_ms;
 	return make_update(&again, j, e); /* a person may have decided during the review */

@@ -227,16 +227,18 @@ int handle_stop_auto(struct req *r, struct err *e)
 	struct server_core *core = r->core;
 	const char *reason = doc_get_str(r->args, "reason", "");
 	CLEANUP_FREE char *why = xasprintf("ended by %s%s%s", r->user, *reason ? ": " : "", reason);
-	struct changes *changes = changes_of(core);
+	int rc = 0;
 	CLEANUP(autonomy_finish) struct autonomy a = {0};
 
-	for (struct change_run *run = changes->runs; run; run = run->next)
+	for (struct change_run *run = changes_of(core)->runs; run; run = run->next)
 		if (run->c.row.decision.rule) {
-			strs_add(&changes->halted, run->c.row.p.id);
+			CLEANUP_FREE char *key = xasprintf(HALTED_KEY, run->c.row.p.id);
+
+			rc |= store_set(core->store, key, AUTO_HALTED, e);
 			apply_stop(run->apply, AUTO_HALTED);
 		}
 	queue_wake(core);
-	if (store_stop_grants(core->store, NULL, why, e) ||
+	if (store_stop_grants(core->store, NULL, why, e) || rc ||
 		(core->estate && (autonomy_load(&a, core, e) || auto_publish(&a, e))))
 		return -1;
 	req_answer(r, NULL);

@@ -58,6 +58,9 @@ struct doc *auto_read_offer(struct server_core *core, const struct host *h, cons
 char *auto_boundary_line(struct server_core *core, const struct host *h, const char *object);
 /* Like auto_repair_unfit, but also for updates. */
 const char *auto_unfit(struct server_core *core, const struct host *h, const char *object);
+/* Return a line with the container of each service that answers a probe, or NULL if none does. */
+char *auto_list_probed(const struct finding *services);
+bool auto_can_verify(const struct change *c);
 /* Say what in the review of an update calls for a person, or return NULL. */
 char *auto_explain_review(struct server_core *core, const struct change *c);
 
@@ -108,8 +111,8 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 
 /* Say why no auto rule may act at present, or return NULL. The caller frees the result. */
 char *auto_outage(const struct autonomy *a);
-/* Say why the approval that a rule has given no longer holds, or return NULL. Caller frees. */
-char *auto_explain_void(const struct autonomy *a, const struct decision *d);
+/* Return the rule that has given this approval, or NULL if it has stopped. */
+struct auto_rule *auto_rule_behind(const struct autonomy *a, const struct decision *d);
 /* Return why an auto rule is inactive, or NULL. */
 const char *auto_stopped(const struct auto_rule *k);
 /* Stop an auto rule by revoking its approval. Takes ownership of `why`. */
@@ -131,6 +134,8 @@ int auto_publish(const struct autonomy *a, struct err *e) WARN_UNUSED;
 
 /* ---- server/change/auto/auto.c ---- */
 
+/* Fail unless the conditions of its rule still hold for an automatic update. */
+int auto_check_start(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
 /* Append one line for each auto rule, saying why the rule does not act on the host. */
 int auto_explain(
 	struct strs *out, struct server_core *core, const char *host, struct err *e) WARN_UNUSED;

@@ -80,7 +80,14 @@ int auto_note_rejection(struct server_core *core, const char *id, struct err *e)
 
 	if (!core->estate || change_load(core, id, &c, &damaged))
 		return 0;
-	return note_steps(core, &c, CASE_REJECTED, e);
+	if (!proposer_is_updates(c.row.p.proposer) || str_eq(c.row.p.proposer, PROPOSER_MAJOR))
+		return note_steps(core, &c, CASE_REJECTED, e);
+	/* Note the part of the update that a rule would install. */
+	if (step_is(c.p.steps, TYPE_COMPOSE))
+		str_set(&c.p.steps->verb, "patch");
+	else if (strstr(c.p.steps->verb, "upgrade"))
+		str_set(&c.p.steps->object, AUTO_SECURITY);
+	return auto_note(core, id, c.p.steps, CASE_REJECTED, e);
 }
 
 bool auto_rule_has(const struct auto_rule *k, const struct host *h)

@@ -114,6 +114,16 @@ static bool fault_has_returned(const struct autonomy *a, const struct auto_case 
 	return f && f->at_ms >= swept && auto_fault(a->core, h, c->object) != FAULT_NONE;
 }
 
+static bool is_unverified(const struct autonomy *a, const struct auto_case *c)
+{
+	CLEANUP(change_finish) struct change done = {0};
+
+	return c->type == CASE_AUTOMATIC && c->state == PROPOSAL_COMMITTED &&
+	       auto_is_update(c->object) && a->now_ms - c->moved_ms < ABSENCE_MS &&
+	       !change_load(a->core, c->proposal, &done, &(struct err){0}) &&
+	       !auto_can_verify(&done);
+}
+
 static bool has_failed(const struct auto_case *c)
 {
 	enum proposal_state s = c->state;
@@ -136,6 +146,8 @@ static const char *trouble_of(const struct autonomy *a, const struct auto_case *
 		return "corrected";
 	if (has_failed(c))
 		return "failed";
+	if (is_unverified(a, c))
+		return "not verified";
 	return fault_has_returned(a, c) ? "back within 24 h" : NULL;
 }
 
@@ -144,8 +156,9 @@ static char *history_stop(const struct autonomy *a, const struct auto_rule *k)
 	for (size_t i = a->history.case_count; i--;) {
 		const struct auto_case *c = &a->history.cases[i];
 		/* Also compare proposal ids, which keep growing if the clock is set back. */
-		bool after_grant = c->moved_ms >= k->grant->at_ms ||
-				   strverscmp(c->proposal, k->grant->proposal) > 0;
+		bool after_grant =
+			(c->type == CASE_REJECTED ? c->at_ms : c->moved_ms) >= k->grant->at_ms ||
+			strverscmp(c->proposal, k->grant->proposal) > 0;
 		const char *trouble;
 
 		if (after_grant && auto_rule_has_case(a, k, c) && (trouble = trouble_of(a, c)))
@@ -206,12 +219,12 @@ const char *auto_stopped(const struct auto_rule *k)
 	return k->grant ? k->grant->stop : "not approved on this server";
 }
 
-char *auto_explain_void(const struct autonomy *a, const struct decision *d)
+struct auto_rule *auto_rule_behind(const struct autonomy *a, const struct decision *d)
 {
-	for (const struct auto_rule *k = a->rules; k && k < a->rules + a->rule_count; k++)
+	for (struct auto_rule *k = a->rules; k && k < a->rules + a->rule_count; k++)
 		if (!auto_stopped(k) && str_eq(k->grant->commit, d->rule_commit))
-			return NULL;
-	return xasprintf("the auto rule \"%s\" has stopped", d->rule);
+			return k;
+	return NULL;
 }
 
 int auto_stop(struct autonomy *a, struct auto_grant *g, char *why, struct err *e)

@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/codec/doc.h"
 #include "base/mem.h"
 #include "config/runner/boundary.h"
@@ -12,6 +13,7 @@
 #include "model/fleet/as_root.h"
 #include "server/change/auto_rule/auto_rule.h"
 
+#define NAMES_MAX 32 /* the most files, or series, in a boundary line */
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:"
 
 struct doc *auto_read_offer(struct server_core *core, const struct host *h, const char *object)
@@ -28,7 +30,22 @@ struct doc *auto_read_offer(struct server_core *core, const struct host *h, cons
 	return offer ? doc_copy(offer) : NULL;
 }
 
-/* Join the plain names in the list that match the pattern. Return NULL if there are none. */
+/* True if each new image has the name and the first two numbers of the old one. */
+static bool keeps_series(const char *from, const char *to)
+{
+	for (; !str_empty(from) && !str_empty(to);
+		from = strchr(from + 1, ','), to = strchr(to + 1, ',')) {
+		const char *end = memrchr(from, ':', 1 + strcspn(from + 1, ",@"));
+
+		for (int dots = 0; end && dots < 2; dots++)
+			end = strpbrk(end + 1, ".,@");
+		if (!end || *end != '.' || strncmp(from, to, (size_t)(end + 1 - from)))
+			return false;
+	}
+	return !from && !to;
+}
+
+/* Join the plain names that match the pattern. Return NULL if there are none, or too many. */
 static char *join_names(const struct doc *list, const char *pattern, const char *separator)
 {
 	CLEANUP(strs_finish) struct strs names = {0};
@@ -36,10 +53,11 @@ static char *join_names(const struct doc *list, const char *pattern, const char 
 	for (size_t i = 0; i < doc_len(list); i++) {
 		const char *name = doc_str(doc_at(list, i));
 
-		if (name && !name[strspn(name, NAME_CHARACTERS)] && !fnmatch(pattern, name, 0))
+		if (name && !name[strspn(name, NAME_CHARACTERS)] && !fnmatch(pattern, name, 0) &&
+			!(strchr(name, ':') && strchr(strrchr(name, ':'), '/')))
 			strs_add(&names, name);
 	}
-	return names.n ? strs_join(&names, separator) : NULL;
+	return names.n && names.n <= NAMES_MAX ? strs_join(&names, separator) : NULL;
 }
 
 static bool allows_security_updates(const struct host *h)
@@ -67,39 +85,60 @@ char *auto_boundary_line(struct server_core *core, const struct host *h, const c
 		series, series);
 }
 
-/* True if a service answers a probe. With a project's state, it must be one of that project. */
-static bool has_probed_service(struct server_core *core, const char *host, const char *state)
+char *auto_list_probed(const struct finding *services)
 {
-	CLEANUP(finding_finish) struct finding f = {0};
-	struct value v;
+	struct buf out = {0};
+	struct value ms;
 
-	if (reader_finding(core->reader, host, SERVICES_CHECK, &f, NULL))
-		return false;
-	for (size_t i = 0; i < f.item_count; i++) {
-		bool has_container = values_get(f.items[i].values, "container", &v) && v.len;
-		CLEANUP_FREE char *word =
-			has_container ? xasprintf(" %.*s ", (int)v.len, v.text) : NULL;
+	for (size_t i = 0; i < services->item_count; i++) {
+		const struct finding_item *item = &services->items[i];
+		struct value v = values_find(item->values, "container");
 
-		if (f.items[i].state == FINDING_OK && values_get(f.items[i].values, "ms", &v) &&
-			(!state || (word && strstr(state, word))))
-			return true;
+		if (item->state == FINDING_OK && values_get(item->values, "ms", &ms))
+			buf_addf(&out, "%.*s\n", (int)v.len, v.len ? v.text : "");
 	}
-	return false;
+	return out.data;
+}
+
+/* For each new image without a health check, the state has a line "unchecked CONTAINER...". */
+bool auto_can_verify(const struct change *c)
+{
+	CLEANUP(strs_finish) struct strs lines = {0}, probed = {0};
+
+	strs_split(&probed, c->row.outcome.answering, '\n');
+	if (!step_is(c->p.steps, TYPE_COMPOSE))
+		return probed.n;
+	strs_split(&lines, c->row.binding.targets->state, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs names = {0};
+
+		if (str_starts(lines.v[i], "unchecked "))
+			strs_split(&names, strchr(lines.v[i], ' ') + 1, ' ');
+		if (names.n && !strs_overlap(&names, &probed))
+			return false;
+	}
+	return true;
 }
 
 static const char *update_unfit(struct server_core *core, const struct host *h, const char *object)
 {
 	CLEANUP(doc_freep) struct doc *offer = auto_read_offer(core, h, object);
 	CLEANUP_FREE char *line = auto_boundary_line(core, h, object);
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP_FREE char *probed = NULL;
 
 	if (auto_project(object) && never_automatic(auto_project(object)))
 		return never_automatic(auto_project(object));
 	if (auto_project(object))
 		return line ? NULL
-			    : "the check image-updates finds no tag like 1.2.3 in such a project";
+			    : "the check image-updates finds no tag like 1.2.3 in such a project, "
+			      "or too many";
 	if (!offer)
 		return "it needs an enrolled host with apt, and the check updates";
-	if (!has_probed_service(core, h->name, NULL))
+	if (doc_get(offer, "proxmox"))
+		return "a Proxmox node needs full upgrades: schedule its whole update instead";
+	if (reader_finding(core->reader, h->name, SERVICES_CHECK, &f, NULL) ||
+		!(probed = auto_list_probed(&f)))
 		return "no probed service could verify an update: see `opsdeck get services`";
 	return NULL;
 }
@@ -116,8 +155,9 @@ char *auto_explain_review(struct server_core *core, const struct change *c)
 	CLEANUP_FREE char *state = xasprintf("%s\n", t->state ? t->state : "");
 
 	if (step_is(c->p.steps, TYPE_COMPOSE)) {
-		if (!target_has(t, "healthcheck") && !has_probed_service(core, t->host, state))
-			return xstrdup("no health check or probed service could verify the update");
+		if (!keeps_series(strmap_get(&c->p.steps->params, "from"),
+			    strmap_get(&c->p.steps->params, "to")))
+			return xstrdup("the update leaves the series of an image");
 	} else if (!target_has(t, "simulation")) {
 		return xstrdup("apt has no security update that it can install without a removal");
 	} else if (strstr(state, " -\n")) {

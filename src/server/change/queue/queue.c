@@ -279,7 +279,8 @@ static bool rule_allows(struct server_core *core, struct autonomy *a, struct ent
 		autonomy_finish(a);
 		return !must_wait(core, x, xstrdup(e.msg));
 	}
-	if ((why = auto_explain_void(a, &x->c.row.decision))) {
+	if (!auto_rule_behind(a, &x->c.row.decision)) {
+		why = xasprintf("the auto rule \"%s\" has stopped", x->c.row.decision.rule);
 		change_run_cancel(core, &x->c, NULL, why);
 		return false;
 	}
@@ -385,6 +386,8 @@ int handle_unqueue(struct req *r, struct err *e)
 	if (c.row.p.state != PROPOSAL_APPROVED)
 		return err_set(
 			e, ERR_CONFLICT, "%s is not queued, but %s", id, proposal_status(&c.row.p));
+	if (proposer_is_updates(c.row.p.proposer) && auto_note_rejection(r->core, id, e))
+		return -1;
 	if (x && x->req) {
 		err_set(e, ERR_CONFLICT, "%s was %s", id, why);
 		req_fail(x->req, e);

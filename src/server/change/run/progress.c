@@ -56,8 +56,6 @@ static void unlink_run(struct change_run *run)
 	while (*link != run)
 		link = &(*link)->next;
 	*link = run->next;
-	if (!changes->runs)
-		strs_finish(&changes->halted);
 	if ((state == PROPOSAL_COMMITTED || state == PROPOSAL_UNCOMMITTED) &&
 		!run->outcome->overruled)
 		change_versions(&changes->proven, &run->c.row.binding);

@@ -25,6 +25,7 @@
 #include "model/guests.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/approval/review.h"
+#include "server/change/auto_rule/auto_rule.h"
 #include "server/change/run/run.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
@@ -138,6 +139,15 @@ bool regressions_is_working(const struct check *c, const struct finding *f)
 	return f->state == FINDING_OK || (expiring && expiring == causes);
 }
 
+static void note_answers(
+	const struct regression_spec *spec, const char *host, const struct check_result *c)
+{
+	if (!str_eq(c->check->name, SERVICES_CHECK) || !str_eq(host, spec->plan->steps[0].host))
+		return;
+	free(spec->outcome->answering);
+	spec->outcome->answering = has_result(c) ? auto_list_probed(&c->answer.finding) : NULL;
+}
+
 /* ---- before the change ---- */
 
 /* A service that is present and gives no error counts as working, whatever its reference says. */
@@ -164,6 +174,7 @@ static void record_host(void *arg, struct host_result *result)
 		CLEANUP_FREE char *key = xasprintf("%s/%s", result->host->name, c->check->name);
 		CLEANUP(buf_finish) struct buf items = {0};
 
+		note_answers(spec, result->host->name, c);
 		if (!has_result(c)) {
 			if (str_eq(c->check->name, SERVICES_CHECK) &&
 				refs_find(spec->core->refs, key))
@@ -368,6 +379,7 @@ static void compare_host(void *arg, struct host_result *result)
 		size_t failures = t->failures.n;
 		int64_t within_ms = recovery_time(run, may_boot ? guests : c->check);
 
+		note_answers(&run->spec, t->step.host, c);
 		if (has_result(c))
 			compare_check(run, t, c);
 		else if (c->answer.finding.condition == CONDITION_SUDO_MISSING)

@@ -47,10 +47,13 @@ char *run_find_obstacle(struct change_run *run)
 	const struct decision *d = &run->c.row.decision;
 	int64_t now = clock_wall(run->core->clock);
 	char *frozen = change_halted(run->core, run->c.row.p.id);
+	struct err e;
 
 	if (frozen)
 		return frozen;
 	if (d->from_ms && (now < d->from_ms || now >= d->until_ms))
 		return xstrdup("the maintenance window has ended");
+	if (d->rule && d->unattended && changes_of(run->core)->check_auto(run->core, &run->c, &e))
+		return xstrdup(e.msg);
 	return change_find_failed_version(run->core, &run->c.row.binding, true);
 }

@@ -35,7 +35,6 @@ static void changes_finish(void *state)
 	loop_timer_del(changes->upkeep);
 	doc_free(changes->bases);
 	strs_finish(&changes->proven);
-	strs_finish(&changes->halted);
 }
 
 struct changes *changes_of(struct server_core *core)
@@ -54,7 +53,10 @@ char *change_frozen(struct server_core *core)
 
 char *change_halted(struct server_core *core, const char *id)
 {
-	return strs_has(&changes_of(core)->halted, id) ? xstrdup(AUTO_HALTED) : change_frozen(core);
+	CLEANUP_FREE char *key = xasprintf(HALTED_KEY, id);
+	char *why = store_get(core->store, key);
+
+	return why ? why : change_frozen(core);
 }
 
 void change_finish(struct change *c)

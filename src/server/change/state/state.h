@@ -19,6 +19,7 @@
 
 struct diff;
 struct doc;
+struct change;
 struct repo_change;
 
 /* ---- state.c ---- */
@@ -28,11 +29,12 @@ struct changes {
 	struct own_login *own_logins; /* the list of questions that approvers have not answered */
 	struct strs proven; /* each version, once for each recent change that has installed it */
 	void (*on_end)(struct server_core *core); /* called when a change has ended */
+	int (*check_auto)(struct server_core *core, const struct change *c, struct err *e);
 	struct loop_timer *upkeep;
-	size_t attempting;  /* the number of proposals of auto rules that are being reviewed */
-	struct strs halted; /* the ids of the automatic changes that an operator has stopped */
-	struct doc *bases;  /* cached hashes of what the approvals of auto rules depend on */
+	size_t attempting; /* the number of proposals of auto rules that are being reviewed */
+	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
 };
+#define HALTED_KEY "halted %s" /* in the store, for the id of a change that was stopped */
 #define AUTO_HALTED "an operator ended all automatic changes"
 /* Return the server's state for changes, which `core` owns. Never NULL. */
 struct changes *changes_of(struct server_core *core);
