@@ -387,6 +387,8 @@ do_state() {
 	refresh) return ;;
 	*upgrade) need_idle_node ;;
 	esac
+	# apt misses a change by dpkg that leaves the size of the status file, and its time in seconds, the same.
+	find /var/cache/apt/pkgcache.bin ! -newermc /var/lib/dpkg/status -delete 2>/dev/null || true
 	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
 		true
 	if [ -n "$unfinished" ]; then
