@@ -444,7 +444,7 @@ static int add_waiting(struct briefing *b, struct err *e)
 static bool has_run(enum proposal_state s)
 {
 	return s == PROPOSAL_COMMITTED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
-	       str_starts(proposal_state_text(s), "running");
+	       s == PROPOSAL_RESOLVED || str_starts(proposal_state_text(s), "running");
 }
 
 /* List the changes that have run while nobody watched, the failed ones first. */

@@ -37,7 +37,7 @@ ends_as() # STATE WHAT [TYPED]
 	same "$(proposal_state "$id")" "$1" "$2 ($said)"
 }
 
-all_hosts=(bastion web1) checks=(sudoers updates)
+all_hosts=(bastion web1) checks=(sudoers units updates)
 estate_make
 
 mkdir -m 755 "$tmp/archive"
@@ -52,7 +52,10 @@ release lab-late 3
 release lab-late 4
 add_file 755 usr/sbin/lab-web <<<broken
 release lab-web 5
+printf '%s\n' '#!/bin/sh' 'systemctl kill -s KILL lxcfs' | add_file 755 DEBIAN/postinst
+release lab-late 7
 release lab-new 6 '' 'Conflicts: lab-old'
+printf '%s\n' '#!/bin/sh' 'systemctl start lxcfs' | add_file 755 DEBIAN/postinst
 release lab-late 6 lab-new
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
@@ -118,7 +121,7 @@ on web1 apt-mark hold lab-late
 ends_as outdated "a hold"
 on web1 apt-mark unhold lab-late
 review "$id"
-on web1 dpkg -i /srv/archive/lab-late_3.deb >/dev/null
+on web1 sh -ec 'cd /var/lib/dpkg; cp -p status /tmp; dpkg -i /srv/archive/lab-late_3.deb; touch -r /tmp/status status' >/dev/null
 ends_as outdated "another installed version"
 
 say "a service that does not start gets its old version back"
@@ -139,4 +142,10 @@ holds "$view" destructive "a removal"
 give_max_his_key
 ends_as committed "a removal" 'web1 as myself'
 same "$(versions lab-late lab-new)" '6 6' "the versions"
+
+say "an update that breaks another service is rolled back without an operator"
+list_only '[12367]'
+next_offer
+ends_as rolled-back "a regression"
+on web1 systemctl -q is-active lxcfs || fail "the service does not run after the rollback"
 say "done"

@@ -172,7 +172,7 @@ declines() # DAY REASON
 	explains a 'stopped: failed'
 	rm "$tmp/applied"
 	start_rule web security
-	declines 1 "the same version has FAILED"
+	declines 1 "a change that has FAILED"
 }
 
 @test "an operator ends the automatic changes, and no others" {

@@ -170,11 +170,11 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	wait_for is_in "$other" committed
 	says "$second" "works on other hosts"
 	release a bad
-	wait_for says "$second" "the same version has FAILED on a ($first)"
+	wait_for says "$second" "a change that has FAILED on a ($first)"
 	request approve "$reviewed"
-	wait_for says "$late" "the same version has FAILED"
+	wait_for says "$late" "a change that has FAILED"
 	must_commit "$second" b
-	has "$view" "the same version has FAILED on a"
+	has "$view" "a change that has FAILED on a"
 }
 
 @test "a change that could not be rolled back stops the other host of its pair" {

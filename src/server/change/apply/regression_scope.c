@@ -119,14 +119,18 @@ void regression_checks(struct strs *out, const struct regression_scope *scope, c
 	}
 }
 
-bool regression_needs_operator(const struct proposal *plan, const struct catalogue *catalogue)
+bool regression_needs_operator(const struct proposal *plan, const struct target *targets,
+	const struct catalogue *catalogue)
 {
 	bool can_undo = false;
 
 	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++) {
 		const struct step_type *type = catalogue_type(catalogue, s->type);
+		bool is_undoable_update = strmap_get(&s->params, "offer") &&
+					  targets[s - plan->steps].undoable &&
+					  !proposal_reboots(plan, s->host);
 
-		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh"))
+		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh") && !is_undoable_update)
 			return true;
 		can_undo = can_undo || (type && type->has_undo && !step_is_precaution(s));
 	}

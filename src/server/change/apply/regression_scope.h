@@ -8,6 +8,7 @@
 #include "model/fleet/check.h"
 #include "model/fleet/host.h"
 #include "model/proposal/proposal.h"
+#include "model/proposal/target.h"
 
 struct refs;
 struct snapshot;
@@ -33,7 +34,10 @@ bool boots_new_packages(const struct proposal *plan);
 void regression_checks(
 	struct strs *out, const struct regression_scope *scope, const struct host *h);
 /* True if only an operator may roll the plan back after a service has stopped working: the rollback
- * would change packages or run the proposer's own steps, or it would undo nothing. */
-bool regression_needs_operator(const struct proposal *plan, const struct catalogue *catalogue);
+ * would change packages or run the proposer's own steps, or it would undo nothing. An offered
+ * update is the exception if its old versions can be had, since it is no major one and nobody may
+ * be watching. */
+bool regression_needs_operator(const struct proposal *plan, const struct target *targets,
+	const struct catalogue *catalogue);
 
 #endif

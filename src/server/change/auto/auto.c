@@ -231,8 +231,10 @@ static int check_last_attempt(const struct auto_job *j, struct err *e)
 		return 0;
 	if (store_get_proposal(j->a->core->store, c->proposal, &row, e))
 		return -1;
-	return err_set(e, ERR_REFUSED, "the last attempt, %s, is %s%s%s", c->proposal,
-		proposal_status(&row.p), row.p.note ? ": " : "", row.p.note ? row.p.note : "");
+	return err_set(e, ERR_REFUSED,
+		"a host is tried once in 12 hours, and the last attempt, %s, is %s%s%s",
+		c->proposal, proposal_status(&row.p), row.p.note ? ": " : "",
+		row.p.note ? row.p.note : "");
 }
 
 /* Build the proposal for the waiting updates that the rule covers. The caller finishes *p. */

@@ -429,7 +429,7 @@ static void group_regression_checks(
 		if (!checks.n)
 			continue;
 		text = xasprintf("all %s must work as before%s", compared_objects(checks.v[0]),
-			regression_needs_operator(in->p, in->catalogue)
+			regression_needs_operator(in->p, in->targets, in->catalogue)
 				? ", or the change waits for you"
 				: "");
 		groups_add(g, text, in->fleet->hosts[i].name);

@@ -235,8 +235,8 @@ static void on_decided(void *arg, const char *objection, bool lost_login)
 		if (run->why)
 			str_set(&run->outcome->overruled, run->why);
 		apply_run(run->apply, APPLY_KEEP, run->done, on_kept);
-	} else if (objection &&
-		   regression_needs_operator(&run->wave.plan, wave_env(run).catalogue)) {
+	} else if (objection && regression_needs_operator(&run->wave.plan, run->wave.targets,
+					wave_env(run).catalogue)) {
 		apply_run(run->apply, APPLY_DISARM, run->done, on_disarmed);
 	} else {
 		start_rollback(run, frozen ? frozen : objection, PROPOSAL_ROLLED_BACK);

@@ -31,6 +31,7 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 			.changed = xstrdup(targets[i].changed),
 			.removed = xstrdup(targets[i].removed),
 			.text = xstrdup(targets[i].text),
+			.undoable = targets[i].undoable,
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,
 			.revert = xstrdup(targets[i].revert)};

@@ -68,8 +68,11 @@ char *change_find_failed_version(struct server_core *core, const struct binding 
 			return xstrdup(e.msg);
 		change_versions(&theirs, &row.binding);
 		hosts = strs_join(&row.p.hosts, ", ");
-		if (has_host_failed(&row.outcome) && strs_overlap(&ours, &theirs))
-			return xasprintf("the same version has FAILED on %s (%s)", hosts, row.p.id);
+		for (size_t k = 0; has_host_failed(&row.outcome) && k < ours.n; k++)
+			if (strs_has(&theirs, ours.v[k]))
+				return xasprintf(
+					"%.40s was part of a change that has FAILED on %s (%s)",
+					ours.v[k], hosts, row.p.id);
 	}
 	return NULL;
 }
