@@ -87,7 +87,7 @@ publish_updates()
 set_local_time()
 {
 	local ahead=$((($(date -ud "$1" +%s) - EPOCHSECONDS / 60 * 60 + 86400) % 86400))
-	printf '%s\n' [Service] "Environment=TZ=LAB-$(date -ud @$ahead +%R)" |
+	printf '%s\n' '[Service]' "Environment=TZ=LAB-$(date -ud @$ahead +%R)" |
 		put_file bastion /etc/systemd/system/opsdeck.service.d/zone.conf
 	on bastion sh -c 'systemctl daemon-reload; systemctl try-restart opsdeck 2>/dev/null || true'
 }

@@ -10,7 +10,7 @@ has_migrated() { on docker1 grep -r migrated /srv; }
 "$lab_dir/../packages" libfaketime
 make_week
 "$lab" put bastion /usr/lib/*/faketime/libfaketimeMT.so.1 /usr/lib/faketime.so
-printf '%s\n' [Service] 'Environment=LD_PRELOAD=/usr/lib/faketime.so FAKETIME_TIMESTAMP_FILE=/run/clock' \
+printf '%s\n' '[Service]' 'Environment=LD_PRELOAD=/usr/lib/faketime.so FAKETIME_TIMESTAMP_FILE=/run/clock' \
 	'Environment=FAKETIME_NO_CACHE=1 FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1' |
 	put_file bastion /etc/systemd/system/opsdeck.service.d/clock.conf
 move_clock +0
