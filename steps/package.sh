@@ -545,18 +545,36 @@ do_show() {
 
 do_save() {
 	local unit
-	apt-mark showauto >"$dir/auto"
+	cat /var/lib/apt/extended_states >"$dir/marks" 2>/dev/null || true
 	all_conffiles >"$dir/conffiles"
 	# shellcheck disable=SC2046 # a list of words
 	for unit in $(services $(present)); do
 		echo "$unit $(invocation "$unit")"
 	done >"$dir/units"
-	remedies >"$dir/remedies"
+	if [ -s "$dir/units" ]; then
+		remedies
+	fi >"$dir/remedies"
+}
+
+# The job has simulated the step when it arrived. Do that again if anything may have changed since.
+refuse_other_moves() {
+	local moves name changed
+	if [ -z "$earlier" ] && changed=$(find /etc/apt /var/lib/apt/lists /var/lib/dpkg/status \
+		-name partial -prune -o -name auxfiles -prune -o -cnewer "$dir/words" -print) && [ -z "$changed" ]; then
+		return 0
+	fi
+	# shellcheck disable=SC2046 # a list of words
+	moves=$(simulate install $(exact 3))
+	for name in $(echo "$moves" | cut -d ' ' -f 1); do
+		if ! was "simulation $(echo "$moves" | awk -v name="$name" '$1 == name')"; then
+			refuse "apt would now change $name in a way that was not reviewed"
+		fi
+	done
 }
 
 # What needs attention is printed first, because long output is cut.
 do_apply() {
-	local moves name unit run line no_remove=''
+	local unit run line no_remove=''
 	if [ "$verb" = refresh ]; then
 		run_apt --error-on=any update
 		if [ -n "$p_daily" ]; then
@@ -565,17 +583,8 @@ do_apply() {
 		fi
 		return
 	fi
-	# shellcheck disable=SC2046 # a list of words
-	list 'KEPT BACK:' $(kept_back)
 	[ -n "$state" ] || return 0
-	# The package lists may have changed since the review, so simulate again.
-	# shellcheck disable=SC2046 # a list of words
-	moves=$(simulate install $(exact 3))
-	for name in $(echo "$moves" | cut -d ' ' -f 1); do
-		if ! was "simulation $(echo "$moves" | awk -v name="$name" '$1 == name')"; then
-			refuse "apt would now change $name in a way that was not reviewed"
-		fi
-	done
+	refuse_other_moves
 	if [ -n "$(present)" ]; then
 		with_missing=
 	fi
@@ -648,7 +657,7 @@ do_undo() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	run_apt $with_missing --allow-downgrades install $(exact 2)
-	xargs -r apt-mark auto <"$dir/auto" >/dev/null
+	apt-mark -f "$dir/marks" showauto | xargs -r apt-mark auto >/dev/null
 	wrong=$(differences 2)
 	if [ -n "$wrong" ]; then
 		refuse "$wrong"

@@ -954,8 +954,9 @@ show_phase() {
 }
 
 # Print the current state and the review text for each step on standard input, one step per line.
+# With "again", the server only compares the states, so apt's slow part of the review is left out.
 preview() {
-	local count=0
+	local count=0 occasion="$1"
 	kinds=$lib/steps dir=/nonexistent earlier=''
 	echo "boundary $(sum <"$lib/boundary")"
 	while read -r words; do
@@ -970,7 +971,11 @@ preview() {
 		state=
 		state=$(run_phase state 120) || exit 3
 		printf 'state %s\n' "$(printf %s "$state" | encode)"
-		show_phase show
+		if [ "$occasion $1" = 'again package' ]; then
+			echo 'show '
+		else
+			show_phase show
+		fi
 		if [ "$1" = file ]; then
 			show_phase content
 		fi
@@ -1931,7 +1936,7 @@ serve() {
 	# The mode comes from the gate, not from the request. Only `apply` reaches jobs and scripts.
 	case $1:$request in
 	look:preview | look:watch | look:program | apply:browse | *:system)
-		"$request"
+		"$request" "$name"
 		return
 		;;
 	apply:exec | apply:ask)

@@ -26,6 +26,7 @@ struct apply_env {
 	struct redact redact;		 /* hides secrets in all output of the hosts */
 	const struct decision *decision; /* the approval; may be NULL */
 	bool for_operator;		 /* true on an operator's behalf; see file_find_secrets */
+	bool is_reviewed;		 /* true if the text for a review is not needed */
 };
 
 struct runner_request {

@@ -471,7 +471,7 @@ static int query_host(struct targets_read *r, size_t first, struct err *e)
 
 	if (!h)
 		return err_set(e, ERR_MISSING, "the host is not in fleet.yml");
-	buf_adds(&text, "preview\n");
+	buf_adds(&text, r->env.is_reviewed ? "preview again\n" : "preview\n");
 	for (size_t i = first; i < p->step_count; i = next_step_on(p, h->name, i + 1)) {
 		CLEANUP_FREE char *words = step_words(&p->steps[i]);
 

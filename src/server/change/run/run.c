@@ -402,6 +402,7 @@ static void on_programs(void *arg, struct doc *programs, const struct err *error
 	struct err e = {0};
 
 	env.for_operator = true;
+	env.is_reviewed = true;
 	if (error || binding_check_programs(&run->c, programs, &e))
 		run_end_outdated(run, error ? error : &e);
 	else
