@@ -1856,16 +1856,18 @@ intact() {
 # report SEEN: wait up to ten seconds for the job's worker to finish. Then print the events after
 # the first SEEN, each with its output, and whether a worker runs.
 report() {
-	local soon end activity log name n rest shows_output=no
+	local began activity log name n rest shows_output=no
 	if [ ! -e "$job" ]; then
 		echo unknown
 		return
 	fi
 	read_clock
-	soon=$((now + 100)) end=$((now + 1000))
-	while is_busy && [ "$now" -lt $end ]; do
-		if [ "$now" -lt $soon ]; then
+	began=$now
+	while is_busy && [ $((now - began)) -lt 1000 ]; do
+		if [ $((now - began)) -lt 20 ]; then
 			nap 0.02
+		elif [ $((now - began)) -lt 200 ]; then
+			nap 0.1
 		elif [ "$(wc -l <"$job/log")" -gt "$1" ]; then
 			break
 		else

@@ -27,15 +27,17 @@
 
 /*
  * Approve a proposal. Request: {id, review_hash, reason or taken, typed?, ticked?, nonce?, window?,
- * detach?}. Response: see change_answer; sent when the change has ended, or at once with `window`
- * (see change_offer_window) or `detach`. If permits are needed, the response asks for them instead,
- * and nothing is stored. The client then repeats the request with the permits' nonce.
+ * detach?, last?}. Response: see change_answer; sent when the change has ended, or at once with
+ * `window` (see change_offer_window) or `detach`. If permits are needed, the response asks for them
+ * instead, and nothing is stored. The client then repeats the request with the permits' nonce. The
+ * queue waits briefly for further approvals of a set, unless this is the `last`.
  */
 int handle_approve(struct req *r, struct err *e)
 {
 	struct server_core *core = r->core;
 	CLEANUP(change_finish) struct change c = {0};
 	const char *id = req_str(r, "id", e);
+	int64_t pause_ms = doc_get_bool(r->args, "last", false) ? 0 : NEXT_APPROVAL_MS;
 	struct doc *question = NULL;
 
 	if (question_is_named(r))
@@ -51,7 +53,7 @@ int handle_approve(struct req *r, struct err *e)
 	if (!c.row.decision.waits && !question && !doc_get(r->args, "nonce"))
 		question = change_ask_permits(core, &c);
 	if (c.row.decision.unattended)
-		queue_pause(core, question ? NEXT_PERMIT_MS : NEXT_APPROVAL_MS);
+		queue_pause(core, question ? NEXT_PERMIT_MS : pause_ms);
 	if (question) {
 		req_answer(r, question);
 		return 0;

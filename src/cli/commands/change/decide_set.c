@@ -300,6 +300,7 @@ static void approve_member(struct set *s, struct member *m, struct permit_sessio
 	const char *state;
 	struct err e;
 
+	doc_set_bool(args, "last", m + 1 == s->end);
 	if (later)
 		doc_set(args, "window", doc_copy(s->window));
 	else if (doc_get(m->answer, "window"))
