@@ -112,22 +112,35 @@ is_possible() {
 	[ -n "$1" ] && [ "$(simulate install $(exact 3) 2>/dev/null)" = "$1" ]
 }
 
-# An offer may run days after its review, when apt would choose more. So its first simulation is saved,
-# and used for as long as it is possible. Any other result makes an approval outdated.
-simulate_offer() {
-	local saved moves majors
-	saved=$var/upgrades/$(echo "$verb $object $p_offer $p_except" | sum)
-	if moves=$(cat "$saved" 2>/dev/null) && is_possible "$moves"; then
-		touch "$saved"
-		echo "$moves"
-		return
-	fi
+# apt ignores pins if it is asked for exact versions.
+all_pins() (
+	set +f
+	cat /etc/apt/preferences /etc/apt/preferences.d/* 2>/dev/null || true
+)
+
+# simulate_routine NAME...: like simulate_all, but without the major versions of databases.
+simulate_routine() {
+	local moves majors
 	moves=$(simulate_all "$@") || exit
 	majors=$(echo "$moves" | database_majors)
 	if [ -n "$majors" ]; then
 		# shellcheck disable=SC2086 # a list of words
 		moves=$(simulate_all "$@" $majors) || exit
 	fi
+	echo "$moves"
+}
+
+# An offer may run days after its review, when apt would choose more. So its first simulation is saved,
+# and used for as long as it is possible. Any other result makes an approval outdated.
+simulate_offer() {
+	local saved moves
+	saved=$var/upgrades/$({ echo "$verb $object $p_offer $p_except" && all_pins; } | sum)
+	if moves=$(cat "$saved" 2>/dev/null) && is_possible "$moves"; then
+		touch "$saved"
+		echo "$moves"
+		return
+	fi
+	moves=$(simulate_routine "$@") || exit
 	mkdir -p "${saved%/*}"
 	echo "$moves" >"$saved"
 	# The read key gets here too, and must not be able to fill the disk.
@@ -396,7 +409,8 @@ do_state() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	case $verb:$object:$p_version$p_offer in
-	upgrade:all: | upgrade:security: | full-upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:security:) moves=$(simulate_routine $(echo "$p_except" | tr , ' ')) ;;
+	upgrade:all: | full-upgrade:all:) moves=$(simulate_all $(echo "$p_except" | tr , ' ')) ;;
 	upgrade:all:"$p_offer" | upgrade:security:"$p_offer" | full-upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
@@ -502,6 +516,19 @@ show_extent() {
 	fi
 }
 
+# True if a package with a service is removed, or changes the first two numbers of its upstream version.
+# The old version might then damage the data, so only an operator may bring it back after the new one has run.
+may_convert_data() {
+	old simulation | awk 'function series(version, numbers) {
+			sub(/^[0-9]+:/, "", version)
+			sub(/[-+~].*/, "", version)
+			split(version, numbers, /[^0-9]+/)
+			return numbers[1] "." numbers[2]
+		}
+		$2 != "-" && series($2) != series($3) { print $1 }' |
+		xargs -r dpkg-query -L | grep -E '[.]service$|/init[.]d/' >/dev/null
+}
+
 do_show() {
 	local name from to lost
 	if [ "$verb" = refresh ]; then
@@ -532,6 +559,9 @@ do_show() {
 	list 'warn NO ROLLBACK: the archive no longer has' $lost
 	if [ -z "$lost" ]; then
 		echo "rollback the old versions are installed, and new packages removed"
+		if [ -n "$p_offer" ] && ! may_convert_data; then
+			echo undoable
+		fi
 	fi
 	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade/ || $3 == "-" { print $1 }'); do
 		if names_access "$name"; then

@@ -43,6 +43,7 @@ estate_make
 mkdir -m 755 "$tmp/archive"
 for version in 1 2; do
 	on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-web
+	add_file 644 lib/systemd/system/lab-web.service </dev/null
 	release lab-web $version '' 'Homepage: https://web.example/'
 	for name in lab-held lab-skip postgresql; do release $name $version; done
 done
@@ -82,6 +83,7 @@ for row in 'lab-web +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip
 done
 holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
 lacks "$view" 'reboot host' "the review"
+holds "$view" 'or the change waits for you' "a service in another series"
 holds "$(deck max proposal review updates </dev/null)" 'Restarts +site' "the review of the set"
 lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself keeps a database back"
 
@@ -113,13 +115,17 @@ lacks "$view" 'reboot host' "a passphrase"
 holds "$view" 'Reboot the host yourself' "a passphrase"
 holds "$(state_of 'reboot host if-needed')" '^attended .*vault' "the state of a reboot"
 
-say "a version that has left the lists, a new hold and another installed version make the change outdated"
+say "a version that has left the lists, a new hold or pin, and another installed version make the change outdated"
 list_only '[124]'
 ends_as outdated "a version that is gone"
 review "$id"
 on web1 apt-mark hold lab-late
 ends_as outdated "a hold"
 on web1 apt-mark unhold lab-late
+review "$id"
+on web1 tee /etc/apt/preferences.d/ban <<<$'Package: lab-late\nPin: version 4\nPin-Priority: -1' >/dev/null
+ends_as outdated "a pin"
+on web1 rm /etc/apt/preferences.d/ban
 review "$id"
 on web1 sh -ec 'cd /var/lib/dpkg; cp -p status /tmp; dpkg -i /srv/archive/lab-late_3.deb; touch -r /tmp/status status' >/dev/null
 ends_as outdated "another installed version"

@@ -86,7 +86,7 @@ static void preview_packages(struct buf *out, const struct host *h)
 			buf_addf(&state, "simulation %s %s %s\n", name, from, to);
 			buf_addf(&show, "remove %s %s\nadd %s %s\n", name, from, name, to);
 		}
-	buf_adds(&show, "rollback the old versions are installed");
+	buf_adds(&show, "rollback the old versions are installed\nundoable");
 	add_encoded(out, "state", buf_str(&state), state.len);
 	add_encoded(out, "show", show.data, show.len);
 }

@@ -14,7 +14,7 @@ struct target {
 	char *state;	 /* the object's state on the host, as "KEY VALUE" lines; may be NULL */
 	bool revertible; /* true if the step can be reverted after the change is committed */
 	char *revert;	 /* the step that reverts this step; NULL for files, or if not needed */
-	bool undoable;	 /* true if the review promises a rollback of the step */
+	bool undoable;	 /* true if old packages may come back without an operator */
 	bool access;	 /* true if the step can lock people out of the host */
 	char *fill;	 /* offsets at which the host puts secrets back into the file; or NULL */
 	char *text;	 /* salted hash of the file's old text, as reviewed; or NULL */

@@ -35,8 +35,7 @@ void regression_checks(
 	struct strs *out, const struct regression_scope *scope, const struct host *h);
 /* True if only an operator may roll the plan back after a service has stopped working: the rollback
  * would change packages or run the proposer's own steps, or it would undo nothing. An offered
- * update is the exception if its old versions can be had, since it is no major one and nobody may
- * be watching. */
+ * update is the exception if its target is `undoable`, since nobody may be watching. */
 bool regression_needs_operator(const struct proposal *plan, const struct target *targets,
 	const struct catalogue *catalogue);
 

@@ -139,11 +139,11 @@ static void take_show(struct preview *l, struct target *t, const struct buf *tex
 	t->show = redact_str(&l->read->env.redact, buf_str(text));
 	strs_split(&lines, t->show, '\n');
 	t->access = strs_has(&lines, "access");
+	t->undoable = strs_has(&lines, "undoable");
 	l->is_public = strs_has(&lines, "public");
 	for (size_t i = 0; i < lines.n; i++) {
 		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");
 
-		t->undoable |= str_starts(lines.v[i], "rollback ");
 		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
 			continue;
 		/* If a preview gives two ways to revert a step, one may be forged: use neither. */
