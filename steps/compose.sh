@@ -787,6 +787,9 @@ do_apply() {
 	fi
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	await "$(echo $wanted)"
+	if [ "$verb" = patch ]; then
+		need_health_checks
+	fi
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
 	print_result

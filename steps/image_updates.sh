@@ -93,6 +93,22 @@ need_editable() {
 	fi
 }
 
+# Print "SERVICE CONDITION" for each stopped service that Compose would start because a running one needs it.
+stopped_dependencies() {
+	each "$(label service) {{.State.Running}} $(label depends_on)" | awk '
+		function follow(service, all, part, i) {
+			if (seen[service]++) return
+			for (i = split(needs[service], all, ","); i > 0; i--) {
+				split(all[i], part, ":")
+				if (!(part[1] in runs)) print part[1], part[2]
+				follow(part[1])
+			}
+		}
+		{ needs[$1] = $3 }
+		$2 == "true" { runs[$1] }
+		END { for (service in runs) follow(service) }' | sed -n '/^[A-Za-z0-9_. -]*$/p' | sort -u
+}
+
 # The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
 update_state() {
 	local old new digest name
@@ -106,9 +122,10 @@ update_state() {
 	done <<-END
 		$(image_changes)
 	END
+	stopped_dependencies | awk '$2 != "service_completed_successfully" { print "attended it starts the stopped service " $1 }'
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
 	for old in $(echo "$p_from" | tr , ' '); do
-		if ! among "$(each '{{if .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
+		if ! among "$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
 			echo "unchecked$(containers | awk -v image="$old" '$4 == image { printf " %s", $2 }')"
 		fi
 	done
@@ -142,6 +159,7 @@ show_update() {
 		$(image_changes)
 	END
 	may_use "$(old_options)" || refuse "$distrust"
+	stopped_dependencies | awk '{ print "note the service " $1 " is not running, and is started because others depend on it" }'
 	show_pending_edits
 	show_data
 	show_rollback "the old tags and images come back, with any data that was copied; newer data is set aside"
@@ -285,6 +303,16 @@ prepare_update() {
 	fi
 	edit_compose_files "$1"
 	tag_updates
+}
+
+# An auto rule relies on the health checks of the old images, which the new ones may lack.
+need_health_checks() {
+	local lost
+	# BusyBox takes an empty list of patterns for one that matches everything.
+	lost=$({ with_health healthy && echo /; } | grep -vxFf - "$dir/healthy" | head -n 1)
+	if [ -n "$lost" ]; then
+		refuse "the new image of $lost has no health check: use update"
+	fi
 }
 
 undo_update() {

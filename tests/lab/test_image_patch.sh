@@ -46,6 +46,13 @@ on docker1 chown nobody /srv/shop
 refuses 'an ordinary account can change /srv/shop' "$(patch 1.2.3 1.2.4)"
 on docker1 chown root /srv/shop
 
+say "a service that was stopped is not started unattended"
+on docker1 docker stop shop-app-1 >/dev/null
+review "$(propose "{title: t, reason: r, steps: [{host: docker1, $(patch 1.2.3 1.2.4)}]}")"
+holds "$view" 'service migrate is not running, and is started' "the review"
+lacks "$view" '^window' "the review"
+on docker1 sh -ec 'docker start shop-app-1; docker restart shop-worker-1' >/dev/null
+
 say "somebody's other edit does not take effect"
 on docker1 sh -c 'echo "    hostname: other" >>/srv/shop/compose.yaml'
 change rolled-back "$(patch 1.2.3 1.2.4)"
@@ -75,6 +82,15 @@ on docker1 sh -c 'echo "# by hand" >>/srv/shop/compose.yaml'
 change committed "$(patch 1.2.4 1.2.5)"
 sweep
 holds "$(deck max status --all)" ' drift ' "the earlier drift"
+
+say "a patch that drops the image's health check is rolled back"
+publish app:1.5.0 1.5.0 'HEALTHCHECK --interval=1s CMD /bin/healthy'
+publish app:1.5.1 1.5.1
+on docker1 sh -ec 'cd /srv/shop; sed -i s/1.2.5/1.5.0/ ./*.yaml; docker compose --progress quiet up -d'
+is_healthy() { [ "$(on docker1 docker inspect -f '{{.State.Health.Status}}' shop-worker-1)" = healthy ]; }
+until_true 60 "the health check" is_healthy
+change rolled-back "$(patch 1.5.0 1.5.1)"
+holds "$said" 'worker has no health check' "the reason"
 
 say "a registry with its own certificate and a login is asked as Docker would ask it"
 lend_curl docker1
