@@ -110,13 +110,6 @@ make_week()
 
 # ---- the operator
 
-enter() # QUESTION ANSWER
-{
-	screen_wait "$1" 120
-	type_text "$2"
-	keys Enter
-}
-
 # Approve all routine updates for the window, in a terminal of 80 columns, and log out. $said is all that it has shown.
 approve_the_week()
 {

@@ -33,6 +33,13 @@ screen_lacks() { ! screen_has "$1" || fail "on the screen: $1"; }
 keys() { tmux -L "$screen_of" send-keys "$@"; }
 type_text() { tmux -L "$screen_of" send-keys -l "$1"; }
 
+enter() # QUESTION ANSWER
+{
+	screen_wait "$1" 120
+	type_text "$2"
+	keys Enter
+}
+
 # next_page LAST: true once the review asks for something other than LAST, which is then in $asked.
 next_page()
 {
