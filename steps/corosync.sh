@@ -51,13 +51,18 @@ unclear_lines() {
 	corosync_settings "$1" | sed -n '/^unclear /p'
 }
 
-# keeps_working_link FILE: true if it still has a link that now connects this node with all other members.
+# link_addresses FILE LINK
+link_addresses() {
+	corosync_settings "$1" | sed -n "/^nodelist[.].*[.]ring$2_addr /p"
+}
+
+# keeps_working_link FILE: true if it leaves a link alone that now connects this node with all other members.
 keeps_working_link() {
 	local link
 	for link in $(corosync-cfgtool -s | awk -v members="$(member_versions | wc -l)" '
 		$2 == "ID" { link = $3; reached = 0 }
 		$1 == "status" || ($NF ~ /^(localhost|connected|connected:1)$/ && ++reached == members + 0) { print link }'); do
-		if corosync_settings "$1" | grep "^nodelist[.]node-1[.]ring${link}_addr " >/dev/null; then
+		if [ "$(link_addresses "$1" "$link")" = "$(link_addresses "$object" "$link")" ]; then
 			return 0
 		fi
 	done

@@ -67,9 +67,13 @@ change rolled-back 'old settings are back' "$(edit_corosync 5 6 'token: 9000')" 
 corosync_has 7 "$token"
 
 say "so does an edit that corosync cannot load"
-change rolled-back 'does not run with version 8' "{host: node2, file: $conf, edit: [
-	{old: 'config_version: 7', new: 'config_version: 8'}, {old: '$("$lab" addr node1)', new: 192.0.2.1}]}"
-corosync_has 9 "$token"
+for number in 1 2; do on node$number ip address add 198.51.100.$number/32 dev lo; done
+change committed commit "{host: node2, file: $conf, edit: [{old: 'config_version: 7', new: 'config_version: 8'},
+	{old: 'nodeid: 1', new: \"nodeid: 1\\n    ring1_addr: 198.51.100.1\"},
+	{old: 'nodeid: 2', new: \"nodeid: 2\\n    ring1_addr: 198.51.100.2\"}]}"
+change rolled-back 'does not run with version 9' "{host: node2, file: $conf, edit: [
+	{old: 'config_version: 8', new: 'config_version: 9'}, {old: 198.51.100.1, new: 198.51.100.9}]}"
+corosync_has 10 "$token"
 cluster_is_whole || fail "a vote is missing"
 
 say "done"

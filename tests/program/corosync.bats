@@ -46,6 +46,7 @@ edit()
 		refused 3 "nodes or votes" edit "$script"
 	done
 	refused 3 "keeps no link" edit /ring0/d
+	refused 3 "keeps no link" edit s/10.0.0.2/10.0.0.9/
 }
 
 @test "a setting cannot be disguised" {
