@@ -168,6 +168,7 @@ setup()
 	has "$("$opsdeck" proposal approve "$id" --keep -m "it is gone")" "$id closed (checked by hand)"
 	has "$(git log -1)" "Verified: no: closed"
 	has "$(git log -1 --format=%s)" "Resolved: "
+	has "$(git log -1 --format=%b)" "left as it is: it is gone"
 }
 
 @test "keep_quorum counts all members of a single wave" {

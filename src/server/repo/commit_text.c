@@ -187,6 +187,13 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 		add_prose(out, by->reason);
 		buf_addc(out, '\n');
 	}
+	if (spec->state == PROPOSAL_RESOLVED && spec->outcome && spec->outcome->resolved) {
+		const char *how = spec->outcome->resolved;
+		CLEANUP_FREE char *text = without_secrets(how, strlen(how));
+
+		add_prose(out, text);
+		buf_addc(out, '\n');
+	}
 	add_trailer(out, "Proposal", spec->proposal);
 	add_trailer(out, "Plan", spec->plan);
 	add_trailer(out, "Proposed-by", spec->proposed_by);

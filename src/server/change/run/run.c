@@ -533,7 +533,7 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED) {
 		CLEANUP_FREE char *reason = run->why;
 
-		run->why = xasprintf("%s (NOT KEPT: %s)", reason, why);
+		run->why = xasprintf("%s (the change itself is NOT KEPT: %s)", reason, why);
 	} else if (end == APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
 	}
@@ -559,7 +559,7 @@ void change_run_resolve(struct server_core *core, struct change *c, bool rollbac
 {
 	struct change_run *run = new_run(core, c, r, true);
 
-	run->why = xstrdup(reason);
+	run->why = xasprintf("%s: %s", rollback ? "rolled back" : "left as it is", reason);
 	run->rollback_to = rollback ? PROPOSAL_ROLLED_BACK : PROPOSAL_RESOLVED;
 	apply_stop(run->apply, "a person is waiting");
 	apply_run(run->apply, rollback ? APPLY_UNDO : APPLY_KEEP, run->done, on_resolved);
