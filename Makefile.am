@@ -78,7 +78,18 @@ zshcompletiondir = $(datadir)/zsh/site-functions
 dist_zshcompletion_DATA = data/completion/_opsdeck
 EXTRA_DIST += debian
 
-nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/security.md
+nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/limits.md docs/security.md docs/tutorial.md \
+	docs/guide/agent.md docs/guide/agent-alarms.md docs/guide/auto-repairs.md docs/guide/auto-updates.md \
+	docs/guide/backup-tests.md docs/guide/change.md docs/guide/checks.md docs/guide/cluster-settings.md \
+	docs/guide/cluster-upgrade.md docs/guide/cockpit.md docs/guide/coverage.md docs/guide/dns.md \
+	docs/guide/drift.md docs/guide/dumps.md docs/guide/guests.md docs/guide/hardening.md \
+	docs/guide/hosts.md docs/guide/images.md docs/guide/jobs.md docs/guide/keys.md \
+	docs/guide/late-backups.md docs/guide/notifications.md docs/guide/ops-repo.md docs/guide/packages.md \
+	docs/guide/recovery.md docs/guide/rename.md docs/guide/repositories.md docs/guide/restore.md \
+	docs/guide/retire.md docs/guide/revert.md docs/guide/review.md docs/guide/second-bastion.md \
+	docs/guide/services.md docs/guide/settings.md docs/guide/setup.md docs/guide/silences.md \
+	docs/guide/sites.md docs/guide/size.md docs/guide/snapshots.md docs/guide/troubleshooting.md \
+	docs/guide/unwatched.md docs/guide/updates.md docs/guide/upgrade.md
 
 examplesdir = $(pkgdatadir)/examples
 dist_examples_SCRIPTS = examples/apprise-channel

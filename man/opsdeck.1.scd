@@ -23,7 +23,7 @@ A single server holds the SSH keys, the store and the ops repo. A client starts 
 if none is running. Such a server exits ten minutes after the last client has left,
 but never during a change. *opsdeck setup* makes it permanent.
 
-This page is the reference. To learn opsdeck, read the guide; see SEE ALSO.
+This page is the reference. To learn opsdeck, read the tutorial; see SEE ALSO.
 
 # COMMANDS
 
@@ -507,5 +507,5 @@ _$XDG_STATE_HOME/opsdeck/\*.visit_
 *opsdeck-silences*(5), *opsdeck-step*(5), *opsdeck-mcp*(7), *opsdeck-runner*(7),
 *git*(1), *ssh*(1), *sudoers*(5)
 
-The guide, the glossary and the security model are in the directory _docs_ of the source,
+The tutorial, the guide, the glossary and the security model are in the directory _docs_ of the source,
 which the package installs in _/usr/share/doc/opsdeck_.

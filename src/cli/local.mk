@@ -135,18 +135,10 @@ bin_PROGRAMS += opsdeck
 opsdeck_SOURCES = src/main.c
 opsdeck_LDADD = libui.a libcore.a $(CORE_LIBS) $(NCURSESW_LIBS)
 
-# The pictures of README.md.
+# The recording in README.md.
 picture: tests/screens/with_pictures
 	for theme in dark light; do \
-		printf '%s\n' 'wait-for operator mira' \
-			"save-screen $(srcdir)/data/cockpit-$$theme.svg" \
-			'resize 100x27' pane-6 top down open 'wait-for you have read' \
-			"save-screen $(srcdir)/data/review-$$theme.svg" \
-			back pane-1 'type z>df' 'wait-for full in' \
-			"save-screen $(srcdir)/data/graph-$$theme.svg" >picture.script && \
-		OPSDECK_DATADIR=$(abs_top_srcdir) tests/screens/with_pictures demo --theme $$theme \
-			--size 120x34 --script picture.script || exit 1; done
-CLEANFILES += picture.script
-EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg data/review-dark.svg data/review-light.svg \
-	data/graph-dark.svg data/graph-light.svg
+		OPSDECK_DATADIR=$(abs_top_srcdir) $(srcdir)/tests/screens/record $$theme \
+			>$(srcdir)/data/cockpit-$$theme.svg || exit 1; done
+EXTRA_DIST += data/cockpit-dark.svg data/cockpit-light.svg
 .PHONY: picture

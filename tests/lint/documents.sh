@@ -64,6 +64,9 @@ problems=$(
 		links "$document"
 		paths "$document"
 	done
+	for page in docs/guide/*; do
+		grep -LF "${page#docs/}" docs/guide.md Makefile.am | sed "s|\$| does not list $page|"
+	done
 	pages
 	keys check src/config/check/*.c src/cli/check/sample.c
 	keys cockpit ui/settings.c ui/term/theme.c ui/keymap/keymap.c

@@ -8,6 +8,6 @@ cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 if awk '/^ *argv:/ { argv = $0 }
 	/^ *sudo: true/ && argv ~ /\[[a-z\/]*\/(cat|head|tail),/ { print FILENAME ":" argv }' checks/*/check.yml |
 	grep -Ev "/var/log/($roots)]|/etc/pve/[.](members|vmlist)]|[{]($params)[}]"; then
-	echo "read these as the account that writes them: see opsdeck-as in docs/guide.md" >&2
+	echo "read these as the account that writes them: see opsdeck-as in docs/guide/checks.md" >&2
 	exit 1
 fi

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A check of one's own, as docs/guide.md tells it: made, tried on its samples and on a real host,
+# A check of one's own, as docs/guide/checks.md tells it: made, tried on its samples and on a real host,
 # linted, committed, accepted, swept. With the real program over the local transport.
 
 load ../tools/case.sh

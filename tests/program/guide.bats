@@ -32,6 +32,15 @@ example()
 		-e "s|/home/max/|$tmp/|" "$1"
 }
 
+# Print the blocks of the tutorial and the guide that need nothing else, in the order of the guide's index.
+guide_blocks()
+{
+	local page
+	grep -Eo '(tutorial|guide/.*)[.]md' "$src/docs/guide.md" | tr / - | while read -r page; do
+		find "$tmp/blocks" -name "docs-$page:????" | sort
+	done
+}
+
 # fits_schema FILE: true also if it has none.
 fits_schema()
 {
@@ -62,7 +71,7 @@ setup()
 	# Each fenced block becomes a file blocks/DOCUMENT:LINE. If a comment says that it needs something, so does its name.
 	mkdir "$tmp/blocks"
 	cd "$src"
-	documents=(README.md CONTRIBUTING.md ARCHITECTURE.md checks/README.md refs/README.md docs/*.md man/*.scd)
+	documents=(README.md CONTRIBUTING.md ARCHITECTURE.md checks/README.md refs/README.md docs/*.md docs/guide/*.md man/*.scd)
 	awk -v dir="$tmp/blocks" '
 		/^\t*```/ && out { close(out); out = ""; next }
 		/^\t*```/ {
@@ -93,7 +102,7 @@ setup()
 	cd "$tmp"
 	"$opsdeck" init "$tmp/name" >/dev/null
 	myhost=$(sed -n 's/^estate: //p' "$tmp/name/fleet.yml")
-	for block in "$tmp"/blocks/docs-guide.md:????; do
+	for block in $(guide_blocks); do
 		! grep -q '^# ' "$block" || continue
 		while read -r line; do
 			step="${block##*/}: $line"
