@@ -68,6 +68,13 @@ setup()
 	has "$(git log -1 --format=%B)" "second reason"
 }
 
+@test "the second person cannot bring a scheduled change forward" {
+	id=$(propose_note 1600 one)
+	as_user 1501 review "$id"
+	as 1501 proposal approve "$id" --review-hash "$shown" --confirm repo -m tonight --window
+	refused 5 "only for the maintenance window" approve_as 1502 "$id" now
+}
+
 @test "an operator's own proposal needs one other person" {
 	id=$(propose_note 1501 two)
 	refused 3 "the proposer cannot approve it" approve_as 1501 "$id" mine

@@ -172,10 +172,16 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 {
 	CLEANUP(verdict_finish) struct verdict v = {0};
 	CLEANUP(decision_finish) struct decision d = {0};
+	const struct decision *first = &c->row.decision;
 
 	if (read_approval(&d, c, r, e) || read_nonce(&d, r, e) ||
 		check_approval(r->core, &d, c, r, &v, e))
 		return -1;
+	if (change_has_first_approval(c) && first->uid != d.uid && first->from_ms && !d.from_ms)
+		return err_set(e, ERR_CONFLICT,
+			"%s has approved it only for the maintenance window: do the same, or ask "
+			"them to approve it for now",
+			first->by);
 	d.action = v.action;
 	d.reason_by = written_by(&d, c, r);
 	d.permits = permits_text(&v, r->user);
