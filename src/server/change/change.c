@@ -208,8 +208,10 @@ int handle_commit(struct req *r, struct err *e)
 	if (!id || change_load(r->core, id, &c, e) || check_may_record(r->core, &c, e))
 		return -1;
 	if (!may_commit(&c.row.p))
-		return err_set(e, ERR_CONFLICT, "proposal %s is %s: there is nothing to commit", id,
-			proposal_status(&c.row.p));
+		return err_set(e, ERR_CONFLICT,
+			"proposal %s is %s: there is nothing to commit; to propose it again, run "
+			"`echo '{retry: %s}' | opsdeck proposal new -`",
+			id, proposal_status(&c.row.p), id);
 	if (change_commit(r->core, &c, r, &offer, e))
 		return -1;
 	if (offer)
