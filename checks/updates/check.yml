@@ -243,6 +243,8 @@ facts: |
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
   | (if $apt != [] and .fetched < $now - 3 * 86400 then .fetched else null end) as $old_lists
   | .offers = (if .counted then $all | offers($apt; $old_lists) else null end)
+  # The server asks for this before it lets the node of a guest reboot unattended.
+  | if any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
   | .offers[0] as $whole
   | .automatic = (if $apt == [] or $unenrolled then null
       elif any($apt[]; . == "Proxmox") then {security: {proxmox: true}}

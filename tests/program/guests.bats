@@ -395,6 +395,19 @@ setup()
 	lacks "$said" "runs again"
 }
 
+@test "a node is not rebooted unattended if its guest needs a passphrase" {
+	cp -r "$src/checks/updates" "$tmp/share/checks/"
+	chmod -R u+w "$tmp/share/checks"
+	sweep
+	make_pve1_local
+	look
+	id=$(steps '{reboot: now, host: pve1}')
+	lacks "$("$opsdeck" proposal review "$id" --json)" "passphrase at boot"
+	printf '%s\n' '0 upgraded, 0 newly installed' 'Attended the encrypted disk root needs a passphrase at boot' >"$tmp/web/updates.apt.out"
+	sweep
+	is "$("$opsdeck" proposal review "$id" --json | json_field unschedulable)" "web needs a passphrase at boot"
+}
+
 @test "a node's votes and backups are not those of its guests" {
 	constant_check quorum quorum '{name: spare, unit: count, value: "1"}'
 	constant_check vzdump backups '{name: age, unit: seconds, value: "60"}'

@@ -69,7 +69,7 @@ struct period change_next_window(const struct server_core *core);
 const char *change_needs_approver(
 	const struct server_core *core, const struct proposal *p, const struct target *targets);
 /* Say why a reviewed change must not run while nobody watches, or return NULL. Caller frees. */
-char *change_explain_attended(const struct server_core *core, const struct change *c);
+char *change_explain_attended(struct server_core *core, const struct change *c);
 /* Add `window: {start_ms, end_ms}` or `unschedulable: WHY` to the answer to a review. */
 void change_offer_window(struct doc *answer, struct server_core *core, const struct change *c);
 /* Read `window` and `detach` from an approval. ERR_REFUSED if somebody must attend the change,

@@ -9,7 +9,9 @@
 #include "config/estate.h"
 #include "model/fleet/hours.h"
 #include "server/change/apply/jobs.h"
+#include "server/change/apply/reboots.h"
 #include "server/change/approval/review.h"
+#include "server/state/snapshot.h"
 
 #define WINDOW_REST_MS 600000 /* a window with less time left is not offered */
 
@@ -38,7 +40,29 @@ const char *change_needs_approver(
 	return NULL;
 }
 
-char *change_explain_attended(const struct server_core *core, const struct change *c)
+/* Name a host that goes down with the plan, such as a guest of a node, and cannot boot by itself.
+ */
+static char *explain_passphrase(struct server_core *core, const struct proposal *p)
+{
+	const struct decide_input in = {
+		.p = p, .fleet = core->estate->fleet, .snap = core_snapshot(core, NULL)};
+	CLEANUP(strs_finish) struct strs down = {0};
+
+	if (in.snap)
+		decide_losses(&down, &in);
+	for (size_t i = 0; i < down.n; i++) {
+		CLEANUP(finding_finish) struct finding f = {0};
+		CLEANUP(doc_freep) struct doc *facts = NULL;
+
+		if (reader_finding(core->reader, down.v[i], "updates", &f, NULL) == 0)
+			facts = change_json(f.facts);
+		if (doc_get_bool(facts, "needs_passphrase", false))
+			return xasprintf("%s needs a passphrase at boot", down.v[i]);
+	}
+	return NULL;
+}
+
+char *change_explain_attended(struct server_core *core, const struct change *c)
 {
 	const struct binding *b = &c->row.binding;
 	char *why = xstrdup(change_needs_approver(core, &c->p, b->targets));
@@ -47,6 +71,9 @@ char *change_explain_attended(const struct server_core *core, const struct chang
 		why = xstrdup("its data gets no complete copy, so a failure is not rolled back");
 	for (size_t i = 0; !why && i < b->target_count; i++)
 		why = target_value(&b->targets[i], "attended");
+	for (size_t i = 0; !why && i < c->p.step_count; i++)
+		if (step_reboots(&c->p.steps[i]) || step_guest(&c->p.steps[i]))
+			return explain_passphrase(core, &c->p);
 	return why;
 }
 
