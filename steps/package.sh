@@ -66,6 +66,23 @@ database_majors() {
 			$2 != "-" && $3 != "-" && series($2) != series($3) { print $1 }'
 }
 
+# Print the packages with a service that the simulation on standard input removes, or takes to other first two
+# numbers of the upstream version. They may convert their data, which the old version could then damage.
+migrating() {
+	local name
+	awk 'function series(version, numbers) {
+			sub(/^[0-9]+:/, "", version)
+			sub(/[-+~].*/, "", version)
+			split(version, numbers, /[^0-9]+/)
+			return numbers[1] "." numbers[2]
+		}
+		$2 != "-" && series($2) != series($3) { print $1 }' | while read -r name; do
+		if dpkg-query -L "$name" | grep -E '[.]service$|/init[.]d/' >/dev/null; then
+			echo "$name"
+		fi
+	done
+}
+
 # simulate_security OPTION...: simulate the security updates that remove nothing, with what they need.
 # The check updates knows them by the same word in their origin.
 simulate_security() {
@@ -115,7 +132,7 @@ is_possible() {
 # apt ignores pins if it is asked for exact versions.
 all_pins() (
 	set +f
-	cat /etc/apt/preferences /etc/apt/preferences.d/* 2>/dev/null || true
+	grep -shiE '^(Package|Pin)' /etc/apt/preferences /etc/apt/preferences.d/* || true
 )
 
 # simulate_routine NAME...: like simulate_all, but without the major versions of databases.
@@ -178,8 +195,8 @@ simulate_version() {
 
 # exact 2|3: print the arguments that make apt install the old (2) or the new (3) versions.
 exact() {
-	# Otherwise apt would add the packages of the same source that it has kept back.
-	echo '-o APT::Get::Upgrade-By-Source-Package=false'
+	# Otherwise apt would add the packages of the same source that it has kept back, or recommended ones.
+	echo '-o APT::Get::Upgrade-By-Source-Package=false --no-install-recommends'
 	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }'
 }
 
@@ -432,6 +449,9 @@ do_state() {
 	if [ -n "$moves" ]; then
 		echo "$moves" | sed 's/^/simulation /'
 	fi
+	if [ -n "$p_offer" ]; then
+		echo "$moves" | migrating | sed 's/^/migrates /'
+	fi
 }
 
 # show_revert LOST: the argument lists the old versions that the archive no longer has.
@@ -516,19 +536,6 @@ show_extent() {
 	fi
 }
 
-# True if a package with a service is removed, or changes the first two numbers of its upstream version.
-# The old version might then damage the data, so only an operator may bring it back after the new one has run.
-may_convert_data() {
-	old simulation | awk 'function series(version, numbers) {
-			sub(/^[0-9]+:/, "", version)
-			sub(/[-+~].*/, "", version)
-			split(version, numbers, /[^0-9]+/)
-			return numbers[1] "." numbers[2]
-		}
-		$2 != "-" && series($2) != series($3) { print $1 }' |
-		xargs -r dpkg-query -L | grep -E '[.]service$|/init[.]d/' >/dev/null
-}
-
 do_show() {
 	local name from to lost
 	if [ "$verb" = refresh ]; then
@@ -557,11 +564,11 @@ do_show() {
 	lost=$(lost_versions)
 	# shellcheck disable=SC2086 # a list of words
 	list 'warn NO ROLLBACK: the archive no longer has' $lost
-	if [ -z "$lost" ]; then
+	if [ -z "$lost" ] && [ -n "$(old migrates)" ]; then
+		echo "rollback only by your decision, since data may be converted by: $(old migrates | xargs)"
+	elif [ -z "$lost" ]; then
 		echo "rollback the old versions are installed, and new packages removed"
-		if [ -n "$p_offer" ] && ! may_convert_data; then
-			echo undoable
-		fi
+		echo undoable
 	fi
 	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade/ || $3 == "-" { print $1 }'); do
 		if names_access "$name"; then
@@ -586,13 +593,9 @@ do_save() {
 	fi >"$dir/remedies"
 }
 
-# The job has simulated the step when it arrived. Do that again if anything may have changed since.
+# Simulate the very command that will run, since apt may now choose otherwise than for the review.
 refuse_other_moves() {
-	local moves name changed
-	if [ -z "$earlier" ] && changed=$(find /etc/apt /var/lib/apt/lists /var/lib/dpkg/status \
-		-name partial -prune -o -name auxfiles -prune -o -cnewer "$dir/words" -print) && [ -z "$changed" ]; then
-		return 0
-	fi
+	local moves name
 	# shellcheck disable=SC2046 # a list of words
 	moves=$(simulate install $(exact 3))
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
@@ -600,6 +603,12 @@ refuse_other_moves() {
 			refuse "apt would now change $name in a way that was not reviewed"
 		fi
 	done
+}
+
+protect_migrated_data() {
+	if [ -n "$(old migrates)" ] && [ -n "$(differences 2)" ]; then
+		hold_on_failure
+	fi
 }
 
 # What needs attention is printed first, because long output is cut.
@@ -625,8 +634,10 @@ do_apply() {
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	if ! run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
 		differences 3
+		protect_migrated_data
 		return 1
 	fi
+	protect_migrated_data
 	if [ "$verb" = install ]; then
 		# shellcheck disable=SC2086 # a list of words
 		apt-mark manual $names >/dev/null

@@ -43,12 +43,15 @@ estate_make
 mkdir -m 755 "$tmp/archive"
 for version in 1 2; do
 	on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-web
-	add_file 644 lib/systemd/system/lab-web.service </dev/null
-	release lab-web $version '' 'Homepage: https://web.example/'
+	release lab-web $version '' $'Homepage: https://web.example/\n'"Recommends: postgresql (>= $version)"
 	for name in lab-held lab-skip postgresql; do release $name $version; done
 done
 release lab-late 1
 release lab-old 1
+add_file 644 lib/systemd/system/lab-db.service </dev/null
+release lab-db 1
+printf '%s\n' '#!/bin/sh' false | add_file 755 DEBIAN/postinst
+release lab-db 8
 release lab-late 3
 release lab-late 4
 add_file 755 usr/sbin/lab-web <<<broken
@@ -61,7 +64,7 @@ release lab-late 6 lab-new
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
-on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old postgresql; apt-mark hold lab-held' >/dev/null </dev/null
+on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old lab-db postgresql; apt-mark hold lab-held' >/dev/null </dev/null
 for unit in site barred lxcfs; do
 	on web1 sh -ec "cat >/etc/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
 done
@@ -83,7 +86,6 @@ for row in 'lab-web +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip
 done
 holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
 lacks "$view" 'reboot host' "the review"
-holds "$view" 'or the change waits for you' "a service in another series"
 holds "$(deck max proposal review updates </dev/null)" 'Restarts +site' "the review of the set"
 lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself keeps a database back"
 
@@ -154,4 +156,13 @@ list_only '[12367]'
 next_offer
 ends_as rolled-back "a regression"
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the rollback"
+
+say "a service that may have converted its data is downgraded only by an operator"
+list_only '[12368]'
+next_offer
+holds "$view" 'only by your decision' "the review"
+ends_as held "a failure in another series"
+same "$(versions lab-db)" 8 "the version"
+deck max proposal reject "$id" --roll-back -m 'Its data is as it was.'
+same "$(versions lab-db)" 1 "the version after the decision"
 say "done"

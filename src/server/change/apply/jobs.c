@@ -198,7 +198,8 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 		added = add_step(m, j, s);
 		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);
-		j->lacks_backup = j->lacks_backup || step_lacks_backup(s);
+		j->lacks_backup |=
+			step_lacks_backup(s) || target_has(&part->targets[i], "migrates");
 		j->access = j->access || part->targets[i].access;
 		if (keep_order && was_changed(part, s, j->job.step_count - 1))
 			continue;
