@@ -72,7 +72,7 @@ setup()
 	id=$(propose_note 1600 one)
 	as_user 1501 review "$id"
 	as 1501 proposal approve "$id" --review-hash "$shown" --confirm repo -m tonight --window
-	refused 5 "only for the maintenance window" approve_as 1502 "$id" now
+	refused 5 "only for one maintenance window" approve_as 1502 "$id" now
 }
 
 @test "an operator's own proposal needs one other person" {

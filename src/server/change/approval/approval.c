@@ -177,10 +177,11 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	if (read_approval(&d, c, r, e) || read_nonce(&d, r, e) ||
 		check_approval(r->core, &d, c, r, &v, e))
 		return -1;
-	if (change_has_first_approval(c) && first->uid != d.uid && first->from_ms && !d.from_ms)
+	if (change_has_first_approval(c) && first->uid != d.uid && first->from_ms &&
+		first->from_ms != d.from_ms)
 		return err_set(e, ERR_CONFLICT,
-			"%s has approved it only for the maintenance window: do the same, or ask "
-			"them to approve it for now",
+			"%s has approved it only for one maintenance window: choose that too, or "
+			"ask them to approve it again",
 			first->by);
 	d.action = v.action;
 	d.reason_by = written_by(&d, c, r);

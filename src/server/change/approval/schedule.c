@@ -72,7 +72,7 @@ char *change_explain_attended(struct server_core *core, const struct change *c)
 	for (size_t i = 0; !why && i < b->target_count; i++)
 		why = target_value(&b->targets[i], "attended");
 	for (size_t i = 0; !why && i < c->p.step_count; i++)
-		if (step_reboots(&c->p.steps[i]) || step_guest(&c->p.steps[i]))
+		if (step_reboots(&c->p.steps[i]) || step_does_to_guest(&c->p.steps[i], "reboot"))
 			return explain_passphrase(core, &c->p);
 	return why;
 }

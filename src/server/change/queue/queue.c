@@ -131,7 +131,8 @@ static char *explain_refusal(struct server_core *core, const struct entry *x)
 		return xstrdup("the auto rule or the boundary no longer covers it");
 	if (v.action > x->c.row.decision.action)
 		return xasprintf("the policy now asks for a stricter approval (%s)", v.rule);
-	return NULL;
+	/* An encrypted guest may have moved to a node since the approval. */
+	return x->c.row.decision.unattended ? change_explain_attended(core, &x->c) : NULL;
 }
 
 static size_t count_of(const struct strs *list, const char *text)
