@@ -207,11 +207,15 @@ int handle_commit(struct req *r, struct err *e)
 
 	if (!id || change_load(r->core, id, &c, e) || check_may_record(r->core, &c, e))
 		return -1;
-	if (!may_commit(&c.row.p))
+	if (!may_commit(&c.row.p) && proposer_is_updates(c.row.p.proposer) &&
+		proposal_state_is_final(c.row.p.state))
 		return err_set(e, ERR_CONFLICT,
-			"proposal %s is %s: there is nothing to commit; to propose it again, run "
-			"`echo '{retry: %s}' | opsdeck proposal new -`",
-			id, proposal_status(&c.row.p), id);
+			"to propose this update again, run `echo '{retry: %s}' | opsdeck proposal "
+			"new -`",
+			id);
+	if (!may_commit(&c.row.p))
+		return err_set(e, ERR_CONFLICT, "proposal %s is %s: there is nothing to commit", id,
+			proposal_status(&c.row.p));
 	if (change_commit(r->core, &c, r, &offer, e))
 		return -1;
 	if (offer)
