@@ -121,6 +121,7 @@ libcore_a_SOURCES += \
 	src/cli/setup/backup.c src/cli/setup/backup.h \
 	src/cli/setup/channel.c src/cli/setup/channel.h \
 	src/cli/setup/join.c src/cli/setup/join.h \
+	src/cli/setup/retire.c src/cli/setup/retire.h \
 	src/cli/setup/roles.c src/cli/setup/roles.h \
 	src/cli/setup/run.c src/cli/setup/run.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \

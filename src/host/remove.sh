@@ -59,6 +59,7 @@ remove_installation() {
 	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths
+	rmdir /etc/systemd/system/cron.service.d 2>/dev/null
 	remove_rules || note 'the rules of its logins in /etc/sudoers.d/zz-opsdeck'
 	if [ -d /run/systemd/system ]; then
 		systemctl daemon-reload

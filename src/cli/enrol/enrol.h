@@ -12,6 +12,7 @@
 
 #include "base/err.h"
 
+struct buf;
 struct client;
 struct doc;
 
@@ -52,5 +53,7 @@ int enrol_rename(struct client *client, const struct enrol_options *options, con
  */
 int enrol_remove(struct client *client, const struct enrol_options *options, const char *reason,
 	struct err *e) WARN_UNUSED;
+/* Append the shell function `uninstall`, whose body is src/host/remove.sh. */
+void enrol_define_uninstaller(struct buf *script, bool over_ssh);
 
 #endif

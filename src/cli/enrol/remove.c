@@ -95,13 +95,22 @@ static void describe_installed(struct buf *out, const struct enrol *en, const st
 		buf_adds(out, "  the gate in " GATE_HOME_DIR "\n");
 }
 
+void enrol_define_uninstaller(struct buf *script, bool over_ssh)
+{
+	CLEANUP_FREE char *other_rules = sudoers_of_bastion(over_ssh, !over_ssh);
+
+	shell_assign(script, "other_rules", other_rules);
+	shell_assign(script, "paths", INSTALLED);
+	shell_assign(script, "over_ssh", over_ssh ? "yes" : "");
+	buf_addf(script, "uninstall() {\n%s}\n", remove_script);
+}
+
 /* Uninstall opsdeck from the host, and append a line to `left` for each thing that remains. */
 static int run_uninstaller(
 	struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 	CLEANUP(strs_finish) struct strs lines = {0}, nodes = {0}, others = {0};
-	CLEANUP_FREE char *other_rules = sudoers_of_bastion(h->machine, !h->machine);
 	bool as_root = needs_root(en, h);
 
 	enrol_root_nodes(&nodes, en, h, en->clone.accepted->fleet);
@@ -110,11 +119,9 @@ static int run_uninstaller(
 			strs_add(&others, nodes.v[i]);
 	enrol_define_logins(&script, en, h);
 	enrol_assign_list(&script, "root_nodes", &others, " ");
-	shell_assign(&script, "other_rules", other_rules);
-	shell_assign(&script, "paths", INSTALLED);
 	shell_assign(&script, "as_root", as_root ? "yes" : "");
-	shell_assign(&script, "over_ssh", h->machine ? "yes" : "");
-	buf_adds(&script, remove_script);
+	enrol_define_uninstaller(&script, h->machine);
+	buf_adds(&script, "uninstall\n");
 	if (own_sudo_run(&en->sudo, h->machine, h->name, buf_str(&script), as_root, &output, e))
 		return -1;
 	if (!strstr(buf_str(&output), "opsdeck:done\n"))

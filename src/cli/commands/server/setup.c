@@ -2,6 +2,7 @@
 
 #include "base/cleanup.h"
 #include "cli/common/common.h"
+#include "cli/setup/retire.h"
 #include "cli/setup/setup.h"
 
 static const struct cmd_option opt_operators = {
@@ -24,6 +25,10 @@ static const struct cmd_option opt_new_keys = {
 	.name = "new-keys",
 	.help = "replace the SSH keys with which the server logs in to the hosts",
 };
+static const struct cmd_option opt_retire = {
+	.name = "retire",
+	.help = "remove the server with its keys and rights, but not the ops repo",
+};
 
 static int run_setup(struct cmd *c, struct err *e)
 {
@@ -42,7 +47,13 @@ static int run_setup(struct cmd *c, struct err *e)
 		.default_state = paths_state_of,
 	};
 
-	return setup_run(&options, e);
+	if (!cmd_option(c, &opt_retire))
+		return setup_run(&options, e);
+	/* Whoever names another server must not lose the system's. */
+	if (repo || options.serve_yml || options.old_state)
+		return err_set(e, ERR_INPUT,
+			"--retire is only for the service: leave out --repo, --state and --config");
+	return setup_retire(options.assume_yes, e);
 }
 
 const struct cmd_row cmd_setup = {
@@ -55,7 +66,7 @@ const struct cmd_row cmd_setup = {
 		"is missing or different. The names that you give are added to those in serve.yml.",
 	.example = "sudo opsdeck setup --operator max --agent luna",
 	.group = GROUP_START,
-	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_yes,
-		&opt_repo, &opt_state, &opt_config),
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_retire,
+		&opt_yes, &opt_repo, &opt_state, &opt_config),
 	.run = run_setup,
 };
