@@ -62,8 +62,12 @@ src/%.txt.inc: src/%.txt
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
 src/%.py.inc: src/%.py
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
-$(libcore_a_OBJECTS): | $(EMBEDDED:=.inc)
-CLEANFILES += $(EMBEDDED:=.inc)
+# By this checksum, the server sees which hosts have the scripts of another version.
+ON_HOSTS = $(sort $(filter src/host/% checks/%,$(EMBEDDED:=.inc))) $(sort $(wildcard $(srcdir)/steps/*.sh))
+src/host/checksum.inc: $(ON_HOSTS)
+	$(AM_V_GEN)cat $^ | sha256sum | sed 's/^\(.\{8\}\).*/"\1"/' >$@.tmp && mv $@.tmp $@
+$(libcore_a_OBJECTS): | $(EMBEDDED:=.inc) src/host/checksum.inc
+CLEANFILES += $(EMBEDDED:=.inc) src/host/checksum.inc
 EXTRA_DIST += $(EMBEDDED)
 
 nobase_dist_pkgdata_DATA = data/schemas.yml

@@ -15,6 +15,11 @@ static const char find_gate[] =
 #include "host/find_gate.sh.inc"
 	;
 
+/* The checksum of the scripts that are installed on hosts. Makefile.am computes it. */
+static const char scripts_checksum[] =
+#include "host/checksum.inc"
+	;
+
 char *gate_script(enum identity id)
 {
 	return xasprintf("lib=" RUNNER_DIR " role=%s has_shell='" GATE_HAS_SHELL "'\n%s",
@@ -121,9 +126,9 @@ char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)
 {
 	struct buf out = {0};
 
-	/* Include opsdeck's version, so that an upgrade makes the installed allow-list outdated. */
-	buf_addf(&out, "# The commands that the read key can have run %s.\n",
-		as_root ? "as root" : "without rights, by " PACKAGE_STRING);
+	/* With the checksum, an upgrade that changes a script makes the installed list outdated. */
+	buf_addf(&out, "# The commands that the read key can have run %s (scripts %s).\n",
+		as_root ? "as root" : "without rights", scripts_checksum);
 	if (!as_root)
 		define_entry(&out, GATE_TEST_ENTRY);
 	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++) {

@@ -169,6 +169,15 @@ static void print_unwatched(const struct snapshot *s, const char *only)
 		out_printf("! not watched before `opsdeck host enrol`: %s\n", list);
 }
 
+/* List the hosts that need new scripts, as after an upgrade. Their findings may all be ok. */
+static void print_outdated(const struct snapshot *s)
+{
+	CLEANUP_FREE char *list = snapshot_outdated_hosts(s);
+
+	if (list)
+		out_printf("! run `opsdeck host enrol` to update the scripts on: %s\n", list);
+}
+
 static void print_counts(const struct snapshot *s)
 {
 	size_t n[FINDING_STATE_COUNT], not_checked;
@@ -226,8 +235,10 @@ static int run_status(struct cmd *c, struct err *e)
 		print_head(s);
 	if (!only && !filter.check && !filter.site)
 		print_unwatched(s, filter.host);
-	if (whole)
+	if (whole) {
+		print_outdated(s);
 		print_counts(s);
+	}
 	findings_print(s, &filter);
 	if (whole)
 		out_suggestions(s->suggestions, s->mirror);
