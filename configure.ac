@@ -3,7 +3,7 @@ AC_INIT([opsdeck], [0.1.0])
 AC_CONFIG_SRCDIR([src/base/err.h])
 AC_CONFIG_AUX_DIR([build-aux])
 AC_CONFIG_HEADERS([config.h])
-AM_INIT_AUTOMAKE([1.16 foreign subdir-objects -Wall -Wno-portability no-dist-gzip dist-xz])
+AM_INIT_AUTOMAKE([1.16 foreign subdir-objects -Wall -Wno-portability no-dist-gzip dist-xz tar-ustar])
 AM_SILENT_RULES([yes])
 
 AC_PROG_CC
@@ -53,6 +53,7 @@ AC_CHECK_HEADER([curl/curl.h], [:], [missing="$missing
 # Nor is libpq: see src/io/pg.c.
 OPSDECK_NEED([LIBPQ], [libpq >= 13], [libpq-dev])
 
+AC_ARG_VAR([EMULATOR], [in a cross build, the command that runs man/generate, such as qemu-aarch64])
 AC_CHECK_PROG([SCDOC], [scdoc], [scdoc])
 AS_IF([test -z "$SCDOC"], [missing="$missing
   scdoc, which makes the man pages (Debian package: scdoc)"])

@@ -21,7 +21,7 @@ man_generate_LDADD = libui.a libcore.a $(CORE_LIBS)
 
 # A first line of '\" t tells man that the page may have tables. scdoc does not write it.
 $(man_MANS): %: %.scd man/generate$(EXEEXT) $(wildcard $(srcdir)/steps/*.yml)
-	$(AM_V_GEN)man/generate$(EXEEXT) $(srcdir) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
+	$(AM_V_GEN)$(EMULATOR) man/generate$(EXEEXT) $(srcdir) <$< >$@.in && printf '%s\n' "'\\\" t" >$@.tmp && \
 		$(SCDOC) <$@.in >>$@.tmp && rm $@.in && mv $@.tmp $@
 
 # For tests/program/guide.bats.
