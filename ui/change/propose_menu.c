@@ -126,16 +126,38 @@ static const char *only_problem(const struct finding *f)
 	return name;
 }
 
+/* Return the step on which all failing items agree, such as a site and its backend, or NULL. */
+static struct doc *common_step(struct app *a, const struct doc *pattern, const struct finding *f)
+{
+	CLEANUP(doc_freep) struct doc *common = NULL;
+
+	for (size_t i = 0; i < f->item_count; i++) {
+		CLEANUP(doc_freep) struct doc *step = NULL;
+
+		if (!finding_state_is_problem(f->items[i].state))
+			continue;
+		step = fill_template(a, pattern, f, f->items[i].name);
+		if (!step || (common && !doc_equal(common, step)))
+			return NULL;
+		if (!common)
+			common = TAKE(step);
+	}
+	return TAKE(common);
+}
+
 /* Fill in a check's step template for a row; NULL if the step does not apply. Caller frees. */
 static struct doc *step_for(
 	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
 {
 	const struct finding *f = snapshot_finding(a->snap, s->host, check);
+	struct doc *step;
 
 	if (!f || (s->item && !str_eq(s->check, check)))
 		return NULL;
-	return fill_template(
-		a, pattern, f, s->item || f != app_finding(a, s) ? s->item : only_problem(f));
+	if (s->item || f != app_finding(a, s))
+		return fill_template(a, pattern, f, s->item);
+	step = fill_template(a, pattern, f, only_problem(f));
+	return step ? step : common_step(a, pattern, f);
 }
 
 /* Build a step per marked (or selected) row; NULL unless all rows allow the step. Caller frees. */
@@ -409,6 +431,14 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 
 /* ---- the "propose" action ---- */
 
+static bool has_failing_item(const struct finding *f)
+{
+	for (size_t i = 0; f && i < f->item_count; i++)
+		if (f->items[i].state != FINDING_OK)
+			return true;
+	return false;
+}
+
 /* True if the "propose" key should undo the selected drift instead of opening a menu. */
 static bool means_restore(const struct call *c)
 {
@@ -421,7 +451,7 @@ static bool means_restore(const struct call *c)
 				.finding = app_finding(c->app, &list_at(l, i)->subject)}))
 			return false;
 	return l || (call_has_drift(c) && !c->subject.item &&
-			    !(check && check->steps && only_problem(c->finding)));
+			    !(check && check->steps && has_failing_item(c->finding)));
 }
 
 /* True if the selected row represents a whole host rather than one of its findings. */
