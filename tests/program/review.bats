@@ -204,3 +204,13 @@ setup()
 	id=$(propose "{title: t, reason: r, steps: [{unit: php8.2-fpm, do: restart, host: web1}]}")
 	has "$("$opsdeck" policy explain "$id" 2>&1)" php8.2-fpm.service
 }
+
+@test "on a terminal, a review has no hashes, and its details are folded" {
+	id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: text}]}")
+	terminal new-session -d -x 120 -y 50 "$opsdeck proposal review $id; $opsdeck proposal review $id --unfold"
+	shows "or leave it"
+	shows "+text"
+	for word in review-hash "plan  " Proposer; do lacks "$(terminal capture-pane -p)" "$word"; done
+	keys Enter
+	shows Proposer
+}

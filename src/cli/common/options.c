@@ -103,7 +103,7 @@ const struct cmd_option opt_yes = {
 };
 const struct cmd_option opt_unfold = {
 	.name = "unfold",
-	.help = "also show the unchanged lines of files",
+	.help = "also show unchanged lines and minor details",
 };
 const struct cmd_option opt_review_hash = {
 	.name = "review-hash",

@@ -195,12 +195,20 @@ bool console_page_review(const struct buf *text, const struct buf *colours)
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
-	CLEANUP(review_finish) struct review v = {0};
+	CLEANUP(review_finish) struct review whole = {0}, v = {0};
+	/* Fold a proposal's details as the cockpit does, unless they explain a refusal. */
+	const char *action = doc_get_str(doc_get(answer, "verdict"), "action", NULL);
+	bool details = unfolded || !console_is_terminal() || !doc_get(answer, "plan") ||
+		       str_eq(action, "forbid");
 
-	if (review_from_answer(&v, answer, e))
+	if (review_from_answer(&whole, answer, e))
 		return -1;
+	for (size_t i = 0; i < whole.line_count; i++)
+		if (details || whole.lines[i].type != REVIEW_DETAIL)
+			review_copy_line(&v, &whole.lines[i]);
 	out_format_review(&text, &colours, &v, unfolded);
 	*read = console_page_review(&text, &colours);
-	out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
+	if (!console_is_terminal())
+		out_printf("\nreview-hash %s\n", doc_get_str(answer, "review_hash", ""));
 	return 0;
 }

@@ -23,7 +23,7 @@ bool console_is_terminal(void);
 bool console_page(const char *s, size_t n);
 /* Page the result of out_format_review. Return true if all of it was shown. */
 bool console_page_review(const struct buf *text, const struct buf *colours);
-/* Page the review in an answer of the server, and then print the review's hash. *read says whether
+/* Page the review in an answer of the server, and print its hash for a script. *read says whether
  * the whole review was shown. Fails as review_from_answer. */
 int console_review(const struct doc *answer, bool unfolded, bool *read, struct err *e) WARN_UNUSED;
 /* Read a line, without its newline. NULL at end of input. Caller frees. */

@@ -207,8 +207,9 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 	}
 	if (console_review(answer, cmd_option(r->cmd, &opt_unfold), &read, e))
 		return -1;
-	out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
-		doc_get_str(answer, "status", "?"));
+	if (!console_is_terminal() || !str_eq(doc_get_str(answer, "state", ""), "proposed"))
+		out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
+			doc_get_str(answer, "status", "?"));
 	if (doc_get(answer, "unschedulable"))
 		out_data("only now", "%s", review_unschedulable(answer));
 	else if (!console_is_terminal() && (when = review_window_text(doc_get(answer, "window"))))
