@@ -436,7 +436,7 @@ static int add_waiting(struct briefing *b, struct err *e)
 				add_proposal(b, p);
 		}
 	if (updates) {
-		provenance_own(&b->entry, "%s", updates);
+		provenance_own(&b->entry, "%s: opsdeck proposal review " PENDING_UPDATES, updates);
 		end_entry(b, 1);
 		add_returned_updates(b);
 	}
