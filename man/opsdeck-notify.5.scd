@@ -137,7 +137,7 @@ Proposals
 	the findings that it concerns and the command that opens its review. The message waits
 	for *group_wait*, or for *confirm_after* if there is no such finding, and is not sent if
 	an operator opens the review first. Such messages are at least *group_every* apart, and
-	twelve times that in quiet hours.
+	twelve times that in quiet hours. A message also names the newer proposals.
 
 	The rules for those findings choose its urgency and channels. A normal one is held
 	until the quiet hours end.

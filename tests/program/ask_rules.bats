@@ -139,6 +139,15 @@ briefing: "07:30"'
 	commit_and_accept
 	sent "waiting: $quiet Fix b"
 
+	step="a proposal that is not due yet joins the message about an older one"
+	printf '%s\n' "${rules/1s/1h}" 'quiet_hours: [mon-sun]' >notify.yml
+	commit_and_accept
+	wait_for is_reviewed "$(fix other)" >/dev/null
+	wait_for is_reviewed "$(propose '{note: bulbs, text: They are old.}' --agent luna)" >/dev/null
+	echo "${rules/1s/1h}" >notify.yml
+	commit_and_accept
+	sent "waiting: 2 proposals"
+
 	step="each is announced once, and stays valid overnight"
 	is "$(grep -c 'proposal review P-1' "$tmp/sent")" 1
 	expires=$("$opsdeck" proposal show P-1 | sed -n 's/.*expires \([0-9-]*\).*/\1/p' | sed -n 1p)

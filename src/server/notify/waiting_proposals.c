@@ -134,7 +134,8 @@ int waiting_announce(struct alert_output *out, struct server_core *core,
 		due = due_time(core, in, &list[i], &m);
 		if (is_held(in, &m))
 			continue;
-		if (due <= in->now_ms) {
+		/* A newer proposal joins the message, or it would have to wait for the next one. */
+		if (due <= in->now_ms || a.count) {
 			add_proposal(&a, &list[i], &m);
 			rc = store_set_announced(core->store, list[i].id, e);
 		} else {
