@@ -353,7 +353,7 @@ needs_boot() {
 # that were written before, and those in /etc that are still to be written.
 brought() {
 	local each
-	all_conffiles | grep -vxFf "$dir/conffiles" | grep -sxFf "$var/written" || true
+	all_conffiles | grep -vxFf "$dir/conffiles" | grep -xFf "$var/written" 2>/dev/null || true
 	for each in $(set +f && echo "$dir"/../*/words); do
 		# shellcheck disable=SC2046 # a list of words
 		set -- $(cat "$each")
