@@ -28,7 +28,9 @@ bench-guest: all
 	$(top_srcdir)/tests/bench/guest .
 bench-updates: all
 	$(top_srcdir)/tests/bench/updates .
-.PHONY: bench-updates bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
+bench-month:
+	$(top_srcdir)/tests/bench/month --seed "$${SEED:-1}" --deb "$${DEB:-}"
+.PHONY: bench-month bench-updates bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
 CLEANFILES += tests/bench/judge tests/bench/fleet_server tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 
