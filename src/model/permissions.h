@@ -23,6 +23,7 @@ enum request_flag {
 	REQ_COMMITS = 1 << 3,	/* the request makes a commit, which the client may sign */
 	REQ_EXCLUSIVE = 1 << 4, /* refuse the request while a change is being applied */
 	REQ_FLEET = 1 << 5,	/* refuse the request while no fleet.yml is loaded */
+	REQ_HOSTS = 1 << 6,	/* the request makes hosts work, so its duration is rate-limited */
 };
 
 /*
@@ -37,17 +38,19 @@ enum request_flag {
 	X(FOLLOW_LOG, "follow-log", handle_follow_log, ROLE_O, 0)                                  \
 	X(DOCTOR, "doctor", handle_doctor, ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)                    \
 	X(STOP, "stop", handle_stop, ROLE_O, REQ_AUDITED | REQ_EXCLUSIVE)                          \
-	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT)              \
+	X(SWEEP, "sweep", handle_sweep, ROLE_A | ROLE_O, REQ_AUDITED | REQ_SSH_AGENT | REQ_HOSTS)  \
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
-	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED)                  \
-	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED)                                 \
+	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED | REQ_HOSTS)      \
+	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED | REQ_HOSTS)                     \
 	X(BROWSE, "browse", handle_browse, ROLE_O, REQ_FLEET)                                      \
-	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O,                                     \
+		REQ_AUDITED | REQ_FLEET | REQ_HOSTS)                                               \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \
 	X(KEYS, "keys", handle_keys, ROLE_O, 0) /* handle_keys writes its own audit entries */     \
 	X(TRUST, "trust", handle_trust, ROLE_O, REQ_AUDITED)                                       \
 	X(OPTIONS, "options", handle_options, ROLE_A | ROLE_O, REQ_FLEET)                          \
-	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)            \
+	X(PROPOSE, "propose", handle_propose, ROLE_A | ROLE_O,                                     \
+		REQ_AUDITED | REQ_FLEET | REQ_HOSTS)                                               \
 	X(QUESTION, "question", handle_question, ROLE_A | ROLE_O, REQ_AUDITED | REQ_FLEET)         \
 	X(OUTPUT, "output", handle_output, ROLE_O, 0)                                              \
 	X(WITHDRAW, "withdraw", handle_withdraw, ROLE_A | ROLE_O, REQ_AUDITED)                     \

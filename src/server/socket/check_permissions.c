@@ -57,6 +57,8 @@ int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct 
 	if (open >= OPEN_REQUESTS_MAX)
 		return err_set(
 			e, ERR_BUSY, "%s already has %zu unanswered requests", r->user, open);
+	if (request_is(r->request, REQ_HOSTS) && ratelimit_check_hosts(f, r, e))
+		return -1;
 	if (!request_is(r->request, REQ_AUDITED) ||
 		!ratelimit_audit(f, r, request_table[r->request].name, subject, true, NULL, e))
 		return 0;

@@ -14,6 +14,9 @@
 #include "base/codec/doc.h"
 
 #define REST_FACTOR 3 /* ms that a user must wait for each ms of server time used */
+/* A user may keep hosts busy for a quarter of the time, and use an hour's share in advance. */
+#define HOSTS_FACTOR 4
+#define HOSTS_ADVANCE_MS 3600000
 #define ROWS_A_MINUTE 20
 #define MINUTE_MS 60000
 #define SEVERAL (-1) /* uid in an audit row that summarizes several users */
@@ -22,6 +25,7 @@
 struct rest {
 	long uid;
 	int64_t until_ms; /* monotonic time when the user's next request may be read */
+	int64_t hosts_ms; /* monotonic time up to which the user's share of the hosts is used */
 };
 
 /* Counts the similar audit rows of the current minute. */
@@ -53,29 +57,57 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit)
 	return f;
 }
 
-void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms)
+/* Return the user's entry, in which no time is before `now`. */
+static struct rest rest_of(const struct ratelimit *f, enum role role, long uid, int64_t now)
 {
-	int64_t now = clock_mono(f->core->clock), left = ratelimit_wait(f, role, uid);
-	size_t kept = 0;
+	struct rest rest = {.uid = uid};
 
-	if (role == ROLE_OPERATOR || ms <= 0)
+	for (size_t i = 0; role != ROLE_OPERATOR && i < f->rest_count; i++)
+		if (f->rests[i].uid == uid)
+			rest = f->rests[i];
+	rest.until_ms = rest.until_ms > now ? rest.until_ms : now;
+	rest.hosts_ms = rest.hosts_ms > now ? rest.hosts_ms : now;
+	return rest;
+}
+
+void ratelimit_spent(
+	struct ratelimit *f, enum role role, long uid, int64_t server_ms, int64_t hosts_ms)
+{
+	struct rest rest;
+	size_t kept = 0;
+	int64_t now;
+
+	if (!f || role == ROLE_OPERATOR) /* `f` is NULL while the server stops */
 		return;
+	now = clock_mono(f->core->clock);
+	rest = rest_of(f, role, uid, now);
 	for (size_t i = 0; i < f->rest_count; i++)
-		if (f->rests[i].until_ms > now && f->rests[i].uid != uid)
+		if ((f->rests[i].until_ms > now || f->rests[i].hosts_ms > now) &&
+			f->rests[i].uid != uid)
 			f->rests[kept++] = f->rests[i];
 	f->rest_count = kept;
-	*ARR_ADD(f->rests, f->rest_count, f->rest_cap) =
-		(struct rest){.uid = uid, .until_ms = now + left + REST_FACTOR * ms};
+	rest.until_ms += REST_FACTOR * server_ms;
+	rest.hosts_ms += HOSTS_FACTOR * hosts_ms;
+	*ARR_ADD(f->rests, f->rest_count, f->rest_cap) = rest;
 }
 
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid)
 {
 	int64_t now = clock_mono(f->core->clock);
 
-	for (size_t i = 0; role != ROLE_OPERATOR && i < f->rest_count; i++)
-		if (f->rests[i].uid == uid && f->rests[i].until_ms > now)
-			return f->rests[i].until_ms - now;
-	return 0;
+	return rest_of(f, role, uid, now).until_ms - now;
+}
+
+int ratelimit_check_hosts(const struct ratelimit *f, const struct req *r, struct err *e)
+{
+	int64_t now = clock_mono(f->core->clock);
+	int64_t wait = rest_of(f, r->role, r->uid, now).hosts_ms - now - HOSTS_ADVANCE_MS;
+
+	if (wait <= 0)
+		return 0;
+	return err_set(e, ERR_LIMIT,
+		"%s has kept the hosts busy for too long: try again in %" PRId64 " s", r->user,
+		(wait + 999) / 1000);
 }
 
 static int write_sum(struct ratelimit *f, const struct tally *t, struct err *e)

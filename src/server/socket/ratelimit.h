@@ -22,8 +22,13 @@ struct ratelimit *ratelimit_new(struct server_core *core, audit_fn *audit);
 /* Write the pending summary rows to the audit log, and free `f`, which may be NULL. */
 void ratelimit_free(struct ratelimit *f);
 
-/* Charge a user for server time, which delays that user's next request. */
-void ratelimit_spent(struct ratelimit *f, enum role role, long uid, int64_t ms);
+/* Charge a user for server time, which delays that user's next request, and for the time that
+ * hosts have worked. */
+void ratelimit_spent(
+	struct ratelimit *f, enum role role, long uid, int64_t server_ms, int64_t hosts_ms);
+/* Fail with ERR_LIMIT if the sender has used up their share of the hosts' time. */
+int ratelimit_check_hosts(
+	const struct ratelimit *f, const struct req *r, struct err *e) WARN_UNUSED;
 /* Return how long the user's next request must wait; 0 for no delay. */
 int64_t ratelimit_wait(const struct ratelimit *f, enum role role, long uid);
 

@@ -164,19 +164,26 @@ static void end_turn(struct server_conn *c)
 	free_dead_conns(c->server);
 }
 
-/* Log only an error's code, since its message may quote the request's arguments. */
-static void log_request(const struct req *r, const char *outcome)
+void req_charge(const struct req *r, int64_t server_ms, int64_t hosts_ms)
 {
+	ratelimit_spent(r->core->socket->ratelimit, r->role, r->uid, server_ms, hosts_ms);
+}
+
+/* Charge and log a request. `outcome` is no error message, which might quote the arguments. */
+static void end_request(const struct req *r, const char *outcome)
+{
+	long long ms = clock_mono(r->core->clock) - r->received_ms;
+
+	req_charge(r, 0, request_is(r->request, REQ_HOSTS) ? ms : 0);
 	log_line(r->core->log, LOG_LEVEL_DEBUG, "request %s from %s (%s): %s after %lld ms",
-		request_table[r->request].name, r->user, role_name(r->role), outcome,
-		(long long)(clock_mono(r->core->clock) - r->received_ms));
+		request_table[r->request].name, r->user, role_name(r->role), outcome, ms);
 }
 
 void req_answer(struct req *r, struct doc *result)
 {
 	struct server_conn *c = r->conn;
 
-	log_request(r, "answered");
+	end_request(r, "answered");
 	if (c && !c->dead) {
 		size_t before = c->out.len;
 
@@ -200,7 +207,7 @@ void req_fail(struct req *r, const struct err *e)
 {
 	struct server_conn *c = r->conn;
 
-	log_request(r, err_code_name(e->code));
+	end_request(r, err_code_name(e->code));
 	if (c)
 		admit_failed(c->server->ratelimit, r, e);
 	if (c && !c->dead)
@@ -224,12 +231,10 @@ static void on_deferred(void *arg)
 {
 	struct req *r = arg;
 	const struct req sender = *r; /* a copy, since the callback may free the request */
-	const struct clock *clock = r->core->clock;
-	int64_t began = clock_mono(clock);
+	int64_t began = clock_mono(r->core->clock);
 
 	r->deferred(r->deferred_arg);
-	ratelimit_spent(
-		sender.core->socket->ratelimit, sender.role, sender.uid, clock_mono(clock) - began);
+	req_charge(&sender, clock_mono(sender.core->clock) - began, 0);
 }
 
 void req_defer(struct req *r, void (*fn)(void *arg), void *arg)
@@ -374,7 +379,8 @@ static void take_lines(struct server_conn *c)
 			bad_request(c, 0, &e);
 		else
 			handle_line(c, line, n);
-		ratelimit_spent(c->server->ratelimit, c->role, c->uid, clock_mono(clock) - began);
+		ratelimit_spent(
+			c->server->ratelimit, c->role, c->uid, clock_mono(clock) - began, 0);
 	}
 }
 

@@ -188,6 +188,8 @@ void req_progress(struct req *r, struct doc *progress);
 /* Continue request `r` with fn(arg) in a later event loop iteration. The time spent there counts
  * towards the sender's rate limit. Do not answer or defer `r` before `fn` runs. */
 void req_defer(struct req *r, void (*fn)(void *arg), void *arg);
+/* Charge the sender's rate limit for work outside the handler. Only core, role and uid are used. */
+void req_charge(const struct req *r, int64_t server_ms, int64_t hosts_ms);
 
 /* Get a string argument, borrowed from the request. NULL with ERR_INPUT if missing. */
 const char *req_str(const struct req *r, const char *key, struct err *e) WARN_UNUSED;

@@ -9,6 +9,7 @@
 #include "server/state/audit.h"
 #include "config/roles.h"
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -174,6 +175,7 @@ struct review_run {
 	struct target *targets;
 	reviewed_fn *fn;
 	void *arg;
+	int64_t began_ms, read_ms; /* monotonic times before and after the hosts were read, or 0 */
 	bool by_operator;
 	bool trial;	  /* true if the change is not in the store */
 	struct err early; /* an error while starting, which the event loop reports later */
@@ -230,6 +232,18 @@ static void audit_refusal(const struct review_run *v, const struct err *why)
 		log_line(v->core->log, LOG_LEVEL_WARN, "%s: %s", row->p.id, e.msg);
 }
 
+/* Charge the proposer for a review. In a trial, the open request pays for the time of the hosts. */
+static void charge_review(const struct review_run *v)
+{
+	const struct req proposer = {
+		.core = v->core, .uid = v->c.row.proposer_uid, .role = ROLE_AGENT};
+	int64_t now = clock_mono(v->core->clock);
+
+	if (!v->by_operator)
+		req_charge(v->trial ? v->arg : &proposer, v->read_ms ? now - v->read_ms : 0,
+			v->trial ? 0 : now - v->began_ms);
+}
+
 static void end_review(struct review_run *v, const struct err *e)
 {
 	if (e && v->c.row.p.id && !v->trial) {
@@ -237,6 +251,7 @@ static void end_review(struct review_run *v, const struct err *e)
 		if (reload_row(v))
 			store_error(v, e);
 	}
+	charge_review(v);
 	if (v->fn)
 		v->fn(v->arg, e ? NULL : &v->c, e);
 	core_return(v->core);
@@ -275,6 +290,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 	v->targets = targets;
 	if (restart_if_reloaded(v))
 		return;
+	v->read_ms = clock_mono(v->core->clock);
 	if (error || (!v->trial && !reload_row(v))) {
 		end_review(v, error);
 		return;
@@ -341,6 +357,7 @@ void change_review_start(
 	struct err *e = &v->early;
 
 	*v = (struct review_run){.core = core, .by_operator = by_operator, .fn = fn, .arg = arg};
+	v->began_ms = clock_mono(core->clock);
 	core_borrow(core);
 	if (core_check_fleet(core, e) == 0 && change_load(core, id, &v->c, e) == 0 &&
 		check_waiting(core, &v->c.row.p, e) == 0) {

@@ -8,8 +8,10 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -25,6 +27,7 @@
 #include "judge/worker/worker.h"
 #include "io/db/db.h"
 #include "server/server.h"
+#include "server/socket/socket.h"
 #include "store/findings/alert.h"
 #include "store/findings/outbox.h"
 #include "store/findings/silence_scope.h"
@@ -196,6 +199,39 @@ static void assert_said(struct night *n, const char *part)
 {
 	if (!strstr(sent(n, "text"), part))
 		fail_msg("no \"%s\" in:\n%s", part, sent(n, "text"));
+}
+
+/* Send a request, and run the server until it has answered. */
+static const char *answer_to(struct night *n, int fd, const char *request, const char *args)
+{
+	time_t since = time(NULL);
+	char answer[4096] = "";
+
+	dprintf(fd, "{\"id\":1,\"request\":\"%s\",\"args\":%s}\n", request, args);
+	while (read(fd, answer, sizeof answer - 1) <= 0)
+		step(n, since);
+	return text(n, "%s", answer);
+}
+
+static void an_agent_pays_for_the_review_of_its_proposal(void **state)
+{
+	static const char args[] = "{\"proposal\":\"{title: t, reason: r, steps: "
+				   "[{reference: runbooks/a.md, content: a}]}\"}";
+	struct night *n = *state;
+	time_t since = time(NULL);
+	int pair[2];
+
+	show(n, "web", "load", "fine");
+	START(n, "web: tags: [linux]");
+	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, pair), 0);
+	socket_adopt(n->core->socket, pair[0], ROLE_AGENT, 1000, "luna");
+	assert_non_null(strstr(answer_to(n, pair[1], "propose", args), "P-1"));
+	/* The review goes on after the answer. */
+	n->now += 16 * 60000;
+	while (n->core->borrows)
+		step(n, since);
+	assert_non_null(strstr(answer_to(n, pair[1], "propose", args), "try again in 240 s"));
+	close(pair[1]);
 }
 
 static void a_lively_night(void **state)
@@ -616,6 +652,7 @@ int main(int argc, char **argv)
 #define T(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 	const struct CMUnitTest tests[] = {
 		T(a_lively_night),
+		T(an_agent_pays_for_the_review_of_its_proposal),
 		T(the_shipped_checks_raise_the_emergencies),
 		T(a_sweep_from_cron_is_enough),
 		T(a_silence_ends_with_its_reason),

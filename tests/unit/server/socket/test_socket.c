@@ -464,6 +464,38 @@ static void deferred_work_adds_to_the_wait(void **state)
 	close(heavy);
 }
 
+static void an_agent_has_a_share_of_the_hosts(void **state)
+{
+	static const char *const limited[] = {"sweep", "check-run", "logs", "inspect", "propose"};
+	struct fixture *f = *state;
+	int agent = join(f, ROLE_AGENT), person = join(f, ROLE_OPERATOR);
+
+	handlers[REQUEST_INSPECT] = keep;
+	say(agent, "{\"id\":1,\"request\":\"inspect\"}\n");
+	turn(f);
+	/* Hanging up does not avoid the charge. */
+	close(agent);
+	turn(f);
+	f->ms += 16 * 60000;
+	req_answer(kept, NULL);
+	agent = join(f, ROLE_AGENT);
+	for (size_t i = 0; i < sizeof limited / sizeof *limited; i++) {
+		CLEANUP_FREE char *line = xasprintf("{\"id\":2,\"request\":\"%s\"}\n", limited[i]);
+
+		say(agent, line);
+		expect(f, agent, "try again in 240 s");
+	}
+	say(agent, "{\"id\":3,\"request\":\"withdraw\"}\n");
+	expect(f, agent, "\"ok\":true");
+	say(person, "{\"id\":1,\"request\":\"sweep\"}\n");
+	expect(f, person, "\"ok\":true");
+	f->ms += 240000;
+	say(agent, "{\"id\":4,\"request\":\"sweep\"}\n");
+	expect(f, agent, "\"ok\":true");
+	close(agent);
+	close(person);
+}
+
 /* ---- real connections ---- */
 
 static void one_uid_has_few_connections(void **state)
@@ -476,7 +508,7 @@ static void one_uid_has_few_connections(void **state)
 	socket_server_free(f->server);
 	assert_int_equal(sock_listen(&listener, path, 0600, &e), 0);
 	f->core.on_demand = true; /* this uid is an operator then */
-	f->server = socket_server_new(&(struct socket_spec){
+	f->core.socket = f->server = socket_server_new(&(struct socket_spec){
 		.core = &f->core, .dispatch = dispatch, .listen_fd = listener, .audit = audit});
 	for (int i = 0; i <= last; i++) {
 		assert_int_equal(sock_connect(&fds[i], path, &e), 0);
@@ -759,6 +791,7 @@ int main(void)
 		TEST(an_operator_does_not_queue_behind_a_flood),
 		TEST(a_heavy_user_waits_and_nobody_else),
 		TEST(deferred_work_adds_to_the_wait),
+		TEST(an_agent_has_a_share_of_the_hosts),
 		TEST(one_uid_has_few_connections),
 		TEST(garbage_ends_its_connection_only),
 		TEST(a_wrong_request_is_told_and_forgiven),
