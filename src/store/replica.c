@@ -20,7 +20,8 @@
 #define WHAT "the readers' replica of the store"
 #define PREFIX "readers-"
 #define REPLACE_MS 10000 /* minimum interval between full copies of the store */
-/* Maximum bytes of the replica's -wal file, which grows if a reader never ends a transaction. */
+/* The replica's -wal file grows if a reader never ends a transaction. It may have this many bytes
+ * more than the quarter of the replica's size that is normal. */
 #define WAL_MAX ((off_t)64 << 20)
 
 struct replica {
@@ -199,9 +200,10 @@ bool replica_checkpoint(struct replica *c, bool idle)
 static void check_wal(struct replica *c)
 {
 	CLEANUP_FREE char *wal = xasprintf("%s-wal", c->path);
-	struct stat st;
+	struct stat st, whole;
 
-	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX) {
+	if (stat(wal, &st) == 0 && st.st_size > WAL_MAX && stat(c->path, &whole) == 0 &&
+		st.st_size > WAL_MAX + whole.st_size / 4) {
 		err_set(&c->why, ERR_BUSY,
 			"an open read transaction keeps the write-ahead log of %s from shrinking: "
 			"%s",

@@ -19,9 +19,13 @@
 #include "io/db/handle.h"
 
 #define BUSY_WAIT_MS 1500 /* how long a statement waits for a lock; blocks the event loop */
-/* WAL size in pages at which a checkpoint is due. A high value means fewer disk writes. */
-#define WAL_DUE_PAGES 6000
-#define WAL_MAX_PAGES 9000 /* WAL size in pages that forces a checkpoint even when busy */
+/*
+ * A checkpoint is due when the WAL has a quarter of the database's size, within these limits. Each
+ * sweep changes the same pages, and a checkpoint writes them once, so it should cover many sweeps.
+ */
+#define WAL_MIN_PAGES 6000
+#define WAL_MAX_PAGES 80000
+#define WAL_LATE_PAGES 3000 /* further pages that force a checkpoint even when busy */
 /* The -wal file is truncated to this size after a checkpoint. */
 #define WAL_PRAGMA "PRAGMA journal_size_limit=8388608;"
 /* Use small pages, since most commits change only a few bytes of each page. */
@@ -133,8 +137,18 @@ int db_script(struct db *d, const char *sql, struct err *e)
 /* Checkpoint the WAL. If that fails or a reader blocks it, the next commit makes it due again. */
 static void checkpoint(struct db *d)
 {
-	d->wal_pages = 0;
+	d->wal_excess = 0;
 	sqlite3_wal_checkpoint(d->handle, NULL);
+}
+
+static int wal_due_pages(const struct db *d)
+{
+	struct stat st;
+	off_t pages = stat(d->path, &st) == 0 ? st.st_size / 1024 / 4 : 0;
+
+	return pages < WAL_MIN_PAGES   ? WAL_MIN_PAGES
+	       : pages > WAL_MAX_PAGES ? WAL_MAX_PAGES
+				       : (int)pages;
 }
 
 static int on_wal(void *arg, sqlite3 *handle, const char *name, int pages)
@@ -143,15 +157,15 @@ static int on_wal(void *arg, sqlite3 *handle, const char *name, int pages)
 
 	(void)handle;
 	(void)name;
-	d->wal_pages = pages;
-	if (pages >= WAL_MAX_PAGES)
+	d->wal_excess = pages - wal_due_pages(d);
+	if (d->wal_excess >= WAL_LATE_PAGES)
 		checkpoint(d);
 	return SQLITE_OK;
 }
 
 bool db_checkpoint_if_due(struct db *d, bool idle)
 {
-	if (d->wal_pages < WAL_DUE_PAGES)
+	if (d->wal_excess <= 0)
 		return false;
 	if (idle)
 		checkpoint(d);

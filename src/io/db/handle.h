@@ -15,7 +15,7 @@ struct db {
 	enum db_mode mode;
 	dev_t dev;
 	ino_t ino;
-	int wal_pages; /* size of the WAL after the last commit; 0 after a checkpoint */
+	int wal_excess; /* pages by which the WAL is too large; positive if a checkpoint is due */
 	struct db_rows **cache;
 	size_t cache_count, cache_cap;
 };
