@@ -58,6 +58,11 @@ int write_count(struct store *s, const char *counter, int64_t *out, struct err *
 /* Like store_set, but within a write that has already begun. */
 int write_value(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 
+/* ---- changes/audit.c ---- */
+
+/* Delete up to `limit` expired rows from the start of the audit log. */
+int write_audit_pruned(struct store *s, int64_t now_ms, int limit, struct err *e) WARN_UNUSED;
+
 /* ---- findings/: finding.c, sample.c, series.c, transition.c ---- */
 
 /* Maximum age and number of the stored state changes of findings. */

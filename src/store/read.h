@@ -117,7 +117,7 @@ int reader_audit_restart(
 	struct reader *r, struct audit_row **out, size_t *n, struct err *e) WARN_UNUSED;
 /*
  * Recompute the audit chain. ERR_CONFLICT names the first row that does not match. Else sets the
- * number of rows and the last hash (caller frees).
+ * number of rows, including the expired ones, and the last hash (caller frees).
  */
 int reader_audit_verify(struct reader *r, int64_t *rows, char **head, struct err *e) WARN_UNUSED;
 /*

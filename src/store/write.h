@@ -192,8 +192,8 @@ int store_audit(struct store *s, struct audit_row *r, struct err *e) WARN_UNUSED
 /* Return the hash of the last audit row, or "" if there is none. Caller frees. */
 char *store_audit_head(struct store *s);
 
-/* Delete old transitions, sweeps, series and finished proposals, but never audit rows. One call
- * deletes a limited number of rows; call once an hour. */
+/* Delete old transitions, sweeps, series, finished proposals and audit rows. Call this often: it
+ * works at most once an hour, and then deletes a limited number of rows. */
 int store_prune(struct store *s, struct err *e) WARN_UNUSED;
 
 #endif

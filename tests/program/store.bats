@@ -100,6 +100,17 @@ setup()
 	refused 5 "an older store was restored" "$opsdeck" server audit verify
 }
 
+@test "recent audit rows cannot pass for expired ones" {
+	sweep
+	sweep
+	stop
+	python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' "$state/store.db" "
+		INSERT INTO meta SELECT 'audit_base', hash FROM audit WHERE seq=1;
+		INSERT INTO counter VALUES('audit_base', 1);
+		DELETE FROM audit WHERE seq=1"
+	refused 5 "before they were two years old" "$opsdeck" server audit verify
+}
+
 @test "a freeze survives the loss of the store" {
 	"$opsdeck" freeze -m "the rack is moving" >/dev/null
 	git gc -q --prune=now

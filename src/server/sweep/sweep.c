@@ -29,7 +29,6 @@
 
 #define FIRST_MS 300	/* delay of the first sweep, so that an early request can share the sweep */
 #define PROGRESS_MS 250 /* minimum interval between two writes of the sweep's progress */
-#define PRUNE_MS 3600000
 
 /* A request that waits for a sweep. */
 struct waiter {
@@ -53,8 +52,7 @@ struct sweep {
 	int64_t started_ms, ended_ms; /* monotonic start and end times of the sweep */
 	struct waiters joined;	      /* requests that the running sweep will answer */
 	struct waiters queue;	      /* requests that wait for the next sweep */
-	int64_t pruned_ms;
-	int64_t next_ms;     /* monotonic time when the sweep timer fires */
+	int64_t next_ms;	      /* monotonic time when the sweep timer fires */
 	int64_t watching_ms; /* monotonic time when the schedule was made, or last paused */
 	void (*on_end)(struct server_core *core, bool current);
 	bool outdated; /* true if another commit was accepted since this sweep started */
@@ -449,11 +447,8 @@ static void tick(void *arg)
 	struct err e;
 
 	s->timer = NULL;
-	if (now - s->pruned_ms >= PRUNE_MS) {
-		s->pruned_ms = now;
-		if (store_prune(s->core->store, &e))
-			log_store(s, &e);
-	}
+	if (store_prune(s->core->store, &e))
+		log_store(s, &e);
 	if (!s->core->estate)
 		return;
 	s->late = true;
@@ -523,7 +518,6 @@ struct sweep *sweep_new(struct server_core *core)
 	struct sweep *s = xcalloc(1, sizeof *s);
 
 	s->core = core;
-	s->pruned_ms = clock_mono(core->clock);
 	return s;
 }
 

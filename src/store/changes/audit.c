@@ -3,6 +3,7 @@
 #include "store/changes/audit.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -68,6 +69,29 @@ int store_audit(struct store *s, struct audit_row *r, struct err *e)
 	if (write_begin(s, e) != 0)
 		return -1;
 	return write_end(s, append_row(s, r, e), e);
+}
+
+int write_audit_pruned(struct store *s, int64_t now_ms, int limit, struct err *e)
+{
+	CLEANUP_FREE char *hash = NULL;
+	int64_t base;
+
+	/* Find the first row that must stay. The expired row before it stays too. */
+	if (db_one_int(&base, 0, s->db,
+		    "SELECT seq - 2 FROM audit WHERE at_ms>=? OR seq>(SELECT max(seq) FROM audit)-?"
+		    " OR seq>(SELECT min(seq) FROM audit)+? ORDER BY seq LIMIT 1",
+		    DB_ARGS(db_int(now_ms - AUDIT_KEEP_MS), db_int(AUDIT_KEEP_ROWS), db_int(limit)),
+		    e) != 0 ||
+		db_one_text(&hash, s->db, "SELECT hash FROM audit WHERE seq=?",
+			DB_ARGS(db_int(base)), e) != 0)
+		return -1;
+	if (hash == NULL)
+		return 0;
+	if (write_value(s, "audit_base", hash, e) != 0 ||
+		db_run(s->db, "REPLACE INTO counter VALUES('audit_base', ?)", DB_ARGS(db_int(base)),
+			e) != 0)
+		return -1;
+	return db_run(s->db, "DELETE FROM audit WHERE seq<=?", DB_ARGS(db_int(base)), e);
 }
 
 static void row_audit(struct db_rows *q, struct audit_row *out)
@@ -168,8 +192,15 @@ static int check_rows(struct db *d, int64_t *rows, char prev[SHA256_HEX], struct
 {
 	struct db_rows *q;
 	struct audit_row *r;
+	CLEANUP_FREE char *base = NULL;
 	int rc = 0;
 
+	if (db_one_int(rows, 0, d, "SELECT n FROM counter WHERE name='audit_base'", DB_NONE, e) !=
+			0 ||
+		db_one_text(&base, d, "SELECT value FROM meta WHERE name='audit_base'", DB_NONE,
+			e) != 0)
+		return -1;
+	snprintf(prev, SHA256_HEX, "%s", base != NULL ? base : "");
 	q = query_rows(d, 0, -1, e);
 	while (db_next(q, e)) {
 		r = xcalloc(1, sizeof *r);

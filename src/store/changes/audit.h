@@ -9,6 +9,9 @@
  * missing TEXT is null. `seq` counts from 1 without a gap. The number of rows and the last hash are
  * also kept outside of the table (counter "audit", meta "audit_head"), to detect a cut tail.
  * Commits carry the last hash too, to detect that somebody restored an older store.
+ *
+ * Old rows are deleted from the start. The number and hash of the last deleted row are kept
+ * (counter and meta "audit_base"). One expired row stays, as proof that nothing newer is missing.
  */
 #ifndef OPSDECK_STORE_CHANGES_AUDIT_H
 #define OPSDECK_STORE_CHANGES_AUDIT_H
@@ -16,6 +19,10 @@
 #include "base/hash.h"
 
 struct audit_row;
+
+/* A row expires when it has this age, and is not among that many newest rows. */
+#define AUDIT_KEEP_MS ((int64_t)730 * 86400 * 1000)
+#define AUDIT_KEEP_ROWS 10000
 
 /*
  * Request names of the audit rows that record a lost or restored store. The column `subject` holds

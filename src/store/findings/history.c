@@ -1,5 +1,7 @@
 #include "config.h"
 
+#include <stdlib.h>
+
 #include "base/buf.h"
 #include "base/clock.h"
 #include "store/internal.h"
@@ -28,23 +30,46 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 
 #define DAY_MS ((int64_t)86400 * 1000)
 #define PRUNE_MAX 20000 /* maximum rows deleted per call, since the server is blocked meanwhile */
+#define PRUNE_EVERY_MS 3600000
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)
 #define PROPOSALS_MIN 500	/* number of newest proposals that are kept regardless of age */
 #define SERIES_MS (90 * DAY_MS) /* retention of a metric after its last value */
 
-/* Run a DELETE on the rows of old, finished proposals. `delete` is the statement up to "IN". */
+/* Run a DELETE on the rows of old, finished proposals, unless git still lacks their record.
+ * `delete` is the statement up to "IN". */
 static int delete_proposals(struct store *s, const char *delete, int64_t now, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf sql = {0};
 
-	buf_addf(&sql, "%s IN (SELECT n FROM proposal WHERE state IN (''", delete);
+	buf_addf(&sql, "%s IN (SELECT n FROM proposal WHERE (0", delete);
 	for (int i = 0; i < PROPOSAL_STATE_COUNT; i++)
 		if (proposal_state_is_final(i))
-			buf_addf(&sql, ",'%s'", proposal_state_name(i));
+			buf_addf(&sql, " OR state='%s'%s", proposal_state_name(i),
+				proposal_state_needs_record(i) ? " AND commit_id<>''" : "");
 	buf_adds(&sql, ") AND moved_ms<? AND n<=(SELECT max(n) FROM proposal)-?)");
 	return db_run(
 		s->db, sql.data, DB_ARGS(db_int(now - PROPOSALS_MS), db_int(PROPOSALS_MIN)), e);
+}
+
+/* Delete what refers to a host or proposal that no longer exists. */
+static int delete_orphans(struct store *s, struct err *e)
+{
+	static const char *const sql[] = {
+		"DELETE FROM answer WHERE host NOT IN (SELECT name FROM host)",
+		"DELETE FROM expected WHERE host NOT IN (SELECT name FROM host)",
+		("DELETE FROM meta WHERE name GLOB 'halted P-*'"
+		 " AND name NOT IN (SELECT 'halted P-' || n FROM proposal)"),
+		("DELETE FROM meta WHERE name GLOB 'offers-budget *'"
+		 " AND name NOT IN (SELECT 'offers-budget ' || name FROM host)"),
+		("DELETE FROM meta WHERE name GLOB 'offers *' AND substr(name, 8,"
+		 " instr(substr(name, 8), ' ') - 1) NOT IN (SELECT name FROM host)"),
+	};
+
+	for (size_t i = 0; i < sizeof sql / sizeof *sql; i++)
+		if (db_run(s->db, sql[i], DB_NONE, e) != 0)
+			return -1;
+	return 0;
 }
 
 /* Delete old history, but keep the newest state change, so that SQLite does not reuse the id. */
@@ -68,14 +93,24 @@ static int prune(struct store *s, int64_t now, struct err *e)
 		delete_proposals(s, "DELETE FROM auto_grant WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM proposal_text WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM topic WHERE proposal", now, e) != 0 ||
-		delete_proposals(s, "DELETE FROM step_run WHERE proposal", now, e) != 0)
+		delete_proposals(s, "DELETE FROM step_run WHERE proposal", now, e) != 0 ||
+		delete_proposals(s, "DELETE FROM proposal WHERE n", now, e) != 0 ||
+		delete_orphans(s, e) != 0 || write_audit_pruned(s, now, PRUNE_MAX, e) != 0)
 		return -1;
-	return delete_proposals(s, "DELETE FROM proposal WHERE n", now, e);
+	return db_run(s->db, "UPDATE counter SET n=? WHERE name='pruned'", DB_ARGS(db_int(now)), e);
 }
 
 int store_prune(struct store *s, struct err *e)
 {
+	int64_t now = clock_wall(s->clock), last;
+
+	/* The time is in the store, because a server that runs on demand seldom lives an hour. */
+	if (db_one_int(&last, 0, s->db, "SELECT n FROM counter WHERE name='pruned'", DB_NONE, e) !=
+		0)
+		return -1;
+	if (llabs(now - last) < PRUNE_EVERY_MS)
+		return 0;
 	if (write_begin(s, e) != 0)
 		return -1;
-	return write_end(s, prune(s, clock_wall(s->clock), e), e);
+	return write_end(s, prune(s, now, e), e);
 }

@@ -1228,6 +1228,20 @@ static void a_checkpoint_waits_for_a_round_without_a_commit(void **state)
 	}
 }
 
+static void a_large_store_has_fewer_checkpoints(void **state)
+{
+	enum { BYTES = 7 << 20 };
+	struct place *p = *state;
+	CLEANUP_FREE char *path = path_join(p->dir, "store.db"), *text = xcalloc(BYTES + 1, 1);
+
+	memset(text, 'x', BYTES);
+	assert_int_equal(truncate(path, 7 * BYTES), 0);
+	OK(p, store_set(p->s, "first", text, &p->e));
+	assert_false(store_checkpoint_due(p->s));
+	OK(p, store_set(p->s, "second", text, &p->e));
+	assert_true(store_checkpoint_due(p->s));
+}
+
 static void assert_range(struct place *p, double low, double high, double last)
 {
 	double lowest = INFINITY, highest = -INFINITY;
@@ -1385,6 +1399,36 @@ static void texts_come_and_go_with_their_proposal(void **state)
 	proposal_row_finish(&r);
 }
 
+static void a_short_lived_server_prunes_what_is_not_needed(void **state)
+{
+	static const char *const keys[][2] = {{"halted P-1", "halted P-2"},
+		{"offers web1 updates", "offers web updates"},
+		{"offers-budget web1", "offers-budget web"}};
+	struct place *p = *state;
+	CLEANUP(proposal_row_finish) struct proposal_row r = example();
+	CLEANUP_FREE char *path = path_join(p->dir, "store.db");
+	struct db *d;
+
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	OK(p, store_reserve_proposal_ids(p->s, 1000, &p->e));
+	free(TAKE(r.p.id));
+	OK(p, store_put_proposal(p->s, &r, &p->e));
+	for (size_t i = 0; i < 3; i++) {
+		OK(p, store_set(p->s, keys[i][0], "needed", &p->e));
+		OK(p, store_set(p->s, keys[i][1], "orphan", &p->e));
+	}
+	store_close(p->s);
+	/* The change has ended, but its record is not committed yet. */
+	OK(p, db_open(&d, path, DB_WRITE, "the store", &p->e));
+	OK(p, db_script(d, "UPDATE proposal SET state='rolled-back'", &p->e));
+	db_close(d);
+	p->now += (int64_t)1000 * 86400 * 1000;
+	OK(p, store_open(&p->s, p->dir, &p->clock, &p->e));
+	OK(p, store_prune(p->s, &p->e));
+	assert_int_equal(rows_of(p, "SELECT count(*) FROM meta WHERE value='needed'"), 3);
+	assert_int_equal(rows_of(p, "SELECT count(*) FROM meta WHERE value='orphan'"), 0);
+}
+
 #define STORE_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int main(void)
@@ -1396,6 +1440,8 @@ int main(void)
 		STORE_TEST(a_group_that_is_rolled_back_leaves_nothing),
 		STORE_TEST(metrics_are_kept_in_bounded_room),
 		STORE_TEST(a_checkpoint_waits_for_a_round_without_a_commit),
+		STORE_TEST(a_large_store_has_fewer_checkpoints),
+		STORE_TEST(a_short_lived_server_prunes_what_is_not_needed),
 		STORE_TEST(after_a_pause_hosts_are_folded_a_few_at_a_time),
 		STORE_TEST(no_minute_is_lost_on_its_way_into_the_hours),
 		STORE_TEST(a_check_that_comes_back_has_no_past),

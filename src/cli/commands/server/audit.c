@@ -101,7 +101,8 @@ struct tally {
 	struct audit_row *restart; /* audit row that records a lost or restored store; or NULL */
 	size_t restart_count;
 	bool before; /* true if the remaining commits predate the store's loss or restore */
-	int64_t matched, lost; /* numbers of commits whose audit row was found, or lost */
+	int64_t matched, lost;	   /* numbers of commits whose audit row was found, or lost */
+	int64_t expired, start_ms; /* the number of deleted rows, and the time of the next row */
 };
 
 static void tally_finish(struct tally *t)
@@ -122,6 +123,8 @@ static int check_commit(
 		return 0;
 	if (reader_audit_find(r, head, &seq, e))
 		return -1;
+	if (!seq && t->expired && row->at_ms <= t->start_ms)
+		return 0;
 	/* git timestamps are rounded down to whole seconds. */
 	excused = t->before || (t->restart && row->at_ms + 1000 <= t->restart->at_ms);
 	if (!seq && !excused)
@@ -130,6 +133,26 @@ static int check_commit(
 			"were cut off, or an older store was restored",
 			row->id);
 	++*(seq ? &t->matched : &t->lost);
+	return 0;
+}
+
+/* If the first of the log's `rows` are gone, check that they were old enough to expire. */
+static int check_start(struct tally *t, struct reader *r, int64_t rows, struct err *e)
+{
+	struct audit_row *first;
+	size_t n;
+
+	if (reader_audit(r, 0, 1, &first, &n, e))
+		return -1;
+	t->expired = n ? first->seq - 1 : rows;
+	t->start_ms = n ? first->at_ms : INT64_MAX;
+	audit_rows_free(first, n);
+	if (t->expired && t->start_ms > clock_wall(clock_system()) - AUDIT_KEEP_MS)
+		return err_set(e, ERR_CONFLICT,
+			"audit: the rows up to %" PRId64
+			" were deleted before they were two years old: "
+			"the audit log was tampered with, or the clock was wrong",
+			t->expired);
 	return 0;
 }
 
@@ -169,8 +192,9 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 	int64_t rows = 0;
 
 	if (cmd_reader(c, &r, e) || reader_audit_verify(r, &rows, &head, e) ||
-		check_commits(&t, r, e))
+		check_start(&t, r, rows, e) || check_commits(&t, r, e))
 		return -1;
+	rows -= t.expired;
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = doc_new_map();
 

@@ -410,7 +410,13 @@ static void note_later_changes(struct revert *u)
 static int load_committed(struct revert *u, const char *id, struct err *e)
 {
 	if (change_load(u->core, id, &u->c, e))
-		return -1;
+		return e->code != ERR_MISSING
+			       ? -1
+			       : err_set(e, ERR_MISSING,
+					 "there is no proposal %.20s; if it is over a year old, "
+					 "read its record in "
+					 "the ops repo, and propose the steps that revert it",
+					 id);
 	if (u->c.row.p.state != PROPOSAL_COMMITTED || !u->c.row.p.commit)
 		return err_set(e, ERR_INPUT,
 			"the proposal is %s; only a change that is done can be reverted",

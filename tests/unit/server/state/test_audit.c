@@ -259,11 +259,42 @@ static void a_row_that_is_undone_leaves_no_gap(void **state)
 	free(head);
 }
 
+/* Prune after `ms`, verify the chain, and return the number of its first row. */
+static int64_t first_row_after(struct place *p, int64_t ms)
+{
+	CLEANUP_FREE char *head = NULL;
+	struct audit_row *first;
+	int64_t seq;
+	size_t n;
+
+	p->now += ms;
+	OK(p, store_prune(p->s, &p->e));
+	OK(p, reader_audit_verify(p->r, &seq, &head, &p->e));
+	OK(p, reader_audit(p->r, 0, 1, &first, &n, &p->e));
+	seq = first->seq;
+	audit_rows_free(first, n);
+	return seq;
+}
+
+static void only_old_rows_expire(void **state)
+{
+	struct place *p = *state;
+
+	assert_int_equal(first_row_after(p, 2 * AUDIT_KEEP_MS), 1);
+	OK(p, store_begin(p->s, &p->e));
+	for (int i = 0; i < AUDIT_KEEP_ROWS + 10; i++)
+		add_row(p, "P-2");
+	OK(p, store_commit(p->s, &p->e));
+	assert_int_equal(first_row_after(p, AUDIT_KEEP_MS / 2), ROWS);
+	assert_int_equal(first_row_after(p, AUDIT_KEEP_MS), ROWS + 10);
+}
+
 #define AUDIT_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		AUDIT_TEST(only_old_rows_expire),
 		AUDIT_TEST(a_long_subject_is_cut),
 		AUDIT_TEST(a_chain_that_was_left_alone_fits),
 		cmocka_unit_test(every_type_of_tampering_shows),
