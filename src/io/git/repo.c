@@ -170,6 +170,18 @@ void repo_close(struct repo *r)
 	free(r);
 }
 
+void repo_reopen(struct repo *r)
+{
+	struct repo *fresh;
+	git_repository *old = r->git;
+
+	if (repo_open(&fresh, r->path, NULL) != 0)
+		return;
+	r->git = fresh->git;
+	fresh->git = old;
+	repo_close(fresh);
+}
+
 bool repo_is_at(const char *path)
 {
 	CLEANUP_FREE char *dot = path_join(path, ".git"), *head = path_join(path, "HEAD");

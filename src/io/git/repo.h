@@ -44,6 +44,9 @@ struct repo_change {
  * belongs to the current user or to root. */
 int repo_open(struct repo **out, const char *path, struct err *e) WARN_UNUSED;
 void repo_close(struct repo *r);
+/* Free the cached objects and close the packs, if possible. libgit2 holds even deleted packs open.
+ */
+void repo_reopen(struct repo *r);
 
 /* Create a repository at `path` on branch main, or open the existing one. If there is no commit
  * yet, commit `files`; a file that already exists in the work tree is committed as it is.

@@ -24,6 +24,8 @@
 #define PUSH_MS 60000
 #define FAILED_MS 60000	     /* delay before a failed fetch is retried */
 #define EVERY_MS (5 * 60000) /* interval between background fetches */
+#define PACK_MS 3600000
+#define PACK_EVERY_MS (24 * 3600000)
 
 struct fetch_waiter {
 	remote_fn *fn;
@@ -38,7 +40,9 @@ struct remote {
 	struct fetch_waiter *waiters; /* callbacks to run when the fetch ends */
 	size_t waiter_count, waiter_cap;
 	bool fetched, failed;
-	int64_t fetched_ms; /* monotonic time when the last fetch ended */
+	int64_t fetched_ms;   /* monotonic time when the last fetch ended */
+	struct child *packer; /* the running git gc, or NULL */
+	int64_t pack_ms;      /* monotonic time when git gc is due */
 };
 
 /* Kill git without calling the waiting callbacks. */
@@ -47,6 +51,7 @@ static void remote_finish(void *state)
 	struct remote *m = state;
 
 	child_kill(m->child);
+	child_kill(m->packer);
 	free(m->waiters);
 	free(m->name);
 	free(m->branch);
@@ -278,6 +283,33 @@ void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, v
 		end_fetch(m, e.msg);
 }
 
+static void on_packed(void *arg, struct child_result *r)
+{
+	struct remote *m = arg;
+
+	m->packer = NULL;
+	repo_reopen(m->core->repo);
+	if (r->exit_status)
+		log_line(m->core->log, LOG_LEVEL_WARN, "git gc failed: %s",
+			r->timed_out ? "it took too long" : buf_str(&r->err));
+}
+
+/* libgit2 never packs the objects that it writes. Leave refs and reflogs alone, because a lock on
+ * them would make a commit fail. */
+static void start_packing(struct remote *m)
+{
+	const char *const argv[] = {GIT, "-C", m->core->paths.repo, "-c",
+		"core.hooksPath=/dev/null", "-c", "gc.autoDetach=false", "-c", "gc.packRefs=false",
+		"-c", "gc.reflogExpire=never", "-c", "gc.reflogExpireUnreachable=never", "gc",
+		"--auto", "--quiet", NULL};
+	const struct child_spec spec = {.argv = argv, .err_max = 1024, .deadline_ms = PACK_MS};
+	struct err e;
+
+	m->pack_ms = clock_mono(m->core->clock) + PACK_EVERY_MS;
+	if (child_start(&m->packer, m->core->loop, &spec, on_packed, m, &e))
+		log_line(m->core->log, LOG_LEVEL_WARN, "%s", e.msg);
+}
+
 void remote_upkeep(struct server_core *core)
 {
 	struct remote *m = remote_of(core);
@@ -285,4 +317,7 @@ void remote_upkeep(struct server_core *core)
 
 	if (!m->fetched || unpushed || clock_mono(core->clock) - m->fetched_ms >= EVERY_MS)
 		remote_fetch(core, 0, NULL, NULL);
+	/* A server that runs on demand works in the user's clone, which their own git packs. */
+	if (!core->on_demand && !m->packer && clock_mono(core->clock) >= m->pack_ms)
+		start_packing(m);
 }

@@ -18,7 +18,7 @@ typedef void remote_fn(void *arg);
 void remote_fetch(struct server_core *core, int64_t max_age_ms, remote_fn *fn, void *arg);
 /* Push the accepted commit, if the remote lacks it. */
 void remote_push(struct server_core *core);
-/* Fetch periodically, and retry a failed push. Call every minute. */
+/* Fetch periodically, retry a failed push, and run git gc daily. Call every minute. */
 void remote_upkeep(struct server_core *core);
 
 #endif
