@@ -16,10 +16,15 @@ apt() {
 with_missing='-o Dpkg::Options::=--force-confmiss'
 
 daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
+archives=/var/cache/apt/archives
 
-# Run apt, and print the end of its output only if it fails.
+# Run apt, and print the end of its output only if it fails. After a success, apt removes the files that
+# it has downloaded, but not those that need_files has.
 run_apt() {
-	if apt "$@" >"$dir/apt" 2>&1; then
+	if apt -o APT::Keep-Downloaded-Packages=false "$@" >"$dir/apt" 2>&1; then
+		if [ -s "$dir/downloaded" ]; then
+			xargs -d '\n' rm -f -- <"$dir/downloaded" || true
+		fi
 		return 0
 	fi
 	echo "apt failed: $(grep -m 1 '^E: ' "$dir/apt")"
@@ -166,13 +171,21 @@ simulate_offer() {
 	echo "$moves"
 }
 
+# Print the files in apt's cache that have the new versions of the simulation.
+cached_files() {
+	find $archives/ -maxdepth 1 -type f -name '*.deb' ! -name '*[[:cntrl:]]*' 2>/dev/null |
+		grep -F "$(old simulation | awk '{ sub(/:.*/, "", $1); gsub(/:/, "%3a", $3); print "/" $1 "_" $3 "_" }')" || true
+}
+
 # need_files SIMULATION: refuse if the lists name a file that the archive no longer has. What has not
 # arrived within the time of this phase is left to `apply`.
 need_files() {
 	local state
 	state=$(echo "$1" | sed 's/^/simulation /')
+	cached_files >"$dir/cached"
 	# shellcheck disable=SC2046 # a list of words
 	timeout 60 apt-get -qy --download-only install $(exact 3) >"$dir/apt" 2>&1 || true
+	cached_files | grep -vxFf "$dir/cached" >"$dir/downloaded" || true
 	if grep -q '^E: Failed to fetch' "$dir/apt"; then
 		refuse "the reviewed versions cannot be downloaded: refresh the package lists"
 	fi

@@ -102,7 +102,10 @@ say "an update that appears after the review is not installed"
 review "$id"
 list_only '[1-3]'
 site=$(pids site) others=$(pids barred lxcfs job)
+cached=$(on web1 ls /var/cache/apt/archives)
+holds "$cached" lab-web_1_all.deb "what somebody else has downloaded"
 ends_as committed "an unrelated update"
+same "$(on web1 ls /var/cache/apt/archives)" "$cached" "apt's cache"
 same "$(versions lab-held lab-late lab-skip lab-web postgresql)" '1 1 1 2 1' "the versions"
 holds "$(on web1 cat /var/log/apt/history.log)" ' --no-remove ' "the arguments of apt"
 [ "$(pids site)" != "$site" ] || fail "the service was not restarted"
