@@ -289,13 +289,22 @@ _/etc/systemd/system/opsdeck-boot.service_
 
 _/var/lib/opsdeck-host/jobs/JOB_
 	The _log_ of a job, and a directory for each step with its output. For a file step,
-	_old_ is the file that was replaced. After 30 days, only the log is kept. Once the
-	jobs take 256 MiB, new ones need a permit.
+	_old_ is the file that was replaced. After 30 days, only the log is kept, and after a year,
+	only a line in _/var/lib/opsdeck-host/ended_, so that the job can never run again. A job stays
+	whole if it was neither kept nor undone, or if its rollback has set a file aside as _found_.
+	Once the jobs take 256 MiB, new ones need a permit.
 
 _/var/lib/opsdeck-host/copies_
 	The contents that files had when they were adopted, and before and after each change,
-	up to 1 MiB each. Private files are restored from here. Nothing removes them. They
-	count towards the 256 MiB, and adoptions add none beyond 64 MiB.
+	up to 1 MiB each. Private files are restored from here. They count towards the 256 MiB,
+	and adoptions add none beyond 64 MiB. A copy is removed a year after a change has replaced it,
+	if the review showed all lines that were lost, and they had no secret. Other copies stay.
+
+_/var/lib/opsdeck-host/images_, _/var/lib/opsdeck-host/replaced_
+	The Docker images that steps have pulled, and the images and copies that will expire. Such an
+	image is removed 14 days after a compose step has replaced it, or was rolled back. It stays if a
+	container or an unresolved job has it, or if you have given it a tag of your own. A later revert
+	needs the registry. Images that you have pulled or built are never removed.
 
 _/etc/pve/priv/opsdeck-snapshots_
 	A record of each snapshot that a guest step has taken. At most once an hour, a job or

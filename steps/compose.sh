@@ -52,6 +52,11 @@ containers() {
 	each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"
 }
 
+# Reduce the output of `containers` to the IDs of the images.
+image_ids() {
+	sed -n 's/.* sha256:\([0-9a-f]*\)$/\1/p'
+}
+
 # pick 'SERVICE...': filter the output of `containers` by service. An empty list selects all.
 pick() {
 	awk -v names="$1" 'names == "" || index(" " names " ", " " $1 " ")'
@@ -617,10 +622,14 @@ do_show() {
 }
 
 do_save() {
+	local id
 	[ "$verb" != discard ] || return 0
 	present_mounts >"$dir/old-mounts"
 	container_ids >"$dir/ids"
 	containers >"$dir/before"
+	for id in $(image_ids <"$dir/before"); do
+		cancel_expiry "image.$id"
+	done
 	with_health healthy >"$dir/healthy"
 	settings >"$dir/settings"
 	unnamed_volumes >"$dir/volumes"
@@ -736,6 +745,17 @@ print_result() {
 	fi
 }
 
+# Let the images that the project no longer has expire.
+release_images() {
+	local present id
+	present=$(containers | image_ids)
+	for id in $(image_ids <"$dir/before"); do
+		if [ -n "$present" ] && ! among "$present" "$id"; then
+			expire_if kept "image.$id"
+		fi
+	done
+}
+
 # Compose leaves out the services of a profile unless they are named, even if they run.
 do_apply() {
 	local wanted names images image
@@ -792,6 +812,7 @@ do_apply() {
 	fi
 	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
 	containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
+	release_images
 	print_result
 }
 

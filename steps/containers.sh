@@ -108,12 +108,30 @@ repository_of() {
 	esac
 }
 
-# pull_digest IMAGE DIGEST
+# record_name ID IMAGE: note a name that a step gives to one of opsdeck's own images.
+record_name() {
+	if [ -f "$var/images/$1" ] && ! grep -qxF -- "${2%@*}" "$var/images/$1"; then
+		echo "${2%@*}" >>"$var/images/$1"
+	fi
+}
+
+# pull_digest IMAGE DIGEST: an image that Docker did not have before is recorded as opsdeck's own.
 pull_digest() {
-	local said
+	local said before id
+	before=$("$engine" images -aq --no-trunc)
 	if ! said=$("$engine" pull -q "$(repository_of "$1")@$2" 2>&1); then
 		refuse "cannot pull $1: $(echo "$said" | tail -n 1)"
 	fi
+	id=$(image_id "$(repository_of "$1")@$2")
+	cancel_expiry "image.$id"
+	if [ "$engine" = docker ] && [ -n "$id" ] && ! among "$before" "sha256:$id"; then
+		mkdir -p "$var/images"
+		true >"$var/images/$id"
+		if [ "$kind" = compose ]; then
+			expire_if undone "image.$id"
+		fi
+	fi
+	record_name "$id" "$1"
 }
 
 # Pull what bind_image has printed, by its digest.

@@ -313,7 +313,7 @@ set_variables() {
 check_copy() {
 	if [ ! -f "$var/copies/$p_copy" ] ||
 		[ "$(name_content <"$var/copies/$p_copy")" != "$p_copy" ]; then
-		refuse "the host has no copy $p_copy of it"
+		refuse "the host has no copy $p_copy of it: write the file with a content, or get it from a backup"
 	fi
 }
 
@@ -368,6 +368,14 @@ remember() {
 	kept=$(name_content <"$1")
 	keep_copy "$kept" <"$1"
 	sync "$var/copies/$kept" 2>/dev/null || true
+}
+
+# The copy of the old content may expire if the review has shown all lines that are lost, without a secret.
+release_old_copy() {
+	if [ -e "$dir/changed" ] && cmp -s "$dir/old" "$dir/reviewed" && ! cmp -s "$dir/old" "$dir/new" &&
+		[ "$(grep -cF '[secret-' "$dir/removed")" = 0 ]; then
+		expire_if kept "copy.$(name_content <"$dir/old")"
+	fi
 }
 
 # The rest of the file is private, so set must not make it readable to more accounts.
@@ -717,6 +725,9 @@ do_apply() {
 		hostname -F "$dir/new"
 	fi
 	remember "$dir/new"
+	if [ -e "$var/copies/$content" ]; then
+		release_old_copy
+	fi
 	if ! grep -qsxF "$object" "$var/written"; then
 		echo "$object" >>"$var/written"
 	fi

@@ -61,6 +61,7 @@ do_show() {
 
 do_apply() {
 	if [ "$verb" = tag ]; then
+		cancel_expiry "image.$(image_id "$p_id")"
 		"$engine" tag "$p_id" "$object"
 	else
 		pull_images

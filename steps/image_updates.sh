@@ -170,11 +170,14 @@ show_update() {
 
 # Pull all images before anything is changed.
 pull_updates() {
-	local new digest repository
+	local new digest id
 	image_changes | while read -r _ new digest; do
-		repository=$(repository_of "$new")
-		if [ -z "$(local_id "$repository" "$digest")" ]; then
+		id=$(local_id "$(repository_of "$new")" "$digest")
+		if [ -z "$id" ]; then
 			pull_digest "$new" "$digest"
+		elif [ -e "$var/replaced/image.$id" ]; then
+			# The image was about to expire. It still does if this step is rolled back.
+			expire_if undone "image.$id"
 		fi
 	done
 }
@@ -226,6 +229,10 @@ edit_compose_file() {
 	mv "$dir/edit" "$dir/new.$1"
 	sync "$dir"
 	put_compose_file "$1" "$dir/new.$1"
+	# Only tags have changed, so the new copy has all the secrets of the old one.
+	if [ "$old" != "$new" ]; then
+		expire_if kept "copy.$old"
+	fi
 	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
 }
 

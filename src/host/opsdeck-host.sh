@@ -54,6 +54,7 @@ permit_max_seconds=$((permit_max_days * 86400))
 clock_skew_seconds=300
 undo_minutes=1440
 data_days=30
+history_days=365
 copy_days=14
 snapshot_days=7
 boot_seconds=120
@@ -469,10 +470,11 @@ is_sealed() {
 	[ -e "$var/sealed/$1" ]
 }
 
-# keep_copy ID [limited]: store standard input permanently, since the copy in git lacks its secrets.
+# keep_copy ID [limited]: store standard input, since the copy in git lacks its secrets.
 # With "limited", as for the read key, do nothing once the copies exceed their quota.
 keep_copy() (
 	umask 077
+	cancel_expiry "copy.$1"
 	if [ -e "$var/copies/$1" ]; then
 		exit 0
 	fi
@@ -488,6 +490,22 @@ keep_copy() (
 		rm -f "$copy"
 	fi
 )
+
+# expire_if kept|undone copy.ID|image.ID: record that this copy of a file, or this image, is no longer
+# needed if the job ends in that way. See expire_replaced. A full disk must not fail the step.
+expire_if() {
+	local job="${dir%/*}"
+	if mkdir -p "$var/replaced"; then
+		echo "${job##*/} $1" >"$var/replaced/$2" || true
+	fi
+}
+
+# cancel_expiry copy.ID|image.ID: it is needed again.
+cancel_expiry() {
+	if [ -e "$var/replaced/$1" ]; then
+		rm -f "$var/replaced/$1"
+	fi
+}
 
 # From now on, a failure leaves the job as it is, until the server asks to keep or undo it.
 hold_on_failure() {
@@ -916,6 +934,68 @@ expire_snapshots() {
 	done
 }
 
+# ---- what changes have replaced
+#
+#   $var/replaced/TYPE.ID   "JOB OUTCOME", from expire_if
+#   $var/images/ID          exists if a step has brought this Docker image here, and has the names that it got
+
+# is_image_needed ID: true if an unresolved job has found this image before one of its steps.
+is_image_needed() {
+	local name
+	for name in $(cd "$var/jobs" && find . -name before -exec grep -lF "$1" {} + | cut -d / -f 2); do
+		if [ -z "$(outcome_of "$name")" ]; then
+			return 0
+		fi
+	done
+	return 1
+}
+
+# is_own_image ID: true if a step has pulled the image, and nobody has given it another name since.
+is_own_image() {
+	local tags tag
+	[ -e "$var/images/$1" ] || return
+	tags=$(timeout 60 docker image inspect -f '{{range .RepoTags}}{{println .}}{{end}}' "sha256:$1") || return
+	for tag in $tags; do
+		case $tag in
+		*@*) continue ;;
+		esac
+		# Docker prints the short form of a name.
+		if is_barred "$tag" || ! sed 's|^docker[.]io/||; s|^library/||' "$var/images/$1" |
+			grep -qxF -e "$tag" -e "${tag%:latest}"; then
+			return 1
+		fi
+	done
+}
+
+# remove_image ID: fail if this must be tried again later. Without --force, Docker itself refuses to
+# remove the image of any container, even a stopped one.
+remove_image() {
+	local present
+	if is_image_needed "$1" || ! present=$(timeout 60 docker images -aq --no-trunc); then
+		return 1
+	elif ! among "$present" "sha256:$1"; then
+		rm -f "$var/images/$1"
+	elif is_own_image "$1" && timeout 600 docker rmi --no-prune "sha256:$1"; then
+		rm -f "$var/images/$1"
+		logger -t opsdeck "removed the replaced image $1" || true
+	fi
+}
+
+# An image stays for as long as the copy of its data, and the copy of a file for as long as the job's log.
+expire_replaced() {
+	local record name outcome
+	find "$var/replaced" -name 'image.*' -mtime +$((copy_days - 1)) -o -name 'copy.*' -mtime +$history_days |
+		while read -r record; do
+			read -r name outcome <"$record" || continue
+			case $(outcome_of "$name"):${record##*/} in
+			:*) continue ;;
+			"$outcome":copy.*) rm -f "$var/copies/${record##*.}" ;;
+			"$outcome":image.*) remove_image "${record##*.}" </dev/null || continue ;;
+			esac
+			rm -f "$record"
+		done
+}
+
 # No daemon runs here, so sweeps and jobs start the expiry. They do not wait for it.
 start_expiry() {
 	if [ -d "$data_index" ]; then
@@ -924,11 +1004,13 @@ start_expiry() {
 			expire_copies &
 		)
 	fi
-	if [ -d "$snapshot_index" ] && [ -z "$(find "$var/last-expiry" -mmin -60 2>/dev/null)" ]; then
+	if { [ -d "$snapshot_index" ] || [ -d "$var/replaced" ]; } &&
+		[ -z "$(find "$var/last-expiry" -mmin -60 2>/dev/null)" ]; then
 		(
 			exec </dev/null >/dev/null 2>&1
 			touch "$var/last-expiry"
 			expire_snapshots &
+			expire_replaced &
 		)
 	fi
 }
@@ -1103,6 +1185,8 @@ system() {
 #   snapshots the records of the snapshots that expire if the job is kept
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and saved files
+#
+# A year after its end, the line "NAME OUTCOME" in $var/ended takes the place of the directory.
 
 # select_job NAME: the name becomes part of paths, arguments and a sed script.
 select_job() {
@@ -1122,6 +1206,23 @@ note() {
 
 last_event() {
 	tail -n 1 "$job/log"
+}
+
+# old_outcome NAME: print what $var/ended says about this job. Fail only if it is certainly not there.
+old_outcome() {
+	local line
+	[ -e "$var/ended" ] || return
+	line=$(grep -m 1 -xF -e "$1 kept" -e "$1 undone" "$var/ended") || [ $? != 1 ] || return
+	echo "${line#* }"
+}
+
+# outcome_of NAME: print "kept" or "undone", or nothing if the job is unresolved.
+outcome_of() {
+	case $(tail -n 1 "$var/jobs/$1/log" 2>/dev/null) in
+	'end kept') echo kept ;;
+	'end undone') echo undone ;;
+	'') old_outcome "$1" ;;
+	esac
 }
 
 # is_sibling NAME: true if that job belongs to the same change as the selected one. Whoever has the
@@ -1617,15 +1718,41 @@ boot() {
 
 # ---- apply
 
-# Remove the data of old jobs. Their logs stay, so that a name is never used twice.
+# is_disposable NAME: true if the job was kept or undone, and its rollback has set no file aside.
+is_disposable() {
+	[ -n "$(outcome_of "$1")" ] && [ -z "$(find "$var/jobs/$1" -name 'found*')" ]
+}
+
+# Remove the data of old jobs, and later their logs. Their names stay, so that none is used twice.
+remove_old_jobs() (
+	cd "$var/jobs" || exit
+	old_data="! -name log ! -name verdict ! -name salt -mtime +$data_days"
+	for name in $(find . -mindepth 2 -maxdepth 2 $old_data | cut -d / -f 2 | uniq); do
+		if is_disposable "$name"; then
+			find "./$name" -mindepth 1 -maxdepth 1 $old_data -exec rm -rf {} +
+		fi
+	done
+	# A job waits for this, so a backlog is removed in parts.
+	count=0
+	for name in $(find . -mindepth 2 -maxdepth 2 -name log -mtime +$history_days | cut -d / -f 2); do
+		if [ $count -lt 20 ] && is_disposable "$name"; then
+			count=$((count + 1)) line="$name $(outcome_of "$name")"
+			echo "$line" >>"$var/ended"
+			# On a full disk, this line or the one before it may be incomplete.
+			if sync "$var/ended" "$var" && grep -qxF "$line" "$var/ended"; then
+				rm -rf "./$name"
+			fi
+		fi
+	done
+)
+
 make_room() {
 	start_expiry
 	use_reserve
 	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
 		head -c $((reserve_kib * 1024)) /dev/urandom >"$var/reserve"
 	fi
-	find "$var/jobs" -mindepth 2 -maxdepth 2 ! -name log ! -name verdict ! -name salt \
-		-mtime +$data_days -exec rm -rf {} +
+	remove_old_jobs
 	if [ -d "$var/logs" ]; then
 		find "$var/logs" -type f -mtime +$data_days -exec rm -f {} +
 	fi
@@ -1756,7 +1883,7 @@ start() {
 	'' | *[!0-9a-f]*) refuse "invalid hash" ;;
 	esac
 	hash=$1
-	if [ -e "$job" ]; then
+	if [ -e "$job" ] || old_outcome "$id" >/dev/null; then
 		refuse "the job $id was received before"
 	fi
 	begin_job
@@ -1926,7 +2053,7 @@ browse() {
 
 # serve look|apply: the first line of the request is VERSION WHAT [JOB SEEN [HASH|SALT]].
 serve() {
-	local its_version request name seen status
+	local its_version request name seen status outcome
 	read -r its_version request name seen hash
 	if [ "$its_version" != $version ]; then
 		refuse "the runner has version $version: run \`opsdeck host enrol\`"
@@ -1960,6 +2087,10 @@ serve() {
 	esac
 	select_job "$name"
 	is_number "$seen" || refuse "invalid request"
+	if [ "$1" = apply ] && [ "$request" != start ] && [ ! -e "$job/log" ] && outcome=$(old_outcome "$id"); then
+		echo "idle end $outcome"
+		return
+	fi
 	case $1:$request in
 	# Require the salt of the job, or a stolen key could turn off the timer of an approved job,
 	# or run its rollback steps.

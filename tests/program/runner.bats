@@ -577,6 +577,54 @@ revert c' "$tmp/link"
 	is "$(cd "$store" && echo *:*)" 'aside:keep:15 copy:keep:13 copy:undo:15'
 }
 
+# age DAYS: make all of the runner's files that old, and let a sweep and a job clean up.
+age()
+{
+	find "$lib/var" -exec touch -h -d "$1 days ago" {} +
+	{ echo '1 watch' | runner look && ask undo "tidy-$1"; } 7>&1 | cat >/dev/null
+}
+
+@test "old jobs shrink to a line, and still cannot run again" {
+	for each in unresolved edited kept; do
+		job $each "step file write $box/$each" "$(data new)"
+		start >/dev/null
+	done
+	echo by-hand | tee "$box/kept" >"$box/edited"
+	ask keep kept >/dev/null
+	undo edited >/dev/null
+	age 40
+	is "$(cd "$lib/var/jobs/kept" && echo *)" 'log verdict'
+	age 400
+	is "$(cd "$lib/var/jobs" && echo * */1/new */1/found)" 'edited tidy-400 unresolved edited/1/new unresolved/1/new edited/1/found'
+	has "$(start)" "was received before"
+	has "$(undo kept)" "idle end kept"
+	is "$(cat "$box/kept")" by-hand
+}
+
+@test "a replaced copy expires, unless it has a secret or is needed again" {
+	# replace NAME SHOWN: replace the file's only line, which is its name, and which the review has shown like this.
+	replace()
+	{
+		echo "$1" >"$box/$1"
+		job "$1" "step file write $box/$1" "state $(state_of "$box/$1" | sha256sum | cut -c -64)" \
+			"text salt $(echo "salt$1" | sha256sum | cut -c -64)" 'changed 1,1 / 1,1' "removed $(echo "$2" | base64)" "$(data new)"
+		has "$(start)" "idle applied"
+	}
+	copies() { sort -u "$lib"/var/copies/* | xargs; }
+	for each in plain adopted undone unresolved; do replace $each $each; done
+	replace secret '[secret-0123456789ab]'
+	job private "step file write $box/f" "$(data new)"
+	start >/dev/null
+	for each in plain adopted secret private; do ask keep $each >/dev/null; done
+	undo undone >/dev/null
+	echo adopted >"$box/adopted"
+	printf '1 watch\nkeep\npath %s\n' "$box/adopted" | runner look >/dev/null
+	age 300
+	has "$(copies)" plain
+	age 400
+	is "$(copies)" 'adopted new secret two undone unresolved'
+}
+
 @test "the saved log of a container is open only as far as its own" {
 	saved_log() { printf '1 inspect\ncontainer-log %s.failed\n' "$1" | runner look; }
 	mkdir "$lib/var/logs"
