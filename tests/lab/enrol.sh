@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the stories of `opsdeck host enrol` share. Sourced in place of common.sh.
 # shellcheck source=tests/lab/common.sh
-. "$(dirname -- "$0")/common.sh" "$@"
+. "$(dirname -- "${BASH_SOURCE[0]}")/common.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 # shellcheck source=tests/lab/small.sh
@@ -117,6 +117,27 @@ all_are_judged()
 	lacks "$all" '^\S+ \S+ unreachable|opsdeck host enrol|^\S+ (sudo|sshd|cron)\S* (drift|.*no reference)' "findings"
 	lacks "${all/store1 sudo-rights warn max (ALL) NOPASSWD ALL/}" '^\S+ (\S+-failures|sudo-rights) [^o]' "findings"
 	same "$(as max git status --short)" '' "the work tree"
+}
+
+# Start a channel at $url. Messages are appended to $tmp/messages.
+start_channel()
+{
+	url=$(dirname "$("$lab" addr bastion | tr . /)" | tr / .).1
+	/usr/bin/python3 - "$url" "$tmp" <<-'END' &
+		import http.server, os, sys
+		class Handler(http.server.BaseHTTPRequestHandler):
+		    def do_POST(self):
+		        with open(sys.argv[2] + '/messages', 'ab') as f: f.write(self.rfile.read(int(self.headers['Content-Length'])) + b'\n')
+		        self.send_response(200)
+		        self.end_headers()
+		    def log_message(*_): pass
+		server = http.server.HTTPServer((sys.argv[1], 0), Handler)
+		server.timeout = 1
+		with open(sys.argv[2] + '/port', 'w') as f: print(server.server_port, file=f)
+		while os.path.isdir(sys.argv[2]): server.handle_request()
+	END
+	until_true 10 "the channel" test -s "$tmp/port"
+	url=http://$url:$(cat "$tmp/port")/alarms
 }
 
 utc() { date -u +%FT%TZ; }

@@ -72,27 +72,6 @@ prepare_hosts()
 	END
 }
 
-# Messages are appended to $tmp/messages.
-start_channel()
-{
-	url=$(dirname "$("$lab" addr bastion | tr . /)" | tr / .).1
-	/usr/bin/python3 - "$url" "$tmp" <<-'END' &
-		import http.server, os, sys
-		class Handler(http.server.BaseHTTPRequestHandler):
-		    def do_POST(self):
-		        with open(sys.argv[2] + '/messages', 'ab') as f: f.write(self.rfile.read(int(self.headers['Content-Length'])) + b'\n')
-		        self.send_response(200)
-		        self.end_headers()
-		    def log_message(*_): pass
-		server = http.server.HTTPServer((sys.argv[1], 0), Handler)
-		server.timeout = 1
-		with open(sys.argv[2] + '/port', 'w') as f: print(server.server_port, file=f)
-		while os.path.isdir(sys.argv[2]): server.handle_request()
-	END
-	until_true 10 "the channel" test -s "$tmp/port"
-	url=http://$url:$(cat "$tmp/port")/alarms
-}
-
 lab_up
 install_build
 prepare_hosts
