@@ -63,7 +63,12 @@ say "install and set up"
 apt install /older.deb
 on test -d /etc/opsdeck
 on useradd -m -s /bin/bash max
-on opsdeck setup --operator max --yes >"$lab/log" 2>&1 || die "setup: $(cat "$lab/log")"
+# The boundary gives the host a runner, and allows the command with which a change is verified below.
+max sh -ec 'opsdeck init ops >/dev/null; cd ops; mkdir -p boundary; echo "inspect command" >boundary/bare
+	git add -A; git -c user.name=Max -c user.email=max@example.org commit -qm "Allow commands"'
+on opsdeck setup --repo /home/max/ops --operator max --yes >"$lab/log" 2>&1 || die "setup: $(cat "$lab/log")"
+# When it takes over an ops repo, only the second run installs the gate.
+on opsdeck setup --yes >"$lab/log" 2>&1 || die "setup: $(cat "$lab/log")"
 wait_for 60 "the first sweep" says '"checked": true' max opsdeck status --json
 must_say 'disk +(ok|warn|crit)' max opsdeck status --all
 
