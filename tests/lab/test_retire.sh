@@ -49,6 +49,21 @@ refused 0 enrol deck max host enrol --all --yes
 refused 3 "retiring with an enrolled host" retire --yes
 holds "$said" 'still enrolled: web1$' "the warning"
 retire_on_terminal yes 3
+
+say "a change that is held stops it, even if it began after the question"
+screen_open late max '--version; sudo opsdeck setup --retire; echo ended with $?; read -r _'
+screen_wait 'Type abandon' 60
+id=$(propose <<<'{title: t, reason: r, steps: [{command: [/bin/false], host: web1}], rollback: [{command: [/bin/false], host: web1}]}')
+said=$(approve "$id" 'web1 as myself' 2>&1) || true
+same "$(proposal_state "$id")" held "the change ($said)"
+answer 'Type abandon' abandon
+screen_wait '^ended with' 60
+holds "$(screen_print)" '^ended with 5' "a change that began after the question"
+screen_close
+refused 5 "retiring with a held change" retire --yes
+holds "$said" 'sudo opsdeck setup. starts it' "the way forward"
+refused 0 setup as max sudo opsdeck setup --yes
+deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
 sweep
 tip=$(ops_git rev-parse main)
 retire_on_terminal abandon 0

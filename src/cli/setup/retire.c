@@ -79,6 +79,30 @@ static bool warn_of_hosts(const char *state)
 	return names.len;
 }
 
+/* Refuse while a change has started, and is not both finished and recorded in git. An unreadable
+ * store passes, because warn_of_hosts reports it. */
+static int check_settled(const char *state, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *reader = NULL;
+	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
+	struct err why;
+
+	if (reader_open(&reader, state, &why) || reader_snapshot(reader, &s, &why))
+		return 0;
+	for (size_t i = 0; i < s->proposal_count; i++) {
+		const struct snap_proposal *p = &s->proposals[i];
+		bool has_started = !proposal_may_move(p->state, PROPOSAL_REJECTED);
+
+		if (p->unrecorded || (has_started && !proposal_state_is_final(p->state)))
+			return err_set(e, ERR_CONFLICT,
+				"proposal %s is %s: finish it first; see `opsdeck proposal show "
+				"%s`. "
+				"If the server has stopped, `sudo opsdeck setup` starts it again",
+				p->id, proposal_status(p), p->id);
+	}
+	return 0;
+}
+
 static int confirm(bool has_hosts, bool assume_yes, struct err *e)
 {
 	if (!has_hosts)
@@ -108,9 +132,12 @@ int setup_retire(bool assume_yes, struct err *e)
 		return -1;
 	if (!f.repo || !f.state)
 		return err_set(e, ERR_INPUT, "add `repo` and `state` to " SERVE_FILE_SYSTEM);
-	if (run_script(&f, "describe", e) || confirm(warn_of_hosts(f.state), assume_yes, e))
+	if (check_settled(f.state, e) || run_script(&f, "describe", e) ||
+		confirm(warn_of_hosts(f.state), assume_yes, e))
 		return -1;
 	out_printf("Stopping the server, which first finishes any running change ...\n");
 	fflush(stdout);
+	if (run_script(&f, "stop_server", e) || check_settled(f.state, e))
+		return -1;
 	return run_script(&f, "retire", e);
 }

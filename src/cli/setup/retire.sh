@@ -1,7 +1,7 @@
 #!/bin/sh
-# Defines `describe` and `retire`, the two halves of `opsdeck setup --retire`. It follows remove.sh
-# and logins.sh. retire.c sets $repo and $state, and passes the keys and secrets that serve.yml names
-# as arguments.
+# Defines `describe`, `stop_server` and `retire`, the stages of `opsdeck setup --retire`. It follows
+# remove.sh and logins.sh. retire.c sets $repo and $state, and passes the keys and secrets that
+# serve.yml names as arguments.
 # shellcheck disable=SC2154,SC2034,SC2016,SC3043 # dash has local
 settings=/etc/opsdeck
 server_ssh=/var/lib/opsdeck/.ssh
@@ -88,6 +88,7 @@ describe() {
 }
 
 stop_server() {
+	require_no_obstacle
 	if [ -d /run/systemd/system ]; then
 		systemctl disable --quiet --now opsdeck.service || exit
 	elif [ -n "$(threads_of opsdeck)" ]; then
@@ -111,7 +112,6 @@ remove_gate() {
 
 retire() {
 	require_no_obstacle
-	stop_server
 	rm -rf --one-file-system /etc/sudoers.d/opsdeck $server_ssh || exit
 	remove_gate
 	# serve.yml goes last, so that a run that has failed can be repeated.
