@@ -39,6 +39,7 @@ for directory in /etc/opsdeck /var/lib/opsdeck-check; do
 	holds "$said" "removed with $directory: move it" "the way forward"
 done
 set_repo /srv/ops.git
+on bastion rm -r /etc/opsdeck/inner.git
 on bastion touch /etc/opsdeck/pg_service.conf
 refused 1 "retiring a site" retire --yes
 holds "$said" 'opsdeck site leave' "the way forward"
@@ -68,7 +69,7 @@ sweep
 tip=$(ops_git rev-parse main)
 retire_on_terminal abandon 0
 same "$(accounts)" opsdeck "the accounts"
-same "$(on bastion find /etc /usr/local/lib -name '*opsdeck*' ! -path '*/lib/systemd/*' ! -path '*/tmpfiles.d/*')" '' "the files"
+same "$(on bastion find /etc /usr/local/lib -path '*opsdeck*' ! -path '*/lib/systemd/*' ! -path '*/tmpfiles.d/*')" '' "the files"
 refused 1 "the server's processes" on bastion pgrep -u opsdeck
 
 say "setup brings the bastion back, and the host can still be removed"
@@ -76,11 +77,14 @@ refused 0 setup as max sudo opsdeck setup --yes
 same "$(ops_git rev-parse main)" "$tip" "the ops repo"
 refused 0 "removing web1" deck max host remove web1 --yes
 
-say "the gate stays if another bastion uses it, and so does a key outside /etc/opsdeck"
+say "the gate stays if another bastion uses it, and so do a key outside /etc/opsdeck and the operator's files"
 on bastion sh -ec "useradd -m opsdeck-read; useradd -m opsdeck-apply; touch $gate/login.opsdeck-read $gate/login.opsdeck-apply
 	mv /etc/opsdeck/read /srv/key; sed -i 's|/etc/opsdeck/read|/srv/key|' /etc/opsdeck/serve.yml"
+on bastion sh -ec 'mv /etc/opsdeck /srv/settings; ln -s /srv/settings /etc/opsdeck; touch /srv/settings/notes'
 refused 0 "retiring a watched bastion" retire --yes
 holds "$said" '^  /srv/key$' "what stays"
+holds "$said" '^  /etc/opsdeck/notes$' "what stays"
+same "$(on bastion ls -A /srv/settings)" notes "the operator's own file"
 same "$(accounts)" 'opsdeck opsdeck-apply opsdeck-check opsdeck-exec opsdeck-read' "the accounts"
 same "$(on bastion runuser -u opsdeck-read -- $gate/gate-read <<<'1 hello')" 'opsdeck-host 1' "the other bastion's login"
 lacks "$(on bastion sudo -l -U opsdeck)" NOPASSWD "the rights of the server's account"

@@ -62,6 +62,23 @@ require_no_obstacle() {
 	fi
 }
 
+# is_setting PATH: succeed if it is directly in $settings.
+is_setting() {
+	[ "$(realpath -m -- "${1%/*}/")" = "$(realpath -m $settings)" ]
+}
+
+# own_settings PATH...: print the names of the files in $settings that opsdeck has made or serve.yml
+# names, apart from serve.yml itself.
+own_settings() {
+	local path
+	printf '%s\n' sudoers ssh_config
+	for path in $settings/read $settings/apply "$@"; do
+		if is_setting "$path" && [ ! -d "$path" ]; then
+			printf '%s\n' "${path##*/}" "${path##*/}.pub"
+		fi
+	done
+}
+
 describe() {
 	local path
 	require_no_obstacle
@@ -80,10 +97,12 @@ describe() {
 		echo "  $lib and its accounts, with which another server watches this machine"
 	fi
 	for path in "$@" /var/lib/opsdeck-data "$repo".old*; do
-		if [ -e "$path" ] && ! is_within "$path" $settings; then
-			printf '  %s\n' "$path"
+		if [ -e "$path" ] && { [ -h "$path" ] || ! is_setting "$path"; }; then
+			printf '  %s\n' "$(realpath -- "$path")"
 		fi
 	done
+	find $settings/ -mindepth 1 -maxdepth 1 -printf '%f\n' |
+		grep -vxF -e serve.yml -e "$(own_settings "$@")" | sed "s|^|  $settings/|"
 	echo 'To keep the settings too, first run `sudo opsdeck server backup FILE`.'
 }
 
@@ -115,9 +134,9 @@ retire() {
 	rm -rf --one-file-system /etc/sudoers.d/opsdeck $server_ssh || exit
 	remove_gate
 	# serve.yml goes last, so that a run that has failed can be repeated.
-	find $settings/ -xdev -mindepth 1 ! -path $settings/serve.yml -delete || exit
+	own_settings "$@" | (cd $settings && xargs -d '\n' rm -f --) || exit
 	rm $settings/serve.yml || exit
-	rmdir $settings 2>/dev/null
+	rmdir $settings 2>/dev/null || find $settings/ -mindepth 1 -maxdepth 1 -printf 'This is left: %p\n'
 	echo 'The bastion is retired. If a git remote knows its deploy key, revoke that key there.'
-	echo '`sudo apt purge opsdeck` removes the program and a store in /var/lib/opsdeck, but not the ops repo.'
+	echo '`sudo apt purge opsdeck` removes the program, the rest of /etc/opsdeck and a store in /var/lib/opsdeck, but not the ops repo.'
 }
