@@ -31,7 +31,7 @@ setup()
 	cd "$tmp/data"
 	rm steps
 	cp -rL --no-preserve=mode "$src/steps" "$src/themes" .
-	sed -i '/^include:/d; /^timer:/d' steps/{package,compose}.yml
+	sed -i '/^include:/d' steps/{package,compose}.yml
 	tee steps/package.sh >steps/compose.sh <<-END
 		do_state() { cat $tmp/bound; }
 		do_apply() { echo "\$verb \$object" >>$tmp/applied; grep -q good $tmp/result; }
@@ -297,4 +297,12 @@ release() # REASON
 @test "one key on an update proposes its rule" {
 	run_cockpit 200x70 'wait-for operator;command;type updates;key enter;filter;type ssl-of-b;key enter;automate;wait-for may package'
 	has "$(cat "$tmp/screen")" 'security@host:b'
+}
+
+@test "an offered upgrade shares its host with no rollback timer" {
+	with() { propose "{title: t, reason: r, steps: [{package: all, do: upgrade, offer: '2', host: a}$1]${2-}}"; }
+	refused 2 "timer of step 2 could downgrade" with ', {package: vim, do: install, host: a}'
+	refused 2 "timer of step 2 could downgrade" with ", {file: $tmp/a/f, content: x, host: a}"
+	refused 2 "timer of step 1 could downgrade" with '' ', rollback: [{command: [/bin/true], host: a}]'
+	with ', {reboot: if-needed, host: a}'
 }

@@ -7,6 +7,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "server/change/apply/jobs.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
 #include "server/state/snapshot.h"
@@ -217,6 +218,21 @@ static int check_reboot(const struct proposal *p, const struct step *s, struct e
 	return 0;
 }
 
+/* An offered upgrade may convert data, so no timer of its host may bring the old versions back. */
+static int check_offer(
+	const struct proposal *p, const struct step *s, const struct catalogue *c, struct err *e)
+{
+	if (!strmap_get(&s->params, "offer"))
+		return 0;
+	for (const struct step *t = p->steps; t < p->steps + p->step_count; t++)
+		if (str_eq(t->host, s->host) && step_has_timer(p, t, c))
+			return err_set(e, ERR_INPUT,
+				"the rollback timer of step %zu could downgrade packages on %s: "
+				"propose the step with `offer` by itself, without rollback steps",
+				(size_t)(t - p->steps) + 1, s->host);
+	return 0;
+}
+
 int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 {
 	const struct snapshot *snap;
@@ -225,7 +241,7 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 	if (follow_boundaries(p, core->estate->fleet, e) || !(snap = core_snapshot(core, e)))
 		return -1;
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {
-		if (check_reboot(p, s, e))
+		if (check_reboot(p, s, e) || check_offer(p, s, core->estate->catalogue, e))
 			return -1;
 		if (s > p->steps && step_is_precaution(s) && !step_is_precaution(s - 1))
 			return err_set(e, ERR_INPUT,
