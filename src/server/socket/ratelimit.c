@@ -17,6 +17,8 @@
 /* A user may keep hosts busy for a quarter of the time, and use an hour's share in advance. */
 #define HOSTS_FACTOR 4
 #define HOSTS_ADVANCE_MS 3600000
+/* Requests that all wait for one hung host are each charged, so the wait needs a limit. */
+#define HOSTS_WAIT_MAX_MS 300000
 #define ROWS_A_MINUTE 20
 #define MINUTE_MS 60000
 #define SEVERAL (-1) /* uid in an audit row that summarizes several users */
@@ -88,6 +90,8 @@ void ratelimit_spent(
 	f->rest_count = kept;
 	rest.until_ms += REST_FACTOR * server_ms;
 	rest.hosts_ms += HOSTS_FACTOR * hosts_ms;
+	if (rest.hosts_ms > now + HOSTS_ADVANCE_MS + HOSTS_WAIT_MAX_MS)
+		rest.hosts_ms = now + HOSTS_ADVANCE_MS + HOSTS_WAIT_MAX_MS;
 	*ARR_ADD(f->rests, f->rest_count, f->rest_cap) = rest;
 }
 

@@ -492,6 +492,14 @@ static void an_agent_has_a_share_of_the_hosts(void **state)
 	f->ms += 240000;
 	say(agent, "{\"id\":4,\"request\":\"sweep\"}\n");
 	expect(f, agent, "\"ok\":true");
+	/* However long a host hangs, the wait is short. */
+	say(agent, "{\"id\":5,\"request\":\"inspect\"}\n");
+	turn(f);
+	f->ms += 60 * 60000;
+	req_answer(kept, NULL);
+	expect(f, agent, "\"ok\":true");
+	say(agent, "{\"id\":6,\"request\":\"sweep\"}\n");
+	expect(f, agent, "try again in 300 s");
 	close(agent);
 	close(person);
 }
