@@ -129,7 +129,7 @@ static int load_seq(struct store *s, struct err *e)
 {
 	if (db_run(s->db,
 		    "INSERT OR IGNORE INTO counter(name, n)"
-		    " VALUES('seq', ?1), ('created', ?1), ('pruned', ?1)",
+		    " VALUES('seq', ?1), ('created', ?1), ('pruned', ?1), ('trusted_time', ?1)",
 		    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0)
 		return -1;
 	return db_one_int(&s->seq, 0, s->db, "SELECT n FROM counter WHERE name='seq'", DB_NONE, e);

@@ -109,6 +109,11 @@ setup()
 		INSERT INTO counter VALUES('audit_base', 1);
 		DELETE FROM audit WHERE seq=1"
 	refused 5 "before they were two years old" "$opsdeck" server audit verify
+	step="that does not hide a commit whose row is missing"
+	later=$(date -Rd tomorrow)
+	GIT_COMMITTER_DATE=$later git commit -q --allow-empty --date "$later" -m later -m "Audit: $(printf %064d 0)"
+	accept >/dev/null
+	refused 5 "not in the chain" "$opsdeck" server audit verify
 }
 
 @test "a freeze survives the loss of the store" {

@@ -31,6 +31,7 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 #define DAY_MS ((int64_t)86400 * 1000)
 #define PRUNE_MAX 20000 /* maximum rows deleted per call, since the server is blocked meanwhile */
 #define PRUNE_EVERY_MS 3600000
+#define CLOCK_STEP_MS (7 * DAY_MS)
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)
 #define PROPOSALS_MIN 500	/* number of newest proposals that are kept regardless of age */
@@ -95,9 +96,26 @@ static int prune(struct store *s, int64_t now, struct err *e)
 		delete_proposals(s, "DELETE FROM topic WHERE proposal", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM step_run WHERE proposal", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM proposal WHERE n", now, e) != 0 ||
-		delete_orphans(s, e) != 0 || write_audit_pruned(s, now, PRUNE_MAX, e) != 0)
+		delete_orphans(s, e) != 0)
 		return -1;
-	return db_run(s->db, "UPDATE counter SET n=? WHERE name='pruned'", DB_ARGS(db_int(now)), e);
+	return write_audit_pruned(s, now, PRUNE_MAX, e);
+}
+
+/* A wrong clock must not erase the history. So ages count up to a stored time, which follows the
+ * clock at no more than twice its speed, and by no more than CLOCK_STEP_MS at once. */
+static int prune_by_trusted_time(struct store *s, int64_t now, int64_t last, struct err *e)
+{
+	int64_t step = 2 * llabs(now - last), trusted;
+
+	if (step > CLOCK_STEP_MS)
+		step = CLOCK_STEP_MS;
+	if (db_one_int(&trusted, last, s->db,
+		    "SELECT max(n-?1, min(n+?1, ?2)) FROM counter WHERE name='trusted_time'",
+		    DB_ARGS(db_int(step), db_int(now)), e) != 0 ||
+		db_run(s->db, "REPLACE INTO counter VALUES('pruned', ?), ('trusted_time', ?)",
+			DB_ARGS(db_int(now), db_int(trusted)), e) != 0)
+		return -1;
+	return prune(s, trusted < now ? trusted : now, e);
 }
 
 int store_prune(struct store *s, struct err *e)
@@ -112,5 +130,5 @@ int store_prune(struct store *s, struct err *e)
 		return 0;
 	if (write_begin(s, e) != 0)
 		return -1;
-	return write_end(s, prune(s, now, e), e);
+	return write_end(s, prune_by_trusted_time(s, now, last, e), e);
 }

@@ -610,6 +610,14 @@ static void a_sweep_shows_its_progress(void **state)
 	snapshot_free(s);
 }
 
+static void prune_for_days(struct place *p, int days)
+{
+	for (int day = 0; day < days; day += 4) {
+		p->now += INT64_C(4) * 86400 * 1000;
+		OK(p, store_prune(p->s, &p->e));
+	}
+}
+
 static void history_is_bounded(void **state)
 {
 	struct place *p = *state;
@@ -619,7 +627,13 @@ static void history_is_bounded(void **state)
 	assert_true(put(p, FINDING_WARN, "old", 1, 1));
 	p->now += INT64_C(200) * 86400 * 1000;
 	assert_true(put(p, FINDING_OK, "new", 1, 1));
-	OK(p, store_prune(p->s, &p->e));
+	/* A jump of the clock is believed only gradually. */
+	for (int hour = 0; hour < 48; hour++, p->now += 3600000)
+		OK(p, store_prune(p->s, &p->e));
+	OK(p, reader_transitions(p->r, NULL, "sudoers", 10, &t, &n, &p->e));
+	assert_int_equal(n, 2);
+	transitions_free(t, n);
+	prune_for_days(p, 120);
 	OK(p, reader_transitions(p->r, NULL, "sudoers", 10, &t, &n, &p->e));
 	assert_int_equal(n, 1);
 	assert_string_equal(t[0].summary, "new");
@@ -1358,11 +1372,9 @@ static void a_metric_that_is_gone_is_not_known(void **state)
 	series_list_free(list, n);
 	f = judge(p, FINDING_OK, "fine");
 	OK(p, store_put_finding(p->s, &f, 1, 1, NULL, NULL, 0, &p->e));
-	p->now += (int64_t)80 * 86400 * 1000;
-	OK(p, store_prune(p->s, &p->e));
+	prune_for_days(p, 80);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM series"), 1);
-	p->now += (int64_t)12 * 86400 * 1000;
-	OK(p, store_prune(p->s, &p->e));
+	prune_for_days(p, 12);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM series"), 0);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM point"), 0);
 }
@@ -1393,8 +1405,7 @@ static void texts_come_and_go_with_their_proposal(void **state)
 	r.p.state = PROPOSAL_PROPOSED;
 	OK(p, store_put_proposal(p->s, &r, &p->e));
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM proposal_text"), 2);
-	p->now += (int64_t)1000 * 86400 * 1000;
-	OK(p, store_prune(p->s, &p->e));
+	prune_for_days(p, 400);
 	assert_int_equal(rows_of(p, "SELECT sum(n) FROM proposal_text"), 1001);
 	proposal_row_finish(&r);
 }
@@ -1422,11 +1433,12 @@ static void a_short_lived_server_prunes_what_is_not_needed(void **state)
 	OK(p, db_open(&d, path, DB_WRITE, "the store", &p->e));
 	OK(p, db_script(d, "UPDATE proposal SET state='rolled-back'", &p->e));
 	db_close(d);
-	p->now += (int64_t)1000 * 86400 * 1000;
+	p->now += 3600000;
 	OK(p, store_open(&p->s, p->dir, &p->clock, &p->e));
 	OK(p, store_prune(p->s, &p->e));
-	assert_int_equal(rows_of(p, "SELECT count(*) FROM meta WHERE value='needed'"), 3);
 	assert_int_equal(rows_of(p, "SELECT count(*) FROM meta WHERE value='orphan'"), 0);
+	prune_for_days(p, 400);
+	assert_int_equal(rows_of(p, "SELECT count(*) FROM meta WHERE value='needed'"), 3);
 }
 
 #define STORE_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)

@@ -136,8 +136,8 @@ static int check_commit(
 	return 0;
 }
 
-/* If the first of the log's `rows` are gone, check that they were old enough to expire. */
-static int check_start(struct tally *t, struct reader *r, int64_t rows, struct err *e)
+/* Find out how many of the log's `rows` are gone from its start. */
+static int find_start(struct tally *t, struct reader *r, int64_t rows, struct err *e)
 {
 	struct audit_row *first;
 	size_t n;
@@ -147,6 +147,13 @@ static int check_start(struct tally *t, struct reader *r, int64_t rows, struct e
 	t->expired = n ? first->seq - 1 : rows;
 	t->start_ms = n ? first->at_ms : INT64_MAX;
 	audit_rows_free(first, n);
+	return 0;
+}
+
+/* Check that the deleted rows were old enough. This comes last: a wrong clock can be the cause,
+ * and that must not hide other damage. */
+static int check_start(const struct tally *t, struct err *e)
+{
 	if (t->expired && t->start_ms > clock_wall(clock_system()) - AUDIT_KEEP_MS)
 		return err_set(e, ERR_CONFLICT,
 			"audit: the rows up to %" PRId64
@@ -192,7 +199,7 @@ static int run_audit_verify(struct cmd *c, struct err *e)
 	int64_t rows = 0;
 
 	if (cmd_reader(c, &r, e) || reader_audit_verify(r, &rows, &head, e) ||
-		check_start(&t, r, rows, e) || check_commits(&t, r, e))
+		find_start(&t, r, rows, e) || check_commits(&t, r, e) || check_start(&t, e))
 		return -1;
 	rows -= t.expired;
 	if (cmd_json(c)) {

@@ -259,7 +259,7 @@ static void a_row_that_is_undone_leaves_no_gap(void **state)
 	free(head);
 }
 
-/* Prune after `ms`, verify the chain, and return the number of its first row. */
+/* Prune weekly for `ms`, verify the chain, and return the number of its first row. */
 static int64_t first_row_after(struct place *p, int64_t ms)
 {
 	CLEANUP_FREE char *head = NULL;
@@ -267,8 +267,10 @@ static int64_t first_row_after(struct place *p, int64_t ms)
 	int64_t seq;
 	size_t n;
 
-	p->now += ms;
-	OK(p, store_prune(p->s, &p->e));
+	for (int64_t end = p->now + ms; p->now < end;) {
+		p->now += INT64_C(7) * 86400 * 1000;
+		OK(p, store_prune(p->s, &p->e));
+	}
 	OK(p, reader_audit_verify(p->r, &seq, &head, &p->e));
 	OK(p, reader_audit(p->r, 0, 1, &first, &n, &p->e));
 	seq = first->seq;
