@@ -297,8 +297,9 @@ _/var/lib/opsdeck-host/jobs/JOB_
 _/var/lib/opsdeck-host/copies_
 	The contents that files had when they were adopted, and before and after each change,
 	up to 1 MiB each. Private files are restored from here. They count towards the 256 MiB,
-	and adoptions add none beyond 64 MiB. A copy is removed a year after a change has replaced it,
-	if the review showed all lines that were lost, and they had no secret. Other copies stay.
+	and adoptions add none beyond 64 MiB. A copy is removed a year after a change with a permit
+	has replaced it, if the review showed all lines that were lost, and they had no secret.
+	Other copies stay.
 
 _/var/lib/opsdeck-host/images_, _/var/lib/opsdeck-host/replaced_
 	The Docker images that steps have pulled, and the images and copies that will expire. Such an

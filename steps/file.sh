@@ -374,7 +374,7 @@ remember() {
 release_old_copy() {
 	if [ -e "$dir/changed" ] && cmp -s "$dir/old" "$dir/reviewed" && ! cmp -s "$dir/old" "$dir/new" &&
 		[ "$(grep -cF '[secret-' "$dir/removed")" = 0 ]; then
-		expire_if kept "copy.$(name_content <"$dir/old")"
+		release_copy "$(name_content <"$dir/old")"
 	fi
 }
 

@@ -231,7 +231,7 @@ edit_compose_file() {
 	put_compose_file "$1" "$dir/new.$1"
 	# Only tags have changed, so the new copy has all the secrets of the old one.
 	if [ "$old" != "$new" ]; then
-		expire_if kept "copy.$old"
+		release_copy "$old"
 	fi
 	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
 }

@@ -500,6 +500,19 @@ expire_if() {
 	fi
 }
 
+# had_permit DIRECTORY: true if an operator has permitted that job.
+had_permit() {
+	grep -qs '^received with the permit' "$1/log"
+}
+
+# release_copy ID: let the copy expire if the job is kept. Git may refer to it, and even a file that
+# everybody can read may have a secret, so the word of the apply key is not enough.
+release_copy() {
+	if had_permit "${dir%/*}"; then
+		expire_if kept "copy.$1"
+	fi
+}
+
 # cancel_expiry copy.ID|image.ID: it is needed again.
 cancel_expiry() {
 	if [ -e "$var/replaced/$1" ]; then

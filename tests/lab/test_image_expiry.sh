@@ -61,7 +61,7 @@ same "$(tags needed)" '1 2 3' "the image of an unresolved job"
 on docker1 sh -c "echo end kept >>$var/jobs/held/log"
 expire_after 400
 same "$(tags needed)" '1 3' "once that job is resolved"
-same "$(on docker1 grep -rho 'plain:[0-9]' $var/copies | sort | xargs)" 'plain:3 plain:4' "the copies of the compose file"
+same "$(on docker1 grep -rho 'plain:[0-9]' $var/copies | sort | xargs)" 'plain:1 plain:2 plain:3 plain:4' "the copies that were replaced without a permit"
 
 say "a revert pulls the images again"
 id=$last

@@ -608,21 +608,25 @@ age()
 		echo "$1" >"$box/$1"
 		job "$1" "step file write $box/$1" "state $(state_of "$box/$1" | sha256sum | cut -c -64)" \
 			"text salt $(echo "salt$1" | sha256sum | cut -c -64)" 'changed 1,1 / 1,1' "removed $(echo "$2" | base64)" "$(data new)"
+		[ "$1" = stolen ] || permit
 		has "$(start)" "idle applied"
 	}
 	copies() { sort -u "$lib"/var/copies/* | xargs; }
+	replace stolen stolen
+	echo "read $box/*" >"$lib/boundary"
 	for each in plain adopted undone unresolved; do replace $each $each; done
 	replace secret '[secret-0123456789ab]'
 	job private "step file write $box/f" "$(data new)"
+	permit
 	start >/dev/null
-	for each in plain adopted secret private; do ask keep $each >/dev/null; done
+	for each in plain adopted secret private stolen; do ask keep $each >/dev/null; done
 	undo undone >/dev/null
 	echo adopted >"$box/adopted"
 	printf '1 watch\nkeep\npath %s\n' "$box/adopted" | runner look >/dev/null
 	age 300
 	has "$(copies)" plain
 	age 400
-	is "$(copies)" 'adopted new secret two undone unresolved'
+	is "$(copies)" 'adopted new secret stolen two undone unresolved'
 }
 
 @test "the saved log of a container is open only as far as its own" {
