@@ -307,6 +307,10 @@ _/var/lib/opsdeck-host/images_, _/var/lib/opsdeck-host/replaced_
 	container or an unresolved job has it, or if you have given it a tag of your own. A later revert
 	needs the registry. Images that you have pulled or built are never removed.
 
+_/var/lib/opsdeck-host/clock_
+	The time by which jobs, copies of files and images expire. If the host's clock jumps, this
+	time moves by at most a week, and then catches up gradually.
+
 _/etc/pve/priv/opsdeck-snapshots_
 	A record of each snapshot that a guest step has taken. At most once an hour, a job or
 	the check files starts the removal of those that have expired. To keep a snapshot for

@@ -55,6 +55,7 @@ clock_skew_seconds=300
 undo_minutes=1440
 data_days=30
 history_days=365
+clock_step_seconds=$((7 * 86400))
 copy_days=14
 snapshot_days=7
 boot_seconds=120
@@ -997,7 +998,8 @@ remove_image() {
 # An image stays for as long as the copy of its data, and the copy of a file for as long as the job's log.
 expire_replaced() {
 	local record name outcome
-	find "$var/replaced" -name 'image.*' -mtime +$((copy_days - 1)) -o -name 'copy.*' -mtime +$history_days |
+	find "$var/replaced" -name 'image.*' -mtime +$((copy_days - 1 + doubtful_days)) \
+		-o -name 'copy.*' -mtime +$((history_days + doubtful_days)) |
 		while read -r record; do
 			read -r name outcome <"$record" || continue
 			case $(outcome_of "$name"):${record##*/} in
@@ -1009,8 +1011,30 @@ expire_replaced() {
 		done
 }
 
+# A wrong clock must not erase the history. $var/clock has the time of its last update, and a trusted
+# time, which follows the clock at no more than twice its speed, and by a limited step at once.
+# Set $doubtful_days to how far the clock is ahead of that.
+follow_clock() {
+	local time last trusted step
+	doubtful_days=0
+	[ -e "$var/clock" ] || return 0
+	time=$(date +%s)
+	read -r last trusted <"$var/clock" || last=0 trusted=$time
+	step=$((time > last ? time - last : last - time))
+	if [ $step -ge 3600 ]; then
+		step=$((2 * step < clock_step_seconds ? 2 * step : clock_step_seconds))
+		trusted=$((time > trusted + step ? trusted + step : time < trusted - step ? trusted - step : time))
+		echo "$time $trusted" >"$var/clock.$$" && mv "$var/clock.$$" "$var/clock"
+		rm -f "$var/clock.$$"
+		# A date in the future would suspend the expiry.
+		[ "$time" -gt "$last" ] || rm -f "$var/last-expiry"
+	fi
+	doubtful_days=$((time > trusted ? (time - trusted) / 86400 : 0))
+}
+
 # No daemon runs here, so sweeps and jobs start the expiry. They do not wait for it.
 start_expiry() {
+	follow_clock 2>/dev/null
 	if [ -d "$data_index" ]; then
 		(
 			exec </dev/null >/dev/null 2>&1
@@ -1739,7 +1763,7 @@ is_disposable() {
 # Remove the data of old jobs, and later their logs. Their names stay, so that none is used twice.
 remove_old_jobs() (
 	cd "$var/jobs" || exit
-	old_data="! -name log ! -name verdict ! -name salt -mtime +$data_days"
+	old_data="! -name log ! -name verdict ! -name salt -mtime +$((data_days + doubtful_days))"
 	for name in $(find . -mindepth 2 -maxdepth 2 $old_data | cut -d / -f 2 | uniq); do
 		if is_disposable "$name"; then
 			find "./$name" -mindepth 1 -maxdepth 1 $old_data -exec rm -rf {} +
@@ -1747,7 +1771,7 @@ remove_old_jobs() (
 	done
 	# A job waits for this, so a backlog is removed in parts.
 	count=0
-	for name in $(find . -mindepth 2 -maxdepth 2 -name log -mtime +$history_days | cut -d / -f 2); do
+	for name in $(find . -mindepth 2 -maxdepth 2 -name log -mtime +$((history_days + doubtful_days)) | cut -d / -f 2); do
 		if [ $count -lt 20 ] && is_disposable "$name"; then
 			count=$((count + 1)) line="$name $(outcome_of "$name")"
 			echo "$line" >>"$var/ended"
@@ -1760,6 +1784,7 @@ remove_old_jobs() (
 )
 
 make_room() {
+	true 2>/dev/null >>"$var/clock"
 	start_expiry
 	use_reserve
 	if [ ! -e "$var/reserve" ] && [ "$(free_kib)" -gt $((reserve_kib * 4)) ]; then
