@@ -1218,6 +1218,7 @@ system() {
 #   confirm   "SECONDS BOOTS", if the job has a timer. Until that ends, $var/waiting has its name.
 #   salt      a secret of its sender, the same for all jobs of a change on this host
 #   halted    exists if a rollback step has failed
+#   closed    exists if the rollback has failed, and the job was then left as it is
 #   hold      exists if a failed step must not start a rollback
 #   snapshots the records of the snapshots that expire if the job is kept
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
@@ -1249,16 +1250,24 @@ last_event() {
 old_outcome() {
 	local line
 	[ -e "$var/ended" ] || return
-	line=$(grep -m 1 -xF -e "$1 kept" -e "$1 undone" "$var/ended") || [ $? != 1 ] || return
+	line=$(grep -m 1 -xF -e "$1 kept" -e "$1 undone" -e "$1 held" "$var/ended") || [ $? != 1 ] || return
 	echo "${line#* }"
 }
 
-# outcome_of NAME: print "kept" or "undone", or nothing if the job is unresolved.
+# is_given_up DIRECTORY: true if an operator has closed that job. One without a permit is also given up
+# after a year, since its sender may never come back.
+is_given_up() {
+	[ -e "$1/closed" ] ||
+		{ ! had_permit "$1" && [ -n "$(find "$1/log" -mtime +$((history_days + doubtful_days)))" ]; }
+}
+
+# outcome_of NAME: print "kept", "undone", "held" if the job was given up, or nothing if it is unresolved.
 outcome_of() {
 	case $(tail -n 1 "$var/jobs/$1/log" 2>/dev/null) in
 	'end kept') echo kept ;;
 	'end undone') echo undone ;;
 	'') old_outcome "$1" ;;
+	*) ! is_given_up "$var/jobs/$1" || echo held ;;
 	esac
 }
 
@@ -1755,7 +1764,7 @@ boot() {
 
 # ---- apply
 
-# is_disposable NAME: true if the job was kept or undone, and its rollback has set no file aside.
+# is_disposable NAME: true if the job has an outcome, and its rollback has set no file aside.
 is_disposable() {
 	[ -n "$(outcome_of "$1")" ] && [ -z "$(find "$var/jobs/$1" -name 'found*')" ]
 }
@@ -1763,7 +1772,7 @@ is_disposable() {
 # Remove the data of old jobs, and later their logs. Their names stay, so that none is used twice.
 remove_old_jobs() (
 	cd "$var/jobs" || exit
-	old_data="! -name log ! -name verdict ! -name salt -mtime +$((data_days + doubtful_days))"
+	old_data="! -name log ! -name verdict ! -name salt ! -name closed -mtime +$((data_days + doubtful_days))"
 	for name in $(find . -mindepth 2 -maxdepth 2 $old_data | cut -d / -f 2 | uniq); do
 		if is_disposable "$name"; then
 			find "./$name" -mindepth 1 -maxdepth 1 $old_data -exec rm -rf {} +
@@ -1799,7 +1808,7 @@ make_room() {
 	set -- $(du -sck "$var/jobs" "$var/new" "$var/copies" 2>/dev/null | tail -n 1)
 	# The apply key must not be able to fill the disk, nor to block a job that has a permit.
 	if ! [ "$1" -lt $jobs_max_kib ] && [ ! -e "$var/permits/$hash" ]; then
-		refuse "$var is too large: remove old jobs or copies from it"
+		refuse "$var is too large: see FILES in opsdeck-runner(7) for what you can remove"
 	fi
 }
 
@@ -1979,6 +1988,9 @@ keep() {
 		refuse "the job is still running"
 	fi
 	if ! decide keep; then
+		if [ "$(last_event)" = "end held" ]; then
+			true >"$job/closed"
+		fi
 		return 0
 	fi
 	if [ "$(last_event)" != "end kept" ]; then
@@ -2001,6 +2013,7 @@ undo() {
 	if [ "$(last_event)" = "end undone" ]; then
 		return 0
 	fi
+	rm -f "$job/closed"
 	check_age
 	decide undo || refuse "the job was kept, and can no longer be undone"
 	detach

@@ -65,6 +65,7 @@ refused 5 "retiring with a held change" retire --yes
 holds "$said" 'sudo opsdeck setup. starts it' "the way forward"
 refused 0 setup as max sudo opsdeck setup --yes
 deck max proposal approve "$id" --keep -m 'Nothing has changed.' >/dev/null
+holds "$(on web1 ls -R /var/lib/opsdeck-host/jobs)" '^closed$' "the job that was left as it is"
 sweep
 tip=$(ops_git rev-parse main)
 retire_on_terminal abandon 0

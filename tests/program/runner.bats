@@ -585,7 +585,9 @@ age()
 }
 
 @test "old jobs shrink to a line, and still cannot run again" {
-	for each in unresolved edited kept; do
+	for each in closed unresolved; do fails_with $each '' /bin/false >/dev/null; done
+	has "$(ask keep closed)" "idle end held"
+	for each in abandoned edited kept; do
 		job $each "step file write $box/$each" "$(data new)"
 		start >/dev/null
 	done
@@ -594,11 +596,13 @@ age()
 	undo edited >/dev/null
 	age 40
 	is "$(cd "$lib/var/jobs/kept" && echo *)" 'log verdict'
+	is "$(cd "$lib/var/jobs" && echo */1)" 'abandoned/1 edited/1 unresolved/1'
 	age 400
-	is "$(cd "$lib/var/jobs" && echo * */1/new */1/found)" 'edited tidy-400 unresolved edited/1/new unresolved/1/new edited/1/found'
+	is "$(cd "$lib/var/jobs" && echo * */1 */1/found)" 'edited tidy-400 unresolved edited/1 unresolved/1 edited/1/found'
 	has "$(start)" "was received before"
 	has "$(undo kept)" "idle end kept"
 	is "$(cat "$box/kept")" by-hand
+	has "$(fails_with closed '' /bin/false)" "was received before"
 }
 
 @test "a replaced copy expires, unless it has a secret or is needed again" {
