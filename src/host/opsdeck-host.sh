@@ -992,6 +992,8 @@ remove_image() {
 	elif is_own_image "$1" && timeout 600 docker rmi --no-prune "sha256:$1"; then
 		rm -f "$var/images/$1"
 		logger -t opsdeck "removed the replaced image $1" || true
+	elif [ -e "$var/images/$1" ]; then
+		return 1
 	fi
 }
 
@@ -1005,7 +1007,13 @@ expire_replaced() {
 			case $(outcome_of "$name"):${record##*/} in
 			:*) continue ;;
 			"$outcome":copy.*) rm -f "$var/copies/${record##*.}" ;;
-			"$outcome":image.*) remove_image "${record##*.}" </dev/null || continue ;;
+			"$outcome":image.*)
+				if ! remove_image "${record##*.}" </dev/null; then
+					# Try again after another period, not every hour.
+					touch -c "$record"
+					continue
+				fi
+				;;
 			esac
 			rm -f "$record"
 		done

@@ -45,7 +45,7 @@ update rolled-back 3 4 plain
 on docker1 sh -e >/dev/null <<-END
 	docker tag $registry/named:2 $registry/named:mine
 	docker rmi $registry/named:2
-	docker create --network none $registry/used:2
+	docker create --name stopped --network none $registry/used:2
 	mkdir -p $var/jobs/held/1
 	echo end held >$var/jobs/held/log
 	docker image inspect -f '{{.Id}}' $registry/needed:2 >$var/jobs/held/1/before
@@ -59,7 +59,9 @@ same "$(tags named)" '1 3 mine' "an image that somebody has renamed"
 same "$(tags used)" '1 2 3' "the image of a stopped container"
 same "$(tags needed)" '1 2 3' "the image of an unresolved job"
 on docker1 sh -c "echo end kept >>$var/jobs/held/log"
+on docker1 docker rm stopped >/dev/null
 expire_after 400
+same "$(tags used)" '1 3' "once that container is gone"
 same "$(tags needed)" '1 3' "once that job is resolved"
 same "$(on docker1 grep -rho 'plain:[0-9]' $var/copies | sort | xargs)" 'plain:1 plain:2 plain:3 plain:4' "the copies that were replaced without a permit"
 
