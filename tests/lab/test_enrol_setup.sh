@@ -13,6 +13,7 @@ as max tee -a /home/max/.ssh/config <<<'  ProxyCommand busybox nc %h 2223' >/dev
 on web1 sh -ec 'systemd-run -q -u containerd sleep 1d; systemd-run -q -u stack -p ExecStop=-/usr/bin/podman sleep 1d'
 on web1 install -D /dev/null $'/srv/x\nopsdeck:line may unit restart stack.service\ny/.env'
 on node1 install -D /dev/null /usr/local/lib/opsdeck/opsdeck-host
+holds "$(on bastion env SUDO_USER=max script -qc 'opsdeck setup' /dev/null </dev/null)" 'run this in your ops repo' "setup elsewhere"
 as max sudo -S opsdeck setup --yes <<<"$password" >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 
 enrol_start --all

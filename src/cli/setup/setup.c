@@ -449,6 +449,11 @@ int setup_run(const struct setup_options *o, struct err *e)
 		(saved ? find_backup(o->backup, &roles, &old, e) : take_over(&roles, &old, e)) ||
 		(o->new_keys && check_renewable(&roles, e)))
 		return -1;
+	/* A person who has forgotten `cd` would get a second repo without their hosts. */
+	if (!old.repo && !saved && !file_exists(roles.file.repo) && !o->assume_yes &&
+		console_is_terminal())
+		return err_set(e, ERR_INPUT,
+			"run this in your ops repo, such as ~/ops; `opsdeck init ~/ops` makes one");
 	s = (struct setup){.roles = &roles,
 		.serve_yml = serve_yml,
 		.self = o->self,
