@@ -25,7 +25,8 @@ say "each password is typed once"
 screen_open max max "--version; stty rows 500; opsdeck proposal review ${ids[*]}; echo status \$?; cat"
 reply 'leave all' a
 reply 'own words' 'One reason.'
-reply 'type 5 changes as myself' '5 changes as myself'
+reply 'type 5 changes as myself' '5 changes'
+reply 'in full:' '5 changes as myself'
 screen_wait 'can get the password: web1, node1, store1, node2[.]' 120
 reply 'sudo password \(for web1' first
 reply 'node1.* refused that' second

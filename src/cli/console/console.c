@@ -120,6 +120,16 @@ char *console_ask(const char *question)
 	return ask(question, 0);
 }
 
+/* True if the answer is the word. If it is only the beginning, such as "y", ask once more. */
+static bool is_confirmed(const char *answer, const char *word)
+{
+	CLEANUP_FREE char *question = xasprintf("To go on, type \"%s\" in full:", word);
+
+	if (str_empty(answer) || !str_starts(word, answer))
+		return false;
+	return str_eq(answer, word) || console_ask_word_within(question, word, 0);
+}
+
 bool console_ask_word_within(const char *question, const char *word, int seconds)
 {
 	CLEANUP_FREE char *line = ask(question, seconds * 1000);
@@ -129,7 +139,9 @@ bool console_ask_word_within(const char *question, const char *word, int seconds
 
 bool console_ask_word(const char *question, const char *word)
 {
-	return console_ask_word_within(question, word, 0);
+	CLEANUP_FREE char *answer = console_ask(question);
+
+	return is_confirmed(answer, word);
 }
 
 int console_confirm(const char *question, const char *refusal, struct err *e)
@@ -156,7 +168,7 @@ int console_agree(const char *summary, const char *details, const char *word, co
 		CLEANUP_FREE char *answer = console_ask(question);
 
 		if (!str_eq(answer, "d"))
-			return str_eq(answer, word)
+			return is_confirmed(answer, word)
 				       ? 0
 				       : err_set(e, ERR_REFUSED, "nothing was changed");
 		console_page(details, strlen(details));
