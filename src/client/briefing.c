@@ -36,6 +36,7 @@ struct briefing {
 	struct reader *reader;
 	struct snapshot *snap;
 	size_t states[FINDING_STATE_COUNT]; /* number of findings in each state */
+	size_t failed;			    /* number of unattended changes that have failed */
 	bool skipped;			    /* true if a filter has hidden an open problem */
 	struct buf entry, quote;	    /* scratch buffers for the current entry */
 	/* The section of the briefing that is being written: */
@@ -398,6 +399,9 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 		proposal_status(p), has_host ? " on " : "", has_host ? p->hosts.v[0] : "");
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
+	if (p->state == PROPOSAL_ROLLED_BACK && proposer_is_updates(p->proposer))
+		provenance_own(
+			&b->entry, "  to get the rest, skip the bad version: key p in :updates");
 	end_entry(b, 1);
 }
 
@@ -462,8 +466,11 @@ static int add_unattended(struct briefing *b, struct err *e)
 				continue;
 			if (reader_proposal(b->reader, p->id, &row, e))
 				return -1;
-			if (row.decision.unattended || str_eq(p->proposer, PROPOSER_POLICY))
-				add_proposal(b, &row.p);
+			if (!row.decision.unattended && !str_eq(p->proposer, PROPOSER_POLICY))
+				continue;
+			add_proposal(b, &row.p);
+			b->failed +=
+				p->state == PROPOSAL_ROLLED_BACK || p->state == PROPOSAL_PARTIAL;
 		}
 	return 0;
 }
@@ -525,6 +532,8 @@ static void write_title(struct message *m, const struct briefing *b)
 		m->state = FINDING_UNKNOWN;
 		buf_adds(&title, " (incomplete)");
 	}
+	if (b->failed)
+		buf_addf(&title, "; %zu change%s failed", b->failed, b->failed == 1 ? "" : "s");
 	m->title = buf_take(&title);
 }
 
