@@ -102,6 +102,14 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	has "$("$opsdeck" briefing)" "$id done (committed) on a"
 }
 
+@test "an edit of the policy returns a scheduled change before its window" {
+	id=$(write a one)
+	schedule "$id"
+	echo '# edited' >>policy.yml
+	commit_and_accept
+	wait_for says "$id" "policy.yml has changed"
+}
+
 @test "a freeze holds the queue, and a missed window is not made up" {
 	id=$(write a one)
 	schedule "$id"

@@ -13,6 +13,7 @@
 #include "config/estate.h"
 #include "config/notify_rules.h"
 #include "config/proposal/proposal.h"
+#include "io/git/repo.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/queue/order.h"
@@ -101,6 +102,7 @@ static char *explain_void(struct server_core *core, const struct entry *x)
 {
 	const struct proposal_row *row = &x->c.row;
 	int64_t now = clock_wall(core->clock);
+	char policy[REPO_ID_HEX];
 	struct err e;
 
 	if (x->is_new)
@@ -113,6 +115,11 @@ static char *explain_void(struct server_core *core, const struct entry *x)
 			row->p.note ? row->p.note : "the server was stopped");
 	if (proposal_check(&x->c.p, core->estate->fleet, core->estate->catalogue, &e))
 		return xstrdup(e.msg);
+	/* The start would notice this too, but then the night would be lost. */
+	if (now < row->decision.from_ms &&
+		repo_blob(core->repo, core->accepted, "policy.yml", policy, &e) == 0 &&
+		!str_eq(policy, strmap_get(&row->binding.blobs, "policy.yml")))
+		return xstrdup("policy.yml has changed since the approval: review it again");
 	return NULL;
 }
 
