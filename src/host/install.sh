@@ -166,7 +166,8 @@ put_sudoers() {
 		ln $sudoers $old || exit
 	fi
 	mv -f $new $sudoers || exit
-	if ! errors=$(visudo -c 2>&1 >/dev/null); then
+	# visudo also objects to a mode such as 0644, with which sudo works.
+	if ! errors=$(LC_ALL=C visudo -c 2>&1 >/dev/null) && printf '%s\n' "$errors" | grep -qv ': bad permissions, should be'; then
 		if [ -e $old ]; then
 			mv -f $old $sudoers
 		else

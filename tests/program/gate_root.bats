@@ -36,6 +36,7 @@ try_gate()
 	refused 1 /etc/sudoers.d/bad install_gate
 	is "$(cat /etc/sudoers.d/zz-opsdeck)" '# old'
 	rm /etc/sudoers.d/bad
+	install -m 0644 /dev/null /etc/sudoers.d/by-hand
 	install_gate || fail 'the installer'
 
 	step='only the commands of list-root run as root'
