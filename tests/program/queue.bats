@@ -37,7 +37,7 @@ setup()
 
 set_clock() { echo $(($1 * 3600)) >"$tmp/new" && mv "$tmp/new" "$tmp/clock"; }
 is_in() { [ "$(proposal_state "$1")" = "$2" ]; }
-says() { [[ $("$opsdeck" proposal show "$1" --json | json_field note) == *"$2"* ]]; }
+says() { [[ $("$opsdeck" proposal show "$1" --json | json_field note) == *"$2"* ]] || (fail "$1 does not say: $2"); }
 kill_server()
 {
 	pid=$("$opsdeck" server info --json | sed -n 's/.*"pid": *\([0-9]*\).*/\1/p')
