@@ -629,11 +629,11 @@ age()
 	printf '1 watch\nkeep\npath %s\n' "$box/adopted" | runner look >/dev/null
 	age 300
 	has "$(copies)" plain
-	step="the clock jumps"
+	# The clock jumps.
 	date -d '500 days ago' '+%s %s' >"$lib/var/clock"
 	age 500
 	has "$(copies)" plain
-	step="the time has really passed"
+	# The time has really passed.
 	date '+%s %s' >"$lib/var/clock"
 	age 400
 	is "$(copies)" 'adopted new secret stolen two undone unresolved'
