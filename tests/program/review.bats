@@ -206,10 +206,11 @@ setup()
 }
 
 @test "on a terminal, a review has no hashes, and its details are folded" {
-	id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: text}]}")
+	id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: text, timeout: 7s}]}")
 	terminal new-session -d -x 120 -y 50 "$opsdeck proposal review $id; $opsdeck proposal review $id --unfold"
 	shows "or leave it"
 	shows "+text"
+	shows Timeout
 	for word in review-hash "plan  " Proposer; do lacks "$(terminal capture-pane -p)" "$word"; done
 	keys Enter
 	shows Proposer

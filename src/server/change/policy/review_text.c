@@ -199,7 +199,7 @@ static void add_timeouts(struct review *v, const struct decide_review *in)
 		buf_addf(&text, "%llds", (long long)(last / 1000));
 	}
 	if (chosen)
-		review_add_detail(v, "Timeout", SAFE_ASCII, "%s", buf_str(&text));
+		review_add_key(v, "Timeout", SAFE_ASCII, "%s", buf_str(&text));
 }
 
 static void add_details(struct review *v, const struct decide_review *in)
@@ -207,11 +207,11 @@ static void add_details(struct review *v, const struct decide_review *in)
 	CLEANUP_FREE char *order = in->waves && in->waves->n > 1 ? waves_text(in->waves) : NULL;
 	char created[TIME_RFC3339], expires[TIME_RFC3339];
 
+	add_timeouts(v, in);
 	if (order)
 		review_add_detail(v, "Order", SAFE_ASCII, "%s", order);
 	add_policy(v, in->verdict);
 	add_boundary(v, in);
-	add_timeouts(v, in);
 	for (size_t i = 0; i < doc_len(in->programs); i++)
 		review_add_detail(v, "Program", SAFE_ASCII, "%s  %s", doc_key(in->programs, i),
 			doc_str(doc_value(in->programs, i)));
