@@ -291,8 +291,8 @@ _/var/lib/opsdeck-host/jobs/JOB_
 	The _log_ of a job, and a directory for each step with its output. For a file step,
 	_old_ is the file that was replaced. After 30 days, only the log is kept, and after a year,
 	only a line in _/var/lib/opsdeck-host/ended_, so that the job can never run again. A job stays
-	whole if its rollback has set a file aside as _found_. So does one that waits for your decision,
-	but only for a year if it had no permit.
+	whole if its rollback has set a file aside as _found_. So does one that waits for your decision;
+	its 30 days begin when you decide.
 
 	Once the jobs take 256 MiB, new ones need a permit. To make room, remove the files of jobs
 	that have ended or are not yours, except _log_, _verdict_ and _salt_. Never remove the

@@ -1020,8 +1020,8 @@ expire_replaced() {
 }
 
 # A wrong clock must not erase the history. $var/clock has the time of its last update, and a trusted
-# time, which follows the clock at no more than twice its speed, and by a limited step at once.
-# Set $doubtful_days to how far the clock is ahead of that.
+# time. Each update moves the trusted time towards the clock, but by no more than $clock_step_seconds,
+# or twice the time since the last update. Set $doubtful_days to how far the clock is still ahead.
 follow_clock() {
 	local time last trusted step
 	doubtful_days=0
@@ -1262,20 +1262,18 @@ old_outcome() {
 	echo "${line#* }"
 }
 
-# is_given_up DIRECTORY: true if an operator has closed that job. One without a permit is also given up
-# after a year, since its sender may never come back.
-is_given_up() {
-	[ -e "$1/closed" ] ||
-		{ ! had_permit "$1" && [ -n "$(find "$1/log" -mtime +$((history_days + doubtful_days)))" ]; }
+# has_aged FILE: true if the file exists, and is older than a job's data is kept.
+has_aged() {
+	[ -e "$1" ] && [ -n "$(find "$1" -mtime +$((data_days + doubtful_days)))" ]
 }
 
-# outcome_of NAME: print "kept", "undone", "held" if the job was given up, or nothing if it is unresolved.
+# outcome_of NAME: print "kept", "undone", "held" if the job was closed long ago, or else nothing.
 outcome_of() {
 	case $(tail -n 1 "$var/jobs/$1/log" 2>/dev/null) in
 	'end kept') echo kept ;;
 	'end undone') echo undone ;;
 	'') old_outcome "$1" ;;
-	*) ! is_given_up "$var/jobs/$1" || echo held ;;
+	*) ! has_aged "$var/jobs/$1/closed" || echo held ;;
 	esac
 }
 
@@ -1772,9 +1770,9 @@ boot() {
 
 # ---- apply
 
-# is_disposable NAME: true if the job has an outcome, and its rollback has set no file aside.
+# is_disposable NAME: true if the job ended long ago, and its rollback has set no file aside.
 is_disposable() {
-	[ -n "$(outcome_of "$1")" ] && [ -z "$(find "$var/jobs/$1" -name 'found*')" ]
+	[ -n "$(outcome_of "$1")" ] && has_aged "$var/jobs/$1/log" && [ -z "$(find "$var/jobs/$1" -name 'found*')" ]
 }
 
 # Remove the data of old jobs, and later their logs. Their names stay, so that none is used twice.
@@ -2021,8 +2019,8 @@ undo() {
 	if [ "$(last_event)" = "end undone" ]; then
 		return 0
 	fi
-	rm -f "$job/closed"
 	check_age
+	rm -f "$job/closed"
 	decide undo || refuse "the job was kept, and can no longer be undone"
 	detach
 }

@@ -598,11 +598,16 @@ age()
 	is "$(cd "$lib/var/jobs/kept" && echo *)" 'log verdict'
 	is "$(cd "$lib/var/jobs" && echo */1)" 'abandoned/1 edited/1 unresolved/1'
 	age 400
-	is "$(cd "$lib/var/jobs" && echo * */1 */1/found)" 'edited tidy-400 unresolved edited/1 unresolved/1 edited/1/found'
+	is "$(cd "$lib/var/jobs" && echo * */1 */1/found)" 'abandoned edited tidy-400 unresolved abandoned/1 edited/1 unresolved/1 edited/1/found'
 	has "$(start)" "was received before"
 	has "$(undo kept)" "idle end kept"
 	is "$(cat "$box/kept")" by-hand
 	has "$(fails_with closed '' /bin/false)" "was received before"
+
+	step="the data of an old job outlives a late decision"
+	for each in abandoned unresolved; do ask keep $each >/dev/null; done
+	ask undo tidy-again >/dev/null
+	is "$(cd "$lib/var/jobs" && echo */1)" 'abandoned/1 edited/1 unresolved/1'
 }
 
 @test "a replaced copy expires, unless it has a secret or is needed again" {
