@@ -46,7 +46,7 @@ facts: |
   def identity: if is_site then .name else .name | split(":")[1:] | join(":") end;
   def explain: {"wrong-name": "the certificate is for another name", untrusted: "the certificate is not trusted",
     "bad-redirect": "it redirects in a loop or to a port without this site", "no-recursion": "it does not resolve example.com",
-    listing: "it shows a directory listing", "php-source": "it shows the source of a PHP script",
+    empty: "the page is empty", listing: "it shows a directory listing", "php-source": "it shows the source of a PHP script",
     "default-page": "it shows the web server's default page", "missing-asset": "its first script or style sheet does not load",
     "no-records": "it does not resolve the names in its configuration",
     refused: "it refuses the probe", "not-http": "it does not speak HTTP", unused: "nothing listens there in the container"}[.];

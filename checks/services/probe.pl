@@ -123,7 +123,7 @@ sub judge_handshake {
 
 # ---- Protocols
 
-# Return {status, location, body, flaws}. The body is read only until it has the text $wanted, if any.
+# Return {status, location, body, is_empty, flaws}. The body is read only until it has the text $wanted, if any.
 sub http_get {
 	my ($address, $url, $wanted) = @_;
 	my $has_tls = $url->{scheme} eq 'https';
@@ -148,8 +148,10 @@ sub http_get {
 	}
 	my @flaws = $has_tls ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
 	die "the connection was closed without an HTTP answer\n" unless $status;
+	# The body may have been read only in part, so rely on the length that the server states.
+	my $is_empty = $head =~ /^Content-Length: *0\r?$/mi || $all =~ /^Transfer-Encoding: *chunked\r\n(*COMMIT)(?:[^\r]+\r\n)*\r\n0\r\n/mi;
 	return {url => $url, status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '',
-		body => $body, flaws => \@flaws};
+		body => $body, is_empty => $is_empty, flaws => \@flaws};
 }
 
 sub redirect_target {
@@ -195,6 +197,7 @@ my %WRONG_PAGES = (
 sub judge_page {
 	my ($service, $answer) = @_;
 	return if $answer->{status} != 200 || $service->{declared} || $service->{name} !~ m{://};
+	return 'empty' if $answer->{is_empty};
 	my $page = substr($answer->{body}, 0, 16384) =~ s/<!--.*?(-->|\z)//gsr;
 	my ($path) = $page =~ m{(?:src|href)=["']?(/\w[\w./-]{0,200}\.(?:js|css))["' >?]};
 	my $site = $answer->{url}{site};

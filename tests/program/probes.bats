@@ -112,6 +112,8 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 
 @test "a wrong page and a full queue of connections are noticed" {
 	has "$(from_bastion http://a.example/listing)" '"flaws":"listing,missing-asset"'
+	for page in empty chunks/0; do has "$(from_bastion http://a.example/$page)" '"flaws":"empty"'; done
+	lacks "$(from_bastion http://a.example/chunks/1)" flaws
 	listens mystery 1883
 	sed -i 's/LISTEN 0/LISTEN 6/' listeners
 	has "$(perl host.pl)" 'accepts no more connections'

@@ -30,6 +30,11 @@ def answer(client, log):
             repeat(client, b"H" * 16384, 0.001)
         elif path == b"/listing":
             client.sendall(OK + b"<title>Index of /</title><script src=/missing.js>")
+        elif path == b"/empty":
+            client.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+        elif path.startswith(b"/chunks/"):
+            client.sendall(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nServer: x\r\n\r\n"
+                           + b"1\r\nx\r\n" * int(path.removeprefix(b"/chunks/")) + b"0\r\n\r\n")
         elif path == b"/missing.js":
             client.sendall(b"HTTP/1.1 404 Not Found\r\n\r\n")
         elif path == b"/stream":
