@@ -52,7 +52,7 @@ holds "$(finding bastion sudoers)" '^drift.*opsdeck setup' "a line in setup's fi
 
 say "a channel that does not work is not kept"
 screen_open channel max 'help >/dev/null; sudo opsdeck setup; read -r _'
-for pair in '^Channel: *$|http://127.0.0.1:1/x' 'Type yes to run them|yes'; do
+for pair in '^Channel: *$|http://127.0.0.1:1/x' 'does not show which service|json http://127.0.0.1:1/x' 'Type yes to run them|yes'; do
 	screen_wait "${pair%|*}" 60
 	type_text "${pair#*|}"
 	keys Enter

@@ -80,7 +80,7 @@ start_channel
 screen_open first max 'init ~/ops --from-ssh-config && cd ~/ops && sudo opsdeck setup && opsdeck host enrol --all
 	echo ended with $?; read -r _'
 answer 'password for max' "$password"
-answer '^Channel: *$' "$url"
+answer '^Channel: *$' "ntfy $url"
 answer 'Type yes to run them' yes
 answer 'author of your commits' ''
 answer '^sudo password' "$password"

@@ -15,14 +15,16 @@ static bool is_url(const char *word)
 	return str_starts(word, "https://") || str_starts(word, "http://");
 }
 
-static enum channel_type type_of_url(const char *url)
+/* Return the name of the channel type that a URL suggests, or NULL. */
+static const char *type_of_url(const char *url)
 {
 	if (strstr(url, "/api/webhooks/"))
-		return CHANNEL_DISCORD;
-	if (strstr(url, "hooks.slack.com/") || strstr(url, "/hooks/"))
-		return CHANNEL_SLACK;
-	return str_ends(url, "/message") || strstr(url, "/message?") ? CHANNEL_GOTIFY
-								     : CHANNEL_NTFY;
+		return channel_types[CHANNEL_DISCORD];
+	if (strstr(url, "hooks.slack.com/"))
+		return channel_types[CHANNEL_SLACK];
+	if (str_ends(url, "/message") || strstr(url, "/message?"))
+		return channel_types[CHANNEL_GOTIFY];
+	return strstr(url, "ntfy") ? channel_types[CHANNEL_NTFY] : NULL;
 }
 
 /* Turn the operator's answer into a channel for serve.yml, and the text of a secret file. */
@@ -46,7 +48,12 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
 		return err_set(e, ERR_INPUT,
 			"your answer is neither a URL with https:// nor a mail address");
-	type = type ? type : channel_types[type_of_url(words.v[at])];
+	type = type ? type : type_of_url(words.v[at]);
+	if (!type)
+		return err_set(e, ERR_INPUT,
+			"this URL does not show which service it is: put ntfy, gotify, discord or "
+			"slack "
+			"before it, or json for any other webhook");
 	buf_addf(line, "channels:\n  %s: {type: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
 		type);
 	for (; at < words.n; at++)
