@@ -146,6 +146,7 @@ hosts_are_ok
 holds "$(deck max server audit verify)" 'starts again with row 1' "the audit log"
 
 say "removed hosts are as they were"
+on web1 touch "$(sed -n 's/^daily_file=//p' "$(dirname "$lab")/../../steps/package.sh")" # left by a daily refresh
 steal_keys last
 for h in shop node2; do deck max host remove $h --yes </dev/null >"$tmp/said" 2>&1 || fail "remove: $(cat "$tmp/said")"; done
 keys_are_dead last

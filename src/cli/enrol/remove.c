@@ -25,7 +25,7 @@
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
 		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
-		     " /var/lib/opsdeck-jobs " CRON_DROP_IN
+		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
 
 static const char remove_script[] =
 #include "host/remove.sh.inc"
