@@ -154,7 +154,8 @@ hosts:
 	_notify.yml_, a tag is refused unless it is a check's tag or a host's label.
 
 *without*
-	A list of checks that do not run here, whatever the tags say.
+	A list of checks that do not run here, whatever the tags say. If one of them has commands for root,
+	enrol the host again to withdraw those. Its other commands stay allowed.
 
 *with*
 	A list of checks that the *defaults* leave out, but this host does not.

@@ -118,8 +118,14 @@ static void define_entry(struct buf *out, const char *entry)
  * proposal can enable that check. */
 static bool is_listed(const struct check *c, const struct host *h, bool as_root)
 {
+	struct host listed = *h;
+
+	/* Turning a check off withdraws its root commands. The others are not worth an enrolment.
+	 */
+	if (!as_root)
+		listed.without = (struct strs){0};
 	return !c->on_bastion && (as_root || !host_is_own_account(h)) &&
-	       (check_applies(c, h) || str_eq(c->name, WATCH_CHECK));
+	       (check_applies(c, &listed) || str_eq(c->name, WATCH_CHECK));
 }
 
 char *gate_list(const struct catalogue *all, const struct host *h, bool as_root)

@@ -68,16 +68,13 @@ static void fill_params(struct check_command *cmd)
 	}
 }
 
-/* A proposal that turns a check on contains the list, and would be refused for a secret. */
-static void no_shipped_entry_looks_like_a_secret(void **state)
+static struct estate *load_with_all_checks(void)
 {
 	const char *src = getenv("OPSDECK_SRCDIR");
 	const struct estate_source source = {read_fleet, list_nothing, .datadir = src ? src : "."};
-	CLEANUP(estate_freep) struct estate *in = NULL;
-	CLEANUP_FREE char *list = NULL;
+	struct estate *in = NULL;
 	struct err e;
 
-	(void)state;
 	if (estate_load(&in, &source, NULL, &e))
 		fail_msg("%s", e.msg);
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
@@ -87,6 +84,17 @@ static void no_shipped_entry_looks_like_a_secret(void **state)
 		for (size_t k = 0; k < c->command_count; k++)
 			fill_params(&c->commands[k]);
 	}
+	return in;
+}
+
+/* A proposal that turns a check on contains the list, and would be refused for a secret. */
+static void no_shipped_entry_looks_like_a_secret(void **state)
+{
+	CLEANUP(estate_freep) struct estate *in = load_with_all_checks();
+	CLEANUP_FREE char *list = NULL;
+	struct err e;
+
+	(void)state;
 	list = gate_list(in->catalogue, in->fleet->hosts, true);
 	assert_non_null(strstr(list, "restic"));
 	assert_null(strstr(list, "a param is missing"));
@@ -94,11 +102,27 @@ static void no_shipped_entry_looks_like_a_secret(void **state)
 		fail_msg("%s", e.msg);
 }
 
+static void turning_checks_off_changes_only_the_list_for_root(void **state)
+{
+	CLEANUP(estate_freep) struct estate *in = load_with_all_checks();
+	struct host *h = in->fleet->hosts;
+	CLEANUP_FREE char *before = gate_list(in->catalogue, h, false), *after = NULL, *root = NULL;
+
+	(void)state;
+	strs_add(&h->without, "load");
+	strs_add(&h->without, "restic");
+	after = gate_list(in->catalogue, h, false);
+	root = gate_list(in->catalogue, h, true);
+	assert_string_equal(before, after);
+	assert_null(strstr(root, "# restic\n"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_item_has_its_entry),
 		cmocka_unit_test(no_shipped_entry_looks_like_a_secret),
+		cmocka_unit_test(turning_checks_off_changes_only_the_list_for_root),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
