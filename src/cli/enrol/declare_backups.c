@@ -270,7 +270,11 @@ static bool ask_further(struct doc *declared, const char *program)
 	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
 	const char *name, *answer;
 
-	out_printf("Name a %s repository to add, change or remove, or press Enter to continue.\n",
+	for (size_t i = 0; i < doc_len(declared); i++)
+		if (is_complete(doc_value(declared, i)))
+			out_printf("Declared: %s\n", doc_key(declared, i));
+	out_printf(
+		"Press Enter if that is all, or name a %s repository to add, change or remove.\n",
 		program);
 	if (!ask_field(entry, fields))
 		return false;
@@ -406,8 +410,6 @@ static void ask_repositories(struct doc *declared, const struct doc *drafts, con
 	/* If the host already declares backup repositories, skip suggestions without a name. */
 	bool only_named = is_settled(declared);
 
-	for (size_t i = 0; i < doc_len(declared); i++)
-		out_printf("  fleet.yml has %s\n", doc_key(declared, i));
 	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
 		if (is_worth_asking(declared, doc_at(drafts, i)) &&
 			(!only_named || doc_get(doc_at(drafts, i), "name")))
