@@ -198,7 +198,7 @@ static const char *demands_typed(
 	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 
 	if (type && strs_has(&type->as_root, s->verb))
-		return "it is as good as root";
+		return "such a step can give root access";
 	if (s->harmless)
 		return "it has something that looks like a secret";
 	if (step_is(s, TYPE_FILE) && !is_reference && s->content &&
