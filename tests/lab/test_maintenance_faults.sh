@@ -28,8 +28,9 @@ for host in "${all_hosts[@]}"; do same "$(upgrades_on "$host")" 0 "the upgrades 
 move_clock +0
 
 say "after the next approval a tag moves, a resolver goes down, and the server is killed"
-set_local_time 01:58
-until_true 60 "the server" deck max sweep
+sweep
+set_local_time 01:57
+until_true 60 "the server" server_answers
 approve_the_week
 deck max freeze
 publish wiki:1.0.1 moved
@@ -53,6 +54,7 @@ until_true 120 "the end of the queue" has_proposals 0 'queued|running'
 move_clock +0
 sweep
 proposals
+deck max briefing
 check_the_services
 same "$(for host in "${all_hosts[@]}"; do upgrades_on "$host"; done | xargs)" '1 1 1 0 0 1' "the upgrades of ${all_hosts[*]}"
 same "$(count_proposals 'done \(committed\)')" 8 "the committed changes"

@@ -21,6 +21,7 @@ setup()
 		do_undo() { [ "$object" != stuck ]; }
 	END
 	echo "[ ! -e $tmp/busy ] || refuse 'a backup is running'" >>steps/package.sh
+	echo "[ ! -e $tmp/slow ] || { rm $tmp/slow; cat $tmp/a.hold >/dev/null; }" >>steps/package.sh
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	printf '%s\n' 'estate: e' 'groups: {pair: [c, d]}' 'hosts:' >fleet.yml
@@ -122,6 +123,23 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	wait_for is_in "$id" outdated
 	says "$id" "missed its window"
 	[ ! -e "$tmp/a/one" ]
+}
+
+@test "a freeze also holds a change that is about to start" {
+	id=$(upgrade a lib)
+	schedule "$id"
+	touch "$tmp/slow"
+	set_clock 0 && sweep
+	wait_for test ! -e "$tmp/slow"
+	"$opsdeck" freeze
+	release a good
+	wait_for says "$id" "stopped all changes"
+	is_in "$id" approved
+	"$opsdeck" freeze --off
+	kill_server
+	echo 600 >"$tmp/clock"
+	sweep
+	wait_for is_in "$id" committed
 }
 
 @test "the host refuses a job outside its window, whatever the server's clock says" {

@@ -227,7 +227,7 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 static void on_decided(void *arg, const char *objection, bool lost_login)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *frozen = change_halted(run->core, run->c.row.p.id);
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
 
 	(void)lost_login;
 	str_set(&run->outcome->unverified, objection);
@@ -262,7 +262,7 @@ static void on_compared(void *arg, const char *failed)
 static void on_own_login(void *arg, const char *failed, bool lost_login)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *frozen = change_halted(run->core, run->c.row.p.id);
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
 
 	run->lost_own_login = lost_login;
 	if (failed || frozen)
@@ -330,12 +330,16 @@ static void start_apply(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
 	CLEANUP_FREE char *obstacle = run_find_obstacle(run);
+	CLEANUP_FREE char *frozen = change_frozen(run->core);
 	struct err e = {0};
 
 	(void)failed;
 	if (obstacle) {
 		err_set(&e, ERR_REFUSED, "%s", obstacle);
-		run_end_outdated(run, &e);
+		if (frozen)
+			run_end_unready(run, &e);
+		else
+			run_end_outdated(run, &e);
 		return;
 	}
 	run->applied_ms = clock_mono(run->core->clock);
