@@ -227,7 +227,7 @@ static void on_kept(void *arg, enum apply_end end, const char *why)
 static void on_decided(void *arg, const char *objection, bool lost_login)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *frozen = change_frozen(run->core);
+	CLEANUP_FREE char *frozen = change_halted(run->core, run->c.row.p.id);
 
 	(void)lost_login;
 	str_set(&run->outcome->unverified, objection);
@@ -262,7 +262,7 @@ static void on_compared(void *arg, const char *failed)
 static void on_own_login(void *arg, const char *failed, bool lost_login)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *frozen = change_frozen(run->core);
+	CLEANUP_FREE char *frozen = change_halted(run->core, run->c.row.p.id);
 
 	run->lost_own_login = lost_login;
 	if (failed || frozen)
