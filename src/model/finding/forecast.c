@@ -12,6 +12,8 @@
 #define SPARK_MAX_S 86400
 #define LOOK_BACK_S (14 * 86400)
 #define SHORTEST_S 3600
+#define DAY_S 86400
+#define EARLY_REACH 14 /* less than a day of data predicts at most this multiple of its length */
 #define VALUES 64
 #define VALUES_MIN 16 /* minimum number of measurements for a forecast */
 #define PAIRS (VALUES * (VALUES - 1) / 2)
@@ -83,6 +85,9 @@ struct forecast forecast_of(const struct series *s)
 	f.type = FORECAST_STEADY;
 	if (left <= 0 || slopes.median <= 0 || slopes.low < 0 || left / slopes.median > FARTHEST_S)
 		return f;
+	if (s->seen_s - from < DAY_S &&
+		left / slopes.median > EARLY_REACH * (double)(s->seen_s - from))
+		return (struct forecast){.type = FORECAST_NONE};
 	f.type = FORECAST_FULL;
 	f.seconds = left / slopes.median;
 	f.soonest = left / slopes.high;

@@ -88,6 +88,19 @@ static void noise_is_told_from_growth(void **state)
 	series_finish(&noisy);
 }
 
+static void two_hours_say_nothing_about_next_week(void **state)
+{
+	struct series s = {.full = 1};
+
+	(void)state;
+	for (int minute = 0; minute <= 120; minute++)
+		add(&s, T0 + 60 * minute, 0.3 + 0.0001 * minute);
+	assert_int_equal(forecast_of(&s).type, FORECAST_NONE);
+	s.full = 0.33;
+	assert_int_equal(forecast_of(&s).type, FORECAST_FULL);
+	free(s.points);
+}
+
 static void too_little_is_not_told(void **state)
 {
 	struct series s = {.full = 1};
@@ -169,6 +182,7 @@ int main(void)
 		cmocka_unit_test(a_line_is_continued),
 		cmocka_unit_test(a_burst_hardly_counts),
 		cmocka_unit_test(noise_is_told_from_growth),
+		cmocka_unit_test(two_hours_say_nothing_about_next_week),
 		cmocka_unit_test(too_little_is_not_told),
 		cmocka_unit_test(gaps_are_passed_over),
 		cmocka_unit_test(values_stay_until_they_change),
