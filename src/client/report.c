@@ -170,7 +170,9 @@ void report_change_before(struct buf *out, const struct snapshot *s, const struc
 {
 	const struct snap_proposal *p = snapshot_change_before(s, f);
 
-	if (p)
+	if (p && !f->can_revert)
+		provenance_data(out, p->title, "  began soon after %s", p->id);
+	else if (p)
 		provenance_data(out, p->title,
 			"  began soon after %s (if that is the cause, propose {revert: %s})", p->id,
 			p->id);

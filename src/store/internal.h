@@ -160,13 +160,14 @@ enum finding_state row_state(struct db_rows *q, int col);
 #define SQL_CAUSES SQL_DETAIL_IF_BAD("causes")
 #define SQL_DIFFERS SQL_DETAIL_IF_BAD("diff IS NOT NULL")
 
-#define FINDING_COL_COUNT 21
+#define FINDING_COL_COUNT 22
 #define FINDING_COLS                                                                               \
 	"j.host, j.check_name, j.state, j.cond, j.summary, j.metrics, j.items, j.added, "          \
 	"j.removed,"                                                                               \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
 	"j.excepted, " SQL_SILENCED ", " SQL_HOST_SILENCED ", " SQL_CAUSES ", " SQL_DIFFERS        \
-	", j.host_values, j.after_change"
+	", j.host_values, j.after_change,"                                                         \
+	" (SELECT json_extract(outcome, '$.revertible') FROM proposal WHERE n=j.after_change)"
 /* Read a finding from a row, without facts and diff. Free *out with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 

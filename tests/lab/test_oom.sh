@@ -57,7 +57,7 @@ lacks "$(on bastion cat $sent)" calm "the messages"
 lacks "$(finding web1 memory)" killed "a host with the same kernel"
 
 say "the problem names the change, and one key proposes the revert"
-was_sent "soon after $id (Enlarge the cache)" || fail "no message names the change"
+was_sent "(Enlarge the cache). If that is the cause: opsdeck proposal revert $id" || fail "no message names the change"
 tool findings '{"host": "docker1"}'
 holds "$said" "began soon after $id" "the agent's findings"
 screen_open oom max

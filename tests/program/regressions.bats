@@ -141,3 +141,21 @@ setup()
 	has "$(git log -1)" "Verified: no: kept by the approver, although on a, app:80: no longer listens"
 	is "$(cat refs/a/services)" "new:81 ok loopback"
 }
+
+@test "a problem names only a change of its own host, and advises only a revert that is possible" {
+	findings() { sweep && "$src/tests/tools/mcp-call" findings '{}' "$opsdeck" agent mcp; }
+	sweep
+	propose_results "$(up app:80; up new:81)" '' 'verify: [{check: services, host: b}]'
+	approve_reviewed "$id" "2 hosts"
+	down http://shop/ >"$tmp/b/results"
+	lacks "$(findings)" "soon after"
+	(down app:80 && up new:81) >"$tmp/a/results"
+	has "$(findings)" "propose {revert: $id}"
+
+	step="a command"
+	id=$(propose "{title: t, reason: r, steps: [{command: [/usr/bin/true], host: a}]}")
+	review "$id"
+	approve_reviewed "$id" a
+	(down app:80 && down new:81) >"$tmp/a/results"
+	has "$(findings)" "soon after $id |"
+}

@@ -159,7 +159,7 @@ static const char *change_to_revert(const struct call *c)
 
 	if (!p && c->subject.type == SUBJECT_COMMIT)
 		return c->subject.name;
-	if (!p)
+	if (!p && c->finding && c->finding->can_revert)
 		p = snapshot_change_before(c->app->snap, c->finding);
 	return p && p->state == PROPOSAL_COMMITTED ? p->id : NULL;
 }

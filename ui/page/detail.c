@@ -276,9 +276,9 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 		detail_pair(t, "diff", AS_DRIFT, text);
 	}
 	if (change) {
-		CLEANUP_FREE char *hint = xasprintf(
-			"It began soon after %s (%s). If that is the cause, U proposes a revert.",
-			change->id, change->title);
+		CLEANUP_FREE char *hint =
+			xasprintf("It began soon after %s (%s).%s", change->id, change->title,
+				f->can_revert ? " If that is the cause, U proposes a revert." : "");
 
 		text_break(t);
 		text_column(t, 1, AS_STRONG, hint);

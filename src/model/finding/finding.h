@@ -76,6 +76,7 @@ struct finding {
 	int64_t valid_until_ms; /* when to re-evaluate even unchanged output; 0 = never */
 	int64_t every_ms;	/* the check's interval */
 	int after_change;	/* number of the proposal soon after which it got worse; or 0 */
+	bool can_revert;	/* true if that change can be reverted */
 	bool silenced, host_silenced; /* true if the finding, or its whole host, is silenced */
 	/* The next two members are set even if the finding is loaded without its details. */
 	unsigned char rules_fired; /* number of the check's rules that matched, capped at 2 */

@@ -104,6 +104,8 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, resolved, STR)},
 	{FIELD(outcome, rest, STR)},
 	{FIELD(outcome, awaits_reboot, BOOL)},
+	{FIELD(outcome, revertible, BOOL)},
+	{FIELD(outcome, unaffected, STRS)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
 	{FIELD(outcome, undone, STRS)},

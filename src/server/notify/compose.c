@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/groups.h"
 #include "base/mem.h"
 #include "model/outage.h"
 
@@ -37,8 +38,6 @@ static int compare_lines(const struct topic *a, const struct topic *b)
 	if (!c)
 		c = compare_texts(
 			a->change ? a->change->cause : "", b->change ? b->change->cause : "");
-	if (!c)
-		c = compare_texts(a->after ? a->after->id : "", b->after ? b->after->id : "");
 	if (!c)
 		c = compare_texts(a->items, b->items);
 	return c ? c : compare_texts(a->note, b->note);
@@ -110,12 +109,32 @@ static void add_line(struct buf *out, const struct topic *t, size_t n, int64_t n
 	if (t->note)
 		buf_addf(out, " (%s)", t->note);
 	buf_addc(out, '\n');
-	if (t->after)
-		buf_addf(out,
-			"It %s soon after %s (%s). If that is the cause: opsdeck proposal revert "
-			"%s\n",
-			t->finding->since_ms < t->after->created_ms ? "got worse" : "began",
-			t->after->id, t->after->title, t->after->id);
+}
+
+/* Name each change that preceded a problem once. Changes with the same title share a line. */
+static void add_earlier_changes(struct buf *out, const struct topic *topics, size_t n)
+{
+	CLEANUP(groups_finish) struct groups g = {0};
+
+	for (const struct topic *t = topics; t < topics + n; t++) {
+		CLEANUP(buf_finish) struct buf text = {0}, name = {0};
+
+		if (!t->after)
+			continue;
+		buf_addf(&text, "(%s).", t->after->title);
+		if (t->finding->can_revert)
+			buf_addf(&text, " If that is the cause: opsdeck proposal revert %s",
+				t->after->id);
+		buf_adds(&name, t->after->id);
+		if (t->after->hosts.n == 1)
+			buf_addf(&name, " on %s", t->finding->host);
+		groups_add(&g, text.data, name.data);
+	}
+	for (size_t i = 0; i < g.n && i < LINES_MAX; i++) {
+		CLEANUP_FREE char *names = strs_join(&g.names[i], ", ");
+
+		buf_addf(out, "This came soon after %.500s %s\n", names, g.texts.v[i]);
+	}
 }
 
 static char *make_text(const struct message *m, const struct topic *t, size_t n)
@@ -133,6 +152,7 @@ static char *make_text(const struct message *m, const struct topic *t, size_t n)
 	}
 	if (at < n)
 		buf_addf(&text, "and %zu more: see `opsdeck status --all`\n", n - at);
+	add_earlier_changes(&text, t, at);
 	if (m->type == MESSAGE_FLAPPING)
 		buf_adds(&text,
 			"It failed three times within an hour. The next message comes when its "

@@ -92,6 +92,7 @@ void row_finding(struct db_rows *q, struct finding *out)
 		.differs = db_col_int(q, 18) != 0,
 		.values = db_col_dup(q, 19),
 		.after_change = (int)db_col_int(q, 20),
+		.can_revert = db_col_int(q, 21) != 0,
 	};
 	if (out->differs)
 		out->causes = open_causes(db_col_text(q, 17), db_col_text(q, 14));
@@ -365,6 +366,7 @@ static int put_after_change(
 		" ('applying', 'applied', 'wave-done', 'verified', 'uncommitted', 'committed')"
 		" AND moved_ms>? AND NOT question"
 		" AND instr(char(10) || hosts || char(10), char(10) || finding.host || char(10))"
+		" AND finding.host NOT IN (SELECT value FROM json_each(outcome, '$.unaffected'))"
 		" ORDER BY moved_ms DESC) WHERE id=?",
 		DB_ARGS(db_int(f->at_ms - SOON_AFTER_MS), db_int(old->ids[CURRENT])), e);
 }

@@ -89,6 +89,8 @@ void change_expect_fixed(struct server_core *core, const struct proposal *p);
  */
 int revert_keep(const struct server_core *core, const struct change *c,
 	const struct target *targets, struct err *e) WARN_UNUSED;
+/* True if a revert of this approved change would undo anything on a host. */
+bool revert_is_possible(const struct change *c);
 /*
  * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. The proposal's
  * reason names later changes of the same files, and what cannot be reverted. `name` labels error

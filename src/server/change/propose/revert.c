@@ -208,6 +208,18 @@ static bool is_repeated(const struct step *s, const struct target *old)
 	return inverse.n > 1 && str_eq(inverse.v[0], s->verb) && str_eq(inverse.v[1], s->object);
 }
 
+bool revert_is_possible(const struct change *c)
+{
+	for (size_t i = 0; i < c->p.step_count; i++) {
+		const struct step *s = &c->p.steps[i];
+		const struct target *old = &c->row.binding.targets[i];
+
+		if (step_is(s, TYPE_FILE) ? old->revertible : old->revert && !is_repeated(s, old))
+			return true;
+	}
+	return c->p.rollback_count > 0;
+}
+
 /* Return the index of the first step in the same job as `s`; 0 if there are no rollback steps. */
 static size_t job_of(const struct proposal *p, const struct step *s, bool keep_order)
 {

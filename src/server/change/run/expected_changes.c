@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/clock.h"
 #include "server/change/apply/waves.h"
+#include "server/change/propose/propose.h"
 #include "server/change/run/update_references.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/state/snapshot.h"
@@ -134,4 +135,21 @@ int change_expect(struct server_core *core, const struct change *c, const struct
 			return -1;
 	}
 	return expect_on_other_nodes(core, &wave->plan, window, e);
+}
+
+static bool can_cause_problem(const struct proposal *p, const char *host)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, host) &&
+			!(step_is(s, TYPE_PACKAGE) && str_eq(s->verb, "refresh")))
+			return true;
+	return false;
+}
+
+void change_note_effects(struct change *c)
+{
+	c->row.outcome.revertible = revert_is_possible(c);
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		if (!can_cause_problem(&c->p, c->p.hosts.v[i]))
+			strs_add_once(&c->row.outcome.unaffected, c->p.hosts.v[i]);
 }

@@ -12,6 +12,7 @@
 #include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
+#include "server/change/run/expected_changes.h"
 #include "server/change/run/progress.h"
 #include "server/change/state/program_hashes.h"
 #include "base/codec/doc.h"
@@ -380,6 +381,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 		   revert_keep(run->core, &run->c, targets, &e)) {
 		run_end_outdated(run, &e);
 	} else {
+		change_note_effects(&run->c);
 		note_drift(run);
 	}
 	targets_free(targets, count);

@@ -461,6 +461,7 @@ static void commit_change(struct night *n, const char *host)
 	struct proposal_row row = {.p = {.title = xstrdup("Tune"), .expires_ms = INT64_MAX}};
 
 	row.p.created_ms = clock_wall(n->core->clock);
+	row.outcome.revertible = true;
 	strs_add(&row.p.hosts, host);
 	OK(n, store_put_proposal(n->core->store, &row, &n->e));
 	for (size_t i = 1; i < sizeof states / sizeof *states; i++)
@@ -490,8 +491,9 @@ static void only_a_problem_soon_after_a_change_names_it(void **state)
 	assert_int_equal(change_before_jobs(n, "dump\n"), 0);
 	assert_int_equal(change_before_jobs(n, "dump\nsync\n"), 1);
 	run_until(n, AT(1, 14));
-	assert_said(n, "It got worse soon after P-1 (Tune). If that is the cause: opsdeck proposal "
-		       "revert P-1");
+	assert_said(n,
+		"This came soon after P-1 on web (Tune). If that is the cause: opsdeck proposal "
+		"revert P-1");
 	rest_until(n, AT(1, 45));
 	run_until(n, AT(1, 46));
 	assert_int_equal(change_before_jobs(n, "sync\n"), 1);
