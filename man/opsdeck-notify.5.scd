@@ -131,6 +131,7 @@ Expected changes
 
 	They are also expected for 10 minutes after any other upgrade that the check
 	package-log finds in the log of dpkg. It runs on hosts with the tag package-log.
+	An upgrade from before its first run explains nothing.
 
 Proposals
 	A proposal or question of an agent, or a proposal of the server, is announced once, with

@@ -74,7 +74,7 @@ static int put_answer(struct host_run *h, size_t index, struct strs *touched, st
 		strs_add(touched, c->check->name);
 		return 0;
 	}
-	if (package_log_expect(core->store, &c->answer.finding, e))
+	if (package_log_expect(core->store, core->reader, &c->answer.finding, e))
 		return -1;
 	*until_ms = 0;
 	rc = h->routine ? store_refresh_finding(core->store, &c->answer.finding, until_ms, e) : 0;

@@ -9,6 +9,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "store/findings/alert.h"
+#include "store/read.h"
 
 #define CAUSE_MAX 300
 
@@ -39,7 +40,19 @@ static int expect_unless_proposed(
 	return rc || proposed ? rc : store_expect(s, window, e);
 }
 
-int package_log_expect(struct store *s, const struct finding *f, struct err *e)
+/* True if the host was watched at that time. Otherwise its problems may be older than an upgrade.
+ */
+static bool was_watched(struct reader *r, const struct finding *f, int64_t at_ms)
+{
+	CLEANUP(finding_finish) struct finding old = {0};
+	struct err e;
+
+	return !reader_finding(r, f->host, f->check, &old, &e) &&
+	       old.condition != CONDITION_NOT_CHECKED &&
+	       (old.state != FINDING_OK || old.since_ms < at_ms + 1000);
+}
+
+int package_log_expect(struct store *s, struct reader *r, const struct finding *f, struct err *e)
 {
 	struct expected_change window = {.host = f->host};
 	const char *packages;
@@ -57,7 +70,7 @@ int package_log_expect(struct store *s, const struct finding *f, struct err *e)
 	/* Limit how early the upgrade may have begun, since the host's times are not trusted. */
 	if (window.from_ms && window.from_ms < window.until_ms - 2 * EXPECTED_MS)
 		window.from_ms = window.until_ms - 2 * EXPECTED_MS;
-	if (cause.len && window.from_ms)
+	if (cause.len && window.from_ms && was_watched(r, f, window.until_ms - EXPECTED_MS))
 		return expect_unless_proposed(s, &window, e);
 	return 0;
 }

@@ -5,9 +5,11 @@
 #include "base/err.h"
 
 struct finding;
+struct reader;
 struct store;
 
 /* Record the upgrades in a package-log finding; ignore others. Fails only if the store does. */
-int package_log_expect(struct store *s, const struct finding *f, struct err *e) WARN_UNUSED;
+int package_log_expect(
+	struct store *s, struct reader *r, const struct finding *f, struct err *e) WARN_UNUSED;
 
 #endif

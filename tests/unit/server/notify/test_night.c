@@ -501,15 +501,37 @@ static void only_a_problem_soon_after_a_change_names_it(void **state)
 }
 
 /* The upgrade was at 00:59:30. */
+static void upgrade_while_watched(struct night *n)
+{
+	int64_t seen_ms = n->now;
+
+	n->now -= 2 * 60000;
+	show(n, "web", "load", "fine");
+	show(n, "web", "package-log", "fine");
+	START(n, "web: tags: [linux, package-log]");
+	run_until(n, seen_ms);
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+}
+
+static void an_upgrade_before_the_first_check_explains_nothing(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "web", "load", "crit");
+	show(n, "web", "package-log", "upgraded");
+	START(n, "web: tags: [linux, package-log]");
+	run_until(n, AT(1, 5));
+	assert_said(n, "load on web: crit for 2m: ");
+}
+
 static void an_upgrade_is_an_expected_change(void **state)
 {
 	struct night *n = *state;
 	struct transition *t;
 	size_t count;
 
-	show(n, "web", "load", "crit");
-	show(n, "web", "package-log", "upgraded");
-	START(n, "web: tags: [linux, package-log]");
+	upgrade_while_watched(n);
 	run_until(n, AT(1, 9));
 	assert_string_equal(sent(n, "kind"), "");
 	run_until(n, AT(1, 11));
@@ -530,9 +552,7 @@ static void an_upgrade_by_a_proposal_delays_nothing_after_its_end(void **state)
 		.from_ms = AT(0, 59),
 		.until_ms = AT(1, 9)};
 
-	show(n, "web", "load", "crit");
-	show(n, "web", "package-log", "upgraded");
-	START(n, "web: tags: [linux, package-log]");
+	upgrade_while_watched(n);
 	OK(n, store_expect(n->core->store, &window, &n->e));
 	OK(n, store_end_expected(n->core->store, "P-1", &n->e));
 	run_until(n, AT(1, 8));
@@ -544,9 +564,7 @@ static void an_upgrade_in_the_future_counts_from_now(void **state)
 	struct night *n = *state;
 
 	n->now = AT(0, 0);
-	show(n, "web", "load", "crit");
-	show(n, "web", "package-log", "upgraded");
-	START(n, "web: tags: [linux, package-log]");
+	upgrade_while_watched(n);
 	run_until(n, AT(0, 12));
 	assert_said(n, "since openssh-server");
 }
@@ -664,6 +682,7 @@ int main(int argc, char **argv)
 		T(each_failed_job_is_reported_soon_and_once),
 		T(only_a_problem_soon_after_a_change_names_it),
 		T(an_upgrade_is_an_expected_change),
+		T(an_upgrade_before_the_first_check_explains_nothing),
 		T(an_upgrade_by_a_proposal_delays_nothing_after_its_end),
 		T(an_upgrade_in_the_future_counts_from_now),
 		T(an_alarm_that_cannot_be_stored_is_not_lost),
