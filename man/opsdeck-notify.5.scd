@@ -103,7 +103,8 @@ Flapping
 
 Outages
 	Nothing is reported about the checks of a host that is unreachable. A switch and
-	the hosts behind it share a message.
+	the hosts behind it share a message. An alarm about a cluster's votes or links also
+	names the nodes, votes and links whose loss is not yet confirmed.
 
 	If there are several remote hosts and none answers, the message is "the bastion
 	reaches nothing", with the state unknown. The cockpit and *opsdeck status* then

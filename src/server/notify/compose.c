@@ -24,11 +24,13 @@ static bool is_about_host(const struct topic *t)
 	return str_eq(t->finding->check, "reachable");
 }
 
-/* Sort the worst findings first. Return 0 if both findings can share a line of the message. */
+/* Sort lost hosts first, and then the worst findings. Return 0 if both can share a line. */
 static int compare_lines(const struct topic *a, const struct topic *b)
 {
-	int c = finding_state_rank(b->state) - finding_state_rank(a->state);
+	int c = is_about_host(b) - is_about_host(a);
 
+	if (!c)
+		c = finding_state_rank(b->state) - finding_state_rank(a->state);
 	if (!c)
 		c = compare_texts(b->outage, a->outage);
 	if (!c)
@@ -192,14 +194,21 @@ static char *make_title(const struct message *m, const struct topic *t, size_t n
 	static const char *const before_state[MESSAGE_TYPE_COUNT] = {
 		[MESSAGE_ALARM] = "", [MESSAGE_REMINDER] = "still ", [MESSAGE_IMPROVED] = "now "};
 	struct buf title = {0};
+	size_t hosts = 0;
 
+	while (hosts < n && is_about_host(&t[hosts]))
+		hosts++;
 	if (t->partly_resolved)
 		buf_adds(&title, "partly resolved: ");
 	else if (before_state[m->type])
-		buf_addf(&title, "%s%s: ", before_state[m->type], finding_state_name(m->state));
+		buf_addf(&title, "%s%s: ", before_state[m->type], finding_state_name(t->state));
 	else
 		buf_addf(&title, "%s: ", message_type_name(m->type));
-	add_scope(&title, t, n);
+	add_scope(&title, t, hosts ? hosts : n);
+	if (hosts && hosts < n) {
+		buf_adds(&title, "; also ");
+		add_scope(&title, t + hosts, n - hosts);
+	}
 	return buf_take(&title);
 }
 
@@ -207,6 +216,9 @@ void compose_message(struct message *m, struct topic *topics, size_t n)
 {
 	qsort(topics, n, sizeof *topics, compare_topics);
 	m->state = topics->state;
+	for (size_t i = 1; i < n; i++)
+		if (finding_state_rank(topics[i].state) > finding_state_rank(m->state))
+			m->state = topics[i].state;
 	m->title = make_title(m, topics, n);
 	m->text = make_text(m, topics, n);
 	for (const struct topic *t = topics; t < topics + n; t++)

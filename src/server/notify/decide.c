@@ -42,7 +42,8 @@ struct round {
 	int64_t now;
 	int64_t reminders_ms; /* time until which reminders wait for checks that are being rerun */
 	bool quiet, reaches_nothing;
-	struct strs confirmed[TREND_COUNT];		     /* confirmed outages and emergencies */
+	struct strs confirmed[TREND_COUNT]; /* confirmed outages and emergencies */
+	bool cluster[TREND_COUNT];	    /* true if a check of a cluster has a confirmed trend */
 	struct recent_alarms (*recent)[FINDING_STATE_COUNT]; /* indexed by check and state */
 	struct group *groups;
 	size_t group_count, group_cap;
@@ -62,31 +63,6 @@ static bool is_due(struct round *r, int64_t at_ms)
 }
 
 /* ---- matching alerts with the current findings ---- */
-
-/* Return the newest change that was in progress when the finding got worse, or NULL. */
-static const struct expected_change *expected_at(
-	const struct alert_input *in, const struct alert *a)
-{
-	size_t low = 0, high = in->expected_count;
-	const struct expected_change *newest = NULL;
-
-	while (low < high) {
-		size_t mid = low + (high - low) / 2;
-
-		if (strcmp(in->expected[mid].host, a->host) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	for (; low < in->expected_count && str_eq(in->expected[low].host, a->host); low++) {
-		const struct expected_change *c = &in->expected[low];
-
-		if ((!c->check || str_eq(c->check, a->check)) && c->from_ms <= a->trend_ms &&
-			a->trend_ms < c->until_ms)
-			newest = c;
-	}
-	return newest;
-}
 
 static int by_name(const void *x, const void *y)
 {
@@ -253,7 +229,7 @@ static void confirm_trend(struct round *r, struct problem *p)
 	const char *cause = common_cause(p);
 
 	if (a->trend == TREND_WORSE || a->trend == TREND_EMERGENCY)
-		p->change = expected_at(r->in, a);
+		p->change = problem_expected_change(r->in, a);
 	/* The item that was confirmed may have recovered while the message waited. */
 	if (trend_start(p) > a->trend_ms && a->confirmed_ms < confirm_time(r, p))
 		a->confirmed_ms = 0;
@@ -261,6 +237,16 @@ static void confirm_trend(struct round *r, struct problem *p)
 		set_confirmed(r, a);
 	if (a->confirmed_ms && cause && !strs_has(&r->confirmed[a->trend], cause))
 		strs_add(&r->confirmed[a->trend], cause);
+	r->cluster[a->trend] |= a->confirmed_ms && str_in(a->check, cluster_checks);
+}
+
+/* A cluster's checks notice the loss of a node at different times, but make only one message. */
+static bool joins_cluster(const struct round *r, const struct problem *p)
+{
+	const struct alert *a = p->alert;
+
+	return p->of_cluster && r->cluster[a->trend] && !p->change && !a->flapping &&
+	       (a->trend == TREND_OK || (a->trend == TREND_WORSE && p->state != FINDING_UNKNOWN));
 }
 
 /* ---- reminding ---- */
@@ -352,6 +338,8 @@ static int64_t due_time(const struct round *r, const struct problem *p, enum mes
 
 	if (p->remind) /* problems that were reported together share one reminder */
 		return r->reminders_ms;
+	if (!a->confirmed_ms) /* it only joins the message of its cluster */
+		return INT64_MAX;
 	if (type == MESSAGE_EMERGENCY)
 		return r->now;
 	if (a->trend != TREND_WORSE)
@@ -373,7 +361,8 @@ static void join_group(struct round *r, struct problem *p)
 	struct group own = {.message = {.type = type_of(r, p), .at_ms = r->now}}, *g = NULL;
 
 	own.due_ms = due_time(r, p, own.message.type);
-	if (own.message.type == MESSAGE_EMERGENCY || str_eq(p->alert->check, "reachable"))
+	if (own.message.type == MESSAGE_EMERGENCY ||
+		(str_eq(p->alert->check, "reachable") && !joins_cluster(r, p)))
 		own.check = p->alert->check;
 	choose_channels(r, p, &own.message);
 	for (size_t i = 0; !g && i < r->group_count; i++)
@@ -528,7 +517,7 @@ static void send_due(struct round *r, struct problem *problems, size_t n)
 
 		if (cause && strs_has(&r->confirmed[a->trend], cause))
 			set_confirmed(r, a);
-		if (a->confirmed_ms || p->remind)
+		if (a->confirmed_ms || p->remind || joins_cluster(r, p))
 			join_group(r, p);
 	}
 	for (size_t i = 0; i < r->group_count; i++) {

@@ -156,7 +156,7 @@ char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms)
 			add_name(&failed, "new: ", t->name);
 		} else if (!t->failing && t->reported && confirmed) {
 			t->reported = false;
-			if (a->reported == FINDING_CRIT)
+			if (a->reported == FINDING_CRIT && p->state != FINDING_OK)
 				add_name(&recovered, "recovered: ", t->name);
 		}
 	}

@@ -3,6 +3,7 @@
 #include "server/notify/problem.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "config/notify_rules.h"
@@ -109,6 +110,16 @@ static const struct notify_rule *find_rule(
 	return rule;
 }
 
+/* True for a check of a cluster's votes or links, and for the loss of one of its nodes. */
+static bool concerns_cluster(const struct problem *p, const struct snapshot *s)
+{
+	const struct finding *f = p->finding;
+
+	if (str_eq(f->check, "reachable"))
+		return snapshot_finding(s, p->outage ? p->outage : f->host, "quorum");
+	return str_in(f->check, cluster_checks);
+}
+
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f)
 {
@@ -129,6 +140,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	p.held = is_held(&p) || (!problem_is_emergency(&p) && guests_explain(in->snap, f));
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
+	p.of_cluster = concerns_cluster(&p, in->snap);
 	return p;
 }
 
@@ -166,4 +178,28 @@ enum trend problem_trend(const struct problem *p)
 	}
 	return step < 0 || (!step && a->emergency && !problem_is_emergency(p)) ? TREND_BETTER
 									       : TREND_NONE;
+}
+
+const struct expected_change *problem_expected_change(
+	const struct alert_input *in, const struct alert *a)
+{
+	size_t low = 0, high = in->expected_count;
+	const struct expected_change *newest = NULL;
+
+	while (low < high) {
+		size_t mid = low + (high - low) / 2;
+
+		if (strcmp(in->expected[mid].host, a->host) < 0)
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	for (; low < in->expected_count && str_eq(in->expected[low].host, a->host); low++) {
+		const struct expected_change *c = &in->expected[low];
+
+		if ((!c->check || str_eq(c->check, a->check)) && c->from_ms <= a->trend_ms &&
+			a->trend_ms < c->until_ms)
+			newest = c;
+	}
+	return newest;
 }

@@ -36,7 +36,8 @@ struct problem {
 		int64_t failed_ms, recovered_ms; /* the oldest failure and recovery; 0: none */
 		bool first_failure; /* true if an item fails that has had no alarm lately */
 	} items;
-	bool host_lost; /* true if the host is down, so the check cannot run again */
+	bool host_lost;	 /* true if the host is down, so the check cannot run again */
+	bool of_cluster; /* true if the loss of a cluster's member can cause this problem */
 	bool silenced, held, remind;
 };
 
@@ -46,5 +47,8 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 bool problem_is_emergency(const struct problem *p);
 bool problem_may_alarm(const struct problem *p);
 enum trend problem_trend(const struct problem *p);
+/* Return the newest change that was in progress when the finding got worse, or NULL. */
+const struct expected_change *problem_expected_change(
+	const struct alert_input *in, const struct alert *a);
 
 #endif

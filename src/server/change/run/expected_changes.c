@@ -52,8 +52,6 @@ static bool follows_file(const struct server_core *core, const struct proposal *
 static int expect_reboot(struct server_core *core, const struct proposal *plan,
 	struct expected_change window, struct err *e)
 {
-	static const char *const cluster[] = {
-		"quorum", "qdevice", "qnetd", "proxmox-nodes", "proxmox-ha", NULL};
 	const struct snapshot *snap = core_snapshot(core, e);
 
 	window.cause = (char *)window.proposal;
@@ -63,7 +61,7 @@ static int expect_reboot(struct server_core *core, const struct proposal *plan,
 		if (reboots_node_of(plan, snap, window.host) &&
 			store_expect(core->store, &window, e))
 			return -1;
-		for (size_t k = 0; (window.check = (char *)cluster[k]); k++)
+		for (size_t k = 0; (window.check = (char *)cluster_checks[k]); k++)
 			if (snapshot_finding(snap, window.host, window.check) &&
 				store_expect(core->store, &window, e))
 				return -1;

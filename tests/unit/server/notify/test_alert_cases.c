@@ -113,6 +113,15 @@ static struct row {
 		"01:20 h0* reachable ok;01:21 * reachable ok;02:00 end",
 		.messages = "01:02:30 unreachable: sw and 12 hosts behind it\n"
 			    "01:22:30 resolved: sw and 12 hosts behind it (silent)\n"},
+	{"a node that loses power makes one message",
+		"01:00 w01 quorum warn;01:01 w02 reachable unreachable;01:02 w03 quorum crit;"
+		"01:20 w* quorum ok;01:21 w02 reachable ok;02:00 end",
+		.messages = "01:02:30 unreachable: w02; also quorum on w03 and w01\n"
+			    "01:22:30 resolved: w02; also quorum on w01 and w03 (silent)\n"},
+	{"a cluster's alarm leaves out a planned reboot and other brief problems",
+		"01:00 w01 quorum warn;01:00 w02 reachable P-12;01:01 w02 reachable unreachable;"
+		"01:02 w01 disk crit;01:03 w01 disk ok;01:05 w02 reachable ok;02:00 end",
+		.messages = "01:02:30 warn: quorum on w01\n"},
 	{"12 hosts fall within 30 s",
 		"01:00 w0* reachable unreachable;01:00:20 w1[012] reachable unreachable;"
 		"01:00:20 w1* reachable sweep;02:00 end",
