@@ -91,6 +91,9 @@ Recoveries
 	channels that got the alarm. Becoming unknown is no recovery: it is an alarm if
 	it lasts.
 
+	If three or more problems came and went, the daily briefing only counts those that had
+	an alarm, or that were too brief for one and were not drift. *opsdeck briefing* lists them.
+
 Reminders
 	crit and unreachable are repeated after 4 hours and then daily, unless they are
 	silenced. When a silence or an exception ends, the finding is reported

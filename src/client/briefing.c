@@ -11,7 +11,6 @@
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/safe.h"
-#include "model/finding/forecast.h"
 #include "model/outage.h"
 #include "model/displayed_state.h"
 #include "store/findings/briefing.h"
@@ -20,15 +19,13 @@
 #include "model/pending_decisions.h"
 
 #define DAY_MS ((int64_t)86400000)
-#define AHEAD_MS (14 * DAY_MS)
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* maximum bytes of a quoted text */
 #define NOTE_MAX 170	/* the same for the reason why a change has failed */
 #define SECTION_MIN 380 /* bytes reserved for each remaining section of the briefing */
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
-#define FORECASTS_MAX 200 /* maximum number of findings to forecast */
-#define FORECASTS_A_STEP 4
+#define HOSTS_MAX 8 /* maximum number of hosts that a line names */
 #define FOLD_FROM 3 /* minimum number of hosts with one problem that share a line */
 
 struct briefing {
@@ -203,18 +200,35 @@ static int add_open_problems(struct briefing *b, struct err *e)
 	return add_findings(b, outages_and_findings(b->snap, true), false, e);
 }
 
+static const char *why_counted(const struct briefing *b, const struct finding *f)
+{
+	const struct briefing_spec *spec = b->spec;
+
+	return spec->why_counted ? spec->why_counted(spec->arg, f) : NULL;
+}
+
 static int add_recovered(struct briefing *b, struct err *e)
 {
+	CLEANUP(groups_finish) struct groups counted = {0};
 	struct finding *found;
-	size_t n;
+	size_t n, listed = 0;
 	int rc = reader_recovered(b->reader, b->spec->since_ms, &found, &n, e);
+	const struct finding **list = xcalloc(n + 1, sizeof *list);
 
-	if (!rc) {
-		const struct finding **list = xcalloc(n + 1, sizeof *list);
+	for (size_t i = 0; !rc && i < n; i++) {
+		CLEANUP_FREE char *name = xasprintf("%s %s", found[i].host, found[i].check);
+		const char *why = n < FOLD_FROM ? NULL : why_counted(b, &found[i]);
 
-		for (size_t i = 0; i < n; i++)
-			list[i] = &found[i];
-		rc = add_findings(b, list, true, e);
+		if (why)
+			groups_add(&counted, why, name);
+		else
+			list[listed++] = &found[i];
+	}
+	rc |= add_findings(b, list, true, e);
+	for (size_t i = 0; i < counted.n; i++) {
+		provenance_own(&b->entry, "%zu %s: see `opsdeck briefing`", counted.names[i].n,
+			counted.texts.v[i]);
+		end_entry(b, counted.names[i].n);
 	}
 	findings_free(found, n);
 	return rc;
@@ -236,7 +250,8 @@ static void add_deadline(struct briefing *b, struct deadlines *all, const struct
 	double in_ms = seconds * 1000 - (double)(b->spec->now_ms - f->at_ms);
 	char age[AGE_MAX];
 
-	if (!(in_ms >= 1000 && in_ms <= AHEAD_MS)) /* negated so that NaN is rejected too */
+	if (!(in_ms >= 1000 &&
+		    in_ms <= BRIEFING_AHEAD_MS)) /* negated so that NaN is rejected too */
 		return;
 	age_format(age, (int64_t)in_ms);
 	provenance_data(
@@ -259,51 +274,6 @@ static void find_expiring(struct briefing *b, struct deadlines *all, const struc
 				add_deadline(b, all, f, m->name[n] ? m->name + n + 1 : f->summary,
 					"expires", m->value);
 	}
-}
-
-static int find_filling(struct fillings *f, struct reader *r, char *host_and_check, struct err *e)
-{
-	char *check = host_and_check, *host = strsep(&check, " ");
-	struct series *list;
-	size_t n;
-
-	if (reader_series(r, host, check, &list, &n, e))
-		return -1;
-	for (size_t i = 0; i < n; i++) {
-		struct forecast full = forecast_of(&list[i]);
-
-		if (full.type == FORECAST_FULL)
-			*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
-				xstrdup(host), xstrdup(check), xstrdup(list[i].name), full.seconds};
-	}
-	series_list_free(list, n);
-	return 0;
-}
-
-int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e)
-{
-	if (!f->begun && reader_rising(r, now_ms - AHEAD_MS, FORECASTS_MAX, &f->rising, e))
-		return -1;
-	f->begun = true;
-	for (int i = 0; i < FORECASTS_A_STEP; i++) {
-		if (f->done == f->rising.n)
-			return 1;
-		if (find_filling(f, r, f->rising.v[f->done++], e))
-			return -1;
-	}
-	return 0;
-}
-
-void fillings_finish(struct fillings *f)
-{
-	for (size_t i = 0; i < f->n; i++) {
-		free(f->v[i].host);
-		free(f->v[i].check);
-		free(f->v[i].metric);
-	}
-	free(f->v);
-	strs_finish(&f->rising);
-	*f = (struct fillings){0};
 }
 
 static int by_deadline(const void *a, const void *b)
@@ -453,9 +423,26 @@ static bool has_run(enum proposal_state s)
 	       s == PROPOSAL_RESOLVED || str_starts(proposal_state_text(s), "running");
 }
 
-/* List the changes that have run while nobody watched, the failed ones first. */
+/* Add a line for each title of successful changes, or for each note, with its hosts. */
+static void add_successes(struct briefing *b, const struct groups *g, bool are_notes)
+{
+	for (size_t i = 0; i < g->n; i++) {
+		CLEANUP_FREE char *hosts = g->names[i].n > HOSTS_MAX
+						   ? xasprintf("%zu hosts", g->names[i].n)
+						   : strs_join(&g->names[i], ", ");
+
+		provenance_data(&b->entry,
+			shorten_to(b, g->texts.v[i], are_notes ? NOTE_MAX : QUOTE_MAX), "%s on %s",
+			are_notes ? "note" : "done", hosts);
+		end_entry(b, are_notes ? 0 : g->names[i].n);
+	}
+}
+
+/* List the changes that have run while nobody watched: failures first, routine updates last. */
 static int add_unattended(struct briefing *b, struct err *e)
 {
+	CLEANUP(groups_finish) struct groups titles = {0}, notes = {0};
+
 	for (int succeeded = 0; succeeded <= 1; succeeded++)
 		for (size_t i = b->snap->proposal_count; i--;) {
 			const struct snap_proposal *p = &b->snap->proposals[i];
@@ -468,10 +455,18 @@ static int add_unattended(struct briefing *b, struct err *e)
 				return -1;
 			if (!row.decision.unattended && !str_eq(p->proposer, PROPOSER_POLICY))
 				continue;
+			if (succeeded && proposer_is_updates(p->proposer) && p->hosts.n == 1) {
+				groups_add(&titles, p->title, p->hosts.v[0]);
+				if (p->note)
+					groups_add(&notes, p->note, p->hosts.v[0]);
+				continue;
+			}
 			add_proposal(b, &row.p);
 			b->failed +=
 				p->state == PROPOSAL_ROLLED_BACK || p->state == PROPOSAL_PARTIAL;
 		}
+	add_successes(b, &titles, false);
+	add_successes(b, &notes, true);
 	return 0;
 }
 

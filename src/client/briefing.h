@@ -18,6 +18,7 @@ struct buf;
 struct reader;
 struct snapshot;
 
+#define BRIEFING_AHEAD_MS ((int64_t)14 * 86400000)
 #define BRIEFING_MAX 4000 /* maximum bytes of a briefing, for any number of hosts */
 
 /* Forecasts of when metrics reach their limit. They are slow, and so are computed in steps. */
@@ -42,6 +43,9 @@ struct briefing_spec {
 	int64_t since_ms, now_ms;
 	/* Callback that returns true to omit a finding; may be NULL. */
 	bool (*skip)(void *arg, const struct finding *f);
+	/* Callback that says why a past problem needs only to be counted, or returns NULL; may be
+	 * NULL. */
+	const char *(*why_counted)(void *arg, const struct finding *f);
 	void *arg;
 	/* Forecasts and a snapshot, if the caller already has them; both may be NULL. */
 	struct fillings *fillings;

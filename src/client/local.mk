@@ -1,5 +1,6 @@
 libcore_a_SOURCES += \
 	src/client/briefing.c src/client/briefing.h \
+	src/client/briefing_forecasts.c \
 	src/client/client.c src/client/client.h \
 	src/client/report.c src/client/report.h \
 	src/client/sign.c src/client/sign.h \

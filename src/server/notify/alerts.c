@@ -68,6 +68,24 @@ static bool is_never_reported(void *arg, const struct finding *f)
 	       notify_rule_for(rules, f, &h->tags, week_minute(f->at_ms))->urgency == URGENCY_NEVER;
 }
 
+/* A past problem is no news if it had an alarm, or was too brief for one. Brief drift is news,
+ * since somebody has caused it. */
+static const char *why_counted(void *arg, const struct finding *f)
+{
+	const struct alerts *a = arg;
+
+	if (!finding_state_is_problem(f->state) || is_never_reported(arg, f))
+		return NULL;
+	for (const struct alert *x = a->list.v; x && x < a->list.v + a->list.n; x++)
+		if (x->alarm_ms[0] >= f->since_ms && str_eq(x->host, f->host) &&
+			str_eq(x->check, f->check))
+			return "had an alarm";
+	if (f->state != FINDING_DRIFT &&
+		f->at_ms - f->since_ms < a->core->estate->notify->confirm_ms)
+		return "passed too soon for an alarm";
+	return NULL;
+}
+
 /* Queue the daily briefing. Returns 1 when done, or 0 if another call is needed. If the briefing
  * cannot be built, queue an error message instead, so that alarms are not held up. */
 static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct err *e)
@@ -75,6 +93,7 @@ static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct 
 	struct briefing_spec spec = {.since_ms = since_ms,
 		.now_ms = now,
 		.skip = is_never_reported,
+		.why_counted = why_counted,
 		.arg = a,
 		.fillings = &a->fillings};
 	CLEANUP(message_finish) struct message m = {0};

@@ -17,6 +17,7 @@
 #define EXPECTED_MAX_MS (30 * MINUTE_MS) /* longest that a running change can delay an alarm */
 #define UNANSWERED_MS (10 * MINUTE_MS)
 #define FLAP_WITHIN_MS (60 * MINUTE_MS)
+#define KEEP_RESOLVED_MS (25 * 60 * MINUTE_MS)
 #define FLAP_CALM_MS (30 * MINUTE_MS)
 #define CHURN_MS (10 * MINUTE_MS) /* items that fail in turn for this long are an alarm too */
 #define SPREAD_HOSTS 3 /* with alarms on this many hosts, a problem is taken to be spreading */
@@ -529,7 +530,7 @@ static void send_due(struct round *r, struct problem *problems, size_t n)
 	free(r->groups);
 }
 
-/* Keep a resolved alert for as long as is needed to detect flapping. */
+/* Keep a resolved alert to detect flapping, and so that the briefing does not repeat it. */
 static void conclude_alert(struct round *r, const struct problem *p)
 {
 	struct alert *a = p->alert;
@@ -537,7 +538,7 @@ static void conclude_alert(struct round *r, const struct problem *p)
 	is_due(r, a->remind_ms);
 	r->out->busy |= a->trend != TREND_NONE || (a->emergency && problem_may_alarm(p));
 	a->over = a->reported == FINDING_OK && a->trend == TREND_NONE && !a->silenced &&
-		  is_due(r, a->alarm_ms[0] + FLAP_WITHIN_MS);
+		  is_due(r, a->alarm_ms[0] + KEEP_RESOLVED_MS);
 }
 
 void alerts_decide(

@@ -284,7 +284,7 @@ static void a_lively_night(void **state)
 	assert_string_equal(sent(n, "kind"), "emergency\nresolved\nbriefing\n");
 	assert_said(n, "quorum on pve1, pve2: ok after 10m");
 	assert_said(n, "crit nas load");
-	assert_said(n, "crit web load");
+	assert_said(n, "1 passed too soon");
 	assert_said(n, "unreachable web reachable");
 	assert_null(strstr(sent(n, "text"), "lab load"));
 }
@@ -334,6 +334,27 @@ static void a_sweep_from_cron_is_enough(void **state)
 	sweep_once(n);
 	assert_string_equal(sent(n, "kind"), "alarm\nbriefing\nresolved\n");
 	assert_said(n, "Came and went");
+}
+
+static void the_briefing_only_counts_what_is_no_news(void **state)
+{
+	struct night *n = *state;
+
+	scratch_write(n->dir, "ops/notify.yml", "rules: [{hosts: quiet, notify: briefing}]\n");
+	show(n, "web", "load", "crit");
+	show(n, "brief", "load", "crit");
+	show(n, "quiet", "load", "crit");
+	START(n, "web: tags: [linux]", "brief: tags: [linux]", "quiet: tags: [linux]");
+	run_until(n, AT(1, 1));
+	show(n, "brief", "load", "fine");
+	run_until(n, AT(1, 5));
+	show(n, "web", "load", "fine");
+	show(n, "quiet", "load", "fine");
+	rest_until(n, AT(7, 28));
+	run_until(n, AT(7, 32));
+	assert_said(n, "Came and went (3)\ncrit quiet load for");
+	assert_said(n, "\n1 had an alarm");
+	assert_said(n, "\n1 passed too soon");
 }
 
 static int64_t acknowledge(struct night *n, const char *host, const char *check)
@@ -675,6 +696,7 @@ int main(int argc, char **argv)
 		T(an_agent_pays_for_the_review_of_its_proposal),
 		T(the_shipped_checks_raise_the_emergencies),
 		T(a_sweep_from_cron_is_enough),
+		T(the_briefing_only_counts_what_is_no_news),
 		T(a_silence_ends_with_its_reason),
 		T(an_emergency_ends_an_earlier_silence),
 		T(an_emergency_under_an_exception_is_reported_once),
