@@ -159,3 +159,10 @@ setup()
 	(down app:80 && down new:81) >"$tmp/a/results"
 	has "$(findings)" "soon after $id |"
 }
+
+@test "a repaired finding is ok as soon as the change is done" {
+	down app:80 >"$tmp/a/results"
+	sweep
+	change committed "$(up app:80)"
+	lacks "$("$opsdeck" status a services)" crit
+}

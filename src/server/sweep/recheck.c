@@ -26,8 +26,12 @@ static void add_check(struct batch_item *item, const struct check *c)
 
 void sweep_recheck(struct server_core *core, const struct finding *const *findings, size_t n)
 {
-	const struct estate *in = core->estate;
-	struct batch_spec spec = {.core = core, .fresh = true, .store = true};
+	sweep_recheck_with((struct batch_spec){.core = core}, findings, n);
+}
+
+void sweep_recheck_with(struct batch_spec spec, const struct finding *const *findings, size_t n)
+{
+	const struct estate *in = spec.core->estate;
 	struct batch_item *item = NULL;
 	size_t cap = 0;
 
@@ -44,8 +48,10 @@ void sweep_recheck(struct server_core *core, const struct finding *const *findin
 		}
 		add_check(item, catalogue_check(in->catalogue, findings[i]->check));
 	}
-	if (!spec.item_count)
-		return;
-	qsort(spec.items, spec.item_count, sizeof *spec.items, by_host);
-	batch_start(&spec);
+	spec.fresh = spec.store = true;
+	arr_sort(spec.items, spec.item_count, sizeof *spec.items, by_host);
+	if (spec.item_count)
+		batch_start(&spec);
+	else if (spec.on_done)
+		spec.on_done(spec.arg);
 }

@@ -11,6 +11,7 @@
 #include "base/err.h"
 #include "model/finding/finding.h"
 #include "model/finding/sample.h"
+#include "server/sweep/batch_spec.h"
 
 struct affected_checks;
 struct doc;
@@ -62,5 +63,7 @@ int sweep_cancel(struct sweep *s, struct err *e) WARN_UNUSED;
 /* Run the checks of these findings now, outside the sweep, and store the results. The findings of a
  * host must be adjacent. */
 void sweep_recheck(struct server_core *core, const struct finding *const *findings, size_t n);
+/* The same with the references and callbacks of `spec`. on_done may run before this returns. */
+void sweep_recheck_with(struct batch_spec spec, const struct finding *const *findings, size_t n);
 
 #endif

@@ -16,8 +16,10 @@
 #include "server/change/propose/propose.h"
 #include "server/change/run/commit.h"
 #include "server/change/run/expected_changes.h"
+#include "server/change/run/update_references.h"
 #include "server/notify/deliver/outbox.h"
 #include "server/state/snapshot.h"
+#include "server/sweep/sweep.h"
 
 #define RETRY_MS 300000 /* pause before a scheduled change tries a host again */
 
@@ -273,12 +275,51 @@ void run_commit_and_end(struct change_run *run)
 	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
+static void on_rechecked(void *arg)
+{
+	struct change_run *run = arg;
+
+	proposal_finish(&run->references);
+	run_commit_and_end(run);
+}
+
+/* If only files were changed, the commit itself marks their drift as being checked. */
+static bool may_be_repaired(const struct proposal *p, const struct finding *f)
+{
+	if (f->state == FINDING_DRIFT)
+		return plan_runs_programs_on(p, f->host);
+	return (f->state == FINDING_CRIT || f->state == FINDING_WARN) &&
+	       proposal_has_step_on(p, f->host);
+}
+
+/* If an approver is waiting, look at the hosts' problems again, so that a repair shows at once. */
+static void recheck_and_commit(struct change_run *run)
+{
+	const struct snapshot *snap = run->req ? core_snapshot(run->core, NULL) : NULL;
+	CLEANUP_FREE const struct finding **list = NULL;
+	size_t n = 0, cap = 0;
+
+	for (size_t i = 0; snap && i < snap->finding_count; i++) {
+		const struct finding *f = &snap->findings[i];
+
+		if (may_be_repaired(&run->c.p, f))
+			*ARR_ADD(list, n, cap) = f;
+	}
+	if (n)
+		follow_references(&run->references, run->core, &run->c, SIZE_MAX, true);
+	sweep_recheck_with((struct batch_spec){.core = run->core,
+				   .proposed = &run->references,
+				   .on_done = on_rechecked,
+				   .arg = run},
+		list, n);
+}
+
 /* A snapshot that does not expire is no reason to fail a change. */
 static void on_released(void *arg, enum apply_end end, const char *why)
 {
 	(void)end;
 	(void)why;
-	run_commit_and_end(arg);
+	recheck_and_commit(arg);
 }
 
 /* Snapshots may expire only now that the success is stored: until then, a restart verifies again.
@@ -288,5 +329,5 @@ void run_end_verified(struct change_run *run)
 	if (run->jobs.n && run->jobs.v[0].is_precaution && !run->outcome->overruled)
 		apply_run(run->apply, APPLY_RELEASE, 0, on_released);
 	else
-		run_commit_and_end(run);
+		recheck_and_commit(run);
 }
