@@ -106,7 +106,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	enter w
 	shows "own words"
 	enter weekly
-	shows "anything else cancels"
+	shows "to apply it on"
 	enter "2 changes"
 	shows "Press Enter"
 	keys Enter

@@ -218,10 +218,10 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
 	add_hosts(t, &p->row.outcome.hosts);
-	if (s && s->commit) {
+	if (p->started) /* the operator has just decided, and the status line names the commit */
+		return;
+	if (s && s->commit)
 		detail_pair(t, "commit", AS_OK, s->commit);
-		detail_pair(t, "", AS_DIM, "press ⏎ to open it");
-	}
 	if (decision->by) {
 		snprintf(text, sizeof text, "%s by %s",
 			decision->rejected ? "rejected" : "approved", decision->by);

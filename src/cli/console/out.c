@@ -357,6 +357,21 @@ static void format_line(struct buf *text, const struct review *v, size_t i, size
 	add_wrapped(text, first, more, value, width, true);
 }
 
+/* Put a quotation of one short line beside its author's name. Return false if it does not fit. */
+static bool join_quotation(
+	struct buf *text, size_t row, const struct review *v, size_t i, size_t width)
+{
+	const struct review_line *l = &v->lines[i];
+
+	if (i + 2 >= v->line_count || l->type != REVIEW_KEY || l[1].type != REVIEW_TEXT ||
+		l[2].type == REVIEW_TEXT ||
+		text->len - row + strlen(l[1].text) + strlen("| ") >= width)
+		return false;
+	text->data[text->len - 1] = ' ';
+	buf_addf(text, "| %s\n", l[1].text);
+	return true;
+}
+
 void out_format_review(
 	struct buf *text, struct buf *colours, const struct review *whole, bool unfolded)
 {
@@ -380,6 +395,7 @@ void out_format_review(
 		if (style == YELLOW) /* whole lines in yellow cannot be read on a light terminal */
 			style = BOLD;
 		format_line(text, &v, i, width);
+		i += join_quotation(text, at, &v, i, width);
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
 				buf_addc(colours, style);

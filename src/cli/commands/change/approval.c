@@ -14,23 +14,22 @@ char *approval_choices(const struct doc *window)
 {
 	CLEANUP_FREE char *when = review_window_text(window);
 
-	return when ? xasprintf("[a]pprove now, in the [w]indow (%s)", when) : xstrdup("[a]pprove");
+	return when ? xasprintf("[a]pprove now, in [w]indow %s", when) : xstrdup("[a]pprove");
 }
 
 char *approval_ask(const char *risk, const char *confirm, const struct doc *window)
 {
 	CLEANUP_FREE char *when = review_window_text(window);
 	CLEANUP_FREE char *reason =
-		console_ask("\nwhy, in your own words (. takes the proposer's, and the commit "
-			    "says so; an empty answer cancels):");
+		console_ask("\nwhy, in your own words (. takes the proposer's):");
 	const char *word = str_empty(confirm) ? "approve" : confirm;
+	CLEANUP_FREE char *question = xasprintf(
+		"type %s to apply it %s%s:", word, when ? "on " : "now", when ? when : "");
 
 	if (!str_blank(reason)) {
 		if (risk)
 			out_printf("%s\n", risk);
-		out_printf("type %s to approve and apply it %s%s;", word, when ? "on " : "now",
-			when ? when : "");
-		if (console_ask_word(" anything else cancels:", word))
+		if (console_ask_word(question, word))
 			return TAKE(reason);
 	}
 	out_printf("left as it is\n");

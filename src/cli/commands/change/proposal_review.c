@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -56,7 +57,8 @@ static void print_progress(void *arg, const struct doc *p)
 	const char *state = doc_get_str(p, "state", ""), *output = doc_get_str(p, "output", "");
 
 	(void)arg;
-	if (str_eq(state, "running"))
+	if (str_eq(state, "running") ||
+		(console_is_terminal() && doc_get_bool(p, "routine", false)))
 		return;
 	out_printf("%-7s %-8s %s: %s\n", doc_get_str(p, "phase", ""), state,
 		doc_get_str(p, "host", ""), doc_get_str(p, "title", ""));
@@ -76,17 +78,20 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 	const char *status = doc_get_str(result, "status", state);
 	const char *commit = doc_get_str(result, "commit", NULL);
 	const struct doc *hosts = doc_get(result, "hosts");
+	bool is_good = str_eq(state, "committed") || str_eq(state, "rejected") ||
+		       str_eq(state, "proposed") || str_eq(state, "answered") ||
+		       str_eq(state, "approved");
 
 	for (size_t i = 0; !cmd_json(r->cmd) && i < doc_len(hosts); i++)
 		out_printf(
 			"%s: %s\n", doc_key(hosts, i), doc_get_str(hosts, doc_key(hosts, i), "?"));
 	if (cmd_json(r->cmd))
 		out_json(result);
-	else
-		out_printf("%s %s%s%s%s%s\n", r->id, status, commit ? ": commit " : "",
-			commit ? commit : "", note ? ": " : "", note ? note : "");
-	if (str_eq(state, "committed") || str_eq(state, "rejected") || str_eq(state, "proposed") ||
-		str_eq(state, "answered") || str_eq(state, "approved"))
+	else if (is_good || !console_is_terminal()) /* the error says the same */
+		out_printf("%s %s%s%.*s%s%s\n", r->id, status, commit ? ": commit " : "",
+			console_is_terminal() ? 12 : INT_MAX, commit ? commit : "",
+			note ? ": " : "", note ? note : "");
+	if (is_good)
 		return 0;
 	return err_set(e, str_eq(state, "outdated") ? ERR_CONFLICT : ERR_FAIL, "%s is %s%s%s",
 		r->id, status, note ? ": " : "", note ? note : "");
@@ -166,7 +171,7 @@ static int ask_decision(struct review_cmd *r, bool read, struct err *e)
 	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
 	bool forbidden = str_eq(action, "forbid");
 	CLEANUP_FREE char *choice = NULL, *offer = approval_choices(doc_get(r->shown, "window"));
-	CLEANUP_FREE char *prompt = xasprintf("\n%s, [r]eject, or leave it (default):", offer);
+	CLEANUP_FREE char *prompt = xasprintf("\n%s, [r]eject, or leave it:", offer);
 	int rc = 0;
 
 	if (!str_eq(doc_get_str(r->shown, "state", ""), "proposed"))

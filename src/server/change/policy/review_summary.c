@@ -200,13 +200,16 @@ static bool is_other_failure(const struct decide_review *in, const struct findin
 	       !finding_is_silenced(f) && strs_has(&in->p->hosts, f->host) && !is_fixed(in, f);
 }
 
-/* Add to the review the worst finding that the filter selects, and the number of other problems. */
+/* Add to the review the worst finding that the filter selects, and the number of other problems.
+ * Of a finding that the change is not for, the first statement is enough. */
 static void add_worst(struct review *v, const char *name, const struct decide_review *in,
 	bool (*wanted)(const struct decide_review *, const struct finding *))
 {
 	const struct finding *worst = NULL;
 	CLEANUP(buf_finish) struct buf more = {0};
 	size_t count = 0;
+	const char *summary;
+	int length;
 
 	for (size_t i = 0; in->snap && i < in->snap->finding_count; i++) {
 		const struct finding *f = &in->snap->findings[i];
@@ -221,8 +224,10 @@ static void add_worst(struct review *v, const char *name, const struct decide_re
 		return;
 	if (count > 1)
 		buf_addf(&more, " (and %zu more finding%s)", count - 1, count > 2 ? "s" : "");
-	review_add_key(v, name, SAFE_TEXT, "%s %s: %s%s", worst->host, worst->check,
-		worst->summary ? worst->summary : "", buf_str(&more));
+	summary = worst->summary ? worst->summary : "";
+	length = (int)strcspn(summary, wanted == is_fixed ? "" : ";");
+	review_add_key(v, name, SAFE_TEXT, "%s %s: %.*s%s%s", worst->host, worst->check, length,
+		summary, summary[length] ? "; ..." : "", buf_str(&more));
 	review_last(v)->state = worst->state;
 	review_last(v)->live = true;
 }

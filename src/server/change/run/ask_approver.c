@@ -48,6 +48,7 @@ static void report_login(const struct own_login *o, const char *host, const char
 		.phase = xstrdup(o->spec.after_rollback ? "rollback" : "verify"),
 		.host = xstrdup(host),
 		.title = xstrdup(TITLE),
+		.routine = !o->spec.after_rollback,
 		.state = xstrdup(why ? "failed" : "ok"),
 		.started_ms = o->began_ms,
 		.ended_ms = clock_wall(o->spec.core->clock),

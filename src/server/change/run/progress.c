@@ -258,6 +258,7 @@ void run_on_step(void *arg, const struct step_run *s)
 
 		if (s->held)
 			doc_set_str(progress, "output", s->held);
+		doc_set_bool(progress, "routine", s->routine && str_eq(s->state, "ok"));
 		req_progress(run->req, progress);
 	}
 	if (held_put_step(run->core, &run->c.row.p, s, &e))

@@ -373,6 +373,7 @@ static void compare_host(void *arg, struct host_result *result)
 		run->was_refused = true;
 	}
 	forget_round(t);
+	t->step.routine = !run->spec.after_rollback;
 	run->may_settle |= is_real && plan_runs_programs_on(run->spec.wave, result->host->name);
 	for (const struct check_result *c = result->checks;
 		c < result->checks + result->check_count; c++) {
@@ -380,6 +381,7 @@ static void compare_host(void *arg, struct host_result *result)
 		int64_t within_ms = recovery_time(run, may_boot ? guests : c->check);
 
 		note_answers(&run->spec, t->step.host, c);
+		t->step.routine &= has_result(c);
 		if (has_result(c))
 			compare_check(run, t, c);
 		else if (c->answer.finding.condition == CONDITION_SUDO_MISSING)

@@ -146,6 +146,7 @@ static bool start_next_login(struct verify_run *v)
 		xstrdup(may_reboot && proposal_must_reboot(spec->env.plan, h->name)
 				? "wait for the reboot"
 				: "new login"));
+	v->login.routine = !spec->after_rollback && !proposal_reboots(spec->env.plan, h->name);
 	login_start(&(struct login_spec){.core = spec->core,
 		.env = spec->env,
 		.host = h,
