@@ -92,6 +92,7 @@ answer_last()
 	until_true 600 "the line after /$1/" has_more_lines "$lines"
 }
 transcript() { tmux -L "$screen_of" capture-pane -pJ -S - | grep '[^ ]'; }
+unwrapped_transcript() { tmux -L "$screen_of" capture-pane -pJ -S - | sed -Ez 's/ +\n {6}([^ ])/ \1/g'; }
 asks_now() { grep -Eq "$1|^ended with" <<<"$(transcript | tail -n 1)"; }
 has_more_lines() { (($(transcript | wc -l) > $1)); }
 
@@ -99,7 +100,7 @@ has_more_lines() { (($(transcript | wc -l) > $1)); }
 enrol_end()
 {
 	screen_wait '^ended with' 600
-	said=$(tmux -L "$screen_of" capture-pane -pJ -S -)
+	said=$(unwrapped_transcript)
 	holds "$(screen_print)" '^ended with 0' "enrol"
 	lacks "$said" 'lab pass' "the terminal"
 	screen_close

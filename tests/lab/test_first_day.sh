@@ -91,7 +91,7 @@ for _ in 1 2; do answer_last 'Gigabytes a day' ''; done
 answer 'Type yes to make the changes' yes
 answer 'Type adopt' adopt
 screen_wait '^ended with' 600
-said=$(tmux -L "$screen_of" capture-pane -pJ -S -)
+said=$(unwrapped_transcript)
 screen_close
 say "$said"
 say "$answers answers, $(wc -l <<<"$said") lines"

@@ -211,7 +211,14 @@ setup()
 	shows "or leave it"
 	shows "+text"
 	shows Timeout
+	shows "says: | r"
 	for word in review-hash "plan  " Proposer; do lacks "$(terminal capture-pane -p)" "$word"; done
 	keys Enter
 	shows Proposer
+}
+
+@test "on a terminal, long lines break between words, but not within a command" {
+	terminal new-session -d -x 40 -y 20 "$opsdeck proposal approve P-1; cat"
+	shows first
+	has "$(terminal capture-pane -p -J)" "      \`opsdeck proposal review P-1\`"
 }

@@ -160,7 +160,8 @@ int console_agree(const char *summary, const char *details, const char *word, co
 		xasprintf("Type %s to %s, or d for the details:", word, action);
 
 	if (assume_yes || !console_is_terminal()) {
-		out_printf("%s%s", details, summary);
+		out_text(details, strlen(details));
+		out_printf("%s", summary);
 		return assume_yes ? 0 : console_confirm(question, "", e);
 	}
 	out_printf("%s\n", summary);

@@ -21,12 +21,70 @@
 #include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 
+#define WRAP_INDENT 6
+
 static void put_safe(FILE *to, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
 
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	fwrite(buf_str(&safe), 1, safe.len, to);
+}
+
+/* Return the terminal's width; 0 without a terminal, or if it is too narrow for wrapping. */
+static size_t terminal_width(void)
+{
+	struct winsize size = {0};
+
+	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_col < 30 ? 0 : size.ws_col;
+}
+
+/* Return how many bytes of `s` fit into `cells` columns. With `prose`, break at a space. */
+static size_t fitting_bytes(const char *s, size_t cells, bool prose)
+{
+	size_t n = strnlen(s, 4 * cells + 4), at = 0, blank = 0;
+
+	for (size_t used = 0, step; at < n; at += step) {
+		int32_t cp;
+
+		step = safe_decode(s + at, n - at, &cp);
+		used += cp > 0 && safe_width(cp) == 2 ? 2 : 1;
+		if (used > cells)
+			return prose && blank ? blank : at;
+		blank = cp == ' ' ? at + 1 : blank;
+	}
+	return at;
+}
+
+/* Return the length of a line's first row. Words and `commands` stay whole, so they can be copied.
+ */
+static size_t first_row(const char *s, size_t cells)
+{
+	size_t fits = fitting_bytes(s, cells, false), end = 0, at = strspn(s, " ");
+
+	for (bool quoted = false; s[at] && (at < fits || !end); at++) {
+		quoted ^= s[at] == '`';
+		if (s[at] == ' ' && !quoted)
+			end = at + 1;
+	}
+	return s[fits] && end ? end : strlen(s);
+}
+
+/* Print text that begins in this column. On a terminal, break long lines between words. */
+static void put_words(FILE *to, const char *text, size_t column)
+{
+	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
+	size_t width = isatty(fileno(to)) ? terminal_width() : 0;
+
+	safe_lines(&safe, text, strlen(text), SAFE_TEXT);
+	for (char *rest = safe.data, *line; (line = strsep(&rest, "\n")); column = 0) {
+		for (size_t n; width && line[n = first_row(line, width - column % width)];
+			line += n) {
+			column = WRAP_INDENT;
+			fprintf(to, "%.*s\n%*s", (int)n, line, WRAP_INDENT, "");
+		}
+		fprintf(to, "%s%s", line, rest ? "\n" : "");
+	}
 }
 
 void out_text(const char *s, size_t n)
@@ -52,7 +110,10 @@ void out_printf(const char *fmt, ...)
 	va_start(ap, fmt);
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
-	put_safe(stdout, text, strlen(text));
+	if (str_ends(text, "\n"))
+		put_words(stdout, text, 0);
+	else
+		put_safe(stdout, text, strlen(text));
 }
 
 __attribute__((format(printf, 2, 0))) static void put_err(
@@ -62,7 +123,7 @@ __attribute__((format(printf, 2, 0))) static void put_err(
 
 	fflush(stdout);
 	fputs(prefix, stderr);
-	put_safe(stderr, text, strlen(text));
+	put_words(stderr, text, strlen(prefix));
 	fputc('\n', stderr);
 }
 
@@ -291,31 +352,6 @@ static const char *review_prefix(enum review_type k)
 
 #define VALUE_COLUMN 12
 
-/* Return the terminal's width; 0 without a terminal, or if it is too narrow for wrapping. */
-static size_t terminal_width(void)
-{
-	struct winsize size = {0};
-
-	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) || size.ws_col < 30 ? 0 : size.ws_col;
-}
-
-/* Return how many bytes of `s` fit into `cells` columns. With `prose`, break at a space. */
-static size_t fitting_bytes(const char *s, size_t cells, bool prose)
-{
-	size_t n = strnlen(s, 4 * cells + 4), at = 0, blank = 0;
-
-	for (size_t used = 0, step; at < n; at += step) {
-		int32_t cp;
-
-		step = safe_decode(s + at, n - at, &cp);
-		used += cp > 0 && safe_width(cp) == 2 ? 2 : 1;
-		if (used > cells)
-			return prose && blank ? blank : at;
-		blank = cp == ' ' ? at + 1 : blank;
-	}
-	return at;
-}
-
 /* Wrap the text, and begin each further row with `more`. If the terminal did the wrapping, padded
  * text could fake a line of opsdeck's own output. */
 static void add_wrapped(struct buf *text, const char *first, const char *more, const char *s,
@@ -458,6 +494,7 @@ static void put_row(const struct out_table *t, size_t row, const size_t *width, 
 {
 	enum finding_state state = t->states[row];
 	bool has_state = state != FINDING_STATE_COUNT, is_head = styled && t->heads && !row;
+	size_t column = has_state || t->state_column ? 2 : 0;
 
 	if (styled && has_state)
 		put_sign(state);
@@ -469,7 +506,11 @@ static void put_row(const struct out_table *t, size_t row, const size_t *width, 
 
 		if (has_state && i == t->state_column)
 			colour = state_colour[state];
-		put_coloured(colour, cell, strlen(cell));
+		if (styled && colour == PLAIN && i + 1 == t->columns)
+			put_words(stdout, cell, column);
+		else
+			put_coloured(colour, cell, strlen(cell));
+		column += width[i] + 2;
 		if (i + 1 < t->columns)
 			printf("%*s", (int)(width[i] - safe_cells(cell) + 2), "");
 	}

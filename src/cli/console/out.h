@@ -23,6 +23,7 @@ bool out_is_styled(void);
 
 /* Print text of one or more lines. Escapes control characters, keeps newlines and expands tabs. */
 void out_text(const char *s, size_t n);
+/* The same; but on a terminal, text that ends with a newline is wrapped between words. */
 void out_printf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Like out_text, but keep tabs, for text that will be saved or run. */
 void out_file(const char *text);

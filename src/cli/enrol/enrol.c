@@ -95,11 +95,9 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 	if (review_from_answer(&v, answer, e))
 		return -1;
 	buf_addf(out,
-		"\nWhat the hosts have now becomes their references: %lld file%s of accounts, "
-		"ports,\n"
-		"services, jobs and settings. They go into git, with the secrets hidden that "
-		"opsdeck\n"
-		"recognises. From then on, any difference is drift.\n",
+		"\nWhat the hosts have now becomes their references: %lld file%s of accounts,\n"
+		"ports, services, jobs and settings. They go into git, with the secrets hidden\n"
+		"that opsdeck recognises. From then on, any difference is drift.\n",
 		(long long)n, n == 1 ? "" : "s");
 	for (size_t i = 0; i < v.line_count; i++)
 		if (v.lines[i].type == REVIEW_WARN)

@@ -115,8 +115,8 @@ int setup_join(const char *conninfo, const char *password, bool assume_yes, stru
 	host = watching_host();
 	if (!host)
 		out_printf("! You will not get an alarm when another site stops. Run `opsdeck repo "
-			   "edit`, and give\n"
-			   "  this bastion the tag " CHECK ".\n");
+			   "edit`, and give "
+			   "this bastion the tag " CHECK ".\n");
 	return 0;
 }
 
