@@ -70,7 +70,8 @@ interrupted, so use a package step instead of a command that runs apt or dpkg.
 @STEP_TYPES@
 
 What a command prints may hold secrets, so it goes into neither the store nor git.
-Operators see it in the cockpit, and with *opsdeck proposal output*.
+Operators see it in the cockpit, and with *opsdeck proposal output*. What a validator or
+Compose has printed stays on the host; *--fetch* reads it with your own ssh and sudo.
 
 A step with the key *reference* has no host. It writes this file of the ops repo, with
 *content* or *content_base64*, or removes it, with *do*: remove. An agent cannot

@@ -409,7 +409,7 @@ check_complete() {
 	local count failure
 	count=$(($(find_saved -print0 2>/dev/null | tr -cd '\000' | wc -c)))
 	if [ -e "$dir/failure" ]; then
-		failure="$(cat "$dir/failure"); for the reason, run there: sudo cat $dir/messages"
+		failure="$(cat "$dir/failure"); for the reason, $(how_to_read messages)"
 	elif [ "$count" = 0 ]; then
 		failure="$backup_program has restored nothing at $object: restore the directory above it"
 	elif [ "$count" -lt "$entries" ]; then

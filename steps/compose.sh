@@ -278,7 +278,7 @@ refuse_failure() {
 # refuse_quietly FILE TEXT: the file may contain secrets, so say only where it is.
 refuse_quietly() {
 	mv "$1" "$dir/$phase.failure"
-	refuse "$2; for more, run there: sudo cat $dir/$phase.failure"
+	refuse "$2; for more, $(how_to_read "$phase.failure")"
 }
 
 # find_home SERVICE...: set $home to what ~ stood for when the project was started. Another would give
@@ -838,7 +838,8 @@ do_evidence() {
 			echo "$container:"
 			tail -n 20 "$var/logs/$container.failed" | cut -d ' ' -f 2- | without_named_secrets
 		else
-			echo "the boundary does not open the log of $container; run there: sudo cat $var/logs/$container.failed"
+			cp "$var/logs/$container.failed" "$dir/$container.failure"
+			echo "the boundary does not open the log of $container; $(how_to_read "$container.failure")"
 		fi
 		echo "$container" >>"$dir/logged"
 	done

@@ -249,7 +249,7 @@ control() {
 			fi
 		fi >>"$dir/control" 2>&1
 	done
-	[ -z "$failed" ] || refuse "cannot $1$failed; for the reason, run there: sudo cat $dir/control"
+	[ -z "$failed" ] || refuse "cannot $1$failed; for the reason, $(how_to_read control)"
 }
 
 # await_consumers FILE: refuse unless they keep running for a few seconds.

@@ -186,7 +186,7 @@ stay_up() {
 		END
 		if [ "$verdict" = fail ]; then
 			"$engine" logs --tail 200 "$container" >"$dir/log" 2>&1 || true
-			refuse "$container $why; for its log, run there: sudo cat $dir/log"
+			refuse "$container $why; for its log, $(how_to_read log)"
 		elif [ "$verdict" = wait ]; then
 			if [ "$told" != "$container" ]; then
 				echo "waiting for $container $why"

@@ -93,9 +93,9 @@ check_corosync() {
 	if [ "$(config_version "$dir/new")" -le "$version" ]; then
 		refuse "Proxmox needs a higher config_version for each change: set it to $((version + 1)), and name it only once"
 	elif ! corosync -t -c "$dir/new" >"$dir/validator" 2>&1; then
-		refuse "\`corosync -t\` finds an error; to see it, run there: sudo cat $dir/validator"
+		refuse "\`corosync -t\` finds an error; to see it, $(how_to_read validator)"
 	elif ! proxmox_parses "$dir/new" >"$dir/validator" 2>&1; then
-		refuse "Proxmox cannot parse it; for the reason, run there: sudo cat $dir/validator"
+		refuse "Proxmox cannot parse it; for the reason, $(how_to_read validator)"
 	elif [ -n "$(unclear_lines "$dir/new")" ] && [ "$(unclear_lines "$dir/new")" != "$(unclear_lines "$object")" ]; then
 		refuse "corosync and Proxmox might read it differently: give each \`key: value\`, \`section {\`, \`}\`" \
 			"and comment a short line of its own"

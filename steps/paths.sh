@@ -343,7 +343,7 @@ try_validator() {
 		if call_validator >"$dir/validator" 2>&1; then
 			return 0
 		elif [ $? = $untested ]; then
-			distrust="\`$validator\` could not run; for the reason, run there: sudo cat $dir/validator"
+			distrust="\`$validator\` could not run; for the reason, $(how_to_read validator)"
 			return 1
 		fi
 		return 2
@@ -391,9 +391,9 @@ run_validator() {
 	elif [ $? = 1 ]; then
 		echo "it is not validated, since $distrust"
 	elif [ -e "$dir/rejected-before" ]; then
-		echo "it is not validated, since \`$validator\` failed before this step too; run there: sudo cat $dir/validator"
+		echo "it is not validated, since \`$validator\` failed before this step too; $(how_to_read validator)"
 	else
 		line=$(find_error_line | head -n 1)
-		refuse "\`$validator\` finds an error${line:+ at line $line}; to see it, run there: sudo cat $dir/validator"
+		refuse "\`$validator\` finds an error${line:+ at line $line}; to see it, $(how_to_read validator)"
 	fi
 }

@@ -424,6 +424,17 @@ phase() {
 
 # ---- functions for step scripts
 
+# how_to_read FILE: say how an operator gets this file of the step, which the server must not see.
+# The client fetches only the files that src/cli/enrol/read_saved.sh names.
+how_to_read() {
+	local name="${dir#/var/lib/opsdeck-host/jobs/P-}"
+	if [ "$name" = "$dir" ]; then
+		echo "read $dir/$1 there"
+	else
+		echo "run \`opsdeck proposal output P-${name%%-*} --fetch\`"
+	fi
+}
+
 # was LINE: true if the step's `state` phase printed this line before the job.
 was() {
 	case $newline$state$newline in

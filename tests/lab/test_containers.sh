@@ -75,7 +75,7 @@ on docker1 sh -ec 'docker rm labelled >/dev/null; mkdir /srv/leak; umask 077; ec
 # shellcheck disable=SC2016 # Compose expands these
 for setting in "image: $registry/db:1, user: '\$TOKEN'" 'image: db:$TOKEN'; do
 	change rolled-back "file: /srv/leak/compose.yaml, content: \"services: {a: {network_mode: none, $setting}}\"" 'compose: /srv/leak, do: up'
-	holds "$said" 'sudo cat' "the reason"
+	holds "$said" "proposal output $id --fetch" "the reason"
 	lacks "$said" treasure "the reason"
 done
 # shellcheck disable=SC2016

@@ -63,6 +63,13 @@ screen_close
 made_with_permit two 2
 on web1 sh -c 'echo "max ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/max'
 
+say "only max's own login gets the message of a validator"
+propose_steps "{file: /etc/nginx/conf.d/bad.conf, host: web1, content: 'mistyped on;'}"
+said=$(approve "$id" 'web1 as myself' 2>&1) && fail "nginx has accepted it"
+holds "$said" "opsdeck proposal output $id --fetch" "the advice"
+lacks "$said$(deck max proposal output "$id")" 'unknown directive' "what the server knows"
+holds "$(deck max proposal output "$id" --fetch)" '^web1 \| .*unknown directive' "the message"
+
 say "a line of the boundary rides along, and then no permit is needed"
 motd='{file: /etc/motd, host: web1, content: '
 propose_steps "{boundary: may file write /etc/motd, host: web1}, ${motd}first}"
@@ -76,7 +83,7 @@ as max rm /home/max/.ssh/id_ed25519
 propose_steps "${motd}second}"
 approve "$id" web1 || fail "approve $id"
 holds "$view" '^ *Boundary +inside' "the review"
-same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 3' "the file, and the permits so far"
+same "$(on web1 cat /etc/motd) $(permits_logged)" 'second 4' "the file, and the permits so far"
 
 say "whoever has a shell as the read account cannot make a line pass for an unchanged one"
 # shellcheck disable=SC2087 # $1 is expanded here

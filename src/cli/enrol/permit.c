@@ -2,6 +2,7 @@
 
 #include "cli/enrol/permit.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #include "base/fields.h"
@@ -143,7 +144,7 @@ static void log_in(const struct machine *m)
 }
 
 static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct doc *route,
-	const char *host, const char *script, struct err *e)
+	const char *host, const char *script, struct buf *output, struct err *e)
 {
 	struct machine *m = doc_len(route) ? find_machine(ssh, route, doc_len(route) - 1, e) : NULL;
 	CLEANUP_FREE char *place = NULL;
@@ -166,7 +167,7 @@ static int run_as_root(struct own_ssh *ssh, struct own_sudo *sudo, const struct 
 	/* If the server, not ssh_config, supplied the address, show that address in the prompt. */
 	place = m && !own_ssh_alias(ssh, host) ? xasprintf("%s (%s)", host, m->at.address)
 					       : xstrdup(host);
-	return own_sudo_run(sudo, m, place, script, true, NULL, e);
+	return own_sudo_run(sudo, m, place, script, true, output, e);
 }
 
 static int install_permit(struct permit_session *s, struct own_ssh *ssh, const struct doc *entry,
@@ -184,7 +185,7 @@ static int install_permit(struct permit_session *s, struct own_ssh *ssh, const s
 		seconds = RUNNER_PERMIT_MAX_S;
 	sha256_hex(hash, doc_str(text), doc_str_len(text));
 	script = xasprintf(RUNNER " permit %s %lld %s", hash, (long long)seconds, job.host);
-	if (run_as_root(ssh, &s->sudo, route, job.host, script, e))
+	if (run_as_root(ssh, &s->sudo, route, job.host, script, NULL, e))
 		return err_prefix(e, "cannot leave a permit on %s", job.host);
 	s->logins_left += 2;
 	doc_set(s->routes, job.host, route ? doc_copy(route) : doc_new_list());
@@ -231,7 +232,7 @@ static void log_in_again(struct permit_session *s, struct doc *args, const struc
 
 		doc_set_str(args, "host", host);
 		rc = route && s->logins_left-- > 0
-			     ? run_as_root(ssh, &s->sudo, route, host, ":", &e)
+			     ? run_as_root(ssh, &s->sudo, route, host, ":", NULL, &e)
 			     : err_set(&e, ERR_REFUSED,
 				       "the server asks for a test login that the approved change "
 				       "does not call for: do not trust this server");
@@ -285,6 +286,39 @@ int permit_answer(struct permit_session **session, enum request *request, struct
 		log_in_again(*session, args, doc_get(answer, "login"));
 	*request = REQUEST_CONFIRM;
 	return 0;
+}
+
+int permit_print_saved(const char *id, const struct doc *routes, struct err *e)
+{
+	static const char read_saved[] =
+#include "cli/enrol/read_saved.sh.inc"
+		;
+	CLEANUP(own_sudo_finish) struct own_sudo sudo = {0};
+	CLEANUP(buf_finish) struct buf script = {0};
+	struct own_ssh *ssh;
+	int rc = 0;
+
+	if (getenv("OPSDECK_DEMO"))
+		return err_set(e, ERR_REFUSED, "the demo never uses your own login");
+	if (own_ssh_new(&ssh, NULL, e))
+		return -1;
+	shell_assign(&script, "id", id);
+	buf_adds(&script, read_saved);
+	for (size_t i = 0; !rc && i < doc_len(routes); i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		const char *host = doc_key(routes, i), *files;
+
+		rc = name_is_valid(host)
+			     ? run_as_root(ssh, &sudo, doc_value(routes, i), host, script.data,
+				       &text, e)
+			     : err_set(e, ERR_INPUT, "the server sent an invalid name of a host");
+		files = strstr(
+			buf_str(&text), "/var/lib/"); /* skip what ssh and sudo have printed */
+		if (!rc)
+			out_data(host, "%s", files ? files : "nothing is kept here");
+	}
+	own_ssh_free(ssh);
+	return rc;
 }
 
 void permit_session_free(struct permit_session *s)

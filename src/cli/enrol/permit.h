@@ -39,6 +39,11 @@ int permit_answer(struct permit_session **session, enum request *request, struct
  * `hosts` share the first password; the list is borrowed.
  */
 struct permit_session *permit_session_for_set(const struct strs *hosts);
+/*
+ * Print the messages and logs of a change that stay on its hosts, because the server must not see
+ * them. `routes` maps each host to its route. Fails at the first host that cannot be read.
+ */
+int permit_print_saved(const char *id, const struct doc *routes, struct err *e) WARN_UNUSED;
 /* Wipes the sudo password. NULL is allowed. */
 void permit_session_free(struct permit_session *s);
 

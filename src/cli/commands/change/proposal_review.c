@@ -42,6 +42,10 @@ static const struct cmd_option opt_roll_back = {
 	.name = "roll-back",
 	.help = "restore what was there before an unfinished change",
 };
+static const struct cmd_option opt_fetch = {
+	.name = "fetch",
+	.help = "also read what stays on the hosts, with your own ssh and sudo",
+};
 
 struct review_cmd {
 	struct cmd *cmd;
@@ -244,6 +248,8 @@ static int print_output(struct review_cmd *r, struct err *e)
 	steps = doc_get(answer, "steps");
 	for (size_t i = 0; i < doc_len(steps); i++)
 		print_progress(NULL, doc_at(steps, i));
+	if (cmd_option(r->cmd, &opt_fetch) && doc_len(doc_get(answer, "routes")))
+		return permit_print_saved(r->id, doc_get(answer, "routes"), e);
 	if (!doc_len(steps))
 		out_printf("%s has no output that only operators may see\n", r->id);
 	return 0;
@@ -413,6 +419,7 @@ const struct cmd_row cmd_proposal_output = {
 		       "only operators can read it.",
 	.example = "opsdeck proposal output P-4",
 	.group = GROUP_CHANGE,
+	.options = OPTIONS(&opt_fetch),
 	.needs_paths = true,
 	.run = run_output,
 };

@@ -1,9 +1,10 @@
-/* Build the responses that ask the approver's client for secrets and for permits. */
+/* Build the responses on which an operator's client acts itself: secrets, permits and output. */
 #include "config.h"
 
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/approval/review.h"
+#include "server/change/inspect/held_output.h"
 #include "server/state/host_keys.h"
 #include "base/codec/doc.h"
 #include "config/estate.h"
@@ -117,6 +118,24 @@ struct doc *change_ask_permits(struct server_core *core, const struct change *c)
 	return answer;
 }
 
+/* Map each host on which a step has run to its SSH route. The caller frees the result. */
+static struct doc *list_routes(struct server_core *core, const struct outcome *o)
+{
+	CLEANUP(known_hosts_freep) struct known_hosts *known = host_keys_load(core);
+	const struct fleet *fleet = core->estate->fleet;
+	struct doc *routes = doc_new_map();
+
+	for (size_t i = 0; i < o->step_count; i++) {
+		const struct host *h = str_eq(o->steps[i].phase, "apply")
+					       ? fleet_host(fleet, o->steps[i].host)
+					       : NULL;
+
+		if (h)
+			doc_set(routes, h->name, route_to(h, fleet, known));
+	}
+	return routes;
+}
+
 struct doc *change_ask_secrets(struct change *c, const struct req *r)
 {
 	CLEANUP(strs_finish) struct strs missing = {0};
@@ -137,4 +156,20 @@ struct doc *change_ask_secrets(struct change *c, const struct req *r)
 	doc_set_str(answer, "review_hash", c->row.shown);
 	doc_set(answer, "review", change_json(c->row.review));
 	return answer;
+}
+
+/* Return the saved output of a change. Request: {id}. Response: {steps, routes}. */
+int handle_output(struct req *r, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	const char *id = req_str(r, "id", e);
+	struct doc *result;
+
+	if (!id || store_get_proposal(r->core->store, id, &row, e))
+		return -1;
+	doc_set(result = doc_new_map(), "steps", held_read(r->core, &row.p));
+	if (r->core->estate)
+		doc_set(result, "routes", list_routes(r->core, &row.outcome));
+	req_answer(r, result);
+	return 0;
 }

@@ -53,17 +53,3 @@ int held_put_step(const struct server_core *core, const struct snap_proposal *p,
 		return -1;
 	return step->held ? add_held(core, p, step, e) : 0;
 }
-
-/* Return the saved output of a change. Request: {id}. Response: {steps}; see held_read. */
-int handle_output(struct req *r, struct err *e)
-{
-	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-	const char *id = req_str(r, "id", e);
-	struct doc *result;
-
-	if (!id || store_get_proposal(r->core->store, id, &row, e))
-		return -1;
-	doc_set(result = doc_new_map(), "steps", held_read(r->core, &row.p));
-	req_answer(r, result);
-	return 0;
-}
