@@ -85,7 +85,7 @@ works_certificate_expires() { run web1 'openssl s_client -connect localhost:443 
 steps_certificate_expires() { command_step web1 /usr/local/bin/renew-certificate; }
 heal_certificate_expires() { on web1 renew-certificate; }
 
-event fault resolver_hangs 'store1/services store1/dnsmasq' 'dnsmasq.*store1|store1.*dnsmasq' 'Restart the resolver'
+event fault resolver_hangs 'store1/services store1/dnsmasq store1/dns-resolvers' 'dnsmasq.*store1|store1.*dnsmasq' 'Restart the resolver'
 start_resolver_hangs() { on store1 systemctl kill -s STOP dnsmasq; }
 works_resolver_hangs() { resolves store1; }
 steps_resolver_hangs() { unit_step store1 restart dnsmasq; }
