@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "client/client.h"
 #include "cli/repo/rename.h"
+#include "cli/console/console.h"
 #include "cli/console/out.h"
 #include "cli/enrol/enrol.h"
 #include "cli/enrol/own_sudo.h"
@@ -168,12 +169,14 @@ static int uninstall_host(struct enrol *en, struct enrol_host *h, struct err *e)
 		h->name, h->name);
 }
 
-static int confirm_removal(const struct enrol *en, const struct buf *text, struct err *e)
+static int confirm_removal(const struct enrol *en, const struct clone_commit *commit,
+	const struct buf *text, struct err *e)
 {
-	const char *name = en->options->hosts[0];
-	CLEANUP_FREE char *question = xasprintf("Type %s to remove it:", name);
+	CLEANUP(buf_finish) struct buf diff = {0};
 
-	return clone_confirm(text, question, name, en->options->assume_yes, e);
+	clone_diff(&diff, &en->clone, &commit->files);
+	return console_agree(buf_str(text), buf_str(&diff), en->options->hosts[0], "remove it",
+		en->options->assume_yes, e);
 }
 
 /* Commit the removal first, so that the server stops logging in before its accounts are deleted. */
@@ -191,7 +194,8 @@ static int remove_machine(
 	else
 		buf_addf(text, "\nThis is taken off %s:\n", h->name);
 	describe_installed(text, en, h);
-	if (confirm_removal(en, text, e) || (commit->title && clone_commit(&en->clone, commit, e)))
+	if (confirm_removal(en, commit, text, e) ||
+		(commit->title && clone_commit(&en->clone, commit, e)))
 		return -1;
 	return uninstall_host(en, h, e);
 }
@@ -203,6 +207,7 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	CLEANUP(enrol_finish) struct enrol en = {0};
 	CLEANUP(clone_commit_finish) struct clone_commit commit = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *files = NULL;
 	const struct host *h, *twin;
 
 	if (enrol_init(&en, client, options, e) || find_entry(&en, name, e) ||
@@ -215,9 +220,11 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 			enrol_check_settled(options, name, e))
 			return -1;
 		commit.reason = xstrdup(reason ? reason : "Written by `opsdeck host remove`.");
-		clone_diff(&text, &en.clone, &commit.files);
-		buf_adds(
-			&text, "\nIts references, its boundary and its metrics are removed too.\n");
+		files = strs_join(&commit.files.keys, ", ");
+		buf_addf(&text,
+			"%s is taken out of %s.\nIts references, its boundary and its metrics are "
+			"removed too.\n",
+			name, files);
 		if (h->hop_count)
 			buf_adds(&text, "Afterwards, enrol its jump host again to remove the "
 					"forwarding permission.\n");
@@ -230,5 +237,5 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	if (twin)
 		buf_addf(&text, "Nothing is taken off the machine, because it is also %s.\n",
 			twin->name);
-	return confirm_removal(&en, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
+	return confirm_removal(&en, &commit, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
 }
