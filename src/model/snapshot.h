@@ -225,7 +225,7 @@ struct step_run {
 	int64_t started_ms, ended_ms;
 	char *output; /* the step's output, redacted and safe to show */
 	char *held;   /* the output that only operators may see, never stored; or NULL */
-	bool routine; /* true for a test that every change gets, and whose success is no news */
+	bool routine; /* true for a test whose success is no news */
 };
 /* The end of the notice that replaces a step's output if only operators may see that output. */
 #define STEP_HELD " of output, for operators only)"

@@ -217,6 +217,14 @@ setup()
 	shows Proposer
 }
 
+@test "on a terminal, a plain success takes one line" {
+	id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: text}]}")
+	review "$id"
+	terminal new-session -d "$opsdeck proposal approve $id --review-hash $shown --confirm web1 -m why; cat"
+	shows "done (committed)"
+	is "$(terminal capture-pane -p | grep -c .)" 1
+}
+
 @test "on a terminal, long lines break between words, but not within a command" {
 	terminal new-session -d -x 40 -y 20 "$opsdeck proposal approve P-1; cat"
 	shows first

@@ -100,13 +100,16 @@ static void request_output(struct app *a, const struct progress_page *p)
 
 static const char *output_of(const struct progress_page *p, const struct step_run *r)
 {
-	for (size_t i = doc_len(p->held); is_held(r) && i-- > 0;) {
+	for (size_t i = doc_len(p->held); i-- > 0;) {
 		const struct doc *step = doc_at(p->held, i);
 
 		if (doc_get_int(step, "index", -1) == r->index &&
 			str_eq(doc_get_str(step, "phase", NULL), r->phase) &&
-			str_eq(doc_get_str(step, "host", NULL), r->host))
-			return doc_get_str(step, "output", "");
+			str_eq(doc_get_str(step, "host", NULL), r->host)) {
+			if (doc_get_bool(step, "routine", false))
+				return "";
+			return is_held(r) ? doc_get_str(step, "output", "") : r->output;
+		}
 	}
 	return r->output;
 }
@@ -213,7 +216,8 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 	if (has_failed(p, s))
 		detail_pair(t, "error", AS_CRIT, p->error);
 	if (s) {
-		detail_pair(t, "state", outcome_role(s), proposal_status(s));
+		if (!p->started || s->state != PROPOSAL_COMMITTED) /* the frame says it too */
+			detail_pair(t, "state", outcome_role(s), proposal_status(s));
 		if (s->note && !(has_failed(p, s) && strstr(p->error, s->note)))
 			detail_pair(t, "note", AS_WARN, s->note);
 	}

@@ -237,6 +237,14 @@ bool run_set_state(struct change_run *run, enum proposal_state to, const char *n
 	return false;
 }
 
+/* True if a result only repeats the review. With several hosts, it shows how far the change is. */
+static bool is_routine(const struct change_run *run, const struct step_run *s)
+{
+	bool is_silent = str_eq(s->phase, "apply") && str_empty(s->output);
+
+	return str_eq(s->state, "ok") && (s->routine || (is_silent && run->c.p.hosts.n == 1));
+}
+
 void run_on_step(void *arg, const struct step_run *s)
 {
 	struct change_run *run = arg;
@@ -258,7 +266,7 @@ void run_on_step(void *arg, const struct step_run *s)
 
 		if (s->held)
 			doc_set_str(progress, "output", s->held);
-		doc_set_bool(progress, "routine", s->routine && str_eq(s->state, "ok"));
+		doc_set_bool(progress, "routine", is_routine(run, s));
 		req_progress(run->req, progress);
 	}
 	if (held_put_step(run->core, &run->c.row.p, s, &e))

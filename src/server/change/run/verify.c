@@ -306,6 +306,7 @@ static void begin_probe(struct verify_run *v, struct probe *p)
 	begin_step(v, &p->step, c->host,
 		c->type == VERIFY_CHECK ? xasprintf("check %s", c->check)
 					: xasprintf("run %s", argv));
+	p->step.routine = c->type == VERIFY_CHECK && !c->lines.n;
 }
 
 /* Run the next verify entry of this round. Return false if none is left. */
