@@ -214,12 +214,14 @@ facts: |
   | ($advisories + $patches | unique) as $advised
   | ($of_apt + [($advised[] | {what: ., class: "security"}), ($others[] | {what: ., class: "patch"})
        | .why_not = "install it by hand"]) as $all
-  # When each package was first seen to have an update.
-  | [$all | sort_by(.class != "security")[:500][] | select(.except | not)
-     | {key: .what, value: ($previous.since[.what] // $now), class, why_not}] as $waiting
-  # Nothing else would tell anybody of an update that gets no proposal, so that counts as missing at once.
   | ($apt | holds("Unenrolled")) as $unenrolled
-  | [$waiting[] | select(.why_not or $unenrolled or .value + $params.updates_days * 86400 <= $now)] as $overdue
+  | ($now - $params.updates_days * 86400) as $too_old
+  # When each package was first seen to have an update. Nothing else would tell anybody of an update that gets no
+  # proposal, so that is backdated: it counts as missing at once, and until it is installed.
+  | [$all | sort_by(.class != "security")[:500][] | select(.except | not)
+     | {key: .what, class,
+        value: ([$previous.since[.what] // $now, (select(.why_not or $unenrolled) | $too_old)] | min)}] as $waiting
+  | [$waiting[] | select(.value <= $too_old)] as $overdue
   | {updates: ($packages | length), packages: (($packages[:5] | join(", ")) + if $packages[5] then ", ..." else "" end),
      security: ($all | map(select(.class == "security")) | length), since: ($waiting | from_entries),
      missing: ($overdue | map(select(.class == "security")) | length),
@@ -287,8 +289,7 @@ rules:
 items: |
   .since as $since
   | [.offers[]? | .why_not as $why_not | (if $why_not then null else .title end) as $offer | .updates[]
-     | (.class == "security" and $since[.what] != null
-        and ($why_not != null or $since[.what] + $params.updates_days * 86400 <= $now)) as $is_missing
+     | (.class == "security" and $since[.what] != null and $since[.what] + $params.updates_days * 86400 <= $now) as $is_missing
      | {name: .what, from, to, class, notes, state: (if $is_missing then "warn" else "ok" end), in_summary: $is_missing,
         hidden: ({$offer} + if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
         text: ([(select(.class == "security") | "security update"), $why_not] | join_nonempty(", "))}]
