@@ -125,6 +125,10 @@ Emergencies
 	are also reported on a silenced host: silence the finding if you caused it. Under an
 	exception they are reported once.
 
+Failed updates
+	Security updates that are held back after a rollback are left to the briefing, until
+	they have waited for *updates_days*.
+
 Expected changes
 	While a wave of a proposal runs, and up to 10 minutes after its last step,
 	changes of state are expected in the checks that verify it. If it runs a

@@ -121,16 +121,32 @@ facts: |
     def differs($count): [.from, .to | split(":")[-1] | [splits("[^0-9]+")][:$count]] | .[0] != .[1];
     if .what | IN("postgresql", "redis-server", "influxdb", "elasticsearch") then differs(1)
     else (.what | IN("mariadb-server", "mysql-server", "mysql-community-server", "mongodb-org-server")) and differs(2) end;
-  def is_skipped: "\(.what)=\(.to)" | one_of($params.updates_skip);
+  def new_version: "\(.what)=\(.to)";
+  def is_skipped: new_version | one_of($params.updates_skip);
   def notes_link($homepage):
     if .origin | startswith("Debian") then "https://tracker.debian.org/pkg/\(.source)"
     else $homepage | select(. != null and length < 100 and (startswith("https://") or startswith("http://"))) end;
   # Packages from one source that have one version are left out together.
   def leave_out(condition; change): [.[] | select(condition) | {source, from}] as $left
     | map(if {source, from} | IN($left[]) then change | .except = true else . end);
+  # Nobody knows which package has made a change fail, so all of its versions are suspect. That ends when the operator
+  # skips some of them, on any host: these are then left out everywhere.
+  def blamed: [$params.opsdeck_failed.skipped, $params.updates_skip | list | flatten[]] as $skipped
+    | .versions - (.versions - $skipped);
+  # The host of the failure tries again when one of the versions is replaced. The others do not wait for ever, since it
+  # may have been repaired by hand.
+  def is_unexplained($available):
+    if .host == $params.opsdeck_host then .versions - $available == [] else .at + $params.updates_days * 86400 > $now end;
+  def leave_out_failed($available): reduce $params.opsdeck_failed.changes[]? as $change (.;
+    ($change | blamed) as $blamed | "\($change.id) failed on \($change.host)" as $failure
+    | if $blamed != [] then leave_out(new_version | IN($blamed[]); .why_not = "skipped")
+      elif $change | is_unexplained($available)
+      then leave_out(.why_not == null and (new_version | IN($change.versions[])); .why_not = $failure | .failure = $failure)
+      else . end);
   # All updates of apt. Those that are only reported have why_not.
   def apt_updates:
     ([lines_of("Package") | {what: .[0], held: (.[1] == "hold"), source: .[2], homepage: .[3]}] | by_package) as $about
+    | [lines_of("Inst") | "\(.[0])=\(map(select(startswith("(")))[0][1:])"] as $available
     | [(listed, (lines_of("Held")[1:] | upgrade) | .why_not = "kept back by apt"), (lines_of("Inst") | upgrade)]
     | [by_package[] | $about[.what | split(":")[0] // ""] as $package
        | .source = ($package.source // .what)
@@ -138,7 +154,8 @@ facts: |
        | .class = (if .origin | contains("ecurity") then "security" else "patch" end)
        | if $package.held then .why_not = "on hold" else . end]
     | leave_out(is_database_major; .class = "major" | .why_not = "a major version of a database: upgrade it by hand")
-    | leave_out(is_skipped; .why_not = "skipped");
+    | leave_out(is_skipped; .why_not = "skipped")
+    | leave_out_failed($available);
 
   # A number that changes with the versions.
   def checksum: reduce (map("\(.what) \(.from) \(.to)") | join(" ") | explode[]) as $code
@@ -218,14 +235,15 @@ facts: |
   | ($now - $params.updates_days * 86400) as $too_old
   # When each package was first seen to have an update. Nothing else would tell anybody of an update that gets no
   # proposal, so that is backdated: it counts as missing at once, and until it is installed.
-  | [$all | sort_by(.class != "security")[:500][] | select(.except | not)
+  | [$all | sort_by(.class != "security")[:500][] | select(.failure or (.except | not))
      | {key: .what, class,
-        value: ([$previous.since[.what] // $now, (select(.why_not or $unenrolled) | $too_old)] | min)}] as $waiting
+        value: ([$previous.since[.what] // $now, (select((.why_not and .failure == null) or $unenrolled) | $too_old)] | min)}] as $waiting
   | [$waiting[] | select(.value <= $too_old)] as $overdue
   | {updates: ($packages | length), packages: (($packages[:5] | join(", ")) + if $packages[5] then ", ..." else "" end),
      security: ($all | map(select(.class == "security")) | length), since: ($waiting | from_entries),
      missing: ($overdue | map(select(.class == "security")) | length),
      other: ($overdue | map(select(.class != "security")) | length),
+     suspect: ($of_apt | map(select(.class == "security") | .failure | values) | {count: length, failure: .[0]}),
      marked: (.apt.status == "ran" or .advisories.status == "ran" or .patches.status == "ran"),
      broken: (if .apt.status == "ran" and .apt.exit == 100 then .apt | last_error | ltrimstr("E: ") | trim else null end),
      sources: (if .sources.status == "ran" and .indexes.status == "ran" then $sources | length else null end),
@@ -286,6 +304,10 @@ rules:
   - when: .fetched != null and .fetched < $now - .days * 86400
     state: warn
     say: '"the package lists are from \(.fetched | todate | .[:10]): newer updates are missing"'
+  # A built-in notification rule leaves this to the briefing, if the summary begins with it.
+  - when: .suspect.count > 0
+    state: warn
+    say: '"held back since \(.suspect.failure): \(.suspect.count | count_text("security update"; "security updates"))"'
 items: |
   .since as $since
   | [.offers[]? | .why_not as $why_not | (if $why_not then null else .title end) as $offer | .updates[]
@@ -314,6 +336,7 @@ metrics:
   - {name: security, unit: count, value: .security}
 valid_until: >
   (.days * 86400 + 1) as $old
-  | [(.fetched, .expiry[].until | values + $old), (.fetched | values + 3 * 86400 + 1), .since[] + $params.updates_days * 86400]
+  | [(.fetched, .expiry[].until | values + $old), (.fetched | values + 3 * 86400 + 1),
+     (.since[], $params.opsdeck_failed.changes[]?.at) + $params.updates_days * 86400]
   | map(select(. > $now)) | min // ($now + 86400)
 detect: {paths: [/usr/bin/apt-get, /usr/bin/dnf, /usr/bin/zypper, /sbin/apk, /usr/bin/pacman]}

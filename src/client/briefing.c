@@ -369,9 +369,9 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 		proposal_status(p), has_host ? " on " : "", has_host ? p->hosts.v[0] : "");
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
-	if (p->state == PROPOSAL_ROLLED_BACK && proposer_is_updates(p->proposer))
-		provenance_own(
-			&b->entry, "  to get the rest, skip the bad version: key p in :updates");
+	if (p->rolled_back && proposer_is_updates(p->proposer))
+		provenance_own(&b->entry, "  to get the rest, skip the bad version: run opsdeck, "
+					  "type :updates, press p on its row");
 	end_entry(b, 1);
 }
 

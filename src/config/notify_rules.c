@@ -88,7 +88,8 @@ const struct notify_rule *notify_rule_for(
 
 int64_t notify_rule_limit_ms(const struct notify_rules *r, const struct notify_rule *rule)
 {
-	bool limited = rule >= r->v + r->own && rule->urgency == URGENCY_BRIEFING;
+	bool limited =
+		rule >= r->v + r->own && rule->urgency == URGENCY_BRIEFING && !rule->checks.n;
 
 	return limited ? UNKNOWN_CONFIRMS * r->confirm_ms : 0;
 }

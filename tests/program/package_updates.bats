@@ -11,6 +11,17 @@ setup()
 	cd "$tmp/data"
 	rm steps
 	cp -rL --no-preserve=mode "$src/steps" .
+	cat >steps/package.sh <<-END
+		host=$tmp/\$(cat $tmp/host)
+		do_state() {
+			for name in \$(cut -d ' ' -f 2 \$host/apt); do
+				case ,\$p_except, in *,\$name,*) ;; *) echo "simulation \$name 1 2" ;; esac
+			done
+		}
+		do_apply() { touch \$host/lists; ! was 'simulation bad 1 2' || [ -e \$host/tolerant ]; }
+		do_undo() { echo "the old versions are back"; }
+	END
+	echo a >"$tmp/host"
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	mkdir -p "$tmp/a" "$tmp/b" checks/updates
@@ -29,6 +40,21 @@ setup()
 
 publish() { printf 'Inst %s [1] (2 Debian-Security:12/stable-security [all])\n' "${@:2}" >"$tmp/$1/apt"; } # HOST PACKAGE...
 briefing() { sweep && "$opsdeck" briefing; }
+# review_offer HOST: review the proposal that waits for this host, and set $id. The first sweep finds new failures.
+review_offer()
+{
+	sweep && sweep
+	echo "$1" >"$tmp/host"
+	id=$("$opsdeck" proposal list --all | grep -E "waiting.*\s$1\s" | grep -o '^P-[0-9]*') || fail "nothing is proposed for $1"
+	review "$id"
+}
+fail_on_a()
+{
+	publish a bad lib
+	publish b bad lib tool
+	review_offer a
+	refused 1 "rolled back" approve_reviewed "$id" a
+}
 
 @test "an update that was reported as missing stays so until it is installed" {
 	publish a lib
@@ -38,4 +64,39 @@ briefing() { sweep && "$opsdeck" briefing; }
 	has "$(briefing)" "1 warn"
 	publish a tool
 	lacks "$(briefing)" "1 warn"
+}
+
+@test "after a failure, one skipped version frees the rest on all hosts" {
+	fail_on_a
+	review_offer b
+	has "$view" "except=bad,lib "
+	has "$("$opsdeck" proposal list)" "failed (rolled back)"
+	has "$(briefing)" "held back since P-1 failed on a: 2 security updates"
+	step="the skip"
+	approve "$(propose '{param: updates_skip, add: bad=2, host: a}')" repo
+	review_offer b
+	has "$view" "except=bad "
+	has "$view" "FAILED on a"
+	step="the rest has worked"
+	review_offer a
+	approve_reviewed "$id" a
+	review_offer b
+	has "$view" "except=bad "
+	lacks "$view" "FAILED on a"
+}
+
+@test "only the host of a failure can clear its versions" {
+	fail_on_a
+	echo b >"$tmp/host"
+	touch "$tmp"/{a,b}/tolerant
+	approve "$(propose '{title: t, reason: r, steps: [{package: all, do: upgrade, host: b}]}')" b
+	review_offer b
+	has "$view" "except=bad,lib "
+	step="a newer version"
+	sed -i '/bad/s/(2/(3/' "$tmp/a/apt"
+	review_offer a
+	lacks "$view" "except="
+	approve_reviewed "$id" a
+	review_offer b
+	lacks "$view" "except="
 }

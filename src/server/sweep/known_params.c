@@ -15,6 +15,7 @@
 #include "config/check/argv.h"
 #include "config/estate.h"
 #include "server/state/snapshot.h"
+#include "store/write.h"
 
 char *known_params(const struct server_core *core, const struct host *host, const char *release)
 {
@@ -116,9 +117,11 @@ char *known_params_for(
 	const struct estate *in = core->estate;
 	CLEANUP(doc_freep) struct doc *params = NULL;
 	bool uses_guest = host->guest && str_eq(c->name, COVERAGE_CHECK);
+	CLEANUP_FREE char *failed =
+		str_eq(c->name, UPDATES_CHECK) ? store_get(core->store, FAILED_PARAM) : NULL;
 
 	if (!in ||
-		!(uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
+		!(failed || uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
 			c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
@@ -128,6 +131,10 @@ char *known_params_for(
 	if (c->uses_excepted)
 		doc_set(params, "opsdeck_excepted",
 			exceptions_lasting_items(&in->exceptions, host, c->name));
+	if (failed) {
+		doc_set(params, FAILED_PARAM, json_parse(failed));
+		doc_set_str(params, "opsdeck_host", host->name);
+	}
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (uses_guest) {

@@ -182,6 +182,15 @@ void sweep_host_changed(struct sweep *s, const char *host)
 		due_now(s->due, host, all->checks[i].name);
 }
 
+void sweep_repeat_check(struct sweep *s, const char *check)
+{
+	const struct fleet *fleet = s->core->estate->fleet;
+
+	for (size_t i = 0; i < fleet->host_count; i++)
+		due_now(s->due, fleet->hosts[i].name, check);
+	s->late = s->owed = true;
+}
+
 void sweep_reload(struct sweep *s, const struct refs *changed)
 {
 	char interval[24];

@@ -34,6 +34,8 @@ void sweep_follow(struct sweep *s, const struct affected_checks *concern);
 void sweep_reload(struct sweep *s, const struct refs *changed);
 /* Make all checks of a host due, after something was done there. Unknown names are ignored. */
 void sweep_host_changed(struct sweep *s, const char *host);
+/* At the end of a sweep, have another follow at once, which runs this check on all hosts. */
+void sweep_repeat_check(struct sweep *s, const char *check);
 
 /* After a commit that may have fixed a drift, schedule the check to run again. Until then, the
  * finding shows the text `summary` instead of the drift. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
@@ -12,6 +13,8 @@
 #include "model/pending_decisions.h"
 #include "model/snapshot.h"
 #include "store/read.h"
+
+#define WEEK_MS ((int64_t)7 * 24 * 3600 * 1000)
 
 static const struct cmd_option opt_all = {
 	.name = "all",
@@ -40,6 +43,9 @@ static struct doc *proposal_doc(const struct snap_proposal *p)
 
 static bool is_listed(const struct cmd *c, const struct snap_proposal *p)
 {
+	if (p->state == PROPOSAL_ROLLED_BACK && proposer_is_updates(p->proposer) &&
+		p->moved_ms > clock_wall(clock_system()) - WEEK_MS)
+		return true;
 	return cmd_option(c, &opt_all) || !proposal_state_is_final(p->state);
 }
 
@@ -111,7 +117,8 @@ const struct cmd_row cmd_proposal_list = {
 	.args = "",
 	.help = "list everything that waits for a decision",
 	.description = "It lists proposals and questions, and the new commits and host keys that "
-		       "the last sweep found. Finished proposals are listed only with --all.",
+		       "the last sweep found. Finished proposals are listed only with --all, "
+		       "except for the updates that have failed in the last week.",
 	.example = "opsdeck proposal list --all",
 	.group = GROUP_CHANGE,
 	.options = OPTIONS(&opt_json, &opt_all, &opt_sites),

@@ -15,6 +15,8 @@
 #include "config/proposal/proposal.h"
 #include "server/change/propose/propose.h"
 #include "server/state/snapshot.h"
+#include "server/sweep/known_params.h"
+#include "server/sweep/sweep.h"
 
 #define OFFERS_MAX 64 /* maximum offers of one finding that are proposed */
 #define DAILY_MAX 100 /* maximum new proposals for one host in a day */
@@ -290,6 +292,31 @@ static int withdraw_for_removed_hosts(struct server_core *core, struct err *e)
 	return snap ? 0 : -1;
 }
 
+/* Tell the check which updates have failed, and which versions the operator has blamed for that. */
+static int publish_failures(struct server_core *core, struct err *e)
+{
+	const struct fleet *fleet = core->estate->fleet;
+	CLEANUP_FREE char *before = store_get(core->store, FAILED_PARAM), *after = NULL;
+	CLEANUP(doc_freep) struct doc *failed = doc_new_map();
+	struct doc *changes = change_list_undone_updates(core), *skipped = doc_new_list();
+
+	doc_set(failed, "changes", changes);
+	doc_set(failed, "skipped", skipped);
+	for (size_t i = 0; doc_len(changes) && i < fleet->host_count; i++) {
+		CLEANUP(doc_freep) struct doc *params = change_json(fleet->hosts[i].params);
+
+		if (doc_get(params, "updates_skip"))
+			doc_push(skipped, doc_copy(doc_get(params, "updates_skip")));
+	}
+	after = doc_len(changes) ? json_text(failed) : NULL;
+	if (str_eq(before ? before : "", after ? after : ""))
+		return 0;
+	if (store_set(core->store, FAILED_PARAM, after, e))
+		return -1;
+	sweep_repeat_check(core->sweep, UPDATES_CHECK);
+	return 0;
+}
+
 void offers_after_sweep(struct server_core *core)
 {
 	const struct catalogue *all = core->estate->catalogue;
@@ -300,6 +327,8 @@ void offers_after_sweep(struct server_core *core)
 
 		if (str_eq(c->view, "updates"))
 			find_checked_hosts(&hosts, core, c);
+		if (hosts.n && str_eq(c->name, UPDATES_CHECK) && publish_failures(core, &e))
+			log_line(core->log, LOG_LEVEL_ERROR, "updates: %s", e.msg);
 		for (size_t i = 0; i < hosts.n; i++) {
 			CLEANUP(finding_finish) struct finding f = {0};
 

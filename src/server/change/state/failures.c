@@ -1,6 +1,9 @@
 /* The versions that a change installs, and the changes that have failed with them. */
 #include "config.h"
 
+#include <string.h>
+
+#include "base/codec/doc.h"
 #include "base/mem.h"
 #include "server/change/state/state.h"
 #include "server/state/snapshot.h"
@@ -49,6 +52,56 @@ static bool has_host_failed(const struct outcome *o)
 	return o->unverified || o->interrupted;
 }
 
+/* List the versions of a failed change, except those that have worked on its hosts since. */
+static void list_suspects(
+	struct strs *out, struct server_core *core, const struct proposal_row *failed)
+{
+	CLEANUP(strs_finish) struct strs versions = {0}, cleared = {0};
+	const struct snapshot *snap = core_snapshot(core, NULL);
+
+	if (has_host_failed(&failed->outcome))
+		change_versions(&versions, &failed->binding);
+	for (size_t i = 0; versions.n && snap && i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		CLEANUP(proposal_row_finish) struct proposal_row later = {0};
+		struct err e;
+
+		if (p->state == PROPOSAL_COMMITTED && p->moved_ms > failed->p.moved_ms &&
+			strs_equal(&p->hosts, &failed->p.hosts) &&
+			!store_get_proposal(core->store, p->id, &later, &e) &&
+			!later.outcome.overruled)
+			change_versions(&cleared, &later.binding);
+	}
+	for (size_t i = 0; i < versions.n; i++)
+		if (!strs_has(&cleared, versions.v[i]))
+			strs_add(out, versions.v[i]);
+}
+
+struct doc *change_list_undone_updates(struct server_core *core)
+{
+	CLEANUP(strs_finish) struct strs failed = {0};
+	struct doc *list = doc_new_list(), *entry;
+
+	change_list_failed(&failed, core);
+	for (size_t i = 0; i < failed.n; i++) {
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		CLEANUP(strs_finish) struct strs versions = {0};
+		struct err e;
+
+		if (!store_get_proposal(core->store, failed.v[i], &row, &e) && row.p.rolled_back &&
+			row.p.hosts.n && proposer_is_updates(row.p.proposer))
+			list_suspects(&versions, core, &row);
+		if (!versions.n || !strchr(versions.v[0], '=')) /* an image has a digest instead */
+			continue;
+		doc_push(list, entry = doc_new_map());
+		doc_set_str(entry, "id", row.p.id);
+		doc_set_str(entry, "host", row.p.hosts.v[0]);
+		doc_set_int(entry, "at", row.p.moved_ms / 1000);
+		doc_set_strs(entry, "versions", &versions);
+	}
+	return list;
+}
+
 char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new)
 {
 	CLEANUP(strs_finish) struct strs ours = {0}, failed = {0};
@@ -66,9 +119,9 @@ char *change_find_failed_version(struct server_core *core, const struct binding 
 			continue;
 		if (store_get_proposal(core->store, failed.v[i], &row, &e))
 			return xstrdup(e.msg);
-		change_versions(&theirs, &row.binding);
+		list_suspects(&theirs, core, &row);
 		hosts = strs_join(&row.p.hosts, ", ");
-		for (size_t k = 0; has_host_failed(&row.outcome) && k < ours.n; k++)
+		for (size_t k = 0; k < ours.n; k++)
 			if (strs_has(&theirs, ours.v[k]))
 				return xasprintf(
 					"%.40s was part of a change that has FAILED on %s (%s)",

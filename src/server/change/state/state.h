@@ -156,6 +156,8 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 void change_versions(struct strs *out, const struct binding *b);
 /* Append the ids of the recent changes that have failed. */
 void change_list_failed(struct strs *out, struct server_core *core);
+/* List {id, host, at, versions} for each update of packages that was rolled back. Caller frees. */
+struct doc *change_list_undone_updates(struct server_core *core);
 /* Say where one of the bound versions has failed, or return NULL. With `only_new`, ignore the
  * failures from before the review. The caller frees the result. */
 char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new);

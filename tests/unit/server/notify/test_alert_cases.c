@@ -231,6 +231,10 @@ static struct row {
 		.messages = "01:02:30 crit: disk on w01\n"
 			    "03:02:30 resolved: disk on w01 (silent)\n"},
 
+	{"updates that are held back are left to the briefing, until they are overdue",
+		"01:00 w01 updates held;02:00 w01 updates warn;03:00 end",
+		.messages = "02:02:30 warn: updates on w01\n"},
+
 	{"an expected change that passes",
 		"01:00 w01 disk P-12;01:01 w01 disk crit;01:09 w01 disk ok;02:00 end",
 		.messages = ""},
@@ -453,13 +457,18 @@ static void sweep_one(struct world *w, size_t i)
 	f->at_ms = w->in.now_ms;
 	if (!truth[0])
 		return;
-	assert_true(str_eq(truth, "lost") || finding_state_parse(truth, &state));
+	if (str_eq(truth, "held"))
+		state = FINDING_WARN;
+	else
+		assert_true(str_eq(truth, "lost") || finding_state_parse(truth, &state));
 	if (state != f->state)
 		f->since_ms = f->at_ms;
 	f->state = state;
 	f->condition = state == FINDING_UNREACHABLE ? CONDITION_DOWN : CONDITION_NONE;
 	free(f->summary);
 	f->summary = str_eq(truth, "lost") ? xstrdup("NO QUORUM") : xasprintf("it is %s", truth);
+	if (str_eq(truth, "held"))
+		str_set(&f->summary, "held back since P-2 failed on w01: 1 security update");
 }
 
 /* "/a/b" makes the items /a and /b crit, and removes all others. */
