@@ -597,6 +597,9 @@ do_save() {
 	local unit
 	cat /var/lib/apt/extended_states >"$dir/marks" 2>/dev/null || true
 	all_conffiles >"$dir/conffiles"
+	if [ ! -e /run/reboot-required ]; then
+		cat /proc/sys/kernel/random/boot_id >"$dir/clean_boot"
+	fi
 	# shellcheck disable=SC2046 # a list of words
 	for unit in $(services $(present)); do
 		echo "$unit $(invocation "$unit")"
@@ -687,6 +690,15 @@ do_healthy() {
 	fi
 }
 
+# After a rollback, the versions that are running are installed again. So take back the request for a
+# reboot, unless it is older than this step, the host has booted since, or another package has joined it.
+withdraw_reboot() {
+	if [ "$(cat "$dir/clean_boot" 2>/dev/null)" = "$(cat /proc/sys/kernel/random/boot_id)" ] &&
+		! grep -qsvxF "$(old simulation | sed 's/[: ].*//')" /run/reboot-required.pkgs; then
+		rm -f /run/reboot-required /run/reboot-required.pkgs
+	fi
+}
+
 do_undo() {
 	local name from moves wrong
 	[ -n "$(differences 2)" ] || return 0
@@ -716,6 +728,7 @@ do_undo() {
 	if [ -n "$wrong" ]; then
 		refuse "$wrong"
 	fi
+	withdraw_reboot
 	echo "the old versions are back"
 }
 

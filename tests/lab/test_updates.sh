@@ -136,10 +136,22 @@ on web1 sh -ec 'cd /var/lib/dpkg; cp -p status /tmp; dpkg -i /srv/archive/lab-la
 ends_as outdated "another installed version"
 
 say "a service that does not start gets its old version back"
-list_only '[1235]'
+on web1 sh -ec 'rm /run/reboot-required; systemctl restart lxcfs'
+list_only '[1-5]'
 next_offer
 ends_as rolled-back "a broken service"
 on web1 systemctl -q is-active site || fail "the service does not run after the rollback"
+on web1 test ! -e /run/reboot-required || fail "the rollback has left a request for a reboot"
+
+say "the rest of that change is installed once the bad version is skipped"
+sweep && sweep
+holds "$(deck max get updates)" "lab-late .*$id failed on web1" "the table"
+id=$(as_user max propose '{param: updates_skip, add: lab-web=5, host: web1}')
+review "$id"
+ends_as committed "the skip" repo
+next_offer
+ends_as committed "the rest"
+same "$(versions lab-late lab-web)" '4 2' "the versions"
 
 say "a removal is destructive, and outside the boundary"
 list_only '[1236]'
@@ -156,8 +168,10 @@ same "$(versions lab-late lab-new)" '6 6' "the versions"
 
 say "an update that breaks another service is rolled back without an operator"
 list_only '[12367]'
+on web1 touch /run/reboot-required
 next_offer
 ends_as rolled-back "a regression"
+on web1 test -e /run/reboot-required || fail "an older request for a reboot is lost"
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the rollback"
 
 say "a service that may have converted its data is downgraded only by an operator"
