@@ -16,6 +16,7 @@ apt() {
 with_missing='-o Dpkg::Options::=--force-confmiss'
 
 daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
+stale_mark=/run/opsdeck-stale-lists # makes the check updates offer a refresh
 archives=/var/cache/apt/archives
 
 # Run apt, and print the end of its output only if it fails. After a success, apt removes the files that
@@ -188,6 +189,24 @@ need_files() {
 	cached_files | grep -vxFf "$dir/cached" >"$dir/downloaded" || true
 	if grep -q '^E: Failed to fetch' "$dir/apt"; then
 		refuse "the reviewed versions cannot be downloaded: refresh the package lists"
+	fi
+}
+
+# Refuse a review if the archive answers that it lacks one of the files. The wrong size ends each download at its
+# start. An address with a password is left out, since it would show in the list of processes.
+need_current_lists() {
+	local scratch answers
+	scratch=$(mktemp -d)
+	# apt gives up root only if its own account can write here.
+	chown _apt "$scratch" 2>/dev/null || true
+	# shellcheck disable=SC2046 # a list of words
+	answers=$(apt --print-uris install $(exact 3) 2>/dev/null |
+		awk -F "'" -v dir="$scratch" '$1 == "" && $2 ~ /^(http|mirror|copy)[^@]*$/ { print $2 "\n" dir "/" NR "\nChecksum-FileSize:1" }' |
+		xargs -r -d '\n' timeout 15 /usr/lib/apt/apt-helper -o Acquire::Retries=0 download-file 2>&1) || true
+	rm -rf "$scratch"
+	if printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'; then
+		touch $stale_mark
+		refuse "the package lists name files that the archive no longer has: run \`opsdeck sweep\`, and review the updates again"
 	fi
 }
 
@@ -574,9 +593,12 @@ do_show() {
 		echo "revert"
 		return
 	fi
+	if [ -n "${p_offer-}" ]; then
+		need_current_lists
+	fi
 	lost=$(lost_versions)
 	# shellcheck disable=SC2086 # a list of words
-	list 'warn NO ROLLBACK: the archive no longer has' $lost
+	list 'warn NO ROLLBACK: the package lists do not have' $lost
 	if [ -z "$lost" ] && [ -n "$(old migrates)" ]; then
 		echo "rollback only by your decision, since data may be converted by: $(old migrates | xargs)"
 	elif [ -z "$lost" ]; then
@@ -631,6 +653,7 @@ protect_migrated_data() {
 do_apply() {
 	local unit run line no_remove=''
 	if [ "$verb" = refresh ]; then
+		rm -f $stale_mark
 		run_apt --error-on=any update
 		if [ -n "$p_daily" ]; then
 			echo 'APT::Periodic::Update-Package-Lists "1";' >$daily_file

@@ -5,6 +5,7 @@
 #   Package NAME WANT SOURCE HOMEPAGE  about a package that has an update; WANT is "hold" if it is on hold
 #   Reboot TIME                        the host, which has booted at that time, needs a reboot
 #   Attended WHY                       it cannot boot without a person
+#   Stale                              a review has found that the archive lacks a file of the present lists
 #   Proxmox                            it is a node of Proxmox VE
 #   Unenrolled                         opsdeck cannot install packages here
 # shellcheck disable=SC3043 # dash has local
@@ -73,6 +74,9 @@ else
 fi
 if [ ! -e /usr/local/lib/opsdeck/opsdeck-host ]; then
 	echo Unenrolled
+fi
+if [ -n "$(find /run/opsdeck-stale-lists -newer /var/lib/apt/lists 2>/dev/null)" ]; then
+	echo Stale
 fi
 if [ -x /usr/bin/pveversion ]; then
 	echo Proxmox

@@ -183,20 +183,29 @@ facts: |
     {name: "packages", class: "patch", title: "Reboot to finish earlier updates", reason: "Installed updates need a reboot.",
      updates: [{what: "reboot", to: "after \($host.reboot | todate[:10])", class: "patch"}]}
     + if $host.attended then {why_not: "reboot it yourself: \($host.attended)"} else {steps: [{reboot: "if-needed"}]} end;
+  # Say what is wrong with apt's lists, given the facts, or return null. Old lists name files that may be gone, so
+  # upgrades wait for the refresh. They do not wait for a missing list, whose source may be dead.
+  def lists_problem($apt):
+    if $apt == [] or .fetched == null then null
+    elif .fetched < $now - 3 * 86400 or ($apt | holds("Stale")) then (.fetched | todate[:10]) as $day
+      | {blocks: true, to: "after \($day)", reason: "The lists are from \($day), so newer updates are not seen."}
+    elif .unfetched != [] then {to: "complete", reason: "A source has no list, so its updates are not seen."}
+    else null end;
   # Debian refreshes the lists only if it is told to.
   def refresh_offer:
     {name: "package lists", class: "patch", title: "Refresh the package lists, now and every day",
-     reason: "The lists are from \(todate[:10]), so newer updates are not seen.",
-     updates: [{what: "package lists", to: "after \(todate[:10])", class: "patch"}],
+     reason, updates: [{what: "package lists", to, class: "patch"}],
      steps: [{package: "all", do: "refresh", daily: true}]};
   def reports: group_by(.why_not)[] | {name: .[0].why_not, why_not: .[0].why_not, class: worst_class, updates: shortened(25)};
-  def offers($apt; $old_lists):
+  def offers($apt; $lists_problem):
     {removed: [$apt | lines_of("Remv") | {what: .[0], from: .[1][1:-1], to: "removed", class: "patch"}],
      except: (map(select(.except)) | unique_by(.source, .from) | map(.what)),
      reboot: ([$apt | lines_of("Reboot")[0] | num][0]), attended: ([$apt | lines_of("Attended") | join(" ")][0])} as $host
     | [(map(select(.why_not == null))
-        | if . != [] then upgrade_offer($host) elif $host.reboot then reboot_offer($host) else empty end),
-       ($old_lists | values | refresh_offer), (map(select(.why_not)) | reports)]
+        | if . != [] and $lists_problem.blocks
+          then upgrade_offer($host) | del(.steps) | .why_not = "the package lists must be refreshed first"
+          elif . != [] then upgrade_offer($host) elif $host.reboot then reboot_offer($host) else empty end),
+       ($lists_problem | values | refresh_offer), (map(select(.why_not)) | reports)]
     | if $apt | holds("Unenrolled") then map(del(.steps) | .why_not //= "enrol the host to get a proposal") else . end;
   # What an auto rule may install of the offer $whole: the security updates, without a reboot.
   def security_part($whole): map(select(.class == "security" and .why_not == null))
@@ -261,8 +270,8 @@ facts: |
   | .counted = (.broken == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
-  | (if $apt != [] and .fetched < $now - 3 * 86400 then .fetched else null end) as $old_lists
-  | .offers = (if .counted then $all | offers($apt; $old_lists) else null end)
+  | lists_problem($apt) as $lists_problem
+  | .offers = (if .counted then $all | offers($apt; $lists_problem) else null end)
   # The server asks for this before it lets the node of a guest reboot unattended.
   | if any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
   | .offers[0] as $whole

@@ -146,7 +146,7 @@ say "without the old version there is no rollback, until the archive has it agai
 publish 3.0
 id=$(upgrade lab-web)
 text=$(view)
-for line in 'NO ROLLBACK: the archive no longer has .*lab-web=2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
+for line in 'NO ROLLBACK: the package lists do not have .*lab-web=2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
 	holds "$text" "$line" "the view"
 done
 review "$id"

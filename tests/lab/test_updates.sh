@@ -96,10 +96,14 @@ holds "$(preview 'package upgrade libupgrade:all offer=1')" 'only for an upgrade
 say "a file that the archive has lost makes the change outdated"
 on web1 mv /srv/archive/lab-web_2.deb /srv
 ends_as outdated "a lost file"
+holds "$(deck max proposal review "$id" 2>&1 </dev/null || true)" 'archive no longer has' "the next review"
 on web1 mv /srv/lab-web_2.deb /srv/archive
+next_offer
+holds "$view" 'package refresh all' "the proposal after that review"
+ends_as committed "the second refresh"
 
 say "an update that appears after the review is not installed"
-review "$id"
+next_offer
 list_only '[1-3]'
 site=$(pids site) others=$(pids barred lxcfs job)
 cached=$(on web1 ls /var/cache/apt/archives)

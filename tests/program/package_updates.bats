@@ -3,6 +3,7 @@
 # tests/lab/test_updates.sh has the real apt.
 
 load ../tools/case.sh
+load ../tools/terminal.sh
 
 setup()
 {
@@ -38,6 +39,7 @@ setup()
 	git add -A && git commit -qm "an estate"
 }
 
+clean_up() { terminal kill-server 2>/dev/null || true; }
 publish() { printf 'Inst %s [1] (2 Debian-Security:12/stable-security [all])\n' "${@:2}" >"$tmp/$1/apt"; } # HOST PACKAGE...
 briefing() { sweep && "$opsdeck" briefing; }
 # review_offer HOST: review the proposal that waits for this host, and set $id. The first sweep finds new failures.
@@ -99,4 +101,18 @@ fail_on_a()
 	approve_reviewed "$id" a
 	review_offer b
 	lacks "$view" "except="
+}
+
+@test "old lists are refreshed at the review, before any version is chosen" {
+	publish a lib
+	touch -d '4 days ago' "$tmp/a/lists"
+	sweep
+	lacks "$("$opsdeck" proposal list --all)" Upgrade
+	terminal new-session -d -x 80 -y 50
+	enter "$opsdeck proposal review updates"
+	shows "own words"
+	enter "They are old."
+	shows "anything else cancels"
+	enter "1 change"
+	shows "P-2 a: package upgrade all"
 }

@@ -17,6 +17,7 @@
 #include "cli/console/out.h"
 #include "cli/enrol/permit.h"
 #include "config/proposal/condense.h"
+#include "config/proposal/job.h"
 #include "config/proposal/review.h"
 #include "model/pending_decisions.h"
 #include "store/read.h"
@@ -159,7 +160,8 @@ static int fetch_reviews(struct set *s, struct err *e)
 {
 	if (cmd_json(s->cmd))
 		return err_set(e, ERR_INPUT, "--json works with only one proposal at a time");
-	if (cmd_connect(s->cmd, &s->client, e) || set_list_ids(&s->ids, s->cmd, false, e))
+	if (cmd_connect(s->cmd, &s->client, e) ||
+		(!s->ids.n && set_list_ids(&s->ids, s->cmd, false, e)))
 		return -1;
 	arr_sort(s->ids.v, s->ids.n, sizeof *s->ids.v, by_id);
 	if (s->ids.n && console_is_terminal())
@@ -420,12 +422,58 @@ static int ask_decision(struct set *s, struct err *e)
 	return 0;
 }
 
+static bool refreshes_lists(const struct member *m)
+{
+	for (size_t i = 0; !m->left_out && i < m->review.line_count; i++) {
+		CLEANUP_FREE char *host = NULL;
+		bool rollback;
+		size_t number;
+		const char *words =
+			job_review_read_head(&m->review.lines[i], &rollback, &number, &host);
+
+		if (words)
+			return str_starts(words, "package refresh ");
+	}
+	return false;
+}
+
+/* Offer to refresh old package lists at once, and then read the set again, with the new updates. */
+static int refresh_lists_first(struct set *s, struct err *e)
+{
+	CLEANUP(set_finish) struct set first = {.cmd = s->cmd};
+	CLEANUP_FREE char *reason = NULL;
+
+	for (const struct member *m = s->members; m < s->end; m++)
+		if (refreshes_lists(m))
+			strs_add(&first.ids, m->id);
+	if (!first.ids.n)
+		return 0;
+	if (fetch_reviews(&first, e))
+		return -1;
+	if (!show_set(&first) || !first.count)
+		return 0;
+	out_printf("\nThese hosts have old or missing package lists. Refresh them now, and their\n"
+		   "updates join the review that follows.\n");
+	if (!(reason = approval_ask(NULL, first.confirm, NULL)))
+		return 0;
+	if (approve_set(&first, reason, false, e))
+		out_error("%s", e->msg);
+	if (cmd_call(s->cmd, REQUEST_SWEEP, doc_new_map(), NULL, e))
+		return -1;
+	set_finish(s);
+	*s = (struct set){.cmd = first.cmd};
+	return fetch_reviews(s, e);
+}
+
 int set_review(struct cmd *c, struct err *e)
 {
 	CLEANUP(set_finish) struct set s = {.cmd = c};
 	CLEANUP_FREE char *when = NULL;
 
 	if (fetch_reviews(&s, e))
+		return -1;
+	if (console_is_terminal() && str_eq(c->args[0], PENDING_UPDATES) &&
+		refresh_lists_first(&s, e))
 		return -1;
 	if (!s.ids.n) {
 		out_printf("no routine updates are waiting\n");
