@@ -22,6 +22,8 @@ setup()
 	END
 	echo "[ ! -e $tmp/busy ] || refuse 'a backup is running'" >>steps/package.sh
 	echo "[ ! -e $tmp/slow ] || { rm $tmp/slow; cat $tmp/a.hold >/dev/null; }" >>steps/package.sh
+	sed '/^include:/d' "$src/steps/compose.yml" >steps/compose.yml
+	echo 'do_apply() { true; }' >steps/compose.sh
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	printf '%s\n' 'estate: e' 'groups: {pair: [c, d]}' 'hosts:' >fleet.yml
@@ -258,4 +260,14 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	schedule "$id"
 	set_clock 0 && sweep
 	wait_for is_in "$id" committed
+}
+
+@test "only one change of a Compose project can be queued" {
+	for place in 'wiki, host: a' 'wiki, host: b' 'blog, host: a' 'wiki, host: a, stays: 5s'; do
+		propose "{title: t, reason: r, steps: [{do: up, compose: /srv/$place}]}"
+	done
+	for id in P-1 P-2 P-3; do schedule $id; done
+	has "$(request approve "$(approval P-4)")" "opsdeck proposal cancel P-1"
+	"$opsdeck" proposal cancel P-1
+	schedule P-4
 }

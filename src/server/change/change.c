@@ -46,7 +46,7 @@ int handle_approve(struct req *r, struct err *e)
 		return err_set(e, ERR_BUSY, "%s; try again later",
 			core->stopping ? "the server is stopping" : "this change is being applied");
 	if (!id || change_load(core, id, &c, e) || change_take_approval(&c, r, e) ||
-		change_preflight(core, &c, e))
+		queue_check_collision(core, &c, e) || change_preflight(core, &c, e))
 		return -1;
 	if (!c.row.decision.waits)
 		question = change_ask_secrets(&c, r);

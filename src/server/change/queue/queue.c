@@ -89,6 +89,30 @@ int queue_check_free(struct server_core *core, const struct change *c, struct er
 	return 0;
 }
 
+static bool changes_project(const struct proposal *p, const struct step *other)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (step_is(s, TYPE_COMPOSE) && str_eq(s->host, other->host) &&
+			str_eq(s->object, other->object))
+			return true;
+	return false;
+}
+
+int queue_check_collision(struct server_core *core, const struct change *c, struct err *e)
+{
+	const struct queue *q = queue_of(core);
+
+	for (size_t i = 0; i < q->count; i++)
+		for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++)
+			if (step_is(s, TYPE_COMPOSE) && changes_project(&q->entries[i].c.p, s))
+				return err_set(e, ERR_CONFLICT,
+					"a queued change of %s:%.200s and this one would make each "
+					"other outdated: wait until it has run, or run `opsdeck "
+					"proposal cancel %s`",
+					s->host, s->object, q->entries[i].c.row.p.id);
+	return 0;
+}
+
 /* ---- may a change start? These functions return a reason, which the caller frees, or NULL. ----
  */
 

@@ -13,6 +13,9 @@ void queue_add(struct server_core *core, struct change *c, struct req *r);
 bool queue_has(struct server_core *core, const char *id);
 /* Fail with ERR_BUSY if `c` must not run beside a change that is running. */
 int queue_check_free(struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
+/* Fail if a queued change has a Compose project in common with `c`, since only one could run. */
+int queue_check_collision(
+	struct server_core *core, const struct change *c, struct err *e) WARN_UNUSED;
 /* Start no unattended change for this long, because more approvals of a set may follow. */
 void queue_pause(struct server_core *core, int64_t ms);
 /* Look soon for changes that can start. */
