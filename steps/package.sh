@@ -510,15 +510,30 @@ show_revert() {
 	esac
 }
 
+# Print the running services that the scripts of these packages stop or restart. Only the scripts of the
+# installed versions can be read, so this is a forecast.
+scripted_services() {
+	local name running arch
+	arch=$(dpkg --print-architecture)
+	running=$(systemctl list-units --plain --no-legend --type=service --state=active 2>/dev/null | cut -d ' ' -f 1)
+	for name; do
+		printf '/var/lib/dpkg/info/%s\n' "$name.preinst" "$name.postinst" "$name:$arch.postinst"
+	done | xargs -r grep -shE '^[^#]*(systemctl|deb-systemd-invoke|invoke-rc[.]d|service) .*(restart|stop|_dh_action)' |
+		tr -cs 'A-Za-z0-9_.@-' '\n' | sed 's/[.]service$//; s/$/.service/' | grep -xF "$running" | sort -u
+}
+
 # shellcheck disable=SC2046 # lists of words
 show_services() {
-	local all
+	local all scripted
 	if [ -z "$p_offer" ]; then
 		list 'warn services that use it, and may need a restart:' $(services $(present))
+		return
 	fi
-	all=$(remedies)
-	list 'note the services that use it are restarted, at present:' $(echo "$all" | sed -n 's/^restart //p')
-	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p')
+	all=$(remedies) scripted=$(scripted_services $(present))
+	list 'note the services that use it are restarted, at present:' \
+		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
+	echo "note the scripts of the new packages may restart other services"
+	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
 }
 
 show_side_effects() {

@@ -59,7 +59,7 @@ release lab-web 5
 printf '%s\n' '#!/bin/sh' 'systemctl kill -s KILL lxcfs' | add_file 755 DEBIAN/postinst
 release lab-late 7
 release lab-new 6 '' 'Conflicts: lab-old'
-printf '%s\n' '#!/bin/sh' 'systemctl start lxcfs' | add_file 755 DEBIAN/postinst
+printf '%s\n' '#!/bin/sh' 'systemctl restart lxcfs' | add_file 755 DEBIAN/postinst
 release lab-late 6 lab-new
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
@@ -174,6 +174,7 @@ say "an update that breaks another service is rolled back without an operator"
 list_only '[12367]'
 on web1 touch /run/reboot-required
 next_offer
+holds "$view" 'are restarted.*lxcfs' "a service that the package's script restarts"
 ends_as rolled-back "a regression"
 on web1 test -e /run/reboot-required || fail "an older request for a reboot is lost"
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the rollback"

@@ -241,7 +241,8 @@ static void write_restarts(struct review *out, const struct condensed *c)
 		buf_addf(&text, "%s%s (%s)", i ? ", " : "", c->restarts.texts.v[i], who);
 	}
 	if (text.len)
-		review_add_key(out, "Restarts", SAFE_TEXT, "%s", buf_str(&text));
+		review_add_key(out, "Restarts", SAFE_TEXT, "%s; packages may restart more",
+			buf_str(&text));
 }
 
 void condensed_write(struct review *out, const struct condensed *c)

@@ -82,7 +82,7 @@ static void restarts_share_one_line(void **state)
 	(void)state;
 	add(&c, UPGRADE RESTARTS "cron db");
 	add(&c, OFFER "=1. b: package upgrade all\n" RESTARTS "cron");
-	expect_lines(&c, 1, "Restarts\tcron (a, b), db (P-1 a)\n");
+	expect_lines(&c, 1, "Restarts\tcron (a, b), db (P-1 a); packages may restart more\n");
 }
 
 static void an_image_is_named_once(void **state)
