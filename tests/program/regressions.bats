@@ -166,3 +166,11 @@ setup()
 	change committed "$(up app:80)"
 	lacks "$("$opsdeck" status a services)" crit
 }
+
+@test "nobody is told to type keep in an unattended change" {
+	propose_results "$(up new:81)"
+	request approve "{\"id\":\"$id\",\"reason\":\"r\",\"review_hash\":\"$shown\",\"typed\":\"a\",\"detach\":true,\"last\":true}"
+	is_rolled_back() { [ "$(proposal_state "$id")" = rolled-back ]; }
+	wait_for is_rolled_back
+	lacks "$("$opsdeck" proposal show "$id")" "type keep"
+}

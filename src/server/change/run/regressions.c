@@ -330,6 +330,7 @@ static struct tested_host *find_or_add_host(struct regression_run *run, const ch
 static void report(struct regression_run *run, struct tested_host *t, const char *state)
 {
 	const struct strs *lines = t->failures.n ? &t->failures : &t->counts;
+	bool may_ask = run->spec.is_attended && !run->spec.after_rollback;
 	struct buf text = {0};
 
 	for (size_t i = 0; i < lines->n && i < NAMED_MAX; i++) {
@@ -338,9 +339,9 @@ static void report(struct regression_run *run, struct tested_host *t, const char
 	}
 	if (lines->n > NAMED_MAX)
 		buf_addf(&text, "; and %zu more", lines->n - NAMED_MAX);
-	if (t->failures.n && str_eq(state, "running") && !run->spec.after_rollback)
+	if (t->failures.n && str_eq(state, "running") && may_ask)
 		buf_adds(&text, "\nif this lasts, you are asked whether to keep the change");
-	else if (t->failures.n && t->may_be_intended && !run->spec.after_rollback)
+	else if (t->failures.n && t->may_be_intended && may_ask)
 		buf_adds(&text, "\nif this is intended, type keep when asked, or announce it; see "
 				"opsdeck-proposal(5)");
 	free(t->step.output);

@@ -55,6 +55,7 @@ static void compare_services(
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
 		.after_rollback = run->c.row.p.state != PROPOSAL_APPLIED,
+		.is_attended = run->req && run->req->conn,
 		.on_step = run_on_step,
 		.on_end = fn,
 		.arg = run});

@@ -21,6 +21,7 @@ struct regression_spec {
 	const struct proposal *plan, *wave;
 	struct outcome *outcome;
 	bool after_rollback; /* true if what the plan stops on purpose must work again too */
+	bool is_attended;    /* true if the approver is there to be asked */
 	void (*on_step)(void *arg, const struct step_run *r);
 	regression_fn *on_end;
 	void *arg;
