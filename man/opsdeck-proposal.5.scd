@@ -419,6 +419,7 @@ A proposal is in one of six states. The reason follows in parentheses.
 waiting
 	An operator has to act. Usually the proposal waits _for approval_. If it is
 	_outdated_, something that the review showed has changed: review it again.
+	If it is _cancelled_, an operator has taken its approval back.
 
 	With _interrupted_ or _check the host_, a host went down or stayed out of reach,
 	or the rollback failed or was left to you. Look at the host, then review the change: approving

@@ -50,6 +50,8 @@ const char *proposal_status(const struct snap_proposal *p)
 {
 	if (p->state == PROPOSAL_ROLLED_BACK && p->rolled_back)
 		return "failed (rolled back)";
+	if (p->state == PROPOSAL_OUTDATED && p->cancelled)
+		return "waiting (cancelled)";
 	return proposal_state_text(p->state);
 }
 

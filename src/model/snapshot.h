@@ -61,6 +61,7 @@ struct snap_proposal {
 	char *commit;	  /* id of the git commit that records the change; or NULL */
 	bool question;	  /* true for an agent's request for information; the plan hash is random */
 	bool rolled_back; /* true if a step of the change is known to have been undone */
+	bool cancelled;	  /* true if an operator has taken the last approval back */
 	/* The change was applied, but is not recorded in git yet. Set only in snapshots. */
 	bool unrecorded;
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */

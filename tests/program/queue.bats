@@ -183,6 +183,8 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	cancelled=$(write a one) outdated=$(write a two) good=$(write a three)
 	for id in "$cancelled" "$outdated" "$good"; do schedule "$id"; done
 	has "$(request unqueue "{\"id\":\"$cancelled\"}")" "cancelled by"
+	has "$("$opsdeck" proposal list)" "waiting (cancelled)"
+	has "$("$opsdeck" proposal show "$cancelled")" "waiting (cancelled)"
 	echo edited >"$tmp/a/two"
 	set_clock 0 && sweep
 	wait_for is_in "$good" committed

@@ -330,7 +330,9 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 	q = db_query(d,
 		"SELECT " SNAP_PROPOSAL_COLS ", full_id,"
 		" CASE WHEN state<>'rolled-back' THEN 0"
-		" WHEN json_valid(outcome) THEN json_array_length(outcome, '$.undone') END"
+		" WHEN json_valid(outcome) THEN json_array_length(outcome, '$.undone') END,"
+		" CASE WHEN state<>'outdated' THEN 0"
+		" WHEN json_valid(decision) THEN json_extract(decision, '$.cancelled') END"
 		" FROM proposal ORDER BY n DESC",
 		DB_NONE, e);
 	while (db_next(q, e)) {
@@ -346,6 +348,7 @@ static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
 		if (s->mirror)
 			str_set(&p->id, db_col_text(q, SNAP_PROPOSAL_COL_COUNT));
 		p->rolled_back = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 1);
+		p->cancelled = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 2);
 		p->unrecorded = is_unrecorded(p);
 		if ((rc = read_topic(d, p, db_col_int(q, 0), e)))
 			break;

@@ -426,6 +426,7 @@ int handle_unqueue(struct req *r, struct err *e)
 	}
 	if (x)
 		change_finish(&x->c);
+	c.row.p.cancelled = c.row.decision.cancelled = true;
 	change_run_cancel(r->core, &c, r, why);
 	drop_taken(queue_of(r->core));
 	queue_wake(r->core);
