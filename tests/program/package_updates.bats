@@ -11,7 +11,7 @@ setup()
 
 	cd "$tmp/data"
 	rm steps
-	cp -rL --no-preserve=mode "$src/steps" .
+	cp -rL --no-preserve=mode "$src/steps" "$src/themes" .
 	cat >steps/package.sh <<-END
 		host=$tmp/\$(cat $tmp/host)
 		do_state() {
@@ -115,4 +115,14 @@ fail_on_a()
 	shows "anything else cancels"
 	enter "1 change"
 	shows "P-2 a: package upgrade all"
+}
+
+@test "80 columns show the new version and the class" {
+	echo 'Inst openssh-sftp-server [1:9.2p1-2+deb12u9] (1:9.2p1-2+deb12u10 Debian-Security:12 [all])' >"$tmp/a/apt"
+	sweep
+	terminal new-session -d -x 80 -y 24
+	cockpit "$opsdeck"
+	shows operator
+	enter :updates
+	shows "deb12u10  security  P-1"
 }

@@ -13,6 +13,7 @@
 #define MEASURED_MAX 100 /* above this many rows, only visible rows set column widths */
 #define CELL_MAX 32
 #define REMARK_MIN 14
+#define NAME_MIN 12
 #define GAP 2
 #define BAR 5
 #define PERCENT 4 /* the width of "100%" */
@@ -209,6 +210,23 @@ static void fit_columns(struct layout *t, const struct list *l, int room)
 	t->widths[last] = room;
 }
 
+/* The new version and the class of an update must stay, so drop the old version and cut the names.
+ */
+static void fit_updates(struct layout *t, int room)
+{
+	for (size_t i = t->columns.n; i-- > 0;) {
+		const struct list_column *c = &t->columns.v[i];
+		int excess = total_width(t, 0) + REMARK_MIN - room;
+
+		/* Half a link is of no use, and the status line has all of it. */
+		if (str_eq(c->name, "notes") || (excess > 0 && str_eq(c->name, "from")))
+			t->widths[i] = 0;
+		else if (excess > 0 && c->field != ROW_VALUE && t->widths[i] > NAME_MIN)
+			t->widths[i] =
+				t->widths[i] - excess > NAME_MIN ? t->widths[i] - excess : NAME_MIN;
+	}
+}
+
 static void draw_cell(
 	struct canvas *c, struct rect at, bool right, enum role_id role, const char *text)
 {
@@ -257,10 +275,9 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 
 		if (t->widths[i] < head && (t->widths[i] || is_sorted_by(l, &t->columns.v[i])))
 			t->widths[i] = head;
-		/* Half a link is of no use, and the status line has all of it. */
-		if (str_eq(l->table.view, "updates") && str_eq(t->columns.v[i].name, "notes"))
-			t->widths[i] = 0;
 	}
+	if (str_eq(l->table.view, "updates"))
+		fit_updates(t, at.w);
 	fit_columns(t, l, at.w);
 	draw_headings(t, l, d->c, at);
 }
