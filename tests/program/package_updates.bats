@@ -112,7 +112,7 @@ fail_on_a()
 	enter "$opsdeck proposal review updates"
 	shows "own words"
 	enter "They are old."
-	shows "anything else cancels"
+	shows "to apply it now"
 	enter "1 change"
 	shows "P-2 a: package upgrade all"
 }
