@@ -200,6 +200,23 @@ declines() # DAY REASON
 	wait_for is_in "$(id_of part-of-a)" rolled-back
 }
 
+@test "an automatic update whose services are being tested is rolled back" {
+	start_rule a security
+	ln -f "$tmp/hold" "$tmp/result"
+	night
+	wait_for test -e "$tmp/applied"
+	mv "$tmp/a.services" "$tmp/services"
+	mkfifo "$tmp/a.services"
+	echo good >"$tmp/result"
+	{
+		"$opsdeck" policy auto stop >/dev/null
+		cat "$tmp/services"
+		mv "$tmp/services" "$tmp/a.services"
+	} >"$tmp/a.services"
+	wait_for parts_are 'rolled-back|committed'
+	parts_are rolled-back || fail "the stopped change was kept"
+}
+
 @test "a crash does not undo the end of the automatic changes" {
 	start_rule a security
 	ln -f "$tmp/hold" "$tmp/result"
