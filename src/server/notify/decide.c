@@ -247,6 +247,7 @@ static bool joins_cluster(const struct round *r, const struct problem *p)
 	const struct alert *a = p->alert;
 
 	return p->of_cluster && r->cluster[a->trend] && !p->change && !a->flapping &&
+	       !a->emergency &&
 	       (a->trend == TREND_OK || (a->trend == TREND_WORSE && p->state != FINDING_UNKNOWN));
 }
 

@@ -122,6 +122,12 @@ static struct row {
 		"01:00 w01 quorum warn;01:00 w02 reachable P-12;01:01 w02 reachable unreachable;"
 		"01:02 w01 disk crit;01:03 w01 disk ok;01:05 w02 reachable ok;02:00 end",
 		.messages = "01:02:30 warn: quorum on w01\n"},
+	{"another node's recovery does not end an emergency",
+		"01:00 w01 quorum warn;01:15 w02 quorum lost;01:20 w01 quorum ok;"
+		"01:22 w02 quorum ok;01:23 w02 quorum lost;01:25 end",
+		.messages = "01:02:30 warn: quorum on w01\n"
+			    "01:15:20 emergency: quorum on w02\n"
+			    "01:22:30 resolved: quorum on w01 (silent)\n"},
 	{"12 hosts fall within 30 s",
 		"01:00 w0* reachable unreachable;01:00:20 w1[012] reachable unreachable;"
 		"01:00:20 w1* reachable sweep;02:00 end",
