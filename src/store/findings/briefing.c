@@ -14,7 +14,11 @@ int reader_recovered(
 	*out = NULL;
 	*n = 0;
 	q = db_query(reader_db(r, e),
-		"SELECT j.host, j.check_name, t.became, t.summary, t.at_ms, j.since_ms"
+		"SELECT j.host, j.check_name, t.became, t.summary,"
+		" (SELECT min(at_ms) FROM transition WHERE host=j.host AND check_name=j.check_name"
+		" AND id>(SELECT ifnull(max(id), 0) FROM transition WHERE host=j.host"
+		" AND check_name=j.check_name AND id<t.id AND became IN ('ok', 'excepted'))),"
+		" j.since_ms"
 		" FROM (SELECT DISTINCT host, check_name FROM transition"
 		" INDEXED BY transition_ok WHERE became='ok' AND at_ms>?1)"
 		" CROSS JOIN finding j USING(host, check_name)"

@@ -16,9 +16,9 @@
 struct reader;
 
 /*
- * The findings that recovered after since_ms and are ok now, with their last bad state, summary and
- * since_ms. at_ms is the time of recovery. Includes each finding's last brief failure that
- * `fail_after` hid. Call findings_free, also after an error.
+ * The findings that recovered after since_ms and are ok now, with their last bad state and summary.
+ * They were not ok from their since_ms to their at_ms. Includes each finding's last brief failure
+ * that `fail_after` hid. Call findings_free, also after an error.
  */
 int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;

@@ -349,10 +349,12 @@ static void the_briefing_only_counts_what_is_no_news(void **state)
 	show(n, "brief", "load", "fine");
 	run_until(n, AT(1, 5));
 	show(n, "web", "load", "fine");
+	show(n, "quiet", "load", "warn");
+	run_until(n, AT(1, 6));
 	show(n, "quiet", "load", "fine");
 	rest_until(n, AT(7, 28));
 	run_until(n, AT(7, 32));
-	assert_said(n, "Came and went (3)\ncrit quiet load for");
+	assert_said(n, "Came and went (3)\nwarn quiet load for");
 	assert_said(n, "\n1 had an alarm");
 	assert_said(n, "\n1 passed too soon");
 }
