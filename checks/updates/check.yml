@@ -313,10 +313,13 @@ rules:
   - when: .fetched != null and .fetched < $now - .days * 86400
     state: warn
     say: '"the package lists are from \(.fetched | todate | .[:10]): newer updates are missing"'
-  # A built-in notification rule leaves this to the briefing, if the summary begins with it.
+  # A built-in notification rule leaves these two to the briefing, if the summary begins with one.
   - when: .suspect.count > 0
     state: warn
     say: '"held back since \(.suspect.failure): \(.suspect.count | count_text("security update"; "security updates"))"'
+  - when: any(.offers[]?; .class == "security" and .why_not == "the package lists must be refreshed first")
+    state: warn
+    say: '"held back since the package lists are old: security updates; run `opsdeck proposal review updates`"'
 items: |
   .since as $since
   | [.offers[]? | .why_not as $why_not | (if $why_not then null else .title end) as $offer | .updates[]

@@ -108,6 +108,7 @@ fail_on_a()
 	touch -d '4 days ago' "$tmp/a/lists"
 	sweep
 	lacks "$("$opsdeck" proposal list --all)" Upgrade
+	has "$(briefing)" "held back since the package lists are old"
 	terminal new-session -d -x 80 -y 50
 	enter "$opsdeck proposal review updates"
 	shows "own words"
