@@ -8,6 +8,9 @@
 #include "server/change/state/state.h"
 #include "server/state/snapshot.h"
 
+/* A longer list would slow the check of every host. Its versions still stop queued changes. */
+#define SUSPECTS_MAX 500
+
 void change_versions(struct strs *out, const struct binding *b)
 {
 	CLEANUP(strs_finish) struct strs lines = {0}, found = {0}, distinct = {0};
@@ -92,6 +95,8 @@ struct doc *change_list_undone_updates(struct server_core *core)
 			row.p.hosts.n && proposer_is_updates(row.p.proposer))
 			list_suspects(&versions, core, &row);
 		if (!versions.n || !strchr(versions.v[0], '=')) /* an image has a digest instead */
+			continue;
+		if (versions.n > SUSPECTS_MAX)
 			continue;
 		doc_push(list, entry = doc_new_map());
 		doc_set_str(entry, "id", row.p.id);
