@@ -472,7 +472,7 @@ int set_review(struct cmd *c, struct err *e)
 
 	if (fetch_reviews(&s, e))
 		return -1;
-	if (console_is_terminal() && str_eq(c->args[0], PENDING_UPDATES) &&
+	if (console_is_terminal() && c->arg_count == 1 && str_eq(c->args[0], PENDING_UPDATES) &&
 		refresh_lists_first(&s, e))
 		return -1;
 	if (!s.ids.n) {
