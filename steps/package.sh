@@ -529,6 +529,7 @@ show_services() {
 		list 'warn services that use it, and may need a restart:' $(services $(present))
 		return
 	fi
+	echo "note the number after offer= only identifies this set of versions"
 	all=$(remedies) scripted=$(scripted_services $(present))
 	list 'note the services that use it are restarted, at present:' \
 		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
