@@ -36,6 +36,18 @@ setup()
 	END
 	git add -A && git commit -qm "an estate"
 	has "$("$opsdeck" check run b pair)" '<peers d= e=- a=127.0.0.2>'
+
+	step="a change does not hide a disagreement with the peers"
+	sed -i '/^rules:/d' checks/pair/check.yml
+	cat >>checks/pair/check.yml <<-'END'
+		rules: [{when: 'contains("e=-")', state: warn, say: '"they disagree"'}]
+	END
+	mkdir "$tmp/b"
+	sed -i "s|b: {|&scratch_dir: $tmp/b, |" fleet.yml
+	commit_and_accept
+	sweep
+	approve "$(propose "{title: t, reason: r, steps: [{file: $tmp/b/f, host: b, content: x}]}")" b
+	has "$("$opsdeck" status b pair || true)" 'they disagree'
 }
 
 # pings SAMPLE PEERS [NODE...]: run the script with the status of a recorded sample.

@@ -366,7 +366,7 @@ static void on_peers(void *arg, struct buf *out, const struct host *h, const str
 
 	(void)cmd;
 	/* A change reaches one host after another, so its verification must not compare them. */
-	if (!spec->proposed && spec->core->estate)
+	if ((!spec->proposed || spec->is_applied) && spec->core->estate)
 		known_peers(out, spec->core->estate->fleet, h, c);
 	buf_addc(out, '\n');
 }

@@ -47,6 +47,7 @@ struct batch_spec {
 	size_t item_count;
 	/* A plan whose reference updates the checks treat as committed. Borrowed; or NULL. */
 	const struct proposal *proposed;
+	bool is_applied; /* true if that plan has reached all of its hosts */
 	/* For an adoption: the file that an operator asked to see (no leading slash; "" if no file
 	 * was named, NULL if no operator asked), and an extra path to watch, or NULL. Both are
 	 * borrowed. */

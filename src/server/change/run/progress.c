@@ -318,6 +318,7 @@ static void recheck_and_commit(struct change_run *run)
 		follow_references(&run->references, run->core, &run->c, SIZE_MAX, true);
 	sweep_recheck_with((struct batch_spec){.core = run->core,
 				   .proposed = &run->references,
+				   .is_applied = true,
 				   .on_done = on_rechecked,
 				   .arg = run},
 		list, n);
