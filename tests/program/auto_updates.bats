@@ -208,6 +208,7 @@ declines() # DAY REASON
 	mv "$tmp/a.services" "$tmp/services"
 	mkfifo "$tmp/a.services"
 	echo good >"$tmp/result"
+	# shellcheck disable=SC2094 # opening the pipe waits for the check, and later checks get the file
 	{
 		"$opsdeck" policy auto stop >/dev/null
 		cat "$tmp/services"
