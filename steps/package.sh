@@ -197,11 +197,14 @@ need_files() {
 need_current_lists() {
 	local scratch answers
 	scratch=$(mktemp -d)
-	# apt gives up root only if its own account can write here.
-	chown _apt "$scratch" 2>/dev/null || true
+	# apt needs root for the archive's credentials, and gives it up only if its own account can write the files.
+	# As in apt's cache, that account gets a directory inside one of root's, so that it cannot replace it.
+	chmod 711 "$scratch"
+	mkdir -m 700 "$scratch/partial"
+	chown _apt "$scratch/partial" 2>/dev/null || true
 	# shellcheck disable=SC2046 # a list of words
 	answers=$(apt --print-uris install $(exact 3) 2>/dev/null |
-		awk -F "'" -v dir="$scratch" '$1 == "" && $2 ~ /^(http|mirror|copy)[^@]*$/ { print $2 "\n" dir "/" NR "\nChecksum-FileSize:1" }' |
+		awk -F "'" -v dir="$scratch/partial" '$1 == "" && $2 ~ /^(http|mirror|copy)[^@]*$/ { print $2 "\n" dir "/" NR "\nChecksum-FileSize:1" }' |
 		xargs -r -d '\n' timeout 15 /usr/lib/apt/apt-helper -o Acquire::Retries=0 download-file 2>&1) || true
 	rm -rf "$scratch"
 	if printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'; then
