@@ -162,9 +162,13 @@ setup()
 
 @test "a repaired finding is ok as soon as the change is done" {
 	down app:80 >"$tmp/a/results"
+	down http://shop/ >"$tmp/b/results"
 	sweep
+	up http://shop/ '"upstream": "a:80"' >"$tmp/b/results"
 	change committed "$(up app:80)"
 	lacks "$("$opsdeck" status a services)" crit
+	step="a site on another host"
+	lacks "$("$opsdeck" status b services)" crit
 }
 
 @test "nobody is told to type keep in an unattended change" {

@@ -10,8 +10,10 @@
 #include "base/fields.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "model/finding/message.h"
+#include "server/change/apply/regression_scope.h"
 #include "server/change/inspect/held_output.h"
 #include "server/change/propose/propose.h"
 #include "server/change/run/commit.h"
@@ -292,26 +294,35 @@ static void on_rechecked(void *arg)
 	run_commit_and_end(run);
 }
 
-/* If only files were changed, the commit itself marks their drift as being checked. */
-static bool may_be_repaired(const struct proposal *p, const struct finding *f)
+/* A change can repair its own hosts, and the services elsewhere that were tested with it. If only
+ * files were changed, the commit itself marks their drift as being checked. */
+static bool may_be_repaired(const struct regression_scope *scope, const struct finding *f)
 {
+	const struct host *host = fleet_host(scope->fleet, f->host);
+	CLEANUP(strs_finish) struct strs tested = {0};
+
 	if (f->state == FINDING_DRIFT)
-		return plan_runs_programs_on(p, f->host);
-	return (f->state == FINDING_CRIT || f->state == FINDING_WARN) &&
-	       proposal_has_step_on(p, f->host);
+		return plan_runs_programs_on(scope->plan, f->host);
+	if (!host || (f->state != FINDING_CRIT && f->state != FINDING_WARN))
+		return false;
+	regression_checks(&tested, scope, host);
+	return proposal_has_step_on(scope->plan, f->host) || strs_has(&tested, f->check);
 }
 
 /* If an approver is waiting, look at the hosts' problems again, so that a repair shows at once. */
 static void recheck_and_commit(struct change_run *run)
 {
 	const struct snapshot *snap = run->req ? core_snapshot(run->core, NULL) : NULL;
+	const struct estate *in = run->core->estate;
+	const struct regression_scope scope = {
+		&run->c.p, in->fleet, in->catalogue, run->core->refs, snap};
 	CLEANUP_FREE const struct finding **list = NULL;
 	size_t n = 0, cap = 0;
 
 	for (size_t i = 0; snap && i < snap->finding_count; i++) {
 		const struct finding *f = &snap->findings[i];
 
-		if (may_be_repaired(&run->c.p, f))
+		if (may_be_repaired(&scope, f))
 			*ARR_ADD(list, n, cap) = f;
 	}
 	if (n)
