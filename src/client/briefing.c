@@ -370,8 +370,8 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
 	if (p->rolled_back && proposer_is_updates(p->proposer))
-		provenance_own(&b->entry, "  to get the rest, skip the bad version: run opsdeck, "
-					  "type :updates, press p on its row");
+		provenance_own(&b->entry, "  to go on without the bad version: run opsdeck, "
+					  "type :updates, press p on it");
 	end_entry(b, 1);
 }
 

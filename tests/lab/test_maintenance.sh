@@ -34,7 +34,7 @@ said=$(messages | tail -n +$((before + 1)))
 same "$(wc -l <<<"$said")" 1 "the messages ($said)"
 said=$(json "d['text']" <<<"$said")
 say "$said"
-holds "$said" 'skip the bad version' "the message"
+holds "$said" 'without the bad version' "the message"
 holds "$(deck max briefing)" '^Briefing.*1 change failed' "the title"
 holds "$said" 'Ran unattended \(11\)' "the message"
 holds "$(grep -A 1 'rolled back.*ledger' <<<"$said")" 'note.*healthy' "the reason for the rollback"
