@@ -56,7 +56,8 @@ in_host() # HOST CMD...
 	local leader
 	leader=$(host_leader "$1") || die "$1 is not up"
 	shift
-	nsenter -t "$leader" -m -u -i -n -p -r -w -- /usr/bin/env -i HOME=/root LC_ALL=C.UTF-8 \
+	setpriv --bounding-set -sys_time --inh-caps -sys_time \
+		nsenter -t "$leader" -m -u -i -n -p -r -w -- /usr/bin/env -i HOME=/root LC_ALL=C.UTF-8 \
 		TERM="${TERM:-dumb}" PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"
 }
 
@@ -102,11 +103,12 @@ host_start() # HOST
 	d=$(host_dir "$h")
 	mapfile -t groups < <(host_cgroups "$h")
 	mkdir -p "${groups[@]}"
+	# The clock is this machine's, and even `timedatectl set-timezone` in a host could move it.
 	# shellcheck disable=SC2016 # expanded by the shell that moves itself
 	setsid bash -c 'while [ "$1" != -- ]; do echo $$ >"$1/cgroup.procs"; shift; done
 		shift; exec "$@"' lab "${groups[@]}" -- \
 		systemd-nspawn -q -D "$d/root" --machine="$bridge-$h" --hostname="$h" \
-		--register=no --keep-unit --network-bridge="$bridge" --capability=all \
+		--register=no --keep-unit --network-bridge="$bridge" --capability=all --drop-capability=CAP_SYS_TIME \
 		--link-journal=no --resolv-conf=off --timezone=off --console=read-only \
 		"${options[@]}" -b </dev/null >"$d/console.log" 2>&1 8>&- 9>&- &
 	echo "$! $(proc_start $!)" >"$d/pid"
