@@ -36,6 +36,17 @@ start_rule() # WHAT LINE
 	holds "$view" "$2" "the review"
 	said=$(approve_reviewed "$id" 'auto as myself' 2>&1) || fail "$said"
 }
+set_windows() # WINDOWS
+{
+	id=$(propose "title: Move the window
+reason: r
+steps:
+  - reference: policy.yml
+    content: |
+      maintenance: [$1]
+$(ops_git show main:policy.yml | sed '/^maintenance:/d; s/^/      /')")
+	approve "$id" repo >/dev/null
+}
 have_ended() { [ "$(deck max proposal list --all | grep -F '(auto' | grep -Ecv 'waiting|queued|running')" = 2 ]; }
 
 estate_make
@@ -44,19 +55,13 @@ give_max_his_key
 find_image_updates
 
 say "each rule comes with its line"
+# Whatever the time of day, no rule may act before both are there.
+set_windows "$(on bastion date -d '6 hours' +%H:00-%H:59)"
 start_rule security 'may package upgrade security'
 start_rule /srv/shop "may compose patch /srv/shop in=compose.yaml from=$registry/app:1.2.[*]"
 
 say "the window opens"
-policy=$(ops_git show main:policy.yml | sed '/^maintenance:/d; s/^/      /')
-id=$(propose "title: Open the window
-reason: r
-steps:
-  - reference: policy.yml
-    content: |
-      maintenance: [00:00-12:00, 12:00-00:00]
-$policy")
-approve "$id" repo >/dev/null
+set_windows '00:00-12:00, 12:00-00:00'
 say "$(deck max policy explain docker1)"
 sweep
 until_true 240 "both updates" have_ended
