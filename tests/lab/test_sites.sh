@@ -237,7 +237,8 @@ for bastion in node1 bastion; do
 done
 
 say "the second bastion is retired, and becomes a host of the first"
-at node1 sh -ec "$(grep '^sudo ' "$lab_dir/../../docs/guide/retire.md")"
+bastion=node1 edit_fleet '/web1/d'
+at node1 sh -ec "$(grep '^sudo ' "$lab_dir/../../docs/guide/retire.md") --yes"
 at bastion opsdeck host enrol node1 --yes >"$tmp/enrol" 2>&1 </dev/null || fail "enrol: $(cat "$tmp/enrol")"
 lacks "$(cat "$tmp/enrol")" "another bastion" "what enrol prints"
 sweep
