@@ -48,6 +48,6 @@ tool_judge()
 
 turns services 'docker restart wiki random; podman restart notes' true ok '3 of them probed'
 turns services 'serve docker wiki -p 8080:8080' 'serve docker wiki -p 8080:80' crit 'wiki:8080: .*nothing listens there'
-turns services forge_listener true ok '5 services'
+turns services forge_listener true ok '4 services'
 turns services 'docker pause wiki' 'docker unpause wiki' crit 'wiki:8080: no answer'
 turns services 'podman stop notes' 'podman start notes' crit 'notes:8081: no longer listens'
