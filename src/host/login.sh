@@ -65,11 +65,20 @@ report_ssh_server() {
 	done
 } 2>/dev/null
 
+# Only root can ask sshd for its settings. Other logins can usually read its files, which is enough for a warning.
+sshd_settings() {
+	local client="${SSH_CONNECTION%% *}"
+	if [ "$(id -u)" = 0 ]; then
+		sshd -T -C "user=$1,host=$client,addr=$client"
+	else
+		cat /etc/ssh/sshd_config.d/*.conf /etc/ssh/sshd_config | awk '{ $1 = tolower($1); print }'
+	fi
+} 2>/dev/null
+
 # is_allowed LOGIN KEYWORD NAME...: true if sshd has no such list, or if it matches one of the names.
 is_allowed() (
+	patterns=$(sshd_settings "$1" | sed -n "s/^$2 //p")
 	set -f
-	client=${SSH_CONNECTION%% *}
-	patterns=$(sshd -T -C "user=$1,host=$client,addr=$client" 2>/dev/null | sed -n "s/^$2 //p")
 	shift 2
 	for pattern in ${patterns:-*}; do
 		for name; do
@@ -82,14 +91,13 @@ is_allowed() (
 	return 1
 )
 
-# Only root can ask sshd for its settings.
 report_barred_logins() {
 	local login
-	for login in opsdeck-read opsdeck-apply opsdeck-jump; do
+	for login; do
 		# shellcheck disable=SC2046 # one word for each group
-		if ! is_allowed $login allowusers $login ||
-			! is_allowed $login allowgroups $login $(id -Gn $login 2>/dev/null); then
-			say barred $login
+		if ! is_allowed "$login" allowusers "$login" ||
+			! is_allowed "$login" allowgroups "$login" $(id -Gn "$login" 2>/dev/null); then
+			say barred "$login"
 		fi
 	done
 }
@@ -202,8 +210,10 @@ offer_compose_files() {
 report_installed
 report_quiet_cron
 report_ssh_server
+report_barred_logins opsdeck-read opsdeck-apply
+# This one stops the enrolment, so it must be certain.
 if [ "$(id -u)" = 0 ]; then
-	report_barred_logins
+	report_barred_logins opsdeck-jump
 fi
 offer_boundary_lines
 offer_configuration

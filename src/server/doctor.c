@@ -87,7 +87,8 @@ static char *connection_fix(const struct host_test *t, const struct transport_re
 	if (r->login_refused)
 		return xasprintf(
 			"Run `opsdeck host enrol %s` to restore the account %s and its key.\n"
-			"If sshd still refuses it, `journalctl -u ssh` on the host says why.",
+			"If sshd still refuses it, as with AllowUsers, `journalctl -u ssh` on the "
+			"host says why.",
 			h->name, h->user[t->identity]);
 	if (r->started)
 		return xasprintf(

@@ -22,6 +22,11 @@ as max sudo opsdeck setup --yes >"$tmp/setup"
 screen_wait 'restart opsdeck' 120
 same "$(deck max server info --repo /home/max/ops --json | json "d['system']")" True "the server of the old directory"
 refused 1 "a second server" on bastion pgrep -u max -f 'server run --on-demand'
+allow_users() { on web1 sh -ec "echo AllowUsers $* >/etc/ssh/sshd_config.d/allow.conf; systemctl restart ssh"; }
+allow_users max
+refused 2 "the plan" deck max enrol --all
+holds "$said" 'web1: sshd may refuse opsdeck' "the plan"
+allow_users max opsdeck-read opsdeck-apply
 deck max enrol --all --yes </dev/null
 holds "$(finding web1 reachable)" '^ok answers' "the host with the server's accounts"
 # The databases in many containers run as 999.

@@ -158,11 +158,18 @@ static bool plan_sudo(const struct enrol *en, struct enrol_host *h)
 
 static bool can_have_accounts(struct enrol_host *h)
 {
-	if (!str_eq(h->login, "root"))
+	bool is_barred = strs_has(&h->barred, SETUP_READ) || strs_has(&h->barred, SETUP_APPLY);
+
+	if (!str_eq(h->login, "root")) {
+		if (is_barred && h->machine)
+			strs_add(&h->notes,
+				"sshd may refuse opsdeck: first add " SETUP_READ " and " SETUP_APPLY
+				" to AllowUsers or AllowGroups there, and reload sshd");
 		return true;
+	}
 	if (!strs_has(&h->has, "sudo") || !strs_has(&h->has, "useradd"))
 		return false;
-	if (!strs_has(&h->barred, SETUP_READ) && !strs_has(&h->barred, SETUP_APPLY))
+	if (!is_barred)
 		return true;
 	strs_add(&h->notes, "the server logs in as root, because sshd's AllowUsers or AllowGroups "
 			    "lacks " SETUP_READ " or " SETUP_APPLY);

@@ -233,8 +233,8 @@ static int test_logins(struct doc **answers, struct enrol *en, struct err *e)
 		if (error)
 			err_set(&h->error, ERR_REFUSED,
 				"you can log in, but opsdeck cannot: %.300s (if sshd has "
-				"AllowUsers or AllowGroups, add both of opsdeck's logins)",
-				error);
+				"AllowUsers or AllowGroups, add %s and %s)",
+				error, h->host->user[IDENTITY_READ], h->host->user[IDENTITY_APPLY]);
 	}
 	return 0;
 }
