@@ -35,7 +35,6 @@ say "without curl, nothing is up to date; with it, an older build is no update"
 find_image_updates
 holds "$(rows)" 'cannot be asked: curl is not installed' "the table"
 lend_curl docker1
-on docker1 rm -r /var/lib/opsdeck-images
 is_answered() { sweep && [[ $(deck max status --all) = *'no updates for 5 images'* ]]; }
 until_true 60 "a sweep has the answers" is_answered
 before=$(requests)

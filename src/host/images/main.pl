@@ -7,10 +7,13 @@ sub state_prefix { return "$STATE/" . substr("$_[0]{name}{registry}/$_[0]{name}{
 
 sub state_file { return state_prefix($_[0]) . "$_[0]{name}{tag}\@" . substr $_[0]{running}{Id}, -12 }
 
-# A registry is asked about an image once a day, and every three hours after a failure.
+# A registry is asked about an image once a day, and every three hours after a failure. Without curl it was never
+# asked, so another try costs it nothing.
 sub is_due {
 	my $file = state_file($_[0]);
-	return abs($now - ((stat $file)[9] // 0)) > (read_file($file) =~ /"error":/ ? 3 : 23) * $HOUR;
+	my $text = read_file($file);
+	return 1 if $text =~ /"error":"$NO_CURL"/;
+	return abs($now - ((stat $file)[9] // 0)) > ($text =~ /"error":/ ? 3 : 23) * $HOUR;
 }
 
 sub ask_registries {

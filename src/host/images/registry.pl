@@ -4,6 +4,7 @@
 # The functions after without_rights run only in its child. They die with a sentence for the operator.
 
 my $PAGES_MAX      = 100;
+my $NO_CURL        = 'curl is not installed';
 my $RATE_LIMITED   = 'it limits the number of requests (HTTP 429)';
 my $MANIFEST_TYPES = join ', ', map {"application/vnd.$_+json"}
 	qw(oci.image.index.v1 oci.image.manifest.v1 docker.distribution.manifest.list.v2 docker.distribution.manifest.v2);
@@ -98,7 +99,7 @@ sub run_curl {
 		$method eq 'HEAD' ? '--head' : '--include',
 		$is_insecure ? '--insecure' : $access->{certificates} ? ('--cacert', $certificates) : (), $url);
 	my %failure = (6 => 'its name is not found', 7 => 'it refuses the connection', 28 => 'it does not answer', 35 => 'TLS fails',
-		60 => 'its certificate is not trusted', 124 => 'it does not answer', 127 => 'curl is not installed');
+		60 => 'its certificate is not trusted', 124 => 'it does not answer', 127 => $NO_CURL);
 	die $failure{ $? >> 8 } // 'its answer is cut short', "\n" if $? || length $text > $BYTES_MAX;
 	my ($head, $body) = split /\r\n\r\n/, $text, 2;
 	my %reply = (':status' => $head =~ /^HTTP\S* (\d{3})/ ? $1 : 0, ':body' => $body);
