@@ -53,16 +53,21 @@ remove_caches() {
 }
 
 remove_installation() {
-	local login
+	local login had_drop_in='' drop_in=/etc/systemd/system/cron.service.d/zz-opsdeck.conf
+	[ ! -e $drop_in ] || had_drop_in=yes
 	case " $paths " in
 	*" $lib "*) remove_caches ;;
 	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths
-	rmdir /etc/systemd/system/cron.service.d 2>/dev/null
+	rmdir "${drop_in%/*}" 2>/dev/null
 	remove_rules || note 'the rules of its logins in /etc/sudoers.d/zz-opsdeck'
 	if [ -d /run/systemd/system ]; then
 		systemctl daemon-reload
+		# A restart of cron does not end its running jobs.
+		if [ -n "$had_drop_in" ] && [ ! -e $drop_in ]; then
+			systemctl try-restart cron.service || note "cron's option -L 15, until cron is restarted"
+		fi
 	fi
 	if grep -qs "^$lib/" /etc/shells; then
 		sed -i "\\|^$lib/|d" /etc/shells

@@ -81,5 +81,8 @@ for account in root luna kim; do
 	on web1 runuser -u $account -- sh -c "cd /; $(cat "$lab_dir/../../src/host/backup_cache.sh"); open_cache && touch \$cache/entry"
 done
 on web1 find /var/tmp -maxdepth 1 -user kim -exec install -D /dev/null {}/roots/kept ';'
+on web1 sh -ec "/usr/local/lib/opsdeck/opsdeck-query listeners; /usr/local/lib/opsdeck/opsdeck-jobs log-cron-results"
 refused 0 "the removal" deck max host remove web1 --yes
 same "$(on web1 find /var/tmp -path '*/opsdeck-cache.*' -printf '%u ')" 'kim root root ' "the owners of what is left"
+lacks "$(on web1 ls /run)" opsdeck "/run"
+lacks "$(on web1 pgrep -a cron)" ' -L 15' "cron"

@@ -400,7 +400,15 @@ void enrol_group(struct doc *texts, const char *text, const char *host)
 		doc_set_str(texts, text, names);
 }
 
-int enrol_check_settled(const struct enrol_options *options, const char *host, struct err *e)
+static const char *closing_command(const struct snap_proposal *p)
+{
+	if (p->state == PROPOSAL_APPROVED)
+		return "cancel";
+	return proposal_state_waits(p->state) ? "review" : "show";
+}
+
+int enrol_check_settled(
+	const struct enrol_options *options, const char *host, bool is_removal, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
@@ -410,12 +418,16 @@ int enrol_check_settled(const struct enrol_options *options, const char *host, s
 	for (size_t i = 0; i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
 
+		/* The server withdraws an undecided update when its host has left fleet.yml. */
+		if (is_removal && proposer_is_updates(p->proposer) &&
+			proposal_may_move(p->state, PROPOSAL_WITHDRAWN))
+			continue;
 		if (strs_has(&p->hosts, host) &&
 			(p->unrecorded || !proposal_state_is_final(p->state)))
 			return err_set(e, ERR_CONFLICT,
 				"proposal %s affects %s, and is %s: finish or close it first; see "
-				"`opsdeck proposal show %s`",
-				p->id, host, proposal_status(p), p->id);
+				"`opsdeck proposal %s %s`",
+				p->id, host, proposal_status(p), closing_command(p), p->id);
 	}
 	return 0;
 }

@@ -25,6 +25,8 @@
 		     "/opsdeck-boot.service " UNITS                                                \
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
+		     " /run/opsdeck-listeners /run/opsdeck-pvesh /run/opsdeck-reboot "             \
+		     "/run/opsdeck-stale-lists"                                                    \
 		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
 		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
 
@@ -217,7 +219,7 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	twin = twin_of(&en, h);
 	if (fleet_host(en.clone.accepted->fleet, name)) {
 		if (clone_plan_removal(&commit, &en.clone, name, e) ||
-			enrol_check_settled(options, name, e))
+			enrol_check_settled(options, name, true, e))
 			return -1;
 		commit.reason = xstrdup(reason ? reason : "Written by `opsdeck host remove`.");
 		files = strs_join(&commit.files.keys, ", ");
@@ -237,5 +239,8 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	if (twin)
 		buf_addf(&text, "Nothing is taken off the machine, because it is also %s.\n",
 			twin->name);
-	return confirm_removal(&en, &commit, &text, e) ? -1 : clone_commit(&en.clone, &commit, e);
+	if (confirm_removal(&en, &commit, &text, e) || clone_commit(&en.clone, &commit, e))
+		return -1;
+	out_printf("%s is removed.\n", name);
+	return 0;
 }

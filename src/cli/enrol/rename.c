@@ -17,7 +17,8 @@ static int commit_rename(bool *again, struct client *client, const struct enrol_
 	const struct host *h;
 
 	if (clone_open(&c, client, o->worktree, o->system, e) ||
-		clone_plan_rename(&commit, &c, from, to, e) || enrol_check_settled(o, from, e))
+		clone_plan_rename(&commit, &c, from, to, e) ||
+		enrol_check_settled(o, from, false, e))
 		return -1;
 	h = fleet_host(c.accepted->fleet, from);
 	*again = h->transport != TRANSPORT_REPLAY && h->has_found;

@@ -83,9 +83,9 @@ const struct enrol_host *enrol_find(const struct enrol *en, const char *name);
 /* Group hosts by equal text: add `host` to the names that the map `texts` has under `text`. */
 void enrol_group(struct doc *texts, const char *text, const char *host);
 
-/* ERR_CONFLICT while a proposal for the host is open. */
-int enrol_check_settled(
-	const struct enrol_options *options, const char *host, struct err *e) WARN_UNUSED;
+/* ERR_CONFLICT while a proposal for the host is open. A removal ignores undecided updates. */
+int enrol_check_settled(const struct enrol_options *options, const char *host, bool is_removal,
+	struct err *e) WARN_UNUSED;
 
 /* Decide which host keys to trust, and test the operator's login on each host. */
 int enrol_log_in(struct enrol *en, struct err *e) WARN_UNUSED;
