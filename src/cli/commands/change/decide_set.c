@@ -22,6 +22,7 @@
 #include "model/pending_decisions.h"
 #include "store/read.h"
 
+#define REREADS_MAX 2
 #define REVIEWS_AT_ONCE 12 /* below the server's limit for the open requests of a client */
 #define FOLLOW_MS 200
 
@@ -176,6 +177,32 @@ static int fetch_reviews(struct set *s, struct err *e)
 	}
 	client_wait(s->client, on_review, 0);
 	sum_up(s);
+	return 0;
+}
+
+static int fetch_again(struct set *s, struct err *e)
+{
+	struct cmd *c = s->cmd;
+
+	set_finish(s);
+	*s = (struct set){.cmd = c};
+	return fetch_reviews(s, e);
+}
+
+/* A sweep can replace updates while the hosts are read. Read them again, so that none is missed. */
+static int follow_replacements(struct set *s, struct err *e)
+{
+	for (int i = 0; i < REREADS_MAX; i++) {
+		CLEANUP(strs_finish) struct strs ids = {0};
+
+		if (set_list_ids(&ids, s->cmd, false, e))
+			return -1;
+		arr_sort(ids.v, ids.n, sizeof *ids.v, by_id);
+		if (strs_equal(&ids, &s->ids))
+			break;
+		if (fetch_again(s, e))
+			return -1;
+	}
 	return 0;
 }
 
@@ -460,9 +487,7 @@ static int refresh_lists_first(struct set *s, struct err *e)
 		out_error("%s", e->msg);
 	if (cmd_call(s->cmd, REQUEST_SWEEP, doc_new_map(), NULL, e))
 		return -1;
-	set_finish(s);
-	*s = (struct set){.cmd = first.cmd};
-	return fetch_reviews(s, e);
+	return fetch_again(s, e);
 }
 
 int set_review(struct cmd *c, struct err *e)
@@ -470,7 +495,7 @@ int set_review(struct cmd *c, struct err *e)
 	CLEANUP(set_finish) struct set s = {.cmd = c};
 	CLEANUP_FREE char *when = NULL;
 
-	if (fetch_reviews(&s, e))
+	if (fetch_reviews(&s, e) || follow_replacements(&s, e))
 		return -1;
 	if (console_is_terminal() && c->arg_count == 1 && str_eq(c->args[0], PENDING_UPDATES) &&
 		refresh_lists_first(&s, e))
