@@ -375,15 +375,22 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	end_entry(b, 1);
 }
 
-/* Say why approved updates wait for a decision again, once for each reason. */
-static void add_returned_updates(struct briefing *b)
+/* Say why approved updates did not run, once for each reason, even if others have replaced them. */
+static int add_returned_updates(struct briefing *b, struct err *e)
 {
 	CLEANUP(groups_finish) struct groups g = {0};
 
 	for (size_t i = b->snap->proposal_count; i--;) {
 		const struct snap_proposal *p = &b->snap->proposals[i];
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		bool waits = pending_is_update(p) && p->state == PROPOSAL_OUTDATED;
+		bool was_withdrawn = proposer_is_updates(p->proposer) && str_starts(p->id, "P-") &&
+				     p->state == PROPOSAL_WITHDRAWN &&
+				     p->moved_ms > b->spec->since_ms;
 
-		if (pending_is_update(p) && p->state == PROPOSAL_OUTDATED && p->note && p->hosts.n)
+		if (was_withdrawn && reader_proposal(b->reader, p->id, &row, e))
+			return -1;
+		if ((waits || row.decision.unattended) && p->note && p->hosts.n)
 			groups_add(&g, p->note, p->hosts.v[0]);
 	}
 	for (size_t i = 0; i < g.n; i++) {
@@ -391,8 +398,9 @@ static void add_returned_updates(struct briefing *b)
 
 		provenance_data(
 			&b->entry, shorten_to(b, g.texts.v[i], NOTE_MAX), "not run on %s", hosts);
-		end_entry(b, 1);
+		end_entry(b, g.names[i].n);
 	}
+	return 0;
 }
 
 /* List waiting proposals: first the stuck ones, then those that need a review. */
@@ -412,7 +420,6 @@ static int add_waiting(struct briefing *b, struct err *e)
 	if (updates) {
 		provenance_own(&b->entry, "%s: opsdeck proposal review " PENDING_UPDATES, updates);
 		end_entry(b, 1);
-		add_returned_updates(b);
 	}
 	return 0;
 }
@@ -479,6 +486,7 @@ static const struct {
 	{"Came and went", add_recovered},
 	{"Within 14 days", add_deadlines},
 	{"Exceptions that end", add_ending_exceptions},
+	{"Updates that did not run", add_returned_updates},
 	{"Proposals that wait", add_waiting},
 	{"Ran unattended", add_unattended},
 };

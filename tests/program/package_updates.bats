@@ -15,6 +15,7 @@ setup()
 	cat >steps/package.sh <<-END
 		host=$tmp/\$(cat $tmp/host)
 		do_state() {
+			if mv $tmp/pause $tmp/paused 2>/dev/null; then cat $tmp/paused; fi
 			for name in \$(cut -d ' ' -f 2 \$host/apt); do
 				case ,\$p_except, in *,\$name,*) ;; *) echo "simulation \$name 1 2" ;; esac
 			done
@@ -116,6 +117,39 @@ fail_on_a()
 	shows "to apply it now"
 	enter "1 change"
 	shows "P-2 a: package upgrade all"
+}
+
+@test "the briefing names an approved update that a failure elsewhere has stopped" {
+	echo 'maintenance: [00:00-12:00, 12:00-00:00]' >policy.yml
+	git add -A && git commit -qm "an open window"
+	publish a bad lib
+	publish b lib tool
+	sweep
+	shown=$("$opsdeck" proposal review updates </dev/null | field review-hash)
+	"$opsdeck" proposal approve updates --review-hash "$shown" -m r --confirm "2 changes" --window </dev/null
+	is_replaced() { sweep && [ "$(proposal_state P-2)" = withdrawn ]; }
+	wait_for is_replaced
+	has "$("$opsdeck" briefing | grep 'not run on b')" "FAILED on a (P-1)"
+}
+
+@test "a review follows an update that is replaced while the hosts are read" {
+	publish a lib
+	sweep
+	mkfifo "$tmp/pause"
+	"$opsdeck" proposal review updates </dev/null >"$tmp/view" 2>&1 &
+	wait_for test -e "$tmp/paused"
+	publish a lib tool
+	sweep
+	: >"$tmp/paused"
+	wait $!
+	has "$(cat "$tmp/view")" "P-2 a: package upgrade all"
+}
+
+@test "an undecided update does not block the removal of its host" {
+	publish b lib
+	sweep
+	refused 2 "use --yes" "$opsdeck" host remove b
+	refused 5 "opsdeck proposal review P-1" "$opsdeck" host rename b c
 }
 
 @test "80 columns show the new version and the class" {

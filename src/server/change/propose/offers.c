@@ -161,6 +161,9 @@ static bool is_undecided(const struct snap_proposal *p)
 static int withdraw(
 	struct server_core *core, const struct snap_proposal *p, const char *why, struct err *e)
 {
+	/* The briefing must still be able to say why an approved update did not run. */
+	if (p->state == PROPOSAL_OUTDATED && p->note)
+		why = p->note;
 	if (store_set_proposal_state(core->store, p->id, p->state, PROPOSAL_WITHDRAWN, why, e))
 		return -1;
 	return core_audit(core, "withdrawn", p->id, NULL, e);
@@ -193,7 +196,8 @@ static int follow_offers(
 	for (size_t i = 0; i < doc_len(records); i++) {
 		const struct doc *record = doc_value(records, i);
 		const struct doc *offer = doc_get(offered, doc_key(records, i));
-		const char *why = offer ? "replaced by a newer update" : "no longer offered";
+		const char *why =
+			offer ? "replaced, because the updates have changed" : "no longer offered";
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
 		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e)) {
