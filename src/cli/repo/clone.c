@@ -86,8 +86,9 @@ static int check_accepted(struct clone *c, struct err *e)
 		!str_eq(c->head.branch, doc_get_str(in, "branch", "")))
 		return err_set(e, ERR_CONFLICT,
 			"the clone %s is not at the server's branch %s: push and accept your "
-			"commits first",
-			c->dir, doc_get_str(in, "branch", ""));
+			"commits first, as with `git push bastion %s` and `opsdeck proposal review "
+			"commits`",
+			c->dir, doc_get_str(in, "branch", ""), doc_get_str(in, "branch", ""));
 	return 0;
 }
 
