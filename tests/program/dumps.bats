@@ -126,7 +126,7 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 
 @test "a cache that is replaced during a run is not used" {
 	TMPDIR=$tmp/var sh -c '. "$0"; open_cache || exit; set -- "$TMPDIR"/*; rmdir "$1"; mkdir "$1"; ! touch "$cache/verdict"' \
-		"$src/src/host/backup_cache.sh"
+		"$src/src/host/backup_cache.sh" || fail "the new directory was used"
 }
 
 @test "a repository cannot name a file outside the cache" {

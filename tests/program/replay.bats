@@ -93,6 +93,12 @@ setup()
 	lacks "$(cat "$tmp/state/serve.log")" "runtime error"
 }
 
+@test "a file of the ops repo cannot control the terminal" {
+	sweep
+	printf 'a \033[2J note\n' >note.md
+	has "$(VISUAL=true "$opsdeck" repo edit note.md -m r --yes 2>&1 </dev/null)" "a <U+001B>[2J note"
+}
+
 @test "a run that is not stored hides nothing from the next sweep" {
 	sweep
 	for mood in "warn seen" "ok fine"; do
