@@ -97,7 +97,7 @@ has_ended() { ! "$opsdeck" proposal list --all | grep -F '(auto' | grep -E 'appr
 declines() # DAY REASON
 {
 	night "$1"
-	wait_for has_ended
+	step="it is queued despite: $2" wait_for has_ended
 	[ ! -e "$tmp/applied" ] || fail "it acts despite: $2"
 	has "$("$opsdeck" policy explain a)" "$2"
 }
