@@ -67,11 +67,13 @@ report_ssh_server() {
 
 # Only root can ask sshd for its settings. Other logins can usually read its files, which is enough for a warning.
 sshd_settings() {
-	local client="${SSH_CONNECTION%% *}"
+	local file client="${SSH_CONNECTION%% *}"
 	if [ "$(id -u)" = 0 ]; then
 		sshd -T -C "user=$1,host=$client,addr=$client"
 	else
-		cat /etc/ssh/sshd_config.d/*.conf /etc/ssh/sshd_config | awk '{ $1 = tolower($1); print }'
+		for file in /etc/ssh/sshd_config.d/*.conf /etc/ssh/sshd_config; do
+			awk '{ gsub(/[="]/, " "); $1 = tolower($1) } $1 == "match" { exit } { print }' "$file"
+		done
 	fi
 } 2>/dev/null
 
