@@ -25,7 +25,7 @@
 		     "/opsdeck-boot.service " UNITS                                                \
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
-		     " /run/opsdeck-listeners /run/opsdeck-pvesh /run/opsdeck-reboot "             \
+		     " /run/opsdeck-listeners* /run/opsdeck-pvesh /run/opsdeck-reboot "            \
 		     "/run/opsdeck-stale-lists"                                                    \
 		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
 		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
