@@ -487,7 +487,7 @@ static int refresh_lists_first(struct set *s, struct err *e)
 		out_error("%s", e->msg);
 	if (cmd_call(s->cmd, REQUEST_SWEEP, doc_new_map(), NULL, e))
 		return -1;
-	return fetch_again(s, e);
+	return fetch_again(s, e) || follow_replacements(s, e) ? -1 : 0;
 }
 
 int set_review(struct cmd *c, struct err *e)
