@@ -375,26 +375,31 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	end_entry(b, 1);
 }
 
+/* Name the hosts, or count them if there are many. The caller frees the result. */
+static char *describe_hosts(const struct strs *names)
+{
+	return names->n > HOSTS_MAX ? xasprintf("%zu hosts", names->n) : strs_join(names, ", ");
+}
+
 /* Say why approved updates did not run, once for each reason, even if others have replaced them. */
 static int add_returned_updates(struct briefing *b, struct err *e)
 {
 	CLEANUP(groups_finish) struct groups g = {0};
 
+	(void)e;
 	for (size_t i = b->snap->proposal_count; i--;) {
 		const struct snap_proposal *p = &b->snap->proposals[i];
-		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-		bool waits = pending_is_update(p) && p->state == PROPOSAL_OUTDATED;
-		bool was_withdrawn = proposer_is_updates(p->proposer) && str_starts(p->id, "P-") &&
-				     p->state == PROPOSAL_WITHDRAWN &&
-				     p->moved_ms > b->spec->since_ms;
 
-		if (was_withdrawn && reader_proposal(b->reader, p->id, &row, e))
-			return -1;
-		if ((waits || row.decision.unattended) && p->note && p->hosts.n)
+		if (!proposer_is_updates(p->proposer) || !p->note || !p->hosts.n)
+			continue;
+		if (pending_is_update(p) && p->state == PROPOSAL_OUTDATED)
 			groups_add(&g, p->note, p->hosts.v[0]);
+		else if (p->state == PROPOSAL_WITHDRAWN && p->moved_ms > b->spec->since_ms &&
+			 str_starts(p->note, NOTE_NOT_RUN))
+			groups_add(&g, p->note + strlen(NOTE_NOT_RUN), p->hosts.v[0]);
 	}
 	for (size_t i = 0; i < g.n; i++) {
-		CLEANUP_FREE char *hosts = strs_join(&g.names[i], ", ");
+		CLEANUP_FREE char *hosts = describe_hosts(&g.names[i]);
 
 		provenance_data(
 			&b->entry, shorten_to(b, g.texts.v[i], NOTE_MAX), "not run on %s", hosts);
@@ -434,9 +439,7 @@ static bool has_run(enum proposal_state s)
 static void add_successes(struct briefing *b, const struct groups *g, bool are_notes)
 {
 	for (size_t i = 0; i < g->n; i++) {
-		CLEANUP_FREE char *hosts = g->names[i].n > HOSTS_MAX
-						   ? xasprintf("%zu hosts", g->names[i].n)
-						   : strs_join(&g->names[i], ", ");
+		CLEANUP_FREE char *hosts = describe_hosts(&g->names[i]);
 
 		provenance_data(&b->entry,
 			shorten_to(b, g->texts.v[i], are_notes ? NOTE_MAX : QUOTE_MAX), "%s on %s",

@@ -8,6 +8,8 @@
 #include "model/snapshot.h"
 
 #define PENDING_UPDATES "updates" /* all routine updates, which are one decision */
+/* This begins the note of an approved update that was stopped, and then withdrawn. */
+#define NOTE_NOT_RUN "it did not run: "
 #define PENDING_COMMITS "commits"
 #define PENDING_KEY "key:" /* id prefix for a host key that awaits approval: "key:web1" */
 

@@ -129,7 +129,7 @@ fail_on_a()
 	"$opsdeck" proposal approve updates --review-hash "$shown" -m r --confirm "2 changes" --window </dev/null
 	is_replaced() { sweep && [ "$(proposal_state P-2)" = withdrawn ]; }
 	wait_for is_replaced
-	has "$("$opsdeck" briefing | grep 'not run on b')" "FAILED on a (P-1)"
+	has "$("$opsdeck" briefing | grep 'not run on b')" "FAILED on a (P-1); a new proposal"
 }
 
 @test "a review follows an update that is replaced while the hosts are read" {

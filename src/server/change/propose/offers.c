@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
+#include "model/pending_decisions.h"
 #include "server/change/propose/propose.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/known_params.h"
@@ -161,9 +162,15 @@ static bool is_undecided(const struct snap_proposal *p)
 static int withdraw(
 	struct server_core *core, const struct snap_proposal *p, const char *why, struct err *e)
 {
+	CLEANUP_FREE char *both = NULL;
+
 	/* The briefing must still be able to say why an approved update did not run. */
-	if (p->state == PROPOSAL_OUTDATED && p->note)
-		why = p->note;
+	if (p->state == PROPOSAL_OUTDATED && p->note) {
+		const char *advice = strstr(p->note, ": review it again");
+		size_t length = advice ? (size_t)(advice - p->note) : strlen(p->note);
+
+		why = both = xasprintf(NOTE_NOT_RUN "%.*s; %s", (int)length, p->note, why);
+	}
 	if (store_set_proposal_state(core->store, p->id, p->state, PROPOSAL_WITHDRAWN, why, e))
 		return -1;
 	return core_audit(core, "withdrawn", p->id, NULL, e);
@@ -197,7 +204,7 @@ static int follow_offers(
 		const struct doc *record = doc_value(records, i);
 		const struct doc *offer = doc_get(offered, doc_key(records, i));
 		const char *why =
-			offer ? "replaced, because the updates have changed" : "no longer offered";
+			offer ? "a new proposal replaces it" : "nothing is left to propose";
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
 		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e)) {
