@@ -5,6 +5,8 @@
 # $other_rules is the sudoers file for a bastion that is still watched in another way.
 # shellcheck disable=SC2154,SC2016,SC3043 # dash and BusyBox ash have local
 
+data_dir=/var/lib/opsdeck-data
+
 remove_keys() {
 	if ! has_account "$1" || is_own_account "$1"; then
 		return 0
@@ -60,7 +62,7 @@ remove_installation() {
 	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths
-	rmdir "${drop_in%/*}" 2>/dev/null
+	rmdir "${drop_in%/*}" $data_dir 2>/dev/null
 	remove_rules || note 'the rules of its logins in /etc/sudoers.d/zz-opsdeck'
 	if [ -d /run/systemd/system ]; then
 		systemctl daemon-reload
@@ -116,9 +118,17 @@ if [ -n "$as_root" ]; then
 	remove_installation
 fi
 
-for path in $paths /var/lib/opsdeck-data "$(new_home opsdeck-)"*.old-*; do
+for path in $paths; do
 	if [ -e "$path" ] || [ -h "$path" ]; then
 		note "$path"
+	fi
+done
+if [ -e $data_dir ]; then
+	echo "opsdeck:kept $data_dir, with copies of your data from updates and restores"
+fi
+for path in "$(new_home opsdeck-)"*.old-*; do
+	if [ -e "$path" ] || [ -h "$path" ]; then
+		echo "opsdeck:kept $path, a home directory that the enrolment has moved away"
 	fi
 done
 for login in $accounts; do

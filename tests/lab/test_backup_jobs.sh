@@ -82,7 +82,10 @@ for account in root luna kim; do
 done
 on web1 find /var/tmp -maxdepth 1 -user kim -exec install -D /dev/null {}/roots/kept ';'
 on web1 sh -ec "/usr/local/lib/opsdeck/opsdeck-query listeners; /usr/local/lib/opsdeck/opsdeck-jobs log-cron-results"
+on web1 install -D /dev/null /var/lib/opsdeck-data/copy
 refused 0 "the removal" deck max host remove web1 --yes
+holds "$said" '/var/lib/opsdeck-data, with copies of your data' "what is kept"
+on web1 test -e /var/lib/opsdeck-data/copy || fail "the copy is gone"
 same "$(on web1 find /var/tmp -path '*/opsdeck-cache.*' -printf '%u ')" 'kim root root ' "the owners of what is left"
 lacks "$(on web1 ls /run)" opsdeck "/run"
 lacks "$(on web1 pgrep -a cron)" ' -L 15' "cron"

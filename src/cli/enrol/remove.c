@@ -108,9 +108,10 @@ void enrol_define_uninstaller(struct buf *script, bool over_ssh)
 	buf_addf(script, "uninstall() {\n%s}\n", remove_script);
 }
 
-/* Uninstall opsdeck from the host, and append a line to `left` for each thing that remains. */
-static int run_uninstaller(
-	struct buf *left, struct enrol *en, const struct enrol_host *h, struct err *e)
+/* Uninstall opsdeck from the host. Append a line to `left` for each thing that could not be
+ * removed, and list in `kept` the user's data, which stays on purpose. */
+static int run_uninstaller(struct buf *left, struct strs *kept, struct enrol *en,
+	const struct enrol_host *h, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 	CLEANUP(strs_finish) struct strs lines = {0}, nodes = {0}, others = {0};
@@ -129,6 +130,7 @@ static int run_uninstaller(
 		return -1;
 	if (!strstr(buf_str(&output), "opsdeck:done\n"))
 		return err_set(e, ERR_FAIL, "the uninstall script did not run to its end");
+	enrol_take_lines(kept, &output, "opsdeck:kept ");
 	enrol_take_lines(&lines, &output, "opsdeck:note ");
 	for (size_t i = 0; i < lines.n; i++)
 		buf_addf(left, "  %s\n", lines.v[i]);
@@ -152,15 +154,21 @@ static int forget_key(const struct enrol *en, const struct host *h, struct err *
 static int uninstall_host(struct enrol *en, struct enrol_host *h, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf left = {0};
+	CLEANUP(strs_finish) struct strs kept = {0};
 
-	if (h->error.code || run_uninstaller(&left, en, h, &h->error)) {
+	if (h->error.code || run_uninstaller(&left, &kept, en, h, &h->error)) {
 		describe_installed(&left, en, h);
 		out_printf("%s could not be cleaned: %s\n", h->name, h->error.msg);
 	}
 	if (forget_key(en, h->host, e))
 		return -1;
+	if (kept.n)
+		out_printf("This is kept on %s. Delete it when you no longer need it:\n", h->name);
+	for (size_t i = 0; i < kept.n; i++)
+		out_printf("  %s\n", kept.v[i]);
 	if (!left.len) {
-		out_printf("%s is removed, and nothing of opsdeck is left on it.\n", h->name);
+		out_printf("%s is removed, and nothing %sof opsdeck is left on it.\n", h->name,
+			kept.n ? "else " : "");
 		return 0;
 	}
 	out_printf("This is left on it:\n%s", left.data);

@@ -126,7 +126,7 @@ remove_gate() {
 	fi
 	as_root=yes read_login=opsdeck own_accounts=$(needless_accounts)
 	notes=$(uninstall) || exit
-	printf '%s\n' "$notes" | sed -n 's/^opsdeck:note /This is left: /p'
+	printf '%s\n' "$notes" | sed -n 's/^opsdeck:note /This is left: /p; s/^opsdeck:kept /This is kept: /p'
 }
 
 retire() {
