@@ -107,6 +107,8 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	shows "own words"
 	enter weekly
 	shows "to apply it on"
+	enter yes
+	shows 'type "2 changes" in full'
 	enter "2 changes"
 	shows "Press Enter"
 	keys Enter

@@ -120,12 +120,12 @@ char *console_ask(const char *question)
 	return ask(question, 0);
 }
 
-/* True if the answer is the word. If it is only the beginning, such as "y", ask once more. */
+/* True if the answer is the word. If it is only its beginning, or "yes", ask once more. */
 static bool is_confirmed(const char *answer, const char *word)
 {
 	CLEANUP_FREE char *question = xasprintf("To go on, type \"%s\" in full:", word);
 
-	if (str_empty(answer) || !str_starts(word, answer))
+	if (str_empty(answer) || (!str_starts(word, answer) && !str_starts("yes", answer)))
 		return false;
 	return str_eq(answer, word) || console_ask_word_within(question, word, 0);
 }
