@@ -421,6 +421,7 @@ static int add_waiting(struct briefing *b, struct err *e)
 			if (proposal_state_waits(p->state) && !pending_is_update(p) &&
 				(p->state == PROPOSAL_PROPOSED) == fresh)
 				add_proposal(b, p);
+			b->failed += !fresh && p->state == PROPOSAL_HELD;
 		}
 	if (updates) {
 		provenance_own(&b->entry, "%s: opsdeck proposal review " PENDING_UPDATES, updates);

@@ -82,6 +82,7 @@ with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
 		verify: [{command: [/usr/bin/false], host: a}]}')
 	has "$(approve "$id" a 2>&1 || true)" "NOT ROLLED BACK"
 	is "$(cat "$tmp/version")" new
+	has "$("$opsdeck" briefing)" "1 change failed"
 	"$opsdeck" proposal reject "$id" -m "It was better before." --roll-back
 	is "$(cat "$tmp/version")" old
 }
