@@ -110,6 +110,8 @@ keep_logins
 
 say "dump directories are suggested with their owners"
 on bastion sh -c 'echo "item dump_dirs /srv/forged" >>/usr/local/share/opsdeck/checks/dumps/detect.sh' # as a hostile host
+refused 2 "an enrolment without a terminal" deck max host enrol --all </dev/null
+lacks "$said" forged "what is declared by the plan"
 enrol_start --all
 name_repository /srv/borg '' '' /root/pw ''
 name_repository ''

@@ -29,8 +29,9 @@ until_true 30 "the job is applied" job_has applied
 sweep
 on web1 sh -c 'cat /dev/zero >/var/lib/opsdeck-host/filler' 2>/dev/null || true
 holds "$(finding web1 reachable)" 'sudo refuses the login' "the sweep"
-ends rolled-back 'out of reach'
+wait "$approval" || true
 ! job_has 'end held' || fail "the full disk has stopped the rollback"
+ends rolled-back 'out of reach'
 job_has expired || fail "the timer did not run out"
 is_watched sudoers
 on web1 sh -ec 'cd /var/lib; rm opsdeck-host/filler; cp -a opsdeck-host moved; umount -l opsdeck-host; mv -T moved opsdeck-host'

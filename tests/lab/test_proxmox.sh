@@ -16,6 +16,7 @@ all_is_ok() { sweep && [ -z "$(problems)" ]; }
 forbidden() # REASON STEPS
 {
 	look_at "$2"
+	holds "$view" 'cannot be approved' "the verdict on $2"
 	prepare_approval
 	refused 3 "the approval of $2" approve_reviewed "$id" "$typed"
 	holds "$said" "$1" "the refusal"

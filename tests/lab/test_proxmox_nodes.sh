@@ -110,7 +110,6 @@ say "one proposal upgrades and reboots everything, and the server goes on after 
 since=$(date +%s) order='hosts: [node1, store1, bastion, node2]'
 look_at "{package: all, do: full-upgrade, $order}, {reboot: if-needed, $order}" 'verify: [{command: [/bin/true], host: node1}]'
 holds "$view" 'node1, then store1, then bastion, then node2' "the order"
-holds "$view" 'all guests and services must work as before' "what is compared"
 begin_change
 comes_to committed
 for node in "${nodes[@]}"; do
@@ -146,6 +145,7 @@ touch "$pve/go"
 say "a guest that does not start again stops the change"
 comes_to held
 holds "$said" '200 pbx: stopped' "the reason"
+holds "$view" 'all guests and services must work as before' "what is compared"
 on node2 grep -q Finished /var/log/vzdump/lxc-101.log || fail "the backup was cut short"
 same "$(events store1)" 'upgrade,down both' "the next host"
 until_true 60 "the alarm" was_sent "$id has failed"
