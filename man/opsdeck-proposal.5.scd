@@ -719,7 +719,9 @@ The review lists the checks that must be ok again before the next host follows. 
 *keep_quorum* in *opsdeck-policy*(5) refuses the reboot of a cluster member or quorum device
 whose vote is needed. If one of the checks fails, the other steps on that host are rolled back
 without a second reboot. If they have changed packages, the change waits for an operator
-instead, also after a freeze, unless the rollback timer has to end a lock-out.
+instead, also after a freeze, unless the rollback timer has to end a lock-out. A routine update
+is rolled back as it would be without the reboot, unless it has changed a kernel, its modules,
+firmware or a boot loader, or the host is a Proxmox node or cannot be reached.
 
 A Proxmox node is not upgraded or rebooted while it backs up, restores, clones or moves a guest.
 If such a task begins during the node's earlier steps, the reboot waits up to 55 minutes for it,

@@ -380,6 +380,14 @@ list() {
 	fi
 }
 
+# Print the packages in the simulation on standard input that belong to a kernel or a boot loader.
+# Once a host has booted with them, they are not downgraded without an operator.
+kernel_parts() {
+	cut -d ' ' -f 1 | grep -v '^linux-libc-dev' |
+		grep -E -e '^(linux-|grub|shim|u-boot|systemd-boot|syslinux|extlinux|refind|rpi-eeprom)' \
+			-e 'kernel|microcode|firmware|dkms|-modules-[0-9]+[.][0-9]+[.]|bootloader|initramfs|dracut' || true
+}
+
 needs_boot() {
 	old simulation | grep -Eo '^((linux-image|proxmox-kernel|pve-kernel)-|\S*-microcode)\S*' || true
 }
@@ -486,6 +494,9 @@ do_state() {
 	fi
 	if [ -n "$p_offer" ]; then
 		echo "$moves" | migrating | sed 's/^/migrates /'
+		if [ -n "$moves" ] && ! is_node && [ -z "$(echo "$moves" | kernel_parts)" ]; then
+			echo "kernel unchanged"
+		fi
 	fi
 }
 
@@ -638,8 +649,9 @@ do_save() {
 	local unit
 	cat /var/lib/apt/extended_states >"$dir/marks" 2>/dev/null || true
 	all_conffiles >"$dir/conffiles"
+	cat /proc/sys/kernel/random/boot_id >"$dir/boot_id"
 	if [ ! -e /run/reboot-required ]; then
-		cat /proc/sys/kernel/random/boot_id >"$dir/clean_boot"
+		touch "$dir/clean_boot"
 	fi
 	# shellcheck disable=SC2046 # a list of words
 	for unit in $(services $(present)); do
@@ -732,10 +744,14 @@ do_healthy() {
 	fi
 }
 
+booted_since_save() {
+	[ "$(cat "$dir/boot_id" 2>/dev/null)" != "$(cat /proc/sys/kernel/random/boot_id)" ]
+}
+
 # After a rollback, the versions that are running are installed again. So take back the request for a
 # reboot, unless it is older than this step, the host has booted since, or another package has joined it.
 withdraw_reboot() {
-	if [ "$(cat "$dir/clean_boot" 2>/dev/null)" = "$(cat /proc/sys/kernel/random/boot_id)" ] &&
+	if [ -e "$dir/clean_boot" ] && ! booted_since_save &&
 		! grep -qsvxF "$(old simulation | sed 's/[: ].*//')" /run/reboot-required.pkgs; then
 		rm -f /run/reboot-required /run/reboot-required.pkgs
 	fi
@@ -774,7 +790,23 @@ do_undo() {
 	echo "the old versions are back"
 }
 
+# The services that had to wait for a reboot have got the new files too. Those that have failed can
+# be started without harm. The others need another reboot.
+settle_after_boot() {
+	local unit
+	sed -n 's/^reboot //p' "$dir/remedies" | while read -r unit; do
+		if systemctl -q is-failed -- "$unit"; then
+			echo "$unit" >>"$dir/restarted"
+		else
+			touch /run/reboot-required
+		fi
+	done
+}
+
 do_settle() {
+	if [ -s "$dir/remedies" ] && booted_since_save; then
+		settle_after_boot
+	fi
 	if [ -s "$dir/restarted" ]; then
 		xargs -d '\n' systemctl reset-failed -- <"$dir/restarted" 2>/dev/null || true
 		xargs -d '\n' timeout 600 systemctl restart -- <"$dir/restarted"

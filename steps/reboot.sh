@@ -157,9 +157,6 @@ do_show() {
 		echo "note the guests that run are shut down and started again, also those without onboot"
 		echo "note Proxmox also starts the guests with onboot that are stopped now"
 	fi
-	if among "$earlier" package; then
-		echo "note if a check fails after this step, the packages stay, and the change waits for you"
-	fi
 	if systemctl -q is-active opsdeck.service; then
 		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"
 	fi

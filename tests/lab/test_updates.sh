@@ -16,7 +16,7 @@ fleet_yml()
 		  web1: {address: $("$lab" addr web1), tags: [linux], params: {updates_skip: [lab-skip=2]}}
 	END
 }
-boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may package refresh all daily=true' 'never barred'; }
+boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may package refresh all daily=true' 'may reboot * *' 'never barred'; }
 
 release() { deb_source=$1 pack "$@"; } # NAME VERSION [DEPENDS [FIELD]]
 list_only() { on web1 sh -ec "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
@@ -61,10 +61,16 @@ release lab-late 7
 release lab-new 6 '' 'Conflicts: lab-old'
 printf '%s\n' '#!/bin/sh' 'systemctl restart lxcfs' | add_file 755 DEBIAN/postinst
 release lab-late 6 lab-new
+release linux-image-lab 1
+add_file 644 usr/lib/lab-broken </dev/null
+on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-web
+release lab-web 9
+add_file 644 usr/lib/lab-broken </dev/null
+release linux-image-lab 10
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
-on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old lab-db postgresql; apt-mark hold lab-held' >/dev/null </dev/null
+on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old lab-db postgresql linux-image-lab; apt-mark hold lab-held' >/dev/null </dev/null
 for unit in site barred lxcfs; do
 	on web1 sh -ec "cat >/etc/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
 done
@@ -182,9 +188,33 @@ on web1 systemctl -q is-active lxcfs || fail "the service does not run after the
 say "a service that may have converted its data is downgraded only by an operator"
 list_only '[12368]'
 next_offer
-holds "$view" 'only by your decision' "the review"
+holds "$(deck max proposal review updates </dev/null)" 'rolled back only by your decision' "the review of the set"
 ends_as held "a failure in another series"
 same "$(versions lab-db)" 8 "the version"
 deck max proposal reject "$id" --roll-back -m 'Its data is as it was.'
 same "$(versions lab-db)" 1 "the version after the decision"
+
+say "a pending reboot does not keep an update from being rolled back"
+on web1 sh -ec 'rm /etc/crypttab; systemctl stop job
+	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/etc/systemd/system/lxcfs.service
+	systemctl -q add-wants multi-user.target site barred lxcfs'
+list_only '[12369]'
+next_offer
+lacks "$view" 'only by your decision' "the review"
+start_approval web1
+boot web1
+ends rolled-back lxcfs
+on web1 systemctl -q is-active lxcfs || fail "the service does not run after the reboot and the rollback"
+
+say "a kernel that the host has booted with stays"
+list_only '[1236] index-10'
+on web1 touch /run/reboot-required # as the script of a real kernel does
+next_offer
+summary=$(deck max proposal review updates </dev/null | tr -s ' \n' ' ')
+start_approval web1
+boot web1
+wait "$approval" || true
+same "$(versions linux-image-lab)" 10 "the kernel after a failure"
+holds "$(cat "$tmp/said")" 'may have booted with these packages' "the reason"
+holds "$summary" 'rolled back only by your decision after the reboot' "the review of the set"
 say "done"

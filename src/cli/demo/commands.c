@@ -86,6 +86,8 @@ static void preview_packages(struct buf *out, const struct host *h)
 			buf_addf(&state, "simulation %s %s %s\n", name, from, to);
 			buf_addf(&show, "remove %s %s\nadd %s %s\n", name, from, name, to);
 		}
+	if (!strstr(buf_str(&state), "linux-") && !strstr(buf_str(&state), "pve-"))
+		buf_adds(&state, "kernel unchanged\n");
 	buf_adds(&show, "rollback the old versions are installed\nundoable");
 	add_encoded(out, "state", buf_str(&state), state.len);
 	add_encoded(out, "show", show.data, show.len);

@@ -113,7 +113,11 @@ static void add_key(
 	if (str_starts(value + strlen(subject), ": ") &&
 		(str_eq(subject, host_of(label)) || strstr(words, object)))
 		value += strlen(subject) + strlen(": ");
-	text = xstrndup(value, strlen(value) - (str_ends(value, place) ? strlen(place) : 0));
+	if (str_starts(value, REVIEW_BY_DECISION))
+		text = xasprintf("a failure is rolled back %s", value);
+	else
+		text = xstrndup(
+			value, strlen(value) - (str_ends(value, place) ? strlen(place) : 0));
 	if (str_ends(text, ","))
 		text[strlen(text) - 1] = '\0';
 	add_line(c, label, l->state == FINDING_WARN ? WARNING : DANGER, text);

@@ -31,6 +31,8 @@ enum review_type {
 #define REVIEW_RISKS "Risks"
 /* The start of the risk that only points to the warnings of the steps. */
 #define REVIEW_SEE_WARNINGS "read the warning"
+/* How the text of a rollback begins if it is not automatic; see also steps/package.sh. */
+#define REVIEW_BY_DECISION "only by your decision"
 
 struct review_line {
 	enum review_type type;

@@ -84,19 +84,39 @@ bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, c
 	return g && proposal_reboots(plan, g->node->name);
 }
 
+static bool changes_packages(const struct step *s)
+{
+	return step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh");
+}
+
 static bool upgrades(const struct proposal *plan, const char *host)
 {
 	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++)
-		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh") &&
-			str_eq(s->host, host))
+		if (changes_packages(s) && str_eq(s->host, host))
 			return true;
 	return false;
 }
 
-bool boots_new_packages(const struct proposal *plan)
+static bool is_undoable_update(const struct step *s, const struct target *t)
 {
-	for (size_t i = 0; i < plan->hosts.n; i++)
-		if (upgrades(plan, plan->hosts.v[i]) && proposal_reboots(plan, plan->hosts.v[i]))
+	return strmap_get(&s->params, "offer") && t->undoable;
+}
+
+bool step_stays_after_reboot(
+	const struct proposal *plan, const struct target *targets, size_t index)
+{
+	const struct step *s = &plan->steps[index];
+
+	if (!changes_packages(s) || !proposal_reboots(plan, s->host))
+		return false;
+	return !targets || !is_undoable_update(s, &targets[index]) ||
+	       !target_has(&targets[index], "kernel unchanged");
+}
+
+bool boots_new_packages(const struct proposal *plan, const struct target *targets)
+{
+	for (size_t i = 0; i < plan->step_count; i++)
+		if (step_stays_after_reboot(plan, targets, i))
 			return true;
 	return false;
 }
@@ -126,13 +146,10 @@ bool regression_needs_operator(const struct proposal *plan, const struct target 
 
 	for (const struct step *s = plan->steps; s && s < plan->steps + plan->step_count; s++) {
 		const struct step_type *type = catalogue_type(catalogue, s->type);
-		bool is_undoable_update = strmap_get(&s->params, "offer") &&
-					  targets[s - plan->steps].undoable &&
-					  !proposal_reboots(plan, s->host);
 
-		if (step_is(s, TYPE_PACKAGE) && !str_eq(s->verb, "refresh") && !is_undoable_update)
+		if (changes_packages(s) && !is_undoable_update(s, &targets[s - plan->steps]))
 			return true;
 		can_undo = can_undo || (type && type->has_undo && !step_is_precaution(s));
 	}
-	return plan->rollback_count || !can_undo;
+	return plan->rollback_count || !can_undo || boots_new_packages(plan, targets);
 }

@@ -25,8 +25,13 @@ struct regression_scope {
 
 /* True if the host is a confirmed guest of a node that the plan reboots. `snap` may be NULL. */
 bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, const char *host);
-/* True if the plan changes the packages of a host and may reboot it. */
-bool boots_new_packages(const struct proposal *plan);
+/* True if a step changes packages that only an operator may take away after the plan's reboot.
+ * That applies to all but an `undoable` offered update that leaves the kernel unchanged. `targets`
+ * has an entry for each step; if it is NULL, there is no exception. */
+bool step_stays_after_reboot(
+	const struct proposal *plan, const struct target *targets, size_t index);
+/* True if that is so for any step. */
+bool boots_new_packages(const struct proposal *plan, const struct target *targets);
 
 /* Add the names of the checks to compare on a host: services, units, containers and DNS names if
  * the plan changes the host or reboots its node; votes and guests if it upgrades or reboots the

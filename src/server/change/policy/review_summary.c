@@ -490,6 +490,8 @@ static void group_rollback(struct groups *g, const struct decide_review *in, siz
 	for (size_t k = 0; k < lines.n; k++)
 		if (shown_with_tag(lines.v[k], "rollback"))
 			groups_add(g, shown_with_tag(lines.v[k], "rollback"), index);
+	if (in->targets[i].undoable && step_stays_after_reboot(in->p, in->targets, i))
+		groups_add(g, REVIEW_BY_DECISION " after the reboot step", index);
 }
 
 /*
@@ -533,7 +535,8 @@ static void add_rollback(struct review *v, const struct decide_review *in)
 		name_steps(&steps, in->p, &g.names[i]);
 		review_add_key(v, "Rollback", SAFE_ASCII, "%s%s%s", buf_str(&steps),
 			final ? "NO WAY BACK: " : "", final ? final : g.texts.v[i]);
-		review_last(v)->state = final ? FINDING_WARN : FINDING_OK;
+		if (final || str_starts(g.texts.v[i], REVIEW_BY_DECISION))
+			review_last(v)->state = FINDING_WARN;
 	}
 	if (in->waves && in->waves->n > 1)
 		review_add_key(v, "Waves", SAFE_ASCII,

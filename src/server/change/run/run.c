@@ -159,7 +159,7 @@ static void start_rollback(struct change_run *run, const char *why, enum proposa
 	str_set(&run->why, why);
 	/* Only an operator may take away the packages that a host has booted with. */
 	if (run->c.row.p.state == PROPOSAL_APPLIED && !ends_lockout &&
-		boots_new_packages(&run->wave.plan)) {
+		boots_new_packages(&run->wave.plan, run->lost_login ? NULL : run->wave.targets)) {
 		apply_run(run->apply, APPLY_DISARM, run->done, on_disarmed);
 		return;
 	}
@@ -181,14 +181,29 @@ static const struct verify *skipped_verify_command(const struct change_run *run)
 	return NULL;
 }
 
+/* Return the end of a sentence that says why packages were not downgraded, or "". */
+static const char *reason_to_hold(const struct change_run *run)
+{
+	const struct target *targets = run->wave.targets;
+
+	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
+		if (target_has(&targets[i], "migrates"))
+			return ", since the new version may have converted data";
+		if (targets[i].undoable && step_stays_after_reboot(&run->wave.plan, targets, i))
+			return ", since the host may have booted with these packages";
+	}
+	return "";
+}
+
 static void on_disarmed(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *note = end == APPLY_DONE
-					  ? xasprintf("%s; NOT ROLLED BACK", run->why)
-					  : xasprintf("%s; a host may roll back by itself, since "
-						      "its timer could not be stopped: %s",
-						    run->why, why);
+	CLEANUP_FREE char *note =
+		end == APPLY_DONE
+			? xasprintf("%s; NOT ROLLED BACK%s", run->why, reason_to_hold(run))
+			: xasprintf("%s; a host may roll back by itself, since "
+				    "its timer could not be stopped: %s",
+				  run->why, why);
 
 	if (run_set_state(run, PROPOSAL_HELD, note))
 		run_end(run, NULL);
