@@ -109,6 +109,20 @@ sub add_declared {
 	}
 }
 
+# An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
+# ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
+sub note_unknown_sockets {
+	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017,
+		map { parse_url($_->{url})->{port} } grep { $_->{declared} } values %services;
+	for my $socket (grep { $_->{net} eq 'tcp' && $_->{pid} != 1 } values %services) {
+		next if $socket->{url} || $socket->{configured} || $socket->{unused};
+		next if $known{$socket->{port}} || $known{$socket->{inner_port}};
+		next if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
+		next if is_forbidden_port($socket->{port}) || is_forbidden_port($socket->{inner_port});
+		$not_probed{"port $socket->{port} of $socket->{owner}"} = 'if it serves HTTP, its errors go unnoticed';
+	}
+}
+
 sub is_probed_here {
 	my ($service) = @_;
 	my $known = $reference->{$service->{name}};
@@ -123,6 +137,7 @@ sub is_probed_here {
 add_sites();
 add_sockets();
 add_declared();
+note_unknown_sockets();
 my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
@@ -139,5 +154,5 @@ for my $service (@services) {
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
 		result text flaws ms starts ends issuer)}});
 }
-my @skipped = sort keys %not_probed;
+my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}}) for splice @skipped, 0, 20;

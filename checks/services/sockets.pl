@@ -18,7 +18,7 @@ my @PROTOCOLS = (
 	['pveproxy.*|proxmox-backup-', '8006|8007', 'https'],
 	['gunicorn.*|uvicorn|hypercorn|daphne|puma.*', '\d+', 'http', 'guess'],
 	[$RUNTIMES, '443|[89]443', 'https', 'guess'],
-	[$RUNTIMES, '8[01]|[35]00\d|80\d\d|8123|8384|8888|9000|9090', 'http', 'guess'],
+	[$RUNTIMES, '8[01]|[35]00\d|8\d\d\d|9000|9090', 'http', 'guess'],
 );
 
 # Other UDP sockets cannot be told from those of clients.

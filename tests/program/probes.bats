@@ -94,8 +94,19 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	listens python3 1883
 	listens gunicorn 9100
 	listens node 3000
-	[ "$(echo 'node:3000 not-http network' | perl host.pl | wc -l)" = 5 ]
+	[ "$(echo 'node:3000 not-http network' | perl host.pl | grep -vc skipped)" = 5 ]
 	connected_only_to || fail "an unknown program was probed"
+}
+
+@test "a possible web application is either probed or pointed out" {
+	listens busybox 8400
+	listens mystery 7000
+	listens mariadbd 3306
+	listens exim4 25
+	listens p910nd 9100
+	is "$(perl host.pl </dev/null | grep -o 'port [0-9]* of [a-z]*')" "port 7000 of mystery"
+	connected_only_to 127.0.0.1:8400
+	lacks "$(perl host.pl http://localhost:7000/ready </dev/null)" skipped
 }
 
 @test "hostile answers are bounded" {
