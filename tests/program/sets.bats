@@ -81,6 +81,9 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	refused 3 "passphrase" approve_set P-4 --confirm a --window
 	review P-1
 	refused 0 "P-1 queued" approve_set P-1 --confirm a --window
+	step="another policy"
+	echo "# edited" >>policy.yml
+	VISUAL=true refused 0 "need a new approval" "$opsdeck" repo edit policy.yml -m later --yes
 }
 
 @test "the commits of a set are signed" {

@@ -137,7 +137,7 @@ static bool needs_enrolment(const struct estate *was, const struct estate *is, c
 	return !str_eq(buf_str(&before), buf_str(&after));
 }
 
-static int print_next_steps(const struct clone *c, struct err *e)
+static int print_next_steps(const struct clone *c, const struct strs *edited, struct err *e)
 {
 	bool on_demand = doc_get_bool(c->server, "on_demand", false);
 	CLEANUP(estate_freep) struct estate *now = NULL;
@@ -145,6 +145,9 @@ static int print_next_steps(const struct clone *c, struct err *e)
 	CLEANUP(buf_finish) struct buf hosts = {0};
 
 	out_printf("committed and accepted %.12s\n", c->head.tip);
+	if (strs_has(edited, "policy.yml"))
+		out_printf(
+			"Any queued changes need a new approval: see `opsdeck proposal list`.\n");
 	if (opsrepo_load(&now, c->repo, c->head.tip, estate_datadir(), e))
 		return -1;
 	exceptions_errors(
@@ -188,7 +191,7 @@ static int clone_edit(struct clone *c, const struct strs *paths, const char *rea
 				      : xasprintf("edit %zu files", edited->n);
 	if (confirm_edits(&commit, c, assume_yes, e) || clone_commit(c, &commit, e))
 		return -1;
-	return print_next_steps(c, e);
+	return print_next_steps(c, edited, e);
 }
 
 /* ---- the command ---- */
