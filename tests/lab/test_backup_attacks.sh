@@ -3,6 +3,35 @@
 # shellcheck source=tests/lab/backups.sh
 . "$(dirname -- "$0")/backups.sh" "$@"
 
+say "a forged archive writes nothing outside its directory"
+# This also plays an archive that has taken control of borg.
+on "$host" sed -i '1a import os, sys; "extract" in sys.argv and os.system("touch /etc/planted-by-borg 2>/dev/null")' /usr/bin/borg
+change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
+same "$(there 'find /etc -name "planted*"')" '' "the planted files"
+holds "$said" 'could not restore everything' "the failure"
+
+say "a forged archive reaches no FIFO"
+there 'systemd-run -q -u fifo -p Type=exec sh -c "exec cat <>/etc/fifo >/run/received"'
+until_true 20 "the reader" there 'test -e /run/received'
+states=()
+for source in "/srv/forged, snapshot: '$(archive fifo)'" "/srv/part, snapshot: '$(archive dots)'"; do
+	propose_steps "backup: $source, do: restore, repository: /opt/borg"
+	review "$id"
+	approve_reviewed "$id" "$host" >/dev/null 2>&1 || true
+	states+=("$(proposal_state "$id")")
+done
+there 'echo end >/etc/fifo'
+until_true 20 "the last line" there 'grep -q end /run/received'
+same "$(there 'cat /run/received')" end "what the FIFO has received"
+same "${states[*]}" 'rolled-back rolled-back' "these restores"
+on "$host" install /dev/stdin /usr/sbin/mount <<-'END'
+	#!/bin/sh
+	case $* in *nosymfollow*) exit ;; esac
+	exec /usr/bin/mount "$@"
+END
+fails_cleanly 'needs the mount option' /srv/t/site "$borg"
+there 'rm /usr/sbin/mount'
+
 say "set-ID files, capabilities and devices need a param, and replace needs a review"
 restore /srv/t/tools "$restic"
 for question in "directory $place" "file $place/setuid"; do
@@ -96,37 +125,10 @@ there 'borg create ::deeper /srv/t/site /srv/t/site/page'
 restore /srv/t/site "repository: /opt/borg, snapshot: '$(archive deeper)'"
 has_risk 'does not name'
 
-say "a forged archive writes nothing outside its directory, and redirects no mount"
-# This also plays an archive that has taken control of borg.
-on "$host" sed -i '1a import os, sys; "extract" in sys.argv and os.system("touch /etc/planted-by-borg 2>/dev/null")' /usr/bin/borg
-change rolled-back "backup: /srv/forged, do: restore, repository: /opt/borg, snapshot: '$(archive forged)'"
-same "$(there 'find /etc -name "planted*"')" '' "the planted files"
-holds "$said" 'could not restore everything' "the failure"
+say "a forged archive redirects no mount"
 restore /srv/t "repository: /opt/borg, snapshot: '$(archive linked)'"
 refuses 'has a link in the restored data' "$replace"
 there "ln -s t /srv/alias; $engine rm -f site; $engine create --network none -v /srv/alias/site:/www localhost/site /busybox" >/dev/null
 refuses 'has a link in the restored data' "$replace"
-
-say "a forged archive reaches no FIFO"
-there 'systemd-run -q -u fifo -p Type=exec sh -c "exec cat <>/etc/fifo >/run/received"'
-until_true 20 "the reader" there 'test -e /run/received'
-states=()
-for source in "/srv/forged, snapshot: '$(archive fifo)'" "/srv/part, snapshot: '$(archive dots)'"; do
-	propose_steps "backup: $source, do: restore, repository: /opt/borg"
-	review "$id"
-	approve_reviewed "$id" "$host" >/dev/null 2>&1 || true
-	states+=("$(proposal_state "$id")")
-done
-there 'echo end >/etc/fifo'
-until_true 20 "the last line" there 'grep -q end /run/received'
-same "$(there 'cat /run/received')" end "what the FIFO has received"
-same "${states[*]}" 'rolled-back rolled-back' "these restores"
-on "$host" install /dev/stdin /usr/sbin/mount <<-'END'
-	#!/bin/sh
-	case $* in *nosymfollow*) exit ;; esac
-	exec /usr/bin/mount "$@"
-END
-fails_cleanly 'needs the mount option' /srv/t/site "$borg"
-there 'rm /usr/sbin/mount'
 
 say "done"
