@@ -75,10 +75,10 @@ answer()
 	answers=$((answers + 1))
 }
 
-# name_repository LOCATION [ACCOUNT ENV-FILE PASSWORD-FILE HOURS]: answer these questions. '' takes the default.
+# name_repository LOCATION [ACCOUNT PASSWORD-FILE ENV-FILE HOURS]: answer these questions. '' takes the default.
 name_repository()
 {
-	local questions=(Repository Account 'Env file' 'Password file' Hours) text i=0
+	local questions=(Repository Account 'Password file' 'Env file' Hours) text i=0
 	for text; do answer_last "^  ${questions[i++]}.*\]: *$" "$text"; done
 }
 

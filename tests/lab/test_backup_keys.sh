@@ -95,7 +95,7 @@ until_true 60 "the server" server_answers
 keep_logins
 enrol_start --all
 for program in borg restic; do
-	name_repository /opt/$program '' '' /root/pw ''
+	name_repository /opt/$program '' /root/pw '' ''
 	name_repository ''
 	answer_last 'Gigabytes a day' ''
 done

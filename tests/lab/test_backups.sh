@@ -113,13 +113,13 @@ on bastion sh -c 'echo "item dump_dirs /srv/forged" >>/usr/local/share/opsdeck/c
 refused 2 "an enrolment without a terminal" deck max host enrol --all </dev/null
 lacks "$said" forged "what is declared by the plan"
 enrol_start --all
-name_repository /srv/borg '' '' /root/pw ''
+name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' ''
 answer_last 'Declare it' yes
 answer_last 'Declare it' yes
-name_repository /srv/restic '' '' /root/pw ''
-name_repository /srv/second '' '' /root/pw2 ''
+name_repository /srv/restic '' /root/pw '' ''
+name_repository /srv/second '' /root/pw2 '' ''
 name_repository ''
 answer_last 'Gigabytes a day' ''
 answer_last 'Gigabytes a day' 0.04

@@ -77,11 +77,11 @@ on bastion systemctl restart opsdeck
 until_true 60 "the server" server_answers
 keep_logins
 enrol_start --all
-name_repository /srv/borg '' '' /root/pw ''
+name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0
 answer_last 'Declare it' yes
-name_repository /mnt/usb/restic '' '' /root/pw ''
+name_repository /mnt/usb/restic '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0
 answer 'to make the changes' yes

@@ -68,8 +68,8 @@ name_repository /srv/script '' '' '' ''
 answer_last 'Declare it' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''
-answer_last 'Env file or script' ''
 answer_last 'Password file' ''
+answer_last 'Env file or script' ''
 answer_last 'Hours until' ''
 answer_last 'Declare it' yes
 name_repository ''

@@ -84,8 +84,8 @@ answer '^Channel: *$' "ntfy $url"
 answer 'Type yes to run them' yes
 answer 'author of your commits' ''
 answer '^sudo password' "$password"
-name_repository /srv/restic '' /usr/local/bin/nightly '' ''
-name_repository /srv/copies/store1 '' /root/env '' ''
+name_repository /srv/restic '' '' /usr/local/bin/nightly ''
+name_repository /srv/copies/store1 '' '' /root/env ''
 name_repository ''
 for _ in 1 2; do answer_last 'Gigabytes a day' ''; done
 answer 'Type yes to make the changes' yes

@@ -95,8 +95,8 @@ static const struct field {
 } fields[] = {
 	{"name", "Repository", NONE, "none", check_location},
 	{"user", "Account", "root", "none", check_account},
-	{"env_file", "Env file or script", NONE, "none", check_file},
 	{"password_file", "Password file", NONE, "none", check_file},
+	{"env_file", "Env file or script", NONE, "none", check_file},
 	{"hours", "Hours until a backup is late", NONE, "auto", check_hours},
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
