@@ -90,7 +90,7 @@ prepare_hosts()
 		tar -c -C /tmp/links srv/forged -C /tmp/files srv/forged/plain/planted srv/forged/proc/planted | borg import-tar ::forged -
 		tar -c -C /tmp/links srv/t | borg import-tar ::linked -
 		mkfifo /etc/fifo
-		python3 - <<-'PYTHON' | borg import-tar ::fifo -
+		cat >/tmp/forge.py <<-'PYTHON'
 			import io, sys, tarfile
 			with tarfile.open(fileobj=sys.stdout.buffer, mode="w|") as tar:
 			    def add(name, kind, target="", text=b""):
@@ -98,11 +98,15 @@ prepare_hosts()
 			        entry.type, entry.linkname, entry.size = kind, target, len(text)
 			        tar.addfile(entry, io.BytesIO(text))
 			    add("", tarfile.DIRTYPE)
-			    add("/link", tarfile.SYMTYPE, "/etc")
-			    add("/link/fifo", tarfile.REGTYPE, text=b"link")
-			    add("/hard", tarfile.LNKTYPE, "../../../etc/fifo")
-			    add("/hard", tarfile.REGTYPE, text=b"hard")
+			    if sys.argv[1] == "symlink":
+			        add("/link", tarfile.SYMTYPE, "/etc")
+			        add("/link/fifo", tarfile.REGTYPE, text=b"link")
+			    else:
+			        add("/hard", tarfile.LNKTYPE, "../../../etc/fifo")
+			        add("/hard", tarfile.REGTYPE, text=b"hard")
 		PYTHON
+		# These are two archives, because the hard link can make borg give up before it has written anything.
+		for kind in symlink hardlink; do python3 /tmp/forge.py $kind | borg import-tar ::$kind -; done
 		# borg removes ".." from the names that it stores, unless it is kept from that.
 		echo dots | python3 -c '
 			import borg.archive as archive, borg.archiver as archiver

@@ -14,8 +14,8 @@ say "a forged archive reaches no FIFO"
 there 'systemd-run -q -u fifo -p Type=exec sh -c "exec cat <>/etc/fifo >/run/received"'
 until_true 20 "the reader" there 'test -e /run/received'
 states=()
-for source in "/srv/forged, snapshot: '$(archive fifo)'" "/srv/part, snapshot: '$(archive dots)'"; do
-	propose_steps "backup: $source, do: restore, repository: /opt/borg"
+for source in /srv/forged:{symlink,hardlink} /srv/part:dots; do
+	propose_steps "backup: ${source%:*}, do: restore, repository: /opt/borg, snapshot: '$(archive "${source#*:}")'"
 	review "$id"
 	approve_reviewed "$id" "$host" >/dev/null 2>&1 || true
 	states+=("$(proposal_state "$id")")
@@ -23,7 +23,7 @@ done
 there 'echo end >/etc/fifo'
 until_true 20 "the last line" there 'grep -q end /run/received'
 same "$(there 'cat /run/received')" end "what the FIFO has received"
-same "${states[*]}" 'rolled-back rolled-back' "these restores"
+same "${states[*]}" 'rolled-back rolled-back rolled-back' "these restores"
 on "$host" install /dev/stdin /usr/sbin/mount <<-'END'
 	#!/bin/sh
 	case $* in *nosymfollow*) exit ;; esac
