@@ -37,7 +37,8 @@ limits:
 
 *maintenance*
 	The hours in which scheduled changes start, in the bastion's local time, like [sun 02:00-05:00].
-	The default is [02:00-05:00]. See THE QUEUE in *opsdeck-proposal*(5).
+	The default is [02:00-05:00]. In the last ten minutes of a window, a review offers the next one.
+	See THE QUEUE in *opsdeck-proposal*(5).
 
 *freeze*, *freeze_reason*
 	While *freeze* is true, no change can be approved. *opsdeck freeze* does the
