@@ -217,4 +217,5 @@ wait "$approval" || true
 same "$(versions linux-image-lab)" 10 "the kernel after a failure"
 holds "$(cat "$tmp/said")" 'may have booted with these packages' "the reason"
 holds "$summary" 'rolled back only by your decision after the reboot' "the review of the set"
+holds "$summary" 'the reboot: NO WAY BACK' "what cannot be undone"
 say "done"

@@ -115,6 +115,8 @@ static void add_key(
 		value += strlen(subject) + strlen(": ");
 	if (str_starts(value, REVIEW_BY_DECISION))
 		text = xasprintf("a failure is rolled back %s", value);
+	else if (str_eq(subject, "if-needed"))
+		text = xasprintf("the reboot: %s", value);
 	else
 		text = xstrndup(
 			value, strlen(value) - (str_ends(value, place) ? strlen(place) : 0));
