@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "config/estate.h"
 #include "config/gate/install.h"
+#include "io/git/repo.h"
 #include "io/ssh/ssh.h"
 #include "server/change/apply/request.h"
 #include "server/repo/incoming.h"
@@ -55,7 +56,8 @@ static void set_result(struct doc *test, const char *state, const char *text, co
 	doc_set_str(test, "fix", fix);
 }
 
-static void test_repo(struct doc *test, struct server_core *core)
+/* `clone_tip` is the last commit in the operator's clone, or NULL. */
+static void test_repo(struct doc *test, struct server_core *core, const char *clone_tip)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	struct err e;
@@ -70,6 +72,11 @@ static void test_repo(struct doc *test, struct server_core *core)
 	else if (s->incoming || core->unconfirmed)
 		set_result(test, "note",
 			"commits are not in force yet: run `opsdeck proposal review commits`",
+			NULL);
+	else if (clone_tip && !repo_has_commit(core->repo, clone_tip))
+		set_result(test, "note",
+			"your clone has commits that are not in force: `opsdeck proposal review "
+			"commits` says how to push them",
 			NULL);
 	else if (s->edits)
 		set_result(test, "note", "edits are not in force: commit and accept them", NULL);
@@ -314,7 +321,7 @@ int handle_doctor(struct req *r, struct err *e)
 		d->end_host = fleet->host_count;
 	}
 	core_borrow(r->core);
-	test_repo(add_test(d->tests, "ops repo"), r->core);
+	test_repo(add_test(d->tests, "ops repo"), r->core, doc_get_str(r->args, "commit", NULL));
 	if (r->core->on_demand)
 		start_hosts(d);
 	else

@@ -52,6 +52,14 @@ refused 0 enrol deck max host enrol --all --yes
 refused 0 "a sound estate" deck max doctor -v
 holds "$said" 'web1 \(apply\): opsdeck-apply@.* logged in' "-v"
 
+say "a commit that was not pushed is not in force"
+as max sh -c 'echo "# a remark" >>fleet.yml; git commit -qm "add a remark" fleet.yml'
+holds "$(deck max doctor web1)" 'your clone has commits' "the diagnosis"
+as max sh -c "$(deck max proposal review commits </dev/null | grep 'git push')" 2>/dev/null
+holds "$(deck max doctor web1)" 'not in force yet' "the diagnosis after the push"
+deck max proposal approve commits --review-hash "$(deck max proposal review commits --json | json "d['review_hash']")" >/dev/null
+holds "$(deck max doctor web1)" 'the last commit is in force' "the diagnosis after the approval"
+
 say "each fault of a host hides those that come later on the way"
 on web1 sed -i "/:1 sums'/d" $lib/opsdeck-gate
 finds 'host web1 .* gate is out of date'

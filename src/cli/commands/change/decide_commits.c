@@ -21,6 +21,15 @@ int commits_approve(struct cmd *c, const char *review_hash, struct err *e)
 	return cmd_request(c, REQUEST_ACCEPT, args, print_accepted, e);
 }
 
+static void print_no_commits(const struct cmd *c, const char *branch)
+{
+	out_printf("there are no new commits\n");
+	if (c->paths.system)
+		out_printf("If you have committed in your clone, run this, and review again:\n"
+			   "  git pull --rebase bastion %s && git push bastion %s\n",
+			branch, branch);
+}
+
 int commits_review(struct cmd *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *in = NULL;
@@ -40,7 +49,7 @@ int commits_review(struct cmd *c, struct err *e)
 	for (size_t i = 0; i < doc_len(edits); i++)
 		out_printf("edited, not in force: %s\n", doc_str(doc_at(edits, i)));
 	if (!doc_get_bool(in, "waits", false))
-		out_printf("there are no new commits\n");
+		print_no_commits(c, doc_get_str(in, "branch", "main"));
 	else if (!console_is_terminal())
 		out_printf(
 			"to approve them: `opsdeck proposal approve commits --review-hash HASH`\n");

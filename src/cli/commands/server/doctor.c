@@ -11,6 +11,7 @@
 #include "cli/common/common.h"
 #include "cli/console/out.h"
 #include "client/client.h"
+#include "io/git/repo.h"
 
 #define SERVER_WAIT_S 45 /* timeout in seconds; allows for the server's startup */
 
@@ -95,6 +96,21 @@ static void test_server(struct diagnosis *d)
 	alarm(0);
 }
 
+/* Add the last commit of the operator's clone, if there is one. The server may not have it yet. */
+static void add_clone_tip(struct doc *args, const struct paths *paths)
+{
+	CLEANUP_FREE char *worktree = paths_worktree(paths);
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
+	struct repo *repo;
+	struct err ignored;
+
+	if (!paths->system || !worktree || repo_open(&repo, worktree, &ignored))
+		return;
+	if (!repo_head(repo, &head, &ignored) && *head.tip)
+		doc_set_str(args, "commit", head.tip);
+	repo_close(repo);
+}
+
 static int test_repo_and_hosts(struct diagnosis *d, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *answer = NULL;
@@ -102,6 +118,7 @@ static int test_repo_and_hosts(struct diagnosis *d, struct err *e)
 	const struct doc *tests;
 
 	doc_set_str(args, "host", cmd_host(d->cmd));
+	add_clone_tip(args, &d->cmd->paths);
 	if (client_call(d->client, REQUEST_DOCTOR, args, NULL, NULL, &answer, e))
 		return -1;
 	tests = doc_get(answer, "tests");
