@@ -501,7 +501,9 @@ int set_review(struct cmd *c, struct err *e)
 		refresh_lists_first(&s, e))
 		return -1;
 	if (!s.ids.n) {
-		out_printf("no routine updates are waiting\n");
+		out_printf("no routine updates are waiting\n"
+			   "`opsdeck sweep` looks for new ones now, instead of within the hour.\n"
+			   "`opsdeck get updates` shows those that are held back.\n");
 		return 0;
 	}
 	if (!show_set(&s))
