@@ -146,8 +146,9 @@ allow_redirects_to(@services);
 probe_all(grep { is_probed_here($_) } @services);
 
 for my $service (@services) {
-	my $is_new = $reference->{$service->{name}}{normal} =~ /^(|open|unused)$/;
-	if ($service->{guess} && $is_new && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
+	my $normal = $reference->{$service->{name}}{normal};
+	my $never_worked = $normal =~ /^(|open|unused)$/ || ($normal eq '400' && $service->{text} eq $NEEDS_TLS);
+	if ($service->{guess} && $never_worked && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
 		@$service{'url', 'result', 'text', 'flaws'} = (undef, 'answered', 'listens', 'not-http');
 	}
 	$service->{bans} = 1 if $bans;

@@ -13,6 +13,7 @@ my $SERVICES_MAX = 150;
 my $BODY_MAX = 262144;
 my $REDIRECTS_MAX = 6;
 my $OWN_NAMES_MAX = 3;
+my $NEEDS_TLS = 'the port needs TLS';
 
 # The time that the current probe has waited for answers. Each probe has a process of its own.
 my $waited = 0;
@@ -215,6 +216,8 @@ sub probe_http {
 		$answer = http_follow($service, $url);
 	}
 	my $status = $answer->{status};
+	# Such an answer says nothing about the application behind the port.
+	die "$NEEDS_TLS\n" if $service->{guess} && $url->{scheme} eq 'http' && $status == 400 && $answer->{body} =~ /\b(HTTPS|TLS|SSL)\b/;
 	die "HTTP $status\n" if $status >= ($service->{declared} ? 400 : 500) && $status != 401;
 	die "HTTP $status, but without the expected text\n" if index($answer->{body}, $service->{contains}) < 0;
 	return ("HTTP $status", (grep { $_ >= 400 && $_ != 401 && $_ != 429 } $status), @{$answer->{flaws}},

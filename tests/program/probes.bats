@@ -109,6 +109,13 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl http://localhost:7000/ready </dev/null)" skipped
 }
 
+@test "a port that only asks for TLS does not count as probed" {
+	listens node 8920
+	has "$(perl host.pl </dev/null)" not-http
+	has "$(echo 'node:8920 400 network' | perl host.pl)" not-http
+	has "$(echo 'node:8920 ok network' | perl host.pl)" 'needs TLS'
+}
+
 @test "hostile answers are bounded" {
 	from_bastion http://a.example/{huge,stream,loop} redis://localhost:6379/ >answers
 	grep -q 'huge.*without an HTTP answer' answers || fail "a huge answer was read on"
