@@ -86,6 +86,7 @@ facts: |
       | if $before.up != null and ($before.status == .status or ($before.up > $start - $unit - 30
           and $before.up < $start + (if $unit >= 3600 then 1830 else 30 end)))
         then $before.up else $start end end;
+  def seconds_up: .status // "" | if startswith("Up ") and contains("second") then words[1] | num // 0 else null end;
   # The share of one CPU since the last run. A restart sets the counter back.
   def cpu_since($before; $seconds):
     if .cpu_time == null or $before.cpu_time == null or .cpu_time < $before.cpu_time then null
@@ -141,10 +142,11 @@ facts: |
        | .restarts = (.restarts // $details.RestartCount)
        | .new_restarts = (.restarts // 0) - ($before.restarts // .restarts // 0)
        # When it started, if that was less than a minute ago, and how many looks in a row found it newly started.
-       | .began = (if .status | startswith("Up ") and contains("second")
-                   then $now - (.status | words[1] | num // 0) else null end)
+       | .began = (if seconds_up then $now - seconds_up else null end)
+       # A busy host answers late, so the same start can seem later than it did before.
+       | (if .began and seconds_up > ($before | seconds_up) then 30 else 5 end) as $tolerance
        | .young = (if .began == null or $before == null then 0
-                   elif .began > ($before.began // 0) + 5 then $before.young + 1 else $before.young end)
+                   elif .began > ($before.began // 0) + $tolerance then $before.young + 1 else $before.young end)
        | .image |= short_image
        | .project //= ($details.Config.Labels | project)
        | if .state == "running" then
