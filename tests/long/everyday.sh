@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The everyday changes of a home lab, on hosts that were only enrolled, with stand-in applications. Each is one proposal
 # by the agent and one approval, is committed, and leaves no drift. It is then reverted and made again, unless its
-# review has said that it cannot be. qm is a stand-in too.
+# review has said that it cannot be. qm and pvesh are stand-ins too.
 # shellcheck source=tests/lab/common.sh
 . "$(dirname -- "$0")/../lab/common.sh" "$@"
 # shellcheck source=tests/lab/registry.sh
@@ -74,18 +74,26 @@ make_hypervisor()
 	put node2 /usr/local/sbin/qm 0755 <<-'END'
 		#!/bin/sh -e
 		conf=/etc/pve/qemu-server/$2.conf run=/run/guest-$2
+		settings() { sed '/^\[/,$d' $conf | grep :; }
 		case $1:${3-} in
 		status:) [ -e $run ] && echo 'status: running' || echo 'status: stopped' ;;
 		status:--verbose) [ ! -e $run ] || grep ^pid $run ;;
-		config:) grep : $conf ;;
-		config:--current) grep -v ^pid $run || grep : $conf ;;
+		config:) settings ;;
+		config:--current) grep -v ^pid $run || settings ;;
 		set:--delete) sed -i "/^$4:/d" $conf ;;
-		set:*) while [ $# -gt 2 ]; do sed -i "/^${3#--}:/d" $conf; echo "${3#--}: $4" >>$conf; shift 2; done ;;
-		start: | reboot:--timeout) { grep : $conf; echo "pid: $$"; } >$run ;;
+		set:*) while [ $# -gt 2 ]; do sed -i "/^${3#--}:/d" $conf; sed -i "1i ${3#--}: $4" $conf; shift 2; done ;;
+		start: | reboot:--timeout) { settings; echo "pid: $$"; } >$run ;;
 		shutdown:--timeout) rm $run ;;
-		snapshot:?*) echo "[$3]" >>$conf ;;
+		snapshot:?*) printf '\n[%s]\n#%s\nsnaptime: %s\n' "$3" "$5" "$(date +%s)" >>$conf ;;
 		migrate:?*) mv $conf /etc/pve/nodes/$3/qemu-server ;;
 		*) exit 255 ;;
+		esac
+	END
+	put node2 /usr/local/sbin/pvesh 0755 <<-'END'
+		#!/bin/sh
+		case $2 in
+		*/feature) echo '{"hasFeature":1}' ;;
+		*) echo '[]' ;;
 		esac
 	END
 	on node2 sh -ec 'mkdir -p /etc/pve/nodes/node1/qemu-server /etc/pve/nodes/node2/qemu-server; cd /etc/pve
