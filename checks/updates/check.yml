@@ -121,6 +121,12 @@ facts: |
     def differs($count): [.from, .to | split(":")[-1] | [splits("[^0-9]+")][:$count]] | .[0] != .[1];
     if .what | IN("postgresql", "redis-server", "influxdb", "elasticsearch") then differs(1)
     else (.what | IN("mariadb-server", "mysql-server", "mysql-community-server", "mongodb-org-server")) and differs(2) end;
+  # True if the first two numbers of the upstream version change. steps/package.sh has the same rule.
+  # A regular expression would be too slow for hundreds of packages.
+  def changes_series:
+    def series: split(":")[-1] | reduce ("-", "+", "~") as $mark (.; split($mark)[0] // "")
+      | explode | map(if . >= 48 and . <= 57 then . else 32 end) | implode | words[:2];
+    [.from, .to | strings | select(. != "") | series] | length == 2 and .[0] != .[1];
   def new_version: "\(.what)=\(.to)";
   def is_skipped: new_version | one_of($params.updates_skip);
   def notes_link($homepage):
@@ -151,7 +157,7 @@ facts: |
     | [by_package[] | $about[.what | split(":")[0] // ""] as $package
        | .source = ($package.source // .what)
        | .notes = (notes_link($package.homepage) // null)
-       | .class = (if .origin | contains("ecurity") then "security" else "patch" end)
+       | .class = (if .origin | contains("ecurity") then "security" elif changes_series then "minor" else "patch" end)
        | if $package.held then .why_not = "on hold" else . end]
     | leave_out(is_database_major; .class = "major" | .why_not = "a major version of a database: upgrade it by hand")
     | leave_out(is_skipped; .why_not = "skipped")
