@@ -319,6 +319,11 @@ refuse_barred() {
 	done
 }
 
+# is_job UNIT: true if starting it again would repeat a task, such as a backup, or is not allowed.
+is_job() {
+	systemctl show -- "$1" | grep -Eq '^(Type=oneshot|Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer)'
+}
+
 # remedy UNIT: print how an offer gets a service off its old files: by a restart, by a reboot if a restart
 # would end sessions, guests, the network or a vote, or not at all.
 remedy() {
@@ -335,8 +340,7 @@ remedy() {
 		if names_access "$1"; then
 			how=reboot
 		# A job must not run twice, and a container has files of its own under the same names.
-		elif systemctl show -- "$1" | grep -Eq -e '^(Type=oneshot|Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer)' \
-			-e '^Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
+		elif is_job "$1" || systemctl show -- "$1" | grep -Eq '^Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
 			how=none
 		fi
 		;;
@@ -629,9 +633,11 @@ do_show() {
 	lost=$(lost_versions)
 	# shellcheck disable=SC2086 # a list of words
 	list 'warn NO ROLLBACK: the package lists do not have' $lost
-	if [ -z "$lost" ] && [ -n "$(old migrates)" ]; then
+	if [ -n "$lost" ]; then
+		echo lost
+	elif [ -n "$(old migrates)" ]; then
 		echo "rollback only by your decision, since data may be converted by: $(old migrates | xargs)"
-	elif [ -z "$lost" ]; then
+	else
 		echo "rollback the old versions are installed, and new packages removed"
 		echo undoable
 	fi
@@ -765,7 +771,7 @@ do_undo() {
 	fi
 	old simulation | while read -r name from _; do
 		if [ "$from" != - ] && [ "$(installed "$name")" != "$from" ] && ! is_offered "$name" "$from"; then
-			refuse "the archive no longer has $name $from"
+			refuse "the archive no longer has $name $from, so apt needs another source for it"
 		fi
 	done
 	# A rollback may touch only the packages that were reviewed.
@@ -791,11 +797,11 @@ do_undo() {
 }
 
 # The services that had to wait for a reboot have got the new files too. Those that have failed can
-# be started without harm. The others need another reboot.
+# be started without harm, unless they are jobs. The others need another reboot.
 settle_after_boot() {
 	local unit
 	sed -n 's/^reboot //p' "$dir/remedies" | while read -r unit; do
-		if systemctl -q is-failed -- "$unit"; then
+		if systemctl -q is-failed -- "$unit" && ! is_job "$unit"; then
 			echo "$unit" >>"$dir/restarted"
 		else
 			touch /run/reboot-required

@@ -67,6 +67,8 @@ on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-web
 release lab-web 9
 add_file 644 usr/lib/lab-broken </dev/null
 release linux-image-lab 10
+printf '%s\n' '#!/bin/sh' 'systemctl kill -s KILL site' | add_file 755 DEBIAN/postinst
+release lab-db 11
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
@@ -188,6 +190,7 @@ on web1 systemctl -q is-active lxcfs || fail "the service does not run after the
 say "a service that may have converted its data is downgraded only by an operator"
 list_only '[12368]'
 next_offer
+holds "$(deck max get updates)" 'lab-db +1 +8 .*minor' "the class"
 holds "$(deck max proposal review updates </dev/null)" 'rolled back only by your decision' "the review of the set"
 ends_as held "a failure in another series"
 same "$(versions lab-db)" 8 "the version"
@@ -198,6 +201,14 @@ say "a pending reboot does not keep an update from being rolled back"
 on web1 sh -ec 'rm /etc/crypttab; systemctl stop job
 	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/etc/systemd/system/lxcfs.service
 	systemctl -q add-wants multi-user.target site barred lxcfs'
+on web1 sh -ec 'cat >/etc/systemd/system/lxc-backup.service; cd /etc/systemd/system
+	printf "[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n" >lxc-backup.timer
+	systemctl -q add-wants timers.target lxc-backup.timer; systemctl start lxc-backup.timer lxc-backup' <<-'END'
+	[Service]
+	Type=exec
+	ExecStartPre=sh -c 'echo >>/run/backups; test ! -e /usr/lib/lab-broken'
+	ExecStart=/usr/sbin/lab-web infinity
+END
 list_only '[12369]'
 next_offer
 lacks "$view" 'only by your decision' "the review"
@@ -205,6 +216,8 @@ start_approval web1
 boot web1
 ends rolled-back lxcfs
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the reboot and the rollback"
+same "$(on web1 grep -c '' /run/backups)" 1 "the runs of a job since the boot"
+on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed; find /etc/systemd -name "lxc-backup.*" -delete'
 
 say "a kernel that the host has booted with stays"
 list_only '[1236] index-10'
@@ -218,4 +231,12 @@ same "$(versions linux-image-lab)" 10 "the kernel after a failure"
 holds "$(cat "$tmp/said")" 'may have booted with these packages' "the reason"
 holds "$summary" 'rolled back only by your decision after the reboot' "the review of the set"
 holds "$summary" 'the reboot: NO WAY BACK' "what cannot be undone"
+
+say "the alarm says if the old version is gone"
+deck max proposal approve "$id" --keep -m 'The kernel stays.' >/dev/null
+on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start lxcfs'
+list_only 11
+next_offer
+ends_as held "a failure without the old version"
+holds "$said" 'no longer has the old versions' "the reason"
 say "done"

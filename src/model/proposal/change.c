@@ -11,6 +11,7 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, revertible, BOOL)},
 	{FIELD(target, revert, STR)},
 	{FIELD(target, undoable, BOOL)},
+	{FIELD(target, lost, BOOL)},
 	{FIELD(target, access, BOOL)},
 	{FIELD(target, fill, STR)},
 	{FIELD(target, changed, STR)},

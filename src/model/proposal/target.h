@@ -15,6 +15,7 @@ struct target {
 	bool revertible; /* true if the step can be reverted after the change is committed */
 	char *revert;	 /* the step that reverts this step; NULL for files, or if not needed */
 	bool undoable;	 /* true if old packages may come back without an operator */
+	bool lost;	 /* true if the archive no longer has the old packages */
 	bool access;	 /* true if the step can lock people out of the host */
 	char *fill;	 /* offsets at which the host puts secrets back into the file; or NULL */
 	char *text;	 /* salted hash of the file's old text, as reviewed; or NULL */

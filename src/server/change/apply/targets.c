@@ -140,6 +140,7 @@ static void take_show(struct preview *l, struct target *t, const struct buf *tex
 	strs_split(&lines, t->show, '\n');
 	t->access = strs_has(&lines, "access");
 	t->undoable = strs_has(&lines, "undoable");
+	t->lost = strs_has(&lines, "lost");
 	l->is_public = strs_has(&lines, "public");
 	for (size_t i = 0; i < lines.n; i++) {
 		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");

@@ -187,6 +187,8 @@ static const char *reason_to_hold(const struct change_run *run)
 	const struct target *targets = run->wave.targets;
 
 	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
+		if (targets[i].lost)
+			return ", since the archive no longer has the old versions";
 		if (target_has(&targets[i], "migrates"))
 			return ", since the new version may have converted data";
 		if (targets[i].undoable && step_stays_after_reboot(&run->wave.plan, targets, i))
@@ -567,7 +569,7 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 		err_set(&e, ERR_FAIL, "%s; %s approve it with --keep", why,
 			end == APPLY_FAILED && run->wave.plan.rollback_count
 				? "no rollback step runs twice: finish by hand, then"
-				: "try again, or");
+				: "fix that and try again, or repair the host yourself and");
 		run_abort(run, &e);
 	} else if (run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		compare_services(run, regressions_find, end_resolved);

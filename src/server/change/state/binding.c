@@ -32,6 +32,7 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 			.removed = xstrdup(targets[i].removed),
 			.text = xstrdup(targets[i].text),
 			.undoable = targets[i].undoable,
+			.lost = targets[i].lost,
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,
 			.revert = xstrdup(targets[i].revert)};
