@@ -166,12 +166,12 @@ facts: |
   # A number that changes with the versions.
   def checksum: reduce (map("\(.what) \(.from) \(.to)") | join(" ") | explode[]) as $code
     (0; . * 257 + $code | . - (. / 999999937 | floor) * 999999937) | tostring;
+  def worst_class: map(.class) as $classes | first(("security", "major", "minor" | select(IN($classes[]))), "patch");
   # Facts have a limited size, so the end of a long list becomes one entry.
   def shortened($count): sort_by(.class != "security", .to != "removed", .what)
-    | if length > $count + 1 then .[:$count] + [{what: "\(length - $count) more packages", to: "set \(checksum)", class: .[$count].class}]
+    | if length > $count + 1 then .[:$count] + [{what: "\(length - $count) more packages", to: "set \(checksum)", class: (.[$count:] | worst_class)}]
       else . end
     | map({what, from, to, class, notes});
-  def worst_class: if any(.[]; .class == "security") then "security" else .[0].class end;
   def upgrade_title: length as $count | shortened(1)[0]
     | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
       + if $count > 1 then " and \($count - 1 | count_text("more package"; "more packages"))" else "" end;
