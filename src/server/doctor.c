@@ -73,15 +73,15 @@ static void test_repo(struct doc *test, struct server_core *core, const char *cl
 		set_result(test, "note",
 			"commits are not in force yet: run `opsdeck proposal review commits`",
 			NULL);
+	else if (s->edits)
+		set_result(test, "note", "edits are not in force: commit and accept them", NULL);
+	else if (s->remote_error)
+		set_result(test, "note", s->remote_error, NULL);
 	else if (clone_tip && !repo_has_commit(core->repo, clone_tip))
 		set_result(test, "note",
 			"your clone has commits that are not in force: `opsdeck proposal review "
 			"commits` says how to push them",
 			NULL);
-	else if (s->edits)
-		set_result(test, "note", "edits are not in force: commit and accept them", NULL);
-	else if (s->remote_error)
-		set_result(test, "note", s->remote_error, NULL);
 	else
 		set_result(test, "ok", "the last commit is in force", NULL);
 }
