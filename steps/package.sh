@@ -319,9 +319,18 @@ refuse_barred() {
 	done
 }
 
+# has_property UNIT PATTERN
+has_property() {
+	systemctl show -- "$1" | grep -Eq "^($2)"
+}
+
 # is_job UNIT: true if starting it again would repeat a task, such as a backup, or is not allowed.
+# A oneshot unit that remains active sets something up instead, as lxc-net does.
 is_job() {
-	systemctl show -- "$1" | grep -Eq '^(Type=oneshot|Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer)'
+	if has_property "$1" Type=oneshot && has_property "$1" RemainAfterExit=no; then
+		return 0
+	fi
+	has_property "$1" 'Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer'
 }
 
 # remedy UNIT: print how an offer gets a service off its old files: by a restart, by a reboot if a restart
@@ -340,7 +349,7 @@ remedy() {
 		if names_access "$1"; then
 			how=reboot
 		# A job must not run twice, and a container has files of its own under the same names.
-		elif is_job "$1" || systemctl show -- "$1" | grep -Eq '^Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
+		elif is_job "$1" || has_property "$1" 'Type=oneshot|Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
 			how=none
 		fi
 		;;

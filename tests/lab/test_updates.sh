@@ -209,6 +209,12 @@ on web1 sh -ec 'cat >/etc/systemd/system/lxc-backup.service; cd /etc/systemd/sys
 	ExecStartPre=sh -c 'echo >>/run/backups; test ! -e /usr/lib/lab-broken'
 	ExecStart=/usr/sbin/lab-web infinity
 END
+on web1 sh -ec 'cat >/etc/systemd/system/lxc-net.service; systemctl -q add-wants multi-user.target lxc-net; systemctl start lxc-net' <<-'END'
+	[Service]
+	Type=oneshot
+	RemainAfterExit=yes
+	ExecStart=sh -ec 'test ! -e /usr/lib/lab-broken; setsid -f /usr/sbin/lab-web infinity'
+END
 list_only '[12369]'
 next_offer
 lacks "$view" 'only by your decision' "the review"
@@ -216,6 +222,7 @@ start_approval web1
 boot web1
 ends rolled-back lxcfs
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the reboot and the rollback"
+on web1 systemctl -q is-active lxc-net || fail "a oneshot unit with a daemon is not started again"
 same "$(on web1 grep -c '' /run/backups)" 1 "the runs of a job since the boot"
 on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed; find /etc/systemd -name "lxc-backup.*" -delete'
 
@@ -234,7 +241,7 @@ holds "$summary" 'the reboot: NO WAY BACK' "what cannot be undone"
 
 say "the alarm says if the old version is gone"
 deck max proposal approve "$id" --keep -m 'The kernel stays.' >/dev/null
-on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start lxcfs'
+on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start lxcfs lxc-net'
 list_only 11
 next_offer
 ends_as held "a failure without the old version"
