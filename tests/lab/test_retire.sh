@@ -14,6 +14,7 @@ retire_on_terminal() # ANSWER STATUS
 {
 	screen_open "$1" max '--version; sudo opsdeck setup --retire; echo ended with $?; read -r _'
 	answer 'Type abandon' "$1"
+	[ "$1" != yes ] || answer 'in full' yes
 	screen_wait '^ended with' 60
 	holds "$(screen_print)" "^ended with $2" "the answer $1"
 	screen_close
