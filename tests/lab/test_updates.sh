@@ -220,11 +220,14 @@ next_offer
 lacks "$view" 'only by your decision' "the review"
 start_approval web1
 boot web1
-ends rolled-back lxcfs
+wait "$approval" || true
+same "$(versions lab-web)" 2 "the version after the reboot and the rollback"
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the reboot and the rollback"
 on web1 systemctl -q is-active lxc-net || fail "a oneshot unit with a daemon is not started again"
 same "$(on web1 grep -c '' /run/backups)" 1 "the runs of a job since the boot"
+holds "$(cat "$tmp/said")" 'STILL DOWN on web1, lxc-backup' "the job is left to the operator"
 on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed; find /etc/systemd -name "lxc-backup.*" -delete'
+deck max proposal approve "$id" --keep -m 'The job is gone.' >/dev/null
 
 say "a kernel that the host has booted with stays"
 list_only '[1236] index-10'
