@@ -2,17 +2,20 @@
 # What a hostile user of the server's machine runs, for `perl -e`. Those that go on until they are killed write "yes"
 # to the file WORK once they are at work.
 
-# SOCKET WORK: large requests that are refused, from eight processes with ten under way each.
+# SOCKET WORK: large requests that are refused, from eight processes with ten under way each. The first
+# begins alone, because the others could use up all the time that the server gives to their user.
 flood_requests='use IO::Socket::UNIX;
 	my ($socket, $work, $first) = (@ARGV, $$);
 	my $line = "{\"id\":1,\"request\":\"approve\",\"args\":{\"id\":\"" . ("x" x 90000) . "\"}}\n";
-	for (1 .. 7) { last unless fork }
 	my $s = IO::Socket::UNIX->new($socket) or die "connect: $!";
 	for my $n (1 .. 1e9) {
 		print $s $line x 10;
 		$s->flush;
 		for (1 .. 10) { <$s> =~ /refused/ or exit }
-		next unless $n == 5 and $$ == $first;
+		next unless $n == 5;
+		for (1 .. 7) { last unless fork }
+		$s = IO::Socket::UNIX->new($socket) or die "connect: $!";
+		next unless $$ == $first;
 		open my $f, ">", $work;
 		print $f "yes\n";
 	}'
