@@ -34,6 +34,9 @@ sub read_file {
 
 sub program_of { read_file("/proc/$_[0]/comm") =~ s/\n\z//r =~ s/[^\w.-]/_/agr }
 
+# A script has its own name, but its command line begins with the interpreter.
+sub interpreter_of { read_file("/proc/$_[0]/cmdline", 4096) =~ m{\A(?:[^\0 ]*/)?((?:python|perl|ruby|php|node)[\w.]*)\0} }
+
 # The programs of a process and of its descendants.
 sub programs_below {
 	my ($pid, $depth) = @_;
@@ -140,10 +143,11 @@ sub find_sockets {
 
 sub choose_protocol {
 	my ($socket) = @_;
+	my @names = (split(' ', $socket->{program}), $socket->{pid} ? interpreter_of($socket->{pid}) : ());
 	for (@PROTOCOLS) {
 		my ($programs, $ports, $protocol, $guess) = @$_;
 		next unless $socket->{inner_port} =~ /^($ports)$/ && ($socket->{net} eq 'tcp' || $protocol eq 'dns');
-		next unless grep { /^($programs)$/ } split ' ', $socket->{program};
+		next unless grep { /^($programs)$/ } @names;
 		@$socket{'url', 'guess'} = ("$protocol://localhost:$socket->{port}/", $guess);
 		return;
 	}

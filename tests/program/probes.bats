@@ -10,6 +10,7 @@ setup()
 	touch connections requests listeners
 	mkfifo port
 	"$src/tests/tools/hostile_server.py" requests >port 3>&- &
+	server=$!
 	read -r SERVER_PORT <port
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners
 
@@ -107,6 +108,15 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	is "$(perl host.pl </dev/null | grep -o 'port [0-9]* of [a-z]*')" "port 7000 of mystery"
 	connected_only_to 127.0.0.1:8400
 	lacks "$(perl host.pl http://localhost:7000/ready </dev/null)" skipped
+}
+
+@test "a script is known by its interpreter" {
+	listens wiki 8081
+	sed -i "s/9999999/$server/" listeners
+	# Whoever runs this test may be in a login session, whose sockets are ignored.
+	sed -i 's|/proc/.pid/cgroup|/nonexistent|' host.pl
+	perl host.pl </dev/null
+	connected_only_to 127.0.0.1:8081
 }
 
 @test "a port that only asks for TLS does not count as probed" {
