@@ -59,6 +59,26 @@ fail_on_a()
 	refused 1 "rolled back" approve_reviewed "$id" a
 }
 
+@test "the review names an updated service that no probe asks" {
+	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
+	mkdir -p checks/services refs/a
+	sed '/^commands:/,/^logs:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" >checks/services/check.yml
+	cat >>checks/services/check.yml <<-END
+		commands:
+		  listeners: {argv: [/usr/bin/echo, /run/opsdeck-listeners], read: lines}
+		  host: {argv: [/usr/bin/cat, $tmp/results], read: json-lines}
+	END
+	printf '{"skipped": "port %s of %s", "text": "unknown"}\n' 7000 wiki 7001 bystander >"$tmp/results"
+	echo '{"name": "photos:8920", "result": "answered", "text": "listens", "flaws": "not-http"}' >>"$tmp/results"
+	echo 'photos:8920 not-http loopback' >refs/a/services
+	git add -A && git commit -qm "watch the services"
+	publish a photos wiki
+	review_offer a
+	has "$view" "errors of photos, wiki;"
+	lacks "$view" bystander
+	has "$("$opsdeck" proposal review updates </dev/null | tr -s ' \n' ' ')" "NO PROBE will notice"
+}
+
 @test "an update that was reported as missing stays so until it is installed" {
 	publish a lib
 	echo Unenrolled >>"$tmp/a/apt"

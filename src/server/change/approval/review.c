@@ -24,6 +24,7 @@
 #include "config/proposal/review.h"
 #include "config/references.h"
 #include "io/git/repo.h"
+#include "store/read.h"
 
 /* ---- the review ---- */
 
@@ -108,6 +109,46 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
+/*
+ * Warn of the possible web applications that an update could break unnoticed. The check services
+ * suggests a probe for each, as "port N of OWNER" or "OWNER:N". A package step concerns only the
+ * owners that its preview names.
+ */
+static void warn_of_unprobed(struct review *risks, struct server_core *core, const struct step *s,
+	const struct target *t)
+{
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP(strs_finish) struct strs owners = {0};
+	CLEANUP_FREE char *names = NULL;
+	bool is_package = step_is(s, TYPE_PACKAGE);
+	struct err ignored;
+
+	if (!is_package && !(step_is(s, TYPE_COMPOSE) &&
+				   (str_eq(s->verb, "update") || str_eq(s->verb, "patch"))))
+		return;
+	if (!t->show || reader_finding(core->reader, s->host, SERVICES_CHECK, &f, &ignored))
+		return;
+	for (size_t i = 0; i < f.item_count; i++) {
+		const char *name = f.items[i].name;
+		CLEANUP_FREE char *owner = NULL;
+
+		if (str_starts(name, "port "))
+			owner = xstrdup(strrchr(name, ' ') + 1);
+		else if (f.items[i].text && str_starts(f.items[i].text, "not probed, since"))
+			owner = xstrndup(name, strcspn(name, ":"));
+		if (owner && (!is_package || strstr(t->show, owner)))
+			strs_add_once(&owners, owner);
+	}
+	if (!owners.n)
+		return;
+	names = strs_join(&owners, ", ");
+	review_add_risk(risks, FINDING_WARN,
+		"%s: NO PROBE will notice errors of %.100s; `opsdeck get services` says how to add "
+		"one",
+		s->host, names);
+	review_last(risks)->live = true;
+}
+
 /* Build a proposal's review, review hash and verdict, and the state that an approval depends on. */
 static int make_review(
 	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
@@ -136,6 +177,8 @@ static int make_review(
 	if (!(snap = core_snapshot(core, e)))
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
+	for (size_t i = 0; i < c->p.step_count; i++)
+		warn_of_unprobed(&risks, core, &c->p.steps[i], &targets[i]);
 	if (failure)
 		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
