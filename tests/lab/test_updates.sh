@@ -163,6 +163,7 @@ review "$id"
 ends_as committed "the skip" repo
 next_offer
 ends_as committed "the rest"
+holds "$(deck max proposal revert "$id" 2>&1 || true)" 'apt-get install NAME=VERSION' "the way back"
 same "$(versions lab-late lab-web)" '4 2' "the versions"
 
 say "a removal is destructive, and outside the boundary"

@@ -494,6 +494,13 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 	note_later_changes(u);
 	if ((u->c.p.id && add_host_steps(u, e)) || add_references(u, e))
 		return -1;
+	if (!doc_len(u->steps) && u->c.p.step_count && step_is(u->c.p.steps, TYPE_PACKAGE) &&
+		str_ends(u->c.p.steps->verb, "upgrade"))
+		return err_set(e, ERR_INPUT,
+			"an upgrade may have converted data; to go back anyway, run `sudo apt-get "
+			"install NAME=VERSION` on the host, with an old version from `opsdeck "
+			"proposal show %s`",
+			u->c.p.id);
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
 			"none of the change's steps can be reverted automatically: propose the "
