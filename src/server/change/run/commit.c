@@ -90,7 +90,7 @@ static char *explain_unverified(const struct change *c)
 	if (unverified && unverified < c->p.hosts.n)
 		return xasprintf(
 			"applied, not verified on %zu of %zu hosts", unverified, c->p.hosts.n);
-	return unverified ? xstrdup("applied, not verified") : NULL;
+	return unverified ? xstrdup("applied, not verified by any probe") : NULL;
 }
 
 /* Describe the change's outcome for the commit. The text must not claim a full verification if
