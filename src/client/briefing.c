@@ -130,7 +130,7 @@ static int by_problem_and_host(const void *a, const void *b)
 	return order ? order : strcmp(x->host, y->host);
 }
 
-/* Describe a finding and the cause of its bad state. `hosts` is the number of affected hosts. */
+/* Describe a finding and what happened when it began. `hosts` is the number of affected hosts. */
 static int write_finding(
 	struct briefing *b, const struct finding *f, size_t hosts, bool resolved, struct err *e)
 {
@@ -153,7 +153,7 @@ static int write_finding(
 		buf_addf(&label, ", %s", finding_silence_text(f));
 	provenance_data(&b->entry, shorten_text(b, f->summary), "%s", label.data);
 	if (n > bad && last[bad].cause && (!resolved || last[bad].at_ms == f->since_ms))
-		provenance_data(&b->entry, shorten_text(b, last[bad].cause), "  cause");
+		provenance_data(&b->entry, shorten_text(b, last[bad].cause), "  around then");
 	transitions_free(last, n);
 	return 0;
 }

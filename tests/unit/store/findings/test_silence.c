@@ -440,7 +440,7 @@ static void the_finding_stands_again_when_its_exception_ends(void **state)
 	pass(p, HOUR);
 	assert_int_equal(shown(p)->state, FINDING_WARN);
 	assert_false(shown(p)->silenced);
-	HAS(briefing(p), "cause | exception ended: accepted");
+	HAS(briefing(p), "around then | exception ended: accepted");
 }
 
 static void errors_are_named_with_their_place(void **state)
