@@ -250,4 +250,8 @@ list_only 11
 next_offer
 ends_as held "a failure without the old version"
 holds "$said" 'no longer has the old versions' "the reason"
+holds "$(deck max proposal review "$id" 2>&1 </dev/null)" 'rollback will fail until' "the review"
+refused 1 "the rollback" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
+holds "$(deck max proposal approve "$id" --keep -m 'It is repaired.')" 'after a failed rollback' "keeping it"
+same "$(versions lab-db)" 11 "the version that was kept"
 say "done"

@@ -57,12 +57,28 @@ int unfinished_close(struct cmd *c, bool roll_back, const char *reason, struct e
 	return cmd_request(c, REQUEST_RESOLVE, args, print_state, e);
 }
 
+static bool has_lost_versions(struct cmd *c)
+{
+	CLEANUP(reader_closep) struct reader *r = NULL;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err ignored;
+
+	if (cmd_reader(c, &r, &ignored) || reader_proposal(r, c->args[0], &row, &ignored))
+		return false;
+	for (size_t i = 0; i < row.binding.target_count; i++)
+		if (row.binding.targets[i].lost)
+			return true;
+	return false;
+}
+
 int unfinished_review(struct cmd *c, struct err *e)
 {
 	CLEANUP_FREE char *choice = NULL, *reason = NULL;
 
 	if (cmd_proposal_show.run(c, e))
 		return -1;
+	if (has_lost_versions(c))
+		out_note("a rollback will fail until apt has a source for the old versions");
 	if (cmd_json(c) || !console_is_terminal()) {
 		out_note("this change did not finish: check the hosts, then approve it with --keep "
 			 "or reject it with --roll-back");

@@ -139,7 +139,7 @@ static void judge_job(struct apply *a, const char *last)
 	else if (undone)
 		fail_job(a, APPLY_FAILED, "the host's job was undone");
 	else if (p->undone)
-		fail_job(a, APPLY_FAILED, "the host's rollback began, but did not finish");
+		fail_job(a, APPLY_FAILED, APPLY_UNDO_FAILED);
 	else
 		fail_job(a, APPLY_FAILED, "the host or its runner stopped in the middle of a step");
 }

@@ -20,6 +20,9 @@ enum apply_end {
 	APPLY_INTERRUPTED, /* it is not known how a job ended: a person must check the host */
 };
 
+/* How the reason for a failure ends if the host has tried in vain to undo the job. */
+#define APPLY_UNDO_FAILED "the host's rollback began, but did not finish"
+
 /* All pointers must stay valid until apply_free. */
 struct apply_spec {
 	struct apply_env env;

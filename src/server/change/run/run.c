@@ -557,7 +557,12 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 	if (end == APPLY_FAILED && run->rollback_to == PROPOSAL_RESOLVED) {
 		CLEANUP_FREE char *reason = run->why;
 
-		run->why = xasprintf("%s (the change itself is NOT KEPT: %s)", reason, why);
+		if (str_ends(why, APPLY_UNDO_FAILED))
+			run->why = xasprintf("%s (after a failed rollback; the record shows "
+					     "whether that undid anything)",
+				reason);
+		else
+			run->why = xasprintf("%s (the change itself is NOT KEPT: %s)", reason, why);
 	} else if (end == APPLY_DONE && run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		apply_note_remains(&run->why, run->apply, run->done, run->outcome);
 	}
