@@ -2,6 +2,7 @@
 
 #include "tests/screens/pty_run.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <pty.h>
 #include <signal.h>
@@ -45,6 +46,7 @@ void run_start(struct run *r, const char *const *argv, int w, int h)
 		perror("openpty");
 		exit(1);
 	}
+	fcntl(r->fd, F_SETFL, O_NONBLOCK);
 	tcgetattr(r->keep, &r->before);
 	/* Typed while the program has lent the terminal, ctrl-s would block its output forever. */
 	r->before.c_cc[VSTOP] = _POSIX_VDISABLE;
@@ -89,10 +91,20 @@ bool await(struct run *r, const char *text)
 	return said(r, text);
 }
 
+/* The program reads no keys while its own output is blocked, so keep reading that. */
 void type(struct run *r, const char *keys, size_t n)
 {
-	if (write(r->fd, keys, n) < 0)
-		perror("write");
+	for (int64_t end = now_us() + PATIENCE_US; n && now_us() < end;) {
+		ssize_t written = write(r->fd, keys, n);
+
+		if (written > 0) {
+			keys += written;
+			n -= (size_t)written;
+		} else {
+			drain(r, 20, 100);
+		}
+	}
+	expect(!n, "the program does not read its keys", "typing");
 }
 
 bool ended(struct run *r, int *status)
