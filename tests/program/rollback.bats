@@ -171,7 +171,7 @@ setup()
 	step="resolving it says what is left to do"
 	refused 1 "finish by hand" "$opsdeck" proposal reject "$id" --roll-back -m again
 	is "$(xargs <"$tmp/ran")" "save migrate restore"
-	has "$("$opsdeck" proposal approve "$id" --keep -m repaired)" "did not finish"
+	has "$("$opsdeck" proposal approve "$id" --keep -m repaired)" "after a failed rollback"
 
 	step="it stops those of other jobs on its host"
 	id=$(change "$save, $(db b pause), $broken" "$back, $(db b resume pause)")
