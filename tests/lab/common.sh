@@ -16,7 +16,7 @@ healing=() screens=() screen_of='' own_lab=''
 say() { printf '%s\n' "$*"; }
 fail()
 {
-	[ -z "${screen_of:-}" ] || screen_print >&2
+	[ -z "${screen_of:-}" ] || screen_print | cat -s >&2
 	printf 'FAIL: %s\n' "$*" >&2
 	exit 1
 }
