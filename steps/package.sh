@@ -644,6 +644,8 @@ do_show() {
 	list 'warn NO ROLLBACK: the package lists do not have' $lost
 	if [ -n "$lost" ]; then
 		echo lost
+		# shellcheck disable=SC2046 # a list of words
+		list 'warn data may be converted by' $(old migrates)
 	elif [ -n "$(old migrates)" ]; then
 		echo "rollback only by your decision, since data may be converted by: $(old migrates | xargs)"
 	else

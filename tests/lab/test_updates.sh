@@ -249,7 +249,8 @@ on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start 
 list_only 11
 next_offer
 ends_as held "a failure without the old version"
-holds "$said" 'no longer has the old versions' "the reason"
+holds "$view" 'data may be converted by.*lab-db' "the review"
+holds "$said" 'converted data, and the archive no longer has the old versions' "the reasons"
 holds "$(deck max proposal review "$id" 2>&1 </dev/null)" 'rollback will fail until' "the review"
 refused 1 "the rollback" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
 holds "$(deck max proposal approve "$id" --keep -m 'It is repaired.')" 'after a failed rollback' "keeping it"

@@ -181,31 +181,35 @@ static const struct verify *skipped_verify_command(const struct change_run *run)
 	return NULL;
 }
 
-/* Return the end of a sentence that says why packages were not downgraded, or "". */
-static const char *reason_to_hold(const struct change_run *run)
+/* Return the end of a sentence with all reasons why packages were not downgraded. Free it. */
+static char *reasons_to_hold(const struct change_run *run)
 {
 	const struct target *targets = run->wave.targets;
+	CLEANUP(strs_finish) struct strs reasons = {0};
+	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
-		if (targets[i].lost)
-			return ", since the archive no longer has the old versions";
 		if (target_has(&targets[i], "migrates"))
-			return ", since the new version may have converted data";
-		if (targets[i].undoable && step_stays_after_reboot(&run->wave.plan, targets, i))
-			return ", since the host may have booted with these packages";
+			strs_add_once(&reasons, "the new version may have converted data");
+		if ((targets[i].undoable || !target_has(&targets[i], "kernel unchanged")) &&
+			step_stays_after_reboot(&run->wave.plan, targets, i))
+			strs_add_once(&reasons, "the host may have booted with these packages");
+		if (targets[i].lost)
+			strs_add_once(&reasons, "the archive no longer has the old versions");
 	}
-	return "";
+	list = strs_join(&reasons, ", and ");
+	return reasons.n ? xasprintf(", since %s", list) : xstrdup("");
 }
 
 static void on_disarmed(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *note =
-		end == APPLY_DONE
-			? xasprintf("%s; NOT ROLLED BACK%s", run->why, reason_to_hold(run))
-			: xasprintf("%s; a host may roll back by itself, since "
-				    "its timer could not be stopped: %s",
-				  run->why, why);
+	CLEANUP_FREE char *reasons = reasons_to_hold(run);
+	CLEANUP_FREE char *note = end == APPLY_DONE
+					  ? xasprintf("%s; NOT ROLLED BACK%s", run->why, reasons)
+					  : xasprintf("%s; a host may roll back by itself, since "
+						      "its timer could not be stopped: %s",
+						    run->why, why);
 
 	if (run_set_state(run, PROPOSAL_HELD, note))
 		run_end(run, NULL);
