@@ -807,12 +807,17 @@ do_undo() {
 	echo "the old versions are back"
 }
 
-# The services that had to wait for a reboot have got the new files too. Those that have failed can
-# be started without harm, unless they are jobs. The others need another reboot.
+# may_start_again UNIT: a local unit can be a job whatever its type, so it must ask for restarts itself.
+may_start_again() {
+	has_property "$1" 'FragmentPath=(/usr)?/lib/|Restart=(always|on-failure)' && ! is_job "$1"
+}
+
+# The services that had to wait for a reboot have got the new files too. Start those that have
+# failed, if that is known to be harmless. The others need another reboot.
 settle_after_boot() {
 	local unit
 	sed -n 's/^reboot //p' "$dir/remedies" | while read -r unit; do
-		if systemctl -q is-failed -- "$unit" && ! is_job "$unit"; then
+		if systemctl -q is-failed -- "$unit" && may_start_again "$unit"; then
 			echo "$unit" >>"$dir/restarted"
 		else
 			touch /run/reboot-required

@@ -74,7 +74,7 @@ on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/s
 list_only 1
 on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old lab-db postgresql linux-image-lab; apt-mark hold lab-held' >/dev/null </dev/null
 for unit in site barred lxcfs; do
-	on web1 sh -ec "cat >/etc/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
+	on web1 sh -ec "cat >/lib/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
 done
 on web1 systemd-run -q --service-type=exec -u job /usr/sbin/lab-web infinity
 
@@ -200,9 +200,9 @@ same "$(versions lab-db)" 1 "the version after the decision"
 
 say "a pending reboot does not keep an update from being rolled back"
 on web1 sh -ec 'rm /etc/crypttab; systemctl stop job
-	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/etc/systemd/system/lxcfs.service
+	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/lib/systemd/system/lxcfs.service
 	systemctl -q add-wants multi-user.target site barred lxcfs'
-on web1 sh -ec 'cat >/etc/systemd/system/lxc-backup.service; cd /etc/systemd/system
+on web1 sh -ec 'cat >/lib/systemd/system/lxc-backup.service; cd /etc/systemd/system
 	printf "[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n" >lxc-backup.timer
 	systemctl -q add-wants timers.target lxc-backup.timer; systemctl start lxc-backup.timer lxc-backup' <<-'END'
 	[Service]
@@ -210,12 +210,14 @@ on web1 sh -ec 'cat >/etc/systemd/system/lxc-backup.service; cd /etc/systemd/sys
 	ExecStartPre=sh -c 'echo >>/run/backups; test ! -e /usr/lib/lab-broken'
 	ExecStart=/usr/sbin/lab-web infinity
 END
-on web1 sh -ec 'cat >/etc/systemd/system/lxc-net.service; systemctl -q add-wants multi-user.target lxc-net; systemctl start lxc-net' <<-'END'
+on web1 sh -ec 'cat >/lib/systemd/system/lxc-net.service; systemctl -q add-wants multi-user.target lxc-net; systemctl start lxc-net' <<-'END'
 	[Service]
 	Type=oneshot
 	RemainAfterExit=yes
 	ExecStart=sh -ec 'test ! -e /usr/lib/lab-broken; setsid -f /usr/sbin/lab-web infinity'
 END
+on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/etc/systemd/system/lxc-dump.service
+	systemctl -q add-wants multi-user.target lxc-dump; systemctl start lxc-dump'
 list_only '[12369]'
 next_offer
 lacks "$view" 'only by your decision' "the review"
@@ -226,8 +228,10 @@ same "$(versions lab-web)" 2 "the version after the reboot and the rollback"
 on web1 systemctl -q is-active lxcfs || fail "the service does not run after the reboot and the rollback"
 on web1 systemctl -q is-active lxc-net || fail "a oneshot unit with a daemon is not started again"
 same "$(on web1 grep -c '' /run/backups)" 1 "the runs of a job since the boot"
+same "$(on web1 grep -c '' /run/dumps)" 1 "the runs of a local job since the boot"
 holds "$(cat "$tmp/said")" 'STILL DOWN on web1, lxc-backup' "the job is left to the operator"
-on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed; find /etc/systemd -name "lxc-backup.*" -delete'
+on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed
+	find /etc/systemd /lib/systemd -regex ".*/lxc-\(backup\|dump\)[.].*" -delete'
 deck max proposal approve "$id" --keep -m 'The job is gone.' >/dev/null
 
 say "a kernel that the host has booted with stays"
