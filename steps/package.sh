@@ -74,10 +74,12 @@ database_majors() {
 
 # Print the packages with a service that the simulation on standard input removes, or takes to other first two
 # numbers of the upstream version. They may convert their data, which the old version could then damage.
+# In a version like 5.6+really5.4, the second part is the upstream version.
 migrating() {
 	local name
 	awk 'function series(version, numbers) {
 			sub(/^[0-9]+:/, "", version)
+			sub(/.*really[-.]?/, "", version)
 			sub(/[-+~].*/, "", version)
 			split(version, numbers, /[^0-9]+/)
 			return numbers[1] "." numbers[2]

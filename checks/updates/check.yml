@@ -124,7 +124,8 @@ facts: |
   # True if the first two numbers of the upstream version change. steps/package.sh has the same rule.
   # A regular expression would be too slow for hundreds of packages.
   def changes_series:
-    def series: split(":")[-1] | reduce ("-", "+", "~") as $mark (.; split($mark)[0] // "")
+    def series: split(":")[-1] | split("really")[-1] // "" | ltrimstr("-")
+      | reduce ("-", "+", "~") as $mark (.; split($mark)[0] // "")
       | explode | map(if . >= 48 and . <= 57 then . else 32 end) | implode | words[:2];
     [.from, .to | strings | select(. != "") | series] | length == 2 and .[0] != .[1];
   def new_version: "\(.what)=\(.to)";

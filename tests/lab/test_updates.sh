@@ -68,7 +68,7 @@ release lab-web 9
 add_file 644 usr/lib/lab-broken </dev/null
 release linux-image-lab 10
 printf '%s\n' '#!/bin/sh' 'systemctl kill -s KILL site' | add_file 755 DEBIAN/postinst
-release lab-db 11
+release lab-db 1+really11
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
@@ -250,7 +250,7 @@ holds "$summary" 'the reboot: NO WAY BACK' "what cannot be undone"
 say "the alarm says if the old version is gone"
 deck max proposal approve "$id" --keep -m 'The kernel stays.' >/dev/null
 on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start lxcfs lxc-net'
-list_only 11
+list_only 1+really11
 next_offer
 ends_as held "a failure without the old version"
 holds "$view" 'data may be converted by.*lab-db' "the review"
@@ -258,5 +258,5 @@ holds "$said" 'converted data, and the archive no longer has the old versions' "
 holds "$(deck max proposal review "$id" 2>&1 </dev/null)" 'rollback will fail until' "the review"
 refused 1 "the rollback" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
 holds "$(deck max proposal approve "$id" --keep -m 'It is repaired.')" 'after a failed rollback' "keeping it"
-same "$(versions lab-db)" 11 "the version that was kept"
+same "$(versions lab-db)" 1+really11 "the version that was kept"
 say "done"
