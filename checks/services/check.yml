@@ -62,9 +62,6 @@ facts: |
   def is_reachable($remote): $remote != null and $remote.result != "unreachable"
     and (.result != "answered" or ($remote.result == "answered" and ($remote | flaws) - flaws - ["untrusted"] == []));
 
-  # An older reference has the status 400 for a port that needs TLS.
-  def accepted_flaws: .normal | if . == "400" then [., "not-http"] else split(",") end;
-
   def judge($remote; $known):
     is_reachable($remote) as $reachable
     | (if $reachable and (has_failed | not) and (.result == null or $remote.connect_only == null) then $remote else . end) as $probe
@@ -78,7 +75,7 @@ facts: |
     # An error never becomes the normal answer.
     | .normal = (if $broken or $probe.result == null then $known.normal // "open" elif $flaws == [] then "ok" else $flaws | join(",") end)
     | . + if $broken then {$broken} + crit([$probe.text, .fault] | map(values) | join("; "))
-      elif $known and ($known.normal | IN("open", "unused") | not) and $flaws - ($known | accepted_flaws) != [] then crit($text)
+      elif $known and ($known.normal | IN("open", "unused") | not) and $flaws - ($known.normal | split(",")) != [] then crit($text)
       elif $known and $known.reach != "loopback" and .reach == "loopback" then crit("listens only on loopback now")
       elif $known.reach == "reachable" and $remote == null and is_left_to_bastion then unknown("the bastion has not probed it")
       elif $known.reach == "reachable" and .reach != "reachable" then crit("from the bastion: \($remote | describe)")

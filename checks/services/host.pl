@@ -109,11 +109,12 @@ sub add_declared {
 	}
 }
 
+sub declared_ports { map { parse_url($_->{url})->{port} } grep { $_->{declared} } values %services }
+
 # An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
 # ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
 sub note_unknown_sockets {
-	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017,
-		map { parse_url($_->{url})->{port} } grep { $_->{declared} } values %services;
+	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017, declared_ports();
 	for my $socket (grep { $_->{net} eq 'tcp' && $_->{pid} != 1 } values %services) {
 		next if $socket->{url} || $socket->{configured} || $socket->{unused};
 		next if $known{$socket->{port}} || $known{$socket->{inner_port}};
@@ -146,10 +147,12 @@ allow_redirects_to(@services);
 probe_all(grep { is_probed_here($_) } @services);
 
 for my $service (@services) {
-	my $normal = $reference->{$service->{name}}{normal};
-	my $never_worked = $normal =~ /^(|open|unused)$/ || ($normal eq '400' && $service->{text} eq $NEEDS_TLS);
-	if ($service->{guess} && $never_worked && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
+	my $is_new = $reference->{$service->{name}}{normal} =~ /^(|open|unused)$/;
+	if ($service->{guess} && $is_new && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
 		@$service{'url', 'result', 'text', 'flaws'} = (undef, 'answered', 'listens', 'not-http');
+	}
+	if ($service->{text} eq $NEEDS_TLS && !grep { $_ == $service->{port} } declared_ports()) {
+		$not_probed{"port $service->{port} of $service->{owner}"} = 'it needs https, so its errors go unnoticed';
 	}
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans

@@ -119,11 +119,12 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	connected_only_to 127.0.0.1:8081
 }
 
-@test "a port that only asks for TLS does not count as probed" {
+@test "a port that only asks for TLS is still watched, and gets a suggestion" {
 	listens node 8920
-	has "$(perl host.pl </dev/null)" not-http
-	has "$(echo 'node:8920 400 network' | perl host.pl)" not-http
-	has "$(echo 'node:8920 ok network' | perl host.pl)" 'needs TLS'
+	perl host.pl </dev/null >answers
+	grep -q '"flaws":"400".*"url":"http://localhost:8920/"' answers || fail "the bastion gets no URL"
+	has "$(cat answers)" '"skipped":"port 8920 of node"'
+	lacks "$(perl host.pl https://localhost:8920/ </dev/null)" skipped
 }
 
 @test "hostile answers are bounded" {
