@@ -127,6 +127,12 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl https://localhost:8920/ </dev/null)" skipped
 }
 
+@test "a server without GET is no error, unless its URL is declared" {
+	listens python3 8501
+	has "$(perl host.pl </dev/null)" '"flaws":"501"'
+	has "$(perl host.pl http://localhost:8501/ </dev/null)" '"result":"error"'
+}
+
 @test "hostile answers are bounded" {
 	from_bastion http://a.example/{huge,stream,loop} redis://localhost:6379/ >answers
 	grep -q 'huge.*without an HTTP answer' answers || fail "a huge answer was read on"
