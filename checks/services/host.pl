@@ -109,6 +109,9 @@ sub add_declared {
 	}
 }
 
+# These answers do not come from the application.
+my %REFUSALS = ($NEEDS_TLS => 'it needs https', 'HTTP 501' => 'it takes no GET request');
+
 sub declared_ports { map { parse_url($_->{url})->{port} } grep { $_->{declared} } values %services }
 
 # An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
@@ -151,8 +154,9 @@ for my $service (@services) {
 	if ($service->{guess} && $is_new && $service->{result} eq 'error' && $service->{text} !~ /^HTTP|certificate/) {
 		@$service{'url', 'result', 'text', 'flaws'} = (undef, 'answered', 'listens', 'not-http');
 	}
-	if ($service->{text} eq $NEEDS_TLS && !grep { $_ == $service->{port} } declared_ports()) {
-		$not_probed{"port $service->{port} of $service->{owner}"} = 'it needs https, so its errors go unnoticed';
+	my $reason = $REFUSALS{$service->{text}};
+	if ($reason && $service->{port} && !grep { $_ == $service->{port} } declared_ports()) {
+		$not_probed{"port $service->{port} of $service->{owner}"} = "$reason, so its errors go unnoticed";
 	}
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans

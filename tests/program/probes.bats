@@ -130,6 +130,7 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 @test "a server without GET is no error, unless its URL is declared" {
 	listens python3 8501
 	has "$(perl host.pl </dev/null)" '"flaws":"501"'
+	has "$(perl host.pl </dev/null)" '"skipped":"port 8501 of python3"'
 	has "$(perl host.pl http://localhost:8501/ </dev/null)" '"result":"error"'
 }
 
