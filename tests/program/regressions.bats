@@ -86,6 +86,16 @@ setup()
 	change rolled-back "$(up app:80)" '{reference: refs/a/services, content: "# checked\napp:80 ok loopback\n"}'
 }
 
+@test "a URL with an untrusted certificate still verifies a change" {
+	echo "  bastion: {argv: [/usr/bin/cat, '{scratch_dir}/remote'], read: json-lines}" >>checks/services/check.yml
+	git commit -qam 'services: probe from the bastion'
+	up https://safe/ '"external": "1", "flaws": "untrusted"' | tee "$tmp/a/remote" >"$tmp/b/remote"
+	change committed "$(up app:80; up new:81)"
+	broken=$(down https://safe/ | sed 's/}/, "external": "1"}/')
+	change rolled-back "$(up new:81; up app:80)" "{file: $tmp/a/remote, host: a, content: '$broken'}"
+	has "$said" "https://safe/: HTTP 500"
+}
+
 @test "a certificate that expires soon is listed, and fails no change" {
 	site() { up https://shop/ "\"ends\": \"$(date -ud "$1 days" '+%b %e %T %Y GMT')\""; }
 	site 80 >"$tmp/a/results"

@@ -163,6 +163,21 @@ static enum finding_state state_to_record(
 	return state_of(item);
 }
 
+/* A line for a service that answers, but with a flaw such as an untrusted certificate. */
+#define FLAWED_LINE "\n%s\tflawed\n"
+
+static void record_item(
+	struct buf *items, const struct check_result *c, const struct finding_item *item)
+{
+	enum finding_state state = state_to_record(c, item);
+	struct value latency;
+
+	buf_addf(items, "%s\t%s\n", item->name, finding_state_name(state));
+	if (state == FINDING_CRIT && !is_broken(item) &&
+		values_get(item->values, LATENCY_COLUMN, &latency))
+		buf_addf(items, FLAWED_LINE, item->name);
+}
+
 static void record_host(void *arg, struct host_result *result)
 {
 	const struct regression_spec *spec = arg;
@@ -184,8 +199,7 @@ static void record_host(void *arg, struct host_result *result)
 		buf_addc(&items, '\n');
 		for (size_t i = 0; i < f->item_count; i++)
 			if (!is_certificate(c->check, &f->items[i]))
-				buf_addf(&items, "%s\t%s\n", f->items[i].name,
-					finding_state_name(state_to_record(c, &f->items[i])));
+				record_item(&items, c, &f->items[i]);
 		strmap_set(&o->items_before, key, items.data);
 		if (c->check->baseline == BASELINE_LINES && c->answer.adopted_count)
 			strmap_set(&o->lines_before, key, c->answer.adopted[0].data);
@@ -225,8 +239,11 @@ static bool find_state_before(enum finding_state *out, const char *items, const 
 static bool is_worse(
 	const struct regression_run *run, const char *before, const struct finding_item *item)
 {
+	CLEANUP_FREE char *flawed = xasprintf(FLAWED_LINE, item->name);
 	enum finding_state state;
 
+	if (is_broken(item) && strstr(before, flawed))
+		return true;
 	if (find_state_before(&state, before, item->name))
 		return finding_state_rank(state_of(item)) > finding_state_rank(state);
 	/* A new service must work too. But a repair can reveal one that was broken all along. */
