@@ -79,7 +79,6 @@ facts: |
       elif $known and $known.reach != "loopback" and .reach == "loopback" then crit("listens only on loopback now")
       elif $known.reach == "reachable" and $remote == null and is_left_to_bastion then unknown("the bastion has not probed it")
       elif $known.reach == "reachable" and .reach != "reachable" then crit("from the bastion: \($remote | describe)")
-      elif .normal == "not-http" then suggestion("not probed, since it gave no HTTP answer at first; if it should, add it to the param urls")
       elif $probe.result == null then ok("listens; not probed")
       else ok($text) end;
 

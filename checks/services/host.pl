@@ -112,7 +112,13 @@ sub add_declared {
 # These answers do not come from the application.
 my %REFUSALS = ($NEEDS_TLS => 'it needs https', 'HTTP 501' => 'it takes no GET request');
 
-sub declared_ports { map { parse_url($_->{url})->{port} } grep { $_->{declared} } values %services }
+# A URL that only the bastion probes may be that of a proxy elsewhere, so its port counts only if it is unusual.
+sub declared_ports {
+	return map {
+		my $port = parse_url($_->{url})->{port};
+		$services{$_->{name}} || $port >= 1024 ? $port : ();
+	} map { declared_service($_) } @ARGV;
+}
 
 # An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
 # ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
@@ -155,6 +161,7 @@ for my $service (@services) {
 		@$service{'url', 'result', 'text', 'flaws'} = (undef, 'answered', 'listens', 'not-http');
 	}
 	my $reason = $REFUSALS{$service->{text}};
+	$reason = 'it gave no HTTP answer and may need https' if $service->{guess} && !$service->{url};
 	if ($reason && $service->{port} && !grep { $_ == $service->{port} } declared_ports()) {
 		$not_probed{"port $service->{port} of $service->{owner}"} = "$reason, so its errors go unnoticed";
 	}

@@ -68,7 +68,7 @@ fail_on_a()
 		  listeners: {argv: [/usr/bin/echo, /run/opsdeck-listeners], read: lines}
 		  host: {argv: [/usr/bin/cat, $tmp/results], read: json-lines}
 	END
-	printf '{"skipped": "port %s of %s", "text": "unknown"}\n' 7000 wiki 7001 bystander >"$tmp/results"
+	printf '{"skipped": "port %s of %s", "text": "unknown"}\n' 6999 photos 7000 wiki 7001 bystander >"$tmp/results"
 	echo '{"name": "photos:8920", "result": "answered", "text": "listens", "flaws": "not-http"}' >>"$tmp/results"
 	echo 'photos:8920 not-http loopback' >refs/a/services
 	git add -A && git commit -qm "watch the services"

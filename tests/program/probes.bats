@@ -127,6 +127,14 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl https://localhost:8920/ </dev/null)" skipped
 }
 
+@test "a declared URL ends the suggestion for a port without an HTTP answer" {
+	listens python3 8765
+	echo 'python3:8765 not-http network' >reference
+	has "$(perl host.pl https://proxy.example/ <reference)" '"skipped":"port 8765 of python3"'
+	lacks "$(perl host.pl https://localhost:8765/ <reference)" skipped
+	lacks "$(perl host.pl https://node1:8765/ <reference)" skipped
+}
+
 @test "a server without GET is no error, unless its URL is declared" {
 	listens python3 8501
 	has "$(perl host.pl </dev/null)" '"flaws":"501"'

@@ -111,7 +111,7 @@ struct doc *change_verdict_doc(const struct verdict *v)
 
 /*
  * Warn of the possible web applications that an update could break unnoticed. The check services
- * suggests a probe for each, as "port N of OWNER" or "OWNER:N". A package step concerns only the
+ * suggests a probe for each, as "port N of OWNER". A package step concerns only the
  * owners that its preview names.
  */
 static void warn_of_unprobed(struct review *risks, struct server_core *core, const struct step *s,
@@ -130,12 +130,8 @@ static void warn_of_unprobed(struct review *risks, struct server_core *core, con
 		return;
 	for (size_t i = 0; i < f.item_count; i++) {
 		const char *name = f.items[i].name;
-		CLEANUP_FREE char *owner = NULL;
+		const char *owner = str_starts(name, "port ") ? strrchr(name, ' ') + 1 : NULL;
 
-		if (str_starts(name, "port "))
-			owner = xstrdup(strrchr(name, ' ') + 1);
-		else if (f.items[i].text && str_starts(f.items[i].text, "not probed, since"))
-			owner = xstrndup(name, strcspn(name, ":"));
 		if (owner && (!is_package || strstr(t->show, owner)))
 			strs_add_once(&owners, owner);
 	}
