@@ -146,7 +146,7 @@ setup()
 @test "an approver at a terminal can keep the change" {
 	propose_results "$(up new:81)"
 	# shellcheck disable=SC2094 # the answer waits for the question
-	{ wait_for grep -q 'type keep' "$tmp/said" && echo keep; } |
+	{ wait_for grep -q 'type keep:' "$tmp/said" && echo keep; } |
 		script -qec "$opsdeck proposal approve $id --review-hash $shown --confirm a -m why" /dev/null >"$tmp/said"
 	has "$(git log -1)" "Verified: no: kept by the approver, although on a, app:80: no longer listens"
 	is "$(cat refs/a/services)" "new:81 ok loopback"
