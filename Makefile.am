@@ -120,6 +120,6 @@ check-local:
 	@OPSDECK_SRCDIR=$(abs_top_srcdir) CC="$(CC)" \
 		LSAN_OPTIONS=suppressions=$(abs_top_srcdir)/tests/unit/leaks.supp \
 		$(srcdir)/tests/tools/isolated \
-		$(srcdir)/tests/each -j $$((2 * $$(nproc))) \
+		$(srcdir)/tests/each -t 900 -j $$((2 * $$(nproc))) \
 		$(or $(TESTS),$(filter-out $(SKIPPED_TESTS),$(SCRIPT_TESTS)) $(UNIT_TESTS:%=./%))
 .PHONY: test-programs
