@@ -809,9 +809,9 @@ do_undo() {
 	echo "the old versions are back"
 }
 
-# may_start_again UNIT: a local unit can be a job whatever its type, so it must ask for restarts itself.
+# may_start_again UNIT: no setting proves that a local unit is not a job, so only those of packages qualify.
 may_start_again() {
-	has_property "$1" 'FragmentPath=(/usr)?/lib/|Restart=(always|on-failure)' && ! is_job "$1"
+	has_property "$1" 'FragmentPath=(/usr)?/lib/' && ! is_job "$1"
 }
 
 # The services that had to wait for a reboot have got the new files too. Start those that have

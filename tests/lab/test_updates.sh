@@ -217,6 +217,7 @@ on web1 sh -ec 'cat >/lib/systemd/system/lxc-net.service; systemctl -q add-wants
 	ExecStart=sh -ec 'test ! -e /usr/lib/lab-broken; setsid -f /usr/sbin/lab-web infinity'
 END
 on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/etc/systemd/system/lxc-dump.service
+	printf "Restart=on-failure\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n" >>/etc/systemd/system/lxc-dump.service
 	systemctl -q add-wants multi-user.target lxc-dump; systemctl start lxc-dump'
 list_only '[12369]'
 next_offer
