@@ -320,7 +320,7 @@ scenes:
     wireguard.keepalives.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\toff\n"
   mail:
     services.host.out: |
-      {"name": "postfix:25", "unit": "postfix.service", "result": "answered", "text": "greets clients", "ms": "9"}
+      {"name": "postfix:25", "unit": "postfix.service"}
     backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:00\n"
     units.services.out: |
       cron.service loaded active running cron

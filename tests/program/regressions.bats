@@ -61,6 +61,15 @@ setup()
 	has "$said" "on b, http://shop/: HTTP 500"
 }
 
+@test "a server that rejects the request verifies nothing, but must not get worse" {
+	for status in 400 501; do
+		up app:80 "\"flaws\": \"$status\"" >"$tmp/a/results"
+		change committed "$(up app:80 "\"flaws\":\"$status\"")"
+		has "$said" "applied, not verified"
+		change rolled-back "$(down app:80)"
+	done
+}
+
 @test "what was broken does not block a change, and what is announced may go" {
 	down app:80 >"$tmp/a/results"
 	change committed "$(down app:80; up new:81)"
