@@ -34,7 +34,9 @@ setup()
 
 	export TMPDIR="$tmp" VISUAL="sh $tmp/editor"
 	export LC_ALL=C.UTF-8 TZ=UTC OPSDECK_STATE="$tmp/state"
-	cp -r "$src/themes" "$tmp/data"
+	rm "$tmp/data/steps"
+	cp -rL --no-preserve=mode "$src/steps" "$src/themes" "$tmp/data"
+	echo "do_validate() { cat $tmp/validator 2>/dev/null || true; }" >>"$tmp/data/steps/file.sh"
 
 	# Eight hosts see the same directory.
 	umask 022
@@ -223,6 +225,30 @@ setup()
 	terminal new-session -d "$opsdeck proposal approve $id --review-hash $shown --confirm web1 -m why; cat"
 	shows "done (committed)"
 	is "$(terminal capture-pane -p | grep -c .)" 1
+}
+
+@test "on a terminal, a validator is reported unless it accepts the file" {
+	for case in "1 \`lint\` accepts it" "3 it is not validated"; do
+		echo "${case#? }" >"$tmp/validator"
+		id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: '$case'}]}")
+		review "$id"
+		terminal new-session -d -x 200 "$opsdeck proposal approve $id --review-hash $shown --confirm web1 -m why; cat"
+		shows "$id done (committed)"
+		is "$(terminal capture-pane -p | grep -c .)" "${case%% *}"
+	done
+}
+
+@test "on a terminal, a refusal and a step without a way back are each stated once" {
+	id=$(propose "{title: look, reason: r, steps: [{command: [/usr/bin/touch, $tmp/box/new], host: web1}]}")
+	echo 'rules: [{name: hands-off, hosts: [web1], action: forbid}]' >policy.yml
+	git add -A && git commit -qm "a policy"
+	accept
+	terminal new-session -d -x 200 -y 60 "$opsdeck proposal review $id; cat"
+	shows "the policy forbids it"
+	screen=$(terminal capture-pane -p)
+	is "$(count "$screen" hands-off)" 1
+	has "$screen" "NO WAY BACK"
+	lacks "$screen" reverted
 }
 
 @test "on a terminal, long lines break between words, but not within a command" {

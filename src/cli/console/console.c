@@ -209,10 +209,8 @@ int console_review(const struct doc *answer, bool unfolded, bool *read, struct e
 {
 	CLEANUP(buf_finish) struct buf text = {0}, colours = {0};
 	CLEANUP(review_finish) struct review whole = {0}, v = {0};
-	/* Fold a proposal's details as the cockpit does, unless they explain a refusal. */
-	const char *action = doc_get_str(doc_get(answer, "verdict"), "action", NULL);
-	bool details = unfolded || !console_is_terminal() || !doc_get(answer, "plan") ||
-		       str_eq(action, "forbid");
+	/* Fold a proposal's details as the cockpit does. */
+	bool details = unfolded || !console_is_terminal() || !doc_get(answer, "plan");
 
 	if (review_from_answer(&whole, answer, e))
 		return -1;

@@ -169,11 +169,15 @@ static int ask_question(struct review_cmd *r, const char *what, struct err *e)
 	return approve(r, doc_get_str(r->shown, "review_hash", ""), NULL, NULL, e);
 }
 
+static bool is_forbidden(const struct review_cmd *r)
+{
+	return str_eq(doc_get_str(doc_get(r->shown, "verdict"), "action", ""), "forbid");
+}
+
 static int ask_decision(struct review_cmd *r, bool read, struct err *e)
 {
-	const char *action = doc_get_str(doc_get(r->shown, "verdict"), "action", "");
 	const char *question = doc_get_str(doc_get(r->shown, "verdict"), "question", NULL);
-	bool forbidden = str_eq(action, "forbid");
+	bool forbidden = is_forbidden(r);
 	CLEANUP_FREE char *choice = NULL, *offer = approval_choices(doc_get(r->shown, "window"));
 	CLEANUP_FREE char *prompt = xasprintf("\n%s, [r]eject, or leave it:", offer);
 	int rc = 0;
@@ -219,7 +223,7 @@ static int read_and_ask(struct review_cmd *r, struct err *e)
 	if (!console_is_terminal() || !str_eq(doc_get_str(answer, "state", ""), "proposed"))
 		out_printf("plan  %s\nstate %s\n", doc_get_str(answer, "plan", ""),
 			doc_get_str(answer, "status", "?"));
-	if (doc_get(answer, "unschedulable"))
+	if (doc_get(answer, "unschedulable") && !is_forbidden(r))
 		out_data("only now", "%s", review_unschedulable(answer));
 	else if (!console_is_terminal() && (when = review_window_text(doc_get(answer, "window"))))
 		out_printf("window %s\n", when);

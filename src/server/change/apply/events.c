@@ -266,6 +266,12 @@ static bool undoes_step(const struct event_type *type, const struct job_step *s)
 	return str_eq(type->name, "rollback");
 }
 
+/* True if the output is only the line with which steps/paths.sh reports a valid file. */
+static bool is_acceptance(const char *output)
+{
+	return str_ends(output, "` accepts it\n") && strchr(output, '\n') == strrchr(output, '\n');
+}
+
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_type *type = NULL;
@@ -312,6 +318,8 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 		free(cut_result(&job->steps[step - 1], output));
 		store_result(a, &job->steps[step - 1], result);
 	}
+	/* The review has named the validator, so it is news only if it fails or cannot run. */
+	a->running.routine = str_eq(type->name, "validate") && is_acceptance(output);
 	end_step(a, status ? "failed" : "ok", output, is_held);
 }
 

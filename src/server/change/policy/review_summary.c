@@ -553,9 +553,14 @@ static void add_revert(struct review *v, const struct decide_review *in)
 	CLEANUP(strs_finish) struct strs final = {0};
 	CLEANUP(buf_finish) struct buf steps = {0};
 
-	for (size_t i = 0; i < in->p->step_count; i++)
-		if (in->p->steps[i].host && !in->targets[i].revertible)
+	for (size_t i = 0; i < in->p->step_count; i++) {
+		const struct step *s = &in->p->steps[i];
+		/* For such a step, the review has just said that there is no way back. */
+		bool is_said = step_is(s, TYPE_COMMAND) && !proposal_has_rollback_for(in->p, s);
+
+		if (s->host && !in->targets[i].revertible && !is_said)
 			strs_addf(&final, "%zu", i);
+	}
 	if (!final.n)
 		return;
 	name_steps(&steps, in->p, &final);
