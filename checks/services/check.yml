@@ -115,7 +115,10 @@ facts: |
        | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
          elif $incomplete then . + unknown("not found among too many sockets or container labels; see `ss -tulpn` and `docker inspect`")
          else .line = null | . + crit(if .name | contains("/") then "no longer served" else "no longer listens" end) end)] as $all
-  | {$period, $skipped, has_perl: (.host.status != "absent"),
+  # A URL that fails already cannot show that its service gets worse.
+  | [[.host.value | list[] | select(.covered)] | group_by(.covered)[] | select(map(.by) - [$all[] | select(.broken) | .name] == [])
+     | {skipped: .[0].covered, text: "its URL fails already, so new errors go unnoticed"}] as $uncovered
+  | {$period, skipped: ($skipped + $uncovered), has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
      # A site that fails keeps its last certificate, or the outage would look like a renewal.
      certificates: ([($from_bastion[], $live[] | select(.ends) | certificate),
@@ -133,7 +136,7 @@ items: |
       elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
   [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
-   (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); add a URL to the param urls")),
+   (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls")),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
 columns:

@@ -5,7 +5,7 @@
 
 my $reference = parse_reference(<STDIN>);
 my ($sockets, $containers) = find_sockets();
-my %services;
+my (%services, %urls_of_port);
 
 # These programs ban a client that gets too many refusals, but they ignore 127.0.0.1.
 my $bans = grep { -e } '/etc/fail2ban/jail.conf', '/etc/crowdsec';
@@ -112,24 +112,29 @@ sub add_declared {
 # These answers do not come from the application.
 my %REFUSALS = ($NEEDS_TLS => 'it needs https', 'HTTP 501' => 'it takes no GET request');
 
-# A URL that only the bastion probes may be that of a proxy elsewhere, so its port counts only if it is unusual.
-sub declared_ports {
-	return map {
-		my $port = parse_url($_->{url})->{port};
-		$services{$_->{name}} || $port >= 1024 ? $port : ();
-	} map { declared_service($_) } @ARGV;
+# Report a port that has no probe of its own. If URLs are declared for it, name them instead: the check knows whether they work.
+sub note_unprobed {
+	my ($socket, $reason) = @_;
+	my $title = "port $socket->{port} of $socket->{owner}";
+	my @urls = grep {
+		my $port = parse_url($_)->{port};
+		# A URL that only the bastion probes may be that of a proxy elsewhere, so its port counts only if it is unusual.
+		($services{$_} || $port >= 1024) && ($port == $socket->{port} || $port == $socket->{inner_port});
+	} map { declared_service($_)->{name} } @ARGV;
+	$not_probed{$title} = $reason unless @urls;
+	$urls_of_port{$title} = \@urls if @urls;
 }
 
 # An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
 # ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
 sub note_unknown_sockets {
-	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017, declared_ports();
+	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017;
 	for my $socket (grep { $_->{net} eq 'tcp' && $_->{pid} != 1 } values %services) {
 		next if $socket->{url} || $socket->{configured} || $socket->{unused};
 		next if $known{$socket->{port}} || $known{$socket->{inner_port}};
 		next if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
 		next if is_forbidden_port($socket->{port}) || is_forbidden_port($socket->{inner_port});
-		$not_probed{"port $socket->{port} of $socket->{owner}"} = 'if it serves HTTP, its errors go unnoticed';
+		note_unprobed($socket, 'if it serves HTTP, its errors go unnoticed');
 	}
 }
 
@@ -162,12 +167,14 @@ for my $service (@services) {
 	}
 	my $reason = $REFUSALS{$service->{text}};
 	$reason = 'it gave no HTTP answer and may need https' if $service->{guess} && !$service->{url};
-	if ($reason && $service->{port} && !grep { $_ == $service->{port} } declared_ports()) {
-		$not_probed{"port $service->{port} of $service->{owner}"} = "$reason, so its errors go unnoticed";
-	}
+	note_unprobed($service, "$reason, so its errors go unnoticed") if $reason && $service->{port};
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
 		result text flaws ms starts ends issuer)}});
 }
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}}) for splice @skipped, 0, 20;
+my @covered = sort keys %urls_of_port;
+for my $title (splice @covered, 0, 20) {
+	print format_record({covered => substr($title, 0, 100), by => $_}) for @{$urls_of_port{$title}};
+}

@@ -220,6 +220,8 @@ sub probe_http {
 	return ($NEEDS_TLS, 400) if $service->{guess} && $url->{scheme} eq 'http' && $status == 400 && $answer->{body} =~ /\b(HTTPS|TLS|SSL)\b/;
 	# A server that takes only POST requests may answer so. It is a failure only if the answer used to be another.
 	return ('HTTP 501', 501, @{$answer->{flaws}}) if $status == 501 && !$service->{declared};
+	die "HTTP $status: this URL takes no GET request; replace it by a health page, or remove it\n"
+		if $service->{declared} && $status =~ /^(405|501)$/;
 	die "HTTP $status\n" if $status >= ($service->{declared} ? 400 : 500) && $status != 401;
 	die "HTTP $status, but without the expected text\n" if index($answer->{body}, $service->{contains}) < 0;
 	return ("HTTP $status", (grep { $_ >= 400 && $_ != 401 && $_ != 429 } $status), @{$answer->{flaws}},

@@ -70,11 +70,16 @@ fail_on_a()
 	END
 	printf '{"skipped": "port %s of %s", "text": "unknown"}\n' 6999 photos 7000 wiki 7001 bystander >"$tmp/results"
 	echo '{"name": "photos:8920", "result": "answered", "text": "listens", "flaws": "not-http"}' >>"$tmp/results"
+	# Of the two ports with declared URLs, only that of the blog has one that works.
+	{
+		printf '{"covered": "port %s of %s", "by": "http://%s/"}\n' 7002 hook bad 7003 blog bad 7003 blog good
+		printf '{"name": "http://%s/", "result": "%s", "text": "HTTP", "unlisted": "1"}\n' bad error good answered
+	} >>"$tmp/results"
 	echo 'photos:8920 not-http loopback' >refs/a/services
 	git add -A && git commit -qm "watch the services"
-	publish a photos wiki
+	publish a photos wiki hook blog
 	review_offer a
-	has "$view" "errors of photos, wiki;"
+	has "$view" "errors of photos, wiki, hook;"
 	lacks "$view" bystander
 	has "$("$opsdeck" proposal review updates </dev/null | tr -s ' \n' ' ')" "NO PROBE will notice"
 }

@@ -139,7 +139,9 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	listens python3 8501
 	has "$(perl host.pl </dev/null)" '"flaws":"501"'
 	has "$(perl host.pl </dev/null)" '"skipped":"port 8501 of python3"'
-	has "$(perl host.pl http://localhost:8501/ </dev/null)" '"result":"error"'
+	said=$(perl host.pl http://localhost:8501/ </dev/null)
+	has "$said" '"result":"error","text":"HTTP 501: this URL takes no GET request'
+	has "$said" '{"by":"http://localhost:8501/","covered":"port 8501 of python3"}'
 }
 
 @test "hostile answers are bounded" {

@@ -5,4 +5,4 @@ items:
   - {name: "proxy:80", state: "ok", text: "HTTP 200"}
   - {name: "ssh:22", state: "ok", text: "listens; not probed"}
   - {name: "wiki:8080", state: "ok", text: "HTTP 200"}
-  - {name: "proxy", state: "suggestion", text: "not probed: the sites of a web server in a container are not found; add a URL to the param urls"}
+  - {name: "proxy", state: "suggestion", text: "not probed: the sites of a web server in a container are not found; if it has a page that answers GET, add its URL to the param urls"}
