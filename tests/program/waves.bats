@@ -188,7 +188,7 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
 	step="keep_quorum counts again before each member"
 	touch "$tmp/n1/well" "$tmp/n2/well"
 	has "$(approve_hosts "$(hosts='n1 n2' propose_text "'1'")" 2)" " (committed): commit"
-	has "$(approve_hosts "$(hosts='n1 n2' propose_text "'0'")" 2)" "keep_quorum: without n2 its cluster would stop"
+	has "$(approve_hosts "$(hosts='n1 n2' propose_text "'0'")" 2)" "keep_quorum: without n2 its cluster would stop: bring any missing votes back"
 	is "$(cat "$tmp/n2/f")" 1
 }
 

@@ -134,7 +134,9 @@ static char *check_quorum(
 	if (h->spare - h->votes >= keep)
 		return NULL;
 	if (h->spare < h->votes)
-		return xasprintf("without %s its cluster would stop", host);
+		return xasprintf("without %s its cluster would stop: bring any missing votes back, "
+				 "and try again a minute later",
+			host);
 	return xasprintf("without %s its cluster could lose %d more vote%s, and must keep %d", host,
 		h->spare - h->votes, h->spare - h->votes == 1 ? "" : "s", keep);
 }
