@@ -119,7 +119,7 @@ sub note_unprobed {
 	my @urls = grep {
 		my $port = parse_url($_)->{port};
 		# A URL that only the bastion probes may be that of a proxy elsewhere, so its port counts only if it is unusual.
-		($services{$_} || $port >= 1024) && ($port == $socket->{port} || $port == $socket->{inner_port});
+		($services{$_} || $port >= 1024) && $port == $socket->{port};
 	} map { declared_service($_)->{name} } @ARGV;
 	$not_probed{$title} = $reason unless @urls;
 	$urls_of_port{$title} = \@urls if @urls;

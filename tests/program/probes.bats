@@ -135,6 +135,12 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl https://node1:8765/ <reference)" skipped
 }
 
+@test "a URL covers the published port of a container, not the one inside" {
+	printf 'container c0 %s\n' 'name /photos' 'pid 9999999' 'port 7000/tcp 7001' >>listeners
+	has "$(perl host.pl http://localhost:7000/ </dev/null)" '"skipped":"port 7001 of photos"'
+	lacks "$(perl host.pl http://localhost:7001/ </dev/null)" skipped
+}
+
 @test "a server without GET is no error, unless its URL is declared" {
 	listens python3 8501
 	has "$(perl host.pl </dev/null)" '"flaws":"501"'
