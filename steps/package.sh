@@ -809,9 +809,17 @@ do_undo() {
 	echo "the old versions are back"
 }
 
+# is_packaged UNIT: true if a package owns the unit's file. dpkg may know it with or without /usr.
+is_packaged() {
+	local file
+	file=$(systemctl show -p FragmentPath --value -- "$1")
+	[ -f "$file" ] || return 1
+	[ -n "$(dpkg-query -S "${file#/usr}" "/usr${file#/usr}" 2>/dev/null)" ]
+}
+
 # may_start_again UNIT: no setting proves that a local unit is not a job, so only those of packages qualify.
 may_start_again() {
-	has_property "$1" 'FragmentPath=(/usr)?/lib/' && ! is_job "$1"
+	is_packaged "$1" && ! is_job "$1"
 }
 
 # The services that had to wait for a reboot have got the new files too. Start those that have

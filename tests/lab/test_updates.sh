@@ -216,9 +216,15 @@ on web1 sh -ec 'cat >/lib/systemd/system/lxc-net.service; systemctl -q add-wants
 	RemainAfterExit=yes
 	ExecStart=sh -ec 'test ! -e /usr/lib/lab-broken; setsid -f /usr/sbin/lab-web infinity'
 END
-on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/etc/systemd/system/lxc-dump.service
-	printf "Restart=on-failure\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n" >>/etc/systemd/system/lxc-dump.service
+on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/lib/systemd/system/lxc-dump.service
+	printf "Restart=on-failure\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n" >>/lib/systemd/system/lxc-dump.service
 	systemctl -q add-wants multi-user.target lxc-dump; systemctl start lxc-dump'
+# A package owns all of these units but lxc-dump.
+for file in lib/systemd/system/{lxcfs,lxc-backup}.service usr/lib/systemd/system/lxc-net.service; do
+	on web1 cat "/$file" | add_file 644 "$file"
+done
+release lab-units 0
+on web1 sh -ec 'cat >/tmp/units.deb; dpkg -i /tmp/units.deb' <"$tmp/archive/lab-units_0.deb" >/dev/null
 list_only '[12369]'
 next_offer
 lacks "$view" 'only by your decision' "the review"
