@@ -809,12 +809,24 @@ do_undo() {
 	echo "the old versions are back"
 }
 
-# is_packaged UNIT: true if a package owns the unit's file. dpkg may know it with or without /usr.
+# is_owned FILE: true if a package has this file, with or without /usr. `dpkg-query -S` would take
+# the name for a pattern, and would also find local diversions.
+is_owned() {
+	# shellcheck disable=SC2016 # a field of dpkg-query
+	dpkg-query -Wf '${db-fsys:Files}' | grep -qxF -e " ${1#/usr}" -e " /usr${1#/usr}"
+}
+
+# is_packaged UNIT: true if packages own the unit's file, and each drop-in that changes its commands.
 is_packaged() {
 	local file
 	file=$(systemctl show -p FragmentPath --value -- "$1")
-	[ -f "$file" ] || return 1
-	[ -n "$(dpkg-query -S "${file#/usr}" "/usr${file#/usr}" 2>/dev/null)" ]
+	[ -f "$file" ] && is_owned "$file" || return 1
+	for file in $(systemctl show -p DropInPaths --value -- "$1"); do
+		[ -f "$file" ] || return 1
+		if grep -q '^[[:space:]]*Exec' "$file"; then
+			is_owned "$file" || return 1
+		fi
+	done
 }
 
 # may_start_again UNIT: no setting proves that a local unit is not a job, so only those of packages qualify.

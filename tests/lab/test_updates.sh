@@ -218,9 +218,15 @@ on web1 sh -ec 'cat >/lib/systemd/system/lxc-net.service; systemctl -q add-wants
 END
 on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/lib/systemd/system/lxc-dump.service
 	printf "Restart=on-failure\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n" >>/lib/systemd/system/lxc-dump.service
+	dpkg-divert --quiet --local --no-rename /lib/systemd/system/lxc-dump.service
 	systemctl -q add-wants multi-user.target lxc-dump; systemctl start lxc-dump'
-# A package owns all of these units but lxc-dump.
-for file in lib/systemd/system/{lxcfs,lxc-backup}.service usr/lib/systemd/system/lxc-net.service; do
+on web1 sh -ec 'grep -v ExecStartPre /lib/systemd/system/lxc-backup.service >/lib/systemd/system/lxc-sync.service
+	cd /etc/systemd/system; mkdir lxc-sync.service.d lxc-net.service.d
+	sed -n "/Service/p; s/backups/syncs/p" /lib/systemd/system/lxc-backup.service >lxc-sync.service.d/job.conf
+	printf "[Service]\nNice=5\n" >lxc-net.service.d/nice.conf
+	systemctl -q add-wants multi-user.target lxc-sync; systemctl start lxc-sync'
+# A package owns all of these units but lxc-dump, and none of the drop-ins.
+for file in lib/systemd/system/{lxcfs,lxc-backup,lxc-sync}.service usr/lib/systemd/system/lxc-net.service; do
 	on web1 cat "/$file" | add_file 644 "$file"
 done
 release lab-units 0
@@ -236,9 +242,10 @@ on web1 systemctl -q is-active lxcfs || fail "the service does not run after the
 on web1 systemctl -q is-active lxc-net || fail "a oneshot unit with a daemon is not started again"
 same "$(on web1 grep -c '' /run/backups)" 1 "the runs of a job since the boot"
 same "$(on web1 grep -c '' /run/dumps)" 1 "the runs of a local job since the boot"
+same "$(on web1 grep -c '' /run/syncs)" 1 "the runs of a drop-in's job since the boot"
 holds "$(cat "$tmp/said")" 'STILL DOWN on web1, lxc-backup' "the job is left to the operator"
 on web1 sh -ec 'systemctl stop lxc-backup.timer; systemctl reset-failed
-	find /etc/systemd /lib/systemd -regex ".*/lxc-\(backup\|dump\)[.].*" -delete'
+	find /etc/systemd /lib/systemd -regex ".*/lxc-\(backup\|dump\|sync\)[.].*" -delete'
 deck max proposal approve "$id" --keep -m 'The job is gone.' >/dev/null
 
 say "a kernel that the host has booted with stays"
