@@ -69,7 +69,7 @@ facts: |
     | ($probe | describe) as $text
     | (($probe | has_failed) or .fault != null) as $broken
     # A latency marks a service as probed. A server that rejects the request itself says nothing about its application.
-    | .ms = (if any($flaws[]; IN("400", "501")) then null else $probe.ms | num end)
+    | .ms = (if any($flaws[]; IN("400", "405", "501")) then null else $probe.ms | num end)
     | .reach = (if $broken and $known then $known.reach elif .scope == null then "loopback"
         elif $reachable or ($remote == null and $known.reach == "reachable" and (is_left_to_bastion | not)) then "reachable"
         else "network" end)

@@ -110,7 +110,12 @@ sub add_declared {
 }
 
 # These answers do not come from the application.
-my %REFUSALS = ($NEEDS_TLS => 'it needs https', 'HTTP 501' => 'it takes no GET request');
+my %REFUSALS = (
+	$NEEDS_TLS => 'it needs https',
+	'HTTP 400' => 'it rejects the request',
+	'HTTP 405' => 'it takes no GET request',
+	'HTTP 501' => 'it takes no GET request',
+);
 
 # Report a port that has no probe of its own. If URLs are declared for it, name them instead: the check knows whether they work.
 sub note_unprobed {
@@ -118,8 +123,9 @@ sub note_unprobed {
 	my $title = "port $socket->{port} of $socket->{owner}";
 	my @urls = grep {
 		my $port = parse_url($_)->{port};
-		# A URL that only the bastion probes may be that of a proxy elsewhere, so its port counts only if it is unusual.
-		($services{$_} || $port >= 1024) && $port == $socket->{port};
+		# A URL that only the bastion probes may be that of another machine. So it counts only if its port is
+		# unusual, and if the socket listens on the network.
+		($services{$_} || $port >= 1024 && $socket->{scope}) && $port == $socket->{port};
 	} map { declared_service($_)->{name} } @ARGV;
 	$not_probed{$title} = $reason unless @urls;
 	$urls_of_port{$title} = \@urls if @urls;

@@ -141,6 +141,21 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl http://localhost:7001/ </dev/null)" skipped
 }
 
+@test "a URL of another machine does not cover a port on the loopback" {
+	listens mystery 7000
+	sed -i 's/0.0.0.0:7000/127.0.0.1:7000/' listeners
+	has "$(perl host.pl http://node2:7000/ </dev/null)" '"skipped":"port 7000 of mystery"'
+	lacks "$(perl host.pl http://localhost:7000/ </dev/null)" skipped
+}
+
+@test "a server that rejects the request gets a suggestion" {
+	listens gunicorn 8440
+	listens node 8445
+	said=$(perl host.pl </dev/null)
+	has "$said" '"skipped":"port 8440 of gunicorn"'
+	has "$said" '"skipped":"port 8445 of node"'
+}
+
 @test "a server without GET is no error, unless its URL is declared" {
 	listens python3 8501
 	has "$(perl host.pl </dev/null)" '"flaws":"501"'

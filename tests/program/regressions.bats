@@ -62,7 +62,7 @@ setup()
 }
 
 @test "a server that rejects the request verifies nothing, but must not get worse" {
-	for status in 400 501; do
+	for status in 400 405 501; do
 		up app:80 "\"flaws\": \"$status\"" >"$tmp/a/results"
 		change committed "$(up app:80 "\"flaws\":\"$status\"")"
 		has "$said" "applied, not verified"

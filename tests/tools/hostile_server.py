@@ -44,6 +44,10 @@ def answer(client, log):
             client.sendall(b"HTTP/1.1 302 Found\r\nLocation: %s\r\n\r\n" % location)
         elif b"Host: localhost:8920" in request:
             client.sendall(b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n")
+        elif b"Host: localhost:8440" in request:
+            client.sendall(b"HTTP/1.0 400 Bad Request\r\n\r\n")
+        elif b"Host: localhost:8445" in request:
+            client.sendall(b"HTTP/1.0 405 Method Not Allowed\r\n\r\n")
         elif b"Host: localhost:8501" in request:
             client.sendall(b"HTTP/1.0 501 Unsupported method ('GET')\r\n\r\n")
         elif request == b"PING\r\n":
