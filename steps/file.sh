@@ -485,10 +485,17 @@ show_secrets() {
 	esac
 }
 
-show_new_file() {
-	if [ "$verb" = remove ]; then
-		refuse "it does not exist: there is nothing to remove"
+# Somebody may have removed the file since the proposal was made, and the other steps are still needed.
+show_missing_file() {
+	if among "$earlier" package; then
+		echo "warn if a package brings this file, it is removed unseen"
+	else
+		echo "warn it does not exist, so there is nothing to remove"
 	fi
+	echo "rollback the file as the change finds it"
+}
+
+show_new_file() {
 	if is_clustered; then
 		echo "note a new file, whose owner and mode Proxmox sets"
 	elif is_root; then
@@ -606,6 +613,8 @@ do_show() {
 		fi
 		echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is $fate; to see it, add \`read $object\` to the boundary"
 		echo "rollback the file as the change finds it"
+	elif was absent && [ "$verb" = remove ]; then
+		show_missing_file
 	elif was absent; then
 		show_new_file
 	else
@@ -696,10 +705,10 @@ put_new() {
 do_apply() {
 	local content access
 	if [ "$verb" = remove ]; then
-		enter
-		rm -f "$name"
-		if ! sync . && ! is_clustered; then
-			return 1
+		if [ -d "$parent" ] || ! grep -qx absent "$dir/was"; then
+			enter
+			rm -f "$name"
+			sync . || is_clustered || return 1
 		fi
 		echo "result absent"
 		return

@@ -56,6 +56,29 @@ one"
 	is "$(proposal_state "$id") $(head -n 1 "refs/a/files$box/plain")" "rolled-back two"
 }
 
+@test "a file that is gone already does not block the other steps" {
+	echo stray >"$box/stray"
+	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove},
+		{file: $box/missing/stray, host: a, do: remove}, {file: $box/new, host: a, content: one}]}")
+	rm "$box/stray"
+	has "$("$opsdeck" proposal review "$id" </dev/null | tr -s ' \n' ' ')" "there is nothing to remove"
+	approve "$id" a >/dev/null
+	is "$(proposal_state "$id") $(cat "$box/new")" "committed one"
+	is_ok
+
+	step="a revert does not invent the files"
+	id=$("$opsdeck" proposal revert "$id" | grep -o '^P-[0-9]*')
+	approve "$id" a >/dev/null
+	[ ! -e "$box/stray" ] && [ ! -e "$box/new" ] || fail "a file is left"
+
+	step="a rollback does not either"
+	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove}, {file: $box/missing/stray, host: a, do: remove}],
+		verify: [{command: [/bin/false], host: a}]}")
+	approve "$id" a >/dev/null 2>&1 || true
+	is "$(proposal_state "$id")" rolled-back
+	[ ! -e "$box/stray" ] || fail "the rollback has made the file"
+}
+
 @test "a written file is watched from then on, and no longer once it is removed" {
 	change "{file: $tmp/new, host: a, content: one, mode: \"0640\"}" 'verify: [{check: files, host: a}]'
 	has "$(cat refs/a/files.watch)" "$tmp/new"
