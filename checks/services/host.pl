@@ -144,6 +144,13 @@ sub note_unknown_sockets {
 	}
 }
 
+# The ports of cron's jobs may come and go, so they are not services. But some people start servers with @reboot.
+sub note_cron_sockets {
+	for my $socket (grep { $_->{net} eq 'tcp' && $_->{port} < 32768 && $_->{unit} =~ /^crond?\.service$/ } @$sockets) {
+		note_unprobed({%$socket, owner => $socket->{program}}, 'cron has started it, and its errors go unnoticed');
+	}
+}
+
 sub is_probed_here {
 	my ($service) = @_;
 	my $known = $reference->{$service->{name}};
@@ -159,6 +166,7 @@ add_sites();
 add_sockets();
 add_declared();
 note_unknown_sockets();
+note_cron_sockets();
 my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.

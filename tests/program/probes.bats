@@ -119,6 +119,15 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	connected_only_to 127.0.0.1:8081
 }
 
+@test "a server that cron has started is pointed out" {
+	listens busybox 8000
+	echo '0::/system.slice/cron.service' >cgroup
+	sed -i 's|/proc/.pid/cgroup|cgroup|' host.pl
+	has "$(perl host.pl </dev/null)" '"skipped":"port 8000 of busybox"'
+	connected_only_to || fail "a job of cron was probed"
+	lacks "$(perl host.pl http://localhost:8000/ </dev/null)" skipped
+}
+
 @test "a port that only asks for TLS is still watched, and gets a suggestion" {
 	listens node 8920
 	perl host.pl </dev/null >answers
