@@ -1,9 +1,7 @@
 #!/usr/bin/env bash
 # The guide's order: enrol with one's own login, which may use all of sudo; then `opsdeck setup`, and enrol again.
-# shellcheck source=tests/lab/common.sh
-. "$(dirname -- "$0")/common.sh" "$@"
-# shellcheck source=tests/lab/screen.sh
-. "$lab_dir/screen.sh"
+# shellcheck source=tests/lab/enrol.sh
+. "$(dirname -- "$0")/enrol.sh" "$@"
 
 all_hosts=(bastion web1) checks=(disk units sudoers sudo-rights)
 lab_up
@@ -67,3 +65,28 @@ until_true 60 "the second question" asks_again
 keys Enter
 screen_wait 'will not be reported' 60
 lacks "$(on bastion cat /etc/opsdeck/serve.yml)" '^channels' serve.yml
+
+say "a channel with a wrong address is replaced"
+screen_close
+start_channel
+enter_channel() # ANSWER OPTION...
+{
+	local pair
+	screen_open channel max "help >/dev/null; sudo opsdeck setup ${*:2}; read -r _"
+	for pair in "^Channel: *\$|$1" 'Type yes to run them|yes'; do
+		screen_wait "${pair%|*}" 60
+		type_text "${pair#*|}"
+		keys Enter
+	done
+	screen_wait 'setup --new-channel' 60
+	screen_close
+}
+enter_channel "ntfy $url/typo"
+enter_channel "ntfy $url" --new-channel
+same "$(on bastion cat /etc/opsdeck/ntfy.secret)" "$url" "the corrected address"
+enter_channel "json $url" --new-channel
+lacks "$(on bastion cat /etc/opsdeck/serve.yml)" ntfy serve.yml
+refused 2 "a new channel without a terminal" as max sudo opsdeck setup --new-channel
+on bastion sh -c 'echo "  log: {type: program, run: [/usr/bin/logger]}" >>/etc/opsdeck/serve.yml'
+refused 2 "a new channel beside others" as max sudo opsdeck setup --new-channel
+holds "$said" 'there are 2 channels' "the reason"

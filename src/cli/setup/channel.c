@@ -61,16 +61,30 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 	return 0;
 }
 
+/* Copy the text of serve.yml without the key `channels` and its value. */
+static void copy_without_channels(struct buf *out, const char *text)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	bool in_channels = false;
+
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *line = lines.v[i];
+		bool is_content = *line && *line != '#';
+
+		if (is_content && *line != ' ')
+			in_channels = str_starts(line, "channels:");
+		if (is_content ? !in_channels : *line || i + 1 < lines.n)
+			buf_addf(out, "%s\n", line);
+	}
+}
+
 int setup_channel_set(struct setup_roles *r, const char *base, const char *answer, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0}, secret = {0};
-	CLEANUP(strs_finish) struct strs lines = {0};
 	struct serve_file file;
 
-	strs_split(&lines, base, '\n');
-	for (size_t i = 0; i < lines.n; i++)
-		if (!str_starts(lines.v[i], "channels:") && (*lines.v[i] || i + 1 < lines.n))
-			buf_addf(&text, "%s\n", lines.v[i]);
+	copy_without_channels(&text, base);
 	if ((answer && read_answer(&text, &secret, answer, e)) ||
 		serve_file_read(&file, text.data, text.len, "serve.yml", e))
 		return -1;

@@ -9,8 +9,8 @@
 struct setup_roles;
 
 /*
- * Ask for a notification channel until the answer is valid, and set r->text to `base` plus that
- * channel. Return false, and change nothing, if the answer is empty.
+ * Ask for a notification channel until the answer is valid, and set r->text to `base` with only
+ * that channel. Return false, and change nothing, if the answer is empty.
  */
 bool setup_channel_ask(struct setup_roles *r, const char *base);
 /*

@@ -195,6 +195,20 @@ static int check_renewable(const struct setup_roles *roles, struct err *e)
 	return 0;
 }
 
+/* Replace only a single channel: of several, the others may still be wanted. */
+static int check_new_channel(const struct setup_roles *roles, const char *serve_yml, struct err *e)
+{
+	size_t channels = roles->file.config.channel_count;
+
+	if (channels > 1)
+		return err_set(e, ERR_INPUT,
+			"there are %zu channels: edit them in %s, and run `sudo opsdeck setup`",
+			channels, serve_yml);
+	if (!console_is_terminal())
+		return err_set(e, ERR_INPUT, "--new-channel asks a question: run it on a terminal");
+	return 0;
+}
+
 /* Wait for the server's socket: systemctl returns before the server has read the ops repo. */
 static int wait_for_server(const char *socket, struct err *e)
 {
@@ -249,7 +263,7 @@ static bool channel_works(const struct setup *s)
 	return !child_foreground((const char *const *)argv.v, NULL);
 }
 
-/* Ask for notification channels until a test succeeds. `base` is serve.yml without a channel. */
+/* Ask for notification channels until a test succeeds. `base` is serve.yml as it was. */
 static int test_channel(
 	const struct setup *s, struct setup_roles *roles, const char *base, struct err *e)
 {
@@ -345,6 +359,8 @@ static void print_tests(const struct setup *s, bool tested)
 		out_printf("! Problems will not be reported: run setup again to give a channel.\n");
 	else if (!tested)
 		out_printf("To try the channels under the server's account: opsdeck doctor\n");
+	if (config->channel_count == 1)
+		out_printf("If no message arrives: sudo opsdeck setup --new-channel\n");
 	if (!s->old_remote)
 		return;
 	out_printf("The account " SETUP_SERVER " now pushes to %s, and needs write access.\n",
@@ -447,7 +463,8 @@ int setup_run(const struct setup_options *o, struct err *e)
 	if (read_roles(o, &roles, saved ? saved : serve_yml, e) ||
 		find_old_repo(o, &roles, &old, e) ||
 		(saved ? find_backup(o->backup, &roles, &old, e) : take_over(&roles, &old, e)) ||
-		(o->new_keys && check_renewable(&roles, e)))
+		(o->new_keys && check_renewable(&roles, e)) ||
+		(o->new_channel && check_new_channel(&roles, serve_yml, e)))
 		return -1;
 	/* A person who has forgotten `cd` would get a second repo without their hosts. */
 	if (!old.repo && !saved && !file_exists(roles.file.repo) && !o->assume_yes &&
@@ -464,7 +481,8 @@ int setup_run(const struct setup_options *o, struct err *e)
 		.old_remote = old.remote,
 		.backup = o->backup,
 		.new_keys = o->new_keys};
-	if (!roles.file.config.channel_count && !o->assume_yes && console_is_terminal()) {
+	if (o->new_channel ||
+		(!roles.file.config.channel_count && !o->assume_yes && console_is_terminal())) {
 		base = xstrdup(roles.text);
 		if (!setup_channel_ask(&roles, base))
 			str_set(&base, NULL);

@@ -19,6 +19,7 @@ struct setup_options {
 	const char *self;	       /* path of the running program */
 	bool assume_yes;	       /* true to run the setup commands without asking */
 
+	bool new_channel;   /* true to ask for a channel even if there is one, and replace it */
 	bool new_keys;	    /* true to replace the server's SSH keys */
 	const char *backup; /* the directory of an unpacked backup to restore (backup.h), or NULL */
 

@@ -21,6 +21,10 @@ static const struct cmd_option opt_agents = {
 	.help = "users who may read and propose changes",
 };
 
+static const struct cmd_option opt_new_channel = {
+	.name = "new-channel",
+	.help = "ask again where alarms shall go, and replace the channel",
+};
 static const struct cmd_option opt_new_keys = {
 	.name = "new-keys",
 	.help = "replace the SSH keys with which the server logs in to the hosts",
@@ -41,6 +45,7 @@ static int run_setup(struct cmd *c, struct err *e)
 		.serve_yml = cmd_option(c, &opt_config),
 		.self = c->self,
 		.assume_yes = cmd_option(c, &opt_yes),
+		.new_channel = cmd_option(c, &opt_new_channel),
 		.new_keys = cmd_option(c, &opt_new_keys),
 		.old_repo = repo ? repo : around,
 		.old_state = cmd_option(c, &opt_state),
@@ -66,7 +71,7 @@ const struct cmd_row cmd_setup = {
 		"is missing or different. The names that you give are added to those in serve.yml.",
 	.example = "sudo opsdeck setup --operator max --agent luna",
 	.group = GROUP_START,
-	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_keys, &opt_retire,
-		&opt_yes, &opt_repo, &opt_state, &opt_config),
+	.options = OPTIONS(&opt_operators, &opt_viewers, &opt_agents, &opt_new_channel,
+		&opt_new_keys, &opt_retire, &opt_yes, &opt_repo, &opt_state, &opt_config),
 	.run = run_setup,
 };
