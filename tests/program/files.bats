@@ -58,8 +58,11 @@ one"
 
 @test "a file that is gone already does not block the other steps" {
 	echo stray >"$box/stray"
+	# If the directory is missing too, the step needs root.
+	other=$box/missing/stray
+	[ "$(id -u)" = 0 ] || other=$box/other
 	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove},
-		{file: $box/missing/stray, host: a, do: remove}, {file: $box/new, host: a, content: one}]}")
+		{file: $other, host: a, do: remove}, {file: $box/new, host: a, content: one}]}")
 	rm "$box/stray"
 	has "$("$opsdeck" proposal review "$id" </dev/null | tr -s ' \n' ' ')" "there is nothing to remove"
 	approve "$id" a >/dev/null
@@ -72,7 +75,7 @@ one"
 	[ ! -e "$box/stray" ] && [ ! -e "$box/new" ] || fail "a file is left"
 
 	step="a rollback does not either"
-	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove}, {file: $box/missing/stray, host: a, do: remove}],
+	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove}, {file: $other, host: a, do: remove}],
 		verify: [{command: [/bin/false], host: a}]}")
 	approve "$id" a >/dev/null 2>&1 || true
 	is "$(proposal_state "$id")" rolled-back
