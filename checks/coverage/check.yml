@@ -28,5 +28,5 @@ facts: |
 rules:
   - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}
 items: |
-  [.tags[] | {name: .check, enrol: $params.name} + suggestion("not watched, although the host has \(.path)")]
+  [.tags[] | {name: .check, enrol: $params.name} + suggestion("this check is off, although the host has \(.path)")]
 ok: 'if .tags == [] then "no program was found whose check is off" else "not all is watched" end'

@@ -3,4 +3,4 @@ summary: "not all is watched; 1 suggestion"
 items:
 - name: unbound
   state: suggestion
-  text: "not watched, although the host has /usr/sbin/unbound"
+  text: "this check is off, although the host has /usr/sbin/unbound"
