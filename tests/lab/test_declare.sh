@@ -65,6 +65,8 @@ as max sed -i -e '/^  web1:/,$s/tags: \[/&restic, /' -e '/^  web1:/a\    params:
 enrol_start --all
 answer_last 'Repository' rest:https://me:typo@nas/x
 name_repository /srv/script '' '' '' ''
+answer_last 'Declare it' y
+screen_wait 'one of these words in full' 600
 answer_last 'Declare it' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''

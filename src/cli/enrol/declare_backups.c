@@ -179,6 +179,7 @@ static const char *ask_choice(const char *question, const char *const *words)
 		for (size_t i = 0; words[i]; i++)
 			if (str_eq(answer, words[i]))
 				return words[i];
+		out_printf("  Type one of these words in full.\n");
 	}
 }
 
