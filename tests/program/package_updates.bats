@@ -157,6 +157,19 @@ fail_on_a()
 	has "$("$opsdeck" briefing | grep 'not run on b')" "FAILED on a (P-1); a new proposal"
 }
 
+@test "the briefing says where to look if nothing replaces a stopped update" {
+	echo 'maintenance: [00:00-12:00, 12:00-00:00]' >policy.yml
+	git add -A && git commit -qm "an open window"
+	publish a bad lib
+	publish b lib
+	sweep
+	shown=$("$opsdeck" proposal review updates </dev/null | field review-hash)
+	"$opsdeck" proposal approve updates --review-hash "$shown" -m r --confirm "2 changes" --window </dev/null
+	is_withdrawn() { sweep && [ "$(proposal_state P-2)" = withdrawn ]; }
+	wait_for is_withdrawn
+	has "$("$opsdeck" briefing | grep 'not run on b')" "no longer proposed: see \`opsdeck get updates\`"
+}
+
 @test "a review follows an update that is replaced while the hosts are read" {
 	publish a lib
 	sweep

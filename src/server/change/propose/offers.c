@@ -203,8 +203,8 @@ static int follow_offers(
 	for (size_t i = 0; i < doc_len(records); i++) {
 		const struct doc *record = doc_value(records, i);
 		const struct doc *offer = doc_get(offered, doc_key(records, i));
-		const char *why =
-			offer ? "a new proposal replaces it" : "nothing is left to propose";
+		const char *why = offer ? "a new proposal replaces it"
+					: "no longer proposed: see `opsdeck get updates`";
 		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
 		if (store_get_proposal(o->core->store, doc_get_str(record, "id", ""), &row, e)) {
