@@ -71,6 +71,15 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	has "$(report cron '2080-10-28 01:40')" missed
 }
 
+@test "a new time zone does not make the past overdue" {
+	printf 'TZ=JST-9\0' >proc/9/environ
+	echo '0 3 * * * root tidy' >etc/crontab
+	log '2080-01-07 03:00' 20 '(root) CMD (tidy)'
+	touch -d '2080-01-07 20:00 UTC' etc/localtime run/crond.pid
+	lacks "$(report cron '2080-01-07 21:00')" missed
+	has "$(report cron '2080-01-08 18:10')" missed
+}
+
 @test "results are joined with their jobs, and outlast the journal" {
 	set_level 5
 	printf '%s\n' '@daily root tidy ü $(date +\%F)%input' >etc/crontab

@@ -88,10 +88,13 @@ sub missed_start {
 	my ($job, $daemon, $history, $last_start) = @_;
 	return undef unless $job->{schedule} && $history->{from} && $daemon->{level} & 1;
 	# cron keeps the time zone with which it was started.
-	my $zone_has_changed = modified_at('/etc/localtime') > $daemon->{started};
+	my $zone_set         = modified_at('/etc/localtime');
+	my $zone_has_changed = $zone_set > $daemon->{started};
 	my $slack = $zone_has_changed && keys %{ $job->{schedule}{hours} } < 24 ? $DAY : 120;
 	# A start that fell into a downtime of the host matters only for a backup.
 	my $from = latest($last_start, $job->{changed}, $history->{from}, $now - $HISTORY_DAYS * $DAY, $job->{backup} ? 0 : $booted);
+	# If cron has taken up a new zone, nothing tells when the job was due under the old one.
+	$from = latest($from, $zone_set) unless $zone_has_changed;
 	return last_due($job->{schedule}, $from + $slack, $now - $slack);
 }
 
