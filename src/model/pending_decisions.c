@@ -4,7 +4,11 @@
 
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
+
+/* The check `updates` begins a title with this if installed updates still need a reboot. */
+#define REBOOT_TITLE "Reboot "
 
 const char *pending_key_host(const char *id)
 {
@@ -34,16 +38,25 @@ bool pending_is_update(const struct snap_proposal *p)
 char *pending_updates_title(const struct snapshot *s)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	size_t n = 0;
+	struct buf title = {0};
+	size_t n = 0, reboots = 0;
 
 	for (size_t i = 0; i < s->proposal_count; i++)
 		if (pending_is_update(&s->proposals[i])) {
 			strs_merge(&hosts, &s->proposals[i].hosts);
+			reboots += str_starts(s->proposals[i].title, REBOOT_TITLE);
 			n++;
 		}
+	if (!n)
+		return NULL;
+	buf_addf(&title, "%zu routine update%s on ", n, n == 1 ? "" : "s");
 	if (hosts.n == 1)
-		return xasprintf("%zu routine update%s on %s", n, n == 1 ? "" : "s", hosts.v[0]);
-	return n ? xasprintf("%zu routine updates on %zu hosts", n, hosts.n) : NULL;
+		buf_adds(&title, hosts.v[0]);
+	else
+		buf_addf(&title, "%zu hosts", hosts.n);
+	if (reboots)
+		buf_addf(&title, " (%zu pending reboot%s)", reboots, reboots == 1 ? "" : "s");
+	return buf_take(&title);
 }
 
 size_t pending_count_proposals(const struct snapshot *s)

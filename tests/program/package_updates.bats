@@ -84,6 +84,13 @@ fail_on_a()
 	has "$("$opsdeck" proposal review updates </dev/null | tr -s ' \n' ' ')" "NO PROBE will notice"
 }
 
+@test "the briefing says that an installed update still needs a reboot" {
+	publish a lib
+	has "$(briefing)" "1 routine update on a: "
+	echo 'Reboot 1790000000' >"$tmp/b/apt"
+	has "$(briefing)" "2 routine updates on 2 hosts (1 pending reboot): "
+}
+
 @test "an update that was reported as missing stays so until it is installed" {
 	publish a lib
 	echo Unenrolled >>"$tmp/a/apt"
