@@ -91,6 +91,13 @@ fail_on_a()
 	has "$(briefing)" "2 routine updates on 2 hosts (1 pending reboot): "
 }
 
+@test "after a failure, the review says how to get the updates that are held back" {
+	fail_on_a
+	publish b bad lib
+	sweep && sweep
+	has "$("$opsdeck" proposal review updates </dev/null)" "skip the bad version with p"
+}
+
 @test "an update that was reported as missing stays so until it is installed" {
 	publish a lib
 	echo Unenrolled >>"$tmp/a/apt"

@@ -503,7 +503,8 @@ int set_review(struct cmd *c, struct err *e)
 	if (!s.ids.n) {
 		out_printf("no routine updates are waiting\n"
 			   "`opsdeck sweep` looks for new ones now, instead of within the hour.\n"
-			   "`opsdeck get updates` shows those that are held back.\n");
+			   "`opsdeck get updates` shows those that are held back.\n"
+			   "After a failure, skip the bad version with p in :updates.\n");
 		return 0;
 	}
 	if (!show_set(&s))
