@@ -78,6 +78,10 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	touch -d '2080-01-07 20:00 UTC' etc/localtime run/crond.pid
 	lacks "$(report cron '2080-01-07 21:00')" missed
 	has "$(report cron '2080-01-08 18:10')" missed
+
+	step='a missed backup is still reported'
+	echo '0 3 1 * * root restic backup /srv' >etc/crontab
+	has "$(report cron)" missed
 }
 
 @test "results are joined with their jobs, and outlast the journal" {

@@ -93,8 +93,8 @@ sub missed_start {
 	my $slack = $zone_has_changed && keys %{ $job->{schedule}{hours} } < 24 ? $DAY : 120;
 	# A start that fell into a downtime of the host matters only for a backup.
 	my $from = latest($last_start, $job->{changed}, $history->{from}, $now - $HISTORY_DAYS * $DAY, $job->{backup} ? 0 : $booted);
-	# If cron has taken up a new zone, nothing tells when the job was due under the old one.
-	$from = latest($from, $zone_set) unless $zone_has_changed;
+	# Nothing tells when a job was due under an earlier zone. For a backup, a false alarm is the lesser harm.
+	$from = latest($from, $zone_set) unless $zone_has_changed || $job->{backup};
 	return last_due($job->{schedule}, $from + $slack, $now - $slack);
 }
 
