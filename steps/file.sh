@@ -490,7 +490,7 @@ show_missing_file() {
 	if among "$earlier" package; then
 		echo "warn if a package brings this file, it is removed unseen"
 	else
-		echo "warn it does not exist, so there is nothing to remove"
+		echo "warn it does not exist, so there is nothing to remove; if it is watched, its reference is dropped"
 	fi
 	echo "rollback the file as the change finds it"
 }
@@ -702,13 +702,22 @@ put_new() {
 	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$(wanted_mode)"
 }
 
+remove_file() {
+	enter
+	rm -f "$name"
+	sync . || is_clustered
+}
+
+# True for a removal that has found no file. A file that appears later is somebody else's.
+has_nothing_to_remove() {
+	[ "$verb" = remove ] && grep -qx absent "$dir/was"
+}
+
 do_apply() {
 	local content access
 	if [ "$verb" = remove ]; then
-		if [ -d "$parent" ] || ! grep -qx absent "$dir/was"; then
-			enter
-			rm -f "$name"
-			sync . || is_clustered || return 1
+		if ! has_nothing_to_remove; then
+			remove_file
 		fi
 		echo "result absent"
 		return
@@ -759,7 +768,7 @@ do_repeat() {
 	if [ "$verb" != remove ]; then
 		put_new
 	elif [ -d "$parent" ] && [ ! -d "$object" ]; then
-		do_apply
+		remove_file
 	fi
 }
 
@@ -800,7 +809,7 @@ do_undo() {
 	if sets_host_name && [ "$(uname -n)" != "$(cat "$dir/hostname")" ]; then
 		hostname -F "$dir/hostname"
 	fi
-	if [ ! -d "$parent" ] && grep -qx absent "$dir/was"; then
+	if has_nothing_to_remove || { [ ! -d "$parent" ] && grep -qx absent "$dir/was"; }; then
 		return 0
 	fi
 	enter

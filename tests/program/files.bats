@@ -64,7 +64,7 @@ one"
 	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove},
 		{file: $other, host: a, do: remove}, {file: $box/new, host: a, content: one}]}")
 	rm "$box/stray"
-	has "$("$opsdeck" proposal review "$id" </dev/null | tr -s ' \n' ' ')" "there is nothing to remove"
+	has "$("$opsdeck" proposal review "$id" </dev/null | tr -s ' \n' ' ')" "nothing to remove; if it is watched, its reference is dropped"
 	approve "$id" a >/dev/null
 	is "$(proposal_state "$id") $(cat "$box/new")" "committed one"
 	is_ok
@@ -80,6 +80,12 @@ one"
 	approve "$id" a >/dev/null 2>&1 || true
 	is "$(proposal_state "$id")" rolled-back
 	[ ! -e "$box/stray" ] || fail "the rollback has made the file"
+
+	step="nor does it remove a file that has appeared since"
+	id=$(propose "{title: t, reason: r, steps: [{file: $box/stray, host: a, do: remove}],
+		verify: [{command: [/bin/cp, $box/plain, $box/stray], host: a}, {command: [/bin/false], host: a}]}")
+	approve "$id" a >/dev/null 2>&1 || true
+	cmp "$box/plain" "$box/stray" || fail "the rollback has removed the file"
 }
 
 @test "a written file is watched from then on, and no longer once it is removed" {
