@@ -809,23 +809,21 @@ do_undo() {
 	echo "the old versions are back"
 }
 
-# is_owned FILE: true if a package has this file, with or without /usr. `dpkg-query -S` would take
-# the name for a pattern, and would also find local diversions.
-is_owned() {
-	# shellcheck disable=SC2016 # a field of dpkg-query
-	dpkg-query -Wf '${db-fsys:Files}' | grep -qxF -e " ${1#/usr}" -e " /usr${1#/usr}"
+# is_original FILE: true if dpkg has installed this content under this name, with or without /usr.
+is_original() {
+	local digest
+	[ -f "$1" ] || return 1
+	digest=$(md5sum <"$1")
+	digest=${digest%% *}
+	(set +f && grep -qsxF -e "$digest  ${1#/}" -e "$digest  ${1#/usr/}" -e "$digest  usr$1" /var/lib/dpkg/info/*.md5sums)
 }
 
-# is_packaged UNIT: true if packages own the unit's file, and each drop-in that changes its commands.
+# is_packaged UNIT: true if the unit's file and all of its drop-ins are as their packages made them.
 is_packaged() {
 	local file
-	file=$(systemctl show -p FragmentPath --value -- "$1")
-	[ -f "$file" ] && is_owned "$file" || return 1
+	is_original "$(systemctl show -p FragmentPath --value -- "$1")" || return 1
 	for file in $(systemctl show -p DropInPaths --value -- "$1"); do
-		[ -f "$file" ] || return 1
-		if grep -q '^[[:space:]]*Exec' "$file"; then
-			is_owned "$file" || return 1
-		fi
+		is_original "$file" || return 1
 	done
 }
 

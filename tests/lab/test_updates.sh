@@ -218,19 +218,18 @@ on web1 sh -ec 'cat >/lib/systemd/system/lxc-net.service; systemctl -q add-wants
 END
 on web1 sh -ec 'sed s/backups/dumps/ /lib/systemd/system/lxc-backup.service >/lib/systemd/system/lxc-dump.service
 	printf "Restart=on-failure\n[Unit]\nStartLimitBurst=1\nStartLimitIntervalSec=1h\n" >>/lib/systemd/system/lxc-dump.service
-	dpkg-divert --quiet --local --no-rename /lib/systemd/system/lxc-dump.service
 	systemctl -q add-wants multi-user.target lxc-dump; systemctl start lxc-dump'
 on web1 sh -ec 'grep -v ExecStartPre /lib/systemd/system/lxc-backup.service >/lib/systemd/system/lxc-sync.service
-	cd /etc/systemd/system; mkdir lxc-sync.service.d lxc-net.service.d
+	cd /etc/systemd/system; mkdir lxc-sync.service.d
 	sed -n "/Service/p; s/backups/syncs/p" /lib/systemd/system/lxc-backup.service >lxc-sync.service.d/job.conf
-	printf "[Service]\nNice=5\n" >lxc-net.service.d/nice.conf
 	systemctl -q add-wants multi-user.target lxc-sync; systemctl start lxc-sync'
-# A package owns all of these units but lxc-dump, and none of the drop-ins.
-for file in lib/systemd/system/{lxcfs,lxc-backup,lxc-sync}.service usr/lib/systemd/system/lxc-net.service; do
+# A package owns all of these units, but not the drop-in. lxc-dump is edited afterwards.
+for file in lib/systemd/system/{lxcfs,lxc-backup,lxc-dump,lxc-sync}.service usr/lib/systemd/system/lxc-net.service; do
 	on web1 cat "/$file" | add_file 644 "$file"
 done
 release lab-units 0
 on web1 sh -ec 'cat >/tmp/units.deb; dpkg -i /tmp/units.deb' <"$tmp/archive/lab-units_0.deb" >/dev/null
+on web1 sh -ec 'echo "Description=edited" >>/lib/systemd/system/lxc-dump.service; systemctl daemon-reload'
 list_only '[12369]'
 next_offer
 lacks "$view" 'only by your decision' "the review"
