@@ -86,6 +86,22 @@ enter_channel "ntfy $url" --new-channel
 same "$(on bastion cat /etc/opsdeck/ntfy.secret)" "$url" "the corrected address"
 enter_channel "json $url" --new-channel
 lacks "$(on bastion cat /etc/opsdeck/serve.yml)" ntfy serve.yml
+
+say "the old channel comes back if the new one does not work"
+screen_open channel max 'help >/dev/null; sudo opsdeck setup --new-channel; read -r _'
+for pair in '^Channel: *$|json http://127.0.0.1:1/x' 'Type yes to run them|yes'; do
+	screen_wait "${pair%|*}" 60
+	type_text "${pair#*|}"
+	keys Enter
+done
+until_true 60 "the second question" asks_again
+keys Enter
+screen_wait 'server is set up' 60
+screen_close
+same "$(on bastion cat /etc/opsdeck/json.secret)" "$url" "the old address"
+holds "$(on bastion cat /etc/opsdeck/serve.yml)" 'type: json' serve.yml
+
+say "only a single channel is replaced, and only on a terminal"
 refused 2 "a new channel without a terminal" as max sudo opsdeck setup --new-channel
 on bastion sh -c 'echo "  log: {type: program, run: [/usr/bin/logger]}" >>/etc/opsdeck/serve.yml'
 refused 2 "a new channel beside others" as max sudo opsdeck setup --new-channel

@@ -5,10 +5,13 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 #include "model/finding/channel.h"
 #include "cli/setup/roles.h"
+
+#define SECRET_MAX 65536 /* bytes of a secret file */
 
 static bool is_url(const char *word)
 {
@@ -79,20 +82,43 @@ static void copy_without_channels(struct buf *out, const char *text)
 	}
 }
 
-int setup_channel_set(struct setup_roles *r, const char *base, const char *answer, struct err *e)
+static int set_text(struct setup_roles *r, const char *text, const char *secret, struct err *e)
 {
-	CLEANUP(buf_finish) struct buf text = {0}, secret = {0};
 	struct serve_file file;
 
-	copy_without_channels(&text, base);
-	if ((answer && read_answer(&text, &secret, answer, e)) ||
-		serve_file_read(&file, text.data, text.len, "serve.yml", e))
+	if (serve_file_read(&file, text, strlen(text), "serve.yml", e))
 		return -1;
 	serve_file_finish(&r->file);
 	r->file = file;
-	str_set(&r->text, text.data);
-	str_set(&r->new_secret, secret.len ? secret.data : NULL);
+	str_set(&r->text, text);
+	str_set(&r->new_secret, secret);
 	return 0;
+}
+
+/* Set the channel from an answer: "[TYPE] URL [TOKEN]", or a mail address. */
+static int set_channel(struct setup_roles *r, const char *base, const char *answer, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, secret = {0};
+
+	copy_without_channels(&text, base);
+	if (read_answer(&text, &secret, answer, e))
+		return -1;
+	return set_text(r, text.data, secret.len ? secret.data : NULL, e);
+}
+
+void setup_channel_save(struct setup_roles *r)
+{
+	const struct server_config *config = &r->file.config;
+	CLEANUP(buf_finish) struct buf secret = {0};
+
+	if (config->channel_count && config->channels->secret &&
+		!file_read(&secret, config->channels->secret, SECRET_MAX, NULL))
+		str_set(&r->old_secret, buf_str(&secret));
+}
+
+int setup_channel_restore(struct setup_roles *r, const char *base, struct err *e)
+{
+	return set_text(r, base, r->old_secret, e);
 }
 
 bool setup_channel_ask(struct setup_roles *r, const char *base)
@@ -107,7 +133,7 @@ bool setup_channel_ask(struct setup_roles *r, const char *base)
 
 		if (str_blank(answer))
 			return false;
-		if (!setup_channel_set(r, base, answer, &e))
+		if (!set_channel(r, base, answer, &e))
 			return true;
 		out_error("%s", e.msg);
 	}

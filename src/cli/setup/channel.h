@@ -13,11 +13,9 @@ struct setup_roles;
  * that channel. Return false, and change nothing, if the answer is empty.
  */
 bool setup_channel_ask(struct setup_roles *r, const char *base);
-/*
- * Set the channel from an answer: "[TYPE] URL [TOKEN]", or a mail address; NULL for no channel.
- * ERR_INPUT leaves `r` alone.
- */
-int setup_channel_set(
-	struct setup_roles *r, const char *base, const char *answer, struct err *e) WARN_UNUSED;
+/* Remember the secret of the present channel, if any, since a new one can overwrite its file. */
+void setup_channel_save(struct setup_roles *r);
+/* Go back to `base`, and to the secret that was saved. An error leaves `r` alone. */
+int setup_channel_restore(struct setup_roles *r, const char *base, struct err *e) WARN_UNUSED;
 
 #endif

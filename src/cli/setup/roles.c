@@ -29,6 +29,7 @@ void setup_roles_finish(struct setup_roles *r)
 	serve_file_finish(&r->file);
 	free(r->text);
 	free(r->new_secret);
+	free(r->old_secret);
 	strs_finish(&r->secrets_from);
 	strs_finish(&r->secrets_to);
 	strs_finish(&r->left_out);

@@ -14,6 +14,7 @@ struct setup_roles {
 	char *text;			      /* the text of serve.yml */
 	struct strs secrets_from, secrets_to; /* sources and targets of the secret files to copy */
 	char *new_secret;     /* contents for the new channel's secret file; or NULL */
+	char *old_secret;     /* contents of the replaced channel's secret file; or NULL */
 	struct strs left_out; /* keys of the old serve.yml that were not taken over */
 };
 

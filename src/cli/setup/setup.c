@@ -271,12 +271,12 @@ static int test_channel(
 		.roles = roles, .serve_yml = s->serve_yml, .self = s->self, .git = s->git};
 	bool wanted = true;
 
-	/* Remove a broken notification channel, so that nobody relies on it. */
+	/* If the operator gives up, go back, so that nobody relies on a broken channel. */
 	while (wanted && !channel_works(s)) {
 		CLEANUP(setup_steps_finish) struct setup_steps steps = {0};
 
 		wanted = setup_channel_ask(roles, base);
-		if (!wanted && setup_channel_set(roles, base, NULL, e))
+		if (!wanted && setup_channel_restore(roles, base, e))
 			return -1;
 		if (setup_steps_find(&steps, &again, e) || setup_steps_run(&steps, e) ||
 			wait_for_server(roles->file.socket, e))
@@ -484,6 +484,7 @@ int setup_run(const struct setup_options *o, struct err *e)
 	if (o->new_channel ||
 		(!roles.file.config.channel_count && !o->assume_yes && console_is_terminal())) {
 		base = xstrdup(roles.text);
+		setup_channel_save(&roles);
 		if (!setup_channel_ask(&roles, base))
 			str_set(&base, NULL);
 	}
