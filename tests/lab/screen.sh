@@ -5,7 +5,8 @@
 screen_open()
 {
 	local user=$2
-	screen_of=opsdeck-lab-$$-$1
+	# Each screen has its own socket, since a tmux server that was killed may not have exited yet.
+	screen_of=opsdeck-lab-$$-$1-${#screens[@]}
 	shift 2
 	screens+=("$screen_of")
 	LC_ALL=C.UTF-8 TERM=xterm-256color tmux -u -L "$screen_of" -f /dev/null new-session -d -x 80 -y 24 \
