@@ -126,7 +126,7 @@ keys Enter
 screen_wait Suggestions
 type_text '/sensors'
 keys Enter
-screen_wait 'web1 .*sensors.*not watched'
+screen_wait 'web1 .*sensors.*this check is off'
 keys E
 answer 'Type yes to make the changes' yes
 until_true 60 "the new tag" as max grep -q sensors fleet.yml
