@@ -111,7 +111,9 @@ void setup_channel_save(struct setup_roles *r)
 	const struct server_config *config = &r->file.config;
 	CLEANUP(buf_finish) struct buf secret = {0};
 
+	/* A new channel writes only there. Elsewhere, another account could have put a link. */
 	if (config->channel_count && config->channels->secret &&
+		str_starts(config->channels->secret, "/etc/opsdeck/") &&
 		!file_read(&secret, config->channels->secret, SECRET_MAX, NULL))
 		str_set(&r->old_secret, buf_str(&secret));
 }
