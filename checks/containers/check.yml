@@ -33,6 +33,14 @@ commands:
     sudo: true
     present: /usr/bin/podman
     read: {type: json-lines, empty: true}
+  restarted:
+    argv: [/usr/bin/podman, ps, --no-trunc, --filter, restart-policy=always, --filter, restart-policy=unless-stopped,
+      --format, '{{.ID}}']
+    sudo: true
+    optional: true
+    present: /usr/bin/podman
+    timeout: 4s
+    read: {type: lines, empty: true}
   podman_inspect:
     argv: [/usr/bin/podman, container, inspect, "{each}"]
     each: containers
@@ -40,7 +48,7 @@ commands:
     optional: true
     present: /usr/bin/podman
     exits: [0, 125]
-    timeout: 8s
+    timeout: 6s
     read: {type: json, empty: true}
   docker:
     argv: [/usr/bin/docker, ps, -a, --no-trunc, --format,
@@ -62,7 +70,7 @@ commands:
     optional: true
     present: /usr/bin/docker
     exits: [0, 1]
-    timeout: 8s
+    timeout: 6s
     read: {type: json, empty: true}
   usage:
     script: usage.sh
@@ -114,6 +122,8 @@ facts: |
   | ([.podman_inspect, .docker_inspect | .each[]?.value[]? | {key: (.Name | ltrimstr("/")), value: .}]
      | from_entries) as $inspected
   | ([$previous.containers[]? | {key: .id, value: .}] | from_entries) as $before
+  | [$previous.containers[]? | select(.service).name] as $services
+  | (.restarted.value | list) as $restarted
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime, kills: $usage.kills[0],
      containers: [
        (.podman.value[]? | list[] | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
@@ -133,10 +143,13 @@ facts: |
        | .killed_at = ([$before.killed_at, ($events[] | select(.[2] == "oom" and .[3] == $id) | .[0] | num | [., $now] | min),
            (select($new_kills and (.kills > ($before.kills // 0) or .sigkills > ($before.sigkills // 0))) | $now)]
            | max | if . > $now - 600 then . else null end)
-       # A job may end, a service may not. A service has run with a port, with a health check, or for days.
+       # A job may end, a service may not. A service has run with a port, a health check or a restart policy, or for
+       # days. It stays one when a new container takes its name.
        | .ran = ($before.ran or .state == "running")
-       | .service = ($before.service or (.state == "running"
-           and (.listens or any(.status | contains("health", "day", "week", "month", "year"); .))))
+       | .service = ($before.service or (.name | one_of($services)) or (.state == "running"
+           and (.listens or ($id | one_of($restarted)) or any(.status | contains("health", "day", "week", "month", "year"); .))))
+       # Docker does not list the restart policy. But a container with such a policy stays down only if it was stopped.
+       | .cut_short = (.state != "running" and ($before.cut_short or .was_stopped))
        | .in_swarm = (.name | split(".") | length >= 3 and (last | length) == 25)
        | .error = $details.State.Error
        | .restarts = (.restarts // $details.RestartCount)
@@ -196,7 +209,7 @@ items: |
     elif .in_swarm and (.state == "exited" or .state == "created") then ok("finished swarm task")
     elif .state == "exited" or .state == "stopped" then
       if .out_of_memory then crit("killed: out of memory")
-      elif (.code == 0 and .service) or (.code == 143 and .ran) then warn("has stopped: start it or remove it")
+      elif (.code == 0 and (.service or (.ran and .cut_short))) or (.code == 143 and .ran) then warn("has stopped: start it or remove it")
       elif .code == 0 then ok("exited (0)")
       elif .code == 143 then ok("stopped")
       else warn("exited with status \(.code)") end

@@ -2,6 +2,7 @@ about: the docker daemon is stopped
 origin: made
 now: '2026-11-22T06:06:23Z'
 samples:
+  restarted: {status: absent}
   usage:
     status: absent
   docker:

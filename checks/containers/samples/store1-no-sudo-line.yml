@@ -2,6 +2,7 @@ about: the sudo line is missing
 origin: made
 now: '2026-11-22T02:51:30Z'
 samples:
+  restarted: {status: absent}
   usage:
     status: absent
   podman:

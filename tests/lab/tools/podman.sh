@@ -28,6 +28,7 @@ tool_ready()
 		localhost/lab/busybox:1 /bin/sleep 100000
 	podman healthcheck run web
 	queue /bin/sleep 100000
+	podman run -d --name worker --restart=always localhost/lab/busybox:1 /bin/sh -c 'trap "exit 0" TERM; sleep 100000 & wait'
 }
 
 queue() # CMD...
@@ -46,6 +47,7 @@ turns containers 'queue /bin/sh -c "sleep 1; exit 3"; until_true 60 ended 4' 'qu
 turns containers 'rm /srv/web/ready; podman healthcheck run web || true' \
 	'touch /srv/web/ready; podman healthcheck run web' crit 'web: unhealthy'
 turns containers 'podman stop -t 0 web' 'podman start web; podman healthcheck run web' crit 'not running: web'
+turns containers 'podman stop worker' 'podman start worker' warn 'worker: has stopped'
 turns containers 'podman run --name job localhost/lab/busybox:1 /bin/sh -c "exit 4" || true' 'podman rm job' \
 	warn 'job: exited with status 4'
 cache() { podman run -d --name cache localhost/lab/busybox:1 /bin/sleep 100000; }
