@@ -91,6 +91,20 @@ migrating() {
 	done
 }
 
+# Print "PACKAGE,... UNIT,..." for each source that has services: its packages in the simulation on standard input, and
+# the services of all its installed packages. If only such services fail, the server suspects only these packages.
+service_sources() {
+	{
+		sed 's/[: ].*//; s/^/moved /'
+		dpkg-query -W -f 'source ${Package} ${source:Package}\n'
+		dpkg-query -S '*/systemd/system/*.service' 2>/dev/null |
+			sed -nE 's|^([^ :,]+)(:\S+)?: .*/systemd/system/([A-Za-z0-9_.-]+[.]service)$|unit \1 \3|p' | sort -u
+	} | awk '$1 == "moved" { moved[$2] }
+		$1 == "source" && !($2 in source) { source[$2] = $3; if ($2 in moved) packages[$3] = packages[$3] "," $2 }
+		$1 == "unit" { units[source[$2]] = units[source[$2]] "," $3 }
+		END { for (name in packages) if (name in units) print substr(packages[name], 2), substr(units[name], 2) }' | sort
+}
+
 # simulate_security OPTION...: simulate the security updates that remove nothing, with what they need.
 # The check updates knows them by the same word in their origin.
 simulate_security() {
@@ -378,7 +392,10 @@ restart_services() {
 			continue
 		elif [ "$how" = restart ]; then
 			echo "$unit" >>"$dir/restarted"
-			timeout 600 systemctl try-restart -- "$unit" || refuse "$unit does not start with the new packages"
+			if ! timeout 600 systemctl try-restart -- "$unit"; then
+				echo "result broken $unit"
+				refuse "$unit does not start with the new packages"
+			fi
 			echo "$unit was restarted"
 		elif [ "$how" = reboot ]; then
 			touch /run/reboot-required
@@ -511,6 +528,7 @@ do_state() {
 		echo "$moves" | migrating | sed 's/^/migrates /'
 		if [ -n "$moves" ] && ! is_node && [ -z "$(echo "$moves" | kernel_parts)" ]; then
 			echo "kernel unchanged"
+			echo "$moves" | service_sources | sed 's/^/source /'
 		fi
 	fi
 }
@@ -722,6 +740,8 @@ do_apply() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	if ! run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
+		# shellcheck disable=SC2046 # a list of words
+		list 'result broken' $(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | sed -n 's/ half-[a-z]*$//p')
 		differences 3
 		protect_migrated_data
 		return 1

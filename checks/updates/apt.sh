@@ -3,6 +3,7 @@
 #
 #   Held Inst ...                      what apt would install if no package were on hold
 #   Package NAME WANT SOURCE HOMEPAGE  about a package that has an update; WANT is "hold" if it is on hold
+#   Reboots NAME                       the script of this package can ask for a reboot
 #   Reboot TIME                        the host, which has booted at that time, needs a reboot
 #   Attended WHY                       it cannot boot without a person
 #   Stale                              a review has found that the archive lacks a file of the present lists
@@ -62,6 +63,7 @@ names=$(printf '%s\n' "$simulation" | sed -n 's/^  *\([^ ]*\) (.* => .*/\1/p')
 if [ -n "$names" ]; then
 	# shellcheck disable=SC2086 # a list of words
 	dpkg-query -W -f 'Package ${Package} ${db:Status-Want} ${source:Package} ${Homepage}\n' -- $names
+	(set +f && grep -ls reboot-required /var/lib/dpkg/info/*.postinst) | sed 's|.*/|Reboots |; s/:.*//; s/[.]postinst$//'
 fi
 booted=$(sed -n 's/^btime //p' /proc/stat)
 if [ -d /run/systemd/system ]; then

@@ -136,8 +136,8 @@ facts: |
   # Packages from one source that have one version are left out together.
   def leave_out(condition; change): [.[] | select(condition) | {source, from}] as $left
     | map(if {source, from} | IN($left[]) then change | .except = true else . end);
-  # Nobody knows which package has made a change fail, so all of its versions are suspect. That ends when the operator
-  # skips some of them, on any host: these are then left out everywhere.
+  # The server lists the suspect versions of each failed change, which may be all of them. If the operator skips some
+  # of these, on any host, then those are left out everywhere, and the others are free again.
   def blamed: [$params.opsdeck_failed.skipped, $params.updates_skip | list | flatten[]] as $skipped
     | .versions - (.versions - $skipped);
   # The host of the failure tries again when one of the versions is replaced. The others do not wait for ever, since it
@@ -176,10 +176,10 @@ facts: |
   def upgrade_title: length as $count | shortened(1)[0]
     | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
       + if $count > 1 then " and \($count - 1 | count_text("more package"; "more packages"))" else "" end;
-  def foresees_reboot: any(.[].what; IN("libc6", "dbus", "systemd", "proxmox-default-kernel") or endswith("-microcode")
+  def foresees_reboot($asking): any(.[].what; IN("libc6", "dbus", "systemd", "proxmox-default-kernel", $asking[]) or endswith("-microcode")
     or startswith("linux-image-") or startswith("proxmox-kernel-") or startswith("pve-kernel-"));
-  # The offer for the updates that can be installed. $host is {removed, except, reboot, attended}.
-  def upgrade_offer($host): ($host.reboot != null or foresees_reboot) as $reboots
+  # The offer for the updates that can be installed. $host is {removed, except, reboot, asking, attended}.
+  def upgrade_offer($host): ($host.reboot != null or foresees_reboot($host.asking)) as $reboots
     | {name: "packages", class: worst_class, title: upgrade_title, updates: (. + $host.removed | shortened(100)),
        reason: (["apt has \(length | count_text("update"; "updates")), \(map(select(.class == "security")) | length) of them for security.",
          (select($reboots and $host.attended) | "Reboot the host yourself afterwards: \($host.attended).")] | join(" ")),
@@ -207,7 +207,8 @@ facts: |
   def offers($apt; $lists_problem):
     {removed: [$apt | lines_of("Remv") | {what: .[0], from: .[1][1:-1], to: "removed", class: "patch"}],
      except: (map(select(.except)) | unique_by(.source, .from) | map(.what)),
-     reboot: ([$apt | lines_of("Reboot")[0] | num][0]), attended: ([$apt | lines_of("Attended") | join(" ")][0])} as $host
+     reboot: ([$apt | lines_of("Reboot")[0] | num][0]), asking: [$apt | lines_of("Reboots")[0]],
+     attended: ([$apt | lines_of("Attended") | join(" ")][0])} as $host
     | [(map(select(.why_not == null))
         | if . != [] and $lists_problem.blocks
           then upgrade_offer($host) | del(.steps) | .why_not = "the package lists must be refreshed first"

@@ -369,7 +369,9 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 		proposal_status(p), has_host ? " on " : "", has_host ? p->hosts.v[0] : "");
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
-	if (p->rolled_back && proposer_is_updates(p->proposer))
+	if (p->rolled_back && p->note && str_starts(p->note, NOTE_SUSPECT))
+		provenance_own(&b->entry, "  that is held back on all hosts, but the rest is not");
+	else if (p->rolled_back && proposer_is_updates(p->proposer))
 		provenance_own(&b->entry, "  to go on without the bad version: run opsdeck, "
 					  "type :updates, press p on it");
 	end_entry(b, 1);

@@ -10,6 +10,8 @@
 #define PENDING_UPDATES "updates" /* all routine updates, which are one decision */
 /* This begins the note of an approved update that was stopped, and then withdrawn. */
 #define NOTE_NOT_RUN "it did not run: "
+/* The note of a failed update begins with this if the failure points to certain packages. */
+#define NOTE_SUSPECT "probably caused by "
 #define PENDING_COMMITS "commits"
 #define PENDING_KEY "key:" /* id prefix for a host key that awaits approval: "key:web1" */
 

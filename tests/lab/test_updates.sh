@@ -69,6 +69,18 @@ add_file 644 usr/lib/lab-broken </dev/null
 release linux-image-lab 10
 printf '%s\n' '#!/bin/sh' 'systemctl kill -s KILL site' | add_file 755 DEBIAN/postinst
 release lab-db 1+really11
+for version in 1 1-12 1-13; do
+	add_file 644 lib/systemd/system/lab-app.service <<<$'[Service]\nExecStart=sleep infinity'
+	case $version in
+	1) script='systemctl daemon-reload; systemctl restart lab-app' ;;
+	1-12) script='systemctl kill -s KILL lab-app' ;;
+	1-13) script=false ;;
+	esac
+	printf '%s\n' '#!/bin/sh' "$script" | add_file 755 DEBIAN/postinst
+	release lab-app $version
+	printf '%s\n' '#!/bin/sh' 'if false; then touch /run/reboot-required; fi' | add_file 755 DEBIAN/postinst
+	release lab-tool $version
+done
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
@@ -272,4 +284,21 @@ holds "$(deck max proposal review "$id" 2>&1 </dev/null)" 'rollback will fail un
 refused 1 "the rollback" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
 holds "$(deck max proposal approve "$id" --keep -m 'It is repaired.')" 'after a failed rollback' "keeping it"
 same "$(versions lab-db)" 1+really11 "the version that was kept"
+
+say "a package whose own service or script fails is the only suspect"
+list_only 1
+on web1 apt-get -qqy install lab-app lab-tool >/dev/null </dev/null
+for version in 1-12 1-13; do
+	list_only "1 index-$version"
+	next_offer
+	holds "$view" 'reboot host if-needed' "a script that can ask for a reboot"
+	ends_as rolled-back "lab-app $version"
+	holds "$said" "probably caused by lab-app=$version; " "the reason"
+	sweep && sweep
+	holds "$(deck max get updates)" "lab-app .*$id failed on web1" "the table"
+	lacks "$(deck max get updates | grep lab-tool)" failed "the table"
+done
+next_offer
+ends_as committed "the rest"
+same "$(versions lab-app lab-tool)" '1 1-13' "the versions"
 say "done"

@@ -19,6 +19,7 @@ setup()
 			for name in \$(cut -d ' ' -f 2 \$host/apt); do
 				case ,\$p_except, in *,\$name,*) ;; *) echo "simulation \$name 1 2" ;; esac
 			done
+			cat \$host/state
 		}
 		do_apply() { touch \$host/lists; ! was 'simulation bad 1 2' || [ -e \$host/tolerant ]; }
 		do_undo() { echo "the old versions are back"; }
@@ -27,7 +28,7 @@ setup()
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	mkdir -p "$tmp/a" "$tmp/b" checks/updates
-	touch "$tmp"/{a,b}/{apt,lists}
+	touch "$tmp"/{a,b}/{apt,lists,state}
 	sed '/^commands:/,/^facts:/{/^facts:/!d}; s/^applies:.*/applies: everywhere/' "$src/checks/updates/check.yml" \
 		>checks/updates/check.yml
 	cat >>checks/updates/check.yml <<-'END'
@@ -59,15 +60,73 @@ fail_on_a()
 	refused 1 "rolled back" approve_reviewed "$id" a
 }
 
-@test "the review names an updated service that no probe asks" {
-	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
+# The check `services` reads the results of its probes from $tmp/results.
+watch_services()
+{
 	mkdir -p checks/services refs/a
-	sed '/^commands:/,/^logs:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" >checks/services/check.yml
+	sed '/^commands:/,/^logs:/d; /^verify:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" \
+		>checks/services/check.yml
 	cat >>checks/services/check.yml <<-END
 		commands:
 		  listeners: {argv: [/usr/bin/echo, /run/opsdeck-listeners], read: lines}
 		  host: {argv: [/usr/bin/cat, $tmp/results], read: json-lines}
 	END
+}
+
+# break_on_a PATTERN: let an unattended update break the services that match. Sets $said to the briefing.
+break_on_a()
+{
+	watch_services
+	printf '{"name": "%s", "result": "answered", "text": "HTTP 200"%s}\n' app:81 ', "unit": "app.service"' \
+		wiki:82 ', "unit": "wiki.service"' box:83 ', "container": "box"' http://shop/ '' | tee "$tmp/good" >"$tmp/results"
+	cat >>"$tmp/data/steps/package.sh" <<-END
+		do_apply() { sed -E '\\#$1#s/answered/error/' $tmp/good >$tmp/results; }
+		do_show() { echo undoable; }
+		do_undo() { cp $tmp/good $tmp/results; echo "the old versions are back"; }
+	END
+	echo 'maintenance: [00:00-12:00, 12:00-00:00]' >policy.yml
+	git add -A && git commit -qm "watch the services"
+	echo 'source app,app-data app.service' >>"$tmp/a/state"
+	publish a app app-data lib
+	sweep
+	shown=$("$opsdeck" proposal review updates </dev/null | field review-hash)
+	"$opsdeck" proposal approve updates --review-hash "$shown" -m r --confirm "1 change" --window </dev/null
+	is_rolled_back() { [ "$(proposal_state P-1)" = rolled-back ]; }
+	wait_for is_rolled_back
+	said=$(briefing)
+}
+
+@test "only the packages of a failed service are held back" {
+	echo 'kernel unchanged' >"$tmp/a/state"
+	break_on_a 'app|shop'
+	has "$said" "probably caused by app=2 and more; on a, app:81"
+	lacks "$said" "press p"
+	publish b app-data lib
+	review_offer b
+	has "$view" "except=app-data "
+	lacks "$view" FAILED
+}
+
+@test "all packages are suspect if another service fails too" {
+	echo 'kernel unchanged' >"$tmp/a/state"
+	break_on_a 'app|wiki'
+	has "$said" "press p"
+}
+
+@test "all packages are suspect if a container fails too" {
+	echo 'kernel unchanged' >"$tmp/a/state"
+	break_on_a 'app|box'
+	has "$said" "press p"
+}
+
+@test "all packages are suspect if the kernel may have changed" {
+	break_on_a app
+	has "$said" "press p"
+}
+
+@test "the review names an updated service that no probe asks" {
+	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
+	watch_services
 	printf '{"skipped": "port %s of %s", "text": "unknown"}\n' 6999 photos 7000 wiki 7001 bystander >"$tmp/results"
 	echo '{"name": "photos:8920", "result": "answered", "text": "listens", "flaws": "not-http"}' >>"$tmp/results"
 	# Of the two ports with declared URLs, only that of the blog has one that works.

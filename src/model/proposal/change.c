@@ -97,6 +97,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, probed, STRS)},
 	{FIELD(outcome, untested, STRS)},
 	{FIELD(outcome, answering, STR)},
+	{FIELD(outcome, suspects, STRS)},
 	{FIELD(outcome, overruled, STR)},
 	{FIELD(outcome, checks_planned, INT)},
 	{FIELD(outcome, unverified, STR)},

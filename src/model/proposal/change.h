@@ -92,6 +92,7 @@ struct outcome {
 	struct strs probed;   /* the changed hosts whose services have answered probes afterwards */
 	struct strs untested; /* the hosts whose services could not be read before the change */
 	char *answering;      /* the first host's latest probes; see auto_list_probed */
+	struct strs suspects; /* "NAME=VERSION" of the packages that a failure points to, if any */
 	char *overruled; /* what had stopped working when the approver kept the change anyway */
 	int64_t checks_planned; /* total number of verifications planned for the change */
 	char *unverified;	/* why the verification failed */

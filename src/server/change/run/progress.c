@@ -97,6 +97,7 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	plan_part_finish(&run->wave);
 	change_finish(&run->c);
 	free(run->why);
+	strs_finish(&run->broken);
 	free(run);
 	core_release(core);
 }

@@ -26,8 +26,9 @@ struct change_run {
 	bool is_still_down;	/* true if an operator's rollback has not brought a service back */
 	bool lost_own_login;	/* true if the approver could not log in */
 	enum proposal_state rollback_to; /* the proposal's state after a successful rollback */
-	char *why;	  /* reason for the rollback, or the operator's reason for resolving */
-	struct err error; /* if set, the client's request fails with this error */
+	char *why;	    /* reason for the rollback, or the operator's reason for resolving */
+	struct strs broken; /* the units or packages that have failed; see change_find_suspects */
+	struct err error;   /* if set, the client's request fails with this error */
 };
 
 /* Return the run of a proposal, or NULL. */

@@ -40,11 +40,13 @@
 #define LOOP_CLEARED_MS                                                                            \
 	150000 /* a restart loop is reported until its container has run for 2 min */
 #define TITLE "test what worked before"
+#define NO_UNIT "?"
 
 /* What the latest round of checks has found on one host. */
 struct tested_host {
 	struct step_run step;
 	struct strs failures, counts;
+	struct strs broken;	     /* the unit behind each failure, or NO_UNIT */
 	struct strs service_changes; /* the lines that the reference of services gains and loses */
 	bool may_be_intended; /* true if a service is gone or closed, as opposed to giving an error
 			       */
@@ -284,6 +286,19 @@ static void list_changes(struct strs *out, const struct finding *f)
 				d->lines[i].text);
 }
 
+/* Note the unit behind a failing item. A URL that has no known owner is only a symptom. */
+static void note_broken(struct strs *out, const struct check *c, const struct finding_item *item)
+{
+	struct value unit = values_find(item->values, "unit");
+
+	if (str_eq(c->name, "units"))
+		strs_add(out, item->name);
+	else if (str_eq(c->name, SERVICES_CHECK) && unit.len)
+		strs_addn(out, unit.text, unit.len);
+	else if (!strstr(item->name, "://") || values_find(item->values, "container").len)
+		strs_add(out, NO_UNIT);
+}
+
 static void compare_check(
 	struct regression_run *run, struct tested_host *t, const struct check_result *c)
 {
@@ -308,8 +323,10 @@ static void compare_check(
 		t->may_be_intended |= str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item);
 		if (run->spec.after_rollback || is_broken(item) ||
 			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,
-				item->name, &changes))
+				item->name, &changes)) {
 			strs_addf(&t->failures, "%s: %s", item->name, item->text);
+			note_broken(&t->broken, c->check, item);
+		}
 	}
 	strs_addf(&t->counts, "%s: %zu ok", c->check->name, working);
 	if (str_eq(c->check->name, SERVICES_CHECK))
@@ -322,6 +339,7 @@ static void forget_round(struct tested_host *t)
 {
 	strs_finish(&t->failures);
 	strs_finish(&t->counts);
+	strs_finish(&t->broken);
 	strs_finish(&t->service_changes);
 	*t = (struct tested_host){.step = t->step};
 }
@@ -400,14 +418,16 @@ static void compare_host(void *arg, struct host_result *result)
 
 		note_answers(&run->spec, t->step.host, c);
 		t->step.routine &= has_result(c);
-		if (has_result(c))
+		if (has_result(c)) {
 			compare_check(run, t, c);
-		else if (c->answer.finding.condition == CONDITION_SUDO_MISSING)
+		} else if (c->answer.finding.condition == CONDITION_SUDO_MISSING) {
 			/* The change itself has replaced the host's list of commands. */
 			strs_addf(&t->counts, "%s: not tested", c->check->name);
-		else
+		} else {
 			strs_addf(&t->failures, "%s cannot be tested: %s", c->check->name,
 				c->judged ? c->answer.finding.summary : result->error.msg);
+			strs_add(&t->broken, NO_UNIT);
+		}
 		if (is_real && t->failures.n > failures && within_ms > run->within_ms)
 			run->within_ms = within_ms;
 	}
@@ -444,6 +464,7 @@ static void end_run(struct regression_run *run)
 		if (!run->spec.after_rollback &&
 			proposal_has_step_on(run->spec.wave, t->step.host)) {
 			follow_services(run, t);
+			strs_copy(run->spec.broken, &t->broken);
 			if (t->was_probed && !t->failures.n)
 				strs_add_once(&run->spec.outcome->probed, t->step.host);
 		}

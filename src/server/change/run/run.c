@@ -3,10 +3,12 @@
 #include "server/change/run/run.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
 #include "io/ssh/ssh.h"
+#include "model/pending_decisions.h"
 #include "server/change/apply/apply.h"
 #include "server/change/apply/reboots.h"
 #include "server/change/apply/regression_scope.h"
@@ -54,6 +56,7 @@ static void compare_services(
 		.plan = &run->c.p,
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
+		.broken = &run->broken,
 		.after_rollback = run->c.row.p.state != PROPOSAL_APPLIED,
 		.is_attended = run->req && run->req->conn,
 		.on_step = run_on_step,
@@ -147,6 +150,30 @@ static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 		start_own_login(run, on_rollback_verified);
 	else
 		on_rollback_verified(run, why, end != APPLY_DONE);
+}
+
+/* Find the packages of an update that its failure points to, and return the reason for the failure
+ * with their names in front. The caller frees the result. */
+static char *name_suspects(struct change_run *run, const char *why)
+{
+	const struct proposal *plan = &run->wave.plan;
+	struct strs *suspects = &run->outcome->suspects;
+
+	strs_finish(suspects);
+	for (size_t i = 0; proposer_is_updates(run->c.row.p.proposer) && i < plan->step_count;
+		i++) {
+		const char *result = outcome_result(run->outcome, &plan->steps[i]);
+
+		if (!step_is(&plan->steps[i], TYPE_PACKAGE))
+			continue;
+		if (result && str_starts(result, "broken "))
+			strs_split(&run->broken, result + strlen("broken "), ' ');
+		change_find_suspects(suspects, &run->wave.targets[i], &run->broken);
+	}
+	if (!suspects->n)
+		return xstrdup(why);
+	return xasprintf(NOTE_SUSPECT "%.80s%s; %s", suspects->v[0],
+		suspects->n > 1 ? " and more" : "", why);
 }
 
 static void on_disarmed(void *arg, enum apply_end end, const char *why);
@@ -269,15 +296,16 @@ static void on_decided(void *arg, const char *objection, bool lost_login)
 static void on_compared(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
+	CLEANUP_FREE char *why = failed ? name_suspects(run, failed) : NULL;
 
-	str_set(&run->why, failed);
-	if (failed)
+	str_set(&run->why, why);
+	if (why)
 		ask_to_keep(&(struct own_login_spec){.core = run->core,
 				    .change = &run->c,
 				    .req = &run->req,
 				    .on_end = on_decided,
 				    .arg = run},
-			failed);
+			why);
 	else
 		on_decided(run, NULL, false);
 }
@@ -328,6 +356,7 @@ static void start_verify(struct change_run *run)
 static void on_applied(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
+	CLEANUP_FREE char *reason = NULL;
 
 	switch (end) {
 	case APPLY_DONE:
@@ -335,7 +364,8 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 			start_verify(run);
 		break;
 	case APPLY_FAILED:
-		start_rollback(run, why, PROPOSAL_ROLLED_BACK);
+		reason = name_suspects(run, why);
+		start_rollback(run, reason, PROPOSAL_ROLLED_BACK);
 		break;
 	case APPLY_OUTDATED:
 		start_rollback(run, why, PROPOSAL_OUTDATED);

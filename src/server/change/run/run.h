@@ -20,6 +20,7 @@ struct regression_spec {
 	struct server_core *core;
 	const struct proposal *plan, *wave;
 	struct outcome *outcome;
+	struct strs *broken; /* gains the unit behind each failure on a changed host, or "?" */
 	bool after_rollback; /* true if what the plan stops on purpose must work again too */
 	bool is_attended;    /* true if the approver is there to be asked */
 	void (*on_step)(void *arg, const struct step_run *r);

@@ -31,6 +31,52 @@ void change_versions(struct strs *out, const struct binding *b)
 	strs_copy(out, &distinct);
 }
 
+/* Append the versions of the package `name`, or of the source that has this unit or package. The
+ * target's state has a line "source PACKAGE,... UNIT,..." for each source with services. */
+static void add_versions_of(struct strs *out, const struct target *t, const char *name)
+{
+	const struct binding b = {.targets = (struct target *)t, .target_count = 1};
+	CLEANUP(strs_finish) struct strs lines = {0}, packages = {0}, versions = {0};
+
+	strs_add(&packages, name);
+	strs_split(&lines, t->state, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0}, members = {0};
+
+		strs_split(&words, lines.v[i], ' ');
+		if (words.n != 3 || !str_eq(words.v[0], "source"))
+			continue;
+		strs_split(&members, words.v[1], ',');
+		strs_split(&members, words.v[2], ',');
+		if (strs_has(&members, name))
+			strs_split(&packages, words.v[1], ',');
+	}
+	change_versions(&versions, &b);
+	for (size_t i = 0; i < versions.n; i++) {
+		CLEANUP_FREE char *package = xstrndup(versions.v[i], strcspn(versions.v[i], ":="));
+
+		if (strs_has(&packages, package))
+			strs_add(out, versions.v[i]);
+	}
+}
+
+void change_find_suspects(struct strs *out, const struct target *t, const struct strs *broken)
+{
+	CLEANUP(strs_finish) struct strs found = {0};
+
+	/* A kernel can break any service, and the next host could not take it back. */
+	if (!target_has(t, "kernel unchanged"))
+		return;
+	for (size_t i = 0; i < broken->n; i++) {
+		size_t before = found.n;
+
+		add_versions_of(&found, t, broken->v[i]);
+		if (found.n == before)
+			return;
+	}
+	strs_merge(out, &found);
+}
+
 static bool has_failed(enum proposal_state s)
 {
 	return s == PROPOSAL_FAILED || s == PROPOSAL_ROLLED_BACK || s == PROPOSAL_PARTIAL ||
@@ -55,14 +101,17 @@ static bool has_host_failed(const struct outcome *o)
 	return o->unverified || o->interrupted;
 }
 
-/* List the versions of a failed change, except those that have worked on its hosts since. */
+/* List the suspects of a failed change, or else all of its versions. Leave out those that have
+ * worked on its hosts since. */
 static void list_suspects(
 	struct strs *out, struct server_core *core, const struct proposal_row *failed)
 {
 	CLEANUP(strs_finish) struct strs versions = {0}, cleared = {0};
 	const struct snapshot *snap = core_snapshot(core, NULL);
 
-	if (has_host_failed(&failed->outcome))
+	if (failed->outcome.suspects.n)
+		strs_copy(&versions, &failed->outcome.suspects);
+	else if (has_host_failed(&failed->outcome))
 		change_versions(&versions, &failed->binding);
 	for (size_t i = 0; versions.n && snap && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];

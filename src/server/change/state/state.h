@@ -154,6 +154,12 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 
 /* Append what a reviewed change installs: "NAME=VERSION" of packages, and the digests of images. */
 void change_versions(struct strs *out, const struct binding *b);
+/*
+ * Append "NAME=VERSION" for the packages of an update that come from the same source as the units
+ * or packages in `broken`. Append nothing if one of those has another source, since any package of
+ * the update may then be at fault.
+ */
+void change_find_suspects(struct strs *out, const struct target *t, const struct strs *broken);
 /* Append the ids of the recent changes that have failed. */
 void change_list_failed(struct strs *out, struct server_core *core);
 /* List {id, host, at, versions} for each update of packages that was rolled back. Caller frees. */
