@@ -136,7 +136,9 @@ items: |
       elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
   [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
-   (.skipped[] | {name: .skipped} + suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls")),
+   (.skipped[] | {name: .skipped} + if .offer
+      then {hidden: {url: .offer}} + suggestion("not probed (p in :services adds a probe): \(.text)")
+      else suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls") end),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
 columns:
@@ -149,6 +151,7 @@ columns:
 steps:
   - {unit: "{unit}", do: restart}
   - {container: "{container}", do: restart}
+  - {param: urls, add: "{hidden.url}", title: "probe {hidden.url} (then enrol the host again)"}
 metrics:
   - {name: failing, unit: count, value: '[.services[] | select(.state == "crit")] | length'}
 valid_until: '[(.period + 1) * 7200, (.certificates[] | .warn_from, .crit_from, .ends)] | next_time($now; 7200)'

@@ -5,7 +5,7 @@
 
 my $reference = parse_reference(<STDIN>);
 my ($sockets, $containers) = find_sockets();
-my (%services, %urls_of_port);
+my (%services, %urls_of_port, %offered_url);
 
 # These programs ban a client that gets too many refusals, but they ignore 127.0.0.1.
 my $bans = grep { -e } '/etc/fail2ban/jail.conf', '/etc/crowdsec';
@@ -118,8 +118,9 @@ my %REFUSALS = (
 );
 
 # Report a port that has no probe of its own. If URLs are declared for it, name them instead: the check knows whether they work.
+# With $scheme, also offer a URL for the port.
 sub note_unprobed {
-	my ($socket, $reason) = @_;
+	my ($socket, $reason, $scheme) = @_;
 	my $title = "port $socket->{port} of $socket->{owner}";
 	my @urls = grep {
 		my $port = parse_url($_)->{port};
@@ -129,6 +130,8 @@ sub note_unprobed {
 	} map { declared_service($_)->{name} } @ARGV;
 	$not_probed{$title} = $reason unless @urls;
 	$urls_of_port{$title} = \@urls if @urls;
+	my $host = $socket->{address} =~ s/^127\.0\.0\.1$/localhost/r;
+	$offered_url{$title} = "$scheme://$host:$socket->{port}/" if $scheme && $host !~ /:/;
 }
 
 # An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
@@ -140,14 +143,17 @@ sub note_unknown_sockets {
 		next if $known{$socket->{port}} || $known{$socket->{inner_port}};
 		next if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
 		next if is_forbidden_port($socket->{port}) || is_forbidden_port($socket->{inner_port});
-		note_unprobed($socket, 'if it serves HTTP, its errors go unnoticed');
+		note_unprobed($socket, 'if it serves HTTP, its errors go unnoticed', 'http');
 	}
 }
 
-# The ports of cron's jobs may come and go, so they are not services. But some people start servers with @reboot.
-sub note_cron_sockets {
-	for my $socket (grep { $_->{net} eq 'tcp' && $_->{port} < 32768 && $_->{unit} =~ /^crond?\.service$/ } @$sockets) {
-		note_unprobed({%$socket, owner => $socket->{program}}, 'cron has started it, and its errors go unnoticed');
+# The ports of cron's jobs and of logins may come and go, so they are not services. But some people start servers with
+# @reboot or in tmux. Name only a few, so that they cannot displace the other suggestions.
+sub note_transient_sockets {
+	my @found = grep { $_->{transient} && $_->{net} eq 'tcp' && $_->{port} < 32768 } @$sockets;
+	@found = grep { $_->{unit} !~ /^sshd?\.service$/ && $_->{program} !~ /^(sshd?|sshd-session|kvm|.*term.*|task_UPID.*)$/ } @found;
+	for my $socket (splice @found, 0, 5) {
+		note_unprobed({%$socket, owner => $socket->{program}}, 'cron or a login has started it, and its errors go unnoticed', 'http');
 	}
 }
 
@@ -166,7 +172,7 @@ add_sites();
 add_sockets();
 add_declared();
 note_unknown_sockets();
-note_cron_sockets();
+note_transient_sockets();
 my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
@@ -181,13 +187,13 @@ for my $service (@services) {
 	}
 	my $reason = $REFUSALS{$service->{text}};
 	$reason = 'it gave no HTTP answer and may need https' if $service->{guess} && !$service->{url};
-	note_unprobed($service, "$reason, so its errors go unnoticed") if $reason && $service->{port};
+	note_unprobed($service, "$reason, so its errors go unnoticed", $reason =~ /https/ && 'https') if $reason && $service->{port};
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
 		result text flaws ms starts ends issuer)}});
 }
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
-print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}}) for splice @skipped, 0, 20;
+print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, offer => $offered_url{$_}}) for splice @skipped, 0, 20;
 my @covered = sort keys %urls_of_port;
 for my $title (splice @covered, 0, 20) {
 	print format_record({covered => substr($title, 0, 100), by => $_}) for @{$urls_of_port{$title}};

@@ -143,6 +143,24 @@ break_on_a()
 	has "$("$opsdeck" proposal review updates </dev/null | tr -s ' \n' ' ')" "NO PROBE will notice"
 }
 
+@test "one key proposes a probe for such a service" {
+	watch_services
+	echo '{"skipped": "port 7000 of wiki", "text": "unknown", "offer": "http://localhost:7000/"}' >"$tmp/results"
+	git add -A && git commit -qm "watch the services"
+	sweep
+	terminal new-session -d -x 80 -y 24
+	cockpit "$opsdeck"
+	shows operator
+	enter :services
+	enter /wiki
+	shows "port 7000"
+	keys Down Down p
+	shows "x  probe"
+	keys x
+	shows "press A to approve"
+	has "$("$opsdeck" proposal show P-1)" 'urls: ["http://localhost:7000/"]'
+}
+
 @test "the briefing says that an installed update still needs a reboot" {
 	publish a lib
 	has "$(briefing)" "1 routine update on a: "

@@ -119,11 +119,14 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	connected_only_to 127.0.0.1:8081
 }
 
-@test "a server that cron has started is pointed out" {
+@test "a server that cron or a login has started is pointed out" {
 	listens busybox 8000
-	echo '0::/system.slice/cron.service' >cgroup
+	listens sshd 6010
 	sed -i 's|/proc/.pid/cgroup|cgroup|' host.pl
-	has "$(perl host.pl </dev/null)" '"skipped":"port 8000 of busybox"'
+	for group in system.slice/cron.service user.slice/session-4.scope; do
+		echo "0::/$group" >cgroup
+		has "$(perl host.pl </dev/null)" '"offer":"http://localhost:8000/","skipped":"port 8000 of busybox"'
+	done
 	connected_only_to || fail "a job of cron was probed"
 	lacks "$(perl host.pl http://localhost:8000/ </dev/null)" skipped
 }
