@@ -122,7 +122,7 @@ facts: |
   | ([.podman_inspect, .docker_inspect | .each[]?.value[]? | {key: (.Name | ltrimstr("/")), value: .}]
      | from_entries) as $inspected
   | ([$previous.containers[]? | {key: .id, value: .}] | from_entries) as $before
-  | [$previous.containers[]? | select(.service).name] as $services
+  | [$previous.containers[]? | select(.service and .up).name] as $services
   | (.restarted.value | list) as $restarted
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime, kills: $usage.kills[0],
      containers: [
@@ -144,7 +144,7 @@ facts: |
            (select($new_kills and (.kills > ($before.kills // 0) or .sigkills > ($before.sigkills // 0))) | $now)]
            | max | if . > $now - 600 then . else null end)
        # A job may end, a service may not. A service has run with a port, a health check or a restart policy, or for
-       # days. It stays one when a new container takes its name.
+       # days. It stays one when a new container replaces it while it runs.
        | .ran = ($before.ran or .state == "running")
        | .service = ($before.service or (.name | one_of($services)) or (.state == "running"
            and (.listens or ($id | one_of($restarted)) or any(.status | contains("health", "day", "week", "month", "year"); .))))

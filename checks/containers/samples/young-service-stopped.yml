@@ -5,8 +5,8 @@ previous:
   containers:
   - {id: a1, name: queue, ran: true}
   - {id: a2, name: worker, ran: true, cut_short: true}
-  - {id: a0, name: mail, ran: true, service: true}
-  - {id: a4, name: dump, ran: true}
+  - {id: a0, name: mail, ran: true, service: true, up: 1796000000}
+  - {id: a9, name: dump, ran: true, service: true}
 samples:
   podman: {status: absent}
   died: {status: absent}
