@@ -131,13 +131,16 @@ items: |
   # The unit or container behind a site usually knows why the site fails.
   def owner: if .backend == null then {unit, container} elif .backend | endswith(".service") then {unit: .backend}
     else {container: .backend} end;
+  # The bastion would probe any other address, so the host does not get to choose one.
+  def offered_url: (.skipped | words[1] | num) as $port
+    | if (.scheme | IN("http", "https")) and $port then "\(.scheme)://localhost:\($port)/" else null end;
   def expiry: (.ends | todate[:10]) as $date
     | if $now >= .ends then crit("expired on \($date)") elif $now >= .crit_from then crit("expires on \($date)")
       elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
   [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
-   (.skipped[] | {name: .skipped} + if .offer
-      then {hidden: {url: .offer}} + suggestion("not probed (p in :services adds a probe): \(.text)")
+   (.skipped[] | offered_url as $url | {name: .skipped} + if $url
+      then {hidden: {$url}} + suggestion("not probed (p in :services adds a probe): \(.text)")
       else suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls") end),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'

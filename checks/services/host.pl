@@ -5,7 +5,7 @@
 
 my $reference = parse_reference(<STDIN>);
 my ($sockets, $containers) = find_sockets();
-my (%services, %urls_of_port, %offered_url);
+my (%services, %urls_of_port, %scheme_of_port);
 
 # These programs ban a client that gets too many refusals, but they ignore 127.0.0.1.
 my $bans = grep { -e } '/etc/fail2ban/jail.conf', '/etc/crowdsec';
@@ -103,7 +103,10 @@ sub add_declared {
 	for my $declared (map { declared_service($_) } @ARGV) {
 		my $url = parse_url($declared->{url});
 		my $site = $services{"$url->{scheme}://$url->{authority}/"};
-		$site ||= {address => $url->{name} =~ s/localhost/127.0.0.1/r} if is_loopback($url->{name});
+		if (!$site && is_loopback($url->{name})) {
+			my ($socket) = grep { $_->{net} eq 'tcp' && $_->{port} == $url->{port} && !$_->{transient} } @$sockets;
+			$site = {address => $url->{name} =~ s/localhost/127.0.0.1/r, %{$socket || {}}{qw(unit container)}};
+		}
 		next unless $site;
 		$services{$declared->{name}} = {%{$services{$declared->{name}} || {%$site, unlisted => 1}}, %$declared};
 	}
@@ -118,7 +121,7 @@ my %REFUSALS = (
 );
 
 # Report a port that has no probe of its own. If URLs are declared for it, name them instead: the check knows whether they work.
-# With $scheme, also offer a URL for the port.
+# With $scheme, the check offers a probe of the port on localhost.
 sub note_unprobed {
 	my ($socket, $reason, $scheme) = @_;
 	my $title = "port $socket->{port} of $socket->{owner}";
@@ -130,30 +133,24 @@ sub note_unprobed {
 	} map { declared_service($_)->{name} } @ARGV;
 	$not_probed{$title} = $reason unless @urls;
 	$urls_of_port{$title} = \@urls if @urls;
-	my $host = $socket->{address} =~ s/^127\.0\.0\.1$/localhost/r;
-	$offered_url{$title} = "$scheme://$host:$socket->{port}/" if $scheme && $host !~ /:/;
+	$scheme_of_port{$title} = $scheme if $socket->{address} eq '127.0.0.1';
 }
 
-# An unknown program may be a web application, whose errors nobody would notice. Leave out the usual
-# ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
-sub note_unknown_sockets {
+# Leave out the usual ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
+sub may_serve_http {
+	my ($socket) = @_;
 	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017;
-	for my $socket (grep { $_->{net} eq 'tcp' && $_->{pid} != 1 } values %services) {
-		next if $socket->{url} || $socket->{configured} || $socket->{unused};
-		next if $known{$socket->{port}} || $known{$socket->{inner_port}};
-		next if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
-		next if is_forbidden_port($socket->{port}) || is_forbidden_port($socket->{inner_port});
-		note_unprobed($socket, 'if it serves HTTP, its errors go unnoticed', 'http');
-	}
+	return 0 if $socket->{net} ne 'tcp' || $socket->{pid} == 1 || $socket->{url} || $socket->{configured} || $socket->{unused};
+	return 0 if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
+	return !grep { $known{$_} || is_forbidden_port($_) } @$socket{'port', 'inner_port'};
 }
 
-# The ports of cron's jobs and of logins may come and go, so they are not services. But some people start servers with
-# @reboot or in tmux. Name only a few, so that they cannot displace the other suggestions.
-sub note_transient_sockets {
-	my @found = grep { $_->{transient} && $_->{net} eq 'tcp' && $_->{port} < 32768 } @$sockets;
-	@found = grep { $_->{unit} !~ /^sshd?\.service$/ && $_->{program} !~ /^(sshd?|sshd-session|kvm|.*term.*|task_UPID.*)$/ } @found;
-	for my $socket (splice @found, 0, 5) {
-		note_unprobed({%$socket, owner => $socket->{program}}, 'cron or a login has started it, and its errors go unnoticed', 'http');
+# An unknown program may be a web application, whose errors nobody would notice. The ports of cron's jobs and of logins
+# may come and go, so they are not services. But some people start servers with @reboot or in tmux.
+sub note_unknown_sockets {
+	my @by_hand = grep { $_->{by_hand} && $_->{port} < 32768 && $_->{program} !~ /^ssh/ } @$sockets;
+	for my $socket (grep { may_serve_http($_) } values %services, map { +{%$_, owner => $_->{program}} } @by_hand) {
+		note_unprobed($socket, 'if it serves HTTP, its errors go unnoticed', 'http');
 	}
 }
 
@@ -172,7 +169,6 @@ add_sites();
 add_sockets();
 add_declared();
 note_unknown_sockets();
-note_transient_sockets();
 my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{$b} || $a cmp $b } keys %services;
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
@@ -193,7 +189,8 @@ for my $service (@services) {
 		result text flaws ms starts ends issuer)}});
 }
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
-print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, offer => $offered_url{$_}}) for splice @skipped, 0, 20;
+print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, scheme => $scheme_of_port{$_}}) for splice @skipped, 0, 20;
+print format_record({skipped => @skipped . ' more', text => 'only 20 are listed'}) if @skipped;
 my @covered = sort keys %urls_of_port;
 for my $title (splice @covered, 0, 20) {
 	print format_record({covered => substr($title, 0, 100), by => $_}) for @{$urls_of_port{$title}};

@@ -77,8 +77,9 @@ sub owner_of {
 	my ($unit) = $cgroups =~ m{^\d+:(?:name=systemd)?:.*/([\w@.-]+\.(?:service|scope))(?:/|$)}m;
 	my $is_transient = $unit =~ /^(?!init\.).*\.scope$|^(run-.*|crond?|atd|sshd?)\.service$/
 		|| $program =~ /^(termproxy|vncterm|spiceterm|task_UPID)/;
-	return (owner => $program, transient => $is_transient) unless $unit =~ /^(.*)\.service$/;
-	return (owner => "$1", unit => $unit, transient => $is_transient);
+	my %how = (transient => $is_transient, by_hand => scalar $unit =~ /^(session-|tmux-spawn-|(crond?|atd|sshd?)\.service$)/);
+	return (owner => $program, %how) unless $unit =~ /^(.*)\.service$/;
+	return (owner => "$1", unit => $unit, %how);
 }
 
 # Parse a line of ss. The process with the lowest ID stands for all that share the socket.

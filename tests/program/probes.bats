@@ -122,10 +122,11 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 @test "a server that cron or a login has started is pointed out" {
 	listens busybox 8000
 	listens sshd 6010
+	listens printer 9100
 	sed -i 's|/proc/.pid/cgroup|cgroup|' host.pl
-	for group in system.slice/cron.service user.slice/session-4.scope; do
+	for group in system.slice/{cron,ssh}.service user.slice/session-4.scope; do
 		echo "0::/$group" >cgroup
-		has "$(perl host.pl </dev/null)" '"offer":"http://localhost:8000/","skipped":"port 8000 of busybox"'
+		has "$(perl host.pl </dev/null)" '"scheme":"http","skipped":"port 8000 of busybox"'
 	done
 	connected_only_to || fail "a job of cron was probed"
 	lacks "$(perl host.pl http://localhost:8000/ </dev/null)" skipped
