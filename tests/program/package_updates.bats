@@ -99,7 +99,7 @@ break_on_a()
 @test "only the packages of a failed service are held back" {
 	echo 'kernel unchanged' >"$tmp/a/state"
 	break_on_a 'app|shop'
-	has "$said" "probably caused by app=2 and more; on a, app:81"
+	has "$said" "probably caused by app=2, app-data=2; on a, app:81"
 	lacks "$said" "press p"
 	publish b app-data lib
 	review_offer b
@@ -145,7 +145,7 @@ break_on_a()
 
 @test "one key proposes a probe for such a service" {
 	watch_services
-	echo '{"skipped": "port 7000 of wiki", "text": "unknown", "offer": "http://localhost:7000/"}' >"$tmp/results"
+	echo '{"skipped": "port 7000 of wiki", "text": "unknown", "scheme": "http"}' >"$tmp/results"
 	git add -A && git commit -qm "watch the services"
 	sweep
 	terminal new-session -d -x 80 -y 24

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/buf.h"
 #include "base/clock.h"
 #include "base/codec/doc.h"
 #include "base/event/loop.h"
@@ -13,6 +14,7 @@
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "model/finding/message.h"
+#include "model/pending_decisions.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/inspect/held_output.h"
 #include "server/change/propose/propose.h"
@@ -352,4 +354,53 @@ void run_end_verified(struct change_run *run)
 		apply_run(run->apply, APPLY_RELEASE, 0, on_released);
 	else
 		recheck_and_commit(run);
+}
+
+/* ---- the reason for a failure ---- */
+
+#define SUSPECTS_NAMED 2
+
+char *run_reasons_to_hold(const struct change_run *run)
+{
+	const struct target *targets = run->wave.targets;
+	CLEANUP(strs_finish) struct strs reasons = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
+		if (target_has(&targets[i], "migrates"))
+			strs_add_once(&reasons, "the new version may have converted data");
+		if ((targets[i].undoable || !target_has(&targets[i], "kernel unchanged")) &&
+			step_stays_after_reboot(&run->wave.plan, targets, i))
+			strs_add_once(&reasons, "the host may have booted with these packages");
+		if (targets[i].lost)
+			strs_add_once(&reasons, "the archive no longer has the old versions");
+	}
+	list = strs_join(&reasons, ", and ");
+	return reasons.n ? xasprintf(", since %s", list) : xstrdup("");
+}
+
+char *run_name_suspects(struct change_run *run, const char *why)
+{
+	const struct proposal *plan = &run->wave.plan;
+	struct strs *suspects = &run->outcome->suspects;
+	CLEANUP(buf_finish) struct buf names = {0};
+
+	strs_finish(suspects);
+	for (size_t i = 0; proposer_is_updates(run->c.row.p.proposer) && i < plan->step_count;
+		i++) {
+		const char *result = outcome_result(run->outcome, &plan->steps[i]);
+
+		if (!step_is(&plan->steps[i], TYPE_PACKAGE))
+			continue;
+		if (result && str_starts(result, "broken "))
+			strs_split(&run->broken, result + strlen("broken "), ' ');
+		change_find_suspects(suspects, &run->wave.targets[i], &run->broken);
+	}
+	if (!suspects->n)
+		return xstrdup(why);
+	for (size_t i = 0; i < suspects->n && i < SUSPECTS_NAMED; i++)
+		buf_addf(&names, "%s%.60s", i ? ", " : "", suspects->v[i]);
+	if (suspects->n > SUSPECTS_NAMED)
+		buf_addf(&names, " and %zu more", suspects->n - SUSPECTS_NAMED);
+	return xasprintf(NOTE_SUSPECT "%s; %s", names.data, why);
 }

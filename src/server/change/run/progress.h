@@ -57,6 +57,12 @@ void run_end_verified(struct change_run *run);
  * last stored state. */
 void run_abort(struct change_run *run, const struct err *e);
 
+/* Return the end of a sentence with all reasons why packages were not downgraded. Free it. */
+char *run_reasons_to_hold(const struct change_run *run);
+/* Note in the outcome which packages of an update its failure points to, and return `why` with
+ * their names in front. The caller frees the result. */
+char *run_name_suspects(struct change_run *run, const char *why);
+
 /* True if a restarted server finds that the current wave has just rebooted the bastion. */
 bool run_follows_own_reboot(struct change_run *run);
 /* Fail unless a restarted server may start the current wave under the same approval. */

@@ -3,12 +3,10 @@
 #include "server/change/run/run.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/clock.h"
 #include "base/mem.h"
 #include "io/ssh/ssh.h"
-#include "model/pending_decisions.h"
 #include "server/change/apply/apply.h"
 #include "server/change/apply/reboots.h"
 #include "server/change/apply/regression_scope.h"
@@ -152,30 +150,6 @@ static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 		on_rollback_verified(run, why, end != APPLY_DONE);
 }
 
-/* Find the packages of an update that its failure points to, and return the reason for the failure
- * with their names in front. The caller frees the result. */
-static char *name_suspects(struct change_run *run, const char *why)
-{
-	const struct proposal *plan = &run->wave.plan;
-	struct strs *suspects = &run->outcome->suspects;
-
-	strs_finish(suspects);
-	for (size_t i = 0; proposer_is_updates(run->c.row.p.proposer) && i < plan->step_count;
-		i++) {
-		const char *result = outcome_result(run->outcome, &plan->steps[i]);
-
-		if (!step_is(&plan->steps[i], TYPE_PACKAGE))
-			continue;
-		if (result && str_starts(result, "broken "))
-			strs_split(&run->broken, result + strlen("broken "), ' ');
-		change_find_suspects(suspects, &run->wave.targets[i], &run->broken);
-	}
-	if (!suspects->n)
-		return xstrdup(why);
-	return xasprintf(NOTE_SUSPECT "%.80s%s; %s", suspects->v[0],
-		suspects->n > 1 ? " and more" : "", why);
-}
-
 static void on_disarmed(void *arg, enum apply_end end, const char *why);
 
 static void start_rollback(struct change_run *run, const char *why, enum proposal_state to)
@@ -208,30 +182,10 @@ static const struct verify *skipped_verify_command(const struct change_run *run)
 	return NULL;
 }
 
-/* Return the end of a sentence with all reasons why packages were not downgraded. Free it. */
-static char *reasons_to_hold(const struct change_run *run)
-{
-	const struct target *targets = run->wave.targets;
-	CLEANUP(strs_finish) struct strs reasons = {0};
-	CLEANUP_FREE char *list = NULL;
-
-	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
-		if (target_has(&targets[i], "migrates"))
-			strs_add_once(&reasons, "the new version may have converted data");
-		if ((targets[i].undoable || !target_has(&targets[i], "kernel unchanged")) &&
-			step_stays_after_reboot(&run->wave.plan, targets, i))
-			strs_add_once(&reasons, "the host may have booted with these packages");
-		if (targets[i].lost)
-			strs_add_once(&reasons, "the archive no longer has the old versions");
-	}
-	list = strs_join(&reasons, ", and ");
-	return reasons.n ? xasprintf(", since %s", list) : xstrdup("");
-}
-
 static void on_disarmed(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *reasons = reasons_to_hold(run);
+	CLEANUP_FREE char *reasons = run_reasons_to_hold(run);
 	CLEANUP_FREE char *note = end == APPLY_DONE
 					  ? xasprintf("%s; NOT ROLLED BACK%s", run->why, reasons)
 					  : xasprintf("%s; a host may roll back by itself, since "
@@ -296,7 +250,7 @@ static void on_decided(void *arg, const char *objection, bool lost_login)
 static void on_compared(void *arg, const char *failed)
 {
 	struct change_run *run = arg;
-	CLEANUP_FREE char *why = failed ? name_suspects(run, failed) : NULL;
+	CLEANUP_FREE char *why = failed ? run_name_suspects(run, failed) : NULL;
 
 	str_set(&run->why, why);
 	if (why)
@@ -364,7 +318,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 			start_verify(run);
 		break;
 	case APPLY_FAILED:
-		reason = name_suspects(run, why);
+		reason = run_name_suspects(run, why);
 		start_rollback(run, reason, PROPOSAL_ROLLED_BACK);
 		break;
 	case APPLY_OUTDATED:

@@ -10,6 +10,8 @@
 
 /* A longer list would slow the check of every host. Its versions still stop queued changes. */
 #define SUSPECTS_MAX 500
+/* So many failures have a common cause. The limit also bounds the work that a host can cause. */
+#define BROKEN_MAX 10
 
 void change_versions(struct strs *out, const struct binding *b)
 {
@@ -33,10 +35,10 @@ void change_versions(struct strs *out, const struct binding *b)
 
 /* Append the versions of the package `name`, or of the source that has this unit or package. The
  * target's state has a line "source PACKAGE,... UNIT,..." for each source with services. */
-static void add_versions_of(struct strs *out, const struct target *t, const char *name)
+static void add_versions_of(
+	struct strs *out, const struct strs *versions, const struct target *t, const char *name)
 {
-	const struct binding b = {.targets = (struct target *)t, .target_count = 1};
-	CLEANUP(strs_finish) struct strs lines = {0}, packages = {0}, versions = {0};
+	CLEANUP(strs_finish) struct strs lines = {0}, packages = {0};
 
 	strs_add(&packages, name);
 	strs_split(&lines, t->state, '\n');
@@ -51,26 +53,31 @@ static void add_versions_of(struct strs *out, const struct target *t, const char
 		if (strs_has(&members, name))
 			strs_split(&packages, words.v[1], ',');
 	}
-	change_versions(&versions, &b);
-	for (size_t i = 0; i < versions.n; i++) {
-		CLEANUP_FREE char *package = xstrndup(versions.v[i], strcspn(versions.v[i], ":="));
+	for (size_t i = 0; i < versions->n; i++) {
+		CLEANUP_FREE char *package =
+			xstrndup(versions->v[i], strcspn(versions->v[i], ":="));
 
 		if (strs_has(&packages, package))
-			strs_add(out, versions.v[i]);
+			strs_add(out, versions->v[i]);
 	}
 }
 
 void change_find_suspects(struct strs *out, const struct target *t, const struct strs *broken)
 {
-	CLEANUP(strs_finish) struct strs found = {0};
+	const struct binding b = {.targets = (struct target *)t, .target_count = 1};
+	CLEANUP(strs_finish) struct strs distinct = {0}, versions = {0}, found = {0};
 
 	/* A kernel can break any service, and the next host could not take it back. */
 	if (!target_has(t, "kernel unchanged"))
 		return;
-	for (size_t i = 0; i < broken->n; i++) {
+	strs_merge(&distinct, broken);
+	if (distinct.n > BROKEN_MAX)
+		return;
+	change_versions(&versions, &b);
+	for (size_t i = 0; i < distinct.n; i++) {
 		size_t before = found.n;
 
-		add_versions_of(&found, t, broken->v[i]);
+		add_versions_of(&found, &versions, t, distinct.v[i]);
 		if (found.n == before)
 			return;
 	}
