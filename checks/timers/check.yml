@@ -6,7 +6,7 @@ about: >
 system: systemd timers
 list: 1
 applies: {tags: [linux]}
-every: 15m
+every: 5m
 view: jobs
 params:
   timers: {type: list, help: timers that must be active}
@@ -52,6 +52,7 @@ facts: |
     | keep_failure($service; $previous.failures) | without_second_alarm($service)
     | as_backup_job($service + {account: $account}; $params);
   [.units.value | list[] | select(.active == "active") | .unit] as $active
+  | [.reference | list[] | select(.except | not) | .entry | words[0]] as $expected
   | ((.shown.value | list | INDEX(.Id)) * (.backups.value | list | INDEX(.Id))) as $shown
   | {timers: [.timers.value | select(.) | timers | select(all(.unit, .activates; is_health_check) | not)
        | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[])),
@@ -59,7 +60,8 @@ facts: |
      off: ([select(.units.status == "ran") | $params.timers | list[] | full] - $active)}
   | .off as $off
   | .jobs = [.timers[] | select(.on or ($shown[.unit].UnitFileState == "enabled" and (.unit | IN($off[]) | not)))
-      | item($shown[.unit]; $shown[.activates])]
+      | item($shown[.unit]; $shown[.activates])
+      | if .text == "the timer was stopped" and (.name | IN($expected[])) then .state = "drift" else . end]
   # If systemctl did not answer, the failures are still not known to be over.
   | .failures = (.jobs | known_failures(if . == [] then $previous.failures else {} end))
   | del(.jobs[].failure)

@@ -79,12 +79,21 @@ change "{file: /etc/ssh/sshd_config, host: web1, edit: [{new: \"AllowAgentForwar
 	{file: /etc/sudoers.d/vera, host: web1, content: \"luna ALL=(root) /usr/bin/uptime\n\", mode: \"0440\"},
 	{file: /etc/systemd/system/app.service, host: web1, content: \"[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n\"},
 	{file: /etc/systemd/system/tidy.service, host: web1, content: \"[Service]\nExecStart=/bin/true\n\"},
-	{file: /etc/systemd/system/tidy.timer, host: web1, content: \"[Timer]\nOnCalendar=yearly\n\"},
+	{file: /etc/systemd/system/tidy.timer, host: web1, content: \"[Timer]\nOnCalendar=yearly\n[Install]\nWantedBy=timers.target\n\"},
 	{unit: app.service, do: enable, host: web1}, {unit: app.service, do: start, host: web1},
-	{unit: tidy.timer, do: start, host: web1}"
+	{unit: tidy.timer, do: enable, host: web1}, {unit: tidy.timer, do: start, host: web1}"
 for check in cron files.watch sshd sudo-rights sudoers/MANIFEST timers units; do
 	holds "$(committed)" "refs/web1/$check( |$)" "the commit"
 done
+no_drift
+
+say "a timer that was stopped by hand is named, and one that a change stops is no drift"
+on web1 systemctl stop tidy.timer
+sweep
+holds "$(deck max status --all)" 'tidy.timer: the timer was stopped' "the findings"
+on web1 systemctl start tidy.timer
+no_drift
+change '{unit: tidy.timer, do: stop, host: web1}'
 no_drift
 
 say "a restored sshd_config comes with its reload"
