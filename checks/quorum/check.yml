@@ -80,7 +80,9 @@ rules:
     say: '"corosync-quorumtool lists only \(.nodes | length) of \(.members) members"'
   - when: .quorate == "No"
     state: crit
-    say: '"NO QUORUM: \(.votes) of \(.expected) votes, \(.needed) needed: the cluster has stopped"'
+    say: >
+      "NO QUORUM: \(.votes) of \(.expected) votes, \(.needed) needed: "
+      + if .votes < .needed then "the cluster has stopped" else "this node has not finished joining" end
   - when: .quorate == "Yes" and .spare != null and .votes < .expected
     state: warn
     say: >
