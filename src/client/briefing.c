@@ -19,6 +19,7 @@
 #include "model/pending_decisions.h"
 
 #define DAY_MS ((int64_t)86400000)
+#define BLIP_MS 10000 /* only the repeated checks of a change see a shorter problem come and go */
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* maximum bytes of a quoted text */
 #define NOTE_MAX 170	/* the same for the reason why a change has failed */
@@ -219,6 +220,8 @@ static int add_recovered(struct briefing *b, struct err *e)
 		CLEANUP_FREE char *name = xasprintf("%s %s", found[i].host, found[i].check);
 		const char *why = n < FOLD_FROM ? NULL : why_counted(b, &found[i]);
 
+		if (found[i].at_ms - found[i].since_ms < BLIP_MS)
+			continue;
 		if (why)
 			groups_add(&counted, why, name);
 		else
@@ -370,7 +373,8 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
 	if (p->rolled_back && p->note && str_starts(p->note, NOTE_SUSPECT))
-		provenance_own(&b->entry, "  that is held back on all hosts, but the rest is not");
+		provenance_own(&b->entry, "  that is held back on all hosts; the rest of this "
+					  "update needs a new approval");
 	else if (p->rolled_back && proposer_is_updates(p->proposer))
 		provenance_own(&b->entry, "  to go on without the bad version: run opsdeck, "
 					  "type :updates, press p on it");

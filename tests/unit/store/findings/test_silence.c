@@ -577,6 +577,8 @@ static void the_briefing_sums_up_a_day(void **state)
 		put(p, "h1", "units", hour == 3 ? WARN_A : "", &disk);
 		pass(p, HOUR);
 	}
+	put(p, "h1", "reachable", WARN_A, &left);
+	pass(p, 2000);
 	put(p, "h1", "reachable", "", &left);
 	silence_problem(p, CRIT_A);
 	propose(p, "luna", false);
