@@ -4,12 +4,15 @@
 
 load ../tools/case.sh
 load ../tools/files.sh
+load ../tools/terminal.sh
 
 setup()
 {
 	start_case
 	make_files_estate
 }
+
+clean_up() { terminal kill-server 2>/dev/null || true; }
 
 @test "an edit keeps the secrets, and cannot move or guess them" {
 	before=$(cat "$box/compose")
@@ -68,6 +71,33 @@ setup()
 	has "$("$opsdeck" drift adopt a --path "$box/.env" </dev/null 2>&1)" "it stays private"
 	refused 3 "is secret" change "$(edit .env TOKEN X)"
 	secrets_are_nowhere hunter
+}
+
+@test "the cockpit adopts one of several files, and keeps it private" {
+	(umask 077 && echo "size 1" >"$box/closed")
+	adopt >/dev/null
+	chmod 644 "$box/closed"
+	echo "size 7734" >"$box/closed"
+	echo two >"$box/plain"
+	sweep
+	terminal new-session -d -x 100 -y 40 cat
+	cockpit "$opsdeck"
+	keys 2 o
+	shows "one file"
+	keys f
+	shows "$box/plain"
+	keys 1
+	shows "commits these"
+	keys o
+	shows "Why is the live state right"
+	is_typed() { is_shown larger || { keys -l larger && false; }; }
+	until_true is_typed
+	keys C-y
+	shows "adopted and committed"
+	leave
+	has "$(drift)" plain
+	lacks "$(drift)" closed
+	secrets_are_nowhere "size 7734"
 }
 
 @test "files with secrets are restored" {

@@ -8,16 +8,22 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "config/proposal/review.h"
+#include "store/read.h"
 #include "ui/app/connection.h"
+#include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
+#include "ui/widget/difftext.h"
 #include "ui/widget/reviewtext.h"
+
+#define FILES_MAX 15 /* the most files that are offered singly; a longer menu needs more rows */
 
 struct adopt_page {
 	struct subject about; /* findings to adopt; if unset, all that have no reference */
 	struct doc *result;   /* the server's answer; NULL until it arrives */
 	struct review review;
+	struct strs files; /* the files that differ, unless one of them has been chosen */
 	char *error;
 	bool fresh; /* true if the displayed text reflects the server's latest answer */
 	struct text text;
@@ -47,6 +53,7 @@ static void close_page(void *state)
 	review_finish(&p->review);
 	doc_free(p->result);
 	free(p->error);
+	strs_finish(&p->files);
 	text_finish(&p->text);
 }
 
@@ -75,6 +82,18 @@ static void toggle_details(const struct call *c)
 
 static const char read_first[] = "read all of it first: press space";
 
+static void add_drifted_files(struct strs *out, struct app *a, const char *host, const char *check)
+{
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP(diff_freep) struct diff *d = NULL;
+
+	if (a->reader && reader_finding(a->reader, host, check, &f, NULL) == 0)
+		d = difftext_read(&f);
+	for (size_t i = 0; d && i < d->line_count && out->n < FILES_MAX; i++)
+		if (d->lines[i].type == DIFF_FILE)
+			strs_add_once(out, d->lines[i].text);
+}
+
 static void open_adopt(struct app *a, void *state, const struct subject *subject)
 {
 	struct adopt_page *p = state;
@@ -87,8 +106,14 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 	}
 	if (subject->check)
 		doc_set_str(args, "check", subject->check);
+	if (subject->item) {
+		doc_set_str(args, "path", subject->item);
+		doc_set_bool(args, "keep_private", true);
+	}
 	if (subject->type == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);
+	for (size_t i = 0; subject->check && !subject->item && i < hosts.n; i++)
+		add_drifted_files(&p->files, a, hosts.v[i], subject->check);
 	p->about = *subject;
 	text_init(&p->text, &a->now, 0);
 	app_request_for(a, p, REQUEST_REVIEW_ADOPT, args, NULL, on_review);
@@ -126,7 +151,39 @@ static void ask_reason(const struct call *c)
 				.name = doc_get_str(p->result, "review_hash", "")});
 }
 
+/* Replace the page with one for the chosen file. */
+static void on_file(struct app *a, const char *path, const char *typed)
+{
+	CLEANUP(subject_finish) struct subject about = {0};
+	struct subject one = app_top(a)->about;
+
+	(void)typed;
+	if (app_top(a)->class != &page_adopt)
+		return;
+	one.item = path;
+	subject_copy(&about, &one);
+	app_back(a);
+	app_open(a, &page_adopt, &about);
+}
+
+static void choose_file(const struct call *c)
+{
+	const struct adopt_page *p = c->state;
+
+	menu_begin(c->app, "Adopt one file", on_file);
+	for (size_t i = 0; i < p->files.n; i++)
+		menu_add(c->app, "123456789abcdef", p->files.v[i], NULL, p->files.v[i]);
+}
+
+static bool has_several_files(const struct call *c)
+{
+	const struct adopt_page *p = c->state;
+
+	return p->files.n > 1;
+}
+
 static const struct page_action adopt_actions[] = {
+	{DO_ADOPT_FILE, choose_file, has_several_files},
 	{DO_ADOPT, ask_reason, NULL},
 	{DO_APPROVE, ask_reason, NULL},
 	{DO_DETAILS, toggle_details, NULL},

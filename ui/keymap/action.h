@@ -83,6 +83,8 @@ enum access {
 		"show the graphs of this row's figures")                                           \
 	X(ADOPT, "adopt", "o", IN_FINDING | IN_DIFF | IN_ADOPT, CHANGE, do_adopt, "adopt",         \
 		"make the live state the new reference")                                           \
+	X(ADOPT_FILE, "adopt-file", "f", IN_ADOPT, CHANGE, by_page, "one file",                    \
+		"adopt only one of the files that differ")                                         \
 	X(HISTORY, "history", "h", IN_FINDING | IN_DIFF | IN_FILE, VIEW, do_history, "history",    \
 		"show the timeline of this host, finding or file")                                 \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \

@@ -45,7 +45,8 @@ struct adopt {
 	char *only;	 /* the only path to adopt, without leading slash; NULL for all */
 	char *only_path; /* the only path to adopt, with its leading slash */
 	bool only_seen;
-	struct strs refused;	 /* paths that were left out because of secrets */
+	bool releases;	     /* true if the text of that path is wanted, even if it is private */
+	struct strs refused; /* paths that were left out because of secrets */
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
 	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
@@ -210,7 +211,7 @@ static void add_only(struct adopt *a, const struct host *h, const struct check_r
 		add_file(a, host, name, buf_str(&text), text.len);
 		add_answer(a, host, &c->answer, file);
 		is = reference_files_find(c->answer.adopted, c->answer.adopted_count, file);
-		if (a->r && is && redact_is_whole(is->data, is->len))
+		if (a->releases && is && redact_is_whole(is->data, is->len))
 			add_problem(a, host, a->only_path,
 				"it stays private: it is secret, not text, or a list of keys with "
 				"other lines; or the boundary has no `read` line for it");
@@ -485,7 +486,8 @@ static int start_reading(
 	unsettled = (struct strmap){0};
 	a->only_path = named_path(args);
 	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;
-	named = a->only ? a->only : "";
+	a->releases = a->r && a->only && !doc_get_bool(args, "keep_private", false);
+	named = a->releases ? a->only : "";
 	batch_start(&(struct batch_spec){.core = core,
 		.items = items,
 		.item_count = n,
@@ -584,8 +586,9 @@ int handle_adopt(struct req *r, struct err *e)
 }
 
 /* Preview an adoption. Request: {host? or hosts?, check?, path?, missing?, keys?}. Response: the
- * review, with {files}. `path` selects one file. `missing` selects only new references and
- * opsdeck's own changes, such as the authorized_keys lines given in `keys`. */
+ * review, with {files}. `path` selects one file, and releases it unless `keep_private` is set.
+ * `missing` selects only new references and opsdeck's own changes, such as the authorized_keys
+ * lines given in `keys`. */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);
