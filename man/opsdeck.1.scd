@@ -269,7 +269,8 @@ each host lacks.
 
 If you approve a change, you are the author and committer of its commit, with the name
 and address from your git configuration. If your reason is or contains the proposer's
-text, the trailer Reason-by names the proposer.
+text, the trailer Reason-by names the proposer. If an update went on without a version
+that had failed, Approved-as-part-of names the proposal that you approved.
 
 If commit.gpgsign is set, your own git signs the commit, and may ask for a passphrase
 or a touch of your security key. If it does not sign, the change waits for its commit

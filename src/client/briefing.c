@@ -373,8 +373,7 @@ static void add_proposal(struct briefing *b, const struct snap_proposal *p)
 	if (p->note && p->state != PROPOSAL_PROPOSED)
 		provenance_data(&b->entry, shorten_to(b, p->note, NOTE_MAX), "  note");
 	if (p->rolled_back && p->note && str_starts(p->note, NOTE_SUSPECT))
-		provenance_own(&b->entry, "  that is held back on all hosts; the rest of this "
-					  "update needs a new approval");
+		provenance_own(&b->entry, "  that is held back on all hosts");
 	else if (p->rolled_back && proposer_is_updates(p->proposer))
 		provenance_own(&b->entry, "  to go on without the bad version: run opsdeck, "
 					  "type :updates, press p on it");

@@ -32,6 +32,7 @@ libcore_a_SOURCES += \
 	src/server/change/approval/verdict.c \
 	src/server/change/auto/auto.c src/server/change/auto/auto.h \
 	src/server/change/auto/request.c \
+	src/server/change/auto/rest_of_update.c src/server/change/auto/rest_of_update.h \
 	src/server/change/auto_rule/updates.c \
 	src/server/change/auto_rule/auto_rule.h \
 	src/server/change/auto_rule/history.c \

@@ -24,6 +24,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/auto/auto.h"
+#include "server/change/auto/rest_of_update.h"
 #include "server/change/change.h"
 #include "server/change/queue/queue.h"
 #include "server/change/propose/offers.h"
@@ -335,6 +336,7 @@ static void after_sweep(struct server_core *core, bool current)
 	if (!current)
 		return;
 	offers_after_sweep(core);
+	rest_of_update_after_sweep(core);
 	auto_after_sweep(core);
 }
 

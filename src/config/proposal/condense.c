@@ -175,6 +175,8 @@ bool condensed_add(struct condensed *c, const char *id, const struct review *v)
 			add_line(c, label, WARNING, l->text);
 		} else if (l->type == REVIEW_NOTE && str_starts(l->text, RESTARTS)) {
 			add_restarts(c, label, l->text + strlen(RESTARTS));
+		} else if (str_eq(review_value(l), REVIEW_REST_GOES_ON)) {
+			c->rest_goes_on = true;
 		} else if (review_value(l)) {
 			add_key(c, label, steps, l);
 		}
@@ -262,4 +264,6 @@ void condensed_write(struct review *out, const struct condensed *c)
 	write_restarts(out, c);
 	for (enum topic topic = 0; topic < TOPIC_COUNT; topic++)
 		write_topic(out, c, topic);
+	if (c->rest_goes_on)
+		review_add_key(out, "Rollback", SAFE_TEXT, REVIEW_REST_GOES_ON);
 }

@@ -14,6 +14,7 @@ struct condensed {
 	struct groups lines;	/* each version or warning, with the labels of its updates */
 	struct groups restarts; /* the updates that restart each service */
 	struct strs hosts;
+	bool rest_goes_on; /* true if a review has the line REVIEW_REST_GOES_ON */
 };
 
 void condensed_finish(struct condensed *c);

@@ -55,6 +55,7 @@ const struct field_info decision_fields[] = {
 	{FIELD(decision, rule, STR)},
 	{FIELD(decision, rule_commit, STR)},
 	{FIELD(decision, params, STR)},
+	{FIELD(decision, part_of, STR)},
 	{FIELD(decision, action, INT)},
 	{FIELD(decision, from_ms, INT)},
 	{FIELD(decision, until_ms, INT)},

@@ -52,6 +52,7 @@ struct decision {
 	char *permits;		  /* who issued permits: "web1 (max), pve1 (the server)"; or NULL */
 	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
 	char *params;		  /* automatic update: the host's params at the approval */
+	char *part_of;		  /* the approved proposal of which this one is a part */
 	int64_t action;		  /* the enum action that the policy required */
 	int64_t from_ms;	  /* start of the maintenance window; 0 if approved for now */
 	int64_t until_ms;	  /* the change does not start after this time */

@@ -33,6 +33,8 @@ enum review_type {
 #define REVIEW_SEE_WARNINGS "read the warning"
 /* How the text of a rollback begins if it is not automatic; see also steps/package.sh. */
 #define REVIEW_BY_DECISION "only by your decision"
+/* The review of an update says this, since the approval also covers that part. */
+#define REVIEW_REST_GOES_ON "if a version fails in the window, the others go on without it"
 
 struct review_line {
 	enum review_type type;

@@ -199,6 +199,7 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	add_trailer(out, "Proposed-by", spec->proposed_by);
 	add_trailer(out, "Approved-by", by->first ? by->first->by : NULL);
 	add_trailer(out, "Approved-by", by->by);
+	add_trailer(out, "Approved-as-part-of", by->part_of);
 	add_trailer(out, "Rule", by->rule);
 	add_trailer(out, "Rule-commit", by->rule_commit);
 	add_trailer(out, "Reason-by", by->reason_by);
@@ -370,6 +371,7 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 		set_first(d, by->first);
 	set_text(d, "approved_by", by->by);
 	set_time(d, "approved", by->at_ms);
+	set_text(d, "approved_as_part_of", by->part_of);
 	set_text(d, "rule", by->rule);
 	set_text(d, "rule_commit", by->rule_commit);
 	set_text(d, "permits", by->permits);

@@ -198,7 +198,7 @@ static int write_approval(
 
 	if (store_put_proposal(core->store, &c->row, e))
 		return -1;
-	if (!r && auto_note(core, id, &c->p.steps[0], CASE_AUTOMATIC, e))
+	if (d->rule && auto_note(core, id, &c->p.steps[0], CASE_AUTOMATIC, e))
 		return -1;
 	if (!r)
 		return core_audit(core, "approved", id, fields_to_doc(decision_fields, d), e);

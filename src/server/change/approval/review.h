@@ -89,7 +89,7 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e) W
 
 /*
  * Store a change's approval, with an audit row and an entry in the history of the auto rules. The
- * request `r` is NULL for an automatic approval. The change becomes approved unless it needs a
+ * request `r` is NULL if the server approves it. The change becomes approved unless it needs a
  * second person. On failure nothing is stored, but the change is still modified in memory.
  */
 int change_store_approval(

@@ -538,6 +538,8 @@ static void add_rollback(struct review *v, const struct decide_review *in)
 		if (final || str_starts(g.texts.v[i], REVIEW_BY_DECISION))
 			review_last(v)->state = FINDING_WARN;
 	}
+	if (str_eq(in->proposer, PROPOSER_UPDATES) && target_has(in->targets, "simulation"))
+		review_add_key(v, "Rollback", SAFE_ASCII, REVIEW_REST_GOES_ON);
 	if (in->waves && in->waves->n > 1)
 		review_add_key(v, "Waves", SAFE_ASCII,
 			"%zu, %s first; a failure rolls back its wave, and stops the rest",

@@ -161,12 +161,24 @@ int binding_make(struct binding *out, struct server_core *core, const struct cha
 	return add_hostkeys(&out->hostkeys, core, &c->p, e);
 }
 
+#define BLOB_DIFFERS "changed in git since the review"
+#define HOSTKEY_DIFFERS "has another host key, address or login than at the review"
+
+/* Fail unless `all` has every pair of `some`. */
+static int check_contained(
+	const struct strmap *some, const struct strmap *all, const char *what, struct err *e)
+{
+	for (size_t i = 0; i < some->keys.n; i++)
+		if (!str_eq(some->values.v[i], strmap_get(all, some->keys.v[i])))
+			return err_set(e, ERR_CONFLICT, "%s %s", some->keys.v[i], what);
+	return 0;
+}
+
 static int compare_maps(
 	const struct strmap *bound, const struct strmap *now, const char *what, struct err *e)
 {
-	for (size_t i = 0; i < bound->keys.n; i++)
-		if (!str_eq(bound->values.v[i], strmap_get(now, bound->keys.v[i])))
-			return err_set(e, ERR_CONFLICT, "%s %s", bound->keys.v[i], what);
+	if (check_contained(bound, now, what, e))
+		return -1;
 	if (bound->keys.n != now->keys.n)
 		return err_set(e, ERR_CONFLICT, "the change involves more than was reviewed");
 	return 0;
@@ -213,12 +225,31 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	CLEANUP(binding_finish) struct binding now = {0};
 
 	if (binding_make(&now, core, c, targets, e) ||
-		compare_maps(&bound->blobs, &now.blobs, "changed in git since the review", e) ||
-		compare_maps(&bound->hostkeys, &now.hostkeys,
-			"has another host key, address or login than at the review", e) ||
+		compare_maps(&bound->blobs, &now.blobs, BLOB_DIFFERS, e) ||
+		compare_maps(&bound->hostkeys, &now.hostkeys, HOSTKEY_DIFFERS, e) ||
 		binding_compare_targets(bound->targets, targets, bound->target_count, e))
 		return -1;
 	return compare_waves(&bound->waves, &now.waves, e);
+}
+
+int binding_check_part(const struct binding *whole, const struct binding *part, struct err *e)
+{
+	const struct target *all = whole->targets, *some = part->targets;
+	CLEANUP(strs_finish) struct strs approved = {0}, lines = {0};
+
+	if (!whole->target_count || part->target_count != 1 || !target_has(some, "simulation"))
+		return err_set(e, ERR_CONFLICT, "it is not only an update of packages");
+	strs_split(&approved, all->state, '\n');
+	strs_split(&lines, some->state, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (str_starts(lines.v[i], "simulation ") && !strs_has(&approved, lines.v[i]))
+			return err_set(e, ERR_CONFLICT, "nobody has approved %.200s",
+				lines.v[i] + strlen("simulation "));
+	if (all->undoable && !some->undoable)
+		return err_set(e, ERR_CONFLICT, "it could no longer be rolled back");
+	if (check_contained(&part->blobs, &whole->blobs, BLOB_DIFFERS, e))
+		return -1;
+	return check_contained(&part->hostkeys, &whole->hostkeys, HOSTKEY_DIFFERS, e);
 }
 
 int binding_check_size(const struct change *c, struct err *e)

@@ -111,6 +111,12 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* Fail with ERR_CONFLICT if a program that the change runs was modified since the review. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
+/*
+ * Fail with ERR_CONFLICT unless `part` is one step that changes only packages of the first step of
+ * `whole`, from and to the same versions, and under the same conditions.
+ */
+int binding_check_part(
+	const struct binding *whole, const struct binding *part, struct err *e) WARN_UNUSED;
 /* Fail with ERR_CONFLICT unless the review recorded the state of each step's file or unit. */
 int binding_check_size(const struct change *c, struct err *e) WARN_UNUSED;
 /* Compare n files or units with the reviewed state; ERR_CONFLICT names the first difference. */
