@@ -5,6 +5,8 @@
 . "$(dirname -- "$0")/common.sh" "$@"
 # shellcheck source=tests/lab/debs.sh
 . "$lab_dir/debs.sh"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
 
 fleet_yml()
 {
@@ -52,6 +54,8 @@ add_file 644 lib/systemd/system/lab-db.service </dev/null
 release lab-db 1
 printf '%s\n' '#!/bin/sh' false | add_file 755 DEBIAN/postinst
 release lab-db 8
+printf '%s\n' '#!/bin/sh' false | add_file 755 DEBIAN/postinst
+release lab-db 8.1
 release lab-late 3
 release lab-late 4
 add_file 755 usr/sbin/lab-web <<<broken
@@ -209,6 +213,20 @@ ends_as held "a failure in another series"
 same "$(versions lab-db)" 8 "the version"
 deck max proposal reject "$id" --roll-back -m 'Its data is as it was.'
 same "$(versions lab-db)" 1 "the version after the decision"
+
+say "or at once, if the approver has allowed that"
+list_only '[1236] index-8.1'
+next_offer
+screen_open set max "proposal review updates; echo ended with \$?; read -r _"
+tmux -L "$screen_of" resize-window -x 80 -y 200
+enter 'Type r to have it rolled back' r
+enter 'Type r again' a
+enter 'own words' 'It keeps no data.'
+enter 'type 1 change' '1 change'
+screen_wait '^ended with' 300
+screen_close
+same "$(proposal_state "$id")" rolled-back "a failure in another series"
+same "$(versions lab-db)" 1 "the version"
 
 say "a pending reboot does not keep an update from being rolled back"
 on web1 sh -ec 'rm /etc/crypttab; systemctl stop job

@@ -41,15 +41,15 @@ watch_services()
 	END
 }
 
-# break_on_a PATTERN: let an unattended update break the services that match. Sets $said to the briefing.
-break_on_a()
+# offer_breaking_update PATTERN: the update of host a will break the services that match.
+offer_breaking_update()
 {
 	watch_services
 	printf '{"name": "%s", "result": "answered", "text": "HTTP 200"%s}\n' app:81 ', "unit": "app.service"' \
 		wiki:82 ', "unit": "wiki.service"' box:83 ', "container": "box"' http://shop/ '' | tee "$tmp/good" >"$tmp/results"
 	cat >>"$tmp/data/steps/package.sh" <<-END
 		do_apply() { sed -E '\\#$1#s/answered/error/' $tmp/good >$tmp/results; }
-		do_show() { echo undoable; }
+		do_show() { was 'migrates app' || echo undoable; }
 		do_undo() { cp $tmp/good $tmp/results; echo "the old versions are back"; }
 	END
 	echo 'maintenance: [00:00-12:00, 12:00-00:00]' >policy.yml
@@ -57,11 +57,46 @@ break_on_a()
 	echo 'source app,app-data app.service' >>"$tmp/a/state"
 	publish a app app-data lib
 	sweep
+}
+
+is_in() { [ "$(proposal_state "$1")" = "$2" ]; }
+
+# break_on_a PATTERN: let that update run unattended. Sets $said to the briefing.
+break_on_a()
+{
+	offer_breaking_update "$1"
 	shown=$("$opsdeck" proposal review updates </dev/null | field review-hash)
 	"$opsdeck" proposal approve updates --review-hash "$shown" -m r --confirm "1 change" --window </dev/null
-	is_rolled_back() { [ "$(proposal_state P-1)" = rolled-back ]; }
-	wait_for is_rolled_back
+	wait_for is_in P-1 rolled-back
 	said=$(briefing)
+}
+
+# approve_conversion KEY...: schedule a breaking update that may convert data, after typing these keys.
+approve_conversion()
+{
+	echo 'migrates app' >"$tmp/a/state"
+	offer_breaking_update app
+	terminal new-session -d -x 80 -y 50
+	enter "$opsdeck proposal review updates"
+	shows "If P-1 fails, its service stays down"
+	for key in "$@" w; do enter "$key"; done
+	shows "own words"
+	enter "It is time."
+	shows "1 change to apply"
+	enter "1 change"
+}
+
+@test "an update that may convert data is rolled back if the approver has allowed it" {
+	approve_conversion r
+	wait_for is_in P-1 rolled-back
+	cmp "$tmp/good" "$tmp/results"
+	wait_for grep -r 'rollback: allowed' changes
+}
+
+@test "otherwise such an update waits for a decision" {
+	approve_conversion r r
+	wait_for is_in P-1 held
+	has "$(briefing)" "NOT ROLLED BACK, since the new version may have converted data"
 }
 
 @test "only the packages of a failed service are held back" {

@@ -61,6 +61,7 @@ const struct field_info decision_fields[] = {
 	{FIELD(decision, until_ms, INT)},
 	{FIELD(decision, retry_ms, INT)},
 	{FIELD(decision, unattended, BOOL)},
+	{FIELD(decision, rolls_back, BOOL)},
 	{FIELD(decision, cancelled, BOOL)},
 	{FIELD(decision, first, POINTER), FIELD_OF(decision, decision_fields)},
 	{0},

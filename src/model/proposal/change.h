@@ -58,6 +58,7 @@ struct decision {
 	int64_t until_ms;	  /* the change does not start after this time */
 	int64_t retry_ms;	  /* when to try again, after a host was not ready */
 	bool unattended;	  /* true if the approver does not wait for the change */
+	bool rolls_back;	  /* true to roll back a failure even if data may be converted */
 	bool cancelled;		  /* true if an operator has taken the approval back */
 	struct decision *first;	  /* the earlier approval, if two are needed; or NULL */
 };

@@ -40,6 +40,7 @@ struct set {
 	struct strs ids;
 	struct member *members, *end;
 	size_t failures;
+	bool rolls_back; /* true if the operator allows the rollback of updates that convert data */
 	/* The rest describes the members that are not left out; see sum_up. */
 	size_t count;
 	struct strs permit_hosts;
@@ -330,6 +331,8 @@ static void approve_member(struct set *s, struct member *m, struct permit_sessio
 	struct err e;
 
 	doc_set_bool(args, "last", m + 1 == s->end);
+	if (s->rolls_back)
+		doc_set_bool(args, "rolls_back", true);
 	if (later)
 		doc_set(args, "window", doc_copy(s->window));
 	else if (doc_get(m->answer, "window"))
@@ -425,9 +428,31 @@ static void pick_members(struct set *s, const char *word)
 	sum_up(s);
 }
 
+/* Say what happens if an update fails that may convert data, and how to choose otherwise. */
+static void explain_rollback(const struct set *s)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (const struct member *m = s->members; m < s->end; m++)
+		if (!m->left_out && doc_get_bool(m->answer, "may_convert", false))
+			strs_add(&ids, m->id);
+	list = strs_join(&ids, " or ");
+	if (ids.n && s->rolls_back)
+		out_printf("If %s fails, it is rolled back, even if that damages converted data.\n"
+			   "Type r again to take this back.\n",
+			list);
+	else if (ids.n)
+		out_printf("If %s fails, its service stays down until you decide.\n"
+			   "Type r to have it rolled back, which can damage data that it has "
+			   "converted.\n",
+			list);
+}
+
 static int ask_decision(struct set *s, struct err *e)
 {
 	out_printf("\nType an id or a host to read it in full, or -ID or -HOST to leave it out.\n");
+	explain_rollback(s);
 	while (s->count) {
 		CLEANUP_FREE char *offer = approval_choices(s->window), *reason = NULL;
 		CLEANUP_FREE char *prompt = xasprintf("%s, or leave all:", offer);
@@ -440,6 +465,11 @@ static int ask_decision(struct set *s, struct err *e)
 		if (later || str_eq(choice, "a")) {
 			reason = approval_ask(NULL, s->confirm, later ? s->window : NULL);
 			return reason ? approve_set(s, reason, later, e) : 0;
+		}
+		if (str_eq(choice, "r")) {
+			s->rolls_back = !s->rolls_back;
+			explain_rollback(s);
+			continue;
 		}
 		strs_split(&words, choice, ' ');
 		for (size_t i = 0; i < words.n; i++)

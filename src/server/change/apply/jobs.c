@@ -199,7 +199,8 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);
 		j->lacks_backup |=
-			step_lacks_backup(s) || target_has(&part->targets[i], "migrates");
+			step_lacks_backup(s) ||
+			(!part->targets[i].undoable && target_has(&part->targets[i], "migrates"));
 		j->access = j->access || part->targets[i].access;
 		if (keep_order && was_changed(part, s, j->job.step_count - 1))
 			continue;

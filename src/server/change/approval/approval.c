@@ -168,6 +168,17 @@ static void set_decision(const struct server_core *core, struct change *c, const
 	*d = (struct decision){0};
 }
 
+/* If two persons approve, both must allow a rollback that can damage data. */
+static void apply_rollback_choice(struct change *c)
+{
+	struct decision *d = &c->row.decision;
+
+	if (d->first && !d->first->rolls_back)
+		d->rolls_back = false;
+	if (d->rolls_back && !d->waits)
+		binding_allow_rollback(&c->row.binding);
+}
+
 int change_take_approval(struct change *c, const struct req *r, struct err *e)
 {
 	CLEANUP(verdict_finish) struct verdict v = {0};
@@ -186,7 +197,10 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	d.action = v.action;
 	d.reason_by = written_by(&d, c, r);
 	d.permits = permits_text(&v, r->user);
+	d.rolls_back =
+		doc_get_bool(r->args, "rolls_back", false) && binding_may_convert(&c->row.binding);
 	set_decision(r->core, c, &v, &d);
+	apply_rollback_choice(c);
 	return 0;
 }
 

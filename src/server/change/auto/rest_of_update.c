@@ -125,8 +125,11 @@ static int approve_rest(struct server_core *core, struct change *c, struct err *
 
 	if (c->p.step_count != 1 || !step_is(c->p.steps, TYPE_PACKAGE))
 		return refuse(e, "it does more than update packages");
-	if (read_whole(&whole, core, &c->row.p, e) ||
-		binding_check_part(&whole.binding, &c->row.binding, e) || check_policy(core, c, e))
+	if (read_whole(&whole, core, &c->row.p, e))
+		return -1;
+	if (whole.decision.rolls_back)
+		binding_allow_rollback(&c->row.binding);
+	if (binding_check_part(&whole.binding, &c->row.binding, e) || check_policy(core, c, e))
 		return -1;
 	copy_approval(c, &whole);
 	if (change_preflight(core, c, e) || change_store_approval(core, c, NULL, e))

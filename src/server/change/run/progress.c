@@ -367,7 +367,7 @@ char *run_reasons_to_hold(const struct change_run *run)
 	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 0; i < run->wave.plan.step_count; i++) {
-		if (target_has(&targets[i], "migrates"))
+		if (!targets[i].undoable && target_has(&targets[i], "migrates"))
 			strs_add_once(&reasons, "the new version may have converted data");
 		if ((targets[i].undoable || !target_has(&targets[i], "kernel unchanged")) &&
 			step_stays_after_reboot(&run->wave.plan, targets, i))

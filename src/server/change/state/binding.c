@@ -232,6 +232,26 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 	return compare_waves(&bound->waves, &now.waves, e);
 }
 
+/* True if nothing but the risk to converted data keeps the old packages from coming back. */
+static bool may_convert(const struct target *t)
+{
+	return target_has(t, "migrates") && !t->lost;
+}
+
+bool binding_may_convert(const struct binding *b)
+{
+	for (size_t i = 0; i < b->target_count; i++)
+		if (may_convert(&b->targets[i]))
+			return true;
+	return false;
+}
+
+void binding_allow_rollback(struct binding *b)
+{
+	for (size_t i = 0; i < b->target_count; i++)
+		b->targets[i].undoable |= may_convert(&b->targets[i]);
+}
+
 int binding_check_part(const struct binding *whole, const struct binding *part, struct err *e)
 {
 	const struct target *all = whole->targets, *some = part->targets;

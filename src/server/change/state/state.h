@@ -111,6 +111,10 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* Fail with ERR_CONFLICT if a program that the change runs was modified since the review. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
+/* True if an update may convert data, and so is rolled back only if an operator allows it. */
+bool binding_may_convert(const struct binding *b);
+/* Let such an update be rolled back like any other. The next review takes this back. */
+void binding_allow_rollback(struct binding *b);
 /*
  * Fail with ERR_CONFLICT unless `part` is one step that changes only packages of the first step of
  * `whole`, from and to the same versions, and under the same conditions.
