@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # After a version has failed in the maintenance window, the other approved versions are installed, and nothing else.
+# The window is open at the real time, and the server's clock begins three hours earlier.
 
 load ../tools/case.sh
 load ../tools/updates.sh
@@ -7,6 +8,9 @@ load ../tools/updates.sh
 setup()
 {
 	start_case
+	opsdeck=$build/tests/tools/moved_clock
+	export TZ=UTC OPSDECK_STATE="$tmp/state"
+	set_clock -3
 	make_updates_estate
 	cat >>"$tmp/data/steps/package.sh" <<-END
 		host=$tmp/\$(basename "\${var%/*}")
@@ -30,10 +34,12 @@ setup()
 	sweep
 }
 
+set_clock() { echo $(($1 * 3600)) >"$tmp/new" && mv "$tmp/new" "$tmp/clock"; } # HOURS
 is_in() { [ "$(proposal_state "$1")" = "$2" ]; }
 has_installed() { [ "$(xargs <"$tmp/$1/installed")" = "$2" ]; }
 approve_set() # SET CONFIRMATION OPTION...
 {
+	set_clock "${approval_hour:-0}"
 	view=$("$opsdeck" proposal review "$1" </dev/null)
 	"$opsdeck" proposal approve "$1" --review-hash "$(field review-hash <<<"$view")" -m "the week" --confirm "${@:2}" </dev/null
 }
@@ -61,7 +67,7 @@ rest_of_b_waits()
 
 @test "the other updates go on without the version that has failed" {
 	fail_at_night
-	has "$view" "the others go on without it"
+	has "$view" "the others go on"
 	touch "$tmp/b/readable"
 	sweep && sweep
 	wait_for has_installed a lib
@@ -120,6 +126,31 @@ rest_of_b_waits()
 	"$opsdeck" proposal cancel P-2
 	echo >"$tmp/a/hold"
 	wait_for is_in P-1 rolled-back
+	rest_of_b_waits
+	has_installed a ""
+}
+
+@test "nor does one that was taken back before the window" {
+	approval_hour=-3 approve_set updates "2 changes" --window
+	"$opsdeck" proposal cancel P-2
+	set_clock 0
+	wait_for is_in P-1 rolled-back
+	sweep && sweep
+	wait_for has_installed a lib
+	rest_of_b_waits
+}
+
+@test "the rest can be cancelled before it is queued" {
+	fail_at_night
+	wait_for is_in P-3 committed
+	has "$("$opsdeck" proposal cancel updates)" "no routine updates are queued"
+	rest_of_b_waits
+}
+
+@test "nothing is queued during a freeze" {
+	fail_at_night
+	wait_for is_in P-3 committed
+	"$opsdeck" freeze -m "I want to look first."
 	rest_of_b_waits
 }
 

@@ -34,7 +34,8 @@ enum review_type {
 /* How the text of a rollback begins if it is not automatic; see also steps/package.sh. */
 #define REVIEW_BY_DECISION "only by your decision"
 /* The review of an update says this, since the approval also covers that part. */
-#define REVIEW_REST_GOES_ON "if a version fails in the window, the others go on without it"
+#define REVIEW_REST_GOES_ON                                                                        \
+	"if a version fails in the window, the others go on, unless they need you"
 
 struct review_line {
 	enum review_type type;

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
+#include "model/pending_decisions.h"
 
 extern const struct cmd_row cmd_proposal_show;
 
@@ -101,6 +102,14 @@ static int run_retry(struct cmd *c, struct err *e)
 	return request_state_change(c, REQUEST_COMMIT, e);
 }
 
+static int send_cancel(struct cmd *c, const char *id, struct err *e)
+{
+	struct doc *args = doc_new_map();
+
+	doc_set_str(args, "id", id);
+	return cmd_call(c, REQUEST_UNQUEUE, args, NULL, e);
+}
+
 static int run_cancel(struct cmd *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs ids = {0};
@@ -108,14 +117,14 @@ static int run_cancel(struct cmd *c, struct err *e)
 
 	if (set_list_ids(&ids, c, true, e))
 		return -1;
-	if (!ids.n)
+	if (!ids.n) {
 		out_printf("no routine updates are queued\n");
+		/* The server may be about to queue the rest of one that has failed. */
+		return send_cancel(c, PENDING_UPDATES, e);
+	}
 	/* Begin with the last, which could otherwise start once those before it are cancelled. */
 	for (size_t i = ids.n; i-- > 0;) {
-		struct doc *args = doc_new_map();
-
-		doc_set_str(args, "id", ids.v[i]);
-		if (cmd_call(c, REQUEST_UNQUEUE, args, NULL, e)) {
+		if (send_cancel(c, ids.v[i], e)) {
 			out_error("%s", e->msg);
 			status = -1;
 		} else {

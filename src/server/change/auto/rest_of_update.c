@@ -20,6 +20,7 @@
 struct attempt {
 	struct server_core *core;
 	char *id;
+	struct proposal_row whole; /* kept here, since the store drops old withdrawn reviews */
 };
 
 CORE_PART(last_pass_ms, int64_t, NULL)
@@ -78,13 +79,27 @@ static int read_whole(struct proposal_row *whole, struct server_core *core,
 	return failure ? 0 : refuse(e, "none of the approved versions has failed");
 }
 
-/* The checks of an operator's approval that the queue does not repeat. */
-static int check_policy(struct server_core *core, const struct change *c, struct err *e)
+/* An operator who cancels anything in the window is present, and may have wanted to stop this. */
+static int check_not_cancelled(struct server_core *core, const struct decision *d, struct err *e)
+{
+	CLEANUP_FREE char *text = store_get(core->store, CANCELLED_KEY);
+	long long at_ms = text ? strtoll(text, NULL, 10) : 0;
+
+	if (at_ms >= d->from_ms && at_ms >= d->at_ms)
+		return refuse(e, "an operator has cancelled a change in this window");
+	return 0;
+}
+
+static int check_policy(
+	struct server_core *core, const struct change *c, const struct decision *d, struct err *e)
 {
 	CLEANUP(verdict_finish) struct verdict v = {0};
 
-	if (accepted_is_tip(core, e) || change_verdict(&v, core, c, e))
+	if (accepted_is_tip(core, e) || change_verdict(&v, core, c, e) ||
+		decide_confirm(&v, v.confirm, e))
 		return -1;
+	if (v.action > d->action)
+		return refuse(e, "the policy asks for a stricter approval");
 	return v.outside ? refuse(e, "it needs a permit") : 0;
 }
 
@@ -109,48 +124,55 @@ static void copy_approval(struct change *c, const struct proposal_row *whole)
 }
 
 /* The briefing must no longer say that the host's update did not run. */
-static void note_replacement(struct server_core *core, struct proposal_row *whole, const char *id)
+static int note_replacement(
+	struct server_core *core, const char *old, const char *id, struct err *e)
 {
-	struct err e;
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 
-	free(whole->p.note);
-	whole->p.note = xasprintf("%s replaces it, without the versions that have failed", id);
-	if (store_put_proposal(core->store, whole, &e))
-		log_line(core->log, LOG_LEVEL_WARN, "%s: %s", whole->p.id, e.msg);
+	if (store_get_proposal(core->store, old, &row, e))
+		return -1;
+	if (row.p.state != PROPOSAL_WITHDRAWN)
+		return 0;
+	free(row.p.note);
+	row.p.note = xasprintf("%s replaces it, without the versions that have failed", id);
+	return store_put_proposal(core->store, &row, e);
 }
 
-static int approve_rest(struct server_core *core, struct change *c, struct err *e)
+static int approve_rest(
+	struct server_core *core, struct change *c, const struct proposal_row *whole, struct err *e)
 {
-	CLEANUP(proposal_row_finish) struct proposal_row whole = {0};
-
 	if (c->p.step_count != 1 || !step_is(c->p.steps, TYPE_PACKAGE))
 		return refuse(e, "it does more than update packages");
-	if (read_whole(&whole, core, &c->row.p, e))
-		return -1;
-	if (whole.decision.rolls_back)
+	if (whole->decision.rolls_back)
 		binding_allow_rollback(&c->row.binding);
-	if (binding_check_part(&whole.binding, &c->row.binding, e) || check_policy(core, c, e))
+	if (binding_check_part(&whole->binding, &c->row.binding, e) ||
+		check_not_cancelled(core, &whole->decision, e) ||
+		check_policy(core, c, &whole->decision, e))
 		return -1;
-	copy_approval(c, &whole);
-	if (change_preflight(core, c, e) || change_store_approval(core, c, NULL, e))
-		return -1;
-	if (whole.p.state == PROPOSAL_WITHDRAWN)
-		note_replacement(core, &whole, c->row.p.id);
-	queue_add(core, c, NULL);
-	return 0;
+	copy_approval(c, whole);
+	return change_preflight(core, c, e) ? -1 : change_store_approval(core, c, NULL, e);
 }
 
 static void on_reviewed(void *arg, struct change *reviewed, const struct err *error)
 {
 	CLEANUP_FREE struct attempt *t = arg;
+	struct server_core *core = t->core;
 	CLEANUP(change_finish) struct change c = {0};
 	struct err e = error ? *error : (struct err){0};
 
-	if (!reviewed || change_load(t->core, t->id, &c, &e) || approve_rest(t->core, &c, &e))
-		log_line(t->core->log, LOG_LEVEL_INFO, "%s needs an approval of its own: %s", t->id,
+	changes_of(core)->attempting--;
+	if (!reviewed || change_load(core, t->id, &c, &e) ||
+		approve_rest(core, &c, &t->whole, &e)) {
+		log_line(core->log, LOG_LEVEL_INFO, "%s needs an approval of its own: %s", t->id,
 			e.msg);
+	} else {
+		queue_add(core, &c, NULL);
+		if (note_replacement(core, t->whole.p.id, t->id, &e))
+			log_line(core->log, LOG_LEVEL_WARN, "%s: %s", t->whole.p.id, e.msg);
+	}
+	proposal_row_finish(&t->whole);
 	free(t->id);
-	core_release(t->core);
+	core_release(core);
 }
 
 static void try_proposal(struct server_core *core, const char *id)
@@ -163,7 +185,9 @@ static void try_proposal(struct server_core *core, const char *id)
 		read_whole(&whole, core, &rest.p, &why))
 		return;
 	t = xcalloc(1, sizeof *t);
-	*t = (struct attempt){core, xstrdup(id)};
+	*t = (struct attempt){core, xstrdup(id), whole};
+	whole = (struct proposal_row){0};
+	changes_of(core)->attempting++;
 	core_hold(core);
 	change_review_start(core, id, true, on_reviewed, t);
 }

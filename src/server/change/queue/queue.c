@@ -14,6 +14,7 @@
 #include "config/notify_rules.h"
 #include "config/proposal/proposal.h"
 #include "io/git/repo.h"
+#include "model/pending_decisions.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/queue/order.h"
@@ -305,8 +306,9 @@ static bool rule_allows(struct server_core *core, struct autonomy *a, struct ent
 	CLEANUP_FREE char *why = NULL;
 	struct err e;
 
+	/* The order is known only when the server has approved all that it will. */
 	if (!x->c.row.decision.rule)
-		return true;
+		return !x->c.row.decision.part_of || !changes_of(core)->attempting;
 	if (!a->core && autonomy_update(a, core, &e)) {
 		autonomy_finish(a);
 		return !must_wait(core, x, xstrdup(e.msg));
@@ -316,7 +318,6 @@ static bool rule_allows(struct server_core *core, struct autonomy *a, struct ent
 		change_run_cancel(core, &x->c, NULL, why);
 		return false;
 	}
-	/* The order is known only when the rules have approved all that they will. */
 	return !changes_of(core)->attempting && !must_wait(core, x, auto_outage(a));
 }
 
@@ -397,17 +398,25 @@ void queue_add(struct server_core *core, struct change *c, struct req *r)
 		queue_wake(core);
 }
 
-/* Cancel a queued change, which then waits for a decision again. Request: {id}. Response: see
- * change_answer; sent when the change's permits are revoked. */
+/*
+ * Cancel a queued change, which then waits for a decision again. Request: {id}. Response: see
+ * change_answer; sent when the change's permits are revoked. Any such request keeps the rest of an
+ * update from being queued in the present window; the id "updates" does nothing else.
+ */
 int handle_unqueue(struct req *r, struct err *e)
 {
 	const char *id = req_str(r, "id", e);
 	struct entry *x = id ? find_entry(queue_of(r->core), id) : NULL;
 	CLEANUP_FREE char *why = xasprintf("cancelled by %s", r->user);
+	CLEANUP_FREE char *now = xasprintf("%lld", (long long)clock_wall(r->core->clock));
 	CLEANUP(change_finish) struct change c = {0};
 
-	if (!id)
+	if (!id || store_set(r->core->store, CANCELLED_KEY, now, e))
 		return -1;
+	if (str_eq(id, PENDING_UPDATES)) {
+		req_answer(r, NULL);
+		return 0;
+	}
 	if (changes_find_run(r->core, id))
 		return err_set(e, ERR_CONFLICT,
 			"%s has started: `opsdeck freeze` stops all changes, and rolls them back",

@@ -265,7 +265,7 @@ int binding_check_part(const struct binding *whole, const struct binding *part, 
 		if (str_starts(lines.v[i], "simulation ") && !strs_has(&approved, lines.v[i]))
 			return err_set(e, ERR_CONFLICT, "nobody has approved %.200s",
 				lines.v[i] + strlen("simulation "));
-	if (all->undoable && !some->undoable)
+	if ((all->undoable && !some->undoable) || (some->lost && !all->lost))
 		return err_set(e, ERR_CONFLICT, "it could no longer be rolled back");
 	if (check_contained(&part->blobs, &whole->blobs, BLOB_DIFFERS, e))
 		return -1;

@@ -31,10 +31,11 @@ struct changes {
 	void (*on_end)(struct server_core *core); /* called when a change has ended */
 	int (*check_auto)(struct server_core *core, const struct change *c, struct err *e);
 	struct loop_timer *upkeep;
-	size_t attempting; /* the number of proposals of auto rules that are being reviewed */
+	size_t attempting; /* the number of reviews after which the server itself may approve */
 	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
 };
-#define HALTED_KEY "halted %s" /* in the store, for the id of a change that was stopped */
+#define HALTED_KEY "halted %s"	     /* in the store, for the id of a change that was stopped */
+#define CANCELLED_KEY "cancelled_ms" /* in the store: when an operator last tried to cancel */
 #define AUTO_HALTED "an operator ended all automatic changes"
 /* Return the server's state for changes, which `core` owns. Never NULL. */
 struct changes *changes_of(struct server_core *core);
