@@ -411,7 +411,10 @@ int handle_unqueue(struct req *r, struct err *e)
 	CLEANUP_FREE char *now = xasprintf("%lld", (long long)clock_wall(r->core->clock));
 	CLEANUP(change_finish) struct change c = {0};
 
-	if (!id || store_set(r->core->store, CANCELLED_KEY, now, e))
+	if (!id)
+		return -1;
+	/* A queued change must be cancelled even if the store cannot be written. */
+	if (store_set(r->core->store, CANCELLED_KEY, now, e) && !x)
 		return -1;
 	if (str_eq(id, PENDING_UPDATES)) {
 		req_answer(r, NULL);
