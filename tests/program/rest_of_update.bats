@@ -88,9 +88,15 @@ rest_of_b_waits()
 }
 
 @test "a later review does not widen the approval" {
-	fail_at_night
-	publish b bad lib tool unseen
+	rm "$tmp/b/readable"
 	review P-2
+	"$opsdeck" proposal approve P-2 --review-hash "$shown" -m r --confirm b --window
+	publish b bad lib tool unseen
+	set_clock 0
+	wait_for is_in P-2 outdated
+	review P-2
+	review P-1
+	refused 1 "rolled back" approve_reviewed P-1 a
 	rest_of_b_waits
 }
 
