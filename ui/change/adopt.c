@@ -166,20 +166,24 @@ static void on_file(struct app *a, const char *path, const char *typed)
 	app_open(a, &page_adopt, &about);
 }
 
-static void choose_file(const struct call *c)
-{
-	const struct adopt_page *p = c->state;
-
-	menu_begin(c->app, "Adopt one file", on_file);
-	for (size_t i = 0; i < p->files.n; i++)
-		menu_add(c->app, "123456789abcdef", p->files.v[i], NULL, p->files.v[i]);
-}
-
 static bool has_several_files(const struct call *c)
 {
 	const struct adopt_page *p = c->state;
 
 	return p->files.n > 1;
+}
+
+static void choose_file(const struct call *c)
+{
+	const struct adopt_page *p = c->state;
+
+	if (!has_several_files(c)) {
+		app_error(c->app, "adopt: there are not several files to choose from");
+		return;
+	}
+	menu_begin(c->app, "Adopt one file", on_file);
+	for (size_t i = 0; i < p->files.n; i++)
+		menu_add(c->app, "123456789abcdef", p->files.v[i], NULL, p->files.v[i]);
 }
 
 static const struct page_action adopt_actions[] = {
