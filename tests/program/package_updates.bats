@@ -90,7 +90,9 @@ approve_conversion()
 	approve_conversion r
 	wait_for is_in P-1 rolled-back
 	cmp "$tmp/good" "$tmp/results"
-	wait_for grep -r 'rollback: allowed' changes
+	wait_for grep -r 'rollback: .*allowed' changes
+	has "$("$opsdeck" proposal show P-1)" "allowed by the approver"
+	refused 2 "proposal review updates" "$opsdeck" proposal show updates
 }
 
 @test "otherwise such an update waits for a decision" {

@@ -34,6 +34,8 @@ struct binding {
 	struct strs failed; /* the changes that had failed before the review; not compared */
 };
 
+#define DECISION_ROLLS_BACK "allowed by the approver, even if data was converted"
+
 /* Who agreed to a commit, or rejected a proposal, and why. */
 struct decision {
 	char *by;    /* who decided on the proposal: a login or "policy"; NULL if undecided */

@@ -372,7 +372,7 @@ void record_yaml(struct buf *out, const struct commit_spec *spec)
 	set_text(d, "approved_by", by->by);
 	set_time(d, "approved", by->at_ms);
 	set_text(d, "approved_as_part_of", by->part_of);
-	set_text(d, "rollback", by->rolls_back ? "allowed even if data was converted" : NULL);
+	set_text(d, "rollback", by->rolls_back ? DECISION_ROLLS_BACK : NULL);
 	set_text(d, "rule", by->rule);
 	set_text(d, "rule_commit", by->rule_commit);
 	set_text(d, "permits", by->permits);

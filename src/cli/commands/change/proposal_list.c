@@ -157,6 +157,10 @@ static int read_proposal(struct doc **out, struct reader *r, const char *id, str
 	doc_set_str(*out, "reason", row.reason);
 	doc_set_str(*out, "decided_by", row.decision.by);
 	doc_set_str(*out, "decision_reason", row.decision.reason);
+	if (row.decision.part_of)
+		doc_set_str(*out, "approved_as_part_of", row.decision.part_of);
+	if (row.decision.rolls_back)
+		doc_set_str(*out, "rollback", DECISION_ROLLS_BACK);
 	doc_set(*out, "steps", steps_doc(runs, n));
 	step_runs_free(runs, n);
 	if (!row.review)
@@ -196,6 +200,8 @@ static int print_proposal(const struct doc *d, bool unfolded, struct err *e)
 		print_field(d, "note", "note");
 	print_field(d, "decided_by", "decided by");
 	print_field(d, "decision_reason", "reason");
+	print_field(d, "approved_as_part_of", "part of");
+	print_field(d, "rollback", "rollback");
 	print_field(d, "commit", "commit");
 	for (size_t i = 0; i < doc_len(steps); i++) {
 		const struct doc *step = doc_at(steps, i);
@@ -214,6 +220,9 @@ static int run_show(struct cmd *c, struct err *e)
 	CLEANUP(reader_closep) struct reader *r = NULL;
 	CLEANUP(doc_freep) struct doc *d = NULL;
 
+	if (str_eq(c->args[0], PENDING_UPDATES))
+		return err_set(e, ERR_INPUT,
+			"that stands for several proposals: run `opsdeck proposal review updates`");
 	if (cmd_reader(c, &r, e) || read_proposal(&d, r, c->args[0], e))
 		return -1;
 	if (!cmd_json(c))
