@@ -129,6 +129,15 @@ approve_conversion()
 	has "$said" "press p"
 }
 
+@test "all packages are suspect if more than ten of them break" {
+	echo 'kernel unchanged' >"$tmp/a/state"
+	echo "do_apply() { echo result broken $(echo app{1..11}); false; }" >>"$tmp/data/steps/package.sh"
+	publish a app{1..11} lib
+	review_offer a
+	refused 1 "rolled back" approve_reviewed "$id" a
+	lacks "$("$opsdeck" proposal show "$id")" "probably caused by"
+}
+
 @test "the review names an updated service that no probe asks" {
 	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
 	watch_services

@@ -75,7 +75,7 @@ rest_of_b_waits()
 	wait_for is_in P-3 committed
 	wait_for is_in P-4 committed
 	has "$(git log -1 --grep 'Host: b')" "Approved-as-part-of: P-2"
-	has "$("$opsdeck" proposal show P-3)" "part of    P-"
+	has "$("$opsdeck" proposal show P-3)" "part of    | P-"
 	said=$("$opsdeck" briefing)
 	has "$said" "probably caused by bad=2"
 	has "$said" "done on b"
