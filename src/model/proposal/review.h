@@ -35,7 +35,7 @@ enum review_type {
 #define REVIEW_BY_DECISION "only by your decision"
 /* The review of an update says this, since the approval also covers that part. */
 #define REVIEW_REST_GOES_ON                                                                        \
-	"if a version fails in the window, the others go on, unless they need you"
+	"if a package fails in the window, the others go on, unless they need you"
 
 struct review_line {
 	enum review_type type;
