@@ -101,6 +101,17 @@ approve_conversion()
 	has "$(briefing)" "NOT ROLLED BACK, since the new version may have converted data"
 }
 
+@test "that choice is not offered if the host boots a new kernel, since the update would wait anyway" {
+	echo 'migrates app' >"$tmp/a/state"
+	printf '%s\n' 'do_state() { echo "boot 1"; }' 'do_show() { :; }' >>"$tmp/data/steps/reboot.sh"
+	offer_breaking_update app
+	has "$(request review '{"id":"P-1"}')" may_convert
+	publish a app linux-image-6.1.0-9-amd64
+	review_offer a
+	has "$view" reboot
+	[[ $(request review "{\"id\":\"$id\"}") != *may_convert* ]] || fail "it promises a rollback that will not happen"
+}
+
 @test "only the packages of a failed service are held back" {
 	echo 'kernel unchanged' >"$tmp/a/state"
 	break_on_a 'app|shop'

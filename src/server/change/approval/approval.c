@@ -198,7 +198,7 @@ int change_take_approval(struct change *c, const struct req *r, struct err *e)
 	d.reason_by = written_by(&d, c, r);
 	d.permits = permits_text(&v, r->user);
 	d.rolls_back =
-		doc_get_bool(r->args, "rolls_back", false) && binding_may_convert(&c->row.binding);
+		doc_get_bool(r->args, "rolls_back", false) && binding_offers_rollback(r->core, c);
 	set_decision(r->core, c, &v, &d);
 	apply_rollback_choice(c);
 	return 0;

@@ -429,7 +429,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "runbook", c->row.p.runbook);
 	doc_set_strs(result, "hosts", &c->row.p.hosts);
 	doc_set_int(result, "expires_ms", c->row.p.expires_ms);
-	if (binding_may_convert(&c->row.binding))
+	if (binding_offers_rollback(r->core, c))
 		doc_set_bool(result, "may_convert", true);
 	change_offer_window(result, r->core, c);
 	req_answer(r, result);

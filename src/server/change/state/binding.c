@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
 #include "server/change/state/state.h"
 #include "base/codec/doc.h"
@@ -238,12 +239,20 @@ static bool may_convert(const struct target *t)
 	return target_has(t, "migrates") && !t->lost;
 }
 
-bool binding_may_convert(const struct binding *b)
+bool binding_offers_rollback(const struct server_core *core, const struct change *c)
 {
-	for (size_t i = 0; i < b->target_count; i++)
-		if (may_convert(&b->targets[i]))
-			return true;
-	return false;
+	const struct binding *bound = &c->row.binding;
+	CLEANUP(binding_finish)
+	struct binding allowed = {.targets = copy_targets(bound->targets, bound->target_count),
+		.target_count = bound->target_count};
+	bool converts = false;
+
+	for (size_t i = 0; i < bound->target_count; i++)
+		converts = converts || may_convert(&bound->targets[i]);
+	if (!converts || bound->target_count != c->p.step_count)
+		return false;
+	binding_allow_rollback(&allowed);
+	return !regression_needs_operator(&c->p, allowed.targets, core->estate->catalogue);
 }
 
 void binding_allow_rollback(struct binding *b)

@@ -112,8 +112,8 @@ int binding_check(struct server_core *core, const struct change *c, const struct
 /* Fail with ERR_CONFLICT if a program that the change runs was modified since the review. */
 int binding_check_programs(
 	const struct change *c, const struct doc *now, struct err *e) WARN_UNUSED;
-/* True if an update may convert data, and so is rolled back only if an operator allows it. */
-bool binding_may_convert(const struct binding *b);
+/* True if an update may convert data, and nothing else keeps it from being rolled back. */
+bool binding_offers_rollback(const struct server_core *core, const struct change *c);
 /* Let such an update be rolled back like any other. The next review takes this back. */
 void binding_allow_rollback(struct binding *b);
 /*
