@@ -65,7 +65,7 @@ setup()
 
 @test "a refusal says why there are no logs" {
 	has "$("$opsdeck" logs watched jobs web)" "opsdeck host enrol watched"
-	refused 4 "has no logs" "$opsdeck" logs a reachable
+	refused 4 "has no logs to show: its runbook" "$opsdeck" logs a reachable
 	refused 4 "no host b" "$opsdeck" logs b jobs
 }
 

@@ -162,7 +162,8 @@ static void lint_commands(struct lint *l)
 		total_ms += cmd->timeout_ms;
 	}
 	if (doc_type(doc_get(l->body, "logs")) == DOC_MAP)
-		report_fault(l, "the check's logs are ignored: " CHECK_LOGS_ADVICE);
+		report_fault(l, "the check's logs are ignored: check.yml must name logs, not "
+				"commands, as in `logs: journal UNIT`");
 	if (total_ms > l->check.every_ms)
 		report_fault(l,
 			"the check's commands may take %lld s together, but it runs every %lld s: "

@@ -46,7 +46,6 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 #define CHECK_LOGS_ITEM "{item}"
 #define CHECK_HIDDEN_PREFIX "hidden." /* in a step's placeholder, for a value without a column */
 #define CHECK_LOGS_STEM "{stem}"      /* placeholder for an item's name up to its last dot */
-#define CHECK_LOGS_ADVICE "check.yml must name logs, not commands, as in `logs: journal UNIT`"
 
 #define CHECK_INPUT_REFERENCE "reference"
 #define CHECK_INPUT_PEERS "peers"

@@ -139,8 +139,8 @@ int handle_logs(struct req *r, struct err *e)
 	if (!check || batch_find(&h, &c, r->core, host, check, e))
 		return -1;
 	if (!c->logs.n)
-		return err_set(
-			e, ERR_MISSING, "check %s has no logs to show: " CHECK_LOGS_ADVICE, check);
+		return err_set(e, ERR_MISSING,
+			"check %s has no logs to show: its runbook says where to look", check);
 	if (reader_finding(r->core->reader, host, check, &f, e) && e->code != ERR_MISSING)
 		return -1;
 	for (size_t i = 0; i < c->logs.n; i++)
