@@ -50,7 +50,7 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 			type = words.v[at++];
 	if (words.n == at || words.n > at + 2 || !is_url(words.v[at]))
 		return err_set(e, ERR_INPUT,
-			"your answer is neither a URL with https:// nor a mail address");
+			"your answer is neither a mail address nor a URL with https:// or http://");
 	type = type ? type : type_of_url(words.v[at]);
 	if (!type)
 		return err_set(e, ERR_INPUT,
