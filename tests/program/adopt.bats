@@ -121,3 +121,32 @@ setup()
 	has "$said" "$id is waiting (check the host)"
 	lacks "$said" broken
 }
+
+@test "a slow review does not displace one that was asked for later" {
+	mkdir -p checks/slow
+	cat >checks/slow/check.yml <<-END
+		title: Slow
+		about: The lines of a file.
+		applies: everywhere
+		every: 1h
+		commands: {all: {argv: [/bin/cat, $tmp/hold], read: lines}}
+		facts: '{lines: .all.value}'
+		ok: '"as in the reference"'
+		baseline: {type: lines, from: .lines}
+	END
+	echo line >"$tmp/hold"
+	git add -A && git commit -qm "a slow check"
+	"$opsdeck" sweep >/dev/null
+	rm "$tmp/hold"
+	mkfifo "$tmp/hold"
+	request review-adopt '{"host":"b","check":"slow"}' >"$tmp/first" 3>&- &
+	first=$!
+	exec 7>"$tmp/hold" # returns when the first review reads
+	hash=$(request review-adopt '{"host":"a","check":"files"}' | grep -o '"review_hash":"[^"]*"')
+	echo line >&7
+	exec 7>&-
+	wait $first
+	has "$(cat "$tmp/first")" refs/b/slow
+	has "$(request adopt "{$hash,\"reason\":\"it is right\"}")" '"ok":true'
+	is "$(ls refs)" a
+}

@@ -20,8 +20,8 @@
 #include "server/repo/commit.h"
 #include "server/repo/incoming.h"
 #include "server/repo/own_changes.h"
+#include "server/state/snapshot.h"
 #include "io/git/repo.h"
-#include "store/read.h"
 #include "store/write.h"
 #include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"
@@ -52,6 +52,7 @@ struct adopt {
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
 	char *parent;		 /* the commit that was in force when the hosts were read */
 	int64_t holds_taken;	 /* count of core_hold calls, to detect a concurrent change */
+	int64_t serial;		 /* higher for an adoption that was started later */
 };
 
 static void adopt_free(struct adopt *a)
@@ -82,6 +83,23 @@ static void forget_shown(void *state)
 
 /* The adoption last shown to an operator, or NULL. No other adoption can be committed. */
 CORE_PART(last_shown, struct adopt *, forget_shown)
+CORE_PART(last_serial, int64_t, NULL)
+
+/*
+ * Make `a` the adoption that can be committed, and take ownership of it. Reviews finish in any
+ * order, and one that the operator has left must not displace the one that is now on the screen.
+ */
+static void remember_shown(struct adopt *a)
+{
+	struct adopt **last = last_shown(a->core);
+
+	if (*last && (*last)->serial > a->serial) {
+		adopt_free(a);
+		return;
+	}
+	adopt_free(*last);
+	*last = a;
+}
 
 /* ---- the reference files that an adoption would change ---- */
 
@@ -220,27 +238,6 @@ static void add_only(struct adopt *a, const struct host *h, const struct check_r
 	}
 }
 
-/* Find the hosts with an unresolved change, which may still be rolled back. */
-static int find_unsettled(struct server_core *core, struct strmap *unsettled, struct err *e)
-{
-	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
-
-	if (reader_update(core->reader, &snap, 0, e))
-		return -1;
-	for (size_t i = 0; i < snap->proposal_count; i++) {
-		const struct snap_proposal *p = &snap->proposals[i];
-		CLEANUP_FREE char *why = NULL;
-
-		if (p->state != PROPOSAL_HELD && p->state != PROPOSAL_INTERRUPTED)
-			continue;
-		why = xasprintf("%s is %s: run `opsdeck proposal review %s` first", p->id,
-			proposal_status(p), p->id);
-		for (size_t k = 0; k < p->hosts.n; k++)
-			strmap_set(unsettled, p->hosts.v[k], why);
-	}
-	return 0;
-}
-
 /* During enrolment, update an existing reference only with what opsdeck itself has changed. */
 static void add_own_changes(struct adopt *a, const char *host, const struct check_result *c)
 {
@@ -299,6 +296,7 @@ static void add_contents(struct review *v, const struct adopt *a)
 static void answer_review(struct adopt *a)
 {
 	CLEANUP(review_finish) struct review v = {0};
+	struct req *r = TAKE(a->r);
 	struct doc *answer;
 
 	/* Sort by file and change, so that equal changes on several hosts are adjacent. */
@@ -320,9 +318,8 @@ static void answer_review(struct adopt *a)
 		a->file_count, a->file_count == 1 ? "" : "s");
 	answer = review_answer(&v, a->shown);
 	doc_set_int(answer, "files", (int64_t)a->file_count);
-	adopt_free(*last_shown(a->core));
-	*last_shown(a->core) = a;
-	req_answer(TAKE(a->r), answer);
+	remember_shown(a);
+	req_answer(r, answer);
 }
 
 static void give_steps(struct adopt *a)
@@ -460,7 +457,7 @@ static int start_reading(
 	size_t n = 0;
 
 	/* A change that is being applied may still fail, and be rolled back. */
-	if (core_check_idle(core, e) || find_unsettled(core, &unsettled, e))
+	if (core_check_idle(core, e) || core_unsettled_hosts(&unsettled, core, e))
 		return -1;
 	if (host && !fleet_host(in->fleet, host))
 		return err_set(e, ERR_MISSING, "there is no host %s in fleet.yml", host);
@@ -482,7 +479,8 @@ static int start_reading(
 		.arg = to->arg,
 		.parent = xstrdup(core->accepted),
 		.unsettled = unsettled,
-		.holds_taken = core->holds_taken};
+		.holds_taken = core->holds_taken,
+		.serial = ++*last_serial(core)};
 	unsettled = (struct strmap){0};
 	a->only_path = named_path(args);
 	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;

@@ -3,6 +3,8 @@
 #include "server/state/snapshot.h"
 
 #include "base/clock.h"
+#include "base/mem.h"
+#include "base/strs.h"
 #include "server/state/core.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -52,4 +54,24 @@ bool core_tend_snapshot(struct server_core *core, bool late)
 	more = !reader_update(core->reader, &k->snap, STEP_HOSTS, NULL) && k->snap->hosts_pending;
 	k->next_ms = more ? now : now + STEP_MS;
 	return more;
+}
+
+int core_unsettled_hosts(struct strmap *out, struct server_core *core, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+
+	if (reader_update(core->reader, &snap, 0, e))
+		return -1;
+	for (size_t i = 0; i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		CLEANUP_FREE char *why = NULL;
+
+		if (p->state != PROPOSAL_HELD && p->state != PROPOSAL_INTERRUPTED)
+			continue;
+		why = xasprintf("%s is %s: run `opsdeck proposal review %s` first", p->id,
+			proposal_status(p), p->id);
+		for (size_t k = 0; k < p->hosts.n; k++)
+			strmap_set(out, p->hosts.v[k], why);
+	}
+	return 0;
 }

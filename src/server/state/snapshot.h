@@ -12,6 +12,7 @@
 
 struct server_core;
 struct snapshot;
+struct strmap;
 
 /* Return a current snapshot, valid until the next call to this module; NULL on failure. */
 const struct snapshot *core_snapshot(struct server_core *core, struct err *e) WARN_UNUSED;
@@ -22,5 +23,8 @@ int core_take_snapshot(struct snapshot **out, struct server_core *core, struct e
  * sets `late` to skip up to two updates. Return true if work remains.
  */
 bool core_tend_snapshot(struct server_core *core, bool late);
+/* Add to *out each host whose change is unresolved and may still be rolled back, with a text that
+ * tells the operator what to do. */
+int core_unsettled_hosts(struct strmap *out, struct server_core *core, struct err *e) WARN_UNUSED;
 
 #endif
