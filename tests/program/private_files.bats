@@ -89,10 +89,8 @@ clean_up() { terminal kill-server 2>/dev/null || true; }
 	keys 1
 	shows "commits these"
 	keys o
-	shows "Why is the live state right"
-	is_typed() { is_shown larger || { keys -l larger && false; }; }
-	until_true is_typed
-	keys C-y
+	shows "ctrl-y: confirm" # earlier keys are dropped
+	keys larger C-y
 	shows "adopted and committed"
 	leave
 	has "$(drift)" plain

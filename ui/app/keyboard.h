@@ -21,5 +21,7 @@ void keyboard_free(struct keyboard *k);
  * dialog that the operator has not seen yet. */
 void keyboard_discard(struct keyboard *k);
 bool keyboard_is_discarding(const struct keyboard *k);
+/* What a dialog shows meanwhile, in place of its keys. */
+#define KEYBOARD_DISCARDING "waiting until you stop typing ..."
 
 #endif

@@ -84,7 +84,7 @@ static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struc
 	if (is_outdated(a)) {
 		canvas_fit(d->c, x, y, limit, AS_CRIT, outdated);
 	} else if (keyboard_is_discarding(a->keyboard)) {
-		canvas_fit(d->c, x, y, limit, AS_WARN, "waiting until you stop typing ...");
+		canvas_fit(d->c, x, y, limit, AS_WARN, KEYBOARD_DISCARDING);
 	} else if (!str_empty(p->confirm)) {
 		if (p->question)
 			snprintf(text, sizeof text, "Type \"%s\" to %s: ", p->confirm, p->question);

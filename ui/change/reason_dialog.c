@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 #include "ui/app/connection.h"
+#include "ui/app/keyboard.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/page/detail.h"
@@ -90,6 +91,7 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 	struct frame f = {.title = title, .focus = true};
 	struct rect in = rect_cut_bottom(&at, at.h > 30 ? 10 : at.h > 12 ? 7 : at.h);
 	struct open_page *below = a->page_count > 1 ? &a->pages[a->page_count - 2] : NULL;
+	bool is_waiting = keyboard_is_discarding(a->keyboard);
 
 	if (p->about.hosts && at.h > 2)
 		draw_hosts(p->about.hosts, d, &at);
@@ -110,7 +112,8 @@ static void draw_reason(struct app *a, void *state, struct draw *d, struct rect 
 	}
 	keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
 	snprintf(text, sizeof text, p->sent ? "sending ..." : "%s: confirm   esc: cancel", key);
-	canvas_fit(d->c, in.x + 1, in.y + in.h - 1, in.x + in.w, AS_DIM, text);
+	canvas_fit(d->c, in.x + 1, in.y + in.h - 1, in.x + in.w, is_waiting ? AS_WARN : AS_DIM,
+		is_waiting ? KEYBOARD_DISCARDING : text);
 }
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
