@@ -55,14 +55,20 @@ facts: |
   def name_random: map(select(is_random | not))
     + [map(select(is_random)) | group_by([.net, .scope, .program])[] | to_entries[]
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
+  # Children hold their parent's socket only while they work, as those of Postfix do, and so does a service that systemd
+  # starts on demand. So the reference's list of programs stands for any list that is part of it, or that includes it.
+  def as_in($reference): . as $socket | (.program | split(",")) as $programs
+    | . + {program: (($reference[] | select(length > 3 and .[:3] == [$socket.net, $socket.scope, $socket.port]) | .[3:] | join(" ")
+        | select(split(",") | . - $programs == [] or $programs - . == [])) // .program)};
   def is_socket: (.net | length) >= 3 and (.state | IN("LISTEN", "UNCONN")) and (.recv | num) != null;
   (.sockets.value // .sbin_sockets.value
    | if . then map({key: "\(.net) \(.local)", value: true}) | from_entries else null end) as $real
+  | [.reference | list[].entry | words] as $reference
   | {open: [.ss.value // .sbin.value | list[] | select(is_socket and ($real == null or $real["\(.net) \(.local)"]))
      | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
         port: ($local | last), program: (.process // "" | programs)} | select(is_proxmox_session | not)]
-     | unique | name_random | unique}
+     | unique | name_random | map(as_in($reference)) | unique}
 ok: >
   "\(.open | length | count_text("open port"; "open ports")) as in the reference, "
   + "\([.open[] | select(.scope != "loopback")] | length) open to the network"
