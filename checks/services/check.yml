@@ -125,7 +125,7 @@ facts: |
        ([$all[] | select(.state != "ok") | certificate_name] as $failing | $previous.certificates | list[] | select(.name | IN($failing[])))]
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
-       | {name, state, text, broken, unit, container, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
+       | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
           backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}
 items: |
   # The unit or container behind a site usually knows why the site fails.
@@ -137,7 +137,9 @@ items: |
   def expiry: (.ends | todate[:10]) as $date
     | if $now >= .ends then crit("expired on \($date)") elif $now >= .crit_from then crit("expires on \($date)")
       elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
-  [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner),
+  # The review of an update names the services that only have to listen.
+  def silence: if .silent then {hidden: {silent, project}} else {} end;
+  [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner + silence),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped} + if $url
       then {hidden: {$url}} + suggestion("not probed (p in :services adds a probe): \(.text)")

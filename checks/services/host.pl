@@ -154,6 +154,16 @@ sub note_unknown_sockets {
 	}
 }
 
+# Mark the owners that have neither a probe nor a suggestion on any port, so that the review of an update can name them.
+sub mark_silent {
+	my $owner_of = sub { $_[0]{container} || $_[0]{unit} || $_[0]{owner} };
+	my %is_known = map { $owner_of->($_) => 1 } grep {
+		my $title = "port $_->{port} of $_->{owner}";
+		$_->{url} || $_->{configured} || $not_probed{$title} || $urls_of_port{$title};
+	} @_, @$sockets;
+	$_->{silent} = $_->{owner} for grep { !$_->{unused} && !$is_known{$owner_of->($_)} } @_;
+}
+
 sub is_probed_here {
 	my ($service) = @_;
 	my $known = $reference->{$service->{name}};
@@ -173,6 +183,7 @@ my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
 $_->{source} = '127.0.0.1' for grep { $bans && $_->{url} =~ /^http/ && !$_->{container} } @services;
+mark_silent(@services);
 allow_redirects_to(@services);
 probe_all(grep { is_probed_here($_) } @services);
 
@@ -185,7 +196,7 @@ for my $service (@services) {
 	$reason = 'it gave no HTTP answer and may need https' if $service->{guess} && !$service->{url};
 	note_unprobed($service, "$reason, so its errors go unnoticed", $reason =~ /https/ && 'https') if $reason && $service->{port};
 	$service->{bans} = 1 if $bans;
-	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted bans
+	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted silent bans
 		result text flaws ms starts ends issuer)}});
 }
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;

@@ -168,6 +168,29 @@ approve_conversion()
 	has "$("$opsdeck" proposal review updates </dev/null | tr -s ' \n' ' ')" "NO PROBE will notice"
 }
 
+@test "the review names an updated service that only has to listen" {
+	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
+	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"
+	printf '%s\n' 'do_show() { echo "note an update"; }' 'do_apply() { true; }' >"$tmp/data/steps/compose.sh"
+	watch_services
+	printf '{"name": "%s:%s", "silent": "%s"}\n' ftpd 21 ftpd mail@- 25 mail@- mail@- 587 mail@- bystander 143 bystander >"$tmp/results"
+	printf '%s open loopback\n' ftpd:21 mail@-:25 mail@-:587 bystander:143 >refs/a/services
+	git add -A && git commit -qm "watch the services"
+	publish a ftpd mail
+	review_offer a
+	for view in "$view" "$("$opsdeck" proposal review updates </dev/null)"; do
+		has "$(echo "$view" | tr -s ' \n' ' ')" "NO PROBE will notice errors of ftpd, mail; an open port counts as working"
+		lacks "$view" bystander
+	done
+
+	step="an image"
+	printf '{"name": "%s:1883", "silent": "%s", "project": "%s"}\n' broker broker shop bystander bystander blog >"$tmp/results"
+	sweep
+	review "$(propose "{title: t, reason: r, steps: [{compose: /srv/shop, host: a, do: update, in: c.yml,
+		from: 'mq:1', to: 'mq:2@sha256:$(printf %064d 0)'}]}")"
+	has "$view" "NO PROBE will notice errors of broker;"
+}
+
 @test "one key proposes a probe for such a service" {
 	watch_services
 	echo '{"skipped": "port 7000 of wiki", "text": "unknown", "scheme": "http"}' >"$tmp/results"

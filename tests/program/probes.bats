@@ -110,6 +110,16 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	lacks "$(perl host.pl http://localhost:7000/ready </dev/null)" skipped
 }
 
+@test "a program is marked as silent unless one of its ports has a probe or a suggestion" {
+	listens vsftpd 21
+	listens dnsmasq 53
+	listens dnsmasq 547
+	listens mystery 7000
+	listens mystery 700
+	listens mariadbd 3306
+	is "$(perl host.pl </dev/null | grep -o '"silent":"[a-z]*' | cut -d '"' -f 4 | xargs)" "mariadbd vsftpd"
+}
+
 @test "a script is known by its interpreter" {
 	listens wiki 8081
 	sed -i "s/9999999/$server/" listeners

@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/loop.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
@@ -24,6 +25,7 @@
 #include "config/proposal/review.h"
 #include "config/references.h"
 #include "io/git/repo.h"
+#include "model/finding/values.h"
 #include "store/read.h"
 
 /* ---- the review ---- */
@@ -110,16 +112,47 @@ struct doc *change_verdict_doc(const struct verdict *v)
 }
 
 /*
- * Warn of the possible web applications that an update could break unnoticed. The check services
- * suggests a probe for each, as "port N of OWNER". A package step concerns only the
- * owners that its preview names.
+ * If the item is a service that only has to listen, and the step updates or restarts it, add its
+ * owner to `out`. The instances of a unit, such as postfix@-, go by the name of their template.
+ */
+static void add_silent_owner(struct strs *out, const struct finding_item *item,
+	const struct step *s, const struct target *t)
+{
+	struct value silent;
+	CLEANUP_FREE char *owner = NULL;
+
+	if (!values_get(item->values, "silent", &silent) || !silent.len)
+		return;
+	owner = xstrndup(silent.text, silent.len);
+	owner[strcspn(owner, "@")] = '\0';
+	if (step_is(s, TYPE_PACKAGE) ? strstr(t->show, owner) != NULL
+				     : value_has_word(values_find(item->values, "project"),
+					       path_base(s->object)))
+		strs_add_once(out, owner);
+}
+
+static void warn_of_owners(
+	struct review *risks, const char *host, const struct strs *owners, const char *advice)
+{
+	CLEANUP_FREE char *names = strs_join(owners, ", ");
+
+	if (!owners->n)
+		return;
+	review_add_risk(risks, FINDING_WARN, "%s: NO PROBE will notice errors of %.100s; %s", host,
+		names, advice);
+	review_last(risks)->live = true;
+}
+
+/*
+ * Warn of the services that an update could break unnoticed. The check services suggests a probe
+ * for each possible web application, as "port N of OWNER". For other protocols, such as FTP or
+ * SMTP, it has no probe. A package step concerns only the owners that its preview names.
  */
 static void warn_of_unprobed(struct review *risks, struct server_core *core, const struct step *s,
 	const struct target *t)
 {
 	CLEANUP(finding_finish) struct finding f = {0};
-	CLEANUP(strs_finish) struct strs owners = {0};
-	CLEANUP_FREE char *names = NULL;
+	CLEANUP(strs_finish) struct strs web = {0}, silent = {0};
 	bool is_package = step_is(s, TYPE_PACKAGE);
 	struct err ignored;
 
@@ -133,16 +166,11 @@ static void warn_of_unprobed(struct review *risks, struct server_core *core, con
 		const char *owner = str_starts(name, "port ") ? strrchr(name, ' ') + 1 : NULL;
 
 		if (owner && (!is_package || strstr(t->show, owner)))
-			strs_add_once(&owners, owner);
+			strs_add_once(&web, owner);
+		add_silent_owner(&silent, &f.items[i], s, t);
 	}
-	if (!owners.n)
-		return;
-	names = strs_join(&owners, ", ");
-	review_add_risk(risks, FINDING_WARN,
-		"%s: NO PROBE will notice errors of %.100s; `opsdeck get services` says how to add "
-		"one",
-		s->host, names);
-	review_last(risks)->live = true;
+	warn_of_owners(risks, s->host, &web, "`opsdeck get services` says how to add one");
+	warn_of_owners(risks, s->host, &silent, "an open port counts as working, so check by hand");
 }
 
 /* Build a proposal's review, review hash and verdict, and the state that an approval depends on. */
