@@ -154,14 +154,22 @@ sub note_unknown_sockets {
 	}
 }
 
+# Return a text that is the same for all ports of a container, unit or program.
+sub owner_key {
+	my $server = $_[0]{activated} || $_[0];
+	return $server->{container} || $server->{unit} || $server->{owner};
+}
+
 # Mark the owners that have neither a probe nor a suggestion on any port, so that the review of an update can name them.
 sub mark_silent {
-	my $owner_of = sub { $_[0]{container} || $_[0]{unit} || $_[0]{owner} };
-	my %is_known = map { $owner_of->($_) => 1 } grep {
+	my %is_known = map { owner_key($_) => 1 } grep {
 		my $title = "port $_->{port} of $_->{owner}";
 		$_->{url} || $_->{configured} || $not_probed{$title} || $urls_of_port{$title};
 	} @_, @$sockets;
-	$_->{silent} = $_->{owner} for grep { !$_->{unused} && !$is_known{$owner_of->($_)} } @_;
+	for my $service (grep { !$_->{unused} && !$is_known{owner_key($_)} } @_) {
+		my $server = $service->{pid} == 1 ? $service->{activated} : $service;
+		$service->{silent} = $server->{owner} if $server && !$server->{transient};
+	}
 }
 
 sub is_probed_here {

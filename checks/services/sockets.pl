@@ -88,14 +88,16 @@ sub parse_socket {
 	my ($net, $queued, $backlog, $local) = $line =~ /^(tcp|udp|u_str) +(?:LISTEN|UNCONN) +(\d+) +(\d+) +(\S+)/ or return;
 	# A process chooses its name, but those 15 bytes are too few to forge a whole entry and its end.
 	my %programs = reverse $line =~ /\("([^"]*)",pid=(\d+),fd=\d+\)(?=,\("|\) *$)/g;
-	my ($pid) = sort { $a <=> $b } keys %programs;
+	my ($pid, $next_pid) = sort { $a <=> $b } keys %programs;
 	my $program = $pid ? $programs{$pid} =~ s/[^\w.-]/_/agr : 'kernel';
 	return {net => 'unix', path => $local, pid => $pid, program => $program} if $net eq 'u_str';
 	my ($address, $port) = $local =~ /^\[?([\da-f.:*]+)\]?(?:%\S+)?:(\d+)$/ or return;
 	# These signs of a hang need no traffic.
 	my $fault = read_file("/proc/$pid/status") =~ /^State:\tT/m ? 'its process is suspended'
 		: $net eq 'tcp' && $queued > $backlog ? 'it accepts no more connections' : undef;
-	return {net => $net, bound => $address, port => $port, inner_port => $port, pid => $pid, fault => $fault,
+	# systemd keeps the socket of a service that it has started on demand.
+	my $activated = $pid == 1 && $next_pid && {owner_of($next_pid, $programs{$next_pid} =~ s/[^\w.-]/_/agr, $containers)};
+	return {net => $net, bound => $address, port => $port, inner_port => $port, pid => $pid, fault => $fault, activated => $activated,
 		program => $program, owner_of($pid, $program, $containers)};
 }
 

@@ -169,18 +169,23 @@ approve_conversion()
 }
 
 @test "the review names an updated service that only has to listen" {
-	echo 'do_show() { old simulation | sed "s/^/add /"; }' >>"$tmp/data/steps/package.sh"
+	cat >>"$tmp/data/steps/package.sh" <<-'END'
+		do_show() {
+			old simulation | sed "s/^/add /"
+			echo "note held packages, not touched: bystander"
+			echo "note the services that use it are restarted, at present: mail@-.service"
+		}
+	END
 	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"
 	printf '%s\n' 'do_show() { echo "note an update"; }' 'do_apply() { true; }' >"$tmp/data/steps/compose.sh"
 	watch_services
 	printf '{"name": "%s:%s", "silent": "%s"}\n' ftpd 21 ftpd mail@- 25 mail@- mail@- 587 mail@- bystander 143 bystander >"$tmp/results"
 	printf '%s open loopback\n' ftpd:21 mail@-:25 mail@-:587 bystander:143 >refs/a/services
 	git add -A && git commit -qm "watch the services"
-	publish a ftpd mail
+	publish a ftpd libssl bystander-client
 	review_offer a
 	for view in "$view" "$("$opsdeck" proposal review updates </dev/null)"; do
 		has "$(echo "$view" | tr -s ' \n' ' ')" "NO PROBE will notice errors of ftpd, mail; an open port counts as working"
-		lacks "$view" bystander
 	done
 
 	step="an image"

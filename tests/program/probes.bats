@@ -117,7 +117,9 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	listens mystery 7000
 	listens mystery 700
 	listens mariadbd 3306
-	is "$(perl host.pl </dev/null | grep -o '"silent":"[a-z]*' | cut -d '"' -f 4 | xargs)" "mariadbd vsftpd"
+	# Only one of systemd's two sockets has a running service.
+	printf 'tcp LISTEN 0 5 0.0.0.0:%s 0.0.0.0:* users:(%s("systemd",pid=1,fd=9))\n' 111 '("rpcbind",pid=9999999,fd=4),' 79 '' >>listeners
+	is "$(perl host.pl </dev/null | grep -o '"silent":"[a-z]*' | cut -d '"' -f 4 | sort | xargs)" "mariadbd rpcbind vsftpd"
 }
 
 @test "a script is known by its interpreter" {

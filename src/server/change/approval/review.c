@@ -112,23 +112,43 @@ struct doc *change_verdict_doc(const struct verdict *v)
 }
 
 /*
- * If the item is a service that only has to listen, and the step updates or restarts it, add its
- * owner to `out`. The instances of a unit, such as postfix@-, go by the name of their template.
+ * True if the preview of a package step changes the package with the owner's name, or lists the
+ * owner's unit. An instance, such as postfix@-, also goes by the name of its template.
  */
+static bool preview_touches(const char *preview, const char *owner)
+{
+	CLEANUP_FREE char *name = xstrndup(owner, strcspn(owner, "@"));
+	CLEANUP_FREE char *unit = xasprintf("%s.service", name);
+	CLEANUP_FREE char *instance = xasprintf("%s.service", owner);
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, preview, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+
+		strs_split(&words, lines.v[i], ' ');
+		if (strs_has(&words, unit) || strs_has(&words, instance) ||
+			(words.n > 1 && str_eq(words.v[0], "add") && str_eq(words.v[1], name)))
+			return true;
+	}
+	return false;
+}
+
+/* If the item is a service that only has to listen, and the step touches it, add its owner. */
 static void add_silent_owner(struct strs *out, const struct finding_item *item,
 	const struct step *s, const struct target *t)
 {
-	struct value silent;
+	struct value silent, project = values_find(item->values, "project");
 	CLEANUP_FREE char *owner = NULL;
 
 	if (!values_get(item->values, "silent", &silent) || !silent.len)
 		return;
 	owner = xstrndup(silent.text, silent.len);
+	if (step_is(s, TYPE_PACKAGE) ? !preview_touches(t->show, owner)
+				     : !value_has_word(project, path_base(s->object)))
+		return;
 	owner[strcspn(owner, "@")] = '\0';
-	if (step_is(s, TYPE_PACKAGE) ? strstr(t->show, owner) != NULL
-				     : value_has_word(values_find(item->values, "project"),
-					       path_base(s->object)))
-		strs_add_once(out, owner);
+	strs_add_once(out, owner);
 }
 
 static void warn_of_owners(
@@ -146,7 +166,7 @@ static void warn_of_owners(
 /*
  * Warn of the services that an update could break unnoticed. The check services suggests a probe
  * for each possible web application, as "port N of OWNER". For other protocols, such as FTP or
- * SMTP, it has no probe. A package step concerns only the owners that its preview names.
+ * SMTP, it has no probe. A package step concerns only the owners that it touches.
  */
 static void warn_of_unprobed(struct review *risks, struct server_core *core, const struct step *s,
 	const struct target *t)
@@ -165,7 +185,7 @@ static void warn_of_unprobed(struct review *risks, struct server_core *core, con
 		const char *name = f.items[i].name;
 		const char *owner = str_starts(name, "port ") ? strrchr(name, ' ') + 1 : NULL;
 
-		if (owner && (!is_package || strstr(t->show, owner)))
+		if (owner && (!is_package || preview_touches(t->show, owner)))
 			strs_add_once(&web, owner);
 		add_silent_owner(&silent, &f.items[i], s, t);
 	}
