@@ -257,6 +257,20 @@ approve_conversion()
 	lacks "$view" "FAILED on a"
 }
 
+@test "a version that was downgraded by hand comes back with a warning" {
+	publish a lib
+	review_offer a
+	lacks "$view" DOWNGRADED
+	approve_reviewed "$id" a
+	: >"$tmp/a/apt"
+	publish b lib
+	review_offer b
+	lacks "$view" DOWNGRADED
+	publish a tool lib
+	review_offer a
+	has "$view" "lib=2 was DOWNGRADED on a after P-1"
+}
+
 @test "only the host of a failure can clear its versions" {
 	fail_on_a
 	echo b >"$tmp/host"

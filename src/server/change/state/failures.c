@@ -163,9 +163,59 @@ struct doc *change_list_undone_updates(struct server_core *core)
 	return list;
 }
 
+/* List "NAME=VERSION" for each installed package that the target's step replaces. */
+static void list_upgrades(struct strs *out, const struct target *t)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, t->state ? t->state : "", '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0};
+
+		strs_split(&words, lines.v[i], ' ');
+		if (words.n == 4 && str_eq(words.v[0], "simulation") && !str_eq(words.v[2], "-") &&
+			!str_eq(words.v[3], "-"))
+			strs_addf(out, "%s=%s", words.v[1], words.v[3]);
+	}
+}
+
+/*
+ * If a recent update has already installed one of the target's new versions on its host, somebody
+ * has gone back by hand, probably because it broke something that no check tests. Say so, or
+ * return NULL. The caller frees the result.
+ */
+static char *find_downgraded(struct server_core *core, const struct target *t)
+{
+	CLEANUP(strs_finish) struct strs ours = {0};
+	const struct snapshot *snap;
+
+	list_upgrades(&ours, t);
+	snap = ours.n ? core_snapshot(core, NULL) : NULL;
+	for (size_t i = 0; snap && i < snap->proposal_count; i++) {
+		const struct snap_proposal *p = &snap->proposals[i];
+		CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+		CLEANUP(strs_finish) struct strs theirs = {0};
+		struct err e;
+
+		if (p->state != PROPOSAL_COMMITTED || !proposer_is_updates(p->proposer) ||
+			!strs_has(&p->hosts, t->host) ||
+			store_get_proposal(core->store, p->id, &row, &e))
+			continue;
+		change_versions(&theirs, &row.binding);
+		for (size_t k = 0; k < ours.n; k++)
+			if (strs_has(&theirs, ours.v[k]))
+				return xasprintf(
+					"%.60s was DOWNGRADED on %s after %s; if it is bad, "
+					"skip it with p in :updates",
+					ours.v[k], t->host, p->id);
+	}
+	return NULL;
+}
+
 char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new)
 {
 	CLEANUP(strs_finish) struct strs ours = {0}, failed = {0};
+	char *why = NULL;
 
 	change_versions(&ours, b);
 	if (ours.n)
@@ -188,5 +238,7 @@ char *change_find_failed_version(struct server_core *core, const struct binding 
 					"%.40s was part of a change that has FAILED on %s (%s)",
 					ours.v[k], hosts, row.p.id);
 	}
-	return NULL;
+	for (size_t i = 0; !only_new && !why && i < b->target_count; i++)
+		why = find_downgraded(core, &b->targets[i]);
+	return why;
 }

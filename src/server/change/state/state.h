@@ -175,8 +175,8 @@ void change_find_suspects(struct strs *out, const struct target *t, const struct
 void change_list_failed(struct strs *out, struct server_core *core);
 /* List {id, host, at, versions} for each update of packages that was rolled back. Caller frees. */
 struct doc *change_list_undone_updates(struct server_core *core);
-/* Say where one of the bound versions has failed, or return NULL. With `only_new`, ignore the
- * failures from before the review. The caller frees the result. */
+/* Say where one of the bound versions has failed or was downgraded by hand, or return NULL. With
+ * `only_new`, consider only the failures since the review. The caller frees the result. */
 char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new);
 
 /* ---- restores.c ---- */
