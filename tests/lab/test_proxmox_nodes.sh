@@ -145,7 +145,7 @@ touch "$pve/go"
 say "a guest that does not start again stops the change"
 comes_to held
 holds "$said" '200 pbx: stopped' "the reason"
-holds "$view" 'all guests and services must work as before' "what is compared"
+holds "$view" 'all guests and services must pass their checks as before' "what is compared"
 on node2 grep -q Finished /var/log/vzdump/lxc-101.log || fail "the backup was cut short"
 same "$(events store1)" 'upgrade,down both' "the next host"
 until_true 60 "the alarm" was_sent "$id has failed"

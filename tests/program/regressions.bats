@@ -47,7 +47,7 @@ setup()
 
 @test "a service that fails or vanishes rolls the change back" {
 	change rolled-back "$(down app:80)"
-	has "$view" "On a, b: all services must work as before"
+	has "$view" "On a, b: all services must pass their checks as before"
 	has "$said" "on a, app:80: HTTP 500"
 	is "$(cat "$tmp/a/results")" "$(up app:80)"
 

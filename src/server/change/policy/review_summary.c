@@ -433,7 +433,8 @@ static void group_regression_checks(
 		regression_checks(&checks, &scope, &in->fleet->hosts[i]);
 		if (!checks.n)
 			continue;
-		text = xasprintf("all %s must work as before%s", compared_objects(checks.v[0]),
+		text = xasprintf("all %s must pass their checks as before%s",
+			compared_objects(checks.v[0]),
 			regression_needs_operator(in->p, in->targets, in->catalogue)
 				? ", or the change waits for you"
 				: "");
