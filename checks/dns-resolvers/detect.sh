@@ -69,6 +69,10 @@ awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.con
 	if ! answers "$server" . NS && answers "$server" localhost A; then
 		item dns "$server" "server=$server" query=localhost
 		note "$server resolves no name on the Internet now, so it is only asked for localhost"
+	elif dig "@$server" . NS +time=2 +tries=1 | grep -q 'status: NXDOMAIN'; then
+		# The name "invalid" never exists, so this answer stays right if the server gets an upstream.
+		item dns "$server" "server=$server" query=invalid status=NXDOMAIN
+		note "$server resolves only local names, so it only has to answer"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi

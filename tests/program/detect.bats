@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The scripts that find disks and arrays for the enrolment, with typical output in place of their tools.
+# The scripts that find disks, arrays and resolvers for the enrolment, with typical output in place of their tools.
 
 load ../tools/case.sh
 
@@ -41,4 +41,20 @@ setup()
 	is "$(finds nvme)" ''
 	mkdir -p "$tmp/nvme/nvme0"
 	is "$(finds nvme)" 'nvme /dev/nvme0'
+}
+
+# asked_of STATUS: print what is asked of a resolver that gives every question this status, and no record.
+asked_of()
+{
+	echo 'nameserver 192.0.2.53' >"$tmp/resolv.conf"
+	{
+		cat "$src/src/host/survey.sh"
+		echo "ss() { true; }; dig() { echo ';; ->>HEADER<<- opcode: QUERY, status: $1, id: 50826'; }"
+		sed "s|/usr/bin/dig|/bin/sh|; s|/etc/|$tmp/|g" "$src/checks/dns-resolvers/detect.sh"
+	} | sh 2>/dev/null | sed -n 's/^opsdeck:item .* query=//p'
+}
+
+@test "a resolver for local names is not asked for the Internet's, but a failing one is" {
+	is "$(asked_of NXDOMAIN)" 'invalid status=NXDOMAIN'
+	is "$(asked_of SERVFAIL)" '. type=NS'
 }
