@@ -248,7 +248,7 @@ facts: |
   def is_first_look: $previous.data == null or ($previous.never_saw_containers and .containers);
 
   def gap_text($held; $evidence; $old): [$evidence[] | .doubt, .likely | values] as $doubts
-    | if $held then ["its only \(if $doubts == [] then "" else "known " end)backup is on the same disk: \($held.by)"] + $doubts[:1]
+    | if $held then ["its only known backup is on the same disk: \($held.by)"] + $doubts[:1]
       else ["\(if $old.was_held then "no longer in any" else "in no" end) \(if $doubts != [] or $host.guest then "known " else "" end)backup"]
         + ($doubts + [$evidence[].note | values])[:1] end
     | join("; ");

@@ -3,4 +3,4 @@ summary: 0 of 1 piece of data backed up on another disk; 1 suggestion
 items:
 - name: postgresql 15/main
   state: suggestion
-  text: 'its only backup is on the same disk: dump /srv/dumps/shop-*.sql'
+  text: 'its only known backup is on the same disk: dump /srv/dumps/shop-*.sql'

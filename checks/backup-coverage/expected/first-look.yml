@@ -9,4 +9,4 @@ items:
   text: in no backup
 - name: postgresql 15/main
   state: suggestion
-  text: 'its only backup is on the same disk: dump /srv/dumps/shop-*.sql'
+  text: 'its only known backup is on the same disk: dump /srv/dumps/shop-*.sql'
