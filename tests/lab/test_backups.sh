@@ -116,8 +116,8 @@ enrol_start --all
 name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' ''
-answer_last 'Declare it' yes
-answer_last 'Declare it' yes
+answer_last 'test these backups' yes
+answer_last 'test these backups' yes
 name_repository /srv/restic '' /root/pw '' ''
 name_repository /srv/second '' /root/pw2 '' ''
 name_repository ''

@@ -80,7 +80,7 @@ enrol_start --all
 name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0
-answer_last 'Declare it' yes
+answer_last 'test these backups' yes
 name_repository /mnt/usb/restic '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0

@@ -65,15 +65,15 @@ as max sed -i -e '/^  web1:/,$s/tags: \[/&restic, /' -e '/^  web1:/a\    params:
 enrol_start --all
 answer_last 'Repository' rest:https://me:typo@nas/x
 name_repository /srv/script '' '' '' ''
-answer_last 'Declare it' y
+answer_last 'test these backups' y
 screen_wait 'one of these words in full' 600
-answer_last 'Declare it' yes
+answer_last 'test these backups' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''
 answer_last 'Password file' ''
 answer_last 'Env file or script' ''
 answer_last 'Hours until' ''
-answer_last 'Declare it' yes
+answer_last 'test these backups' yes
 name_repository ''
 for gigabytes in 0 much 0.5 ''; do answer_last 'Gigabytes a day' "$gigabytes"; done
 screen_wait 'to make the changes' 600

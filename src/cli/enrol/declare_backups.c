@@ -183,6 +183,13 @@ static const char *ask_choice(const char *question, const char *const *words)
 	}
 }
 
+/* Return "yes", "no", "edit", or NULL at end of input. */
+static const char *ask_whether_to_declare(void)
+{
+	return ask_choice("Watch and test these backups? Type yes, no or edit:",
+		(const char *const[]){"yes", "no", "edit", NULL});
+}
+
 /* Prompt for the fields from `first` on, and declare the backup repository if a name is given. */
 static void ask_entry(struct doc *declared, const struct doc *draft, const struct field *first)
 {
@@ -248,8 +255,7 @@ static void offer_suggestion(struct doc *declared, const struct doc *draft, cons
 		if (doc_get(draft, f->key))
 			out_printf("  %s: %s\n", f->label, value);
 	}
-	answer = ask_choice("Declare it? Type yes, no or edit:",
-		(const char *const[]){"yes", "no", "edit", NULL});
+	answer = ask_whether_to_declare();
 	if (str_eq(answer, "yes"))
 		declare_repository(declared, draft);
 	else if (str_eq(answer, "edit"))
@@ -453,8 +459,7 @@ static void offer_directory(struct doc *declared, const char *name, const char *
 	doc_set_str(entry, "name", name);
 	doc_set_str(entry, "user", user);
 	out_printf("  The account %s would read each new one to its end.\n", user);
-	answer = ask_choice("Declare it? Type yes, no or edit:",
-		(const char *const[]){"yes", "no", "edit", NULL});
+	answer = ask_whether_to_declare();
 	if (str_eq(answer, "yes") ||
 		(str_eq(answer, "edit") && ask_field(entry, &directory_field) &&
 			ask_field(entry, &fields[1])))
