@@ -30,6 +30,11 @@ setup()
 	refused 4 "did you mean files?" "$opsdeck" diff a fiels
 }
 
+@test "an empty list of proposals says so on a terminal, and is empty in a pipe" {
+	has "$(on_terminal proposal list)" "--all also lists finished proposals"
+	is "$("$opsdeck" proposal list)" ""
+}
+
 @test "a terminal gets headings and colour, and no marks" {
 	printf 'By hand.%s[2J\n' "$esc" >"$tmp/b/motd"
 	shows_escape() { sweep && "$opsdeck" diff b | grep 2J >/dev/null; }

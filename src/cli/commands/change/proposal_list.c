@@ -91,6 +91,8 @@ static void print_table(const struct cmd *c, const struct snapshot *s, const str
 					    out_age(age, sizeof age, p->moved_ms),
 					    named ? "agent" : p->proposer, hosts, text});
 	}
+	if (!t.rows && out_is_styled() && !cmd_option(c, &opt_all))
+		out_printf("Nothing waits for a decision. --all also lists finished proposals.\n");
 	out_table_end(&t);
 }
 
