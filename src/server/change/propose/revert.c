@@ -499,7 +499,8 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 		return err_set(e, ERR_INPUT,
 			"an upgrade may have converted data; to go back anyway, run `sudo apt-get "
 			"install NAME=VERSION` on the host, with an old version from `opsdeck "
-			"proposal show %s`. Then skip the bad version with p in :updates",
+			"proposal show %s`. Then run `opsdeck sweep`, and skip the bad version "
+			"with p in :updates",
 			u->c.p.id);
 	if (!doc_len(u->steps))
 		return err_set(e, ERR_INPUT,
