@@ -57,6 +57,7 @@ facts: |
        | .value + {port: (if .key == 0 or .value.net == "udp" then "ephemeral" else "ephemeral-\(.key + 1)" end)}];
   # Children hold their parent's socket only while they work, as those of Postfix do, and so does a service that systemd
   # starts on demand. So the reference's list of programs stands for any list that is part of it, or that includes it.
+  # This holds only for fixed ports. Otherwise a new random port could pass for a known one.
   def as_in($reference): . as $socket | (.program | split(",")) as $programs
     | . + {program: (($reference[] | select(length > 3 and .[:3] == [$socket.net, $socket.scope, $socket.port]) | .[3:] | join(" ")
         | select(split(",") | . - $programs == [] or $programs - . == [])) // .program)};
@@ -68,7 +69,7 @@ facts: |
      | (.local | split(":")) as $local
      | {net, scope: ($local[:-1] | join(":") | split("%")[0] | ltrimstr("[") | rtrimstr("]") | scope),
         port: ($local | last), program: (.process // "" | programs)} | select(is_proxmox_session | not)]
-     | unique | name_random | map(as_in($reference)) | unique}
+     | map(as_in($reference)) | unique | name_random | unique}
 ok: >
   "\(.open | length | count_text("open port"; "open ports")) as in the reference, "
   + "\([.open[] | select(.scope != "loopback")] | length) open to the network"
