@@ -161,11 +161,12 @@ sub owner_key {
 }
 
 # Mark the owners that have neither a probe nor a suggestion on any port, so that the review of an update can name them.
+# A program in a login session can take any name, so its ports do not count.
 sub mark_silent {
 	my %is_known = map { owner_key($_) => 1 } grep {
 		my $title = "port $_->{port} of $_->{owner}";
 		$_->{url} || $_->{configured} || $not_probed{$title} || $urls_of_port{$title};
-	} @_, @$sockets;
+	} grep { !$_->{transient} } @_, @$sockets;
 	for my $service (grep { !$_->{unused} && !$is_known{owner_key($_)} } @_) {
 		my $server = $service->{pid} == 1 ? $service->{activated} : $service;
 		$service->{silent} = $server->{owner} if $server && !$server->{transient};

@@ -122,6 +122,14 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	is "$(perl host.pl </dev/null | grep -o '"silent":"[a-z]*' | cut -d '"' -f 4 | sort | xargs)" "mariadbd rpcbind vsftpd"
 }
 
+@test "a program in a login session cannot take the mark from a silent one" {
+	listens vsftpd 21
+	echo 'tcp LISTEN 0 5 0.0.0.0:7000 0.0.0.0:* users:(("vsftpd",pid=9999998,fd=3))' >>listeners
+	echo '0::/user.slice/user-1000.slice/session-4.scope' >9999998.cgroup
+	sed -i 's|/proc/\(.pid\)/cgroup|\1.cgroup|' host.pl
+	has "$(perl host.pl </dev/null)" '"silent":"vsftpd"'
+}
+
 @test "a script is known by its interpreter" {
 	listens wiki 8081
 	sed -i "s/9999999/$server/" listeners
