@@ -72,7 +72,7 @@ awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.con
 	elif dig "@$server" . NS +time=2 +tries=1 | grep -q 'status: NXDOMAIN'; then
 		# The name "invalid" never exists, so this answer stays right if the server gets an upstream.
 		item dns "$server" "server=$server" query=invalid status=NXDOMAIN
-		note "$server resolves only local names, so it only has to answer"
+		note "$server may resolve only local names, so it only has to answer; to test more, give its query a name that it must resolve"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi
