@@ -139,6 +139,17 @@ char *strs_join(const struct strs *s, const char *sep)
 	return buf_take(&b);
 }
 
+char *strs_join_first(const struct strs *s, size_t max)
+{
+	struct buf b = {0};
+
+	for (size_t i = 0; i < s->n && i < max; i++)
+		buf_addf(&b, "%s%s", i ? ", " : "", s->v[i]);
+	if (s->n > max)
+		buf_addf(&b, " and %zu more", s->n - max);
+	return buf_take(&b);
+}
+
 /* True if no byte is special to a POSIX shell anywhere in a word (XCU 2.2, 2.6). */
 static bool is_plain(const char *text)
 {

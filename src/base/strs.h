@@ -38,6 +38,8 @@ void strs_add_env(struct strs *env, const char *name);
 void strs_split(struct strs *s, const char *text, char sep);
 /* Return the elements with `sep` between them; caller frees. */
 char *strs_join(const struct strs *s, const char *sep);
+/* Return "a, b and 3 more", with the first `max` elements; caller frees. */
+char *strs_join_first(const struct strs *s, size_t max);
 
 /* A few pairs of strings, in the order in which they were added. Start with {0}. */
 struct strmap {

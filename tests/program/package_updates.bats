@@ -188,6 +188,12 @@ approve_conversion()
 		has "$(echo "$view" | tr -s ' \n' ' ')" "NO PROBE will notice errors of ftpd, mail; an open port counts as working"
 	done
 
+	step="many services"
+	seq 10 23 | sed 's/.*/{"name": "ftpd:&", "silent": "a-long-daemon-&"}/' >"$tmp/results"
+	publish a a-long-daemon-{10..23}
+	review_offer a
+	has "$(echo "$view" | tr -s ' \n' ' ')" "a-long-daemon-21 and 2 more; an open port"
+
 	step="an image"
 	printf '{"name": "%s:1883", "silent": "%s", "project": "%s"}\n' broker broker shop bystander bystander blog >"$tmp/results"
 	sweep
@@ -268,7 +274,15 @@ approve_conversion()
 	lacks "$view" DOWNGRADED
 	publish a tool lib
 	review_offer a
-	has "$view" "lib=2 was DOWNGRADED on a after P-1"
+	has "$view" "DOWNGRADED lib=2 on a after P-1;"
+	step="after an ordinary proposal"
+	approve "$(propose '{title: t, reason: r, steps: [{package: all, do: upgrade, host: a}]}')" a
+	: >"$tmp/a/apt"
+	publish a tool lib other
+	review_offer a
+	has "$(tr -s ' \n' ' ' <<<"$view")" "tool=2 on a after P-"
+	has "$(tr -s ' \n' ' ' <<<"$view")" "lib=2 on a after P-"
+	lacks "$view" "other=2"
 }
 
 @test "only the host of a failure can clear its versions" {

@@ -46,10 +46,10 @@ int64_t silence_longest_ms(enum silence_type type)
 
 static void add_names(struct buf *out, const char *prefix, const struct strs *names)
 {
-	for (size_t i = 0; i < names->n && i < NAMED_MAX; i++)
-		buf_addf(out, "%s%s", i ? ", " : prefix, names->v[i]);
-	if (names->n > NAMED_MAX)
-		buf_addf(out, " and %zu more", names->n - NAMED_MAX);
+	CLEANUP_FREE char *text = strs_join_first(names, NAMED_MAX);
+
+	if (names->n)
+		buf_addf(out, "%s%s", prefix, text);
 }
 
 void silence_scope(struct buf *out, const struct silence *s)

@@ -28,6 +28,8 @@
 #include "model/finding/values.h"
 #include "store/read.h"
 
+#define OWNERS_NAMED 12 /* maximum number of unprobed services that a warning names */
+
 /* ---- the review ---- */
 
 /* Judge a change for now or, if the policy allows it only then, for the next maintenance window. */
@@ -154,11 +156,11 @@ static void add_silent_owner(struct strs *out, const struct finding_item *item,
 static void warn_of_owners(
 	struct review *risks, const char *host, const struct strs *owners, const char *advice)
 {
-	CLEANUP_FREE char *names = strs_join(owners, ", ");
+	CLEANUP_FREE char *names = strs_join_first(owners, OWNERS_NAMED);
 
 	if (!owners->n)
 		return;
-	review_add_risk(risks, FINDING_WARN, "%s: NO PROBE will notice errors of %.100s; %s", host,
+	review_add_risk(risks, FINDING_WARN, "%s: NO PROBE will notice errors of %s; %s", host,
 		names, advice);
 	review_last(risks)->live = true;
 }

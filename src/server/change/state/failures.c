@@ -12,6 +12,7 @@
 #define SUSPECTS_MAX 500
 /* So many failures have a common cause. The limit also bounds the work that a host can cause. */
 #define BROKEN_MAX 10
+#define DOWNGRADES_NAMED 5 /* maximum number of downgraded versions that a warning names */
 
 void change_versions(struct strs *out, const struct binding *b)
 {
@@ -179,14 +180,10 @@ static void list_upgrades(struct strs *out, const struct target *t)
 	}
 }
 
-/*
- * If a recent update has already installed one of the target's new versions on its host, somebody
- * has gone back by hand, probably because it broke something that no check tests. Say so, or
- * return NULL. The caller frees the result.
- */
-static char *find_downgraded(struct server_core *core, const struct target *t)
+/* List the target's new versions that a recent change has already installed on its host. */
+static void list_downgraded(struct strs *out, struct server_core *core, const struct target *t)
 {
-	CLEANUP(strs_finish) struct strs ours = {0};
+	CLEANUP(strs_finish) struct strs ours = {0}, found = {0};
 	const struct snapshot *snap;
 
 	list_upgrades(&ours, t);
@@ -197,25 +194,41 @@ static char *find_downgraded(struct server_core *core, const struct target *t)
 		CLEANUP(strs_finish) struct strs theirs = {0};
 		struct err e;
 
-		if (p->state != PROPOSAL_COMMITTED || !proposer_is_updates(p->proposer) ||
-			!strs_has(&p->hosts, t->host) ||
+		if (p->state != PROPOSAL_COMMITTED || !strs_has(&p->hosts, t->host) ||
 			store_get_proposal(core->store, p->id, &row, &e))
 			continue;
-		change_versions(&theirs, &row.binding);
+		for (size_t k = 0; k < row.binding.target_count; k++)
+			if (str_eq(row.binding.targets[k].host, t->host))
+				list_upgrades(&theirs, &row.binding.targets[k]);
 		for (size_t k = 0; k < ours.n; k++)
-			if (strs_has(&theirs, ours.v[k]))
-				return xasprintf(
-					"%.60s was DOWNGRADED on %s after %s; if it is bad, "
-					"skip it with p in :updates",
-					ours.v[k], t->host, p->id);
+			if (strs_has(&theirs, ours.v[k]) && !strs_has(&found, ours.v[k])) {
+				strs_add(&found, ours.v[k]);
+				strs_addf(out, "%.60s on %s after %s", ours.v[k], t->host, p->id);
+			}
 	}
-	return NULL;
 }
 
-char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new)
+/*
+ * If a version is needed again where it was installed before, somebody has gone back by hand,
+ * probably because it broke something that no check tests. Say so, or return NULL.
+ */
+static char *find_downgraded(struct server_core *core, const struct binding *b)
+{
+	CLEANUP(strs_finish) struct strs versions = {0};
+	CLEANUP_FREE char *names = NULL;
+
+	for (size_t i = 0; i < b->target_count; i++)
+		list_downgraded(&versions, core, &b->targets[i]);
+	if (!versions.n)
+		return NULL;
+	names = strs_join_first(&versions, DOWNGRADES_NAMED);
+	return xasprintf(
+		"somebody has DOWNGRADED %s; skip a bad version with p in :updates", names);
+}
+
+static char *find_failed(struct server_core *core, const struct binding *b, bool only_new)
 {
 	CLEANUP(strs_finish) struct strs ours = {0}, failed = {0};
-	char *why = NULL;
 
 	change_versions(&ours, b);
 	if (ours.n)
@@ -238,7 +251,15 @@ char *change_find_failed_version(struct server_core *core, const struct binding 
 					"%.40s was part of a change that has FAILED on %s (%s)",
 					ours.v[k], hosts, row.p.id);
 	}
-	for (size_t i = 0; !only_new && !why && i < b->target_count; i++)
-		why = find_downgraded(core, &b->targets[i]);
-	return why;
+	return NULL;
+}
+
+char *change_find_failed_version(struct server_core *core, const struct binding *b, bool only_new)
+{
+	CLEANUP_FREE char *failed = find_failed(core, b, only_new);
+	CLEANUP_FREE char *downgraded = only_new ? NULL : find_downgraded(core, b);
+
+	if (failed && downgraded)
+		return xasprintf("%s; %s", failed, downgraded);
+	return failed ? TAKE(failed) : TAKE(downgraded);
 }
