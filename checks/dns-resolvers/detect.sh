@@ -50,9 +50,9 @@ if [ ! -x /usr/bin/dig ]; then
 	exit 0
 fi
 
-# answers SERVER NAME TYPE
+# answers SERVER NAME TYPE. After a timeout, dig prints the question in a comment, which is no answer.
 answers() {
-	dig "@$1" "$2" "$3" +time=2 +tries=1 +noall +answer | grep -q "[[:blank:]]$3[[:blank:]]"
+	dig "@$1" "$2" "$3" +time=2 +tries=1 +noall +answer | grep -q "^[^;].*[[:blank:]]$3[[:blank:]]"
 }
 
 if [ -n "$own" ]; then
@@ -64,15 +64,33 @@ if [ -n "$own" ]; then
 	done
 fi
 
+# Questions for a resolver that does not resolve the Internet's names, the most telling first, each with the status
+# that shows that it works. A name "invalid" is not expected to exist in any domain.
+local_questions() {
+	local domain
+	domain=$(awk '$1 == "search" || $1 == "domain" { domain = $2 } END { print domain }' /etc/resolv.conf)
+	printf '%s\n' "$(timeout 2 hostname -f) NOERROR" "$(hostname -s).$domain NOERROR" 'localhost NOERROR' \
+		"invalid.$domain NXDOMAIN" 'invalid NXDOMAIN' | sed 's/[.]* / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | uniq
+}
+
+# first_local_question SERVER: print the first of these that the server answers as expected.
+first_local_question() {
+	local name status
+	local_questions | while read -r name status; do
+		case $status,$(dig "@$1" -q "$name" -t A +time=1 +tries=1 +noall +comments +answer) in
+		NOERROR,*[[:blank:]]IN[[:blank:]]A[[:blank:]]* | NXDOMAIN,*'status: NXDOMAIN'*)
+			echo "$name $status"
+			break
+			;;
+		esac
+	done
+}
+
 # The check services already asks the host's own resolver for a name on the Internet.
 awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.conf | sort -u | while read -r server; do
-	if ! answers "$server" . NS && answers "$server" localhost A; then
-		item dns "$server" "server=$server" query=localhost
-		note "$server resolves no name on the Internet now, so it is only asked for localhost"
-	elif dig "@$server" . NS +time=2 +tries=1 | grep -q 'status: NXDOMAIN'; then
-		# The name "invalid" never exists, so this answer stays right if the server gets an upstream.
-		item dns "$server" "server=$server" query=invalid status=NXDOMAIN
-		note "$server may resolve only local names, so it only has to answer; to test more, give its query a name that it must resolve"
+	if ! answers "$server" . NS && question=$(first_local_question "$server") && [ -n "$question" ]; then
+		item dns "$server" "server=$server" "query=${question% *}" "status=${question#* }"
+		note "$server resolves no name on the Internet now, so it is only asked for ${question% *}"
 	else
 		item dns "$server" "server=$server" query=. type=NS
 	fi

@@ -43,18 +43,43 @@ setup()
 	is "$(finds nvme)" 'nvme /dev/nvme0'
 }
 
-# asked_of STATUS: print what is asked of a resolver that gives every question this status, and no record.
+# asked_of STATUS [NAME=STATUS]...: print what web1.office.example asks of a resolver that gives these names their
+# status, and all others the first. Only an answer with NOERROR has a record.
 asked_of()
 {
-	echo 'nameserver 192.0.2.53' >"$tmp/resolv.conf"
+	printf 'nameserver 192.0.2.53\nsearch lan.example. other.example\n' >"$tmp/resolv.conf"
 	{
 		cat "$src/src/host/survey.sh"
-		echo "ss() { true; }; dig() { echo ';; ->>HEADER<<- opcode: QUERY, status: $1, id: 50826'; }"
+		echo "default=$1 known='${*:2}'"
+		cat <<-'END'
+			ss() { true; }
+			timeout() { shift && "$@"; }
+			hostname() { [ "$1" = -s ] && echo web1 || echo web1.office.example; }
+			dig() {
+				status=$default type=A
+				[ "$2" != . ] || type=NS
+				for pair in $known; do
+					case " $* " in *" ${pair%=*} "*) status=${pair#*=} ;; esac
+				done
+				[ "$status" != TIMEOUT ] || { echo "; <<>> DiG 9.18 <<>> $*" && return 9; }
+				echo ";; ->>HEADER<<- opcode: QUERY, status: $status, id: 50826"
+				[ "$status" != NOERROR ] || printf 'name.\t0\tIN\t%s\tdata\n' $type
+			}
+		END
 		sed "s|/usr/bin/dig|/bin/sh|; s|/etc/|$tmp/|g" "$src/checks/dns-resolvers/detect.sh"
 	} | sh 2>/dev/null | sed -n 's/^opsdeck:item .* query=//p'
 }
 
-@test "a resolver for local names is not asked for the Internet's, but a failing one is" {
-	is "$(asked_of NXDOMAIN)" 'invalid status=NXDOMAIN'
-	is "$(asked_of SERVFAIL)" '. type=NS'
+@test "a resolver for local names is asked for the best name that it knows" {
+	is "$(asked_of REFUSED web1.office.example=NOERROR localhost=NOERROR)" 'web1.office.example status=NOERROR'
+	is "$(asked_of REFUSED web1.lan.example=NOERROR)" 'web1.lan.example status=NOERROR'
+	is "$(asked_of TIMEOUT localhost=NOERROR)" 'localhost status=NOERROR'
+	is "$(asked_of REFUSED invalid.lan.example=NXDOMAIN)" 'invalid.lan.example status=NXDOMAIN'
+	is "$(asked_of REFUSED invalid=NXDOMAIN)" 'invalid status=NXDOMAIN'
+}
+
+@test "a resolver that works, or that fails for every name, is asked for the root" {
+	for status in NOERROR SERVFAIL REFUSED TIMEOUT; do
+		is "$(asked_of $status)" '. type=NS'
+	done
 }
