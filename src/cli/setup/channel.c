@@ -55,8 +55,7 @@ static int read_answer(struct buf *line, struct buf *secret, const char *answer,
 	if (!type)
 		return err_set(e, ERR_INPUT,
 			"this URL does not show which service it is: put ntfy, gotify, discord or "
-			"slack "
-			"before it, or json for any other webhook");
+			"slack before it, or json for any other webhook");
 	buf_addf(line, "channels:\n  %s: {type: %s, secret: /etc/opsdeck/%s.secret}\n", type, type,
 		type);
 	for (; at < words.n; at++)
@@ -125,10 +124,9 @@ int setup_channel_restore(struct setup_roles *r, const char *base, struct err *e
 
 bool setup_channel_ask(struct setup_roles *r, const char *base)
 {
-	out_printf(
-		"Where shall alarms go? Give a mail address, or the URL of an ntfy topic or of a\n"
-		"webhook of Discord or Slack. For others, write `gotify URL` or `json URL`.\n"
-		"A token may follow the URL. An empty answer leaves this for later.\n");
+	out_printf("Where shall alarms go? Give a mail address, or a service and its URL, such as\n"
+		   "`ntfy URL`. The others are gotify, discord, slack, and json for any webhook.\n"
+		   "A token may follow the URL. An empty answer leaves this for later.\n");
 	for (;;) {
 		CLEANUP_FREE char *answer = console_ask("Channel:");
 		struct err e;
