@@ -208,6 +208,9 @@ static void ask_entry(struct doc *declared, const struct doc *draft, const struc
 			doc_set_str(entry, f->key, NONE);
 		if (doc_get(old, f->key))
 			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
+		if (str_eq(f->key, "password_file"))
+			out_printf("  Name a file with only the password, or an env file or\n"
+				   "  script that sets it. One of the two is enough.\n");
 		if (!ask_field(entry, f))
 			return;
 	}
