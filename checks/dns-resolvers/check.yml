@@ -21,7 +21,7 @@ params:
 commands:
   replies:
     each: dns
-    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", "{each.query}", "{each.type}",
+    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", -q, "{each.query}", -t, "{each.type}",
       +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s

@@ -34,7 +34,7 @@ commands:
     read: {type: dig, empty: true}
   records:
     each: zone_records
-    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", "{each.query}", "{each.type}",
+    argv: [/usr/bin/dig, "@{each.server}", -p, "{each.port}", -q, "{each.query}", -t, "{each.type}",
       +norecurse, +time=2, +tries=2]
     exits: [0, 9]
     timeout: 15s

@@ -25,7 +25,7 @@ commands:
     read: {type: dig, empty: true}
   forwards:
     each: dnsmasq_forwards
-    argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", "{each}", +time=4, +tries=1]
+    argv: [/usr/bin/dig, "@{dnsmasq_address}", -p, "{dnsmasq_port}", -q, "{each}", +time=4, +tries=1]
     exits: [0, 9]
     optional: true
     read: {type: dig, empty: true}

@@ -9,6 +9,7 @@ params:
   dns:
   - {name: first, server: 127.0.0.1, query: nas.lab.example}
   - {name: second, server: "@dns2@", query: nas.lab.example}
+  - {name: like-a-type, server: "@dns2@", query: mx, expect: [192.0.2.25]}
   - {name: absent, server: 127.0.0.1, query: gone.lab.example, status: NXDOMAIN}
   zones: [{name: zone.example, servers: "@dns1@ @dns2@", port: 5300}]
   zone_records: [{name: www, server: "@dns1@", port: 5300, query: www.zone.example, expect: [192.0.2.80]}]'
@@ -30,7 +31,7 @@ unbound_conf()
 
 dnsmasq_conf() # UPSTREAM
 {
-	printf '%s\n' no-resolv no-hosts cache-size=0 "server=$1" host-record=nas.lab.example,192.0.2.10
+	printf '%s\n' no-resolv no-hosts cache-size=0 "server=$1" host-record=nas.lab.example,192.0.2.10 address=/mx/192.0.2.25
 }
 
 zone_text() # SERIAL
