@@ -52,7 +52,7 @@ fi
 
 # answers SERVER NAME TYPE. After a timeout, dig prints the question in a comment, which is no answer.
 answers() {
-	dig "@$1" "$2" "$3" +time=2 +tries=1 +noall +answer | grep -q "^[^;].*[[:blank:]]$3[[:blank:]]"
+	dig "@$1" -q "$2" -t "$3" +time=2 +tries=1 +noall +answer | grep -q "^[^;].*[[:blank:]]$3[[:blank:]]"
 }
 
 if [ -n "$own" ]; then
@@ -66,17 +66,21 @@ fi
 
 # Questions for a resolver that does not resolve the Internet's names, the most telling first, each with the status
 # that shows that it works. A name "invalid" is not expected to exist in any domain.
-local_questions() {
-	local domain
-	domain=$(awk '$1 == "search" || $1 == "domain" { domain = $2 } END { print domain }' /etc/resolv.conf)
-	printf '%s\n' "$(timeout 2 hostname -f) NOERROR" "$(hostname -s).$domain NOERROR" 'localhost NOERROR' \
-		"invalid.$domain NXDOMAIN" 'invalid NXDOMAIN' | sed 's/[.]* / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | uniq
-}
+local_questions=$(
+	domains=$(awk '$1 == "search" || $1 == "domain" { found = $2 "\n" $3 "\n" $4 } END { print found }' /etc/resolv.conf)
+	{
+		echo "$(timeout 2 hostname -f) NOERROR"
+		echo "$domains" | awk -v host="$(hostname -s)" 'NF { print host "." $1, "NOERROR" }'
+		echo 'localhost NOERROR'
+		echo "$domains" | awk 'NF { print "invalid." $1, "NXDOMAIN" }'
+		echo 'invalid NXDOMAIN'
+	} | sed 's/[.]* / /' | grep -E '^[A-Za-z0-9][A-Za-z0-9.-]* [A-Z]+$' | uniq
+)
 
 # first_local_question SERVER: print the first of these that the server answers as expected.
 first_local_question() {
 	local name status
-	local_questions | while read -r name status; do
+	echo "$local_questions" | while read -r name status; do
 		case $status,$(dig "@$1" -q "$name" -t A +time=1 +tries=1 +noall +comments +answer) in
 		NOERROR,*[[:blank:]]IN[[:blank:]]A[[:blank:]]* | NXDOMAIN,*'status: NXDOMAIN'*)
 			echo "$name $status"
@@ -86,12 +90,19 @@ first_local_question() {
 	done
 }
 
-# The check services already asks the host's own resolver for a name on the Internet.
-awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.conf | sort -u | while read -r server; do
-	if ! answers "$server" . NS && question=$(first_local_question "$server") && [ -n "$question" ]; then
-		item dns "$server" "server=$server" "query=${question% *}" "status=${question#* }"
-		note "$server resolves no name on the Internet now, so it is only asked for ${question% *}"
+suggest_query() { # SERVER
+	local question
+	if ! answers "$1" . NS && question=$(first_local_question "$1") && [ -n "$question" ]; then
+		# Healthy resolvers may give a local name different addresses, such as 127.0.1.1 for their own.
+		item dns "$1" "server=$1" "query=${question% *}" "status=${question#* }" compare=false
+		note "$1 resolves no name on the Internet now, so it is only asked for ${question% *}"
 	else
-		item dns "$server" "server=$server" query=. type=NS
+		item dns "$1" "server=$1" query=. type=NS
 	fi
-done
+}
+
+# The check services already asks the host's own resolver for a name on the Internet.
+# Ask all the others at once, so that those that are down do not use up the time limit.
+awk -v own="$own" '$1 == "nameserver" && $2 != own { print $2 }' /etc/resolv.conf | sort -u | while read -r server; do
+	suggest_query "$server" &
+done | sort

@@ -57,7 +57,7 @@ asked_of()
 			hostname() { [ "$1" = -s ] && echo web1 || echo web1.office.example; }
 			dig() {
 				status=$default type=A
-				[ "$2" != . ] || type=NS
+				[ "$3" != . ] || type=NS
 				for pair in $known; do
 					case " $* " in *" ${pair%=*} "*) status=${pair#*=} ;; esac
 				done
@@ -71,11 +71,11 @@ asked_of()
 }
 
 @test "a resolver for local names is asked for the best name that it knows" {
-	is "$(asked_of REFUSED web1.office.example=NOERROR localhost=NOERROR)" 'web1.office.example status=NOERROR'
-	is "$(asked_of REFUSED web1.lan.example=NOERROR)" 'web1.lan.example status=NOERROR'
-	is "$(asked_of TIMEOUT localhost=NOERROR)" 'localhost status=NOERROR'
-	is "$(asked_of REFUSED invalid.lan.example=NXDOMAIN)" 'invalid.lan.example status=NXDOMAIN'
-	is "$(asked_of REFUSED invalid=NXDOMAIN)" 'invalid status=NXDOMAIN'
+	is "$(asked_of REFUSED web1.office.example=NOERROR localhost=NOERROR)" 'web1.office.example status=NOERROR compare=false'
+	is "$(asked_of REFUSED web1.other.example=NOERROR)" 'web1.other.example status=NOERROR compare=false'
+	is "$(asked_of TIMEOUT localhost=NOERROR)" 'localhost status=NOERROR compare=false'
+	is "$(asked_of REFUSED invalid.lan.example=NXDOMAIN)" 'invalid.lan.example status=NXDOMAIN compare=false'
+	is "$(asked_of REFUSED invalid=NXDOMAIN)" 'invalid status=NXDOMAIN compare=false'
 }
 
 @test "a resolver that works, or that fails for every name, is asked for the root" {
