@@ -173,9 +173,9 @@ facts: |
     | if length > $count + 1 then .[:$count] + [{what: "\(length - $count) more packages", to: "set \(checksum)", class: (.[$count:] | worst_class)}]
       else . end
     | map({what, from, to, class, notes});
-  def upgrade_title: length as $count | shortened(1)[0]
-    | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
-      + if $count > 1 then " and \($count - 1 | count_text("more package"; "more packages"))" else "" end;
+  def upgrade_title: shortened(3)
+    | if length == 1 then .[0] | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
+      else map(.what[:35]) | "Upgrade \(.[:-1] | join(", ")) and \(.[-1])" end;
   def foresees_reboot($asking): any(.[].what; IN("libc6", "dbus", "systemd", "proxmox-default-kernel", $asking[]) or endswith("-microcode")
     or startswith("linux-image-") or startswith("proxmox-kernel-") or startswith("pve-kernel-"));
   # The offer for the updates that can be installed. $host is {removed, except, reboot, asking, attended}.

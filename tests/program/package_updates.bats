@@ -28,6 +28,14 @@ fail_on_a()
 	refused 1 "rolled back" approve_reviewed "$id" a
 }
 
+@test "the title of an update names its first packages" {
+	publish a less mariadb rsync tool
+	publish b less mariadb rsync tool zip
+	sweep
+	has "$("$opsdeck" proposal list --all)" 'Upgrade less, mariadb, rsync and tool'
+	has "$("$opsdeck" proposal list --all)" 'Upgrade less, mariadb, rsync and 2 more packages'
+}
+
 # The check `services` reads the results of its probes from $tmp/results.
 watch_services()
 {
