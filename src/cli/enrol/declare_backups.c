@@ -209,8 +209,8 @@ static void ask_entry(struct doc *declared, const struct doc *draft, const struc
 		if (doc_get(old, f->key))
 			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
 		if (str_eq(f->key, "password_file"))
-			out_printf("  Name a file with only the password, or an env file or\n"
-				   "  script that sets it. One of the two is enough.\n");
+			out_printf("  Two files can give the password: one that has only it, or\n"
+				   "  the job's env file or script. If in doubt, give both.\n");
 		if (!ask_field(entry, f))
 			return;
 	}
@@ -246,8 +246,9 @@ static void offer_suggestion(struct doc *declared, const struct doc *draft, cons
 		out_printf("A job in %.200s may make backups", job);
 		if (!doc_get(draft, "name") && !str_eq(doc_get_str(draft, "env_file", job), job))
 			out_printf(" with %s", doc_get_str(draft, "env_file", ""));
-		out_printf(
-			".\nIf it uses %s, name its repository. Otherwise answer none.\n", program);
+		out_printf(".\nIf it uses %s, look up its repository there; opsdeck reads no\n"
+			   "scripts. With the answer none, these backups are not watched.\n",
+			program);
 		ask_entry(declared, draft, fields);
 		return;
 	}
