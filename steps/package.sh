@@ -311,6 +311,12 @@ loading_services() {
 		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
 }
 
+# The services that these packages contain.
+own_services() {
+	[ $# != 0 ] || return 0
+	dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+}
+
 # The running services that these packages contain, or that have loaded one of their files.
 services() {
 	local unit
@@ -318,7 +324,7 @@ services() {
 		return 0
 	fi
 	{
-		dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+		own_services "$@"
 		loading_services "$@"
 	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | while read -r unit; do
 		if systemctl -q is-active -- "$unit"; then
@@ -384,6 +390,15 @@ remedies() {
 	done
 }
 
+# restart_service UNIT VERB: run systemctl with this verb, and record the unit for a rollback.
+restart_service() {
+	echo "$1" >>"$dir/restarted"
+	if ! timeout 600 systemctl "$2" -- "$1"; then
+		echo "result broken $1"
+		refuse "$1 does not start with the new packages"
+	fi
+}
+
 # Deal with the services that the packages have not restarted themselves.
 restart_services() {
 	local how unit
@@ -391,16 +406,46 @@ restart_services() {
 		if ! grep -qxF "$unit $(invocation "$unit")" "$dir/units"; then
 			continue
 		elif [ "$how" = restart ]; then
-			echo "$unit" >>"$dir/restarted"
-			if ! timeout 600 systemctl try-restart -- "$unit"; then
-				echo "result broken $unit"
-				refuse "$unit does not start with the new packages"
-			fi
+			restart_service "$unit" try-restart
 			echo "$unit was restarted"
 		elif [ "$how" = reboot ]; then
 			touch /run/reboot-required
 		fi
 	done <"$dir/remedies"
+}
+
+# was_stopped INVOCATION: true if systemd was told to end this run of a service, so that it did not end by itself.
+was_stopped() {
+	[ -n "$(journalctl -q -n 1 _PID=1 "INVOCATION_ID=$1" JOB_TYPE=stop 2>/dev/null)" ]
+}
+
+# stopped_services STATES PACKAGE...: print the services of these packages that were stopped during an offer, and are now
+# in one of these states. Some packages, such as radicale, stop their service for any new version, and never start it.
+# Other proposals have steps of their own for that.
+stopped_services() {
+	local states="$1" own unit run
+	shift
+	if [ -z "$p_offer" ] || [ ! -s "$dir/units" ]; then
+		return 0
+	fi
+	own=$(own_services "$@" | tr '\n' ' ')
+	while read -r unit run; do
+		if among "$own" "$unit" && has_property "$unit" "ActiveState=($states)" && was_stopped "$run" &&
+			has_property "$unit" LoadState=loaded && ! is_job "$unit" &&
+			(refuse_barred_unit "$unit") 2>/dev/null; then
+			echo "$unit"
+		fi
+	done <"$dir/units"
+}
+
+# A service that has failed stays down, so that the verification sees it.
+start_stopped_services() {
+	local unit
+	# shellcheck disable=SC2046 # a list of words
+	for unit in $(stopped_services inactive $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
+		restart_service "$unit" start
+		echo "$unit was stopped by its package, and was started again"
+	done
 }
 
 # list TEXT WORD...: print one line, unless there are no words.
@@ -751,6 +796,7 @@ do_apply() {
 		# shellcheck disable=SC2086 # a list of words
 		apt-mark manual $names >/dev/null
 	fi
+	start_stopped_services
 	restart_services
 	if [ -e /run/reboot-required ] || [ -n "$(needs_boot)" ]; then
 		echo "A REBOOT IS NEEDED"
@@ -866,7 +912,10 @@ settle_after_boot() {
 }
 
 do_settle() {
-	if [ -s "$dir/remedies" ] && booted_since_save; then
+	if ! booted_since_save; then
+		# shellcheck disable=SC2046 # a list of words
+		stopped_services 'inactive|failed' $(present) >>"$dir/restarted"
+	elif [ -s "$dir/remedies" ]; then
 		settle_after_boot
 	fi
 	if [ -s "$dir/restarted" ]; then

@@ -18,7 +18,7 @@ fleet_yml()
 		  web1: {address: $("$lab" addr web1), tags: [linux], params: {updates_skip: [lab-skip=2]}}
 	END
 }
-boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may package refresh all daily=true' 'may reboot * *' 'never barred'; }
+boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may package refresh all daily=true' 'may reboot * *' 'never barred' 'never barred-dav'; }
 
 release() { deb_source=$1 pack "$@"; } # NAME VERSION [DEPENDS [FIELD]]
 list_only() { on web1 sh -ec "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
@@ -84,6 +84,23 @@ for version in 1 1-12 1-13; do
 	release lab-app $version
 	printf '%s\n' '#!/bin/sh' 'if false; then touch /run/reboot-required; fi' | add_file 755 DEBIAN/postinst
 	release lab-tool $version
+done
+# Like radicale, this package stops its services, and leaves it to the administrator to start them.
+for version in 1 1-14 1-15 1-16 1-17 1-18; do
+	program='sleep infinity' script=true
+	case $version in
+	1-15) program=/missing ;;
+	1-16) script=false ;;
+	1-17) script='systemctl start lab-dav; systemctl kill -s KILL lab-dav; while systemctl -q is-active lab-dav; do :; done' ;;
+	esac
+	add_file 644 lib/systemd/system/lab-dav.service <<<$'[Service]\nType=exec\n'"ExecStart=$program"
+	for unit in lab-idle lab-once lab-task barred-dav; do
+		add_file 644 lib/systemd/system/$unit.service <<<$'[Service]\nExecStart=sleep infinity'
+	done
+	add_file 644 lib/systemd/system/lab-task.timer <<<$'[Timer]\nOnActiveSec=1d'
+	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-dav barred-dav lab-task; systemctl kill lab-once; true' | add_file 755 DEBIAN/preinst
+	printf '%s\n' '#!/bin/sh' 'systemctl daemon-reload' "$script" | add_file 755 DEBIAN/postinst
+	release lab-dav $version
 done
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
@@ -319,4 +336,30 @@ done
 next_offer
 ends_as committed "the rest"
 same "$(versions lab-app lab-tool)" '1 1-13' "the versions"
+
+say "a service that its package has stopped is started again"
+list_only 1
+on web1 apt-get -qqy install lab-dav >/dev/null </dev/null
+on web1 systemctl start lab-dav
+for version in 1-15 1-16 1-17; do
+	list_only "1 index-$version"
+	next_offer
+	ends_as rolled-back "lab-dav $version"
+	on web1 systemctl -q is-active lab-dav || fail "the service does not run after the rollback from $version"
+done
+list_only "1 index-1-14"
+next_offer
+ends_as committed "a package that does not start its service"
+on web1 systemctl -q is-active lab-dav || fail "the service does not run after the update"
+
+say "but not a job, a barred service, or one that did not run"
+list_only "1 index-1-14 index-1-18"
+next_offer
+on web1 systemctl start barred-dav lab-once lab-task.timer lab-task
+approve_reviewed "$id" web1 >/dev/null 2>&1 || true
+holds "$(on web1 cat /var/log/dpkg.log)" 'installed lab-dav:all 1-18' "dpkg's log"
+same "$(on web1 systemctl is-active lab-task)" inactive "the job that the package has stopped"
+same "$(on web1 systemctl is-active barred-dav)" inactive "the barred service that the package has stopped"
+same "$(on web1 systemctl is-active lab-once)" inactive "the service that has ended without being stopped"
+same "$(on web1 systemctl is-active lab-idle)" inactive "the service that did not run"
 say "done"
