@@ -414,35 +414,33 @@ restart_services() {
 	done <"$dir/remedies"
 }
 
-# was_stopped INVOCATION: true if systemd was told to end this run of a service, so that it did not end by itself.
+# was_stopped UNIT: true if systemd was last told to stop it, so that it has neither finished nor crashed.
 was_stopped() {
-	[ -n "$(journalctl -q -n 1 _PID=1 "INVOCATION_ID=$1" JOB_TYPE=stop 2>/dev/null)" ]
+	[ "$(journalctl -qb -n 1 -o cat --output-fields=JOB_TYPE _PID=1 "UNIT=$1" JOB_TYPE=start JOB_TYPE=stop 2>/dev/null)" = stop ]
 }
 
-# stopped_services STATES PACKAGE...: print the services of these packages that were stopped during an offer, and are now
-# in one of these states. Some packages, such as radicale, stop their service for any new version, and never start it.
-# Other proposals have steps of their own for that.
+# stopped_services PACKAGE...: print the services of these packages that were stopped during an offer. Some packages,
+# such as radicale, stop their service for any new version, and never start it. One that retires a service disables it.
+# Other proposals have steps of their own to start services.
 stopped_services() {
-	local states="$1" own unit run
-	shift
+	local own unit
 	if [ -z "$p_offer" ] || [ ! -s "$dir/units" ]; then
 		return 0
 	fi
 	own=$(own_services "$@" | tr '\n' ' ')
-	while read -r unit run; do
-		if among "$own" "$unit" && has_property "$unit" "ActiveState=($states)" && was_stopped "$run" &&
-			has_property "$unit" LoadState=loaded && ! is_job "$unit" &&
+	while read -r unit _; do
+		if among "$own" "$unit" && ! systemctl -q is-active -- "$unit" && was_stopped "$unit" &&
+			systemctl -q is-enabled -- "$unit" 2>/dev/null && ! is_job "$unit" &&
 			(refuse_barred_unit "$unit") 2>/dev/null; then
 			echo "$unit"
 		fi
 	done <"$dir/units"
 }
 
-# A service that has failed stays down, so that the verification sees it.
 start_stopped_services() {
 	local unit
 	# shellcheck disable=SC2046 # a list of words
-	for unit in $(stopped_services inactive $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
+	for unit in $(stopped_services $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
 		restart_service "$unit" start
 		echo "$unit was stopped by its package, and was started again"
 	done
@@ -914,13 +912,13 @@ settle_after_boot() {
 do_settle() {
 	if ! booted_since_save; then
 		# shellcheck disable=SC2046 # a list of words
-		stopped_services 'inactive|failed' $(present) >>"$dir/restarted"
+		stopped_services $(present) >>"$dir/restarted"
 	elif [ -s "$dir/remedies" ]; then
 		settle_after_boot
 	fi
 	if [ -s "$dir/restarted" ]; then
 		xargs -d '\n' systemctl reset-failed -- <"$dir/restarted" 2>/dev/null || true
-		xargs -d '\n' timeout 600 systemctl restart -- <"$dir/restarted"
+		awk '!seen[$0]++' "$dir/restarted" | xargs -d '\n' timeout 600 systemctl restart --
 		echo "the services were restarted again"
 	fi
 }

@@ -86,19 +86,20 @@ for version in 1 1-12 1-13; do
 	release lab-tool $version
 done
 # Like radicale, this package stops its services, and leaves it to the administrator to start them.
-for version in 1 1-14 1-15 1-16 1-17 1-18; do
-	program='sleep infinity' script=true
+# Like a Java program, lab-dav counts as failed once it is stopped.
+for version in 1 1-14 1-15 1-16 1-17; do
+	program="sh -c 'trap \"exit 143\" TERM; sleep infinity & wait'" script=true
 	case $version in
 	1-15) program=/missing ;;
 	1-16) script=false ;;
-	1-17) script='systemctl start lab-dav; systemctl kill -s KILL lab-dav; while systemctl -q is-active lab-dav; do :; done' ;;
+	1-17) script='systemctl restart lab-once; systemctl kill lab-once; systemctl disable --now lab-retired' ;;
 	esac
 	add_file 644 lib/systemd/system/lab-dav.service <<<$'[Service]\nType=exec\n'"ExecStart=$program"
-	for unit in lab-idle lab-once lab-task barred-dav; do
-		add_file 644 lib/systemd/system/$unit.service <<<$'[Service]\nExecStart=sleep infinity'
+	for unit in lab-idle lab-once lab-task lab-retired barred-dav; do
+		add_file 644 lib/systemd/system/$unit.service <<<$'[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target'
 	done
 	add_file 644 lib/systemd/system/lab-task.timer <<<$'[Timer]\nOnActiveSec=1d'
-	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-dav barred-dav lab-task; systemctl kill lab-once; true' | add_file 755 DEBIAN/preinst
+	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-dav barred-dav lab-task; true' | add_file 755 DEBIAN/preinst
 	printf '%s\n' '#!/bin/sh' 'systemctl daemon-reload' "$script" | add_file 755 DEBIAN/postinst
 	release lab-dav $version
 done
@@ -341,7 +342,7 @@ say "a service that its package has stopped is started again"
 list_only 1
 on web1 apt-get -qqy install lab-dav >/dev/null </dev/null
 on web1 systemctl start lab-dav
-for version in 1-15 1-16 1-17; do
+for version in 1-15 1-16; do
 	list_only "1 index-$version"
 	next_offer
 	ends_as rolled-back "lab-dav $version"
@@ -352,14 +353,16 @@ next_offer
 ends_as committed "a package that does not start its service"
 on web1 systemctl -q is-active lab-dav || fail "the service does not run after the update"
 
-say "but not a job, a barred service, or one that did not run"
-list_only "1 index-1-14 index-1-18"
+say "but not a job, nor a service that is barred, disabled, finished or idle"
+list_only "1 index-1-14 index-1-17"
 next_offer
-on web1 systemctl start barred-dav lab-once lab-task.timer lab-task
+on web1 systemctl -q enable --now barred-dav lab-idle lab-once lab-retired lab-task
+on web1 sh -ec 'systemctl start lab-task.timer; systemctl stop lab-idle'
 approve_reviewed "$id" web1 >/dev/null 2>&1 || true
-holds "$(on web1 cat /var/log/dpkg.log)" 'installed lab-dav:all 1-18' "dpkg's log"
+holds "$(on web1 cat /var/log/dpkg.log)" 'installed lab-dav:all 1-17' "dpkg's log"
 same "$(on web1 systemctl is-active lab-task)" inactive "the job that the package has stopped"
 same "$(on web1 systemctl is-active barred-dav)" inactive "the barred service that the package has stopped"
 same "$(on web1 systemctl is-active lab-once)" inactive "the service that has ended without being stopped"
+same "$(on web1 systemctl is-active lab-retired)" inactive "the service that the package has disabled"
 same "$(on web1 systemctl is-active lab-idle)" inactive "the service that did not run"
 say "done"
