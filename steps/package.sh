@@ -612,6 +612,17 @@ scripted_services() {
 		tr -cs 'A-Za-z0-9_.@-' '\n' | sed 's/[.]service$//; s/$/.service/' | grep -xF "$running" | sort -u
 }
 
+# Print the running services from the same sources as the changed packages. They may load a module or run a program of
+# these packages only while a client is connected, as Samba does.
+related_services() {
+	local unit
+	for unit in $(old simulation | service_sources | cut -d ' ' -f 2 | tr , ' '); do
+		if systemctl -q is-active -- "$unit" 2>/dev/null; then
+			echo "$unit"
+		fi
+	done
+}
+
 # shellcheck disable=SC2046 # lists of words
 show_services() {
 	local all scripted
@@ -625,6 +636,8 @@ show_services() {
 		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
 	echo "note the scripts of the new packages may restart other services"
 	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
+	list 'note services from the same source, which may use it too:' \
+		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | cut -d ' ' -f 2)")
 }
 
 show_side_effects() {

@@ -103,6 +103,7 @@ for version in 1 1-14 1-15 1-16 1-17; do
 	printf '%s\n' '#!/bin/sh' 'systemctl daemon-reload' "$script" | add_file 755 DEBIAN/postinst
 	release lab-dav $version
 done
+for version in 1 1-18; do deb_source=lab-dav pack lab-dav-module $version; done
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
@@ -365,4 +366,11 @@ same "$(on web1 systemctl is-active barred-dav)" inactive "the barred service th
 same "$(on web1 systemctl is-active lab-once)" inactive "the service that has ended without being stopped"
 same "$(on web1 systemctl is-active lab-retired)" inactive "the service that the package has disabled"
 same "$(on web1 systemctl is-active lab-idle)" inactive "the service that did not run"
+
+say "the review of a module names the service that may load it"
+list_only 1
+on web1 apt-get -qqy install lab-dav-module >/dev/null </dev/null
+list_only "1 index-1-18"
+view=$(preview 'package upgrade all offer=18' | sed -n 's/^show //p' | base64 -d)
+holds "$view" 'from the same source.*: lab-dav.service$' "the review of a module"
 say "done"
