@@ -317,20 +317,25 @@ own_services() {
 	dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
 }
 
+# Copy the names of the active units from standard input.
+only_active() {
+	local unit
+	while read -r unit; do
+		if systemctl -q is-active -- "$unit" 2>/dev/null; then
+			echo "$unit"
+		fi
+	done
+}
+
 # The running services that these packages contain, or that have loaded one of their files.
 services() {
-	local unit
 	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
 		return 0
 	fi
 	{
 		own_services "$@"
 		loading_services "$@"
-	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | while read -r unit; do
-		if systemctl -q is-active -- "$unit"; then
-			echo "$unit"
-		fi
-	done
+	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | only_active
 }
 
 # For refuse_barred_unit.
@@ -419,6 +424,11 @@ was_stopped() {
 	[ "$(journalctl -qb -n 1 -o cat --output-fields=JOB_TYPE _PID=1 "UNIT=$1" JOB_TYPE=start JOB_TYPE=stop 2>/dev/null)" = stop ]
 }
 
+# is_replaced UNIT: true if starting it would stop another unit.
+is_replaced() {
+	[ -n "$(systemctl show -p Conflicts -p ConflictedBy --value -- "$1" | tr ' ' '\n' | only_active)" ]
+}
+
 # stopped_services PACKAGE...: print the services of these packages that were stopped during an offer. Some packages,
 # such as radicale, stop their service for any new version, and never start it. One that retires a service disables it.
 # Other proposals have steps of their own to start services.
@@ -430,7 +440,7 @@ stopped_services() {
 	own=$(own_services "$@" | tr '\n' ' ')
 	while read -r unit _; do
 		if among "$own" "$unit" && ! systemctl -q is-active -- "$unit" && was_stopped "$unit" &&
-			systemctl -q is-enabled -- "$unit" 2>/dev/null && ! is_job "$unit" &&
+			systemctl -q is-enabled -- "$unit" 2>/dev/null && ! is_replaced "$unit" && ! is_job "$unit" &&
 			(refuse_barred_unit "$unit") 2>/dev/null; then
 			echo "$unit"
 		fi
@@ -615,12 +625,7 @@ scripted_services() {
 # Print the running services from the same sources as the changed packages. They may load a module or run a program of
 # these packages only while a client is connected, as Samba does.
 related_services() {
-	local unit
-	for unit in $(old simulation | service_sources | cut -d ' ' -f 2 | tr , ' '); do
-		if systemctl -q is-active -- "$unit" 2>/dev/null; then
-			echo "$unit"
-		fi
-	done
+	old simulation | service_sources | cut -d ' ' -f 2 | tr , '\n' | only_active
 }
 
 # shellcheck disable=SC2046 # lists of words
@@ -922,10 +927,15 @@ settle_after_boot() {
 	done
 }
 
+# Print the packages that have their old version. The services of the others would start with the new one.
+rolled_back() {
+	present | grep -vxF "$(differences 2 | cut -d ' ' -f 1)" || true
+}
+
 do_settle() {
 	if ! booted_since_save; then
 		# shellcheck disable=SC2046 # a list of words
-		stopped_services $(present) >>"$dir/restarted"
+		stopped_services $(rolled_back) >>"$dir/restarted"
 	elif [ -s "$dir/remedies" ]; then
 		settle_after_boot
 	fi

@@ -87,21 +87,27 @@ for version in 1 1-12 1-13; do
 done
 # Like radicale, this package stops its services, and leaves it to the administrator to start them.
 # Like a Java program, lab-dav counts as failed once it is stopped.
-for version in 1 1-14 1-15 1-16 1-17; do
+for version in 1 1-14 1-15 1-16 1-17 20; do
 	program="sh -c 'trap \"exit 143\" TERM; sleep infinity & wait'" script=true
 	case $version in
 	1-15) program=/missing ;;
-	1-16) script=false ;;
-	1-17) script='systemctl restart lab-once; systemctl kill lab-once; systemctl disable --now lab-retired' ;;
+	1-16 | 20) script=false ;;
+	1-17) script='systemctl restart lab-once; systemctl kill lab-once; systemctl disable --now lab-retired; systemctl start lab-heir' ;;
 	esac
 	add_file 644 lib/systemd/system/lab-dav.service <<<$'[Service]\nType=exec\n'"ExecStart=$program"
-	for unit in lab-idle lab-once lab-task lab-retired barred-dav; do
+	for unit in lab-idle lab-once lab-task lab-retired lab-replaced barred-dav; do
 		add_file 644 lib/systemd/system/$unit.service <<<$'[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target'
 	done
+	add_file 644 lib/systemd/system/lab-heir.service <<<$'[Unit]\nConflicts=lab-replaced.service\n[Service]\nExecStart=sleep infinity'
 	add_file 644 lib/systemd/system/lab-task.timer <<<$'[Timer]\nOnActiveSec=1d'
 	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-dav barred-dav lab-task; true' | add_file 755 DEBIAN/preinst
 	printf '%s\n' '#!/bin/sh' 'systemctl daemon-reload' "$script" | add_file 755 DEBIAN/postinst
 	release lab-dav $version
+done
+for version in 1 20; do
+	add_file 644 lib/systemd/system/lab-cal.service <<<$'[Service]\nExecStart=sleep infinity'
+	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-cal; true' | add_file 755 DEBIAN/preinst
+	release lab-cal $version
 done
 for version in 1 1-18; do deb_source=lab-dav pack lab-dav-module $version; done
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
@@ -347,6 +353,7 @@ for version in 1-15 1-16; do
 	list_only "1 index-$version"
 	next_offer
 	ends_as rolled-back "lab-dav $version"
+	[ $version != 1-15 ] || holds "$said" 'lab-dav.service does not start' "the reason"
 	on web1 systemctl -q is-active lab-dav || fail "the service does not run after the rollback from $version"
 done
 list_only "1 index-1-14"
@@ -354,10 +361,24 @@ next_offer
 ends_as committed "a package that does not start its service"
 on web1 systemctl -q is-active lab-dav || fail "the service does not run after the update"
 
-say "but not a job, nor a service that is barred, disabled, finished or idle"
+say "a rollback that fails starts only the services that have their old version"
+on web1 sh -ec 'dpkg -i /srv/archive/lab-cal_1.deb; systemctl start lab-cal' >/dev/null
+list_only "1 index-1-14 index-20"
+next_offer
+ends_as held "a failure in another series"
+list_only "1 index-20"
+on web1 dpkg -i /srv/archive/lab-cal_1.deb >/dev/null 2>&1
+refused 1 "the rollback without the old version" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
+same "$(on web1 systemctl is-active lab-dav)" failed "the service after a failed rollback"
+same "$(on web1 systemctl is-active lab-cal)" active "the service that has its old version"
+list_only "1 index-1-14 index-20"
+deck max proposal reject "$id" --roll-back -m 'The old version is back in the archive.'
+same "$(on web1 systemctl is-active lab-dav)" active "the service after the rollback"
+
+say "nor does an update start a job, or a service that is barred, disabled, replaced, finished or idle"
 list_only "1 index-1-14 index-1-17"
 next_offer
-on web1 systemctl -q enable --now barred-dav lab-idle lab-once lab-retired lab-task
+on web1 systemctl -q enable --now barred-dav lab-idle lab-once lab-retired lab-replaced lab-task
 on web1 sh -ec 'systemctl start lab-task.timer; systemctl stop lab-idle'
 approve_reviewed "$id" web1 >/dev/null 2>&1 || true
 holds "$(on web1 cat /var/log/dpkg.log)" 'installed lab-dav:all 1-17' "dpkg's log"
@@ -365,6 +386,7 @@ same "$(on web1 systemctl is-active lab-task)" inactive "the job that the packag
 same "$(on web1 systemctl is-active barred-dav)" inactive "the barred service that the package has stopped"
 same "$(on web1 systemctl is-active lab-once)" inactive "the service that has ended without being stopped"
 same "$(on web1 systemctl is-active lab-retired)" inactive "the service that the package has disabled"
+same "$(on web1 systemctl is-active lab-heir)" active "the service that has replaced another"
 same "$(on web1 systemctl is-active lab-idle)" inactive "the service that did not run"
 
 say "the review of a module names the service that may load it"
@@ -372,5 +394,5 @@ list_only 1
 on web1 apt-get -qqy install lab-dav-module >/dev/null </dev/null
 list_only "1 index-1-18"
 view=$(preview 'package upgrade all offer=18' | sed -n 's/^show //p' | base64 -d)
-holds "$view" 'from the same source.*: lab-dav.service$' "the review of a module"
+holds "$view" 'from the same source.*: lab-dav.service ' "the review of a module"
 say "done"
