@@ -642,7 +642,7 @@ show_services() {
 	echo "note the scripts of the new packages may restart other services"
 	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
 	list 'note services from the same source, which may use it too:' \
-		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | cut -d ' ' -f 2)")
+		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | sed -nE 's/^(restart|reboot) //p')")
 }
 
 show_side_effects() {

@@ -109,7 +109,10 @@ for version in 1 20; do
 	printf '%s\n' '#!/bin/sh' 'systemctl stop lab-cal; true' | add_file 755 DEBIAN/preinst
 	release lab-cal $version
 done
-for version in 1 1-18; do deb_source=lab-dav pack lab-dav-module $version; done
+for version in 1 1-18; do
+	on web1 cat /usr/bin/sleep | add_file 755 usr/sbin/lab-module
+	deb_source=lab-dav pack lab-dav-module $version
+done
 tar -C "$tmp" --mode=a+r -cf - archive | on web1 tar -C /srv -xf -
 on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/srv/archive ./" >/etc/apt/sources.list'
 list_only 1
@@ -392,7 +395,8 @@ same "$(on web1 systemctl is-active lab-idle)" inactive "the service that did no
 say "the review of a module names the service that may load it"
 list_only 1
 on web1 apt-get -qqy install lab-dav-module >/dev/null </dev/null
+on web1 sh -ec 'sed -i s/sleep/lab-module/ /lib/systemd/system/barred-dav.service; systemctl daemon-reload; systemctl start barred-dav'
 list_only "1 index-1-18"
 view=$(preview 'package upgrade all offer=18' | sed -n 's/^show //p' | base64 -d)
-holds "$view" 'from the same source.*: lab-dav.service ' "the review of a module"
+holds "$view" 'from the same source.*: barred-dav.service lab-dav.service ' "the review of a module"
 say "done"
