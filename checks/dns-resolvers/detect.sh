@@ -69,6 +69,10 @@ fi
 local_questions=$(
 	domains=$(awk '$1 == "search" || $1 == "domain" { found = $2 "\n" $3 "\n" $4 } END { print found }' /etc/resolv.conf)
 	{
+		# A resolver may know the host's name only from a DHCP lease, which it can forget.
+		if [ -n "$(ip -4 address show dynamic)" ]; then
+			echo 'localhost NOERROR'
+		fi
 		echo "$(timeout 2 hostname -f) NOERROR"
 		echo "$domains" | awk -v host="$(hostname -s)" 'NF { print host "." $1, "NOERROR" }'
 		echo 'localhost NOERROR'

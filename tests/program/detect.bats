@@ -53,6 +53,7 @@ asked_of()
 		echo "default=$1 known='${*:2}'"
 		cat <<-'END'
 			ss() { true; }
+			ip() { echo "${lease-}"; }
 			timeout() { shift && "$@"; }
 			hostname() { [ "$1" = -s ] && echo web1 || echo web1.office.example; }
 			dig() {
@@ -76,6 +77,11 @@ asked_of()
 	is "$(asked_of TIMEOUT localhost=NOERROR)" 'localhost status=NOERROR compare=false'
 	is "$(asked_of REFUSED invalid.lan.example=NXDOMAIN)" 'invalid.lan.example status=NXDOMAIN compare=false'
 	is "$(asked_of REFUSED invalid=NXDOMAIN)" 'invalid status=NXDOMAIN compare=false'
+}
+
+@test "a host with a DHCP lease does not rely on its own name" {
+	export lease='inet 192.0.2.7/24 scope global dynamic eth0'
+	is "$(asked_of REFUSED web1.office.example=NOERROR localhost=NOERROR)" 'localhost status=NOERROR compare=false'
 }
 
 @test "a resolver that works, or that fails for every name, is asked for the root" {
