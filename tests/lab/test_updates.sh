@@ -338,7 +338,7 @@ for version in 1-12 1-13; do
 	list_only "1 index-$version"
 	next_offer
 	holds "$view" 'reboot host if-needed' "a script that can ask for a reboot"
-	ends_as rolled-back "lab-app $version"
+	ends_as rolled-back "the broken version $version of lab-app"
 	holds "$said" "probably caused by lab-app=$version; " "the reason"
 	sweep && sweep
 	holds "$(deck max get updates)" "lab-app .*$id failed on web1" "the table"
