@@ -16,8 +16,8 @@ check_PROGRAMS =
 EXTRA_PROGRAMS =
 EXTRA_DIST =
 CLEANFILES =
-EXTRA_DIST += quickstart .ci/run .clang-format .editorconfig ARCHITECTURE.md CONTRIBUTING.md \
-	checks demo refs runbooks steps themes
+EXTRA_DIST += quickstart .ci/run .clang-format .clang-tidy .editorconfig .flake8 .perlcriticrc \
+	ARCHITECTURE.md CONTRIBUTING.md checks demo refs runbooks steps themes
 
 # Automake would add what was built in tests/.
 dist-hook:
