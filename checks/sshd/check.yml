@@ -67,7 +67,8 @@ facts: |
   def settings_by_file: reduce (.[] | split(":") | {file: .[0], line: (.[1:] | join(":") | trim)}
     | select((.file | is_config) and .line != "" and (.line | startswith("#") | not))) as $at ({};
       .[$at.file] += [$at.line]);
-  (.sshd.value // {}) as $sshd
+  # OpenSSH 10.4 and later print the keys in mixed case.
+  (.sshd.value // {} | with_entries(.key |= ascii_downcase)) as $sshd
   | (.started.value // [])[0] as $started
   | ([.newer.value | list[] | select(is_config)] | sort) as $newer
   | (.config.value | if . then settings_by_file else null end) as $files
@@ -96,6 +97,7 @@ facts: |
      adopted: [.reference | list[] | select(.reason == null) | .entry],
      $started, $loaded,
      unloaded: (if $loaded and $files then [$loaded + $files | keys[] | select($loaded[.] != $files[.])] else $newer end),
+     understood: all($sshd.permitrootlogin, $sshd.passwordauthentication; . != null),
      exit: .sshd.exit, has_sshd: (.sshd.status != "absent"),
      # sshd looks for this directory after it has accepted the configuration. Its unit creates the directory at each start.
      no_dir: (.sshd.stderr | lines | list | field("Missing privilege separation directory")
@@ -109,6 +111,9 @@ rules:
     state: crit
     say: >
       "faulty configuration, sshd will not start again: \(.error // "exit status 255")"
+  - when: .has_sshd and .exit == 0 and (.understood | not)
+    state: unknown
+    say: '"`sshd -T` does not show whether root or a password may log in"'
   - when: .exit == 0 and .unloaded != []
     state: warn
     say: '"sshd still runs with the old \(.unloaded | join(", ")): reload ssh.service"'
@@ -141,6 +146,6 @@ items: |
 ok: '"\(.settings | unique | length) settings as in the reference"'
 baseline:
   type: lines
-  from: 'if .exit == 0 then [.settings[].name] | unique else .adopted end'
+  from: 'if .exit == 0 and .understood then [.settings[].name] | unique else .adopted end'
   follows: {"file * /etc/ssh/sshd_config*": "*"}
 detect: {paths: [/usr/sbin/sshd]}

@@ -69,7 +69,7 @@ report_ssh_server() {
 sshd_settings() {
 	local file client="${SSH_CONNECTION%% *}"
 	if [ "$(id -u)" = 0 ]; then
-		sshd -T -C "user=$1,host=$client,addr=$client"
+		sshd -T -C "user=$1,host=$client,addr=$client" | awk '{ $1 = tolower($1); print }'
 	else
 		for file in /etc/ssh/sshd_config.d/*.conf /etc/ssh/sshd_config; do
 			awk '{ gsub(/[="]/, " "); $1 = tolower($1) } $1 == "match" { exit } { print }' "$file"

@@ -1,0 +1,2 @@
+state: ok
+summary: 10 settings as in the reference

@@ -1,0 +1,2 @@
+state: unknown
+summary: '`sshd -T` does not show whether root or a password may log in'
