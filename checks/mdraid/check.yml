@@ -27,13 +27,24 @@ facts: |
     | {name: "md\($first[0])", state: $first[2], wanted: $count[0], working: $count[1],
        level: ($first[3:] | map(select(contains("[") or contains("(") | not)) | first),
        read_only: ($first | holds("(read-only)")), failed: [$first[] | select(contains("(F)")) | split("[")[0]],
+       blocks: (split(" blocks")[0] | words[-1] | num),
+       disks: [$first[] | select(contains("[") and (contains("(S)") | not)) | sub("((?<=[0-9])p)?[0-9]*\\[.*"; "")],
        runs: (["recovery", "reshape", "check", "resync"] | map(select(. as $work | $text | contains($work))) | first),
        # Containers (Intel, DDF) are always inactive. The arrays in them say "external:/md127".
        container: (contains("super external:") and (contains("external:/") | not))};
+  # A NAS keeps its system and its swap on small mirrors, with a slot for each disk that it could have. Such a mirror
+  # needs only the disks that its neighbours use. One empty slot is a lost disk, unless the size is one of Synology's.
+  def without_spare_slots($all): . as $array
+    | [$all[] | select(.disks - $array.disks != .disks)] as $neighbours
+    | if .level == "raid1" and .working < .wanted and .blocks <= 32 * 1048576
+        and (.wanted - .working >= 2 or (.blocks | IN(2097088, 2490176, 8388544)))
+        and (.wanted >= 12 or any($neighbours[]; .working == .wanted))
+      then .system = true | .wanted = ([.wanted, ([$neighbours[].disks[]] | unique | length)] | min) else . end;
   (.detail.each // []) as $details
   | {read: (.mdstat.status == "ran"),
      arrays: ["\n" + (.mdstat.value // [] | join("\n")) | split("\nmd")[1:][] | array | .name as $name
        | .mdadm = ([$details[] | select(.name == $name) | .value.State // ""] | first // "")]}
+  | .arrays as $all | .arrays |= map(without_spare_slots($all))
   | .missing = ($params.md_arrays | list) - [.arrays[].name]
 rules:
   - when: .read and .missing != []
@@ -55,7 +66,8 @@ items: |
      elif .read_only then warn("read-only")
      elif .state != "active" then unknown("state \(.state)")
      elif .wanted == null and (.level | redundant) then unknown("number of working devices missing in /proc/mdstat")
-     elif .mdadm | contains("broken") or contains("FAILED") or contains("degraded") then crit("mdadm: \(.mdadm)")
+     elif (.mdadm | contains("broken") or contains("FAILED")) or ((.mdadm | contains("degraded")) and (.system | not))
+       then crit("mdadm: \(.mdadm)")
      else ok("\(.level)\($runs)") end]
 ok: '"\(.arrays | length | count_text("array"; "arrays")), no device missing"'
 metrics:

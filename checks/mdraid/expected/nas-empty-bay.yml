@@ -1,0 +1,2 @@
+state: ok
+summary: 2 arrays, no device missing

@@ -1,0 +1,2 @@
+state: ok
+summary: 3 arrays, no device missing

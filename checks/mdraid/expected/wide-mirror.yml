@@ -1,0 +1,2 @@
+state: crit
+summary: 'md0: degraded, 3 of 4 devices'
