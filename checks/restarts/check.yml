@@ -35,6 +35,23 @@ commands:
     exits: [0, 1]
     optional: true
     read: {type: lines, empty: true}
+  pin:
+    argv: [/usr/bin/cat, /etc/kernel/proxmox-boot-pin]
+    present: /etc/kernel/proxmox-boot-pin
+    optional: true
+    read: {type: lines, empty: true}
+  next_pin:
+    argv: [/usr/bin/cat, /etc/kernel/next-boot-pin]
+    present: /etc/kernel/next-boot-pin
+    optional: true
+    read: {type: lines, empty: true}
+  grub:
+    argv: [/usr/bin/grep, -ars, -e, "^GRUB_DEFAULT=", -e, "^saved_entry=", /etc/default/grub, /etc/default/grub.d,
+      /boot/grub/grubenv]
+    present: /etc/default/grub
+    exits: [0, 1, 2]
+    optional: true
+    read: {type: lines, empty: true}
   dnf:
     argv: [/usr/bin/dnf, -C, -q, needs-restarting, -r]
     present: /usr/bin/dnf
@@ -51,17 +68,25 @@ commands:
 facts: |
   def values($key): [.needrestart.value | list[] | select(startswith("NEEDRESTART-\($key):")) | split(":")[1] | trim];
   def status($key): values($key) | first | num;
-  # Numbers compare as numbers: 6.1.0-9 is older than 6.1.0-10.
-  def version: [splits("[.+-]") | num // .];
   # Raspberry Pi OS installs a kernel for every board: 6.6.51+rpt-rpi-2712, 6.1.21-v7l+, 6.1.21+.
   def board: [match("-rpi-.+$|(-v[678].*)?[+]$").string][0];
   def flavour: board // [match("(-cloud|-rt)?-[a-z][^-]*$").string][0] // "";
   def release: rtrimstr(flavour);
+  # 6.1.0-9 is older than 6.1.0-10. A further number marks a later build: +deb13 is older than +deb13.1, and
+  # -427.el9 than -427.13.el9. So numbers sort after words.
+  def version: [release | scan("[0-9]+|[a-z]+") | (num | values | [.]) // .];
+  # The menu entry that GRUB starts. The last setting counts, and the files in grub.d are read in order.
+  def grub_entry: [.grub.value | list[] | split(":") | {file: .[0], line: (.[1:] | join(":") | split(" #")[0])}]
+    | (map(select(.file == "/etc/default/grub" or (.file | endswith(".cfg")))) | sort_by(.file)[-1].line // "") as $default
+    | if $default | contains("saved") then map(select(.file | endswith("/grubenv")))[0].line // "" else $default end;
+  # The installed kernel that is chosen for the next boot, or null if that takes the newest.
+  def pinned($kernels): [(.next_pin, .pin | .value[0] | values | trim | select(IN($kernels[]))),
+    (grub_entry as $entry | [$kernels[] | select(inside($entry))] | max_by(length))][0];
   (.kernel.value | list | first // "") as $running
   # A container runs the kernel of its node, whatever it has installed.
   | (.container.value == null) as $boots
   | [select($boots) | .modules.value | list[] | split("/") | last] as $kernels
-  | {answered: (.needrestart.status == "ran"), running: $running,
+  | {answered: (.needrestart.status == "ran"), running: $running, pinned: pinned($kernels),
      services: [values("SVC")[]
        | select(rtrimstr(".service") | IN($params.restarts_ignore | list[] | rtrimstr(".service")) | not)],
      containers: (values("CONT") | length),
@@ -70,17 +95,22 @@ facts: |
      microcode_status: (if $boots then status("UCSTA") else null end),
      gone: ($kernels != [] and ($running | IN($kernels[]) | not)),
      # Only kernels of the same flavour count, such as amd64.
-     newer: ([$kernels[] | select(flavour == ($running | flavour) and (version[0] | type) == "number")
+     newer: ([$kernels[] | select(flavour == ($running | flavour) and (version[0] | type) == "array")
        | select(version > ($running | version))] | max_by(version)),
      packages_ask: ((.mark.value | list) != [] or any(.dnf.value | list[]; contains("Reboot is required")))}
   # needrestart expects the kernel that sorts last, even one of another flavour.
   | (.kernel_waits // $running) as $expected
   | if ($expected | flavour) != ($running | flavour)
       and (($expected | release) == ($running | release) or (($expected | board) != null and $kernels != []))
+    then .kernel_waits = .newer
+    # It can also take the first build of a version for the newer one.
+    elif ($expected | version) < ($running | version) and ($running | IN($kernels[])) and ($expected | flavour) == ($running | flavour)
     then .kernel_waits = .newer else . end
+  | if .pinned then .newer = null | .kernel_waits |= (if . == $running then . else null end) else . end
   | .needs = [(.services[] | {name: ., text: "uses old libraries: restart it"}),
       (.containers | select(. > 0) | {name: "containers", text: "\(count_text("uses"; "use")) old libraries"}),
-      ([if .kernel_status >= 2 and .kernel_waits != null then "the new kernel \(.kernel_waits) (running: \(.kernel_runs))"
+      ([if .pinned and .pinned != .running then "the pinned kernel \(.pinned) (running: \(.running))"
+        elif .kernel_status >= 2 and .kernel_waits != null then "the new kernel \(.kernel_waits) (running: \(.kernel_runs))"
         elif .newer != null and (.gone or .answered | not) then "the new kernel \(.newer) (running: \(.running))"
         else null end,
         (select(.microcode_status >= 2) | "the new CPU microcode"), (select(.packages_ask) | "updated packages")]
@@ -88,6 +118,9 @@ facts: |
   | .needs |= map(.name as $name | .since = ([$previous.needs[]? | select(.name == $name) | .since][0] // $now)
       | .due = .since + $params.restarts_days * 86400)
 rules:
+  - when: .running | test("^[0-9]") | not
+    state: unknown
+    say: '"`uname -r` printed no kernel version"'
   - when: .gone
     state: warn
     say: '"reboot soon: the modules of the running kernel \(.running) were removed"'
@@ -98,14 +131,13 @@ ok: >
   elif .needs != [] then "restarts are needed"
   elif .answered then "no restart or reboot needed"
   else "no reboot needed (services are only checked with needrestart)" end
+  + if .pinned == .running then "; the kernel is pinned to \(.pinned)" else "" end
 columns:
   - name: reboot
     view: fleet
     position: 50
     help: whether a new kernel, new microcode or a package needs a reboot
-    value: >
-      if (.kernel_status >= 2 and .kernel_waits != null) or .microcode_status >= 2 or .gone or .packages_ask
-        or (.newer != null and (.answered | not)) then "needed" else null end
+    value: if .gone or any(.needs[]; .name == "reboot") then "needed" else null end
 steps:
   - {reboot: now}
 metrics:

@@ -1,0 +1,6 @@
+state: ok
+summary: a reboot is needed; 1 suggestion
+items:
+  - name: reboot
+    state: suggestion
+    text: 'needed for the pinned kernel 6.8.12-9-pve (running: 6.8.12-15-pve)'

@@ -1,0 +1,2 @@
+state: ok
+summary: no restart or reboot needed

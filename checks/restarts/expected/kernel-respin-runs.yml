@@ -1,0 +1,2 @@
+state: ok
+summary: no reboot needed (services are only checked with needrestart)

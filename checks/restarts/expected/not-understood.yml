@@ -1,0 +1,2 @@
+state: unknown
+summary: '`uname -r` printed no kernel version'

@@ -1,0 +1,30 @@
+about: the node was pinned to an older kernel, which it does not run yet
+origin: written
+now: '2026-11-22T06:40:00Z'
+samples:
+  mark:
+    exit: 1
+    stdout: ''
+  kernel:
+    exit: 0
+    stdout: |
+      6.8.12-15-pve
+  modules:
+    exit: 0
+    stdout: |
+      /lib/modules/6.8.12-9-pve
+      /lib/modules/6.8.12-15-pve
+  pin:
+    exit: 0
+    stdout: |
+      6.8.12-9-pve
+  needrestart:
+    status: absent
+  next_pin:
+    status: absent
+  grub:
+    status: absent
+  dnf:
+    status: absent
+  container:
+    status: absent

@@ -1,0 +1,30 @@
+about: a Proxmox node runs the kernel that it is pinned to; a reboot would change nothing
+origin: written
+now: '2026-11-22T06:40:00Z'
+samples:
+  mark:
+    exit: 1
+    stdout: ''
+  kernel:
+    exit: 0
+    stdout: |
+      6.8.12-9-pve
+  modules:
+    exit: 0
+    stdout: |
+      /lib/modules/6.8.12-9-pve
+      /lib/modules/6.8.12-15-pve
+  pin:
+    exit: 0
+    stdout: |
+      6.8.12-9-pve
+  needrestart:
+    status: absent
+  next_pin:
+    status: absent
+  grub:
+    status: absent
+  dnf:
+    status: absent
+  container:
+    status: absent
