@@ -1,8 +1,9 @@
 title: Pending updates
 about: >
   Available updates that are not installed, according to the host's own package lists, and whether these lists are there
-  and up to date; packages on hold count too (apt, dnf, zypper, apk and pacman). apk and pacman do not mark security
-  updates. Those of apt arrive as proposals, and are an alarm only once they have waited too long.
+  and up to date; packages on hold count too (apt, dnf, zypper, apk and pacman). Those of apt arrive as
+  proposals, and are an alarm only once they have waited too long. That is true of every update from a source that does not
+  mark security updates, such as apk, pacman, and the archives of Proxmox and Raspberry Pi.
 system: Package updates
 list: 1
 applies: {tags: [linux]}
@@ -154,15 +155,20 @@ facts: |
   def apt_updates:
     ([lines_of("Package") | {what: .[0], held: (.[1] == "hold"), source: .[2], homepage: .[3]}] | by_package) as $about
     | [lines_of("Inst") | "\(.[0])=\(map(select(startswith("(")))[0][1:])"] as $available
+    | ([lines_of("Security") | {what: .[0]}] | by_package) as $fixed
     | [(listed, (lines_of("Held")[1:] | upgrade) | .why_not = "kept back by apt"), (lines_of("Inst") | upgrade)]
     | [by_package[] | $about[.what | split(":")[0] // ""] as $package
        | .source = ($package.source // .what)
        | .notes = (notes_link($package.homepage) // null)
-       | .class = (if .origin | contains("ecurity") then "security" elif changes_series then "minor" else "patch" end)
+       | .class = (if $fixed[.what] or (.origin | contains("ecurity")) then "security" elif changes_series then "minor" else "patch" end)
        | if $package.held then .why_not = "on hold" else . end]
     | leave_out(is_database_major; .class = "major" | .why_not = "a major version of a database: upgrade it by hand")
     | leave_out(is_skipped; .why_not = "skipped")
     | leave_out_failed($available);
+
+  # True if the archive of this update has a suite for security, so that its other updates are known not to be urgent.
+  def is_marked: .origin | split(", ") | any(.[]; (startswith("Debian:") or startswith("Ubuntu") or startswith("Devuan"))
+    and (contains("unstable") or contains("testing") or contains("backports") | not));
 
   # A number that changes with the versions.
   def checksum: reduce (map("\(.what) \(.from) \(.to)") | join(" ") | explode[]) as $code
@@ -191,12 +197,13 @@ facts: |
      updates: [{what: "reboot", to: "after \($host.reboot | todate[:10])", class: "patch"}]}
     + if $host.attended then {why_not: "reboot it yourself: \($host.attended)"} else {steps: [{reboot: "if-needed"}]} end;
   # Say what is wrong with apt's lists, given the facts, or return null. Old lists name files that may be gone, so
-  # upgrades wait for the refresh. They do not wait for a missing list, whose source may be dead.
+  # upgrades wait for the refresh. They do not wait for a missing list, whose source may be dead. If the daily refresh
+  # has not brought that list, another one will not.
   def lists_problem($apt):
     if $apt == [] or .fetched == null then null
     elif .fetched < $now - 3 * 86400 or ($apt | holds("Stale")) then (.fetched | todate[:10]) as $day
       | {blocks: true, to: "after \($day)", reason: "The lists are from \($day), so newer updates are not seen."}
-    elif .unfetched != [] then {to: "complete", reason: "A source has no list, so its updates are not seen."}
+    elif .unfetched != [] and ($apt | holds("Refreshing") | not) then {to: "complete", reason: "A source has no list, so its updates are not seen."}
     else null end;
   # Debian refreshes the lists only if it is told to.
   def refresh_offer:
@@ -239,9 +246,9 @@ facts: |
   # /var/lib/apt/lists/deb.debian.org_debian_dists_bookworm_InRelease:Valid-Until: Fri, 25 Dec 2026 23:22:31 UTC
   | [.expiry.value | list[] | split(":Valid-Until:") | {list: (.[0] | split("/") | last),
        until: (.[1] | words | "\(.[2]) \(.[1]) \(.[4]) \(.[3])" | ctime)}] as $expiry
-  | [($dnf[] | words | select(length == 3) | .[0]),
-     (.apk.value | list[] | select(contains("upgradable from:")) | words[0]),
-     (.pacman.value | list[] | select(contains(" -> ")) | words[0]),
+  | [(.apk.value | list[] | select(contains("upgradable from:")) | words[0]),
+     (.pacman.value | list[] | select(contains(" -> ")) | words[0])] as $never_marked
+  | [($dnf[] | words | select(length == 3) | .[0]), $never_marked[],
      (.zypper.value | list[] | select(startswith("v ")) | split("|")[2] // "" | trim)] as $others
   | ($apt | apt_updates) as $of_apt
   | ($of_apt | map(.what) + $others) as $packages
@@ -256,12 +263,25 @@ facts: |
      | {key: .what, class,
         value: ([$previous.since[.what] // $now, (select((.why_not and .failure == null) or $unenrolled) | $too_old)] | min)}] as $waiting
   | [$waiting[] | select(.value <= $too_old)] as $overdue
+  # Updates that may be for security, since nothing says which are. Without its security suite, Debian says nothing either.
+  | ($sources == [] or any($sources[]; .from | contains("ecurity"))) as $has_security_suite
+  | ([$of_apt[] | select(.class != "security" and .origin != "" and ($has_security_suite and is_marked | not))]) as $unmarked
+  | ([($unmarked[] | select(.why_not == null) | .what), $never_marked[] | {key: ., value: ($previous.unmarked_since[.] // $now)}]
+     | sort_by(.value)[:100]) as $unmarked_since
+  | (.sources.value | list | map(words[0])) as $uris
   | {updates: ($packages | length), packages: (($packages[:5] | join(", ")) + if $packages[5] then ", ..." else "" end),
      security: ($all | map(select(.class == "security")) | length), since: ($waiting | from_entries),
      missing: ($overdue | map(select(.class == "security")) | length),
      other: ($overdue | map(select(.class != "security")) | length),
      suspect: ($of_apt | map(select(.class == "security") | .failure | values) | {count: length, failure: .[0]}),
      marked: (.apt.status == "ran" or .advisories.status == "ran" or .patches.status == "ran"),
+     unmarked: ($unmarked | length), unmarked_since: ($unmarked_since | from_entries),
+     unmarked_overdue: [$unmarked_since[] | select(.value <= $too_old) | .key],
+     unsourced: [select($sources != []) | {mark: "Proxmox", path: "/pve", name: "Proxmox VE"}, {mark: "PBS", path: "/pbs", name: "Proxmox Backup Server"}
+       | . as {$mark, $path} | select(($apt | holds($mark)) and (any($uris[]; contains($path)) | not)) | .name],
+     unread: [(select($apt != [] and .apt.exit == 0 and (any($apt[]; contains(" upgraded, ") or startswith("Inst ")) | not)) | "apt-get"),
+       (select($never_marked == []) | (select(.pacman.value[0]) | "pacman"), (select(.apk.value[0]) | "apk")),
+       (select(.dnf.exit == 100 and $others == []) | "dnf")][0],
      broken: (if .apt.status == "ran" and .apt.exit == 100 then .apt | last_error | ltrimstr("E: ") | trim else null end),
      sources: (if .sources.status == "ran" and .indexes.status == "ran" then $sources | length else null end),
      unfetched: (if .indexes.status == "ran" then
@@ -275,7 +295,7 @@ facts: |
      unindexed: (.index.status == "ran" and .index.value == []),
      fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
      days: $params.updates_lists_days}
-  | .counted = (.broken == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
+  | .counted = (.broken == null and .unread == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
   | lists_problem($apt) as $lists_problem
@@ -296,6 +316,12 @@ rules:
   - when: .sources > 0 and .unfetched != [] and (.unfetched | length) < .sources
     state: warn
     say: '"no package list from \(.unfetched | join(", ")): its updates are missing, see apt-get update"'
+  - when: .unsourced != []
+    state: warn
+    say: '"apt has no source for \(.unsourced | join(" or ")), so its updates are missing: add one of Proxmox''s repositories"'
+  - when: .unread != null
+    state: unknown
+    say: '"cannot understand the list of updates that \(.unread) printed"'
   - when: .expired != []
     state: warn
     say: >
@@ -315,6 +341,11 @@ rules:
   - when: .missing >= .security_crit
     state: crit
     say: '"\(.missing) security updates are not installed"'
+  - when: .unmarked_overdue != []
+    state: warn
+    say: >
+      "not installed for \($params.updates_days) days, from a source that does not mark security updates: "
+      + (.unmarked_overdue | (.[:5] | join(", ")) + if .[5] then ", ..." else "" end)
   - when: .other >= $params.updates_warn
     state: warn
     say: '"\(.other | count_text("other update is"; "other updates are")) not installed"'
@@ -329,17 +360,20 @@ rules:
     state: warn
     say: '"held back since the package lists are old: security updates; run `opsdeck proposal review updates`"'
 items: |
-  .since as $since
+  . as {$since, $unmarked_since}
   | [.offers[]? | .why_not as $why_not | (if $why_not then null else .title end) as $offer | .updates[]
-     | (.class == "security" and $since[.what] != null and $since[.what] + $params.updates_days * 86400 <= $now) as $is_missing
+     | (if .class == "security" then $since else $unmarked_since end)[.what] as $seen
+     | ($seen != null and $seen + $params.updates_days * 86400 <= $now) as $is_missing
      | {name: .what, from, to, class, notes, state: (if $is_missing then "warn" else "ok" end), in_summary: $is_missing,
         hidden: ({$offer} + if .from and .to != "removed" then {version: "\(.what)=\(.to)"} else null end),
         text: ([(select(.class == "security") | "security update"), $why_not] | join_nonempty(", "))}]
   | map(.hidden.rule = "security")
 ok: >
   if .updates == 0 then "no updates available"
-  else "\(.updates | count_text("update"; "updates")) available\(if .marked then ", \(if .security > 0 then .security else "none" end) for security" else "" end): "
-    + .packages end
+  else (["\(.updates | count_text("update"; "updates")) available",
+      (if .security > 0 then "\(.security) for security" elif .marked and .unmarked == 0 then "none for security" else null end),
+      (.unmarked | select(. > 0) | "\(.) from a source that does not mark security updates")] | join_nonempty(", "))
+    + ": \(.packages)" end
 columns:
   - {name: updates, unit: count, view: fleet, position: 40, help: updates that are not installed yet,
      value: if .counted then .updates else null end}
@@ -357,6 +391,6 @@ metrics:
 valid_until: >
   (.days * 86400 + 1) as $old
   | [(.fetched, .expiry[].until | values + $old), (.fetched | values + 3 * 86400 + 1),
-     (.since[], $params.opsdeck_failed.changes[]?.at) + $params.updates_days * 86400]
+     (.since[], .unmarked_since[], $params.opsdeck_failed.changes[]?.at) + $params.updates_days * 86400]
   | map(select(. > $now)) | min // ($now + 86400)
 detect: {paths: [/usr/bin/apt-get, /usr/bin/dnf, /usr/bin/zypper, /sbin/apk, /usr/bin/pacman]}

@@ -1,0 +1,2 @@
+state: unknown
+summary: cannot understand the list of updates that apt-get printed

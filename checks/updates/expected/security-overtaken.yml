@@ -1,0 +1,2 @@
+state: warn
+summary: 1 security update is not installed
