@@ -38,13 +38,16 @@ facts: |
   def value($key): split(" \($key)=")[1] // "" | words[0] // "" | ltrimstr("\"") | rtrimstr("\"");
   def anomaly: {type: (split("type=")[1] | words[0]), exe: value("exe"), comm: value("comm"), signal: value("sig")};
   (.status.value // {}) as $status
-  | {enabled: $status.enabled, pid: ($status.pid | num), lost: ($status.lost | num), backlog: ($status.backlog | num),
+  | {read: (.status.status == "ran"), enabled: $status.enabled, pid: ($status.pid | num), lost: ($status.lost | num), backlog: ($status.backlog | num),
      backlog_limit: ($status.backlog_limit | num),
      rules: (.rules.value | if . == null then null else map(select(startswith("-"))) | length end),
      anomalies: (.anomalies.value | if . == null then null else map(select(contains("type=ANOM_")) | anomaly) end),
      log_error: ([.anomalies.stderr | lines[] | select(startswith("Error opening"))] | first),
      report: (.report.value // {})}
 rules:
+  - when: .read and .enabled == null
+    state: unknown
+    say: '"`auditctl -s` does not say whether auditing is on"'
   - when: .enabled == "0"
     state: crit
     say: '"auditing is switched off in the kernel"'

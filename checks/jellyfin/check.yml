@@ -27,7 +27,7 @@ commands:
     optional: true
 facts: |
   (.info | body_object) as $info
-  | {failure: (.health | curl_failure), code: .health.value.code, redirect: .health.value.redirect,
+  | {asked: (.health.status == "ran"), failure: (.health | curl_failure), code: .health.value.code, redirect: .health.value.redirect,
      health: (.health.value.text // "" | trim | if one_of(["Healthy", "Degraded", "Unhealthy"]) then . else null end),
      version: $info.Version, wizard_open: ($info.StartupWizardCompleted == false)}
 rules:
@@ -41,11 +41,11 @@ rules:
   - when: .failure == null and .health == null and .code != 503 and .code >= 500
     state: crit
     say: '"Jellyfin answers HTTP \(.code)"'
-  - when: .failure == null and .health == null and .code != null and .code < 500
+  - when: .failure == null and .health == null and .asked and .code < 500
     state: unknown
     say: >
       if .redirect then "the request is redirected to \(.redirect): correct jellyfin_url, which must include the base URL"
-      else "the answer is not from Jellyfin (HTTP \(.code)): check jellyfin_url" end
+      else "the answer is not from Jellyfin (HTTP \(.code // "status missing")): check jellyfin_url" end
   - when: .wizard_open
     state: warn
     say: '"the startup wizard is unfinished: anybody who opens it becomes administrator"'

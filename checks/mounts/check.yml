@@ -58,7 +58,7 @@ facts: |
         and (any(.target | startswith("/run/", "/snap/", "/sys/", "/proc/", "/var/lib/kubelet/"); .) | not) end;
   [mounted] as $mounts | [fstab] as $fstab | [$mounts[].target] as $mounted
   | ["/", ($fstab[] | select(has_option("bind", "rbind") | not) | .target)] as $required
-  | {mounts: ($mounts | length), fstab: (.fstab.status == "ran"),
+  | {mounts: ($mounts | length), read: any(.findmnt, .proc; .status == "ran"), fstab: (.fstab.status == "ran"),
      read_only: ([$mounts[] | select(became_read_only($mounts; $required)) | .target]
        - [$fstab[] | select(has_option("ro")) | .target] - ($params.mounts_read_only | list | map(no_slash))
        | unique),
@@ -77,6 +77,9 @@ items: |
      (.covered[] | {name: .} + warn("an account's FUSE mount hides it from the checks: unmount that")),
      (.dead[] | {name: .target} + crit(.why))]
 rules:
+  - when: .read and .mounts == 0
+    state: unknown
+    say: '"the list of mounts cannot be understood"'
   - when: .probe_failed
     state: unknown
     say: '"could not test whether the network and FUSE mounts answer"'

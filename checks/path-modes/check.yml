@@ -68,7 +68,7 @@ facts: |
     "/etc/ssh/ssh_host_ed25519_key": "0640", "/etc/ssl/private": "0750", "/etc/crontab": "0644",
     "/etc/cron.d": "0755", "/var/spool/cron/crontabs": "1730", "/root": "0750", "/root/.ssh": "0700",
     "/root/.ssh/authorized_keys": "0644", "/boot/grub/grub.cfg": "0644"};
-  def entries: .value | list[] | split(":")
+  def entries: .value | list[] | split(":") | select(length >= 4)
     | {name: (.[3:] | join(":")), mode: ("0000" + .[0] | .[-4:]), owner: .[1], group: .[2]};
   # The nine permission bits of a mode, beginning with the owner's.
   def rights: [tostring | "000" + . | .[-3:] | explode[] | . - 48 | (. / 4 | floor), (. / 2 | floor) % 2, . % 2];
@@ -97,7 +97,7 @@ facts: |
   ($params.paths_ignore | list) as $ignored
   | ([.targets | entries] | by_name(.)) as $targets | .writable.value as $writable
   | [.system | entries | resolved($targets; $writable)] as $system | [.paths.each | list[] | own_item] as $own
-  | {paths: ($system + $own | length),
+  | {paths: ($system + $own | length), understood: (.system.status != "ran" or $system != []),
      items: ([$system[] | {name} + crit(system_problem) | select(.text)]
        + [(.open.value | list) - $ignored - [$own[].name] | .[]
           | {name: .} + crit("others can read the secrets in it: run chmod go-rwx")]
@@ -106,6 +106,9 @@ facts: |
      denied: ([.open, .writable
        | find_errors(["/home", "/root", "/srv", "/opt", "/var/www", "/var/lib", "/etc", "/usr/local"])[]] | first)}
 rules:
+  - when: .understood | not
+    state: unknown
+    say: '"the output of stat cannot be understood"'
   - when: .denied != null
     state: unknown
     say: '"some directories could not be searched: \(.denied)"'

@@ -43,7 +43,7 @@ facts: |
   # ... authentication error for user 'admin' from: 192.0.2.66
   def failed_login: {at, times: (.times // 1), user: (.text | split("'")[1]),
     ip: (.text | split(" from") | last | ltrimstr(":") | words[0])};
-  {status: (.info | value("Status:")[0]),
+  {read: (.info.status == "ran"), status: (.info | value("Status:")[0]),
    states: (.info | value("current entries")[0] | num), limit: (.memory | value("states") | last | num),
    filter_log: (.filter.status == "ran"), login_log: (.logins.status == "ran"),
    failed_logins: [.logins.value | list[] | select(.text | contains("authentication error for")) | failed_login]}
@@ -52,6 +52,9 @@ facts: |
   | .warn = $params.pf_warn
   | .crit = $params.pf_crit
 rules:
+  - when: .read and (.status | IN("Enabled", "Disabled") | not)
+    state: unknown
+    say: '"`pfctl -s info` does not say whether pf is enabled"'
   - when: .status == "Disabled"
     state: crit
     say: '"pf is disabled: nothing is filtered"'

@@ -32,7 +32,7 @@ commands:
 facts: |
   (.identity | body_object.MediaContainer) as $identity
   | (.sections | body_object.MediaContainer) as $sections
-  | {failure: (.identity | curl_failure), code: .identity.value.code, version: $identity.version,
+  | {asked: (.identity.status == "ran"), failure: (.identity | curl_failure), code: .identity.value.code, version: $identity.version,
      starting: (.identity.value.text // "" | contains("Maintenance")),
      libraries: (if $sections == null then null else [$sections.Directory[]?.title] end),
      wanted: ($params.plex_libraries | list)}
@@ -43,9 +43,9 @@ rules:
   - when: .failure == null and .version == null and (.starting | not) and .code >= 500
     state: crit
     say: '"Plex answers HTTP \(.code)"'
-  - when: .failure == null and .version == null and (.starting | not) and .code != null and .code < 500
+  - when: .failure == null and .version == null and (.starting | not) and .asked and .code < 500
     state: unknown
-    say: '"the answer is not from Plex (HTTP \(.code)): check plex_url"'
+    say: '"the answer is not from Plex (HTTP \(.code // "status missing")): check plex_url"'
   - when: .version != null and .wanted != [] and .libraries == null
     state: unknown
     say: '"could not list the libraries: put the header X-Plex-Token into the file that plex_curl names"'

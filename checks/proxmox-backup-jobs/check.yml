@@ -73,6 +73,9 @@ facts: |
      | select($places[.id].node | IN($peers[]) | not)
      | select(.id | one_of($params.proxmox_not_backed_up | list | map(tostring)) | not)]}
 rules:
+  - when: any(.jobs[]; .name == null)
+    state: unknown
+    say: '"the list of jobs cannot be understood"'
   - when: .scheduler | one_of(["inactive", "failed"])
     state: crit
     say: '"pvescheduler is not running, so no job starts on this node"'

@@ -25,6 +25,10 @@ facts: |
   # The start of a run moves `next` ahead, but a late job stays late until the run has ended.
   | .jobs |= map(. as $job | .late = (.last > 0 and $now - .last > $limit and ($now - (.next // 0) > 3600
       or (.running and any($previous.jobs[]?; .late and .name == $job.name and .last == $job.last)))))
+rules:
+  - when: any(.jobs[]; .name == null)
+    state: unknown
+    say: '"the list of jobs cannot be understood"'
 items: |
   . as $limits
   | [.jobs[] | {name} + if .disabled then ok("disabled")

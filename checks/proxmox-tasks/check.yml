@@ -32,7 +32,7 @@ facts: |
   def decisive: if .[0] | .type == "vzdump" and (.id // "") == "" then . as $runs
       | map(select(failed) | . as $task | select(any($runs[]; repeats($task)) | not)) else . end
     | max_by(.endtime);
-  {listed: (.tasks.value | length), limit: ($params.proxmox_task_hours * 3600),
+  {listed: (.tasks.value | map(select(.type)) | length), limit: ($params.proxmox_task_hours * 3600),
    failed: ([.tasks.value[] | select(failed and (.status | startswith("WARNINGS") | not))] | length),
    last_failures: [.tasks.value | map(select(.endtime)) | group_by([.node, .type, .id])[] | keeps_failing as $again | decisive
      | select(failed and (.type | one_of($ignored) | not))

@@ -1,0 +1,2 @@
+state: unknown
+summary: '`auditctl -s` does not say whether auditing is on'

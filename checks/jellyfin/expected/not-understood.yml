@@ -1,0 +1,2 @@
+state: unknown
+summary: 'the answer is not from Jellyfin (HTTP status missing): check jellyfin_url'

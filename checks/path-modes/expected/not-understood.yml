@@ -1,0 +1,2 @@
+state: unknown
+summary: the output of stat cannot be understood

@@ -1,0 +1,2 @@
+state: unknown
+summary: '`pfctl -s info` does not say whether pf is enabled'

@@ -1,0 +1,2 @@
+state: unknown
+summary: the list of jobs cannot be understood

@@ -1,0 +1,8 @@
+about: the API uses other keys
+origin: written
+now: '2026-11-22T01:00:00Z'
+samples:
+  jobs:
+    exit: 0
+    stdout: |
+      [{"Id": "100-0"}]

@@ -1,0 +1,2 @@
+state: unknown
+summary: the API lists no tasks
