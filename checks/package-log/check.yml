@@ -24,13 +24,15 @@ facts: |
   def runs: reduce (.[] | select(.at != null)) as $upgrade ([];
     if . != [] and $upgrade.at - .[-1][-1].at < 600 then .[-1] += [$upgrade] else . + [[$upgrade]] end);
   # 2026-11-22 06:25:11 upgrade openssh-server:amd64 1:9.2p1-2+deb12u5 1:9.2p1-2+deb12u6
-  (.zone.value | list | first) as $zone
+  (.upgrades.value | list | last) as $line
+  # An upgrade keeps the time zone in which it was first seen. In another one, it could look new.
+  | (if $previous.readable and $line != null and $line == $previous.line then $previous.zone else .zone.value | list | first end) as $zone
   | [.upgrades.value | list | .[-500:][] | words
      | {at: ("\(.[0])T\(.[1])\($zone)" | epoch), text: "\(.[3] // "" | split(":")[0]) \(.[4]) → \(.[5])"}] as $all
   | $all[-1].at as $last
   | [$all[] | select($last != null and .at > $last - 600)] as $recent
   # The server reads first, last and packages.
-  | {logged: (.upgrades.status == "ran"), first: $recent[0].at, last: $last,
+  | {logged: (.upgrades.status == "ran"), first: $recent[0].at, last: $last, $line, $zone,
      readable: (("2026-01-01T00:00:00\($zone)" | epoch) != null and ($all == [] or $last != null)),
      packages: ($recent | named),
      hidden: ($all | runs | map({at: .[0].at, text: "upgrade of \(named)"}) | events)}
