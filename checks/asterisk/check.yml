@@ -64,6 +64,9 @@ facts: |
   # "sip.example.net:5060  N  4912345  105  Registered  Sun, 22 Nov 2026 02:58:10"
   def chan_sip: .value // [] | .[] | words | select(.[1] == "N" or .[1] == "Y")
     | {name: .[2], server: .[0], state: (.[4] | if one_of(["Registered", "Rejected"]) then . else "Unregistered" end)};
+  def host: .server | split("@") | last | split(":")[0];
+  # A trunk's address has no user, or its name or server is that of a registration.
+  def is_trunk($registrations): (.server | contains("@") | not) or IN(.name; $registrations[].name) or IN(host; $registrations[] | host);
   def is_unknown_command: any(.value[]?; startswith("No such command"));
   {asked: (.channels.status == "ran"),
    frozen: all(.channels, .registrations; .timed_out),
@@ -76,6 +79,10 @@ facts: |
    registrations: [(.registrations | pjsip(["Registered", "Unregistered", "Rejected", "Stopped"])), (.sip | chan_sip)],
    contacts: [.contacts | pjsip(["Avail", "Unavail", "Unknown", "NonQual", "Created"])],
    notes: [.notifications.value // [] | .[] | {level: (.level | num), text: .display_text}]}
+  | .registrations as $registrations | .contacts |= map(.trunk = is_trunk($registrations))
+  # A trunk with an error in its configuration is not listed at all. Phones come and go.
+  | remember_gone("registration \(.registrations[].name)", "trunk \(.contacts[] | select(.trunk).name)"; $previous; $params.opsdeck_excepted)
+  | .gone -= ["trunk \(.contacts[].name, ($params.asterisk_contacts | list[]))", "registration \($params.asterisk_trunks | list[])"]
 rules:
   - when: .frozen
     state: crit
@@ -96,15 +103,11 @@ rules:
     state: unknown
     say: '"incomplete output of \(.cut | join(", "))"'
 items: |
-  def host: .server | split("@") | last | split(":")[0];
-  # A trunk's address has no user, or its name or server is that of a registration.
-  def is_trunk($registrations): (.server | contains("@") | not) or IN(.name; $registrations[].name) or IN(host; $registrations[] | host);
   # The names of those contacts that answer at none of their addresses.
   def silent_names: group_by(.name)[] | select(all(.state == "Unavail"))[0].name;
   # A registration outlasts its provider by up to an hour, so a silent trunk counts. A single phone may
   # just be switched off, so phones count only if all are silent.
-  def silent_contacts: .registrations as $registrations
-    | (.contacts | map(select(is_trunk($registrations)))) as $trunks
+  def silent_contacts: (.contacts | map(select(.trunk))) as $trunks
     | [($trunks, (.contacts - $trunks | select(all(.state == "Unavail")))) | silent_names] | unique;
   . as $all
   | if .down then [] else
@@ -113,6 +116,7 @@ items: |
         else crit("\(.state | ascii_downcase) at \(.server)") end),
      ($params.asterisk_trunks | list - [$all.registrations[].name] | .[]
       | {name: "registration \(.)"} + crit("does not exist")),
+     (select(.calls != null and .cut == [] and (.no_driver | not)) | gone_items("crit")),
      ($params.asterisk_contacts | list[] | . as $name | [$all.contacts[] | select(.name == $name).state] as $states
       | {name: "contact \($name)"} + if $states == [] then warn("not registered")
         elif $states - ["Avail", "NonQual"] != $states then ok("reachable") else warn("not reachable") end),

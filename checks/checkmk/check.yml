@@ -41,6 +41,7 @@ facts: |
    sections: ($sections | map(.title) | unique - [null] | length),
    version: (section("check_mk") | field("Version")), failed: (section("check_mk") | field("FailedPythonPlugins")),
    local: (section("local") | map(local_check)), mrpe: (section("mrpe") | map(mrpe_check))}
+  | remember_gone((.local + .mrpe)[].name | select(. != "local check"); $previous; $params.opsdeck_excepted)
 rules:
   - when: .version == null
     state: unknown
@@ -51,7 +52,8 @@ rules:
   - when: (.failed // "") != ""
     state: warn
     say: '"failed plugins: \(.failed)"'
-items: .local + .mrpe
+items: |
+  .local + .mrpe + [select(.version) | gone_items("warn")]
 ok: >
   "agent \(.version): \(.sections | count_text("section"; "sections"))"
   + (if .local == [] then "" else ", \(.local | length | count_text("local check"; "local checks")) ok" end)

@@ -40,6 +40,7 @@ facts: |
      down: any($said[]; contains("Is fail2ban running") or contains("Unable to contact server")),
      denied: any($said[]; contains("Permission denied to socket"))}
   | .answers = (.down or .denied | not)
+  | remember_gone("jail \(.jails[]? | select(one_of($params.fail2ban_jails) | not))"; $previous; $params.opsdeck_excepted)
 rules:
   - when: .down
     state: crit
@@ -62,6 +63,7 @@ items: |
         text: (if $log == "" then "has no log to read" elif $log then "reads \($log)" else "running" end)}]
   + [select(.jails) | (.logs | keys) - .jails | .[] | {name: ., state: "crit",
      text: "missing: it is not enabled, or its configuration is faulty"}]
+  + [select(.jails[0]) | gone_items("warn")]
 ok: '"\(.jails | length | count_text("jail"; "jails")): \(.jails | join(", "))"'
 metrics:
   - {name: jails, unit: count, value: 'if .jails then .jails | length else null end'}

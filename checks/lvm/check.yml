@@ -32,6 +32,7 @@ facts: |
         data: (if $kind == "volume" then null else .data_percent | num end), metadata: (.metadata_percent | num)}],
    groups: [.groups.value.report[]?.vg[]
      | {name: .vg_name, free: (.vg_free | num), missing: (.vg_missing_pv_count | num)}]}
+  | remember_gone("volume group \(.volumes[].name | split("/")[0])"; $previous; $params.opsdeck_excepted)
 rules:
   - when: .read and .volumes == []
     state: unknown
@@ -53,6 +54,7 @@ items: |
          health, active] | together($kind))),
    (.groups[] | select(.missing > 0) | {name}
      + crit("\(.missing | count_text("disk is"; "disks are")) missing in the volume group"))]
+  + [select(.read) | gone_items("crit")]
 ok: >
   "\(.volumes | length | count_text("volume"; "volumes"))"
   + if any(.volumes[]; .data != null) then ", no pool or snapshot over its limit" else "" end

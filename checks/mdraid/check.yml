@@ -46,6 +46,8 @@ facts: |
        | .mdadm = ([$details[] | select(.name == $name) | .value.State // ""] | first // "")]}
   | .arrays as $all | .arrays |= map(without_spare_slots($all))
   | .missing = ($params.md_arrays | list) - [.arrays[].name]
+  | remember_gone(.arrays[] | (.name | select(one_of($params.md_arrays) | not)),
+      (select(.system) | "disk \(range(.working) + 1) of \(.name)"); $previous; $params.opsdeck_excepted)
 rules:
   - when: .read and .missing != []
     state: crit
@@ -69,6 +71,7 @@ items: |
      elif (.mdadm | contains("broken") or contains("FAILED")) or ((.mdadm | contains("degraded")) and (.system | not))
        then crit("mdadm: \(.mdadm)")
      else ok("\(.level)\($runs)") end]
+  + [select(.read) | gone_items("crit")]
 ok: '"\(.arrays | length | count_text("array"; "arrays")), no device missing"'
 metrics:
   - {name: failed, unit: count, value: .arrays | by_name(.failed | length)}

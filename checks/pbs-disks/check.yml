@@ -21,6 +21,7 @@ facts: |
   {disks: [.disks.value[] | select(.name | one_of($params.pbs_disks_ignore) | not)
      | {name, status, worn: (if .wearout == null then null else [100 - .wearout, 0] | max end),
         virtual: ("\(.name) \(.vendor) \(.model)" | test("^x?vd|QEMU|VBOX|VMware|Msft"))}]}
+  | remember_gone(.disks[].name | select(one_of($params.pbs_disks_ignore) | not); $previous; $params.opsdeck_excepted)
 rules:
   - when: .disks == []
     state: unknown
@@ -31,6 +32,7 @@ items: |
      elif .status == "passed" then ok("passed")
      elif .virtual then ok("virtual")
      else unknown("no health from SMART: a virtual disk, or behind a RAID controller?") end]
+  + [select(.disks != []) | gone_items("warn")]
 ok: >
   [(.disks | map(select(.status == "passed")) | length | select(. > 0) | count_text("disk"; "disks") + " passed"),
    (.disks | map(select(.status != "passed")) | length | select(. > 0)

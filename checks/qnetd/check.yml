@@ -38,9 +38,10 @@ facts: |
    read: (.status.status == "ran"), installed: (.status.stderr | contains("not found") | not), unit: .unit.value[0],
    count: (.status.value["Connected clusters"] | num), clients: (.status.value["Connected clients"] | num)}
   | .missing = ($params.qnetd_clusters | list) - [.clusters[].name]
+  | remember_gone("cluster \(.clusters[].name | select(one_of($params.qnetd_clusters) | not))"; $previous; $params.opsdeck_excepted)
   # If all that is wrong is one missing node, and its host is down, only that host is reported.
   | [.clusters[] | {cluster_name: .name, absent_id: (.away[] | num)}] as $absent
-  | (.missing == [] and all(.clusters[]; .outside == [] and all(.nodes[]; .vote == "ACK"))) as $is_sound
+  | (.missing + .gone == [] and all(.clusters[]; .outside == [] and all(.nodes[]; .vote == "ACK"))) as $is_sound
   | .hidden = (if $is_sound and ($absent | length) == 1 then $absent[0] else null end)
 rules:
   - when: .installed and (.unit == "failed" or .unit == "inactive")
@@ -62,6 +63,7 @@ items: |
      (.nodes[] | select(.vote != "ACK" and .vote != null) | warn("node \(.id) has \(.vote)")),
      (.nodes[] | select(.vote == null) | unknown("the vote of node \(.id) is missing in the output"))
    ] | together($fine))]
+  + [select(.count > 0) | gone_items("crit")]
 ok: >
   "\(.count | count_text("cluster"; "clusters")) with \(.clients
     | count_text("client"; "clients")), every node connected"

@@ -27,6 +27,7 @@ facts: |
        # DSM 7.2 puts this into an object; without a figure it is -1.
        life: (.remain_life.value? // .remain_life), worn: .below_remain_life_thr, bad_sectors: .exceed_bad_sector_thr}],
      warn: ($params.synology_warn / 100), crit: ($params.synology_crit / 100)}
+  | remember_gone(.disks[].name, .pools[].name; $previous; $params.opsdeck_excepted)
 rules:
   - when: .success | not
     state: unknown
@@ -65,6 +66,7 @@ items: |
     else ok("normal, \(.model)") end;
   . as $limits
   | [(.pools[] | {name} + pool), (.volumes[] | {name} + volume($limits.warn; $limits.crit)), (.disks[] | {name} + disk)]
+  + [select(.success) | gone_items("crit")]
 ok: >
   "\(.disks | length | count_text("drive"; "drives")), \(.pools | length | count_text("pool"; "pools")) and \(.volumes
     | length | count_text("volume"; "volumes")) normal"

@@ -39,6 +39,7 @@ facts: |
      missing: [select(.handshakes.status == "ran") | $named[] | select(.key | IN($peers[].key) | not) | .name]}
   | .down = ($params.wireguard_interfaces | list) - .interfaces
   | .limit = 60 * $params.wireguard_minutes
+  | remember_gone(.interfaces[] | select(one_of($params.wireguard_interfaces) | not); $previous; $params.opsdeck_excepted)
 rules:
   - when: .interfaces == []
     state: crit
@@ -52,6 +53,7 @@ items: |
         elif .seen == null then crit("never connected to \(.interface)")
         elif .seen < $oldest then crit("not connected since \(.seen | todate)") else ok("connected") end)),
      (select(.interfaces != []) | .missing[] | {name: .} + crit("not configured on this host"))]
+  + [select(.interfaces != []) | gone_items("crit")]
 ok: >
   "\(.interfaces | join(", ")) up, "
   + "\([.peers[] | select(.watched)] | length | count_text("required peer"; "required peers")) connected"

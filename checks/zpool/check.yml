@@ -49,6 +49,7 @@ facts: |
      full: (try ((.alloc | num) / (.size | num)) catch null)}],
    warn: ($params.zpool_warn / 100), crit: ($params.zpool_crit / 100)}
   | .missing = ($params.zpools | list) - [(.pools + .list)[].name]
+  | remember_gone((.pools + .list)[].name | select(one_of($params.zpools) | not); $previous; $params.opsdeck_excepted)
 rules:
   - when: .missing != []
     state: crit
@@ -88,6 +89,7 @@ items: |
        elif .full >= $all.crit then crit("\(.full | percent) full")
        elif .full >= $all.warn then warn("\(.full | percent) full")
        elif $known then empty else ok("ONLINE") end]
+  + [gone_items("crit")]
 ok: '"\(.pools | length | count_text("pool"; "pools")), ONLINE"'
 metrics:
   - {name: used, unit: ratio, full: 1, value: .list | by_name(.full)}

@@ -1,0 +1,3 @@
+state: crit
+summary: Asterisk is not running
+facts: {gone: [registration provider]}

@@ -1,0 +1,2 @@
+state: ok
+summary: answers, 1 registration

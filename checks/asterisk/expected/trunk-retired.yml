@@ -1,0 +1,3 @@
+state: ok
+summary: answers
+facts: {gone: []}
