@@ -231,7 +231,7 @@ approve_conversion()
 @test "the briefing says that an installed update still needs a reboot" {
 	publish a lib
 	has "$(briefing)" "1 routine update on a: "
-	echo 'Reboot 1790000000' >"$tmp/b/apt"
+	printf '%s\n' '0 upgraded, 0 newly installed' 'Reboot 1790000000' >"$tmp/b/apt"
 	has "$(briefing)" "2 routine updates on 2 hosts (1 pending reboot): "
 }
 
