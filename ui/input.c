@@ -42,7 +42,9 @@ void input_key(struct app *a, int32_t key)
 		input_key(a, key & ~KEY_MOD_ALT);
 		return;
 	}
-	app_clear_message(a);
+	/* An error that arrives behind a prompt stays until the prompt is closed. */
+	if (!prompt_is_open(a->prompt) || !a->message_bad)
+		app_clear_message(a);
 	app_dirty(a);
 	if (prompt_is_open(a->prompt)) {
 		type_into_prompt(a, key);

@@ -314,7 +314,7 @@ int main(int argc, char **argv)
 	if (argc != 4 || !time_parse("2026-11-22T12:02:00Z", &p.now_ms))
 		return 2;
 	p.tampered = str_eq(argv[3], "tampered");
-	p.sweeps = str_eq(argv[3], "gallery");
+	p.sweeps = str_eq(argv[3], "gallery") || str_eq(argv[3], "late");
 	fd = listen_at(argv[2]);
 	if (pipe(ready))
 		return 1;

@@ -15,6 +15,8 @@ struct prompt {
 	struct strs history;
 	size_t history_at;
 	char *old_filter; /* the filter to restore if the prompt is cancelled */
+	char *remark;	  /* the message that the typed filter has caused; or NULL */
+	bool remark_bad;
 };
 
 struct prompt *prompt_new(void)
@@ -27,6 +29,7 @@ void prompt_free(struct prompt *p)
 	field_finish(&p->input);
 	strs_finish(&p->history);
 	free(p->old_filter);
+	free(p->remark);
 	free(p);
 }
 
@@ -62,6 +65,21 @@ static const char *filter_hint(const struct call *c)
 const struct handler do_command = {.run = ask_command};
 const struct handler do_filter = {.run = ask_filter, .hint = filter_hint};
 
+/* Filter by the text so far. Keep the resulting message apart from those of earlier actions. */
+static void preview_filter(struct app *a, struct prompt *p)
+{
+	char *earlier = TAKE(a->message);
+	bool earlier_bad = a->message_bad;
+
+	if (p->mode == PROMPT_FILTER)
+		app_set_filter(a, field_text(&p->input));
+	free(p->remark);
+	p->remark = a->message;
+	p->remark_bad = a->message_bad;
+	a->message = earlier;
+	a->message_bad = earlier_bad;
+}
+
 static void cancel(struct app *a, struct prompt *p)
 {
 	if (p->mode == PROMPT_FILTER)
@@ -76,6 +94,9 @@ static char *submit(struct app *a, struct prompt *p)
 
 	if (is_command || app_set_filter(a, line))
 		p->mode = PROMPT_CLOSED;
+	else
+		app_clear_message(a); /* the prompt's remark has the same error */
+	preview_filter(a, p);
 	if (!is_command || !*line)
 		return NULL;
 	strs_add(&p->history, line);
@@ -119,20 +140,20 @@ char *prompt_key(struct app *a, int32_t key)
 			field_key(&p->input, key);
 		break;
 	}
-	if (p->mode == PROMPT_FILTER)
-		app_set_filter(a, field_text(&p->input));
+	preview_filter(a, p);
 	return NULL;
 }
 
 void prompt_paste(struct app *a, const char *text, size_t n)
 {
 	field_paste(&a->prompt->input, text, n);
-	if (a->prompt->mode == PROMPT_FILTER)
-		app_set_filter(a, field_text(&a->prompt->input));
+	preview_filter(a, a->prompt);
 }
 
+/* This line belongs to the prompt. Messages about earlier actions are not shown in it. */
 static void draw_hint(struct app *a, int y)
 {
+	const struct prompt *p = a->prompt;
 	struct canvas *c = &a->now;
 	CLEANUP(buf_finish) struct buf offers = {0};
 	const char *hint =
@@ -144,8 +165,8 @@ static void draw_hint(struct app *a, int y)
 		hint = offers.len ? buf_str(&offers)
 				  : "⏎ open   tab complete   ↑ ↓ history   esc cancel";
 	}
-	canvas_fit(c, 1, y, c->w - 1, a->message && a->message_bad ? AS_CRIT : AS_HINT,
-		a->message ? a->message : hint);
+	canvas_fit(c, 1, y, c->w - 1, p->remark && p->remark_bad ? AS_CRIT : AS_HINT,
+		p->remark ? p->remark : hint);
 }
 
 void prompt_draw(struct app *a, int y)
