@@ -15,6 +15,7 @@ libcore_a_SOURCES += \
 	src/base/strs.c src/base/strs.h \
 	src/base/codec/diff.c src/base/codec/diff.h \
 	src/base/codec/doc.c src/base/codec/doc.h \
+	src/base/codec/edit_count.c src/base/codec/edit_count.h \
 	src/base/codec/json.c src/base/codec/json.h \
 	src/base/codec/markdown.c src/base/codec/markdown.h \
 	src/base/codec/ssh_config.c src/base/codec/ssh_config.h \

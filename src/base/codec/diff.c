@@ -14,10 +14,11 @@
 #include "base/names.h"
 #include "base/provenance.h"
 #include "base/codec/doc.h"
+#include "base/codec/edit_count.h"
 #include "base/codec/json.h"
 
-/* Finding the shortest diff takes quadratic time on hostile input, so the search is skipped if the
- * changed regions of both texts together exceed these limits. */
+/* Finding the shortest diff takes quadratic time on hostile input. If the changed regions of both
+ * texts together exceed these limits, their edits are counted first (edit_count.h). */
 #define SEARCH_LINES_MAX 20000
 #define SEARCH_BYTES_MAX ((size_t)2 << 20)
 #define LINES_MAX 200000 /* maximum number of lines in a diff read from JSON */
@@ -181,11 +182,21 @@ static bool start_library(void)
 	return started;
 }
 
-static void diff_texts(struct differ *df)
+static void search(
+	struct differ *df, const char *old, size_t old_len, const char *new, size_t new_len)
 {
 	/* Without a repository, libgit2 reads no configuration and no attributes. */
 	const git_diff_options options = {
 		.version = GIT_DIFF_OPTIONS_VERSION, .flags = GIT_DIFF_FORCE_TEXT};
+
+	if (start_library())
+		git_diff_buffers(old, old_len, NULL, new, new_len, NULL, &options, NULL, NULL,
+			add_hunk, NULL, df);
+}
+
+static void diff_texts(struct differ *df)
+{
+	CLEANUP(buf_finish) struct buf old_ids = {0}, new_ids = {0};
 	size_t tail, old_len, new_len;
 	int old_lines, new_lines;
 
@@ -196,12 +207,18 @@ static void diff_texts(struct differ *df)
 	new_len = df->new.n - tail;
 	old_lines = count_lines(df->old.s, old_len);
 	new_lines = count_lines(df->new.s, new_len);
-	if (old_lines && new_lines && old_lines + new_lines <= SEARCH_LINES_MAX &&
-		old_len + new_len <= SEARCH_BYTES_MAX && start_library())
-		git_diff_buffers(df->old.s, old_len, NULL, df->new.s, new_len, NULL, &options, NULL,
-			NULL, add_hunk, NULL, df);
-	else
+	if (!old_lines || !new_lines) {
 		add_replaced(df, old_lines, new_lines);
+	} else if (old_lines + new_lines <= SEARCH_LINES_MAX &&
+		   old_len + new_len <= SEARCH_BYTES_MAX) {
+		search(df, df->old.s, old_len, df->new.s, new_len);
+	} else if (edits_are_few(&old_ids, &new_ids, df->old.s, old_len, df->new.s, new_len)) {
+		search(df, old_ids.data, old_ids.len, new_ids.data, new_ids.len);
+	} else {
+		add_note(df->out, "too many differences to align: %d lines are shown as replaced",
+			old_lines);
+		add_replaced(df, old_lines, new_lines);
+	}
 	add_same(df, INT_MAX);
 	/* If libgit2 failed, show all remaining lines as replaced. */
 	add_replaced(df, INT_MAX, INT_MAX);

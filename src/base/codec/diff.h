@@ -46,8 +46,8 @@ void diff_add(
 
 /* Append the diff of two texts to d, with all unchanged lines, below a DIFF_FILE line `title` (NULL
  * = none). A text is NULL if its file does not exist. Notes report a missing file, a missing final
- * newline, and the sizes of texts with a NUL byte. If the changes span more than 20,000 lines or 2
- * MiB of both texts together, all lines from the first change to the last are shown as replaced.
+ * newline, and the sizes of texts with a NUL byte. If the lines are too costly to align
+ * (edit_count.h), a note says so, and all from the first change to the last are shown as replaced.
  * Cannot fail, and works in the sandbox. */
 void diff_lines(struct diff *d, const char *old_text, size_t old_len, const char *new_text,
 	size_t new_len, const char *title);

@@ -148,13 +148,15 @@ static struct diff *diff_with_changes(int lines, int step)
 	return d;
 }
 
-static void large_texts_show_what_changed_up_to_a_limit(void **state)
+static void large_texts_show_only_what_changed(void **state)
 {
 	static const struct {
 		int lines, step, changed;
 	} cases[] = {
-		{5000, 8, 625}, {50000, 30000, 1}, /* the common start and end do not count */
-		{50003, 8, 50000 - 7}, /* too large: from the first change to the last */
+		{5000, 8, 625},
+		{50000, 30000, 1}, /* the common start and end do not count */
+		{50003, 8, 6250},
+		{30000, 2, 15000},
 	};
 
 	(void)state;
@@ -165,6 +167,48 @@ static void large_texts_show_what_changed_up_to_a_limit(void **state)
 		assert_int_equal(d->added, cases[i].changed);
 		diff_free(d);
 	}
+}
+
+static void two_distant_edits_are_two_edits(void **state)
+{
+	(void)state;
+	for (int distinct = 1; distinct <= 100000; distinct *= 10) {
+		struct buf a = {0}, b = {0};
+		struct diff *d = diff_new();
+
+		buf_adds(&a, "serial 1\n");
+		buf_adds(&b, "serial 2\n");
+		for (int i = 0; i < 11000; i++) {
+			buf_addf(&a, "record %d\n", i % distinct);
+			buf_addf(&b, "record %d\n", i % distinct);
+		}
+		buf_adds(&b, "record 0\nlast\n");
+		diff_lines(d, a.data, a.len, b.data, b.len, NULL);
+		assert_int_equal(d->removed, 1);
+		assert_int_equal(d->added, 3);
+		diff_free(d);
+		buf_finish(&a);
+		buf_finish(&b);
+	}
+}
+
+static void too_many_edits_are_named(void **state)
+{
+	struct buf a = {0}, b = {0};
+	struct diff *d = diff_new();
+
+	(void)state;
+	for (int i = 0; i < 11000; i++) {
+		buf_addf(&a, "%d\n", i);
+		buf_addf(&b, "%d\n", 10999 - i);
+	}
+	diff_lines(d, a.data, a.len, b.data, b.len, NULL);
+	assert_string_equal(d->lines[0].text,
+		"too many differences to align: 11000 lines are shown as replaced");
+	assert_int_equal(d->added, 11000);
+	diff_free(d);
+	buf_finish(&a);
+	buf_finish(&b);
 }
 
 /* Must run first, so that libgit2 starts inside the sandbox. */
@@ -179,7 +223,8 @@ static void works_in_the_sandbox(void **state)
 
 		if (sandbox_limit(&e) || sandbox_enter(&e))
 			_exit(2);
-		_exit(diff_with_changes(100, 10)->added != 10);
+		_exit(diff_with_changes(100, 10)->added != 10 ||
+			diff_with_changes(20000, 10)->added != 2000);
 	}
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_int_equal(status, 0);
@@ -345,7 +390,9 @@ int main(void)
 		cmocka_unit_test(shows_every_line),
 		cmocka_unit_test(binary_texts_give_their_sizes),
 		cmocka_unit_test(both_sides_stand_in_the_diff),
-		cmocka_unit_test(large_texts_show_what_changed_up_to_a_limit),
+		cmocka_unit_test(large_texts_show_only_what_changed),
+		cmocka_unit_test(two_distant_edits_are_two_edits),
+		cmocka_unit_test(too_many_edits_are_named),
 		cmocka_unit_test(trimming_says_what_it_leaves_out),
 		cmocka_unit_test(goes_to_a_doc_and_back),
 		cmocka_unit_test(a_view_goes_to_a_doc_and_back),
