@@ -80,6 +80,13 @@ the line "may site \* shop".
 	the runner both test it. A value is always printable ASCII without blanks and
 	backslashes, does not begin with "-", and has no part "." or "..".
 
+	To bound its memory, a pattern has at most 500 bytes, 20 levels of groups, and 2000
+	items when its repetitions are written out: (ab){1,9} has 27. It has at most 12
+	anchors, and anchors times items is at most 4000. These figures include the ^(...)$
+	that opsdeck puts around it. A pattern has no back references, repeats no part that can
+	be empty, as (a\*)\* does, and has at most 64 ways to get from one place to another
+	without reading a character.
+
 *verbs*
 	What *do* may be in a step. Required. *default* names the one for a step without
 	*do*.

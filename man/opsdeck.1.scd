@@ -143,6 +143,7 @@ Some keys need more explanation:
 	leading ! selects the other rows, "-f LETTERS" matches these letters in this order,
 	and "-t NAME" selects a tag or group. A host also matches by its findings and their
 	items, each read as "HOST NAME STATE TEXT" without the state ok: "/disk warn".
+	A pattern has at most 200 bytes, and the other limits in *opsdeck-step*(5).
 
 *<* *>*
 	A menu names and explains the columns. A pane keeps its order until it is small again.

@@ -11,6 +11,7 @@ libcore_a_SOURCES += \
 	src/base/mem.c src/base/mem.h \
 	src/base/names.h \
 	src/base/provenance.c src/base/provenance.h \
+	src/base/regex.c src/base/regex.h \
 	src/base/safe.c src/base/safe.h \
 	src/base/strs.c src/base/strs.h \
 	src/base/codec/diff.c src/base/codec/diff.h \

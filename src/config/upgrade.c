@@ -3,13 +3,13 @@
 #include "config/upgrade.h"
 
 #include <fnmatch.h>
-#include <regex.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/codec/yaml.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/regex.h"
 #include "config/estate_source.h"
 #include "config/runner/runner.h"
 #include "model/proposal/proposal.h"
@@ -217,7 +217,7 @@ static bool replace_matches(
 	regmatch_t match[4];
 	regex_t re;
 
-	if (!strstr(old, word) || regcomp(&re, pattern, REG_EXTENDED | REG_NEWLINE))
+	if (!strstr(old, word) || regex_compile(&re, pattern, REG_NEWLINE, NULL))
 		return false;
 	buf_reset(text);
 	while (regexec(&re, rest, 4, match, rest == old ? 0 : REG_NOTBOL) == 0) {

@@ -18,6 +18,7 @@ UNIT_TESTS = \
 	tests/unit/base/test_hash \
 	tests/unit/base/test_log \
 	tests/unit/base/test_provenance \
+	tests/unit/base/test_regex \
 	tests/unit/base/test_safe \
 	tests/unit/base/test_strs \
 	tests/unit/cli/check/test_author \

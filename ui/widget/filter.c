@@ -7,8 +7,9 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/regex.h"
 
-#define PATTERN_MAX 200 /* maximum bytes in a filter pattern, to bound regcomp's cost */
+#define PATTERN_MAX 200 /* maximum bytes in a filter pattern */
 
 void filter_finish(struct filter *f)
 {
@@ -31,7 +32,6 @@ int filter_set(struct filter *f, const char *text, struct err *e)
 {
 	struct filter now = {0};
 	const char *s = text;
-	int rc;
 
 	if (strlen(text) > PATTERN_MAX)
 		return err_set(
@@ -44,13 +44,8 @@ int filter_set(struct filter *f, const char *text, struct err *e)
 		now.fuzzy = true;
 		now.letters = xstrdup(s + 3);
 	} else if (*s && strncmp(s, "-t ", 3) != 0) {
-		rc = regcomp(&now.re, s, REG_EXTENDED | REG_ICASE | REG_NEWLINE);
-		if (rc) {
-			char why[80];
-
-			regerror(rc, &now.re, why, sizeof why);
-			return err_set(e, ERR_INPUT, "bad pattern: %s", why);
-		}
+		if (regex_compile(&now.re, s, REG_ICASE | REG_NEWLINE, e))
+			return -1;
 		now.compiled = true;
 	}
 	if (*s)

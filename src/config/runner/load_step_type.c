@@ -2,7 +2,6 @@
 
 #include "config/runner/load_step_type.h"
 
-#include <regex.h>
 #include <string.h>
 
 #include "base/buf.h"
@@ -38,29 +37,23 @@ static bool is_free_name(const char *s)
 	return !str_in(s, reserved) && is_word(s);
 }
 
-static bool is_pattern(const char *s)
-{
-	regex_t re;
-
-	if (regcomp(&re, s, REG_EXTENDED | REG_NOSUB))
-		return false;
-	regfree(&re);
-	return true;
-}
-
 static int read_value_rule(const struct load *l, const struct doc *d, const char *what, bool named,
 	struct step_param *p)
 {
 	static const char *const keys[] = {"name", "pattern", "help", NULL};
 	static const struct load_text name = {"name", true, 40, .want = "a word like PATH"},
-				      pattern = {"pattern", true, 500, .ok = is_pattern,
+				      pattern = {"pattern", true, 500,
 					      .want = "an extended regular expression"},
 				      help = {"help", true, 200, .want = "what the value must be"};
+	struct err why;
 
 	if (doc_only_keys(d, l->name, what, keys + !named, l->e) ||
 		(named && load_text(l, d, what, &name, &p->name)) ||
 		load_text(l, d, what, &pattern, &p->pattern))
 		return -1;
+	if (step_pattern_check(p->pattern, &why))
+		return load_err(l, doc_get(d, "pattern"),
+			"pattern in %s must be an extended regular expression: %s", what, why.msg);
 	return load_text(l, d, what, &help, &p->help);
 }
 

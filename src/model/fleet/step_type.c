@@ -2,11 +2,11 @@
 
 #include "model/fleet/step_type.h"
 
-#include <regex.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "base/regex.h"
 
 static void param_finish(struct step_param *p)
 {
@@ -46,13 +46,22 @@ static bool is_word(const char *s)
 	       !strstr(framed + 1, "//");
 }
 
+#define WHOLE "^(%s)$"
+
+int step_pattern_check(const char *pattern, struct err *e)
+{
+	CLEANUP_FREE char *whole = xasprintf(WHOLE, pattern);
+
+	return regex_check(pattern, e) ? -1 : regex_check(whole, e);
+}
+
 bool step_param_accepts(const struct step_param *p, const char *value)
 {
-	CLEANUP_FREE char *whole = xasprintf("^(%s)$", p->pattern);
+	CLEANUP_FREE char *whole = xasprintf(WHOLE, p->pattern);
 	regex_t re;
 	bool ok;
 
-	if (!is_word(value) || regcomp(&re, whole, REG_EXTENDED | REG_NOSUB))
+	if (!is_word(value) || regex_compile(&re, whole, REG_NOSUB, NULL))
 		return false;
 	ok = !regexec(&re, value, 0, NULL, 0);
 	regfree(&re);

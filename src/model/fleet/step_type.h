@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/err.h"
 #include "base/strs.h"
 
 /* Declares the valid values of a step's object (such as a path) or of a step's parameter. */
@@ -41,6 +42,8 @@ void step_type_finish(struct step_type *k);
  * printable ASCII without blanks and backslashes, no leading dash, and no ".", ".." or empty part
  * between slashes. */
 bool step_param_accepts(const struct step_param *p, const char *value);
+/* Fail unless `pattern` can be that of a parameter; see base/regex.h. */
+int step_pattern_check(const char *pattern, struct err *e) WARN_UNUSED;
 /* Append one line of help: "{unit: UNIT, do: restart|reload, host: HOST}". */
 void step_type_usage(struct buf *out, const struct step_type *k);
 
