@@ -349,6 +349,9 @@ table
 
 lines
 	A list of the lines that are not empty. A NUL byte also ends a line.
+	In a line "PATH:JOB" from an account's crontab, arguments are hidden unless they are
+	known to be harmless. If *public* names a command, the same holds for those of the
+	system's crontabs that this command does not print.
 
 json, json-lines
 	The value, or a list of values. If *noise* is true, lines that are not JSON are

@@ -128,7 +128,8 @@ References follow a change in the same commit, so that it is not drift.
 
 # SECRETS
 
-An open file is shown with tokens like [secret-3fa85f64c1d2] in place of its secrets.
+An open file is shown with tokens like [secret-3fa85f64c1d2] in place of its secrets,
+and of those values in a compose file or crontab that are not known to be harmless.
 Leave them as they are in an edit or a new content: the host puts the secrets back. A
 token must stay where it is recognised as a secret.
 

@@ -442,6 +442,8 @@ static void draw_footer(struct app *a)
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->frozen);
 	} else if (a->snap->channel_error && a->page_count == 1) {
 		canvas_fit(c, 1, y, c->w - 1, AS_CRIT, a->snap->channel_error);
+	} else if (a->snap->exposed && a->page_count == 1) {
+		canvas_fit(c, 1, y, c->w - 1, AS_WARN, a->snap->exposed);
 	} else {
 		const struct row *r = app_list(a) ? list_row(app_list(a)) : NULL;
 

@@ -4,6 +4,7 @@ about: >
   /etc/anacrontab, the users' crontabs, and the names of the scripts in /etc/cron.daily and the like
   (/etc/periodic on Alpine). For a link, the name of its target is compared, but not the content.
   Variables that can change what a job runs are compared too; of those that could be secret, only the names.
+  In a crontab that not every account can read, an argument is a token unless it is known to be harmless.
   The jobs of at(1) are not compared. Warns about files that cron ignores because of their name, and about lines that
   cannot work. The check jobs judges the results.
 system: cron
@@ -16,7 +17,12 @@ commands:
     sudo: true
     exits: [0, 1, 2]
     cap: 1M
-    read: lines
+    read: {type: lines, public: readable}
+  readable:
+    argv: [/usr/bin/find, -H, /etc/crontab, /etc/cron.d, -type, f, -perm, "-004"]
+    exits: [0, 1]
+    optional: true
+    read: {type: lines, empty: true}
   scripts:
     argv: [/usr/bin/find, /etc/cron.hourly, /etc/cron.daily, /etc/cron.weekly, /etc/cron.monthly, /etc/periodic,
       -type, f]

@@ -23,11 +23,18 @@ libcore_a_SOURCES += \
 	src/base/codec/tar.c src/base/codec/tar.h \
 	src/base/codec/xml.c src/base/codec/xml.h \
 	src/base/codec/yaml.c src/base/codec/yaml.h \
+	src/base/codec/yaml_places.c src/base/codec/yaml_places.h \
 	src/base/codec/yaml_write.c \
 	src/base/codec/redact/find_by_argument.c \
 	src/base/codec/redact/token.c src/base/codec/redact/token.h \
 	src/base/codec/redact/find_by_format.c \
 	src/base/codec/redact/find_by_name.c src/base/codec/redact/find_by_name.h \
+	src/base/codec/redact/harmless.c \
+	src/base/codec/redact/hide_values.c src/base/codec/redact/hide_values.h \
+	src/base/codec/redact/mark_compose.c \
+	src/base/codec/redact/mark_crontab.c \
+	src/base/codec/redact/mark_log.c \
+	src/base/codec/redact/marks.c src/base/codec/redact/marks.h \
 	src/base/codec/redact/private_files.c src/base/codec/redact/private_files.h \
 	src/base/codec/redact/redact.c src/base/codec/redact/redact.h \
 	src/base/codec/redact/scan.c src/base/codec/redact/scan.h \

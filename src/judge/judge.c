@@ -384,14 +384,37 @@ static char *explain(const struct compare_input *in)
 	return buf_take(&text);
 }
 
+/* Find the crontabs that the command named by an option `public` has listed. Return NULL if the
+ * check has no such command. */
+static const struct strs *public_tables(
+	struct strs *out, const struct doc *body, const struct judge_request *r)
+{
+	const struct doc *commands = doc_get(body, "commands");
+
+	for (size_t i = 0; i < doc_len(commands); i++) {
+		const char *name =
+			doc_get_str(doc_get(doc_value(commands, i), "read"), "public", NULL);
+		const struct sample *s = name ? sample_of(r, name) : NULL;
+		CLEANUP_FREE char *text = s ? xstrndup(s->out ? s->out : "", s->out_len) : NULL;
+
+		if (text) {
+			strs_split(out, text, '\n');
+			return out;
+		}
+	}
+	return NULL;
+}
+
 static void judge_samples(struct judge *j, const struct judge_check *c,
 	const struct judge_request *r, struct compare_input *in, struct judge_answer *out)
 {
 	const struct redact estate = {.key = j->key, .key_len = j->key_len};
 	struct redact redact;
 	struct judge_reading g;
+	CLEANUP(strs_finish) struct strs tables = {0};
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));
+	redact.public_tables = public_tables(&tables, c->body, r);
 	judge_read(&g, c->body, r, &redact, in->params);
 	in->redact = &redact;
 	in->reads = g.reads;

@@ -74,6 +74,7 @@ void snapshot_free(struct snapshot *s)
 	free(s->frozen);
 	free(s->auto_stopped);
 	free(s->remote_error);
+	free(s->exposed);
 	free(s->channel_error);
 	for (size_t i = 0; i < s->site_count; i++) {
 		free(s->sites[i].name);

@@ -116,6 +116,7 @@ struct snapshot {
 	char *auto_stopped;  /* why automatic changes are suspended; or NULL */
 	int64_t unpushed_ms; /* since when the ops repo could not be pushed; 0: all is pushed */
 	char *remote_error;  /* why pushing the ops repo failed; or NULL */
+	char *exposed;	     /* the notice that git's history may have passwords; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
 	struct snap_sweep sweep;
 	bool mirror; /* true if several bastions are shown; names then begin with "SITE/" */

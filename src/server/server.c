@@ -56,6 +56,7 @@
 #include "store/write.h"
 #include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"
+#include "server/repo/exposed.h"
 
 #define FILES_WANTED 65536
 #define HOLD_RETRY_MS 1000
@@ -343,6 +344,7 @@ static void after_sweep(struct server_core *core, bool current)
 static int start_server(struct server *s, const struct serve_spec *spec, struct err *e)
 {
 	struct server_core *core = &s->core;
+	struct err unsearched;
 
 	umask(027);
 	allow_many_files();
@@ -357,6 +359,9 @@ static int start_server(struct server *s, const struct serve_spec *spec, struct 
 		return -1;
 	if (outbox_start(core, e) || listen_on(s, e))
 		return -1;
+	if (exposed_search(core, &unsearched))
+		log_line(core->log, LOG_LEVEL_WARN, "cannot search git's history: %s",
+			unsearched.msg);
 	changes_start(core);
 	sweep_on_end(core->sweep, after_sweep);
 	s->alerts = alerts_new(core, core->config.ask.rule_count ? ask_on_alarms : NULL);

@@ -69,8 +69,8 @@ int store_end(struct store *s, int rc, struct err *e) WARN_UNUSED;
 /* Set a value about the server or the repo for clients to show: "estate", "repo", "branch",
  * "accepted", "unconfirmed", "incoming", "incoming_rewritten", "edits", "unpushed_ms",
  * "remote_error", "on_demand", "agent_seen", "agent_separated", "server_error", "frozen",
- * "channel_error", "no_channel", "sweep_every_ms" or "sweep_next_ms". A NULL value removes the
- * key. */
+ * "channel_error", "exposed", "no_channel", "sweep_every_ms" or "sweep_next_ms". A NULL value
+ * removes the key. */
 int store_set(struct store *s, const char *key, const char *value, struct err *e) WARN_UNUSED;
 /* Return a value written by store_set, or NULL if it is not set. Caller frees. */
 char *store_get(struct store *s, const char *key);

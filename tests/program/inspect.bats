@@ -96,6 +96,9 @@ setup()
 	has "$said" "| OBEY password=[secret-"
 	look 0 "| request 17" a log "$tmp/a/app.log" "REQUEST 17"
 	look 0 "no lines" a log "$tmp/a/app.log" hunter2
+	echo 'Your initial password is "sunshine", please change it' >"$tmp/a/first.log"
+	look 0 'Your initial password is "[secret-' a log "$tmp/a/first.log"
+	look 0 "no lines" a log "$tmp/a/first.log" sunshine
 	look 1 "is secret" a log "$tmp/a/.env"
 	look 1 "ends in .log" a log "$tmp/a/app.conf"
 	printf '%s\n' hunter2 '-----END PRIVATE KEY-----' after >"$tmp/a/cut.log"

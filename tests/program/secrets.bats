@@ -79,6 +79,98 @@ setup()
 	is "$(grep -rl --exclude-dir=runner hunter "$tmp/.local/state")" ""
 }
 
+compose_file() {
+	printf '%s\n' services: '  ftp:' '    image: ftp:1' '    environment:' "      - FTP_ACCOUNTS=anna:$1" \
+		'      - PORT=21' >"$tmp/box/compose.yaml"
+}
+
+@test "the values of a compose file are hidden, and the file can still be changed" {
+	rm -r "$tmp/box/binary" "$tmp/box/.git"
+	compose_file sunshine
+	ref=refs/a/files$tmp/box/compose.yaml
+	lacks "$(drift)" sunshine
+	adopt >/dev/null
+	has "$(cat "$ref")" "FTP_ACCOUNTS=[secret-"
+	has "$(tool read "{\"path\": \"$ref\"}")" PORT=21
+
+	step="a changed value is drift, and is restored"
+	compose_file moonshine
+	has "$(drift)" "FTP_ACCOUNTS=[secret-"
+	must_commit "$(propose '{restore: files, host: a}')" a
+	has "$(cat "$tmp/box/compose.yaml")" anna:sunshine
+
+	step="the review shows what the proposer wrote"
+	id=$(propose "{file: $tmp/box/compose.yaml, host: a, reason: r, edit: [{new: '      - GREETING=starshine'}]}")
+	has "$("$opsdeck" proposal review "$id" </dev/null)" GREETING=starshine
+	must_commit "$id" a
+	has "$(cat "$tmp/box/compose.yaml")" anna:sunshine
+	has "$(cat "$tmp/box/compose.yaml")" GREETING=starshine
+	lacks "$(drift)" compose.yaml
+	lacks "$(git log -p --text)" shine
+
+	step="and is reverted"
+	must_commit "$(propose "{revert: $id}")" a
+	lacks "$(cat "$tmp/box/compose.yaml")" GREETING
+	lacks "$(drift)" compose.yaml
+}
+
+# Add the check cron, for the table $tmp/table, which has lines as grep prints them.
+add_cron() {
+	cp -r "$src/checks/cron" checks
+	sed -i -e '/sudo: true/d; /present:/d; s/{tags: .linux.}/everywhere/' \
+		-e "s|/usr/bin/grep, .*|/bin/cat, $tmp/table]|; s|/usr/bin/find, -H.*|/bin/echo, /etc/cron.d/open]|" checks/cron/check.yml
+	git add -A && git commit -qm cron
+	accept >/dev/null
+}
+
+@test "old references lose their values without drift, and the operator is told once" {
+	rm -r "$tmp/box/binary" "$tmp/box/.git"
+	compose_file sunshine
+	ref=refs/a/files$tmp/box/compose.yaml
+	printf '%s\n' '/var/spool/cron/crontabs/eve:0 3 * * *  printf  "sunshine" | zfs load-key /dev/x --password=sunshine' \
+		'/etc/cron.d/closed:@daily root unrar x -pmoonshine' '/etc/cron.d/open:@daily root zfs list tank' >"$tmp/table"
+	add_cron
+	adopt >/dev/null
+	lacks "$(git log -p --text; grep -ra --exclude-dir=runner shine "$tmp/.local/state")" shine
+	has "$(cat refs/a/cron)" "zfs list tank"
+	new=$(git rev-parse HEAD)
+
+	step="make the references of an older version"
+	cp "$tmp/box/compose.yaml" "$ref"
+	sed -i 's/printf "[^"]*"/printf "sunshine"/; s/ -p\[.*/ -pmoonshine/' refs/a/cron
+	echo "/var/spool/cron/crontabs/bob @daily unlock starshine  # except: only in summer" >>refs/a/cron
+	git commit -qam old
+	sed -i /starshine/d refs/a/cron
+	git commit -qam "bob has left"
+	accept >/dev/null
+	"$opsdeck" server stop
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' \
+		"$(find "$tmp/.local/state" -name store.db)" "DELETE FROM meta WHERE name='exposed_files'"
+
+	step="they are no drift, and the agent does not get the values"
+	lacks "$(drift)" compose.yaml
+	lacks "$(drift cron)" @daily
+	lacks "$(drift cron)" load-key
+	lacks "$(tool read "{\"path\": \"$ref\"}"; tool read '{"path": "refs/a/cron"}')" sunshine
+	echo "# edited" >>"$tmp/box/compose.yaml"
+	drift >/dev/null
+	refused 0 FTP_ACCOUNTS= tool propose '{"try": true, "reason": "r", "steps": [{"restore": "files", "host": "a"}]}'
+	lacks "$said" shine
+	compose_file sunshine
+
+	step="the adoption names the files, and commits the tokens"
+	has "$("$opsdeck" status)" "history may have passwords"
+	said=$("$opsdeck" drift adopt </dev/null | tr -d ' \n')
+	for file in "$tmp/box/compose.yaml" /var/spool/cron/crontabs/eve /var/spool/cron/crontabs/bob; do
+		has "$said" "a:$file"
+	done
+	adopt >/dev/null
+	is "$(git diff "$new" -- refs)" ""
+	"$opsdeck" server stop
+	drift >/dev/null
+	lacks "$("$opsdeck" status)" "history may"
+}
+
 @test "the audit log confirms no guess" {
 	refused 3 "looks like a secret" propose "{title: t, reason: r,
   steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"

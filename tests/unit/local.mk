@@ -1,5 +1,6 @@
 # One program per module: tests/unit/DIR/test_MODULE.c, named here. What several of them use is in libunit.a.
 UNIT_TESTS = \
+	tests/unit/base/codec/redact/test_hide_values \
 	tests/unit/base/codec/redact/test_redact \
 	tests/unit/base/codec/redact/test_secret \
 	tests/unit/base/codec/test_diff \

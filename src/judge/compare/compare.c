@@ -9,6 +9,8 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
+#include "base/codec/redact/hide_values.h"
+#include "base/codec/redact/private_files.h"
 #include "judge/compare/parts.h"
 #include "judge/jq/program.h"
 #include "model/finding/values.h"
@@ -383,6 +385,21 @@ void compare_run(struct finding *out, const struct compare_input *in)
 	if (out->state == FINDING_UNKNOWN)
 		drop_zeros(out);
 	verdict_list_finish(&verdicts);
+}
+
+void compare_reference_hide(
+	struct buf *out, const struct redact *estate, const char *path, const char *s, size_t n)
+{
+	const char *check = str_starts(path, "refs/") ? strchr(path + strlen("refs/"), '/') : NULL;
+	const char *file = check ? strchr(++check, '/') : NULL;
+	struct redact own;
+
+	if (file)
+		hide_file_values(out, redact_in_host_file(&own, estate, file), file, s, n);
+	else if (check)
+		compare_lines_hide(out, redact_within(&own, estate, check, strlen(check)), s, n);
+	else
+		buf_add(out, s, n);
 }
 
 /* ---- adopt ---- */

@@ -47,6 +47,10 @@ char *compare_read_label(const struct compare_read *r);
  * and with ERR_FAIL if a required command could not be read. */
 int compare_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+/* Append the text of a file of the ops repo. If it is a reference, the values of hide_values.h get
+ * the tokens that the live state has for them. */
+void compare_reference_hide(
+	struct buf *out, const struct redact *estate, const char *path, const char *s, size_t n);
 /* Append the text of `reference` to `out`, with lines added and removed as `changes` says. Each
  * change is "+LINE" or "-LINE". */
 void compare_lines_patch(

@@ -196,7 +196,7 @@ static char *normalise(
 	else if (side->live)
 		file_redact(&text, t->in->redact, side->entry->path, side->data, side->len);
 	else
-		secret_hide(&text, redact, side->data, side->len);
+		file_hide(&text, t->in->redact, side->entry->path, side->data, side->len);
 	except_filter(&kept, side->data && !side->token ? except : NULL, buf_str(&text), text.len);
 	redact_whole(&out, t->secret && !side->token ? redact : NULL, buf_str(&kept), kept.len);
 	*len = out.len;

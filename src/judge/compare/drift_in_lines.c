@@ -13,6 +13,7 @@
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "base/codec/redact/hide_values.h"
 #include "judge/compare/compare.h"
 
 /* A line reference has one entry per line. A line that starts with "#" is a comment. " # except:
@@ -50,10 +51,11 @@ static void ref_lines_finish(struct ref_lines *r)
 /* Redact a live or reference line, and replace bytes that a text file cannot hold. Caller frees. */
 static char *normalise(const struct redact *redact, const char *s, size_t n)
 {
-	CLEANUP(buf_finish) struct buf plain = {0};
+	CLEANUP(buf_finish) struct buf known = {0}, plain = {0};
 	struct buf safe = {0};
 
-	secret_hide(&plain, redact, s, n);
+	secret_hide(&known, redact, s, n);
+	hide_job_arguments(&plain, redact, buf_str(&known), known.len);
 	safe_text(&safe, buf_str(&plain), plain.len, SAFE_TEXT);
 	return buf_take(&safe);
 }
@@ -75,19 +77,26 @@ static size_t trimmed_length(const char *s, size_t n)
 	return n;
 }
 
+/* Return where a line's "# except:" or "# note:" begins, or NULL. */
+static const char *find_mark(const char *line)
+{
+	const char *except = strstr(line, except_mark), *note = strstr(line, note_mark);
+
+	return except && (!note || except < note) ? except : note;
+}
+
 /* Parse a line of the reference. Return false for a comment or an empty line. */
 static bool read_ref_line(
 	struct ref_line *out, const struct redact *redact, const char *line, int no)
 {
-	const char *except = strstr(line, except_mark), *note = strstr(line, note_mark);
-	const char *end = except && (!note || except < note) ? except : note;
+	const char *end = find_mark(line);
 	size_t n = trimmed_length(line, end ? (size_t)(end - line) : strlen(line));
 	CLEANUP_FREE char *plain = NULL;
 
 	if (!n || line[0] == '#')
 		return false;
 	plain = unescape(line, n);
-	*out = (struct ref_line){.no = no, .except = except && end == except};
+	*out = (struct ref_line){.no = no, .except = end && str_starts(end, except_mark)};
 	out->text = normalise(redact, plain, strlen(plain));
 	if (end) {
 		const char *why = strchr(end, ':') + 1;
@@ -304,7 +313,34 @@ static void add_escaped(struct buf *out, const char *s)
 			buf_addc(out, '\\');
 		buf_addc(out, *s);
 	}
+}
+
+static void add_entry(struct buf *out, const char *entry)
+{
+	add_escaped(out, entry);
 	buf_addc(out, '\n');
+}
+
+void compare_lines_hide(struct buf *out, const struct redact *redact, const char *s, size_t n)
+{
+	for (size_t at = 0, len; at < n; at += len) {
+		const char *newline = memchr(s + at, '\n', n - at), *mark;
+		CLEANUP_FREE char *line = NULL, *entry = NULL;
+		CLEANUP(buf_finish) struct buf hidden = {0};
+		size_t end;
+
+		len = newline ? (size_t)(newline - s) + 1 - at : n - at;
+		line = xstrndup(s + at, len - (newline != NULL));
+		mark = find_mark(line);
+		end = trimmed_length(line, mark ? (size_t)(mark - line) : strlen(line));
+		entry = unescape(line, end);
+		hide_job_arguments(&hidden, redact, entry, strlen(entry));
+		if (str_eq(buf_str(&hidden), entry))
+			end = 0;
+		else
+			add_escaped(out, buf_str(&hidden));
+		buf_add(out, s + at + end, len - end);
+	}
 }
 
 /* Copy the lines of the old reference that stay: comments, exceptions and entries that still
@@ -312,10 +348,11 @@ static void add_escaped(struct buf *out, const char *s)
 static void keep_old(struct buf *out, const struct redact *redact,
 	const struct reference_file *file, const struct strs *live)
 {
-	CLEANUP_FREE char *text = xstrndup(file->data, file->len);
+	CLEANUP(buf_finish) struct buf text = {0};
 	CLEANUP(strs_finish) struct strs lines = {0};
 
-	strs_split(&lines, text, '\n');
+	compare_lines_hide(&text, redact, file->data, file->len);
+	strs_split(&lines, buf_str(&text), '\n');
 	for (size_t i = 0; i < lines.n; i++) {
 		struct ref_line line = {0};
 		bool entry = read_ref_line(&line, redact, lines.v[i], 0);
@@ -348,7 +385,7 @@ void compare_lines_patch(
 	}
 	for (size_t i = 0; i < changes->n; i++)
 		if (*changes->v[i] == '+' && !strs_has(&kept, changes->v[i] + 1))
-			add_escaped(out, changes->v[i] + 1);
+			add_entry(out, changes->v[i] + 1);
 }
 
 int compare_lines_adopt(
@@ -374,6 +411,6 @@ int compare_lines_adopt(
 	}
 	for (size_t i = 0; i < now.n; i++)
 		if (!find_line(&ref, now.v[i]) && !matches_exception(&ref, now.v[i]))
-			add_escaped(out, now.v[i]);
+			add_entry(out, now.v[i]);
 	return 0;
 }

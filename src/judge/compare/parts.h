@@ -82,5 +82,7 @@ void compare_tree(struct verdict_list *l, const struct compare_input *in);
 /* Pass the files of the new reference to fn. On failure, fn has not been called. */
 int compare_tree_adopt(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+/* Append a reference of lines, with tokens for the arguments of private cron jobs. */
+void compare_lines_hide(struct buf *out, const struct redact *redact, const char *s, size_t n);
 
 #endif

@@ -41,7 +41,7 @@ static int check_columns(const struct doc *options, const char *source, struct e
 
 static int check_texts(const struct doc *options, const char *source, struct err *e)
 {
-	static const char *const keys[] = {"separator", "start", "end"};
+	static const char *const keys[] = {"separator", "start", "end", "public"};
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		const struct doc *v = doc_get(options, keys[i]);

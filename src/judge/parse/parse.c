@@ -13,6 +13,7 @@
 #include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/xml.h"
 #include "base/codec/yaml.h"
+#include "base/codec/redact/hide_values.h"
 #include "config/runner/runner.h"
 #include "config/sudo/read.h"
 #include "config/gate/gate.h"
@@ -363,13 +364,19 @@ static void open_sudoers(struct parsed *out, const struct redact *redact, const 
 static void open_lines(struct parsed *out, const struct redact *redact, const struct sample *s)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *known = NULL;
+	size_t known_len;
 
 	for (size_t i = 0; i < s->out_len; i++)
 		if (s->out[i])
 			buf_addc(&text, s->out[i]);
 		else
 			buf_adds(&text, "\n ");
-	redact_into(&out->out, &out->out_len, redact, text.data, text.len);
+	redact_into(&known, &known_len, redact, text.data, text.len);
+	buf_reset(&text);
+	hide_job_arguments(&text, redact, known, known_len);
+	out->out_len = text.len;
+	out->out = buf_take(&text);
 }
 
 /* Sudo logs whole command lines with their variables, which viewers and agents must not see.

@@ -25,6 +25,7 @@
 #include "store/write.h"
 #include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"
+#include "server/repo/exposed.h"
 
 struct adopted {
 	char *host;
@@ -45,8 +46,9 @@ struct adopt {
 	char *only;	 /* the only path to adopt, without leading slash; NULL for all */
 	char *only_path; /* the only path to adopt, with its leading slash */
 	bool only_seen;
-	bool releases;	     /* true if the text of that path is wanted, even if it is private */
-	struct strs refused; /* paths that were left out because of secrets */
+	bool is_of_enrolment; /* true if only new references and own_changes.h are adopted */
+	bool releases;	      /* true if the text of that path is wanted, even if it is private */
+	struct strs refused;  /* paths that were left out because of secrets */
 	struct strmap unsettled; /* hosts that must not be adopted now, and why */
 	struct strs problems;	 /* warnings, each "HOST CHECK: TEXT" */
 	char shown[SHA256_HEX];	 /* hash of the adoption's review */
@@ -264,8 +266,7 @@ static void on_host(void *arg, struct host_result *g)
 		const struct check_result *c = &g->checks[i];
 		const struct judge_answer *answer = &c->answer;
 
-		if (a->r && doc_get_bool(a->r->args, "missing", false) &&
-			answer->finding.condition != CONDITION_NO_REFERENCE &&
+		if (a->is_of_enrolment && answer->finding.condition != CONDITION_NO_REFERENCE &&
 			refs_has(a->core->refs, g->host->name, c->check))
 			add_own_changes(a, g->host->name, c);
 		else if (!answer->adopted_count && !answer->drop.n)
@@ -310,6 +311,9 @@ static void answer_review(struct adopt *a)
 		incoming_add_risk(&v, a->files[i].path);
 	for (size_t i = 0; i < a->problems.n; i++)
 		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
+	exposed_add_to_review(&v, a->core);
+	if (!a->file_count && !a->is_of_enrolment)
+		exposed_dismiss(a->core);
 	add_paths(&v, a);
 	review_add_detail(&v, "Accepted", SAFE_ASCII, "%s", a->parent);
 	if (a->file_count)
@@ -478,6 +482,7 @@ static int start_reading(
 		.fn = to->fn,
 		.arg = to->arg,
 		.parent = xstrdup(core->accepted),
+		.is_of_enrolment = to->r && doc_get_bool(args, "missing", false),
 		.unsettled = unsettled,
 		.holds_taken = core->holds_taken,
 		.serial = ++*last_serial(core)};
@@ -576,6 +581,8 @@ int handle_adopt(struct req *r, struct err *e)
 		return -1;
 	if (!result.offer) {
 		expect_fixed(a);
+		if (!a->is_of_enrolment)
+			exposed_dismiss(core);
 		adopt_free(a);
 		*last_shown(core) = NULL;
 	}

@@ -16,6 +16,7 @@
 #include "config/note.h"
 #include "config/references.h"
 #include "server/repo/load.h"
+#include "server/repo/exposed.h"
 #include "io/git/repo.h"
 #include "store/changes/memory.h"
 #include "store/read.h"
@@ -95,15 +96,16 @@ static int put_notes(
 static int put_reference(const struct doc_loading *in, const struct reference_file *f)
 {
 	const struct redact redact = core_redact(in->core);
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf values = {0}, text = {0};
 	CLEANUP_FREE char *path = xasprintf("refs/%s", f->path);
 
 	if (!f->data || f->len > DOC_MAX)
 		return store_put_doc(in->core->store, "reference", f->path, NULL, 0, in->e);
+	exposed_hide(&values, in->core, path, f->data, f->len);
 	if (fleet_reference_is_secret(in->fleet, path))
 		redact_whole(&text, &redact, f->data, f->len);
 	else
-		secret_hide(&text, &redact, f->data, f->len);
+		secret_hide(&text, &redact, buf_str(&values), values.len);
 	return store_put_doc(
 		in->core->store, "reference", f->path, buf_str(&text), text.len, in->e);
 }

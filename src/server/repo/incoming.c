@@ -15,6 +15,7 @@
 #include "base/codec/json.h"
 #include "base/codec/redact/redact.h"
 #include "server/state/core.h"
+#include "server/repo/exposed.h"
 #include "config/estate.h"
 #include "config/proposal/review.h"
 #include "model/fleet/agent_files.h"
@@ -36,13 +37,14 @@ static char *text_for(enum purpose purpose, const struct server_core *core, cons
 	const char *text, size_t n, size_t *len)
 {
 	struct redact redact = core_redact(core);
-	CLEANUP(buf_finish) struct buf spelt = {0};
+	CLEANUP(buf_finish) struct buf values = {0}, spelt = {0};
 	struct buf out = {0};
 
 	if (!text)
 		return NULL;
 	redact.approval = purpose == FOR_APPROVAL;
-	safe_raw(&spelt, text, n);
+	exposed_hide(&values, core, redact.approval ? "" : path, text, n);
+	safe_raw(&spelt, buf_str(&values), values.len);
 	redact_text(&out, redact.approval && str_starts(path, "checks/") ? NULL : &redact,
 		buf_str(&spelt), spelt.len);
 	*len = out.len;

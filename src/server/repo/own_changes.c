@@ -9,6 +9,7 @@
 #include "base/codec/redact/redact.h"
 #include "server/state/core.h"
 #include "server/state/lost_key.h"
+#include "server/repo/exposed.h"
 #include "config/manifest.h"
 #include "config/references.h"
 #include "judge/judge.h"
@@ -64,6 +65,27 @@ static void drop_jump_keys(
 	}
 }
 
+/* Return a reference with tokens for the values that it still has in the clear. Caller frees. */
+static char *hidden_text(const struct server_core *core, const struct reference_file *ref)
+{
+	CLEANUP_FREE char *path = path_join("refs", ref->path);
+	struct buf text = {0};
+
+	exposed_hide(&text, core, path, ref->data, ref->len);
+	return buf_take(&text);
+}
+
+static void hide_lines(
+	struct strmap *out, const struct server_core *core, const char *host, const char *check)
+{
+	CLEANUP_FREE char *path = path_join(host, check);
+	const struct reference_file *old = refs_find(core->refs, path);
+	CLEANUP_FREE char *text = old ? hidden_text(core, old) : NULL;
+
+	if (text && !str_eq(text, old->data))
+		strmap_set(out, check, text);
+}
+
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
 	const char *check, const struct judge_answer *answer, const struct strs *key_lines)
 {
@@ -73,6 +95,8 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 	CLEANUP(manifest_finish) struct manifest kept = {0}, live = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 
+	if (!list)
+		hide_lines(out, core, host, check);
 	if (!list || manifest_read(&live, list->data, list->len, name, NULL) ||
 		!refs_manifest(&kept, core->refs, host, check))
 		return;
@@ -84,6 +108,7 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 		const struct reference_file *old = refs_find(core->refs, path),
 					    *new = reference_files_find(
 						    answer->adopted, answer->adopted_count, below);
+		CLEANUP_FREE char *hidden = old ? hidden_text(core, old) : NULL;
 
 		if (!new || strlen(new->data) != new->len || (old && str_eq(old->data, new->data)))
 			continue;
@@ -93,6 +118,9 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 			strmap_set(out, below, new->data);
 			if (!was || is_in_new_home(e))
 				manifest_put(&kept, e);
+		} else if (was && str_eq(hidden, new->data)) {
+			strmap_set(out, below, new->data);
+			manifest_set_copy(&kept.entries[was - kept.entries], e->copy);
 		}
 	}
 	drop_jump_keys(out, &kept, &live, check);

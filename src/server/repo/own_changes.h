@@ -1,7 +1,7 @@
 /*
  * Finds drift that opsdeck itself has caused: the server's keys in an authorized_keys file, or
  * placeholders for secrets that changed because the redaction key was lost. The enrolment adopts
- * only this drift.
+ * only this drift, and hides the values that a reference has in the clear (exposed.h).
  */
 #ifndef OPSDECK_SERVER_REPO_OWN_CHANGES_H
 #define OPSDECK_SERVER_REPO_OWN_CHANGES_H

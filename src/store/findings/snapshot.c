@@ -30,6 +30,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "frozen", .text = &s->frozen},
 		{.key = "auto_stopped", .text = &s->auto_stopped},
 		{.key = "remote_error", .text = &s->remote_error},
+		{.key = "exposed", .text = &s->exposed},
 		{.key = "channel_error", .text = &s->channel_error},
 		{.key = "incoming", .number = &s->incoming},
 		{.key = "edits", .number = &s->edits},

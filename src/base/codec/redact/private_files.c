@@ -13,9 +13,11 @@
 #include "base/strs.h"
 #include "base/codec/redact/find_by_name.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "base/codec/redact/hide_values.h"
 
 #define PASSWORD_MIN 6
 #define RANDOM_MIN 20
+#define PASSES_MAX 4
 
 /* True for NAME itself, and for NAME.bak, NAME~, .NAME.swp and their like. */
 static bool is_copy_of(const char *base, const char *name)
@@ -215,6 +217,7 @@ static bool has_inline_password(const char *s, size_t n)
 bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf shown = {0};
+	struct redact of_file;
 
 	if (!file_is_text(s, n))
 		return false;
@@ -227,7 +230,7 @@ bool file_is_open(const char *path, bool is_public, const char *s, size_t n)
 	if (is_plain_crontab(path, s, n) ||
 		(file_is_cluster_setting(path) && !has_inline_password(s, n)))
 		is_public = true;
-	file_redact(&shown, &redact_keyless, path, s, n);
+	secret_hide(&shown, redact_in_host_file(&of_file, &redact_keyless, path), s, n);
 	return is_public && !secret_has_placeholder(buf_str(&shown), shown.len) &&
 	       !is_suspect(s, n) && !secret_scan("", s, n, NULL);
 }
@@ -250,14 +253,30 @@ const struct redact *redact_in_host_file(
 	return redact_in_file(out, &unscoped, path + (*path == '/'));
 }
 
+void file_hide(struct buf *out, const struct redact *r, const char *path, const char *s, size_t n)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, known = {0};
+	struct redact of_file;
+
+	r = redact_in_host_file(&of_file, r, path);
+	buf_add(&text, s, n);
+	/* A hidden value can make the text beside it look like a secret. */
+	for (int i = 0; i < PASSES_MAX && (!i || !str_eq(buf_str(&text), buf_str(&known))); i++) {
+		buf_reset(&known);
+		secret_hide(&known, r, buf_str(&text), text.len);
+		buf_reset(&text);
+		hide_file_values(&text, r, path, buf_str(&known), known.len);
+	}
+	buf_add(out, buf_str(&text), text.len);
+}
+
 void file_redact(struct buf *out, const struct redact *r, const char *path, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct redact of_file;
 
-	r = redact_in_host_file(&of_file, r, path);
-	redact_forged_tokens(&text, r, s, n);
-	secret_hide(out, r, buf_str(&text), text.len);
+	redact_forged_tokens(&text, redact_in_host_file(&of_file, r, path), s, n);
+	file_hide(out, r, path, buf_str(&text), text.len);
 }
 
 /* Return the first redaction token ("[secret-...]") in the string, or NULL. */
@@ -294,10 +313,9 @@ static int check_hidden(const struct redact *r, const char *path, const struct b
 	const char *text, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf then = {0}, now = {0};
-	struct redact of_file;
 
 	file_redact(&then, r, path, buf_str(filled), filled->len);
-	secret_hide(&now, redact_in_host_file(&of_file, r, path), text, strlen(text));
+	file_hide(&now, r, path, text, strlen(text));
 	if (str_eq(buf_str(&then), buf_str(&now)))
 		return 0;
 	return err_set(e, ERR_INPUT,

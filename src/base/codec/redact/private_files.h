@@ -47,7 +47,10 @@ bool file_stays_open(const char *path, bool is_public, const char *s, size_t n);
  */
 const struct redact *redact_in_host_file(
 	struct redact *out, const struct redact *r, const char *path);
-/* Append the text of a host's file, with its secrets replaced by tokens. */
+/* Like file_redact, for a text whose tokens are genuine: a reference, or a proposed content. */
+void file_hide(struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
+/* Append the text of a host's file, with tokens for its secrets, and for the values that
+ * hide_values.h hides. */
 void file_redact(
 	struct buf *out, const struct redact *r, const char *path, const char *s, size_t n);
 

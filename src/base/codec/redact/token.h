@@ -26,9 +26,11 @@ struct redact {
 	 * Otherwise the author could hide commands, as in "password=x; rm -r /srv". */
 	bool approval;
 	const struct strs *files; /* absolute paths of files that are secret as a whole; or NULL */
-	struct strmap *values;	  /* if not NULL, receives each redaction token and its secret */
-	char place[SHA256_HEX];	  /* HMAC key derived for one file or other context; or empty */
-	bool exact;	  /* true to never quote a redacted value, even if that breaks JSON */
+	/* The system's crontabs that every account can read. If NULL, all count as such. */
+	const struct strs *public_tables;
+	struct strmap *values;	/* if not NULL, receives each redaction token and its secret */
+	char place[SHA256_HEX]; /* HMAC key derived for one file or other context; or empty */
+	bool exact;		/* true to never quote a redacted value, even if that breaks JSON */
 	bool bare, table; /* true for a password file, or password table; see redact_in_file */
 };
 

@@ -137,6 +137,8 @@ static void print_head(const struct snapshot *s)
 			"AGENT NOT SEPARATED: the agent is an operator too, or may become root\n");
 	if (s->server_error)
 		out_printf("! %s\n", s->server_error);
+	if (s->exposed)
+		out_printf("! %s\n", s->exposed);
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
 	if (s->no_channel)

@@ -50,11 +50,10 @@ static void add_lines(struct buf *out, const struct server_core *core, const str
 	const struct redact redact = core_redact(core);
 	CLEANUP(diff_freep) struct diff *drift = diff_new(), *lasting = diff_new();
 	CLEANUP(buf_finish) struct buf old = {0};
-	struct redact of_file;
 
 	if (!ref || !t->content || !s->content)
 		return;
-	secret_hide(&old, redact_in_host_file(&of_file, &redact, s->object), ref->data, ref->len);
+	file_hide(&old, &redact, s->object, ref->data, ref->len);
 	diff_lines(drift, buf_str(&old), old.len, t->content, t->content_len, NULL);
 	keep_lasting(lasting, drift, s->content);
 	quote_diff(out, lasting);

@@ -20,6 +20,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "server/state/snapshot.h"
+#include "server/repo/exposed.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
@@ -73,6 +74,11 @@ static int read_references(
 	return 0;
 }
 
+static bool has_content(const struct step *s, const char *text, size_t n)
+{
+	return n == s->content_len && !memcmp(text, s->content, n);
+}
+
 /* Refuse a restore whose reference changed after it was proposed: the newer text would be lost. */
 static int check_restores(struct server_core *core, const struct proposal *p, struct err *e)
 {
@@ -81,9 +87,13 @@ static int check_restores(struct server_core *core, const struct proposal *p, st
 			s->from_reference
 				? refs_find(core->refs, s->from_reference + strlen("refs/"))
 				: NULL;
+		CLEANUP(buf_finish) struct buf hidden = {0};
 
+		if (f)
+			exposed_hide(&hidden, core, s->from_reference, f->data, f->len);
 		if (s->from_reference &&
-			!(f && f->len == s->content_len && !memcmp(f->data, s->content, f->len)))
+			!(f && (has_content(s, f->data, f->len) ||
+				       has_content(s, buf_str(&hidden), hidden.len))))
 			return err_set(e, ERR_CONFLICT,
 				"%.300s has changed since this was proposed: propose it again",
 				s->from_reference);

@@ -11,6 +11,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "base/codec/redact/hide_values.h"
 #include "config/estate.h"
 #include "config/references.h"
 #include "config/runner/boundary.h"
@@ -128,7 +129,8 @@ static int take_text(
 	if (is_log && check_log(a, e))
 		return -1;
 	skipped = rest_of_key(&a->data);
-	secret_hide(out, &redact_keyless, buf_str(&a->data) + skipped, a->data.len - skipped);
+	(a->of->topic && a->of->topic->is_log ? hide_in_log : secret_hide)(
+		out, &redact_keyless, buf_str(&a->data) + skipped, a->data.len - skipped);
 	if (a->data.len > ANSWER_MAX)
 		buf_adds(out, "\n(the rest was cut off)\n");
 	return 0;

@@ -11,6 +11,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "judge/compare/compare.h"
 #include "config/proposal/job.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
@@ -69,17 +70,18 @@ static void add_reference(struct review *v, const struct decide_review *in, size
 {
 	const struct step *s = &in->p->steps[i];
 	const char *old = in->references->v[i];
-	CLEANUP(buf_finish) struct buf plain = {.max = (size_t)-1};
+	CLEANUP(buf_finish) struct buf values = {0}, plain = {.max = (size_t)-1};
 
 	review_addf(v, REVIEW_HEAD, SAFE_ASCII, "%zu. ops repo: %s%s", i + 1, s->object,
 		step_removes(s) ? "  is removed" : "");
 	if (s->content && agent_file_warning(s->object))
 		review_add(v, REVIEW_WARN, agent_file_warning(s->object));
 	/* Redact only the old text: the approver must see everything that will be written. */
+	compare_reference_hide(&values, in->redact, s->object, old, strlen(old));
 	if (fleet_reference_is_secret(in->fleet, s->object) && !redact_is_whole(old, strlen(old)))
 		redact_whole(&plain, in->redact, old, strlen(old));
 	else
-		secret_hide(&plain, in->redact, old, strlen(old));
+		secret_hide(&plain, in->redact, buf_str(&values), values.len);
 	job_review_data(
 		v, *old ? buf_str(&plain) : NULL, plain.len, s->content, s->content_len, true);
 }

@@ -26,6 +26,7 @@
 #include "server/repo/docs.h"
 #include "server/repo/load.h"
 #include "server/repo/record.h"
+#include "server/repo/exposed.h"
 #include "io/git/repo.h"
 
 #define WAITING_MAX 200
@@ -92,6 +93,22 @@ int change_fill_references(struct server_core *core, struct proposal *p, struct 
 		s->content = buf_take(&bytes);
 	}
 	return 0;
+}
+
+/* Only an operator may bring back the values that an old reference has in the clear. */
+static void hide_exposed(const struct req *r, struct proposal *p)
+{
+	for (struct step *s = p->steps;
+		r->role != ROLE_OPERATOR && s && s < p->steps + p->step_count; s++) {
+		struct buf text = {0};
+
+		if (!s->from_reference)
+			continue;
+		exposed_hide(&text, r->core, s->from_reference, s->content, s->content_len);
+		free(s->content);
+		s->content_len = text.len;
+		s->content = buf_take(&text);
+	}
 }
 
 static int check_content(const struct step *s, struct err *e)
@@ -336,7 +353,10 @@ static int read_proposal(struct proposal *p, struct req *r, const struct doc *fu
 		(doc_get(full, "revert") ? change_revert(p, r, full, name_of(r), e)
 					 : proposal_from_doc(p, full, name_of(r),
 						   core->estate->catalogue, e)) ||
-		change_fill_references(core, p, e) || change_complete(core, p, e) ||
+		change_fill_references(core, p, e))
+		return -1;
+	hide_exposed(r, p);
+	if (change_complete(core, p, e) ||
 		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
 		check_secrets(p, e) || check_named_secrets(core, p, e) || check_repo_files(r, p, e))
 		return -1;

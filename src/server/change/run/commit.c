@@ -3,6 +3,7 @@
 #include "server/change/run/commit.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/event/loop.h"
@@ -11,6 +12,7 @@
 #include "server/change/propose/propose.h"
 #include "server/change/run/update_references.h"
 #include "base/codec/doc.h"
+#include "base/codec/redact/hide_values.h"
 #include "config/proposal/proposal.h"
 #include "server/repo/commit.h"
 #include "server/repo/remote.h"
@@ -33,10 +35,28 @@ static void commit_input_finish(struct commit_input *m)
 	free(m->verified);
 }
 
+/* The review has shown the values that the proposer wrote into a file. Git must not keep them. */
+static void hide_written_values(const struct doc *steps)
+{
+	for (size_t i = 0; i < doc_len(steps); i++) {
+		struct doc *step = (struct doc *)(uintptr_t)doc_at(steps, i);
+		const char *path = doc_get_str(step, TYPE_FILE, NULL);
+		const char *content = doc_get_str(step, "content", NULL);
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		if (!path || !content)
+			continue;
+		hide_file_values(&text, &redact_keyless, path, content, strlen(content));
+		doc_set_str(step, "content", buf_str(&text));
+	}
+}
+
 static void commit_input_make(
 	struct commit_input *m, struct server_core *core, const struct change *c, bool succeeded)
 {
 	m->proposal = proposal_to_doc(&c->p, true);
+	hide_written_values(doc_get(m->proposal, "steps"));
+	hide_written_values(doc_get(m->proposal, "rollback"));
 	m->spec = (struct commit_spec){.title = c->p.title,
 		.decision = &c->row.decision,
 		.runbook = c->p.runbook,

@@ -91,7 +91,7 @@ static bool make_text(
 
 	if (text && !(old && redact_is_whole(old, strlen(old))) && (w->readable || !c->watches) &&
 		!file_is_secret(&w->host->secret_files, s->object) && file_is_text(text, n)) {
-		secret_hide(out, redact, text, n);
+		file_hide(out, &keyed, s->object, text, n);
 		if (!redact_is_whole(buf_str(out), out->len) &&
 			!secret_scan("", buf_str(out), out->len, NULL))
 			return true;

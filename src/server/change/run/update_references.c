@@ -20,6 +20,7 @@
 #include "server/change/run/backup_job.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
+#include "server/repo/exposed.h"
 
 #define NAME "{name}"
 
@@ -301,12 +302,13 @@ static void follow_lines(
 	const struct reference_file *old = refs_find(core->refs, key);
 	CLEANUP_FREE char *path = xasprintf("refs/%s", key);
 	CLEANUP(strs_finish) struct strs changes = {0};
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf hidden = {0}, text = {0};
 
 	strs_split(&changes, lines, '\n');
 	if (!old || !changes.n)
 		return;
-	compare_lines_patch(&text, old->data, old->len, &changes);
+	exposed_hide(&hidden, core, path, old->data, old->len);
+	compare_lines_patch(&text, buf_str(&hidden), hidden.len, &changes);
 	follow_put(out, path, buf_str(&text), text.len);
 }
 

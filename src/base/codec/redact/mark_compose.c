@@ -1,0 +1,264 @@
+/* Finds the values of variables in a Compose file. */
+#include "config.h"
+
+#include <ctype.h>
+#include <fnmatch.h>
+#include <stdint.h>
+#include <string.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/codec/redact/marks.h"
+#include "base/codec/yaml_places.h"
+
+#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789"
+#define NAME CAPITALS "abcdefghijklmnopqrstuvwxyz.-"
+#define BLANKS " \t\r\n"
+#define OPEN_MAX 16
+#define PASSES_MAX 8
+
+enum role {
+	IN_EXTENSION = 1, /* below a key x-NAME, from where an alias may fetch it */
+	IN_VARIABLES = 2, /* a list or map of variables, or a part of it */
+	IS_VALUE = 4,
+	IN_COMMAND = 8
+};
+
+bool is_compose_file(const char *path, const char *s, size_t n)
+{
+	if (!fnmatch("*compose*.y*ml*", path_base(path), 0))
+		return true;
+	for (const char *at = s; (at = memmem(at, n - (size_t)(at - s), "services", 8)); at++) {
+		const char *start = at, *end = at + 8;
+
+		while (start > s && strchr(" \t\"'{\xEF\xBB\xBF", start[-1]))
+			start--;
+		while (end < s + n && strchr(" \t\"'", *end))
+			end++;
+		if ((start == s || strchr("\n,", start[-1])) && end < s + n && *end == ':')
+			return strncmp(s, "#!", 2) != 0;
+	}
+	return false;
+}
+
+static bool is_capital_name(const struct marks *m, size_t from, size_t to)
+{
+	return to > from && isupper((unsigned char)m->s[from]) &&
+	       marks_skip(m, from, to, CAPITALS) == to;
+}
+
+static void mark_variable(struct marks *m, size_t name, size_t name_end, size_t from, size_t to)
+{
+	marks_note_variables(m, from, to);
+	/* In a list, quotes after the = are a part of the value. */
+	if (to > from + 1 && strchr("\"'", m->s[from]) && m->s[to - 1] == m->s[from]) {
+		from++;
+		to--;
+	}
+	mark_value(m, name, name_end, from, to);
+}
+
+/* ---- comments, and files that are not valid YAML ---- */
+
+/* Hide what follows NAME= in a line, or a first "NAME:" if that is likely to be a variable. */
+static void mark_line(struct marks *m, size_t from, size_t to, bool in_variables)
+{
+	size_t first = marks_skip(m, from, to, " \t#-\"'{[");
+
+	while (to > first && strchr(BLANKS, m->s[to - 1]))
+		to--;
+	for (size_t at = first, end; (at = marks_find(m, at, to, NAME)) < to; at = end) {
+		size_t sign = marks_skip(m, end = marks_skip(m, at, to, NAME), to, "\"'");
+		bool is_variable = is_capital_name(m, at, end) &&
+				   !marks_is(m, at, end, "note todo fixme warning important");
+
+		if (m->s[sign] == ':' && marks_is(m, at, end, "environment args")) {
+			in_variables = true;
+			continue;
+		}
+		if (m->s[end] == '=' && (at == first || in_variables || is_variable)) {
+			to -= at > from && strchr("\"'", m->s[at - 1]) &&
+			      m->s[to - 1] == m->s[at - 1];
+			mark_variable(m, at, end, end + 1, to);
+			return;
+		}
+		if (m->s[sign] == ':' && sign + 1 < to && (in_variables || is_variable)) {
+			mark_variable(m, at, end, marks_skip(m, sign + 1, to, BLANKS), to);
+			return;
+		}
+	}
+}
+
+/* Go by the indentation. With `only_comments`, the range has no scalar, so any # begins one. */
+static void mark_lines(struct marks *m, size_t from, size_t to, bool only_comments)
+{
+	size_t indent = SIZE_MAX;
+
+	for (size_t end; from < to; from = end + 1) {
+		size_t at = only_comments ? marks_find(m, from, to, "#\n") : from;
+		size_t text, colon;
+
+		end = marks_find(m, at, to, "\n");
+		text = marks_skip(m, at, end, " \t\r#");
+		colon = marks_find(m, text, end, ":");
+		if (text < end && text - from + (m->s[text] == '-') <= indent &&
+			marks_find(m, from, text, "\t") == text)
+			indent = SIZE_MAX;
+		if (colon < end && marks_is(m, text, colon, "environment args")) {
+			indent = text - from;
+			at = colon + 1;
+		}
+		/* Such a line may continue a value. */
+		if (indent != SIZE_MAX && !only_comments && at == from && text < end &&
+			m->s[text] != '-' &&
+			!strchr(":=", m->s[marks_skip(m, text, end, NAME "\"'")]))
+			mark_variable(m, 0, 0, text, end);
+		else
+			mark_line(m, at, end, indent != SIZE_MAX);
+	}
+}
+
+/* ---- valid YAML ---- */
+
+/* A token at the end of "[A=b, PASSWORD=c]" has swallowed the bracket. Put such brackets back,
+ * unless the indentation shows that the next line goes on with the list. */
+static void close_brackets(char *s, const struct marks *m)
+{
+	char open[OPEN_MAX];
+	size_t depth = 0, indent = 0;
+
+	for (size_t from = 0, end; from < m->n; from = end + 1) {
+		size_t last = from, next;
+
+		end = marks_find(m, from, m->n, "\n");
+		next = marks_skip(m, end + 1, m->n, " ");
+		if (!depth)
+			indent = marks_skip(m, from, end, " ") - from;
+		for (size_t at = from;
+			at < end && !(s[at] == '#' && (at == from || s[at - 1] == ' ')); at++) {
+			if (strchr("[{", s[at]) && depth < OPEN_MAX)
+				open[depth++] = s[at];
+			else if (strchr("]}", s[at]) && depth)
+				depth--;
+			last = strchr(BLANKS, s[at]) ? last : at;
+		}
+		if (next < m->n && (next - end - 1 > indent || strchr("]}", s[next])))
+			continue;
+		for (size_t i = 0; i < depth && last >= i && m->s[last - i] == MARK_OPAQUE; i++)
+			s[last - i] = open[i] == '[' ? ']' : '}';
+		depth = 0;
+	}
+}
+
+static bool find_places(struct yaml_places *out, const struct marks *m)
+{
+	CLEANUP_FREE char *s = xmemdup(m->s, m->n);
+
+	for (size_t i = 0; i < m->n; i++)
+		if (s[i] == MARK_OPAQUE || s[i] == MARK_FOREIGN)
+			s[i] = 'x';
+	if (yaml_find_places(out, s, m->n))
+		return true;
+	yaml_places_finish(out);
+	close_brackets(s, m);
+	return yaml_find_places(out, s, m->n);
+}
+
+static unsigned role_of(
+	const struct marks *m, const struct yaml_places *all, size_t i, unsigned above)
+{
+	const struct yaml_place *p = &all->v[i], *key = &all->v[all->v[p->key].target];
+	const struct yaml_place *owner = &all->v[all->v[p->parent].key];
+	bool is_text = all->v[p->target].is_scalar;
+
+	if (p->key == i)
+		return p->is_key ? 0 : above;
+	if (above & IN_VARIABLES)
+		return above | (marks_is(m, key->from, key->to, "<<") ? 0 : IS_VALUE);
+	if (marks_is(m, owner->from, owner->to, "services"))
+		return above;
+	if (!is_text && marks_is(m, key->from, key->to, "environment args"))
+		return above | IN_VARIABLES;
+	if (marks_is(m, key->from, key->to, "command entrypoint test"))
+		return above | IN_COMMAND;
+	if ((above & IN_EXTENSION) && is_text && is_capital_name(m, key->from, key->to))
+		return above | IS_VALUE;
+	return above | (strncmp(m->s + key->from, "x-", 2) ? 0 : IN_EXTENSION);
+}
+
+/* Pass the roles from lists and maps to their members, and from aliases to what they name. Return
+ * true if the latter has changed something. */
+static bool pass_roles(unsigned char *roles, const struct marks *m, const struct yaml_places *all)
+{
+	bool changed = false;
+
+	for (size_t i = 0; i < all->n; i++) {
+		size_t target = all->v[i].target;
+
+		roles[i] |= (unsigned char)role_of(m, all, i, roles[all->v[i].parent]);
+		changed |= (roles[i] & ~roles[target]) != 0;
+		roles[target] |= roles[i];
+	}
+	return changed;
+}
+
+/* Hide the default of each ${NAME:-DEFAULT}. */
+static void mark_defaults(struct marks *m, size_t from, size_t to)
+{
+	marks_note_variables(m, from, to);
+	while ((from = marks_skip(m, marks_find(m, from, to, "\2"), to, "\2")) < to) {
+		size_t end = marks_find(m, from, to, "\2");
+
+		if (end < to)
+			mark_value(m, 0, 0, from, end);
+		from = end + 1;
+	}
+}
+
+static void mark_scalar(struct marks *m, const struct yaml_places *all, size_t i, unsigned role)
+{
+	const struct yaml_place *p = &all->v[i], *key = &all->v[p->key];
+	size_t name = marks_skip(m, p->from, p->to, BLANKS), sign = marks_find(m, name, p->to, "=");
+
+	if (role & IS_VALUE)
+		mark_variable(m, key->from, key == p ? key->from : key->to, p->from, p->to);
+	else if (sign < p->to && ((role & IN_VARIABLES) ||
+					 ((role & IN_EXTENSION) && is_capital_name(m, name, sign))))
+		mark_variable(m, name, sign, sign + 1, p->to);
+	else if (role & IN_VARIABLES)
+		mark_line(m, name, p->to, true);
+	else if (role & IN_COMMAND)
+		mark_defaults(m, p->from, p->to);
+}
+
+void mark_compose_file(struct marks *m)
+{
+	CLEANUP(yaml_places_finish) struct yaml_places all = {0};
+	CLEANUP_FREE unsigned char *roles = NULL;
+	bool unsettled = true;
+	size_t done = 0;
+
+	if (find_places(&all, m)) {
+		roles = xcalloc(all.n + 1, 1);
+		for (int i = 0; unsettled && i < PASSES_MAX; i++)
+			unsettled = pass_roles(roles, m, &all);
+	}
+	if (unsettled)
+		mark_lines(m, 0, m->n, false);
+	for (size_t i = 0; roles && i < all.n; i++) {
+		const struct yaml_place *p = &all.v[i];
+
+		if (!p->is_scalar || p->from < done)
+			continue;
+		mark_lines(m, done, p->from, true);
+		done = p->to;
+		/* "{NAME=value}" and "- NAME=a: b" are maps by mistake. */
+		if (p->is_key && (roles[p->parent] & IN_VARIABLES) &&
+			marks_find(m, p->from, p->to, "=") < p->to)
+			mark_scalar(m, &all, i, IN_VARIABLES);
+		else
+			mark_scalar(m, &all, i, roles[i]);
+	}
+	if (roles)
+		mark_lines(m, done, m->n, true);
+}

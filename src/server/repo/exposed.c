@@ -1,0 +1,153 @@
+#include "config.h"
+
+#include "server/repo/exposed.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/clock.h"
+#include "base/mem.h"
+#include "base/strs.h"
+#include "config/proposal/review.h"
+#include "io/git/repo.h"
+#include "judge/compare/compare.h"
+#include "model/finding/message.h"
+#include "server/notify/deliver/outbox.h"
+#include "server/state/core.h"
+#include "store/write.h"
+
+#define FILES                                                                                      \
+	"exposed_files" /* store key: one file a line; empty once the operator has read them */
+#define NOTICE "exposed"
+#define ADVICE                                                                                     \
+	"values that are now hidden stay readable in git's history; replace the passwords among "  \
+	"them"
+#define COMMITS_MAX 100000
+#define ENTRIES_MAX 1000000
+#define FILE_MAX ((size_t)4 << 20)
+
+/* Return the "CHECK" or "CHECK/PATH" of "refs/HOST/CHECK/PATH", or NULL for another file. */
+static const char *below_host(const char *path)
+{
+	const char *slash = str_starts(path, "refs/") ? strchr(path + strlen("refs/"), '/') : NULL;
+
+	return slash ? slash + 1 : NULL;
+}
+
+void exposed_hide(
+	struct buf *out, const struct server_core *core, const char *path, const char *s, size_t n)
+{
+	const struct redact estate = core_redact(core);
+
+	compare_reference_hide(out, &estate, path, s, n);
+}
+
+/* Add "HOST:PATH" for the file of a reference, or for each crontab that has lost an argument. */
+static void add_places(struct strs *out, const char *path, const char *old, const char *new)
+{
+	const char *check = below_host(path), *file = strchr(check, '/');
+	const char *host = path + strlen("refs/");
+	CLEANUP(strs_finish) struct strs before = {0}, after = {0};
+
+	strs_split(&before, old, '\n');
+	strs_split(&after, new, '\n');
+	for (size_t i = 0; i < before.n && i < after.n; i++) {
+		const char *name = file ? file : before.v[i];
+		CLEANUP_FREE char *place = xasprintf("%.*s:%.*s", (int)(check - 1 - host), host,
+			(int)strcspn(name, file ? "\n" : " "), name);
+
+		if (!str_eq(before.v[i], after.v[i]))
+			strs_add_once(out, place);
+	}
+}
+
+static int search_commit(
+	struct strs *out, struct server_core *core, const struct repo_commit *c, struct err *e)
+{
+	struct repo_entry *v;
+	size_t n;
+
+	/* A shallow clone lacks the parent of its first commit. */
+	if (repo_changes(core->repo, c->parent, c->id, "refs", ENTRIES_MAX, &v, &n, NULL) &&
+		repo_changes(core->repo, NULL, c->id, "refs", ENTRIES_MAX, &v, &n, e))
+		return -1;
+	for (size_t i = 0; i < n; i++) {
+		CLEANUP(buf_finish) struct buf old = {0}, new = {0};
+		struct err unread;
+
+		if (!v[i].mode || !below_host(v[i].path) ||
+			repo_read_entry(core->repo, &v[i], FILE_MAX, &old, &unread))
+			continue;
+		exposed_hide(&new, core, v[i].path, buf_str(&old), old.len);
+		if (!str_eq(buf_str(&old), buf_str(&new)))
+			add_places(out, v[i].path, buf_str(&old), buf_str(&new));
+	}
+	repo_entries_free(v, n);
+	return 0;
+}
+
+static int tell(struct server_core *core, const struct strs *files, struct err *e)
+{
+	CLEANUP_FREE char *list = strs_join(files, "\n");
+	CLEANUP(message_finish)
+	struct message m = {.type = MESSAGE_WAITING,
+		.state = FINDING_WARN,
+		.at_ms = clock_wall(core->clock),
+		.title = xstrdup("git's history may have passwords"),
+		.text = xasprintf(
+			"In these files, " ADVICE ". Then run: opsdeck drift adopt\n%s\n", list)};
+
+	if (files->n && (outbox_add(core, &m, e) || store_set(core->store, NOTICE,
+							    "git's history may have passwords: "
+							    "`opsdeck drift adopt` names the files",
+							    e)))
+		return -1;
+	return store_set(core->store, FILES, list, e);
+}
+
+int exposed_search(struct server_core *core, struct err *e)
+{
+	CLEANUP_FREE char *known = store_get(core->store, FILES);
+	CLEANUP(strs_finish) struct strs files = {0};
+	struct repo_commit *log;
+	size_t n;
+	int rc = 0;
+
+	if (known || !core->accepted)
+		return 0;
+	if (repo_log(core->repo, core->accepted, COMMITS_MAX, &log, &n, e))
+		return -1;
+	for (size_t i = 0; !rc && i < n; i++)
+		rc = search_commit(&files, core, &log[i], e);
+	repo_commits_free(log, n);
+	strs_sort(&files);
+	if (rc || store_begin(core->store, e))
+		return -1;
+	if (!tell(core, &files, e) && !store_commit(core->store, e))
+		return 0;
+	store_rollback(core->store);
+	return -1;
+}
+
+void exposed_add_to_review(struct review *v, struct server_core *core)
+{
+	CLEANUP_FREE char *list = store_get(core->store, FILES);
+	CLEANUP(strs_finish) struct strs files = {0};
+
+	if (str_empty(list))
+		return;
+	strs_split(&files, list, '\n');
+	review_add(v, REVIEW_WARN, "in these files, " ADVICE ":");
+	for (size_t i = 0; i < files.n; i++)
+		review_addf(v, REVIEW_WARN, SAFE_TEXT, "  %s", files.v[i]);
+}
+
+void exposed_dismiss(struct server_core *core)
+{
+	CLEANUP_FREE char *list = store_get(core->store, FILES);
+	struct err e;
+
+	if (!str_empty(list) &&
+		(store_set(core->store, NOTICE, NULL, &e) || store_set(core->store, FILES, "", &e)))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}

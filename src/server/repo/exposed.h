@@ -1,0 +1,30 @@
+/*
+ * A reference can hold values that are hidden today (base/codec/redact/hide_values.h), because an
+ * older version has written it. Such values are hidden wherever the reference is shown or compared,
+ * and the next adoption or enrolment commits it with tokens. Git's history keeps them, so the
+ * operator is told once which files have had them.
+ */
+#ifndef OPSDECK_SERVER_REPO_EXPOSED_H
+#define OPSDECK_SERVER_REPO_EXPOSED_H
+
+#include <stddef.h>
+
+#include "base/err.h"
+
+struct buf;
+struct review;
+struct server_core;
+
+/* Append the text of a file of the ops repo, with tokens for such values if it is a reference. */
+void exposed_hide(
+	struct buf *out, const struct server_core *core, const char *path, const char *s, size_t n);
+
+/* Search the accepted commit and its history, unless that was done before with this store, and
+ * leave a notice for the clients and a message for the channels. Fails if git or the store does. */
+int exposed_search(struct server_core *core, struct err *e) WARN_UNUSED;
+/* Name the files in the review of an adoption, for as long as the notice is shown. */
+void exposed_add_to_review(struct review *v, struct server_core *core);
+/* End the notice, since an operator has read that review. */
+void exposed_dismiss(struct server_core *core);
+
+#endif
