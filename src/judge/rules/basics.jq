@@ -31,14 +31,6 @@ def after_colon: if . == null or . == "" then "" else ": \(tostring | .[:240])" 
 # Like map, but null stays null: an unread list is not an empty one.
 def map_unless_null(f): if . == null then null else map(f) end;
 
-# Some faults only make a thing drop out of a list. Add `gone` to the facts: what `names` has given for earlier facts,
-# but does not for these. A name is forgotten when it returns, or when its item has a lasting exception.
-def remember_gone(names; $before; $excepted):
-  .gone = (([$before | objects | (names)?, .gone[]?] | unique) - [names] | map(select("missing \(.)" | one_of($excepted) | not))[:50]);
-# The items for `gone`. Use them only if the list could be read.
-def gone_items($state):
-  .gone[] | {name: "missing \(.)", $state, text: "it was there before; if it may be away, add an exception"};
-
 # ---- commands ----
 # The errors of a find(1) that has missed something below $roots. They quote names that any account can choose, so
 # only what is known to be harmless is left out. In an unprivileged container, lost+found belongs to the node's root.
@@ -88,3 +80,12 @@ def one_of($names): . as $name | $names | list | holds($name);
 def severity_state: (. // "" | ascii_downcase) as $s
   | if ["critical", "crit", "page", "error", "high", "disaster", "emergency"] | holds($s) then "crit"
     elif ["info", "none", "informational", "debug"] | holds($s) then "ok" else "warn" end;
+
+# ---- what is no longer listed ----
+# Some faults only make a thing drop out of a list. Add `gone` to the facts: what `names` has given for earlier facts,
+# but does not for these. A name is forgotten when it returns, or when its item has a lasting exception.
+def remember_gone(names; $before; $excepted):
+  .gone = (([$before | objects | (names)?, .gone[]?] | unique) - [names] | map(select("missing \(.)" | one_of($excepted) | not))[:50]);
+# The items for `gone`. Use them only if the list could be read.
+def gone_items($state):
+  .gone[] | {name: "missing \(.)", $state, text: "it was there before; if it may be away, add an exception"};
