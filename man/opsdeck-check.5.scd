@@ -498,6 +498,11 @@ together("fine"), worst
 worst_items(50)
 	Shortens a list of items to that length, and keeps the worst.
 
+remember_gone(NAMES; $previous; $params.opsdeck_excepted), gone_items("crit")
+	The first adds "gone" to the facts: the names that the expression NAMES gave for earlier facts,
+	but does not give now. The second makes an item "missing NAME" of each. A name is forgotten when
+	it returns, or when its item has an exception without an end.
+
 named("gitea")
 	An item from a {state, text}; nothing from null.
 
