@@ -203,6 +203,9 @@ show_needs reload|restart UNIT...
 	The same, and the proposal must do this with the first of these units that
 	is in use.
 
+stays_stopped UNIT
+	In *settle*, true if somebody has stopped the unit since the change. Do not start it.
+
 may_obey PATH [as_anybody]
 	True if no ordinary account can change the path; otherwise $distrust says why not. Call
 	it before root runs or obeys a file. In *show*, add as_anybody, which keeps it out of

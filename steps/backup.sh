@@ -1033,7 +1033,11 @@ do_undo() {
 
 # Nothing may start on the wrong data, so this waits for a successful `undo`.
 do_settle() {
+	local tool name
 	if [ -e "$dir/undone" ]; then
-		control start "$dir/ran"
+		while read -r tool name; do
+			[ "$tool" = systemctl ] && stays_stopped "$name" || echo "$tool $name"
+		done <"$dir/ran" >"$dir/wanted"
+		control start "$dir/wanted"
 	fi
 }

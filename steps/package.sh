@@ -18,6 +18,7 @@ with_missing='-o Dpkg::Options::=--force-confmiss'
 daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
 stale_mark=/run/opsdeck-stale-lists # makes the check updates offer a refresh
 archives=/var/cache/apt/archives
+kernel_package='(linux-image|proxmox-kernel|pve-kernel)-(unsigned-)?[0-9]+[.][0-9]+[.][0-9]'
 
 # Run apt, and print the end of its output only if it fails. After a success, apt removes the files that
 # it has downloaded, but not those that need_files has.
@@ -29,7 +30,7 @@ run_apt() {
 		return 0
 	fi
 	echo "apt failed: $(grep -m 1 '^E: ' "$dir/apt")"
-	tail -n 15 "$dir/apt" | sed 's/.*\r\(.\)/\1/'
+	tail -n 15 "$dir/apt" | sed 's/\r*$//; s/.*\r//'
 	return 1
 }
 
@@ -105,11 +106,25 @@ service_sources() {
 		END { for (name in packages) if (name in units) print substr(packages[name], 2), substr(units[name], 2) }' | sort
 }
 
+# Print the packages in apt's simulation on standard input that get a fix for security: a version after the installed one,
+# up to the new one, is from such an archive. The check updates has the same rule.
+security_fixes() {
+	local upgrades name from to version
+	upgrades=$(sed -nE 's/^Inst (\S+) \[(\S+)\] \((\S+) ([^)]*).*/\1 \2 \3 \4/p')
+	echo "$upgrades" | awk '/^[^ ]* [^ ]* [^ ]* .*ecurity/ { print $1 }'
+	{ echo "$upgrades" && echo "$upgrades" | cut -d ' ' -f 1 | xargs -r apt-cache madison; } |
+		awk '$2 != "|" { range[$1] = $2 " " $3; next } $5 $6 ~ /ecurity/ && /Packages$/ && $1 in range { print $1, $3, range[$1] }' |
+		while read -r name version from to; do
+			if dpkg --compare-versions "$version" gt "$from" && dpkg --compare-versions "$version" le "$to"; then
+				echo "$name"
+			fi
+		done
+}
+
 # simulate_security OPTION...: simulate the security updates that remove nothing, with what they need.
-# The check updates knows them by the same word in their origin.
 simulate_security() {
 	local wanted
-	wanted=$(apt --simulate "$@" --with-new-pkgs upgrade | sed -nE 's/^Inst (\S+) \[\S+\] \(\S+ [^)]*ecurity.*/\1/p')
+	wanted=$(apt --simulate "$@" --with-new-pkgs upgrade | security_fixes)
 	# shellcheck disable=SC2086 # a list of words
 	simulate "$@" --no-remove --only-upgrade install $wanted
 }
@@ -301,161 +316,6 @@ conffiles() {
 	fi
 }
 
-# The services that have loaded a file of these packages. An account can name the cgroups below that of
-# its service, so only the first service in a path counts.
-loading_services() {
-	[ $# != 0 ] || return 0
-	# shellcheck disable=SC2062 # the argument is a path
-	dpkg-query -L "$@" 2>/dev/null | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
-		sed 's/maps$/cgroup/' | xargs -r cat 2>/dev/null |
-		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
-}
-
-# The services that these packages contain.
-own_services() {
-	[ $# != 0 ] || return 0
-	dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
-}
-
-# Copy the names of the active units from standard input.
-only_active() {
-	local unit
-	while read -r unit; do
-		if systemctl -q is-active -- "$unit" 2>/dev/null; then
-			echo "$unit"
-		fi
-	done
-}
-
-# The running services that these packages contain, or that have loaded one of their files.
-services() {
-	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
-		return 0
-	fi
-	{
-		own_services "$@"
-		loading_services "$@"
-	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | only_active
-}
-
-# For refuse_barred_unit.
-refuse_barred() {
-	local name
-	for name; do
-		! is_barred "$name" || refuse "the boundary bars $name"
-	done
-}
-
-# has_property UNIT PATTERN
-has_property() {
-	systemctl show -- "$1" | grep -Eq "^($2)"
-}
-
-# is_job UNIT: true if starting it again would repeat a task, such as a backup, or is not allowed.
-# A oneshot unit that remains active sets something up instead, as lxc-net does.
-is_job() {
-	if has_property "$1" Type=oneshot && has_property "$1" RemainAfterExit=no; then
-		return 0
-	fi
-	has_property "$1" 'Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer'
-}
-
-# remedy UNIT: print how an offer gets a service off its old files: by a restart, by a reboot if a restart
-# would end sessions, guests, the network or a vote, or not at all.
-remedy() {
-	local how=restart
-	case $1 in
-	*getty* | ssh*@* | *@*:* | *@[0-9]*-[0-9]* | unattended-upgrades.* | rc-local.*) how=none ;;
-	# With a broken configuration, sshd would not come back.
-	ssh.service) sshd -t >/dev/null 2>&1 || how=none ;;
-	fail2ban.* | crowdsec.*) ;;
-	dbus* | [gx]dm* | sddm.* | lightdm.* | wpa_supplicant* | frr.* | bird* | ovs* | opsdeck* | vault.* | openbao.*) how=reboot ;;
-	docker.* | containerd.* | k3s* | kubelet.* | lx[cd]* | incus* | libvirt* | virtlo* | qemu* | qmeventd.*) how=reboot ;;
-	corosync.* | pacemaker.* | pve-* | *watchdog* | ceph* | gluster* | *iscsi* | nfs-* | multipathd.*) how=reboot ;;
-	*)
-		if names_access "$1"; then
-			how=reboot
-		# A job must not run twice, and a container has files of its own under the same names.
-		elif is_job "$1" || has_property "$1" 'Type=oneshot|Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
-			how=none
-		fi
-		;;
-	esac
-	(refuse_barred_unit "$1") 2>/dev/null || how=none
-	echo $how
-}
-
-# Print "REMEDY UNIT" for each service that an offer leaves with old files.
-remedies() {
-	local unit
-	[ -n "$p_offer" ] || return 0
-	# shellcheck disable=SC2046 # a list of words
-	for unit in $(loading_services $(present)); do
-		echo "$(remedy "$unit") $unit"
-	done
-}
-
-# restart_service UNIT VERB: run systemctl with this verb, and record the unit for a rollback.
-restart_service() {
-	echo "$1" >>"$dir/restarted"
-	if ! timeout 600 systemctl "$2" -- "$1"; then
-		echo "result broken $1"
-		refuse "$1 does not start with the new packages"
-	fi
-}
-
-# Deal with the services that the packages have not restarted themselves.
-restart_services() {
-	local how unit
-	while read -r how unit; do
-		if ! grep -qxF "$unit $(invocation "$unit")" "$dir/units"; then
-			continue
-		elif [ "$how" = restart ]; then
-			restart_service "$unit" try-restart
-			echo "$unit was restarted"
-		elif [ "$how" = reboot ]; then
-			touch /run/reboot-required
-		fi
-	done <"$dir/remedies"
-}
-
-# was_stopped UNIT: true if systemd was last told to stop it, so that it has neither finished nor crashed.
-was_stopped() {
-	[ "$(journalctl -qb -n 1 -o cat --output-fields=JOB_TYPE _PID=1 "UNIT=$1" JOB_TYPE=start JOB_TYPE=stop 2>/dev/null)" = stop ]
-}
-
-# is_replaced UNIT: true if starting it would stop another unit.
-is_replaced() {
-	[ -n "$(systemctl show -p Conflicts -p ConflictedBy --value -- "$1" | tr ' ' '\n' | only_active)" ]
-}
-
-# stopped_services PACKAGE...: print the services of these packages that were stopped during an offer. Some packages,
-# such as radicale, stop their service for any new version, and never start it. One that retires a service disables it.
-# Other proposals have steps of their own to start services.
-stopped_services() {
-	local own unit
-	if [ -z "$p_offer" ] || [ ! -s "$dir/units" ]; then
-		return 0
-	fi
-	own=$(own_services "$@" | tr '\n' ' ')
-	while read -r unit _; do
-		if among "$own" "$unit" && ! systemctl -q is-active -- "$unit" && was_stopped "$unit" &&
-			systemctl -q is-enabled -- "$unit" 2>/dev/null && ! is_replaced "$unit" && ! is_job "$unit" &&
-			(refuse_barred_unit "$unit") 2>/dev/null; then
-			echo "$unit"
-		fi
-	done <"$dir/units"
-}
-
-start_stopped_services() {
-	local unit
-	# shellcheck disable=SC2046 # a list of words
-	for unit in $(stopped_services $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
-		restart_service "$unit" start
-		echo "$unit was stopped by its package, and was started again"
-	done
-}
-
 # list TEXT WORD...: print one line, unless there are no words.
 list() {
 	local text="$1"
@@ -477,6 +337,24 @@ needs_boot() {
 	old simulation | grep -Eo '^((linux-image|proxmox-kernel|pve-kernel)-|\S*-microcode)\S*' || true
 }
 
+# need_boot_room SIMULATION: refuse unless /boot has room for each kernel in it. One needs as much as the largest
+# that is there, and a tenth more. Even a rebuilt kernel is written beside the old one.
+need_boot_room() {
+	local count need free unneeded name
+	count=$(echo "$1" | grep -Ec "^$kernel_package\S* \S+ [^-]") || return 0
+	need=$(find /boot -maxdepth 1 -type f ! -name '*rescue*' ! -name '*.*bak' -printf '%k %f\n' 2>/dev/null | awk -v count="$count" '
+		sub(/^(vmlinu[xz]|initrd[.]img|System[.]map|config)-/, "", $2) && (size[$2] += $1) > most { most = size[$2] }
+		END { print int(count * most * 1.1) }')
+	free=$(df -Pk /boot | awk 'END { print $4 }')
+	[ "$need" -gt "$free" ] || return 0
+	need="/boot has $((free / 1024)) MB free, but the new kernel needs about $((need / 1024 + 1)) MB"
+	unneeded=$(apt --simulate autoremove | awk '$1 == "Remv" { print $2 }' | grep -E "^$kernel_package" | grep -vF "$(uname -r)" | sed 3q | paste -sd ,)
+	[ -n "$unneeded" ] || refuse "$need: remove a kernel that you do not use, or other files there"
+	# shellcheck disable=SC2154 # the runner sets $lib
+	read -r name <"$lib/name"
+	refuse "$need: remove kernels that apt no longer needs, with \`echo '{title: Remove old kernels, reason: /boot is full, runbook: disk, steps: [{package: [$unneeded], do: remove, host: $name}]}' | opsdeck proposal new -\`"
+}
+
 # For a revert, print the files of steps that have now become the configuration of a package: those
 # that were written before, and those in /etc that are still to be written.
 brought() {
@@ -493,10 +371,6 @@ brought() {
 			;;
 		esac
 	done
-}
-
-invocation() {
-	systemctl show --value -p InvocationID -- "$1"
 }
 
 check_words() {
@@ -570,6 +444,8 @@ do_state() {
 		;;
 	esac
 	check_moves "$moves"
+	# An earlier step may make room, so `save` looks again.
+	[ -n "$earlier" ] || need_boot_room "$moves"
 	# Only a job has a directory. A review downloads nothing.
 	if [ -n "$p_offer" ] && [ -n "$moves" ] && [ "$dir" != /nonexistent ]; then
 		need_files "$moves"
@@ -610,18 +486,6 @@ show_revert() {
 	esac
 }
 
-# Print the running services that the scripts of these packages stop or restart. Only the scripts of the
-# installed versions can be read, so this is a forecast.
-scripted_services() {
-	local name running arch
-	arch=$(dpkg --print-architecture)
-	running=$(systemctl list-units --plain --no-legend --type=service --state=active 2>/dev/null | cut -d ' ' -f 1)
-	for name; do
-		printf '/var/lib/dpkg/info/%s\n' "$name.preinst" "$name.postinst" "$name:$arch.postinst"
-	done | xargs -r grep -shE '^[^#]*(systemctl|deb-systemd-invoke|invoke-rc[.]d|service) .*(restart|stop|_dh_action)' |
-		tr -cs 'A-Za-z0-9_.@-' '\n' | sed 's/[.]service$//; s/$/.service/' | grep -xF "$running" | sort -u
-}
-
 # Print the running services from the same sources as the changed packages. They may load a module or run a program of
 # these packages only while a client is connected, as Samba does.
 related_services() {
@@ -636,13 +500,16 @@ show_services() {
 		return
 	fi
 	echo "note the number after offer= only identifies this set of versions"
-	all=$(remedies) scripted=$(scripted_services $(present))
+	all=$(remedies) scripted=$(scripted_services active $(present))
 	list 'note the services that use it are restarted, at present:' \
 		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
+	list 'note these services are reloaded:' $(echo "$all" | sed -n 's/^reload //p' | grep -vxF "$scripted")
 	echo "note the scripts of the new packages may restart other services"
+	list 'note these may be jobs, or are barred, so they keep the old files until you restart them:' \
+		$(echo "$all" | sed -n 's/^none //p' | grep -vxF "$scripted" | grep -v -e @ -e '^run-')
 	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
 	list 'note services from the same source, which may use it too:' \
-		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | sed -nE 's/^(restart|reboot) //p')")
+		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | sed -nE 's/^(restart|reload|reboot) //p')")
 }
 
 show_side_effects() {
@@ -745,6 +612,11 @@ do_show() {
 
 do_save() {
 	local unit
+	need_boot_room "$(old simulation)"
+	# shellcheck disable=SC2046 # a list of words
+	await_jobs $(present)
+	# shellcheck disable=SC2046 # a list of words
+	startable_units $(present) | tee "$dir/startable" | only_stopped >"$dir/stopped"
 	cat /var/lib/apt/extended_states >"$dir/marks" 2>/dev/null || true
 	all_conffiles >"$dir/conffiles"
 	cat /proc/sys/kernel/random/boot_id >"$dir/boot_id"
@@ -778,12 +650,24 @@ protect_migrated_data() {
 	fi
 }
 
+# A source that fails does not keep the lists of the others from being used.
+refresh_lists() {
+	local said failed
+	rm -f $stale_mark
+	said=$(run_apt --error-on=any update) && return
+	failed=$(awk '/^Err:/ { print $2, $3 }' "$dir/apt" | sort -u)
+	if [ -z "$failed" ] || ! awk '/^(Hit|Get):/ { print $2, $3 }' "$dir/apt" | grep -qvxF "$failed"; then
+		echo "$said"
+		return 1
+	fi
+	echo "$failed" | sed 's/.*/NOT REFRESHED: &: repair or remove this source; apt-get update says why/'
+}
+
 # What needs attention is printed first, because long output is cut.
 do_apply() {
 	local unit run line no_remove=''
 	if [ "$verb" = refresh ]; then
-		rm -f $stale_mark
-		run_apt --error-on=any update
+		refresh_lists
 		if [ -n "$p_daily" ]; then
 			echo 'APT::Periodic::Update-Package-Lists "1";' >$daily_file
 			systemctl -q is-active apt-daily.timer || echo "NO DAILY REFRESH until apt-daily.timer is started"
@@ -800,7 +684,7 @@ do_apply() {
 		no_remove=--no-remove
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
-	if ! run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
+	if ! keeping_stopped run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
 		# shellcheck disable=SC2046 # a list of words
 		list 'result broken' $(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | sed -n 's/ half-[a-z]*$//p')
 		differences 3
@@ -820,7 +704,7 @@ do_apply() {
 	while read -r unit run; do
 		if ! systemctl -q is-active -- "$unit"; then
 			echo "$unit IS NO LONGER RUNNING"
-		elif [ "$(invocation "$unit")" = "$run" ]; then
+		elif [ "$(invocation "$unit")" = "$run" ] && ! grep -qsxF "$unit" "$dir/restarted"; then
 			echo "$unit was not restarted by the package"
 		fi
 	done <"$dir/units"
@@ -881,7 +765,7 @@ do_undo() {
 		with_missing=
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
-	run_apt $with_missing --allow-downgrades install $(exact 2)
+	keeping_stopped run_apt $with_missing --allow-downgrades install $(exact 2)
 	apt-mark -f "$dir/marks" showauto | xargs -r apt-mark auto >/dev/null
 	wrong=$(differences 2)
 	if [ -n "$wrong" ]; then
@@ -889,29 +773,6 @@ do_undo() {
 	fi
 	withdraw_reboot
 	echo "the old versions are back"
-}
-
-# is_original FILE: true if dpkg has installed this content under this name, with or without /usr.
-is_original() {
-	local digest
-	[ -f "$1" ] || return 1
-	digest=$(md5sum <"$1")
-	digest=${digest%% *}
-	(set +f && grep -qsxF -e "$digest  ${1#/}" -e "$digest  ${1#/usr/}" -e "$digest  usr$1" /var/lib/dpkg/info/*.md5sums)
-}
-
-# is_packaged UNIT: true if the unit's file and all of its drop-ins are as their packages made them.
-is_packaged() {
-	local file
-	is_original "$(systemctl show -p FragmentPath --value -- "$1")" || return 1
-	for file in $(systemctl show -p DropInPaths --value -- "$1"); do
-		is_original "$file" || return 1
-	done
-}
-
-# may_start_again UNIT: no setting proves that a local unit is not a job, so only those of packages qualify.
-may_start_again() {
-	is_packaged "$1" && ! is_job "$1"
 }
 
 # The services that had to wait for a reboot have got the new files too. Start those that have
@@ -933,15 +794,29 @@ rolled_back() {
 }
 
 do_settle() {
+	local unit how status=0
+	touch "$dir/restarted"
 	if ! booted_since_save; then
 		# shellcheck disable=SC2046 # a list of words
 		stopped_services $(rolled_back) >>"$dir/restarted"
 	elif [ -s "$dir/remedies" ]; then
 		settle_after_boot
 	fi
-	if [ -s "$dir/restarted" ]; then
-		xargs -d '\n' systemctl reset-failed -- <"$dir/restarted" 2>/dev/null || true
-		awk '!seen[$0]++' "$dir/restarted" | xargs -d '\n' timeout 600 systemctl restart --
-		echo "the services were restarted again"
-	fi
+	# shellcheck disable=SC2013 # names of units
+	for unit in $(awk '!seen[$0]++' "$dir/restarted"); do
+		how=restart
+		if stays_stopped "$unit"; then
+			echo "$unit was stopped after the change, and stays stopped"
+			continue
+		elif grep -qxF "reload $unit" "$dir/remedies"; then
+			how=reload-or-restart
+		fi
+		systemctl reset-failed -- "$unit" 2>/dev/null || true
+		if control_alone $how "$unit"; then
+			echo "$unit runs the old version again"
+		else
+			status=1
+		fi
+	done
+	return $status
 }

@@ -25,4 +25,4 @@ params:
   daily: {pattern: 'true', help: 'true, to let apt refresh the lists every day from now on'}
 timeout: 30m
 interruptible: false
-include: node
+include: [node, services]

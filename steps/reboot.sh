@@ -95,6 +95,7 @@ has_lost_vote() {
 find_obstacle() {
 	local task
 	task=$(copying_task "$locking_tasks") obstacle='' guests=''
+	task=${task:-$(backup_server_task)}
 	if [ -n "$task" ]; then
 		obstacle="the task $task is still running on this node: try again when it has ended"
 	elif has_lost_vote; then
@@ -138,6 +139,22 @@ do_state() {
 	device_voters | sed 's/^/voters /'
 }
 
+show_guests() {
+	local which='the guests that run'
+	case $(grep -qs '^[a-z]*:' /etc/pve/ha/resources.cfg && grep -s '^ha:' /etc/pve/datacenter.cfg) in
+	*shutdown_policy=migrate*)
+		echo "warn the guests under high availability MOVE to other nodes first, and back afterwards (shutdown_policy=migrate)"
+		which='the other guests that run'
+		;;
+	*shutdown_policy=failover*)
+		echo "warn the guests under high availability are shut down, and START ON OTHER NODES unless this one is back within about a minute (shutdown_policy=failover)"
+		which='the other guests that run'
+		;;
+	esac
+	echo "note $which are shut down and started again, also those without onboot"
+	echo "note Proxmox also starts the guests with onboot that are stopped now"
+}
+
 do_show() {
 	local why count cluster
 	why=$(reason)
@@ -154,8 +171,10 @@ do_show() {
 		fi
 	done
 	if is_node; then
-		echo "note the guests that run are shut down and started again, also those without onboot"
-		echo "note Proxmox also starts the guests with onboot that are stopped now"
+		show_guests
+	fi
+	if [ -d /var/log/proxmox-backup/tasks ]; then
+		echo "note the reboot waits up to 55 minutes for the tasks of the backup server"
 	fi
 	if systemctl -q is-active opsdeck.service; then
 		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"

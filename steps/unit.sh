@@ -53,14 +53,17 @@ put_tables_back() {
 
 # Make the unit use its restored files. The caller tests the status, so `set -e` is off here.
 run_again() {
-	local back
+	local back other mode=replace
 	if found failed && [ -n "$earlier" ] && among 'restart reload' "$verb" && systemctl -q is-active -- "$object"; then
 		if ! systemctl restart -- "$object" 2>/dev/null; then
 			echo "with its old files, it has failed as before"
 		fi
 	fi
 	found active || return 0
-	if [ "$(property ActiveState)" != active ]; then
+	if stays_stopped "$(property Id)"; then
+		echo "it was stopped after the change, and stays stopped"
+		return
+	elif [ "$(property ActiveState)" != active ]; then
 		back=start
 		systemctl reset-failed -- "$object" 2>/dev/null || true
 	elif [ -n "$earlier" ] && { [ "$verb" = restart ] || [ "$verb" = reload ]; }; then
@@ -68,7 +71,11 @@ run_again() {
 	else
 		return 0
 	fi
-	systemctl "$back" -- "$object" || return
+	# It must not pull in a unit that has been stopped since.
+	for other in $(property Wants,Requires); do
+		! stays_stopped "$other" || mode=ignore-requirements
+	done
+	systemctl --job-mode=$mode "$back" -- "$object" || return
 	echo "$back: done"
 }
 
@@ -119,6 +126,7 @@ start_lost_parts() {
 	local part
 	await_parts
 	for part in $(lost_parts); do
+		! stays_stopped "$part" || continue
 		systemctl reset-failed -- "$part" 2>/dev/null || true
 		systemctl start -- "$part"
 		echo "start $part: done"

@@ -582,6 +582,18 @@ find_risk() {
 	risk=- lockout=-
 }
 
+# was_stopped UNIT: true if systemd was last told to stop it, so that it has neither finished nor crashed.
+# A start that a condition has prevented does not count.
+was_stopped() {
+	journalctl -qrb -n 20 -o json --output-fields=JOB_TYPE,MESSAGE _PID=1 "UNIT=$1" JOB_TYPE=start JOB_TYPE=stop 2>/dev/null |
+		grep -vm 1 ConditionPathExists | grep -q '"JOB_TYPE":"stop"'
+}
+
+# stays_stopped UNIT: true if somebody has stopped it between the job and its rollback, and it is still down.
+stays_stopped() {
+	grep -qsxF -- "$1" "$dir/../stopped" && ! systemctl -q is-active -- "$1"
+}
+
 # names_access NAME: true if a unit, package or program of this name decides who can log in.
 names_access() {
 	find_risk name "$1"
@@ -1616,11 +1628,31 @@ collect_evidence() {
 	done
 }
 
+# Note that the job now waits for a verdict. What is stopped from here on is not its own doing.
+note_pause() {
+	timeout 5 journalctl --sync 2>/dev/null
+	date +%s.%6N >"$job/paused"
+}
+
+# List the units that have been stopped while the job waited. The rollback leaves them stopped, unless
+# it may have to end a lock-out.
+note_stopped_units() {
+	local since unit
+	read -r since 2>/dev/null <"$job/paused" || return 0
+	rm "$job/paused"
+	for unit in $(timeout 5 journalctl -qb --since "@$since" -o cat --output-fields=UNIT _PID=1 JOB_TYPE=stop 2>/dev/null | sort -u); do
+		if was_stopped "$unit" && ! { [ -n "${by_timer-}" ] && names_access "$unit"; }; then
+			echo "$unit"
+		fi
+	done >>"$job/stopped"
+}
+
 # Undo the steps, the last one first. Only then run their `settle` phases, in the written order, so
 # that a service restarts after its files are back.
 backward() {
 	local result=undone begun='' reversed='' step
 	use_reserve
+	note_stopped_units
 	collect_evidence
 	for step in $steps; do
 		if [ -e "$job/$step/begun" ]; then
@@ -1686,6 +1718,7 @@ work() {
 		backward
 	fi
 	sync "$job/log"
+	[ -e "$job/paused" ] || note_pause
 }
 
 # ---- the timer

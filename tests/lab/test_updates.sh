@@ -118,7 +118,7 @@ on web1 sh -ec 'rm -f /etc/apt/sources.list.d/*; echo "deb [trusted=yes] copy:/s
 list_only 1
 on web1 sh -ec 'apt-get -qqy install lab-web lab-held lab-skip lab-late lab-old lab-db postgresql linux-image-lab; apt-mark hold lab-held' >/dev/null </dev/null
 for unit in site barred lxcfs; do
-	on web1 sh -ec "cat >/lib/systemd/system/$unit.service; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
+	on web1 sh -ec "cat >/lib/systemd/system/$unit.service; systemctl -q add-wants multi-user.target $unit; systemctl start $unit" <<<$'[Service]\nType=exec\nExecStart=/usr/sbin/lab-web infinity'
 done
 on web1 systemd-run -q --service-type=exec -u job /usr/sbin/lab-web infinity
 
@@ -258,8 +258,7 @@ same "$(versions lab-db)" 1 "the version"
 
 say "a pending reboot does not keep an update from being rolled back"
 on web1 sh -ec 'rm /etc/crypttab; systemctl stop job
-	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/lib/systemd/system/lxcfs.service
-	systemctl -q add-wants multi-user.target site barred lxcfs'
+	echo "ExecStartPre=test ! -e /usr/lib/lab-broken" >>/lib/systemd/system/lxcfs.service'
 on web1 sh -ec 'cat >/lib/systemd/system/lxc-backup.service; cd /etc/systemd/system
 	printf "[Timer]\nOnActiveSec=0\nAccuracySec=1ms\n" >lxc-backup.timer
 	systemctl -q add-wants timers.target lxc-backup.timer; systemctl start lxc-backup.timer lxc-backup' <<-'END'

@@ -128,6 +128,31 @@ reboot_after()
 	has "$said" "vzdelsnapshot is still running"
 }
 
+@test "a reboot waits for the tasks of a backup server" {
+	sed "s#/var/log/proxmox-backup/tasks#$tmp#" "$src/steps/node.sh" >"$tmp/node.sh"
+	obstacle() { with_step reboot <<<". $tmp/node.sh; identify() { identity=16:32:x; }; has_lost_vote() { false; }; find_obstacle; echo \$obstacle"; }
+	printf 'UPID:pbs:%s:00000020:00000001:6B37C000:%s\n' 00000010 'termproxy::root@pam:' 00000011 'syncjob:died:root@pam:' \
+		00000010 'verify:store:root@pam: 6B37C001 OK' >"$tmp/active"
+	is "$(obstacle)" ""
+	printf '%s\n' 'UPID:pbs:00000010:00000020:00000002:6B37C000:backup:store\x3avm-100:pve@pbs!token:' >>"$tmp/active"
+	has "$(obstacle)" "the task backup is still running"
+}
+
+@test "the daemons of Proxmox that run tasks are reloaded, not restarted" {
+	is "$(with_step services <<<'refuse_barred_unit() { true; }; remedy proxmox-backup.service; remedy proxmox-backup-proxy.service; remedy pvescheduler.service' | xargs)" \
+		'reload reload reload'
+}
+
+@test "the review of a reboot says what high availability does with the guests" {
+	sed "s#/etc/pve/ha#$tmp#; s#/etc/pve#$tmp#" "$src/steps/reboot.sh" >"$tmp/reboot.sh"
+	shown() { echo "ha: shutdown_policy=$1" >"$tmp/datacenter.cfg" && with_step reboot <<<". $tmp/reboot.sh; show_guests"; }
+	lacks "$(shown migrate)" "other nodes"
+	echo 'vm: 100' >"$tmp/resources.cfg"
+	has "$(shown migrate)" "MOVE to other nodes"
+	has "$(shown failover)" "START ON OTHER NODES"
+	has "$(shown conditional)" "the guests that run are shut down and started again"
+}
+
 @test "an upgrade that removes sudo can lock people out" {
 	said=$(
 		with_step package <<-'END'

@@ -1,0 +1,279 @@
+#!/bin/sh
+# What a change of packages does with the host's services: it restarts those that run old files, starts
+# none that the operator has stopped, and repeats no job.
+
+unit_name='[A-Za-z0-9][A-Za-z0-9_.@-]*[A-Za-z0-9][.](service|socket|timer|path)'
+
+# The services that have loaded a file of these packages. An account can name the cgroups below that of
+# its service, so only the first service in a path counts.
+loading_services() {
+	[ $# != 0 ] || return 0
+	# shellcheck disable=SC2062 # the argument is a path
+	dpkg-query -L "$@" 2>/dev/null | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
+		sed 's/maps$/cgroup/' | xargs -r cat 2>/dev/null |
+		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
+}
+
+# The services that these packages contain.
+own_services() {
+	[ $# != 0 ] || return 0
+	dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+}
+
+# Copy the names of the active units from standard input.
+only_active() {
+	local unit
+	while read -r unit; do
+		if systemctl -q is-active -- "$unit" 2>/dev/null; then
+			echo "$unit"
+		fi
+	done
+}
+
+# The running services that these packages contain, or that have loaded one of their files.
+services() {
+	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
+		return 0
+	fi
+	{
+		own_services "$@"
+		loading_services "$@"
+	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | only_active
+}
+
+# For refuse_barred_unit.
+refuse_barred() {
+	local name
+	for name; do
+		! is_barred "$name" || refuse "the boundary bars $name"
+	done
+}
+
+# has_property UNIT PATTERN
+has_property() {
+	systemctl show -- "$1" | grep -Eq "^($2)"
+}
+
+# is_job UNIT: true if starting it again would repeat a task, such as a backup, or is not allowed.
+# A oneshot unit that remains active sets something up instead, as lxc-net does.
+is_job() {
+	if has_property "$1" Type=oneshot && has_property "$1" RemainAfterExit=no; then
+		return 0
+	fi
+	has_property "$1" 'Transient=yes|RefuseManual.*=yes|TriggeredBy=.*[.]timer'
+}
+
+# is_wanted UNIT: true if the host starts it by itself. What was started by hand may be a job, whatever its settings.
+is_wanted() {
+	has_property "$1" 'UnitFileState=enabled|(Wanted|Required|Upheld)By=.|BusName=.|TriggeredBy=.*[.]socket'
+}
+
+# remedy UNIT: print how an offer gets a service off its old files: by a restart, by a reload if that lets its
+# tasks go on, by a reboot if a restart would end sessions, guests, the network or a vote, or not at all.
+remedy() {
+	local how=restart
+	case $1 in
+	*getty* | ssh*@* | *@*:* | *@[0-9]*-[0-9]* | unattended-upgrades.* | rc-local.*) how=none ;;
+	# With a broken configuration, sshd would not come back.
+	ssh.service) sshd -t >/dev/null 2>&1 || how=none ;;
+	fail2ban.* | crowdsec.*) ;;
+	proxmox-backup.* | proxmox-backup-proxy.* | pvescheduler.* | pvedaemon.* | pveproxy.*) how=reload ;;
+	dbus* | [gx]dm* | sddm.* | lightdm.* | wpa_supplicant* | frr.* | bird* | ovs* | opsdeck* | vault.* | openbao.*) how=reboot ;;
+	docker.* | containerd.* | k3s* | kubelet.* | lx[cd]* | incus* | libvirt* | virtlo* | qemu* | qmeventd.*) how=reboot ;;
+	corosync.* | pacemaker.* | pve-* | *watchdog* | ceph* | gluster* | *iscsi* | nfs-* | multipathd.*) how=reboot ;;
+	*)
+		if names_access "$1"; then
+			how=reboot
+		# A job must not run twice, and a container has files of its own under the same names.
+		elif is_job "$1" || ! is_wanted "$1" || has_property "$1" 'Type=oneshot|Exec.*(docker|podman|containerd|nerdctl|crio|nspawn)'; then
+			how=none
+		fi
+		;;
+	esac
+	(refuse_barred_unit "$1") 2>/dev/null || how=none
+	echo $how
+}
+
+# Print "REMEDY UNIT" for each service that an offer leaves with old files.
+remedies() {
+	local unit
+	[ -n "$p_offer" ] || return 0
+	# shellcheck disable=SC2046 # a list of words
+	for unit in $(loading_services $(present)); do
+		echo "$(remedy "$unit") $unit"
+	done
+}
+
+# control_alone VERB UNIT: run systemctl for this unit and the sockets and mounts that it requires. Otherwise systemd would
+# also start all that the unit wants, and restart all that requires it, be that a job, barred, or stopped on purpose.
+control_alone() {
+	systemctl show -p Requires -p BindsTo --value -- "$2" | tr ' ' '\n' | grep -E '^[A-Za-z0-9_.@-]+[.](socket|mount)$' |
+		xargs -r timeout 600 systemctl --job-mode=ignore-requirements start -- || return
+	timeout 600 systemctl --job-mode=ignore-requirements "$1" -- "$2"
+}
+
+# restart_service UNIT VERB: run systemctl with this verb, and record the unit for a rollback.
+restart_service() {
+	echo "$1" >>"$dir/restarted"
+	if ! control_alone "$2" "$1"; then
+		echo "result broken $1"
+		refuse "$1 does not start with the new packages"
+	fi
+}
+
+# Deal with the services that the packages have not restarted themselves.
+restart_services() {
+	local how unit
+	while read -r how unit; do
+		if ! grep -qxF "$unit $(invocation "$unit")" "$dir/units"; then
+			continue
+		elif [ "$how" = restart ]; then
+			restart_service "$unit" try-restart
+			echo "$unit was restarted"
+		elif [ "$how" = reload ]; then
+			restart_service "$unit" try-reload-or-restart
+			echo "$unit was reloaded"
+		elif [ "$how" = reboot ]; then
+			touch /run/reboot-required
+		fi
+	done <"$dir/remedies"
+}
+
+# is_replaced UNIT: true if starting it would stop another unit.
+is_replaced() {
+	[ -n "$(systemctl show -p Conflicts -p ConflictedBy --value -- "$1" | tr ' ' '\n' | only_active)" ]
+}
+
+# stopped_services PACKAGE...: print the services of these packages that were stopped during an offer. Some packages,
+# such as radicale, stop their service for any new version, and never start it. One that retires a service disables it.
+# Other proposals have steps of their own to start services.
+stopped_services() {
+	local own unit
+	if [ -z "$p_offer" ] || [ ! -s "$dir/units" ]; then
+		return 0
+	fi
+	own=$(own_services "$@" | tr '\n' ' ')
+	while read -r unit _; do
+		if among "$own" "$unit" && ! systemctl -q is-active -- "$unit" && was_stopped "$unit" &&
+			systemctl -q is-enabled -- "$unit" 2>/dev/null && ! is_replaced "$unit" && ! is_job "$unit" &&
+			! has_property "$unit" Type=oneshot && (refuse_barred_unit "$unit") 2>/dev/null; then
+			echo "$unit"
+		fi
+	done <"$dir/units"
+}
+
+start_stopped_services() {
+	local unit
+	# shellcheck disable=SC2046 # a list of words
+	for unit in $(stopped_services $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
+		restart_service "$unit" start
+		echo "$unit was stopped by its package, and was started again"
+	done
+}
+
+invocation() {
+	systemctl show --value -p InvocationID -- "$1"
+}
+
+# scripted_words VERBS PACKAGE...: print the words, as names of units, of the lines in which the packages' scripts do that to
+# services. Only the scripts of the installed versions can be read, so this is a forecast.
+scripted_words() {
+	local name arch verbs="$1"
+	arch=$(dpkg --print-architecture)
+	shift
+	for name; do
+		printf '/var/lib/dpkg/info/%s\n' "$name.preinst" "$name.postinst" "$name:$arch.postinst"
+	done | xargs -r grep -shE "^[^#]*(systemctl|deb-systemd-invoke|invoke-rc[.]d|service) .*($verbs|_dh_action)" |
+		tr -cs 'A-Za-z0-9_.@-' '\n' | sed -E '/[.](service|socket|timer|path)$/!s/$/.service/' | grep '^[A-Za-z0-9]' | sort -u
+}
+
+# scripted_services STATE PACKAGE...: print the services in this state that the packages' scripts stop or restart.
+scripted_services() {
+	local units
+	units=$(systemctl list-units --plain --no-legend --type=service --state="$1" 2>/dev/null | cut -d ' ' -f 1)
+	shift
+	scripted_words 'restart|stop' "$@" | grep -xF "$units" || true
+}
+
+# Wait for the jobs that the scripts of these packages would cut short, and begin again.
+await_jobs() {
+	local unit rounds=0
+	for unit in $(scripted_services activating "$@"); do
+		while has_property "$unit" Type=oneshot && has_property "$unit" SubState=start; do
+			rounds=$((rounds + 1))
+			[ $rounds -le 300 ] || refuse "the job $unit is still running: try again when it has ended"
+			sleep 2
+		done
+	done
+}
+
+# Print the units that the scripts of these packages could start: their own, those that they name, and what these pull in.
+startable_units() {
+	local units
+	if [ $# = 0 ] || [ ! -d /run/systemd/system ]; then
+		return 0
+	fi
+	units=$({
+		dpkg-query -L "$@" 2>/dev/null | sed -n -e 's|.*/systemd/system/||p' -e 's|^/etc/init[.]d/\(.*\)|\1.service|p'
+		scripted_words start "$@" | grep -xF "$(systemctl list-unit-files --no-legend | cut -d ' ' -f 1)"
+	} | grep -Ex "$unit_name") || return 0
+	# shellcheck disable=SC2086 # a list of words
+	{ echo "$units" && systemctl show -p Wants -p Requires -p BindsTo --value -- $units; } | tr ' ' '\n' | grep -Ex "$unit_name" | sort -u
+}
+
+# Copy the units from standard input that are down on purpose. One that runs on demand is not, nor is one that has crashed.
+only_stopped() {
+	local unit
+	for unit in $(xargs -r systemctl show -p Id -p ActiveState -p Type -p RemainAfterExit -- |
+		awk -v RS= '/ActiveState=(inactive|failed)/ && !(/Type=oneshot/ && /RemainAfterExit=no/)' | sed -n 's/^Id=//p' | sort -u); do
+		if [ -n "$(systemctl show -p TriggeredBy --value -- "$unit" | tr ' ' '\n' | only_active)" ]; then
+			continue
+		elif was_stopped "$unit" || { has_property "$unit" UnitFileState=enabled && has_property "$unit" ActiveState=inactive &&
+			! has_property "$unit" BusName=.; }; then
+			echo "$unit"
+		fi
+	done
+}
+
+# keeping_stopped COMMAND...: run it while systemd skips each start of a unit that is down on purpose. Unlike a
+# mask, a condition fails no script. It ends with this process, even if that is killed.
+keeping_stopped() {
+	local unit files='' status=0
+	for unit in $(cat "$dir/stopped" && grep -sxFf "$dir/startable" "$dir/../stopped"); do
+		if ! systemctl -q is-active -- "$unit"; then
+			printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ | install -D -m 644 /dev/stdin "/run/systemd/system/$unit.d/opsdeck.conf"
+			files="$files /run/systemd/system/$unit.d/opsdeck.conf"
+		fi
+	done
+	[ -z "$files" ] || systemctl daemon-reload
+	"$@" || status=$?
+	if [ -n "$files" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		rm -f $files
+		systemctl daemon-reload
+	fi
+	return $status
+}
+
+# is_original FILE: true if dpkg has installed this content under this name, with or without /usr.
+is_original() {
+	local digest
+	[ -f "$1" ] || return 1
+	digest=$(md5sum <"$1")
+	digest=${digest%% *}
+	(set +f && grep -qsxF -e "$digest  ${1#/}" -e "$digest  ${1#/usr/}" -e "$digest  usr$1" /var/lib/dpkg/info/*.md5sums)
+}
+
+# is_packaged UNIT: true if the unit's file and all of its drop-ins are as their packages made them.
+is_packaged() {
+	local file
+	is_original "$(systemctl show -p FragmentPath --value -- "$1")" || return 1
+	for file in $(systemctl show -p DropInPaths --value -- "$1"); do
+		is_original "$file" || return 1
+	done
+}
+
+# may_start_again UNIT: no setting proves that a local unit is not a job, so only those of packages qualify.
+may_start_again() {
+	is_packaged "$1" && ! is_job "$1"
+}
