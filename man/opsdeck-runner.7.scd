@@ -256,6 +256,9 @@ firewall, the network or a VPN. Then two more rules apply.
   sudo. If that fails, or if you have closed the client, the change is rolled back. So
   another operator has to approve a change that takes away your access.
 
+Nothing can undo a rollback step. The review names each that concerns these things, and
+after rollback steps the server logs in again. If it cannot, the rollback has failed.
+
 New logins go to the address and port in _fleet.yml_. To move sshd to another port, let
 it listen on both, change _fleet.yml_ and your own ssh_config, run *opsdeck proposal review key:HOST*,
 and then remove the old port. Do the same for a new address. Replace a host key by

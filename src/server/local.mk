@@ -53,6 +53,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/review_summary.c \
 	src/server/change/policy/review_text.c \
 	src/server/change/policy/rights.c \
+	src/server/change/policy/rollback_lockout.c \
 	src/server/change/policy/step.c \
 	src/server/change/propose/adopt_step.c \
 	src/server/change/propose/add_implied_steps.c \

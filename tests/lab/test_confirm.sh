@@ -78,4 +78,9 @@ say "the same, but nobody can log in afterwards"
 start 'web1 as myself' "$(sshd_says 'AllowUsers nobody'), $reload_ssh, $reboot"
 boot web1
 ends rolled-back 'no new login confirmed it in time'
+
+say "a rollback step that locks the server out is no successful rollback"
+start 'web1 as myself' '{command: [/usr/bin/false], host: web1}' 'rollback: [{unit: ssh.service, do: stop, host: web1}]'
+holds "$view" 'NOTHING ROLLS BACK the rollback step ssh.service' "the review"
+ends held 'rollback failed'
 say "confirmations: as they should be"

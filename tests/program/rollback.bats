@@ -231,6 +231,18 @@ setup()
 	has "${view%%Reason*}" "if the change fails: run the script \`$tmp/db restore | cat # quietly (line 2) id\`"
 }
 
+@test "rollback steps are judged for a lock-out" {
+	for undo in 'unit: ssh.service, do: stop' 'command: [/usr/sbin/nft, flush, ruleset]' 'package: [less, sudo], do: remove' \
+		'command: [/usr/bin/systemctl, stop, ssh]' 'user: max, do: lock' 'path: /etc/sudoers.d/max, do: remove'; do
+		step=$undo
+		review "$(propose "{title: t, reason: r, runbook: db, steps: [$migrate], rollback: [{$undo, host: a}]}")"
+		has "${view%%Reason*}" "lock-out on a: NOTHING ROLLS BACK the rollback step"
+	done
+	step="a harmless one"
+	review "$(change "$migrate" "$restore")"
+	lacks "$view" lock-out
+}
+
 @test "the first lines show where a command ends, and the params of a step" {
 	review "$(propose "{title: t, reason: r, runbook: db, steps: [{command: [/bin/echo, 'x\`,', then, y], host: a},
   {file: $tmp/open, content: x, mode: '0666', host: a}]}")"

@@ -54,6 +54,11 @@ void judge_boundary(struct verdict *v, const struct decide_input *in);
 /* Warn of risky lines that a step adds to a boundary. Existing lines are not reported. */
 void warn_of_boundary_lines(struct review *v, const struct decide_review *in, const struct step *s);
 
+/* ---- rollback_lockout.c ---- */
+
+/* Add a risk for each rollback step that concerns logins, the firewall or the network. */
+void add_rollback_lockouts(struct review *v, const struct decide_review *in);
+
 /* ---- review_summary.c ---- */
 
 /* Summarize for the review what the change does and why, the risks, the verification, and what

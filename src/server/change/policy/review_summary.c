@@ -366,12 +366,9 @@ static void add_risks(struct review *v, const struct decide_review *in, const st
 	CLEANUP(review_finish) struct review risks = {0};
 
 	add_lockout(&risks, in);
+	add_rollback_lockouts(&risks, in);
 	add_rights(&risks, in);
 	warn_of_compose_lines(&risks, in);
-	/* Rollback steps cannot be previewed: the state that they act on does not exist yet. */
-	if (in->p->rollback_count)
-		review_add_risk(&risks, FINDING_WARN,
-			"rollback steps are not checked for a lock-out, and are final");
 	for (const struct step *s = in->p->steps; s && s < in->p->steps + in->p->step_count; s++)
 		if (step_is(s, TYPE_REFERENCE) && s->content && str_starts(s->object, BOUNDARY_DIR))
 			warn_of_boundary_lines(&risks, in, s);

@@ -123,7 +123,7 @@ static void on_rollback_verified(void *arg, const char *why, bool has_failed)
 		compare_services(run, regressions_find, on_rollback_compared);
 }
 
-static void start_verify(struct change_run *run);
+static void start_verify(struct change_run *run, bool after_rollback);
 
 static void start_own_login(struct change_run *run, own_login_fn *fn)
 {
@@ -137,15 +137,18 @@ static void start_own_login(struct change_run *run, own_login_fn *fn)
 		.arg = run});
 }
 
-/* After a lock-out, the rollback counts as successful only once a login works again. */
+/* After a lock-out, or rollback steps that may have caused one, the rollback counts as successful
+ * only once a new login works. */
 static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
 
-	if (end == APPLY_DONE && run->lost_login)
-		start_verify(run);
-	else if (end == APPLY_DONE && run->lost_own_login)
+	if (end == APPLY_DONE && run->lost_own_login && !run->lost_login)
 		start_own_login(run, on_rollback_verified);
+	else if (end == APPLY_DONE &&
+		 (run->lost_login ||
+			 (run->c.p.rollback_count && run->rollback_to != PROPOSAL_OUTDATED)))
+		start_verify(run, true);
 	else
 		on_rollback_verified(run, why, end != APPLY_DONE);
 }
@@ -291,17 +294,17 @@ static void on_verified(void *arg, const char *failed, bool lost_login)
 		start_own_login(run, on_own_login);
 }
 
-static void start_verify(struct change_run *run)
+static void start_verify(struct change_run *run, bool after_rollback)
 {
 	verify_start(&(struct verify_spec){.core = run->core,
 		.change = &run->c,
 		.env = wave_env(run),
 		.applied_ms = run->applied_ms,
 		.resumed = run->may_have_verified,
-		.after_rollback = run->lost_login,
+		.after_rollback = after_rollback,
 		.outcome = run->outcome,
 		.on_step = run_on_step,
-		.on_end = run->lost_login ? on_rollback_verified : on_verified,
+		.on_end = after_rollback ? on_rollback_verified : on_verified,
 		.arg = run});
 }
 
@@ -315,7 +318,7 @@ static void on_applied(void *arg, enum apply_end end, const char *why)
 	switch (end) {
 	case APPLY_DONE:
 		if (run_set_state(run, PROPOSAL_APPLIED, NULL))
-			start_verify(run);
+			start_verify(run, false);
 		break;
 	case APPLY_FAILED:
 		reason = run_name_suspects(run, why);
@@ -508,7 +511,7 @@ void change_run_resume(struct server_core *core, struct change *c)
 	if (p->state == PROPOSAL_APPLYING) {
 		apply_run(run->apply, APPLY_START, run->done, on_applied);
 	} else if (p->state == PROPOSAL_APPLIED) {
-		start_verify(run);
+		start_verify(run, false);
 	} else if (p->state == PROPOSAL_FAILED) {
 		run->why = xstrdup(p->note ? p->note : "it failed");
 		run->rollback_to = run->done ? PROPOSAL_PARTIAL : PROPOSAL_ROLLED_BACK;
