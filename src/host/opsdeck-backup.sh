@@ -46,7 +46,12 @@ NR == 1 { is_script = /^#!/ }
 	in_unit = sub(/^Environment=/, "")
 	has_words = sub(/^export[ \t]+/, "") || in_unit || is_script
 
-	# Translate borgmatic configuration keys to borg variables.
+	# Translate borgmatic configuration keys to borg variables. It computes a value with ${NAME}, {credential ...} or
+	# {CONSTANT}, and YAML one with an alias, a tag or further lines.
+	if (/^encryption_pass(phrase|command):/ && (/[$][{]|[{]credential |^[a-z_]*: *[*&!|>{]/ || constants && /[{].*[}]/)) {
+		print "BORG_PASSPHRASE"
+		next
+	}
 	sub(/^encryption_passphrase: */, "BORG_PASSPHRASE=")
 	sub(/^encryption_passcommand: */, "BORG_PASSCOMMAND=")
 	sub(/^ssh_command: */, "BORG_RSH=")
@@ -198,7 +203,7 @@ read_env_file() {
 			;;
 		esac
 	done <<-END
-		$(head -c 262144 "$env_file" | awk "$print_assignments")
+		$(head -c 262144 "$env_file" | awk -v constants="$(grep -c ^constants: "$env_file")" "$print_assignments")
 	END
 }
 

@@ -60,6 +60,17 @@ setup()
 	passes borg 'BORG_PASSCOMMAND=pass show backup/borg' "BORG_PASSCOMMAND='pass show backup/borg'"
 }
 
+@test "a passphrase that borgmatic computes is not taken literally" {
+	for value in '${WORD}' '"a${WORD:-b}"' '"{credential file /srv/word}"' "'{credential systemd word}'" '!include /srv/word' '*word' '>-' \
+		$'"{word}"\nconstants: {word: a}'; do
+		step=$value
+		env_file "encryption_passphrase: $value"
+		refused 125 'computes BORG_PASSPHRASE' open root /srv/repo /srv/env - borg
+	done
+	passes borg 'BORG_PASSPHRASE=a{b}$c!' 'encryption_passphrase: "a{b}$c!"'
+	passes restic 'RESTIC_PASSWORD=FAKE a$b#c' "export RESTIC_PASSWORD='FAKE a\$b#c'"
+}
+
 @test "a script that computes its password is not run" {
 	step='a script that computes its password'
 	env_file '#!/bin/sh' 'touch /srv/ran' '. /srv/more' 'RESTIC_PASSWORD=$(touch /srv/ran)' 'RESTIC_PASSWORD="a`touch /srv/ran`"'
