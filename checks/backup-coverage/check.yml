@@ -68,14 +68,15 @@ facts: |
   # ---- what the host has said ----
 
   def records($type): .value[]? | select(.type == $type)
-    | reduce ("at", "held", "lacking", "piped", "files", "oldest", "zfs", "databases") as $key (.; .[$key] = (.[$key] | num));
+    | reduce ("at", "held", "lacking", "piped", "files", "oldest", "zfs", "databases", "missing", "bytes") as $key (.; .[$key] = (.[$key] | num));
 
   # The repositories or dump directories. `about` is null for one that could not be read.
   def places($command): .[$command].each[]?
     | {name, by: "\($command) \(.name)", about: [records("place")][0], copies: [records("copy")], dumps: [records("dump")]};
 
   [.data | records("host")][0] as $host
-  | [.data | records("job").name] as $jobs
+  | [.data | records("omission")] as $omissions
+  | [(.data | records("job").name), ($omissions[].tool | values)] as $jobs
   | [places("restic"), places("borg")] as $repositories
   | [places("dumps")] as $directories
   | ($previous.data // [] | by_name(.)) as $before
@@ -94,14 +95,19 @@ facts: |
 
   | def is_recent: . != null and $now - . < 35 * 86400;
 
-  # Yield the level of a backup in a repository or directory.
+  # Yield the level of a backup in a repository or directory. Two virtual disks may be files on one real disk.
   def level_at($place): (.disks | list) as $own | ($place.about.disks | list) as $other
     | if ($own + $other | holds("unknown")) and all($own, $other; any(.[]; startswith("server ") | not))
+        or (.virtual and $place.about.virtual and $own - $other == $own)
       then {level: 1, disk_unknown: true}
       else {level: (if $own - $other == $own then 2 else 1 end)} end;
 
   # Excluding a few files is normal. What is neither held nor lacking may have come after the snapshot.
   def is_whole: .held >= 50 and .lacking * 9 <= .held;
+
+  # Say what keeps a copy from being proof of all files, or yield null.
+  def flaw: if .missing then "\(.missing | count_text("file is"; "files are")) missing: \(.examples | list | join(", "))\(if .missing > 3 then ", ..." else "" end)"
+    elif .unfinished then "there are too many files to look them all up" else null end;
 
   # Judge a copy that has some files, but is not whole. Several series may each have a part of the data.
   def part_in($place): .name as $name | "\($place.by) has only about \([.held, 1] | max)% of it" as $text
@@ -117,7 +123,7 @@ facts: |
       elif .about.foreign then {likely: "\(.by) has only backups of other host names, which are not checked"}
       else .copies[] | select(.name == $piece.name)
         | if .at and (.at | is_recent | not) then {note: "the last backup in \($place.by) is over 35 days old"}
-          elif is_whole then ($piece | level_at($place)) + {by: $place.by, last: .at, as_files: true, lacking}
+          elif is_whole then ($piece | level_at($place)) + {by: $place.by, last: .at, as_files: true, lacking, skipped, flaw: flaw}
           elif .unread then {unread: "a snapshot in \($place.by) has not been read"}
           elif .unsure then {unsure: "cannot tell whether \($place.by) holds it", last: .at}
           elif .files > 0 then part_in($place)
@@ -174,6 +180,16 @@ facts: |
   def fits($piece): .database or (.name | telling_words) == []
     or shares_word($piece.words + ($host.names | list | map(split(".")[0]) | join(" ") | telling_words));
 
+  # Say why a dump cannot have all of its database, or of all, or yield null. Indexes and free space make a database larger than
+  # its dump, but not a hundred times.
+  def shortfall($piece; $database): . as $dump
+    | [$piece.tables | list[] | words | select($database == null or .[0] == $database)] as $databases
+    | ([$databases[][1] | num] | add // 0) as $size
+    | [select(.holds) | (.holds | words) as $held | $databases[][2:][] | split("/") | select(. - $held == .)[-1]] as $absent
+    | if .bytes and .bytes * 100 < $size then "\(.file) is far too small for a database of \($size | bytes_text)"
+      elif $absent != [] then "\(.file) has no rows of the \(if $absent[1] then "tables" else "table" end) \($absent[:3] | join(", "))\(if $absent[3] then ", ..." else "" end)"
+      else null end;
+
   # Take a list of dumps for each database. At each level, the server is held as well as its worst database.
   def weakest($piece): map([.[] | evidence_of_dump($piece)])
     | (.[][] | select(.level | not)),
@@ -182,12 +198,15 @@ facts: |
 
   # It takes a dump of the whole server, or one that is named after each of its databases.
   def in_own_dumps: . as $piece | ([.databases, 1] | max) as $needed
-    | [$dumps[] | select(.owners == [$piece.name]) | .database = database_in($piece)] | sort_by(-.at)
-    | (.[] | select(.extent == "all" or $needed == 1)
+    | [$dumps[] | select(.owners == [$piece.name]) | .database = database_in($piece)
+       | .shortfall = if .extent == "all" or $needed == 1 then shortfall($piece; null) elif .database then shortfall($piece; .database) else null end]
+    | sort_by(-.at)
+    | (.[] | select(.shortfall) | {unsure: .shortfall}),
+      (.[] | select(.shortfall == null and (.extent == "all" or $needed == 1))
        | if fits($piece) then evidence_of_dump($piece)
          else {unsure: "\(.file) may be its dump: name that after its database, container or host", last: .at} end),
       (map(select(.extent != "all" and $needed > 1)) | select(. != [])
-       | (map(select(.database)) | group_by(.database)) as $named | (unique_by(.database // .name) | length) as $count
+       | (map(select(.database and .shortfall == null)) | group_by(.database)) as $named | (unique_by(.database // .name) | length) as $count
        | if ($named | length) >= $needed then $named | weakest($piece)
          elif $count >= $needed or any(.[]; .extent == "some") then
            {unsure: "cannot tell whether the dumps in \(.[0].place.name) have all of its \($needed) databases", last: .[-1].at}
@@ -248,20 +267,21 @@ facts: |
   def is_first_look: $previous.data == null or ($previous.never_saw_containers and .containers);
 
   def gap_text($held; $evidence; $old): [$evidence[] | .doubt, .likely | values] as $doubts
-    | if $held then ["its only known backup is on the same disk: \($held.by)"] + $doubts[:1]
+    | if $held then ["its only known backup is on the same disk: \($held.by)", ($held.flaw | values)] + $doubts[:1]
       else ["\(if $old.was_held then "no longer in any" else "in no" end) \(if $doubts != [] or $host.guest then "known " else "" end)backup"]
         + ($doubts + [$evidence[].note | values])[:1] end
     | join("; ");
 
   def held_text($held): "in \($held.by)"
-    + (if $held.lacking > 0 then " (except for about \($held.lacking)%)" else "" end)
+    + (if $held.flaw then ", but \($held.flaw)" elif $held.lacking > 0 then " (except for about \($held.lacking)%)" else "" end)
+    + (if $held.skipped then ", except for logs and caches (\($held.skipped))" else "" end)
     + (if .engine and $held.as_files then " as files, which may be inconsistent if the database was running" else "" end);
 
   # `wanted` is the best level that a piece has had, and at least 1 if it came after the first look. Less than that is a
   # warning. `missed` is when it was first found lacking, so a backup that began earlier has not had its chance.
   def judged: $before[.name] as $old | evidence as $evidence
     | def first_with(f): $evidence | map(select(f))[0];
-    ($evidence | map(select(.level)) | max_by([.level, (.as_files | not), .last])) as $held
+    ($evidence | map(select(.level)) | max_by([.level, (.flaw | not), (.as_files | not), .last])) as $held
     | ($held.level // 0) as $level
     | ([(select(.files > 0) | $level), $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
     | ($old.missed // $now) as $missed
@@ -271,8 +291,10 @@ facts: |
     + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
     + if .files == 0 then
         (if $old.was_held then warn("its files are gone: restore them before their backups are pruned") + {wiped: true, missed: $now}
+         elif .only_logs then ok("not checked: all its files are left out by their names, as logs or caches") + {left_out: true}
          else ok("has no files other than logs and caches") end)
         + {steps: null, paths: null, by: null, last: null, newest: null}
+      elif $level == 2 and .files and $held.flaw then suggestion(held_text($held)) + {backed_up: "partly"}
       elif $level == 2 and .files then ok(held_text($held)) + {backed_up: "yes"}
       elif .files == null or (first_with(.unread) and ($level == 0 or $level < $wanted)) then
         (if .files then first_with(.unread).unread else "its files cannot be listed, or are behind a link that others can change" end) as $why
@@ -297,8 +319,18 @@ facts: |
   def absent: [$before[] | select(.name | IN($pieces[].name) | not) | {name, wanted, was_held, missed, gone: (.gone // $now)}
     | select($now - .gone < 31 * 86400)] | sort_by(-.gone)[:60];
 
+  def omission: .only as $only | {name} + if .why == "name" then "not checked: it is left out by its name, as logs or a cache"
+      | if $only then suggestion("\(.), but \($only) has no other data") else ok(.) end
+    elif .why == "stopped" then ok("not checked: its container has not been seen running")
+    elif .why == "rootless" then suggestion("not checked: the volumes of rootless containers are not examined")
+    else suggestion("makes backups (\(.tool)) that are not checked: if they are of restic or borg, enrol the host to declare the repository") end;
+
   if $host == null then $previous + {unlisted: (.data.status == "ran")}
   else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted,
+    left_out: ([(select($host.blind) | {name: "containers"} + suggestion("not checked: the containers cannot be listed at present")),
+        ($omissions[] | omission)] | sort_by(.state == "ok")
+      | if length > 40 then .[:39] + [{name: "\(length - 39) more"} + ok("not checked, for the same reasons")] else . end),
+    unchecked: ($omissions | map(select(.tool | not)) | length),
     hidden: {macs: ($host.macs | list[:20] | join(" ")), system: ($host.system | if . then tostring[:40] else . end)},
     owners: (if any($directories[]; .about == null or .about.busy) then $previous.owners else {} end
       + ([$dumps[] | select(.owners | length == 1) | {name: .file, owners}][:60] | by_name(.owners[0]))),
@@ -312,13 +344,16 @@ rules:
     say: '"the host has too many volumes and mounts to follow them all: add an exception, or turn this check off"'
 items: |
   [.data[]? | select(.gone | not) | {name, state, text, backed_up, last, by: (.by // "" | ascii_downcase | words[0])}]
+  + (.left_out | list)
 columns:
-  - {name: backed_up, position: 70, help: "whether a backup holds the data: yes, same disk, or no"}
+  - {name: backed_up, position: 70, help: "whether a backup holds the data: yes, partly, same disk, or no"}
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
 ok: >
-  [.data[]? | select(.paths)]
-  | if . == [] then "no database, volume or bind mount has data"
+  (.unchecked + ([.data[]? | select(.left_out)] | length)) as $unchecked
+  | [.data[]? | select(.paths)]
+  | if . == [] then "no \(if $unchecked > 0 then "checked " else "" end)database, volume or bind mount has data"
     else "\(map(select(.backed_up == "yes")) | length) of \(length | count_text("piece"; "pieces")) of data backed up on another disk" end
+  + if $unchecked > 0 then "; \($unchecked) left out" else "" end
 valid_until: '[] | next_time($now; 3600)'
 detect: {paths: [/usr/bin/perl]}

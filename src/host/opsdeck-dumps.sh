@@ -9,7 +9,7 @@
 # begins with is_trusted.sh, backup_cache.sh and dump_names.sh.
 #
 # Each line is "VERDICT MODIFIED BYTES ./PATH", and the last is "end". Nothing of a file's content is
-# printed. The verdicts are:
+# printed, except the names of its tables with --engines. The verdicts are:
 #
 #   complete, empty, cut  the file was read to its end; "cut" includes other damage
 #   incremental           it is a complete archive that leaves out unchanged files
@@ -341,29 +341,48 @@ read_header() {
 		END { print engine ? engine : is_cluster ? "roles" : "other", all ? "all" : some ? "some" : "one" }'
 }
 
-name_engine() {
+# Print the size of the SQL in $file, and the tables that it has the rows of: -,A,B, or ? if not all were seen.
+# Where the size cannot be measured, allow for good compression.
+measure_content() {
+	$unpacker <"$file" 2>/dev/null | head -c 268435456 | tr -d '\000' | awk -v stored="$bytes" '
+		NR == 1 { is_archive = /^(PGDMP|toc[.]dat)/ }
+		{ size += length($0) + 1 }
+		/^-- D/ && sub(/^-- (Data for Name: |Dumping data for table `)/, "") || is_archive && sub(/.*COPY [^ ]*[.]"?/, "") {
+			if (match($0, /^[A-Za-z0-9_]+/) && ++count <= 10000)
+				tables = tables "," substr($0, 1, RLENGTH)
+		}
+		END {
+			is_cut = size > 250000000
+			printf "%.0f %s\n", (is_archive || is_cut) * stored * 20 + size, (count > 10000 || (is_archive ? !count : is_cut)) ? "?" : "-" tables
+		}'
+}
+
+describe_dump() {
 	local header
 	unpacker=$(choose_unpacker)
 	header=$(read_header)
-	if [ "${header% *}" != other ] && is_only_schema; then
-		header='schema one'
+	if [ "${header% *}" = other ]; then
+		echo "$header 0 ?"
+	elif is_only_schema; then
+		echo 'schema one 0 ?'
+	else
+		echo "$header $(measure_content)"
 	fi
-	echo "$header"
 }
 
-# Turn verdicts into "ENGINE one|some|all MODIFIED ./PATH" for each file that may be a good backup.
+# Turn verdicts into "ENGINE one|some|all BYTES TABLES MODIFIED ./PATH" for each file that may be a good backup.
 list_engines() {
-	local verdict key modified file engine
-	while read -r verdict key modified _ file; do
+	local verdict key modified bytes file engine
+	while read -r verdict key modified bytes file; do
 		case $verdict in
 		complete | opaque)
-			if [ ! -s "$cache/$key.engine" ] && is_safe "$directory/$file"; then
-				name_engine >"$cache/$key.engine"
+			if [ ! -s "$cache/$key.content" ] && is_safe "$directory/$file"; then
+				describe_dump >"$cache/$key.content"
 			fi
-			read -r engine <"$cache/$key.engine" || engine='unread one'
+			read -r engine <"$cache/$key.content" || engine='unread one 0 ?'
 			;;
-		writing | waiting) engine='unread one' ;;
-		incremental | denied | unsafe) engine='other one' ;;
+		writing | waiting) engine='unread one 0 ?' ;;
+		incremental | denied | unsafe) engine='other one 0 ?' ;;
 		*) continue ;;
 		esac
 		printf '%s\n' "$engine $modified $file"

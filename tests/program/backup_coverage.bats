@@ -15,11 +15,13 @@ setup()
 	echo web1 >proc/sys/kernel/hostname
 	echo '1 1 8:1 / / rw - ext4 /dev/sda1 rw' >proc/self/mountinfo
 	echo data | tee srv/shop/file srv/wiki/page >run/docker.pid
-	cat "$src"/src/host/coverage/{common,disks,data,snapshots,contents}.pl |
+	cat "$src"/src/host/coverage/{common,disks,data,databases,snapshots,contents}.pl |
 		sed -e "/^my .LIB /s|'.*'|'$root/bin'|" -e "/^my .STATE /s|'.*'|'$root/state'|" -e "/^my .ROOT /s|''|'$root'|" \
 			-e 's/^\tselect \(.readable\).*/select \1, undef, undef, undef;/' >functions
 	cat functions "$src/src/host/coverage/main.pl" >helper
 	printf '%s\n' '#!/bin/sh' 'cat containers' | install /dev/stdin bin/docker
+	printf '%s\n' '#!/bin/sh' 'echo 192.0.2.1 2001:db8::1' | install /dev/stdin bin/hostname
+	printf '%s\n' '#!/bin/sh' 'case $3 in alias) echo 192.0.2.1 STREAM ;; far) echo 192.0.2.2 STREAM ;; esac' | install /dev/stdin bin/getent
 	install /dev/stdin bin/opsdeck-as <<-'END'
 		#!/bin/sh
 		echo "$*" >>calls
@@ -36,7 +38,7 @@ setup()
 helper() { perl helper "$@" 3>&-; }
 binds()
 {
-	printf '{"name":"/app","runs":true,"brief":false,"project":""}' >containers
+	printf '{"name":"/app","runs":%s,"brief":false,"image":"%s","project":""}' "${runs-true}" "${image-app:1}" >containers
 	printf '\t{"Type":"bind","Source":"%s","Destination":"/data","RW":true}' "$@" >>containers
 	helper data >found
 }
@@ -53,13 +55,58 @@ snapshot()
 }
 copies() { helper "${1-restic}" "${2-root}" /repo - -; }
 held() { copies "$@" | awk -v RS= '/held=100/' | sed -n 's,^name=.*/,,p' | sort -u | xargs; }
+# records TYPE KEYS: print these keys of the records of this type on standard input.
+records() { awk -v RS= "/type=$1/" | grep -E "^($2)=" | sed "s,$root,," | paste -sd ' '; }
 shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 
 @test "system mounts and caches are no data, and a name cannot forge a line" {
 	binds / /etc /etc/localtime /var/run/docker.sock /var/log/app /srv/app/cache /lib64 /library /srv/workout-log /etc/pihole '/srv/a\ntype=job'
-	is "$(sed -n 's/^name=//p' found | grep -vF "$root" | xargs)" '/etc/pihole /library /srv/a%0Atype=job /srv/workout-log'
+	is "$(awk -v RS= '/type=data/' found | sed -n 's/^name=//p' | grep -vF "$root" | xargs)" '/etc/pihole /library /srv/a%0Atype=job /srv/workout-log'
 	step="data outlasts its container"
 	has "$(cat found)" "name=$root/srv/shop"
+}
+
+@test "what is left out is reported" {
+	binds /etc/localtime /var/run/docker.sock /srv/irc/logs /var/log/app
+	is "$(records omission 'name|why|only' <found)" 'name=/srv/irc/logs only=app why=name name=/var/log/app only=app why=name'
+	binds /srv/app/cache "$root/srv/shop"
+	is "$(records omission 'name|why|only' <found)" 'name=/srv/app/cache why=name'
+	runs=false binds /srv/old "$root/srv/shop"
+	is "$(records omission 'name|why' <found)" 'name=/srv/old why=stopped'
+	mkdir -p home/eve/.local/share/containers/storage/volumes/db/_data
+	image=127.0.0.1:5000/backrest:1.9.0 binds "$root/srv/shop"
+	is "$(records omission 'name|tool|why' <found)" 'name=container app tool=backrest why=tool name=containers of eve why=rootless'
+	mv srv/wiki/page srv/wiki/channel.log
+	is "$(helper data | records data 'files|only_logs')" 'files=1 files=0 only_logs=1'
+}
+
+@test "each file that a snapshot lacks is counted, however small" {
+	truncate -s 40M srv/shop/file
+	mkdir srv/shop/{many,logs}
+	(cd srv/shop && seq 2000 | sed 's,^,many/,' | xargs truncate -s 50k && touch empty.lock)
+	echo secret | tee srv/shop/{master.key,logs/today} >srv/shop/busy.db
+	snapshot 0 web1 "$root/srv/shop" "$root"/srv/shop/{file,many/{1..2000}}
+	sed -i "s/\"time\":\"[^\"]*/\"time\":\"$(date -d '1 second' -Is)/" snapshots
+	is_later() { [ "$(date +%s)" -gt "$(date -d "$(cut -d '"' -f 4 snapshots)" +%s)" ]; }
+	wait_for is_later
+	echo later | tee srv/shop/new >>srv/shop/busy.db
+	# Not every file system knows when a file was born.
+	[ "$(stat -c %W srv/shop/new)" != 0 ] || skip "it needs the birth times of files"
+	is "$(copies | records copy 'missing|examples|skipped')" 'examples=busy.db examples=master.key missing=2 skipped=logs'
+}
+
+@test "the tables of a database are found, and looked up in its dumps" {
+	mkdir -p srv/shop/{pg_multixact,global,base/16384} srv/wiki/{performance_schema,wiki} dumps
+	touch srv/shop/PG_VERSION srv/wiki/ibdata1
+	perl -e 'print pack "L a64", 16384, "shop"' >srv/shop/global/1262
+	perl -e 'print pack "(L a64 x20 L x20 a4 x20)*", map { ($$_[0], $$_[1], $$_[0], "\0\0p$$_[2]") }
+		[20000, "bills", "r"], [20000, "orders", "r"], [20001, "orders_pkey", "i"], [20002, "empty", "r"], [20003, "dropped", "r"]' >srv/shop/base/16384/1259
+	truncate -s 3M srv/shop/base/16384/2000{0,1} srv/wiki/wiki/pages.ibd
+	touch srv/shop/base/16384/20002
+	truncate -s 64k srv/wiki/wiki/{users.ibd,FTS_01_INDEX_1.ibd}
+	is "$(helper data | records data tables)" 'tables=shop 6291456 bills/orders tables=wiki 3145728 pages users'
+	echo "postgresql one 1700 -,orders,foreign $(date +%s) ./shop.sql" >archive
+	is "$(helper dumps root "$root/dumps" | records dump 'bytes|holds')" 'bytes=1700 holds=- orders'
 }
 
 @test "a directory is a database only if it has little else" {
@@ -138,6 +185,7 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 		'sda,sda sdb,sdb sdc,sdc,server nas,sdc,,'
 	is "$(perl functions /pool/a rest:http://localhost:8000/x s3:127.0.0.1:9000/b sftp:web1:/tank rclone:/tank rest:https://far/x)" \
 		'unknown,unknown,unknown,sdc,sdc,'
+	is "$(perl functions sftp:alias:/tank 'ssh://[2001:db8::1]/tank' sftp:192.0.2.1:/tank)" 'sdc,sdc,sdc'
 }
 
 @test "a sample shows how much is excluded" {
@@ -170,7 +218,7 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 
 @test "a snapshot has a dump only if it has a file of its series" {
 	mkdir dumps
-	printf "postgresql one $(date +%s) ./%s-2026-12-25.sql\n" shop wiki >archive
+	printf "postgresql one 0 ? $(date +%s) ./%s-2026-12-25.sql\n" shop wiki >archive
 	helper dumps root "$root/dumps"
 	snapshot 0 web1 "$root/dumps" "$root"/dumps/{README,shop-2026-12-24.sql}
 	is "$(copies | grep -E '^(series|piped)=')" 'series=1000000000 shop-*.sql'

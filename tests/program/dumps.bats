@@ -141,6 +141,16 @@ postgresql() { printf '%s\n' -- '-- PostgreSQL database dump' 'CREATE TABLE t ()
 	printf '%s\n' '-- MariaDB dump 10.19' '-- Host: localhost    Database: ' '-- Dump completed' >d.sql
 	age
 	wait_for all_are_read
-	is "$(TMPDIR=$tmp/var sh "$tmp/helper" "$PWD" --engines 3>&- | cut -d ' ' -f 1,2,4 | sort | xargs)" \
+	is "$(TMPDIR=$tmp/var sh "$tmp/helper" "$PWD" --engines 3>&- | cut -d ' ' -f 1,2,6 | sort | xargs)" \
 		'mysql all ./d.sql postgresql one ./a.sql.gz roles one ./c.sql schema one ./e.sql'
+}
+
+@test "a dump is measured unpacked, and names the tables whose rows it has" {
+	postgresql | sed -e '3a -- Data for Name: users; Type: TABLE DATA; Schema: public' -e '3a COPY public.users FROM stdin;' >../sql
+	gzip <../sql >a.sql.gz
+	printf '%s\n' '-- MariaDB dump 10.19' '-- Table structure for table `orders`' '-- Dumping data for table `users`' '-- Dump completed' >b.sql
+	age
+	wait_for all_are_read
+	is "$(TMPDIR=$tmp/var sh "$tmp/helper" "$PWD" --engines 3>&- | cut -d ' ' -f 1,3,4 | sort | xargs)" \
+		"mysql $(wc -c <b.sql) -,users postgresql $(wc -c <../sql) -,users"
 }

@@ -17,6 +17,7 @@
 /* What the backup checks of a host say. The times are epoch seconds, or NAN if there is none. */
 struct protection {
 	int missing, same_disk; /* pieces of data in no backup, and only in one on their own disk */
+	int partial;		/* pieces of data whose backup lacks some files */
 	double last;		/* the newest backup of the series that has waited longest */
 	double tested;		/* the test that is longest ago */
 	bool has_untested;
@@ -40,6 +41,7 @@ static void count_item(struct protection *p, const struct finding_item *item)
 		return;
 	p->missing += has_text(item, "backed_up", "no");
 	p->same_disk += has_text(item, "backed_up", "same disk");
+	p->partial += has_text(item, "backed_up", "partly");
 	p->has_untested |= has_text(item, "tested", "never");
 	p->has_verified |= has_text(item, "verified", "yes");
 	if (values_get(item->values, "tested", &v))
@@ -81,6 +83,8 @@ static char *describe(const struct protection *p, int64_t now_ms)
 
 	if (p->missing)
 		strs_addf(&parts, "%d in no backup", p->missing);
+	if (p->partial)
+		strs_addf(&parts, "%d incomplete", p->partial);
 	if (p->same_disk)
 		strs_addf(&parts, "%d on the same disk", p->same_disk);
 	if (!isnan(p->last))
@@ -97,7 +101,7 @@ static char *describe(const struct protection *p, int64_t now_ms)
 
 static void add_host(struct list *l, const char *host, const struct protection *p, int64_t now_ms)
 {
-	bool has_gaps = p->missing || p->same_disk;
+	bool has_gaps = p->missing || p->partial || p->same_disk;
 	struct row *r = list_add(l, host);
 
 	r->state = has_gaps ? FINDING_SUGGESTION : FINDING_OK;
@@ -139,8 +143,9 @@ static void backup_rows(
 
 		struct protection p = protection_of(in->snap, &in->snap->hosts[i]);
 
-		unprotected += p.missing + p.same_disk;
-		summarized[i] = p.missing || p.same_disk || !isnan(p.last) || !isnan(p.tested);
+		unprotected += p.missing + p.partial + p.same_disk;
+		summarized[i] =
+			p.missing || p.partial || p.same_disk || !isnan(p.last) || !isnan(p.tested);
 		if (summarized[i] && !l->wide)
 			add_host(l, in->snap->hosts[i].name, &p, in->now_ms);
 	}

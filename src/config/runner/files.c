@@ -97,6 +97,7 @@ static const char opsdeck_coverage[] =
 #include "host/coverage/common.pl.inc"
 #include "host/coverage/disks.pl.inc"
 #include "host/coverage/data.pl.inc"
+#include "host/coverage/databases.pl.inc"
 #include "host/coverage/snapshots.pl.inc"
 #include "host/coverage/contents.pl.inc"
 #include "host/coverage/main.pl.inc"

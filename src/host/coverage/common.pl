@@ -3,13 +3,14 @@
 # installed program consists of the files in this directory, and ends with main.pl. It needs only
 # Debian's perl-base.
 #
-# It runs as root, but looks only at the names, sizes and times of data files, and prints none of
-# those names. The exception is the list of a server's databases.
+# It runs as root, but looks only at the names, sizes and times of data files, and at a server's list
+# of databases and tables. It prints the names of only a few files that a backup lacks.
 # Backups are listed by their declared accounts, whose output is not trusted.
 use strict;
 use warnings;
 use Cwd qw(realpath);
 use Fcntl qw(LOCK_EX LOCK_NB O_NOFOLLOW S_ISLNK);
+use Hash::Util qw(hash_value);
 use List::Util qw(any first max min sum0 uniq);
 use POSIX ();
 
@@ -94,7 +95,7 @@ sub json_strings {
 sub json_string { return (json_strings(@_))[0] // '' }
 
 # The output and the saved state are blocks of KEY=VALUE lines. A list repeats its key.
-my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects mounts macs names series);
+my %IS_LIST = map { $_ => 1 } qw(paths disks containers projects mounts macs names series examples tables);
 
 sub format_records {
 	my $text = '';

@@ -1,5 +1,6 @@
 
-# What a snapshot has of each piece of data. A sample of the live files is looked up by name.
+# What a snapshot has of each piece of data. A sample of the live files finds its place there, and
+# then each live file is looked up by name.
 #
 # A job may have named the data through a link or by a relative path, so there are several places
 # in a snapshot where it can be. A search is {piece, places, expected}. A place is {path, is_exact},
@@ -90,10 +91,19 @@ sub note_dump {
 	$_ = max($_ // 0, int $modified) for $place->{dumps}{ series_of_dump($name) };
 }
 
+# The paths of the files in the snapshot that is being searched, as a Bloom filter of 16 MB. With a
+# million of them, it mistakes one in a million others for one of these.
+my $listed;
+
+sub bits_of { return map { hash_value("$_$_[0]") % 2**27 } 1 .. 4 }
+
+sub is_listed { return !any { !vec $listed, $_, 1 } bits_of($_[0]) }
+
 # Note an entry of the snapshot at each place above it. For a plain file, $details is a function that
 # returns its size, ctime and mtime.
 sub count_entry {
 	my ($index, $path, $details) = @_;
+	my $is_noted;
 	for (my $end = length $path; $end >= 0; $end = $end ? rindex $path, '/', $end - 1 : -1) {
 		my $above = substr($path, 0, $end) || '/';
 		for my $search (@{ $index->{$above} // next }) {
@@ -101,6 +111,7 @@ sub count_entry {
 			$place->{exists} = 1;
 			next unless $details;
 			$place->{files}++;
+			vec($listed, $_, 1) = 1 for $is_noted++ ? () : bits_of($path);
 			my $name = substr($path, $end) =~ s{^/}{}r;
 			note_dump($place, $name, $details->()) if $search->{piece}{type} eq 'dumps' && $name =~ tr{/}{} < 4;
 			my $live = $search->{piece}{sample}{$name} or next;
@@ -173,10 +184,44 @@ sub share_of {
 	return int 0.5 + 100 * sum0(map { $_->{weight} } grep { $selects->() } @files) / sum0(map { $_->{weight} } @files);
 }
 
+# Tell whether a file had its present name at some time. One that was written since may be older, unless
+# it was renamed last, or is a log segment that PostgreSQL has reused.
+sub existed_at {
+	my ($piece, $file, $time, $questions) = @_;
+	return 1 if ($piece->{sample}{ $file->{name} } // {})->{since} && $piece->{sample}{ $file->{name} }{since} < $time;
+	return 1 if $file->{changed} < $time;
+	return 0 if $file->{changed} != $file->{modified} || $file->{name} =~ m{pg_wal/} || $$questions-- <= 0;
+	my ($handle) = open_path("$piece->{paths}[0]/$file->{name}", 0) or return 0;
+	my ($born) = lines_of(qw(stat -Lc %.6W), path_of_handle($handle));
+	return $born && $born > 0 && $born < $time;
+}
+
+# Look up each live file that has content in the place. restic cannot print a name that is not UTF-8.
+sub compare_files {
+	my ($piece, $place, $time) = @_;
+	my ($missing, $questions, @examples, %skipped) = (0, 500);
+	my $status = walk($piece->{paths}[0], 1200, sub {
+		my ($file) = @_;
+		my $name = $file->{name};
+		return 1 if !$file->{size} || is_listed("$place->{path}/$name" =~ s{^/(?=/)|/\z}{}gr) || !utf8::decode(my $text = $name);
+		if (my $part = disposable_part($name)) {
+			$skipped{ base_name($part) } = 1 if $file->{changed} < $time && keys %skipped < 3;
+		} elsif (existed_at($piece, $file, $time, \$questions) && ++$missing <= 3) {
+			push @examples, $name =~ s/^.{10,}(.{60})\z/...$1/sr =~ s/^\.{3}\K[\x80-\xbf]+//r;
+		}
+		return 1;
+	});
+	# find ends with 1 if a file has vanished.
+	return (missing => $missing || undef, examples => [ sort @examples ], skipped => join(', ', sort keys %skipped),
+		unfinished => $status < 0 || $status > 1);
+}
+
 # Return the result of a search, with these keys:
 #   held      the percentage of the piece that the snapshot has
 #   lacking   the percentage that it lacks, not counting files that may have come later
 #   files     how many files it has there
+#   missing   how many files it lacks, with a few `examples`; `unfinished` if not all were looked up
+#   skipped   the names of a few logs and caches that it lacks
 #   series    "MODIFIED NAME" for each series of dumps that it has there
 #   exists    it has at least the directory
 #   expected  the piece lies beneath a path of the job
@@ -190,6 +235,7 @@ sub result_of {
 	my ($best) = sort { $b->{held} <=> $a->{held} || $b->{files} <=> $a->{files} } grep { $_->{is_exact} } @places;
 	return (expected => $search->{expected}, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
 	return (%$best{qw(held files exists)}, expected => $search->{expected},
+		$piece->{type} eq 'data' && $best->{held} >= 50 ? compare_files($piece, $best, $snapshot->{at}) : (),
 		lacking => share_of($piece, sub { !$best->{found}{ $_->{name} } && $_->{since} < $snapshot->{at} }),
 		series  => [ map {"$best->{dumps}{$_} $_"} sort keys %{ $best->{dumps} } ]);
 }
@@ -203,6 +249,7 @@ sub new_answer {
 sub search_snapshot {
 	my ($repository, $snapshot, @pieces) = @_;
 	my @searches = map { { piece => $_, places => {} } } @pieces;
+	$listed = '';
 	my $status = ($repository->{program} eq 'restic' ? \&search_restic : \&search_borg)->($repository, $snapshot, \@searches);
 	my $is_too_long = $status == 124 || $status == 137;
 	return if $status != 0 && !$is_too_long;
@@ -210,8 +257,10 @@ sub search_snapshot {
 }
 
 sub is_this_host {
-	my $server = lc shift;
-	return $server =~ /^(?:localhost|127\.[\d.]+|\[::1\]|)\z/ || any { index("$server.", "$_.") == 0 || index("$_.", "$server.") == 0 } host_names();
+	my $server = lc shift =~ tr/[]//dr;
+	return 1 if $server eq '' || any { index("$server.", "$_.") == 0 || index("$_.", "$server.") == 0 } 'localhost', host_names();
+	my %is_own = map { $_ => 1 } '::1', map {split} lines_of(qw(hostname -I));
+	return any { /^127\.[\d.]+\z/ || $is_own{$_} } $server, map {/^(\S+)/} lines_of(qw(getent ahosts --), $server);
 }
 
 # Return nothing for a repository on another machine.
@@ -232,20 +281,21 @@ sub update_answers {
 	my ($repository, $file, @pieces) = @_;
 	my $all = list_snapshots($repository) or return;
 	my @own = own_snapshots(@$all);
-	my %saved = map { key_of_answer($_) => $_ } load_records("$file+found");
+	my %saved = map { key_of_answer($_) => $_ } load_records("$file+searched");
 	my (@answers, $has_failed);
 	for my $snapshot (current_snapshots(@own)) {
 		if (my @new = grep { !$saved{ key_of_answer(new_answer($snapshot, $_)) } && take_sample($_) } @pieces) {
 			my @found = search_snapshot($repository, $snapshot, @new) or $has_failed = 1;
 			$saved{ key_of_answer($_) } = $_ for @found;
-			save_records("$file+found", values %saved);
+			save_records("$file+searched", values %saved);
 		}
 		push @answers, map { $saved{ key_of_answer($_) } // $_ } map { new_answer($snapshot, $_, unread => 1) } @pieces;
 	}
-	save_records("$file+found", grep { $saved{ key_of_answer($_) } } @answers);
+	save_records("$file+searched", grep { $saved{ key_of_answer($_) } } @answers);
 	unlink grep { -M $_ > 60 } glob "$STATE/sample-*";
 	return if $has_failed && -e $file && -M _ < 1;
-	save_records($file, @answers, { type => 'place', disks => [ disks_of_repository($repository->{location}) ],
+	my @disks = disks_of_repository($repository->{location});
+	save_records($file, @answers, { type => 'place', disks => \@disks, virtual => are_virtual(@disks),
 		foreign => @$all > 0 && !@own, piped => max(map { $_->{at} } grep { $_->{piped} } @answers) });
 }
 

@@ -6,60 +6,35 @@ my $PIECES_MAX = 120;
 my @DISPOSABLE = qw(cache caches .cache tmp temp log logs transcode transcodes thumbnails node_modules);
 my $DISPOSABLE = join '|', map {quotemeta} @DISPOSABLE;
 my $SYSTEM_PATH = qr{
-	^/(?:proc|sys|dev|run(?!/media)|tmp|boot|s?bin|lib(?:32|64|x32)?|usr(?!/local|/share)|var/(?:run|lock|log|tmp|cache))(?:/|\z)
-	| ^/(?:etc|var|var/lib|var/lib/(?:docker(?:/volumes|/containers)?|containers|kubelet|dbus))?\z
+	^/(?:proc|sys|dev|run(?!/media)|boot|s?bin|lib(?:32|64|x32)?|usr(?!/local|/share|/src)|var/(?:run|lock))(?:/|\z)
+	| ^/(?:etc|tmp|tmp/\.X11-unix|var|var/log|var/lib|var/lib/(?:docker(?:/volumes|/containers)?|containers|kubelet|dbus))?\z
 	| ^/etc/(?:localtime|timezone|hosts|hostname|resolv\.conf|machine-id|passwd|group|os-release|ssl/certs)\z
 }x;
 
-# Call a function with {name, size, changed, inode} for the files beneath a real path, until it
-# returns false or the time is up. Return false if they cannot be listed. No link is followed.
+# Call a function with {name, size, changed, modified, inode} for the files beneath a real path, until
+# it returns false or the time is up. Return the exit status of find, or -1. No link is followed.
+sub walk {
+	my ($path, $seconds, $function, @conditions) = @_;
+	my ($handle) = open_path($path, 0) or return -1;
+	return each_part("\0", sub {
+		$_[0] =~ /^(\d+) (\d+) (\d+\.\d{6})\d* (-?\d+\.\d{6})\d* (.*)/s or return 1;
+		return $function->({ inode => $1, size => $2, changed => $3, modified => $4, name => $5 });
+	}, qw(timeout -k 1), $seconds, qw(find -H), path_of_handle($handle), '-xdev', @conditions, qw(-type f -printf), '%i %s %C@ %T@ %P\0');
+}
+
+# Like walk, but without logs and caches. Return false if the files cannot be listed.
 sub each_file {
 	my ($path, $seconds, $function) = @_;
-	my ($handle) = open_path($path, 0) or return;
-	my $start = path_of_handle($handle);
 	# Kafka and LevelDB keep data in files such as 000003.log.
 	my @pruned = (qw(-name *.log ! -name 00*), map { ('-o', '-iname', $_) } @DISPOSABLE);
 	my $count;
-	my $status = each_part("\0", sub {
-		$_[0] =~ /^(\d+) (\d+) (\d+\.\d{6})\d* (.*)/s or return 1;
-		$count++;
-		return $function->({ inode => $1, size => $2, changed => $3, name => $4 });
-	}, qw(timeout -k 1), $seconds, qw(find -H), $start, '-xdev', '(', @pruned, ')',
-		qw(-prune -o -type f -printf), '%i %s %C@ %P\0');
+	my $status = walk($path, $seconds, sub { $count++; $function->(@_) }, '(', @pruned, qw{) -prune -o});
 	return $count || $status == 0;
 }
 
-# Return the names of PostgreSQL's databases with the given numbers. Since version 12, a row of
-# pg_database begins with the number and a name of 64 bytes. The file is read with its owner's rights.
-sub postgresql_names {
-	my ($directory, @numbers) = @_;
-	my ($handle) = open_path("$directory/global/1262", 0) or return;
-	return unless -f $handle;
-	local $) = '65534 65534';
-	local $> = (stat _)[4];
-	open my $file, '<', path_of_handle($handle) or return;
-	read $file, my $rows, 1e6 or return;
-	return map {
-		my $number = pack 'L', $_;
-		(map {/^([\w.-]+)\0+\z/a} $rows =~ /\Q$number\E(?=(.{64}))/gs)[0] // ();
-	} @numbers;
-}
-
-# Return the engine whose files are in a directory, and the number and names of its users' databases.
-# Return nothing if the directory has much else, since a dump would not hold that.
-sub database_in {
-	my ($path, @files) = @_;
-	my ($handle) = open_path($path, 0) or return;
-	my (undef, @directories)
-		= parts_of("\0", qw(timeout -k 1 5 find -H), path_of_handle($handle), qw(-xdev -maxdepth 4 -type d -printf), '%P\0');
-	my ($top, $mark) = map {m{^(.*/|)(pg_multixact|performance_schema)\z}s} @directories or return;
-	return if 1e6 < sum0 map { index($_->{name}, $top) == 0 ? 0 : $_->{size} } @files;
-	my $is_mysql = $mark eq 'performance_schema';
-	my @all = $is_mysql
-		? map {m{^\Q$top\E(?!(?:mysql|sys|test|performance_schema|lost\+found)\z)(\w[^/]*)\z}} @directories
-		: grep { $_ >= 16384 } map {m{^\Q$top\Ebase/(\d+)\z}} @directories;
-	my @names = @all > 60 ? () : $is_mysql ? map {s/\@002d/-/gr} @all : postgresql_names("$path/$top", @all);
-	return (engine => $is_mysql ? 'mysql' : 'postgresql', databases => scalar @all, names => \@names);
+# Return the part of a file's name by which each_file leaves it out, or nothing.
+sub disposable_part {
+	return $_[0] =~ m{^((?:.*?/)??(?:$DISPOSABLE))(?:/|\z)}si ? $1 : $_[0] =~ m{(?:^|/)(?!00)[^/]*\.log(?:/|\z)} ? '*.log' : ();
 }
 
 # Return what the first files beneath a path tell about it.
@@ -67,8 +42,11 @@ sub glance_at {
 	my ($path) = @_;
 	my @files;
 	each_file($path, 5, sub { push(@files, @_) < 2000 }) or return is_present($path) ? {} : { files => 0 };
+	my $has_others;
+	walk($path, 5, sub { $has_others = 1; 0 }) unless @files;
 	my $is_database = any { $_->{name} =~ /(?:PG_VERSION|_fsm|ibdata1|\.ibd|\.frm)\z/ } @files;
-	return { files => scalar @files, oldest => min(map { int $_->{changed} } @files), $is_database ? database_in($path, @files) : () };
+	return { files => scalar @files, only_logs => $has_others, oldest => min(map { int $_->{changed} } @files),
+		$is_database ? database_in($path, @files) : () };
 }
 
 # Return a piece of data with what its files and its mount tell about it.
@@ -78,7 +56,7 @@ sub measured {
 	my @disks = disks_of($path);
 	return { %$piece, %{ unless_stuck(sub { glance_at($path) }) }, disks => \@disks, zfs => last_zfs_snapshot($path),
 		mounts  => [ uniq map { $_->{point} } grep {$_} map { mount_of($_) } $path, mounted_paths($path) ],
-		virtual => @disks && !grep({ !is_virtual_disk($_) } @disks) ? 1 : undef };
+		virtual => are_virtual(@disks) };
 }
 
 my %is_stuck;
@@ -134,21 +112,61 @@ sub host_databases {
 
 # Only these fields are asked for, since command lines, variables and other labels can hold secrets.
 my $CONTAINER_FORMAT = '{"name":{{json .Name}},"runs":{{.State.Running}},"brief":{{.HostConfig.AutoRemove}},'
-	. '"project":{{json (index .Config.Labels "com.docker.compose.project.working_dir")}}}'
+	. '"image":{{json .Config.Image}},"project":{{json (index .Config.Labels "com.docker.compose.project.working_dir")}}}'
 	. '{{range .Mounts}}{{"\t"}}{{json .}}{{end}}';
 
-# Return the name and path of a container's mount, or nothing if it has no lasting data.
+# Return the name and path of a container's mount, and whether its name suggests logs or a cache.
+# Return nothing if it has no lasting data.
 sub data_of_mount {
 	my ($mount, $container, $is_brief) = @_;
 	my ($type, $volume, $source, $target) = map { json_string($mount, $_) } qw(Type Name Source Destination);
-	return if $mount !~ /,"RW":true/ || $source !~ m{^/} || $target =~ m{^/(?:var/)?(?:run|log|cache)(?:/|\z)};
+	return if $mount !~ /,"RW":true/ || $source !~ m{^/} || $target =~ m{^/(?:var/)?run(?:/|\z)|\.sock\z} || $source =~ /\.sock\z/;
 	# A name such as workout-log is more likely that of an application.
-	return if any {m{(?:^|[_/]|-(?!log\z))(?:$DISPOSABLE)\z|\.sock\z|^buildx_buildkit_}i} $volume, $source, $target;
-	return $source =~ s/^\Q$ROOT\E//r =~ $SYSTEM_PATH ? () : ($source, $source) if $type eq 'bind';
+	my $is_disposable = $target =~ m{^/(?:var/)?(?:log|cache)(?:/|\z)}
+		|| any {m{(?:^|[_/]|-(?!log\z))(?:$DISPOSABLE)\z|^buildx_buildkit_}i} $volume, $source, $target;
+	if ($type eq 'bind') {
+		my $path = $source =~ s/^\Q$ROOT\E//r;
+		return $path =~ $SYSTEM_PATH ? () : ($source, $source, $is_disposable || scalar $path =~ m{^/(?:tmp|var/(?:log|tmp|cache))(?:/|\z)});
+	}
 	return if $type ne 'volume';
 	# An anonymous volume may get another name when its container is replaced.
-	return ("volume $volume", $source) if $volume !~ /^[0-9a-f]{64}\z/;
-	return $is_brief ? () : ("volume $target of $container", $source);
+	return ("volume $volume", $source, $is_disposable) if $volume !~ /^[0-9a-f]{64}\z/;
+	return $is_brief ? () : ("volume $target of $container", $source, $is_disposable);
+}
+
+# What is not examined, by its name. The values are records of the type "omission".
+my %omissions;
+
+sub note_omission {
+	my ($name, $why, %more) = @_;
+	$omissions{$name} //= { type => 'omission', name => $name, why => $why, %more };
+	return;
+}
+
+# Return the program with which the container of an image makes backups, or nothing.
+sub backup_tool_of {
+	my $name = base_name($_[0] =~ s/@.*//sr) =~ s/:.*//sr;
+	return $name =~ /^([\w.-]{0,40}(?:restic|rustic|backrest|borg|kopia|duplic(?:ati|acy|ity)|zerobyte|rsnapshot|backup)[\w.-]{0,40})\z/a;
+}
+
+# Return the paths of a container's data by their names, and note what is left out.
+sub data_of_container {
+	my ($container, $about, @mounted) = @_;
+	my (%path_of, @disposable);
+	for (@mounted) {
+		my ($name, $path, $is_disposable) = data_of_mount($_, $container, scalar $about =~ /,"brief":true/) or next;
+		$is_disposable ? push @disposable, $name : ($path_of{$name} = $path);
+	}
+	note_omission($_, 'name', only => %path_of ? undef : $container) for @disposable;
+	note_omission("container $container", 'tool', tool => $_) for backup_tool_of(json_string($about, 'image'));
+	return %path_of, map { inner_mounts($_) } values %path_of;
+}
+
+# Accounts keep the volumes of their own containers in their homes, where root does not look.
+sub note_rootless_containers {
+	my $found = unless_stuck(sub { +{ names => [ map {m{/home/([^/]+)/}} glob "$ROOT/home/*/.local/share/{docker,containers/storage}/volumes/*/_data" ] } });
+	note_omission("containers of $_", 'rootless') for @{ $found->{names} // [] };
+	return;
 }
 
 # Backups often stop at a mount point, so a file system within a mount is a piece by itself.
@@ -174,9 +192,12 @@ sub add_container_data {
 	for (sort @lines) {
 		my ($about, @mounted) = split /\t/ or next;
 		my $container = json_string($about, 'name') =~ s{^/|\.[a-z0-9]{25}\z}{}gr;
-		my %path_of = map { data_of_mount($_, $container, scalar $about =~ /,"brief":true/) } @mounted;
-		%path_of = (%path_of, map { inner_mounts($_) } values %path_of);
-		for my $name (grep { $about =~ /,"runs":true/ || $known->{$_} } keys %path_of) {
+		my %path_of = data_of_container($container, $about, @mounted);
+		for my $name (keys %path_of) {
+			if ($about !~ /,"runs":true/ && !$known->{$name}) {
+				note_omission($name, 'stopped');
+				next;
+			}
 			my $piece = $pieces->{$name} //= new_piece($name, $path_of{$name}, containers => [], projects => []);
 			push @{ $piece->{containers} }, $container;
 			$piece->{projects} = [ uniq @{ $piece->{projects} }, json_string($about, 'project') ];
@@ -221,29 +242,34 @@ sub report_data {
 	save_records("$STATE/data", @pieces) if @pieces || %known;
 
 	my ($guest) = @pieces ? grep { $_ ne 'none' } lines_of('systemd-detect-virt') : ();
-	print format_records((map { +{ %{ measured($_) }, used => undef } } @pieces), @pieces ? backup_jobs() : (),
+	my @measured = map { +{ %{ measured($_) }, used => undef } } @pieces;
+	save_records("$STATE/tables", { tables => [ map { @{ $_->{tables} // [] } } @measured ] }) if @pieces;
+	note_rootless_containers();
+	print format_records(@measured, @omissions{ grep { !$pieces{$_} } sort keys %omissions }, @pieces ? backup_jobs() : (),
 		{ type => 'host', names => [ host_names() ], guest => $guest, macs => [ mac_addresses() ],
 			system => system_name(), blind => $is_blind, omitted => @omitted || undef });
 }
 
-# Print the newest usable file of each series in a directory of dumps. The directory is also saved
-# as a piece of data, so that the repositories are asked whether they hold it.
+# Print the newest usable file of each series in a directory of dumps, with those of the host's tables
+# that it holds. The directory is also saved as a piece of data, so that the repositories are asked for it.
 sub report_dumps {
 	my ($account, $directory) = @_;
 	return unless -s "$STATE/data";
 	my ($status, @lines) = parts_of("\n", qw(timeout 50), "$LIB/opsdeck-as", $account, "$LIB/opsdeck-dumps", $directory, '--engines');
 	return if $status != 0;
+	my %is_live = map { $_ => 1 } map { split m{[ /]} } map { @{ $_->{tables} } } load_records("$STATE/tables");
 	my (%newest, $is_busy);
 	for (@lines) {
-		my ($engine, $extent, $at, $file) = m{^(\w{1,20}) (one|some|all) (\d{1,11}) \./(.{1,200})\z} or next;
+		my ($engine, $extent, $bytes, $tables, $at, $file) = m{^(\w{1,20}) (one|some|all) (\d{1,18}) (\S+) (\d{1,11}) \./(.{1,200})\z} or next;
 		$is_busy = 1, next if $engine eq 'unread';
 		next if $at < $now - $LONGEST_PAUSE || keys %newest >= 200;
 		my $name = series_of_dump($file);
-		$newest{$name} //= { type => 'dump', name => $name, engine => $engine, extent => $extent, at => $at };
+		$newest{$name} //= { type => 'dump', name => $name, engine => $engine, extent => $extent, at => $at, bytes => $bytes || undef,
+			holds => $tables eq '?' ? undef : join ' ', '-', grep { $is_live{$_} } split /,/, $tables };
 	}
 	$deadline = time + 5;
 	my $piece = new_piece("dumps $directory", $directory, type => 'dumps', series => [ sort keys %newest ]);
 	save_records(state_file('dumps', $directory), $piece);
-	print format_records(@newest{ sort keys %newest },
-		{ type => 'place', disks => [ disks_of($piece->{paths}[0]) ], busy => $is_busy });
+	my @disks = disks_of($piece->{paths}[0]);
+	print format_records(@newest{ sort keys %newest }, { type => 'place', disks => \@disks, virtual => are_virtual(@disks), busy => $is_busy });
 }

@@ -53,6 +53,8 @@ sub is_virtual_disk {
 	return $name =~ /^vd[a-z]+\z/ || $name =~ /^sd[a-z]+\z/ && read_file("$ROOT/sys/class/block/$name/device/model") =~ /^QEMU/;
 }
 
+sub are_virtual { return @_ && !grep({ !is_virtual_disk($_) } @_) ? 1 : undef }
+
 my %devices_of_pool;
 
 # Return names for the disks of a resolved path. A file server counts as one disk. The name

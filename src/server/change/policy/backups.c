@@ -194,9 +194,10 @@ static char *describe_backup(const struct doc *piece, int64_t now_ms)
 	if (!by || last <= 0)
 		return xstrdup(doc_get_str(piece, "text", "no backup is known to hold it"));
 	return describe_age(by, last, now_ms,
-		!verdict		 ? ", perhaps on the same disk"
-		: str_eq(verdict, "yes") ? ""
-					 : ", on the same disk");
+		!verdict		    ? ", perhaps on the same disk"
+		: str_eq(verdict, "yes")    ? ""
+		: str_eq(verdict, "partly") ? ", but not all of its files"
+					    : ", on the same disk");
 }
 
 static void add_lines(struct review *out, enum finding_state state, const struct groups *g)
