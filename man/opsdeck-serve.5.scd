@@ -147,16 +147,18 @@ order. A message can arrive twice; it then has the same id, in X-Opsdeck-Id or
 Message-ID.
 
 The time between tries doubles from 10 seconds to 10 minutes, unless the service
-sends Retry-After. Once the oldest message of a failing channel is five minutes
+sends Retry-After, which is obeyed for up to an hour. Once the oldest message of a failing channel is five minutes
 old, one summary replaces all but the latest briefing. A server that runs on
 demand stays until everything is delivered, but at most a day. Removing a channel
 drops its messages, and the other channels report that.
 
-A channel that refuses a message, as with HTTP 404, is reported through the
-others. It is used again when its settings or its secret file change, or when it
-passes the test. All types but discord are also tried every hour, and for each
-emergency. The cockpit and *opsdeck status* show such a channel, and also one that
-could not be reached five times in a row.
+A channel counts as failed if it refuses a message, as with HTTP 404, asks for a
+delay of over five minutes, or cannot be reached five times in a row. The cockpit,
+the briefing and *opsdeck status* show it, and the other channels report it.
+
+A channel that has refused is used again when its settings or its secret file
+change, or when it passes the test. All types but discord are also tried every
+hour, and for each emergency.
 
 # ASKING THE AGENT
 

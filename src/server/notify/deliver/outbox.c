@@ -23,7 +23,8 @@
 #define RETRY_REFUSED_MS 3600000
 #define MERGE_AFTER_MS 300000
 #define DAY_MS 86400000
-#define FAILURES_SHOWN 5 /* consecutive failures after which a channel is shown as failed */
+#define DELAY_SHOWN_MS 300000 /* a requested delay beyond which a channel is shown as failed */
+#define FAILURES_SHOWN 5      /* consecutive failures after which a channel is shown as failed */
 
 struct sender {
 	struct outbox *outbox;
@@ -101,20 +102,44 @@ void outbox_channels(const struct server_core *core, struct strs *names)
 
 /* ---- the status of a channel ---- */
 
-/* Report on the other channels that the channel of `s` refuses messages, or works again. */
+static bool is_failing(const struct sender *s)
+{
+	return s->status.refused || s->status.failures >= FAILURES_SHOWN;
+}
+
+/* Count a long delay as many failures, so that the channel stays shown until it delivers. */
+static void note_delay(struct sender *s, int64_t wait_ms)
+{
+	if (wait_ms > DELAY_SHOWN_MS && !is_failing(s))
+		s->status.failures = FAILURES_SHOWN;
+}
+
+/* True if the other channels should know of a failure. If all are unreachable, the bastion's link
+ * is down, and such reports would only arrive afterwards. */
+static bool needs_report(const struct sender *s)
+{
+	const struct outbox *o = s->outbox;
+	bool has_cause = s->reported || s->status.refused || s->status.until_ms;
+
+	for (size_t i = 0; i < o->count; i++)
+		has_cause |= !o->senders[i].status.failures;
+	return has_cause && is_failing(s);
+}
+
+/* Report on the other channels that the channel of `s` has failed, or works again. */
 static int report_channel_state(const struct sender *s, struct err *e)
 {
 	const struct outbox *o = s->outbox;
 	const char *name = s->channel->name;
-	bool refused = s->status.refused;
+	bool failed = is_failing(s);
 	CLEANUP(message_finish)
 	struct message m = {.type = MESSAGE_CHANNEL,
-		.state = refused ? FINDING_WARN : FINDING_OK,
-		.silent = !refused,
+		.state = failed ? FINDING_WARN : FINDING_OK,
+		.silent = !failed,
 		.at_ms = clock_wall(o->core->clock),
-		.title = xasprintf("channel %s %s", name, refused ? "failed" : "works again")};
+		.title = xasprintf("channel %s %s", name, failed ? "failed" : "works again")};
 
-	if (refused)
+	if (failed)
 		m.text = xasprintf("%s\nIts messages are kept. After the repair, run: opsdeck "
 				   "doctor --channel=%s\n",
 			s->status.error, name);
@@ -137,7 +162,7 @@ static int show_failures(const struct outbox *o, struct err *e)
 	for (size_t i = 0; i < o->count; i++) {
 		const struct sender *s = &o->senders[i];
 
-		if (s->status.refused || s->status.failures >= FAILURES_SHOWN)
+		if (is_failing(s))
 			buf_addf(&text, "%schannel %s: %s", text.len ? "; " : "", s->channel->name,
 				s->status.error);
 	}
@@ -147,7 +172,7 @@ static int show_failures(const struct outbox *o, struct err *e)
 static int save_status(struct sender *s, struct err *e)
 {
 	struct store *store = s->outbox->core->store;
-	bool refused = s->status.refused;
+	bool failed = needs_report(s);
 
 	if (!s->unsaved)
 		return 0;
@@ -155,13 +180,13 @@ static int save_status(struct sender *s, struct err *e)
 		return -1;
 	if ((s->delivered && store_outbox_remove(store, s->channel->name, 1, e)) ||
 		store_put_channel(store, s->channel->name, &s->status, e) ||
-		(s->reported != refused && report_channel_state(s, e)) ||
+		(s->reported != failed && report_channel_state(s, e)) ||
 		show_failures(s->outbox, e) || store_commit(store, e)) {
 		store_rollback(store);
 		return -1;
 	}
 	s->unsaved = s->delivered = false;
-	s->reported = refused;
+	s->reported = failed;
 	return 0;
 }
 
@@ -186,6 +211,7 @@ static void note_failure(struct sender *s, const struct delivery_result *r)
 	/* Until a delivery succeeds, remember which settings were refused; "" allows retries. */
 	if (r->end == DELIVERY_REFUSED || s->status.refused)
 		str_set(&s->status.refused, r->end == DELIVERY_REFUSED ? r->config_hash : "");
+	note_delay(s, wait_ms);
 	if (r->end == DELIVERY_REFUSED)
 		wait_ms = RETRY_REFUSED_MS;
 	s->status.until_ms = wait_ms ? clock_wall(core->clock) + wait_ms : 0;
@@ -432,9 +458,9 @@ int outbox_start(struct server_core *core, struct err *e)
 		if (store_get_channel(core->store, s->channel->name, &s->status, e))
 			return -1;
 		left = s->status.until_ms - clock_wall(core->clock);
-		/* A delay of more than a day means that the clock was set back. */
-		s->next_ms = clock_mono(core->clock) + (left <= DAY_MS ? left : 0);
-		s->reported = s->status.refused;
+		/* No delay is longer than an hour, unless the clock was set back. */
+		s->next_ms = clock_mono(core->clock) + (left <= RETRY_REFUSED_MS ? left : 0);
+		s->reported = is_failing(s);
 		wake_sender(s, 0);
 	}
 	return drop_removed_channels(core, e) ? -1 : show_failures(o, e);

@@ -199,7 +199,7 @@ static void tries_back_off_and_keep_the_id(void **state)
 	pass(HOUR);
 	assert_int_equal(lines("web.tries"), 10);
 	assert_string_equal(w.lines.v[0], w.lines.v[9]);
-	assert_int_equal(lines("own.got"), 1);
+	assert_int_equal(lines("own.got"), 3); /* also that web has failed, and works again */
 	assert_false(outbox_keeps_server(&w.core, 0));
 	shows("");
 }
@@ -223,6 +223,44 @@ static void retry_after_is_waited_out_in_order(void **state)
 	has(2, "h3");
 }
 
+static void a_long_delay_is_reported_and_lasts_an_hour_at_most(void **state)
+{
+	(void)state;
+	scratch_write(
+		w.dir, "web.answer", "echo retry-after: 999999999; echo HTTP 429 >&2; exit 75");
+	alarm_on(1);
+	pass(1);
+	shows("channel web: HTTP 429");
+	assert_int_equal(lines("own.got"), 2);
+	has(1, "channel web failed");
+	scratch_write(w.dir, "web.answer", "");
+	restart();
+	pass(HOUR - MINUTE);
+	shows("channel web: HTTP 429");
+	pass(MINUTE);
+	assert_int_equal(lines("web.got"), 1);
+	assert_int_equal(lines("own.got"), 3);
+	has(2, "channel web works again");
+	shows("");
+}
+
+static void an_unreachable_channel_is_reported_unless_all_are(void **state)
+{
+	(void)state;
+	scratch_write(w.dir, "web.answer", "exit 75");
+	scratch_write(w.dir, "own.answer", "exit 75");
+	alarm_on(1);
+	pass(20 * MINUTE);
+	scratch_write(w.dir, "own.answer", "");
+	pass(30 * MINUTE);
+	assert_int_equal(lines("own.got"), 2);
+	has(1, "channel web failed");
+	scratch_write(w.dir, "web.answer", "");
+	pass(10 * MINUTE);
+	assert_int_equal(lines("web.got"), 1);
+	has(0, "\"kind\":\"alarm\"");
+}
+
 static void an_hour_without_a_link_is_one_message(void **state)
 {
 	(void)state;
@@ -241,7 +279,7 @@ static void an_hour_without_a_link_is_one_message(void **state)
 	has(0, "\"state\":\"crit\",\"silent\":false,\"title\":\"2 problems are open, 7 came and "
 	       "went\"");
 	has(0, "crit: h2 disk: full\\ncrit: h5 disk: full\\n\\nCame and went:\\nh1 disk: full\\n");
-	assert_int_equal(lines("own.got"), 16);
+	assert_int_equal(lines("own.got"), 18);
 }
 
 static void only_the_newest_briefing_waits(void **state)
@@ -398,6 +436,8 @@ int main(void)
 		TEST(a_rolled_back_message_is_not_sent),
 		TEST(tries_back_off_and_keep_the_id),
 		TEST(retry_after_is_waited_out_in_order),
+		TEST(a_long_delay_is_reported_and_lasts_an_hour_at_most),
+		TEST(an_unreachable_channel_is_reported_unless_all_are),
 		TEST(an_hour_without_a_link_is_one_message),
 		TEST(only_the_newest_briefing_waits),
 		TEST(a_dead_url_is_reported_once_and_left_alone),
