@@ -173,6 +173,7 @@ An agent can have one open proposal for each finding; a newer one withdraws the
 older. It can have ten that concern no finding. Agents that share a login share
 these limits, whatever names they give.
 
+A message may have 1 MiB; a longer one gets an error.
 The waiting proposals of one login may take up 8 MiB. A withdrawn one counts for up
 to an hour after it was made.
 

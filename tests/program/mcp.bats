@@ -240,3 +240,12 @@ setup()
 	accept >/dev/null
 	has "$(verdict 'content: "hunter2\n"')" "root runs"
 }
+
+@test "a message that is too long gets an error with its id" {
+	answers=$({
+		printf '{"method":"tools/call","params":{"id":1,"text":"\\"}%01100000d"},"jsonrpc":"2.0","id":7}\n' 0
+		echo '{"jsonrpc":"2.0","id":8,"method":"ping"}'
+	} | "$opsdeck" agent mcp)
+	has "$answers" '"id":7,"error":{"code":-32600,"message":"the message is longer than 1 MiB'
+	has "$answers" '"id":8'
+}

@@ -274,6 +274,16 @@ void mcp_message(struct mcp *m, const char *line, size_t n, struct buf *out)
 	doc_free(d);
 }
 
+void mcp_too_long(const char *outline, size_t n, struct buf *out)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+
+	if (json_read_foreign(&d, outline, n, "message", NULL) || doc_get(d, "id"))
+		respond_error(out, d, RPC_REQUEST,
+			"the message is longer than 1 MiB: send less, or use an edit instead of a "
+			"whole file");
+}
+
 bool mcp_resume(struct mcp *m, bool all, struct buf *out)
 {
 	for (size_t i = m->waiting_count; i-- > 0;) {

@@ -22,12 +22,13 @@ void mcp_free(struct mcp *m);
 
 /* Handle one JSON-RPC message and append the response, if there is one yet, as a line. */
 void mcp_message(struct mcp *m, const char *line, size_t n, struct buf *out);
+/* Refuse a message that is too long. `outline` is that message with empty params. */
+void mcp_too_long(const char *outline, size_t n, struct buf *out);
 /* Answer waiting tool calls that have timed out or whose proposal is decided; with `all`, answer
  * every call. Returns true if some calls are still waiting. */
 bool mcp_resume(struct mcp *m, bool all, struct buf *out);
 
-/* Serve standard input and output until the input ends. Fails if a line is too long (ERR_LIMIT) or
- * the output cannot be written. */
+/* Serve standard input and output until the input ends. Fails if the output cannot be written. */
 int mcp_serve(const struct call_env *env, struct err *e) WARN_UNUSED;
 
 #endif
