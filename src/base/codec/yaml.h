@@ -32,7 +32,7 @@ int yaml_read_foreign(
 enum doc_type yaml_plain_type(const char *s, size_t n);
 
 /* Append YAML in block style; strings of several lines become literal blocks where possible.
- * Invalid bytes become U+FFFD. Writing cannot fail. */
+ * Invisible characters are escaped, and invalid bytes become U+FFFD. Writing cannot fail. */
 void yaml_write(struct buf *out, const struct doc *d);
 /* Write YAML on one line: words are quoted if necessary, lists use [] and maps use {}. */
 void yaml_write_word(struct buf *out, const char *s);

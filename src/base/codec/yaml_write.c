@@ -45,12 +45,10 @@ static bool is_name(const char *s, size_t n)
 	       yaml_plain_type(s, n) == DOC_STRING;
 }
 
-/* True if the string can be a YAML literal block. libyaml detects most unsuitable strings, but
- * would leave the rare line breaks of YAML 1.1 (NEL, LS, PS) unescaped. */
-static bool suits_a_block(const char *s)
+/* True for a character outside ASCII that is invisible or changes its neighbours. */
+static bool needs_escape(int32_t cp)
 {
-	return strchr(s, '\n') && !strchr(" \t\n", *s) && !strstr(s, "\xC2\x85") &&
-	       !strstr(s, "\xE2\x80\xA8") && !strstr(s, "\xE2\x80\xA9");
+	return cp >= 0x80 && !safe_width(cp);
 }
 
 /* Abort if libyaml fails to write. Our input is always valid, so memory must have run out. */
@@ -73,11 +71,13 @@ static void write_string(struct writer *w, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf text = {.max = 3 * n + 1};
 	yaml_scalar_style_t style = YAML_DOUBLE_QUOTED_SCALAR_STYLE;
+	bool suits_a_block = !w->flow && strchr(s, '\n') && !strchr(" \t\n", *s);
 
 	for (size_t i = 0, used; i < n; i += used) {
 		int32_t cp;
 
 		used = safe_decode(s + i, n - i, &cp);
+		suits_a_block &= !needs_escape(cp);
 		if (cp < 0)
 			buf_adds(&text, "\xEF\xBF\xBD"); /* Unicode replacement character */
 		else
@@ -85,7 +85,7 @@ static void write_string(struct writer *w, const char *s, size_t n)
 	}
 	if (needs_no_quotes(s, n) || (w->flow && is_name(s, n)))
 		style = YAML_PLAIN_SCALAR_STYLE;
-	else if (!w->flow && suits_a_block(s))
+	else if (suits_a_block)
 		style = YAML_LITERAL_SCALAR_STYLE;
 	write_scalar(w, &text, style);
 }
@@ -135,13 +135,28 @@ static int append(void *out, unsigned char *bytes, size_t n)
 	return 1;
 }
 
+/* Escape what libyaml leaves as it is, such as U+202E. It occurs only between double quotes. */
+static void add_escaped(struct buf *out, const struct buf *yaml)
+{
+	for (size_t i = 0, used; i < yaml->len; i += used) {
+		int32_t cp;
+
+		used = safe_decode(yaml->data + i, yaml->len - i, &cp);
+		if (needs_escape(cp))
+			buf_addf(out, cp > 0xFFFF ? "\\U%08X" : "\\u%04X", (unsigned)cp);
+		else
+			buf_add(out, yaml->data + i, used);
+	}
+}
+
 static void write_document(struct buf *out, const struct doc *d, bool flow)
 {
+	CLEANUP(buf_finish) struct buf yaml = {.max = SIZE_MAX};
 	struct writer w = {.flow = flow};
 	yaml_event_t event;
 
 	abort_unless(yaml_emitter_initialize(&w.emitter));
-	yaml_emitter_set_output(&w.emitter, append, out);
+	yaml_emitter_set_output(&w.emitter, append, &yaml);
 	yaml_emitter_set_unicode(&w.emitter, 1);
 	yaml_emitter_set_width(&w.emitter, -1);
 	abort_unless(yaml_stream_start_event_initialize(&event, YAML_UTF8_ENCODING));
@@ -156,6 +171,7 @@ static void write_document(struct buf *out, const struct doc *d, bool flow)
 	}
 	abort_unless(yaml_emitter_flush(&w.emitter));
 	yaml_emitter_delete(&w.emitter);
+	add_escaped(out, &yaml);
 }
 
 void yaml_write(struct buf *out, const struct doc *d)

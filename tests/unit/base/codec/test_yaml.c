@@ -231,6 +231,23 @@ static void written_text_reads_back_equal(void **state)
 	}
 }
 
+static void invisible_characters_are_escaped(void **state)
+{
+	static const char json[] = "{\"a\\u202e\":\"\\u00e4\\u202eb\\nc\\udb40\\udc41\"}";
+	struct doc *d, *back;
+	struct buf b = {0};
+
+	(void)state;
+	assert_int_equal(json_read(&d, json, strlen(json), "x", NULL), 0);
+	yaml_write(&b, d);
+	assert_string_equal(buf_str(&b), "\"a\\u202E\": \"ä\\u202Eb\\nc\\U000E0041\"\n");
+	back = read_ok(buf_str(&b), b.len);
+	assert_true(doc_equal(d, back));
+	doc_free(d);
+	doc_free(back);
+	buf_finish(&b);
+}
+
 static void long_keys_read_back(void **state)
 {
 	struct doc *d = doc_new_map(), *back;
@@ -283,6 +300,7 @@ int main(void)
 		cmocka_unit_test(a_few_aliases_are_no_million_values),
 		cmocka_unit_test(values_remember_where_they_stood),
 		cmocka_unit_test(written_text_reads_back_equal),
+		cmocka_unit_test(invisible_characters_are_escaped),
 		cmocka_unit_test(long_keys_read_back),
 		cmocka_unit_test(written_text_is_for_people),
 	};
