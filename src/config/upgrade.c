@@ -229,6 +229,16 @@ static bool replace_matches(
 	return rest != old;
 }
 
+/* On a machine without systemd, `opsdeck init` turns off "timers" and "units". If its list has
+ * "services" but not "units", it was written when "units" still had that name. */
+static bool rename_in_init_list(struct buf *text)
+{
+	return replace_matches(text,
+		"^ +without: \\[(([a-z-]+, )*)(services)(, [a-z-]+)*, timers"
+		"(, ([^u]|u[^n]|un[^i])[a-z-]*)*] +# nothing here for them to check",
+		"services", "units");
+}
+
 bool upgrade_text(struct buf *text, const char *path)
 {
 	bool outdated = upgrade_is_merged(path);
@@ -239,6 +249,8 @@ bool upgrade_text(struct buf *text, const char *path)
 		return replace_matches(text,
 			"^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]", "folder",
 			"directory");
+	if (str_eq(path, "fleet.yml"))
+		outdated = rename_in_init_list(text);
 	if (matches(EXCEPT_FILES, path))
 		add_host_and_check(text, path);
 	return apply_renames(text, path, renamed_keys) || outdated;

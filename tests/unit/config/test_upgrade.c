@@ -19,6 +19,8 @@
 #include "server/state/serve_file.h"
 
 #define TEXT(literal) literal, strlen(literal)
+#define INIT_LIST(checks)                                                                          \
+	"hosts:\n  a:\n    without: [" checks "]    # nothing here for them to check\n"
 
 static void old_words_are_converted(void **state)
 {
@@ -31,6 +33,8 @@ static void old_words_are_converted(void **state)
 			"rules: [{name: äö, types: a}, {types: b}]\nlimits:\n- types: c\n"},
 		{"policy.yml", "rules: [{kinds: a}]\r\nlimits:\r\n- kinds: c\r\n",
 			"rules: [{types: a}]\r\nlimits:\r\n- types: c\r\n"},
+		{"fleet.yml", INIT_LIST("clock, services, timers, unattended-upgrades"),
+			INIT_LIST("clock, units, timers, unattended-upgrades")},
 		{"checks/a/check.yml", "baseline: {kind: lines, from: '{kind: 1}'}\n",
 			"baseline: {type: lines, from: '{kind: 1}'}\n"},
 		{"boundary/web1",
@@ -47,6 +51,20 @@ static void old_words_are_converted(void **state)
 		assert_true(upgrade_text(&text, cases[i].path));
 		assert_string_equal(text.data, cases[i].converted);
 		assert_false(upgrade_text(&text, cases[i].path));
+	}
+}
+
+static void the_new_check_services_stays_off(void **state)
+{
+	static const char *const texts[] = {
+		INIT_LIST("services"), INIT_LIST("services, timers, units")};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+
+		buf_adds(&text, texts[i]);
+		assert_false(upgrade_text(&text, "fleet.yml"));
 	}
 }
 
@@ -111,6 +129,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(old_words_are_converted),
+		cmocka_unit_test(the_new_check_services_stays_off),
 		cmocka_unit_test(readers_accept_old_keys),
 		cmocka_unit_test(a_stored_plan_gets_the_new_verb),
 		cmocka_unit_test(a_proposed_boundary_is_converted_in_git_and_on_the_host),
