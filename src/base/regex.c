@@ -26,7 +26,7 @@ struct cost {
 };
 
 struct scanner {
-	char *at; /* in a copy of the pattern, whose counts become zero as they are read */
+	char *at; /* in a copy of the pattern, whose counts become 0 or 1 as they are read */
 	int depth;
 	const char *refusal;
 };
@@ -93,6 +93,8 @@ static long read_count(struct scanner *s, long absent)
 	long count = n ? strtol(s->at, NULL, 10) : absent;
 
 	memset(s->at, '0', n);
+	if (n && count)
+		s->at[n - 1] = '1';
 	s->at += n;
 	return count > ITEMS_MAX ? ITEMS_MAX + 1 : count;
 }
@@ -207,7 +209,7 @@ static struct cost read_alternatives(struct scanner *s)
 	return all;
 }
 
-/* Check the limits, and set all counts in `pattern` to zero. */
+/* Check the limits, and lower all counts in `pattern` to 1. */
 static int scan(char *pattern, struct err *e)
 {
 	struct scanner s = {0};
@@ -239,10 +241,10 @@ int regex_compile(regex_t *out, const char *pattern, int flags, struct err *e)
 
 int regex_check(const char *pattern, struct err *e)
 {
-	CLEANUP_FREE char *without_counts = xstrdup(pattern);
+	CLEANUP_FREE char *lowered = xstrdup(pattern);
 	regex_t re;
 
-	if (scan(without_counts, e) || compile(&re, without_counts, REG_NOSUB, e))
+	if (scan(lowered, e) || compile(&re, lowered, REG_NOSUB, e))
 		return -1;
 	regfree(&re);
 	return 0;
