@@ -12,6 +12,7 @@ libcore_a_SOURCES += \
 	src/io/git/compare.c \
 	src/io/git/git.h \
 	src/io/git/init.c \
+	src/io/git/journal.c src/io/git/journal.h \
 	src/io/git/read.c \
 	src/io/git/remote.c \
 	src/io/git/repo.c src/io/git/repo.h \

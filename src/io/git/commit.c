@@ -6,12 +6,14 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "io/git/git.h"
+#include "io/git/journal.h"
 
 /* ---- checks ---- */
 
 struct commit_build {
 	struct repo *r;
 	const struct repo_commit_spec *spec;
+	struct journal *journal; /* NULL unless the commit is being made */
 	git_commit *parent, *merge;
 	git_tree *old_tree, *new_tree;
 	struct path_update *updates; /* one entry for each changed file */
@@ -24,6 +26,7 @@ static void commit_build_finish(struct commit_build *m)
 	git_tree_free(m->old_tree);
 	git_commit_free(m->parent);
 	git_commit_free(m->merge);
+	journal_end(m->journal);
 }
 
 static int check_head(struct repo *r, const struct repo_commit_spec *spec, struct err *e)
@@ -268,6 +271,20 @@ static int move_branch(struct commit_build *m, const git_oid *id, struct err *e)
 	return rc == 0 ? 0 : git_fail(e, rc, "cannot update the branch %s", m->spec->ref);
 }
 
+/* Record all that is needed to finish the commit after a crash, before the branch moves. */
+static int announce(struct commit_build *m, const git_oid *id, struct err *e)
+{
+	const struct repo_commit_spec *spec = m->spec;
+	char hex[REPO_ID_HEX];
+
+	git_hex(hex, id);
+	if (spec->announce != NULL && spec->announce(spec->announce_arg, hex, e) != 0)
+		return -1;
+	if (m->r->worktree != NULL)
+		journal_note_checkout(m->journal, spec->parent, hex);
+	return 0;
+}
+
 /* Commit while holding git's index lock, so that nobody can switch branches or stage files. */
 static int commit_locked(struct commit_build *m, struct worktree *w, git_oid *id,
 	struct strs *skipped, struct err *e)
@@ -278,7 +295,7 @@ static int commit_locked(struct commit_build *m, struct worktree *w, git_oid *id
 
 	if (check_head(m->r, m->spec, e) != 0 ||
 		(is_new ? write_commit(id, m, e) : git_id(id, m->spec->take, e)) != 0 ||
-		move_branch(m, id, e) != 0)
+		announce(m, id, e) != 0 || move_branch(m, id, e) != 0)
 		return -1;
 	if (w == NULL)
 		return 0;
@@ -297,11 +314,12 @@ int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REP
 	CLEANUP(worktree_freep) struct worktree *w = NULL;
 	git_oid oid;
 
-	if (make_tree(&m, r, spec, e) != 0)
+	if (journal_begin(&m.journal, r, e) != 0)
 		return -1;
-	if (r->worktree != NULL && worktree_begin(&w, r, e) != 0)
+	journal_note_lock(m.journal, spec->ref);
+	if (r->worktree != NULL && worktree_begin(&w, r, m.journal, e) != 0)
 		return -1;
-	if (commit_locked(&m, w, &oid, skipped, e) != 0)
+	if (make_tree(&m, r, spec, e) != 0 || commit_locked(&m, w, &oid, skipped, e) != 0)
 		return -1;
 	git_hex(id, &oid);
 	return 0;
@@ -354,8 +372,8 @@ int repo_unsigned(struct repo *r, const struct repo_commit_spec *spec, struct re
 
 /* ---- after an interrupted commit ---- */
 
-static int update_all(
-	struct repo *r, const char *from, const char *to, struct strs *skipped, struct err *e)
+static int update_all(struct repo *r, struct journal *j, const char *from, const char *to,
+	struct strs *skipped, struct err *e)
 {
 	CLEANUP(git_tree_freep) git_tree *old_tree = NULL, *new_tree = NULL;
 	CLEANUP(worktree_freep) struct worktree *w = NULL;
@@ -369,7 +387,7 @@ static int update_all(
 		strs_add(&paths, v[i].path);
 	repo_deltas_free(v, n);
 	if (git_tree_of(&old_tree, r, from, e) != 0 || git_tree_of(&new_tree, r, to, e) != 0 ||
-		worktree_begin(&w, r, e) != 0)
+		worktree_begin(&w, r, j, e) != 0)
 		return -1;
 	for (size_t i = 0; i < paths.n; i++) {
 		struct path_update u;
@@ -385,6 +403,7 @@ int repo_update_worktree(struct repo *r, const char *commit, struct strs *skippe
 {
 	CLEANUP(repo_head_finish) struct repo_head head = {0};
 	CLEANUP(git_commit_freep) git_commit *c = NULL;
+	CLEANUP(journal_endp) struct journal *j = NULL;
 	char parent[REPO_ID_HEX] = "";
 
 	if (r->worktree == NULL)
@@ -393,9 +412,24 @@ int repo_update_worktree(struct repo *r, const char *commit, struct strs *skippe
 		return -1;
 	if (!str_eq(head.tip, commit))
 		return 0;
-	if (git_commit_of(&c, r, commit, e) != 0)
+	if (git_commit_of(&c, r, commit, e) != 0 || journal_begin(&j, r, e) != 0)
 		return -1;
 	if (git_commit_parentcount(c) > 0)
 		git_hex(parent, git_commit_parent_id(c, 0));
-	return update_all(r, parent, commit, skipped, e);
+	return update_all(r, j, parent, commit, skipped, e);
+}
+
+int repo_recover(struct repo *r, struct strs *skipped, struct err *e)
+{
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
+	CLEANUP(journal_endp) struct journal *j = NULL;
+	char from[REPO_ID_HEX], to[REPO_ID_HEX];
+
+	if (journal_begin(&j, r, e) != 0)
+		return -1;
+	if (r->worktree == NULL || !journal_get_checkout(j, from, to))
+		return 0;
+	if (repo_head(r, &head, e) != 0)
+		return -1;
+	return str_eq(head.tip, to) ? update_all(r, j, from, to, skipped, e) : 0;
 }

@@ -24,6 +24,8 @@ DEFINE_CLEANUP(git_signature, git_signature_free)
 DEFINE_CLEANUP(git_tree, git_tree_free)
 DEFINE_CLEANUP(git_tree_entry, git_tree_entry_free)
 
+#define INDEX_COPY "index.opsdeck" /* in the git directory, while the work tree is updated */
+
 struct repo {
 	git_repository *git;
 	char *path;
@@ -39,6 +41,10 @@ int git_id(git_oid *out, const char *hex, struct err *e) WARN_UNUSED;
 void git_hex(char out[REPO_ID_HEX], const git_oid *id);
 /* Return a value from git's configuration, or NULL. Caller frees. */
 char *git_setting(struct repo *r, const char *key);
+
+/* Point a ref at an object, whatever it pointed at before. `log` is the text for the reflog. */
+int git_set_ref(struct repo *r, const char *name, const git_oid *id, const char *log,
+	struct err *e) WARN_UNUSED;
 
 /* Look up a commit by its hex id. The caller frees *out. */
 int git_commit_of(git_commit **out, struct repo *r, const char *commit, struct err *e) WARN_UNUSED;
@@ -79,8 +85,11 @@ bool worktree_has_file(struct repo *r, const char *path);
 
 struct worktree; /* an update of the git work tree, which holds the index lock */
 
+struct journal;
+
 /* Lock the index, or fail with ERR_BUSY and *out = NULL. Free *out with worktree_free. */
-int worktree_begin(struct worktree **out, struct repo *r, struct err *e) WARN_UNUSED;
+int worktree_begin(
+	struct worktree **out, struct repo *r, struct journal *j, struct err *e) WARN_UNUSED;
 /* Update a file and its index entry to the committed version; else add the reason to `skipped`. */
 void worktree_update(struct worktree *w, const struct path_update *p, struct strs *skipped);
 int worktree_commit(struct worktree *w, struct err *e) WARN_UNUSED;

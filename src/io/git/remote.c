@@ -30,14 +30,9 @@ int repo_set_remote_tip(
 	struct repo *r, const char *remote, const char *branch, const char *commit, struct err *e)
 {
 	CLEANUP_FREE char *name = xasprintf("refs/remotes/%s/%s", remote, branch);
-	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	git_oid id;
-	int rc;
 
-	if (git_id(&id, commit, e) != 0)
-		return -1;
-	rc = git_reference_create(&ref, r->git, name, &id, 1, "opsdeck: push");
-	return rc == 0 ? 0 : git_fail(e, rc, "cannot set the git ref %s", name);
+	return git_id(&id, commit, e) != 0 ? -1 : git_set_ref(r, name, &id, "opsdeck: push", e);
 }
 
 static int refuse_conflict(git_index *index, struct err *e)

@@ -12,6 +12,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "io/git/git.h"
+#include "io/git/journal.h"
 
 #define TREE_CACHED_MAX ((size_t)2 << 20)
 #define CACHE_MAX ((size_t)32 << 20)
@@ -265,19 +266,26 @@ void repo_person_finish(struct repo_person *p)
 	*p = (struct repo_person){0};
 }
 
-int repo_pin(struct repo *r, const char *commit, struct err *e)
+int git_set_ref(struct repo *r, const char *name, const git_oid *id, const char *log, struct err *e)
 {
-	CLEANUP(git_commit_freep) git_commit *c = NULL;
+	CLEANUP(journal_endp) struct journal *j = NULL;
 	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	int rc;
 
+	if (journal_begin(&j, r, e) != 0)
+		return -1;
+	journal_note_lock(j, name);
+	rc = git_reference_create(&ref, r->git, name, id, 1, log);
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot set the git ref %s", name);
+}
+
+int repo_pin(struct repo *r, const char *commit, struct err *e)
+{
+	CLEANUP(git_commit_freep) git_commit *c = NULL;
+
 	if (git_commit_of(&c, r, commit, e) != 0)
 		return -1;
-	rc = git_reference_create(
-		&ref, r->git, "refs/opsdeck/accepted", git_commit_id(c), 1, "opsdeck: accept");
-	if (rc != 0)
-		return git_fail(e, rc, "cannot set refs/opsdeck/accepted");
-	return 0;
+	return git_set_ref(r, "refs/opsdeck/accepted", git_commit_id(c), "opsdeck: accept", e);
 }
 
 void repo_pinned(struct repo *r, char out[REPO_ID_HEX])
@@ -291,22 +299,29 @@ void repo_pinned(struct repo *r, char out[REPO_ID_HEX])
 
 #define FROZEN_REF "refs/opsdeck/frozen"
 
+static int remove_frozen(struct repo *r, struct err *e)
+{
+	CLEANUP(journal_endp) struct journal *j = NULL;
+	int rc;
+
+	if (journal_begin(&j, r, e) != 0)
+		return -1;
+	journal_note_lock(j, FROZEN_REF);
+	journal_note_lock(j, "packed-refs");
+	rc = git_reference_remove(r->git, FROZEN_REF);
+	return rc == 0 || rc == GIT_ENOTFOUND ? 0 : git_fail(e, rc, "cannot remove " FROZEN_REF);
+}
+
 int repo_set_frozen(struct repo *r, const char *why, struct err *e)
 {
-	CLEANUP(git_reference_freep) git_reference *ref = NULL;
 	git_oid id;
 	int rc;
 
-	if (why == NULL) {
-		rc = git_reference_remove(r->git, FROZEN_REF);
-		return rc == 0 || rc == GIT_ENOTFOUND
-			       ? 0
-			       : git_fail(e, rc, "cannot remove " FROZEN_REF);
-	}
+	if (why == NULL)
+		return remove_frozen(r, e);
 	rc = git_blob_create_from_buffer(&id, r->git, why, strlen(why));
-	if (rc == 0)
-		rc = git_reference_create(&ref, r->git, FROZEN_REF, &id, 1, "opsdeck: freeze");
-	return rc == 0 ? 0 : git_fail(e, rc, "cannot set " FROZEN_REF);
+	return rc == 0 ? git_set_ref(r, FROZEN_REF, &id, "opsdeck: freeze", e)
+		       : git_fail(e, rc, "cannot set " FROZEN_REF);
 }
 
 char *repo_frozen(struct repo *r)

@@ -8,7 +8,7 @@
  * array with the function declared beside it; after a failure it is empty.
  *
  * repo.c opens a repository, read.c reads commits, compare.c compares commits, commit.c creates
- * commits, worktree.c updates the user's files.
+ * commits, worktree.c updates the user's files, and journal.c cleans up after a crash.
  */
 #ifndef OPSDECK_IO_GIT_REPO_H
 #define OPSDECK_IO_GIT_REPO_H
@@ -175,6 +175,9 @@ int repo_author(struct repo *r, struct repo_person *out, struct err *e) WARN_UNU
 
 /* ---- making a commit ---- */
 
+/* Learn the id of a commit before the branch moves to it. A failure prevents the move. */
+typedef int repo_announce_fn(void *arg, const char *commit, struct err *e);
+
 struct repo_commit_spec {
 	const char *ref;    /* full name of the branch, from repo_head */
 	const char *parent; /* the expected tip of the branch; "" for the first commit */
@@ -193,6 +196,8 @@ struct repo_commit_spec {
 	 * gives ERR_CONFLICT. NULL makes an unsigned commit. */
 	const char *signed_commit;
 	size_t signed_len;
+	repo_announce_fn *announce; /* or NULL */
+	void *announce_arg;
 };
 
 /* The raw git objects needed to sign a commit: the unsigned commit, the commit's tree, and the
@@ -228,5 +233,12 @@ int repo_commit(struct repo *r, const struct repo_commit_spec *spec, char id[REP
  * commit is no longer the tip of the branch. */
 int repo_update_worktree(
 	struct repo *r, const char *commit, struct strs *skipped, struct err *e) WARN_UNUSED;
+
+/*
+ * Clean up after an opsdeck that was killed while it wrote: remove its locks and temporary files,
+ * and update index and work tree if it has moved the branch. Call this before any other write. It
+ * also removes the locks of refs that a killed git has left, once they are ten minutes old.
+ */
+int repo_recover(struct repo *r, struct strs *skipped, struct err *e) WARN_UNUSED;
 
 #endif

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +13,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "io/git/git.h"
+#include "io/git/journal.h"
 
 /* ---- file access that never follows symbolic links ---- */
 
@@ -289,21 +289,7 @@ struct worktree {
 	git_index_time mtime; /* modification time of the original index */
 };
 
-/* We write this text and our pid into index.lock, to distinguish our locks from git's. */
-#define LOCK_MARK "opsdeck "
 #define INDEX_MAX ((size_t)256 << 20)
-
-/* Remove a lock that a killed opsdeck left behind. */
-static bool remove_stale_lock(const char *lock)
-{
-	CLEANUP(buf_finish) struct buf b = {0};
-	long long pid = 0;
-	bool stale = file_read(&b, lock, 64, NULL) == 0 && str_starts(buf_str(&b), LOCK_MARK) &&
-		     str_int(buf_str(&b) + strlen(LOCK_MARK), 1, INT32_MAX, &pid) &&
-		     kill((pid_t)pid, 0) != 0 && errno == ESRCH;
-
-	return stale && unlink(lock) == 0;
-}
 
 static int fail_locked(const char *lock, struct err *e)
 {
@@ -316,27 +302,17 @@ int worktree_check_lock(struct repo *r, struct err *e)
 {
 	CLEANUP_FREE char *lock = xasprintf("%sindex.lock", git_repository_path(r->git));
 
-	return file_exists(lock) && !remove_stale_lock(lock) ? fail_locked(lock, e) : 0;
+	return file_exists(lock) ? fail_locked(lock, e) : 0;
 }
 
 static int take_lock(struct worktree *w, struct err *e)
 {
-	char text[40];
-	int fd = -1, n;
+	int fd = open(w->lock_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
 
-	for (int tries = 0; fd < 0 && tries < 2; tries++) {
-		fd = open(w->lock_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-		if (fd < 0 && errno != EEXIST)
-			return err_sys(e, errno, "cannot create %s", w->lock_path);
-		if (fd < 0 && !remove_stale_lock(w->lock_path))
-			break;
-	}
 	if (fd < 0)
-		return fail_locked(w->lock_path, e);
+		return errno == EEXIST ? fail_locked(w->lock_path, e)
+				       : err_sys(e, errno, "cannot create %s", w->lock_path);
 	w->locked = true;
-	n = snprintf(text, sizeof text, LOCK_MARK "%ld", (long)getpid());
-	/* Ignore errors: without the pid, a stale lock just has to be removed by hand. */
-	(void)!write(fd, text, (size_t)n);
 	close(fd);
 	return 0;
 }
@@ -345,9 +321,8 @@ static int copy_index(struct worktree *w, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf b = {0};
 	struct stat st;
+	int fd, errnum;
 
-	if (unlink(w->copy_path) != 0 && errno != ENOENT)
-		return err_sys(e, errno, "cannot remove %s", w->copy_path);
 	if (stat(w->index_path, &st) != 0)
 		return 0; /* a new repository has no index */
 	w->mtime.seconds = (int32_t)st.st_mtim.tv_sec;
@@ -355,7 +330,11 @@ static int copy_index(struct worktree *w, struct err *e)
 	buf_init(&b, INDEX_MAX);
 	if (file_read(&b, w->index_path, INDEX_MAX, e) != 0)
 		return -1;
-	return file_write(w->copy_path, b.data, b.len, st.st_mode & 0777, e);
+	fd = open(w->copy_path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, st.st_mode & 0777);
+	errnum = fd >= 0 && file_write_all(fd, b.data, b.len) == 0 ? 0 : errno;
+	if (fd >= 0)
+		close(fd);
+	return errnum == 0 ? 0 : err_sys(e, errnum, "cannot write %s", w->copy_path);
 }
 
 /* Avoid the "racy git" problem: rewriting the index makes it newer, which could hide an edit made
@@ -382,7 +361,7 @@ static int clear_racy_sizes(struct worktree *w)
 	return rc;
 }
 
-int worktree_begin(struct worktree **out, struct repo *r, struct err *e)
+int worktree_begin(struct worktree **out, struct repo *r, struct journal *j, struct err *e)
 {
 	CLEANUP(worktree_freep) struct worktree *w = xcalloc(1, sizeof *w);
 	const char *git = git_repository_path(r->git);
@@ -392,7 +371,11 @@ int worktree_begin(struct worktree **out, struct repo *r, struct err *e)
 	w->r = r;
 	w->index_path = xasprintf("%sindex", git);
 	w->lock_path = xasprintf("%sindex.lock", git);
-	w->copy_path = xasprintf("%sindex.opsdeck", git);
+	w->copy_path = xasprintf("%s" INDEX_COPY, git);
+	/* Do not note the lock of a running git command as ours. */
+	if (worktree_check_lock(r, e) != 0)
+		return -1;
+	journal_note_lock(j, "index");
 	if (take_lock(w, e) != 0 || copy_index(w, e) != 0)
 		return -1;
 	rc = git_index_open(&w->index, w->copy_path);

@@ -1,6 +1,8 @@
 #include "config.h"
 
+#include <fcntl.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -9,6 +11,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -378,13 +381,112 @@ static void a_branch_that_moved_is_a_conflict(void **state)
 	free(tip);
 }
 
+/* These replace the C library's functions, also for libgit2, to end the process before a call. */
+static int calls_left = -1;
+
+static void count_call(void)
+{
+	if (calls_left >= 0 && calls_left-- == 0)
+		raise(SIGKILL);
+}
+
+int fsync(int fd)
+{
+	(void)fd;
+	count_call();
+	return 0;
+}
+
+int rename(const char *from, const char *to)
+{
+	count_call();
+	return renameat(AT_FDCWD, from, AT_FDCWD, to);
+}
+
+int unlink(const char *path)
+{
+	count_call();
+	return unlinkat(AT_FDCWD, path, 0);
+}
+
+/* Commit and pin it in another process. Return true if that was killed. */
+static bool commit_killed_at(struct place *p, const struct repo_commit_spec *spec, int call)
+{
+	pid_t pid = fork();
+	int status;
+
+	if (pid == 0) {
+		struct strs skipped = {0};
+		char id[REPO_ID_HEX];
+
+		calls_left = call;
+		_exit(repo_commit(p->r, spec, id, &skipped, &p->e) || repo_pin(p->r, id, &p->e));
+	}
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	assert_true(WIFSIGNALED(status) || WEXITSTATUS(status) == 0);
+	return WIFSIGNALED(status);
+}
+
+static void a_crash_at_any_moment_leaves_nothing_behind(void **state)
+{
+	struct place *p = *state;
+	bool killed = true;
+	int call = 0;
+
+	for (; killed; call++) {
+		CLEANUP_FREE char *text = xasprintf("version %d\n", call);
+		const struct repo_change change = {put_luna.path, text, strlen(text), false};
+		const struct repo_commit_spec spec = spec_for(p, &change, 1);
+		struct strs skipped = {0};
+
+		killed = commit_killed_at(p, &spec, call);
+		OK(p, repo_recover(p->r, &skipped, &p->e));
+		assert_int_equal(skipped.n, 0);
+		git_is(p, "",
+			scratch_run(p->dir, 0,
+				(const char *const[]){"/usr/bin/find", ".", "-type", "f", "(",
+					"-name", "*.lock", "-o", "-name", "*tmp*", "-o", "-name",
+					"*opsdeck*", ")", NULL}));
+		git_is(p, "", GIT(p->dir, "status", "--porcelain"));
+	}
+	assert_true(call > 10);
+	assert_quiet(p);
+}
+
+static bool lock_stays(struct place *p, const char *name, const char *text, time_t age_s)
+{
+	CLEANUP_FREE char *path = path_join(p->dir, name);
+	const struct timespec then = {.tv_sec = time(NULL) - age_s};
+	struct strs skipped = {0};
+
+	scratch_write(p->dir, name, text);
+	assert_int_equal(utimensat(AT_FDCWD, path, (struct timespec[]){then, then}, 0), 0);
+	OK(p, repo_recover(p->r, &skipped, &p->e));
+	return unlink(path) == 0;
+}
+
+static void locks_of_others_go_only_when_abandoned(void **state)
+{
+	static const char index[] = "DIRC, the index that `git commit -a` has written";
+	struct place *p = *state;
+
+	assert_true(lock_stays(p, ".git/refs/heads/main.lock", "", 60));
+	assert_false(lock_stays(p, ".git/refs/heads/main.lock", "", 3600));
+	assert_false(lock_stays(p, ".git/refs/remotes/origin/main.lock", "", 3600));
+	assert_false(lock_stays(p, ".git/index.lock", "", 3600));
+	assert_true(lock_stays(p, ".git/index.lock", index, 3600));
+	scratch_write(p->dir, ".git/opsdeck-journal", "index.lock\n");
+	assert_true(lock_stays(p, ".git/index.lock", index, 0));
+	scratch_write(p->dir, ".git/opsdeck-journal", "index.lock\n");
+	assert_true(lock_stays(p, ".git/refs/heads/main.lock", "", 0));
+}
+
 static void locks_of_git_are_busy(void **state)
 {
 	struct place *p = *state;
 	struct repo_commit_spec spec = spec_for(p, &put_luna, 1);
 	struct strs skipped = {0};
 	char tree[REPO_ID_HEX], id[REPO_ID_HEX], *text;
-	pid_t dead;
 
 	scratch_write(p->dir, ".git/index.lock", "");
 	FAILS(p, ERR_BUSY, repo_check_commit(p->r, &spec, tree, &p->e));
@@ -393,14 +495,7 @@ static void locks_of_git_are_busy(void **state)
 	text = scratch_read(p->dir, ".git/index.lock");
 	assert_string_equal(text, "");
 	free(text);
-	/* Our own, of a process that is gone. */
-	dead = fork();
-	if (dead == 0)
-		_exit(0);
-	waitpid(dead, NULL, 0);
-	text = xasprintf("opsdeck %ld", (long)dead);
-	scratch_write(p->dir, ".git/index.lock", text);
-	free(text);
+	free(scratch_run(p->dir, 0, (const char *const[]){"/bin/rm", ".git/index.lock", NULL}));
 	OK(p, repo_check_commit(p->r, &spec, tree, &p->e));
 	scratch_write(p->dir, ".git/refs/heads/main.lock", "");
 	FAILS(p, ERR_BUSY, repo_commit(p->r, &spec, id, &skipped, &p->e));
@@ -826,6 +921,8 @@ int main(void)
 		REPO_TEST(work_that_came_meanwhile_is_told),
 		REPO_TEST(a_branch_that_moved_is_a_conflict),
 		REPO_TEST(locks_of_git_are_busy),
+		REPO_TEST(a_crash_at_any_moment_leaves_nothing_behind),
+		REPO_TEST(locks_of_others_go_only_when_abandoned),
 		REPO_TEST(paths_that_lead_elsewhere_are_refused),
 		REPO_TEST(a_link_in_the_work_tree_is_not_followed),
 		REPO_TEST(another_repository_inside_is_refused),
