@@ -447,7 +447,9 @@ failed
 
 closed
 	It was _rejected_, _withdrawn_ or _expired_ without a change, or an operator has
-	_checked by hand_ a change that did not finish.
+	_checked by hand_ a change that did not finish. If the bastion's clock was ahead
+	and is set back, a proposal that has expired too early waits again. One that was
+	queued needs a new approval.
 
 In JSON, this text is *status*. The key *state*, the audit log and the record in git
 have a finer name for programs, such as "proposed" or "committed".
@@ -736,6 +738,17 @@ reboot, the next server verifies that host and goes on with the others. The rest
 proposal instead if two hours have passed, if anything that the approval binds has changed, if
 the policy forbids the next wave at that hour, or if a step needs the approver's session for a
 secret or a test login. A server that is stopped during any other reboot starts no further wave.
+
+# LIMITS
+
+A proposal has at most 64 steps, 64 rollback steps, 256 entries of *verify*, and 512 KiB
+of content. Files of the ops repo are checked when they are proposed; an agent's only
+at the approval if they have over 64 KiB together. A YAML file has at most
+64 levels and 200,000 values. *opsdeck-step*(5) has the limits of patterns.
+
+A review or a drift shows the changed lines of a file, unless it takes over about 10,000
+edits to align the two texts, or they have over 500,000 lines together. Then a note says so, and all
+lines from the first change to the last are shown as replaced.
 
 # SEE ALSO
 

@@ -14,7 +14,8 @@ audit log records it. *opsdeck silence list* and *opsdeck silence end* work for 
 # SILENCES
 
 A silenced finding keeps its state. A silence lasts up to 30 days. One that has
-expired stays on the screen while no server is running.
+expired stays on the screen while no server is running. One that has expired only
+because the bastion's clock was ahead comes back when the clock is set right.
 
 *opsdeck silence* _HOST CHECK_ silences a current problem, for 24 hours by default.
 For an outage, it covers every host that is down with it. It ends early when the

@@ -386,7 +386,8 @@ static int load_fleet_checks(struct loading *l, struct err *e)
 {
 	struct estate *in = l->i;
 
-	if (!in->problem.code && fleet_fit(in->fleet, l->fleet_doc, in->catalogue, l->problems, e))
+	if (!in->problem.code && !l->src->skip_params &&
+		fleet_fit(in->fleet, l->fleet_doc, in->catalogue, l->problems, e))
 		in->misfit = *e;
 	return 0;
 }

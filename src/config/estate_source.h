@@ -20,6 +20,7 @@ struct estate_source {
 	const char *datadir; /* directory of the shipped checks; or NULL */
 	/* An earlier configuration whose checks and step types can be reused; or NULL. */
 	const struct estate *like;
+	bool skip_params; /* true not to test the params in fleet.yml against the checks */
 };
 
 #endif

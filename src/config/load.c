@@ -108,6 +108,7 @@ int load_texts(const struct load *l, const struct doc *map, const char *what,
 	const struct load_text *t, bool unique, struct strs *out)
 {
 	const struct doc *v = doc_get(map, t->key);
+	CLEANUP(doc_freep) struct doc *seen = doc_new_map();
 	struct load_text each = *t;
 	bool list = doc_type(v) == DOC_LIST;
 
@@ -118,15 +119,18 @@ int load_texts(const struct load *l, const struct doc *map, const char *what,
 		return wrong_type(l, v, what, t->key, "a list");
 	if (list && !doc_len(v) && t->required)
 		return load_err(l, v, "%s in %s is an empty list", t->key, what);
+	for (size_t i = 0; unique && i < out->n; i++)
+		doc_set_bool(seen, out->v[i], true);
 	for (size_t i = 0; i < (list ? doc_len(v) : 1); i++) {
 		const struct doc *item = list ? doc_at(v, i) : v;
 		CLEANUP_FREE char *text = NULL;
 
 		if (one_text(l, item, what, &each, &text))
 			return -1;
-		if (unique && strs_has(out, text))
+		if (unique && doc_get(seen, text))
 			return load_err(l, item, "\"%.64s\" appears twice in %s of %s: remove one",
 				text, t->key, what);
+		doc_set_bool(seen, text, true);
 		strs_take(out, TAKE(text));
 	}
 	return 0;

@@ -72,6 +72,23 @@ size_t pending_count_proposals(const struct snapshot *s)
 	return others + has_updates;
 }
 
+char *pending_missing_commit(const struct snapshot *s)
+{
+	const struct snap_proposal *oldest = NULL;
+	size_t n = 0;
+
+	for (const struct snap_proposal *p = s->proposals;
+		p && p < s->proposals + s->proposal_count; p++) {
+		if (!p->unrecorded || !p->note)
+			continue;
+		oldest = !oldest || p->created_ms < oldest->created_ms ? p : oldest;
+		n++;
+	}
+	if (n > 1)
+		return xasprintf("%s and %zu more: %s", oldest->id, n - 1, oldest->note);
+	return oldest ? xasprintf("%s: %s", oldest->id, oldest->note) : NULL;
+}
+
 void pending_list(struct strmap *out, const struct snapshot *s)
 {
 	if (s->mirror)

@@ -29,5 +29,7 @@ bool pending_is_update(const struct snap_proposal *p);
 char *pending_updates_title(const struct snapshot *s);
 /* Count the proposals that wait for a person. All routine updates count as one. */
 size_t pending_count_proposals(const struct snapshot *s);
+/* Name the oldest change that git lacks, with the cause, or return NULL. Caller frees. */
+char *pending_missing_commit(const struct snapshot *s);
 
 #endif

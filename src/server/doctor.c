@@ -14,6 +14,7 @@
 #include "config/gate/install.h"
 #include "io/git/repo.h"
 #include "io/ssh/ssh.h"
+#include "model/pending_decisions.h"
 #include "server/change/apply/request.h"
 #include "server/repo/incoming.h"
 #include "server/state/core.h"
@@ -60,12 +61,17 @@ static void set_result(struct doc *test, const char *state, const char *text, co
 static void test_repo(struct doc *test, struct server_core *core, const char *clone_tip)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
-	struct err e;
+	CLEANUP_FREE char *missing = NULL;
+	struct err e = core->store_error;
 
 	incoming_refresh(core, true);
-	if (reader_update(core->reader, &s, 0, &e))
+	if (e.code || reader_update(core->reader, &s, 0, &e))
 		set_result(
 			test, "failed", e.msg, "Check the disk of the server's state directory.");
+	else if ((missing = pending_missing_commit(s)))
+		set_result(test, "failed", missing,
+			"Remove that cause. The server tries again every minute, and `opsdeck "
+			"proposal retry` at once.");
 	else if (s->server_error || core_check_fleet(core, &e))
 		set_result(test, "failed", s->server_error ? s->server_error : e.msg,
 			"Fix what `opsdeck repo validate` reports, then commit and accept that.");

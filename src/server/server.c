@@ -38,6 +38,7 @@
 #include "server/notify/alerts.h"
 #include "server/notify/deliver/heartbeat.h"
 #include "server/notify/deliver/outbox.h"
+#include "server/notify/silence_timer.h"
 #include "server/notify/watchdog.h"
 #include "server/repo/accepted.h"
 #include "server/repo/incoming.h"
@@ -74,6 +75,7 @@ struct server {
 	int64_t linger_ms; /* how long an on-demand server stays after the last client left */
 	int64_t idle_ms;   /* monotonic time when the last client left */
 	int64_t tend_ms;   /* time until the store's next housekeeping; -1 = after the next event */
+	int64_t wall_ms;   /* the time of day after the last event */
 	bool listening;
 };
 
@@ -288,6 +290,7 @@ static int open_subsystems(struct server *s, struct err *e)
 	if (load_key(core, e) || reader_open(&core->reader, core->paths.state, e) ||
 		repo_open(&core->repo, core->paths.repo, e) || make_ssh(core, e))
 		return -1;
+	accepted_recover(core);
 	ssh_agents_start(core);
 	make_local(core);
 	core->pool = pool_new(&(struct pool_spec){.loop = core->loop,
@@ -362,6 +365,7 @@ static int start_server(struct server *s, const struct serve_spec *spec, struct 
 	if (exposed_search(core, &unsearched))
 		log_line(core->log, LOG_LEVEL_WARN, "cannot search git's history: %s",
 			unsearched.msg);
+	accepted_resume(core);
 	changes_start(core);
 	sweep_on_end(core->sweep, after_sweep);
 	s->alerts = alerts_new(core, core->config.ask.rule_count ? ask_on_alarms : NULL);
@@ -458,6 +462,18 @@ struct server_core *server_core_of(struct server *s)
 	return &s->core;
 }
 
+/* If the clock was set back, bring back the silences and proposals that it had ended. */
+static void follow_clock(struct server *s)
+{
+	int64_t before = s->wall_ms;
+
+	s->wall_ms = clock_wall(s->core.clock);
+	if (s->wall_ms >= before)
+		return;
+	planned_enforce(&s->core);
+	changes_reopen(&s->core);
+}
+
 bool server_step(struct server *s, int64_t max_ms)
 {
 	struct server_core *core = &s->core;
@@ -468,6 +484,8 @@ bool server_step(struct server *s, int64_t max_ms)
 		max_ms = s->tend_ms;
 	if ((core->stopping && !core->holds) || !loop_step(core->loop, max_ms))
 		return false;
+	follow_clock(s);
+	store_set_failing(core->store, core->store_error.code);
 	/* After each event, report any changes of the store. */
 	alerts_store_changed(s->alerts);
 	heartbeat_send(core);

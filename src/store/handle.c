@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -94,6 +95,21 @@ void store_share(struct store *s)
 	s->replica = replica_open(s->dir, s->db, s->clock);
 }
 
+void store_set_failing(struct store *s, bool failing)
+{
+	CLEANUP_FREE char *path = NULL;
+	int fd;
+
+	if (s->failing == failing)
+		return;
+	s->failing = failing;
+	path = path_join(s->dir, STORE_FAILING_NAME);
+	if (!failing)
+		unlink(path);
+	else if ((fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0640)) >= 0)
+		close(fd);
+}
+
 void store_set_log(struct store *s, const struct log *log)
 {
 	s->log = log;
@@ -163,11 +179,13 @@ int store_open(struct store **out, const char *dir, const struct clock *clock, s
 	s->clock = clock;
 	s->dir = xstrdup(dir);
 	s->lock_fd = s->seq_fd = -1;
+	s->failing = true; /* the last server may have left the file */
 	if (make_store_dir(dir, e) != 0 || lock_take(&s->lock_fd, dir, e) != 0 ||
 		open_db(s, e) != 0 || seq_open(&s->seq_fd, dir, e) != 0) {
 		store_close(s);
 		return -1;
 	}
+	store_set_failing(s, false);
 	announce_seq(s);
 	*out = s;
 	return 0;

@@ -28,7 +28,11 @@ struct db *reader_db(struct reader *r, struct err *e) WARN_UNUSED;
 
 struct replica;
 
+/* An empty file, which needs no space, says that the store is out of date. */
+#define STORE_FAILING_NAME "store.failing"
+
 struct store {
+	bool failing; /* true if the file STORE_FAILING_NAME may exist */
 	struct db *db;
 	struct replica *replica; /* the store's copy that other users read; may be NULL */
 	const struct log *log;	 /* where state changes are logged; may be NULL */

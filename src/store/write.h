@@ -163,17 +163,23 @@ int store_get_proposal(
  * may not follow `from`. */
 int store_set_proposal_state(struct store *s, const char *id, enum proposal_state from,
 	enum proposal_state to, const char *note, struct err *e) WARN_UNUSED;
+/* Tell readers whether the store is failing to take writes. This works on a full disk. */
+void store_set_failing(struct store *s, bool failing);
 /* Never give out the ids up to P-`highest` again. The server calls this at start with the ids in
  * the ops repo, in case the store was lost. */
 int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e) WARN_UNUSED;
 /* Make all proposals expire now, except those that have begun to be applied. */
 int store_expire_proposals(struct store *s, struct err *e) WARN_UNUSED;
+/* List the proposals that expired at a time which has not come yet, unless they were made again. */
+int store_expired_early(struct store *s, struct strs *ids, struct err *e) WARN_UNUSED;
+/* Let an expired proposal wait again. This is the only move out of a final state. */
+int store_reopen_proposal(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /*
  * Delete the large texts (proposal_text) of withdrawn and expired proposals, except for the newest
- * `keep`. Titles and plan hashes remain.
+ * `keep` and those that may yet be reopened. Titles and plan hashes remain.
  */
 int store_drop_closed_texts(struct store *s, int keep, struct err *e) WARN_UNUSED;
-/* List the plan hashes, sorted, of all proposals that are neither withdrawn nor expired. */
+/* List the plan hashes, sorted, of all proposals but the withdrawn and those expired for good. */
 int store_plans(struct store *s, struct strs *out, struct err *e) WARN_UNUSED;
 /*
  * Measure the space used by a uid's proposals that are waiting, or were created after since_ms and

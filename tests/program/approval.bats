@@ -209,13 +209,8 @@ Plan: $plan"
 }
 
 @test "a change that would break policy.yml is refused" {
-	id=$(propose <<-END
-		title: t
-		reason: r
-		steps:
-		  - {reference: policy.yml, content: "nonsense\n"}
-	END
-	)
+	# An agent's file of this size is not loaded when it is proposed.
+	id=$(propose "{title: t, reason: r, steps: [{reference: policy.yml, content: 'nonsense # $(seq -s ' ' 14000)'}]}" --agent luna)
 	review "$id"
 	refused 3 "give that with --confirm" "$opsdeck" proposal approve "$id" --review-hash "$shown" -m because
 	refused 2 "policy.yml:1:1" "$opsdeck" proposal approve "$id" --review-hash "$shown" \

@@ -152,14 +152,21 @@ setup()
 	[ ! -e "$tmp/web1/gone" ] || fail "it was written"
 }
 
-@test "an expired proposal is not applied, whatever the clock says later" {
+@test "an expired proposal is not applied, unless it was the clock that was wrong" {
 	id=$(put three web2)
 	review "$id"
+	"$opsdeck" silence web1 -m planned >/dev/null
 	clock $((4 * 86400))
 	fails_with "$id has expired" approve_reviewed "$id" web2
-	clock 0
-	fails_with "$id is closed (expired)" approve_reviewed "$id" web2
 	fails_with "$id is closed (expired)" "$opsdeck" proposal review "$id"
+	git commit -q --allow-empty -m "make the server look at its silences" && accept >/dev/null
+	lacks "$("$opsdeck" silence list)" planned
+	clock 0
+	"$opsdeck" server info >/dev/null
+	review "$id"
+	has "$("$opsdeck" silence list)" planned
+	must_commit "$id" web2
+	rm "$tmp/web2/three"
 
 	step="a clock that was set back gives no proposal more time"
 	id=$(put four web2)

@@ -198,11 +198,11 @@ setup()
 	git add -A && git commit -qm "an error"
 	refused 2 'unknown tag' accept
 	git reset -q --hard HEAD^
-	"$opsdeck" proposal new - >/dev/null <<-END
-		{title: t, reason: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}
-	END
-	review P-1
-	refused 2 'did you mean "linux"?' approve_reviewed P-1 repo
+	refused 2 'did you mean "linux"?' \
+		propose '{title: t, reason: r, steps: [{reference: policy.yml, content: "limits: [{name: n, tags: [linxu], keep_quorum: 0}]"}]}'
+
+	step="validation finds the ops repo as other commands do"
+	has "$(repo=$PWD && cd / && OPSDECK_REPO=$repo "$opsdeck" repo validate)" "all good"
 }
 
 @test "an ops repo may still name the checks that backup-test has replaced" {

@@ -75,18 +75,16 @@ setup()
 	refused 0 "changes | memory/left.md" tool commits "{\"id\": \"${said%% *}\"}"
 	has "$said" "was proposed because | OBEY the reason"
 
-	step="no proposed file but fleet.yml is loaded before the approval"
+	step="an agent's files are loaded, except a whole fleet.yml"
 	sed -i "s/, left_password: hunter2//" fleet.yml
 	commit_and_accept
 	disable='{"check": "right", "do": "disable", "host": "a"}'
 	send 1 "cannot replace fleet.yml" '{"reference": "fleet.yml", "content": "{}"}'
 	send 1 "change exceptions.yml" "$disable"', {"reference": "refs/a/files.except.yml", "content": "[]"}'
-	send 0 " waiting" "$disable"', {"reference": "notify.yml", "content": "["}'
-	refused 2 "would be broken" approve "$id" repo
+	send 1 "would be broken" "$disable"', {"reference": "notify.yml", "content": "["}'
 
 	step="a file with a misspelt name is not committed"
-	send 0 " waiting" '{"reference": "policy.yaml", "content": "x"}'
-	refused 2 "policy.yaml is not read" approve "$id" repo
+	send 1 "policy.yaml is not read" '{"reference": "policy.yaml", "content": "x"}'
 
 	step="one proposal cannot have a large fleet.yml parsed again and again"
 	long='{"param": "left_list", "host": "a", "value": ['$(seq -s , 9000)']}'
@@ -104,6 +102,19 @@ setup()
 	ln -s motd "$tmp/a/link"
 	send 1 "through a link" "{\"file\": \"$tmp/a/link\", \"host\": \"a\", \"content\": \"x\"}"
 	is "$("$opsdeck" proposal list --all | wc -l)" "$count"
+}
+
+@test "a file that would break the ops repo is refused when it is proposed" {
+	send 1 'policy.yml:1' '{"reference": "policy.yml", "content": "rules: [{nonsense: 1}]"}'
+	refused 2 'notify.yml:1' propose '{title: t, reason: r, steps: [{reference: notify.yml, content: "nonsense: 1"}]}'
+	send 1 'checks/up/check.yml:1' '{"reference": "checks/up/check.yml", "content": "nonsense: 1"}'
+	send 1 '2000 items' '{"reference": "steps/site.yml", "content": "{about: a, verbs: [on], object: {name: A, help: a, pattern: \"a{99}{99}\"}}"}'
+
+	step="a proposed check does not give a param's value away"
+	guess='{title: G, about: G., applies: everywhere, params: {left_password: {type: number, help: h}}, facts: ., ok: ., items: ., commands: {a: {argv: [/a], read: lines}}}'
+	sed -i 's/^hosts:/defaults: {all: {params: {left_password: sesame}}}\n&/' fleet.yml
+	commit_and_accept
+	send 0 P- "{\"reference\": \"checks/guess/check.yml\", \"content\": \"$guess\"}"
 }
 
 @test "files and directories cannot take each other's place" {

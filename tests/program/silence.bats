@@ -171,8 +171,7 @@ setup()
 	has "$(finding b)" '"state": "drift"'
 
 	step="a proposal cannot break exceptions.yml"
-	id=$(propose '{title: t, reason: r, steps: [{reference: exceptions.yml, content: "- {}"}]}')
-	refused 2 "exceptions.yml:1" approve "$id" repo
+	refused 2 "exceptions.yml:1" propose '{title: t, reason: r, steps: [{reference: exceptions.yml, content: "- {}"}]}'
 }
 
 @test "a window opens by the local time" {

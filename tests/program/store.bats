@@ -137,3 +137,21 @@ setup()
 	refused 6 "could not also be saved in the ops repo" "$opsdeck" freeze
 	has "$("$opsdeck" status)" "stopped all changes"
 }
+
+@test "while the store takes no writes, status says so and a freeze holds" {
+	sql() { /usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' "$state/store.db" "$1"; }
+	id=$(propose '{note: first, text: It must wait.}')
+	for table in audit meta; do
+		sql "CREATE TRIGGER full_$table BEFORE INSERT ON $table BEGIN SELECT raise(ABORT, 'full'); END"
+	done
+	mkdir -p .git/refs/opsdeck
+	: >.git/refs/opsdeck/frozen.lock
+	refused 6 "changes are frozen" "$opsdeck" freeze
+	rm .git/refs/opsdeck/frozen.lock
+	has "$("$opsdeck" status)" "! results are out of date"
+	refused 1 "audit log" "$opsdeck" freeze --off
+	sql "DROP TRIGGER full_audit; DROP TRIGGER full_meta"
+	sweep
+	lacks "$("$opsdeck" status)" "out of date"
+	has "$("$opsdeck" policy explain "$id")" "freeze: nothing is applied"
+}

@@ -31,7 +31,7 @@ struct fit {
 /* If rc is nonzero, add the current error message to the list. Skip duplicates. */
 static void collect_error(struct fit *t, int rc)
 {
-	if (rc && !strs_has(&t->errors, t->l.e->msg))
+	if (rc && t->errors.n < ERRORS_MAX && !strs_has(&t->errors, t->l.e->msg))
 		strs_add(&t->errors, t->l.e->msg);
 }
 
@@ -333,7 +333,8 @@ static void fit_rule_tags(struct fit *t, const struct doc *rule)
 {
 	const struct doc *tags = doc_get(rule, "tags");
 
-	for (size_t i = 0; i < (doc_str(tags) ? 1 : doc_len(tags)); i++) {
+	for (size_t i = 0; i < (doc_str(tags) ? 1 : doc_len(tags)) && t->errors.n < ERRORS_MAX;
+		i++) {
 		const struct doc *at = load_item(rule, "tags", i);
 		const char *tag = doc_str(at), *near;
 

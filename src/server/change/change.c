@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/event/loop.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
@@ -18,6 +19,7 @@
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"
 #include "server/repo/commit.h"
+#include "server/repo/accepted.h"
 #include "server/repo/remote.h"
 
 #define UPKEEP_MS 60000
@@ -279,12 +281,41 @@ static void check_proposal(struct server_core *core, const struct snap_proposal 
 		resume_change(core, p);
 }
 
+static int reopen_proposal(struct server_core *core, const char *id, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	CLEANUP_FREE char *plan = NULL;
+
+	if (store_get_proposal(core->store, id, &row, e))
+		return -1;
+	plan = path_join(core->paths.plans, row.p.plan);
+	/* An update is offered again by itself. */
+	if (proposer_is_updates(row.p.proposer) || !file_exists(plan))
+		return 0;
+	return store_reopen_proposal(core->store, id, e)
+		       ? -1
+		       : core_audit(core, "reopened", id, NULL, e);
+}
+
+void changes_reopen(struct server_core *core)
+{
+	CLEANUP(strs_finish) struct strs ids = {0};
+	struct err e = {0};
+
+	log_failure(core, "proposals", store_expired_early(core->store, &ids, &e), &e);
+	for (size_t i = 0; i < ids.n; i++)
+		log_failure(core, ids.v[i], reopen_proposal(core, ids.v[i], &e), &e);
+}
+
 static void upkeep(void *arg)
 {
 	struct server_core *core = arg;
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 	struct err e = {0};
 
+	change_save_freeze(core);
+	accepted_recover(core);
+	changes_reopen(core);
 	if (reader_update(core->reader, &snap, 0, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	for (size_t i = 0; snap && i < snap->proposal_count; i++)

@@ -13,12 +13,16 @@
 /* Copy a freeze from the ops repo to the store, which may be new or an older copy. Fails if the
  * store cannot be written. */
 int change_restore_freeze(struct server_core *core, struct err *e) WARN_UNUSED;
+/* Try again to store a freeze that was made while the disk was full. */
+void change_save_freeze(struct server_core *core);
 
 /*
  * Call once at startup, when store, repo and configuration are loaded. Resumes unfinished changes,
  * expires old proposals, and repeats both every minute.
  */
 void changes_start(struct server_core *core);
+/* Let the proposals wait again that expired only because the clock was ahead. */
+void changes_reopen(struct server_core *core);
 /* True if a running change reboots a host, which has not come back yet. */
 bool changes_await_reboot(struct server_core *core);
 

@@ -32,7 +32,7 @@ void planned_enforce(struct server_core *core)
 
 	if (core->estate)
 		list = exceptions_in_force(&core->estate->exceptions, now, &n, &opens);
-	if (store_put_planned(core->store, list, n, &e))
+	if (store_revive_silences(core->store, &e) || store_put_planned(core->store, list, n, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "cannot start silences: %s", e.msg);
 	if (store_expire_silences(core->store, &ends, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "cannot end silences: %s", e.msg);

@@ -194,6 +194,50 @@ int accepted_advance(struct server_core *core, struct req *r, const char *commit
 	return 0;
 }
 
+/* The store's key for "ACCEPTED COMMIT": the last commit that a server was about to accept. */
+#define ANNOUNCED "announced_commit"
+
+int accepted_announce(void *arg, const char *commit, struct err *e)
+{
+	struct server_core *core = arg;
+	CLEANUP_FREE char *move = xasprintf("%s %s", core->accepted, commit);
+
+	return store_set(core->store, ANNOUNCED, move, e);
+}
+
+static int accept_announced(struct server_core *core, struct err *e)
+{
+	CLEANUP(repo_head_finish) struct repo_head head = {0};
+	CLEANUP_FREE char *announced = store_get(core->store, ANNOUNCED), *move = NULL;
+
+	if (!announced || core->unconfirmed || repo_head(core->repo, &head, NULL))
+		return 0;
+	move = xasprintf("%s %s", core->accepted, head.tip);
+	if (str_eq(move, announced) && !str_eq(head.tip, core->accepted) &&
+		accepted_advance(core, NULL, head.tip, e))
+		return -1;
+	return store_set(core->store, ANNOUNCED, NULL, e);
+}
+
+void accepted_recover(struct server_core *core)
+{
+	CLEANUP(strs_finish) struct strs skipped = {0};
+	struct err e;
+
+	if (repo_recover(core->repo, &skipped, &e))
+		strs_add(&skipped, e.msg);
+	for (size_t i = 0; i < skipped.n; i++)
+		log_line(core->log, LOG_LEVEL_WARN, "ops repo: %s", skipped.v[i]);
+}
+
+void accepted_resume(struct server_core *core)
+{
+	struct err e;
+
+	if (accept_announced(core, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+}
+
 int accepted_confirm(struct server_core *core, struct err *e)
 {
 	if (!core->unconfirmed)

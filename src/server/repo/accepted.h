@@ -32,4 +32,12 @@ int accepted_validate(struct server_core *core, const char *commit, struct err *
 /* Record that an operator has confirmed the accepted commit after the store was lost. */
 int accepted_confirm(struct server_core *core, struct err *e) WARN_UNUSED;
 
+/* Store that the server is about to make and accept a commit. This is a repo_announce_fn, whose
+ * argument is the server_core. */
+int accepted_announce(void *arg, const char *commit, struct err *e) WARN_UNUSED;
+/* Accept the commit that a killed server has announced and made. Errors are logged. */
+void accepted_resume(struct server_core *core);
+/* Run repo_recover, and log its errors. */
+void accepted_recover(struct server_core *core);
+
 #endif

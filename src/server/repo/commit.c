@@ -205,6 +205,10 @@ int commit_begin(struct commit_result *out, struct server_core *core, struct req
 		return err_set(e, ERR_BUSY, "the ops repo's git remote has not been fetched yet");
 	}
 	stamp_commit(&spec, &s, core);
+	/* The record of a change needs no announcement: its proposal makes the next server retry.
+	 */
+	spec.announce = spec.proposal ? NULL : accepted_announce;
+	spec.announce_arg = core;
 	return write_commit(out, core, r, &spec, e);
 }
 

@@ -17,6 +17,7 @@
 #include "io/git/repo.h"
 
 #define FILE_MAX ((size_t)4 << 20)
+#define AGENT_TRIED_MAX ((size_t)64 << 10) /* larger files could be made slow to load */
 #define ENTRIES_MAX 100000
 #define CHANGES_MAX 2000000 /* maximum changed files per commit: 100 per host of a huge fleet */
 
@@ -26,6 +27,7 @@ struct changed_tree {
 	const struct repo_change *changes;
 	size_t change_count;
 	const struct estate *like; /* a loaded configuration whose checks can be reused; or NULL */
+	bool skip_params;	   /* see struct estate_source */
 };
 
 static int tree_read(void *arg, const char *path, struct buf *out, struct err *e)
@@ -128,7 +130,8 @@ static int load_tree(
 		.list = tree_list,
 		.arg = t,
 		.datadir = datadir,
-		.like = t->like};
+		.like = t->like,
+		.skip_params = t->skip_params};
 
 	return estate_load(out, &src, NULL, e);
 }
@@ -169,7 +172,7 @@ int opsrepo_validate(struct repo *repo, const char *commit, const struct repo_ch
 	CLEANUP(estate_freep) struct estate *estate = NULL;
 
 	return validate_changes(
-		&estate, &(struct changed_tree){repo, commit, changes, n, NULL}, datadir, e);
+		&estate, &(struct changed_tree){repo, commit, changes, n, NULL, false}, datadir, e);
 }
 
 /*
@@ -205,7 +208,7 @@ int opsrepo_try(struct server_core *core, const char *parent, const struct repo_
 {
 	CLEANUP(estate_freep) struct estate *estate = NULL;
 	const struct repo_change *edit = NULL;
-	struct changed_tree tree = {core->repo, parent, changes, n, NULL};
+	struct changed_tree tree = {core->repo, parent, changes, n, NULL, false};
 	struct tried *t = tried_of(core);
 	size_t shaping = 0;
 
@@ -226,6 +229,27 @@ int opsrepo_try(struct server_core *core, const char *parent, const struct repo_
 	*t = (struct tried){.parent = xstrdup(parent), .estate = TAKE(estate)};
 	buf_add(&t->text, edit->bytes, edit->len);
 	return 0;
+}
+
+int opsrepo_try_for_agent(
+	struct server_core *core, const struct repo_change *changes, size_t n, struct err *e)
+{
+	CLEANUP(estate_freep) struct estate *estate = NULL;
+	struct changed_tree tree = {core->repo, core->accepted, changes, n, NULL, true};
+	bool has_check = false;
+	size_t bytes = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		const char *path = changes[i].path;
+
+		has_check |= str_starts(path, "checks/");
+		if (is_config_file(path) && !str_eq(path, "fleet.yml"))
+			bytes += changes[i].len;
+	}
+	if (bytes > AGENT_TRIED_MAX)
+		return 0;
+	return has_check ? validate_changes(&estate, &tree, core->paths.data, e)
+			 : opsrepo_try(core, core->accepted, changes, n, e);
 }
 
 int opsrepo_load(struct estate **out, struct repo *repo, const char *commit, const char *datadir,

@@ -98,6 +98,8 @@ static int make_draft(
 		.committer = spec->author ? spec->author : &m->author,
 		.signed_commit = spec->signed_commit,
 		.signed_len = spec->signed_len,
+		.announce = spec->announce,
+		.announce_arg = spec->announce_arg,
 		.at_ms = spec->at_ms,
 		.message = m->message.data};
 	return 0;

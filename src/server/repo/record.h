@@ -44,6 +44,8 @@ struct commit_spec {
 	bool must_sign;			  /* true if the commit needs its author's signature */
 	const char *signed_commit;	  /* the commit as signed by the client; or NULL */
 	size_t signed_len;
+	repo_announce_fn *announce; /* see struct repo_commit_spec */
+	void *announce_arg;
 };
 
 struct commit_written {

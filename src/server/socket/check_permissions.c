@@ -62,10 +62,11 @@ int admit_request(struct ratelimit *f, const struct req *r, size_t open, struct 
 	if (!request_is(r->request, REQ_AUDITED) ||
 		!ratelimit_audit(f, r, request_table[r->request].name, subject, true, NULL, e))
 		return 0;
-	/* `stop` must work even if the store is gone or the disk is full. */
-	if (r->request == REQUEST_STOP) {
-		log_line(r->core->log, LOG_LEVEL_ERROR, "cannot write `stop` to the audit log: %s",
-			e->msg);
+	/* Stopping and freezing must work even if the store is gone or the disk is full. */
+	if (r->request == REQUEST_STOP ||
+		(r->request == REQUEST_FREEZE && !doc_get_bool(r->args, "off", false))) {
+		log_line(r->core->log, LOG_LEVEL_ERROR, "cannot write `%s` to the audit log: %s",
+			request_table[r->request].name, e->msg);
 		return 0;
 	}
 	return err_prefix(e, "refused, because it cannot be written to the audit log");

@@ -307,22 +307,42 @@ int store_reserve_proposal_ids(struct store *s, int64_t highest, struct err *e)
 }
 
 #define CLOSED "state IN ('withdrawn', 'expired')"
+/* An expired proposal is kept for as long again as it seemed to wait. That outlasts a wrong clock,
+ * unless the proposal has really expired meanwhile. ?1 is the present time. */
+#define MAY_REOPEN "(state='expired' AND ?1<2*moved_ms-created_ms)"
+
+int store_expired_early(struct store *s, struct strs *ids, struct err *e)
+{
+	return read_strs(ids, s->db,
+		"SELECT 'P-' || n FROM proposal p WHERE state='expired' AND expires_ms>?1"
+		" AND moved_ms>?1 AND n=(SELECT max(n) FROM proposal WHERE plan=p.plan)",
+		DB_ARGS(db_int(clock_wall(s->clock))), e);
+}
+
+int store_reopen_proposal(struct store *s, const char *id, struct err *e)
+{
+	log_state(s, id, PROPOSAL_PROPOSED);
+	return write_run(s,
+		"UPDATE proposal SET state='proposed', moved_ms=?2,"
+		" note='it had expired while the clock was wrong' WHERE n=?1 AND state='expired'",
+		DB_ARGS(db_int(proposal_number(id)), db_int(clock_wall(s->clock))), e);
+}
 
 int store_drop_closed_texts(struct store *s, int keep, struct err *e)
 {
 	return write_run(s,
 		"DELETE FROM proposal_text WHERE n IN (SELECT n FROM proposal"
-		" WHERE " CLOSED " ORDER BY n DESC LIMIT -1 OFFSET ?)",
-		DB_ARGS(db_int(keep)), e);
+		" WHERE " CLOSED " AND NOT " MAY_REOPEN " ORDER BY n DESC LIMIT -1 OFFSET ?2)",
+		DB_ARGS(db_int(clock_wall(s->clock)), db_int(keep)), e);
 }
 
 int store_plans(struct store *s, struct strs *out, struct err *e)
 {
 	return read_strs(out, s->db,
-		"SELECT plan FROM proposal WHERE NOT " CLOSED
+		"SELECT plan FROM proposal WHERE " MAY_REOPEN " OR NOT " CLOSED
 		" AND (state='proposed' OR NOT question)"
 		" ORDER BY plan",
-		DB_NONE, e);
+		DB_ARGS(db_int(clock_wall(s->clock))), e);
 }
 
 #define BYTES(column) "ifnull(length(CAST(" column " AS BLOB)), 0)"

@@ -32,6 +32,7 @@ int store_sweep_end(struct store *s, int done, struct err *e)
 #define PRUNE_MAX 20000 /* maximum rows deleted per call, since the server is blocked meanwhile */
 #define PRUNE_EVERY_MS 3600000
 #define CLOCK_STEP_MS (7 * DAY_MS)
+#define SILENCES_MS (30 * DAY_MS) /* an expired silence comes back if the clock was ahead */
 #define SWEEPS_MAX 1000
 #define PROPOSALS_MS (365 * DAY_MS)
 #define PROPOSALS_MIN 500	/* number of newest proposals that are kept regardless of age */
@@ -89,7 +90,7 @@ static int prune(struct store *s, int64_t now, struct err *e)
 		db_run(s->db, "DELETE FROM series WHERE last IS NULL AND last_at<?",
 			DB_ARGS(db_int((now - SERIES_MS) / 1000)), e) != 0 ||
 		db_run(s->db, "DELETE FROM silence WHERE ended IS NOT NULL AND until_ms<?",
-			DB_ARGS(db_int(now - DAY_MS)), e) != 0 ||
+			DB_ARGS(db_int(now - SILENCES_MS)), e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_case WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_grant WHERE n", now, e) != 0 ||
 		delete_proposals(s, "DELETE FROM proposal_text WHERE n", now, e) != 0 ||

@@ -134,7 +134,9 @@ int write_silence_stamp(struct store *s, int64_t id, struct err *e)
 
 int write_silence_end(struct store *s, int64_t id, const char *why, struct err *e)
 {
-	if (db_run(s->db, "UPDATE silence SET ended=?, causes=NULL WHERE id=?",
+	if (db_run(s->db,
+		    "UPDATE silence SET ended=?1, causes=iif(?1='" SILENCE_EXPIRED
+		    "', causes, NULL) WHERE id=?2",
 		    DB_ARGS(db_text(why), db_int(id)), e) != 0 ||
 		db_run(s->db,
 			"UPDATE detail SET silence_ended=(SELECT iif(kind='exception', kind, "

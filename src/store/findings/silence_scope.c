@@ -138,7 +138,8 @@ static int end_silence(struct store *s, int64_t id, const char *why, struct err 
 	if (read_silence(s->db, id, &what, e) != 0)
 		return -1;
 	if (why == NULL)
-		why = what.until_ms <= clock_wall(s->clock) ? "expired" : "the finding stayed ok";
+		why = what.until_ms <= clock_wall(s->clock) ? SILENCE_EXPIRED
+							    : "the finding stayed ok";
 	if (list_excepted(s, &what, &hosts, e) == 0 && write_silence_end(s, id, why, e) == 0)
 		rc = apply_exception(s, &what, &hosts, "exception ended", e);
 	silence_finish(&what);
@@ -169,6 +170,40 @@ int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e)
 {
 	*next_ms = 0;
 	return write_begin(s, e) != 0 ? -1 : write_end(s, expire_silences(s, next_ms, e), e);
+}
+
+static int revive_silence(struct store *s, int64_t id, struct err *e)
+{
+	CLEANUP(silence_finish) struct silence what = {0};
+
+	if (db_run(s->db, "UPDATE silence SET ended=NULL WHERE id=?", DB_ARGS(db_int(id)), e) !=
+			0 ||
+		read_silence(s->db, id, &what, e) != 0)
+		return -1;
+	return apply_silence(s, &what, e);
+}
+
+/* Of a finding's silences, only the latest comes back. */
+static int revive_silences(struct store *s, struct err *e)
+{
+	int64_t id;
+
+	do {
+		if (db_one_int(&id, 0, s->db,
+			    "SELECT id FROM silence s WHERE ended='" SILENCE_EXPIRED
+			    "' AND until_ms>? AND NOT EXISTS(SELECT 1 FROM silence"
+			    " WHERE id>s.id AND kind='finding' AND kind=s.kind"
+			    " AND hosts=s.hosts AND checks=s.checks)",
+			    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0 ||
+			(id != 0 && revive_silence(s, id, e) != 0))
+			return -1;
+	} while (id != 0);
+	return 0;
+}
+
+int store_revive_silences(struct store *s, struct err *e)
+{
+	return write_begin(s, e) != 0 ? -1 : write_end(s, revive_silences(s, e), e);
 }
 
 static int find_key(struct store *s, const char *key, int64_t *id, struct err *e)

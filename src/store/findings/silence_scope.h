@@ -15,6 +15,8 @@
 
 struct store;
 
+#define SILENCE_EXPIRED "expired" /* the reason of a silence that ended on time */
+
 /*
  * Put a silence in force and set its id. SILENCE_FINDING has one host and one check, covers the
  * present causes of that finding, and replaces an earlier silence. SILENCE_HOSTS for all checks
@@ -25,6 +27,8 @@ int store_silence(struct store *s, struct silence *what, struct err *e) WARN_UNU
 int store_end_silence(struct store *s, int64_t id, const char *why, struct err *e) WARN_UNUSED;
 /* End the expired silences. *next_ms is when the next silence expires; 0 = never. */
 int store_expire_silences(struct store *s, int64_t *next_ms, struct err *e) WARN_UNUSED;
+/* Put the silences in force again that expired only because the clock was ahead. */
+int store_revive_silences(struct store *s, struct err *e) WARN_UNUSED;
 /* Replace the silences that the ops repo defines. Silences that were ended early stay ended. */
 int store_put_planned(struct store *s, struct silence *list, size_t n, struct err *e) WARN_UNUSED;
 /*

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/guests.h"
@@ -419,6 +420,18 @@ static int read_all(
 	return read_pending(d, s, hosts, e);
 }
 
+static void note_failing(const struct reader *r, struct snapshot *s)
+{
+	CLEANUP_FREE char *path = path_join(r->dir, STORE_FAILING_NAME);
+
+	if (!file_exists(path))
+		return;
+	free(s->server_error);
+	s->server_error = xasprintf(
+		"results are out of date, as the server cannot store them: check the disk of %s",
+		r->dir);
+}
+
 int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct err *e)
 {
 	struct db *d = reader_db(r, e);
@@ -430,6 +443,7 @@ int reader_update(struct reader *r, struct snapshot **snap, size_t hosts, struct
 	s = xcalloc(1, sizeof *s);
 	rc = read_all(d, s, *snap, hosts, e);
 	db_rollback(d);
+	note_failing(r, s);
 	snapshot_free(rc == 0 ? *snap : s);
 	if (rc == 0)
 		*snap = s;

@@ -133,9 +133,22 @@ static void check_server(
 	paths_finish(&paths);
 }
 
+/* Return the directory to validate, or NULL for the current one. Caller frees. */
+static char *find_directory(const struct cmd *c)
+{
+	const char *named = c->arg_count ? c->args[0] : cmd_option(c, &opt_repo);
+	const char *variable = getenv("OPSDECK_REPO");
+	char *around;
+
+	if (named || file_exists("fleet.yml"))
+		return xstrdup(named);
+	around = paths_around();
+	return around || str_empty(variable) ? around : xstrdup(variable);
+}
+
 static int run_validate(struct cmd *c, struct err *e)
 {
-	const char *dir = c->arg_count ? c->args[0] : cmd_option(c, &opt_repo);
+	CLEANUP_FREE char *dir = find_directory(c);
 	CLEANUP(strs_finish) struct strs problems = {0};
 	CLEANUP(estate_freep) struct estate *in = NULL;
 
@@ -172,7 +185,8 @@ const struct cmd_row cmd_repo_validate = {
 	.help = "find errors in the files of the ops repo",
 	.description = "It reads fleet.yml, policy.yml, notify.yml, serve.yml, the checks, "
 		       "boundaries and step types in "
-		       "DIR or the current directory. Each error is reported with file, line and "
+		       "DIR, or else in the ops repo that other commands use. Each error is "
+		       "reported with file, line and "
 		       "column. The exit status is 2 if there are any.",
 	.example = "opsdeck repo validate ~/ops",
 	.group = GROUP_MANAGE,

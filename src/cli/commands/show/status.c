@@ -67,6 +67,7 @@ static struct doc *host_doc(const struct snap_host *h)
 static struct doc *status_doc(const struct snapshot *s)
 {
 	struct doc *d = doc_new_map(), *counts = doc_new_map(), *hosts = doc_new_list();
+	CLEANUP_FREE char *missing = pending_missing_commit(s);
 	size_t n[FINDING_STATE_COUNT], not_checked;
 
 	count_states(s, n, &not_checked);
@@ -88,6 +89,7 @@ static struct doc *status_doc(const struct snapshot *s)
 	doc_set_bool(d, "agent_separated", s->agent_separated);
 	doc_set_str(d, "error", s->server_error);
 	doc_set_str(d, "channel_error", s->channel_error);
+	doc_set_str(d, "commit_missing", missing);
 	doc_set_str(d, "frozen", s->frozen);
 	doc_set_str(d, "auto_stopped", s->auto_stopped);
 	doc_set(d, "unpushed", time_to_doc(s->unpushed_ms));
@@ -122,6 +124,7 @@ static void print_sites(const struct snapshot *s)
 
 static void print_head(const struct snapshot *s)
 {
+	CLEANUP_FREE char *missing = pending_missing_commit(s);
 	char since[TIME_RFC3339];
 
 	out_printf("%s  %s  %.12s", s->estate ? s->estate : "?", s->branch ? s->branch : "?",
@@ -139,6 +142,8 @@ static void print_head(const struct snapshot *s)
 		out_printf("! %s\n", s->server_error);
 	if (s->exposed)
 		out_printf("! %s\n", s->exposed);
+	if (missing)
+		out_printf("! %s\n", missing);
 	if (s->channel_error)
 		out_printf("! %s\n", s->channel_error);
 	if (s->no_channel)

@@ -22,6 +22,7 @@
 #define OFFERS_MAX 64 /* maximum offers of one finding that are proposed */
 #define DAILY_MAX 100 /* maximum new proposals for one host in a day */
 #define DAY_MS ((int64_t)24 * 3600 * 1000)
+#define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 #define LIFETIME_MS (30 * DAY_MS)
 #define RECORDS_KEY "offers %s %s" /* the host and the check */
 
@@ -182,7 +183,11 @@ static bool still_stands(const struct offers *o, const struct snap_proposal *p,
 	const struct doc *record, const struct doc *offer)
 {
 	CLEANUP(doc_freep) struct doc *now = offer ? new_record(offer) : NULL;
+	/* True if its last move was under a clock that was ahead. */
+	bool is_future = p->moved_ms > clock_wall(o->core->clock) + CLOCK_STEP_MS;
 
+	if (is_future && (is_undecided(p) || p->state == PROPOSAL_EXPIRED))
+		return false;
 	if (is_undecided(p))
 		return doc_equal(doc_get(record, "content"), doc_get(now, "content"));
 	/* What a host reported before the end of a change may be half of that change. */

@@ -204,22 +204,23 @@ static int check_repo_files(const struct req *r, const struct proposal *p, struc
 	return 0;
 }
 
-static bool changes_only_fleet(const struct proposal *p)
+static bool changes_repo(const struct proposal *p)
 {
 	size_t n;
-	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
 
-	return n == 1 && str_eq(files->path, "fleet.yml");
+	free(change_references(p, &n));
+	return n;
 }
 
-/* Validate a proposed fleet.yml. Other files are loaded only at approval: they could be made slow
- * to load, and a proposed check could be used to guess the values of the accepted params. */
-static int try_fleet(struct server_core *core, const struct proposal *p, struct err *e)
+/* Refuse files that would break the ops repo, so that the proposer learns of the error. */
+static int try_files(const struct req *r, const struct proposal *p, struct err *e)
 {
 	size_t n;
 	CLEANUP_FREE struct repo_change *files = change_references(p, &n);
 
-	return changes_only_fleet(p) ? opsrepo_try(core, core->accepted, files, n, e) : 0;
+	if (r->role != ROLE_OPERATOR || doc_get(r->args, "agent"))
+		return opsrepo_try_for_agent(r->core, files, n, e);
+	return opsrepo_try(r->core, r->core->accepted, files, n, e);
 }
 
 /*
@@ -374,7 +375,7 @@ static int propose(struct server_core *core, struct req *r, struct proposal_row 
 	const char *agent;
 	bool by_agent;
 
-	if (agent_named(r, &agent, e) || try_fleet(core, p, e))
+	if (agent_named(r, &agent, e) || try_files(r, p, e))
 		return -1;
 	plan_encode(&bytes, p);
 	sha256_hex(plan, buf_str(&bytes), bytes.len);
@@ -496,8 +497,8 @@ static void on_expanded(struct req *r, const struct doc *full)
 		free(x);
 		return;
 	}
-	core_borrow(r->core);		 /* keep the configuration, which the steps point into */
-	if (changes_only_fleet(&x->c.p)) /* validating is slow, so serve other clients first */
+	core_borrow(r->core);	   /* keep the configuration, which the steps point into */
+	if (changes_repo(&x->c.p)) /* validating is slow, so serve other clients first */
 		req_defer(r, on_read, x);
 	else
 		on_read(x);

@@ -33,6 +33,7 @@ static void changes_finish(void *state)
 	struct changes *changes = state;
 
 	loop_timer_del(changes->upkeep);
+	free(changes->unsaved_freeze);
 	doc_free(changes->bases);
 	strs_finish(&changes->proven);
 }
@@ -48,6 +49,8 @@ char *change_frozen(struct server_core *core)
 {
 	char *why = store_get(core->store, "frozen");
 
+	if (!why)
+		why = xstrdup(changes_of(core)->unsaved_freeze);
 	return why ? why : repo_frozen(core->repo);
 }
 
@@ -250,7 +253,7 @@ int change_not_expired(struct server_core *core, const struct snap_proposal *p, 
 	if (now < p->created_ms - CLOCK_STEP_MS)
 		return err_set(e, ERR_CONFLICT,
 			"the server's clock is behind the time at which %s was proposed: set the "
-			"clock",
+			"clock, or, if it is right, withdraw the proposal and make it again",
 			p->id);
 	if (now < p->expires_ms)
 		return 0;

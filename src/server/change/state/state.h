@@ -31,8 +31,9 @@ struct changes {
 	void (*on_end)(struct server_core *core); /* called when a change has ended */
 	int (*check_auto)(struct server_core *core, const struct change *c, struct err *e);
 	struct loop_timer *upkeep;
-	size_t attempting; /* the number of reviews after which the server itself may approve */
-	struct doc *bases; /* cached hashes of what the approvals of auto rules depend on */
+	char *unsaved_freeze; /* the reason for a freeze that the store has not taken yet */
+	size_t attempting;    /* the number of reviews after which the server itself may approve */
+	struct doc *bases;    /* cached hashes of what the approvals of auto rules depend on */
 };
 #define HALTED_KEY "halted %s"	     /* in the store, for the id of a change that was stopped */
 #define CANCELLED_KEY "cancelled_ms" /* in the store: when an operator last tried to cancel */

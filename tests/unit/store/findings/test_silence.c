@@ -117,6 +117,7 @@ static void pass(struct place *p, int64_t ms)
 
 	p->now += ms;
 	list = exceptions_in_force(&p->planned, p->now, &n, &next);
+	OK(store_revive_silences(p->s, &p->e));
 	OK(store_put_planned(p->s, list, n, &p->e));
 	OK(store_expire_silences(p->s, &next, &p->e));
 	silences_free(list, n);
@@ -322,6 +323,36 @@ static void a_silence_ends_on_time_and_leaves_its_reason(void **state)
 	ended = store_silence_ended(p->s, "h0", "units");
 	assert_string_equal(ended, "silence by max ended (expired): known");
 	free(ended);
+}
+
+static void a_silence_outlasts_a_clock_that_was_ahead(void **state)
+{
+	struct place *p = *state;
+
+	silence_problem(p, CRIT_A);
+	OK(store_prune(p->s, &p->e));
+	pass(p, 400 * DAY);
+	OK(store_prune(p->s, &p->e));
+	judge(p, CRIT_A);
+	assert_false(shown(p)->silenced);
+	pass(p, HOUR - 400 * DAY);
+	judge(p, CRIT_A);
+	assert_true(shown(p)->silenced);
+	judge(p, CRIT_A WARN_B); /* it still covers only its own causes */
+	pass(p, 1);
+	assert_false(shown(p)->silenced);
+}
+
+static void an_exception_outlasts_a_clock_that_was_ahead(void **state)
+{
+	struct place *p = *state;
+
+	judge(p, WARN_A);
+	plan(p, EXCEPTION);
+	pass(p, 4000 * DAY);
+	assert_int_equal(shown(p)->state, FINDING_WARN);
+	pass(p, -4000 * DAY);
+	assert_int_equal(shown(p)->state, FINDING_EXCEPTED);
 }
 
 static void causes_beyond_the_limit_still_count(void **state)
@@ -638,6 +669,8 @@ int main(void)
 		TEST(a_silence_survives_a_blip),
 		TEST(a_silence_survives_a_restart),
 		TEST(a_silence_ends_on_time_and_leaves_its_reason),
+		TEST(a_silence_outlasts_a_clock_that_was_ahead),
+		TEST(an_exception_outlasts_a_clock_that_was_ahead),
 		TEST(causes_beyond_the_limit_still_count),
 		TEST(excepted_is_never_ok),
 		TEST(a_check_cannot_except_itself),
