@@ -107,6 +107,8 @@ The worst state wins, and the summary joins the texts.
 	state other than ok counts like a rule. With in_summary: true, the item repeats a rule or
 	a line of drift: the summary has only that, and a table only the item. Its other
 	keys are the values of columns. With enrol: NAME, the cockpit's key E enrols that host.
+	With aged: true, which the function *aged* adds, the item fails because time has passed,
+	and no change is blamed for it.
 	The key hidden, here and in the facts, is reserved for values that opsdeck itself reads.
 	In the view updates, hidden.offer is the title of the offer that applies the item.
 

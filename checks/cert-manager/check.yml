@@ -77,17 +77,17 @@ items: |
   def ends_within($seconds): .end != null and .end - $now < $seconds;
   .grace as $grace
   | [(.certificates[] | {name, ends: .end, issuer} +
-       if ends_within(0) then crit("expired on \(.end | todate[:10])")
+       if ends_within(0) then (crit("expired on \(.end | todate[:10])") | aged)
        elif .has_status | not then
          if $now - .created > $grace then warn("not processed yet: is cert-manager running?") else ok("new") end
        elif .ready == null then unknown("its status has no Ready condition")
-       elif ends_within(.crit) then crit("expires on \(.end | todate[:10])")
+       elif ends_within(.crit) then (crit("expires on \(.end | todate[:10])") | aged)
        elif .ready != "True" and .issuing_since and .failures == 0 and $now - .issuing_since <= $grace then
          ok(if .end then "being issued again" else "being issued for the first time" end)
        elif .ready != "True" then crit("not ready: \(.reason)")
-       elif ends_within(.warn) then warn("expires on \(.end | todate[:10])")
+       elif ends_within(.warn) then (warn("expires on \(.end | todate[:10])") | aged)
        elif .renewal != null and $now - .renewal > 86400 then
-         warn("renewal has been due since \(.renewal | todate[:10])")
+         (warn("renewal has been due since \(.renewal | todate[:10])") | aged)
        elif .failures > 0 then warn("renewal failed")
        else ok("ready, expires on \(.end | todate[:10])") end),
      (.issuers[] | {name} +

@@ -59,10 +59,10 @@ items: |
   def ends_within($seconds): .expires != null and .expires - $now < $seconds;
   [.answers[] | {name} +
     if .problem != null then crit(.problem)
-    elif ends_within(0) then crit("certificate expired on \(.expires | todate[:10])")
-    elif ends_within(.crit) then crit("certificate expires on \(.expires | todate[:10])")
+    elif ends_within(0) then (crit("certificate expired on \(.expires | todate[:10])") | aged)
+    elif ends_within(.crit) then (crit("certificate expires on \(.expires | todate[:10])") | aged)
     elif .slow != null and .seconds > .slow then warn("took longer than \(.slow) s")
-    elif ends_within(.warn) then warn("certificate expires on \(.expires | todate[:10])")
+    elif ends_within(.warn) then (warn("certificate expires on \(.expires | todate[:10])") | aged)
     else ok("HTTP \(.code)") end]
 ok: '"\(.answers | length | count_text("endpoint answers as expected"; "endpoints answer as expected"))"'
 metrics:

@@ -32,11 +32,11 @@ rules:
 items: |
   . as $limits
   | [.certificates[] | (.ends - $now) as $left | "expires \(.ends | todate[0:10])" as $text
-     | {name, ends, issuer} + if $left <= 0 then crit("expired \(.ends | todate[0:10])")
-       elif $left < $limits.crit then crit($text)
+     | {name, ends, issuer} + if $left <= 0 then (crit("expired \(.ends | todate[0:10])") | aged)
+       elif $left < $limits.crit then (crit($text) | aged)
        # The node renews this one in a daily job, and only in its last 14 days.
        elif .name == "pve-ssl.pem" and $left >= 12 * 86400 and .begins <= $now then ok($text)
-       elif $left < $limits.warn then warn($text)
+       elif $left < $limits.warn then (warn($text) | aged)
        elif .begins > $now + 3600 then warn("not valid before \(.begins | todate[0:10])")
        else ok($text) end]
 ok: >

@@ -118,7 +118,10 @@ facts: |
   # A URL that fails already cannot show that its service gets worse.
   | [[.host.value | list[] | select(.covered)] | group_by(.covered)[] | select(map(.by) - [$all[] | select(.broken) | .name] == [])
      | {skipped: .[0].covered, text: "its URL fails already, so new errors go unnoticed"}] as $uncovered
-  | {$period, skipped: ($skipped + $uncovered), has_perl: (.host.status != "absent"),
+  | ($live | map(select(.container and .project)) | index_by(.container)) as $containers
+  | {$period, skipped: ($skipped + $uncovered
+       | map(.project = $containers[.skipped | words | last // ""].project | del(.project | nulls))),
+     has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
      # A site that fails keeps its last certificate, or the outage would look like a renewal.
      certificates: ([($from_bastion[], $live[] | select(.ends) | certificate),
@@ -135,14 +138,14 @@ items: |
   def offered_url: (.skipped | words[1] | num) as $port
     | if (.scheme | IN("http", "https")) and $port then "\(.scheme)://localhost:\($port)/" else null end;
   def expiry: (.ends | todate[:10]) as $date
-    | if $now >= .ends then crit("expired on \($date)") elif $now >= .crit_from then crit("expires on \($date)")
-      elif $now >= .warn_from then warn("expires on \($date)") else ok("until \($date)") end;
+    | if $now >= .ends then (crit("expired on \($date)") | aged) elif $now >= .crit_from then (crit("expires on \($date)") | aged)
+      elif $now >= .warn_from then (warn("expires on \($date)") | aged) else ok("until \($date)") end;
   # The review of an update names the services that only have to listen.
   def silence: if .silent then {hidden: {silent, project}} else {} end;
   [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner + silence),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
-   (.skipped[] | offered_url as $url | {name: .skipped} + if $url
-      then {hidden: {$url}} + suggestion("not probed (p in :services adds a probe): \(.text)")
+   (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
+      then suggestion("not probed (p in :services adds a probe): \(.text)")
       else suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls") end),
    (select(.has_perl | not) | {name: "perl"} + suggestion("install perl, so that the services of this host are found"))]
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'

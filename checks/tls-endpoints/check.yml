@@ -70,14 +70,14 @@ items: |
     | map(select(.[0] | one_of($errors))[1]) | first;
   [.endpoints[] | . as $at | (.ends // 0 | todate[:10]) as $date | {name, ends, issuer}
      + if .ends == null then crit(.failure // "the server sent no certificate")
-     elif .ends <= $now then crit("certificate expired on \($date)")
+     elif .ends <= $now then (crit("certificate expired on \($date)") | aged)
      elif problem then crit(problem)
      elif .verdict.code == null then unknown("openssl did not verify the certificate")
      elif .verdict.code | one_of([0, 2, 18, 19, 20, 21]) | not then crit("certificate rejected: \(.verdict.text)")
-     elif .ends - $now < .crit then crit("certificate expires on \($date)")
+     elif .ends - $now < .crit then (crit("certificate expires on \($date)") | aged)
      elif any(.chain[]; . - $now < $at.crit) then
-       crit("a CA certificate expires on \(.chain | min | todate[:10])")
-     elif .ends - $now < .warn then warn("certificate expires on \($date)")
+       (crit("a CA certificate expires on \(.chain | min | todate[:10])") | aged)
+     elif .ends - $now < .warn then (warn("certificate expires on \($date)") | aged)
      else ok("\(.cn), until \($date)") end]
 ok: >
   (.endpoints | min_by(.ends)) as $first

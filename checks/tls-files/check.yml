@@ -74,11 +74,11 @@ facts: |
 items: |
   [.files[] | (.ends // 0 | todate[:10]) as $date | {name, ends, issuer} + if .problem then unknown(.problem)
      elif .ends == null then unknown("openssl printed no expiry date")
-     elif .ends <= $now then crit("expired on \($date)")
+     elif .ends <= $now then (crit("expired on \($date)") | aged)
      elif .starts > $now then crit("not valid before \(.starts | todate[:10])")
      elif .covered | not then crit("not for \(.host), but for \(.names | join(", "))")
-     elif .ends - $now < .crit then crit("expires on \($date)")
-     elif .ends - $now < .warn then warn("expires on \($date)")
+     elif .ends - $now < .crit then (crit("expires on \($date)") | aged)
+     elif .ends - $now < .warn then (warn("expires on \($date)") | aged)
      else ok("\(.cn // "no name"), until \($date)") end]
   + ([.files[] | select(.problem) | .name] as $unreadable | [.chains[] | select(.name | one_of($unreadable) | not)
      | select(.error | one_of(["certificate has expired", "certificate is not yet valid"]) | not)

@@ -204,10 +204,14 @@ approve_conversion()
 
 	step="an image"
 	printf '{"name": "%s:1883", "silent": "%s", "project": "%s"}\n' broker broker shop bystander bystander blog >"$tmp/results"
+	printf '{"name": "%s:80", "container": "%s", "project": "%s"}\n{"skipped": "port 80 of %s", "text": "t"}\n' \
+		cart cart shop cart diary diary blog diary >>"$tmp/results"
 	sweep
 	review "$(propose "{title: t, reason: r, steps: [{compose: /srv/shop, host: a, do: update, in: c.yml,
 		from: 'mq:1', to: 'mq:2@sha256:$(printf %064d 0)'}]}")"
 	has "$view" "NO PROBE will notice errors of broker;"
+	has "$view" "NO PROBE will notice errors of cart;"
+	lacks "$view" diary
 }
 
 @test "one key proposes a probe for such a service" {

@@ -171,6 +171,12 @@ setup()
 	(down app:80 && up new:81) >"$tmp/a/results"
 	has "$(findings)" "propose {revert: $id}"
 
+	step="a certificate that grows old"
+	(down app:80 && up new:81 "\"ends\": \"$(date -ud tomorrow '+%b %e %T %Y GMT')\"") >"$tmp/a/results"
+	said=$(findings)
+	has "$said" "certificate of new:81"
+	lacks "$said" "soon after"
+
 	step="a command"
 	id=$(propose "{title: t, reason: r, steps: [{command: [/usr/bin/true], host: a}]}")
 	review "$id"

@@ -123,6 +123,7 @@ static char *take_values(const struct doc *check, const struct doc *map, const s
 	add_value(&values, VALUE_ID, doc_get(map, VALUE_ID));
 	add_value(&values, VALUE_ENROL, doc_get(map, VALUE_ENROL));
 	add_value(&values, VALUE_BROKEN, doc_get(map, VALUE_BROKEN));
+	add_value(&values, VALUE_AGED, doc_get(map, VALUE_AGED));
 	add_value(&values, VALUE_VIEW, doc_get(map, VALUE_VIEW));
 	if (is_in_summary(map))
 		values_add(&values, VALUE_IN_SUMMARY, 1, "");
@@ -162,7 +163,8 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		item = ARR_ADD(out->items, out->item_count, out->item_cap);
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
-		item->values = doc_get(in->check, "columns") || doc_get(at, VALUE_ENROL)
+		item->values = doc_get(in->check, "columns") || doc_get(at, VALUE_ENROL) ||
+					       doc_get(at, VALUE_AGED)
 				       ? take_values(in->check, at, doc_get(at, VALUES_HIDDEN))
 				       : NULL;
 		item->state = item_state(at, standing);

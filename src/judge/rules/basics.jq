@@ -67,6 +67,8 @@ def ok($text): {state: "ok", text: $text};
 def suggestion($text): {state: "suggestion", text: $text};
 def warn($text): {state: "warn", text: $text};
 def crit($text): {state: "crit", text: $text};
+# Mark an item that fails because time has passed. No change is blamed for it.
+def aged: . + {aged: true};
 def unknown($text): {state: "unknown", text: $text};
 # Turn a {state, text} into an item, and null into nothing: [.failure | named("gitea")]
 def named($name): select(. != null) | {name: $name} + .;

@@ -33,4 +33,12 @@ bool cause_next(const char **at, struct cause *out);
 /* List why a finding is bad; by default its condition, such as "down". Caller frees. */
 char *causes_of(const struct finding *f);
 
+/* Which changes of a host can lead to a cause. */
+enum blame {
+	BLAME_NONE,   /* none: it comes from age, wear or other people */
+	BLAME_SYSTEM, /* only those that do more than replace or restart containers */
+	BLAME_ANY
+};
+enum blame cause_blame(const struct finding *f, const struct cause *c);
+
 #endif

@@ -17,6 +17,8 @@ struct buf;
 #define VALUE_IN_SUMMARY "in_summary"
 /* Marks a service that gives an error, as opposed to one that only differs from its reference. */
 #define VALUE_BROKEN "broken"
+/* Marks an item that fails because time has passed, so that no change is blamed for it. */
+#define VALUE_AGED "aged"
 /* Names the table of an item that does not belong in its check's, such as a site's certificate. */
 #define VALUE_VIEW "view"
 /* Names the host that must be enrolled to fix the item. */

@@ -111,6 +111,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, awaits_reboot, BOOL)},
 	{FIELD(outcome, revertible, BOOL)},
 	{FIELD(outcome, unaffected, STRS)},
+	{FIELD(outcome, only_containers, STRS)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
 	{FIELD(outcome, undone, STRS)},

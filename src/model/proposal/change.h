@@ -107,7 +107,8 @@ struct outcome {
 	char *rest;	    /* id of the follow-up proposal for the hosts that were not reached */
 	bool awaits_reboot; /* the current wave reboots a host, and no verify entry has begun */
 	bool revertible;    /* true if a revert would undo anything on a host */
-	struct strs unaffected; /* the hosts on which no step can cause a problem */
+	struct strs unaffected;	     /* the hosts on which no step can cause a problem */
+	struct strs only_containers; /* the hosts on which the steps act only on containers */
 	int64_t waves_done;
 	struct strmap hosts; /* maps each host to its outcome in words, if there are several */
 	struct strs undone;  /* the hosts on which a step was undone */

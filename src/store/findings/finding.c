@@ -343,32 +343,48 @@ static bool has_cause(const char *causes, const struct cause *wanted)
 	return false;
 }
 
-/* If the finding has a new or worse cause, note the latest recent change of its host, or none. */
+/*
+ * If the finding has a new or worse cause, note the latest recent change of its host that could
+ * have led to it, or none. A problem that waited for its confirmation began when it was first seen.
+ */
 static int put_after_change(
 	struct store *s, const struct finding *f, const struct stored_finding *old, struct err *e)
 {
 	CLEANUP_FREE char *causes = causes_of(f), *before = NULL;
-	bool worse = direction(old->state, f->state) > 0;
+	bool all_new = direction(old->state, f->state) > 0, worse = false;
+	enum blame blame = BLAME_NONE;
 	const char *at = causes;
 	struct cause c;
 
 	if (db_one_text(&before, s->db, "SELECT causes FROM detail WHERE id=?",
 		    DB_ARGS(db_int(old->ids[CURRENT])), e) != 0)
 		return -1;
-	if (!worse && str_eq(before, causes))
+	if (!all_new && str_eq(before, causes))
 		return 0;
-	while (!worse && cause_next(&at, &c))
-		worse = finding_state_is_problem(c.state) && !has_cause(before, &c);
-	if (!worse)
+	while (cause_next(&at, &c)) {
+		if (!finding_state_is_problem(c.state) || has_cause(before, &c))
+			continue;
+		worse = true;
+		if (cause_blame(f, &c) > blame)
+			blame = cause_blame(f, &c);
+	}
+	if (!worse && !all_new)
 		return 0;
 	return db_run(s->db,
-		"UPDATE finding SET after_change=(SELECT n FROM proposal WHERE state IN"
+		"UPDATE finding SET after_change=(SELECT n FROM proposal WHERE ?3 AND state IN"
 		" ('applying', 'applied', 'wave-done', 'verified', 'uncommitted', 'committed')"
-		" AND moved_ms>? AND NOT question"
+		" AND moved_ms>?1 AND NOT question"
 		" AND instr(char(10) || hosts || char(10), char(10) || finding.host || char(10))"
 		" AND finding.host NOT IN (SELECT value FROM json_each(outcome, '$.unaffected'))"
-		" ORDER BY moved_ms DESC) WHERE id=?",
-		DB_ARGS(db_int(f->at_ms - SOON_AFTER_MS), db_int(old->ids[CURRENT])), e);
+		" AND (?4 OR finding.host NOT IN"
+		"  (SELECT value FROM json_each(outcome, '$.only_containers')))"
+		" AND NOT EXISTS (SELECT 1 FROM finding first WHERE first.id=?5 AND first.since_ms<"
+		"  (SELECT min(started_ms) FROM step_run WHERE step_run.proposal=n))"
+		" ORDER BY moved_ms DESC) WHERE id=?2",
+		DB_ARGS(db_int(f->at_ms - SOON_AFTER_MS), db_int(old->ids[CURRENT]),
+			db_int(blame != BLAME_NONE), db_int(blame == BLAME_ANY),
+			db_int(old->pending_direction > 0 ? old->ids[PENDING] : 0)),
+		e);
 }
 
 /* Replace the current finding, drop any pending finding, and record a change of state. */
@@ -379,10 +395,10 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 	struct finding shown = *f;
 	CLEANUP_FREE char *covered = NULL;
 
+	if (!first && finding_state_is_problem(f->state) && put_after_change(s, f, old, e) != 0)
+		return -1;
 	if ((old->ids[PENDING] && delete_pending(s, f->host, f->check, e) != 0) ||
 		read_excepted(s->db, &shown, &covered, e) != 0)
-		return -1;
-	if (!first && finding_state_is_problem(f->state) && put_after_change(s, f, old, e) != 0)
 		return -1;
 	same = shown.state == old->shown;
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;

@@ -146,18 +146,25 @@ static bool preview_touches(const char *preview, const char *owner)
 	return false;
 }
 
+static bool touches_owner(const struct step *s, const struct target *t,
+	const struct finding_item *item, const char *owner)
+{
+	return step_is(s, TYPE_PACKAGE)
+		       ? preview_touches(t->show, owner)
+		       : value_has_word(values_find(item->values, "project"), path_base(s->object));
+}
+
 /* If the item is a service that only has to listen, and the step touches it, add its owner. */
 static void add_silent_owner(struct strs *out, const struct finding_item *item,
 	const struct step *s, const struct target *t)
 {
-	struct value silent, project = values_find(item->values, "project");
+	struct value silent;
 	CLEANUP_FREE char *owner = NULL;
 
 	if (!values_get(item->values, "silent", &silent) || !silent.len)
 		return;
 	owner = xstrndup(silent.text, silent.len);
-	if (step_is(s, TYPE_PACKAGE) ? !preview_touches(t->show, owner)
-				     : !value_has_word(project, path_base(s->object)))
+	if (!touches_owner(s, t, item, owner))
 		return;
 	owner[strcspn(owner, "@")] = '\0';
 	strs_add_once(out, owner);
@@ -178,7 +185,7 @@ static void warn_of_owners(
 /*
  * Warn of the services that an update could break unnoticed. The check services suggests a probe
  * for each possible web application, as "port N of OWNER". For other protocols, such as FTP or
- * SMTP, it has no probe. A package step concerns only the owners that it touches.
+ * SMTP, it has no probe. A step concerns only the owners that it touches.
  */
 static void warn_of_unprobed(struct review *risks, struct server_core *core, const struct step *s,
 	const struct target *t)
@@ -197,7 +204,7 @@ static void warn_of_unprobed(struct review *risks, struct server_core *core, con
 		const char *name = f.items[i].name;
 		const char *owner = str_starts(name, "port ") ? strrchr(name, ' ') + 1 : NULL;
 
-		if (owner && (!is_package || preview_touches(t->show, owner)))
+		if (owner && touches_owner(s, t, &f.items[i], owner))
 			strs_add_once(&web, owner);
 		add_silent_owner(&silent, &f.items[i], s, t);
 	}

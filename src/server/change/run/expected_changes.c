@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/clock.h"
+#include "base/file.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
 #include "server/change/run/update_references.h"
@@ -144,10 +145,32 @@ static bool can_cause_problem(const struct proposal *p, const char *host)
 	return false;
 }
 
+static bool is_in_project(const struct proposal *p, const struct step *file)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (step_is(s, TYPE_COMPOSE) && str_eq(s->host, file->host) &&
+			path_is_within(file->object, s->object))
+			return true;
+	return false;
+}
+
+static bool changes_only_containers(const struct proposal *p, const char *host)
+{
+	static const char *const types[] = {TYPE_COMPOSE, "container", "image", NULL};
+
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
+		if (str_eq(s->host, host) && !str_in(s->type, types) &&
+			!(step_changes_path(s) && is_in_project(p, s)))
+			return false;
+	return true;
+}
+
 void change_note_effects(struct change *c)
 {
 	c->row.outcome.revertible = revert_is_possible(c);
 	for (size_t i = 0; i < c->p.hosts.n; i++)
 		if (!can_cause_problem(&c->p, c->p.hosts.v[i]))
 			strs_add_once(&c->row.outcome.unaffected, c->p.hosts.v[i]);
+		else if (changes_only_containers(&c->p, c->p.hosts.v[i]))
+			strs_add_once(&c->row.outcome.only_containers, c->p.hosts.v[i]);
 }
