@@ -1,7 +1,7 @@
 title: Logins
 about: >
   Who logged in on a terminal and from which address, compared with refs/HOST/logins. A new user or a new address is
-  drift; one that is no longer seen is not.
+  drift; one that is no longer seen is not. The account and address that enrolled the host are in the reference.
 system: Logins
 list: 1
 applies: {tags: [linux]}
@@ -48,10 +48,11 @@ facts: |
        | select(["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][(. / 86400 | floor) % 7] == $weekday)] | first;
   def login_event: {at: login_time,
     text: "login of \(.[0]) \(if .[2] | place == "local" then "on \(.[1])" else "from \(.[2])" end)"};
-  {hidden: ([.last | logins][:30] | map(login_event) | events),
+  [.reference | list[] | select(.reason == null) | .entry] as $known
+  | {hidden: ([.last | logins][:30] | map(login_event) | events),
    no_last: (.last.status == "absent"), who_lines: (.who.value | length), failed: ([.failed | entries] | length),
-   places: [.last, .recent | logins | "\(.[0]) \(.[2] | place)"],
-   known: [.reference | list[] | select(.reason == null) | .entry],
+   places: [.last, .recent | logins | select("\(.[0]) \(.[2])" | one_of($known) | not) | "\(.[0]) \(.[2] | place)"],
+   $known,
    # NAME MARK LINE DATE TIME IDLE PID (FROM). Only logins have a mark.
    users: [.who.value | list[] | words | select(IN(.[1]; "+", "-", "?"))
      | {user: .[0], line: .[2], from: (last | if startswith("(") then .[1:-1] else "here" end)}]}

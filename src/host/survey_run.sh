@@ -19,6 +19,13 @@ find_paths() {
 	done
 }
 
+# Report the address from which this login comes.
+tell_origin() {
+	if [ -n "${SSH_CONNECTION-}" ]; then
+		printf 'opsdeck:origin %s\n' "${SSH_CONNECTION%% *}"
+	fi
+}
+
 # run CHECK SCRIPT
 run() {
 	echo "opsdeck:check $1"

@@ -84,6 +84,20 @@ setup()
 	has "$("$opsdeck" check lint --dir ../data/checks needs 2>&1 || true)" 'params under detect is ignored'
 }
 
+@test "a login from where the host was enrolled is no drift" {
+	touch ../things/last
+	mkdir ../data/checks/logins
+	cp ../data/runbooks/here.md ../data/runbooks/logins.md
+	sed -e '/^commands:/,/^facts:/{/^facts:/!d}; s/^applies:.*/applies: {tags: [here]}/' \
+		-e "/^detect:/c commands: {last: {argv: [/bin/cat, $tmp/things/last], read: {type: lines, empty: true}}}" \
+		"$src/checks/logins/check.yml" >../data/checks/logins/check.yml
+	enrol h000 --yes >/dev/null
+	printf '%s Sun Nov 22 05:12 - 05:13 (00:01)\n' "$(id -un) pts/0 127.0.0.1" "$(id -un) pts/1 192.0.2.1" >../things/last
+	sweep
+	has "$("$opsdeck" diff h000 logins || true)" 192.0.2.1
+	lacks "$("$opsdeck" diff h000 logins || true)" 127.0.0.1
+}
+
 @test "without a yes, nothing is changed" {
 	refused 2 'usage: opsdeck host enrol' enrol
 	refused 3 --read-only enrol h000 --read-only

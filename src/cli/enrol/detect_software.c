@@ -184,14 +184,16 @@ static void list_wanted_paths(struct strs *out, const struct catalogue *all)
 
 static void find_paths(struct enrol *en, struct enrol_host *h)
 {
-	CLEANUP(strs_finish) struct strs wanted = {0}, reported = {0};
+	CLEANUP(strs_finish) struct strs wanted = {0}, reported = {0}, origin = {0};
 	CLEANUP(buf_finish) struct buf script = {0}, output = {0};
 
 	list_wanted_paths(&wanted, en->clone.accepted->catalogue);
-	buf_addf(&script, "%sfind_paths ", runner);
+	buf_addf(&script, "%stell_origin\nfind_paths ", runner);
 	shell_quote_argv(&script, &wanted);
 	if (enrol_run_script(en, h, buf_str(&script), false, &output))
 		return;
+	enrol_take_lines(&origin, &output, PREFIX "origin ");
+	str_set(&h->origin, origin.n && h->machine ? origin.v[0] : NULL);
 	/* The host's answer is untrusted, so take only the paths that were asked for. */
 	enrol_take_lines(&reported, &output, PREFIX "path ");
 	for (size_t i = 0; i < wanted.n; i++)

@@ -69,6 +69,21 @@ static void set_key_lines(struct doc *args, const struct enrol *en)
 	doc_set_strs(args, "keys", &all);
 }
 
+static void set_logins(struct doc *args, const struct enrol *en)
+{
+	struct doc *logins = doc_new_map();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));) {
+		CLEANUP_FREE char *entry =
+			h->origin ? xasprintf("%s %s", h->login, h->origin) : NULL;
+
+		if (entry)
+			doc_set_str(logins, h->name, entry);
+	}
+	doc_set(args, "logins", logins);
+}
+
 /* Warn about non-public files whose contents go into git because the boundary allows reading. */
 static void add_closed_files(struct buf *out, const struct enrol *en, const char *details)
 {
@@ -105,7 +120,8 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 	return 0;
 }
 
-/* Adopt only missing references and opsdeck's own SSH keys: enrolling again must not hide drift. */
+/* Adopt only missing references, opsdeck's own SSH keys and the operator's login: enrolling again
+ * must not hide drift. */
 static int adopt_references(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
@@ -114,6 +130,7 @@ static int adopt_references(struct enrol *en, struct err *e)
 
 	doc_set_bool(args, "missing", true);
 	set_key_lines(args, en);
+	set_logins(args, en);
 	if (client_call(en->clone.client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
 		return -1;
 	if (!doc_get_int(review, "files", 0))

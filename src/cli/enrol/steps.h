@@ -28,6 +28,7 @@ struct enrol_host {
 	bool implied;		  /* true if the host is enrolled only as another's jump host */
 	struct machine *machine;  /* how ssh reaches the host; NULL for the bastion itself */
 	const char *login;	  /* the operator's login on the host */
+	char *origin;		  /* the address from which the host sees that login; or NULL */
 	struct strs has;	  /* features detected on the host, such as "sudo" or "dropbear" */
 	struct strs barred;	  /* opsdeck's accounts that sshd would keep out */
 	struct strs cluster;	  /* the name of the host's Proxmox cluster, if any */

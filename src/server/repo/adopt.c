@@ -26,6 +26,7 @@
 #include "server/sweep/batch.h"
 #include "server/sweep/sweep.h"
 #include "server/repo/exposed.h"
+#include "server/repo/adopt_scope.h"
 
 struct adopted {
 	char *host;
@@ -265,16 +266,23 @@ static void on_host(void *arg, struct host_result *g)
 	for (size_t i = 0; i < g->check_count; i++) {
 		const struct check_result *c = &g->checks[i];
 		const struct judge_answer *answer = &c->answer;
+		const char *host = g->host->name;
+		CLEANUP_FREE char *logins = own_changes_add_login(a->core, host, answer,
+			a->is_of_enrolment ? doc_get_str(doc_get(a->r->args, "logins"), host, NULL)
+					   : NULL);
 
-		if (a->is_of_enrolment && answer->finding.condition != CONDITION_NO_REFERENCE &&
-			refs_has(a->core->refs, g->host->name, c->check))
-			add_own_changes(a, g->host->name, c);
+		if (logins)
+			add_file(a, host, c->check->name, logins, strlen(logins));
+		else if (a->is_of_enrolment &&
+			 answer->finding.condition != CONDITION_NO_REFERENCE &&
+			 refs_has(a->core->refs, host, c->check))
+			add_own_changes(a, host, c);
 		else if (!answer->adopted_count && !answer->drop.n)
-			add_problem(a, g->host->name, c->check->name, answer->finding.summary);
+			add_problem(a, host, c->check->name, answer->finding.summary);
 		else if (a->only)
 			add_only(a, g->host, c);
 		else
-			add_answer(a, g->host->name, answer, NULL);
+			add_answer(a, host, answer, NULL);
 	}
 }
 
@@ -311,7 +319,8 @@ static void answer_review(struct adopt *a)
 		incoming_add_risk(&v, a->files[i].path);
 	for (size_t i = 0; i < a->problems.n; i++)
 		review_addf(&v, REVIEW_WARN, SAFE_TEXT, "%s", a->problems.v[i]);
-	exposed_add_to_review(&v, a->core);
+	if (!a->is_of_enrolment)
+		exposed_add_to_review(&v, a->core);
 	if (!a->file_count && !a->is_of_enrolment)
 		exposed_dismiss(a->core);
 	add_paths(&v, a);
@@ -387,66 +396,6 @@ static void on_done(void *arg)
 
 /* ---- reading the hosts ---- */
 
-/* Return the request's `path` argument with a leading slash, or NULL. Caller frees. */
-static char *named_path(const struct doc *args)
-{
-	const char *path = doc_get_str(args, "path", NULL);
-
-	return path ? xasprintf("/%s", path + (*path == '/')) : NULL;
-}
-
-/* True if no check covers this path yet, so that the adoption must start watching the path. */
-static bool starts_watching(const struct server_core *core, const char *path, const struct host *h)
-{
-	const struct catalogue *all = core->estate->catalogue;
-
-	for (size_t i = 0; i < all->check_count; i++)
-		if (refs_cover(core->refs, h, &all->checks[i], path))
-			return false;
-	return watch_pattern_ok(path) && !strchr(path, '*') && !strs_has(&h->without, WATCH_CHECK);
-}
-
-static bool wants_check(const struct server_core *core, const struct doc *args,
-	const struct host *h, const struct check *c)
-{
-	CLEANUP_FREE char *path = named_path(args);
-
-	if (c->baseline == BASELINE_NONE || !str_eq(doc_get_str(args, "check", c->name), c->name))
-		return false;
-	if (path && c->watches)
-		return refs_cover(core->refs, h, c, path) || starts_watching(core, path, h);
-	return check_applies(c, h) && (!path || c->baseline == BASELINE_TREE);
-}
-
-static bool wants_host(const struct doc *args, const struct host *h)
-{
-	const struct doc *hosts = doc_get(args, "hosts");
-
-	if (hosts)
-		return doc_has_str(hosts, h->name);
-	return str_eq(doc_get_str(args, "host", h->name), h->name);
-}
-
-static size_t plan_host(struct batch_item *item, const struct server_core *core,
-	const struct doc *args, const struct host *h)
-{
-	const struct catalogue *c = core->estate->catalogue;
-
-	*item = (struct batch_item){.host = h};
-	item->checks = xcalloc(c->check_count + 1, sizeof *item->checks);
-	for (size_t i = 0; i < c->check_count; i++) {
-		const struct check *check = &c->checks[i];
-
-		if (wants_check(core, args, h, check))
-			item->checks[item->check_count++] = check;
-	}
-	if (!item->check_count) {
-		free(item->checks);
-		item->checks = NULL;
-	}
-	return item->check_count;
-}
-
 /* Start reading the hosts for an adoption. The result goes to the request or callback in `to`. */
 static int start_reading(
 	struct server_core *core, const struct doc *args, const struct adopt *to, struct err *e)
@@ -469,8 +418,7 @@ static int start_reading(
 		return fleet_no_check(in->catalogue, check, ERR_MISSING, e);
 	items = xcalloc(in->fleet->host_count + 1, sizeof *items);
 	for (size_t i = 0; i < in->fleet->host_count; i++)
-		if (wants_host(args, &in->fleet->hosts[i]) &&
-			plan_host(&items[n], core, args, &in->fleet->hosts[i]))
+		if (adopt_plan_host(&items[n], core, args, &in->fleet->hosts[i]))
 			n++;
 	if (!n && !doc_get_bool(args, "missing", false)) {
 		free(items);
@@ -487,7 +435,7 @@ static int start_reading(
 		.holds_taken = core->holds_taken,
 		.serial = ++*last_serial(core)};
 	unsettled = (struct strmap){0};
-	a->only_path = named_path(args);
+	a->only_path = adopt_named_path(args);
 	a->only = a->only_path ? xstrdup(a->only_path + 1) : NULL;
 	a->releases = a->r && a->only && !doc_get_bool(args, "keep_private", false);
 	named = a->releases ? a->only : "";
@@ -590,10 +538,10 @@ int handle_adopt(struct req *r, struct err *e)
 	return 0;
 }
 
-/* Preview an adoption. Request: {host? or hosts?, check?, path?, missing?, keys?}. Response: the
- * review, with {files}. `path` selects one file, and releases it unless `keep_private` is set.
- * `missing` selects only new references and opsdeck's own changes, such as the authorized_keys
- * lines given in `keys`. */
+/* Preview an adoption. Request: {host? or hosts?, check?, path?, missing?, keys?, logins?}.
+ * Response: the review, with {files}. `path` selects one file, and releases it unless
+ * `keep_private` is set. `missing` selects only new references and opsdeck's own changes, such as
+ * the authorized_keys lines given in `keys`, and the operator's login on each host. */
 int handle_review_adopt(struct req *r, struct err *e)
 {
 	return start_reading(r->core, r->args, &(struct adopt){.r = r}, e);

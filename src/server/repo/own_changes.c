@@ -2,10 +2,12 @@
 
 #include "server/repo/own_changes.h"
 
+#include <arpa/inet.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/mem.h"
 #include "base/codec/redact/redact.h"
 #include "server/state/core.h"
 #include "server/state/lost_key.h"
@@ -13,6 +15,7 @@
 #include "config/manifest.h"
 #include "config/references.h"
 #include "judge/judge.h"
+#include "judge/compare/compare.h"
 
 /*
  * Append the lines of an authorized_keys that are not the server's. The server's lines are listed
@@ -128,4 +131,25 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 	manifest_write(&text, &kept);
 	if (out->keys.n)
 		strmap_set(out, name, text.data);
+}
+
+char *own_changes_add_login(const struct server_core *core, const char *host,
+	const struct judge_answer *answer, const char *entry)
+{
+	CLEANUP_FREE char *path = path_join(host, "logins");
+	const struct reference_file *old = refs_find(core->refs, path);
+	const char *blank = entry ? strchr(entry, ' ') : NULL;
+	CLEANUP(strs_finish) struct strs changes = {0};
+	struct in6_addr address;
+	struct buf text = {0};
+
+	if (!old)
+		old = reference_files_find(answer->adopted, answer->adopted_count, "logins");
+	if (!old || !blank || !str_eq(answer->finding.check, "logins") || strpbrk(entry, "\r\n") ||
+		(inet_pton(AF_INET, blank + 1, &address) != 1 &&
+			inet_pton(AF_INET6, blank + 1, &address) != 1))
+		return NULL;
+	strs_addf(&changes, "+%s", entry);
+	compare_lines_patch(&text, old->data, old->len, &changes);
+	return buf_take(&text);
 }

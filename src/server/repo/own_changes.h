@@ -18,5 +18,12 @@ struct strs;
  */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
 	const char *check, const struct judge_answer *answer, const struct strs *key_lines);
+/*
+ * Return the reference of the check `logins` with the entry "ACCOUNT ADDRESS" of the operator who
+ * enrols the host; NULL if the entry is NULL or malformed, or `answer` is that of another check.
+ * Caller frees.
+ */
+char *own_changes_add_login(const struct server_core *core, const char *host,
+	const struct judge_answer *answer, const char *entry);
 
 #endif
