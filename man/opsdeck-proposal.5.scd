@@ -163,8 +163,9 @@ step. Everybody can then read that text in the review.
 
 # SHORT PROPOSALS
 
-The server fills in the rest of these. Except for *revert*, each takes *title*,
-*reason*, *runbook* and *expires*, and can also be a step of a full proposal. A
+Any single step is a proposal too, if it has a *reason*. For those below, the server fills
+in the rest. Each takes *title*, *reason*, *runbook* and *expires*, and can also be a
+step of a full proposal; *revert* must then be the only one. A
 file that cannot be restored because of its secrets is skipped, and named in the
 reason.
 
@@ -242,8 +243,8 @@ which needs a permit.
 	```
 
 *revert*
-	Revert a committed proposal, or the adoption with this commit id. Only for
-	operators.
+	Revert a committed proposal, or the adoption with this commit id. Only
+	operators can name a commit.
 
 	```
 	# proposal.yml

@@ -24,16 +24,18 @@ commands:
     sudo: true
     read: {type: json-lines, empty: true}
     timeout: 20s
+logs: container-log {hidden.containers}
 facts: |
   # "exited(1), running(2)"
   def counts: split(", ") | map(split("(") | {key: .[0], value: (.[1] | rtrimstr(")") | num)}) | from_entries;
   def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
     | if . != null and startswith("sha256:") then .[7:19] else . end;
-  {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts)}],
+  {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts),
+     directory: (.ConfigFiles // "" | split(",")[0] // "" | split("/")[:-1] | join("/"))}],
    # Before version 2.21 docker compose prints one list; since then, one object a line.
    containers: [.containers.each[]?.value[]? | list[]
      | {name: .Name, state: .State, health: .Health, code: .ExitCode, image: (.Image | short_image),
-        project: .Project}],
+        project: .Project, service: .Service}],
    read: (.projects.status == "ran")}
   | .missing = (if .read then ($params.compose_projects | list) - [.projects[] | select(.counts.running > 0) | .name]
                 else [] end)
@@ -45,12 +47,15 @@ rules:
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
-  [(.projects[] | {name, image: "(whole project)", project: .name} +
+  .containers as $containers | (.projects | by_name(.directory)) as $directories
+  | [(.projects[] | .name as $name | {name, image: "(whole project)", project: .name,
+       hidden: {whole: .directory, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
      if .counts.restarting > 0 or .counts.dead > 0 then crit(.status)
      elif .counts.paused > 0 or .counts.running == null then warn(.status)
      else ok(.status) end),
    # The check `containers` gives the same id, so that a container has one row.
-   (.containers[] | {name, id: "\($params.name // "")/\(.name)", image, project} +
+   (.containers[] | {name, id: "\($params.name // "")/\(.name)", image, project,
+       hidden: {containers: .name, service, directory: $directories[.project // ""]}} +
      if .state == "exited" then if .code == 0 then ok("exited (0)") else warn("exited (\(.code))") end
      elif .state == "restarting" or .state == "dead" then crit(.state)
      elif .state != "running" then warn(.state)
@@ -60,6 +65,9 @@ ok: '"\(.projects | length | count_text("project"; "projects")) running"'
 columns:
   - {name: image, position: 50, help: "its image, without the registry and path"}
   - {name: project, position: 60, help: the compose project that it belongs to}
+steps:
+  - {compose: "{hidden.whole}", do: up}
+  - {compose: "{hidden.directory}", do: up, services: "{hidden.service}"}
 metrics:
   - {name: projects, unit: count, value: .projects | length}
   - {name: running, unit: count, value: '[.projects[].counts.running // 0] | add'}

@@ -52,8 +52,9 @@ int known_names(const struct snapshot *s, const char *host, const char *check, s
 	h = host ? snapshot_host(s, host) : NULL;
 	if (h && check && snapshot_check(s, check) && !snapshot_finding(s, host, check))
 		return err_set(e, ERR_MISSING,
-			"the check %s is off on %s: the step {check: %s, do: enable} turns it on",
-			check, host, check);
+			"the check %s is off on %s: the step {check: %s, do: enable, host: %s} "
+			"turns it on",
+			check, host, check, host);
 	for (size_t i = 0; i < (h ? h->finding_count : s->check_count); i++)
 		strs_add(&checks, h ? s->findings[h->first_finding + i].check : s->checks[i].name);
 	return check_name("check", check, &checks, e);

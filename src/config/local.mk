@@ -29,6 +29,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/condense.c src/config/proposal/condense.h \
 	src/config/proposal/fold_review.c src/config/proposal/fold_review.h \
 	src/config/proposal/job.c src/config/proposal/job.h \
+	src/config/proposal/loose_form.c src/config/proposal/loose_form.h \
 	src/config/proposal/normalize_step.c src/config/proposal/normalize_step.h \
 	src/config/proposal/plan.c src/config/proposal/plan.h \
 	src/config/proposal/proposal.c src/config/proposal/proposal.h \

@@ -66,6 +66,10 @@ setup()
 @test "a refusal says why there are no logs" {
 	has "$("$opsdeck" logs watched jobs web)" "opsdeck host enrol watched"
 	refused 4 "has no logs to show: its runbook" "$opsdeck" logs a reachable
+	sed -i 's/^logs:.*/logs: log {hidden.file}/' checks/jobs/check.yml
+	commit_and_accept >/dev/null
+	sweep
+	refused 4 "which log belongs to db.timer: see the logs of" "$opsdeck" logs a jobs
 	refused 4 "no host b" "$opsdeck" logs b jobs
 }
 

@@ -79,9 +79,9 @@ setup()
 	has "$(cat vera/screen)" "shell: only an operator"
 }
 
-@test "an agent cannot propose a revert" {
+@test "an agent cannot revert a commit" {
 	start_server
-	echo "{revert: P-1}" | refused 3 "only an operator" as "$luna" proposal new -
+	echo "{revert: abcdef1}" | refused 3 "only an operator" as "$luna" proposal new -
 }
 
 @test "a rejection binds an agent that gives no name" {

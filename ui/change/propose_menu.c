@@ -19,6 +19,7 @@
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
+#include "store/read.h"
 
 #define NAMED_MAX 3 /* maximum number of objects named in a proposal's title */
 #define EDIT "edit"
@@ -145,6 +146,20 @@ static struct doc *common_step(struct app *a, const struct doc *pattern, const s
 	return TAKE(common);
 }
 
+/* True if the finding has the row's item too, as the checks compose and containers have. */
+static bool shares_row(struct app *a, const struct finding *f, const struct subject *s)
+{
+	const struct finding *both[] = {f, app_finding(a, s)};
+	struct value ids[2] = {0};
+
+	for (size_t k = 0; k < 2; k++)
+		for (size_t i = 0; both[k] && s->item && i < both[k]->item_count; i++)
+			if (str_eq(both[k]->items[i].name, s->item))
+				ids[k] = values_find(both[k]->items[i].values, VALUE_ID);
+	return ids[0].len && ids[0].len == ids[1].len &&
+	       !memcmp(ids[0].text, ids[1].text, ids[0].len);
+}
+
 /* Fill in a check's step template for a row; NULL if the step does not apply. Caller frees. */
 static struct doc *step_for(
 	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
@@ -152,7 +167,7 @@ static struct doc *step_for(
 	const struct finding *f = snapshot_finding(a->snap, s->host, check);
 	struct doc *step;
 
-	if (!f || (s->item && !str_eq(s->check, check)))
+	if (!f || (s->item && !str_eq(s->check, check) && !shares_row(a, f, s)))
 		return NULL;
 	if (s->item || f != app_finding(a, s))
 		return fill_template(a, pattern, f, s->item);
@@ -219,7 +234,7 @@ static const char *key_of(const char *verb)
 {
 	static const char *const keys[][2] = {{"restart", "r"}, {"reload", "l"}, {"start", "t"},
 		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
-		{"upgrade", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"},
+		{"upgrade", "u"}, {"up", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"},
 		{"rollback", "g"}, {"backup", "k"}, {"schedule", "j"}, {"resize", "z"},
 		{"skip", "s"}, {"stay", "t"}};
 
@@ -370,6 +385,26 @@ static void offer_limits(const struct call *c)
 	}
 }
 
+/* True if the check's reference is a list of lines. Only files can be restored. */
+static bool compares_lines(struct app *a, const struct finding *f)
+{
+	CLEANUP_FREE char *path = f ? path_join(f->host, f->check) : NULL, *text = NULL;
+
+	return f && a->reader && !reader_doc(a->reader, "reference", path, &text, NULL);
+}
+
+static void offer_adopt(const struct call *c)
+{
+	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+	CLEANUP_FREE char *help = xasprintf(
+		"what %s has now as the reference of %s", c->finding->host, c->finding->check);
+
+	doc_set_str(step, "adopt", c->finding->check);
+	doc_set_str(step, "host", c->finding->host);
+	doc_set_str(step, "reason", "(no reason yet)");
+	add_entry(c->app, "a", "adopt", help, step);
+}
+
 static void offer_edit(const struct call *c)
 {
 	struct subject files = {
@@ -445,12 +480,14 @@ static bool means_restore(const struct call *c)
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
 
-	for (size_t i = 0; l && i < l->row_count; i++)
-		if (list_is_marked(l, i) &&
-			!call_has_drift(&(struct call){
-				.finding = app_finding(c->app, &list_at(l, i)->subject)}))
+	for (size_t i = 0; l && i < l->row_count; i++) {
+		const struct finding *f = app_finding(c->app, &list_at(l, i)->subject);
+
+		if (list_is_marked(l, i) && (!call_has_drift(&(struct call){.finding = f}) ||
+						    compares_lines(c->app, f)))
 			return false;
-	return l || (call_has_drift(c) && !c->subject.item &&
+	}
+	return l || (call_has_drift(c) && !c->subject.item && !compares_lines(c->app, c->finding) &&
 			    !(check && check->steps && has_failing_item(c->finding)));
 }
 
@@ -476,12 +513,16 @@ static void open_propose_menu(const struct call *c)
 		offer_guest_steps(c->app, h->guest,
 			stands_for_host(c) || str_eq(c->subject.check, COVERAGE_CHECK));
 	for (size_t i = 0; h && !h->down && i < h->finding_count; i++)
-		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding)
+		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding ||
+			shares_row(c->app, &s->findings[h->first_finding + i], &c->subject))
 			offer_steps(c, s->check_of[h->first_finding + i]);
 	if (h && stands_for_host(c) && !app_has_marks(c->app))
 		offer_confirm(c->app, h);
 	if (can_restore_backup(c))
 		offer_backups(c);
+	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && !app_has_marks(c->app) &&
+		compares_lines(c->app, c->finding))
+		offer_adopt(c);
 	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c))
 		offer_edit(c);
 	if (c->finding && !app_has_marks(c->app) &&

@@ -186,7 +186,10 @@ static const struct page_class page_logs = {
 
 static void open_logs(const struct call *c)
 {
-	app_open(c->app, &page_logs, &c->narrowed);
+	if (c->narrowed.host && c->narrowed.check)
+		app_open(c->app, &page_logs, &c->narrowed);
+	else
+		app_error(c->app, "logs: select a unit, a container or another finding first");
 }
 
 static bool has_logs(const struct call *c)

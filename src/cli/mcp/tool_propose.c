@@ -178,7 +178,7 @@ const struct agent_tool tool_propose = {
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
 				.required = true},
-			{.name = "title", .help = "one line; optional for a single short step"},
+			{.name = "title", .help = "one line; optional for a single step"},
 			{.name = "verify",
 				.type = TOOL_MAPS,
 				.help = "{check or command: [ARGV], host, within?, stays?, "

@@ -42,7 +42,8 @@ static bool begins_with_placeholder(const struct check *c, const char *text)
 		if (str_starts(text, placeholder))
 			return true;
 	}
-	return str_starts(text, CHECK_LOGS_ITEM) || str_starts(text, CHECK_LOGS_STEM);
+	return str_starts(text, CHECK_LOGS_ITEM) || str_starts(text, CHECK_LOGS_STEM) ||
+	       (str_starts(text, "{" CHECK_HIDDEN_PREFIX) && strchr(text, '}'));
 }
 
 static bool is_log_entry(const struct check *c, const char *entry)

@@ -28,32 +28,50 @@ struct log_part {
 	struct doc *doc; /* the excerpt from one log; owned by the response */
 };
 
+/* What to do if the check names no log. */
+#define OTHER_LOGS                                                                                 \
+	"see the logs of the container or unit behind it, in the check containers or units"
+
 /* Fill in the placeholders of a check's log source for an item, and add it to `out`. Add nothing if
  * the item has no value for a column that the source names. */
 static void add_source(struct strs *out, const char *source, const char *item, const char *values)
 {
 	const char *dot = strrchr(item, '.');
 	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(strs_finish) struct strs words = {0};
 
 	for (const char *s = source; *s; s++) {
 		CLEANUP_FREE char *name = *s == '{' ? xstrndup(s + 1, strcspn(s + 1, "}")) : NULL;
 		struct value value;
+		size_t skip = 0;
 
 		if (!name) {
 			buf_addc(&text, *s);
 			continue;
 		}
+		if (str_starts(name, CHECK_HIDDEN_PREFIX))
+			skip = strlen(CHECK_HIDDEN_PREFIX);
 		if (str_starts(s, CHECK_LOGS_STEM))
 			buf_add(&text, item, dot ? (size_t)(dot - item) : strlen(item));
 		else if (str_starts(s, CHECK_LOGS_ITEM))
 			buf_adds(&text, item);
-		else if (values_get(values, name, &value) && value.len)
+		else if (values_get(values, name + skip, &value) && value.len)
 			buf_add(&text, value.text, value.len);
 		else
 			return;
 		s = strchr(s, '}');
 	}
-	strs_add_once(out, buf_str(&text));
+	if (!str_starts(source, "container-log ")) {
+		strs_add_once(out, buf_str(&text));
+		return;
+	}
+	/* An item such as a project can stand for several containers. */
+	strs_split(&words, buf_str(&text), ' ');
+	for (size_t i = 1; i < words.n; i++) {
+		CLEANUP_FREE char *entry = xasprintf("%s %s", words.v[0], words.v[i]);
+
+		strs_add_once(out, entry);
+	}
 }
 
 /* Add a log source for the named item or, if `item` is empty, for each item that is not ok. */
@@ -123,6 +141,21 @@ static void start_part(struct log_request *l, const struct strs *hosts, const ch
 	free(part);
 }
 
+static int refuse_without_log(const struct finding *f, const char *item, struct err *e)
+{
+	for (size_t i = 0; !*item && i < f->item_count; i++)
+		if (finding_state_is_problem(f->items[i].state))
+			item = f->items[i].name;
+	if (*item)
+		return err_set(e, ERR_MISSING,
+			"opsdeck does not know which log belongs to %.200s: " OTHER_LOGS, item);
+	return err_set(e, ERR_MISSING,
+		"%s: name an item, such as a unit or container, to see its logs",
+		f->check && finding_state_is_problem(f->state)
+			? "the problem is not that of a single item"
+			: "no item is failing");
+}
+
 /* Fetch a finding's logs: {host, check, item?} -> {parts: [{command, lines, omitted, problem}]}.
  * Without `item`, the request is about the items that are not ok. `omitted` counts the lines before
  * `lines`. Nothing is stored. ERR_MISSING if there is no such host or check, or no log to fetch. */
@@ -145,13 +178,8 @@ int handle_logs(struct req *r, struct err *e)
 		return -1;
 	for (size_t i = 0; i < c->logs.n; i++)
 		add_sources(&entries, c->logs.v[i], &f, item);
-	if (!entries.n && *item)
-		return err_set(
-			e, ERR_MISSING, "opsdeck does not know which log belongs to %.200s", item);
 	if (!entries.n)
-		return err_set(e, ERR_MISSING,
-			"no item is failing: name an item, such as a unit or container, to see its "
-			"logs");
+		return refuse_without_log(&f, item, e);
 	strs_add(&hosts, host);
 	l = xcalloc(1, sizeof *l);
 	*l = (struct log_request){.r = r, .parts = doc_new_list(), .waiting = 1};

@@ -24,6 +24,7 @@
 #include "config/runbook.h"
 #include "config/runner/runner.h"
 #include "server/repo/record.h"
+#include "server/repo/exposed.h"
 #include "store/read.h"
 
 #define HISTORY 1000 /* number of commits to search for the change to revert */
@@ -63,9 +64,10 @@ struct revert {
 	struct change c;	 /* the change to revert; empty if the commit is an adoption */
 	struct doc *steps;
 	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
-	bool destroys;		  /* true if a step is destructive, so the revert needs a runbook */
-	struct strs notes;	  /* warnings for the approver */
-	size_t job_start;	  /* index in `steps` where the revert of the current job begins */
+	bool for_agent;
+	bool destroys;	   /* true if a step is destructive, so the revert needs a runbook */
+	struct strs notes; /* warnings for the approver */
+	size_t job_start;  /* index in `steps` where the revert of the current job begins */
 };
 
 /* Restore owner, group and mode only where the step changed them; the boundary may forbid more. */
@@ -354,6 +356,26 @@ static bool revert_services(struct revert *u, const char *path)
 	return true;
 }
 
+static int add_old_reference(struct revert *u, const struct repo_delta *d, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf old = {0};
+	struct doc *step = doc_new_map();
+
+	doc_push(u->steps, step);
+	doc_set_str(step, "reference", d->path);
+	if (!d->old) {
+		doc_set_str(step, "do", "remove");
+		return 0;
+	}
+	if (u->for_agent && fleet_reference_is_secret(u->core->estate->fleet, d->path) &&
+		!redact_is_whole(d->old, d->old_len))
+		return err_set(e, ERR_REFUSED, "%.200s is secret: ask an operator for the revert",
+			d->path);
+	exposed_hide(&old, u->core, d->path, d->old, d->old_len);
+	doc_set(step, "content_base64", doc_new_base64(buf_str(&old), old.len));
+	return 0;
+}
+
 static int add_references(struct revert *u, struct err *e)
 {
 	struct repo_commit *two;
@@ -366,17 +388,11 @@ static int add_references(struct revert *u, struct err *e)
 		return -1;
 	rc = repo_diff(u->core->repo, count > 1 ? two[1].id : NULL, two[0].id, &v, &n, e);
 	for (size_t i = 0; rc == 0 && i < n; i++) {
-		struct doc *step;
-
 		if (str_starts(v[i].path, "changes/") || revert_services(u, v[i].path) ||
 			is_updated_automatically(u, v[i].path))
 			continue;
-		doc_push(u->steps, step = doc_new_map());
-		doc_set_str(step, "reference", v[i].path);
-		if (v[i].old)
-			doc_set(step, "content_base64", doc_new_base64(v[i].old, v[i].old_len));
-		else
-			doc_set_str(step, "do", "remove");
+		if ((rc = add_old_reference(u, &v[i], e)))
+			break;
 		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX
 			     ? err_set(e, ERR_INPUT,
 				       "the commit is too large for a proposal: use `git revert`")
@@ -513,27 +529,49 @@ static int make_proposal(struct doc *full, struct revert *u, struct err *e)
 	return 0;
 }
 
+/* Let the proposer's words replace ours. Our reason stays below theirs, since it has warnings. */
+static int take_given_prose(
+	struct doc *full, const struct doc *given, const char *name, struct err *e)
+{
+	CLEANUP_FREE char *ours = xstrdup(doc_get_str(full, "reason", "")), *reason = NULL;
+
+	for (size_t i = 0; i < doc_len(given); i++)
+		if (!str_eq(doc_key(given, i), "revert"))
+			doc_set(full, doc_key(given, i), doc_copy(doc_value(given, i)));
+	if (!doc_get(given, "reason"))
+		return 0;
+	if (!doc_str(doc_get(given, "reason")))
+		return doc_err(e, name, doc_get(given, "reason"), "reason must be a text");
+	reason = xasprintf("%s\n\n%s", doc_get_str(given, "reason", ""), ours);
+	doc_set_str(full, "reason", reason);
+	return 0;
+}
+
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e)
 {
-	static const char *const keys[] = {"revert", NULL};
+	static const char *const keys[] = {
+		"revert", "title", "reason", "runbook", "expires", "what_changed", NULL};
 	struct revert u = {.core = r->core, .name = doc_get_str(given, "revert", NULL)};
-	bool may_revert = r->role == ROLE_OPERATOR;
 	CLEANUP(doc_freep) struct doc *full = NULL;
 	int rc = 0;
 
 	*out = (struct proposal){0};
-	if (!may_revert)
-		return err_set(e, ERR_REFUSED,
-			"only an operator may propose a revert, because it reveals the old "
-			"contents of files");
 	if (doc_only_keys(given, name, "the proposal", keys, e))
 		return -1;
 	if (!u.name)
 		return doc_err(e, name, given,
 			"revert must be a proposal such as P-12, or a commit id in quotes");
+	u.for_agent = r->role != ROLE_OPERATOR;
+	/* The review of a proposal has shown the old texts to everybody. That of an adoption has
+	 * not. */
+	if (u.for_agent && !str_starts(u.name, "P-"))
+		return err_set(e, ERR_REFUSED,
+			"only an operator may revert a commit, because that reveals the old "
+			"contents of "
+			"files: name a proposal, such as P-12");
 	full = doc_new_map();
-	if (make_proposal(full, &u, e) ||
+	if (make_proposal(full, &u, e) || take_given_prose(full, given, name, e) ||
 		proposal_from_doc(out, full, name, r->core->estate->catalogue, e))
 		rc = err_prefix(e, "cannot revert %.12s", u.name);
 	for (size_t i = 0; i < out->step_count; i++)

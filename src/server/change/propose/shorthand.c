@@ -18,6 +18,7 @@
 #include "config/manifest.h"
 #include "config/note.h"
 #include "config/proposal/proposal.h"
+#include "config/proposal/loose_form.h"
 #include "model/guests.h"
 #include "server/repo/adopt.h"
 #include "server/state/snapshot.h"
@@ -389,13 +390,8 @@ void change_expand(struct req *r, struct doc *given, const char *name, expanded_
 	struct expansion *x;
 	struct err e = {0};
 
-	if (is_short(given)) {
-		struct doc *steps = doc_new_list();
-
-		doc_push(steps, given);
-		doc_set(given = doc_new_map(), "steps", steps);
-	}
-	if (expand_names(given, r->core, &e)) {
+	if (proposal_complete_form(&given, is_short, r->core->estate->catalogue, &e) ||
+		expand_names(given, r->core, &e)) {
 		req_fail(r, &e);
 		doc_free(given);
 		return;
