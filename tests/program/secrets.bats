@@ -93,6 +93,14 @@ compose_file() {
 	has "$(cat "$ref")" "FTP_ACCOUNTS=[secret-"
 	has "$(tool read "{\"path\": \"$ref\"}")" PORT=21
 
+	cp -r "$src/checks/compose-files" checks
+	sed -i 's/{tags: .compose.}/everywhere/; /^  projects:/,/^facts:/{/^facts:/!d}' checks/compose-files/check.yml
+	echo "    watch: [$tmp/box/compose.yaml]" >>fleet.yml
+	commit_and_accept >/dev/null
+	said=$("$opsdeck" check run a compose-files --explain || true)
+	has "$said" box/compose.yaml
+	lacks "$said" sunshine
+
 	step="a changed value is drift, and is restored"
 	compose_file moonshine
 	has "$(drift)" "FTP_ACCOUNTS=[secret-"
@@ -161,9 +169,10 @@ add_cron() {
 	step="the adoption names the files, and commits the tokens"
 	has "$("$opsdeck" status)" "history may have passwords"
 	said=$("$opsdeck" drift adopt </dev/null | tr -d ' \n')
-	for file in "$tmp/box/compose.yaml" /var/spool/cron/crontabs/eve /var/spool/cron/crontabs/bob; do
+	for file in "$tmp/box/compose.yaml" /var/spool/cron/crontabs/{eve,bob} /etc/cron.d/closed; do
 		has "$said" "a:$file"
 	done
+	has "$(request review-adopt '{"missing": true}')" '"files":2'
 	adopt >/dev/null
 	is "$(git diff "$new" -- refs)" ""
 	"$opsdeck" server stop

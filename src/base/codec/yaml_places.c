@@ -10,7 +10,7 @@
 #include "base/strs.h"
 
 #define DEPTH_MAX 64
-#define ANCHORS_MAX 4096
+#define ANCHORS_MAX 1024
 
 struct walk {
 	struct yaml_places *out;

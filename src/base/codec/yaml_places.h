@@ -20,7 +20,7 @@ struct yaml_places {
 };
 
 /* List the nodes of all documents. The text must be ASCII. Returns false if it is invalid, or has
- * more than 64 levels. The caller always finishes *out. */
+ * too many levels or anchors. The caller always finishes *out. */
 bool yaml_find_places(struct yaml_places *out, const char *s, size_t n);
 void yaml_places_finish(struct yaml_places *p);
 

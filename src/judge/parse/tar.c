@@ -14,6 +14,7 @@
 #include "base/codec/redact/private_files.h"
 #include "base/codec/tar.h"
 #include "base/codec/yaml.h"
+#include "base/codec/redact/hide_values.h"
 #include "config/manifest.h"
 
 /* Normalise a path: "./a/b" becomes "a/b", the root is ".". Return NULL if it leaves the root. */
@@ -94,9 +95,11 @@ void parse_content(struct doc *value, const struct doc *raw, const struct doc *o
 	const char *path = doc_get_str(raw, "path", ""), *data = doc_get_str(raw, "data", "");
 	size_t size = doc_str_len(doc_get(raw, "data"));
 	struct redact of_file;
+	CLEANUP(buf_finish) struct buf shown = {0};
 
 	add_content(value, data, size, redact_in_file(&of_file, redact, path));
-	if (redact && (file_is_secret(redact->files, path) ||
+	hide_file_values(&shown, redact, path, data, size);
+	if (redact && (file_is_secret(redact->files, path) || !str_eq(buf_str(&shown), data) ||
 			      !file_is_open(path, doc_get_bool(raw, "public", false), data, size)))
 		doc_set_bool(value, "secret", true);
 	if (doc_get_bool(options, "yaml", false))

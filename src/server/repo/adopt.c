@@ -270,9 +270,11 @@ static void on_host(void *arg, struct host_result *g)
 		CLEANUP_FREE char *logins = own_changes_add_login(a->core, host, answer,
 			a->is_of_enrolment ? doc_get_str(doc_get(a->r->args, "logins"), host, NULL)
 					   : NULL);
+		CLEANUP_FREE char *jobs = exposed_hide_jobs(a->core, host, answer);
+		const char *own = logins ? logins : jobs;
 
-		if (logins)
-			add_file(a, host, c->check->name, logins, strlen(logins));
+		if (own && a->is_of_enrolment)
+			add_file(a, host, c->check->name, own, strlen(own));
 		else if (a->is_of_enrolment &&
 			 answer->finding.condition != CONDITION_NO_REFERENCE &&
 			 refs_has(a->core->refs, host, c->check))

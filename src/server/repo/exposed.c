@@ -9,8 +9,10 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "config/proposal/review.h"
+#include "config/references.h"
 #include "io/git/repo.h"
 #include "judge/compare/compare.h"
+#include "judge/judge.h"
 #include "model/finding/message.h"
 #include "server/notify/deliver/outbox.h"
 #include "server/state/core.h"
@@ -86,9 +88,11 @@ static int search_commit(
 	return 0;
 }
 
-static int tell(struct server_core *core, const struct strs *files, struct err *e)
+/* Send the message about `files`, and add them to those that the next adoption names. */
+static int put_notice(struct server_core *core, const struct strs *files, struct err *e)
 {
-	CLEANUP_FREE char *list = strs_join(files, "\n");
+	CLEANUP_FREE char *list = strs_join(files, "\n"), *old = store_get(core->store, FILES);
+	CLEANUP_FREE char *all = str_empty(old) ? xstrdup(list) : xasprintf("%s\n%s", old, list);
 	CLEANUP(message_finish)
 	struct message m = {.type = MESSAGE_WAITING,
 		.state = FINDING_WARN,
@@ -102,7 +106,17 @@ static int tell(struct server_core *core, const struct strs *files, struct err *
 							    "`opsdeck drift adopt` names the files",
 							    e)))
 		return -1;
-	return store_set(core->store, FILES, list, e);
+	return store_set(core->store, FILES, all, e);
+}
+
+static int tell(struct server_core *core, const struct strs *files, struct err *e)
+{
+	if (store_begin(core->store, e))
+		return -1;
+	if (!put_notice(core, files, e) && !store_commit(core->store, e))
+		return 0;
+	store_rollback(core->store);
+	return -1;
 }
 
 int exposed_search(struct server_core *core, struct err *e)
@@ -121,12 +135,38 @@ int exposed_search(struct server_core *core, struct err *e)
 		rc = search_commit(&files, core, &log[i], e);
 	repo_commits_free(log, n);
 	strs_sort(&files);
-	if (rc || store_begin(core->store, e))
-		return -1;
-	if (!tell(core, &files, e) && !store_commit(core->store, e))
-		return 0;
-	store_rollback(core->store);
-	return -1;
+	return rc ? -1 : tell(core, &files, e);
+}
+
+char *exposed_hide_jobs(
+	struct server_core *core, const char *host, const struct judge_answer *answer)
+{
+	CLEANUP_FREE char *path = xasprintf("refs/%s/%s", host, answer->finding.check);
+	CLEANUP_FREE char *list = store_get(core->store, FILES);
+	const struct reference_file *old = refs_find(core->refs, path + strlen("refs/"));
+	CLEANUP(strs_finish) struct strs readable = {0}, places = {0}, told = {0}, files = {0};
+	CLEANUP(buf_finish) struct buf usual = {0}, text = {0};
+	struct redact redact = core_redact(core);
+	struct err e;
+
+	if (!old || !str_eq(answer->finding.check, "cron"))
+		return NULL;
+	for (size_t i = 0; i < answer->sample_count; i++)
+		if (str_eq(answer->samples[i].command, "readable") &&
+			answer->samples[i].status == SAMPLE_RAN) {
+			strs_split(&readable, answer->samples[i].out, '\n');
+			redact.public_tables = &readable;
+		}
+	exposed_hide(&usual, core, path, old->data, old->len);
+	compare_reference_hide(&text, &redact, path, old->data, old->len);
+	add_places(&places, path, buf_str(&usual), buf_str(&text));
+	strs_split(&told, list, '\n');
+	for (size_t i = 0; i < places.n; i++)
+		if (!strs_has(&told, places.v[i]))
+			strs_add(&files, places.v[i]);
+	if (files.n && tell(core, &files, &e))
+		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
+	return str_eq(buf_str(&text), old->data) ? NULL : buf_take(&text);
 }
 
 void exposed_add_to_review(struct review *v, struct server_core *core)

@@ -12,6 +12,7 @@
 #include "base/err.h"
 
 struct buf;
+struct judge_answer;
 struct review;
 struct server_core;
 
@@ -22,6 +23,11 @@ void exposed_hide(
 /* Search the accepted commit and its history, unless that was done before with this store, and
  * leave a notice for the clients and a message for the channels. Fails if git or the store does. */
 int exposed_search(struct server_core *core, struct err *e) WARN_UNUSED;
+/* Only a host can say which of the system's crontabs are private. If `answer` is that of the check
+ * cron, add such files to the notice. Return the reference with tokens for all private arguments,
+ * or NULL if it has them. Caller frees. */
+char *exposed_hide_jobs(
+	struct server_core *core, const char *host, const struct judge_answer *answer);
 /* Name the files in the review of an adoption, for as long as the notice is shown. */
 void exposed_add_to_review(struct review *v, struct server_core *core);
 /* End the notice, since an operator has read that review. */

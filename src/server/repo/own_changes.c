@@ -78,17 +78,6 @@ static char *hidden_text(const struct server_core *core, const struct reference_
 	return buf_take(&text);
 }
 
-static void hide_lines(
-	struct strmap *out, const struct server_core *core, const char *host, const char *check)
-{
-	CLEANUP_FREE char *path = path_join(host, check);
-	const struct reference_file *old = refs_find(core->refs, path);
-	CLEANUP_FREE char *text = old ? hidden_text(core, old) : NULL;
-
-	if (text && !str_eq(text, old->data))
-		strmap_set(out, check, text);
-}
-
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
 	const char *check, const struct judge_answer *answer, const struct strs *key_lines)
 {
@@ -98,8 +87,6 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 	CLEANUP(manifest_finish) struct manifest kept = {0}, live = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	if (!list)
-		hide_lines(out, core, host, check);
 	if (!list || manifest_read(&live, list->data, list->len, name, NULL) ||
 		!refs_manifest(&kept, core->refs, host, check))
 		return;

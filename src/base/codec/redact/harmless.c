@@ -235,8 +235,9 @@ static bool is_label(const struct marks *m, size_t name, size_t name_end, const 
 		return false;
 	if (marks_is(m, last, name_end, "host hostname server"))
 		return is_host(value, 0, value->n, true);
-	return is_all(
-		value, 0, value->n, marks_is(m, last, name_end, "title name") ? NAME " \3" : NAME);
+	return is_all(value, 0, value->n, NAME) ||
+	       (marks_is(m, last, name_end, "title name") &&
+		       is_all(value, 0, value->n, LETTERS " -\3"));
 }
 
 void mark_value(struct marks *m, size_t name, size_t name_end, size_t from, size_t to)

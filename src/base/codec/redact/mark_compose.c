@@ -14,6 +14,9 @@
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789"
 #define NAME CAPITALS "abcdefghijklmnopqrstuvwxyz.-"
 #define BLANKS " \t\r\n"
+/* A comment can also begin with these, beside the variables or anywhere. */
+#define REMARKS "note todo fixme warning important see http https"
+#define SERVICE_KEYS REMARKS " image restart command user hostname network_mode container_name"
 #define OPEN_MAX 16
 #define PASSES_MAX 8
 
@@ -69,8 +72,7 @@ static void mark_line(struct marks *m, size_t from, size_t to, bool in_variables
 		to--;
 	for (size_t at = first, end; (at = marks_find(m, at, to, NAME)) < to; at = end) {
 		size_t sign = marks_skip(m, end = marks_skip(m, at, to, NAME), to, "\"'");
-		bool is_variable = is_capital_name(m, at, end) &&
-				   !marks_is(m, at, end, "note todo fixme warning important");
+		bool is_variable = is_capital_name(m, at, end) && !marks_is(m, at, end, REMARKS);
 
 		if (m->s[sign] == ':' && marks_is(m, at, end, "environment args")) {
 			in_variables = true;
@@ -89,9 +91,13 @@ static void mark_line(struct marks *m, size_t from, size_t to, bool in_variables
 	}
 }
 
-/* Go by the indentation. With `only_comments`, the range has no scalar, so any # begins one. */
-static void mark_lines(struct marks *m, size_t from, size_t to, bool only_comments)
+/* Between two scalars, any # begins a comment. */
+enum range { WHOLE_FILE, BETWEEN_SCALARS, BESIDE_VARIABLES };
+
+/* Find the variables by the indentation. */
+static void mark_lines(struct marks *m, size_t from, size_t to, enum range range)
 {
+	bool only_comments = range != WHOLE_FILE;
 	size_t indent = SIZE_MAX;
 
 	for (size_t end; from < to; from = end + 1) {
@@ -114,7 +120,11 @@ static void mark_lines(struct marks *m, size_t from, size_t to, bool only_commen
 			!strchr(":=", m->s[marks_skip(m, text, end, NAME "\"'")]))
 			mark_variable(m, 0, 0, text, end);
 		else
-			mark_line(m, at, end, indent != SIZE_MAX);
+			mark_line(m, at, end,
+				indent != SIZE_MAX ||
+					(range == BESIDE_VARIABLES &&
+						marks_skip(m, text, end, NAME) == colon &&
+						!marks_is(m, text, colon, SERVICE_KEYS)));
 	}
 }
 
@@ -236,6 +246,7 @@ void mark_compose_file(struct marks *m)
 	CLEANUP(yaml_places_finish) struct yaml_places all = {0};
 	CLEANUP_FREE unsigned char *roles = NULL;
 	bool unsettled = true;
+	unsigned last = 0;
 	size_t done = 0;
 
 	if (find_places(&all, m)) {
@@ -244,13 +255,16 @@ void mark_compose_file(struct marks *m)
 			unsettled = pass_roles(roles, m, &all);
 	}
 	if (unsettled)
-		mark_lines(m, 0, m->n, false);
+		mark_lines(m, 0, m->n, WHOLE_FILE);
 	for (size_t i = 0; roles && i < all.n; i++) {
 		const struct yaml_place *p = &all.v[i];
 
 		if (!p->is_scalar || p->from < done)
 			continue;
-		mark_lines(m, done, p->from, true);
+		mark_lines(m, done, p->from,
+			(last | roles[p->parent]) & IN_VARIABLES ? BESIDE_VARIABLES
+								 : BETWEEN_SCALARS);
+		last = roles[p->parent];
 		done = p->to;
 		/* "{NAME=value}" and "- NAME=a: b" are maps by mistake. */
 		if (p->is_key && (roles[p->parent] & IN_VARIABLES) &&
@@ -260,5 +274,5 @@ void mark_compose_file(struct marks *m)
 			mark_scalar(m, &all, i, roles[i]);
 	}
 	if (roles)
-		mark_lines(m, done, m->n, true);
+		mark_lines(m, done, m->n, last & IN_VARIABLES ? BESIDE_VARIABLES : BETWEEN_SCALARS);
 }

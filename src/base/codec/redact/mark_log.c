@@ -44,11 +44,13 @@ static bool next_word(struct word *w, const struct marks *m, size_t to)
 {
 	w->start = marks_skip(m, w->end, to, BLANKS);
 	w->from = marks_skip(m, w->start, to, PUNCTUATION);
-	w->end = marks_find(m, w->from, to, BLANKS);
-	/* Split the "name":"value" of JSON, and name="value". */
-	for (size_t at = w->from; at + 1 < w->end; at++)
-		if (strchr(":=,", m->s[at]) && (m->s[at + 1] == '"' || m->s[at - 1] == '"'))
-			w->end = at + 1;
+	/* Also split the "name":"value" of JSON, and name="value". */
+	for (w->end = w->from; w->end < to && !strchr(BLANKS, m->s[w->end]);) {
+		const char *c = &m->s[w->end++];
+
+		if (strchr(":=,", *c) && (c[1] == '"' || c[-1] == '"'))
+			break;
+	}
 	for (w->to = w->end; w->to > w->from && strchr(PUNCTUATION "!", m->s[w->to - 1]);)
 		w->to--;
 	return w->start < to;

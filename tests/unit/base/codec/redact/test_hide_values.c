@@ -47,6 +47,7 @@ static const char *const compose_files[] = {
 	    "fake}}\n",
 	APP "    environment: [PASSWORD=fake, A=fake]\n    restart: always\n",
 	APP "    environment: !override {A: fake}\n    build: {args: [B=fake]}\n",
+	ENV "      # a: fake\n      b: 1\n      # c: fake\n",
 	APP "    command: serve ${A:-fake}\n",
 	APP "#   environment:\n#     a: fake\n",
 	"x-a: &a {a: fake}\nx-b: &b\n  <<: *a\n  b: fake\nx-c: &c fake\n" ENV
