@@ -123,6 +123,18 @@ setup()
 	has "$(cat "$tmp"/.local/state/opsdeck/*/plans/* | tr -d ' ')" '"images":"db:2"'
 }
 
+@test "the server names the image whose tag is set in .env, or says at once that it cannot" {
+	# shellcheck disable=SC2016 # variables of Compose
+	file='{file: /srv/a/compose.yaml, host: a, content: "a:\n  image: web:${TAG:-1}\nb: {init: true, image: ${FROM:-hub}/db:$DB}\n"}'
+	up='{compose: /srv/a, do: up, host: a}'
+	steps "$file, {file: /srv/a/.env, do: set, host: a, content: 'TAG=\"2.1\"'}, $up" >/dev/null
+	has "$(cat "$tmp"/.local/state/opsdeck/*/plans/* | tr -d ' ')" '"images":"web:2.1"'
+	steps "$file, {file: /srv/a/.env, host: a, content: 'export DB=16'}, $up" >/dev/null
+	has "$(cat "$tmp"/.local/state/opsdeck/*/plans/* | tr -d ' ')" '"images":"web:1,hub/db:16"'
+	refused 2 'put a step {image: NAME:TAG}' steps "$file, {file: /srv/a/.env, do: set, host: a, content: DB=17}, $up"
+	steps "$file, {file: /srv/a/.env, do: set, host: a, content: DB=17}, {image: 'hub/db:17', host: a}, $up" >/dev/null
+}
+
 @test "nothing runs while its host reboots" {
 	refused 2 "step 2 would run while a reboots" steps '{reboot: now, host: a}, {lamp: hall, do: light, host: a}'
 	refused 2 "does not wait for a reboot" steps '{lamp: hall, do: light, host: a}' 'rollback: [{reboot: now, host: a}]'

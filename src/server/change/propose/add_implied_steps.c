@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/waves.h"
+#include "server/change/propose/compose_images.h"
 #include "server/change/propose/propose.h"
 #include "server/state/snapshot.h"
 #include "config/estate.h"
@@ -18,8 +19,6 @@
 #include "config/runner/runner.h"
 #include "config/gate/gate.h"
 #include "config/upgrade.h"
-
-#define IMAGES_MAX 64 /* maximum number of container images, so as not to stall the server */
 
 static bool writes_boundary(const struct proposal *p, const char *host)
 {
@@ -115,62 +114,6 @@ static void follow_root_list(struct proposal *p, const struct estate *in)
 	}
 }
 
-/* Add to `out` the image name from each "image: NAME" line of a compose file. */
-static void find_images(struct strs *out, const char *text)
-{
-	CLEANUP(strs_finish) struct strs lines = {0};
-
-	strs_split(&lines, text, '\n');
-	for (size_t i = 0; i < lines.n && out->n < IMAGES_MAX; i++) {
-		const char *at = lines.v[i] + strspn(lines.v[i], " ");
-
-		if (!str_starts(at, "image:"))
-			continue;
-		at += strlen("image:");
-		at += strspn(at, " \"'");
-		strs_addn(out, at, strcspn(at, " \"'\r"));
-	}
-}
-
-static void find_new_images(struct strs *out, const struct server_core *core, const struct step *s)
-{
-	const struct reference_file *ref =
-		refs_of_file(core->refs, core->estate->catalogue, s->host, s->object);
-	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
-
-	find_images(&old, ref ? ref->data : NULL);
-	find_images(&new, s->copy_text ? s->copy_text : s->content);
-	for (size_t i = 0; i < new.n && out->n < IMAGES_MAX; i++)
-		if (!strs_has(&old, new.v[i]))
-			strs_add_once(out, new.v[i]);
-}
-
-/* Pass the images of a new compose file as a param, so that the review can show their digests. */
-static void name_images(struct step *s, const struct server_core *core, const struct proposal *p)
-{
-	const struct step_type *image = catalogue_type(core->estate->catalogue, "image");
-	CLEANUP(strs_finish) struct strs found = {0}, images = {0};
-	CLEANUP_FREE char *list = NULL;
-
-	if (!step_is(s, TYPE_COMPOSE) || !str_eq(s->verb, "up") || strmap_get(&s->params, "images"))
-		return;
-	for (const struct step *t = p->steps; image && t < s; t++) {
-		CLEANUP_FREE char *directory = path_dir(t->object);
-
-		if (step_is(t, TYPE_FILE) && str_eq(t->host, s->host) &&
-			str_eq(directory, s->object) &&
-			!fnmatch("*compose*.y*ml", path_base(t->object), 0))
-			find_new_images(&found, core, t);
-	}
-	for (size_t i = 0; i < found.n; i++)
-		/* Skip image names that contain variables. */
-		if (step_param_accepts(&image->object, found.v[i]))
-			strs_add(&images, found.v[i]);
-	list = strs_join(&images, ",");
-	if (images.n)
-		strmap_set(&s->params, "images", list);
-}
-
 /* Add verify entries for the step. Skip checks that already fail, since they prove nothing. */
 static void add_checks(struct proposal *p, const struct step *s, const struct estate *in,
 	const struct snapshot *snap)
@@ -248,7 +191,8 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 				"put the snapshot of guest %s before all other steps, or give it a "
 				"name",
 				s->object);
-		name_images(s, core, p);
+		if (compose_name_images(s, core, p, e))
+			return -1;
 		add_checks(p, s, core->estate, snap);
 	}
 	if (p->verify_count <= PROPOSAL_VERIFY_MAX)
