@@ -540,17 +540,17 @@ steps:
 ```
 
 The review shows the digest that the registry has for the name. If that changes before
-the approval, the proposal is outdated. To move to another tag, edit the compose file in
-place of the image step: the server finds its new lines "image: NAME", and the review
-shows their digests. A name that has a variable in it, such as a tag from _.env_, needs an
-image step.
+the approval, the proposal is outdated. To move to another tag, edit the compose file or _.env_ in
+place of the image step: the server finds the new names, and the review shows their digests.
+For _.env_, the compose file must be watched, and the step must set every variable of the name.
 
 Before an approval, a host asks only Docker Hub, ghcr.io, quay.io, lscr.io, the registries
 that it has images from, and those that a line like "may image pull REGISTRY/\*" names.
 A name with @sha256:DIGEST needs no question. With Podman, or a registry that needs a
 login, the host must have skopeo.
 
-A container has failed if it exits with an error, is unhealthy, or restarts three times.
+A container has failed if it exits with an error. One that restarts or is unhealthy has three minutes to
+recover, or up to ten if it is unhealthy and keeps writing to its log. These times grow with *stays*.
 Before a rollback replaces the containers of a project, the host saves their logs. Where
 the boundary has "inspect container-log", operators see the last lines with the change, and the
 agent can inspect the container-log _NAME_.failed. The containers of other users than
@@ -564,9 +564,10 @@ each image under *to* by its digest, so a tag that moves later does not matter. 
 *from* where they follow "image:" in the files under *in*, which may be private. A name gets
 the digest only if it had one. The references follow.
 
-The step goes on like up, with a copy of the data, but only for the running services and those that they
-depend on. All other images stay as they are, even if their tags have moved. If the registry
-no longer has a digest, nothing is changed.
+After a copy of the data, it replaces the running containers of these images, and those that share their
+namespaces. A job with such an image runs if a running service waits for it. No other job runs, no stopped service is
+started, and all other images stay as they are, even if their tags have moved. If the registry no longer has a
+digest, nothing is changed.
 
 patch can only raise the last number of a version such as 2.4.1, or take a new digest for
 it. So its boundary line is not as good as root, as long as you trust the image's publisher:
@@ -576,9 +577,29 @@ it. So its boundary line is not as good as root, as long as you trust the image'
 may compose patch /srv/wiki in=compose.yaml from=example/wiki:2.4.* to=example/wiki:2.4.*
 ```
 
-If the project has such a line, the registry must also confirm that the tag still has the digest. And
-the step fails if other edits of the files would replace, add or remove a container; this test needs
-a Compose that has *--dry-run*.
+If the project has such a line, the registry must also confirm that the tag still has the digest.
+
+# WHAT A NEW CONTAINER KEEPS
+
+Before a container is replaced, the host compares it with what Compose would make of its files: variables,
+mounts, ports, networks, labels, the command, the user, rights, devices, limits and the restart policy.
+An update is refused if they differ. The review of up names the differences, which then take effect. No value is shown.
+
+Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
+*data*. Up to 64 MiB of each such path are then saved in the job's directory. These files are no data:
+
+- those in directories for programs, caches, logs, sessions and temporary files, or with names like _\*.pid_;
+- those below the paths in the service's label *opsdeck.scratch*, which has commas between them;
+- those that were last written within two minutes of a start, unless they look like a database or uploads. If they are
+  more than 20 or have more than 64 KiB, the container must also be an hour old. Fewer are put back if the
+  new container does not write them again, except in _/etc_.
+
+The review names the containers that depend on the project. One that shares a namespace is recreated from the files of its
+own project, under the same rules. Another is restarted if an address has changed that it may have kept: because its nginx,
+HAProxy or Varnish names the service, or, within the project, its variables, command or *depends_on* do.
+
+A rollback does not start a container that has the restart policy always or unless-stopped, and that you have
+stopped since the step. All of this needs Perl on the host.
 
 # THE DATA OF A COMPOSE PROJECT
 
@@ -586,7 +607,7 @@ A new image may migrate its data, so that the old image can no longer use it. Be
 image starts, the step therefore stops the whole project and copies its writable volumes and
 mounts. The review lists them, with the space and the downtime; a mount that the change adds is
 copied too, but not listed. If the space is lacking, the
-step fails before it stops anything. For more than about 30 GiB, give it a longer *timeout*.
+step fails before it stops anything. For more than about 30 GiB, give up a longer *timeout*.
 
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
 a later revert, whose review names the time that the data goes back to, unless the change only
@@ -608,11 +629,15 @@ If earlier file or path steps of the change have edited the data, they run again
 data; command steps do not. The step fails if a directory above such a path has another owner,
 mode or ACL there.
 
-These mounts are left out, and the review names them: read-only mounts, the system's
-directories, and mounts outside the project that another running container can write to or that
-have media. Media are recognised by names like _movies_ and _downloads_; list others under *media*.
+These writable mounts are not copied. The review warns of each, and the outcome of a rollback names it after "NOT UNDONE":
 
-An upgrade is refused if the copy would be incomplete:
+- the system's directories;
+- mounts outside the project that another running container can write to, or that have a name like _movies_ or
+  _downloads_; list others under *media*;
+- a share that cannot be copied and has no database at its top. That is a directory with such names in it, or with
+  more than 30 GiB. up copies the project's own data whatever its size, and Btrfs and XFS clone it.
+
+In these cases, the copy would be incomplete:
 
 - A variable such as DB_HOST or DATABASE_URL, or a mounted socket, leads to a database outside
   the project. opsdeck cannot see a database that only a configuration file names, or that
@@ -623,9 +648,10 @@ An upgrade is refused if the copy would be incomplete:
   directory or a home, its path has a symbolic link, or it is a volume with a driver or options.
 - It is a directory in _/etc_ or _/usr/share_, which the host may use too, or an ordinary account
   can rename a directory above it.
+- The disk has no room for the copy, or it is a database of more than 30 GiB.
 
-To go on, make a backup yourself, and add "backup: partial" to copy the rest, or "backup: none"
-to copy nothing. No step of such a proposal has a timer. If the change fails once the new
+The step then needs "backup: partial" to copy the rest, or "backup: none" to copy nothing. An offered
+update has the first by itself. Make a backup yourself before you approve it. No step of such a proposal has a timer. If the change fails once the new
 containers are being started, it waits until an operator keeps it or rolls it back.
 
 The step also fails, before it stops anything, if a service would lose a writable mount that has

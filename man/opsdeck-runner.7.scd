@@ -112,7 +112,8 @@ inspect log /var/log/nginx/*error.log
 	path, without symbolic links.
 
 	A compose step that a *may* line covers is refused if the project has a barred container,
-	compose file or env file. Without that line, the step works with a permit.
+	compose file or env file. Without that line, the step works with a permit. A container outside the
+	project that depends on it needs a line "may container restart _NAME_" beside that line.
 
 	A unit is barred if the line names it, an alias or its template, with or without
 	".service". A step for another unit still has the effects that systemd gives it, as with

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of compose.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh, datasets.sh, volumes.sh and image_updates.sh.
+# with `set -efu`, after the libraries that compose.yml includes.
 
 p_engine=docker
 choose_engine
@@ -62,10 +62,20 @@ pick() {
 	awk -v names="$1" 'names == "" || index(" " names " ", " " $1 " ")'
 }
 
-# labelled KEY: the paths that the project was started with, one on each line. A container that
-# was not replaced since may have a shorter list.
+# omit 'SERVICE...': the opposite of pick. An empty list drops none.
+omit() {
+	awk -v names="$1" '!index(" " names " ", " " $1 " ")'
+}
+
+# names ['SERVICE...']: print the names of their containers.
+names() {
+	containers | pick "${1-}" | cut -d ' ' -f 2 | xargs
+}
+
+# labelled KEY: the paths that the project's containers were started with, one on each line. Their lists differ
+# if a file was added since, or if each file was started by itself. The longest list decides the order.
 labelled() {
-	each "$(label "project.$1")" | awk '{ print length, $0 }' | sort -n | sed -n '$s/^[0-9]* //p' | tr , '\n'
+	each "$(label "project.$1")" | awk -F , '{ print NF, $0 }' | sort -s -k 1,1nr | cut -d ' ' -f 2- | tr , '\n' | awk 'NF && !seen[$0]++'
 }
 
 # in_dir TEST...: find files in the project's directory. The caller may set $reader to as_nobody.
@@ -251,19 +261,21 @@ add_if_trusted() {
 	(add_to_view "$1") 2>>"$view.refused" || true
 }
 
-# Run Compose in the trusted view. Further files are added or refused only if it fails without them.
-# The output is also left in $view.out: read it there, since a pipeline would ignore a refusal.
-compose() {
+# Run Compose in the trusted view, and leave its output in $view.out and $view.err. Further files are
+# added or refused only if it fails without them.
+attempt_compose() {
 	until compose_once "$@"; do
-		if ! grep -qi 'too many levels of symbolic links' "$view.err"; then
-			refuse_failure "$1"
-		elif ! add_used add_if_trusted; then
-			if [ -s "$view.refused" ]; then
-				refuse "$(sed 's/^refused: //' "$view.refused" | paste -sd ';')"
-			fi
-			refuse_failure "$1"
+		grep -qi 'too many levels of symbolic links' "$view.err" || return 1
+		if ! add_used add_if_trusted; then
+			[ -s "$view.refused" ] || return 1
+			refuse "$(sed 's/^refused: //' "$view.refused" | paste -sd ';')"
 		fi
 	done
+}
+
+# The same, but print the output or refuse. A pipeline would ignore the refusal, so read $view.out instead.
+compose() {
+	attempt_compose "$@" || refuse_failure "$1"
 	cat "$view.out"
 }
 
@@ -299,40 +311,6 @@ find_home() {
 	if [ "$(echo "$home" | grep -c .)" != 1 ]; then
 		refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
 	fi
-}
-
-# up 'SERVICE...' [OPTION...]: start only these services. --no-deps changes the hash of a service's
-# settings, which makes Compose replace it, so it is given only where it is needed.
-up() {
-	local named needed
-	named=$1 alone=
-	shift
-	# shellcheck disable=SC2086 # a list of words
-	needed=$(compose config --services $named)
-	# $alone is global: do_settle reads it.
-	# shellcheck disable=SC2086 # a list of words
-	if ! among "$named" $needed; then
-		alone=--no-deps
-	fi
-	# shellcheck disable=SC2086 # a list of words
-	compose up -d --pull never --no-build --remove-orphans $alone "$@" $named >/dev/null
-}
-
-# Print the other services that share the network namespace of a service in $services.
-sharers() {
-	each "$(label service) container:{{.Id}} {{.HostConfig.NetworkMode}}" | awk -v names=" $services " '
-		index(names, " " $1 " ") { named[$2]; next } { network[$1] = $3 } END { for (s in network) if (network[s] in named) print s }'
-}
-
-# await 'SERVICE...': wait until their containers stay up. One that was not running before may also
-# exit with status 0.
-await() {
-	local jobs
-	jobs=$(containers | awk 'FILENAME != "-" { if ($3 == "running") ran[$1]; next }
-		!($1 in ran) { print $2 }' "$dir/before" - | xargs)
-	# shellcheck disable=SC2046 # a list of words
-	stay_up $(containers | pick "$1" | cut -d ' ' -f 2)
-	containers | pick "$1" | grep -q '^\S* \S* running' || refuse "no container is running"
 }
 
 # Print those services on standard input that the compose files define.
@@ -417,21 +395,9 @@ data_state() {
 	echo "data $type $time $kib"
 }
 
-do_state() {
-	local forged image project
-	if ! docker compose version >/dev/null 2>&1; then
-		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
-	fi
-	if is_barred "$object"; then
-		refuse "a never line of the boundary bars this directory"
-	fi
-	if [ "$verb" = discard ]; then
-		data_state
-		return
-	elif [ -n "$p_data" ]; then
-		data_state
-	fi
-	list_containers_once
+# Refuse a project that root cannot safely run Compose for.
+check_project() {
+	local forged project
 	# Labels become arguments of Compose, which runs as root.
 	forged=$(forged | head -n 1)
 	if [ -n "$forged" ]; then
@@ -446,16 +412,38 @@ do_state() {
 	"${p_project:-$project}") refuse_shared_name "$project" ;;
 	*) refuse "it runs as the project $project: bring that down first" ;;
 	esac
+}
+
+do_state() {
+	local image sharers
+	if ! docker compose version >/dev/null 2>&1; then
+		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
+	fi
+	if is_barred "$object"; then
+		refuse "a never line of the boundary bars this directory"
+	fi
+	if [ "$verb" = discard ]; then
+		data_state
+		return
+	elif [ -n "$p_data" ]; then
+		data_state
+	fi
+	list_containers_once
+	check_project
 	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
 		refuse "no container was started from this directory"
 	fi
 	# A container loses its network if the one that provides it is replaced.
-	if [ -n "$services" ] && [ -n "$(sharers)" ]; then
-		# shellcheck disable=SC2046 # a list of words
-		refuse "these services share a network with the named ones; add them to services:" $(sharers)
+	if [ -n "$services" ] && [ -n "$(names "$services")" ] && sharers=$(sharers "$services") && [ -n "$sharers" ]; then
+		# shellcheck disable=SC2086 # a list of words
+		refuse "these services share a network with the named ones; add them to services:" $sharers
 	fi
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
 	echo "files $(describe_files | sort | keyed_sum)"
+	others_among "$(project_dependents)" "$(names)"
+	if [ "$verb" != down ]; then
+		size_state
+	fi
 	if is_update; then
 		update_state
 	elif [ -n "$p_from$p_to$p_in" ]; then
@@ -475,6 +463,32 @@ show_pending_edits() {
 			echo "note if such an edit names a new image that fails, that service stays down until you put the old name back"
 		fi
 	fi
+}
+
+# show_replaced OPTIONS: say what `up` changes beside the edits of earlier steps. Call may_use with these options first.
+show_replaced() {
+	local lost image
+	# shellcheck disable=SC2046 # a list of words
+	find_losses "$1" $(names "$services")
+	show_losses "$(if may_lose_files; then echo 'a new container LOSES THEM'; else echo 'the step fails if it would replace it'; fi)"
+	lost_as orphan | sed 's/ .*/, whose service the files no longer have/; s/^/remove /'
+	[ -z "$earlier" ] || return 0
+	for image in $(missing_images); do
+		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+	done
+}
+
+# Print the images of the step's services in $compose_config that the host neither has nor pulls. The project's
+# containers show their names anyway, but a variable could make a secret into the name of another repository.
+missing_images() {
+	local image
+	printf '%s\n' "$compose_config" | awk -F '"' '/^    "/ { service = $2 } /^      "image": / { print service, $4 }' | pick "$services" |
+		while read -r _ image; do
+			if [ -z "$(image_id "$image")" ] && ! among "$(old pull)" "$image" &&
+				among "$(old container | cut -d ' ' -f 3 | sed 's/@.*//; s/:[^:/]*$//')" "$(repository_of "$image")"; then
+				echo "$image"
+			fi
+		done
 }
 
 show_containers() {
@@ -535,7 +549,7 @@ show_data() {
 	if [ -n "$p_data" ]; then
 		need_replaceable "$p_data"
 		show_data_set
-		data_plan "$(present_mounts)" | sed -n "s/^lack$tab\(.*\)$tab\(.*\)/warn MAY NOT GO BACK WITH THE REST: \1 (\2)/p"
+		data_plan "$(present_mounts)" | sed -nE "s/^(lack|skip)$tab(.*)$tab(.*)/warn MAY NOT GO BACK WITH THE REST: \2 (\3)/p"
 		return
 	fi
 	plan=$(data_plan "$(present_mounts)")
@@ -555,7 +569,7 @@ show_rollback() {
 }
 
 do_show() {
-	local files env given accepted=none viewer=as_nobody
+	local files env given lost accepted=none viewer=as_nobody
 	given=$p_services$p_stays$p_images$p_project$p_files$p_env$p_backup$p_media$p_mounts
 	if [ "$verb" = down ] && [ -n "$given$p_data" ]; then
 		refuse "down takes no params: to drop a service, take it out of the file, and use up"
@@ -567,6 +581,12 @@ do_show() {
 		return
 	fi
 	list_containers_once
+	need_dependents_allowed
+	if [ "$verb" = down ]; then
+		old dependent | sed 's/.*/warn & depends on the project, and may stop working/'
+	else
+		show_dependents "$(project_dependents)"
+	fi
 	if is_update; then
 		show_update
 		return
@@ -582,11 +602,16 @@ do_show() {
 		# If Compose merely rejects the files, an earlier step may still write or fix them.
 		if may_use "$given" "$viewer"; then
 			accepted=$viewer$given
+			show_replaced "$given"
 		elif [ $? != 2 ]; then
 			refuse "$distrust"
 		fi
 		show_files
 		show_data
+	else
+		# shellcheck disable=SC2046 # a list of words
+		lost=$(losses $(names) | grep '^data ' || true)
+		show_losses 'THEY ARE LOST'
 	fi
 	if [ -z "$(old container)" ]; then
 		if [ -z "$earlier" ] && as_nobody test -r "$object/"; then
@@ -634,6 +659,8 @@ do_save() {
 	settings >"$dir/settings"
 	unnamed_volumes >"$dir/volumes"
 	each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
+	need_dependents_allowed
+	save_dependents "$(project_dependents)" "$(names)"
 	options >"$dir/options"
 	old_options >"$dir/old-options"
 	if is_update; then
@@ -691,7 +718,7 @@ prepare_data() {
 	fi
 	if [ -n "$p_data" ]; then
 		restore_data
-	elif [ -n "$upgraded" ] && [ "$p_backup" != none ]; then
+	elif [ -n "$upgraded" ]; then
 		copy_data
 	fi
 	start_again "$1"
@@ -756,38 +783,11 @@ release_images() {
 	done
 }
 
-# Compose leaves out the services of a profile unless they are named, even if they run.
-do_apply() {
-	local wanted names images image
-	if [ "$verb" = down ]; then
-		take_down
-		return
-	elif [ "$verb" = discard ]; then
-		remove_data "$p_data"
-		return
-	fi
-	need_trusted_files
-	check_variables
-	wanted=$services
-	if is_update; then
-		wanted=$(services_to_update)
-	elif [ -z "$wanted" ]; then
-		wanted=$(compose config --services)
-		wanted=$({ echo "$wanted" && had 1; } | xargs -n 1 | sort -u)
-	fi
+# need_images 'SERVICE...'
+need_images() {
+	local images image
 	# shellcheck disable=SC2086 # a list of words
-	find_home $wanted
-	# shellcheck disable=SC2086 # a list of words
-	names=$(future_containers $wanted)
-	# shellcheck disable=SC2086 # a list of words
-	refuse_barred $names
-	if is_update; then
-		prepare_update "$wanted"
-	else
-		pull_images
-	fi
-	# shellcheck disable=SC2086 # a list of words
-	images=$(compose config --images $wanted)
+	images=$(compose config --images $1)
 	for image in $images; do
 		if [ -n "$(image_id "$image")" ]; then
 			continue
@@ -799,19 +799,77 @@ do_apply() {
 		fi
 		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
 	done
-	prepare_data "$wanted"
-	record "$dir/touched" yes
-	up "$wanted"
-	if [ -n "$services" ]; then
-		start_again
+}
+
+# keep_files 'SERVICE...' CONTAINER...: refuse to replace these containers if files would be lost, and save the others.
+# shellcheck disable=SC2086 # a list of words
+keep_files() {
+	local lost compose_config
+	compose_config=$(compose config --format json $1)
+	shift
+	lost=$(losses "$@")
+	if is_update; then
+		refuse_first "$(explain_losses)"
 	fi
-	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
-	await "$(echo $wanted)"
+	refuse_first "$(explain_lost_files)"
+	save_lost_files
+}
+
+# Set $replaced and $wanted to the services that `up` may replace, and those that it starts.
+# Compose leaves out the services of a profile unless they are named, even if they run.
+# shellcheck disable=SC2086,SC2046 # lists of words
+prepare_up() {
+	local touched
+	check_variables
+	wanted=$services
+	if [ -z "$wanted" ]; then
+		wanted=$(compose config --services)
+		wanted=$({ echo "$wanted" && had 1; } | xargs -n 1 | sort -u | xargs)
+	fi
+	replaced=$wanted
+	find_home $wanted
+	refuse_barred $(future_containers $wanted)
+	pull_images
+	need_images "$wanted"
+	touched=$(touched_by --remove-orphans $wanted) || touched=$(names "$wanted")
+	touched=$(echo "$touched" | services_of | omit "$(containers | omit "$wanted" | cut -d ' ' -f 1 | known)" | xargs)
+	if [ -n "$touched" ]; then
+		check_sharers "$touched"
+		keep_files "$wanted" $(names "$touched")
+	fi
+}
+
+# shellcheck disable=SC2086,SC2046 # lists of words
+do_apply() {
+	local replaced wanted scale=''
+	if [ "$verb" = down ]; then
+		take_down
+		return
+	elif [ "$verb" = discard ]; then
+		remove_data "$p_data"
+		return
+	fi
+	need_trusted_files
+	if is_update; then
+		prepare_update
+		scale=$(old_scale "$replaced")
+		set -- --force-recreate $scale
+	else
+		prepare_up
+		set -- --remove-orphans
+	fi
+	prepare_data "$replaced"
+	record "$dir/touched" yes
+	create_services "$replaced" "$@"
+	start_services "$wanted" $scale
+	start_again
+	record "$dir/started" yes
+	await $(names "$wanted") $(restarted | grep -xFf "$dir/well")
+	containers | pick "$wanted" | grep -q '^\S* \S* running' || is_update || refuse "no container is running"
 	if [ "$verb" = patch ]; then
 		need_health_checks
 	fi
-	# shellcheck disable=SC2086,SC2116 # a list of words; echo joins them
-	containers | pick "$(echo $wanted)" | awk '{ print $2 ": " $3 ", " $4 }'
+	containers | pick "$wanted" | awk '{ print $2 ": " $3 ", " $4 }'
 	release_images
 	print_result
 }
@@ -847,11 +905,17 @@ do_evidence() {
 
 do_undo() {
 	local container
+	note_stopped_by_hand
 	undo_data
 	if is_update; then
 		undo_update
 	fi
-	[ -e "$dir/touched" ] || return 0
+	if [ ! -e "$dir/touched" ]; then
+		# The server then does not blame the new images.
+		echo "result untried"
+		return
+	fi
+	report_uncopied
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
 		compose --profile '*' down >/dev/null
@@ -882,21 +946,25 @@ need_old_images() {
 
 # Bring the old containers back.
 do_settle() {
-	local stopped running scale lost
+	local stopped running lost
 	if [ "$(steps_with previous)" != "$(steps_with restored)" ]; then
 		refuse "the old images are not started, since the old data is not back: fix that error, and roll back again"
 	elif [ ! -s "$dir/before" ] || [ "$(steps_with touched | sed -n 1p)" != "$dir" ]; then
 		# Only the first step that changed the project knows how it was before the job.
 		start_again
+		mend_dependents
 		return
 	fi
 	options_file=$dir/old-options
 	need_trusted_files
+	lend_old_tags
+	if [ -e "$dir/replaced" ]; then
+		services=$(cat "$dir/replaced")
+	fi
 	if [ -n "$services" ]; then
 		start_again "$services"
 	fi
-	lend_old_tags
-	services=${services:+$services $(containers | cat "$dir/before" - | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
+	services=${services:+$services $(containers | cat "$dir/before" - | cut -d ' ' -f 1,2,4,5 | sort | uniq -u | cut -d ' ' -f 1 | xargs)}
 	stopped=$(had 0) running=$(had 1)
 	if [ -n "$stopped$running" ]; then
 		# shellcheck disable=SC2086 # a list of words
@@ -905,20 +973,18 @@ do_settle() {
 	if [ -n "$running" ] && [ -n "$(steps_with restored)" ]; then
 		need_old_images "$running"
 	fi
-	scale=$(pick "$running" <"$dir/before" | cut -d ' ' -f 1 | uniq -cd | awk '{ print "--scale=" $2 "=" $1 }')
+	# shellcheck disable=SC2046 # a list of words
+	if [ -n "$stopped$running" ]; then
+		create_services "$stopped $running" $(old_scale "$stopped $running")
+	fi
 	if [ -n "$stopped" ]; then
-		# shellcheck disable=SC2086 # a list of words
-		compose up --no-start --pull never --no-build --no-deps $stopped >/dev/null
-		# shellcheck disable=SC2086 # a list of words
-		compose stop $stopped >/dev/null
+		containers | pick "$stopped" | cut -d ' ' -f 2 | xargs -r docker stop >/dev/null
 	fi
 	if [ -n "$running" ]; then
-		# shellcheck disable=SC2086 # a list of words
-		up "$running" $scale
+		# shellcheck disable=SC2046 # a list of words
+		start_services "$running" $(old_scale "$running")
 	fi
-	if [ -n "$services" ]; then
-		start_again
-	fi
+	start_again
 	lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
 	if [ -n "$lost" ]; then
 		# shellcheck disable=SC2086 # a list of words
@@ -928,10 +994,8 @@ do_settle() {
 	if [ -n "$lost" ]; then
 		refuse "back WITHOUT ITS DATA: $lost"
 	fi
-	if [ -s "$dir/well" ]; then
-		# shellcheck disable=SC2046 # a list of words
-		stay_up $(cat "$dir/well")
-	fi
+	# shellcheck disable=SC2046 # a list of words
+	await $(cat "$dir/well")
 	echo "the old images are back"
 	if [ -n "${alone-}" ]; then
 		return 0

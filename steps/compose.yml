@@ -1,13 +1,14 @@
 about: >-
   Bring a project of Docker Compose up or down, with the name and files that it was started with. up
   replaces the containers whose settings or image have changed, starts those that are stopped, and
-  removes those that its files no longer have. All must become healthy and stay up. It builds nothing,
-  and pulls only images that an earlier step has added to the compose file, by the digest in the
-  review. For a newer image of the same name, put an image step before it. Before a new image starts, the
-  whole project is stopped and its data is copied. A rollback goes back to the images that ran and to
-  that copy, and sets the newer data aside; discard deletes such data. Volumes are never removed. A
-  volume may begin with ~ only while a container shows whose home that is, so not in a new project or
-  after down. update changes tags in the files and goes on like up; patch may raise only their last number.
+  removes those that its files no longer have. All must become healthy and stay up, and what depends on
+  them is restarted. It builds nothing, and pulls only images that an earlier step has added to the
+  compose file or .env, by the digest in the review. For a newer image of the same name, put an image
+  step before it. Before a new image starts, the whole project is stopped and its data is copied. A
+  rollback goes back to the images that ran and to that copy, and sets the newer data aside; discard
+  deletes such data. Volumes are never removed. A volume may begin with ~ only while a container shows
+  whose home that is. update changes tags in the files, and replaces only the containers of these images;
+  patch may raise only their last number.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
 verbs: [up, down, discard, update, patch]
 does:
@@ -43,7 +44,7 @@ params:
     pattern: partial|none
     help: partial or none, to go on without a complete copy of the data; the change is then never rolled back automatically
   media: {pattern: '.+', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
-  mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data'}
+  mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, datasets, volumes, image_updates]
+include: [containers, dependents, datasets, volumes, losses, compose_services, compose_dependents, image_updates]

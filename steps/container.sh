@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of container.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh.
+# with `set -efu`, after containers.sh and dependents.sh.
 
 choose_engine
 
@@ -23,8 +23,18 @@ found() {
 act() {
 	"$engine" "$1" "$object" >/dev/null
 	if [ "$1" != stop ]; then
-		stay_up "$object"
+		settle_with_dependents "$object"
 	fi
+}
+
+# A restart keeps the container's address, but not its namespaces.
+sharers() {
+	dependents_of "$object" | awk -v shared=" $object " '$1 == "namespace" && index(shared, " " $3 " ") { shared = shared $2 " "; print }'
+}
+
+# reconnect USER: for mend_dependents. This step replaces no container, so somebody else has.
+reconnect() {
+	refuse "$1 has lost a container that it depends on: recreate it"
 }
 
 # ---- phases
@@ -42,6 +52,7 @@ do_state() {
 	if [ "$verb" != restart ]; then
 		echo "activity $(activity)"
 	fi
+	others_among "$(sharers)" "$object"
 }
 
 do_show() {
@@ -54,6 +65,12 @@ do_show() {
 	fi
 	if names_access "$object"; then
 		show_access
+	fi
+	need_dependents_allowed
+	if [ "$verb" = stop ]; then
+		old dependent | sed 's/.*/warn & uses its network or processes, and may stop working/'
+	else
+		show_dependents "$(sharers)"
 	fi
 	case $verb:$(old activity):$(property .HostConfig.AutoRemove) in
 	stop:*:true)
@@ -76,6 +93,8 @@ do_show() {
 
 do_save() {
 	activity >"$dir/activity"
+	need_dependents_allowed
+	save_dependents "$(sharers)"
 }
 
 do_apply() {

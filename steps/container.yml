@@ -1,7 +1,7 @@
 about: >-
   Restart, stop or start a container of Docker, or of root's Podman. It keeps its image and settings;
-  to change those, use compose. It must become healthy and stay up. A rollback restarts it again,
-  after the files are back.
+  to change those, use compose. It must become healthy and stay up. Containers that use its network
+  are restarted after it. A rollback restarts it again, after the files are back.
 object: {name: NAME, pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*', help: the name of a container}
 verbs: [restart, stop, start]
 destructive: [stop]
@@ -9,4 +9,4 @@ params:
   stays: {pattern: '[1-9][0-9]{0,2}s', help: 'for how long it must stay up, like 30s; 10s by default'}
   engine: {pattern: 'docker|podman', help: 'docker or podman, if the host has both'}
 timeout: 5m
-include: containers
+include: [containers, dependents]

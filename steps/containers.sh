@@ -159,43 +159,59 @@ describe_containers() {
 	fi
 }
 
-# Read the output of describe_containers, and print what is wrong: "fail NAME WHY" or "wait NAME
-# WHY". $1 has the lines of an earlier call. The containers named in $jobs may have ended.
+# Read the output of describe_containers, and print what is wrong: "fail NAME WHY", or "wait NAME WHY" if
+# it may pass. The containers named in $jobs may have ended, and those in $revivable get another start.
 judge_containers() {
-	first=$1 awk -v jobs=" ${jobs-} " '
-		BEGIN { for (n = split(ENVIRON["first"], lines, "\n"); n; n--) { split(lines[n], w); restarts[w[1]] = w[5] } }
-		$5 - restarts[$1] >= 3 { print "fail", $1, "keeps restarting"; next }
-		$2 == "restarting" { print "wait", $1, "to stay up"; next }
+	awk -v jobs=" ${jobs-} " -v revivable=" ${revivable-} " '
+		$2 == "restarting" { print "wait", $1, "keeps restarting"; next }
 		$2 == "exited" && $3 == 0 && index(jobs, " " $1 " ") { next }
-		$2 == "exited" || $2 == "stopped" { print "fail", $1, "has exited with status " $3; next }
+		$2 == "exited" || $2 == "stopped" { print ($3 && index(revivable, " " $1 " ") ? "wait" : "fail"), $1, "has exited with status " $3; next }
 		$2 != "running" { print "fail", $1, "is " $2; next }
-		$4 == "unhealthy" { print "fail", $1, "is unhealthy" }
-		$4 == "starting" { print "wait", $1, "to become healthy" }'
+		$4 == "unhealthy" { print "wait", $1, "is unhealthy" }
+		$4 == "starting" { print "wait", $1, "is starting" }'
+}
+
+# has_time CONTAINER WHY SPENT: true while a container in trouble may still recover. SPENT is the time so far, in
+# multiples of `stays`. Its database may be starting, and one that keeps writing to its log may be migrating.
+has_time() {
+	case $2 in
+	'is starting') return 0 ;;
+	'is unhealthy') [ "$3" -ge 60 ] || [ -z "$("$engine" logs --since "$((6 * ${stays%s}))s" --tail 1 "$1" 2>&1)" ] || return 0 ;;
+	esac
+	[ "$3" -lt 18 ]
 }
 
 # stay_up CONTAINER...: return when all have been running and healthy for a while, without a restart.
 # A rollback may remove a failed container, so its log is saved. That may have secrets, and stays here.
 stay_up() {
-	local stays first last told seen verdict container why since
-	stays=${p_stays:-10s} first=$(describe_containers "$@") last='' told=''
+	local stays began last='' told='' seen verdict container why since
+	read_clock
+	stays=${p_stays:-10s} began=$now
 	while :; do
 		seen=$(describe_containers "$@")
 		read_clock
 		read -r verdict container why <<-END
-			$(echo "$seen" | grep . | judge_containers "$first" | sort)
+			$(echo "$seen" | grep . | judge_containers | sort)
 		END
-		if [ "$verdict" = fail ]; then
-			"$engine" logs --tail 200 "$container" >"$dir/log" 2>&1 || true
-			refuse "$container $why; for its log, $(how_to_read log)"
-		elif [ "$verdict" = wait ]; then
+		# A container can restart between two looks, and so never be seen restarting.
+		if [ -z "$verdict" ] && [ -n "$last" ] && [ "$seen" != "$last" ]; then
+			container=$(echo "$seen" | grep -vxF "$last" | awk '$2 == "running" { print $1; exit }')
+			verdict=${container:+wait} why='keeps restarting'
+		fi
+		if [ "$verdict" = wait ] && has_time "$container" "$why" $(((now - began) / 100 / ${stays%s})); then
 			if [ "$told" != "$container" ]; then
-				echo "waiting for $container $why"
+				echo "waiting for $container, which $why"
 			fi
 			told=$container last=
-			# Podman runs health checks by a timer, if at all.
-			if [ "$engine" = podman ]; then
+			if among 'exited' "$(echo "$why" | cut -d ' ' -f 2)"; then
+				"$engine" start "$container" >/dev/null 2>&1 || true
+			elif [ "$engine" = podman ]; then
+				# Podman runs health checks by a timer, if at all.
 				podman healthcheck run "$container" >/dev/null 2>&1 || true
 			fi
+		elif [ -n "$verdict" ]; then
+			"$engine" logs --tail 200 "$container" >"$dir/log" 2>&1 || true
+			refuse "$container $why; for its log, $(how_to_read log)"
 		elif [ "$seen" != "$last" ]; then
 			last=$seen since=$now
 		elif [ $((now - since)) -ge $((${stays%s} * 100)) ]; then

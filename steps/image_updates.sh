@@ -1,6 +1,7 @@
 #!/bin/sh
 # The verbs update and patch, for compose.sh. They pull images by their digests, change the tags in the
-# compose files, and then go on like `up`. For each edited file, $dir has old.NAME and new.NAME.
+# compose files, and then replace the containers of these images.
+# For each edited file, $dir has old.NAME and new.NAME.
 
 is_update() {
 	among 'update patch' "$verb"
@@ -93,25 +94,41 @@ need_editable() {
 	fi
 }
 
-# Print "SERVICE CONDITION" for each stopped service that Compose would start because a running one needs it.
-stopped_dependencies() {
-	each "$(label service) {{.State.Running}} $(label depends_on)" | awk '
-		function follow(service, all, part, i) {
-			if (seen[service]++) return
-			for (i = split(needs[service], all, ","); i > 0; i--) {
-				split(all[i], part, ":")
-				if (!(part[1] in runs)) print part[1], part[2]
-				follow(part[1])
-			}
-		}
-		{ needs[$1] = $3 }
-		$2 == "true" { runs[$1] }
-		END { for (service in runs) follow(service) }' | sed -n '/^[A-Za-z0-9_. -]*$/p' | sort -u
+# Print the services that have a running container with an image under `from`, and the jobs with such an image
+# that a running service waits for. A service that somebody has stopped stays as it is.
+updated_services() {
+	each "$(label service) {{.State.Running}} {{.Config.Image}} $(label depends_on)" | awk -v images=",$p_from," '
+		$2 == "true" { runs[$1]; needs = needs "," $4 }
+		index(images, "," $3 ",") { has[$1] }
+		END { for (service in has) if (service in runs || index(needs, "," service ":service_completed_successfully")) print service }' |
+		sort | xargs
+}
+
+# Print the services whose containers the update replaces.
+replaced_services() {
+	local updated
+	updated=$(updated_services)
+	[ -n "$updated" ] || refuse "no running container of the project has this image"
+	{ echo "$updated" && sharers "$updated"; } | xargs
+}
+
+# Refuse if the update would change more than the images. In `state`, that is no failure of the new ones.
+# shellcheck disable=SC2046 # a list of words
+check_update() {
+	local options replaced
+	options=$(old_options) replaced=$(replaced_services)
+	if containers | grep -q '^\S* \S* paused'; then
+		refuse "a container of the project is paused: unpause or stop it first"
+	fi
+	may_use "$options" || refuse "$distrust"
+	find_losses "$options" $(names "$replaced")
+	refuse_first "$(explain_losses)"
+	check_sharers "$replaced"
 }
 
 # The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
 update_state() {
-	local old new digest name
+	local old new digest name lost
 	check_update_params
 	for name in $(edited_files); do
 		need_editable "$name"
@@ -122,7 +139,7 @@ update_state() {
 	done <<-END
 		$(image_changes)
 	END
-	stopped_dependencies | awk '$2 != "service_completed_successfully" { print "attended it starts the stopped service " $1 }'
+	check_update
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
 	for old in $(echo "$p_from" | tr , ' '); do
 		if ! among "$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
@@ -144,7 +161,7 @@ warn_unconfirmed() {
 }
 
 show_update() {
-	local old new digest from='' to='' deadline
+	local old new digest from='' to='' deadline lost
 	deadline=$(($(date +%s) + 20))
 	while read -r old new digest; do
 		echo "remove $old"
@@ -158,12 +175,29 @@ show_update() {
 	done <<-END
 		$(image_changes)
 	END
-	may_use "$(old_options)" || refuse "$distrust"
-	stopped_dependencies | awk '{ print "note the service " $1 " is not running, and is started because others depend on it" }'
-	show_pending_edits
+	containers | pick "$(updated_services)" | awk '$3 == "exited" { print "warn the job " $2 " runs with the new image" }'
+	# shellcheck disable=SC2046 # a list of words
+	lost=$(losses $(names "$(replaced_services)"))
+	may_lose_files || lost=$(echo "$lost" | grep -v '^data ' || true)
+	show_losses 'a new container LOSES THEM'
 	show_data
 	show_rollback "the old tags and images come back, with any data that was copied; newer data is set aside"
 	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_stays:+ stays=$p_stays}"
+}
+
+# Print "held IMAGE WHY" for each image under `from` whose update would be refused, and "partial" if the data
+# has no complete copy. The check image-updates asks this before it offers an update.
+do_foresee() {
+	local images="$p_from"
+	list_containers_once
+	check_project
+	for p_from in $(echo "$images" | tr , ' '); do
+		check_update 2>&1 | sed -n "s/^refused://p" | head -n 1 | image=$p_from awk '{ print "held " ENVIRON["image"] $0 }'
+	done
+	state=$(size_state)
+	if data_plan "$(present_mounts)" | grep -q ^lack; then
+		echo partial
+	fi
 }
 
 # ---- applying
@@ -180,18 +214,6 @@ pull_updates() {
 			expire_if undone "image.$id"
 		fi
 	done
-}
-
-# refuse_other_edits 'SERVICE...': no review has shown what somebody has edited since the containers were
-# made. Only Compose knows whether that would change them. It also removes those that the files lack.
-refuse_other_edits() {
-	# shellcheck disable=SC2086 # a list of words
-	compose --progress plain --dry-run up --no-start --pull never --no-build --remove-orphans $1 >/dev/null
-	if ! grep -q 'Container ' "$view.out" "$view.err"; then
-		refuse "Compose does not say what it would do: use update"
-	elif grep -Eq '(Container|Network|Volume) .* (Recreate|Creating|Removing)' "$view.out" "$view.err"; then
-		refuse "its files have other edits that are not in effect yet: take them back, or apply them with \`do: up\`"
-	fi
 }
 
 # put_compose_file NAME SOURCE: replace the file by a rename, and keep its owner, mode and ACL.
@@ -290,26 +312,22 @@ old_digests() {
 	done | paste -sd ,
 }
 
-# Print the running services, and those that they depend on.
-services_to_update() {
-	local running
-	running=$(had 1)
-	[ -n "$running" ] || refuse "no container of the project is running"
-	# shellcheck disable=SC2086 # a list of words
-	compose config --services $running
-}
-
-# prepare_update 'SERVICE...'
+# Set $replaced and $wanted to the services that the update replaces, and those that it starts.
+# shellcheck disable=SC2086,SC2046,SC2034 # lists of words
 prepare_update() {
+	replaced=$(replaced_services)
+	wanted=$({ updated_services && had 1 | xargs -n 1 | pick "$replaced"; } | xargs -n 1 | sort -u | xargs)
+	record "$dir/replaced" "$replaced"
+	find_home $replaced
+	refuse_barred $(future_containers $replaced)
 	pull_updates
 	printf ' to=%s' "$(old_digests)" >"$dir/result"
 	# The update of another project may have moved the tag of an image that this step does not name.
 	lend_old_tags
-	if is_under_narrow_line; then
-		refuse_other_edits "$1"
-	fi
-	edit_compose_files "$1"
+	keep_files "$replaced" $(names "$replaced")
+	edit_compose_files "$replaced $(had 1)"
 	tag_updates
+	need_images "$replaced"
 }
 
 # An auto rule relies on the health checks of the old images, which the new ones may lack.

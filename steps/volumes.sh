@@ -15,11 +15,13 @@
 #   copy       the ID of a copy that may be incomplete
 #   previous   the ID of the data from before the step. The project's data may have changed since.
 #   aside      the ID under which the rollback keeps that changed data
+#   uncopied   what the new containers can write to, and no rollback brings back
 #   policies   the restart policies that were turned off
 #   restored   the data from before the step is back
 
 data_reserve_kib=32768
 copy_kib_per_second=51200
+large_bytes=32212254720
 
 # ---- mounts
 #
@@ -224,35 +226,91 @@ is_declared_media() {
 	echo "$p_media" | tr , '\n' | grep -qxF -- "$1"
 }
 
+# True if a line of standard input ends with the usual name of a directory of media.
 has_media_name() {
-	echo "$1" | grep -Eiq '(^|[/_])(media|movies|tv|shows|series|videos?|music|(audio)?books|podcasts|photos|pictures|downloads|torrents)$'
+	grep -Eiq '(^|[/_])(media|movies|films|tv|shows|series|videos?|music|(audio)?books|podcasts|photos|pictures|downloads|torrents)$'
+}
+
+# has_database PATH: true if it has the files of one near its top.
+has_database() {
+	timeout 10 find "$direct$1" -maxdepth 2 \( -name '*.db' -o -name '*.sqlite*' -o -name PG_VERSION -o -name 'ib*data1' -o -name WiredTiger \) \
+		2>/dev/null | grep -q .
+}
+
+is_media() {
+	! is_own "$1" && echo "$1" | has_media_name
+}
+
+# For `state`, print "large SOURCE" for the writable mounts that take too long to copy, and "tight SOURCE" for those
+# that the disk has no room for. A clone needs neither time nor room. For its own data, `up` can be given a timeout.
+size_state() {
+	local source path limit
+	present_mounts | awk -F '\t' '$4 == "true" { print $2 }' | sort -u | while IFS= read -r source; do
+		path=$(path_of "$source") limit=$large_bytes
+		if [ ! -d "$direct$path" ] || is_system_path "$source" || is_media "$source" || among '*[!\ -~]*' "$source" ||
+			among 'btrfs xfs' "$(stat -fc %T "$direct$path")"; then
+			continue
+		elif ! is_update && is_own "$source"; then
+			limit=0
+		fi
+		timeout 10 find "$direct$path" -type f -printf '%s %k\n' 2>/dev/null |
+			source=$source awk -v limit="$limit" -v free="$(free_kib "$direct$path/.")" '
+				limit && (bytes += $1) > limit { word = "large"; exit }
+				(kib += $2) > free { word = "tight"; if (!limit) exit }
+				END { if (word) print word, ENVIRON["source"] }'
+	done
+}
+
+# copy_obstacle SOURCE PATH: print why no copy is made, or nothing.
+copy_obstacle() {
+	if [ "$2" != "$1" ] && [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" != 'local 0' ]; then
+		echo "it is a volume with a driver or with options"
+	elif was "large $1"; then
+		echo "it has more than $(size_text $((large_bytes / 1024)))"
+	elif was "tight $1"; then
+		echo "its disk has no room for a copy"
+	else
+		obstacle "$2"
+	fi
+}
+
+# is_share SOURCE PATH: true if it seems to have only files that no upgrade converts.
+is_share() {
+	if was "large $1" || { echo "$1" && timeout 10 ls "$direct$2/" 2>/dev/null; } | has_media_name; then
+		! has_database "$2"
+	else
+		return 1
+	fi
 }
 
 # classify SOURCE FOREIGN_MOUNTS: print the line of data_plan for a source that is mounted writable.
 classify() {
-	local path action=omit detail
+	local path action=skip detail
 	path=$(path_of "$1")
 	if [ -z "$path" ] || [ -S "$path" ]; then
 		return 0
 	elif is_system_path "$1"; then
 		detail="part of the system"
-	elif has_media_name "$1" && ! is_own "$1"; then
+		if among '/dev/* /proc/* /run/* /sys/* /var/run/*' "$1/"; then
+			action=omit
+		fi
+	elif is_media "$1"; then
 		detail=media
 	elif is_declared_media "$1" && ! is_own "$1"; then
-		action=skip detail="the proposer says that it has only media"
+		detail="the proposer says that it has only media"
 	elif is_mounted "$1" "$2" true; then
-		action=skip detail="shared with a container outside the project"
-		if is_own "$1"; then
+		detail="shared with a container outside the project"
+		if is_own "$1" && ! is_share "$1" "$path"; then
 			action=lack
 		fi
-	elif [ "$path" != "$1" ] && [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" != 'local 0' ]; then
-		action=lack detail="it is a volume with a driver or with options"
-	elif is_absent "$path" && ! among '*\\*' "$path"; then
+	elif [ "$path" = "$1" ] && is_absent "$path" && ! among '*\\*' "$path"; then
 		return 0
 	else
-		action=lack detail=$(obstacle "$path")
+		detail=$(copy_obstacle "$1" "$path")
 		if [ -z "$detail" ]; then
 			action=copy detail=$path
+		elif ! is_share "$1" "$path"; then
+			action=lack
 		fi
 	fi
 	printf '%s\t%s\t%s\n' $action "$1" "$detail"
@@ -280,9 +338,9 @@ external_databases() {
 # data_plan MOUNTS: print a line for each source, with tabs between the fields:
 #
 #   copy SOURCE PATH
-#   omit SOURCE WHY     it is not the project's data
-#   skip SOURCE WHY     it probably is not, which the operator should check
-#   lack SOURCE WHY     it may be, but cannot be copied
+#   omit SOURCE WHY     the project leaves nothing there
+#   skip SOURCE WHY     it can write there, but an old image probably does not mind
+#   lack SOURCE WHY     it may have the project's data, but cannot be copied
 data_plan() {
 	local foreign source line copied=/nonexistent
 	external_databases | sed "s/.*/lack${tab}the database in &${tab}it is outside the project/"
@@ -624,14 +682,28 @@ fingerprint() {
 	done
 }
 
+# note_uncopied PLAN
+note_uncopied() {
+	record "$dir/uncopied" "$(echo "$1" | awk -F '\t' -v backup="$p_backup" '$1 ~ /skip|lack/ || $1 == "copy" && backup == "none" { print $2 }')"
+}
+
+# For `undo`: the server adds the words of this result to the outcome.
+report_uncopied() {
+	if grep -qs . "$dir/uncopied"; then
+		sed 's/.*/what the new containers have written to & stays as it is/' "$dir/uncopied"
+		echo "result$(sed 's/ /%20/g; s/^/ uncopied=/' "$dir/uncopied" | tr -d '\n')"
+	fi
+}
+
 # Stop the project and copy its data, if it has any.
 copy_data() {
 	local plan paths sources id started before after step identity
 	local advice=", or back the data up yourself and add \`backup: none\` to the step"
 	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
 	need_complete_copy "$plan"
+	note_uncopied "$plan"
 	paths=$(paths_to_copy "$plan")
-	[ -n "$paths" ] || return 0
+	[ -n "$paths" ] && [ "$p_backup" != none ] || return 0
 	need_space "$paths" "$paths" "$advice"
 	new_set "$dir/copy" incomplete "$paths"
 	read -r id <"$dir/copy"
@@ -753,6 +825,8 @@ restore_data() {
 	repeat_edits "$previous"
 	enable_restarts
 	remove_data "$copy"
+	note_uncopied "$(data_plan "$(cat "$dir/old-mounts")")"
+	sed -n 's/..*/& has not gone back, since it was not copied/p' "$dir/uncopied"
 }
 
 # report_aside ID
@@ -786,7 +860,7 @@ bring_back() {
 	exchange "$1" "$(cat "$dir/aside")"
 	report_aside "$(cat "$dir/aside")"
 	record "$dir/restored" "$1"
-	echo "the data from before the change is back"
+	echo "the copied data is back: $(originals "$1" | paste -sd ' ')"
 }
 
 undo_data() {

@@ -64,12 +64,13 @@ facts: |
   def updates: . as $image
     | .candidates | (map(select(.class != "major")), map(select(.class == "major"))) | best
     | . + {what: $image.repository, from: $image.tag, image: $image.image, present: $image.version,
-           project: $image.name, directory: $image.directory, in: (if .edits then $image.in else [] end)};
+           project: $image.name, directory: $image.directory, partial: $image.partial, in: (if .edits then $image.in else [] end)};
 
   def step: ([.[].in[]] | unique) as $files
     | {compose: .[0].directory, do: (if all(.verb == "patch") then "patch" else "update" end), from: map(.image),
        to: map("\(if .tag == .from then .image | split("@")[0] else "\(.what):\(.tag)" end)@\(.digest)")}
-      + if $files == [] then {} else {in: $files} end;
+      + (if $files == [] then {} else {in: $files} end)
+      + if any(.partial) then {backup: "partial"} else {} end;
 
   def title: "Update \(.[0].project): \(map("\(.what | base_name) \(.from) to \(.to)") | join(", "))"
     | if length > 160 then .[:157] + "..." else . end;
@@ -95,7 +96,7 @@ facts: |
 
   # For the images of one project: the words of its boundary line, and the patches that wait, even behind a minor version.
   def automatic: {files: ([.[].in[]?] | unique), series: (map(patch_series) | unique)}
-    + ([map(only_patches) | group_by(family)[] | keep_together[] | updates | select(.why_not == null)]
+    + ([map(only_patches) | group_by(family)[] | keep_together[] | updates | select(.why_not == null and .partial == null)]
        | if . == [] then {} else offer | {name, title, reason, steps} end);
 
   [.images.value[]? | .version = .answer.version | .candidates = candidates] as $images

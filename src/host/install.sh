@@ -50,7 +50,7 @@ make_home_directory() {
 # affected.
 put_file() {
 	local new="$lib/$2.new"
-	if ! { printf %s "$3" >"$new" && chmod "$1" "$new" && sync "$new" && mv -f "$new" "$lib/$2"; }; then
+	if ! { printf %s "$3" >"$new" && chmod "$1" "$new" && sync -d "$new" && mv -f "$new" "$lib/$2"; }; then
 		fail "cannot write $lib/$2"
 	fi
 }
@@ -126,7 +126,7 @@ put_boot_unit() {
 		"RequiresMountsFor=$lib $var" "ConditionDirectoryNotEmpty=$var/waiting" '' \
 		'[Service]' Type=oneshot KillMode=process "ExecStart=$lib/opsdeck-host boot" '' \
 		'[Install]' WantedBy=multi-user.target >$units/$unit || return
-	sync $units/$unit $units $units/multi-user.target.wants
+	sync -d $units/$unit $units $units/multi-user.target.wants
 }
 
 # ---- sudo

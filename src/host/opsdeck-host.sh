@@ -10,6 +10,7 @@
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #   opsdeck-host obeys PATH...             fail, and say why, if an ordinary account can change a path
+#   opsdeck-host foresee STEP              say what would hold an update back
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
@@ -103,6 +104,15 @@ echo() {
 		one_line "$*"
 	else
 		printf '%s\n' "$*"
+	fi
+}
+
+# sync [-f] PATH...: without an option, the sync of uutils flushes every file system, and hangs with any of them.
+sync() {
+	if [ "$1" = -f ]; then
+		command sync "$@"
+	else
+		command sync -d "$@"
 	fi
 }
 
@@ -403,7 +413,7 @@ run_phase() {
 	fi
 	# The phase inherits no variables, and cannot read the rest of the request.
 	$limit env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" \
-		PATH="$PATH" /bin/sh "$self" ${own_dir:+-C "$own_dir"} phase "$1" $words </dev/null
+		PATH="$PATH" /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} phase "$1" $words </dev/null
 }
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]
@@ -825,7 +835,7 @@ open_view() {
 need_namespace() {
 	if [ -z "${has_namespace-}" ]; then
 		export has_namespace=yes
-		exec unshare -m /bin/sh "$self" ${own_dir:+-C "$own_dir"} phase $phase_words
+		exec unshare -m /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} phase $phase_words
 	fi
 }
 
@@ -839,7 +849,8 @@ serve_view() {
 	open_view
 	viewer=$1 on_file=report_file
 	shift
-	if fill_view compose_in_view "$@" config -q; then
+	if fill_view compose_in_view "$@" config --format json; then
+		awk '{ print "config", $0 }' "$view.out"
 		echo accepted
 	elif grep -Eq 'dial tcp|failed to access repository' "$view.err"; then
 		refuse "it includes a file from the network: use a local copy"
@@ -850,13 +861,15 @@ serve_view() {
 }
 
 # try_compose ERROR_FILE VIEWER DIRECTORY OPTION...: run `docker compose config` in a new view, without
-# a network. Set $compose_files to the files that it has read. The status is 0 if it accepts them,
-# 2 if it rejects them, and 1 if root may not obey them. $distrust then has the reason.
+# a network. Set $compose_files to the files that it has read, and $compose_config to its JSON, which
+# has secrets. The status is 0 if it accepts the files, 2 if it rejects them, and 1 if root may not obey
+# them. $distrust then has the reason.
 try_compose() {
 	local errors="$1" answer
 	shift
-	answer=$(unshare -mn /bin/sh "$self" ${own_dir:+-C "$own_dir"} view "$@" 3>"$errors" 2>&1) || true
+	answer=$(unshare -mn /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} view "$@" 3>"$errors" 2>&1) || true
 	compose_files=$(printf '%s\n' "$answer" | sed -n 's/^file //p')
+	compose_config=$(printf '%s\n' "$answer" | sed -n 's/^config //p')
 	answer=${answer##*"$newline"}
 	case $answer in
 	accepted) return 0 ;;
@@ -1133,6 +1146,12 @@ preview() {
 	done
 }
 
+# foresee KIND VERB OBJECT [NAME=VALUE...]: run this phase for the helper of a check, and print a refusal too.
+foresee() {
+	kinds=$lib/steps dir=/nonexistent state='' earlier='' words=$*
+	check_step "$@" 2>&1 && run_phase foresee 240 2>&1
+}
+
 # ---- listing watched files
 
 # Run a command without privileges. With -C, the runner is not root, and has none to drop.
@@ -1156,7 +1175,7 @@ may_hash() {
 # opening that would block.
 watch() {
 	start_expiry
-	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} list <&3 3<&- & } 3<&0
+	{ timeout -s KILL $watch_seconds /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} list <&3 3<&- & } 3<&0
 	# Forward the TERM of the sweep's shorter time limit, which would not reach the new process
 	# group.
 	trap 'kill $!' TERM
@@ -1380,9 +1399,9 @@ is_busy() {
 
 # spawn work|timer: start it so that it outlives the connection, and a restart of sshd or opsdeck.
 spawn() {
-	set -- /bin/sh "$job/opsdeck-host" ${own_dir:+-C "$own_dir"} "$1" "$id"
+	set -- /bin/sh "$job/opsdeck-host" ${own_dir:+-C} ${own_dir:+"$own_dir"} "$1" "$id"
 	if [ -n "$own_dir" ] || [ ! -d /run/systemd/system ] ||
-		! systemd-run -q --collect -p KillMode=process -E HOME=/root "$@"; then
+		! systemd-run -q --collect -p KillMode=process -p IgnoreSIGPIPE=no -E HOME=/root "$@"; then
 		setsid "$@" &
 	fi </dev/null >/dev/null 2>&1
 }
@@ -1753,7 +1772,7 @@ expire() {
 		nap 0.1
 	done
 	if [ "$(readlink "$job/verdict")" = undo ] && ! grep -q '^end ' "$job/log"; then
-		by_timer=yes /bin/sh "$job/opsdeck-host" ${own_dir:+-C "$own_dir"} work "$id"
+		by_timer=yes /bin/sh "$job/opsdeck-host" ${own_dir:+-C} ${own_dir:+"$own_dir"} work "$id"
 	fi
 }
 
@@ -2178,7 +2197,7 @@ serve() {
 	look:inspect)
 		# Set a time limit: any account can replace its file with a FIFO, and opening that
 		# would block.
-		timeout -s KILL $inspect_seconds /bin/sh "$self" ${own_dir:+-C "$own_dir"} "$request"
+		timeout -s KILL $inspect_seconds /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} "$request"
 		status=$?
 		if [ $status = 137 ]; then
 			refuse "it took more than $inspect_seconds seconds"
@@ -2257,7 +2276,7 @@ case $#:${1-} in
 	select_job "$2"
 	"$1"
 	;;
-*:phase | *:obeys) "$@" ;;
+*:phase | *:obeys | *:foresee) "$@" ;;
 *:view)
 	shift
 	serve_view "$@"

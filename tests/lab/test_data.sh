@@ -16,7 +16,7 @@ keep_logins
 
 say "an upgrade migrates its data and fails"
 change rolled-back "$bad" "$settings" "$up"
-for line in 'copied before .*: ledger_data' 'copied before .*: /srv/ledger/files' 'not copied: /mnt/movies .media' \
+for line in 'copied before .*: ledger_data' 'copied before .*: /srv/ledger/files' 'NOT COPIED.*: /mnt/movies .media' \
 	'not copied: /etc/hostname .read-only' 'takes 1 MiB of' downtime; do
 	holds "$view" "$line" "the review"
 done

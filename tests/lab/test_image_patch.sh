@@ -46,22 +46,16 @@ on docker1 chown nobody /srv/shop
 refuses 'an ordinary account can change /srv/shop' "$(patch 1.2.3 1.2.4)"
 on docker1 chown root /srv/shop
 
-say "a service that was stopped is not started unattended"
-on docker1 docker stop shop-app-1 >/dev/null
-review "$(propose "{title: t, reason: r, steps: [{host: docker1, $(patch 1.2.3 1.2.4)}]}")"
-holds "$view" 'service migrate is not running, and is started' "the review"
-lacks "$view" '^window' "the review"
-on docker1 sh -ec 'docker start shop-app-1; docker restart shop-worker-1' >/dev/null
-
 say "somebody's other edit does not take effect"
-on docker1 sh -c 'echo "    hostname: other" >>/srv/shop/compose.yaml'
-change rolled-back "$(patch 1.2.3 1.2.4)"
-holds "$said" 'other edits' "the reason"
-on docker1 sed -i /hostname/d /srv/shop/compose.yaml
+on docker1 sed -i '/worker:/s/}$/, user: "1"}/' /srv/shop/compose.override.yaml
+refuses 'shop-worker-1 differs from its files in: user' "$(patch 1.2.3 1.2.4)"
+on docker1 sed -i 's/, user: "1"//' /srv/shop/compose.override.yaml
 
 say "a tag in a file that the step does not name"
 change rolled-back "$(patch 1.2.3 1.2.4 | sed 's/, compose.override.yaml//')"
 holds "$said" 'also set elsewhere' "the reason"
+review "$(propose "{title: t, reason: r, steps: [{host: docker1, $(patch 1.2.3 1.2.4)}]}")"
+lacks "$view" FAILED "the review of an image that was never tried"
 
 say "a key that is called image, but is not the image of a service"
 relabel() { on docker1 sh -ec "cd /srv/shop; sed -i '/labels/s/{$1:/{$2:/' compose.override.yaml; docker compose --progress quiet up -d"; }

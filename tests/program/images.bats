@@ -10,7 +10,7 @@ setup()
 	start_case
 	cd -P "$tmp"
 	mkdir bin shop
-	cat "$src"/src/host/images/{common,tags,registry,candidates,projects}.pl |
+	cat "$src"/src/host/images/{common,tags,registry,candidates,projects,settings,layer,dependents}.pl |
 		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#" >functions
 	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
 }
@@ -38,7 +38,7 @@ runs() # NAME:TAG [VERSION-LABEL]: the project has this image, which was built i
 {
 	local key=com.docker.compose.project
 	echo "services: {app: {image: '$registry/$1'}}" >shop/compose.yaml
-	echo "[{\"Name\": \"/shop-app-1\", \"Image\": \"1\", \"Config\": {\"Image\": \"$registry/$1\", \"Labels\":
+	echo "[{\"Id\": \"1\", \"Name\": \"/shop-app-1\", \"Image\": \"1\", \"Config\": {\"Image\": \"$registry/$1\", \"Labels\":
 		{\"$key\": \"shop\", \"$key.working_dir\": \"$PWD/shop\", \"$key.config_files\": \"$PWD/shop/compose.yaml\"}}}]" >docker-container
 	echo "[{\"Id\": \"1\", \"Created\": \"2024-01-01T00:00:00Z\", \"Os\": \"linux\", \"Architecture\": \"amd64\",
 		\"RepoDigests\": [\"$registry/${1%:*}@sha256:$(printf %064d 0)\"],
@@ -188,6 +188,26 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 		app:3 - - digest
 		mariadb:11 11.4.1 11.8.1 major
 	END
+}
+
+@test "a new index is no update if this platform's image is the same" {
+	start_registry '1.0 2024'
+	runs app:1.0
+	sed -i 's/"Os"/"RootFS": {"Layers": ["layer-2024"]}, &/' docker-image
+	is "$(found)" ''
+	sed -i s/layer-2024/another/ docker-image
+	is "$(found)" 'digest 1.0'
+}
+
+@test "what the step foresees holds an update back, or makes its copy partial" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	printf '%s\n' '[ "$1" != foresee ] || cat foreseen' >LIB/opsdeck-host
+	echo "held $registry/app:1.0 it would lose this" >foreseen
+	has "$(report)" '"obstacle":"it would lose this"'
+	printf '%s\n' 'held other:1 why' partial >foreseen
+	has "$(report)" '"partial":"1"'
+	lacks "$(report)" obstacle
 }
 
 @test "files of others are left alone" {

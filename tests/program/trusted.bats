@@ -126,3 +126,16 @@ setup()
 	says 'not validated' "dir=$tmp object=$tmp/srv/p/eve/x; . $src/steps/paths.sh
 		find_validator() { validator=nginx-absent; }; run_validator"
 }
+
+@test "the view works in a directory of its own, whatever the caller's IFS" {
+	make_project
+	echo true >srv/p/compose.yaml
+	says passes "mount --bind $tmp/srv /srv; export kinds HOME=/srv/p/closed; own_dir=$tmp/lib self=$tmp/lib/opsdeck-host
+		PATH=/srv/bin:/usr/sbin:/usr/bin IFS=\$newline; try_compose /dev/null '' /srv/p"
+}
+
+@test "the runner never asks sync for every file system" {
+	printf '%s\n' '#!/bin/sh' 'echo "$*"' | install -D /dev/stdin stub/sync
+	paths=$tmp/stub:$PATH
+	says $'-d a b\n-f c' 'sync a b && sync -f c'
+}

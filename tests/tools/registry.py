@@ -24,7 +24,8 @@ def store(document):
 def make_image(tag, year, label="", architecture="amd64"):
     platform = {"os": "linux", "architecture": architecture}
     labels = {"org.opencontainers.image.version": label, "tag": tag}
-    config = store({**platform, "created": year + "-01-01T00:00:00Z", "config": {"Labels": labels}})
+    layers = {"diff_ids": ["layer-" + year]}
+    config = store({**platform, "created": year + "-01-01T00:00:00Z", "config": {"Labels": labels}, "rootfs": layers})
     return tag, store({"manifests": [{"platform": platform, "digest": store({"config": {"digest": config}})}]})
 
 

@@ -109,6 +109,9 @@ static const char opsdeck_images[] =
 #include "host/images/registry.pl.inc"
 #include "host/images/candidates.pl.inc"
 #include "host/images/projects.pl.inc"
+#include "host/images/settings.pl.inc"
+#include "host/images/layer.pl.inc"
+#include "host/images/dependents.pl.inc"
 #include "host/images/main.pl.inc"
 	;
 

@@ -41,14 +41,20 @@ sub build_time {
 	return sprintf '%.3f', POSIX::mktime(0, $minute, $hour, $day, $month - 1, $year - 1900) + $second - $offset;
 }
 
+# With containerd's store, the ID of an image is the digest of the index, which also changes if only another platform
+# is rebuilt. The layers and the build time tell whether this platform's image is the same.
+sub content_of { return join ' ', build_time($_[0]) // '', map { substr $_, -12 } @{ $_[1] // [] } }
+
 # A "search" has the access to a repository, the running image, and two maps from digests to descriptions:
 # those `known` from earlier searches, and those `examined` in this one. No digest is fetched twice.
 sub describe_digest {
 	my ($search, $digest) = @_;
-	return $search->{examined}{$digest} //= $search->{known}{$digest} // do {
+	my $known = $search->{known}{$digest} // {};
+	return $search->{examined}{$digest} //= defined $known->{content} ? $known : do {
 		my ($id, $configuration) = get_configuration($search->{access}, $digest, $search->{running});
 		my $labels = $configuration->{config}{Labels} // {};
-		+{ id => $id, seen => $now, built => build_time($configuration->{created}),
+		+{ id => $id, seen => $known->{seen} // $now, built => build_time($configuration->{created}),
+			content => content_of($configuration->{created}, $configuration->{rootfs}{diff_ids}),
 			label => labelled_version($labels), notes => release_notes($labels) };
 	};
 }
@@ -78,7 +84,9 @@ sub examine_tag {
 	return if !$digest || $is_same_tag && any {/\Q$digest\E\z/} $running->{Id}, @{ $running->{RepoDigests} };
 	my $image = describe_digest($search, $digest);
 	my $built = build_time($running->{Created});
-	return if !$image->{id} || $is_same_tag && $image->{id} eq $running->{Id};
+	my $layers = $running->{RootFS}{Layers};
+	my $is_same_image = $layers && $image->{content} eq content_of($running->{Created}, $layers);
+	return if !$image->{id} || $is_same_tag && ($image->{id} eq $running->{Id} || $is_same_image);
 	# A build time in the future would hide every update.
 	return if $built && $built <= $now && $image->{built} && $image->{built} < $built;
 	my ($old, $new) = $is_same_tag ? ($search->{version}, version_of($search, $tag, $image->{label}))

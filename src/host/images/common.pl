@@ -1,6 +1,7 @@
 #!/usr/bin/perl
-# opsdeck-images finds updates for the images of the running Compose projects. The installed program
-# consists of the files in this directory, and ends with main.pl. It needs Debian's perl-base, and curl.
+# opsdeck-images finds updates for the images of the running Compose projects, and what replacing a
+# container would lose or break. The installed program consists of the files in this directory, and
+# ends with main.pl. It needs Debian's perl-base, and curl.
 #
 # Root asks Docker and reads the compose files. Only a child process without rights talks to a
 # registry, and root stores and prints that child's answer without parsing it.
@@ -40,8 +41,10 @@ sub files_in {
 }
 
 # Return the output of a command, and leave its status in $?.
-sub output_of {
-	open my $pipe, '-|', 'timeout', 20, @_ or die "cannot run $_[0]\n";
+sub output_of { return output_within(20, @_) }
+
+sub output_within {
+	open my $pipe, '-|', 'timeout', @_ or die "cannot run $_[1]\n";
 	my $text = read_all($pipe);
 	close $pipe;
 	return $text;

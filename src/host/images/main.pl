@@ -16,6 +16,12 @@ sub is_due {
 	return abs($now - ((stat $file)[9] // 0)) > ($text =~ /"error":/ ? 3 : 23) * $HOUR;
 }
 
+sub write_state {
+	my ($path, $text) = @_;
+	my $file;
+	open($file, '>', "$STATE/.new") && print($file $text) && close($file) && rename("$STATE/.new", $path) or die "cannot write to $STATE\n";
+}
+
 sub ask_registries {
 	my (%is_limited, %is_done);
 	for my $image (grep { !$is_done{ state_file($_) }++ } @_) {
@@ -24,11 +30,48 @@ sub ask_registries {
 		my @texts    = map { read_file($_) } state_file($image), grep { index($_, state_prefix($image)) == 0 } files_in($STATE);
 		my $text = without_rights(300, sub { search_registry($access, $image->{running}, @texts) }) || '{"error":"it answers too slowly"}';
 		$is_limited{$registry} = index($text, $RATE_LIMITED) >= 0;
-		my $file;
-		open($file, '>', "$STATE/.new") && print($file $text) && close($file) && rename("$STATE/.new", state_file($image))
-			or die "cannot write to $STATE\n";
+		write_state(state_file($image), $text);
 	}
 	unlink grep { -M > 30 } files_in($STATE);
+}
+
+sub answer_about { return $_[0]{unasked} ? undef : (split /$SEPARATOR/, read_file(state_file($_[0])))[0] }
+
+sub updatable_images { return grep { (answer_about($_) // '') =~ /"digest":/ } images_of($_[0]) }
+
+# ---- what the compose step would say about an update ----
+#
+# That takes seconds, so it is saved. The first line says what it was about, and the others are those of do_foresee.
+
+sub foresight_file { return "$STATE/project" . substr $_[0]{directory} =~ tr{/}{+}r, -200 }
+
+sub foresight_key {
+	my ($project) = @_;
+	return join ' ', @{ $project->{containers} }, map({ $_->{written} } updatable_images($project)),
+		map { (stat)[10] // 0 } @{ $project->{files} }, "$project->{directory}/.env";
+}
+
+# An obstacle is examined each time, since the operator may have removed it.
+sub needs_foresight {
+	my ($project) = @_;
+	return 0 if !updatable_images($project) || project_obstacle($project);
+	my ($key, @lines) = split /\n/, read_file(foresight_file($project));
+	return ($key // '') ne foresight_key($project) || @lines || abs(-M foresight_file($project)) > 0.25;
+}
+
+sub foresee {
+	my ($project) = @_;
+	my $images = join ',', map { $_->{written} } updatable_images($project);
+	my $text   = output_within(300, '/bin/sh', "$LIB/opsdeck-host", 'foresee', 'compose', 'update', $project->{directory}, "from=$images");
+	write_state(foresight_file($project), foresight_key($project) . "\n$text");
+}
+
+# Return the fields for the check: why the update of an image is held back, and whether the data has no complete copy.
+sub foresight_about {
+	my ($project, $written) = @_;
+	my $text = read_file(foresight_file($project)) or return (obstacle => 'its project has not been examined yet');
+	my ($obstacle) = $text =~ /^(?:refused:|held \Q$written\E) (.*)/m;
+	return (obstacle => $obstacle, partial => $text =~ /^partial$/m ? 1 : undef);
 }
 
 sub lock_state {
@@ -40,8 +83,10 @@ sub lock_state {
 
 # A slow registry must not hold up a sweep, so wait only briefly. The next report has the other answers.
 sub ask_in_background {
-	my @images = @_ or return;
-	my $lock   = lock_state(LOCK_NB) or return;
+	my @projects = @_;
+	my @images   = grep { !$_->{unasked} && is_due($_) } images_of(@projects);
+	return if !@images && !any { needs_foresight($_) } @projects;
+	my $lock = lock_state(LOCK_NB) or return;
 	pipe my $reader, my $writer or return;
 	if ((fork // return) == 0) {
 		POSIX::setsid();
@@ -51,6 +96,7 @@ sub ask_in_background {
 		# Let go of the gate's pipes.
 		POSIX::dup2(0, $_) for grep { $_ != fileno $lock && $_ != fileno $writer } 3 .. 9;
 		ask_registries(@images);
+		foresee($_) for grep { needs_foresight($_) } @projects;
 		exit 0;
 	}
 	close $writer;
@@ -63,12 +109,13 @@ sub print_project {
 	my ($project) = @_;
 	my $obstacle;
 	for my $image (images_of($project)) {
-		my ($answer) = $image->{unasked} ? () : split /$SEPARATOR/, read_file(state_file($image));
+		my $answer = answer_about($image);
 		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
 		if ($answer && $answer =~ /"digest":/) {
 			$obstacle //= project_obstacle($project) // '';
-			%line = (%line, $obstacle ? (obstacle => $obstacle) : place_of_tag($project, $image->{written}));
+			%line = (%line, $obstacle ? (obstacle => $obstacle)
+				: (place_of_tag($project, $image->{written}), foresight_about($project, $image->{written})));
 		}
 		print to_json(\%line), "\n";
 	}
@@ -76,13 +123,15 @@ sub print_project {
 
 sub report {
 	my @projects = running_projects();
-	ask_in_background(grep { !$_->{unasked} && is_due($_) } images_of(@projects));
+	ask_in_background(@projects);
 	print_project($_) for @projects;
 }
 
 sub refresh {
-	my $lock = lock_state(0);
-	ask_registries(grep { !$_->{unasked} } images_of(running_projects()));
+	my $lock     = lock_state(0);
+	my @projects = running_projects();
+	ask_registries(grep { !$_->{unasked} } images_of(@projects));
+	foresee($_) for grep { updatable_images($_) && !project_obstacle($_) } @projects;
 }
 
 sub print_digest {
@@ -98,15 +147,33 @@ sub need_patch {
 	exit 1 unless defined $old->{tag} && is_patch($old->{tag}, $new->{tag} // '', database_numbers($old, $running // {}));
 }
 
-# The last three are for the compose step.
+# Print "WORD CONTAINER DETAIL" for what would be lost if these containers were replaced. Standard input has the output of
+# `compose config --format json`, in which each $ is doubled, or nothing. The words are "differs", "orphan" if the files lack
+# its service, and those of unsaved_files.
+sub print_losses {
+	my $project = from_json(read_all(\*STDIN) =~ s/\$\$/\$/gr =~ s/^\s*\z/{}/r);
+	for my $container (inspect('container', @_)) {
+		my ($image) = inspect('image', $container->{Image});
+		my $service = $project->{services} && $project->{services}{ compose_label($container, 'service') };
+		my $scratch = ($service ? $service->{labels} // {} : $container->{Config}{Labels})->{$SCRATCH_LABEL} // '';
+		my @lines   = unsaved_files($container, grep {m{^/}} split /\s*,\s*/, $scratch);
+		push @lines, $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -' if $project->{services};
+		print s/ / ${\ name_of($container)} /r =~ tr/ -~/?/cr, "\n" for @lines;
+	}
+}
+
+# All but the first two are for the steps.
 my %ACTIONS = (
 	report     => \&report,
 	refresh    => \&refresh,
 	digest     => \&print_digest,
 	replace    => sub { local $/; print replace_images(<STDIN> // '', @_) },
 	'is-patch' => \&need_patch,
+	losses     => \&print_losses,
+	dependents => \&print_dependents,
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]\n";
+	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
+	. " | losses CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

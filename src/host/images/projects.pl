@@ -15,6 +15,8 @@ sub inspect {
 	return @$objects;
 }
 
+sub name_of { return substr $_[0]{Name}, 1 }
+
 sub compose_label { return $_[0]{Config}{Labels}{"com.docker.compose.$_[1]"} // '' }
 
 # Tell whether a `never` line of the boundary names one of these paths or containers.
@@ -35,7 +37,7 @@ sub why_unasked {
 		? undef : 'it did not come from a registry';
 }
 
-# Return a list of {directory, name, files, images}, where the images are a map by their names in the compose files.
+# Return a list of {directory, name, files, containers, images}, where the images are a map by their names in the compose files.
 sub running_projects {
 	my @containers = inspect('container', split ' ', ask_docker(qw(ps -q -f label=com.docker.compose.oneoff=False)));
 	my %image_of   = map { ($_->{Id} => $_) } inspect('image', uniq map { $_->{Image} } @containers);
@@ -46,7 +48,8 @@ sub running_projects {
 		next if !$directory || !$running || any { compose_label($running, "project.$_") } qw(working_dir config_files);
 		my $project = $projects{$directory} //= { directory => $directory, name => compose_label($container, 'project'), files => [] };
 		$project->{files} = [ uniq @{ $project->{files} }, split /,/, compose_label($container, 'project.config_files') ];
-		$project->{is_barred} ||= is_barred($directory, substr($container->{Name}, 1), @{ $project->{files} });
+		push @{ $project->{containers} }, $container->{Id};
+		$project->{is_barred} ||= is_barred($directory, name_of($container), @{ $project->{files} });
 		my $written = $container->{Config}{Image};
 		my $name    = parse_name($written);
 		$project->{images}{$written} //= { written => $written, name => $name, running => $running,

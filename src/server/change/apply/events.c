@@ -14,6 +14,7 @@
 #define SHOWN_OUTPUT_MAX 4000
 #define HELD_OUTPUT_MAX 16384
 #define RESULT "result "
+#define UNCOPIED "uncopied="
 
 long long events_seen(const struct apply *a)
 {
@@ -234,19 +235,26 @@ static char *cut_result(const struct job_step *s, char *output)
 	return value;
 }
 
-static void store_result(struct apply *a, const struct job_step *s, const char *result)
+/* Return the key of a step's result, as outcome_result makes it. The caller frees it. */
+static char *result_key(const char *host, const struct job_step *s)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, s->words, ' ');
+	return xasprintf("%s %s:%s", words.v[0], host, words.v[2]);
+}
+
+static void store_result(struct apply *a, const struct job_step *s, const char *result)
+{
 	CLEANUP_FREE char *key = NULL, *merged = NULL;
 	const char *earlier;
 
 	if (!result)
 		return;
-	strs_split(&words, s->words, ' ');
-	key = xasprintf("%s %s:%s", words.v[0], current_job(a)->job.host, words.v[2]);
+	key = result_key(current_job(a)->job.host, s);
 	earlier = strmap_get(a->spec.results, key);
 	/* A revert needs the project's first copy, and uses the last value of a repeated param. */
-	if (earlier && str_eq(words.v[0], TYPE_COMPOSE))
+	if (earlier && str_starts(s->words, TYPE_COMPOSE " "))
 		merged = xasprintf("%s %.*s", result, HELD_OUTPUT_MAX, earlier);
 	strmap_set(a->spec.results, key, merged ? merged : result);
 }
@@ -359,19 +367,42 @@ static bool has_succeeded(const struct outcome *o, const char *host, const char 
 	return false;
 }
 
+/* Add the mounts that a step has reported as not copied, with %20 for each blank. */
+static void add_uncopied(
+	struct strs *out, const struct outcome *o, const char *host, const struct job_step *s)
+{
+	CLEANUP_FREE char *key = result_key(host, s);
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, strmap_get(&o->results, key), ' ');
+	for (size_t i = 0; i < words.n; i++) {
+		CLEANUP_FREE char *text = NULL;
+
+		if (!str_starts(words.v[i], UNCOPIED))
+			continue;
+		for (char *at; (at = strstr(words.v[i], "%20"));) {
+			*at = ' ';
+			memmove(at + 1, at + 3, strlen(at + 3) + 1);
+		}
+		text = xasprintf("writes to %.200s on %s", words.v[i] + strlen(UNCOPIED), host);
+		strs_add_once(out, text);
+	}
+}
+
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o)
 {
 	const struct job_list *jobs = a->spec.jobs;
-	CLEANUP(buf_finish) struct buf list = {0};
-	CLEANUP_FREE char *old = *note;
+	CLEANUP(strs_finish) struct strs remains = {0};
+	CLEANUP_FREE char *old = *note, *list = NULL;
 
 	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
 		for (size_t i = 0; j->wave == wave && i < j->job.step_count; i++) {
 			CLEANUP_FREE char *title = title_of(&j->job.steps[i], "");
 
 			if (lacks_rollback(&j->job, i) && has_succeeded(o, j->job.host, title))
-				buf_addf(&list, "%s %s on %s",
-					list.len ? "," : "; NOT UNDONE:", title, j->job.host);
+				strs_addf(&remains, "%s on %s", title, j->job.host);
+			add_uncopied(&remains, o, j->job.host, &j->job.steps[i]);
 		}
-	*note = xasprintf("%s%s", old, buf_str(&list));
+	list = strs_join(&remains, ", ");
+	*note = xasprintf("%s%s%s", old, remains.n ? "; NOT UNDONE: " : "", list);
 }

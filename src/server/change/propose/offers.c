@@ -28,14 +28,14 @@
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
-	const char *words, *params[4];
+	const char *words, *params[5];
 } update_steps[] = {
 	{"package upgrade all", {"offer", "except"}},
 	{"package upgrade security", {"offer", "except"}},
 	{"package full-upgrade all", {"offer", "except"}},
 	{"package refresh all", {"daily"}},
-	{"compose update /*", {"from", "to", "in"}},
-	{"compose patch /*", {"from", "to", "in"}},
+	{"compose update /*", {"from", "to", "in", "backup"}},
+	{"compose patch /*", {"from", "to", "in", "backup"}},
 	{"reboot host if-needed", {NULL}},
 };
 

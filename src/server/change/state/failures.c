@@ -109,6 +109,15 @@ static bool has_host_failed(const struct outcome *o)
 	return o->unverified || o->interrupted;
 }
 
+/* True if the change has failed before any container had its new image. */
+static bool is_untried(const struct proposal_row *failed)
+{
+	const struct strs *results = &failed->outcome.results.values;
+
+	return failed->binding.target_count == 1 && results->n == 1 &&
+	       str_eq(results->v[0], "untried");
+}
+
 /* List the suspects of a failed change, or else all of its versions. Leave out those that have
  * worked on its hosts since. */
 static void list_suspects(
@@ -119,7 +128,7 @@ static void list_suspects(
 
 	if (failed->outcome.suspects.n)
 		strs_copy(&versions, &failed->outcome.suspects);
-	else if (has_host_failed(&failed->outcome))
+	else if (has_host_failed(&failed->outcome) && !is_untried(failed))
 		change_versions(&versions, &failed->binding);
 	for (size_t i = 0; versions.n && snap && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];

@@ -1,0 +1,88 @@
+#!/bin/sh
+# The dependents of a project's containers, for compose.sh; see dependents.sh. One that belongs to another project is
+# examined and recreated by phases of its own, with the files of that project.
+
+# sharers 'SERVICE...': print the project's other services that live in a namespace of these.
+# shellcheck disable=SC2046 # a list of words
+sharers() {
+	dependents_of $(names "$1") | awk -v shared=" $(names "$1") " '
+		$1 == "namespace" && index(shared, " " $3 " ") { shared = shared $2 " "; print $2 }' | services_of | omit "$1"
+}
+
+# Print the services of the containers on standard input, if they belong to the project.
+services_of() {
+	local wanted
+	wanted=$(xargs)
+	containers | awk -v wanted=" $wanted " 'index(wanted, " " $2 " ") { print $1 }' | uniq
+}
+
+# Print the dependents of all of the project's containers, since a copy of the data restarts them all.
+# shellcheck disable=SC2046 # a list of words
+project_dependents() {
+	dependents_of $(names)
+}
+
+# in_project_of CONTAINER PHASE: run this phase for the container's service, in its own project.
+# shellcheck disable=SC2034 # run_phase reads these variables
+in_project_of() {
+	local dir="$dir" state='' earlier='' words directory service
+	directory=$(fact_of "$1" "$(label project.working_dir)") service=$(fact_of "$1" "$(label service)")
+	if [ -z "$directory" ]; then
+		refuse "$1 uses its network or processes, and only a container of Compose can be recreated:" \
+			"add $1 to a project, or update both by hand"
+	fi
+	# Labels are not to be trusted.
+	check_step compose up "$directory" "services=$service" || exit
+	words="compose up $directory services=$service"
+	if [ -d "$dir" ]; then
+		dir=$(mktemp -d "$dir/other.XXXXXX")
+	fi
+	run_phase "$2" 0 || exit
+}
+
+# reconnect USER: for mend_dependents.
+reconnect() {
+	in_project_of "$1" reconnect
+}
+
+# check_sharers 'SERVICE...': refuse unless the containers of others in their namespaces can be recreated without a loss.
+# shellcheck disable=SC2046 # a list of words
+check_sharers() {
+	local user
+	for user in $(dependents_of $(names "$1") | awk -v shared=" $(names "$1") " -v own=" $(names) " '
+		$1 == "namespace" && index(shared, " " $3 " ") { shared = shared $2 " "; if (!index(own, " " $2 " ")) print $2 }'); do
+		in_project_of "$user" examine
+	done
+}
+
+# ---- phases
+
+# Refuse unless the containers of $services can be recreated as they are.
+# shellcheck disable=SC2046,SC2034 # a list of words; losses.sh reads $lost
+do_examine() {
+	local lost options
+	if is_barred "$object"; then
+		refuse "a never line of the boundary bars $object, which has a container that depends on it"
+	fi
+	list_containers_once
+	check_project
+	options=$(old_options)
+	may_use "$options" || refuse "$object has a container that depends on it, but $distrust"
+	find_losses "$options" $(names "$services")
+	refuse_first "$(explain_losses)"
+}
+
+# Recreate them with the images that they have.
+do_reconnect() {
+	if [ ! -e "$dir/before" ]; then
+		check_project
+		containers >"$dir/before"
+		each '{{range .Mounts}}{{println .Source}}{{end}}' >"$dir/mounts"
+		old_options >"$options_file"
+	fi
+	need_trusted_files
+	lend_old_tags
+	find_home "$services"
+	# shellcheck disable=SC2046 # a list of words
+	create_services "$services" --force-recreate $(old_scale "$services")
+}

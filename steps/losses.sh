@@ -1,0 +1,118 @@
+#!/bin/sh
+# What replacing a container would lose, for compose.sh: settings that its files do not have, and files
+# that are in no mount. See WHAT A NEW CONTAINER KEEPS in opsdeck-proposal(5).
+
+lost_copy_bytes=67108864
+
+# losses CONTAINER...: print "WORD CONTAINER DETAIL", by $compose_config; see print_losses in opsdeck-images.
+losses() {
+	local found
+	if [ $# != 0 ] && command -v perl >/dev/null; then
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" losses "$@" 2>&1) ||
+			refuse "cannot tell what a new container would lose (${found##*"$newline"}): try again"
+		printf '%s\n' "$found"
+	fi
+}
+
+# find_losses OPTIONS CONTAINER...: set $lost to their losses. Call may_use with these options first. That
+# leaves out the services of a profile.
+find_losses() {
+	local options="$1"
+	shift
+	lost=$(losses "$@")
+	if echo "$lost" | grep -q '^orphan ' && may_use "$options$newline--profile=*"; then
+		lost=$(losses "$@")
+	fi
+}
+
+# lost_as WORD: print "CONTAINER DETAIL, DETAIL..." for the lines of $lost with this word.
+lost_as() {
+	echo "$lost" | awk -v word="$1" '
+		$1 == word { name = $2; sub(/^[^ ]* [^ ]* /, ""); if (++count[name] <= 4) list[name] = list[name] ", " $0 }
+		END { for (name in list) print name, substr(list[name], 3) (count[name] > 4 ? " and " count[name] - 4 " more" : "") }' | sort
+}
+
+# True if the step accepts the loss of files. Going back to older data must be possible whatever the newer image has written.
+may_lose_files() {
+	[ -n "$p_mounts$p_data" ]
+}
+
+# Print "CONTAINER WHY" for the containers in $lost whose files would be lost.
+explain_lost_files() {
+	local container paths
+	may_lose_files || lost_as data | while read -r container paths; do
+		echo "$container $container has files in no volume, which a new container would lose: $paths." \
+			"Save them with \`docker cp\`, mount them, and apply that with \`do: up\` and \`mounts: change\`;" \
+			"if they are of no value, list them in the service's label opsdeck.scratch"
+	done
+}
+
+# The same, and for those that an update would change in more than their image.
+explain_losses() {
+	local container settings
+	explain_lost_files
+	lost_as differs | while read -r container settings; do
+		echo "$container $container differs from its files in: $settings." \
+			"Write what it has now into its files or .env, or first apply the files with \`do: up\`"
+	done
+	lost_as orphan | while read -r container _; do
+		echo "$container the files no longer have the service of $container: put it back, or remove it with \`do: up\`"
+	done
+}
+
+# refuse_first 'CONTAINER WHY...'
+refuse_first() {
+	if [ -n "$1" ]; then
+		set -- "${1%%"$newline"*}"
+		refuse "${1#* }"
+	fi
+}
+
+# show_losses 'OUTCOME': describe $lost. The outcome is that of replacing a container that has data.
+show_losses() {
+	local container detail
+	if ! command -v perl >/dev/null; then
+		echo "warn without perl, this host cannot tell what a new container would lose"
+	fi
+	lost_as differs | while read -r container detail; do
+		echo "warn $container differs from its files, which take effect, in: $detail"
+	done
+	lost_as data | while read -r container detail; do
+		echo "warn $container has files in no volume: $detail; $1"
+	done
+	{ lost_as startup && lost_as generated; } | while read -r container detail; do
+		echo "note a new $container should write these again at its start: $detail"
+	done
+}
+
+# Keep a copy of the small files in $lost that a container wrote at its start, and of its data if the step
+# accepts that loss. Docker reads them, and root never unpacks them.
+save_lost_files() {
+	local word container path number=0
+	while read -r word container path; do
+		number=$((number + 1))
+		among 'startup data' "${word:--}" || continue
+		docker cp "$container:$path" - 2>/dev/null | head -c $lost_copy_bytes >"$dir/lost.$number.tar"
+		if [ "$(wc -c <"$dir/lost.$number.tar")" = $lost_copy_bytes ]; then
+			rm "$dir/lost.$number.tar"
+		elif [ "$word" = startup ]; then
+			echo "$number $container $path" >>"$dir/startup"
+		else
+			echo "$path of $container is saved for 30 days in $dir/lost.$number.tar"
+		fi
+	done <<-END
+		$lost
+	END
+}
+
+# What a new container has not written again was not from its start after all.
+put_back_startup_files() {
+	local number container path
+	[ -e "$dir/startup" ] || return 0
+	while read -r number container path; do
+		if [ -z "$(docker cp "$container:$path" - 2>/dev/null | head -c 100 | tr -d '\0')" ] &&
+			docker cp -a - "$container:${path%/*}/" <"$dir/lost.$number.tar" >/dev/null 2>&1; then
+			echo "$path is put back into $container"
+		fi
+	done <"$dir/startup"
+}

@@ -1,0 +1,26 @@
+about: an ordinary application writes logs, caches and its settings outside its volume; a note was left there by hand
+project: tidy
+files:
+  /srv/tidy/compose.yaml: |
+    services:
+      tidy:
+        image: 127.0.0.1:5000/tidy:1.0.0
+        container_name: tidy
+        restart: unless-stopped
+        volumes: ['./data:/data']
+        labels: {opsdeck.scratch: /app/store}
+        command:
+          - sh
+          - -c
+          - >-
+            mkdir -p /app/__pycache__ /app/logs /app/store /var/cache/app /run;
+            for file in /app/__pycache__/a.pyc /app/logs/today /app/app.pid /app/store/index.db /var/cache/app/x /run/x /tmp/x /etc/app.conf
+            /app/config.js; do cat /version >$$file; done; exec /bin/run
+then: |
+  publish tidy:1.0.0 old
+  up /srv/tidy
+  await 'docker exec tidy cat /app/config.js'
+  docker exec tidy sh -c 'echo mine >/note; echo ls >/.ash_history'
+later: |
+  publish tidy:1.1.0 new
+test: '[ "$(version_of tidy) $(docker exec tidy cat /note /app/config.js | xargs)" = "new mine new" ]'

@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# What steps that are written by hand do to a container's files, settings and dependents.
+# shellcheck disable=SC2016 # code for docker1
+# shellcheck source=tests/lab/image_cases.sh
+. "$(dirname -- "$0")/image_cases.sh" "$@"
+
+boundary_of() { echo 'inspect command'; printf 'may %s\n' 'compose * /srv/* from=* to=* in=* images=* backup=* mounts=* stays=*' 'container restart vpn stays=*' \
+	'container restart fetcher' 'file * /srv/*'; }
+up() { echo "compose: /srv/$1, do: up, stays: 1s"; }
+edit() { echo "file: /srv/$1/compose.yaml, edit: [{old: '$2', new: '$3'}]"; }
+
+estate_make
+keep_logins
+
+say "the boundary must allow a dependent"
+start_case rollback-with-share
+id=$(image_proposal fetch:)
+refused 5 "the review" deck max proposal review "$id"
+holds "$said" 'seeder depends on it.*may container restart seeder' "the refusal"
+
+start_case network-of-other-project
+change committed 'container: vpn, do: restart, stays: 1s'
+holds "$view" 'fetcher uses the network' "the review of a restart"
+on_docker 'docker exec fetcher wget -qO- 127.0.0.1:8080' >/dev/null || fail "the network after a restart"
+
+say "a dependent is not recreated if it would lose a setting"
+on_docker 'docker update --restart always fetcher' >/dev/null
+find_image_updates
+holds "$(deck max get updates --csv)" 'not proposed: fetcher differs from its files in: restart' "the row"
+change rolled-back "$(edit vpn 3.1.0 3.2.0)" "$(up vpn)"
+holds "$said" 'fetcher differs from its files' "the reason"
+
+start_case data-in-container
+change rolled-back "$(edit ledger 1.7.3 1.8.0)" "$(up ledger)"
+holds "$view" 'ledger has files in no volume: /app/store' "the review"
+on_docker 'docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after a refusal"
+say "the way forward works"
+on_docker 'docker cp -q ledger:/app/store /srv/ledger/store'
+change committed "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
+find_image_updates
+id=$(image_proposal ledger:)
+approve "$id" docker1 >/dev/null
+on_docker '[ "$(version_of ledger)" = new ] && docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after the update"
+
+start_case settings-from-shell
+propose_steps "$(up safe)"
+review "$id"
+holds "$view" 'safe differs from its files, which take effect, in: variable SIGNUPS' "the review"
+lacks "$view" closed "the review"
+on_docker 'echo SIGNUPS=closed >/srv/safe/.env'
+sweep_finds_it() { sweep && image_proposal safe:; }
+until_true 60 "a sweep notices that the obstacle is gone" sweep_finds_it
+
+say "an image that the host lacks is refused by the review"
+on_docker 'sed -i "s/1.34.0/\${TAG}/" /srv/safe/compose.yaml; echo TAG=1.35.0 >>/srv/safe/.env'
+refuses 'lacks the image .*safe:1.35.0' "$(up safe)"
+
+say "a rollback leaves a container stopped that the operator has stopped"
+on_docker 'sed -i "s/\${TAG}/1.34.0/" /srv/safe/compose.yaml'
+verify='verify: [{command: [/bin/false], host: docker1}]' propose_steps "$(edit safe 1.34.0 1.35.0)" "$(up safe), backup: none"
+approve "$id" docker1 >/dev/null 2>&1 || true
+same "$(proposal_state "$id")" held "a failure without a copy"
+on_docker 'docker stop safe' >/dev/null
+said=$(deck max proposal reject "$id" --roll-back -m "I have looked." 2>&1) || fail "$said"
+same "$(on_docker 'fact safe .State.Running; fact safe .Config.Image' | xargs)" "false $registry/safe:1.34.0" "the container that was stopped ($said)"
+say "done"
