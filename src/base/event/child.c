@@ -236,6 +236,11 @@ static void on_deadline(void *arg)
 	c->timer = loop_timer_add(c->loop, TERM_TO_KILL_MS, on_kill_time, c);
 }
 
+const char *child_errors(const struct child *c)
+{
+	return buf_str(&c->result.err);
+}
+
 void child_kill(struct child *c)
 {
 	struct pollfd ended;

@@ -50,6 +50,8 @@ typedef void child_done_fn(void *arg, struct child_result *r);
  * freed when fn returns. On failure fn is never called and *out is not set. */
 int child_start(struct child **out, struct loop *l, const struct child_spec *spec,
 	child_done_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+/* Return what the running child has printed to stderr so far. Borrowed. */
+const char *child_errors(const struct child *c);
 /* Kill the process group and free c without calling fn. */
 void child_kill(struct child *c);
 

@@ -44,7 +44,8 @@ static void ssh_failed(struct err *e, const char *name, const struct child_resul
 
 	if (r->timed_out)
 		err_set(e, ERR_TIMEOUT,
-			"ssh or the command that it ran gave no answer within %d seconds",
+			"ssh or the command that it ran gave no answer within %d seconds; if "
+			"Tailscale SSH wants a check, log in with ssh first",
 			DEADLINE_MS / 1000);
 	else if (r->exit_status != SSH_FAILED)
 		own_ssh_error(e, ERR_FAIL, *errors ? errors : buf_str(&r->out));

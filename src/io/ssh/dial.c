@@ -100,6 +100,8 @@ void dial_explain_deadline(const struct dial *d, struct err *e)
 	if (d->route->resolved < d->route->count)
 		why = "`ssh -G` did not finish before the deadline: check `Match exec` in "
 		      "ssh_config";
+	else if (d->master && master_waits_for_check(d->master))
+		why = ROUTE_TAILSCALE_CHECK;
 	else if (d->master || d->waits_for > d->target)
 		why = "ssh did not log in before the deadline: check that the host and the SSH "
 		      "agent answer";

@@ -503,12 +503,7 @@ static void explain_deadline(const struct session *s, const struct transport_run
 		dial_explain_deadline(s->dial, e);
 		return;
 	case SESSION_LOGIN:
-		if (!s->conn->received)
-			why = "connected, but no SSH banner before the deadline";
-		else if (login_offered(s->login))
-			why = "the login did not finish before the deadline";
-		else
-			why = "the SSH handshake did not finish before the deadline";
+		why = login_explain_delay(&s->conn->greeting, login_offered(s->login));
 		break;
 	case SESSION_OPENING:
 	case SESSION_CLOSING:

@@ -32,4 +32,8 @@ bool route_equal(const struct route *a, const struct route *b);
 enum step_result route_resolve(struct route *r, struct ssh *ssh, struct err *e);
 void route_forget_answers(struct ssh *ssh);
 
+#define ROUTE_TAILSCALE_CHECK                                                                      \
+	"Tailscale SSH holds the login for a check in a browser: give the bastion an SSH rule "    \
+	"with the action accept, or run sshd on another port and enrol that"
+
 #endif

@@ -72,6 +72,18 @@ bool login_refused(const struct login *l)
 	return l->refused;
 }
 
+const char *login_explain_delay(const struct buf *greeting, bool offered)
+{
+	if (!greeting->len)
+		return "connected, but no SSH banner before the deadline";
+	if (!offered)
+		return "the SSH handshake did not finish before the deadline";
+	/* libssh2 1.10 cannot show the message in which the server asks for the check. */
+	if (str_starts(buf_str(greeting), "SSH-2.0-Tailscale"))
+		return ROUTE_TAILSCALE_CHECK;
+	return "the login did not finish before the deadline";
+}
+
 /* ---- handshake and host key ---- */
 
 static enum step_result choose_algorithms(struct login *l, struct err *e)

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+#include "base/buf.h"
 #include "io/ssh/common/shared.h"
 
 struct login *login_new(struct session *s);
@@ -19,5 +20,7 @@ enum step_result login_step(struct login *l, struct err *e);
 bool login_offered(const struct login *l);
 /* Whether the host refused every key. */
 bool login_refused(const struct login *l);
+/* Say why a login has not finished in time, given the first bytes from the host. */
+const char *login_explain_delay(const struct buf *greeting, bool offered);
 
 #endif

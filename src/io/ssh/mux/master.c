@@ -186,3 +186,9 @@ bool master_read_key(const struct master *m, struct buf *key)
 		strs_split(&words, buf_str(&text), ' ');
 	return words.n > 2 && !base64_decode(key, words.v[2], strcspn(words.v[2], "\n"), NULL);
 }
+
+bool master_waits_for_check(const struct master *m)
+{
+	return m->child &&
+	       strstr(child_errors(m->child), "Tailscale SSH requires an additional check");
+}

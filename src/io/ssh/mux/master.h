@@ -43,6 +43,8 @@ struct master *master_new(struct ssh *ssh, const struct master_spec *spec);
 void master_free(struct master *m);
 /* Return STEP_DONE while ssh is logged in. After STEP_WAIT, poll again: there is no callback. */
 enum step_result master_poll(struct master *m);
+/* True if Tailscale SSH has asked for a check in a browser. */
+bool master_waits_for_check(const struct master *m);
 /* Append the host key that ssh was started to fetch, in wire format. False if none arrived. */
 bool master_read_key(const struct master *m, struct buf *key);
 

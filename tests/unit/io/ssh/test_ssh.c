@@ -27,6 +27,7 @@
 #include "base/mem.h"
 #include "io/ssh/hostkey/known_hosts.h"
 #include "io/ssh/keyscan.h"
+#include "io/ssh/libssh2/login.h"
 #include "io/ssh/ssh.h"
 #include "tests/unit/sshd.h"
 
@@ -1379,6 +1380,32 @@ static void a_greeting_cannot_disguise_a_changed_key(void **state)
 	end(&s);
 }
 
+static void a_check_of_tailscale_is_named(void **state)
+{
+	struct buf greeting = {0};
+	struct setup s;
+	struct outcome o;
+
+	(void)state;
+	begin(&s, NULL);
+	shell(&s.sshd, "echo \"echo '# Tailscale SSH requires an additional check.' >&2; "
+		       "touch $PWD/asked; cat >$PWD/got\" >proxy\n"
+		       "echo ProxyCommand sh $PWD/proxy >'ssh config'");
+	start(&s, &o, "true");
+	await_file(&s, &s.sshd, "asked");
+	loop_step(s.loop, 0);
+	ahead_ms += DEADLINE_MS;
+	await(&s, &o);
+	assert_failed(&o, ERR_TIMEOUT, "Tailscale SSH holds the login");
+	finish(&o);
+	end(&s);
+
+	buf_adds(&greeting, "SSH-2.0-Tailscale\r\n");
+	assert_non_null(strstr(login_explain_delay(&greeting, true), "Tailscale SSH holds"));
+	assert_non_null(strstr(login_explain_delay(&greeting, false), "handshake"));
+	buf_finish(&greeting);
+}
+
 static void a_hung_agent_costs_one_deadline(void **state)
 {
 	struct pollfd agent = {.events = POLLIN};
@@ -1557,6 +1584,7 @@ static const struct CMUnitTest program[] = {
 	cmocka_unit_test(a_killed_master_is_replaced),
 	cmocka_unit_test(masters_end_with_their_server),
 	cmocka_unit_test(ssh_config_cannot_weaken_a_login),
+	cmocka_unit_test(a_check_of_tailscale_is_named),
 	cmocka_unit_test(a_greeting_cannot_disguise_a_changed_key),
 	cmocka_unit_test(a_hung_agent_costs_one_deadline),
 };
