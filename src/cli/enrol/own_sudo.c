@@ -186,8 +186,9 @@ static int check_exit(const struct dialogue *d, int status, struct err *e)
 		d->shared->worked = true;
 	if (started)
 		return status ? own_ssh_error(e, ERR_FAIL, started + strlen(STARTED)) : 0;
-	d->shared->refused =
-		strstr(output, " is not allowed to ") || strstr(output, " is not in the sudoers");
+	d->shared->refused = strstr(output, " is not allowed to ") ||
+			     strstr(output, " is not in the sudoers") ||
+			     strstr(output, "I'm afraid I can't do that"); /* sudo-rs */
 	if (d->shared->refused)
 		return err_set(e, ERR_REFUSED, "sudo does not allow you a root shell on this host");
 	return own_ssh_error(e, ERR_REFUSED, output);

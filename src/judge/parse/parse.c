@@ -118,12 +118,24 @@ static char *busybox_refusal(const char *err)
 		str_starts(message, "BusyBox v") ? "it lacks an option" : message);
 }
 
+/* sudo-rs has other words, and some of its versions call themselves "sudo". */
+static bool sudo_has_refused(const char *err)
+{
+	const char *words = str_starts(err, "sudo: ") || str_starts(err, "sudo-rs: ")
+				    ? strchr(err, ' ') + 1
+				    : "";
+
+	return str_starts(words, "a password is required") ||
+	       str_starts(words, "interactive authentication is required") ||
+	       (str_starts(words, "I'm sorry ") && strstr(words, "I'm afraid I can't do that"));
+}
+
 static bool handle_unusable(
 	struct parsed *out, const struct doc *command, const struct sample *s, enum read_type type)
 {
 	/* Recognize sudo's refusal on hosts where the server calls sudo directly. */
 	if ((type == READ_WATCH || doc_get_bool(command, "sudo", false)) && s->exit_status &&
-		str_starts(out->err, "sudo: a password is required")) {
+		sudo_has_refused(out->err)) {
 		fail(out, PARSE_SUDO_MISSING, first_line(out->err, ""));
 	} else if (s->truncated) {
 		fail(out, PARSE_FAILED,

@@ -142,6 +142,12 @@ static void what_cannot_be_read_says_why(void **state)
 		{"read: tar", "", "tar: x: Cannot open", "exit status 2: tar: x", 2, PARSE_FAILED},
 		{"{read: lines, sudo: true, exits: any}", "", "sudo: a password is required\n",
 			"a password", 1, PARSE_SUDO_MISSING},
+		{"{read: lines, sudo: true, exits: any}", "",
+			"sudo-rs: interactive authentication is required\n", "interactive", 1,
+			PARSE_SUDO_MISSING},
+		{"{read: lines, sudo: true, exits: any}", "",
+			"sudo: I'm sorry max. I'm afraid I can't do that\n", "sorry", 1,
+			PARSE_SUDO_MISSING},
 		{"{read: lines, sudo: true}", "", "sudo: /usr/sbin/x: command not found\n",
 			"command not found", 1, PARSE_FAILED},
 	};
