@@ -68,6 +68,8 @@ static void test_repo(struct doc *test, struct server_core *core, const char *cl
 	if (e.code || reader_update(core->reader, &s, 0, &e))
 		set_result(
 			test, "failed", e.msg, "Check the disk of the server's state directory.");
+	else if (repo_check_index(core->repo, &e))
+		set_result(test, "failed", e.msg, NULL);
 	else if ((missing = pending_missing_commit(s)))
 		set_result(test, "failed", missing,
 			"Remove that cause. The server tries again every minute, and `opsdeck "

@@ -34,9 +34,40 @@ static enum err_code code_of(int rc)
 	}
 }
 
+/* Say how to leave a format that git can write, but libgit2 cannot read; or return NULL. */
+static const char *format_advice(const char *message)
+{
+	static const char sha256[] =
+		"it uses SHA-256, which libgit2 cannot read: copy it with `git init "
+		"--object-format=sha1 NEW && git fast-export --all | git -C NEW fast-import`";
+	static const struct {
+		const char *words, *advice;
+	} formats[] = {
+		{"extensions.objectformat", sha256},
+		{"object format 'sha256'", sha256},
+		{"extensions.refstorage", "it uses reftable, which libgit2 cannot read: run `git "
+					  "refs migrate --ref-format=files` there"},
+		{"extension: 'link'",
+			"the index is split, which libgit2 cannot read: run `git config "
+			"core.splitIndex false && git update-index --no-split-index` there"},
+		{"extension: 'sdir'", "the index is sparse, which libgit2 cannot read: run `git "
+				      "sparse-checkout reapply --no-sparse-index` there"},
+		{"index - calculated checksum",
+			"the index has no valid checksum, as with index.skipHash: run `git config "
+			"index.skipHash false && git update-index --force-write-index` there"},
+	};
+
+	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+		if (strstr(message, formats[i].words))
+			return formats[i].advice;
+	return NULL;
+}
+
 int git_fail(struct err *e, int rc, const char *fmt, ...)
 {
 	const git_error *last = git_error_last();
+	const char *why =
+		last != NULL && last->message != NULL ? last->message : "no reason given by git";
 	va_list ap;
 	CLEANUP_FREE char *text = NULL;
 
@@ -44,7 +75,7 @@ int git_fail(struct err *e, int rc, const char *fmt, ...)
 	text = xvasprintf(fmt, ap);
 	va_end(ap);
 	err_set(e, code_of(rc), "%s: %s%s", text,
-		last != NULL && last->message != NULL ? last->message : "no reason given by git",
+		format_advice(why) != NULL ? format_advice(why) : why,
 		rc == GIT_ELOCKED ? "if no git command runs, remove it" : "");
 	return -1;
 }
@@ -189,6 +220,15 @@ bool repo_is_at(const char *path)
 	CLEANUP_FREE char *objects = path_join(path, "objects");
 
 	return file_exists(dot) || (file_exists(head) && file_is_dir(objects));
+}
+
+int repo_check_index(struct repo *r, struct err *e)
+{
+	CLEANUP_FREE char *path = path_join(git_repository_path(r->git), "index");
+	CLEANUP(git_index_freep) git_index *index = NULL;
+	int rc = r->worktree != NULL ? git_index_open(&index, path) : 0;
+
+	return rc == 0 ? 0 : git_fail(e, rc, "cannot read the index of %s", r->path);
 }
 
 const char *repo_worktree(const struct repo *r)

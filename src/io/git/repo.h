@@ -57,6 +57,9 @@ int repo_init(const char *path, const struct repo_change *files, size_t n, const
 /* Return whether `path` looks like the top of a repository, without opening it. */
 bool repo_is_at(const char *path);
 
+/* Fail if the index cannot be read, so that no commit can be made. */
+int repo_check_index(struct repo *r, struct err *e) WARN_UNUSED;
+
 const char *repo_worktree(const struct repo *r); /* the work tree's path; NULL if bare */
 
 struct repo_head {

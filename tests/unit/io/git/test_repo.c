@@ -481,6 +481,23 @@ static void locks_of_others_go_only_when_abandoned(void **state)
 	assert_true(lock_stays(p, ".git/refs/heads/main.lock", "", 0));
 }
 
+/* Newer versions of libgit2 read some of these formats. */
+static void formats_that_libgit2_lacks_get_advice(void **state)
+{
+	struct place *p = *state;
+	CLEANUP_FREE char *other = path_join(p->dir, "sha256");
+	struct repo *r;
+
+	free(GIT(p->dir, "update-index", "--split-index"));
+	if (repo_check_index(p->r, &p->e) != 0)
+		assert_non_null(strstr(p->e.msg, "git update-index --no-split-index"));
+	free(GIT(p->dir, "update-index", "--no-split-index"));
+	OK(p, repo_check_index(p->r, &p->e));
+	free(GIT(p->dir, "init", "--object-format=sha256", "sha256"));
+	assert_int_equal(repo_open(&r, other, &p->e), -1);
+	assert_non_null(strstr(p->e.msg, "git init --object-format=sha1"));
+}
+
 static void locks_of_git_are_busy(void **state)
 {
 	struct place *p = *state;
@@ -921,6 +938,7 @@ int main(void)
 		REPO_TEST(work_that_came_meanwhile_is_told),
 		REPO_TEST(a_branch_that_moved_is_a_conflict),
 		REPO_TEST(locks_of_git_are_busy),
+		REPO_TEST(formats_that_libgit2_lacks_get_advice),
 		REPO_TEST(a_crash_at_any_moment_leaves_nothing_behind),
 		REPO_TEST(locks_of_others_go_only_when_abandoned),
 		REPO_TEST(paths_that_lead_elsewhere_are_refused),
