@@ -235,6 +235,10 @@ only in "warn" and "crit", a host cannot set the first beyond the second.
 *choices*
 	The only values that are allowed.
 
+*pattern*
+	An extended regular expression that a host's value must match as a whole, or each
+	entry of its list. *opsdeck-step*(5) has the limits. The *keys* below cannot have one.
+
 *of*
 	The type of the entries of a list or map (text).
 

@@ -62,6 +62,10 @@ to. A key that is left out matches every step.
 	that exceptions.yml has replaced also matches exceptions.yml. Later rules
 	are then tried too, and the stricter action applies.
 
+	A path on a host begins with a slash; any other is in the ops repo. As in a shell, \* matches
+	neither a slash nor a leading dot. To forbid all that is in a directory, name the
+	directory: in a forbid rule, it stands for everything below it, and \*\* spans directories.
+
 *proposers*
 	Logins. The name that an agent gives with *--agent* has no effect, and an
 	agent that runs under your account counts as you.
@@ -77,6 +81,11 @@ to. A key that is left out matches every step.
 
 The first rule that matches a step decides, by its *action*. If no rule matches,
 the action is typed. Verify commands are judged like steps.
+
+A limit, or a rule that is typed, two-person or forbid, is an error if one of its
+patterns or types can match nothing, as with ~/keys or {a,b}. So is a two-person or forbid rule
+that an earlier, weaker rule hides. Such an error is shown and blocks new changes of the
+configuration, but an accepted commit stays in force. The logins in *proposers* are not checked.
 
 approve
 	One operator reads the proposal and approves it.

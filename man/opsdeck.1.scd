@@ -195,7 +195,8 @@ From ssh
 
 From Ansible
 	opsdeck runs ansible-inventory --list. It takes only the names, ansible_host,
-	ansible_port, ansible_user, and the groups, which become labels. Hosts that Ansible
+	ansible_port, ansible_user, and the groups, which become labels. The older names such as
+	ansible_ssh_host count too, and so do remote_user and remote_port in _ansible.cfg_. Hosts that Ansible
 	does not reach by SSH are skipped. If Ansible fails because of a vault, opsdeck
 	leaves out group_vars and host_vars, and says so.
 

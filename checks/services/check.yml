@@ -10,7 +10,11 @@ applies: {tags: [linux]}
 every: 60s
 verify: {within: 60s, stays: 2s}
 params:
-  urls: {type: list, default: [], help: "more URLs to probe; after a blank, each can have a text that the page must contain"}
+  urls:
+    type: list
+    default: []
+    pattern: ' *https?://[A-Za-z0-9_][A-Za-z0-9_.-]*(:[1-9][0-9]{0,4})?(/[A-Za-z0-9_./~%+=&?:,;@!-]*)?([[:space:]].*)?'
+    help: more URLs to probe, like https://example.org/health, without a password; after a blank, each can have a text that the page must contain
   tls_warn_days: {type: number, unit: days, default: 30,
     help: warn this long before a certificate expires; the default is limited to a quarter of its life}
   tls_crit_days: {type: number, unit: days, default: 7,

@@ -14,6 +14,7 @@ libcore_a_SOURCES += \
 	src/base/regex.c src/base/regex.h \
 	src/base/safe.c src/base/safe.h \
 	src/base/strs.c src/base/strs.h \
+	src/base/text.c src/base/text.h \
 	src/base/codec/diff.c src/base/codec/diff.h \
 	src/base/codec/doc.c src/base/codec/doc.h \
 	src/base/codec/edit_count.c src/base/codec/edit_count.h \

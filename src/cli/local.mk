@@ -96,7 +96,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/steps.h \
 	src/cli/enrol/summary.c \
 	src/cli/enrol/detect_software.c \
-	src/cli/import/ansible.c src/cli/import/ansible.h \
+	src/cli/import/ansible.c src/cli/import/ansible.h src/cli/import/ansible_run.c \
 	src/cli/import/hosts.c src/cli/import/hosts.h \
 	src/cli/import/choose_checks.c src/cli/import/choose_checks.h \
 	src/cli/import/sshconfig.c src/cli/import/sshconfig.h \

@@ -7,9 +7,9 @@
 #include <strings.h>
 
 #include "base/buf.h"
-#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/codec/doc.h"
 #include "base/codec/yaml.h"
 #include "config/check/check.h"
@@ -19,8 +19,10 @@
 #include "config/note.h"
 #include "config/notify_rules.h"
 #include "config/policy.h"
+#include "config/policy_reach.h"
 #include "config/runner/boundary.h"
 #include "config/runner/load_step_type.h"
+#include "config/typos.h"
 #include "config/upgrade.h"
 
 #define FILE_MAX ((size_t)8 << 20)
@@ -54,6 +56,7 @@ static int read_text(struct loading *l, const char *path, struct buf *out, struc
 		return -1;
 	if (out->overflow)
 		return err_set(e, ERR_LIMIT, "%s: larger than %zu bytes", path, FILE_MAX);
+	text_make_plain(out);
 	if (upgrade_file(out, path, &l->i->old_names))
 		strs_add_once(&l->i->outdated, path);
 	return 0;
@@ -192,7 +195,10 @@ static int read_from_dir(void *arg, const char *file, struct buf *out, struct er
 	const struct check_dir *directory = arg;
 	CLEANUP_FREE char *path = path_join(directory->path, file);
 
-	return directory->src->read(directory->src->arg, path, out, e);
+	if (directory->src->read(directory->src->arg, path, out, e))
+		return -1;
+	text_make_plain(out);
+	return 0;
 }
 
 static void add_check(
@@ -372,11 +378,14 @@ static int load_watch_lists(struct loading *l, struct err *e)
 	for (struct host *h = fleet->hosts; h && h < fleet->hosts + fleet->host_count; h++) {
 		CLEANUP_FREE char *path = NULL;
 		CLEANUP(buf_finish) struct buf text = {0};
-		struct err missing;
+		struct err error;
 
 		path = xasprintf("refs/%s/" WATCH_LIST, h->name);
-		if (!read_text(l, path, &text, &missing))
-			watch_list_read(&h->watch, buf_str(&text), text.len);
+		if (read_text(l, path, &text, &error))
+			continue;
+		watch_list_read(&h->watch, buf_str(&text), text.len);
+		if (typos_check_watch_list(buf_str(&text), path, &error))
+			report_misfit(l, &error);
 	}
 	return 0;
 }
@@ -405,6 +414,31 @@ static int load_rule_tags(struct loading *l, struct err *e)
 				in->catalogue, l->problems, e) &&
 			!in->misfit.code)
 			in->misfit = *e;
+	}
+	return 0;
+}
+
+static int find_typos(struct loading *l, struct err *e)
+{
+	static const char *const names[] = {"policy.yml", "notify.yml", EXCEPTIONS_FILE, NULL};
+	CLEANUP(strs_finish) struct strs files = {0};
+	const struct estate *in = l->i;
+
+	if (l->src->list(l->src->arg, "", &files, e))
+		return -1;
+	if (typos_check(&(struct load){"fleet.yml", e}, l->fleet_doc))
+		report_misfit(l, e);
+	for (size_t i = 0; names[i]; i++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		CLEANUP(doc_freep) struct doc *top = NULL;
+
+		if (read_text(l, names[i], &text, e) ||
+			yaml_read(&top, buf_str(&text), text.len, "", e))
+			continue; /* the file's own reader reports that */
+		if (typos_check(&(struct load){names[i], e}, top) ||
+			(i == 0 && in->policy && !in->problem.code &&
+				policy_check_reach(in->policy, top, in->catalogue, &files, e)))
+			report_misfit(l, e);
 	}
 	return 0;
 }
@@ -458,7 +492,7 @@ static int load_all(struct loading *l, struct err *first)
 {
 	static int (*const parts[])(struct loading *, struct err *) = {load_types, load_boundaries,
 		load_watch_lists, load_policy, load_exceptions, load_catalogue, load_fleet_checks,
-		load_rule_tags, load_notify, load_notes};
+		load_rule_tags, find_typos, load_notify, load_notes};
 	int rc = 0;
 
 	upgrade_find_names(&l->i->old_names, l->src);
@@ -523,37 +557,6 @@ int estate_dir_read(void *arg, const char *path, struct buf *out, struct err *e)
 	CLEANUP_FREE char *full = path_join(arg, path);
 
 	return file_read(out, full, FILE_MAX, e);
-}
-
-/* Find the source tree that contains the running program: NULL if the program was installed. */
-static char *source_tree(void)
-{
-	char *dir = self_path(), *above, *here;
-	bool found = false;
-
-	while (!found && dir[0] == '/' && dir[1]) {
-		above = path_dir(dir);
-		free(dir);
-		dir = above;
-		here = path_join(dir, "src/config/estate.c");
-		found = file_exists(here);
-		free(here);
-	}
-	if (!found)
-		free(dir);
-	return found ? dir : NULL;
-}
-
-const char *estate_datadir(void)
-{
-	static char *tree;
-	const char *dir = getenv("OPSDECK_DATADIR");
-
-	if (!str_empty(dir))
-		return dir;
-	if (!tree)
-		tree = source_tree();
-	return tree ? tree : PKGDATADIR;
 }
 
 int estate_load_dir(struct estate **out, const char *dir, const char *datadir,

@@ -37,9 +37,9 @@ struct estate {
 	size_t note_count, note_cap;
 	struct err problem;	 /* error of the first invalid check or step type; or ERR_NONE */
 	struct err note_problem; /* error of the first invalid note; or ERR_NONE */
-	/* The error for the first unknown tag, param or file name. Such an error blocks new
-	 * commits, but not the accepted commit, because an upgrade can change the shipped
-	 * checks. */
+	/* The error for the first unknown tag, param or file name, or typo (typos.h). Such an error
+	 * blocks new commits, but not the accepted commit, because an upgrade can change the
+	 * shipped checks. */
 	struct err misfit;
 };
 

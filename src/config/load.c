@@ -167,12 +167,7 @@ int load_bool(
 {
 	const struct doc *v = doc_get(map, key);
 
-	if (!v)
-		return 0;
-	if (doc_type(v) != DOC_BOOL)
-		return wrong_type(l, v, what, key, "true or false");
-	*out = doc_bool(v);
-	return 0;
+	return !v || doc_as_bool(v, out) ? 0 : wrong_type(l, v, what, key, "true or false");
 }
 
 int load_int(const struct load *l, const struct doc *map, const char *what, const char *key,
@@ -184,8 +179,9 @@ int load_int(const struct load *l, const struct doc *map, const char *what, cons
 		return 0;
 	if (doc_type(v) != DOC_INT || doc_int(v) < min || doc_int(v) > max)
 		return load_err(l, v,
-			"%s in %s must be a whole number from %" PRId64 " to %" PRId64, key, what,
-			min, max);
+			"%s in %s must be a whole number from %" PRId64 " to %" PRId64 "%s", key,
+			what, min, max,
+			doc_str(v) ? ", without quotes, a unit or a leading zero" : "");
 	*out = doc_int(v);
 	return 0;
 }
@@ -323,7 +319,8 @@ int load_choice(const struct load *l, const struct doc *map, const char *what, c
 		load_err(l, v, "%s in %s is \"%.64s\": did you mean \"%s\"? (one of %s)", key, what,
 			s, near, buf_str(&all));
 	else
-		load_err(l, v, "%s in %s must be one of %s", key, what, buf_str(&all));
+		load_err(l, v, "%s in %s must be one of %s%s%.64s%s", key, what, buf_str(&all),
+			s ? ", not \"" : "", s ? s : "", s ? "\"" : "");
 	return -1;
 }
 

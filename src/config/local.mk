@@ -1,6 +1,7 @@
 libcore_a_SOURCES += \
 	src/config/affected_checks.c src/config/affected_checks.h \
 	src/config/estate.c src/config/estate.h src/config/estate_source.h \
+	src/config/estate_datadir.c \
 	src/config/finding_json.c src/config/finding_json.h \
 	src/config/known_names.c src/config/known_names.h \
 	src/config/load.c src/config/load.h \
@@ -8,6 +9,8 @@ libcore_a_SOURCES += \
 	src/config/note.c src/config/note.h \
 	src/config/notify_rules.c src/config/notify_rules.h \
 	src/config/policy.c src/config/policy.h \
+	src/config/policy_reach.c src/config/policy_reach.h \
+	src/config/typos.c src/config/typos.h \
 	src/config/references.c src/config/references.h \
 	src/config/roles.c src/config/roles.h \
 	src/config/runbook.c src/config/runbook.h \

@@ -240,6 +240,7 @@ static int read_rule(const struct policy_reader *r, const struct doc *d, size_t 
 	if (action < 0)
 		return load_err(&r->l, d,
 			"%s has no action: add approve, typed, two-person or forbid", what);
+	rule->scope.covers_below = action == ACTION_FORBID;
 	rule->automatic = automatic;
 	rule->action = automatic ? ACTION_TYPED : (enum action)action;
 	return automatic ? read_auto_rule(r, d, what, rule) : 0;

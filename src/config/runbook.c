@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/codec/doc.h"
 
 static void add_text(struct buf *out, const struct markdown_line *l)
@@ -192,7 +193,7 @@ int runbook_read(struct runbook *out, const char *name, const char *text, struct
 	struct reading r = {.book = out, .name = name};
 
 	*out = (struct runbook){0};
-	text = skip_front_matter(text);
+	text = skip_front_matter(text + text_bom(text, strlen(text)));
 	if (markdown_read(&out->markdown, text, strlen(text), e))
 		return -1;
 	for (size_t i = 0; i < out->markdown.line_count; i++)

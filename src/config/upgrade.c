@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/regex.h"
+#include "base/text.h"
 #include "config/estate_source.h"
 #include "config/runner/runner.h"
 #include "model/proposal/proposal.h"
@@ -90,7 +91,8 @@ struct rewriter {
 static struct rewriter start_rewriter(struct buf *out, const char *text)
 {
 	buf_reset(out);
-	return (struct rewriter){.out = out, .at = text, .line = 1, .col = 1};
+	buf_add(out, text, text_bom(text, strlen(text)));
+	return (struct rewriter){.out = out, .at = text + out->len, .line = 1, .col = 1};
 }
 
 static void advance(struct rewriter *w)
@@ -229,6 +231,18 @@ static bool replace_matches(
 	return rest != old;
 }
 
+/* The runner reads a boundary byte by byte, so it must be plain text. */
+static bool upgrade_boundary(struct buf *text)
+{
+	size_t len = text->len;
+
+	text_make_plain(text);
+	return replace_matches(text,
+		       "^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]", "folder",
+		       "directory") ||
+	       text->len != len;
+}
+
 /* On a machine without systemd, `opsdeck init` turns off "timers" and "units". If its list has
  * "services" but not "units", it was written when "units" still had that name. */
 static bool rename_in_init_list(struct buf *text)
@@ -246,9 +260,7 @@ bool upgrade_text(struct buf *text, const char *path)
 	if (strlen(buf_str(text)) != text->len) /* leave NUL bytes for the parser to report */
 		return outdated;
 	if (matches("boundary/*", path))
-		return replace_matches(text,
-			"^[ \t]*(inspect|may[ \t]+path)[ \t]+([a-z-]+,)*(folder)[, \t]", "folder",
-			"directory");
+		return upgrade_boundary(text);
 	if (str_eq(path, "fleet.yml"))
 		outdated = rename_in_init_list(text);
 	if (matches(EXCEPT_FILES, path))

@@ -180,6 +180,28 @@ setup()
 	[ ! -e x ] || fail "a file that cannot be read left a directory"
 }
 
+@test "Ansible's older names and settings count, and its syntax errors have a line" {
+	command -v ansible-inventory >/dev/null || skip 'ansible-core is not installed'
+	mkdir -p "$tmp/ansible/group_vars"
+	cd "$tmp/ansible"
+	unset ANSIBLE_CONFIG
+	printf '%s\n' '[defaults]' 'inventory = hosts.ini' 'verbosity = 1' 'remote_user = steward' 'remote_port = 2200' >ansible.cfg
+	printf '%s\r\n' '[home]' 'attic ansible_ssh_host=192.0.2.21 ansible_ssh_user=kim ansible_ssh_port=22' \
+		'cellar ansible_host=192.0.2.22 ' 'shed ansible_host=192.0.2.23:2222' '[nodes]' 'pve[1:3].example' >hosts.ini
+	echo 'ansible_user: root' >group_vars/nodes.yml
+	want 0 "shed: the address 192.0.2.23:2222 has a port" init ../imported --from-ansible
+	fleet=$(tr -d '\n' <../imported/fleet.yml | tr -s ' ')
+	has "$fleet" "attic: address: 192.0.2.21 read: kim"
+	has "$fleet" "cellar: address: 192.0.2.22 port: 2200 read: steward"
+	has "$fleet" "pve3.example: address: pve3.example port: 2200 read: root"
+
+	printf 'all:\n  hosts:\n\tattic:\n      ansible_host: 192.0.2.21\n' >hosts.yml
+	want 2 "hosts.yml:3" init ../x --from-ansible=hosts.yml
+	lacks "$said" --run
+	printf '\xef\xbb\xbf[home]\nattic\n' >hosts.ini
+	want 2 "byte order mark" init ../x --from-ansible=hosts.ini
+}
+
 @test "an inventory is read with Ansible" {
 	command -v ansible-inventory >/dev/null || skip 'ansible-core is not installed'
 	make_inventory

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/buf.h"
 #include "base/hash.h"
@@ -344,11 +345,26 @@ int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise)
 	return doc_type(d) == DOC_INT ? d->int_value : otherwise;
 }
 
+bool doc_as_bool(const struct doc *v, bool *out)
+{
+	static const char *const words[] = {"false", "true", "no", "yes", "off", "on"};
+
+	if (doc_type(v) == DOC_BOOL)
+		*out = doc_bool(v);
+	for (size_t i = 0; doc_str(v) && i < sizeof words / sizeof *words; i++) {
+		if (strcasecmp(doc_str(v), words[i]))
+			continue;
+		*out = i % 2;
+		return true;
+	}
+	return doc_type(v) == DOC_BOOL;
+}
+
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise)
 {
-	const struct doc *d = doc_get(map, key);
+	bool value;
 
-	return doc_type(d) == DOC_BOOL ? d->bool_value : otherwise;
+	return doc_as_bool(doc_get(map, key), &value) ? value : otherwise;
 }
 
 bool doc_strs(struct strs *out, const struct doc *list)

@@ -64,6 +64,9 @@ const struct doc *doc_get(const struct doc *map, const char *key); /* NULL if th
 const char *doc_get_str(const struct doc *map, const char *key, const char *otherwise);
 int64_t doc_get_int(const struct doc *map, const char *key, int64_t otherwise);
 bool doc_get_bool(const struct doc *map, const char *key, bool otherwise);
+/* Set *out if the value is a boolean, or the text true, false, yes, no, on or off in any case.
+ * Otherwise return false. doc_get_bool accepts the same. */
+bool doc_as_bool(const struct doc *v, bool *out);
 
 /* Append the strings of a JSON or YAML list. Return false for anything but a list of strings. */
 bool doc_strs(struct strs *out, const struct doc *list);

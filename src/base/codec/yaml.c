@@ -13,9 +13,14 @@
 #include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "base/text.h"
 
 #define DEPTH_MAX 64
 #define VALUES_MAX 200000
+#define NOT_UTF8 "this is not UTF-8: save the file in that encoding"
+#define NO_BREAK_SPACE "\xC2\xA0"
+#define HAS_NO_BREAK_SPACE                                                                         \
+	"a no-break space (U+00A0) is in or just above this line: retype the blanks"
 
 struct yaml_reader {
 	bool foreign;	     /* true to accept YAML aliases and tags; see yaml_read_foreign */
@@ -57,6 +62,14 @@ static const char *reword_error(const char *problem)
 	} words[] = {
 		{"found character that cannot start any token",
 			"a tab, or a character that needs quotes: indent with blanks"},
+		{"found a tab character that violates indentation", "a tab: indent with blanks"},
+		{"did not find expected alphabetic or numeric character",
+			"a text that begins with * or & needs quotes"},
+		{"invalid leading UTF-8 octet", NOT_UTF8},
+		{"invalid trailing UTF-8 octet", NOT_UTF8},
+		{"incomplete UTF-8 octet sequence", NOT_UTF8},
+		{"found unknown escape character",
+			"an unknown escape: double the backslash, or use single quotes"},
 		{"did not find expected node content",
 			"a value is missing, or a { or [ is not closed"},
 		{"mapping values are not allowed in this context",
@@ -69,15 +82,40 @@ static const char *reword_error(const char *problem)
 	return problem;
 }
 
+/* Return a likely cause of a syntax error in this line or the one before, or NULL. Such characters
+ * come with text that was copied from a web page or a chat. */
+static const char *find_pasted(const struct yaml_reader *r, size_t line)
+{
+	static const struct {
+		const char *text, *cause;
+	} signs[] = {
+		{NO_BREAK_SPACE, HAS_NO_BREAK_SPACE},
+		{"```", "a fence of Markdown: remove the lines with ```"},
+		{"\xE2\x80\x9C", "curly quotes do not quote: use straight ones"},
+		{"\xE2\x80\x98", "curly quotes do not quote: use straight ones"},
+	};
+	size_t at = 0;
+
+	for (size_t i = 0; i < r->len && at <= line; at += r->text[i++] == '\n')
+		for (size_t k = 0; at + 1 >= line && k < sizeof signs / sizeof *signs; k++)
+			if (strlen(signs[k].text) <= r->len - i &&
+				!memcmp(r->text + i, signs[k].text, strlen(signs[k].text)))
+				return signs[k].cause;
+	return NULL;
+}
+
 static int parser_err(struct yaml_reader *r)
 {
 	const yaml_parser_t *p = &r->parser;
 	const char *problem = reword_error(p->problem ? p->problem : "not YAML");
+	const char *pasted = find_pasted(r, p->problem_mark.line);
 	char msg[300];
 
 	if (p->error == YAML_READER_ERROR)
 		return offset_err(r, p->problem_offset, problem);
-	if (p->context && p->context_mark.line != p->problem_mark.line)
+	if (pasted)
+		snprintf(msg, sizeof msg, "%s; %s", problem, pasted);
+	else if (p->context && p->context_mark.line != p->problem_mark.line)
 		snprintf(msg, sizeof msg, "%s (%s that began in line %zu)", problem, p->context,
 			p->context_mark.line + 1);
 	else
@@ -294,6 +332,9 @@ static int read_key(struct yaml_reader *r, const struct doc *d, char **out)
 	s = (const char *)r->event.data.scalar.value;
 	if (strlen(s) != r->event.data.scalar.length)
 		return here_err(r, "a key must not hold a NUL");
+	if (!r->foreign && r->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
+		str_starts(s, NO_BREAK_SPACE))
+		return here_err(r, HAS_NO_BREAK_SPACE);
 	for (size_t i = 0; !r->foreign && doc_get(d, s) && i < doc_len(d); i++) {
 		char msg[160];
 
@@ -409,8 +450,11 @@ static int read_text(
 	*out = NULL;
 	if (!yaml_parser_initialize(&r.parser))
 		return err_set(e, ERR_FAIL, "%s: cannot start the YAML reader", name);
+	/* With a fixed encoding, libyaml would count a byte order mark as indentation. */
+	r.len -= text_bom(r.text, n);
+	r.text += n - r.len;
 	yaml_parser_set_encoding(&r.parser, YAML_UTF8_ENCODING);
-	yaml_parser_set_input_string(&r.parser, (const unsigned char *)r.text, n);
+	yaml_parser_set_input_string(&r.parser, (const unsigned char *)r.text, r.len);
 	r.anchors = doc_new_map();
 	rc = read_stream(&r, out);
 	doc_free(r.anchors);

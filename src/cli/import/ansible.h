@@ -11,6 +11,11 @@
 #include "base/err.h"
 #include "cli/import/hosts.h"
 
+/* The settings of ansible.cfg that apply to a host without such a variable. Each may be NULL. */
+struct ansible_defaults {
+	char *user, *port;
+};
+
 /* True if the text looks like the output of `ansible-inventory --list`. */
 bool ansible_is_list(const char *text);
 
@@ -20,7 +25,7 @@ bool ansible_is_list(const char *text);
  * host is added then.
  */
 int ansible_hosts(struct import_hosts *out, const char *text, size_t n, const char *name,
-	struct err *e) WARN_UNUSED;
+	const struct ansible_defaults *defaults, struct err *e) WARN_UNUSED;
 
 /*
  * Import hosts from `inventory`: an Ansible inventory, a file with the output of `ansible-inventory

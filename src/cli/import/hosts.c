@@ -92,6 +92,9 @@ static char *skip_reason(const struct import_hosts *f, const struct import_entry
 		return xasprintf("%.64s appears twice", name);
 	if (!fleet_is_address(address))
 		return xasprintf("%s: \"%.80s\" is not a name or address", name, address);
+	if (fleet_address_fault(address))
+		return xasprintf(
+			"%s: the address %.80s %s", name, address, fleet_address_fault(address));
 	if (entry->port && !str_int(entry->port, 1, 65535, port))
 		return xasprintf("%s: \"%.40s\" is not a port", name, entry->port);
 	return NULL;

@@ -11,6 +11,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/event/child.h"
 #include "cli/console/out.h"
 #include "cli/console/tool.h"
@@ -145,8 +146,13 @@ static int read_file(struct buf *out, const char *path, struct err *e)
 		return err_set(e, ERR_INPUT, "%s is a directory", path);
 	if (file_read(out, path, FILE_MAX, e))
 		return -1;
+	if (text_bom(out->data, out->len))
+		return err_set(e, ERR_INPUT,
+			"%s begins with a byte order mark, which ssh does not understand: save it "
+			"without one",
+			path);
 	if (out->len && memchr(out->data, '\0', out->len))
-		return err_set(e, ERR_INPUT, "%s is not a text file", path);
+		return err_set(e, ERR_INPUT, "%s is not a text file in UTF-8", path);
 	return 0;
 }
 

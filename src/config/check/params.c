@@ -7,7 +7,9 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "base/regex.h"
 #include "base/codec/json.h"
+#include "model/fleet/step_type.h"
 
 #define TYPE(k) (1u << (k))
 #define WHAT_MAX 256
@@ -26,8 +28,8 @@ static const struct param_type {
 };
 #define TYPE_COUNT (sizeof types / sizeof *types)
 
-const char *const params_keys[] = {"type", "of", "keys", "choices", "unit", "default", "required",
-	"unless", "metric", "help", NULL};
+const char *const params_keys[] = {"type", "of", "keys", "choices", "pattern", "unit", "default",
+	"required", "unless", "metric", "help", NULL};
 
 /* Return a param's declared type (`key` is "type") or element type ("of"). The default is text. */
 static const struct param_type *type_of(const struct doc *declaration, const char *key)
@@ -95,7 +97,11 @@ static int check_single(const struct load *l, const struct doc *declaration,
 {
 	const struct doc *choices = doc_get(declaration, "choices");
 	CLEANUP(buf_finish) struct buf want = {0};
+	bool flag;
 
+	if (type == type_of(declaration, "type") && type->types == TYPE(DOC_BOOL) &&
+		doc_as_bool(value, &flag))
+		return 0;
 	if (!(type->types & TYPE(doc_type(value))))
 		return wrong_value(l, declaration, value, what, type->want);
 	if (doc_real(value) < 0 && !may_be_negative(declaration))
@@ -170,6 +176,30 @@ int params_check_value(const struct load *l, const struct doc *declaration, cons
 	return 0;
 }
 
+int params_check_pattern(const struct load *l, const struct doc *declaration,
+	const struct doc *value, const char *what)
+{
+	const char *pattern = doc_get_str(declaration, "pattern", NULL);
+	CLEANUP_FREE char *whole = pattern ? xasprintf("^(%s)$", pattern) : NULL;
+	bool list = doc_type(value) == DOC_LIST;
+	const struct doc *wrong = NULL;
+	regex_t re;
+
+	if (!pattern)
+		return 0;
+	if (regex_compile(&re, whole, REG_NOSUB, l->e))
+		return -1;
+	for (size_t i = 0; !wrong && i < (list ? doc_len(value) : 1); i++) {
+		const struct doc *word = list ? doc_at(value, i) : value;
+		CLEANUP_FREE char *text = doc_str(word) ? xstrdup(doc_str(word)) : json_text(word);
+
+		if (regexec(&re, text, 0, NULL, 0))
+			wrong = word;
+	}
+	regfree(&re);
+	return wrong ? wrong_value(l, declaration, wrong, what, "in the right form") : 0;
+}
+
 int params_check_order(const struct load *l, const struct doc *declared, const struct doc *given,
 	const char *name, const char *what)
 {
@@ -225,6 +255,23 @@ static int read_fields(const struct load *l, const struct doc *d, const char *wh
 	return failed ? -1 : 0;
 }
 
+static int read_pattern(const struct load *l, const struct doc *d, const char *what)
+{
+	const struct load_text rule = {.key = "pattern", .max = 500};
+	CLEANUP_FREE char *pattern = NULL;
+	struct err why;
+
+	if (load_text(l, d, what, &rule, &pattern))
+		return -1;
+	if (pattern && step_pattern_check(pattern, &why))
+		return load_err(l, doc_get(d, "pattern"), "%s: %s", what, why.msg);
+	for (size_t i = 0; i < doc_len(doc_get(d, "keys")); i++)
+		if (doc_get(doc_value(doc_get(d, "keys"), i), "pattern"))
+			return load_err(
+				l, d, "%s: only a param can have a pattern, not its keys", what);
+	return 0;
+}
+
 static int read_declaration(const struct load *l, const char *name, const struct doc *d)
 {
 	const struct doc *keys = doc_get(d, "keys"), *fallback = doc_get(d, "default");
@@ -232,7 +279,7 @@ static int read_declaration(const struct load *l, const char *name, const struct
 	char what[WHAT_MAX];
 
 	snprintf(what, sizeof what, "param %.64s", name);
-	if (read_fields(l, d, what) || params_read(l, keys))
+	if (read_fields(l, d, what) || params_read(l, keys) || read_pattern(l, d, what))
 		return -1;
 	if (!type)
 		return load_err(l, d, "%s has no type: add one, like \"type: number\"", what);
@@ -336,12 +383,16 @@ static void add_defaults(struct doc *map, const struct doc *declared, struct str
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		const char *name = doc_key(declared, i);
 		const struct doc *d = doc_value(declared, i), *keys = doc_get(d, "keys");
+		bool flag;
 
 		if (doc_get(d, "default") && doc_type(doc_get(map, name)) == DOC_NULL) {
 			doc_set(map, name, doc_copy(doc_get(d, "default")));
 			if (added)
 				strs_add(added, name);
 		}
+		if (type_of(d, "type")->types == TYPE(DOC_BOOL) &&
+			doc_as_bool(doc_get(map, name), &flag))
+			doc_set_bool(map, name, flag);
 		if (keys && doc_len(doc_get(map, name)))
 			doc_set(map, name, entries_with_defaults(keys, doc_get(map, name)));
 	}

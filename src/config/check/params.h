@@ -40,5 +40,8 @@ void params_missing(struct strs *out, const struct doc *declared, const struct d
 /* Copy a host's parameters and fill in defaults, also within the entries of lists. The key
  * "opsdeck_defaults" names the parameters that were filled in. Caller frees. */
 struct doc *params_with_defaults(const struct doc *declared, const struct doc *given);
+/* Fail unless the value, or each entry of a list, matches the declaration's `pattern`. */
+int params_check_pattern(const struct load *l, const struct doc *declaration,
+	const struct doc *value, const char *what) WARN_UNUSED;
 
 #endif

@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
+#include "base/text.h"
 #include "base/codec/doc.h"
 #include "base/codec/yaml.h"
 
@@ -44,7 +45,7 @@ static size_t line_end(const struct edit *x, size_t at)
 /* Convert a line and column to a byte offset. Columns count UTF-8 characters. */
 static size_t offset_of(const struct edit *x, int line, int col)
 {
-	size_t at = 0;
+	size_t at = text_bom(x->text, x->n);
 
 	for (; line > 1 && at < x->n; line--)
 		at = line_end(x, at);

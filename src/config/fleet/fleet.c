@@ -2,6 +2,7 @@
 
 #include "config/fleet/fleet.h"
 
+#include <arpa/inet.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -126,6 +127,18 @@ bool fleet_is_address(const char *s)
 	size_t n = strlen(s);
 
 	return n && n <= 255 && *s != '-' && strspn(s, chars) == n;
+}
+
+const char *fleet_address_fault(const char *s)
+{
+	const char *colon = strchr(s, ':');
+	struct in_addr ipv4;
+
+	if (colon && !strchr(colon + 1, ':'))
+		return "has a port: give that separately, as `port`";
+	if (strchr(s, '.') && !s[strspn(s, "0123456789.")] && inet_pton(AF_INET, s, &ipv4) != 1)
+		return "must be four numbers up to 255, without leading zeros";
+	return NULL;
 }
 
 /* Check that a host's YAML entry has the settings of its transport, and of no other transport. */

@@ -24,6 +24,8 @@ int fleet_from_doc(
 
 /* True for a host name or an IP address. */
 bool fleet_is_address(const char *s);
+/* Say why such an address cannot be what was meant, as in "has a port"; or return NULL. */
+const char *fleet_address_fault(const char *s);
 
 /* The login that a person uses on the host, borrowed; NULL if ssh should choose. */
 char *fleet_personal_login(const struct host *h);

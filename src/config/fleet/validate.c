@@ -11,6 +11,7 @@
 #include "base/codec/yaml.h"
 #include "config/check/argv.h"
 #include "config/check/params.h"
+#include "config/fleet/fleet.h"
 #include "config/fleet/settings.h"
 #include "config/upgrade.h"
 
@@ -201,7 +202,8 @@ static int fit_param(const struct fit *t, const struct settings_layer *s, size_t
 			other = other ? other : c;
 			continue;
 		}
-		if (params_check_value(&t->l, declaration, value, what))
+		if (params_check_value(&t->l, declaration, value, what) ||
+			params_check_pattern(&t->l, declaration, value, what))
 			return -1;
 		if (value == doc_get(t->given, name) &&
 			(params_check_order(&t->l, t->declared[k], t->given, name, what) ||
@@ -260,6 +262,10 @@ static void fit_host(struct fit *t, const struct doc *top, const struct fleet *f
 
 	t->entry = layers[n - 1].map;
 	t->given = given;
+	if (fleet_address_fault(t->h->address))
+		collect_error(t, load_err(&t->l, load_place(t->entry, "address"),
+					 "the address of host %s %s", t->h->name,
+					 fleet_address_fault(t->h->address)));
 	for (size_t i = 0; i < t->h->tags.n; i++)
 		collect_error(t, fit_tag(t, i));
 	for (const struct settings_layer *s = layers; s && s < layers + n; s++)

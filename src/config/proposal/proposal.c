@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "config/upgrade.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -552,9 +553,14 @@ static bool is_json(const char *text, size_t n)
 
 int proposal_parse(struct doc **out, const char *text, size_t n, const char *name, struct err *e)
 {
+	size_t bom;
+
 	if (n > 2 * PROPOSAL_CONTENT_MAX)
 		return err_set(e, ERR_LIMIT, "%s: a proposal must be smaller than %zu KiB", name,
 			2 * PROPOSAL_CONTENT_MAX / 1024);
+	bom = text_bom(text, n);
+	text += bom;
+	n -= bom;
 	/* Parse JSON with the JSON parser, because libyaml lacks some JSON escapes. */
 	return is_json(text, n) ? json_read(out, text, n, name, e)
 				: yaml_read(out, text, n, name, e);

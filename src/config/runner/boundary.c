@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "config/runner/runner.h"
+#include "config/typos.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/inspect_topic.h"
 
@@ -112,6 +113,17 @@ static int check_inspect(const struct strs *w, struct err *e)
 	return 0;
 }
 
+static int check_pattern(const char *pattern, struct err *e)
+{
+	const char *why = typo_in_pattern(pattern);
+
+	if (!why && strchr(pattern, '/') && !strchr("/*", *pattern))
+		why = "a path begins with a slash";
+	if (!why && *pattern != '/' && strchr(pattern, ','))
+		why = "it has a comma: give each pattern separately";
+	return why ? err_set(e, ERR_INPUT, "\"%.100s\" can match nothing: %s", pattern, why) : 0;
+}
+
 static int check_line(const char *line, const struct catalogue *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs w = {0};
@@ -123,7 +135,9 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 		if ((*s < ' ' && *s != '\t') || *s > '~' || strchr("?[\\#", *s))
 			return err_set(e, ERR_INPUT,
 				"a boundary line may have only printable ASCII, and none of ? [ \\ "
-				"#; * is the only wildcard");
+				"# (see column %td); * is the only wildcard, and a comment needs "
+				"its own line",
+				s - line + 1);
 	if (str_eq(w.v[WORD_MAY], "may") && w.n >= WORD_PARAMS)
 		return check_may(&w, c, e);
 	if (str_eq(w.v[0], "inspect") && w.n >= 2)
@@ -131,7 +145,7 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 	if (w.n == 2 &&
 		(str_eq(w.v[0], "never") ||
 			((str_eq(w.v[0], "read") || str_eq(w.v[0], "hash")) && *w.v[1] == '/')))
-		return 0;
+		return check_pattern(w.v[1], e);
 	return err_set(e, ERR_INPUT,
 		"invalid boundary syntax: a line is `may TYPE VERB OBJECT [NAME=VALUE...]`, `read "
 		"/PATH`, `hash /PATH`, `inspect TOPIC [PATTERN...]` or `never OBJECT`");

@@ -167,9 +167,11 @@ void watch_list_change(struct buf *out, const char *old, const char *path, bool 
 		    : "# Files watched in addition to those in fleet.yml. Remove a line to stop "
 		      "watching one.",
 		'\n');
-	for (size_t i = 0; i < lines.n; i++)
+	for (size_t i = 0; i < lines.n; i++) {
+		lines.v[i][strcspn(lines.v[i], "\r")] = '\0';
 		if (*lines.v[i] && !str_eq(lines.v[i], path))
 			buf_addf(out, "%s\n", lines.v[i]);
+	}
 	if (watched)
 		buf_addf(out, "%s\n", path);
 }

@@ -162,6 +162,7 @@ struct policy_scope {
 	struct strs proposers; /* login names that the rule applies to */
 	struct strs hours;     /* when the rule applies, such as "mon-fri 08:00-18:00" */
 	bool destructive;      /* true if the rule applies only to destructive steps */
+	bool covers_below;     /* true if a directory in `paths` stands for all that is below it */
 };
 
 /* A limit on the number of changes in a period; 0 = no limit. */

@@ -2,6 +2,7 @@
 
 #include <fnmatch.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -124,6 +125,23 @@ static bool matches_one(const struct strs *patterns, const char *text)
 	return strs_match(patterns, text, FNM_PATHNAME | FNM_PERIOD);
 }
 
+/* True if a pattern names a directory that has `path` in it, or has a ** that spans directories. */
+static bool is_below_one(const struct strs *patterns, const char *path)
+{
+	for (size_t i = 0; path && i < patterns->n; i++) {
+		const char *given = patterns->v[i];
+		bool has_slash = str_ends(given, "/");
+		CLEANUP_FREE char *pattern = xstrndup(given, strlen(given) - has_slash);
+
+		if (strstr(pattern, "**")
+				? !fnmatch(pattern, path, FNM_LEADING_DIR)
+				: (has_slash || !strpbrk(path_base(pattern), "*?[")) &&
+					  !fnmatch(pattern, path, FNM_PATHNAME | FNM_LEADING_DIR))
+			return true;
+	}
+	return false;
+}
+
 /* True if `path` is exceptions.yml and the patterns do not match it, but do match a file that it
  * replaced, such as waivers.yml. */
 static bool matches_old_name(const struct strs *patterns, const char *path)
@@ -173,6 +191,7 @@ char *scope_mismatch(
 	if (scope->destructive && !step_is_destructive(s, in->catalogue))
 		return xstrdup("it is not destructive");
 	if (scope->paths.n && !matches_one(&scope->paths, path) &&
+		!(scope->covers_below && is_below_one(&scope->paths, path)) &&
 		!matches_old_name(&scope->paths, path))
 		return not_among("the path is not", &scope->paths);
 	if (scope->units.n && !matches_one(&scope->units, unit))

@@ -8,6 +8,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 
 #define FILE_MAX ((size_t)64 << 10)
 #define BLANKS " \t\r\n"
@@ -40,6 +41,7 @@ int endpoint_read(struct endpoint *out, const char *path, struct err *e)
 	*out = (struct endpoint){0};
 	if (secret_file_read(&text, path, e))
 		return -1;
+	text_make_plain(&text);
 	s = buf_str(&text);
 	out->url = next_word(&s);
 	out->token = next_word(&s);

@@ -23,7 +23,7 @@ static char *read_list(const char *text)
 	struct buf said = {0};
 	struct err e = {0};
 
-	if (ansible_hosts(&f, text, strlen(text), "inv", &e))
+	if (ansible_hosts(&f, text, strlen(text), "inv", &(struct ansible_defaults){0}, &e))
 		buf_addf(&said, "error %s", e.msg);
 	for (size_t i = 0; i < f.n; i++) {
 		char *tags = strs_join(&f.v[i].tags, ",");
@@ -46,6 +46,16 @@ static void expect(const char *text, const char *wanted)
 
 	assert_string_equal(said, wanted);
 	free(said);
+}
+
+static void lines_before_the_json_are_skipped(void **state)
+{
+	static const char text[] = "\xEF\xBB\xBFUsing ansible.cfg as config file\r\n" LIST(
+		"\"a\": {\"ansible_host\": \"new\", \"ansible_ssh_host\": \"old\"}", "\"all\": {}");
+
+	(void)state;
+	assert_true(ansible_is_list(text));
+	expect(text, "a old 22 - \n");
 }
 
 /* What ansible-core 2.14 printed for an inventory with groups below groups, and variables in
@@ -149,6 +159,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_what_ansible_prints),
+		cmocka_unit_test(lines_before_the_json_are_skipped),
 		cmocka_unit_test(says_what_is_not_taken_over),
 		cmocka_unit_test(refuses_what_is_no_list),
 		cmocka_unit_test(is_bounded),

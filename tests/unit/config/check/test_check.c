@@ -171,7 +171,7 @@ static void names_every_error(void **state)
 			"c.yml:5:45: timeout in command x must be"},
 		{COMMAND("argv: [/bin/x], read: lines, present: x"),
 			"c.yml:5:45: present in command x must be"},
-		{COMMAND("argv: [/bin/x], read: lines, sudo: yes"),
+		{COMMAND("argv: [/bin/x], read: lines, sudo: sure"),
 			"c.yml:5:42: sudo in command x must be true "
 			"or false, not text"},
 		{HEAD "commands: {x: {argv: [/b], read: lines}}\n",
