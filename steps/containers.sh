@@ -185,6 +185,7 @@ has_time() {
 # A rollback may remove a failed container, so its log is saved. That may have secrets, and stays here.
 stay_up() {
 	local stays began last='' told='' seen verdict container why since
+	[ $# != 0 ] || return 0
 	read_clock
 	stays=${p_stays:-10s} began=$now
 	while :; do

@@ -241,20 +241,24 @@ is_media() {
 	! is_own "$1" && echo "$1" | has_media_name
 }
 
+# A state must be ASCII.
+as_ascii() {
+	printf %s "$1" | tr -c ' -~' '?'
+}
+
 # For `state`, print "large SOURCE" for the writable mounts that take too long to copy, and "tight SOURCE" for those
 # that the disk has no room for. A clone needs neither time nor room. For its own data, `up` can be given a timeout.
 size_state() {
 	local source path limit
 	present_mounts | awk -F '\t' '$4 == "true" { print $2 }' | sort -u | while IFS= read -r source; do
 		path=$(path_of "$source") limit=$large_bytes
-		if [ ! -d "$direct$path" ] || is_system_path "$source" || is_media "$source" || among '*[!\ -~]*' "$source" ||
-			among 'btrfs xfs' "$(stat -fc %T "$direct$path")"; then
+		if [ ! -d "$direct$path" ] || is_system_path "$source" || is_media "$source" || among 'btrfs xfs' "$(stat -fc %T "$direct$path")"; then
 			continue
 		elif ! is_update && is_own "$source"; then
 			limit=0
 		fi
 		timeout 10 find "$direct$path" -type f -printf '%s %k\n' 2>/dev/null |
-			source=$source awk -v limit="$limit" -v free="$(free_kib "$direct$path/.")" '
+			source=$(as_ascii "$source") awk -v limit="$limit" -v free="$(free_kib "$direct$path/.")" '
 				limit && (bytes += $1) > limit { word = "large"; exit }
 				(kib += $2) > free { word = "tight"; if (!limit) exit }
 				END { if (word) print word, ENVIRON["source"] }'
@@ -265,9 +269,9 @@ size_state() {
 copy_obstacle() {
 	if [ "$2" != "$1" ] && [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" != 'local 0' ]; then
 		echo "it is a volume with a driver or with options"
-	elif was "large $1"; then
+	elif was "large $(as_ascii "$1")"; then
 		echo "it has more than $(size_text $((large_bytes / 1024)))"
-	elif was "tight $1"; then
+	elif was "tight $(as_ascii "$1")"; then
 		echo "its disk has no room for a copy"
 	else
 		obstacle "$2"
@@ -276,7 +280,7 @@ copy_obstacle() {
 
 # is_share SOURCE PATH: true if it seems to have only files that no upgrade converts.
 is_share() {
-	if was "large $1" || { echo "$1" && timeout 10 ls "$direct$2/" 2>/dev/null; } | has_media_name; then
+	if was "large $(as_ascii "$1")" || { echo "$1" && timeout 10 ls "$direct$2/" 2>/dev/null; } | has_media_name; then
 		! has_database "$2"
 	else
 		return 1
