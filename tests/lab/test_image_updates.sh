@@ -17,6 +17,7 @@ prepare_hosts()
 	publish store:16 sixteen 'ENV PGDATA=/data'
 	publish proxy:latest one "$label.version=2.0.0"
 	start_project shop app=app:1.0.0 proxy=proxy:latest store=store:16
+	on docker1 sh -ec 'cd /srv/shop; echo "    environment: [ACCOUNTS=anna:sunshine]" >>compose.yaml; docker compose --progress quiet up -d'
 	start_project wiki proxy=proxy:latest "wiki=wiki:3.0@$(digest_of wiki:3.0)"
 }
 rows() { deck max get updates --csv; }
@@ -81,6 +82,8 @@ id=$update
 revert
 same "$(versions_of shop) $(on docker1 cat /srv/shop/app/rows)" 'one one sixteen old' "after the revert"
 no_drift "a revert"
+holds "$(on docker1 cat /srv/shop/compose.yaml)" anna:sunshine "the file after the revert"
+lacks "$(ops_git log -p main)" sunshine "git's history"
 
 say "an unhealthy image is rolled back"
 publish app:1.2.0 sick
