@@ -73,6 +73,10 @@ setup()
 	refused 4 "no host b" "$opsdeck" logs b jobs
 }
 
+@test "without a finding, the key l says what to select" {
+	run_cockpit 80x24 "wait-for operator;command;type proposals;key enter;logs;wait-for logs: select a unit"
+}
+
 @test "the cockpit shows the logs" {
 	cat >"$tmp/script" <<-END
 		wait-for operator
