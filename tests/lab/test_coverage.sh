@@ -130,6 +130,7 @@ row_becomes 'volume wiki .*  partly .*1 file is missing: master.key'
 row_becomes 'postgresql [0-9]+/main .*far too small'
 row_becomes '/srv/irc/logs .*not checked'
 row_becomes 'container keeper .*not checked'
+on docker1 docker rm -f keeper >/dev/null
 
 say "an exception does not hide data that drops out"
 deck max except docker1 backup-coverage -m 'It needs no backup.'
