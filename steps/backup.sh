@@ -911,6 +911,7 @@ replace_apply() {
 
 	control start "$dir/consumers"
 	await_consumers "$dir/consumers"
+	touch "$dir/started"
 	if [ -n "$(old present)" ]; then
 		describe_set "$aside" replaced
 		examine_aside "$aside" || true
@@ -1025,6 +1026,9 @@ do_apply() {
 
 do_undo() {
 	if [ "$verb" = replace ]; then
+		if rm "$dir/started" 2>/dev/null; then
+			record "$dir/ran" "$(without_stopped_by_hand <"$dir/ran")"
+		fi
 		replace_undo
 	elif [ -e "$dir/restored" ]; then
 		restore_undo
@@ -1033,11 +1037,7 @@ do_undo() {
 
 # Nothing may start on the wrong data, so this waits for a successful `undo`.
 do_settle() {
-	local tool name
 	if [ -e "$dir/undone" ]; then
-		while read -r tool name; do
-			[ "$tool" = systemctl ] && stays_stopped "$name" || echo "$tool $name"
-		done <"$dir/ran" >"$dir/wanted"
-		control start "$dir/wanted"
+		control start "$dir/ran"
 	fi
 }

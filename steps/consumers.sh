@@ -231,6 +231,21 @@ only_running() {
 	done
 }
 
+# Copy the consumers from standard input, except those that somebody has stopped since the change. A container
+# with such a policy would have been restarted after a crash.
+without_stopped_by_hand() {
+	local tool consumer
+	while read -r tool consumer; do
+		if [ "$tool" = systemctl ]; then
+			! stays_stopped "$consumer" || continue
+		elif "$tool" container inspect -f '{{.HostConfig.RestartPolicy.Name}} {{.State.Status}}' -- "$consumer" 2>/dev/null |
+			grep -Eqx '(always|unless-stopped) exited'; then
+			continue
+		fi
+		echo "$tool $consumer"
+	done
+}
+
 # control stop|start FILE: do that with the consumers in the file, and go on after a failure. Units come
 # first, since they may manage the containers. These get a second try, as one may need another.
 control() {

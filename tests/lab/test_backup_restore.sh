@@ -40,6 +40,20 @@ same "$(pages) $(there 'systemctl is-active follower')" 'old old active' "the pa
 take_back
 same "$(pages)" 'new new' "the pages after the revert"
 
+say "a rollback does not start those that were stopped after the replacement"
+there "$engine run -d --name kept --restart always --network none --stop-signal KILL -v /srv/t/site:/www localhost/site /busybox sleep 9999" >/dev/null
+restore /srv/t/site "$restic"
+there 'mkfifo -m 644 /run/verdict'
+verify="verify: [{command: [/usr/bin/grep, good, /run/verdict], host: $host}]" propose_steps "$replace"
+review "$id"
+start_approval "$host as myself"
+until_true 60 "the verification" on "$host" pgrep -fx '/usr/bin/grep good /run/verdict'
+there "systemctl stop follower; $engine stop kept; echo bad 1<>/run/verdict; rm /run/verdict" >/dev/null
+ends rolled-back
+same "$(there "systemctl is-active site follower || true; $engine inspect -f '{{.State.Status}}' site kept" | xargs)" \
+	'active inactive running exited' "the consumers after the rollback"
+there "$engine rm kept; systemctl start follower" >/dev/null
+
 say "it is deleted under them, and put back by keys"
 there 'rm -r /srv/t/site'
 restore /srv/t/site "$borg"
