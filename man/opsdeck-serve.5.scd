@@ -147,7 +147,8 @@ order. A message can arrive twice; it then has the same id, in X-Opsdeck-Id or
 Message-ID.
 
 The time between tries doubles from 10 seconds to 10 minutes, unless the service
-sends Retry-After, which is obeyed for up to an hour. Once the oldest message of a failing channel is five minutes
+sends Retry-After, which is obeyed for up to an hour.
+Once the oldest message of a failing channel is five minutes
 old, one summary replaces all but the latest briefing. A server that runs on
 demand stays until everything is delivered, but at most a day. Removing a channel
 drops its messages, and the other channels report that.

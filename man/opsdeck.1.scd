@@ -486,6 +486,7 @@ _STATE_
 	The state directory. It has the store (_store.db_, _store.lock_, _store.seq_, and
 	_readers.db_, the copy that other users read), _sock_, _plans/_, _ssh-sockets/_,
 	_known_hosts_, and _estate.key_, the key of the tokens that replace secrets.
+	The empty file _store.failing_ exists while the store takes no writes.
 
 _STATE/serve.log_
 	The server's log. If it is larger than 1 MiB when a server starts, it is renamed to

@@ -39,7 +39,8 @@ static const char *format_advice(const char *message)
 {
 	static const char sha256[] =
 		"it uses SHA-256, which libgit2 cannot read: copy it with `git init "
-		"--object-format=sha1 NEW && git fast-export --all | git -C NEW fast-import`";
+		"--object-format=sha1 -b BRANCH NEW && git fast-export --all | git -C NEW "
+		"fast-import && git -C NEW reset --hard`";
 	static const struct {
 		const char *words, *advice;
 	} formats[] = {
