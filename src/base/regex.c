@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/cleanup.h"
+#include "base/clock.h"
 #include "base/mem.h"
 
 #define TEXT_MAX 4096
@@ -13,6 +14,8 @@
 #define DEPTH_MAX 20
 #define ANCHORS_MAX 12
 #define EMPTY_WAYS_MAX 64
+#define SEARCH_MS                                                                                  \
+	100 /* time spent on searches, to which the memory of the states is proportional */
 
 /*
  * The cost of a part of a pattern, with its repetitions written out. glibc's memory grows with the
@@ -248,4 +251,48 @@ int regex_check(const char *pattern, struct err *e)
 		return -1;
 	regfree(&re);
 	return 0;
+}
+
+struct regex_search {
+	regex_t re;
+	char *pattern;
+	int flags;
+	int64_t spent_ms; /* since the pattern was compiled */
+};
+
+int regex_search_new(struct regex_search **out, const char *pattern, int flags, struct err *e)
+{
+	CLEANUP_FREE struct regex_search *s = xcalloc(1, sizeof *s);
+
+	*out = NULL;
+	if (regex_compile(&s->re, pattern, flags, e))
+		return -1;
+	s->pattern = xstrdup(pattern);
+	s->flags = flags;
+	*out = TAKE(s);
+	return 0;
+}
+
+void regex_search_free(struct regex_search *s)
+{
+	if (!s)
+		return;
+	regfree(&s->re);
+	free(s->pattern);
+	free(s);
+}
+
+bool regex_search_in(struct regex_search *s, const char *text, regmatch_t *match, int flags)
+{
+	int64_t began_ms = clock_mono(clock_system());
+	bool found = !regexec(&s->re, text, match ? 1 : 0, match, flags);
+	regex_t fresh;
+
+	s->spent_ms += clock_mono(clock_system()) - began_ms;
+	if (s->spent_ms >= SEARCH_MS && !compile(&fresh, s->pattern, s->flags, NULL)) {
+		regfree(&s->re);
+		s->re = fresh;
+		s->spent_ms = 0;
+	}
+	return found;
 }

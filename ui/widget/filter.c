@@ -13,8 +13,7 @@
 
 void filter_finish(struct filter *f)
 {
-	if (f->compiled)
-		regfree(&f->re);
+	regex_search_free(f->re);
 	free(f->text);
 	free(f->letters);
 	free(f->memo);
@@ -44,7 +43,7 @@ int filter_set(struct filter *f, const char *text, struct err *e)
 		now.fuzzy = true;
 		now.letters = xstrdup(s + 3);
 	} else if (*s && strncmp(s, "-t ", 3) != 0) {
-		if (regex_compile(&now.re, s, REG_ICASE | REG_NEWLINE, e))
+		if (regex_search_new(&now.re, s, REG_ICASE | REG_NEWLINE, e))
 			return -1;
 		now.compiled = true;
 	}
@@ -77,7 +76,7 @@ bool filter_occurs(const struct filter *f, const char *text)
 		return strcasestr(text, f->text + f->invert);
 	if (f->literal)
 		return strcasestr(text, f->literal);
-	return regexec(&f->re, text, 0, NULL, 0) == 0;
+	return f->re && regex_search_in(f->re, text, NULL, 0);
 }
 
 bool filter_matches(const struct filter *f, const char *row)

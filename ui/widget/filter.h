@@ -6,8 +6,8 @@
 #ifndef OPSDECK_UI_WIDGET_FILTER_H
 #define OPSDECK_UI_WIDGET_FILTER_H
 
-#include <regex.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "base/err.h"
@@ -23,7 +23,7 @@ struct filter {
 	char *letters;	     /* the pattern of a fuzzy filter */
 	const char *tag;     /* the tag after "-t"; points into `text`, or is NULL */
 	const char *literal; /* the pattern if it is plain ASCII without operators; else NULL */
-	regex_t re;
+	struct regex_search *re;
 	struct filter_memo *memo; /* cached matches; freed when the filter changes */
 	size_t memo_count;
 };

@@ -2,13 +2,13 @@
 
 #include "ui/widget/text.h"
 
-#include <regex.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/regex.h"
 #include "ui/widget/filter.h"
 
 #define LINES_MAX 400000 /* maximum number of lines in a text; the rest are dropped */
@@ -348,7 +348,7 @@ static void mark_words(
 	int limit = row.x + row.w, flags = 0;
 	regmatch_t m;
 
-	while (x < limit && regexec(&f->re, s, 1, &m, flags) == 0 && m.rm_eo > 0) {
+	while (x < limit && f->re && regex_search_in(f->re, s, &m, flags) && m.rm_eo > 0) {
 		int from = x + canvas_cellsn(c, s, (size_t)m.rm_so);
 
 		x += canvas_cellsn(c, s, (size_t)m.rm_eo);

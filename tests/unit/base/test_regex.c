@@ -107,12 +107,33 @@ static void whatever_compiles_is_small(void **state)
 	assert_true(compiled > 500);
 }
 
+static void a_long_search_stays_small(void **state)
+{
+	size_t before = memory_in_use();
+	struct regex_search *s;
+	unsigned seed = 1;
+	char line[101] = "";
+
+	(void)state;
+	assert_int_equal(regex_search_new(&s, ".*a.{40}z", 0, NULL), 0);
+	for (int i = 0; i < 200; i++) {
+		for (size_t k = 0; k < sizeof line - 1; k++)
+			line[k] = rand_r(&seed) % 2 ? 'a' : 'b';
+		line[58] = 'a';
+		line[99] = i % 10 ? 'b' : 'z';
+		assert_int_equal(regex_search_in(s, line, NULL, 0), !(i % 10));
+	}
+	assert_true(memory_in_use() < before + MEMORY_MAX);
+	regex_search_free(s);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(ordinary_patterns_match),
 		cmocka_unit_test(costly_patterns_are_refused),
 		cmocka_unit_test(whatever_compiles_is_small),
+		cmocka_unit_test(a_long_search_stays_small),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
