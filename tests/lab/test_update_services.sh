@@ -103,8 +103,9 @@ same "$(activity lab-web lab-direct)" 'inactive active' "the services after the 
 [ "$(proposal_state "$id")" != held ] || deck max proposal approve "$id" --keep -m 'It stays stopped.' >/dev/null
 
 say "so does the rollback of a restart"
-there 'systemctl start lab-web'
-propose_steps 'package: all, do: refresh' 'unit: lab-web.service, do: restart' 'unit: lab-direct.service, do: stop' \
+local_unit front "$daemon" '[Unit]' Wants=lab-web.service
+there 'systemctl start lab-web front'
+propose_steps 'package: all, do: refresh' 'unit: lab-web.service, do: restart' 'unit: front.service, do: restart' 'unit: lab-direct.service, do: stop' \
 	'command: [/usr/bin/systemctl, kill, -s, KILL, site]'
 review "$id"
 approve_reviewed "$id" 'web1 as myself' >/dev/null 2>&1 || true
