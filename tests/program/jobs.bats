@@ -108,9 +108,19 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 @test "only the name of a program is printed" {
 	printf '@reboot root %s\n' 'A="x sesame y" one sesame' 'A=x\ sesame nice -n 5 /opt/two' 'A=$(echo sesame x) flock -n /l three' \
 		'cd /sesame && four' 'A=x/sesame five' >etc/crontab
+	touch usr/sbin/{one,three,five}
 	step='no argument is printed'
 	is "$(report cron | grep -o 'program=[^ ]*' | cut -d = -f 2 | xargs)" 'one two three four five'
 	lacks "$(report cron)" sesame
+}
+
+@test "the rest of a password without quotes is not taken for a program" {
+	printf '@reboot root %s\n' 'PW=open sesame /opt/x' 'PW=open a/sesame x' 'PW=open /a9/sesame x' 'export PW=open; sesame; x' \
+		'echo open;sesame | x' 'env PW=open sesame x' "sh -c 'PW=open sesame x'" 'PW=open time sesame x' \
+		'PW=a tidy' 'PW=a ./one' 'PW=a /usr/two' 'PW=a php ~/three' 'cd /a && four' >etc/crontab
+	touch usr/sbin/{tidy,time}
+	step='a blank in a password'
+	is "$(values program)" 'job job job job job job job job tidy one two three four'
 }
 
 @test "backups are recognised by their program or name" {
@@ -144,6 +154,7 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 @test "no word is taken for a program after one that is not understood" {
 	printf '@reboot root %s\n' 'PW=ab{sesame /opt/x' 'python3 -mfoo --token sesame' 'php --file=/a.php sesame' 'php -f/a.php sesame' \
 		'sudo -p sesame x' 'PW=a&sesame x' 'A=(a sesame) x' 'A="$(echo "a sesame b")" x' 'bash -s sesame' >etc/crontab
+	touch usr/sbin/x
 	is "$(values program)" 'x python3 php php sudo job job x bash'
 }
 

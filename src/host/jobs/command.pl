@@ -32,9 +32,20 @@ sub unquote_path {
 	return $is_path ? $path : $word;
 }
 
+# True if a word is evidently a program: a path from a known directory, or the name of an installed program.
+sub is_evident_program {
+	my ($word) = @_;
+	return 1 if $word =~ m{^(?:\.|~|\$HOME|\$\{HOME\})/};
+	if (my ($top) = $word =~ m{^(/\w+)/}) {
+		return -d $top;
+	}
+	return $word !~ m{/} && grep { lstat "$_/$word" } map { ("${_}bin", "${_}sbin") } '/usr/', '/usr/local/', '/';
+}
+
 # Return the steps of a simple command. There are several if it passes a command line to a shell.
+# A word that follows a value may be the rest of a password whose quotes were forgotten.
 sub unwrap {
-	my (@words) = @_;
+	my ($follows_value, @words) = @_;
 	my ($program, $is_printable, $follows_empty_value, $wrapper, $needs_operand);
 	while (defined(my $word = shift @words)) {
 		if ($wrapper && $word =~ /^-/) {
@@ -51,8 +62,10 @@ sub unwrap {
 		} elsif ($word =~ /^["']?[A-Za-z_]\w*=(.*)/) {
 			# In "PASSWORD= a", the blank is probably a mistake.
 			$follows_empty_value = $1 eq '';
+			$follows_value       = 1;
 		} else {
 			$is_printable  = !$follows_empty_value && unquote_path($word) =~ m{^[\w./+~\${}-]+$};
+			$is_printable  = 0 if $follows_value && !is_evident_program(unquote_path($word));
 			$program       = base_name(unquote_path($word));
 			$wrapper       = $WRAPPERS{$program} or last;
 			$needs_operand = $wrapper->{operand};
@@ -67,7 +80,7 @@ sub unwrap {
 # follows. A program is printable only if its whole word is a plain path.
 sub steps_of {
 	my ($command) = @_;
-	my (@steps, @words);
+	my (@steps, @words, $follows_value);
 	while ($command =~ /\G[\s()]*(?:($WORD)|(&&|\|\||[;&|]))/gc) {
 		my ($word, $operator) = ($1, $2);
 		if (defined $word) {
@@ -75,11 +88,12 @@ sub steps_of {
 			# In PASSWORD=a&b, the quotes were probably forgotten.
 			last if $word =~ /=/ && substr($command, pos $command) =~ /^[;&|)]+\w/;
 		} else {
-			push @steps, unwrap(splice @words);
+			push @steps, unwrap($follows_value, @words);
+			$follows_value = 1 if grep { /=|\becho$/ } splice @words;
 			$steps[-1]{then} = $operator if @steps;
 		}
 	}
-	return @steps, unwrap(@words);
+	return @steps, unwrap($follows_value, @words);
 }
 
 # Return the steps from the first that is not a test or a preparation, or else the last step.
