@@ -3,7 +3,7 @@ about: >
   Cron jobs and users' timers that fail, hang, were not started on schedule, or can never run. The check timers does the same
   for the system's timers. A job that looks like a backup has a row in the table backups. Results of cron jobs need the cron
   of Debian, the journal, and cron's option -L 15, which the enrolment turns on. A job that runs more than once an hour must
-  fail twice in a row. The scripts in a directory like /etc/cron.daily share one result, and have none under anacron.
+  fail twice in a row. The scripts in a directory like /etc/cron.daily share one result. anacron's jobs are read while cron runs.
 system: cron and systemd timers
 list: 1
 applies: {tags: [linux]}

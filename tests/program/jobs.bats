@@ -254,3 +254,19 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	ln -sf "$(command -v bash)" bin/sh
 	lacks "$(report cron)" doubt
 }
+
+@test "the jobs of anacron have results" {
+	anacron_log() { log 2080-01-08 30 "Job \`$1' $2" && sed -i '$s/CRON/anacron/' journal; }
+	printf '%s\n' SHELL=/bin/sh '1 5 cron.daily run-parts --report /etc/cron.daily' '@monthly 15 a tidy sesame' \
+		'7 5 b sync' '# 1 5 c old' '1 5 d new' >etc/anacrontab
+	is "$(values program)" ''
+	install /dev/null usr/sbin/anacron
+	anacron_log cron.daily started
+	anacron_log cron.daily 'terminated (exit status: 1) (mailing output)'
+	anacron_log a 'terminated (mailing output)'
+	anacron_log b 'terminated due to signal 9'
+	is "$(values program)" 'cron.daily tidy sync new'
+	is "$(values results)" '1 0 137'
+	anacron_log cron.daily terminated
+	has "$(report cron | grep cron.daily)" 'results=0 1'
+}

@@ -56,6 +56,20 @@ sub read_tables {
 	);
 }
 
+# Return the jobs of anacron. They have no schedule, because anacron starts them whenever the host is up.
+sub read_anacron_table {
+	my $path = '/etc/anacrontab';
+	return () unless -x '/usr/sbin/anacron';
+	my @jobs;
+	for my $line (split /\n/, read_file($path) =~ s/\\\n//gr) {
+		my ($name, $command) = substr($line, 0, 1500) =~ /^\s*(?:\@\w+|\d+)\s+\d+\s+(\S+)\s+(.+)/ or next;
+		push @jobs, {
+			file => $path, name_in_log => $path, account => 'root', command => $command, key => anacron_key($name), shell => 'sh',
+		};
+	}
+	return @jobs;
+}
+
 # Return the set of cron's files that belong to packages. /etc/crontab is meant to be edited.
 sub packaged_files {
 	return { map { $_ => 1 } map { read_file($_) =~ m{^(/etc/cron\..*)}mg } glob '/var/lib/dpkg/info/*.conffiles' };
@@ -147,7 +161,7 @@ sub report_cron {
 	delete $ENV{TZ};
 	$ENV{TZ} = $daemon->{zone} if $daemon && $daemon->{zone};
 
-	my @jobs     = read_tables();
+	my @jobs     = (read_tables(), $state eq 'running' ? read_anacron_table() : ());
 	my $history  = $state eq 'running' ? update_history($daemon, @jobs) : { runs => [] };
 	my $packaged = packaged_files();
 	my %runs_of;

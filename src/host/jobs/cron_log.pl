@@ -35,6 +35,20 @@ sub job_key {
 	return "$account " . substr $command, 0, 400;
 }
 
+# anacron logs a job by its name. No account has a colon in its name, so this is the key of no cron job.
+sub anacron_key {
+	my ($name) = @_;
+	return job_key('anacron:', $name);
+}
+
+# Return the result of a run, from what follows "terminated" in anacron's message.
+sub anacron_result {
+	my ($how) = @_;
+	my ($status) = $how =~ /exit status: (\d+)/;
+	my ($signal) = $how =~ /due to signal (\d+)/;
+	return $status // ($signal ? 128 + $signal : $how =~ /abnormally/ ? 'unknown' : 0);
+}
+
 # The history covers the time between `from` and `to`. `refused` says why cron ignores a crontab.
 # `gap` is a time whose messages were not read. It is serious unless it precedes the first reading.
 # A run's result is "open", "unknown", "locked", an exit status, or 128 plus the number of a signal.
@@ -87,7 +101,7 @@ sub read_journal {
 	my $deadline = time + 8;
 	while (my $line = <$journal>) {
 		last if $is_cut = $. > $JOURNAL_LINES_MAX || time > $deadline;
-		my @message = $line =~ m{^([\d.]+) \S+ (?:/usr/sbin/)?cron\[(\d+)\]: (.{1,2000})}i or next;
+		my @message = $line =~ m{^([\d.]+) \S+ (?:/usr/sbin/)?(?:ana)?cron\[(\d+)\]: (.{1,2000})}i or next;
 		$reaches_history = 1 if $message[0] <= $history->{to};
 		unshift @messages, \@message if $message[0] > $history->{to} && $message[0] < $now + 60;
 	}
@@ -125,6 +139,8 @@ sub add_messages {
 			my $run = delete $run_of{$pid} or next;
 			$run->{result} = $level & 4 ? 0 : 'unknown';
 			$run->{end}    = $time;
+		} elsif (my ($name, $how) = $text =~ /^Job `(\S+)' terminated(.*)/) {
+			push @{ $history->{runs} }, { pid => $pid, start => int $time, result => anacron_result($how), key => anacron_key($name) };
 		} elsif ($text =~ /^\((\S+)\) (?:ERROR \()?($REFUSAL)/) {
 			$history->{refused}{$1} = { at => int $time, why => lc $2 };
 		} elsif ($text =~ /^\(CRON\) INFO \(pidfile/) {
