@@ -19,6 +19,13 @@ commands:
     read: {type: table, columns: [name, creation, used], separator: "\t", empty: true}
     cap: 8M
     timeout: 30s
+  datasets:
+    argv: [/usr/sbin/zfs, list, -H, -p, -t, filesystem, -o, "name,referenced,mounted,canmount,readonly,mountpoint"]
+    exits: [0, 1]
+    optional: true
+    read: {type: table, columns: [name, referenced, mounted, canmount, readonly, mountpoint], separator: "\t", empty: true}
+    cap: 8M
+    timeout: 30s
 logs: journal sanoid* syncoid* zrepl* zfs*snap*
 facts: |
   def has_word(wanted): .tag | ascii_downcase | any(contains(wanted); .);
@@ -33,7 +40,14 @@ facts: |
       | map(select(.[0] | is_by_hand | not)
           | select($had_schedule or length >= 4 or (.[0] | is_by_tool) or (length >= 2 and (.[0].tag | test("[0-9][-_.0-9]{5}")))))
       | add // [] end;
+  # While a dataset is not mounted, what is written to its directory lands in another. One that only holds other
+  # datasets is empty on purpose. An empty dataset takes up to some hundred KiB.
+  def empty_and_unmounted: [.datasets.value[]?] as $datasets
+    | $datasets[] | select(.mounted == "no" and .canmount == "on" and .readonly == "off"
+        and (.mountpoint | startswith("/")) and (.referenced | num // infinite) < 524288)
+    | .name | select("\(.)/" as $prefix | any($datasets[]; .name | startswith($prefix)) | not);
   [$previous | .series[]?, .unlisted[]? | .name] as $watched
+  | [empty_and_unmounted] as $empty
   | [[.snapshots.value[]? | (.name | split("@")) as [$dataset, $tag] | {dataset: $dataset, tag: ($tag // ""), at: (.creation | num)}]
      | group_by(.dataset)[]
      | if .[0].dataset | one_of($params.zfs_datasets) then .[] else scheduled(.[0].dataset | one_of($watched))[] end] as $all
@@ -48,6 +62,7 @@ facts: |
      snapshots: ($all | length), missing: (($params.zfs_datasets | list) - [$all[].dataset]),
      series: [$all | group_by(.dataset)[] | {name: .[0].dataset, backups: .}
        | select(.name | one_of($params.zfs_snapshot_ignore) | not)
+       | if .name | one_of($empty) then .backups[].problem = "the dataset is empty and not mounted, so its snapshots save nothing" else . end
        | backup_series($previous; $params.zfs_snapshot_hours; $params.opsdeck_excepted)]}
   | backup_facts($previous)
 rules:
