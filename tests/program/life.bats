@@ -145,3 +145,23 @@ h000 is old.'
 $line"
 	is "$(set_key ''; cat $keys)" 'ssh-ed25519 MINE max'
 }
+
+@test "another node watches the cluster's files when the first is removed" {
+	git init -q -b main "$tmp/cluster"
+	cd "$tmp/cluster"
+	node() { echo "  $1: {transport: replay, replay: $tmp, watch: [/etc/pve/priv/authorized_keys${2:+, $2}]}"; }
+	{
+		printf '%s\n' 'estate: e' hosts:
+		node pve1 '/etc/pve/corosync.conf, /etc/pve/storage.cfg, /etc/hosts'
+		node pve2
+		node lone /etc/pve/corosync.conf
+	} >fleet.yml
+	git add -A && git commit -qm cluster
+	sweep
+
+	step='with two clusters, it says what to do'
+	refused 0 'give one of them these entries' "$opsdeck" host remove lone --yes
+	step='with one, it does it'
+	refused 0 'pve2 takes over' "$opsdeck" host remove pve1 --yes
+	is "$(git show HEAD:refs/pve2/files.watch | grep ^/ | xargs)" '/etc/pve/corosync.conf /etc/pve/storage.cfg'
+}

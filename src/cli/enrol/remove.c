@@ -216,7 +216,7 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	const char *name = options->hosts[0];
 	CLEANUP(enrol_finish) struct enrol en = {0};
 	CLEANUP(clone_commit_finish) struct clone_commit commit = {0};
-	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(buf_finish) struct buf text = {0}, note = {0};
 	CLEANUP_FREE char *files = NULL;
 	const struct host *h, *twin;
 
@@ -226,15 +226,16 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	h = fleet_host(en.fleet, name);
 	twin = twin_of(&en, h);
 	if (fleet_host(en.clone.accepted->fleet, name)) {
-		if (clone_plan_removal(&commit, &en.clone, name, e) ||
+		if (clone_plan_removal(&commit, &note, &en.clone, name, e) ||
 			enrol_check_settled(options, name, true, e))
 			return -1;
 		commit.reason = xstrdup(reason ? reason : "Written by `opsdeck host remove`.");
 		files = strs_join(&commit.files.keys, ", ");
 		buf_addf(&text,
-			"%s is taken out of %s.\nIts references, its boundary and its metrics are "
-			"removed too.\n",
-			name, files);
+			"%s is taken out of the fleet, which changes %s.\nIts references, its "
+			"boundary and its metrics are "
+			"removed too.\n%s",
+			name, files, buf_str(&note));
 		if (h->hop_count)
 			buf_adds(&text, "Afterwards, enrol its jump host again to remove the "
 					"forwarding permission.\n");

@@ -7,6 +7,7 @@
 #include "client/client.h"
 #include "cli/console/out.h"
 #include "cli/enrol/enrol.h"
+#include "base/codec/redact/private_files.h"
 #include "cli/enrol/steps.h"
 #include "config/gate/install.h"
 

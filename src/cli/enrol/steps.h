@@ -17,7 +17,6 @@
 #include "config/estate.h"
 
 #define JUMP_ACCOUNT "opsdeck-jump" /* account for jump hosts where the server logs in as root */
-#define CLUSTER_KEYS "/etc/pve/priv/authorized_keys" /* root's keys on all Proxmox nodes */
 #define CRON_DROP_IN "/etc/systemd/system/cron.service.d/zz-opsdeck.conf" /* by opsdeck-jobs */
 
 struct client;

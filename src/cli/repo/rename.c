@@ -6,6 +6,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/codec/redact/private_files.h"
 #include "cli/repo/clone.h"
 #include "config/load.h"
 #include "base/codec/yaml.h"
@@ -133,8 +134,64 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 	return clone_check_commit(c, out, e);
 }
 
-int clone_plan_removal(
-	struct clone_commit *out, const struct clone *c, const char *host, struct err *e)
+/*
+ * Return the node that can watch a cluster's files in place of `leaving`, or NULL. Every node
+ * watches the cluster's keys, and one node of each cluster watches corosync.conf. With several
+ * clusters, the fleet does not tell which node belongs to which.
+ */
+static const struct host *find_next_node(const struct fleet *f, const struct host *leaving)
+{
+	const struct host *next = NULL;
+
+	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++) {
+		if (h == leaving)
+			continue;
+		if (watch_covers(&h->watch, COROSYNC_CONF))
+			return NULL;
+		if (!next && watch_covers(&h->watch, CLUSTER_KEYS))
+			next = h;
+	}
+	return next;
+}
+
+/* Pass on the watch of a cluster's files, and say so in `note`. */
+static void hand_over_cluster(
+	struct clone_commit *out, struct buf *note, const struct clone *c, const struct host *h)
+{
+	const struct host *next = find_next_node(c->accepted->fleet, h);
+	CLEANUP(buf_finish) struct buf old = {0};
+	CLEANUP_FREE char *path = NULL;
+
+	if (!watch_covers(&h->watch, COROSYNC_CONF))
+		return;
+	if (!next) {
+		buf_addf(note,
+			"%s watches " CLUSTER_DIR
+			". If its cluster has other nodes, give one of them "
+			"these entries of `watch`.\n",
+			h->name);
+		return;
+	}
+	path = xasprintf("refs/%s/" WATCH_LIST, next->name);
+	if (!repo_read(c->repo, c->head.tip, path, REPO_TEXT_MAX, &old, NULL))
+		strmap_set(&out->files, path, buf_str(&old));
+	for (size_t i = 0; i < h->watch.n; i++) {
+		CLEANUP(buf_finish) struct buf list = {0};
+
+		if (!str_starts(h->watch.v[i], CLUSTER_DIR) ||
+			strs_has(&next->watch, h->watch.v[i]))
+			continue;
+		watch_list_change(&list, strmap_get(&out->files, path), h->watch.v[i], true);
+		strmap_set(&out->files, path, buf_str(&list));
+	}
+	buf_addf(note,
+		"%s takes over the watch of " CLUSTER_DIR ". Its files will show as drift: "
+		"adopt them.\n",
+		next->name);
+}
+
+int clone_plan_removal(struct clone_commit *out, struct buf *note, const struct clone *c,
+	const char *host, struct err *e)
 {
 	const struct fleet *f = c->accepted->fleet;
 
@@ -154,5 +211,6 @@ int clone_plan_removal(
 					"give it another jump host",
 					h->name, host);
 	add_moves(out, host, NULL);
+	hand_over_cluster(out, note, c, fleet_host(f, host));
 	return change_files(out, c, host, NULL, e) ? -1 : clone_check_commit(c, out, e);
 }

@@ -10,14 +10,18 @@
 
 #include "base/err.h"
 
+struct buf;
 struct clone;
 struct clone_commit;
 
 /* Plan to rename a host in all settings and notes, and to move its references and boundary. */
 int clone_plan_rename(struct clone_commit *out, const struct clone *c, const char *from,
 	const char *to, struct err *e) WARN_UNUSED;
-/* Plan to remove a host, its references and its boundary. ERR_CONFLICT for a jump host. */
-int clone_plan_removal(struct clone_commit *out, const struct clone *c, const char *host,
-	struct err *e) WARN_UNUSED;
+/*
+ * Plan to remove a host, its references and its boundary. Append to `note` what that means for
+ * other hosts. ERR_CONFLICT for a jump host.
+ */
+int clone_plan_removal(struct clone_commit *out, struct buf *note, const struct clone *c,
+	const char *host, struct err *e) WARN_UNUSED;
 
 #endif

@@ -17,6 +17,7 @@
 #include "base/codec/redact/redact.h"
 
 #define CLUSTER_DIR "/etc/pve/" /* shared by the nodes of a Proxmox VE cluster */
+#define CLUSTER_KEYS CLUSTER_DIR "priv/authorized_keys" /* root's keys on all nodes */
 #define COROSYNC_CONF CLUSTER_DIR "corosync.conf"
 
 /* True if the file's content must never be shown: an env file, one of `secret_files` (may be NULL),
