@@ -75,9 +75,9 @@ int pg_connect(struct pg **out, const struct pg_login *login, struct err *e)
 {
 	/* libpq expands the first dbname as a connection string; later keys override that. */
 	static const char *const keys[] = {"fallback_application_name", "dbname", "dbname",
-		"password", "client_encoding", NULL};
-	const char *const values[] = {
-		PACKAGE_NAME, login->conninfo, login->dbname, login->password, "UTF8", NULL};
+		"password", "channel_binding", "client_encoding", NULL};
+	const char *const values[] = {PACKAGE_NAME, login->conninfo, login->dbname, login->password,
+		login->channel_binding, "UTF8", NULL};
 	CLEANUP(pg_closep) struct pg *p = xcalloc(1, sizeof *p);
 
 	*out = NULL;
@@ -118,6 +118,16 @@ int pg_parse(struct strmap *out, const char *conninfo, struct err *e)
 			strmap_set(out, o->keyword, o->val);
 	pq.conninfoFree(options);
 	return 0;
+}
+
+bool pg_is_unverified(const struct strmap *settings)
+{
+	const char *host = strmap_get(settings, "host"), *mode = strmap_get(settings, "sslmode");
+	bool is_socket = str_empty(strmap_get(settings, "hostaddr")) &&
+			 (str_empty(host) || (strchr("/@", *host) && !strchr(host, ',')));
+
+	return !is_socket && !strmap_get(settings, "channel_binding") &&
+	       !(mode && (str_starts(mode, "verify-") || str_eq(mode, "disable")));
 }
 
 /*

@@ -10,6 +10,7 @@
 #ifndef OPSDECK_IO_PG_H
 #define OPSDECK_IO_PG_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/cleanup.h"
@@ -19,9 +20,10 @@ struct pg;
 struct strmap;
 
 struct pg_login {
-	const char *conninfo; /* a connection string or URI of libpq */
-	const char *dbname;   /* overrides the database in conninfo; or NULL */
-	const char *password; /* overrides the password in conninfo; or NULL */
+	const char *conninfo;	     /* a connection string or URI of libpq */
+	const char *dbname;	     /* overrides the database in conninfo; or NULL */
+	const char *password;	     /* overrides the password in conninfo; or NULL */
+	const char *channel_binding; /* overrides this setting in conninfo; or NULL */
 };
 
 /* Connect. The caller closes *out, which is NULL on failure. ERR_MISSING if libpq is absent. */
@@ -31,6 +33,8 @@ DEFINE_CLEANUP(struct pg, pg_close)
 
 /* Add the settings of a connection string or URI to `out`. ERR_INPUT if it is neither. */
 int pg_parse(struct strmap *out, const char *conninfo, struct err *e) WARN_UNUSED;
+/* True if these settings reach a server over the network, and do not say whether to verify it. */
+bool pg_is_unverified(const struct strmap *settings);
 
 /* The values of $1, $2, ...: PG_ARGS(site, host) or PG_NONE. */
 #define PG_ARGS(...) ((const char *const[]){__VA_ARGS__, NULL})

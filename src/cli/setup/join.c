@@ -21,16 +21,23 @@
 #define STATUS_POLL_MS 100
 #define CHECK "sites"
 
-/* Format a pg_service.conf entry; see "The Connection Service File" in PostgreSQL's manual. */
-static int format_service(
-	struct buf *out, const char *conninfo, const char *password, struct err *e)
+/*
+ * Format a pg_service.conf entry; see "The Connection Service File" in PostgreSQL's manual. Unless
+ * the settings decide otherwise, add channel binding to it and to `login`. The server must then
+ * prove that it knows the password, which a man in the middle cannot.
+ */
+static int format_service(struct buf *out, struct pg_login *login, struct err *e)
 {
 	CLEANUP(strmap_finish) struct strmap settings = {0};
 
-	if (pg_parse(&settings, conninfo, e))
+	if (pg_parse(&settings, login->conninfo, e))
 		return err_prefix(e, "give settings such as 'host=db dbname=opsdeck user=LOGIN'");
-	if (password)
-		strmap_set(&settings, "password", password);
+	if (login->password)
+		strmap_set(&settings, "password", login->password);
+	if (pg_is_unverified(&settings)) {
+		login->channel_binding = "require";
+		strmap_set(&settings, "channel_binding", login->channel_binding);
+	}
 	buf_adds(out, "# Written by `opsdeck site join`.\n[" SITE_SERVICE "]\n");
 	for (size_t i = 0; i < settings.keys.n; i++) {
 		if (str_eq(settings.keys.v[i], "service") || strchr(settings.values.v[i], '\n'))
@@ -92,14 +99,14 @@ int setup_join(const char *conninfo, const char *password, bool assume_yes, stru
 	CLEANUP(buf_finish) struct buf service = {0};
 	CLEANUP(pg_closep) struct pg *pg = NULL;
 	CLEANUP_FREE char *name = NULL, *what = NULL, *host = NULL;
+	struct pg_login login = {.conninfo = conninfo, .password = password};
 
-	if (check_root(e) || format_service(&service, conninfo, password, e))
+	if (check_root(e) || format_service(&service, &login, e))
 		return -1;
 	if (!setup_has_systemd() || !file_exists(SERVE_FILE_SYSTEM))
 		return err_set(e, ERR_MISSING,
 			"a site needs a server under systemd: run `sudo opsdeck setup` first");
-	if (database_connect(
-		    &pg, &name, &(struct pg_login){.conninfo = conninfo, .password = password}, e))
+	if (database_connect(&pg, &name, &login, e))
 		return -1;
 	if (!file_exists(SITE_SERVICE_FILE) && database_check_unused(pg, e))
 		return -1;

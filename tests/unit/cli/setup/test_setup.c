@@ -13,6 +13,7 @@
 #include "base/file.h"
 #include "base/strs.h"
 #include "model/finding/channel.h"
+#include "io/pg.h"
 #include "cli/setup/roles.h"
 #include "cli/setup/repo_access.h"
 #include "tests/unit/scratch.h"
@@ -185,6 +186,33 @@ static void keys_only_reach_the_repo(void **state)
 	buf_finish(&out);
 }
 
+static void a_remote_database_is_verified(void **state)
+{
+	static const struct {
+		const char *host, *key, *value;
+		bool is_unverified;
+	} cases[] = {
+		{"db1", "user", "a", true},
+		{"db1", "sslmode", "require", true},
+		{"/run/postgresql,db1", "user", "a", true},
+		{"", "hostaddr", "192.0.2.7", true},
+		{"db1", "sslmode", "verify-full", false},
+		{"db1", "sslmode", "disable", false},
+		{"db1", "channel_binding", "disable", false},
+		{"/run/postgresql", "user", "a", false},
+		{"", "user", "a", false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP(strmap_finish) struct strmap settings = {0};
+
+		strmap_set(&settings, "host", cases[i].host);
+		strmap_set(&settings, cases[i].key, cases[i].value);
+		assert_int_equal(pg_is_unverified(&settings), cases[i].is_unverified);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -194,6 +222,7 @@ int main(void)
 		cmocka_unit_test(takes_over_the_channels),
 		cmocka_unit_test(only_operators_push),
 		cmocka_unit_test(keys_only_reach_the_repo),
+		cmocka_unit_test(a_remote_database_is_verified),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
