@@ -51,6 +51,13 @@ describe_acl() {
 		# shellcheck disable=SC2086 # a list of words
 		echo "ACL" $acl
 		;;
+	*)
+		# The ls of BusyBox does not mark ACLs.
+		if ! ls --version >/dev/null 2>&1 && acl=$("$@" getfacl -cnpEs "$path" 2>/dev/null) && [ -n "$acl" ]; then
+			# shellcheck disable=SC2086 # a list of words
+			echo "ACL" $acl
+		fi
+		;;
 	esac
 }
 
@@ -212,6 +219,14 @@ put() {
 	fi
 }
 
+# The cp of BusyBox does not copy an ACL, so give the staged file the saved one.
+restore_acl() {
+	if [ -e "$dir/old" ] && [ -n "$(saved ACL)" ] && ! cp --version >/dev/null 2>&1; then
+		setfacl --set "$(saved ACL | tr ' ' ,)" "$staged" 2>/dev/null ||
+			refuse "the file would lose its ACL: install acl, or the cp of GNU coreutils"
+	fi
+}
+
 # replace SOURCE OWNER MODE: prepare the file where no other account can open it, then rename it.
 replace() {
 	enter_stage
@@ -230,6 +245,7 @@ replace() {
 			chown "$2" "$staged"
 		fi
 	fi
+	restore_acl
 	touch "$staged"
 	chmod "$3" "$staged"
 	sync "$staged"

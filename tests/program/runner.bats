@@ -653,3 +653,17 @@ age()
 	has "$(saved_log db)" 'bars it'
 	has "$(saved_log other)" 'lacks the line'
 }
+
+@test "a file keeps its ACL with the ls and cp of BusyBox" {
+	busybox=$(command -v busybox) || skip "there is no BusyBox"
+	echo old >"$box/f"
+	setfacl -m u:1001:r,g::- "$box/f" || skip "cannot set an ACL"
+	before=$(getfacl -cnp "$box/f")
+	printf '%s() { %s %s "$@"; }\n' ls "$busybox" ls cp "$busybox" cp >>"$lib/steps/file.sh"
+	has "$(state_of "$box/f")" 'ACL user::rw- user:1001:r--'
+	job acl "step file write $box/f" "$(data new)"
+	has "$(start)" 'idle applied'
+	is "$(cat "$box/f"; getfacl -cnp "$box/f")" "new"$'\n'"$before"
+	undo acl >/dev/null
+	is "$(cat "$box/f"; getfacl -cnp "$box/f")" "old"$'\n'"$before"
+}
