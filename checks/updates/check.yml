@@ -18,12 +18,17 @@ params:
   updates_lists_days: {type: number, unit: days, default: 7, help: how old the package lists may be}
 commands:
   apt:
-    script: apt.sh
+    script: [passphrase.sh, apt.sh]
     present: /usr/bin/apt-get
     exits: [0, 100]
     timeout: 30s
     cap: 1M
     read: lines
+  boot:
+    script: [passphrase.sh, boot.sh]
+    present: /etc/crypttab
+    optional: true
+    read: {type: lines, empty: true}
   lists:
     argv: [/usr/bin/stat, -c, "%Y:%n", /var/lib/apt/lists, /var/lib/apt/lists/partial,
       /var/lib/apt/periodic/update-success-stamp]
@@ -294,6 +299,8 @@ facts: |
        then "zypper refresh" else null end),
      unindexed: (.index.status == "ran" and .index.value == []),
      fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
+     unsupported: (.boot.status == "ran" and all(.apt, .dnf, .apk, .pacman, .zypper; .status != "ran")),
+     locked: (.boot.value[0] != null),
      days: $params.updates_lists_days}
   | .counted = (.broken == null and .unread == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
@@ -301,12 +308,16 @@ facts: |
   | lists_problem($apt) as $lists_problem
   | .offers = (if .counted then $all | offers($apt; $lists_problem) else null end)
   # The server asks for this before it lets the node of a guest reboot unattended.
-  | if any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
+  | if .locked or any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
+  | del(.locked)
   | .offers[0] as $whole
   | .automatic = (if $apt == [] or $unenrolled then null
       elif any($apt[]; . == "Proxmox") then {security: {proxmox: true}}
       else {security: ($of_apt | security_part($whole))} end)
 rules:
+  - when: .unsupported
+    state: unknown
+    say: '"this host has none of apt, dnf, zypper, apk and pacman"'
   - when: .sources == 0
     state: unknown
     say: '"apt has no package sources, so it finds no updates"'

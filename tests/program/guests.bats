@@ -406,6 +406,13 @@ setup()
 	printf '%s\n' '0 upgraded, 0 newly installed' 'Attended the encrypted disk root needs a passphrase at boot' >"$tmp/web/updates.apt.out"
 	sweep
 	is "$("$opsdeck" proposal review "$id" --json | json_field unschedulable)" "web needs a passphrase at boot"
+
+	step='without apt'
+	rm "$tmp/web/updates.apt.out"
+	echo 'bash 5.2-1 -> 5.2-2' >"$tmp/web/updates.pacman.out"
+	echo 'the encrypted disk root needs a passphrase at boot' >"$tmp/web/updates.boot.out"
+	sweep
+	is "$("$opsdeck" proposal review "$id" --json | json_field unschedulable)" "web needs a passphrase at boot"
 }
 
 @test "a node's votes and backups are not those of its guests" {

@@ -18,7 +18,7 @@ package() { printf 'Package: %s\nVersion: %s\nArchitecture: all\n%s\n\n' "$1" "$
 	for name in overtaken fixed plain; do package $name 10; done >lists/_archive_dists_stable_main_binary-all_Packages
 	{ package overtaken 3 && package fixed 2; } >lists/_archive_dists_stable-security_main_binary-all_Packages
 
-	said=$(APT_CONFIG=$tmp/apt.conf sh "$src/checks/updates/apt.sh" 2>&1)
+	said=$(APT_CONFIG=$tmp/apt.conf sh <(cat "$src"/checks/updates/{passphrase,apt}.sh) 2>&1)
 	has "$said" '3 upgraded'
 	is "$(grep ^Security <<<"$said")" 'Security overtaken'
 }

@@ -171,7 +171,7 @@ reboot_after()
 	function_of() { sed -n "s|/etc/|$tmp/|g; s|/sys/module/zfs|$tmp|; /^boot_passphrase/,/^}/p" "$src/$1"; }
 	ask() { PATH=$tmp:$PATH sh -efuc "$(function_of steps/reboot.sh); boot_passphrase" | sed 's/ needs.*//; s/.* //' | xargs; }
 	program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$tmp/$1"; }
-	is "$(function_of checks/updates/apt.sh)" "$(function_of steps/reboot.sh)"
+	is "$(function_of checks/updates/passphrase.sh)" "$(function_of steps/reboot.sh)"
 	printf '%s\n' '# old /dev/a' 'bare /dev/a' ' root UUID=1 none luks' 'dash /dev/a - luks' 'file /dev/a /key luks' \
 		'tpm /dev/a none tpm2-device=auto' 'pin /dev/a - tpm2-device=auto,tpm2-pin=yes' 'usb /dev/a none luks,noauto' \
 		'cached /dev/a group keyscript=decrypt_keyctl' >"$tmp/crypttab"

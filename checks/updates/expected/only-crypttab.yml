@@ -1,0 +1,2 @@
+state: unknown
+summary: this host has none of apt, dnf, zypper, apk and pacman
