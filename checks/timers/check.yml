@@ -16,7 +16,7 @@ commands:
     present: /run/systemd/system
     read: lines
   units:
-    argv: [/usr/bin/systemctl, list-units, --all, --type=timer, --no-legend, --plain, --full, --no-pager]
+    script: list.sh
     present: /run/systemd/system
     read: {type: table, columns: [unit, load, active, sub, description], empty: true}
   shown:

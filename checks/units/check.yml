@@ -15,10 +15,12 @@ params:
   units_ignore: {type: list, help: units that may fail}
 commands:
   failed:
-    argv: [/usr/bin/systemctl, list-units, --failed, --no-legend, --plain, --full, --no-pager]
+    script: list.sh
+    argv: [failed]
     read: {type: table, columns: [unit, load, active, sub, description], empty: true}
   services:
-    argv: [/usr/bin/systemctl, list-units, --all, --type=service, --no-legend, --plain, --full, --no-pager]
+    script: list.sh
+    argv: [services]
     read: {type: table, columns: [unit, load, active, sub, description]}
     cap: 1M
   shown:
