@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct buf out = {0};
 	struct err e = {0};
 
-	if (ansible_hosts(&f, (const char *)data, n, "f", &e)) {
+	if (ansible_hosts(&f, (const char *)data, n, "f", &(struct ansible_defaults){0}, &e)) {
 		require(e.code == ERR_INPUT || e.code == ERR_LIMIT);
 		require(*e.msg == 'f');
 	} else if (f.n) {
