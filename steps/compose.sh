@@ -24,6 +24,14 @@ container_ids() {
 # A phase that changes nothing calls this first, which saves it dozens of calls of Docker.
 list_containers_once() {
 	listed_ids=$(container_ids 2>/dev/null) || true
+	listed_containers=$(containers) || true
+	listed_files=$(labelled config_files) listed_env=$(labelled environment_file)
+	listed_dependents=$(project_dependents)
+	is_listed=yes
+}
+
+print_lines() {
+	[ -z "$1" ] || printf '%s\n' "$1"
 }
 
 # each FORMAT: describe the project's containers.
@@ -49,7 +57,11 @@ forged() {
 
 # Print "SERVICE CONTAINER STATUS IMAGE ID" for each container of the project.
 containers() {
-	each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"
+	if [ -n "${is_listed-}" ]; then
+		print_lines "$listed_containers"
+	else
+		each "$(label service) {{slice .Name 1}} {{.State.Status}} {{.Config.Image}} {{.Image}}"
+	fi
 }
 
 # Reduce the output of `containers` to the IDs of the images.
@@ -75,7 +87,11 @@ names() {
 # labelled KEY: the paths that the project's containers were started with, one on each line. Their lists differ
 # if a file was added since, or if each file was started by itself. The longest list decides the order.
 labelled() {
-	each "$(label "project.$1")" | awk -F , '{ print NF, $0 }' | sort -s -k 1,1nr | cut -d ' ' -f 2- | tr , '\n' | awk 'NF && !seen[$0]++'
+	case ${is_listed-}:$1 in
+	yes:config_files) print_lines "$listed_files" ;;
+	yes:environment_file) print_lines "$listed_env" ;;
+	*) each "$(label "project.$1")" | awk -F , '{ print NF, $0 }' | sort -s -k 1,1nr | cut -d ' ' -f 2- | tr , '\n' | awk 'NF && !seen[$0]++' ;;
+	esac
 }
 
 # in_dir TEST...: find files in the project's directory. The caller may set $reader to as_nobody.

@@ -2,11 +2,23 @@
 # The dependents of a project's containers, for compose.sh; see dependents.sh. One that belongs to another project is
 # examined and recreated by phases of its own, with the files of that project.
 
+# in_namespaces_of 'SERVICE...': print the containers that live in a namespace of these, also by way of another.
+in_namespaces_of() {
+	project_dependents | awk -v shared=" $(names "$1") " '
+		$1 == "namespace" { user[++n] = $2; provider[n] = $3 }
+		END {
+			for (i = 1; i <= n; i++)
+				if (index(shared, " " provider[i] " ") && !index(shared, " " user[i] " ")) {
+					shared = shared user[i] " "
+					print user[i]
+					i = 0
+				}
+		}'
+}
+
 # sharers 'SERVICE...': print the project's other services that live in a namespace of these.
-# shellcheck disable=SC2046 # a list of words
 sharers() {
-	dependents_of $(names "$1") | awk -v shared=" $(names "$1") " '
-		$1 == "namespace" && index(shared, " " $3 " ") { shared = shared $2 " "; print $2 }' | services_of | omit "$1"
+	in_namespaces_of "$1" | services_of
 }
 
 # Print the services of the containers on standard input, if they belong to the project.
@@ -17,9 +29,13 @@ services_of() {
 }
 
 # Print the dependents of all of the project's containers, since a copy of the data restarts them all.
-# shellcheck disable=SC2046 # a list of words
+# shellcheck disable=SC2046,SC2154 # a list of words; list_containers_once sets the variables
 project_dependents() {
-	dependents_of $(names)
+	if [ -n "${is_listed-}" ]; then
+		print_lines "$listed_dependents"
+	else
+		dependents_of $(names)
+	fi
 }
 
 # in_project_of CONTAINER PHASE: run this phase for the container's service, in its own project.
@@ -46,11 +62,9 @@ reconnect() {
 }
 
 # check_sharers 'SERVICE...': refuse unless the containers of others in their namespaces can be recreated without a loss.
-# shellcheck disable=SC2046 # a list of words
 check_sharers() {
 	local user
-	for user in $(dependents_of $(names "$1") | awk -v shared=" $(names "$1") " -v own=" $(names) " '
-		$1 == "namespace" && index(shared, " " $3 " ") { shared = shared $2 " "; if (!index(own, " " $2 " ")) print $2 }'); do
+	for user in $(in_namespaces_of "$1" | omit "$(names)"); do
 		in_project_of "$user" examine
 	done
 }

@@ -4,7 +4,7 @@ files:
   /srv/jobs/compose.yaml: |
     services:
       app:
-        image: 127.0.0.1:5000/jobs:1.0.0
+        image: 127.0.0.1:5000/jobs:2.0.0
         container_name: jobs
         volumes: ['./data:/data']
         depends_on:
@@ -12,18 +12,18 @@ files:
           edited: {condition: service_started}
           import: {condition: service_completed_successfully}
           migrate: {condition: service_completed_successfully}
-      worker: {image: '127.0.0.1:5000/jobs:1.0.0', restart: unless-stopped}
+      worker: {image: '127.0.0.1:5000/jobs:2.0.0', restart: unless-stopped}
       import: {image: '127.0.0.1:5000/app:1.0.0', volumes: ['./data:/data'], command: [sh, -c, 'echo import >>/data/runs']}
-      migrate: {image: '127.0.0.1:5000/jobs:1.0.0', volumes: ['./data:/data'], command: [sh, -c, 'cat /version >>/data/runs']}
+      migrate: {image: '127.0.0.1:5000/jobs:2.0.0', volumes: ['./data:/data'], command: [sh, -c, 'cat /version >>/data/runs']}
       edited:
         image: 127.0.0.1:5000/app:1.0.0
 then: |
-  publish jobs:1.0.0 old
+  publish jobs:2.0.0 old
   up /srv/jobs
   docker stop jobs-worker-1
   echo '    hostname: other' >>/srv/jobs/compose.yaml
 later: |
-  publish jobs:1.1.0 new
+  publish jobs:2.1.0 new
 review: the job jobs-migrate-1 runs with the new image
 test: |
   [ "$(version_of jobs) $(sort /srv/jobs/data/runs | xargs) $(fact jobs-worker-1 .State.Status)" = 'new import new old exited' ]
