@@ -56,7 +56,8 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
 			.input_len = strlen(input),
 			.out_max = OUT_MAX,
 			.err_max = ERR_MAX,
-			.deadline_ms = r->host->deadline_ms + r->wait_ms},
+			.deadline_ms = r->host->deadline_ms + r->wait_ms,
+			.waits_its_turn = r->waits_its_turn},
 		fn, arg);
 }
 

@@ -490,7 +490,8 @@ static int query_host(struct targets_read *r, size_t first, struct err *e)
 		&(struct runner_request){.host = h,
 			.identity = IDENTITY_READ,
 			.text = buf_str(&text),
-			.wait_ms = PREVIEW_MS},
+			.wait_ms = PREVIEW_MS,
+			.waits_its_turn = true},
 		on_answer, l);
 	return 0;
 }
