@@ -237,7 +237,8 @@ only in "warn" and "crit", a host cannot set the first beyond the second.
 
 *pattern*
 	An extended regular expression that a host's value must match as a whole, or each
-	entry of its list. *opsdeck-step*(5) has the limits. The *keys* below cannot have one.
+	entry of its list. Such a text has at most 4096 bytes, and *opsdeck-step*(5) has the other
+	limits. The *keys* below cannot have one.
 
 *of*
 	The type of the entries of a list or map (text).

@@ -13,6 +13,7 @@
 
 #define TYPE(k) (1u << (k))
 #define WHAT_MAX 256
+#define MATCHED_MAX 4096 /* the memory of one search grows with the length of the text */
 
 static const struct param_type {
 	const char *name, *want;
@@ -183,21 +184,25 @@ int params_check_pattern(const struct load *l, const struct doc *declaration,
 	CLEANUP_FREE char *whole = pattern ? xasprintf("^(%s)$", pattern) : NULL;
 	bool list = doc_type(value) == DOC_LIST;
 	const struct doc *wrong = NULL;
-	regex_t re;
+	const char *want = NULL;
+	struct regex_search *re;
 
 	if (!pattern)
 		return 0;
-	if (regex_compile(&re, whole, REG_NOSUB, l->e))
+	if (regex_search_new(&re, whole, REG_NOSUB, l->e))
 		return -1;
 	for (size_t i = 0; !wrong && i < (list ? doc_len(value) : 1); i++) {
 		const struct doc *word = list ? doc_at(value, i) : value;
 		CLEANUP_FREE char *text = doc_str(word) ? xstrdup(doc_str(word)) : json_text(word);
 
-		if (regexec(&re, text, 0, NULL, 0))
-			wrong = word;
+		if (strlen(text) > MATCHED_MAX)
+			want = "at most 4096 bytes long";
+		else if (!regex_search_in(re, text, NULL, 0))
+			want = "in the right form";
+		wrong = want ? word : NULL;
 	}
-	regfree(&re);
-	return wrong ? wrong_value(l, declaration, wrong, what, "in the right form") : 0;
+	regex_search_free(re);
+	return wrong ? wrong_value(l, declaration, wrong, what, want) : 0;
 }
 
 int params_check_order(const struct load *l, const struct doc *declared, const struct doc *given,
