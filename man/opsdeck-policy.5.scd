@@ -84,7 +84,8 @@ the action is typed. Verify commands are judged like steps.
 
 A limit, or a rule that is typed, two-person or forbid, is an error if one of its
 patterns or types can match nothing, as with ~/keys or {a,b}. So is a two-person or forbid rule
-that an earlier, weaker rule hides. Such an error is shown and blocks new changes of the
+that an earlier, weaker rule hides; a path counts as hidden if that rule matches the path itself, so
+end a directory with a slash if you mean only what is in it. Such an error is shown and blocks new changes of the
 configuration, but an accepted commit stays in force. The logins in *proposers* are not checked.
 
 approve

@@ -144,12 +144,33 @@ static int check_scope(const struct reach *r)
 
 /* ---- rules that an earlier rule hides ---- */
 
+/* True if `wide` matches all that `narrow` does. A ? or [...] cannot stand for another wildcard. */
+static bool includes(const char *wide, const char *narrow)
+{
+	return str_eq(wide, narrow) || (!(strpbrk(wide, "?[") && strpbrk(narrow, "*?[")) &&
+					       !fnmatch(wide, narrow, FNM_PATHNAME | FNM_PERIOD));
+}
+
 static bool is_subset(const struct strs *narrow, const struct strs *wide)
 {
-	for (size_t i = 0; i < narrow->n; i++)
-		if (!strs_match(wide, narrow->v[i], FNM_PATHNAME | FNM_PERIOD))
+	for (size_t i = 0; i < narrow->n; i++) {
+		bool found = false;
+
+		for (size_t k = 0; k < wide->n; k++)
+			found |= includes(wide->v[k], narrow->v[i]);
+		if (!found)
 			return false;
+	}
 	return true;
+}
+
+/* True if a path is written so that it means what is below a directory, at any depth. */
+static bool names_a_tree(const struct policy_scope *s)
+{
+	for (size_t i = 0; s->covers_below && i < s->paths.n; i++)
+		if (str_ends(s->paths.v[i], "/") || strstr(s->paths.v[i], "**"))
+			return true;
+	return false;
 }
 
 /* An empty list selects everything. */
@@ -182,7 +203,8 @@ static bool hides(const struct policy_scope *wide, const struct policy_scope *na
 	       selects_all_of(&wide->proposers, &narrow->proposers) &&
 	       selects_all_of(&wide->hours, &narrow->hours) &&
 	       selects_all_of(&wide->units, &narrow->units) &&
-	       selects_all_of(&wide->paths, &narrow->paths);
+	       selects_all_of(&wide->paths, &narrow->paths) &&
+	       !(wide->paths.n && names_a_tree(narrow));
 }
 
 static int check_order(
@@ -192,8 +214,8 @@ static int check_order(
 		if (!earlier->automatic && earlier->action < rule->action &&
 			hides(&earlier->scope, &rule->scope))
 			return load_err(&r->l, r->entry,
-				"%s can match nothing, because rule %td (%s) decides first: move "
-				"it above that rule",
+				"%s never applies to what it names, because rule %td (%s) decides "
+				"first: move it above that rule",
 				r->what, earlier - p->rules + 1, earlier->name);
 	return 0;
 }

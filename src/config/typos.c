@@ -11,6 +11,22 @@
 
 #define NO_BREAK_SPACE 0xA0
 
+/* True if a whole part of the path is $name, ${name}, {name} or <name>. Files can have these signs
+ * too, as in share$ and $RECYCLE.BIN. */
+static bool has_placeholder(const char *framed)
+{
+	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
+
+	for (const char *at = framed; (at = strchr(at, '/')); at++) {
+		const char *name = at + 1 + strspn(at + 1, "${<");
+		const char *end = name + strspn(name, letters);
+
+		if (name > at + 1 && end > name && end[strspn(end, "}>")] == '/')
+			return true;
+	}
+	return strstr(framed, "${");
+}
+
 const char *typo_in_pattern(const char *pattern)
 {
 	/* Each form is itself a shell pattern. */
@@ -20,11 +36,13 @@ const char *typo_in_pattern(const char *pattern)
 		{"*[ \t]*", "it has a blank: give each pattern separately, without blanks"},
 		{"[\"'`]*", "it has quotes in it: remove them"},
 		{"~*", "~ is not expanded: write the directory out"},
-		{"*$[A-Z{]*", "variables are not expanded: write the value out"},
 		{"*{*,*}*", "braces are not expanded: give each pattern separately"},
-		{"*,/*", "it has a comma: give each pattern separately"},
+		{"*[,;|]/*", "it is a list: give each pattern separately"},
+		{"*[,;]", "it ends like an item of a list: remove the last character"},
 		{"^*", "it must be a shell pattern, not a regular expression"},
-		{"*$", "it must be a shell pattern, not a regular expression"},
+		{"*[*]$", "it must be a shell pattern, not a regular expression"},
+		{"*\\\\.*$", "it must be a shell pattern, not a regular expression"},
+		{"*/.+", "it must be a shell pattern, not a regular expression"},
 		{"*(*|*)*", "it must be a shell pattern, not a regular expression"},
 		{"!*", "a pattern cannot be negated"},
 		{"*//*", "it has two slashes in a row"},
@@ -37,6 +55,12 @@ const char *typo_in_pattern(const char *pattern)
 	for (size_t i = 0; i < sizeof typos / sizeof *typos; i++)
 		if (!fnmatch(typos[i].form, pattern, 0))
 			return typos[i].why;
+	if (has_placeholder(framed))
+		return "variables are not expanded: write the value out, or use a *";
+	if (!strpbrk(pattern, "/[") && strpbrk(pattern, ",;|"))
+		return "it is a list: give each pattern separately";
+	if (strchr(pattern, '[') && !strchr(strchr(pattern, '['), ']'))
+		return "it has a [ without a ]";
 	if (strstr(framed, "/./") || strstr(framed, "/../"))
 		return "it has a part . or ..: write the path out";
 	return NULL;

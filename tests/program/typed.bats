@@ -60,6 +60,7 @@ setup()
 	validate 2 "leading zeros" fleet.yml "$(web1 '' 192.168.001.010)"
 	accepted fleet.yml "$(web1 'params: {urls: ["http://localhost:7000/ready?full=1 all good"]}')"
 	validate 2 "fleet.yml:7:" fleet.yml "$(web1 'params:\n      urls: ["https://shop.example/", "wiki.example/health"]')"
+	validate 2 "at most 4096 bytes" fleet.yml "$(web1 "params: {urls: [https://shop.example/$(printf %05000d 0)]}")"
 	validate 2 "without quotes" fleet.yml "$(web1 'port: "2222"')"
 	validate 2 "curly quotes" fleet.yml "$(web1 'params: {urls: [“https://shop.example/”]}')"
 	validate 2 "U+200B" fleet.yml "$(web1 'secret_files: [/etc/key\xe2\x80\x8b]')"
@@ -70,9 +71,13 @@ setup()
 	validate 2 "not UTF-8" policy.yml '\xff\xfef\x00'
 	validate 2 "needs quotes" policy.yml 'rules: [{paths: [*.conf]}]'
 	validate 2 "watch:2: a line must be" refs/a/files.watch '/etc/motd\n/etc/hosts \n'
-	for pattern in etc/keys '~/keys' '"/etc/keys"' '/etc/{a,b}' a.service,b.service; do
+	# shellcheck disable=SC2016,SC2088 # as they are typed
+	for pattern in etc/keys '~/keys' '"/etc/keys"' '/etc/{a,b}' a.service,b.service /etc/keys, '/etc/a;/etc/b' '/home/$user/x' 'ssh.service;'; do
 		validate 2 "can match nothing" boundary/a "never $pattern\n"
 	done
+	validate 2 "carriage return" boundary/a '# a\rnever /etc/b\r'
+	# shellcheck disable=SC2016 # a part of the name
+	accepted boundary/a 'never /srv/share$\nread /srv/a$\nnever /mnt/c/$RECYCLE.BIN\n'
 }
 
 @test "a forbid rule that can match nothing is an error" {
@@ -83,6 +88,11 @@ setup()
 	never_matches blank 'paths: ["/etc/ssh/* "]'
 	never_matches "two slashes" 'paths: [/etc//ssh]'
 	never_matches "regular expression" 'paths: ["^/etc/ssh/.*"]'
+	never_matches "regular expression" 'paths: ["/etc/ssh/.+"]'
+	never_matches "is a list" 'paths: ["/etc/a|/etc/b"]'
+	never_matches "is a list" 'units: ["a.service,*.service"]'
+	never_matches variables 'paths: ["/home/<user>/.ssh"]'
+	never_matches "without a ]" 'paths: ["/etc/ssh/[a-z"]'
 	never_matches "only steps of the types" 'types: [unit], paths: [/etc/motd]'
 	never_matches "rule of its own" 'types: [file, package], paths: [/etc/motd]'
 	never_matches "make two rules" 'units: [ssh.service], paths: [/etc/motd]'
@@ -91,6 +101,10 @@ setup()
 	never_matches destructive 'types: [reference], destructive: true'
 	validate 2 "rule 1 (files) decides first" policy.yml \
 		'rules: [{name: files, types: [file], action: approve}, {name: keys, paths: [/etc/keys], action: forbid}]'
+	validate 2 "never applies to what it names" policy.yml \
+		'rules: [{name: a, paths: [/etc/*], action: approve}, {name: b, paths: [/etc/shadow], action: forbid}]'
+	accepted policy.yml 'rules: [{name: a, paths: [/etc/*, /etc/ssh/*, "/opt/?"], action: approve}, {name: b, paths: [/etc/ssh/], action: forbid},
+		{name: c, paths: [/etc/**], action: forbid}, {name: d, paths: [/opt/*], action: forbid}]'
 	validate 2 "add a *" policy.yml 'limits: [{name: keys, paths: [/etc/keys/], runbook: true}]'
 	accepted policy.yml 'rules: [{name: a, hosts: [a], action: approve}, {name: “b”, units: ["ssh*.*", "*.timer"], action: forbid},
 		{name: c, paths: [policy.yml, refs/*/sshd, "/home/*/.ssh/id_[a-z]*"], action: forbid}]'

@@ -119,8 +119,6 @@ static int check_pattern(const char *pattern, struct err *e)
 
 	if (!why && strchr(pattern, '/') && !strchr("/*", *pattern))
 		why = "a path begins with a slash";
-	if (!why && *pattern != '/' && strchr(pattern, ','))
-		why = "it has a comma: give each pattern separately";
 	return why ? err_set(e, ERR_INPUT, "\"%.100s\" can match nothing: %s", pattern, why) : 0;
 }
 
@@ -129,6 +127,10 @@ static int check_line(const char *line, const struct catalogue *c, struct err *e
 	CLEANUP(strs_finish) struct strs w = {0};
 
 	boundary_split(&w, line);
+	if (!w.n && !str_blank(line + strcspn(line, "\r")))
+		return err_set(e, ERR_INPUT,
+			"a carriage return alone does not end a comment: save the file with Unix "
+			"line ends");
 	if (!w.n)
 		return 0;
 	for (const char *s = line; *s; s++)
