@@ -32,6 +32,7 @@ libcore_a_SOURCES += \
 	src/base/codec/redact/find_by_name.c src/base/codec/redact/find_by_name.h \
 	src/base/codec/redact/harmless.c \
 	src/base/codec/redact/hide_values.c src/base/codec/redact/hide_values.h \
+	src/base/codec/redact/mark_command.c \
 	src/base/codec/redact/mark_compose.c \
 	src/base/codec/redact/mark_crontab.c \
 	src/base/codec/redact/mark_log.c \

@@ -6,6 +6,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/codec/redact/marks.h"
 
@@ -26,12 +27,15 @@ static const char keywords[] =
 	"localhost utc gmt utf8 utf-8 utf8mb4 c.utf-8 json text yaml console stdout stderr syslog "
 	"file local http https tcp udp tls ssl starttls smtp sqlite sqlite3 postgres postgresql "
 	"pgsql mysql mariadb redis docker podman nginx ipv4 ipv6 hourly daily weekly monthly "
+	"mon tue wed thu fri sat sun cet rw ro unconfined unless-stopped release "
 	"@hourly @daily @weekly @monthly @every";
 static const char units[] = "k m g t b kb mb gb tb ki mi gi kib mib gib tib ms s h d w y min";
 static const char zones[] =
 	"africa america antarctica arctic asia atlantic australia etc europe indian pacific us";
 static const char domains[] = "com org net edu gov info biz app dev xyz cloud online site tech lan "
 			      "local home internal localdomain arpa example test invalid 0";
+static const char extensions[] = "yml yaml json toml conf cfg ini xml db sqlite sqlite3 sql log "
+				 "txt pem crt py js php png svg";
 static const char schemes[] = "http https ws wss tcp udp ftp sftp ssh smtp smtps imap imaps ldap "
 			      "ldaps mqtt mqtts amqp nats redis rediss postgres postgresql mysql "
 			      "mariadb mongodb sqlite unix file rtsp jdbc:postgresql jdbc:mysql";
@@ -39,7 +43,8 @@ static const char schemes[] = "http https ws wss tcp udp ftp sftp ssh smtp smtps
 static const char labels[] =
 	"host hostname server domain user username group name title db database bucket level mode "
 	"env environment type driver engine provider backend format lang language locale theme tag "
-	"version region country network interface tz timezone file dir pghost pguser pgdatabase";
+	"version region country network interface tz timezone file dir pghost pguser pgdatabase "
+	"entrypoints certresolver middlewares service";
 
 static bool is_all(const struct marks *m, size_t from, size_t to, const char *set)
 {
@@ -115,6 +120,22 @@ static bool is_path(const struct marks *m, size_t from, size_t to)
 		       marks_find(m, from, to, "@") == to);
 }
 
+/* True for config.yml and data/db.sqlite. */
+static bool is_file_name(const struct marks *m, size_t from, size_t to)
+{
+	size_t extension = after_last(m, from, to, ".");
+
+	return extension > from && marks_is(m, extension, to, extensions) &&
+	       is_all(m, from, to, NAME "/") && is_readable(m, from, to);
+}
+
+/* True for the -Xmx512m of Java. */
+static bool is_heap_size(const struct marks *m, size_t from, size_t to)
+{
+	return to > from + 4 && marks_is(m, from, from + 4, "-xmx -xms -xss") &&
+	       is_numeric(m, from + 4, to);
+}
+
 /* True for Europe/Berlin, en_US.UTF-8 and de-DE. */
 static bool is_zone_or_locale(const struct marks *m, size_t from, size_t to)
 {
@@ -177,11 +198,13 @@ static size_t url_end(const struct marks *m, size_t from, size_t to)
 
 static bool word_is_harmless(const struct marks *m, size_t from, size_t to)
 {
-	size_t at_sign = marks_find(m, from, to, "@");
+	size_t at_sign = marks_find(m, from, to, "@"), slash = marks_find(m, from, to, "/");
 
 	return (to - from <= 2 && marks_find(m, from, to, LETTERS "\3") == to) ||
 	       marks_is(m, from, to, keywords) || is_numeric(m, from, to) ||
-	       is_version(m, from, to) || is_path(m, from, to) || is_zone_or_locale(m, from, to) ||
+	       (slash < to && is_numeric(m, from, slash) && marks_is(m, slash, to, "/tcp /udp")) ||
+	       is_file_name(m, from, to) || is_heap_size(m, from, to) || is_version(m, from, to) ||
+	       is_path(m, from, to) || is_zone_or_locale(m, from, to) ||
 	       is_host(m, from, to, false) || url_end(m, from, to) == to ||
 	       (is_all(m, from, at_sign, NAME "+") && is_readable(m, from, at_sign) &&
 		       at_sign < to && is_domain(m, at_sign + 1, to));
@@ -203,7 +226,7 @@ static bool simplify(struct marks *out, const struct marks *m, size_t from, size
 
 bool value_is_harmless(const struct marks *m, size_t from, size_t to)
 {
-	static const char separators[] = " \t\r\n,";
+	static const char separators[] = " \t\r\n,;";
 
 	for (size_t end; (from = marks_skip(m, from, to, separators)) < to; from = end) {
 		struct marks word = {.s = (char[WORD_MAX]){0}};
@@ -225,17 +248,44 @@ static bool name_has(const struct marks *m, size_t from, size_t to, const char *
 	return false;
 }
 
+/* True for a rule of a proxy, such as Host(`example.com`) && PathPrefix(`/api`). */
+static bool is_route(const struct marks *m)
+{
+	static const char signs[] = "()`&|!, ";
+
+	for (size_t at = 0, end; (at = marks_skip(m, at, m->n, signs)) < m->n; at = end) {
+		end = marks_find(m, at, m->n, signs);
+		if (!(m->s[end] == '(' && is_all(m, at, end, LETTERS)) &&
+			!word_is_harmless(m, at, end))
+			return false;
+	}
+	return true;
+}
+
 /* True for the "db" of DB_HOST=db, and for the "My wiki" of SITE_TITLE=My wiki. */
 static bool is_label(const struct marks *m, size_t name, size_t name_end, const struct marks *value)
 {
 	size_t last = after_last(m, name, name_end, "_.-");
+	size_t colon = marks_find(value, 0, value->n, ":");
 
-	if (!marks_is(m, last, name_end, labels) || !is_readable(value, 0, value->n) ||
+	if (!is_readable(value, 0, value->n) ||
 		name_has(m, name, last, "pass password passwd pw pwd secret token key community"))
+		return false;
+	/* KAFKA=kafka:9092 */
+	if (colon < value->n && colon == name_end - last &&
+		!strncasecmp(m->s + last, value->s, colon))
+		return is_host(value, 0, value->n, true);
+	if (marks_is(m, last, name_end, "uid gid puid pgid timeout"))
+		return is_all(value, 0, value->n, DIGITS);
+	if (marks_is(m, last, name_end, "rule"))
+		return is_route(value);
+	if (!marks_is(m, last, name_end, labels))
 		return false;
 	if (marks_is(m, last, name_end, "host hostname server"))
 		return is_host(value, 0, value->n, true);
 	return is_all(value, 0, value->n, NAME) ||
+	       (marks_is(m, last, name_end, "entrypoints middlewares") &&
+		       is_all(value, 0, value->n, NAME ",@")) ||
 	       (marks_is(m, last, name_end, "title name") &&
 		       is_all(value, 0, value->n, LETTERS " -\3"));
 }

@@ -1,4 +1,4 @@
-/* Finds the values of variables in a Compose file. */
+/* Finds the values of variables and the arguments of commands in a Compose file. */
 #include "config.h"
 
 #include <ctype.h>
@@ -17,6 +17,7 @@
 /* A comment can also begin with these, beside the variables or anywhere. */
 #define REMARKS "note todo fixme warning important see http https"
 #define SERVICE_KEYS REMARKS " image restart command user hostname network_mode container_name"
+#define COMMAND_KEYS "command entrypoint test"
 #define OPEN_MAX 16
 #define PASSES_MAX 8
 
@@ -27,21 +28,40 @@ enum role {
 	IN_COMMAND = 8
 };
 
-bool is_compose_file(const char *path, const char *s, size_t n)
+/* True if the text has the key, with a list or map as its value unless `of_text`. Only the
+ * characters in `before` may stand between the key and the beginning of its line, or a comma. */
+static bool has_key(const char *s, size_t n, const char *key, const char *before, bool of_text)
 {
-	if (!fnmatch("*compose*.y*ml*", path_base(path), 0))
-		return true;
-	for (const char *at = s; (at = memmem(at, n - (size_t)(at - s), "services", 8)); at++) {
-		const char *start = at, *end = at + 8;
+	for (const char *at = s; (at = memmem(at, n - (size_t)(at - s), key, strlen(key))); at++) {
+		const char *start = at, *end = at + strlen(key);
 
-		while (start > s && strchr(" \t\"'{\xEF\xBB\xBF", start[-1]))
+		while (start > s && strchr(before, start[-1]))
 			start--;
 		while (end < s + n && strchr(" \t\"'", *end))
 			end++;
-		if ((start == s || strchr("\n,", start[-1])) && end < s + n && *end == ':')
-			return strncmp(s, "#!", 2) != 0;
+		if ((start > s && !strchr("\n,", start[-1])) || end == s + n || *end++ != ':')
+			continue;
+		while (end < s + n && strchr(" \t", *end))
+			end++;
+		if (of_text || end == s + n || !isalnum((unsigned char)*end))
+			return true;
 	}
 	return false;
+}
+
+bool is_compose_file(const char *path, const char *s, size_t n)
+{
+	static const char in_comment[] = "# \t\"'{\xEF\xBB\xBF", *const in_text = in_comment + 1;
+
+	if (!fnmatch("*compose*.y*ml*", path_base(path), 0))
+		return true;
+	if (n > 1 && !memcmp(s, "#!", 2))
+		return false;
+	/* The first format has no `services`, and a whole file can be commented out. */
+	return has_key(s, n, "services", in_text, false) ||
+	       (has_key(s, n, "environment", in_comment, false) &&
+		       (has_key(s, n, "services", in_comment, false) ||
+			       has_key(s, n, "image", in_comment, true)));
 }
 
 static bool is_capital_name(const struct marks *m, size_t from, size_t to)
@@ -61,15 +81,64 @@ static void mark_variable(struct marks *m, size_t name, size_t name_end, size_t 
 	mark_value(m, name, name_end, from, to);
 }
 
+/* Hide the default of each ${NAME:-DEFAULT}. `name` is that of the key, and may be empty. */
+static void mark_defaults(struct marks *m, size_t name, size_t name_end, size_t from, size_t to)
+{
+	marks_note_variables(m, from, to);
+	while ((from = marks_skip(m, marks_find(m, from, to, "\2"), to, "\2")) < to) {
+		size_t end = marks_find(m, from, to, "\2");
+
+		if (end < to)
+			mark_value(m, name, name_end, from, end);
+		from = end + 1;
+	}
+}
+
+/* Return the beginning of the name before the = at `sign`, or `sign` if there is none. */
+static size_t name_before(const struct marks *m, size_t from, size_t sign)
+{
+	size_t end = sign, name;
+
+	while (end > from && m->s[end - 1] == ' ')
+		end--;
+	for (name = end; name > from && strchr(NAME "\1", m->s[name - 1]);)
+		name--;
+	return name < end ? name : sign;
+}
+
+/* Hide the value of each NAME=value in a text. It ends with its line, or before the next NAME=. */
+static void mark_assignments(struct marks *m, size_t from, size_t to)
+{
+	for (size_t sign; (sign = marks_find(m, from, to, "=")) < to;) {
+		size_t name = name_before(m, from, sign), end = sign, next;
+
+		from = sign + 1;
+		if (name == sign)
+			continue;
+		do {
+			size_t last = end + 1;
+
+			end = marks_find(m, last, to, "=\r\n");
+			next = end < to && m->s[end] == '=' ? name_before(m, last, end) : end;
+		} while (end < to && m->s[end] == '=' &&
+			 (next == end || !strchr(" ,", m->s[next - 1])));
+		mark_variable(m, name, marks_skip(m, name, sign, NAME),
+			marks_skip(m, from, next, " "), next - (next < end));
+		from = next;
+	}
+}
+
 /* ---- comments, and files that are not valid YAML ---- */
 
-/* Hide what follows NAME= in a line, or a first "NAME:" if that is likely to be a variable. */
+/* Hide what follows NAME= in a line, or a first "NAME:" if that is likely to be a variable or a
+ * command. */
 static void mark_line(struct marks *m, size_t from, size_t to, bool in_variables)
 {
 	size_t first = marks_skip(m, from, to, " \t#-\"'{[");
 
 	while (to > first && strchr(BLANKS, m->s[to - 1]))
 		to--;
+	mark_defaults(m, 0, 0, first, to);
 	for (size_t at = first, end; (at = marks_find(m, at, to, NAME)) < to; at = end) {
 		size_t sign = marks_skip(m, end = marks_skip(m, at, to, NAME), to, "\"'");
 		bool is_variable = is_capital_name(m, at, end) && !marks_is(m, at, end, REMARKS);
@@ -78,7 +147,11 @@ static void mark_line(struct marks *m, size_t from, size_t to, bool in_variables
 			in_variables = true;
 			continue;
 		}
-		if (m->s[end] == '=' && (at == first || in_variables || is_variable)) {
+		if (m->s[sign] == ':' && at == first && marks_is(m, at, end, COMMAND_KEYS)) {
+			mark_shell_line(m, sign + 1, to);
+			return;
+		}
+		if (m->s[end] == '=') {
 			to -= at > from && strchr("\"'", m->s[at - 1]) &&
 			      m->s[to - 1] == m->s[at - 1];
 			mark_variable(m, at, end, end + 1, to);
@@ -174,6 +247,14 @@ static bool find_places(struct yaml_places *out, const struct marks *m)
 	return yaml_find_places(out, s, m->n);
 }
 
+/* A misspelled `environment` has passwords too. */
+static bool holds_variables(const struct marks *m, const struct yaml_place *key)
+{
+	return marks_is(m, key->from, key->to, "args labels annotations") ||
+	       (!strncmp(m->s + key->from, "env", 3) &&
+		       !marks_is(m, key->from, key->to, "env_file"));
+}
+
 static unsigned role_of(
 	const struct marks *m, const struct yaml_places *all, size_t i, unsigned above)
 {
@@ -187,9 +268,9 @@ static unsigned role_of(
 		return above | (marks_is(m, key->from, key->to, "<<") ? 0 : IS_VALUE);
 	if (marks_is(m, owner->from, owner->to, "services"))
 		return above;
-	if (!is_text && marks_is(m, key->from, key->to, "environment args"))
+	if (!is_text && holds_variables(m, key))
 		return above | IN_VARIABLES;
-	if (marks_is(m, key->from, key->to, "command entrypoint test"))
+	if (marks_is(m, key->from, key->to, COMMAND_KEYS))
 		return above | IN_COMMAND;
 	if ((above & IN_EXTENSION) && is_text && is_capital_name(m, key->from, key->to))
 		return above | IS_VALUE;
@@ -212,39 +293,46 @@ static bool pass_roles(unsigned char *roles, const struct marks *m, const struct
 	return changed;
 }
 
-/* Hide the default of each ${NAME:-DEFAULT}. */
-static void mark_defaults(struct marks *m, size_t from, size_t to)
+/* True if the scalar at `from` comes after a |, so that YAML keeps its line breaks. */
+static bool is_literal(const struct marks *m, size_t from)
 {
-	marks_note_variables(m, from, to);
-	while ((from = marks_skip(m, marks_find(m, from, to, "\2"), to, "\2")) < to) {
-		size_t end = marks_find(m, from, to, "\2");
-
-		if (end < to)
-			mark_value(m, 0, 0, from, end);
-		from = end + 1;
-	}
+	while (from && strchr(BLANKS "+-", m->s[from - 1]))
+		from--;
+	return from && m->s[from - 1] == '|';
 }
 
-static void mark_scalar(struct marks *m, const struct yaml_places *all, size_t i, unsigned role)
+static void mark_scalar(struct marks *m, const struct yaml_places *all, size_t i, unsigned role,
+	struct command_state *command)
 {
 	const struct yaml_place *p = &all->v[i], *key = &all->v[p->key];
 	size_t name = marks_skip(m, p->from, p->to, BLANKS), sign = marks_find(m, name, p->to, "=");
+	size_t key_end = key == p ? key->from : key->to;
 
-	if (role & IS_VALUE)
-		mark_variable(m, key->from, key == p ? key->from : key->to, p->from, p->to);
-	else if (sign < p->to && ((role & IN_VARIABLES) ||
-					 ((role & IN_EXTENSION) && is_capital_name(m, name, sign))))
+	/* Only the items of one list continue a command. */
+	if (key != p || p->parent + 1 == i)
+		*command = (struct command_state){.expects_program = true};
+	if (role & IS_VALUE) {
+		mark_variable(m, key->from, key_end, p->from, p->to);
+	} else if (sign < p->to &&
+		   ((role & IN_VARIABLES) ||
+			   ((role & IN_EXTENSION) && is_capital_name(m, name, sign)))) {
 		mark_variable(m, name, sign, sign + 1, p->to);
-	else if (role & IN_VARIABLES)
+	} else if (role & IN_VARIABLES) {
 		mark_line(m, name, p->to, true);
-	else if (role & IN_COMMAND)
-		mark_defaults(m, p->from, p->to);
+	} else if (!marks_is(m, key->from, key_end, "image container_name")) {
+		mark_defaults(m, key->from, key_end, p->from, p->to);
+		if (role & IN_COMMAND)
+			mark_command_part(m, command, p->from, p->to, is_literal(m, p->from));
+		else
+			mark_assignments(m, p->from, p->to);
+	}
 }
 
 void mark_compose_file(struct marks *m)
 {
 	CLEANUP(yaml_places_finish) struct yaml_places all = {0};
 	CLEANUP_FREE unsigned char *roles = NULL;
+	struct command_state command = {0};
 	bool unsettled = true;
 	unsigned last = 0;
 	size_t done = 0;
@@ -269,9 +357,9 @@ void mark_compose_file(struct marks *m)
 		/* "{NAME=value}" and "- NAME=a: b" are maps by mistake. */
 		if (p->is_key && (roles[p->parent] & IN_VARIABLES) &&
 			marks_find(m, p->from, p->to, "=") < p->to)
-			mark_scalar(m, &all, i, IN_VARIABLES);
+			mark_scalar(m, &all, i, IN_VARIABLES, &command);
 		else
-			mark_scalar(m, &all, i, roles[i]);
+			mark_scalar(m, &all, i, roles[i], &command);
 	}
 	if (roles)
 		mark_lines(m, done, m->n, last & IN_VARIABLES ? BESIDE_VARIABLES : BETWEEN_SCALARS);

@@ -33,6 +33,23 @@ bool value_is_harmless(const struct marks *m, size_t from, size_t to);
 /* Hide a value unless it is harmless. Of a URL, the host stays. The name may be empty. */
 void mark_value(struct marks *m, size_t name, size_t name_end, size_t from, size_t to);
 
+/* ---- mark_command.c ---- */
+
+/* What the words so far say about the next one. */
+struct command_state {
+	bool expects_program;
+	bool is_shell;
+	bool expects_script; /* true after sh -c */
+	bool prints;	     /* true for echo and printf, by which passwords are piped */
+};
+
+/* Hide the arguments of the commands in a line for a shell. */
+void mark_shell_line(struct marks *m, size_t from, size_t to);
+/* The same for a command that no shell reads: all of it, or the next item of its list. With
+ * `has_lines`, the line breaks in the range are kept, and so end the commands of a script. */
+void mark_command_part(
+	struct marks *m, struct command_state *c, size_t from, size_t to, bool has_lines);
+
 /* ---- one file for each type of text ---- */
 
 bool is_compose_file(const char *path, const char *s, size_t n);

@@ -58,6 +58,22 @@ static const char *const compose_files[] = {
 	"\xEF\xBB\xBFservices:\r\n  app:\r\n    image: app:1.2\r\n    environment:\r\n      a: "
 	"fake\r\n",
 	"# \xC3\xA4\xC3\xB6\n---\nname: a\n---\n" ENV "      a: fake\n",
+	APP "    command: sh -c \"ADMIN=fake exec app fake\"\n    entrypoint: [env, \"A=fake "
+	    "fake\", app, fake]\n",
+	APP "    command: anna:fake:1001\n  b:\n    command: '-u \"anna;fake\" -s ''fake fake'' "
+	    "a;fake'\n",
+	APP "    command: \"app \\\"fake fake\\\" --a.b=fake\"\n    # entrypoint: app fake\n",
+	APP "    command: >\n      sh -c \"app --login\n      fake\"\n      fake\n",
+	APP "    command:\n    - sh\n    - -c\n    - |\n      app \\\n       fake\n      cat <<E\n "
+	    "     fake\n      E\n    - fake\n",
+	APP "    healthcheck: {test: [CMD, redis-cli, -a, fake]}\n",
+	APP "    build:\n      dockerfile_inline: |\n        ENV A=fake b=\"fake fake\"\n        "
+	    "ARG C=fake=fake\n",
+	APP "    user: ${A:-fake:fake}\n    labels: {a.login: fake}\n    # dns: ${B:-fake}\n",
+	APP "configs: {c: {content: \"a = fake\"}, d: {content: \"a ${B:-fake}\"}}\n",
+	APP "    enviroment: [A=fake]\n    env: {b: fake}\n    environment: C=fake\n",
+	"#services:\n#  a:\n#    image: app:1.2\n#    environment:\n#      - A=fake\n",
+	"web:\n  image: app:1.2\n  environment:\n    - A=fake\n",
 	/* not valid */
 	APP "  b: {environment: {c: fake}}\n \"x\n",
 	ENV "      a: fake\n\t- b=fake\n      c: |\n        fake\n   \"x\n",
@@ -130,15 +146,28 @@ static void keeps_harmless_values(void **state)
 		"A=redis://cache:6379/0", "A=${B}", "A=$B", "A=${B:-80}", "A=${B:?set it}",
 		"A=https://app.${DOMAIN}/", "A=${DATA}/x", "A=postgres://app:${PW}@db/app",
 		"A=", "A", "A=\"debug\"", "PUID=1000", "UMASK=022", "DB_HOST=db",
-		"POSTGRES_USER=wiki", "SITE_TITLE=Our wiki", "A=[secret:name]"};
+		"POSTGRES_USER=wiki", "SITE_TITLE=Our wiki", "A=[secret:name]", "A=53/udp",
+		"A=-Xms1g -Xmx2g", "KAFKA=kafka:9092", "A=1.1.1.1;8.8.8.8", "A=data/db.sqlite",
+		"A=config.yml", "A=CET", "A=0 3 * * MON", "GID=568000123"};
 	static const char others[] =
 		"x-base: &base\n  restart: unless-stopped\n  image: &i app:x\n"
 		"# NOTE: see the wiki\nservices:\n  environment:\n    <<: *base\n"
-		"    image: *i\n    labels: [a=b]\n    command: serve it\n";
+		"    image: *i\n    command: redis-server --appendonly yes -c max_clients=20\n"
+		"  b:\n    image: b:${TAG:-edge}\n    ports: [\"${PORT:-80}:80\"]\n"
+		"    tmpfs: /tmp:size=64m,mode=1777\n    entrypoint: [sh, -c, 'sleep 8; exec "
+		"app']\n"
+		"    healthcheck: {test: [CMD-SHELL, 'curl -f http://localhost/ -u $$USER || exit "
+		"1']}\n"
+		"    command:\n    - --providers.docker\n    - --entrypoints.web.address=:80\n"
+		"    labels:\n    - traefik.enable=true\n    - a.entrypoints=web,websecure\n"
+		"    - a.rule=Host(`a.example.com`) && PathPrefix(`/api`)\n";
+	static const char no_compose[] = "hosts: files [NOTFOUND=return] dns\nservices: db files\n";
+	CLEANUP_FREE char *other = redacted("/etc/nsswitch.conf", no_compose);
 	CLEANUP_FREE char *rest = redacted(COMPOSE, others);
 
 	(void)state;
 	assert_string_equal(rest, others);
+	assert_string_equal(other, no_compose);
 	for (size_t i = 0; i < COUNT(values); i++) {
 		CLEANUP_FREE char *text = xasprintf(ENV "      - %s\n", values[i]);
 		CLEANUP_FREE char *shown = redacted(COMPOSE, text);
@@ -229,13 +258,27 @@ static void hides_announced_passwords(void **state)
 		"passphrase set to 'fake fake fake'", "Password for user fake: fake",
 		"Please use the following password to proceed:\n\n2027-01-01T10:00:00Z fake\n",
 		"Admin password\n-----\nfake\n", "Das Passwort lautet fake",
-		"Your setup token is fake", "API key for admin -> fake9x"};
+		"Your setup token is fake", "API key for admin -> fake9x",
+		"GET /login?user=anna&pwd=fake&x=1 HTTP/1.1",
+		"/usr/bin/mosquitto_passwd -b /x anna fake",
+		"sh -c echo fake | passwd --stdin anna", "Login anna fake failed: bad password",
+		"ftp: Client \"192.0.2.1\", \"PASS fake\"", "Using secret fake",
+		"| password | name |\n|---|---|\n| fake | a |\n| fake | b |\n",
+		"Your password has been reset to:\n====\n####\n\n====\nfake\n",
+		"New password is fake.de", "Password: fake@home.de", "New password is 9876-05-17",
+		"Contrase\xC3\xB1"
+		"a: fake",
+		"wachtwoord: fake"};
 	static const char *const plain[] = {"2027-01-01 10:00:00.123 UTC [1234] FATAL:  password "
 					    "authentication failed for user \"wiki\"\n",
 		"2027-01-01T10:00:00+00:00 sshd[7]: Failed password for invalid user pi from "
 		"192.0.2.1 port 50022 ssh2\n",
 		"Error: You must specify POSTGRES_PASSWORD\nstarting worker w1 of pool fake\n",
 		"cannot open /run/secrets/db_password: Permission denied\n",
+		"Jan  5 10:00:00 web1 sudo: a password is required\n",
+		"sshd[7]: Failed password for anna from 192.0.2.1 port 50022 ssh2\n",
+		"Generated admin password\n", "Access denied (using password: YES)\n",
+		"duplicate key value violates a constraint\n",
 		"unexpected token in module parser\n"};
 
 	(void)state;
