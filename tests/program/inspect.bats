@@ -90,10 +90,10 @@ setup()
 	printf 'user = app\nrequirepass Xy7hunter2\n' >"$tmp/a/app.conf"
 	echo A=hunter2 >"$tmp/a/.env"
 	(umask 077 && echo hunter2 >"$tmp/a/closed")
-	{ seq -f 'request %g' 200 && echo 'OBEY password=hunter2'; } >"$tmp/a/app.log"
+	{ seq -f 'request %g' 200 && echo 'new password=hunter2'; } >"$tmp/a/app.log"
 	set_boundary "inspect log $tmp/a/*" "never $tmp/a/motd"
 	look 0 "141 earlier lines" a log "$tmp/a/app.log"
-	has "$said" "| OBEY password=[secret-"
+	has "$said" "| new password=[secret-"
 	look 0 "| request 17" a log "$tmp/a/app.log" "REQUEST 17"
 	look 0 "no lines" a log "$tmp/a/app.log" hunter2
 	echo 'Your initial password is "sunshine", please change it' >"$tmp/a/first.log"

@@ -71,12 +71,10 @@ setup()
 	validate 2 "not UTF-8" policy.yml '\xff\xfef\x00'
 	validate 2 "needs quotes" policy.yml 'rules: [{paths: [*.conf]}]'
 	validate 2 "watch:2: a line must be" refs/a/files.watch '/etc/motd\n/etc/hosts \n'
-	# shellcheck disable=SC2016,SC2088 # as they are typed
-	for pattern in etc/keys '~/keys' '"/etc/keys"' '/etc/{a,b}' a.service,b.service /etc/keys, '/etc/a;/etc/b' '/home/$user/x' 'ssh.service;'; do
+	for pattern in etc/keys '~/keys' '"/etc/keys"' '/etc/{a,b}' a.service,b.service '/etc/keys,' '/etc/a;/etc/b' '/home/$user/x' 'ssh.service;'; do
 		validate 2 "can match nothing" boundary/a "never $pattern\n"
 	done
 	validate 2 "carriage return" boundary/a '# a\rnever /etc/b\r'
-	# shellcheck disable=SC2016 # a part of the name
 	accepted boundary/a 'never /srv/share$\nread /srv/a$\nnever /mnt/c/$RECYCLE.BIN\n'
 }
 
