@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/safe.h"
 
 size_t text_bom(const char *s, size_t n)
 {
@@ -22,4 +23,21 @@ void text_make_plain(struct buf *text)
 			text->data[kept++] = text->data[i];
 	text->len = kept;
 	text->data[kept] = '\0';
+}
+
+int text_check_utf8(const char *s, size_t n, const char *name, struct err *e)
+{
+	size_t line = 1;
+
+	for (size_t at = 0; at < n;) {
+		int32_t cp;
+
+		at += safe_decode(s + at, n - at, &cp);
+		if (cp < 0)
+			return err_set(e, ERR_INPUT,
+				"%s:%zu: this is not UTF-8: save the file in that encoding", name,
+				line);
+		line += cp == '\n';
+	}
+	return 0;
 }

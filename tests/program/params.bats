@@ -169,6 +169,15 @@ setup()
 	git clean -qf
 }
 
+@test "a proposal or an edit that is not UTF-8 is refused" {
+	make_estate
+	printf 'title: t\nreason: r\nsteps: [{reference: note.md, content: gr\xfc}]\n' >"$tmp/p.yml"
+	refused 2 "p.yml:3: this is not UTF-8" "$opsdeck" proposal new "$tmp/p.yml"
+	VISUAL="cp $tmp/p.yml" refused 2 "note.md:3: this is not UTF-8" "$opsdeck" repo edit note.md -m r --yes </dev/null
+	iconv -f latin1 -t UTF-8 "$tmp/p.yml" >"$tmp/q.yml"
+	has "$("$opsdeck" proposal new "$tmp/q.yml")" P-1
+}
+
 @test "the checks of the ops repo are validated" {
 	make_estate
 	step="a check of the ops repo reads a misspelt param"

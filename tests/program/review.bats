@@ -101,7 +101,8 @@ setup()
 	step="an error in it loses nothing, and a new reason alone is a change"
 	edit 's/host: web1/host: web9/; s/twice/three times/' "not proposed"
 	is "$(proposal_state P-3)" proposed
-	edit 's/host: web9/host: web1/' "ran out three times"
+	edit 's/host: web9/host: web1 # \xfc/' "not UTF-8"
+	edit 's/host: web1 # \xfc/host: web1/' "ran out three times"
 	is "$(proposal_state P-3) $(proposal_state P-4)" "withdrawn proposed"
 	leave
 

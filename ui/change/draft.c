@@ -10,6 +10,7 @@
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/codec/doc.h"
 #include "config/proposal/proposal.h"
 
@@ -93,6 +94,8 @@ int draft_proposal(struct doc **out, struct draft *d, struct err *e)
 	d->keep = text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
 	if (!d->keep)
 		return 0;
+	if (d->is_proposal && text_check_utf8(buf_str(&text), text.len, path_base(d->file), e))
+		return -1;
 	*out = doc_new_map();
 	if (d->is_proposal) {
 		doc_set(*out, "proposal", doc_new_strn(buf_str(&text), text.len));

@@ -29,7 +29,7 @@ void draft_finish(struct draft *d);
 void draft_editor(struct strs *argv, const struct draft *d);
 /* Build the request that proposes the edited draft; the caller frees *out, which is NULL if nothing
  * was edited. Edits set d->keep, so the file survives. Fails if the file is unreadable or too
- * large. */
+ * large, or if a proposal is not UTF-8. */
 int draft_proposal(struct doc **out, struct draft *d, struct err *e) WARN_UNUSED;
 
 #endif

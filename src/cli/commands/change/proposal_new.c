@@ -4,6 +4,7 @@
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/strs.h"
+#include "base/text.h"
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
@@ -28,6 +29,9 @@ static int run_propose(struct cmd *c, struct err *e)
 
 	if (from_stdin ? file_read_stdin(&text, FILE_MAX, e)
 		       : file_read(&text, c->args[0], FILE_MAX, e))
+		return -1;
+	/* The request is JSON, which would replace the invalid bytes. */
+	if (text_check_utf8(buf_str(&text), text.len, c->args[0], e))
 		return -1;
 	args = doc_new_map();
 	doc_set(args, "proposal", doc_new_strn(buf_str(&text), text.len));

@@ -9,6 +9,7 @@
 #include "base/err.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/text.h"
 #include "base/codec/doc.h"
 #include "base/event/child.h"
 #include "client/client.h"
@@ -88,6 +89,18 @@ static int read_edits(
 	return 0;
 }
 
+/* The files go to the server as JSON, which would replace invalid bytes. */
+static int check_encoding(const struct strmap *files, struct err *e)
+{
+	for (size_t i = 0; i < files->keys.n; i++) {
+		const char *text = files->values.v[i];
+
+		if (text_check_utf8(text, strlen(text), files->keys.v[i], e))
+			return -1;
+	}
+	return 0;
+}
+
 static int edit_until_valid(
 	struct strmap *files, const struct clone *c, const struct strs *paths, struct err *e)
 {
@@ -97,7 +110,7 @@ static int edit_until_valid(
 		strmap_finish(files);
 		if (run_editor(c, paths, e) || read_edits(files, c, paths, e))
 			return -1;
-		if (!clone_check(c, files, e))
+		if (!check_encoding(files, e) && !clone_check(c, files, e))
 			return 0;
 		if (!console_is_terminal())
 			return -1;
