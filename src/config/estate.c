@@ -123,6 +123,15 @@ static int load_exceptions(struct loading *l, struct err *e)
 	return rc;
 }
 
+/* True if the name differs only in case, or by a suffix that an editor adds when it saves. */
+static bool is_saved_as(const char *name, const char *right)
+{
+	size_t n = strlen(right);
+
+	return !strncasecmp(name, right, n) &&
+	       (!name[n] || !strcasecmp(name + n, ".txt") || !strcasecmp(name + n, ".yml"));
+}
+
 /* True if a YAML file's name is so similar to the expected name that it is probably a typo. */
 static bool is_misspelling(const char *name, const char *right, bool right_exists)
 {
@@ -132,7 +141,16 @@ static bool is_misspelling(const char *name, const char *right, bool right_exist
 	bool near = !right_exists && !strncasecmp(name, right, 1) && n <= m + 2 && m <= n + 2 &&
 		    doc_nearest(stem, (const char *[]){right_stem, NULL});
 
+	if (!right_exists && is_saved_as(name, right))
+		return true;
 	return yaml && !str_eq(name, right) && (near || !strcasecmp(stem, right_stem));
+}
+
+static int misnamed(const char *directory, const char *name, const char *right, struct err *e)
+{
+	return err_set(e, ERR_INPUT,
+		"the file %s%s%s is not read: did you mean \"%s\"? Rename or move it", directory,
+		*directory ? "/" : "", name, right);
 }
 
 int estate_check_name(
@@ -142,10 +160,7 @@ int estate_check_name(
 
 	for (size_t i = 0; i < names->n; i++)
 		if (is_misspelling(names->v[i], right, exists))
-			return err_set(e, ERR_INPUT,
-				"the file %s%s%s is not read: did you mean \"%s\"? Rename or move "
-				"it",
-				directory, *directory ? "/" : "", names->v[i], right);
+			return misnamed(directory, names->v[i], right, e);
 	return 0;
 }
 
@@ -358,6 +373,11 @@ static int load_boundaries(struct loading *l, struct err *e)
 		CLEANUP(buf_finish) struct buf text = {0};
 		struct err error;
 
+		for (size_t k = 0; !h && k < fleet->host_count; k++)
+			if (is_saved_as(names.v[i], fleet->hosts[k].name) &&
+				!strs_has(&names, fleet->hosts[k].name) &&
+				misnamed("boundary", names.v[i], fleet->hosts[k].name, &error))
+				report_misfit(l, &error);
 		if (!h) /* the boundary file of a removed host may remain */
 			continue;
 		if (read_text(l, path, &text, e))

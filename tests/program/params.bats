@@ -153,7 +153,7 @@ setup()
 @test "a file with a misspelt name is refused" {
 	make_estate
 	for step in notify.yaml notfy.yml Policy.yml exception.yml fleet.yaml checks/greet/check.yaml \
-		checks/mine.yml checks/mine/mine.yml checks/Mine/check.yml; do
+		checks/mine.yml checks/mine/mine.yml checks/Mine/check.yml policy.yml.txt boundary/a.txt boundary/A; do
 		mkdir -p "$(dirname "$step")"
 		touch "$step"
 		git add -A && git commit -qm "an error"
@@ -163,8 +163,8 @@ setup()
 	done
 
 	step="other files are left alone"
-	mkdir -p checks
-	touch checks/.yamllint.yml notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
+	mkdir -p checks boundary
+	touch boundary/ab boundary/a.example checks/.yamllint.yml notes.yml notify.sh servers.yml main.yml fleet2.yml fleet.yml.bak
 	has "$("$opsdeck" repo validate)" "all good"
 	git clean -qf
 }
