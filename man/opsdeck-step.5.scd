@@ -85,7 +85,7 @@ the line "may site \* shop".
 	anchors, and anchors times items is at most 4000. These figures include the ^(...)$
 	that opsdeck puts around it. A pattern has no back references, repeats no part that can
 	be empty, as (a\*)\* does, and has at most 64 ways to get from one place to another
-	without reading a character.
+	without reading a character. The value has at most 4096 bytes.
 
 *verbs*
 	What *do* may be in a step. Required. *default* names the one for a step without

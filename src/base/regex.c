@@ -235,13 +235,6 @@ static int compile(regex_t *out, const char *pattern, int flags, struct err *e)
 	return err_set(e, ERR_INPUT, "bad pattern: %s", why);
 }
 
-int regex_compile(regex_t *out, const char *pattern, int flags, struct err *e)
-{
-	CLEANUP_FREE char *copy = xstrdup(pattern);
-
-	return scan(copy, e) ? -1 : compile(out, pattern, flags, e);
-}
-
 int regex_check(const char *pattern, struct err *e)
 {
 	CLEANUP_FREE char *lowered = xstrdup(pattern);
@@ -263,9 +256,10 @@ struct regex_search {
 int regex_search_new(struct regex_search **out, const char *pattern, int flags, struct err *e)
 {
 	CLEANUP_FREE struct regex_search *s = xcalloc(1, sizeof *s);
+	CLEANUP_FREE char *copy = xstrdup(pattern);
 
 	*out = NULL;
-	if (regex_compile(&s->re, pattern, flags, e))
+	if (scan(copy, e) || compile(&s->re, pattern, flags, e))
 		return -1;
 	s->pattern = xstrdup(pattern);
 	s->flags = flags;
@@ -282,10 +276,11 @@ void regex_search_free(struct regex_search *s)
 	free(s);
 }
 
-bool regex_search_in(struct regex_search *s, const char *text, regmatch_t *match, int flags)
+bool regex_search_groups(
+	struct regex_search *s, const char *text, size_t count, regmatch_t *match, int flags)
 {
 	int64_t began_ms = clock_mono(clock_system());
-	bool found = !regexec(&s->re, text, match ? 1 : 0, match, flags);
+	bool found = !regexec(&s->re, text, count, match, flags);
 	regex_t fresh;
 
 	s->spent_ms += clock_mono(clock_system()) - began_ms;
@@ -295,4 +290,9 @@ bool regex_search_in(struct regex_search *s, const char *text, regmatch_t *match
 		s->spent_ms = 0;
 	}
 	return found;
+}
+
+bool regex_search_in(struct regex_search *s, const char *text, regmatch_t *match, int flags)
+{
+	return regex_search_groups(s, text, match ? 1 : 0, match, flags);
 }

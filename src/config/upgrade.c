@@ -217,17 +217,16 @@ static bool replace_matches(
 	CLEANUP_FREE char *old = xstrdup(buf_str(text));
 	const char *rest = old;
 	regmatch_t match[4];
-	regex_t re;
+	CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
-	if (!strstr(old, word) || regex_compile(&re, pattern, REG_NEWLINE, NULL))
+	if (!strstr(old, word) || regex_search_new(&re, pattern, REG_NEWLINE, NULL))
 		return false;
 	buf_reset(text);
-	while (regexec(&re, rest, 4, match, rest == old ? 0 : REG_NOTBOL) == 0) {
+	while (regex_search_groups(re, rest, 4, match, rest == old ? 0 : REG_NOTBOL)) {
 		buf_addf(text, "%.*s%s", (int)match[3].rm_so, rest, with);
 		rest += match[3].rm_eo;
 	}
 	buf_adds(text, rest);
-	regfree(&re);
 	return rest != old;
 }
 

@@ -19,8 +19,8 @@ awk '
 	    match(line, /(^|[^A-Za-z0-9_.>])(malloc|calloc|realloc|reallocarray|strdup|strndup|asprintf|vasprintf)[ ]*\(/)) {
 		printf "%s:%d: raw allocation outside src/base: %s\n", FILENAME, FNR, substr(line, RSTART, RLENGTH); bad = 1
 	}
-	if (FILENAME !~ /^(src\/base\/regex\.c|tests\/)/ && line ~ /regcomp[ ]*\(/) {
-		printf "%s:%d: regcomp can take all memory: use regex_compile\n", FILENAME, FNR; bad = 1
+	if (FILENAME !~ /^(src\/base\/regex\.c|tests\/)/ && line ~ /reg(comp|exec)[ ]*\(/) {
+		printf "%s:%d: regcomp and regexec can take all memory: use base/regex.h\n", FILENAME, FNR; bad = 1
 	}
 }
 FNR == 1 { in_comment = 0 }

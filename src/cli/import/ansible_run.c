@@ -118,12 +118,12 @@ static char *find_place(const char *message)
 {
 	char *place = NULL;
 	regmatch_t m[4];
-	regex_t re;
+	CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
-	if (regex_compile(
+	if (regex_search_new(
 		    &re, "(/[^[:space:]':]+)(':[[:space:]]line[[:space:]]|:)([0-9]+)", 0, NULL))
 		return NULL;
-	for (const char *s = message; !regexec(&re, s, 4, m, 0); s += m[0].rm_eo) {
+	for (const char *s = message; regex_search_groups(re, s, 4, m, 0); s += m[0].rm_eo) {
 		CLEANUP_FREE char *path =
 			xstrndup(s + m[1].rm_so, (size_t)(m[1].rm_eo - m[1].rm_so));
 		bool is_yaml = str_ends(path, ".yml") || str_ends(path, ".yaml");
@@ -133,7 +133,6 @@ static char *find_place(const char *message)
 		free(place);
 		place = xasprintf("%s:%ld", path, strtol(s + m[3].rm_so, NULL, 10));
 	}
-	regfree(&re);
 	return place;
 }
 

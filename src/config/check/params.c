@@ -13,7 +13,6 @@
 
 #define TYPE(k) (1u << (k))
 #define WHAT_MAX 256
-#define MATCHED_MAX 4096 /* the memory of one search grows with the length of the text */
 
 static const struct param_type {
 	const char *name, *want;
@@ -195,7 +194,7 @@ int params_check_pattern(const struct load *l, const struct doc *declaration,
 		const struct doc *word = list ? doc_at(value, i) : value;
 		CLEANUP_FREE char *text = doc_str(word) ? xstrdup(doc_str(word)) : json_text(word);
 
-		if (strlen(text) > MATCHED_MAX)
+		if (strlen(text) > REGEX_VALUE_MAX)
 			want = "at most 4096 bytes long";
 		else if (!regex_search_in(re, text, NULL, 0))
 			want = "in the right form";

@@ -58,14 +58,12 @@ int step_pattern_check(const char *pattern, struct err *e)
 bool step_param_accepts(const struct step_param *p, const char *value)
 {
 	CLEANUP_FREE char *whole = xasprintf(WHOLE, p->pattern);
-	regex_t re;
-	bool ok;
+	CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
-	if (!is_word(value) || regex_compile(&re, whole, REG_NOSUB, NULL))
+	if (strlen(value) > REGEX_VALUE_MAX || !is_word(value) ||
+		regex_search_new(&re, whole, REG_NOSUB, NULL))
 		return false;
-	ok = !regexec(&re, value, 0, NULL, 0);
-	regfree(&re);
-	return ok;
+	return regex_search_in(re, value, NULL, 0);
 }
 
 void step_type_usage(struct buf *out, const struct step_type *k)

@@ -31,12 +31,11 @@ static void ordinary_patterns_match(void **state)
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct err e;
-		regex_t re;
+		CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
-		if (regex_compile(&re, cases[i][0], REG_NOSUB, &e))
+		if (regex_search_new(&re, cases[i][0], REG_NOSUB, &e))
 			fail_msg("%s: %s", cases[i][0], e.msg);
-		assert_int_equal(regexec(&re, cases[i][1], 0, NULL, 0), 0);
-		regfree(&re);
+		assert_true(regex_search_in(re, cases[i][1], NULL, 0));
 	}
 }
 
@@ -64,9 +63,9 @@ static void costly_patterns_are_refused(void **state)
 	(void)state;
 	for (size_t i = 0; i < COUNT(cases); i++) {
 		struct err e = {0};
-		regex_t re;
+		CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
-		if (!regex_compile(&re, cases[i][0], 0, &e) || !strstr(e.msg, cases[i][1]))
+		if (!regex_search_new(&re, cases[i][0], 0, &e) || !strstr(e.msg, cases[i][1]))
 			fail_msg("%s: %s", cases[i][0], e.msg);
 	}
 }
@@ -89,17 +88,16 @@ static void whatever_compiles_is_small(void **state)
 	for (int round = 0; round < 5000; round++) {
 		size_t before = memory_in_use();
 		struct buf pattern = {0};
-		regex_t re;
+		CLEANUP(regex_search_freep) struct regex_search *re = NULL;
 
 		for (int n = 1 + (rand_r(&seed) % 16); n > 0; n--)
 			buf_adds(&pattern, parts[(size_t)rand_r(&seed) % COUNT(parts)]);
 		bool valid = !regex_check(pattern.data, NULL);
 
-		assert_int_equal(valid, !regex_compile(&re, pattern.data, 0, NULL));
+		assert_int_equal(valid, !regex_search_new(&re, pattern.data, 0, NULL));
 		if (valid) {
 			if (memory_in_use() > before + MEMORY_MAX)
 				fail_msg("%s takes too much memory", pattern.data);
-			regfree(&re);
 			compiled++;
 		}
 		buf_finish(&pattern);
