@@ -55,7 +55,7 @@ to. A key that is left out matches every step.
 	The step type, such as file, unit, package, command or reference.
 
 *hosts*, *groups*, *tags*
-	The step's host.
+	The step's host. It is enough if one of these keys matches.
 
 *paths*, *units*
 	Shell patterns for the step's file or unit, or with types: [compose] for its directory. A pattern for one of the files
@@ -84,9 +84,11 @@ the action is typed. Verify commands are judged like steps.
 
 A limit, or a rule that is typed, two-person or forbid, is an error if one of its
 patterns or types can match nothing, as with ~/keys or {a,b}. So is a two-person or forbid rule
-that an earlier, weaker rule hides; a path counts as hidden if that rule matches the path itself, so
-end a directory with a slash if you mean only what is in it. Such an error is shown and blocks new changes of the
+that an earlier, weaker rule hides. Such an error is shown and blocks new changes of the
 configuration, but an accepted commit stays in force. The logins in *proposers* are not checked.
+
+Put forbid rules first. After a weaker rule for /etc/\*, one for /etc/ssh forbids only what is
+in that directory. One for /etc/shadow forbids nothing, and is no error, since it could name a directory.
 
 approve
 	One operator reads the proposal and approves it.

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "config/load.h"
 #include "config/typos.h"
@@ -164,12 +165,18 @@ static bool is_subset(const struct strs *narrow, const struct strs *wide)
 	return true;
 }
 
-/* True if a path is written so that it means what is below a directory, at any depth. */
+/* True if a path can stand for all that is below a directory, which no weaker rule's path can.
+ * Only in the ops repo does a name tell that it is a file. */
 static bool names_a_tree(const struct policy_scope *s)
 {
-	for (size_t i = 0; s->covers_below && i < s->paths.n; i++)
-		if (str_ends(s->paths.v[i], "/") || strstr(s->paths.v[i], "**"))
+	for (size_t i = 0; s->covers_below && i < s->paths.n; i++) {
+		const char *path = s->paths.v[i];
+		bool is_file = !may_be_absolute(path) && str_ends(path, ".yml");
+
+		if (str_ends(path, "/") || strstr(path, "**") ||
+			(!is_file && !strpbrk(path_base(path), "*?[")))
 			return true;
+	}
 	return false;
 }
 

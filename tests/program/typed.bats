@@ -100,7 +100,10 @@ setup()
 	validate 2 "rule 1 (files) decides first" policy.yml \
 		'rules: [{name: files, types: [file], action: approve}, {name: keys, paths: [/etc/keys], action: forbid}]'
 	validate 2 "never applies to what it names" policy.yml \
-		'rules: [{name: a, paths: [/etc/*], action: approve}, {name: b, paths: [/etc/shadow], action: forbid}]'
+		'rules: [{name: a, paths: [/etc/*], action: approve}, {name: b, paths: [/etc/shadow*], action: forbid}]'
+	validate 2 "never applies to what it names" policy.yml \
+		'rules: [{name: a, paths: ["*.yml"], action: approve}, {name: b, paths: [policy.yml], action: forbid}]'
+	accepted policy.yml 'rules: [{name: a, paths: [/etc/*], action: approve}, {name: b, paths: [/etc/ssh], action: forbid}]'
 	accepted policy.yml 'rules: [{name: a, paths: [/etc/*, /etc/ssh/*, "/opt/?"], action: approve}, {name: b, paths: [/etc/ssh/], action: forbid},
 		{name: c, paths: [/etc/**], action: forbid}, {name: d, paths: [/opt/*], action: forbid}]'
 	validate 2 "add a *" policy.yml 'limits: [{name: keys, paths: [/etc/keys/], runbook: true}]'
