@@ -486,7 +486,7 @@ show_replaced() {
 	local lost image
 	# shellcheck disable=SC2046 # a list of words
 	find_losses "$1" $(names "$services")
-	show_losses "$(if may_lose_files; then echo 'a new container LOSES THEM'; else echo 'the step fails if it would replace it'; fi)"
+	show_losses "$(if may_lose_files; then echo 'a new container has them ONLY IF YOU HAVE COPIED THEM into a mount'; else echo 'the step fails if it would replace it'; fi)"
 	lost_as orphan | sed 's/ .*/, whose service the files no longer have/; s/^/remove /'
 	[ -z "$earlier" ] || return 0
 	for image in $(missing_images); do

@@ -47,6 +47,7 @@ propose_steps "$(up safe)"
 review "$id"
 holds "$view" 'safe differs from its files, which take effect, in: variable SIGNUPS' "the review"
 lacks "$view" closed "the review"
+deck max proposal withdraw "$id" -m no >/dev/null
 on_docker 'echo SIGNUPS=closed >/srv/safe/.env'
 sweep_finds_it() { sweep && image_proposal safe:; }
 until_true 60 "a sweep notices that the obstacle is gone" sweep_finds_it

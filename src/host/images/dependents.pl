@@ -39,13 +39,13 @@ sub upstreams_of {
 
 sub project_of { my ($container) = @_; return compose_label($container, 'project.working_dir') }
 
-# Within a project, any program that is given the name of another service may have kept its address.
+# A command that names another container may be a forwarder. Within a project, a restart is cheap, so any hint counts.
 sub names_used_by {
 	my ($user, $provider) = @_;
-	$user->{upstreams} //= [ upstreams_of($user) ];
-	return @{ $user->{upstreams} } if !project_of($user) || project_of($user) ne project_of($provider);
-	my $arguments = join ' ', list_of($user->{Args}), map {s/^[^=]*=//r} list_of($user->{Config}{Env});
-	return @{ $user->{upstreams} }, $arguments =~ m{([\w.-]+):\d}g, $arguments =~ m{//([\w.-]+)}g,
+	$user->{names_used} //= [ upstreams_of($user), join(' ', list_of($user->{Args})) =~ m{(?:^|//|[^\w./-])(\w[\w.-]*)}g ];
+	return @{ $user->{names_used} } if !project_of($user) || project_of($user) ne project_of($provider);
+	my $values = join ' ', map {s/^[^=]*=//r} list_of($user->{Config}{Env});
+	return @{ $user->{names_used} }, $values =~ m{([\w.-]+):\d}g, $values =~ m{//([\w.-]+)}g,
 		map {s/:.*//r} split /,/, compose_label($user, 'depends_on');
 }
 

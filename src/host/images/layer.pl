@@ -15,6 +15,7 @@ my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
 my $SCRATCH    = qr{^(?:$PROGRAMS)/|/(?:$TEMPORARY)/|(?:$LEFTOVERS)\z}i;
 my $DATA_NAMES = qr{/(?:data|db|databases?|store|storage|uploads?|media|files|documents|backups?)/|\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt)\z}i;
+my $KEY_NAMES  = qr{(?:secret|token|(?<![a-z])keys?(?![a-z]))[^/]*\z}i;
 
 # Run a function in a child that sees only the container's files, so that no link there leads to the host's. Return the lines
 # that it prints. If the container does not run, the function gets false, and must not look at any file.
@@ -55,7 +56,7 @@ sub changed_paths {
 	return %change;
 }
 
-# Return "data", "startup" if it has not been written since the container started, or nothing if it is of no value.
+# Return one of the classes of unsaved_files, or nothing if the file is of no value.
 sub class_of_file {
 	my ($path, $is_added, $created, $started) = @_;
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
@@ -64,7 +65,10 @@ sub class_of_file {
 	my $written = $modified < $created ? $changed : $modified;
 	return 'data' if !any { $written >= $_ && $written < $_ + $STARTUP_SECONDS } $created, $started;
 	return 'data' if head_of($path, 15) eq 'SQLite format 3';
-	return if !$is_added || $path =~ m{^(?:/usr/local)?/etc/};
+	# A key is made only once, and a new one is no replacement.
+	return 'data' if $is_added && $path =~ $KEY_NAMES && $written < $created + $STARTUP_SECONDS;
+	return if $path =~ m{^(?:/usr/local)?/etc/};
+	return 'generated' if !$is_added;
 	return $path =~ $DATA_NAMES ? 'data' : 'startup';
 }
 
@@ -90,7 +94,7 @@ sub common_directory {
 #
 #   data        it would be lost
 #   startup     a few small files, which the step can put back if they do not appear again
-#   generated   many such files, in a container that has run for long
+#   generated   many such files in a container that has run for long, or a file of the image that was changed then
 sub unsaved_files {
 	my ($container, @declared) = @_;
 	my @skipped = (@declared, keys %{ $container->{HostConfig}{Tmpfs} // {} }, map { $_->{Destination} } list_of($container->{Mounts}));
@@ -112,7 +116,7 @@ sub unsaved_files {
 		my $startup = !$files || $files <= $FEW_FILES && $bytes <= $FEW_BYTES ? 'startup' : $now - $created > $PROVEN_SECONDS ? 'generated' : 'data';
 		for my $class (sort keys %tops) {
 			my @tops = map { $class eq 'data' ? common_directory($_, @{ $tops{data}{$_} }) : $_ } sort keys %{ $tops{$class} };
-			print $class eq 'data' ? $class : $startup, " $_\n" for splice @tops, 0, $FEW_FILES;
+			print $class eq 'startup' ? $startup : $class, " $_\n" for splice @tops, 0, $FEW_FILES;
 		}
 	});
 }
