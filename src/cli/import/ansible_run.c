@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include "base/buf.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
 #include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -136,6 +138,18 @@ static char *find_place(const char *message)
 	return place;
 }
 
+/* Return the "FILE:LINE" of an error in a YAML file, or NULL. Ansible 2.19 names no line. Caller
+ * frees. */
+static char *find_yaml_error(const char *path, const struct buf *text)
+{
+	CLEANUP(doc_freep) struct doc *d = NULL;
+	struct err e;
+
+	if (!str_ends(path, ".yml") && !str_ends(path, ".yaml"))
+		return NULL;
+	return yaml_read_foreign(&d, buf_str(text), text->len, path, &e) ? find_place(e.msg) : NULL;
+}
+
 /* Say what to do about an inventory that Ansible cannot parse. Caller frees. */
 static char *parse_advice(const struct inventory_run *a)
 {
@@ -146,9 +160,11 @@ static char *parse_advice(const struct inventory_run *a)
 	bool is_plugin =
 		strstr(message, "Plugin configuration") || strstr(message, "Plugin\nconfiguration");
 
-	if (a->inventory && !file_read(&text, a->inventory, LIST_MAX, NULL) &&
-		text_bom(text.data, text.len) && !place)
-		return xstrdup("it begins with a byte order mark: save it without one");
+	if (!place && a->inventory && !file_read(&text, a->inventory, LIST_MAX, NULL)) {
+		if (text_bom(text.data, text.len))
+			return xstrdup("it begins with a byte order mark: save it without one");
+		place = find_yaml_error(a->inventory, &text);
+	}
 	if (!a->run && (is_plugin || (!a->inventory && !place)))
 		return xstrdup("scripts and the settings of plugins need --run");
 	return xasprintf("%s%s%sfor the reason, run `ansible-inventory%s%s --list`",
