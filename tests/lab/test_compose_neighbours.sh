@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # What steps that are written by hand do to a container's files, settings and dependents.
-# shellcheck disable=SC2016 # code for docker1
 # shellcheck source=tests/lab/image_cases.sh
 . "$(dirname -- "$0")/image_cases.sh" "$@"
 
@@ -40,6 +39,7 @@ change committed "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger),
 find_image_updates
 id=$(image_proposal ledger:)
 approve "$id" docker1 >/dev/null
+# shellcheck disable=SC2016 # code for docker1
 on_docker '[ "$(version_of ledger)" = new ] && docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after the update"
 
 start_case settings-from-shell
@@ -53,10 +53,12 @@ sweep_finds_it() { sweep && image_proposal safe:; }
 until_true 60 "a sweep notices that the obstacle is gone" sweep_finds_it
 
 say "an image that the host lacks is refused by the review"
+# shellcheck disable=SC2016 # code for docker1
 on_docker 'sed -i "s/1.34.0/\${TAG}/" /srv/safe/compose.yaml; echo TAG=1.35.0 >>/srv/safe/.env'
 refuses 'lacks the image .*safe:1.35.0' "$(up safe)"
 
 say "a rollback leaves a container stopped that the operator has stopped"
+# shellcheck disable=SC2016 # code for docker1
 on_docker 'sed -i "s/\${TAG}/1.34.0/" /srv/safe/compose.yaml'
 verify='verify: [{command: [/bin/false], host: docker1}]' propose_steps "$(edit safe 1.34.0 1.35.0)" "$(up safe), backup: none"
 approve "$id" docker1 >/dev/null 2>&1 || true
