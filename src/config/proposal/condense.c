@@ -196,7 +196,26 @@ static void abbreviate_digests(char *text)
 	}
 }
 
-/* Name the updates that a line is about: one by its label, several by their hosts. Caller frees. */
+/* Name updates of one host: as "P-2, P-8 web1", or by the host if they are all of its updates.
+ * Caller frees. */
+static char *name_on_host(const struct condensed *c, const struct strs *labels)
+{
+	const char *host = host_of(labels->v[0]);
+	CLEANUP(buf_finish) struct buf ids = {0};
+	size_t all = 0;
+
+	for (size_t i = 0; i < c->steps.n; i++)
+		for (size_t k = 0; k < c->steps.names[i].n; k++)
+			all += str_eq(host_of(c->steps.names[i].v[k]), host);
+	if (labels->n > 1 && labels->n == all)
+		return xstrdup(host);
+	for (size_t i = 0; i < labels->n; i++)
+		buf_addf(&ids, "%s%.*s", i ? ", " : "", (int)strcspn(labels->v[i], " "),
+			labels->v[i]);
+	return xasprintf("%s %s", buf_str(&ids), host);
+}
+
+/* Name the updates that a line is about; if they are on several hosts, by these. Caller frees. */
 static char *name_updates(const struct condensed *c, const struct strs *labels)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0}, others = {0};
@@ -207,8 +226,10 @@ static char *name_updates(const struct condensed *c, const struct strs *labels)
 	for (size_t i = 0; i < c->hosts.n; i++)
 		if (!strs_has(&hosts, c->hosts.v[i]))
 			strs_add(&others, c->hosts.v[i]);
+	if (hosts.n == 1)
+		return name_on_host(c, labels);
 	if (hosts.n <= others.n + 3)
-		return strs_join(hosts.n == 1 ? labels : &hosts, ", ");
+		return strs_join(&hosts, ", ");
 	except = strs_join(&others, ", ");
 	return xasprintf("all hosts%s%s", others.n ? " but " : "", except);
 }

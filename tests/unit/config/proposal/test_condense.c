@@ -20,7 +20,7 @@
 #define IMAGE "app:2@sha256:" HEX HEX HEX HEX
 
 /* The first character of each line is its type; "r" is a risk. */
-static bool add(struct condensed *c, const char *text)
+static bool add_as(struct condensed *c, const char *id, const char *text)
 {
 	static const enum review_type types[] = {['k'] = REVIEW_KEY,
 		['r'] = REVIEW_KEY,
@@ -38,7 +38,12 @@ static bool add(struct condensed *c, const char *text)
 		review_add(&v, types[(int)*lines.v[i]], lines.v[i] + 1);
 		review_last(&v)->state = *lines.v[i] == 'r' ? FINDING_WARN : FINDING_OK;
 	}
-	return condensed_add(c, "P-1", &v);
+	return condensed_add(c, id, &v);
+}
+
+static bool add(struct condensed *c, const char *text)
+{
+	return add_as(c, "P-1", text);
 }
 
 static void expect_lines(const struct condensed *c, size_t first, const char *wanted)
@@ -85,6 +90,17 @@ static void restarts_share_one_line(void **state)
 	expect_lines(&c, 1, "Restarts\tcron (a, b), db (P-1 a); packages may restart more\n");
 }
 
+static void a_host_is_named_once(void **state)
+{
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	add_as(&c, "P-1", OFFER "=1. a: compose patch /x\n!load\n!root");
+	add_as(&c, "P-2", OFFER "=1. a: compose patch /y\n!load");
+	add_as(&c, "P-3", OFFER "=1. a: compose patch /z\n!load\n!root");
+	expect_lines(&c, 3, "Risks\ta: load\nRisks\tP-1, P-3 a: root\n");
+}
+
 static void an_image_is_named_once(void **state)
 {
 	CLEANUP(condensed_finish) struct condensed c = {0};
@@ -116,6 +132,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(thirty_hosts_share_their_lines),
 		cmocka_unit_test(restarts_share_one_line),
+		cmocka_unit_test(a_host_is_named_once),
 		cmocka_unit_test(an_image_is_named_once),
 		cmocka_unit_test(only_routine_updates_are_condensed),
 	};
