@@ -340,6 +340,10 @@ nothing that can be undone, it stays as it is: its timers stop, an alarm is sent
 change waits for an operator, who can roll it back for one day. A failing entry of *verify*
 does not wait: it rolls back packages, and runs the rollback steps.
 
+If one of these checks has no result before the change, it gets three tries. Then the change does
+not start: a scheduled one tries again later, and any other needs a new review. A check that
+had no result in the last sweep stops nothing, and the review says that it may go UNTESTED.
+
 Each rollback is tested in the same way. If a service does not come back, an alarm is sent,
 and the change waits for an operator.
 

@@ -128,9 +128,34 @@ setup()
 	change committed '{"name": "app:80"}'
 	has "$said" "applied, not verified"
 	has "$(git log -1)" "Verified: no: applied, not verified"
+}
+
+@test "a change does not start without a test that its review has promised" {
+	sweep
 	rm "$tmp/b/results"
-	change committed "$(up app:80)"
-	has "$said" "the services of b could not be tested"
+	change outdated "$(up app:80; up new:81)"
+	lacks "$view" UNTESTED
+	has "$said" "not started, since the check services, which must test the change, fails on b (host: "
+	is "$(cat "$tmp/a/results")" "$(up app:80)"
+
+	step="the way forward"
+	sweep
+	review "$id"
+	has "$view" "b: services may go UNTESTED: host: "
+	said=$(approve_reviewed "$id" a)
+	has "$said" "the services of b could not be tested (host: "
+}
+
+@test "a check that fails once before a change is tried again" {
+	printf '#!/bin/sh\nif rm "$1.busy" 2>/dev/null; then exit 1; fi\ncat "$1"\n' >"$tmp/probe"
+	sed -i "s|/usr/bin/cat,|/bin/sh, $tmp/probe,|" checks/services/check.yml
+	git commit -qam 'checks: a probe that can fail'
+	sweep
+	propose_results "$(down app:80)"
+	touch "$tmp/a/results.busy"
+	said=$(approve_reviewed "$id" a 2>&1) || true
+	[ ! -e "$tmp/a/results.busy" ] || fail "the probe has not failed"
+	has "$said" "on a, app:80: HTTP 500"
 }
 
 @test "a probe alone runs no rollback step, and raises an alarm" {

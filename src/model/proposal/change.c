@@ -32,6 +32,7 @@ const struct field_info binding_fields[] = {
 	{FIELD(binding, hostkeys, STRMAP)},
 	{FIELD(binding, failed, STRS)},
 	{FIELD(binding, unprobed, STRMAP)},
+	{FIELD(binding, untestable, STRS)},
 	{FIELD_AS("waves", binding, waves.v, ARRAY), FIELD_OF(strs, wave_fields)},
 	{0},
 };
@@ -99,6 +100,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, lines_before, STRMAP)},
 	{FIELD(outcome, probed, STRS)},
 	{FIELD(outcome, untested, STRS)},
+	{FIELD(outcome, why_untested, STR)},
 	{FIELD(outcome, unprobed, STRMAP)},
 	{FIELD(outcome, answering, STR)},
 	{FIELD(outcome, suspects, STRS)},

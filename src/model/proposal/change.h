@@ -33,6 +33,7 @@ struct binding {
 	struct waves waves;
 	struct strs failed;	/* the changes that had failed before the review; not compared */
 	struct strmap unprobed; /* host -> the touched services that no probe tests; not compared */
+	struct strs untestable; /* "HOST/CHECK" of the tests that were not promised; not compared */
 };
 
 #define DECISION_ROLLS_BACK "allowed by the approver, even if data was converted"
@@ -96,6 +97,7 @@ struct outcome {
 	struct strmap items_before, lines_before;
 	struct strs probed;   /* the changed hosts whose services have answered probes afterwards */
 	struct strs untested; /* the hosts whose services could not be read before the change */
+	char *why_untested;   /* the cause on the last of them */
 	struct strmap unprobed; /* as in the binding, without the hosts that a command verifies */
 	char *answering;	/* the first host's latest probes; see auto_list_probed */
 	struct strs suspects; /* "NAME=VERSION" of the packages that a failure points to, if any */

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "config/proposal/proposal.h"
 #include "config/references.h"
+#include "model/finding/cause.h"
 #include "model/guests.h"
 #include "server/change/apply/reboots.h"
 
@@ -137,6 +138,16 @@ void regression_checks(struct strs *out, const struct regression_scope *scope, c
 		add_check(out, scope->catalogue, h, CONTAINERS_CHECK);
 		add_check(out, scope->catalogue, h, "dns-server");
 	}
+}
+
+bool regression_can_compare(const struct finding *f)
+{
+	struct cause cause;
+
+	for (const char *at = f->causes; cause_next(&at, &cause);)
+		if (cause.state == FINDING_UNKNOWN && f->condition != CONDITION_NO_REFERENCE)
+			return false;
+	return true;
 }
 
 bool regression_needs_operator(const struct proposal *plan, const struct target *targets,

@@ -10,6 +10,7 @@
 #include "model/proposal/proposal.h"
 #include "model/proposal/target.h"
 
+struct finding;
 struct refs;
 struct snapshot;
 
@@ -38,6 +39,9 @@ bool boots_new_packages(const struct proposal *plan, const struct target *target
  * host; and services if the host's sites pass requests to a changed host. */
 void regression_checks(
 	struct strs *out, const struct regression_scope *scope, const struct host *h);
+/* True if the check could read all that it needs. A worse state can hide the state "unknown", so
+ * the finding must have its details. */
+bool regression_can_compare(const struct finding *f);
 /* True if only an operator may roll the plan back after a service has stopped working: the rollback
  * would change packages or run the proposer's own steps, or it would undo nothing. An offered
  * update is the exception if its target is `undoable`, since nobody may be watching. */

@@ -15,6 +15,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
+#include "server/change/approval/untestable.h"
 #include "server/change/inspect/question.h"
 #include "server/change/state/old_values.h"
 #include "server/change/state/program_hashes.h"
@@ -270,6 +271,7 @@ static int make_review(
 		return -1;
 	change_risks(&risks, core, snap, &c->p);
 	find_unprobed(&risks, core, c, targets);
+	untestable_find(&risks, c, core, snap);
 	if (failure)
 		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
 	decide_review(&review, &(struct decide_review){.p = &c->p,

@@ -118,8 +118,10 @@ static char *explain_unverified(const struct change *c)
 	if (c->row.outcome.overruled)
 		return xasprintf("kept by the approver, although %s", c->row.outcome.overruled);
 	if (*untested)
-		return xasprintf(
-			"applied, not verified: the services of %s could not be tested", untested);
+		return xasprintf("applied, not verified: the services of %s could not be tested "
+				 "(%s); check them by hand",
+			untested,
+			c->row.outcome.why_untested ? c->row.outcome.why_untested : "no result");
 	if (unverified && unverified < c->p.hosts.n)
 		return xasprintf("applied, not verified on %zu of %zu hosts%s%s", unverified,
 			c->p.hosts.n, *unprobed ? "; no probe has tested " : "", unprobed);

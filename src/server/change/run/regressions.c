@@ -40,6 +40,8 @@
 #define EXPIRY_COLUMN "ends" /* only a certificate has a value in this column */
 #define LOOP_CLEARED_MS                                                                            \
 	150000 /* a restart loop is reported until its container has run for 2 min */
+#define RECORD_TRIES 3
+#define CAUSE_MAX 200 /* maximum number of bytes that say why a check has no result */
 #define TITLE "test what worked before"
 #define NO_UNIT "?"
 
@@ -67,8 +69,19 @@ struct regression_run {
 	bool passed_before; /* true if the previous round of checks found no failure */
 };
 
-/* Run the checks. After the change, run only those whose state could be recorded before it. */
-static void start_batch(const struct regression_spec *spec, struct batch_spec batch)
+static bool is_recorded(const struct regression_spec *spec, const char *key)
+{
+	return strmap_get(&spec->outcome->items_before, key);
+}
+
+static bool is_missing(const struct regression_spec *spec, const char *key)
+{
+	return !is_recorded(spec, key) && !strs_has(spec->untestable, key);
+}
+
+/* Run the checks whose "HOST/CHECK" is `wanted`, or all if that is NULL. */
+static void start_batch(const struct regression_spec *spec,
+	bool (*wanted)(const struct regression_spec *, const char *), struct batch_spec batch)
 {
 	const struct estate *in = spec->core->estate;
 	const struct regression_scope scope = {spec->wave, in->fleet, in->catalogue,
@@ -84,7 +97,7 @@ static void start_batch(const struct regression_spec *spec, struct batch_spec ba
 		for (size_t k = 0; k < names.n; k++) {
 			CLEANUP_FREE char *key = xasprintf("%s/%s", item.host->name, names.v[k]);
 
-			if (batch.adopt || strmap_get(&spec->outcome->items_before, key))
+			if (!wanted || wanted(spec, key))
 				*ARR_ADD(item.checks, item.check_count, check_cap) =
 					catalogue_check(in->catalogue, names.v[k]);
 		}
@@ -96,18 +109,14 @@ static void start_batch(const struct regression_spec *spec, struct batch_spec ba
 	batch_start(&batch);
 }
 
-/* True if the check could read all that it needs. A worse state can hide the state "unknown". */
 static bool has_result(const struct check_result *c)
 {
-	const struct finding *f = &c->answer.finding;
-	struct cause cause;
+	return c->judged && regression_can_compare(&c->answer.finding);
+}
 
-	if (!c->judged)
-		return false;
-	for (const char *at = f->causes; cause_next(&at, &cause);)
-		if (cause.state == FINDING_UNKNOWN && f->condition != CONDITION_NO_REFERENCE)
-			return false;
-	return true;
+static const char *why_no_result(const struct host_result *result, const struct check_result *c)
+{
+	return c->judged ? c->answer.finding.summary : result->error.msg;
 }
 
 static bool is_broken(const struct finding_item *item)
@@ -182,9 +191,36 @@ static void record_item(
 		buf_addf(items, FLAWED_LINE, item->name);
 }
 
+struct recording {
+	struct regression_spec spec;
+	int tries;
+	char *missing; /* why a check that the review has promised had no result in this try */
+};
+
+static void note_no_result(struct recording *r, const struct host_result *result,
+	const struct check_result *c, const char *key)
+{
+	CLEANUP(buf_finish) struct buf why = {0};
+	const char *text = why_no_result(result, c);
+
+	safe_text(&why, text, strnlen(text, CAUSE_MAX), SAFE_TEXT);
+	if (!strs_has(r->spec.untestable, key)) {
+		free(r->missing);
+		r->missing =
+			xasprintf("not started, since the check %s, which must test the change, "
+				  "fails on %s (%s); if `opsdeck sweep` finds that too, you "
+				  "can approve it without this test",
+				c->check->name, result->host->name, buf_str(&why));
+	} else if (str_eq(c->check->name, SERVICES_CHECK) && refs_find(r->spec.core->refs, key)) {
+		strs_add_once(&r->spec.outcome->untested, result->host->name);
+		str_set(&r->spec.outcome->why_untested, buf_str(&why));
+	}
+}
+
 static void record_host(void *arg, struct host_result *result)
 {
-	const struct regression_spec *spec = arg;
+	struct recording *r = arg;
+	const struct regression_spec *spec = &r->spec;
 	struct outcome *o = spec->outcome;
 
 	for (const struct check_result *c = result->checks;
@@ -195,9 +231,7 @@ static void record_host(void *arg, struct host_result *result)
 
 		note_answers(spec, result->host->name, c);
 		if (!has_result(c)) {
-			if (str_eq(c->check->name, SERVICES_CHECK) &&
-				refs_find(spec->core->refs, key))
-				strs_add_once(&o->untested, result->host->name);
+			note_no_result(r, result, c, key);
 			continue;
 		}
 		buf_addc(&items, '\n');
@@ -210,19 +244,37 @@ static void record_host(void *arg, struct host_result *result)
 	}
 }
 
+static void start_recording(void *arg);
+
+/* A check can run out of time on a busy host, so try again before giving up. */
 static void on_recorded(void *arg)
 {
-	CLEANUP_FREE struct regression_spec *spec = arg;
+	struct recording *r = arg;
+	CLEANUP_FREE char *missing = TAKE(r->missing);
 
-	spec->on_end(spec->arg, NULL);
+	if (missing && r->tries < RECORD_TRIES) {
+		loop_timer_add(r->spec.core->loop, PAUSE_MS, start_recording, r);
+		return;
+	}
+	r->spec.on_end(r->spec.arg, missing);
+	free(r);
+}
+
+static void start_recording(void *arg)
+{
+	struct recording *r = arg;
+
+	start_batch(&r->spec, r->tries++ ? is_missing : NULL,
+		(struct batch_spec){
+			.adopt = true, .on_host = record_host, .on_done = on_recorded, .arg = r});
 }
 
 void regressions_record(const struct regression_spec *spec)
 {
-	start_batch(spec, (struct batch_spec){.adopt = true,
-				  .on_host = record_host,
-				  .on_done = on_recorded,
-				  .arg = xmemdup(spec, sizeof *spec)});
+	struct recording *r = xcalloc(1, sizeof *r);
+
+	r->spec = *spec;
+	start_recording(r);
 }
 
 /* ---- which items have become worse ---- */
@@ -446,7 +498,7 @@ static void compare_host(void *arg, struct host_result *result)
 			strs_addf(&t->counts, "%s: not tested", c->check->name);
 		} else {
 			strs_addf(&t->failures, "%s cannot be tested: %s", c->check->name,
-				c->judged ? c->answer.finding.summary : result->error.msg);
+				why_no_result(result, c));
 			strs_add(&t->broken, NO_UNIT);
 		}
 		if (is_real && t->failures.n > failures && within_ms > run->within_ms)
@@ -525,10 +577,11 @@ static void start_round(void *arg)
 {
 	struct regression_run *run = arg;
 
-	start_batch(&run->spec, (struct batch_spec){.proposed = &run->references,
-					.on_host = compare_host,
-					.on_done = on_round_done,
-					.arg = run});
+	start_batch(&run->spec, is_recorded,
+		(struct batch_spec){.proposed = &run->references,
+			.on_host = compare_host,
+			.on_done = on_round_done,
+			.arg = run});
 }
 
 void regressions_find(const struct regression_spec *spec)

@@ -54,6 +54,7 @@ static void compare_services(
 		.plan = &run->c.p,
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
+		.untestable = &run->c.row.binding.untestable,
 		.broken = &run->broken,
 		.after_rollback = run->c.row.p.state != PROPOSAL_APPLIED,
 		.is_attended = run->req && run->req->conn,
@@ -343,10 +344,9 @@ static void start_apply(void *arg, const char *failed)
 	CLEANUP_FREE char *frozen = change_frozen(run->core);
 	struct err e = {0};
 
-	(void)failed;
-	if (obstacle) {
-		err_set(&e, ERR_REFUSED, "%s", obstacle);
-		if (frozen)
+	if (obstacle || failed) {
+		err_set(&e, ERR_REFUSED, "%s", obstacle ? obstacle : failed);
+		if (frozen || !obstacle)
 			run_end_unready(run, &e);
 		else
 			run_end_outdated(run, &e);

@@ -20,6 +20,7 @@ struct regression_spec {
 	struct server_core *core;
 	const struct proposal *plan, *wave;
 	struct outcome *outcome;
+	const struct strs *untestable; /* as in the binding */
 	struct strs *broken; /* gains the unit behind each failure on a changed host, or "?" */
 	bool after_rollback; /* true if what the plan stops on purpose must work again too */
 	bool is_attended;    /* true if the approver is there to be asked */
@@ -28,7 +29,8 @@ struct regression_spec {
 	void *arg;
 };
 
-/* Record in the outcome which services, units and containers work before a wave is applied. */
+/* Record in the outcome which services, units and containers work before a wave is applied. If a
+ * check that is not untestable has no result after several tries, `failed` says why. */
 void regressions_record(const struct regression_spec *spec);
 /* Wait until all that worked before the wave works again, or until the checks' time is up. */
 void regressions_find(const struct regression_spec *spec);
