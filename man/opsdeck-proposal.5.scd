@@ -709,18 +709,21 @@ If the project has such a line, the registry must also confirm that the tag stil
 # WHAT A NEW CONTAINER KEEPS
 
 Before a container is replaced, the host compares it with what Compose would make of its files: variables,
-mounts, ports, networks, aliases, labels, the command, the user, rights, devices, limits and the restart policy.
+mounts, ports, networks, addresses, aliases, labels, the command, the user, rights, devices, limits and the restart policy.
 An update is refused if they differ. The review of up names the differences, which then take effect, and
 the former settings are saved in the job's directory. No value is shown.
 
 Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
-*data*. Each such path is then saved there too; one of 64 MiB or more needs "mounts: change", and your own copy. These files are no data:
+*data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
 
 - those in directories for programs, caches, logs, sessions and temporary files, or with names like _\*.pid_;
 - those below the paths in the service's label *opsdeck.scratch*, which has commas between them;
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are
-  more than 20 or have more than 64 KiB, the container must also be an hour old. They are saved too. The outcome
-  names each that the new container writes differently, and each that it does not write is put back, with a restart.
+  more than 20 or have more than 64 KiB, the container must also be an hour old.
+
+Files of the last kind are saved, and the outcome names each that the new container has otherwise. One is put back, with a restart, if
+the new container has not written it, or if the old one wrote it again at a restart, and so may keep its state there. A changed file of the
+image cannot be put into another image: the step fails, and its rollback keeps the change.
 
 The review names the containers that depend on the project. One that shares a namespace is recreated from the files of its
 own project, under the same rules. Another is restarted if an address has changed that it may have kept: because its command or its nginx,

@@ -71,7 +71,7 @@ await() {
 	put_back_startup_files
 	if [ -n "$restored" ]; then
 		# shellcheck disable=SC2086 # a list of words
-		docker restart $restored >/dev/null
+		docker start $restored >/dev/null
 		settle_with_dependents "$@"
 	fi
 }

@@ -2,8 +2,6 @@
 # What replacing a container would lose, for compose.sh: settings that its files do not have, and files
 # that are in no mount. See WHAT A NEW CONTAINER KEEPS in opsdeck-proposal(5).
 
-lost_copy_bytes=67108864
-
 # losses CONTAINER...: print "WORD CONTAINER DETAIL", by $compose_config; see print_losses in opsdeck-images.
 losses() {
 	local found
@@ -28,10 +26,10 @@ find_losses() {
 	fi
 }
 
-# lost_as WORD: print "CONTAINER DETAIL, DETAIL..." for the lines of $lost with this word.
+# lost_as 'WORD|...': print "CONTAINER DETAIL, DETAIL..." for the lines of $lost with these words.
 lost_as() {
 	echo "$lost" | awk -v word="$1" '
-		$1 == word { name = $2; sub(/^[^ ]* [^ ]* /, ""); if (++count[name] <= 4) list[name] = list[name] ", " $0 }
+		$1 ~ "^(" word ")$" { name = $2; sub(/^[^ ]* [^ ]* /, ""); if (++count[name] <= 4) list[name] = list[name] ", " $0 }
 		END { for (name in list) print name, substr(list[name], 3) (count[name] > 4 ? " and " count[name] - 4 " more" : "") }' | sort
 }
 
@@ -80,28 +78,32 @@ show_losses() {
 	lost_as data | while read -r container detail; do
 		echo "warn $container has files in no volume: $detail; $1"
 	done
-	{ lost_as startup && lost_as generated; } | while read -r container detail; do
+	lost_as 'startup|changed|state' | while read -r container detail; do
 		echo "note a new $container should write these again at its start: $detail"
 	done
 }
 
-# save_path CONTAINER PATH FILE: Docker reads it, and root never unpacks it. Fail if the copy is not whole.
+# save_path CONTAINER PATH FILE BYTES: Docker reads it, and root never unpacks it. Fail if the copy is not whole.
 save_path() {
-	{ docker cp "$1:$2" - 2>/dev/null && : >"$3.whole"; } | head -c $lost_copy_bytes >"$3" &&
-		rm "$3.whole" 2>/dev/null && [ "$(wc -c <"$3")" -lt $lost_copy_bytes ]
+	{ docker cp "$1:$2" - 2>/dev/null && : >"$3.whole"; } | head -c "$4" >"$3" &&
+		rm "$3.whole" 2>/dev/null && [ "$(wc -c <"$3")" -lt "$4" ]
 }
 
 # Keep a copy of what is in $lost. Only `mounts: change` says that the operator has seen to the rest.
 save_losses() {
-	local word container path archive
+	local word container path archive bytes
 	lost_as differs | while read -r container _; do
 		docker container inspect "$container" >"$dir/$container.json"
 		echo "the former settings of $container are saved for 30 days in $dir/$container.json"
 	done
 	while read -r word container path; do
-		among 'startup generated data' "${word:--}" || continue
+		case $word in
+		data) bytes=$(df -Pk "$dir" | awk 'END { printf "%.0f", $4 * 512 }') ;; # half of what is free
+		startup | changed | state) bytes=67108864 ;;
+		*) continue ;;
+		esac
 		archive=$(mktemp -d "$dir/lost.XXXXXX")/files.tar
-		if ! save_path "$container" "$path" "$archive"; then
+		if ! save_path "$container" "$path" "$archive" "$bytes"; then
 			rm "$archive"
 			[ "$word" != data ] || [ -n "$p_mounts" ] ||
 				refuse "$container has files in no volume that cannot be saved here: $path." \
@@ -109,14 +111,14 @@ save_losses() {
 		elif [ "$word" = data ]; then
 			echo "$path of $container is saved for 30 days in $archive"
 		else
-			echo "$archive $container $path" >>"${dir%/other.*}/startup"
+			echo "$word $archive $container $(fact_of "$container" '{{.Id}} {{.Image}}') $path" >>"${dir%/other.*}/startup"
 		fi
 	done <<-END
 		$lost
 	END
 }
 
-# save_newer_files CONTAINER...: nothing may keep a rollback from going on.
+# save_newer_files CONTAINER...: not even a full disk may keep a rollback from going on.
 save_newer_files() {
 	local lost p_mounts=''
 	losses "$@" 2>/dev/null | grep '^data ' | while read -r lost; do
@@ -137,25 +139,60 @@ put_back() {
 	docker cp - "$1:$parent/" <"$3"
 }
 
-# What a new container has not written again was not from its start after all. Set $restored to the running
-# containers that have got a file back, and so have started without it.
+# has_written CONTAINER PATH: true if it has changed this file of its image.
+has_written() {
+	local written compose_config=''
+	losses "$1" | cut -sd ' ' -f 3- | {
+		while read -r written; do
+			! is_within "$2" "$written" || return 0
+		done
+		return 1
+	}
+}
+
+# Print "CONTAINER ARCHIVE PATH" for the saved files that the new containers need: those that they have not written
+# themselves, and state, which they would have found at a restart too.
+needed_files() {
+	local class archive container id image path
+	while read -r class archive container id image path; do
+		if among "$id -" "$(fact_of "$container" '{{.Id}}' | grep . || echo -)"; then
+			continue
+		elif ! has_path "$container" "$path"; then
+			:
+		elif [ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; then
+			continue
+		elif [ "$class" = changed ] && ! has_written "$container" "$path"; then
+			if [ "$(fact_of "$container" '{{.Image}}')" != "$image" ]; then
+				may_lose_files || refuse "$path was changed in $container, and the new image does not make that change." \
+					"Mount your version of the file, or list it in the service's label opsdeck.scratch"
+				echo "$container has the image's $path now; the old one is saved for 30 days in $archive" >&3
+				continue
+			fi
+		elif [ "$class" != state ]; then
+			echo "$container has another $path now; the old one is saved for 30 days in $archive" >&3
+			continue
+		fi
+		echo "$container $archive $path"
+	done <"$dir/startup"
+}
+
+# Put those files back, and set $restored to the containers that were running. They are stopped first, since they may
+# write their state as they end. The caller starts them.
 put_back_startup_files() {
-	local archive container path
+	local needed container archive path
 	restored=''
 	[ -e "$dir/startup" ] || return 0
-	while read -r archive container path; do
-		if [ -z "$(fact_of "$container" '{{.Id}}')" ]; then
-			continue
-		elif has_path "$container" "$path"; then
-			[ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ] ||
-				echo "$container has another $path now; the old one is saved for 30 days in $archive"
-			continue
+	{ needed=$(needed_files) || exit; } 3>&1
+	[ -n "$needed" ] || return 0
+	while read -r container archive path; do
+		if is_running "$container"; then
+			docker stop "$container" >/dev/null
+			restored="$restored $container"
 		fi
 		put_back "$container" "$path" "$archive" >/dev/null 2>&1 ||
 			refuse "cannot put $path back into $container: it is saved in $archive"
 		echo "$path is put back into $container; the label opsdeck.scratch can leave it out"
-		if is_running "$container" && ! among "$restored" "$container"; then
-			restored="$restored $container"
-		fi
-	done <"$dir/startup"
+	done <<-END
+		$needed
+	END
 }

@@ -8,7 +8,7 @@
 use strict;
 use warnings;
 use Fcntl qw(LOCK_EX LOCK_NB O_NONBLOCK O_RDONLY);
-use List::Util qw(any first uniq);
+use List::Util qw(any first sum0 uniq);
 use POSIX ();
 
 my $LIB    = '/usr/local/lib/opsdeck';

@@ -58,11 +58,12 @@ sub head_of {
 
 sub is_below { my ($path, $top) = @_; return index("$path/", $top =~ s{/*\z}{/}r) == 0 }
 
-# Return A or C for each path that the container has added or changed. A name with a line break can forge a line.
+# Return A or C for each path that the container has added or changed. A name with a line break can forge a line,
+# but not one that leads upwards, since no directory is named "..".
 sub changed_paths {
 	my ($container) = @_;
 	open my $diff, '-|', qw(timeout 60 docker diff), $container->{Id} or die "cannot run docker\n";
-	my %change = map { m{^([AC]) (/.*)} ? ($2 => $1) : () } grep { !m{/\.\.(?:/|$)} } readline $diff;
+	my %change = map { m{^([AC]) (/.*)} ? ($2 => $1) : () } readline $diff;
 	close $diff or die 'Docker does not list the files that ', name_of($container), " has written\n";
 	return %change;
 }
@@ -87,10 +88,11 @@ sub class_of_file {
 	# A file of the image has only got another owner, unless one that is newer than the image has replaced it.
 	return $modified > $life->{built} ? 'data' : () if $is_copy && !$is_added;
 	return 'data'                                   if head_of($path, 15) eq 'SQLite format 3';
-	return 'generated'                              if !$is_added;
+	return 'changed'                                if !$is_added;
+	return 'data'                                   if $path =~ $DATA_NAMES;
+	return 'state'                                  if $written >= $life->{started} && $life->{is_restarted};
 	# A key is made only once, and a new one is no replacement.
-	return 'data' if $written < $life->{created} + $STARTUP_SECONDS && ($path =~ $KEY_NAMES || has_key($path, $life->{settings}));
-	return $path =~ $DATA_NAMES ? 'data' : 'startup';
+	return $path =~ $KEY_NAMES || has_key($path, $life->{settings}) ? 'data' : 'startup';
 }
 
 # Return the highest directory above a path that the container has added, or else the path.
@@ -102,12 +104,16 @@ sub added_top {
 	return $path;
 }
 
-# Return the lowest directory below an added top that has all of these files, or the top.
-sub common_directory {
-	my ($top, @paths) = @_;
-	my $common = $paths[0];
-	$common =~ s{/[^/]*\z}{} while $common ne $top && any { index($_, "$common/") != 0 } @paths;
-	return $common;
+# For each added directory, return the lowest one in it that has all of these paths that are there.
+sub data_directories {
+	my ($change, @paths) = @_;
+	my %common;
+	for my $path (@paths) {
+		my $common = \$common{ added_top($path, $change) };
+		$$common //= added_top($path, $change) eq $path ? $path : $path =~ s{/[^/]*\z}{}r;
+		$$common =~ s{/[^/]*\z}{} while !is_below($path, $$common);
+	}
+	return values %common;
 }
 
 # Return a few paths that cover all of these.
@@ -120,12 +126,14 @@ sub few_covering {
 	return @paths;
 }
 
-# Return lines "CLASS PATH". What a container writes as it starts, it usually writes again. But only time shows
-# that it has stopped writing there, so until then many such files count as data.
+# Return lines "CLASS PATH". What a container writes as it starts, it usually writes again, and the step sees to the rest.
 #
-#   data        it would be lost
-#   startup     a few small files, which the step can put back if they do not appear again
-#   generated   many such files in a container that has run for long, or a file of the image that was changed then
+#   data      it would be lost
+#   changed   a file of the image that was changed at a start
+#   state     a file that was added, and written again at a later start
+#   startup   any other that was added at a start, or a directory with many files of these three classes
+#
+# Only time shows that a container has stopped adding files, so until then many count as data.
 sub unsaved_files {
 	my ($container, $image, @declared) = @_;
 	my @skipped = (@declared, keys %{ $container->{HostConfig}{Tmpfs} // {} }, map { $_->{Destination} } list_of($container->{Mounts}));
@@ -134,21 +142,25 @@ sub unsaved_files {
 	my @paths     = grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %change;
 	my %life = (built => build_time($image->{Created}) // $now, settings => "$container->{Id} " . join ' ', map { list_of($_) } $container->{Args}, $container->{Config}{Env});
 	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $container->{State}{StartedAt};
+	$life{is_restarted} = ($container->{State}{FinishedAt} // '') =~ /^[1-9]/;
 	return if !@paths;
 	return in_container($container, sub {
 		my ($can_look) = @_;
-		my (%tops, $files, $bytes);
+		my %paths;
 		for my $path (@paths) {
 			my $class = $can_look ? class_of_file($path, $change{$path} eq 'A', \%life)
-				: $change{$path} eq 'A' && ($path =~ m{^/etc/} && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'generated' : 'data');
-			next if !$class;
-			push @{ $tops{$class}{ $class eq 'startup' ? $path : added_top($path, \%change) } }, $path;
-			($files, $bytes) = (($files // 0) + 1, ($bytes // 0) + ((lstat $path)[7] // 0)) if $class eq 'startup';
+				: $change{$path} eq 'C' ? 'changed' : $path =~ m{^/etc/} && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
+			push @{ $paths{$class} }, $path if $class;
 		}
-		my $startup = !$files || $files <= $FEW_FILES && $bytes <= $FEW_BYTES ? 'startup' : $now - $life{created} > $PROVEN_SECONDS ? 'generated' : 'data';
-		for my $class (sort keys %tops) {
-			my @tops = map { $class eq 'data' ? common_directory($_, @{ $tops{data}{$_} }) : $_ } sort keys %{ $tops{$class} };
-			print $class eq 'startup' ? $startup : $class, " $_\n" for few_covering(@tops);
+		my @added = map { @{ $paths{$_} // [] } } qw(startup state);
+		if (@added > $FEW_FILES || $can_look && sum0(map { (lstat)[7] } @added) > $FEW_BYTES) {
+			delete @paths{qw(startup state)};
+			push @{ $paths{ $now - $life{created} > $PROVEN_SECONDS ? 'startup' : 'data' } }, uniq map { added_top($_, \%change) } @added;
+		}
+		push @{ $paths{startup} }, @{ delete $paths{changed} } if @{ $paths{changed} // [] } > $FEW_FILES;
+		$paths{data} = [ data_directories(\%change, @{ $paths{data} // [] }) ];
+		for my $class (sort keys %paths) {
+			print "$class $_\n" for few_covering(sort @{ $paths{$class} });
 		}
 	});
 }

@@ -47,6 +47,9 @@ sub as_devices {
 	return as_set([ grep {m{^/}} map { ref ? $_->{source} // $_->{PathOnHost} : s/:.*//sr } list_of($value) ]);
 }
 
+# Only the number of requests is compared, since Docker and Compose each fill in defaults.
+sub as_count { my ($value) = @_; return scalar(() = list_of($value)) || '' }
+
 sub as_restart {
 	my ($value) = @_;
 	my $policy = ref $value ? "$value->{Name}:$value->{MaximumRetryCount}" : $value // '';
@@ -89,6 +92,8 @@ my @SETTINGS = (
 	[ security_opt        => 'HostConfig.SecurityOpt',       \&as_security ],
 	[ devices             => 'HostConfig.Devices',           \&as_devices ],
 	[ device_cgroup_rules => 'HostConfig.DeviceCgroupRules', \&as_set ],
+	[ gpus                => 'HostConfig.DeviceRequests',    \&as_count ],
+	[ volumes_from        => 'HostConfig.VolumesFrom',       \&as_count ],
 	[ group_add           => 'HostConfig.GroupAdd',          \&as_set ],
 	[ dns                 => 'HostConfig.Dns',               \&as_set ],
 	[ dns_search          => 'HostConfig.DnsSearch',         \&as_set ],
@@ -106,6 +111,8 @@ sub plain_service {
 	$plain{mem_limit}       = dig($service, 'deploy.resources.limits.memory')       || $plain{mem_limit};
 	$plain{mem_reservation} = dig($service, 'deploy.resources.reservations.memory') || $plain{mem_reservation};
 	$plain{cpus}            = dig($service, 'deploy.resources.limits.cpus')         || $plain{cpus};
+	$plain{gpus} = [ map({ list_of(dig($service, $_)) } qw(gpus deploy.resources.reservations.devices)),
+		(grep { (ref ? $_->{source} : $_) !~ m{^/} } list_of($service->{devices}))[0] // () ];
 	$plain{restart} = join ':', map { $name{$_} // $_ } $policy->{condition} // '', $policy->{max_attempts} // 0 if $policy;
 	$plain{healthcheck} = { test => ['NONE'] } if dig($service, 'healthcheck.disable');
 	# Another entrypoint drops the image's command.
@@ -185,6 +192,15 @@ sub lost_aliases {
 	return grep { !$is_kept{$_} } uniq map { list_of($_->{Aliases}) } values %{ $container->{NetworkSettings}{Networks} // {} };
 }
 
+# A DHCP server or a licence can depend on an address that the files once had. Docker's own are marked as local, and some
+# versions of Compose ignore the setting, so only the container's other addresses count.
+sub has_other_mac {
+	my ($container, $service) = @_;
+	my @wanted = map { lc($_->{mac_address} // '') || () } $service, grep {$_} values %{ $service->{networks} // {} };
+	my @is     = map { $_->{MacAddress} || () } values %{ $container->{NetworkSettings}{Networks} // {} };
+	return any { my $is = $_; !(hex(substr $is, 0, 2) & 2) && !any { $_ eq $is } @wanted } @is;
+}
+
 # Return the wanted owner of the network if the container has that of another.
 sub differing_provider {
 	my ($mode, $wanted) = @_;
@@ -208,7 +224,8 @@ sub wanted_mounts {
 	my %source;
 	for my $mount (grep { $_->{source} } list_of($service->{volumes})) {
 		my $source = $mount->{type} eq 'bind' ? plain_path($mount->{source}) : dig($project->{volumes}{ $mount->{source} }, 'name');
-		$source{ plain_path($mount->{target}) } = ($mount->{read_only} ? 'ro ' : 'rw ') . ($source // $mount->{source});
+		$source{ plain_path($mount->{target}) } = ($mount->{read_only} ? 'ro ' : 'rw ') . ($source // $mount->{source})
+			. as_path(dig($mount, 'volume.subpath'));
 	}
 	for my $type (qw(secrets configs)) {
 		for my $mount (list_of($service->{$type})) {
@@ -222,16 +239,16 @@ sub wanted_mounts {
 
 sub differing_mounts {
 	my ($container, $image, $service, $project) = @_;
-	return if $service->{volumes_from};
 	my %wanted = wanted_mounts($service, $project);
 	# Where the image or the service has a volume without a name, Compose passes on the old container's volume.
 	my %is_passed_on = map { (plain_path($_) => 1) } keys %{ $image->{Config}{Volumes} // {} },
 		map { $_->{target} } list_of($service->{volumes});
+	my %subpath = map { (plain_path($_->{Target}) => as_path(dig($_, 'VolumeOptions.Subpath'))) } list_of($container->{HostConfig}{Mounts});
 	my %is;
 	for my $mount (grep { $_->{Type} ne 'tmpfs' } list_of($container->{Mounts})) {
 		my ($target, $name) = (plain_path($mount->{Destination}), $mount->{Name} // '');
-		next if !$wanted{$target} && ($name =~ /^[0-9a-f]{64}\z/ || $name && $is_passed_on{$target});
-		$is{$target} = ($mount->{RW} ? 'rw ' : 'ro ') . ($name || plain_path($mount->{Source}));
+		next if !$wanted{$target} && ($service->{volumes_from} || $name =~ /^[0-9a-f]{64}\z/ || $name && $is_passed_on{$target});
+		$is{$target} = ($mount->{RW} ? 'rw ' : 'ro ') . ($name || plain_path($mount->{Source})) . ($subpath{$target} // '');
 		# The step finds out whose home ~ was.
 		$is{$target} = $wanted{$target}
 			if ($wanted{$target} // '') =~ m{^(r. )\Q$ENV{HOME}\E((?:/.*)?)\z}s && $is{$target} =~ /^$1.*\Q$2\E\z/s;
@@ -268,6 +285,7 @@ sub differences {
 		map({"port $_"} differing_ports($container, $service)),
 		map({"network $_"} differing_networks($container, $service, $project)),
 		map({"alias $_"} lost_aliases($container, $service)),
+		has_other_mac($container, $service) ? 'mac_address' : (),
 		differing_fields($container, $image, plain_service($service)),
 		map({"label $_"} differing_labels($container, $image, $service)),
 	);

@@ -29,7 +29,7 @@ files:
         tmpfs: ['/run:size=1m']
         secrets: [word, {source: word, target: other}]
         configs: [settings]
-        networks: {default: {aliases: [basin]}, fixed: {ipv4_address: 172.31.77.7}}
+        networks: {default: {aliases: [basin]}, fixed: {ipv4_address: 172.31.77.7, mac_address: '00:16:3E:00:00:07'}}
         dns: 127.0.0.1
         dns_search: [example]
         extra_hosts: ['one:127.0.0.2', 'host.docker.internal:host-gateway', 'six:::1']
@@ -50,6 +50,7 @@ files:
         restart: on-failure:2
         network_mode: bridge
         pid: service:sink
+        volumes_from: [sink]
         profiles: [extra]
         mem_limit: 32m
         ulimits: {nofile: {soft: 900, hard: 1000}}

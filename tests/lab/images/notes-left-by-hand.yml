@@ -14,9 +14,9 @@ then: |
   publish gate:3.1.0 old
   up /srv/gate
   up /srv/helper
-  docker exec gate sh -c 'mkdir -p /app/conf/own; echo anna >/app/conf/own/users; echo staff:x:50: >>/etc/group'
+  docker exec gate sh -c 'mkdir -p /app/conf/own; echo anna >/app/conf/own/users; echo mine >/app/conf/default.ini'
   docker exec -u 0 helper sh -c 'echo mine >/note; busybox chown 1000 /note; busybox chmod 600 /note'
 later: |
   publish gate:3.2.0 new
-says: gate has another /etc/group now; the old one is saved
+says: gate has another /app/conf/default.ini now; the old one is saved
 test: '[ "$(version_of gate) $(docker exec gate cat /tmp/users) $(docker exec helper cat /note)" = "new anna mine" ]'
