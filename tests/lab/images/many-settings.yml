@@ -50,12 +50,13 @@ files:
         restart: on-failure:2
         network_mode: bridge
         pid: service:sink
-        volumes_from: [sink]
+        volumes_from: [store]
         profiles: [extra]
         mem_limit: 32m
         ulimits: {nofile: {soft: 900, hard: 1000}}
         configs: [{source: inline, target: /data/keys.yml}]
         healthcheck: {disable: true}
+      store: {image: '127.0.0.1:5000/app:1.0.0', volumes: ['./store:/store', /spool]}
     volumes: {named: {}}
     secrets: {word: {file: ./secret}}
     configs: {settings: {file: ./more.env}, inline: {content: "ü $$x\n${TOKEN}\n"}}
