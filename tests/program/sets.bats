@@ -59,7 +59,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	refused 3 "3 changes" approve_set P-{1,4,5,6} --confirm a
 	step="the results"
 	refused 1 "1 of 3 did not succeed" approve_set P-{6,5,4,1} --confirm "3 changes"
-	has "$said" "P-1 done"
+	has "$(grep 'P-1 done' <<<"$said")" "New curl"
 	is "$(states 1 4 5 6)" "committed proposed rolled-back committed"
 }
 
@@ -103,6 +103,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	shows "1 waiting"
 	keys 6 Enter Space Space Space a
 	shows "leave all"
+	shows "Reading the hosts: 3 of 3 done"
 	enter "P-1 -c"
 	shows "=== 1. a: package upgrade all"
 	until_true asks_again

@@ -27,6 +27,7 @@
 #define FOLLOW_MS 200
 
 struct member {
+	struct set *set;
 	const char *id;
 	struct doc *answer; /* the server's answer to the request for a review */
 	struct review review;
@@ -105,12 +106,27 @@ static bool needs_own_review(const struct member *m)
 	return pending_is_id(m->id) || verdict_of(m, "question") || starts_rule;
 }
 
+/* On a terminal, count the reviews that have arrived, in one line. */
+static void show_progress(const struct set *s)
+{
+	size_t done = 0;
+
+	if (!s->ids.n || !console_is_terminal())
+		return;
+	for (const struct member *m = s->members; m < s->end; m++)
+		done += m->answer != NULL;
+	printf("\rReading the hosts: %zu of %zu done%s", done, s->ids.n,
+		done == s->ids.n ? "\n" : "");
+	fflush(stdout);
+}
+
 static void on_review(void *arg, const struct doc *answer, const struct err *error)
 {
 	struct member *m = arg;
 	struct err e;
 
 	m->answer = error ? doc_new_map() : doc_copy(answer);
+	show_progress(m->set);
 	if (needs_own_review(m))
 		m->left_out =
 			xasprintf("review it alone, with `opsdeck proposal review %s`", m->id);
@@ -166,12 +182,12 @@ static int fetch_reviews(struct set *s, struct err *e)
 		(!s->ids.n && set_list_ids(&s->ids, s->cmd, false, e)))
 		return -1;
 	arr_sort(s->ids.v, s->ids.n, sizeof *s->ids.v, by_id);
-	if (s->ids.n && console_is_terminal())
-		out_printf("Reading the hosts ...\n");
 	s->end = s->members = xcalloc(s->ids.n + 1, sizeof *s->members);
+	show_progress(s);
 	for (size_t i = 0; i < s->ids.n; i++) {
 		struct doc *args = doc_new_map();
 
+		s->end->set = s;
 		doc_set_str(args, "id", s->end->id = s->ids.v[i]);
 		client_send(s->client, REQUEST_REVIEW, args, NULL, on_review, s->end++);
 		client_wait(s->client, on_review, REVIEWS_AT_ONCE - 1);
@@ -259,11 +275,13 @@ static bool show_set(const struct set *s)
 /* ---- approving them ---- */
 
 static void print_outcome(
-	struct set *s, const char *id, const char *status, const char *detail, bool is_good)
+	struct set *s, const struct member *m, const char *status, const char *detail, bool is_good)
 {
-	out_printf("%s %s%s", id, status, detail ? ":" : "\n");
-	if (detail)
-		out_last(detail);
+	CLEANUP_FREE char *text = xasprintf("%s%s%s", doc_get_str(m->answer, "title", ""),
+		detail ? "; " : "", detail ? detail : "");
+
+	out_printf("%s %s:", m->id, status);
+	out_last(text);
 	fflush(stdout);
 	s->failures += !is_good;
 }
@@ -290,7 +308,7 @@ static int report_if_ended(struct set *s, struct member *m, struct reader *r, st
 			str_set(&row.p.note, doc_get_str(result, "note", NULL));
 		}
 	}
-	print_outcome(s, m->id, proposal_status(p), p->note, p->state == PROPOSAL_COMMITTED);
+	print_outcome(s, m, proposal_status(p), p->note, p->state == PROPOSAL_COMMITTED);
 	return 0;
 }
 
@@ -340,13 +358,13 @@ static void approve_member(struct set *s, struct member *m, struct permit_sessio
 	else
 		out_printf("%s needs this session: stay until it has ended\n", m->id);
 	if (approval_send(s->cmd, s->client, session, args, NULL, &result, &e)) {
-		print_outcome(s, m->id, "failed", e.msg, false);
+		print_outcome(s, m, "failed", e.msg, false);
 		return;
 	}
 	state = doc_get_str(result, "state", "");
 	m->queued = str_eq(state, "approved");
 	if (!m->queued)
-		print_outcome(s, m->id, doc_get_str(result, "status", state),
+		print_outcome(s, m, doc_get_str(result, "status", state),
 			doc_get_str(result, "note", NULL),
 			str_eq(state, "committed") || str_eq(state, "proposed"));
 }
@@ -363,8 +381,8 @@ static int approve_set(struct set *s, const char *reason, bool later, struct err
 			if (m->left_out || attended != !doc_get(m->answer, "window"))
 				continue;
 			if (later && attended)
-				print_outcome(s, m->id, "still waits",
-					review_unschedulable(m->answer), true);
+				print_outcome(
+					s, m, "still waits", review_unschedulable(m->answer), true);
 			else
 				approve_member(s, m, &session, reason, later);
 			queued += m->queued;
