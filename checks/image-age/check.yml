@@ -97,7 +97,8 @@ rules:
     say: '"found no images"'
 items: |
   $params.image_days as $days
-  | [(.containers[] | {name} +
+  # A container gets a row in the table only while it is not ok.
+  | [(.containers[] | {name, view: "none"} +
        if .outdated then warn("runs an older image than its tag: recreate the container")
        elif .found | not then unknown("cannot find its image \(.image)")
        elif .created == null then ok("\(.image) has no build date, so its age is not checked")

@@ -4,10 +4,12 @@
 
 #include <stdio.h>
 
+#include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/forecast.h"
 #include "model/outage.h"
+#include "model/table.h"
 #include "store/read.h"
 
 #define VALUE_COLUMN 11
@@ -135,6 +137,46 @@ static void add_items(struct text *t, struct draw *d, const struct finding *f)
 		text_add(
 			t, it->state == FINDING_OK ? AS_TEXT : AS_STRONG, it->name ? it->name : "");
 		add_localized(t, d, widest + 5, AS_TEXT, it->text);
+	}
+}
+
+static void add_values(
+	struct text *t, struct draw *d, const struct columns *all, const struct finding_item *item)
+{
+	CLEANUP(strs_finish) struct strs shown = {0}; /* a column can be in several tables */
+
+	for (const struct column *c = all->v; c && c < all->v + all->n; c++) {
+		CLEANUP(buf_finish) struct buf text = {0};
+		struct value v;
+
+		if (strs_has(&shown, c->name) || !values_get(item->values, c->name, &v))
+			continue;
+		strs_add(&shown, c->name);
+		table_format(&text, c->unit, &v, d->now_ms);
+		detail_pair(t, c->name, AS_TEXT, buf_str(&text));
+	}
+}
+
+void detail_item(
+	struct app *a, struct text *t, struct draw *d, const struct finding *f, const char *name)
+{
+	const struct snap_check *c = snapshot_check(a->snap, f->check);
+
+	for (size_t i = 0; name && i < f->item_count; i++) {
+		const struct finding_item *it = &f->items[i];
+		CLEANUP_FREE char *text = NULL;
+
+		if (!str_eq(it->name, name))
+			continue;
+		text = xasprintf("%s%s%s%s", name, str_empty(it->text) ? "" : ": ",
+			f->expired && !str_empty(it->text) ? "last seen: " : "",
+			it->text ? it->text : "");
+		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
+		add_localized(t, d, 3, AS_STRONG, text);
+		if (c)
+			add_values(t, d, &c->columns, it);
+		text_add(t, AS_DIM, "\n The whole check:\n");
+		return;
 	}
 }
 
@@ -370,8 +412,10 @@ static void add_subject(struct app *a, struct text *t, struct draw *d, const str
 	} else if (about->host && about->check) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
 
-		if (f)
+		if (f) {
+			detail_item(a, t, d, f, about->item);
 			detail_finding(a, t, d, f, NULL, 0, NULL);
+		}
 	} else if (about->host) {
 		const struct snap_host *h = snapshot_host(a->snap, about->host);
 

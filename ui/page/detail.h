@@ -16,6 +16,9 @@ void detail_age(struct text *t, struct draw *d, const char *name, int64_t at_ms,
 
 /* Add the notes about a finding or, if `check` is NULL, about a host. */
 void detail_notes(struct app *a, struct text *t, const char *host, const char *check);
+/* Add the whole text and the values of a finding's item, if it has one of that name (or NULL). */
+void detail_item(
+	struct app *a, struct text *t, struct draw *d, const struct finding *f, const char *name);
 /* Add the details of a finding. `past` holds the history of the finding's metrics, and `recent`
  * (may be NULL) the host's rows_recent. */
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,

@@ -117,10 +117,12 @@ static void draw_finding(struct app *a, void *state, struct draw *d, struct rect
 		draw_beside(a, p, d, rect_cut_right(&at, at.w * (p->diff ? 11 : 8) / 20));
 	text_clear(&p->text);
 	p->text.wrap = text_wrap_in(at);
-	if (p->found)
+	if (p->found) {
+		detail_item(a, &p->text, d, &p->finding, p->about.item);
 		detail_finding(a, &p->text, d, &p->finding, p->past, p->past_count, &p->recent);
-	else
+	} else {
 		text_add(&p->text, AS_DIM, " this finding no longer exists");
+	}
 	if (p->diff && !beside) {
 		text_break(&p->text);
 		difftext_add(&p->text, p->diff, &p->style);

@@ -164,7 +164,8 @@ static void take_items(struct verdict_list *l, struct finding *out, const struct
 		item->name = compare_one_line(doc_get_str(at, "name", "?"));
 		item->text = compare_one_line(doc_get_str(at, "text", ""));
 		item->values = doc_get(in->check, "columns") || doc_get(at, VALUE_ENROL) ||
-					       doc_get(at, VALUE_AGED)
+					       doc_get(at, VALUE_AGED) || doc_get(at, VALUE_VIEW) ||
+					       doc_get(at, VALUES_HIDDEN)
 				       ? take_values(in->check, at, doc_get(at, VALUES_HIDDEN))
 				       : NULL;
 		item->state = item_state(at, standing);
