@@ -172,7 +172,8 @@ Such a table has the host, the item's name, the columns, and the item's text.
 *view*
 	The name of that table. By default it is the check's name, if it has columns.
 	quorum, backups and containers are also panes. An item can have a *view* of its own,
-	if the check has a column there. It is then in the check's table only while it is not ok.
+	if the check has a column there, or else the view none. It is then in the check's table
+	only while it is not ok.
 
 *columns*
 	A list of at most 16. Each has a *name*, one line of *help*, and a *unit*: text (the
@@ -196,7 +197,8 @@ Such a table has the host, the item's name, the columns, and the item's text.
 	a host, like {container: "{item}", do: restart}. {item}, {time} and {COLUMN} are
 	filled in, and a step is offered only if the row has these values. With guest: "{item}",
 	the step goes to the node of the guest whose row has the id guest/VMID, or else to that of
-	the host's confirmed guest. {hidden.KEY} is a value under the item's key hidden. A step for the
+	the host's confirmed guest. {hidden.KEY} is a value under the item's key hidden, and
+	hidden.unfit names the verbs that do not fit the item's state, as in "stop reload". A step for the
 	ops repo, such as *param*, can have a *title*, whose first word names it in the menu.
 
 # OFFERS

@@ -191,10 +191,12 @@ rules:
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
+  def no_steps: {unfit: "restart stop start"};
   # The check `compose` gives the same id, so that a container has one row.
   [.containers[]
-    | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project} +
-    if .name == "" then {name: "?", id: null} + unknown("its line was cut off")
+    | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project,
+       hidden: {unfit: (if .state | IN("running", "restarting", "paused") then "start" else "restart stop" end)}} +
+    if .name == "" then {name: "?", id: null, hidden: no_steps} + unknown("its line was cut off")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
       crit("restart loop: exited at least 3 times in 10 minutes")
     elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last run")
@@ -217,8 +219,8 @@ items: |
       warn("created, but never started\(.error | after_colon)")
     elif .state == "paused" then warn("paused")
     else crit(.state) end]
-  + [.lasting[] | select(.gone) | {name} + warn("was running, and has been removed")]
-  + [select((.had or .unread) | not) | {name: "no containers"} + suggestion("those of other users than root are not watched")]
+  + [.lasting[] | select(.gone) | {name, hidden: no_steps} + warn("was running, and has been removed")]
+  + [select((.had or .unread) | not) | {name: "no containers", hidden: no_steps} + suggestion("those of other users than root are not watched")]
 ok: >
   if .containers == [] then "root has no containers"
   else "\(.containers | length | count_text("container"; "containers")), none unhealthy or restarting" end

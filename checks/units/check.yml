@@ -102,6 +102,10 @@ rules:
 items: |
   (.failed + .flapping) as $reported | .units as $units | .running as $running | .stopped as $stopped
   | .out_of_memory as $killed
+  | ((.stopped + [.wanted[] | select(.is | startswith("inactive")).unit] | map({key: ., value: "restart reload stop"}))
+     + (.running + [.restarted[].unit, (.wanted[] | select(.is | startswith("activ")).unit)] | map({key: ., value: "start"}))
+     + (.flapping | map({key: ., value: "reload start"})) + (.failed | map({key: ., value: "reload stop"}))
+     | from_entries) as $unfit
   | [(.failed[] | {name: .} + crit(if IN($killed[]) then "killed: out of memory" else "failed" end)),
      (.flapping[] | {name: .} + crit("keeps crashing and restarting")),
      (.restarted[] | select(.at > $now - 600) | {name: .unit} + warn("crashed and was restarted several times")),
@@ -111,7 +115,7 @@ items: |
         elif .file == "disabled" then warn("running, but not enabled: it will not start at boot") else ok(.is) end)]
   | . + [($stopped - map(.name))[:100][] | {name: ., state: "drift", text: "not running", in_summary: true}]
   | . + [($running - map(.name))[:200][] | {name: .} + ok("running")]
-  | map(. + $units[.name])
+  | map(. + $units[.name] + {hidden: {unfit: $unfit[.name]}})
 ok: '"none of \(.services) services failed"'
 columns:
   - {name: boot, position: 10, help: "whether it is enabled to start at boot; static ones are started by other units"}

@@ -84,7 +84,17 @@ static bool add_filled(
 	return true;
 }
 
-/* Fill in a step template for a finding; NULL if a placeholder has no value. Caller frees. */
+static bool fits_state(const struct doc *pattern, const struct finding *f, const char *item)
+{
+	for (size_t i = 0; i < f->item_count; i++)
+		if (str_eq(f->items[i].name, item))
+			return !value_has_word(values_find(f->items[i].values, VALUE_UNFIT),
+				doc_get_str(pattern, "do", NULL));
+	return true;
+}
+
+/* Fill in a step template for a finding; NULL if a placeholder has no value, or if the step does
+ * not fit the item's state. Caller frees. */
 static struct doc *fill_template(
 	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
 {
@@ -92,6 +102,8 @@ static struct doc *fill_template(
 	const char *guest = doc_get_str(pattern, "guest", NULL);
 	const struct guest *g = guest ? guest_of_item(a->snap, f, item) : NULL;
 
+	if (!fits_state(pattern, f, item))
+		return NULL;
 	for (size_t i = 0; i < doc_len(pattern); i++) {
 		const struct doc *value = doc_value(pattern, i);
 		bool is_list = doc_type(value) == DOC_LIST;

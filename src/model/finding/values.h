@@ -25,6 +25,8 @@ struct buf;
 #define VALUE_ENROL "enrol"
 /* In an item or the facts, a map of values that opsdeck itself reads, and that no table shows. */
 #define VALUES_HIDDEN "hidden"
+/* This hidden value has the verbs of the check's steps that do not fit the item's state. */
+#define VALUE_UNFIT "unfit"
 /* The hidden values event0, event1, ... have the time and text of what happened on the host. */
 #define VALUE_EVENT "event"
 
