@@ -133,8 +133,9 @@ setup()
 @test "a change does not start without a test that its review has promised" {
 	sweep
 	rm "$tmp/b/results"
-	change outdated "$(up app:80; up new:81)"
+	propose_results "$(up app:80; up new:81)"
 	lacks "$view" UNTESTED
+	said=$(approve_reviewed "$id" a 2>&1) && fail "the change has run untested"
 	has "$said" "not started, since the check services, which must test the change, fails on b (host: "
 	is "$(cat "$tmp/a/results")" "$(up app:80)"
 

@@ -7,7 +7,7 @@
 #include "config/estate.h"
 #include "config/proposal/review.h"
 #include "server/change/apply/regression_scope.h"
-#include "server/change/approval/review.h"
+#include "server/change/state/state.h"
 #include "store/read.h"
 
 /* Say why a check has no result on a host, or return NULL. The caller frees the text. */
