@@ -23,6 +23,11 @@ proposes a step, before any approval.
 about: Turn a site of nginx on or off.
 object: {name: SITE, pattern: '[a-z][a-z0-9-]*', help: a file in sites-available}
 verbs: [enable, disable]
+facts:
+  note:
+    now: now {state}
+  rollback:
+    state-back: it is {state} again
 ```
 
 ```
@@ -45,8 +50,8 @@ do_state() {
 }
 
 do_show() {
-  echo "note now $state"
-  echo "rollback it is $state again"
+  fact now state="$state"
+  fact state-back state="$state"
   echo "revert ${state%d} $object"
 }
 
@@ -124,6 +129,35 @@ the line "may site \* shop".
 	A library of functions that opsdeck comes with, or a list: paths or containers. They are the
 	files _steps/NAME.sh_ in its data directory.
 
+*facts*
+	The wording of what *show* reports; see FACTS.
+
+# FACTS
+
+The script reports what it finds as a code with fields, and the YAML file words it. So a new wording needs no enrolment.
+
+```
+fact edited files="/etc/a.conf /etc/b.conf"
+```
+
+Under *facts*, each level maps codes to texts. A text names the fields that it shows, as in _edited: 'it keeps {files}'_.
+The review is refused if a code is not declared, or a field is missing. The levels are:
+
+*note*, *warn*
+	Something to know. A review of several updates keeps only the warnings.
+
+*add*, *remove*
+	A line of a diff.
+
+*estimate*
+	The space or time that the step's data takes. The approval is not bound to it.
+
+*rollback*, *manual-rollback*, *no-rollback*
+	What happens if the change fails: it is undone, it waits for an operator, or there is no way back. The last two are shown as warnings.
+
+A script can also word a line itself, as in *echo "warn it is full"*; the line begins with its level. "rollback NONE:" stands for *no-rollback*.
+*opsdeck proposal review --json* has the code and the fields of each line.
+
 # PHASES
 
 Each phase is a function in _TYPE.sh_, such as *do_apply()* for *apply*, which is the only
@@ -135,13 +169,9 @@ functions run before every phase.
 	nothing, and print no times or process ids.
 
 *show*
-	Print lines for the review, and change nothing. Each line begins with one of
-	these words:
+	Report FACTS for the review, and change nothing. These lines have a meaning of their own:
 
-	- note, warn: something to know.
-	- estimate: the space or time that the step's data takes. The approval is not bound to it.
-	- add, remove: a line of a diff.
-	- rollback: what happens if the change fails; begin with "NONE:" if there is no way back.
+	- undoable, lost: of an upgrade of packages, the old versions can come back without an operator, or not at all.
 	- revert: the verb, object and any NAME=VALUE of the step that takes this one back
 	  after the commit, or nothing if none is needed. Without this line, with several, or
 	  with an object other than the step's, the review says that the step cannot be reverted.
@@ -159,7 +189,8 @@ functions run before every phase.
 	Succeed if the change has worked.
 
 *validate*
-	Test the result, once the steps of this type that follow each other are done.
+	Test the result, once the steps of this type that follow each other are done. If it reports only one note with *fact*, that goes
+	into the record, but not on the screen.
 
 *evidence*
 	After a failure, print what the rollback would erase, such as a log. It has ten
@@ -179,6 +210,9 @@ echo
 	It expands no backslashes. In the output of *state* and *show*, each call prints
 	one line, with ? for control characters. Use it for text that another account
 	can choose, and *printf* for several lines.
+
+fact CODE NAME=VALUE...
+	In *show*, report a fact. A value can be any text. "facts CODE NAME" reports one for each line of standard input.
 
 $verb, $object, $p_NAME
 	The words of the step. A param that was left out is empty. Anybody who can propose

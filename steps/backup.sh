@@ -226,43 +226,51 @@ need_room() {
 	fi
 }
 
-# disk_usage PATH: print its size for a review, which must not take long.
+# disk_usage PATH: print its size for a review, or nothing if that would take long.
 disk_usage() {
 	local kib
 	kib=$(size_kib "$1" timeout $estimate_seconds)
-	if [ -n "$kib" ]; then
-		size_text "$kib"
+	[ -z "$kib" ] || size_text "$kib"
+}
+
+show_present_size() {
+	exists "$path" || return 0
+	set -- "$(disk_usage "$path")"
+	if [ -n "$1" ]; then
+		fact present-size size="$1"
 	else
-		echo "more than could be counted in $estimate_seconds seconds"
+		fact present-uncounted seconds=$estimate_seconds
 	fi
 }
 
 restore_show() {
-	local store why extent entries kib least=''
+	local store why extent entries kib
 	need_repository
 	store=$(choose_store)
 	measure $estimate_seconds
 	need_room "$store"
-	[ "$extent" = whole ] || least='at least '
-	echo "note from $(snapshot_text), read as $backup_user"
-	echo "note into $store, which only root can enter; the present data is not touched"
-	echo "estimate $least$(size_text "$kib") in $entries files and directories; $(size_text "$(free_kib "${store%/*}/")") are free"
-	if exists "$path"; then
-		echo "estimate the present data takes $(disk_usage "$path")"
+	fact source snapshot="$(snapshot_text)" account="$backup_user"
+	fact private-store store="$store"
+	set -- size="$(size_text "$kib")" count="$entries" free="$(size_text "$(free_kib "${store%/*}/")")"
+	if [ "$extent" = whole ]; then
+		fact size "$@"
+	else
+		fact least-size "$@"
 	fi
+	show_present_size
 	# A partial count varies, and the approval is bound to the warnings.
 	if [ "$extent" = whole ] && [ "$kib" -gt "$(spare_kib "${store%/*}/")" ]; then
-		echo "warn it does not fit unless its files are sparse or compressed, and is stopped if space runs out"
+		fact may-not-fit
 	fi
 	if [ "$(id -u -- "${backup_user%%:*}")" != 0 ]; then
-		echo "warn all files will belong to $backup_user: only a repository that is declared for root restores owners"
-		echo "warn the group of that account gets no more rights to them than everybody has"
+		fact owner-lost account="$backup_user"
+		fact group-limited
 	fi
 	why=$(rename_obstacle "$store")
 	if [ -n "$why" ]; then
-		echo "warn replace cannot put it in place, since $why, or copy the files by hand"
+		fact cannot-replace why="$why"
 	fi
-	echo "rollback the restored files are deleted, except what can be saved from a damaged backup"
+	fact delete-restored
 	echo "revert discard $object"
 }
 
@@ -357,11 +365,11 @@ survey() {
 	writable=$(count_modes '^[^l].......w')
 	acls=$(for_saved ls -ldnq 2>/dev/null | grep -c '^[^ ]*+ ' || true)
 	shared=$(count_modes '^[^l]....w')
-	echo "note its $(count_modes .) files and directories belong to $owners"
-	[ "$links" = 0 ] || echo "warn symbolic links that can lead out of it: $links"
-	[ "$writable" = 0 ] || echo "warn files and directories that every account can write to: $writable"
-	[ "$shared" = 0 ] || echo "note files and directories that their group can write to: $shared"
-	[ "$acls" = 0 ] || echo "warn files and directories with ACLs, which can admit more accounts: $acls"
+	fact owners count="$(count_modes .)" owners="$owners"
+	[ "$links" = 0 ] || fact outer-links count="$links"
+	[ "$writable" = 0 ] || fact world-writable count="$writable"
+	[ "$shared" = 0 ] || fact group-writable count="$shared"
+	[ "$acls" = 0 ] || fact acls count="$acls"
 }
 
 # count_modes PATTERN: print how many of the surveyed files have such a mode.
@@ -561,19 +569,19 @@ former_rights() {
 # missing_state DIRECTORY: print the state of a missing parent. Unless all of its rights are known, only
 # its owner may enter it. With an ACL, the group's part of a mode is just a limit for the entries.
 missing_state() {
-	local uid=0 owner=0:0 why='its former rights are not known' former
+	local uid=0 owner=0:0 why=unknown former
 	former=$(former_rights "$1")
 	[ ! -e "$index/origin" ] || read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
 		owner=$uid:$(stat -c %g "$direct$place")
 	elif grep -qxF "$former $1 acl" "$index/parents"; then
-		owner=${former% *} why='it may have had an ACL'
+		owner=${former% *} why=acl
 	elif [ -n "$former" ]; then
 		echo "missing $former $1"
 		return
 	fi
 	echo "missing $owner 700 $1"
-	echo "doubt only its owner can enter $1, since $why: if others need to, first make it yourself, or restore it as a whole"
+	echo "doubt $why $1"
 }
 
 # Print the state of the directories above the path.
@@ -729,32 +737,32 @@ show_consumers() {
 	local tool consumer others
 	old consumer | while read -r tool consumer; do
 		if [ "$tool" != systemctl ]; then
-			consumer="the container $consumer"
-		elif names_access "$consumer"; then
-			show_access
+			fact container-stopped container="$consumer"
+		else
+			! names_access "$consumer" || show_access
+			fact unit-stopped unit="$consumer"
 		fi
-		echo "warn $consumer is stopped, and started again"
 	done
 	if [ -z "$(old consumer)" ]; then
-		echo "note no unit or container was found to use it; name any that does under \`stop\`"
+		fact no-consumer
 	fi
 	others=$(other_users "$(old 'consumer systemctl')")
 	if [ -n "$others" ]; then
-		echo "estimate the step fails if it is still in use by $others"
+		fact in-use users="$others"
 	fi
 	others=$(left_behind)
 	if [ -n "$others" ]; then
-		echo "estimate $others must log in again afterwards, or would go on working in the data that is set aside"
+		fact log-in-again users="$others"
 	fi
 }
 
 warn_if_was_live() {
 	if [ -e "$index/was-live" ]; then
-		echo "warn it was in use until a rollback, and there is no other copy of what was written to it then"
+		fact was-live
 		if [ "$(birth_of "$direct$place")" != "$(cat "$index/was-live")" ]; then
-			echo "warn IT IS NOT THE RESTORED DATA: somebody had put this in its place before the rollback, so look at it first"
+			fact not-the-restored-data
 		fi
-		echo "estimate since the rollback, the saved data takes $(disk_usage "$place")"
+		disk_usage "$place" | facts saved-size size
 	fi
 }
 
@@ -764,40 +772,42 @@ show_newer() {
 	taken=$(cut -d ' ' -f 6 "$index/origin")
 	if exists "$path" && taken=$(date -d "$taken" +%s 2>/dev/null); then
 		count=$(timeout $estimate_seconds find "$direct$path" -xdev -type f -newermt "@$taken" -printf . 2>/dev/null | wc -c)
-		[ "$count" = 0 ] || echo "estimate files that are newer than the snapshot, and are set aside too: at least $count"
+		[ "$count" = 0 ] || fact newer-files count="$count"
 	fi
 }
 
 replace_show() {
+	local owner mode directory
 	read_set
-	old present | sed 's/.*/remove the present data (&) is set aside as a whole, and not deleted/'
-	old missing | sed -E 's/([^ ]*) ([^ ]*) (.*)/add the directory \3, with the owner \1 and the mode \2/'
+	old present | facts set-aside rights
+	old missing | while read -r owner mode directory; do
+		fact new-parent directory="$directory" owner="$owner" mode="$mode"
+	done
 	case $type in
 	restored)
-		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) from $(cut -d ' ' -f 2- "$index/origin")"
+		fact restored-data rights="$(describe "$direct$place")" size="$(size_text "$kib")" origin="$(cut -d ' ' -f 2- "$index/origin")"
 		cat "$index/survey"
 		show_newer
 		warn_if_was_live
 		;;
 	replaced)
-		echo "add the data ($(describe "$direct$place"), $(size_text "$kib")) that was set aside on $time"
-		echo "note if a revert has set it aside, it is from a snapshot, which cannot be proved genuine"
+		fact former-data rights="$(describe "$direct$place")" size="$(size_text "$kib")" time="$time"
+		fact maybe-from-snapshot
 		warn_if_was_live
 		;;
-	absent) echo "warn nothing takes its place, since the path was missing on $time; whoever can write to its directory can take the name" ;;
+	absent) fact stays-missing time="$time" ;;
 	esac
-	if exists "$path"; then
-		echo "estimate the present data takes $(disk_usage "$path"), and what replaces it $(size_text "$kib")"
-	fi
-	old risk | sed 's/^/warn ACCEPTED RISK: /'
+	show_present_size
+	old risk | facts accepted-risk risk
 	if [ -n "$(old risk)" ] && [ -s "$index/risks" ]; then
-		echo "note for the names of these files, run there: sudo cat $index/risks"
+		fact risk-list index="$index"
 	fi
-	old doubt | sed 's/^/warn /'
+	old 'doubt unknown' | facts parent-unknown directory
+	old 'doubt acl' | facts parent-had-acl directory
 	show_consumers
 	find_risk path "$path"
 	[ "$lockout" = - ] || show_access
-	echo "rollback the data is renamed back, and what runs now is started again"
+	fact rename-back
 	# The result of `apply` supplies the ID. The former data must always be able to return, and its review lists the risks.
 	echo "revert replace $object data=ID accept=rights,setuid${p_stop:+ stop=$p_stop}"
 }
@@ -983,13 +993,13 @@ discard_state() {
 discard_show() {
 	read_set
 	case $type in
-	restored) echo "remove the data that was restored on $time ($(size_text "$kib"))" ;;
-	replaced | aside) echo "remove the data that was set aside on $time ($(size_text "$kib")); there is no other copy" ;;
-	*) echo "remove the copy of $time ($(size_text "$kib"))" ;;
+	restored) fact discard-restored time="$time" size="$(size_text "$kib")" ;;
+	replaced | aside) fact discard-former time="$time" size="$(size_text "$kib")" ;;
+	*) fact discard-copy time="$time" size="$(size_text "$kib")" ;;
 	esac
 	warn_if_was_live
-	places "$p_data" | sed 's/^/note it is in /'
-	echo "rollback NONE: the data is deleted"
+	places "$p_data" | facts place path
+	fact data-deleted
 }
 
 discard_apply() {
@@ -1008,7 +1018,7 @@ do_state() {
 do_show() {
 	# A review has only ASCII, so that no name can pass for another. Other bytes stay encoded.
 	if among '*%20* *%25* *%5C*' "$object"; then
-		echo "note the path reads \"$(decode_path "$(echo "$object" | sed 's/%\([89A-F]\)/%25\1/g')")\""
+		fact decoded path="$(decode_path "$(echo "$object" | sed 's/%\([89A-F]\)/%25\1/g')")"
 	fi
 	"${verb}_show"
 }

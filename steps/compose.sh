@@ -173,20 +173,20 @@ show_files() {
 	if [ -n "$(old container)" ] && [ -z "$p_files$p_env" ]; then
 		for file in $(echo "$present" | grep '[.]override[.]y' | grep -vxF "$(labelled config_files)"); do
 			if options | grep -qxF -- "--file=$file"; then
-				echo "warn it also uses ${file##*/} from now on"
+				fact new-override file="${file##*/}"
 			else
-				echo "note the project still does not use ${file##*/}"
+				fact unused-override file="${file##*/}"
 			fi
 		done
 		if is_known; then
 			return 0
 		fi
 	elif [ -n "$present" ]; then
-		echo "warn it uses these files, which only an earlier step can show: $(echo "$present" | without_dir)"
+		fact unseen-files files="$(echo "$present" | without_dir)"
 	fi
 	for file in $(named_files); do
 		if ! is_described "$file"; then
-			echo "warn NOT BOUND: files in a closed directory, which can change after this review"
+			fact closed-directory
 			break
 		fi
 	done
@@ -474,9 +474,9 @@ do_state() {
 
 show_pending_edits() {
 	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
-		echo "warn its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them"
+		fact pending-edits
 		if [ "$verb" = up ]; then
-			echo "note if such an edit names a new image that fails, that service stays down until you put the old name back"
+			fact pending-image
 		fi
 	fi
 }
@@ -486,8 +486,12 @@ show_replaced() {
 	local lost image
 	# shellcheck disable=SC2046 # a list of words
 	find_losses "$1" $(names "$services")
-	show_losses "$(if may_lose_files; then echo 'a new container has them ONLY IF YOU HAVE COPIED THEM into a mount'; else echo 'the step fails if it would replace it'; fi)"
-	lost_as orphan | sed 's/ .*/, whose service the files no longer have/; s/^/remove /'
+	if may_lose_files; then
+		show_losses files-must-be-copied
+	else
+		show_losses files-stop-step
+	fi
+	lost_as orphan | cut -d ' ' -f 1 | facts orphan container
 	[ -z "$earlier" ] || return 0
 	for image in $(missing_images); do
 		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
@@ -512,24 +516,23 @@ show_containers() {
 	# shellcheck disable=SC2030 # each loop has its own variables
 	containers | pick "$services" | while read -r _ container status image id; do
 		case $verb:$status in
-		down:*) echo "remove $container: $status, $image" ;;
-		up:running) echo "note $container runs $image" ;;
-		*) echo "note $container is $status, and is started" ;;
+		down:*) fact container-removed container="$container" status="$status" image="$image" ;;
+		up:running) fact container-runs container="$container" image="$image" ;;
+		*) fact container-started container="$container" status="$status" ;;
 		esac
 		if [ "$verb" != down ] && [ "sha256:$(image_id "$image")" != "$id" ]; then
-			echo "warn $container gets another image, since the tag $image has moved"
+			fact tag-moved container="$container" image="$image"
 		fi
 	done
-	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d |
-		sed 's/.*/warn & has several containers, and gets as many as its files say/'
+	containers | pick "$services" | cut -d ' ' -f 1 | uniq -d | facts scaled service
 	show_pending_edits
 	if [ "$verb" != down ]; then
 		# shellcheck disable=SC2046 # a list of words
 		describe_containers $(containers | pick "$services" | awk '$3 == "running" { print $2 }') |
-			awk '$4 == "unhealthy" { print "warn " $1 " is unhealthy: the step fails unless it recovers, or `services` leaves it out" }'
+			awk '$4 == "unhealthy" { print $1 }' | facts unhealthy container
 	fi
 	unnamed_volumes | cut -d ' ' -f 1 | uniq | while read -r container; do
-		echo "warn $container has a volume without a name: if it is removed for good, nothing attaches that data again"
+		fact unnamed-volume container="$container"
 	done
 }
 
@@ -541,13 +544,13 @@ show_data_set() {
 	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
 	case $verb:$type in
 	up:* | update:* | patch:*)
-		echo "warn THE DATA GOES BACK TO $time; what was written since then is set aside"
-		echo "estimate going back to the data of $time takes $(size_text "$kib"), and restarts the whole project"
+		fact data-goes-back time="$time"
+		fact data-back-size time="$time" size="$(size_text "$kib")"
 		;;
-	*:aside) echo "remove the data that was set aside on $time ($(size_text "$kib")); there is no other copy" ;;
-	*) echo "remove the copy of $time ($(size_text "$kib")); its change can no longer be reverted with the data" ;;
+	*:aside) fact discard-former time="$time" size="$(size_text "$kib")" ;;
+	*) fact discard-copy time="$time" size="$(size_text "$kib")" ;;
 	esac
-	originals "$p_data" | sed 's/^/note it has /'
+	originals "$p_data" | facts data-path path
 }
 
 # True if the step names an image that the project does not run, or follows an image step. Only
@@ -558,14 +561,16 @@ expects_upgrade() {
 }
 
 show_data() {
-	local plan
+	local plan action source why
 	if [ -n "$p_mounts" ]; then
-		echo "warn its mounts may change: a service can start WITHOUT ITS DATA, which stays where it is"
+		fact mounts-change
 	fi
 	if [ -n "$p_data" ]; then
 		need_replaceable "$p_data"
 		show_data_set
-		data_plan "$(present_mounts)" | sed -nE "s/^(lack|skip)$tab(.*)$tab(.*)/warn MAY NOT GO BACK WITH THE REST: \2 (\3)/p"
+		data_plan "$(present_mounts)" | while IFS=$tab read -r action source why; do
+			! among 'lack skip' "$action" || fact may-not-go-back source="$source" why="$why"
+		done
 		return
 	fi
 	plan=$(data_plan "$(present_mounts)")
@@ -575,12 +580,12 @@ show_data() {
 	show_plan "$plan"
 }
 
-# show_rollback TEXT
+# show_rollback CODE
 show_rollback() {
 	if [ -n "$p_backup" ]; then
-		echo "rollback NONE: the data has no complete copy, so after a failure the whole change waits for an operator"
+		fact no-complete-copy
 	else
-		echo "rollback $1"
+		fact "$1"
 	fi
 }
 
@@ -593,13 +598,13 @@ do_show() {
 		[ -z "$given" ] || refuse "discard takes only the param data"
 		refuse_mounts_in "$p_data"
 		show_data_set
-		echo "rollback NONE: the data is deleted"
+		fact data-deleted
 		return
 	fi
 	list_containers_once
 	need_dependents_allowed
 	if [ "$verb" = down ]; then
-		old dependent | sed 's/.*/warn & depends on the project, and may stop working/'
+		old dependent | facts dependent-may-stop container
 	else
 		show_dependents "$(project_dependents)"
 	fi
@@ -627,31 +632,31 @@ do_show() {
 	else
 		# shellcheck disable=SC2046 # a list of words
 		lost=$(losses $(names) | grep '^data ' || true)
-		show_losses 'THEY ARE LOST'
+		show_losses files-lost
 	fi
 	if [ -z "$(old container)" ]; then
 		if [ -z "$earlier" ] && as_nobody test -r "$object/"; then
 			need_usual_file
 		fi
-		echo "note a new project"
+		fact new-project
 		if [ "$p_backup" != none ] && [ -z "$p_data" ]; then
-			echo "note any data in its writable mounts is copied first, or the step fails; name large shares under \`media\`"
+			fact new-project-data
 		fi
-		show_rollback "it is taken down; its volumes stay"
+		show_rollback taken-down
 		echo "revert down $object"
 		return
 	fi
 	files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
 	if [ "$files$env" != "$object/compose.yaml" ]; then
-		echo "note started with $(echo "$files${env:+,$env}" | tr , '\n' | without_dir)"
+		fact started-with files="$(echo "$files${env:+,$env}" | tr , '\n' | without_dir)"
 	fi
 	show_containers
 	given=$(old_options)
 	if [ "$given" != "$accepted" ] && ! may_use "$given"; then
-		echo "rollback NONE: it is not started again, since $distrust"
+		fact not-started-again why="$distrust"
 		return
 	fi
-	show_rollback "the containers that run now come back with their images, and with any data that was copied; newer data is set aside"
+	show_rollback containers-back
 	case $verb:$files$env in
 	up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
 	*[!!-~]*) ;;

@@ -57,7 +57,7 @@ do_state() {
 
 do_show() {
 	local unit back
-	echo "note now $(property .State.Status), with the image $(property .Config.Image)"
+	fact now status="$(property .State.Status)" image="$(property .Config.Image)"
 	# An image can set this label, so keep only the characters of a unit's name.
 	unit=$(property 'index .Config.Labels "PODMAN_SYSTEMD_UNIT"' | tr -cd 'A-Za-z0-9@:._-')
 	if [ "$engine" = podman ] && [ -n "$unit" ] && systemctl -q is-active -- "$unit"; then
@@ -68,14 +68,14 @@ do_show() {
 	fi
 	need_dependents_allowed
 	if [ "$verb" = stop ]; then
-		old dependent | sed 's/.*/warn & uses its network or processes, and may stop working/'
+		old dependent | facts dependent-may-stop container
 	else
 		show_dependents "$(sharers)"
 	fi
 	case $verb:$(old activity):$(property .HostConfig.AutoRemove) in
 	stop:*:true)
-		echo "warn it is REMOVED when it stops"
-		echo "rollback NONE: it cannot be started again"
+		fact auto-remove
+		fact cannot-start
 		return
 		;;
 	stop:running:*) back=start ;;
@@ -85,9 +85,11 @@ do_show() {
 	esac
 	echo "revert ${back:+$back $object${p_engine:+ engine=$p_engine}}"
 	if [ "$back" = restart ] && [ -z "$earlier" ]; then
-		echo "rollback a restart cannot be taken back"
+		fact restart-stays
+	elif [ -n "$back" ]; then
+		fact way-back verb="$back"
 	else
-		echo "rollback ${back:-leave} it"
+		fact left-alone
 	fi
 }
 

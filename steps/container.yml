@@ -10,3 +10,15 @@ params:
   engine: {pattern: 'docker|podman', help: 'docker or podman, if the host has both'}
 timeout: 5m
 include: [containers, dependents]
+facts:
+  note:
+    now: now {status}, with the image {image}
+  warn:
+    auto-remove: it is REMOVED when it stops
+    dependent-may-stop: '{container} uses its network or processes, and may stop working'
+  rollback:
+    restart-stays: a restart cannot be taken back
+    way-back: '{verb} it'
+    left-alone: leave it
+  no-rollback:
+    cannot-start: it cannot be started again

@@ -97,10 +97,10 @@ show_corosync() {
 	if [ "$verb" != write ] || was absent; then
 		refuse "this file can only be edited: use pvecm to create or leave a cluster"
 	fi
-	echo "warn corosync loads it on ALL NODES at once"
-	echo "rollback NONE: if it costs the quorum, since /etc/pve is then read-only; otherwise the old settings come back"
-	echo "note it is written only if its config_version is above $(config_version "$object"), and \`corosync -t\` accepts it"
-	echo "note all members must then run with it, and keep the quorum"
+	fact corosync-everywhere
+	fact corosync-quorum
+	fact corosync-version version="$(config_version "$object")"
+	fact corosync-members
 }
 
 check_corosync() {

@@ -37,15 +37,14 @@ need_dependents_allowed() {
 
 # show_dependents DEPENDENTS: those that the state names are outside the step's object.
 show_dependents() {
-	local how user provider level
+	local how user provider
 	echo "$1" | while read -r how user provider; do
-		level=note
-		if was "dependent $user"; then
-			level=warn
-		fi
-		case $how in
-		namespace) echo "$level $user uses the network or processes of $provider, and is restarted or recreated with it" ;;
-		address) echo "$level $user is restarted if $provider gets another address" ;;
+		set -- container="$user" provider="$provider"
+		case $how:$(was "dependent $user" && echo foreign) in
+		namespace:) fact sharer "$@" ;;
+		namespace:*) fact foreign-sharer "$@" ;;
+		address:) fact client "$@" ;;
+		address:*) fact foreign-client "$@" ;;
 		esac
 	done
 }

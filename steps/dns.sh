@@ -201,23 +201,27 @@ do_show() {
 		refuse "$object is a CNAME record: change it in Pi-hole's web interface"
 	fi
 	if [ "$before" = "$after" ]; then
-		echo "note nothing changes here: $object has ${before:-no address}"
-		echo "rollback nothing needs to be undone"
+		if [ -n "$before" ]; then
+			fact unchanged name="$object" addresses="$before"
+		else
+			fact stays-absent name="$object"
+		fi
+		fact nothing-to-undo
 		echo revert
 		return
 	fi
 	if [ -n "$before" ]; then
 		echo "remove $object $before"
-		echo "rollback $object has $before again"
+		fact addresses-back name="$object" addresses="$before"
 		echo "revert set $object address=$before"
 	else
-		echo "rollback $object is removed again"
+		fact name-removed name="$object"
 		echo "revert remove $object"
 	fi
 	if [ -n "$after" ]; then
 		echo "add $object $after"
 	fi
-	echo "note Pi-hole's cache is flushed; it is then asked for the name, and must give the new answer"
+	fact cache-flushed
 }
 
 do_save() {

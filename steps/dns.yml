@@ -11,3 +11,12 @@ params:
 timeout: 1m
 patience: 15s
 verify: [pihole]
+facts:
+  note:
+    cache-flushed: Pi-hole's cache is flushed; it is then asked for the name, and must give the new answer
+    unchanged: 'nothing changes here: {name} has {addresses}'
+    stays-absent: 'nothing changes here: {name} has no address'
+  rollback:
+    nothing-to-undo: nothing needs to be undone
+    addresses-back: '{name} has {addresses} again'
+    name-removed: '{name} is removed again'

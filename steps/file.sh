@@ -496,36 +496,36 @@ show_secrets() {
 		esac
 	done
 	case ${p_secrets:+secrets}${p_copy:+copy}:$(old mode):${p_mode:-$(old mode)} in
-	secrets*:???[4-7]) echo 'warn it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"' ;;
-	*:???[0-3]:???[4-7] | copy::???[4-7]) echo "warn EVERYBODY on the host can then read it, with any secret in it" ;;
+	secrets*:???[4-7]) fact open-secret ;;
+	*:???[0-3]:???[4-7] | copy::???[4-7]) fact becomes-readable ;;
 	esac
 }
 
 # Somebody may have removed the file since the proposal was made, and the other steps are still needed.
 show_missing_file() {
 	if among "$earlier" package; then
-		echo "warn if a package brings this file, it is removed unseen"
+		fact removed-unseen
 	else
-		echo "warn it does not exist, so there is nothing to remove; if it is watched, its reference is dropped"
+		fact nothing-to-remove
 	fi
-	echo "rollback the file as the change finds it"
+	fact as-found
 }
 
 show_new_file() {
 	if is_clustered; then
-		echo "note a new file, whose owner and mode Proxmox sets"
+		fact new-on-proxmox
 	elif is_root; then
-		echo "note a new file: ${p_owner:-root}:${p_group:-root}, ${p_mode:-$new_mode}"
+		fact new-file owner="${p_owner:-root}" group="${p_group:-root}" mode="${p_mode:-$new_mode}"
 	else
-		echo "note a new file: ${p_mode:-$new_mode}"
+		fact new-own-file mode="${p_mode:-$new_mode}"
 	fi
 	if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
 		refuse "the directory $parent is missing"
 	fi
 	if among "$earlier" package; then
-		echo "warn if a package brings this file, that text is replaced unseen; by default, it keeps its owner and mode"
+		fact replaced-unseen
 	fi
-	echo "rollback the file is removed"
+	fact file-removed
 }
 
 # peek PATH BYTES: print the start of a file. Root opens it only if the boundary lets us read the
@@ -545,7 +545,7 @@ show_other_tools() {
 	local above="${object%/*}"
 	if peek "$object" 1024 |
 		grep -Eiq 'ansible.managed|(managed|generated) by|auto-?generated|automatically generated|will be overwritten'; then
-		echo "warn its first lines say that another tool writes it: change it there too, or this change may be lost"
+		fact other-tool
 	fi
 	# etckeeper only records what happens in /etc.
 	while [ -n "$above" ] && [ "$above" != /etc ]; do
@@ -553,7 +553,7 @@ show_other_tools() {
 		# a NUL byte and its length.
 		if [ -d "$above/.git" ] && peek "$above/.git/index" 16777216 |
 			tr '\0\n' '\n?' | cut -b 2- | grep -aqxF -- "${object#"$above"/}"; then
-			echo "warn git tracks it in $above: commit the change there too, or the next deployment may undo it"
+			fact tracked-by-git directory="$above"
 			return
 		fi
 		above=${above%/*}
@@ -572,16 +572,16 @@ show_existing_file() {
 	esac
 	check_set
 	owner=$(old owner)
-	echo "note now $(name_of passwd "${owner%:*}"):$(name_of group "${owner#*:}"), $(old mode)"
+	fact now owner="$(name_of passwd "${owner%:*}")" group="$(name_of group "${owner#*:}")" mode="$(old mode)"
 	if [ -n "$(old ACL)" ]; then
-		echo "note has the ACL $(old ACL)"
+		fact acl acl="$(old ACL)"
 	fi
 	if ! was hidden; then
 		show_other_tools
 	fi
-	is_corosync || echo "rollback the old file is put back"
+	is_corosync || fact old-file-back
 	case $earlier in
-	*package*) echo "warn it is replaced even if it changes during the package step" ;;
+	*package*) fact package-may-change ;;
 	esac
 }
 
@@ -593,12 +593,11 @@ show_clustered() {
 	elif is_corosync; then
 		show_corosync
 	else
-		echo "note all nodes of a cluster share this file"
+		fact cluster-file
 	fi
 }
 
 do_show() {
-	local fate
 	if ! is_root && [ ! -w "$parent" ]; then
 		need_root
 	fi
@@ -611,24 +610,23 @@ do_show() {
 	fi
 	show_secrets
 	if [ "$verb" = set ]; then
-		echo "note only these lines change; the rest of the file stays"
+		fact only-these-lines
 		if may_read "$object" && [ -f "$object" ] && [ "${name%.env*}" != "$name" ]; then
 			hold
-			# shellcheck disable=SC2046 # a list of words
-			echo "note it has the variables" $(head -c 1048576 "$held" | sed -n 's/^\(export \)\{0,1\}\([A-Z][A-Z0-9_]\{0,63\}\)=[^=].*/\2/p')
+			head -c 1048576 "$held" | sed -n 's/^\(export \)\{0,1\}\([A-Z][A-Z0-9_]\{0,63\}\)=[^=].*/\2/p' | xargs | facts variables names
 		fi
 	fi
 	if [ -n "$p_copy" ]; then
 		check_copy
-		echo "note it gets the content that it had on $(date -ur "$var/copies/$p_copy" '+%F at %R UTC'), with the secrets of that time"
+		fact old-content time="$(date -ur "$var/copies/$p_copy" '+%F at %R UTC')"
 	fi
 	if was unread; then
-		fate=replaced
 		if [ "$verb" = set ]; then
-			fate=changed
+			fact unread-changed path="$object"
+		else
+			fact unread-replaced path="$object"
 		fi
-		echo "warn NOT SHOWN AND NOT BOUND: whatever is there now is $fate; to see it, add \`read $object\` to the boundary"
-		echo "rollback the file as the change finds it"
+		fact as-found
 	elif was absent && [ "$verb" = remove ]; then
 		show_missing_file
 	elif was absent; then
@@ -637,10 +635,10 @@ do_show() {
 		show_existing_file
 	fi
 	if [ "$verb" = remove ] && all_conffiles | grep -qxF "$object"; then
-		echo "warn it is the configuration of a package: apt does not bring it back, and the package may fail to install without it"
+		fact conffile
 	fi
 	if sets_host_name; then
-		echo "note the host takes this name at once; /etc/hosts should have it too"
+		fact host-name
 	fi
 	show_validator
 	show_lockout

@@ -27,7 +27,7 @@ do_show() {
 		if [ -n "$p_gid" ] && getent group "$p_gid" >/dev/null; then
 			refuse "another group has the number $p_gid"
 		fi
-		echo "rollback the group is removed"
+		fact group-removed
 		echo "revert remove $object"
 		;;
 	add:*) refuse "the group already exists" ;;
@@ -36,8 +36,8 @@ do_show() {
 		if [ -n "$(field 4)" ] && [ -z "$earlier" ]; then
 			refuse "it has members: let $(field 4) leave it first"
 		fi
-		echo "warn its files stay, and go to the next group that gets its number"
-		echo "rollback the group is added again"
+		fact files-stay
+		fact group-added
 		echo "revert add $object gid=$(old gid)"
 		;;
 	esac

@@ -5,3 +5,9 @@ destructive: [remove]
 as_root: [add, remove]
 params:
   gid: {pattern: '[1-9][0-9]{0,8}', help: 'a number, for add; the next free one by default'}
+facts:
+  warn:
+    files-stay: its files stay, and go to the next group that gets its number
+  rollback:
+    group-removed: the group is removed
+    group-added: the group is added again

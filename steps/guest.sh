@@ -162,7 +162,7 @@ show_settings() {
 			back=
 		fi
 	done
-	echo "rollback the old values come back"
+	fact old-values
 	if [ -n "$back" ]; then
 		echo "revert $back"
 	fi
@@ -180,27 +180,27 @@ do_show() {
 		refuse "the guest is locked for $(old lock): try again when that has ended, or run '$tool unlock $object' if no task is running"
 	fi
 	among 'running stopped' "$(old status)" || refuse "it is $(old status): resume it first"
-	echo "note $(old name)$(old hostname) is $(old status)"
+	fact now name="$(old name)$(old hostname)" status="$(old status)"
 	case $verb:$(old status) in
-	start:stopped) printf '%s\n' "rollback it is shut down" "revert shutdown $object${p_mac:+ mac=$p_mac}" ;;
-	shutdown:running) printf '%s\n' "rollback it is started" "revert start $object${p_mac:+ mac=$p_mac}" ;;
+	start:stopped) fact shut-down && echo "revert shutdown $object${p_mac:+ mac=$p_mac}" ;;
+	shutdown:running) fact started && echo "revert start $object${p_mac:+ mac=$p_mac}" ;;
 	start:* | shutdown:*) echo revert ;;
 	reboot:*)
 		was 'status running' || refuse "it is not running: use do: start"
 		if [ -n "$earlier" ]; then
-			echo "rollback the reboot is repeated once the earlier steps are undone"
+			fact reboot-repeated
 		else
-			echo "rollback a reboot cannot be taken back"
+			fact reboot-stays
 		fi
 		echo "revert reboot $object${p_mac:+ mac=$p_mac}"
 		;;
 	migrate:*)
 		[ -d "/etc/pve/nodes/$p_to" ] || refuse "the cluster has no node $p_to"
 		case $tool:$(old status) in
-		pct:running) echo "warn a container is shut down to be moved" ;;
-		qm:running) echo "note it keeps running, and its local disks are copied" ;;
+		pct:running) fact offline-migration ;;
+		qm:running) fact live-migration ;;
 		esac
-		echo "rollback NONE: it stays on $p_to"
+		fact stays-moved node="$p_to"
 		;;
 	set:*)
 		show_settings

@@ -32,3 +32,42 @@ params:
 timeout: 1h
 interruptible: false
 include: [guest_snapshots, guest_storage]
+facts:
+  note:
+    now: '{name} is {status}'
+    live-migration: it keeps running, and its local disks are copied
+    named-snapshot: a snapshot with a name stays until you discard it
+    snapshot-expires: the snapshot is removed {days} days after this change has succeeded
+    snapshot-pins-guest: on LVM-thin, a guest cannot migrate while it has a snapshot
+    switched-off: the guest is switched off without a shutdown, and started again
+    drift-follows: files that opsdeck has changed since then will show as drift
+    backup-storage: the backup goes to the storage {storage}, and no older one is removed
+    paused: on a storage without snapshots, the container is paused for a part of the backup
+    other-jobs: '''job'' can be any of {jobs}'
+  warn:
+    offline-migration: a container is shut down to be moved
+    data-lost: ALL DATA that the guest has written since {time} IS LOST
+    foreign-snapshot: opsdeck has not taken this snapshot
+    settings-go-back: 'these settings go back too: {settings}'
+    only-way-back: its change has not succeeded, so this snapshot may be the only way back
+    disks-left-out: a backup leaves out {disks}
+    job-stops-guests: this job shuts its guests down for each backup
+    partition-stays: 'only the disk grows: then enlarge the partition and the file system in the guest, as the runbook proxmox-guests says'
+  add:
+    joins-job: '{guest} to the backup job {job} ({schedule})'
+  estimate:
+    storage-free: the storage {storage} has {gib} GiB free
+  rollback:
+    old-values: the old values come back
+    reboot-repeated: the reboot is repeated once the earlier steps are undone
+    reboot-stays: a reboot cannot be taken back
+    leaves-job: it is taken out of the job again
+    shut-down: it is shut down
+    started: it is started
+    snapshot-stays: the snapshot stays; going back to it needs its own approval
+    backup-stays: the backup stays
+  no-rollback:
+    stays-moved: it stays on {node}
+    newer-data-gone: to keep the newer data, back the guest up first
+    snapshot-gone: the snapshot is gone
+    cannot-shrink: a disk cannot shrink

@@ -49,14 +49,15 @@ show_snapshot() {
 	fi
 	has_snapshot_feature || refuse "its storage has no snapshots: $instead; or move its disks to ZFS or LVM-thin"
 	if [ -n "$p_name" ]; then
-		echo "note a snapshot with a name stays until you discard it"
+		fact named-snapshot
 	else
-		echo "note the snapshot is removed $snapshot_days days after this change has succeeded"
+		fact snapshot-expires days="$snapshot_days"
 	fi
 	if storage_settings | grep -qx 'type lvmthin'; then
-		echo "note on LVM-thin, a guest cannot migrate while it has a snapshot"
+		fact snapshot-pins-guest
 	fi
-	printf '%s\n' "rollback the snapshot stays; going back to it needs its own approval" revert
+	fact snapshot-stays
+	echo revert
 }
 
 take_snapshot() {
@@ -121,19 +122,19 @@ show_rollback() {
 		newer=${newer:-$(newer_zfs_snapshots | paste -sd ' ')}
 		[ -z "$newer" ] || refuse "its storage can only go back to the newest snapshot: first remove $newer"
 	fi
-	echo "warn ALL DATA that the guest has written since $(date -d "@$(old taken)" '+%F %R %Z') IS LOST"
-	is_own_snapshot "$p_name" || echo "warn opsdeck has not taken this snapshot"
+	fact data-lost time="$(date -d "@$(old taken)" '+%F %R %Z')"
+	is_own_snapshot "$p_name" || fact foreign-snapshot
 	# The values can be secret, so only the keys are shown.
 	changed=$({ section && section "$p_name"; } | sort | uniq -u |
 		sed -En '/^(parent|snaptime|vmgenid|vmstate|running[a-z-]*|unused[0-9]+):/d; s/^([a-z0-9_.-]+):.*/\1/p' | uniq | paste -sd ' ')
 	if [ -n "$changed" ]; then
-		echo "warn these settings go back too: $changed"
+		fact settings-go-back settings="$changed"
 	fi
 	if was 'status running'; then
-		echo "note the guest is switched off without a shutdown, and started again"
+		fact switched-off
 	fi
-	echo "note files that opsdeck has changed since then will show as drift"
-	echo "rollback NONE: to keep the newer data, back the guest up first"
+	fact drift-follows
+	fact newer-data-gone
 }
 
 roll_back() {
@@ -158,9 +159,9 @@ show_discard() {
 	need_snapshot
 	need_own_snapshot
 	if [ -z "$(sed 1d "$snapshot_index/$object.$p_name")" ]; then
-		echo "warn its change has not succeeded, so this snapshot may be the only way back"
+		fact only-way-back
 	fi
-	echo "rollback NONE: the snapshot is gone"
+	fact snapshot-gone
 }
 
 discard_snapshot() {

@@ -49,7 +49,7 @@ warn_of_left_out_disks() {
 	local names
 	names=$(disks | awk '/,backup=(0|no|off|false)/ || ($1 ~ /^mp/ && ($2 ~ /^\// || !/,backup=/)) { print $1 }' | paste -sd ' ')
 	if [ -n "$names" ]; then
-		echo "warn a backup leaves out $names"
+		fact disks-left-out disks="$names"
 	fi
 }
 
@@ -74,12 +74,13 @@ choose_storage() {
 }
 
 show_backup() {
-	echo "note the backup goes to the storage $(old storage), and no older one is removed"
+	fact backup-storage storage="$(old storage)"
 	warn_of_left_out_disks
 	if [ "$tool" = pct ] && was 'status running'; then
-		echo "note on a storage without snapshots, the container is paused for a part of the backup"
+		fact paused
 	fi
-	printf '%s\n' "rollback the backup stays" revert
+	fact backup-stays
+	echo revert
 }
 
 list_backups() {
@@ -120,13 +121,13 @@ choose_job() {
 }
 
 show_schedule() {
-	echo "add $object to the backup job $(old job) ($(old runs))"
-	was "jobs $(old job)" || echo "note 'job' can be any of $(old jobs)"
+	fact joins-job guest="$object" job="$(old job)" schedule="$(old runs)"
+	was "jobs $(old job)" || fact other-jobs jobs="$(old jobs)"
 	if was 'mode stop'; then
-		echo "warn this job shuts its guests down for each backup"
+		fact job-stops-guests
 	fi
 	warn_of_left_out_disks
-	echo "rollback it is taken out of the job again"
+	fact leaves-job
 }
 
 # edit_job add|remove: read the list again, since other steps may have changed it.
@@ -198,11 +199,11 @@ show_resize() {
 		refuse "the storage ${volume%%:*} has only ${free:-0} MiB free: make room there, or give a smaller 'size'"
 	fi
 	printf '%s\n' "remove $(old disk) $(old mib) MiB" "add $(old disk) $(($(new_gib) * 1024)) MiB"
-	echo "estimate the storage ${volume%%:*} has $((free / 1024)) GiB free"
+	fact storage-free storage="${volume%%:*}" gib="$((free / 1024))"
 	if [ "$tool" = qm ]; then
-		echo "warn only the disk grows: then enlarge the partition and the file system in the guest, as the runbook proxmox-guests says"
+		fact partition-stays
 	fi
-	echo "rollback NONE: a disk cannot shrink"
+	fact cannot-shrink
 }
 
 # pct exits with 0 even if its task fails, or if only the volume has grown.

@@ -31,29 +31,28 @@ do_show() {
 	local digest here ran
 	digest=$(old pull | cut -d ' ' -f 2) here=$(old here) ran=$(users | sed -n '1s/ .*//p')
 	if [ -n "$here" ]; then
-		printf 'note the present image was built on %.10s\n' "$("$engine" image inspect -f '{{.Created}}' "$here")"
+		"$engine" image inspect -f '{{.Created}}' "$here" | cut -c 1-10 | facts built date
 	fi
 	if [ "$verb" = tag ]; then
 		if [ -z "$(image_id "$p_id")" ]; then
 			refuse "the host no longer has that image: pull it by its digest"
 		fi
 	elif "$engine" image inspect -f '{{.RepoDigests}}' "$object" 2>/dev/null | grep -qF "@$digest"; then
-		echo "note the registry has the same, $digest"
+		fact up-to-date digest="$digest"
 	else
 		"$engine" image inspect -f '{{range .RepoDigests}}{{println .}}{{end}}' "$object" 2>/dev/null | sed -n '1s/.*@/remove /p'
 		echo "add $digest"
 	fi
 	if [ -n "$ran" ]; then
-		# shellcheck disable=SC2046 # a list of words
-		echo "note used by" $(users | cut -d ' ' -f 2)
+		users | cut -d ' ' -f 2 | xargs | facts used-by containers
 	fi
 	case $here:$object in
 	:* | *@*)
-		echo "rollback the new image stays on the host"
+		fact image-stays
 		echo revert
 		;;
 	*)
-		echo "rollback the name goes back to the present image"
+		fact tag-back
 		echo "revert tag $object id=${ran:-$here}${p_engine:+ engine=$p_engine}"
 		;;
 	esac

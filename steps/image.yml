@@ -14,3 +14,11 @@ params:
   engine: {pattern: 'docker|podman', help: 'docker or podman, if the host has both'}
 timeout: 15m
 include: containers
+facts:
+  note:
+    up-to-date: the registry has the same, {digest}
+    built: the present image was built on {date}
+    used-by: used by {containers}
+  rollback:
+    image-stays: the new image stays on the host
+    tag-back: the name goes back to the present image

@@ -154,9 +154,9 @@ warn_unconfirmed() {
 	if is_under_narrow_line || { [ "$(date +%s)" -lt "$3" ] && [ "$(registry_digest "$1")" = "$2" ]; }; then
 		return 0
 	elif [ -z "$(image_id "$(repository_of "$1")@$2")" ] && [ -n "$(image_id "$2")" ]; then
-		echo "warn UNKNOWN ORIGIN: a local image that is named only by its ID becomes $1, and it can be ANY program"
+		fact unknown-origin image="$1"
 	else
-		echo "warn the registry does not confirm that $1 has this digest now: it may be another version"
+		fact digest-unconfirmed image="$1"
 	fi
 }
 
@@ -175,13 +175,13 @@ show_update() {
 	done <<-END
 		$(image_changes)
 	END
-	containers | pick "$(updated_services)" | awk '$3 == "exited" { print "warn the job " $2 " runs with the new image" }'
+	containers | pick "$(updated_services)" | awk '$3 == "exited" { print $2 }' | facts job-runs container
 	# shellcheck disable=SC2046 # a list of words
 	lost=$(losses $(names "$(replaced_services)"))
 	may_lose_files || lost=$(echo "$lost" | grep -v '^data ' || true)
-	show_losses 'a new container LOSES THEM'
+	show_losses files-replaced
 	show_data
-	show_rollback "the old tags and images come back, with any data that was copied; newer data is set aside"
+	show_rollback images-back
 	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_stays:+ stays=$p_stays}"
 }
 

@@ -69,18 +69,19 @@ refuse_first() {
 	fi
 }
 
-# show_losses 'OUTCOME': describe $lost. The outcome is that of replacing a container that has data.
+# show_lost 'WORD|...' CODE
+show_lost() {
+	local container list
+	lost_as "$1" | while read -r container list; do
+		fact "$2" container="$container" list="$list"
+	done
+}
+
+# show_losses CODE: describe $lost. That fact says what becomes of a container's data.
 show_losses() {
-	local container detail
-	lost_as differs | while read -r container detail; do
-		echo "warn $container differs from its files, which take effect, in: $detail"
-	done
-	lost_as data | while read -r container detail; do
-		echo "warn $container has files in no volume: $detail; $1"
-	done
-	lost_as 'startup|changed|state' | while read -r container detail; do
-		echo "note a new $container should write these again at its start: $detail"
-	done
+	show_lost differs settings-differ
+	show_lost data "$1"
+	show_lost 'startup|changed|state' startup-files
 }
 
 # save_path CONTAINER PATH FILE BYTES: Docker reads it, and root never unpacks it. Fail if the copy is not whole.

@@ -316,13 +316,11 @@ conffiles() {
 	fi
 }
 
-# list TEXT WORD...: print one line, unless there are no words.
-list() {
-	local text="$1"
-	shift
-	if [ $# != 0 ]; then
-		echo "$text $*"
-	fi
+# list_fact CODE NAME WORD...: report a fact with the words as one field, unless there are none.
+list_fact() {
+	local code="$1" name="$2"
+	shift 2
+	[ $# = 0 ] || fact "$code" "$name=$*"
 }
 
 # Print the packages in the simulation on standard input that belong to a kernel or a boot loader.
@@ -486,12 +484,12 @@ show_revert() {
 	install)
 		if [ -z "$(present)" ] && [ ${#all} -gt 1024 ]; then
 			all=$object
-			echo "note a revert removes only $object"
+			fact partial-revert packages="$object"
 		fi
 		if [ -z "$(present)" ]; then
 			echo "revert remove $all"
 		fi
-		echo "note a revert leaves the new configuration files that the packages bring, with any text that this change gives them"
+		fact revert-keeps-files
 		;;
 	remove)
 		if [ -z "$1" ] && [ ${#all} -le 1024 ]; then
@@ -511,19 +509,19 @@ related_services() {
 show_services() {
 	local all scripted
 	if [ -z "$p_offer" ]; then
-		list 'warn services that use it, and may need a restart:' $(services $(present))
+		list_fact may-need-restart units $(services $(present))
 		return
 	fi
-	echo "note the number after offer= only identifies this set of versions"
+	fact offer-number
 	all=$(remedies) scripted=$(scripted_services active $(present))
-	list 'note the services that use it are restarted, at present:' \
+	list_fact restarts units \
 		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
-	list 'note these services are reloaded:' $(echo "$all" | sed -n 's/^reload //p' | grep -vxF "$scripted")
-	echo "note the scripts of the new packages may restart other services"
-	list 'note these may be jobs, or are barred, so they keep the old files until you restart them:' \
+	list_fact reloads units $(echo "$all" | sed -n 's/^reload //p' | grep -vxF "$scripted")
+	fact scripts-restart
+	list_fact not-restarted units \
 		$(echo "$all" | sed -n 's/^none //p' | grep -vxF "$scripted" | grep -v -e @ -e '^run-')
-	list 'note these services keep the old files until a reboot:' $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
-	list 'note services from the same source, which may use it too:' \
+	list_fact until-reboot units $(echo "$all" | sed -n 's/^reboot //p' | grep -vxF "$scripted")
+	list_fact related units \
 		$(related_services | grep -vxF -e "$scripted" -e "$(echo "$all" | sed -nE 's/^(restart|reload|reboot) //p')")
 }
 
@@ -536,25 +534,25 @@ show_side_effects() {
 	for pid in $(sed -n "s/^[0-9]*: POSIX .* WRITE \([0-9]*\) [0-9a-f:]*:$inode .*/\1/p" /proc/locks); do
 		# Any account can lock a file that has the same inode number on another device.
 		if [ -n "$(find "/proc/$pid/fd" -lname $lock 2>/dev/null)" ]; then
-			echo "warn apt waits up to 60 s for the dpkg lock, held by process $pid $(cat "/proc/$pid/comm" 2>/dev/null)"
+			fact dpkg-locked pid="$pid" program="$(cat "/proc/$pid/comm" 2>/dev/null)"
 		fi
 	done
 	# shellcheck disable=SC2046 # a list of words
-	list 'note held packages, not touched:' $(apt-mark showhold)
+	list_fact held packages $(apt-mark showhold)
 	# shellcheck disable=SC2046 # a list of words
-	list 'warn edited configuration, which is kept:' $(conffiles $(present) | while read -r line; do
+	list_fact edited files $(conffiles $(present) | while read -r line; do
 		if [ -f "${line% *}" ] && [ "$(md5sum <"${line% *}")" != "${line##* }  -" ]; then
 			echo "${line% *}"
 		fi
 	done)
 	show_services
 	if [ -e /run/reboot-required ]; then
-		echo "warn the host already needs a reboot"
+		fact reboot-pending
 	fi
 	# shellcheck disable=SC2046 # a list of words
-	list 'warn a reboot will be needed for' $(needs_boot)
+	list_fact needs-reboot packages $(needs_boot)
 	# shellcheck disable=SC2046 # a list of words
-	list 'warn a reboot may be needed for' $(for name in $(present); do
+	list_fact may-need-reboot packages $(for name in $(present); do
 		if grep -qs reboot-required "/var/lib/dpkg/info/$name.postinst"; then
 			echo "$name"
 		fi
@@ -565,21 +563,21 @@ show_side_effects() {
 show_extent() {
 	if [ "$verb" != remove ]; then
 		# shellcheck disable=SC2046 # a list of words
-		list 'warn apt REMOVES' $(old simulation | removals)
+		list_fact removes packages $(old simulation | removals)
 	fi
 	# shellcheck disable=SC2046 # a list of words
-	list 'warn KEPT BACK by a hold, by dependencies or by this step (name them in a step to learn why):' $(kept_back)
+	list_fact kept-back packages $(kept_back)
 	if is_node && [ "$verb" = upgrade ] && [ "$object" != all ]; then
-		echo "warn Proxmox expects all packages of a node to be upgraded together"
+		fact partial-upgrade
 	fi
 }
 
 do_show() {
 	local name from to lost
 	if [ "$verb" = refresh ]; then
-		echo "rollback the lists stay refreshed"
+		fact lists-stay
 		if [ -n "$p_daily" ]; then
-			echo "note apt will refresh the lists every day, until you remove $daily_file"
+			fact daily-refresh file="$daily_file"
 		else
 			echo "revert"
 		fi
@@ -595,7 +593,7 @@ do_show() {
 	done
 	show_extent
 	if [ -z "$state" ]; then
-		echo "warn apt has nothing to do"
+		fact nothing-to-do
 		echo "revert"
 		return
 	fi
@@ -604,15 +602,15 @@ do_show() {
 	fi
 	lost=$(lost_versions)
 	# shellcheck disable=SC2086 # a list of words
-	list 'warn NO ROLLBACK: the package lists do not have' $lost
+	list_fact old-versions-lost versions $lost
 	if [ -n "$lost" ]; then
 		echo lost
 		# shellcheck disable=SC2046 # a list of words
-		list 'warn data may be converted by' $(old migrates)
+		list_fact converts-data packages $(old migrates)
 	elif [ -n "$(old migrates)" ]; then
-		echo "rollback only by your decision, since data may be converted by: $(old migrates | xargs)"
+		fact rollback-needs-operator packages="$(old migrates | xargs)"
 	else
-		echo "rollback the old versions are installed, and new packages removed"
+		fact old-versions-back
 		echo undoable
 	fi
 	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade/ || $3 == "-" { print $1 }'); do
@@ -701,8 +699,7 @@ do_apply() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	if ! keeping_stopped run_apt $with_missing $no_remove --mark-auto install $(exact 3); then
-		# shellcheck disable=SC2046 # a list of words
-		list 'result broken' $(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | sed -n 's/ half-[a-z]*$//p')
+		dpkg-query -W -f '${Package} ${db:Status-Status}\n' | sed -n 's/ half-[a-z]*$//p' | xargs -r echo result broken
 		differences 3
 		protect_migrated_data
 		return 1

@@ -26,3 +26,34 @@ params:
 timeout: 30m
 interruptible: false
 include: [node, services]
+facts:
+  note:
+    restarts: 'the services that use it are restarted, at present: {units}'
+    reloads: 'these services are reloaded: {units}'
+    not-restarted: 'these may be jobs, or are barred, so they keep the old files until you restart them: {units}'
+    until-reboot: 'these services keep the old files until a reboot: {units}'
+    related: 'services from the same source, which may use it too: {units}'
+    held: 'held packages, not touched: {packages}'
+    partial-revert: a revert removes only {packages}
+    revert-keeps-files: a revert leaves the new configuration files that the packages bring, with any text that this change gives them
+    offer-number: the number after offer= only identifies this set of versions
+    scripts-restart: the scripts of the new packages may restart other services
+    daily-refresh: apt will refresh the lists every day, until you remove {file}
+  warn:
+    may-need-restart: 'services that use it, and may need a restart: {units}'
+    edited: 'edited configuration, which is kept: {files}'
+    needs-reboot: a reboot will be needed for {packages}
+    may-need-reboot: a reboot may be needed for {packages}
+    removes: apt REMOVES {packages}
+    kept-back: 'KEPT BACK by a hold, by dependencies or by this step (name them in a step to learn why): {packages}'
+    old-versions-lost: 'NO ROLLBACK: the package lists do not have {versions}'
+    converts-data: data may be converted by {packages}
+    dpkg-locked: apt waits up to 60 s for the dpkg lock, held by process {pid} {program}
+    reboot-pending: the host already needs a reboot
+    partial-upgrade: Proxmox expects all packages of a node to be upgraded together
+    nothing-to-do: apt has nothing to do
+  rollback:
+    lists-stay: the lists stay refreshed
+    old-versions-back: the old versions are installed, and new packages removed
+  manual-rollback:
+    rollback-needs-operator: 'a failure is rolled back only by your decision, since data may be converted by: {packages}'

@@ -140,28 +140,28 @@ show_examined() {
 			refuse "the directory $parent is missing: add {path: $parent, do: directory}"
 		fi
 		if [ "$verb" != link ]; then
-			echo "note a new directory: ${p_owner:-root}:${p_group:-root}, ${p_mode:-0755}"
+			fact new-directory owner="${p_owner:-root}" group="${p_group:-root}" mode="${p_mode:-0755}"
 		fi
 		echo "revert remove $object"
 		;;
 	symlink)
-		echo "note now a link to $target"
+		fact now-link target="$target"
 		case /$target/ in
 		/-* | *[?\\]* | */../* | */./* | /?*//*) ;;
 		*) echo "revert link $object to=$target" ;;
 		esac
 		;;
 	*)
-		echo "note now $(name_of passwd "$uid"):$(name_of group "$gid"), $mode"
+		fact now owner="$(name_of passwd "$uid")" group="$(name_of group "$gid")" mode="$mode"
 		if [ "$verb" = remove ]; then
 			if ! is_empty && [ -z "$earlier" ]; then
 				refuse "it is not empty"
 			fi
-			echo "note it stays unless it is empty by then"
+			fact unless-empty
 			echo "revert directory $object owner=$uid group=$gid mode=$mode"
 		elif has_wanted; then
 			if [ -z "$earlier" ]; then
-				echo "note it stays as it is"
+				fact unchanged
 			fi
 			echo revert
 		else
@@ -174,9 +174,9 @@ show_examined() {
 do_show() {
 	check_params
 	case $verb in
-	directory) echo "rollback a new directory is removed, if it is empty" ;;
-	mode) echo "rollback the present owner and mode come back" ;;
-	*) echo "rollback the path is as before" ;;
+	directory) fact directory-removed ;;
+	mode) fact mode-back ;;
+	*) fact as-before ;;
 	esac
 	case $verb:$object in
 	link:* | remove:*)
@@ -190,11 +190,11 @@ do_show() {
 	# After earlier steps, warn even if the path is public now: they may restrict it first.
 	case $verb:$p_mode:$earlier:$state in
 	mode:*::file\ ???[4-7]\ * | mode:*::dir\ ???[1357]\ *) ;;
-	mode:???[4-7]:*:file\ * | mode:???[4-7]:*:unread) echo "warn EVERYBODY can then read it, the agent too" ;;
-	mode:???[1357]:*:dir\ * | mode:???[13]:*:unread) echo "warn EVERYBODY can then enter it, the agent too" ;;
+	mode:???[4-7]:*:file\ * | mode:???[4-7]:*:unread) fact becomes-readable ;;
+	mode:???[1357]:*:dir\ * | mode:???[13]:*:unread) fact becomes-enterable ;;
 	esac
 	if was unread; then
-		echo "warn NOT SHOWN AND NOT BOUND: to see what is there now, add \`read $object\` to the boundary"
+		fact unread path="$object"
 		return
 	fi
 	# shellcheck disable=SC2086 # a list of words

@@ -317,11 +317,11 @@ show_validator() {
 	if [ -z "$validator" ]; then
 		return 0
 	elif ! may_validate as_anybody; then
-		echo "warn it is not validated, since $distrust"
+		fact not-validated why="$distrust"
 	elif [ "$accuracy" = rough ]; then
-		echo "note \`$validator\` must accept it, unless that test fails already"
+		fact roughly-validated validator="$validator"
 	else
-		echo "note \`$validator\` must accept it"
+		fact validated validator="$validator"
 	fi
 }
 
@@ -387,7 +387,7 @@ run_validator() {
 	find_validator
 	[ -n "$validator" ] || return 0
 	if try_validator; then
-		echo "\`$validator\` accepts it"
+		fact accepted validator="$validator"
 	elif [ $? = 1 ]; then
 		echo "it is not validated, since $distrust"
 	elif [ -e "$dir/rejected-before" ]; then

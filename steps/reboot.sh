@@ -148,46 +148,45 @@ do_state() {
 }
 
 show_guests() {
-	local which='the guests that run'
 	case $(grep -qs '^[a-z]*:' /etc/pve/ha/resources.cfg && grep -s '^ha:' /etc/pve/datacenter.cfg) in
 	*shutdown_policy=migrate*)
-		echo "warn the guests under high availability MOVE to other nodes first, and back afterwards (shutdown_policy=migrate)"
-		which='the other guests that run'
+		fact ha-migrates
+		fact other-guests-restart
 		;;
 	*shutdown_policy=failover*)
-		echo "warn the guests under high availability are shut down, and START ON OTHER NODES unless this one is back within about a minute (shutdown_policy=failover)"
-		which='the other guests that run'
+		fact ha-fails-over
+		fact other-guests-restart
 		;;
+	*) fact guests-restart ;;
 	esac
-	echo "note $which are shut down and started again, also those without onboot"
-	echo "note Proxmox also starts the guests with onboot that are stopped now"
+	fact onboot-guests
 }
 
 do_show() {
 	local why count cluster
 	why=$(reason)
 	case $object:$why:$earlier in
-	if-needed::) echo "note nothing asks for a reboot now" ;;
-	if-needed::*) echo "note nothing asks for a reboot now, but the earlier steps may" ;;
-	*:?*:*) echo "note $why" ;;
+	if-needed::) fact not-needed ;;
+	if-needed::*) fact not-needed-yet ;;
+	*:?*:*) fact needed why="$why" ;;
 	esac
 	old voters | while read -r count cluster; do
 		if [ "$count" = 1 ]; then
-			echo "warn the cluster $cluster has only one node connected to this quorum device, and MAY STOP"
+			fact cluster-may-stop cluster="$cluster"
 		else
-			echo "warn the cluster $cluster loses the vote of this quorum device for a while"
+			fact vote-lost cluster="$cluster"
 		fi
 	done
 	if is_node; then
 		show_guests
 	fi
 	if [ -d /var/log/proxmox-backup/tasks ]; then
-		echo "note the reboot waits up to 55 minutes for the tasks of the backup server"
+		fact waits-for-tasks
 	fi
 	if systemctl -q is-active opsdeck.service; then
-		echo "warn opsdeck's server runs here: your session ends, and the change goes on after the boot"
+		fact bastion
 	fi
-	old attended | sed 's/^/warn /'
+	old attended | facts attended why
 }
 
 # A program can delay the shutdown, so /run/opsdeck-reboot tells the server that it is pending.

@@ -12,3 +12,19 @@ verify: [quorum, qdevice, qnetd, units, mounts, zpool, ceph, containers, compose
   proxmox-storage, proxmox-ha, pihole, unbound, dnsmasq, asterisk, tailscale]
 timeout: 1h
 include: node
+facts:
+  note:
+    onboot-guests: Proxmox also starts the guests with onboot that are stopped now
+    not-needed: nothing asks for a reboot now
+    not-needed-yet: nothing asks for a reboot now, but the earlier steps may
+    waits-for-tasks: the reboot waits up to 55 minutes for the tasks of the backup server
+    guests-restart: the guests that run are shut down and started again, also those without onboot
+    other-guests-restart: the other guests that run are shut down and started again, also those without onboot
+    needed: '{why}'
+  warn:
+    ha-migrates: the guests under high availability MOVE to other nodes first, and back afterwards (shutdown_policy=migrate)
+    ha-fails-over: the guests under high availability are shut down, and START ON OTHER NODES unless this one is back within about a minute (shutdown_policy=failover)
+    cluster-may-stop: the cluster {cluster} has only one node connected to this quorum device, and MAY STOP
+    vote-lost: the cluster {cluster} loses the vote of this quorum device for a while
+    bastion: 'opsdeck''s server runs here: your session ends, and the change goes on after the boot'
+    attended: '{why}'

@@ -65,21 +65,21 @@ do_show() {
 		if [ "$verb" = rotate ]; then
 			refuse "this host has no such secret: generate or take it first"
 		fi
-		echo "note a new secret"
-		echo "rollback the new secret is removed"
+		fact new-secret
+		fact secret-removed
 		echo revert
 	elif [ "$verb" = generate ]; then
-		echo "note it exists, and stays as it is"
+		fact exists
 		echo revert
 	else
-		echo "warn it gets a new value; only files that a later step writes get that"
+		fact new-value
 		if [ -e "$value.places" ]; then
-			sed 's/^/note it was written into /' "$value.places"
+			facts written-into path <"$value.places"
 		fi
-		echo "rollback it has its present value again"
+		fact value-back
 	fi
 	if [ "$verb" = fetch ]; then
-		echo "note you type it when you approve, unless ~/.config/opsdeck/secrets.yml has a command for it"
+		fact typed-in
 	fi
 }
 

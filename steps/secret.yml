@@ -9,3 +9,14 @@ params:
   length: {pattern: '1[6-9]|[2-9][0-9]|1[01][0-9]|12[0-8]', help: 'of a new value, from 16 to 128 letters and digits; 32 by default'}
   from: {pattern: '/.+', help: 'for take: the absolute path of the file'}
   variable: {pattern: '[A-Za-z_][A-Za-z0-9_.-]*', help: 'for take: the name before = or : in its line'}
+facts:
+  note:
+    new-secret: a new secret
+    exists: it exists, and stays as it is
+    typed-in: you type it when you approve, unless ~/.config/opsdeck/secrets.yml has a command for it
+    written-into: it was written into {path}
+  warn:
+    new-value: it gets a new value; only files that a later step writes get that
+  rollback:
+    secret-removed: the new secret is removed
+    value-back: it has its present value again

@@ -216,12 +216,14 @@ show_way_back() {
 	echo "revert ${back:+$back $object}"
 	if [ "$back" = "$verb" ]; then
 		if [ -n "$earlier" ]; then
-			echo "rollback the $verb is repeated once the earlier steps are undone"
+			fact repeated verb="$verb"
 		else
-			echo "rollback a $verb cannot be taken back"
+			fact stays verb="$verb"
 		fi
+	elif [ -n "$back" ]; then
+		fact way-back verb="$back"
 	else
-		echo "rollback ${back:-leave} it"
+		fact left-alone
 	fi
 }
 
@@ -229,9 +231,9 @@ do_show() {
 	properties=$(systemctl show -p LoadState,ActiveState,UnitFileState,CanReload -- "$object") || true
 	if [ "$(property LoadState)" = not-found ]; then
 		[ -n "$earlier" ] || refuse "there is no such unit"
-		echo "warn there is no such unit yet"
+		fact not-yet
 	else
-		echo "note now $(property ActiveState), $(property UnitFileState)"
+		fact now activity="$(property ActiveState)" state="$(property UnitFileState)"
 		if [ "$verb $(property CanReload)" = 'reload no' ] && [ -z "$earlier" ]; then
 			refuse "it cannot be reloaded: restart it"
 		fi
@@ -240,7 +242,7 @@ do_show() {
 			refuse "it is not running: start it, or leave this step out"
 		fi
 		if was 'activity failed'; then
-			echo "note it has failed, so it is started"
+			fact failed
 		fi
 	fi
 	show_way_back
@@ -249,7 +251,7 @@ do_show() {
 	case $verb:$(property ActiveState) in
 	enable:active) ;;
 	enable:*) echo "needs start,restart $object" ;;
-	disable:*) echo "warn no login can test this before the next boot" ;;
+	disable:*) fact untested-until-boot ;;
 	esac
 }
 

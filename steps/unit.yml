@@ -8,3 +8,15 @@ does: {restart: restart, reload: reload, start: start, stop: stop, enable: enabl
 destructive: [stop, disable]
 timeout: 2m
 patience: 10s
+facts:
+  note:
+    now: now {activity}, {state}
+    failed: it has failed, so it is started
+  warn:
+    not-yet: there is no such unit yet
+    untested-until-boot: no login can test this before the next boot
+  rollback:
+    repeated: the {verb} is repeated once the earlier steps are undone
+    stays: a {verb} cannot be taken back
+    way-back: '{verb} it'
+    left-alone: leave it

@@ -177,7 +177,7 @@ show_account() {
 	elif was absent; then
 		[ -n "$earlier" ] || refuse "there is no such account"
 	else
-		echo "note now $(id "$object")"
+		fact now id="$(id "$object")"
 	fi
 }
 
@@ -188,7 +188,7 @@ do_show() {
 	*) refuse "join and leave need groups, and only add has the other params" ;;
 	esac
 	show_account
-	old primary | sed 's/.*/note it gets the group &, which exists/'
+	old primary | facts existing-group group
 	changed=
 	for group in $groups $(old primary); do
 		if ! getent group "$group" >/dev/null && [ -z "$earlier" ]; then
@@ -203,7 +203,7 @@ do_show() {
 		*)
 			find_risk group "$group"
 			if [ "$risk" != - ]; then
-				echo "warn the group $group is as good as root"
+				fact root-group group="$group"
 			fi
 			;;
 		esac
@@ -220,18 +220,18 @@ do_show() {
 	lock:1 | unlock:) echo revert ;;
 	esac
 	case $verb in
-	add) echo "rollback the account is removed" ;;
-	*) echo "rollback the account is as before" ;;
+	add) fact account-removed ;;
+	*) fact as-before ;;
 	esac
 	case $verb in
-	join | leave | lock) echo "note its open sessions and running services stay as they are" ;;
-	unlock) echo "note a locked password stays locked" ;;
+	join | leave | lock) fact sessions-stay ;;
+	unlock) fact password-locked ;;
 	add)
 		if [ -z "$p_system" ]; then
-			echo "note it has no password: it needs a key to log in, and NOPASSWD to use sudo"
+			fact no-password
 		fi
 		;;
-	remove) echo "warn its files stay, and go to the next account that gets its number" ;;
+	remove) fact files-stay ;;
 	esac
 	case $verb in
 	add | unlock) ;;

@@ -13,3 +13,16 @@ params:
   uid: {pattern: '[1-9][0-9]{0,8}', help: 'a number, for add; the next free one by default'}
   home: {pattern: '/[^:]+', help: 'an absolute path, for add'}
   shell: {pattern: '/[^:]+', help: 'an absolute path, for add; /bin/bash by default'}
+facts:
+  note:
+    now: now {id}
+    sessions-stay: its open sessions and running services stay as they are
+    password-locked: a locked password stays locked
+    no-password: 'it has no password: it needs a key to log in, and NOPASSWD to use sudo'
+    existing-group: it gets the group {group}, which exists
+  warn:
+    root-group: the group {group} is as good as root
+    files-stay: its files stay, and go to the next account that gets its number
+  rollback:
+    account-removed: the account is removed
+    as-before: the account is as before

@@ -406,7 +406,7 @@ show_estimate() {
 		read_clock
 		kib=$(size_kib "$path" timeout $((end > now / 100 ? end - now / 100 : 1)))
 		if [ -z "$kib" ]; then
-			echo "estimate too many files to measure now; a copy may stop the project for minutes"
+			fact copy-unmeasured
 			return 0
 		fi
 		total=$((total + kib))
@@ -415,8 +415,7 @@ show_estimate() {
 	done <<-END
 		$1
 	END
-	echo "estimate a copy takes $(size_text $total) of $(size_text "$free") free, and adds about" \
-		"$((total / copy_kib_per_second + 1)) s of downtime to a restart of the whole project"
+	fact copy-size size="$(size_text $total)" free="$(size_text "$free")" seconds=$((total / copy_kib_per_second + 1))
 }
 
 # show_plan PLAN
@@ -427,11 +426,11 @@ show_plan() {
 			source=$(printf 'the volume without a name %.12s' "$source")
 		fi
 		case $action:$p_backup in
-		copy:none) echo "warn NOT COPIED: $source" ;;
-		copy:*) echo "note copied before a new image starts: $source" ;;
-		omit:*) echo "note not copied: $source ($detail)" ;;
-		skip:*) echo "warn NOT COPIED, and a rollback leaves it as it is: $source ($detail)" ;;
-		lack:*) echo "warn NOT COPIED: $source ($detail)" ;;
+		copy:none) fact copy-declined source="$source" ;;
+		copy:*) fact copied source="$source" ;;
+		omit:*) fact omitted source="$source" why="$detail" ;;
+		skip:*) fact skipped source="$source" why="$detail" ;;
+		lack:*) fact cannot-copy source="$source" why="$detail" ;;
 		esac
 	done <<-END
 		$1

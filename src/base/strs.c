@@ -284,6 +284,12 @@ void strmap_set(struct strmap *m, const char *key, const char *value)
 	strs_take(&m->values, copy);
 }
 
+void strmap_copy(struct strmap *m, const struct strmap *from)
+{
+	for (size_t i = 0; i < from->keys.n; i++)
+		strmap_set(m, from->keys.v[i], from->values.v[i]);
+}
+
 const char *strmap_get(const struct strmap *m, const char *key)
 {
 	char **value = value_of(m, key);

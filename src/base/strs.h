@@ -49,6 +49,8 @@ struct strmap {
 void strmap_finish(struct strmap *m);
 /* Copy the pair. The value of an existing key is replaced. */
 void strmap_set(struct strmap *m, const char *key, const char *value);
+/* Set all pairs of `from`. */
+void strmap_copy(struct strmap *m, const struct strmap *from);
 /* Return the key's value (borrowed), or NULL if the key is absent. */
 const char *strmap_get(const struct strmap *m, const char *key);
 

@@ -42,6 +42,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/validate.c \
 	src/config/proposal/write.c \
 	src/config/runner/boundary.c src/config/runner/boundary.h \
+	src/config/runner/load_step_facts.c src/config/runner/load_step_facts.h \
 	src/config/runner/load_step_type.c src/config/runner/load_step_type.h \
 	src/config/runner/files.c src/config/runner/files.h \
 	src/config/runner/runner.h \

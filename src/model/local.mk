@@ -24,6 +24,7 @@ libcore_a_SOURCES += \
 	src/model/fleet/host.c src/model/fleet/host.h \
 	src/model/fleet/hours.c src/model/fleet/hours.h \
 	src/model/fleet/inspect_topic.c src/model/fleet/inspect_topic.h \
+	src/model/fleet/step_fact.c src/model/fleet/step_fact.h \
 	src/model/fleet/step_type.c src/model/fleet/step_type.h \
 	src/model/proposal/change.c src/model/proposal/change.h \
 	src/model/proposal/proposal.c src/model/proposal/proposal.h \

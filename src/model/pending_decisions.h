@@ -8,6 +8,8 @@
 #include "model/snapshot.h"
 
 #define PENDING_UPDATES "updates" /* all routine updates, which are one decision */
+/* This ends the note of an approved change that has become outdated. */
+#define NOTE_REVIEW_AGAIN ": review it again"
 /* This begins the note of an approved update that was stopped, and then withdrawn. */
 #define NOTE_NOT_RUN "it did not run: "
 /* The note of a failed update begins with this if the failure points to certain packages. */

@@ -51,6 +51,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/downtime.c \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \
+	src/server/change/policy/review_rollback.c \
 	src/server/change/policy/review_summary.c \
 	src/server/change/policy/review_text.c \
 	src/server/change/policy/rights.c \

@@ -397,5 +397,5 @@ on web1 apt-get -qqy install lab-dav-module >/dev/null </dev/null
 on web1 sh -ec 'sed -i s/sleep/lab-module/ /lib/systemd/system/barred-dav.service; systemctl daemon-reload; systemctl start barred-dav'
 list_only "1 index-1-18"
 view=$(preview 'package upgrade all offer=18' | sed -n 's/^show //p' | base64 -d)
-holds "$view" 'from the same source.*: barred-dav.service lab-dav.service ' "the review of a module"
+holds "$view" 'fact related.units=barred-dav.service lab-dav.service ' "the review of a module"
 say "done"

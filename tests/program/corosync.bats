@@ -57,7 +57,7 @@ edit()
 	votes 2
 	refused 3 "whose vote the cluster needs" edit s/0.0.3/0.0.4/
 	edit '/^totem/a token: 9000'
-	has "$(edit '' 'verb=write; was() { false; }; show_corosync')" 'rollback NONE: if it costs the quorum'
+	has "$(edit '' 'verb=write; was() { false; }; fact() { echo "$1"; }; show_corosync')" corosync-quorum
 }
 
 @test "a setting cannot be disguised" {

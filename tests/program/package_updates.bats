@@ -180,8 +180,8 @@ approve_conversion()
 	cat >>"$tmp/data/steps/package.sh" <<-'END'
 		do_show() {
 			old simulation | sed "s/^/add /"
-			echo "note held packages, not touched: bystander"
-			echo "note the services that use it are restarted, at present: mail@-.service"
+			fact held packages=bystander
+			fact restarts units=mail@-.service
 		}
 	END
 	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"

@@ -47,7 +47,7 @@ come_back_at()
 }
 
 # with_step TYPE: run the standard input with the functions of a real step.
-with_step() { sh -efc "is_node() { true; }; . $src/steps/$1.sh; $(cat)"; }
+with_step() { sh -efc "is_node() { true; }; fact() { echo \"\$*\"; }; . $src/steps/$1.sh; $(cat)"; }
 
 @test "the server goes on after its own reboot" {
 	come_back_at 12:10
@@ -146,17 +146,17 @@ reboot_after()
 @test "the review of a reboot says what high availability does with the guests" {
 	sed "s#/etc/pve/ha#$tmp#; s#/etc/pve#$tmp#" "$src/steps/reboot.sh" >"$tmp/reboot.sh"
 	shown() { echo "ha: shutdown_policy=$1" >"$tmp/datacenter.cfg" && with_step reboot <<<". $tmp/reboot.sh; show_guests"; }
-	lacks "$(shown migrate)" "other nodes"
+	lacks "$(shown migrate)" ha-migrates
 	echo 'vm: 100' >"$tmp/resources.cfg"
-	has "$(shown migrate)" "MOVE to other nodes"
-	has "$(shown failover)" "START ON OTHER NODES"
-	has "$(shown conditional)" "the guests that run are shut down and started again"
+	has "$(shown migrate)" ha-migrates
+	has "$(shown failover)" ha-fails-over
+	is "$(shown conditional | xargs)" 'guests-restart onboot-guests'
 }
 
 @test "an upgrade that removes sudo can lock people out" {
 	said=$(
 		with_step package <<-'END'
-			for name in list show_extent show_revert show_side_effects lost_versions; do eval "$name() { true; }"; done
+			for name in list_fact show_extent show_revert show_side_effects lost_versions; do eval "$name() { true; }"; done
 			old() { echo "$state"; }
 			names_access() { [ "$1" = sudo ]; }
 			show_access() { echo "access $state"; }

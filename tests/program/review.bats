@@ -229,9 +229,9 @@ setup()
 }
 
 @test "on a terminal, a validator is reported unless it accepts the file" {
-	for case in "1 \`lint\` accepts it" "3 it is not validated"; do
+	for case in $'1 fact accepted\tvalidator=lint' "3 it is not validated"; do
 		echo "${case#? }" >"$tmp/validator"
-		id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: '$case'}]}")
+		id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: '${case%% *}'}]}")
 		review "$id"
 		terminal new-session -d -x 200 "$opsdeck proposal approve $id --review-hash $shown --confirm web1 -m why; cat"
 		shows "$id done (committed)"

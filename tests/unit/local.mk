@@ -67,6 +67,7 @@ UNIT_TESTS = \
 	tests/unit/judge/worker/test_sandbox \
 	tests/unit/model/finding/test_forecast \
 	tests/unit/model/fleet/test_as_root \
+	tests/unit/model/fleet/test_step_fact \
 	tests/unit/model/test_model \
 	tests/unit/model/test_permissions \
 	tests/unit/model/test_summary \

@@ -37,6 +37,8 @@ static int add_review(struct buf *out, const struct doc *d, struct err *e)
 
 		if (value)
 			provenance_data(out, value, "%.*s", (int)(value - 1 - l->text), l->text);
+		else if (l->type == REVIEW_WARN && l->code)
+			provenance_data(out, l->text, "warn %s", l->code);
 		else
 			provenance_data(out, l->text, "%s",
 				signs[l->type] ? signs[l->type] : review_type_name(l->type));

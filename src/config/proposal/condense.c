@@ -13,7 +13,6 @@
 #define CHECKSUM " offer="
 #define DIGEST "sha256:"
 #define DIGEST_SHOWN 12
-#define RESTARTS "the services that use it are restarted, at present: " /* see steps/package.sh */
 
 /* The types of lines, in the order in which they are shown. A line is stored as "DIGIT TEXT". */
 enum topic { UPGRADE, ADDITION, REMOVAL, DANGER, WARNING, REMARK, TOPIC_COUNT };
@@ -71,8 +70,7 @@ static bool read_steps(struct strs *steps, char **host, const struct review *v)
 		CLEANUP_FREE char *on = NULL;
 		const char *words = job_review_read_head(l, &rollback, &number, &on);
 
-		is_offer |= l->type == REVIEW_KEY &&
-			    str_eq(l->text, "Reason\t" PROPOSER_UPDATES " says:");
+		is_offer |= str_eq(l->code, REVIEW_CODE_OFFER) && l->type == REVIEW_KEY;
 		if (l->type == REVIEW_SAME) /* part of the data that a permit would cover */
 			return false;
 		if (l->type != REVIEW_HEAD)
@@ -108,14 +106,12 @@ static void add_key(
 
 	if (str_starts(l->text, "Note\t") || str_starts(l->text, "Earlier\t"))
 		add_line(c, label, REMARK, value);
-	if (!l->state || str_starts(l->text, "For\t") || str_starts(value, REVIEW_SEE_WARNINGS))
+	if (!l->state || str_starts(l->text, "For\t") || str_eq(l->code, REVIEW_CODE_SEE_WARNINGS))
 		return;
 	if (str_starts(value + strlen(subject), ": ") &&
 		(str_eq(subject, host_of(label)) || strstr(words, object)))
 		value += strlen(subject) + strlen(": ");
-	if (str_starts(value, REVIEW_BY_DECISION))
-		text = xasprintf("a failure is rolled back %s", value);
-	else if (str_eq(subject, "if-needed"))
+	if (str_eq(subject, "if-needed"))
 		text = xasprintf("the reboot: %s", value);
 	else
 		text = xstrndup(
@@ -173,9 +169,9 @@ bool condensed_add(struct condensed *c, const char *id, const struct review *v)
 			add_line(c, label, l->type == REVIEW_ADDED ? ADDITION : REMOVAL, l->text);
 		} else if (l->type == REVIEW_WARN) {
 			add_line(c, label, WARNING, l->text);
-		} else if (l->type == REVIEW_NOTE && str_starts(l->text, RESTARTS)) {
-			add_restarts(c, label, l->text + strlen(RESTARTS));
-		} else if (str_eq(review_value(l), REVIEW_REST_GOES_ON)) {
+		} else if (str_eq(l->code, REVIEW_CODE_RESTARTS)) {
+			add_restarts(c, label, strmap_get(&l->fields, "units"));
+		} else if (str_eq(l->code, REVIEW_CODE_REST_GOES_ON)) {
 			c->rest_goes_on = true;
 		} else if (review_value(l)) {
 			add_key(c, label, steps, l);

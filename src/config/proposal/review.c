@@ -12,8 +12,10 @@
 #include "base/strs.h"
 #include "base/codec/diff.h"
 #include "base/codec/doc.h"
+#include "model/fleet/step_fact.h"
 
 #define TAB_COLUMNS 8
+#define FIELDS_MAX 200 /* more than the wording of a fact has room for */
 #define DAY_SECONDS 86400
 
 static void __attribute__((format(printf, 5, 0))) add_pair(struct review *v, enum review_type type,
@@ -135,6 +137,15 @@ void review_add_diff(struct review *v, const struct diff *d)
 	}
 }
 
+static struct doc *fields_to_doc(const struct strmap *fields)
+{
+	struct doc *map = doc_new_map();
+
+	for (size_t i = 0; i < fields->keys.n; i++)
+		doc_set_str(map, fields->keys.v[i], fields->values.v[i]);
+	return map;
+}
+
 struct doc *review_to_doc(const struct review *v)
 {
 	struct doc *list = doc_new_list();
@@ -155,6 +166,10 @@ struct doc *review_to_doc(const struct review *v)
 			doc_set_bool(d, "live", true);
 		if (l->foldable)
 			doc_set_bool(d, "foldable", true);
+		if (l->code)
+			doc_set_str(d, "code", l->code);
+		if (l->fields.keys.n)
+			doc_set(d, "fields", fields_to_doc(&l->fields));
 		doc_push(list, d);
 	}
 	return list;
@@ -166,6 +181,26 @@ static bool line_number(const struct doc *d, const char *key, int *out)
 
 	*out = (int)n;
 	return n >= 0 && n <= INT_MAX && (!doc_get(d, key) || n > 0);
+}
+
+static bool read_code(struct review *out, const struct doc *d)
+{
+	const struct doc *map = doc_get(d, "fields");
+	const char *code = doc_get_str(d, "code", NULL);
+	CLEANUP(strmap_finish) struct strmap fields = {0};
+
+	if (!code)
+		return true;
+	if (!step_fact_is_name(code) ||
+		(map && (doc_type(map) != DOC_MAP || doc_len(map) > FIELDS_MAX)))
+		return false;
+	for (size_t i = 0; i < doc_len(map); i++) {
+		if (!step_fact_is_name(doc_key(map, i)) || !doc_str(doc_value(map, i)))
+			return false;
+		strmap_set(&fields, doc_key(map, i), doc_str(doc_value(map, i)));
+	}
+	review_set_code(out, code, &fields);
+	return true;
 }
 
 /* Parse one review line from JSON. *in_step tracks whether the line is under a step heading. */
@@ -189,7 +224,7 @@ static bool read_line(struct review *out, const struct doc *d, bool *in_step)
 		return false;
 	*in_step = l.type == REVIEW_HEAD || (*in_step && review_is_of_step(&l));
 	review_copy_line(out, &l);
-	return true;
+	return read_code(out, d);
 }
 
 int review_from_doc(struct review *out, const struct doc *d, struct err *e)
@@ -222,6 +257,11 @@ void review_hash(char out[SHA256_HEX], const struct review *v)
 		buf_addf(&b, "%s %d %d %s %d %zu:", review_type_name(l->type), l->old_no, l->new_no,
 			finding_state_name(l->state), l->foldable, strlen(l->text));
 		buf_adds(&b, l->text);
+		if (l->code)
+			buf_addf(&b, " %s", l->code);
+		for (size_t k = 0; k < l->fields.keys.n; k++)
+			buf_addf(&b, " %s %zu:%s", l->fields.keys.v[k],
+				strlen(l->fields.values.v[k]), l->fields.values.v[k]);
 		buf_addc(&b, '\n');
 	}
 	sha256_hex(out, buf_str(&b), b.len);

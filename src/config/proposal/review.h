@@ -34,15 +34,15 @@ void review_read_content(struct buf *out, const char *text);
 void review_add_diff(struct review *v, const struct diff *d);
 
 /* Convert a review to [{"kind": "added", "old": 2, "new": 3, "text": "..."}, ...]. Zero numbers are
- * omitted, and so are state, live and foldable unless they are set. Caller frees. */
+ * omitted, and so are state, live, foldable, code and fields unless they are set. Caller frees. */
 struct doc *review_to_doc(const struct review *v);
 /* Parse a review from JSON. Free *out with review_finish; on failure (ERR_INPUT) *out is empty. */
 int review_from_doc(struct review *out, const struct doc *d, struct err *e) WARN_UNUSED;
 
 /*
- * Hash a review: SHA-256 over "TYPE OLD NEW STATE FOLDABLE BYTES:TEXT\n" for each line, so that no
- * text can imitate another line. Lines that change with time (`live`) are left out, or waiting
- * would void an approval; the policy's limits are checked again on approval.
+ * Hash a review: SHA-256 over "TYPE OLD NEW STATE FOLDABLE BYTES:TEXT", with any code and fields,
+ * for each line, so that no text can imitate another line. Lines that change with time (`live`) are
+ * left out, or waiting would void an approval; the policy's limits are checked again on approval.
  */
 void review_hash(char out[SHA256_HEX], const struct review *v);
 

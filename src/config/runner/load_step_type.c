@@ -9,9 +9,11 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "config/load.h"
+#include "config/runner/load_step_facts.h"
 #include "base/codec/yaml.h"
 
 #define TYPE_MAX ((size_t)48 << 10)
+#define SHARED_FACTS "shared-facts.yml"
 #define WORD_WANT "a word of at most 32 lower-case letters"
 #define PHASES                                                                                     \
 	"state", "content", "show", "save", "apply", "healthy", "validate", "evidence", "undo",    \
@@ -231,7 +233,7 @@ static int read_step_type(const struct load *l, const struct doc *top, const cha
 {
 	static const char *const keys[] = {"about", "object", "verbs", "does", "default", "params",
 		"destructive", "as_root", "timer", "timeout", "interruptible", "patience", "verify",
-		"include", NULL};
+		"include", "facts", NULL};
 	static const struct load_text about = {"about", true, 1000, .want = "what the step does"};
 
 	k->timeout_ms = 30000;
@@ -247,8 +249,11 @@ static int read_step_type(const struct load *l, const struct doc *top, const cha
 		return load_err(l, top,
 			"the step type has no object (what it acts on): add one like {name: SITE, "
 			"pattern: '[a-z]+', help: a site}");
+	for (size_t i = 0; i < c->shared_facts.n; i++)
+		step_facts_add(&k->facts, &c->shared_facts.v[i]);
 	if (read_value_rule(l, doc_get(top, "object"), "object", true, &k->object) ||
 		read_verbs(l, top, k) || read_params(l, doc_get(top, "params"), k) ||
+		load_step_facts(l, doc_get(top, "facts"), &k->facts) ||
 		load_names(l, top, "the step type", "verify", false, &k->verify) ||
 		load_duration(l, top, "the step type", "timeout", 1, 3600, &k->timeout_ms))
 		return -1;
@@ -284,9 +289,15 @@ static int add_shipped(struct catalogue *c, const char *dir, const char *file, s
 {
 	CLEANUP_FREE char *path = path_join(dir, file), *name = xstrndup(file, strcspn(file, "."));
 	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(doc_freep) struct doc *facts = NULL;
 
 	if (file_read(&text, path, TYPE_MAX, e))
 		return -1;
+	if (str_eq(file, SHARED_FACTS))
+		return yaml_read(&facts, buf_str(&text), text.len, path, e)
+			       ? -1
+			       : load_step_facts(&(struct load){.name = path, .e = e}, facts,
+					 &c->shared_facts);
 	if (str_ends(file, ".sh")) {
 		strmap_set(&c->libraries, name, buf_str(&text));
 		return 0;
@@ -297,17 +308,21 @@ static int add_shipped(struct catalogue *c, const char *dir, const char *file, s
 	return 0;
 }
 
+/* The libraries and the shared facts are read first, since the step types need them. */
 int type_add_shipped(struct catalogue *c, const char *datadir, struct err *e)
 {
-	static const char *const endings[] = {".sh", ".yml"};
 	CLEANUP_FREE char *dir = path_join(datadir, "steps");
 	CLEANUP(strs_finish) struct strs names = {0};
 
 	if (file_is_dir(dir) && dir_list(&names, dir, e))
 		return -1;
-	for (size_t k = 0; k < sizeof endings / sizeof *endings; k++)
-		for (size_t i = 0; i < names.n; i++)
-			if (str_ends(names.v[i], endings[k]) && add_shipped(c, dir, names.v[i], e))
-				return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if ((str_ends(names.v[i], ".sh") || str_eq(names.v[i], SHARED_FACTS)) &&
+			add_shipped(c, dir, names.v[i], e))
+			return -1;
+	for (size_t i = 0; i < names.n; i++)
+		if (str_ends(names.v[i], ".yml") && !str_eq(names.v[i], SHARED_FACTS) &&
+			add_shipped(c, dir, names.v[i], e))
+			return -1;
 	return 0;
 }

@@ -13,6 +13,27 @@ how_to_read() {
 	fi
 }
 
+# fact CODE [NAME=VALUE...]: for `show`, report something that the step type's YAML words.
+fact() {
+	local line="fact $1" field
+	shift
+	for field; do
+		case $field in
+		*[[:cntrl:]]*) field=$(one_line "$field") ;;
+		esac
+		line=$line$tab$field
+	done
+	printf '%s\n' "$line"
+}
+
+# facts CODE NAME: the same for each line of standard input that is not empty, as the value of NAME.
+facts() {
+	local value
+	while IFS= read -r value; do
+		[ -z "$value" ] || fact "$1" "$2=$value"
+	done
+}
+
 # was LINE: true if the step's `state` phase printed this line before the job.
 was() {
 	case $newline$state$newline in
@@ -182,7 +203,7 @@ names_access() {
 show_access() {
 	echo access
 	if [ ! -d /run/systemd/system ] || ! systemctl -q is-enabled opsdeck-boot.service 2>/dev/null; then
-		echo "warn nothing rolls it back if the host restarts before the change is confirmed"
+		fact no-boot-timer
 	fi
 }
 

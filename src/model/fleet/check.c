@@ -88,6 +88,7 @@ void catalogue_free(struct catalogue *c)
 	for (size_t i = 0; i < c->type_count; i++)
 		step_type_finish(&c->types[i]);
 	strmap_finish(&c->libraries);
+	step_facts_finish(&c->shared_facts);
 	free(c->types);
 	free(c);
 }

@@ -135,8 +135,9 @@ struct catalogue {
 	size_t check_count, check_cap;
 	struct step_type *types; /* all step types, starting with those shipped with opsdeck */
 	size_t type_count, type_cap;
-	struct strmap libraries; /* maps NAME to the shipped shell library steps/NAME.sh */
-	size_t sharers;		 /* reference count, not including the first owner */
+	struct strmap libraries;	/* maps NAME to the shipped shell library steps/NAME.sh */
+	struct step_facts shared_facts; /* those of the runner's and the libraries' functions */
+	size_t sharers;			/* reference count, not including the first owner */
 };
 
 void check_finish(struct check *c);

@@ -30,6 +30,7 @@ void step_type_finish(struct step_type *k)
 	strs_finish(&k->as_root);
 	strs_finish(&k->timer);
 	strs_finish(&k->verify);
+	step_facts_finish(&k->facts);
 	free(k->script);
 	*k = (struct step_type){0};
 }

@@ -10,6 +10,7 @@
 
 #include "base/err.h"
 #include "base/strs.h"
+#include "model/fleet/step_fact.h"
 
 /* Declares the valid values of a step's object (such as a path) or of a step's parameter. */
 struct step_param {
@@ -32,6 +33,7 @@ struct step_type {
 	struct strs as_root;	 /* actions that can give root, whatever they act on */
 	struct strs timer;	 /* actions that the host undoes unless a new login confirms them */
 	struct strs verify;	 /* checks that must stay ok after a step of this type */
+	struct step_facts facts; /* those that its script may print, with the shared ones */
 	int64_t timeout_ms;
 	bool has_undo;
 	char *script; /* the shell code that the runner executes */

@@ -27,8 +27,11 @@ NAMES_DEFINE(review_type, types)
 
 void review_finish(struct review *v)
 {
-	for (size_t i = 0; i < v->line_count; i++)
+	for (size_t i = 0; i < v->line_count; i++) {
 		free(v->lines[i].text);
+		free(v->lines[i].code);
+		strmap_finish(&v->lines[i].fields);
+	}
 	free(v->lines);
 	*v = (struct review){0};
 }
@@ -49,8 +52,18 @@ void review_addn(
 
 void review_copy_line(struct review *v, const struct review_line *l)
 {
-	*ARR_ADD(v->lines, v->line_count, v->line_cap) = *l;
-	review_last(v)->text = xstrdup(l->text);
+	review_addn(v, l->type, l->old_no, l->new_no, l->text, strlen(l->text));
+	review_last(v)->state = l->state;
+	review_last(v)->live = l->live;
+	review_last(v)->foldable = l->foldable;
+	review_set_code(v, l->code, &l->fields);
+}
+
+void review_set_code(struct review *v, const char *code, const struct strmap *fields)
+{
+	str_set(&review_last(v)->code, code);
+	if (fields)
+		strmap_copy(&review_last(v)->fields, fields);
 }
 
 struct review_line *review_last(struct review *v)

@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "base/safe.h"
+#include "base/strs.h"
 #include "model/finding/finding.h"
 
 enum review_type {
@@ -29,10 +30,11 @@ enum review_type {
 
 /* The label of the lines in a review that say what can go wrong. */
 #define REVIEW_RISKS "Risks"
-/* The start of the risk that only points to the warnings of the steps. */
-#define REVIEW_SEE_WARNINGS "read the warning"
-/* How the text of a rollback begins if it is not automatic; see also steps/package.sh. */
-#define REVIEW_BY_DECISION "only by your decision"
+/* Codes by which a client knows lines. The last is a fact of steps/package.yml. */
+#define REVIEW_CODE_SEE_WARNINGS "see-warnings"
+#define REVIEW_CODE_REST_GOES_ON "rest-goes-on"
+#define REVIEW_CODE_OFFER "offer" /* the server has proposed this update by itself */
+#define REVIEW_CODE_RESTARTS "restarts"
 /* The review of an update says this, since the approval also covers that part. */
 #define REVIEW_REST_GOES_ON                                                                        \
 	"if a package fails in the window, the others go on, unless they need you"
@@ -42,6 +44,8 @@ struct review_line {
 	int old_no, new_no;
 	char *text;		  /* the line's text, already escaped for the terminal */
 	enum finding_state state; /* the severity with which the line is shown */
+	char *code;		  /* what the line says, for programs; or NULL */
+	struct strmap fields;	  /* the values in its text, by name */
 	bool live;     /* true if the line changes over time, so the review's hash omits it */
 	bool foldable; /* true for an unchanged line that may be hidden; see job.h */
 };
@@ -61,6 +65,8 @@ struct review_line *review_last(struct review *v);
 /* Add a formatted line to the review. The text is escaped, so any arguments are safe. */
 void review_addf(struct review *v, enum review_type type, enum safe_mode mode, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+/* Give the last line a code, and copies of the fields. Both may be NULL. */
+void review_set_code(struct review *v, const char *code, const struct strmap *fields);
 bool review_is_content(const struct review_line *l);
 /* True if the review line is of a type that belongs under the heading of a step or file. */
 bool review_is_of_step(const struct review_line *l);

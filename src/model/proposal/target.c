@@ -17,7 +17,8 @@ void target_finish(struct target *t)
 	free(t->text);
 	free(t->changed);
 	free(t->removed);
-	free(t->show);
+	step_facts_finish(&t->facts);
+	strs_finish(&t->needs);
 	free(t->content);
 	*t = (struct target){0};
 }

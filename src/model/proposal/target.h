@@ -8,6 +8,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "model/fleet/step_fact.h"
+
 /* All members are empty for a step that only changes the ops repo. */
 struct target {
 	char *host, *object;
@@ -22,8 +24,10 @@ struct target {
 	char *changed;	 /* the file's changed line ranges; NULL if the review hides no lines */
 	char *removed;	 /* the old text of the changed lines, in base64; or NULL */
 	/* The remaining members may change without invalidating an approval. */
-	char *show;    /* what the step's script printed for the review; see opsdeck-step(5) */
-	char *content; /* the file's redacted text; NULL if it is absent or private */
+	bool is_shown; /* true if the host has answered for this step */
+	struct step_facts facts;
+	struct strs needs; /* the lines of `show` that ask for a reload or restart */
+	char *content;	   /* the file's redacted text; NULL if it is absent or private */
 	size_t content_len;
 };
 

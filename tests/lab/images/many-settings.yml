@@ -56,7 +56,7 @@ files:
         ulimits: {nofile: {soft: 900, hard: 1000}}
         configs: [{source: inline, target: /data/keys.yml}]
         healthcheck: {disable: true}
-      store: {image: '127.0.0.1:5000/app:1.0.0', volumes: ['./store:/store', /spool]}
+      store: {image: '127.0.0.1:5000/nginx:1.22.1', volumes: ['./store:/store', /spool]}
     volumes: {named: {}}
     secrets: {word: {file: ./secret}}
     configs: {settings: {file: ./more.env}, inline: {content: "ü $$x\n${TOKEN}\n"}}

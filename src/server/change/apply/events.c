@@ -58,16 +58,38 @@ static char *title_of(const struct job_step *s, const char *prefix)
 		"%s%.*s", prefix, (int)((size_t)(object - verb) + strcspn(object, " ")), verb);
 }
 
-/* Decode a step's output. Redact before truncating: half a secret is not recognized. */
-static char *output_text(const struct apply *a, const char *base64, size_t max)
+static const struct step_type *type_of(const struct apply *a, const struct job_step *s)
 {
-	CLEANUP(buf_finish) struct buf raw = {0}, text = {0};
+	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
+
+	return catalogue_type(a->spec.env.catalogue, name);
+}
+
+/* Redact before truncating: half a secret is not recognized. */
+static char *output_text(const struct apply *a, const struct buf *raw, size_t max)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
 	struct buf shown = {0};
 
-	if (!base64_decode(&raw, base64, strlen(base64), NULL))
-		redact_text(&text, &a->spec.env.redact, buf_str(&raw), raw.len);
+	redact_text(&text, &a->spec.env.redact, buf_str(raw), raw->len);
 	safe_lines(&shown, buf_str(&text), text.len < max ? text.len : max, SAFE_TEXT);
 	return buf_take(&shown);
+}
+
+/* If the output is one fact, word it. Return true if that is only a note. */
+static bool word_fact(struct buf *output, const struct step_type *type)
+{
+	CLEANUP(step_facts_finish) struct step_facts facts = {0};
+	CLEANUP_FREE char *line = xstrndup(buf_str(output), strcspn(buf_str(output), "\n"));
+	struct err ignored;
+
+	if (!type || strlen(line) + 1 != output->len ||
+		step_facts_read_line(&facts, &type->facts, line, &ignored) || !facts.n ||
+		!facts.v->code)
+		return false;
+	buf_reset(output);
+	buf_addf(output, "%s\n", facts.v->text);
+	return facts.v->level == STEP_FACT_NOTE;
 }
 
 /* Describe a failed step by the refusal in its output, or else by the first line. Caller frees. */
@@ -108,13 +130,12 @@ static bool touches_private_file(const struct job *job)
  */
 static bool may_quote_secret(const struct apply *a, const struct job_step *s, bool failed)
 {
-	CLEANUP_FREE char *name = xstrndup(s->words, strcspn(s->words, " "));
-	const struct step_type *type = catalogue_type(a->spec.env.catalogue, name);
+	const struct step_type *type = type_of(a, s);
 
-	if (str_eq(name, TYPE_COMMAND))
+	if (str_starts(s->words, TYPE_COMMAND " "))
 		return true;
 	return touches_private_file(&current_job(a)->job) &&
-	       (!type || !type->shipped || (failed && str_eq(name, TYPE_PACKAGE)));
+	       (!type || !type->shipped || (failed && str_eq(type->name, TYPE_PACKAGE)));
 }
 
 static bool is_status_line(const char *line)
@@ -296,17 +317,12 @@ static bool undoes_step(const struct event_type *type, const struct job_step *s)
 	return str_eq(type->name, "rollback");
 }
 
-/* True if the output is only the line with which steps/paths.sh reports a valid file. */
-static bool is_acceptance(const char *output)
-{
-	return str_ends(output, "` accepts it\n") && strchr(output, '\n') == strrchr(output, '\n');
-}
-
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_type *type = NULL;
 	const struct job *job = &current_job(a)->job;
 	CLEANUP(strs_finish) struct strs w = {0};
+	CLEANUP(buf_finish) struct buf raw = {0};
 	long long step, status = 0, ms = 0;
 	char *output;
 	bool is_held;
@@ -341,17 +357,20 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	}
 	is_held = str_eq(type->name, "evidence") ||
 		  may_quote_secret(a, &job->steps[step - 1], status);
-	output = output_text(a, base64, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
+	if (base64_decode(&raw, base64, strlen(base64), NULL))
+		buf_reset(&raw);
+	/* The review has named the validator, so it is news only if it fails or cannot run. */
+	a->running.routine = str_eq(type->name, "validate") &&
+			     word_fact(&raw, type_of(a, &job->steps[step - 1]));
+	output = output_text(a, &raw, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
 	/* A container's log must not forge a result, and long output must not hide one. */
 	if (!str_eq(type->name, "evidence")) {
-		CLEANUP_FREE char *uncut = output_text(a, base64, HELD_OUTPUT_MAX);
+		CLEANUP_FREE char *uncut = output_text(a, &raw, HELD_OUTPUT_MAX);
 		CLEANUP_FREE char *result = cut_result(&job->steps[step - 1], uncut);
 
 		free(cut_result(&job->steps[step - 1], output));
 		store_result(a, &job->steps[step - 1], result);
 	}
-	/* The review has named the validator, so it is news only if it fails or cannot run. */
-	a->running.routine = str_eq(type->name, "validate") && is_acceptance(output);
 	end_step(a, status ? "failed" : "ok", output, is_held);
 }
 

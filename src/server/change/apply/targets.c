@@ -7,6 +7,7 @@
 #include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/mem.h"
+#include "base/safe.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/waves.h"
 #include "base/codec/doc.h"
@@ -128,30 +129,64 @@ static bool reverts_own_object(const struct step *s, const char *inverse)
 	return words.n > 1 && (str_eq(words.v[1], s->object) || step_is(s, "package"));
 }
 
-static void take_show(struct preview *l, struct target *t, const struct buf *text)
+/* A field may have a secret that only the words around it reveal. So it stays only if the text
+ * still shows it. */
+static void redact_fact(struct step_fact *f, const struct preview *l)
 {
-	CLEANUP(strs_finish) struct strs lines = {0};
+	CLEANUP(strmap_finish) struct strmap all = f->fields;
+	CLEANUP_FREE char *text = f->text;
+
+	f->text = redact_str(&l->read->env.redact, text);
+	f->fields = (struct strmap){0};
+	for (size_t i = 0; i < all.keys.n; i++) {
+		CLEANUP(buf_finish) struct buf safe = {0};
+
+		safe_text(&safe, all.values.v[i], strlen(all.values.v[i]), SAFE_ASCII);
+		if (strstr(f->text, all.values.v[i]))
+			strmap_set(&f->fields, all.keys.v[i], buf_str(&safe));
+	}
+}
+
+/* If a preview gives two ways to revert a step, one may be forged: use neither. */
+static void take_revert(const struct preview *l, struct target *t, const struct strs *lines)
+{
 	const struct step *s = &l->read->env.plan->steps[l->step];
 	size_t reverts = 0;
 
-	free(t->show);
-	t->show = redact_str(&l->read->env.redact, buf_str(text));
-	strs_split(&lines, t->show, '\n');
+	for (size_t i = 0; i < lines->n; i++) {
+		CLEANUP_FREE char *rest = NULL;
+
+		if (!str_eq(lines->v[i], "revert") && !str_starts(lines->v[i], "revert "))
+			continue;
+		rest = redact_str(&l->read->env.redact, lines->v[i] + strlen("revert"));
+		t->revertible =
+			++reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
+		str_set(&t->revert, t->revertible && !str_blank(rest) ? rest + 1 : NULL);
+	}
+}
+
+static int take_show(struct preview *l, struct target *t, const struct buf *text, struct err *e)
+{
+	const struct apply_env *env = &l->read->env;
+	const struct step_type *type =
+		catalogue_type(env->catalogue, env->plan->steps[l->step].type);
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, buf_str(text), '\n');
+	t->is_shown = true;
 	t->access = strs_has(&lines, "access");
 	t->undoable = strs_has(&lines, "undoable");
 	t->lost = strs_has(&lines, "lost");
 	l->is_public = strs_has(&lines, "public");
-	for (size_t i = 0; i < lines.n; i++) {
-		const char *rest = lines.v[i] + strcspn(lines.v[i], " ");
-
-		if (!str_eq(lines.v[i], "revert") && !str_starts(lines.v[i], "revert "))
-			continue;
-		/* If a preview gives two ways to revert a step, one may be forged: use neither. */
-		reverts++;
-		t->revertible =
-			reverts == 1 && (str_blank(rest) || reverts_own_object(s, rest + 1));
-		str_set(&t->revert, t->revertible && !str_blank(rest) ? rest + 1 : NULL);
-	}
+	take_revert(l, t, &lines);
+	for (size_t i = 0; i < lines.n; i++)
+		if (str_starts(lines.v[i], "needs"))
+			strs_add(&t->needs, lines.v[i]);
+		else if (step_facts_read_line(&t->facts, &type->facts, lines.v[i], e))
+			return -1;
+	for (size_t i = 0; i < t->facts.n; i++)
+		redact_fact(&t->facts.v[i], l);
+	return 0;
 }
 
 static bool is_open(const struct preview *l, const struct target *t, const struct buf *text)
@@ -301,7 +336,7 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 	if (is_content)
 		return take_content(l, t, s, &text, e);
 	if (str_eq(key, "show"))
-		take_show(l, t, &text);
+		return take_show(l, t, &text, e);
 	return str_eq(key, "state") ? take_state(t, &text, e) : 0;
 }
 
@@ -345,7 +380,7 @@ static int read_answer(struct preview *l, const struct transport_result *result,
 	if (failed)
 		return err_set(e, failure.code, "%s", failure.msg);
 	for (size_t i = 0; i < p->step_count; i++)
-		if (str_eq(p->steps[i].host, l->host->name) && !l->read->targets[i].show)
+		if (str_eq(p->steps[i].host, l->host->name) && !l->read->targets[i].is_shown)
 			return err_set(e, ERR_FAIL, "the host runner's answer is incomplete");
 	return 0;
 }
@@ -406,13 +441,9 @@ static bool is_met(const struct proposal *p, const struct step *s, const struct 
 static bool find_need(
 	struct strs *need, const struct proposal *p, const struct target *targets, size_t i)
 {
-	CLEANUP(strs_finish) struct strs lines = {0};
-
-	strs_split(&lines, targets[i].show, '\n');
-	for (size_t k = 0; k < lines.n; k++) {
-		strs_split(need, lines.v[k], ' ');
-		if (need->n && str_starts(need->v[0], "needs") &&
-			is_needed(p, &p->steps[i], need) && !is_met(p, &p->steps[i], need))
+	for (size_t k = 0; k < targets[i].needs.n; k++) {
+		strs_split(need, targets[i].needs.v[k], ' ');
+		if (is_needed(p, &p->steps[i], need) && !is_met(p, &p->steps[i], need))
 			return true;
 		strs_finish(need);
 		*need = (struct strs){0};

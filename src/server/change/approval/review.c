@@ -136,20 +136,18 @@ struct doc *change_verdict_doc(const struct verdict *v)
  * True if the preview of a package step changes the package with the owner's name, or lists the
  * owner's unit. An instance, such as postfix@-, also goes by the name of its template.
  */
-static bool preview_touches(const char *preview, const char *owner)
+static bool preview_touches(const struct step_facts *facts, const char *owner)
 {
-	CLEANUP_FREE char *name = xstrndup(owner, strcspn(owner, "@"));
-	CLEANUP_FREE char *unit = xasprintf("%s.service", name);
+	CLEANUP_FREE char *name = xasprintf("%.*s ", (int)strcspn(owner, "@"), owner);
+	CLEANUP_FREE char *unit = xasprintf("%.*s.service", (int)strcspn(owner, "@"), owner);
 	CLEANUP_FREE char *instance = xasprintf("%s.service", owner);
-	CLEANUP(strs_finish) struct strs lines = {0};
 
-	strs_split(&lines, preview, '\n');
-	for (size_t i = 0; i < lines.n; i++) {
-		CLEANUP(strs_finish) struct strs words = {0};
+	for (size_t i = 0; i < facts->n; i++) {
+		CLEANUP(strs_finish) struct strs units = {0};
 
-		strs_split(&words, lines.v[i], ' ');
-		if (strs_has(&words, unit) || strs_has(&words, instance) ||
-			(words.n > 1 && str_eq(words.v[0], "add") && str_eq(words.v[1], name)))
+		strs_split(&units, strmap_get(&facts->v[i].fields, "units"), ' ');
+		if (strs_has(&units, unit) || strs_has(&units, instance) ||
+			(facts->v[i].level == STEP_FACT_ADD && str_starts(facts->v[i].text, name)))
 			return true;
 	}
 	return false;
@@ -159,7 +157,7 @@ static bool touches_owner(const struct step *s, const struct target *t,
 	const struct finding_item *item, const char *owner)
 {
 	return step_is(s, TYPE_PACKAGE)
-		       ? preview_touches(t->show, owner)
+		       ? preview_touches(&t->facts, owner)
 		       : value_has_word(values_find(item->values, "project"), path_base(s->object));
 }
 
@@ -208,7 +206,7 @@ static void warn_of_unprobed(struct review *risks, struct strs *owners, struct s
 	if (!is_package && !(step_is(s, TYPE_COMPOSE) &&
 				   (str_eq(s->verb, "update") || str_eq(s->verb, "patch"))))
 		return;
-	if (!t->show || reader_finding(core->reader, s->host, SERVICES_CHECK, &f, &ignored))
+	if (!t->is_shown || reader_finding(core->reader, s->host, SERVICES_CHECK, &f, &ignored))
 		return;
 	for (size_t i = 0; i < f.item_count; i++) {
 		const char *name = f.items[i].name;

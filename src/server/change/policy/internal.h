@@ -66,8 +66,11 @@ void add_rollback_lockouts(struct review *v, const struct decide_review *in);
 void review_summary(struct review *v, const struct decide_review *in, const struct review *steps);
 /* Join the first few names, and count the others. The caller frees the result. */
 char *some_names(const struct strs *names);
-/* If a line of a step type's `show` output begins with `tag`, return the rest; otherwise NULL. */
-const char *shown_with_tag(const char *line, const char *tag);
+
+/* ---- review_rollback.c ---- */
+
+/* Add what happens if the change fails, and whether it can be reverted later. */
+void review_rollback(struct review *v, const struct decide_review *in);
 
 /* True unless the proposal names a runbook that is shipped or accepted. */
 bool lacks_runbook(const struct decide_input *in);

@@ -25,11 +25,6 @@
 
 #define NAMES_MAX 3 /* maximum number of names in a list before it is abbreviated */
 
-const char *shown_with_tag(const char *line, const char *tag)
-{
-	return str_starts(line, tag) && line[strlen(tag)] == ' ' ? line + strlen(tag) + 1 : NULL;
-}
-
 /* Join names as "a, b", or abbreviate them as "a and 7 more". The caller frees the result. */
 char *some_names(const struct strs *names)
 {
@@ -355,9 +350,11 @@ static void count_warnings(
 	for (size_t i = 0; i < steps->line_count && texts.n < 100; i++)
 		if (steps->lines[i].type == REVIEW_WARN && !strs_has(&texts, steps->lines[i].text))
 			strs_add(&texts, steps->lines[i].text);
-	if (texts.n)
-		review_add_risk(v, FINDING_WARN, REVIEW_SEE_WARNINGS "%s marked ! below",
-			texts.n > 1 ? "s" : "");
+	if (!texts.n)
+		return;
+	review_add_risk(
+		v, FINDING_WARN, "read the warning%s marked ! below", texts.n > 1 ? "s" : "");
+	review_set_code(v, REVIEW_CODE_SEE_WARNINGS, NULL);
 }
 
 static void add_risks(struct review *v, const struct decide_review *in, const struct review *steps)
@@ -468,105 +465,6 @@ static void add_checked(struct review *v, const struct decide_review *in)
 	}
 }
 
-/* ---- what happens if the change fails ---- */
-
-static void group_rollback(struct groups *g, const struct decide_review *in, size_t i)
-{
-	const struct step_type *type = catalogue_type(in->catalogue, in->p->steps[i].type);
-	CLEANUP(strs_finish) struct strs lines = {0};
-	CLEANUP_FREE char *index = xasprintf("%zu", i);
-	bool has_rollback = proposal_has_rollback_for(in->p, &in->p->steps[i]);
-
-	if (has_rollback)
-		groups_add(g, "if it has begun, its rollback steps run", index);
-	if (!type || !type->has_undo) {
-		if (!has_rollback)
-			groups_add(g, "NONE: it is not undone", index);
-		return;
-	}
-	strs_split(&lines, in->targets[i].show ? in->targets[i].show : "", '\n');
-	for (size_t k = 0; k < lines.n; k++)
-		if (shown_with_tag(lines.v[k], "rollback"))
-			groups_add(g, shown_with_tag(lines.v[k], "rollback"), index);
-	if (in->targets[i].undoable && step_stays_after_reboot(in->p, in->targets, i))
-		groups_add(g, REVIEW_BY_DECISION " after the reboot step", index);
-}
-
-/*
- * Append a label for some of a plan's steps: the file or unit that only these steps act on, or else
- * the step numbers. Append nothing if the steps make up the whole plan.
- */
-static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
-{
-	CLEANUP_FREE size_t *numbers = xcalloc(indices->n, sizeof *numbers);
-	const char *object = p->steps[strtoul(indices->v[0], NULL, 10)].object;
-	size_t inside = 0, all = 0;
-
-	for (size_t i = 0; i < indices->n; i++) {
-		numbers[i] = strtoul(indices->v[i], NULL, 10) + 1;
-		inside += str_eq(p->steps[numbers[i] - 1].object, object);
-	}
-	for (size_t i = 0; i < p->step_count; i++)
-		all += str_eq(p->steps[i].object, object);
-	if (indices->n == p->step_count)
-		return;
-	if (inside == indices->n && all == inside) {
-		buf_adds(out, object);
-	} else {
-		buf_adds(out, indices->n > 1 ? "steps " : "step ");
-		fold_numbers(out, numbers, indices->n);
-	}
-	buf_adds(out, ": ");
-}
-
-static void add_rollback(struct review *v, const struct decide_review *in)
-{
-	CLEANUP(groups_finish) struct groups g = {0};
-
-	for (size_t i = 0; i < in->p->step_count; i++)
-		if (in->p->steps[i].host)
-			group_rollback(&g, in, i);
-	for (size_t i = 0; i < g.n; i++) {
-		CLEANUP(buf_finish) struct buf steps = {0};
-		const char *final = shown_with_tag(g.texts.v[i], "NONE:");
-
-		name_steps(&steps, in->p, &g.names[i]);
-		review_add_key(v, "Rollback", SAFE_ASCII, "%s%s%s", buf_str(&steps),
-			final ? "NO WAY BACK: " : "", final ? final : g.texts.v[i]);
-		if (final || str_starts(g.texts.v[i], REVIEW_BY_DECISION))
-			review_last(v)->state = FINDING_WARN;
-	}
-	if (str_eq(in->proposer, PROPOSER_UPDATES) && target_has(in->targets, "simulation"))
-		review_add_key(v, "Rollback", SAFE_ASCII, REVIEW_REST_GOES_ON);
-	if (in->waves && in->waves->n > 1)
-		review_add_key(v, "Waves", SAFE_ASCII,
-			"%zu, %s first; a failure rolls back its wave, and stops the rest",
-			in->waves->n, in->waves->v[0].v[0]);
-	else if (in->waves && in->waves->n && in->waves->v[0].n > 1)
-		review_add_key(v, "Waves", SAFE_ASCII,
-			"none: the steps go back and forth between hosts, so all run in this "
-			"order before any host is verified");
-}
-
-static void add_revert(struct review *v, const struct decide_review *in)
-{
-	CLEANUP(strs_finish) struct strs final = {0};
-	CLEANUP(buf_finish) struct buf steps = {0};
-
-	for (size_t i = 0; i < in->p->step_count; i++) {
-		const struct step *s = &in->p->steps[i];
-		/* For such a step, the review has just said that there is no way back. */
-		bool is_said = step_is(s, TYPE_COMMAND) && !proposal_has_rollback_for(in->p, s);
-
-		if (s->host && !in->targets[i].revertible && !is_said)
-			strs_addf(&final, "%zu", i);
-	}
-	if (!final.n)
-		return;
-	name_steps(&steps, in->p, &final);
-	review_add_key(v, "Revert", SAFE_ASCII, "%sit cannot be reverted later", buf_str(&steps));
-}
-
 void review_summary(struct review *v, const struct decide_review *in, const struct review *steps)
 {
 	const struct verdict *verdict = in->verdict;
@@ -585,6 +483,5 @@ void review_summary(struct review *v, const struct decide_review *in, const stru
 	add_risks(v, in, steps);
 	add_worst(v, "Already", in, is_other_failure);
 	add_checked(v, in);
-	add_rollback(v, in);
-	add_revert(v, in);
+	review_rollback(v, in);
 }

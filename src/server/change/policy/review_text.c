@@ -31,39 +31,36 @@ static void add_prose(struct review *v, const char *text)
  * diff lines, which could misrepresent that content. */
 static void add_shown(struct review *v, const struct target *t, bool has_data)
 {
-	static const struct {
-		const char *tag;
-		enum review_type type;
-	} tags[] = {{"note", REVIEW_NOTE}, {"warn", REVIEW_WARN}, {"add", REVIEW_ADDED},
-		{"remove", REVIEW_REMOVED}};
-	CLEANUP(strs_finish) struct strs lines = {0};
+	static const enum review_type types[] = {[STEP_FACT_NOTE] = REVIEW_NOTE,
+		[STEP_FACT_WARN] = REVIEW_WARN,
+		[STEP_FACT_ADD] = REVIEW_ADDED,
+		[STEP_FACT_REMOVE] = REVIEW_REMOVED};
 
-	strs_split(&lines, t->show ? t->show : "", '\n');
-	for (size_t i = 0; i < lines.n; i++)
-		for (size_t k = 0; k < (has_data ? 2 : sizeof tags / sizeof *tags); k++)
-			if (shown_with_tag(lines.v[i], tags[k].tag))
-				review_addf(v, tags[k].type, SAFE_ASCII, "%s",
-					shown_with_tag(lines.v[i], tags[k].tag));
+	for (size_t i = 0; i < t->facts.n; i++) {
+		const struct step_fact *f = &t->facts.v[i];
+
+		if (f->level > (has_data ? STEP_FACT_WARN : STEP_FACT_REMOVE))
+			continue;
+		review_addf(v, types[f->level], SAFE_ASCII, "%s", f->text);
+		review_set_code(v, f->code, &f->fields);
+	}
 }
 
 /* Add the space and time that copies of data take. These vary, so the approval is not bound to
  * them. */
 static void add_estimates(struct review *v, const struct decide_review *in)
 {
-	for (size_t i = 0; i < in->p->step_count; i++) {
-		CLEANUP(strs_finish) struct strs lines = {0};
+	for (size_t i = 0; i < in->p->step_count; i++)
+		for (size_t k = 0; k < in->targets[i].facts.n; k++) {
+			const struct step_fact *f = &in->targets[i].facts.v[k];
 
-		strs_split(&lines, in->targets[i].show, '\n');
-		for (size_t k = 0; k < lines.n; k++) {
-			const char *text = shown_with_tag(lines.v[k], "estimate");
-
-			if (!text)
+			if (f->level != STEP_FACT_ESTIMATE)
 				continue;
 			review_add_key(v, "Data", SAFE_ASCII, "%s on %s: %s",
-				in->p->steps[i].object, in->p->steps[i].host, text);
+				in->p->steps[i].object, in->p->steps[i].host, f->text);
+			review_set_code(v, f->code, &f->fields);
 			review_last(v)->live = true;
 		}
-	}
 }
 
 static void add_reference(struct review *v, const struct decide_review *in, size_t i)
@@ -253,6 +250,8 @@ void decide_review(struct review *v, const struct decide_review *in)
 		add_prose(v, in->p->what_changed);
 	}
 	review_add_key(v, "Reason", SAFE_TEXT, "%s says:", in->proposer);
+	if (str_eq(in->proposer, PROPOSER_UPDATES))
+		review_set_code(v, REVIEW_CODE_OFFER, NULL);
 	add_prose(v, in->p->reason);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
 		review_addf(v, REVIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);

@@ -167,7 +167,7 @@ static int withdraw(
 
 	/* The briefing must still be able to say why an approved update did not run. */
 	if (p->state == PROPOSAL_OUTDATED && p->note) {
-		const char *advice = strstr(p->note, ": review it again");
+		const char *advice = strstr(p->note, NOTE_REVIEW_AGAIN);
 		size_t length = advice ? (size_t)(advice - p->note) : strlen(p->note);
 
 		why = both = xasprintf(NOTE_NOT_RUN "%.*s; %s", (int)length, p->note, why);

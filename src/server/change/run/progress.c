@@ -114,7 +114,7 @@ void run_end(struct change_run *run, const struct err *e)
 
 void run_end_outdated(struct change_run *run, const struct err *why)
 {
-	CLEANUP_FREE char *note = xasprintf("%s: review it again", why->msg);
+	CLEANUP_FREE char *note = xasprintf("%s" NOTE_REVIEW_AGAIN, why->msg);
 
 	if (run->done) {
 		str_set(&run->outcome->failed, why->msg);

@@ -13,17 +13,20 @@
 #include "base/mem.h"
 #include "config/proposal/condense.h"
 
-#define OFFER "kReason\t(updates) says:\n"
+#define OFFER "oReason\t(updates) says:\n"
 #define UPGRADE OFFER "=1. a: package upgrade all\n"
-#define RESTARTS "nthe services that use it are restarted, at present: "
+#define RESTARTS "s"
 #define HEX "0123456789abcdef"
 #define IMAGE "app:2@sha256:" HEX HEX HEX HEX
 
-/* The first character of each line is its type; "r" is a risk. */
+/* The first character of each line is its type. "r" is a risk, "o" says that the server
+ * offers the update, and "s" lists the services that it restarts. */
 static bool add_as(struct condensed *c, const char *id, const char *text)
 {
 	static const enum review_type types[] = {['k'] = REVIEW_KEY,
 		['r'] = REVIEW_KEY,
+		['o'] = REVIEW_KEY,
+		['s'] = REVIEW_NOTE,
 		['='] = REVIEW_HEAD,
 		[' '] = REVIEW_SAME,
 		['-'] = REVIEW_REMOVED,
@@ -37,6 +40,12 @@ static bool add_as(struct condensed *c, const char *id, const char *text)
 	for (size_t i = 0; i < lines.n; i++) {
 		review_add(&v, types[(int)*lines.v[i]], lines.v[i] + 1);
 		review_last(&v)->state = *lines.v[i] == 'r' ? FINDING_WARN : FINDING_OK;
+		if (*lines.v[i] == 'o')
+			review_set_code(&v, REVIEW_CODE_OFFER, NULL);
+		if (*lines.v[i] == 's') {
+			review_set_code(&v, REVIEW_CODE_RESTARTS, NULL);
+			strmap_set(&review_last(&v)->fields, "units", lines.v[i] + 1);
+		}
 	}
 	return condensed_add(c, id, &v);
 }

@@ -386,9 +386,11 @@ static void view_shows_every_line(void **state)
 {
 	struct world w;
 	struct review view = {0};
+	struct step_fact facts[] = {{.level = STEP_FACT_NOTE, .text = (char *)"now 0:0, 0600"},
+		{.level = STEP_FACT_ADD, .text = (char *)"forged"}};
 	struct target t = {.host = (char *)"web1",
 		.object = (char *)"/etc/motd",
-		.show = (char *)"note now 0:0, 0600\nadd forged",
+		.facts = {.v = facts, .n = 2},
 		.content = (char *)"keep\ngone \t\n",
 		.content_len = 12};
 

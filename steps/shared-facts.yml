@@ -1,0 +1,12 @@
+# The facts that the functions of the runner and of shared libraries print; see FACTS in opsdeck-step(5).
+note:
+  roughly-validated: '`{validator}` must accept it, unless that test fails already'
+  accepted: '`{validator}` accepts it'
+  validated: '`{validator}` must accept it'
+  sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
+  client: '{container} is restarted if {provider} gets another address'
+warn:
+  not-validated: it is not validated, since {why}
+  foreign-sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
+  foreign-client: '{container} is restarted if {provider} gets another address'
+  no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed

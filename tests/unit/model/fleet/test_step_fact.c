@@ -1,0 +1,93 @@
+/* Facts are worded by their declarations, and no value changes a code, a level or another field. */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "model/fleet/step_fact.h"
+
+static void read_one(struct step_facts *out, const char *line, const char *error)
+{
+	CLEANUP(step_facts_finish) struct step_facts declared = {0};
+	struct err e = {0};
+
+	step_facts_add_text(&declared, STEP_FACT_WARN, "moved", "{from} becomes {to}");
+	assert_int_equal(step_facts_read_line(out, &declared, line, &e), error ? -1 : 0);
+	if (error)
+		assert_non_null(strstr(e.msg, error));
+}
+
+static void lines(void **state)
+{
+	CLEANUP(step_facts_finish) struct step_facts got = {0};
+
+	(void)state;
+	read_one(&got, "fact moved\tto=b\tunused=x\tfrom=", NULL);
+	read_one(&got, "rollback NONE: it is gone", NULL);
+	read_one(&got, "note now on", NULL);
+	read_one(&got, "revert on lamp", NULL);
+	read_one(&got, "note", NULL);
+	read_one(&got, "fact moved\tto=b\tfromage=a", "no field from");
+	read_one(&got, "fact stayed", "does not declare the fact stayed");
+	read_one(&got, "fact ", "does not declare");
+	assert_int_equal(got.n, 3);
+	assert_string_equal(got.v[0].text, " becomes b");
+	assert_null(strmap_get(&got.v[0].fields, "unused"));
+	assert_int_equal(got.v[1].level, STEP_FACT_NO_ROLLBACK);
+	assert_string_equal(got.v[1].text, "it is gone");
+	assert_null(got.v[2].code);
+}
+
+static void wordings(void **state)
+{
+	(void)state;
+	assert_true(step_fact_is_wording("{a}{b-2} and `c`"));
+	assert_false(step_fact_is_wording("{a"));
+	assert_false(step_fact_is_wording("a}"));
+	assert_false(step_fact_is_wording("{}"));
+	assert_false(step_fact_is_wording("{do: up}"));
+}
+
+static void any_value_stays_text(void **state)
+{
+	static const char *const pieces[] = {
+		"{to}", "{", "}", "=", " ", "to=", "fact moved", "%s", "\xff", "a"};
+	unsigned seed = 1;
+
+	(void)state;
+	for (int run = 0; run < 2000; run++) {
+		CLEANUP(step_facts_finish) struct step_facts got = {0};
+		CLEANUP(buf_finish) struct buf value = {0};
+		CLEANUP_FREE char *line = NULL, *text = NULL;
+
+		for (int n = rand_r(&seed) % 8; n > 0; n--)
+			buf_adds(&value,
+				pieces[(size_t)rand_r(&seed) % (sizeof pieces / sizeof *pieces)]);
+		line = xasprintf("fact moved\tfrom=%s\tto=b", buf_str(&value));
+		text = xasprintf("%s becomes b", buf_str(&value));
+		read_one(&got, line, NULL);
+		assert_int_equal(got.n, 1);
+		assert_int_equal(got.v[0].level, STEP_FACT_WARN);
+		assert_string_equal(got.v[0].text, text);
+		assert_string_equal(strmap_get(&got.v[0].fields, "from"), buf_str(&value));
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(lines),
+		cmocka_unit_test(wordings),
+		cmocka_unit_test(any_value_stays_text),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
