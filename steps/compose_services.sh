@@ -67,13 +67,24 @@ await() {
 	if [ -e "$dir/ran" ] && [ "$(wc -l <"$dir/ran")" -gt 1 ]; then
 		revivable=$(awk '$3 == "running" { print $2 }' "$dir/before" | xargs)
 	fi
-	settle_with_dependents "$@"
-	put_back_startup_files
-	if [ -n "$restored" ]; then
-		# shellcheck disable=SC2086 # a list of words
-		docker start $restored >/dev/null
+	if [ ! -e "$dir/startup" ]; then
 		settle_with_dependents "$@"
+		return
 	fi
+	# A container may fail for lack of such a file.
+	if ! (settle_with_dependents "$@") 2>"$dir/unsettled"; then
+		put_back_startup_files yes "$@"
+		[ -n "$restored" ] || { cat "$dir/unsettled" >&2 && exit 3; }
+		start_restored "$@"
+	fi
+	put_back_startup_files '' "$@"
+	[ -z "$restored" ] || start_restored "$@"
+}
+
+start_restored() {
+	# shellcheck disable=SC2086 # a list of words
+	docker start $restored >/dev/null
+	settle_with_dependents "$@"
 }
 
 # old_scale 'SERVICE...': print the options that keep their number of containers.

@@ -100,7 +100,7 @@ save_losses() {
 	while read -r word container path; do
 		case $word in
 		data) bytes=$(df -Pk "$dir" | awk 'END { printf "%.0f", $4 * 512 }') ;; # half of what is free
-		startup | changed | state) bytes=67108864 ;;
+		parent | startup | changed | state) bytes=67108864 ;;
 		*) continue ;;
 		esac
 		archive=$(mktemp -d "$dir/lost.XXXXXX")/files.tar
@@ -112,6 +112,8 @@ save_losses() {
 		elif [ "$word" = data ]; then
 			echo "$path of $container is saved for 30 days in $archive"
 		else
+			# What a start has made of the former settings must not undo the new ones.
+			! echo "$lost" | grep -Eq "^differs $container (variable|mount|config|command|entrypoint)" || word=former-$word
 			echo "$word $archive $container $(fact_of "$container" '{{.Id}} {{.Image}}') $path" >>"${dir%/other.*}/startup"
 		fi
 	done <<-END
@@ -131,13 +133,16 @@ has_path() {
 	[ -n "$(docker cp "$1:$2" - 2>/dev/null | head -c 100 | tr -d '\0')" ]
 }
 
-# put_back CONTAINER PATH ARCHIVE: Docker keeps the owner, and adds no directory that the archive does not name.
-put_back() {
-	local parent="${2%/*}"
-	if ! has_path "$1" "$parent/"; then
-		mkdir -p "$dir/parents$parent" && tar -C "$dir/parents" -cf - ".$parent" | docker cp - "$1:/"
-	fi
-	docker cp - "$1:$parent/" <"$3"
+# is_mounted CONTAINER PATH: true if writing there could change data outside the container.
+# shellcheck disable=SC2016 # a template
+is_mounted() {
+	local mount
+	fact_of "$1" '{{range .Mounts}}{{println .Destination}}{{end}}{{range $path, $_ := .HostConfig.Tmpfs}}{{println $path}}{{end}}' | grep . | {
+		while IFS= read -r mount; do
+			! is_within "$2" "$mount" && ! is_within "$mount" "$2" || return 0
+		done
+		return 1
+	}
 }
 
 # has_written CONTAINER PATH: true if it has changed this file of its image.
@@ -151,48 +156,59 @@ has_written() {
 	}
 }
 
-# Print "CONTAINER ARCHIVE PATH" for the saved files that the new containers need: those that they have not written
-# themselves, and state, which they would have found at a restart too.
+# is_needed CLASS CONTAINER IMAGE PATH: true if the new container lacks this saved file and has not written it itself, or if
+# it is state, which it would have found at a restart too. IMAGE is that of the old container.
+is_needed() {
+	if among 'former-*' "$1" || is_mounted "$2" "$4"; then
+		return 1
+	elif ! has_path "$2" "$4" || [ "$1" = state ]; then
+		return 0
+	elif [ "$1" != changed ] || [ -n "$has_failed" ] || has_written "$2" "$4"; then
+		return 1
+	fi
+	[ "$(fact_of "$2" '{{.Image}}')" != "$3" ] || return 0
+	may_lose_files || refuse "$4 was changed in $2, and the new image does not make that change." \
+		"Mount your version of the file, or list it in the service's label opsdeck.scratch"
+	return 1
+}
+
+# Print "CLASS CONTAINER ARCHIVE PATH" for the saved files that the new containers need, and name the others that differ.
 needed_files() {
 	local class archive container id image path
 	while read -r class archive container id image path; do
+		[ "$phase" = apply ] || class=${class#former-}
 		if among "$id -" "$(fact_of "$container" '{{.Id}}' | grep . || echo -)"; then
 			continue
-		elif ! has_path "$container" "$path"; then
-			:
-		elif [ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; then
+		elif has_path "$container" "$path" && { among '*parent' "$class" ||
+			[ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; }; then
 			continue
-		elif [ "$class" = changed ] && ! has_written "$container" "$path"; then
-			if [ "$(fact_of "$container" '{{.Image}}')" != "$image" ]; then
-				may_lose_files || refuse "$path was changed in $container, and the new image does not make that change." \
-					"Mount your version of the file, or list it in the service's label opsdeck.scratch"
-				echo "$container has the image's $path now; the old one is saved for 30 days in $archive" >&3
-				continue
-			fi
-		elif [ "$class" != state ]; then
-			echo "$container has another $path now; the old one is saved for 30 days in $archive" >&3
-			continue
+		elif is_needed "$class" "$container" "$image" "$path"; then
+			echo "$class $container $archive $path"
+		elif [ -z "$has_failed" ] && ! among '*parent' "$class"; then
+			echo "$container does not have the old $path, which is saved for 30 days in $archive" >&3
 		fi
-		echo "$container $archive $path"
 	done <"$dir/startup"
 }
 
-# Put those files back, and set $restored to the containers that were running. They are stopped first, since they may
-# write their state as they end. The caller starts them.
+# put_back_startup_files HAS_FAILED CONTAINER...: set $restored to those of these containers that have got a file. They are
+# stopped first, since they may write their state as they end. The caller starts them.
 put_back_startup_files() {
-	local needed container archive path
+	local has_failed="$1" needed class container archive path
+	shift
 	restored=''
-	[ -e "$dir/startup" ] || return 0
 	{ needed=$(needed_files) || exit; } 3>&1
 	[ -n "$needed" ] || return 0
-	while read -r container archive path; do
-		if is_running "$container"; then
+	while read -r class container archive path; do
+		if ! has_path "$container" "${path%/*}/"; then
+			echo "$container has no place for $path, which is saved for 30 days in $archive"
+			continue
+		elif ! among "$restored" "$container" && { is_running "$container" || among "${has_failed:+$*}" "$container"; }; then
 			docker stop "$container" >/dev/null
 			restored="$restored $container"
 		fi
-		put_back "$container" "$path" "$archive" >/dev/null 2>&1 ||
+		docker cp - "$container:${path%/*}/" <"$archive" >/dev/null 2>&1 ||
 			refuse "cannot put $path back into $container: it is saved in $archive"
-		echo "$path is put back into $container; the label opsdeck.scratch can leave it out"
+		[ "$class" = parent ] || echo "$path is put back into $container; the label opsdeck.scratch can leave it out"
 	done <<-END
 		$needed
 	END

@@ -58,12 +58,12 @@ sub head_of {
 
 sub is_below { my ($path, $top) = @_; return index("$path/", $top =~ s{/*\z}{/}r) == 0 }
 
-# Return A or C for each path that the container has added or changed. A name with a line break can forge a line,
+# Return A, C or D for each path that the container has added, changed or deleted. A name with a line break can forge a line,
 # but not one that leads upwards, since no directory is named "..".
 sub changed_paths {
 	my ($container) = @_;
 	open my $diff, '-|', qw(timeout 60 docker diff), $container->{Id} or die "cannot run docker\n";
-	my %change = map { m{^([AC]) (/.*)} ? ($2 => $1) : () } readline $diff;
+	my %change = map { m{^([ACD]) (/.*)} ? ($2 => $1) : () } readline $diff;
 	close $diff or die 'Docker does not list the files that ', name_of($container), " has written\n";
 	return %change;
 }
@@ -75,34 +75,38 @@ sub has_key {
 	return length $text < $KEY_BYTES && any { index($settings, $_) < 0 } $text =~ /($KEY_TEXT)/g;
 }
 
+sub is_at_start {
+	my ($time, $life) = @_;
+	return any { $time >= $_ && $time < $_ + $STARTUP_SECONDS } @$life{qw(created started)};
+}
+
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
-	my ($path, $is_added, $life) = @_;
+	my ($path, $change, $life) = @_;
+	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
-	return if !-f _ || !$size;
+	my $is_added = $change eq 'A';
+	return $is_added && (-l _ || -f _) ? 'marker' : () if !-f _ || !$size;
 	my $is_copy = $modified < $life->{created};
 	my $written = $is_copy ? $changed : $modified;
-	for my $time ($written, $changed) {
-		return 'data' if !any { $time >= $_ && $time < $_ + $STARTUP_SECONDS } @$life{qw(created started)};
-	}
+	return 'data' if any { !is_at_start($_, $life) } $written, $changed;
 	# A file of the image has only got another owner, unless one that is newer than the image has replaced it.
 	return $modified > $life->{built} ? 'data' : () if $is_copy && !$is_added;
-	return 'data'                                   if head_of($path, 15) eq 'SQLite format 3';
-	return 'changed'                                if !$is_added;
-	return 'data'                                   if $path =~ $DATA_NAMES;
-	return 'state'                                  if $written >= $life->{started} && $life->{is_restarted};
+	return 'data'    if $path =~ $DATA_NAMES || head_of($path, 15) eq 'SQLite format 3';
+	return 'changed' if !$is_added;
+	return 'state'   if $written >= $life->{started} && $life->{is_restarted};
 	# A key is made only once, and a new one is no replacement.
 	return $path =~ $KEY_NAMES || has_key($path, $life->{settings}) ? 'data' : 'startup';
 }
 
-# Return the highest directory above a path that the container has added, or else the path.
-sub added_top {
+# Return the directories above a path that the container has added, the highest first.
+sub added_parents {
 	my ($path, $change) = @_;
-	while ($path =~ m{^(.+)/} && ($change->{$1} // '') eq 'A') {
-		$path = $1;
-	}
-	return $path;
+	my $parent = $path =~ s{/[^/]*\z}{}r;
+	return ($change->{$parent} // '') eq 'A' ? (added_parents($parent, $change), $parent) : ();
 }
+
+sub added_top { my ($path, $change) = @_; return (added_parents($path, $change), $path)[0] }
 
 # For each added directory, return the lowest one in it that has all of these paths that are there.
 sub data_directories {
@@ -131,7 +135,9 @@ sub few_covering {
 #   data      it would be lost
 #   changed   a file of the image that was changed at a start
 #   state     a file that was added, and written again at a later start
-#   startup   any other that was added at a start, or a directory with many files of these three classes
+#   startup   any other that was added at a start, a link, an empty file, or a directory with many of all these
+#   parent    an added directory above such a file
+#   differs   a file of the image that was deleted later
 #
 # Only time shows that a container has stopped adding files, so until then many count as data.
 sub unsaved_files {
@@ -148,8 +154,9 @@ sub unsaved_files {
 		my ($can_look) = @_;
 		my %paths;
 		for my $path (@paths) {
-			my $class = $can_look ? class_of_file($path, $change{$path} eq 'A', \%life)
-				: $change{$path} eq 'C' ? 'changed' : $path =~ m{^/etc/} && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
+			my $class = $can_look ? class_of_file($path, $change{$path}, \%life)
+				: $change{$path} eq 'D' ? '' : $change{$path} eq 'C' ? 'changed'
+				: $path =~ m{^/etc/} && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
 			push @{ $paths{$class} }, $path if $class;
 		}
 		my @added = map { @{ $paths{$_} // [] } } qw(startup state);
@@ -158,6 +165,9 @@ sub unsaved_files {
 			push @{ $paths{ $now - $life{created} > $PROVEN_SECONDS ? 'startup' : 'data' } }, uniq map { added_top($_, \%change) } @added;
 		}
 		push @{ $paths{startup} }, @{ delete $paths{changed} } if @{ $paths{changed} // [] } > $FEW_FILES;
+		push @{ $paths{startup} }, @{ delete $paths{marker} // [] };
+		$paths{'differs deleted file'} = delete $paths{deleted} // [];
+		$paths{parent} = [ uniq map { added_parents($_, \%change) } map { few_covering(@{ $paths{$_} // [] }) } qw(startup state) ];
 		$paths{data} = [ data_directories(\%change, @{ $paths{data} // [] }) ];
 		for my $class (sort keys %paths) {
 			print "$class $_\n" for few_covering(sort @{ $paths{$class} });

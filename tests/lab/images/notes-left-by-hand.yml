@@ -14,9 +14,9 @@ then: |
   publish gate:3.1.0 old
   up /srv/gate
   up /srv/helper
-  docker exec gate sh -c 'mkdir -p /app/conf/own; echo anna >/app/conf/own/users; echo mine >/app/conf/default.ini'
+  docker exec gate sh -c 'mkdir -p /app/conf/own; echo anna >/app/conf/own/users; echo mine >/app/conf/default.ini; busybox chown 7 /app/conf/own; touch /INSTALLED; busybox ln -s /version /etc/on'
   docker exec -u 0 helper sh -c 'echo mine >/note; busybox chown 1000 /note; busybox chmod 600 /note'
 later: |
   publish gate:3.2.0 new
-says: gate has another /app/conf/default.ini now; the old one is saved
-test: '[ "$(version_of gate) $(docker exec gate cat /tmp/users) $(docker exec helper cat /note)" = "new anna mine" ]'
+says: gate does not have the old /app/conf/default.ini, which is saved
+test: '[ "$(version_of gate) $(docker exec gate cat /tmp/users) $(docker exec helper cat /note)" = "new anna mine" ] && docker exec gate sh -ec "ls /INSTALLED /etc/on; ls -ldn /app/conf/own | grep -w 7"'
