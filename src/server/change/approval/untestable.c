@@ -20,9 +20,10 @@ static char *explain(
 
 	if (h && h->down)
 		return xstrdup("the host is down");
-	if (reader_finding(core->reader, host, check, &f, &ignored) || regression_can_compare(&f))
-		return NULL;
-	return xstrdup(f.summary);
+	if (reader_finding(core->reader, host, check, &f, &ignored) ||
+		f.condition == CONDITION_NOT_CHECKED)
+		return xstrdup("no sweep has checked this yet");
+	return regression_can_compare(&f) ? NULL : xstrdup(f.summary);
 }
 
 void untestable_find(struct review *risks, struct change *c, struct server_core *core,

@@ -8,7 +8,7 @@ struct review;
 struct server_core;
 struct snapshot;
 
-/* Add a risk for each such check whose latest run had no result, and note it in the binding. */
+/* Add a risk for each such check that has no result at present, and note it in the binding. */
 void untestable_find(struct review *risks, struct change *c, struct server_core *core,
 	const struct snapshot *snap);
 
