@@ -134,7 +134,7 @@ borg_restore() {
 	done
 	set -- "$program_path" --bypass-lock extract --sparse "$@" "$archive" "pp:${path#/}"
 	if [ -n "${location%%/*}" ]; then
-		set -- with_lock "$@"
+		set -- read_remote "$@"
 	fi
 	"$@"
 }

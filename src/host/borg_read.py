@@ -12,6 +12,7 @@ borg_read.py info: print the sizes of recent archives, in the format of `borg in
 borg_read.py borg ARGUMENT...: run borg, which then opens a remote repository in the same safe way.
 """
 import argparse
+import concurrent.futures
 import json
 import os
 import re
@@ -31,6 +32,8 @@ from borg.repository import Repository
 
 PARTS = 65536
 CHANGED = 75
+# By default, a job gives up if it has not got the lock after one second.
+LOCK_SECONDS = 0.2
 
 
 class Damage(Exception):
@@ -44,8 +47,8 @@ def leave(status):
 
 
 def open_remote(repository, location, connect=RemoteRepository.__init__, **options):
-    """The server loads the index once, and rewrites it if it meets a job's commit. So a second
-    connection holds the lock for that moment only: by default, a job waits just a second for it."""
+    """The server looks for the index once, and rewrites it if it meets a job's commit. So a second
+    connection holds the lock while it looks, but not for as long as a large index takes to load."""
     connect(repository, location, **options)
     guard = RemoteRepository.__new__(RemoteRepository)
     try:
@@ -58,10 +61,11 @@ def open_remote(repository, location, connect=RemoteRepository.__init__, **optio
         # An account that may not write the lock cannot write an index either.
         if name != "LockFailed" or not re.search(r"\[Errno (13|30)\]", str(error)):
             raise
-    try:
-        len(repository)
-    finally:
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        loading = pool.submit(len, repository)
+        concurrent.futures.wait([loading], timeout=LOCK_SECONDS)
         guard.close()
+    loading.result()
 
 
 RemoteRepository.__init__ = open_remote

@@ -289,12 +289,12 @@ restic_with_cache() {
 	fi
 }
 
-# watch_for_jobs PID: end borg if a job begins, long before that job can commit. borg has opened a
-# local repository within a minute, but holds the lock of a remote one to its end.
+# watch_for_jobs PID: end borg if a job begins, long before that job can commit. borg has opened the
+# repository within a minute.
 watch_for_jobs() {
 	local rounds=0
-	while [ -d "/proc/$1" ]; do
-		if { [ $((rounds += 1)) -le 300 ] || [ -n "${location%%/*}" ]; } && is_busy; then
+	while [ -d "/proc/$1" ] && [ $((rounds += 1)) -le 300 ]; do
+		if is_busy; then
 			: >"$scratch/yielded-$1"
 			kill "$1"
 			return
@@ -318,22 +318,33 @@ yield_to_jobs() {
 	return $status
 }
 
-# with_lock COMMAND...: the jobs of other hosts cannot be seen, so borg never opens a remote repository
-# without its lock. borg_read.py frees that at once. A borg that is a single binary keeps it, and must yield.
-with_lock() {
-	local word status python='' runner=yield_to_jobs
+# Tell whether a job has the lock of a remote repository. borg takes that lock before it rejects the
+# ID, and frees it at once, without having loaded the index.
+has_remote_lock() {
+	TMPDIR="$scratch" timeout 20 "$program_path" debug get-obj :: no-id /dev/null 2>&1 </dev/null |
+		grep 'Failed to create/acquire the lock .*(timeout)' >/dev/null
+}
+
+# read_remote COMMAND...: the jobs of other hosts cannot be seen, so borg first tries the lock. It
+# never keeps that while it reads, or a job would fail. See borg_read.py, which a single binary cannot use.
+read_remote() {
+	local word status python=''
 	if head -c 256 "$program_path" | grep -q '^#!.*python' && find_python 2>/dev/null; then
-		runner=''
+		for word; do
+			shift
+			if [ "$word" = "$program_path" ]; then
+				set -- "$@" "$python" -I "${0%/*}/borg_read.py" borg
+			else
+				set -- "$@" "$word"
+			fi
+		done
+		"$@"
+	elif has_remote_lock; then
+		echo 'the repository is in use' >&2
+		(exit 75)
+	else
+		yield_to_jobs "$@"
 	fi
-	for word; do
-		shift
-		case $runner:$word in
-		:"$program_path") set -- "$@" "$python" -I "${0%/*}/borg_read.py" borg ;;
-		yield_to_jobs:--bypass-lock) ;;
-		*) set -- "$@" "$word" ;;
-		esac
-	done
-	$runner "$@" && return
 	status=$?
 	if [ $status = 75 ]; then
 		: >"$scratch/in-use"
@@ -347,7 +358,7 @@ read_only() {
 	if [ "$program" != borg ]; then
 		"$@"
 	elif [ -n "${location%%/*}" ]; then
-		with_lock "$@"
+		read_remote "$@"
 	elif with_read_only_mount true 2>/dev/null; then
 		with_read_only_mount "$@"
 	else
@@ -393,10 +404,6 @@ run_program() {
 		if [ $attempt = first ] && grep -q '^Do you want to continue.* no (from BORG_UNKNOWN' errors; then
 			require_key
 			continue
-		fi
-		if grep -q 'Failed to create/acquire the lock .*(timeout)' errors; then
-			echo 'the repository is in use' >errors
-			return 75
 		fi
 		grep -q '^OSError.*Read-only file system' errors || return $status
 		if is_busy; then

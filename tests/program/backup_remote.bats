@@ -71,11 +71,12 @@ locate() { open "$@" locate | sort | paste -sd ' '; }
 	refused 75 'in use' open borg ssh://far/borg list
 }
 
-@test "a borg that is a single binary takes the lock of a remote repository" {
+@test "a borg that is a single binary tries the lock of a remote repository, and reads without it" {
 	printf '%s\n' '#!/bin/sh' 'exit 1' | install /dev/stdin bin/pgrep
 	printf '%s\n' '#!/bin/sh' 'echo "$*"' >bin/borg
-	is "$(open borg ssh://far/borg --bypass-lock list)" list
-	printf '%s\n' '#!/bin/sh' 'echo "Failed to create/acquire the lock /borg/lock.exclusive (timeout)." >&2; exit 2' >bin/borg
+	is "$(open borg ssh://far/borg --bypass-lock list)" '--bypass-lock list'
+	printf '%s\n' '#!/bin/sh' '[ "$1" != --bypass-lock ] || exit 0' \
+		'echo "Failed to create/acquire the lock /borg/lock.exclusive (timeout)." >&2; exit 2' >bin/borg
 	refused 75 'in use' open borg ssh://far/borg --bypass-lock list
 }
 
@@ -94,10 +95,20 @@ locate() { open "$@" locate | sort | paste -sd ' '; }
 	remote --bypass-lock extract --stdout ::first | { head -c 1 >/dev/null && borg create repo::second settings && cat >/dev/null; }
 	is "$(remote --bypass-lock list --short | xargs)" 'first second'
 
+	step="a job while the server loads a large index"
+	echo "BORG_RSH=$tmp/bin/slow" >slow.env
+	{ head -n 1 "$(command -v borg)" && cat "$src/tests/tools/busy_borg_server"; } | install /dev/stdin bin/slow
+	printf '%s\n' '#!/bin/sh' "exec $(command -v borg) \"\$@\"" | install -D /dev/stdin single/borg
+	for path in "$PATH" "$tmp/single:$PATH"; do
+		has "$(PATH=$path sh "$tmp/helper" "ssh://far$tmp/repo" "$tmp/slow.env" - borg --bypass-lock list 3>&-)" second
+	done
+	is "$(borg list --short repo | grep -c ^job-)" 2
+
 	step="opsdeck while a job commits"
 	rm repo/index.*
 	mkdir repo/lock.exclusive
 	touch repo/lock.exclusive/other@1.1-0
 	refused 75 'in use' remote --bypass-lock list
+	PATH=$tmp/single:$PATH refused 75 'in use' remote --bypass-lock list
 	is "$(find repo -name 'index.*')" ''
 }

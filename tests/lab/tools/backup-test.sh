@@ -14,6 +14,7 @@ params:
 tool_setup() # ROOT HOST
 {
 	write "$1/etc/password" 0644 <<<lab-only
+	write "$1/usr/local/bin/busy_borg_server" 0755 <"$lab_src/../tools/busy_borg_server"
 }
 
 repo() { restic -q --no-cache -r /srv/restic -p /etc/password --pack-size 4 "$@"; }
@@ -168,6 +169,27 @@ no_index_is_written()
 	$lib/opsdeck-as luna $lib/opsdeck-backup /home/luna/borg - /etc/password borg --bypass-lock list
 }
 
+# In the second round, borg has no modules that opsdeck could use, as if it were a single binary.
+jobs_of_other_hosts_go_on()
+{
+	local lib=/usr/local/lib/opsdeck
+	remote_list() { $lib/opsdeck-as root $lib/opsdeck-backup ssh://localhost/srv/shared /root/env - borg --bypass-lock list 2>&1; }
+	echo BORG_RSH=/usr/local/bin/busy_borg_server >/root/env
+	for _ in modules binary; do
+		borg init -e none /srv/shared
+		remote_list
+		borg list /srv/shared | grep ^job-
+		rm /srv/shared/index.*
+		install -D /dev/null /srv/shared/lock.exclusive/other@1.1-0
+		no remote_list | grep 'in use'
+		no compgen -G '/srv/shared/index.*'
+		rm -r /srv/shared
+		[ -e /usr/bin/borg.real ] || mv /usr/bin/borg{,.real}
+		printf '%s\n' '#!/bin/sh' 'exec borg.real "$@"' | install /dev/stdin /usr/bin/borg
+	done
+	mv /usr/bin/borg{.real,}
+}
+
 # luna replaces her files with links to one that only root may read and write.
 links_give_nothing()
 {
@@ -241,7 +263,7 @@ tool_judge()
 {
 	local story
 	for story in first_tests_pass tests_write_nothing archives_record_their_sizes no_index_is_written \
-		links_give_nothing test_during_backups prune_during_tests; do
+		jobs_of_other_hosts_go_on links_give_nothing test_during_backups prune_during_tests; do
 		run_on store $story || { echo "$story has failed" && return 1; }
 	done
 }
