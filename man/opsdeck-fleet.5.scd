@@ -234,11 +234,9 @@ A test keeps no lock. borg is not started while a job writes, because it would r
 it met that job's commit. It sees a local repository through a read-only mount. If the account may
 not create a mount namespace, borg is ended if a job begins while it opens the repository.
 
-Other hosts may write to a remote borg repository, so opsdeck holds its lock while the server loads
-the index, and then reads on without it. If a job has the lock, the repository is "in use". A job that
-begins in that moment waits for a second, or for its --lock-wait: raise that if the index takes longer
-to load. A borg that is a single binary keeps the lock while it reads, and yields only to the jobs of
-its own host. So for a shared repository, install the package borgbackup instead.
+Other hosts may write to a remote borg repository, so opsdeck first tries its lock. If a job has it,
+the repository is "in use". Otherwise opsdeck frees the lock within a fifth of a second, plus the delay
+of the network, and reads without it. A job waits a whole second for a lock by default.
 
 # BACKUP COVERAGE
 
@@ -254,6 +252,9 @@ restic and borg
 	size if it has not changed since. If some are missing, the row says "partly", counts them and names
 	three. With less than half of their size, it says "no". Empty files do not count. Nor do logs and
 	caches, which the row names if the snapshot lacks them.
+
+	If the snapshot has most of the files only under another path, the row names that path, and says
+	neither "yes" nor "no". Snapshots under other host names are not read.
 
 Dumps
 	They count for PostgreSQL and MariaDB or MySQL, also in containers. A dump must be of the whole

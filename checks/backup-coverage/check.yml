@@ -129,10 +129,16 @@ facts: |
           elif .unread then {unread: "a snapshot in \($place.by) has not been read"}
           elif .unsure then {unsure: "cannot tell whether \($place.by) holds it", last: .at}
           elif .files > 0 then part_in($place)
-          else {note: "\($place.by) leaves it out"},
+          else if .elsewhere then {doubt: "\($place.by) seems to have a copy under \(.elsewhere), which is not checked"}
+            else {note: "\($place.by) leaves it out"} end,
             # Data that was held gets another chance only if it has moved, or may have been empty at the time.
             (select(($before[$piece.name] | (.was_held | not) or .missed or .paths[0] != ($piece.paths | list[0]))
                or (.exists and $piece.oldest > .at)) | {due: .at, by: $place.by}) end end;
+
+  # A job in a container has the host name of that container.
+  def under_other_names: $repositories[] | select(.about | .shared and (.foreign | not))
+    | "\(.by) also has backups of other host names, which are not checked"
+    | if any($omissions[]; .tool) then {doubt: .} else {note: .} end;
 
   def in_zfs_snapshots: select(.zfs)
     | if .oldest <= .zfs or $previous.data == null or ($before[.name] | .was_held or .wanted == 0)
@@ -278,7 +284,7 @@ facts: |
       else {by: $by, last: $backup.saved, as_files: true, in_guest: true}
         + if $backup.elsewhere then {level: 2} else {level: 1, disk_unknown: true} end end;
 
-  def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest];
+  def evidence: [in_repositories, in_dumps, in_zfs_snapshots, in_unchecked_jobs, in_backups_of_guest, under_other_names];
 
   # ---- verdicts ----
 

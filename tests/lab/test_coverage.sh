@@ -115,7 +115,7 @@ row_becomes 'volume wiki .*  yes'
 until_true 120 "a message" was_sent 'volume scratchpad: in no known backup'
 ! was_sent 'volume wiki|/opt/old' || fail "a false alarm"
 
-say "a small excluded file, a dump without a table, logs and a backup container have rows"
+say "a small excluded file, a dump without a table, a copy, logs and a backup container have rows"
 publish backrest:1.9.0 one
 on_host <<-'END'
 	head -c 40M /dev/zero >/var/lib/docker/volumes/wiki/_data/pages
@@ -124,10 +124,12 @@ on_host <<-'END'
 	runuser -u postgres -- pg_dump --exclude-table-data=orders shop | gzip >/srv/backup/pg/shop-$(date +%F).sql.gz
 	start irc /srv/irc/logs
 	docker run -d --network none --name keeper -v /srv:/userdata:ro 127.0.0.1:5000/backrest:1.9.0 >/dev/null
+	cp -a /opt/old /srv/backup/staged
 	snapshot --exclude master.key
 END
 row_becomes 'volume wiki .*  partly .*1 file is missing: master.key'
 row_becomes 'postgresql [0-9]+/main .*far too small'
+row_becomes '/opt/old .*a copy under /srv/backup/staged'
 row_becomes '/srv/irc/logs .*not checked'
 row_becomes 'container keeper .*not checked'
 on docker1 docker rm -f keeper >/dev/null

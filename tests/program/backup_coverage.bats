@@ -152,9 +152,10 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	snapshot 1 web1.example "$root/srv" "$root"/srv/{shop/file,wiki2/page}
 	snapshot 0 web10 "$root/srv" "$root/srv/wiki/page"
 	is "$(held)" shop
-	step="a snapshot is listed once, and an error changes nothing"
+	step="a snapshot is searched once, and an error changes nothing"
+	rm calls
 	is "$(held)" shop
-	is "$(grep -c ' ls ' calls)" 1
+	lacks "$(cat calls)" ' ls '
 	rm snapshots
 	is "$(held 4>&-)" shop
 	is "$(held 4>/dev/null 5>&4)" shop
@@ -181,6 +182,36 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	printf '%064d %s web1 daily\0' 1 "$(date +%s)" >snapshots
 	printf '%s\0' 'd 0 1.0 1 shop' "- 5 $(stat -c %.6Z srv/shop/file) 1 shop/file" 'd 0 1.0 1 wiki' '- 5 1.0 1 wiki/page' >archive
 	is "$(held borg)" shop
+}
+
+@test "a copy under another path is named, but is not taken for the data" {
+	touch -d @1000000000 srv/shop/file
+	elsewhere() { rm -f state/*+searched && copies "$@" | records copy 'elsewhere|name|held'; }
+	snapshot 0 web1 /mnt/snap /mnt/snap/{now/file,now/page}
+	is "$(elsewhere)" 'elsewhere=/mnt/snap/now name=/srv/shop'
+	is "$(elsewhere restic luna)" 'elsewhere=/mnt/snap/now name=/srv/shop'
+
+	step="beside other data"
+	snapshot 0 web1 "$root/srv/wiki\",\"/mnt/snap" "$root/srv/wiki/page" /mnt/snap/now/file
+	sed -i 's/^.*},{/{/' snapshots
+	is "$(elsewhere)" 'elsewhere=/mnt/snap/now name=/srv/shop held=100 name=/srv/wiki'
+
+	step="the same files in the data of another container"
+	snapshot 0 web1 "$root/srv" "$root"/srv/wiki/{page,file}
+	sed -i 's/^.*},{/{/' snapshots
+	lacks "$(elsewhere)" elsewhere
+
+	step="borg, and a file that has been written since"
+	printf '%064d %s web1 daily\0' 1 "$(date -d '1 hour ago' +%s)" >snapshots
+	printf '%s\0' '- 5 1.0 1000000000 data/file' '- 9 1.0 1 other/page' '- 9 1.0 1 snap/wiki/page' >archive
+	is "$(elsewhere borg)" 'elsewhere=/data name=/srv/shop elsewhere=/snap/wiki name=/srv/wiki'
+}
+
+@test "the snapshots of other host names are reported beside this host's own" {
+	snapshot 0 web1 "$root/srv/shop" "$root/srv/shop/file"
+	is "$(copies | records place 'shared|foreign')" ''
+	snapshot 0 3f2a9c1d7b0e /data /data/page
+	is "$(copies | records place 'shared|foreign')" shared=1
 }
 
 @test "another account is not told where the data is" {

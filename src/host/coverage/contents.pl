@@ -106,11 +106,33 @@ sub has_file {
 	return is_listed("$path\0$file->{size}") || is_listed("$path\0");
 }
 
+# The sampled files of the data that is being searched, as [SEARCH, FILE] under their base names.
+my %namesakes;
+
+# A job may have saved a copy, an LVM snapshot, or a container's view of the data. So note where else
+# the snapshot has a sampled file. Of one that has been written since, only the name is known.
+sub note_namesake {
+	my ($path, $size, $details) = @_;
+	for (@{ $namesakes{ base_name($path) } // return }) {
+		my ($search, $live) = @$_;
+		my ($above) = $path =~ m{^(.{0,200})/\Q$live->{name}\E\z}s or next;
+		next if keys %{ $search->{others} } >= 500 && !$search->{others}{$above};
+		my $is_same = $size eq $live->{size} && abs(($details->())[1] - $live->{modified}) < 1;
+		$search->{others}{$above}{ $live->{name} } = $is_same if $is_same || $live->{modified} >= $search->{at};
+	}
+}
+
+sub is_known_data {
+	my ($path) = @_;
+	return any { is_within($path, $_) } @container_paths;
+}
+
 # Note an entry of the snapshot at each place above it. For a plain file, $details is a function that
 # returns its ctime and mtime. $size is empty for a further hard link, of which borg lists no size.
 sub count_entry {
 	my ($index, $path, $size, $details) = @_;
 	my $is_noted;
+	note_namesake($path, $size, $details) if $details;
 	for (my $end = length $path; $end >= 0; $end = $end ? rindex $path, '/', $end - 1 : -1) {
 		my $above = substr($path, 0, $end) || '/';
 		for my $search (@{ $index->{$above} // next }) {
@@ -138,6 +160,19 @@ sub restic_times {
 	return map { epoch(qq{"$_}) + (/(\.\d+)/ ? $1 : 0) } map { json_string($json, $_) } qw(ctime mtime);
 }
 
+sub list_restic {
+	my ($repository, $snapshot, $index, @only) = @_;
+	return each_part("\n", sub {
+		my ($json) = @_;
+		my ($type, $path) = $json =~ /,"type":"(\w+)","path":($JSON_STRING)/ or return 1;
+		my ($size) = $json =~ /,"size":(\d{1,18})/;
+		count_entry($index, unquote($path), $size // 0, $type eq 'file' && sub { restic_times($json) });
+		return 1;
+	}, @{ $repository->{command} }, qw(ls --no-lock --json --recursive), $snapshot->{id}, @only);
+}
+
+sub is_absent { return $_[0]{piece}{type} eq 'data' && !any { $_->{is_exact} && $_->{files} } values %{ $_[0]{places} } }
+
 # restic records the absolute paths of a job, but stores relative ones as they were given.
 sub search_restic {
 	my ($repository, $snapshot, $searches) = @_;
@@ -149,16 +184,12 @@ sub search_restic {
 		next unless any { is_within($path, $_) } @roots;
 		@{ $index{$path} } = grep { $_->{places}{$path}{is_exact} } @{ $index{$path} };
 	}
-	return 0 unless %index;
 	# Naming the places saves reading, but another account must not learn where the data is.
-	my @only = $repository->{account} eq 'root' ? sort keys %index : ();
-	return each_part("\n", sub {
-		my ($json) = @_;
-		my ($type, $path) = $json =~ /,"type":"(\w+)","path":($JSON_STRING)/ or return 1;
-		my ($size) = $json =~ /,"size":(\d{1,18})/;
-		count_entry(\%index, unquote($path), $size // 0, $type eq 'file' && sub { restic_times($json) });
-		return 1;
-	}, @{ $repository->{command} }, qw(ls --no-lock --json --recursive), $snapshot->{id}, @only);
+	my @only   = $repository->{account} eq 'root' ? sort keys %index : ();
+	my $status = %index ? list_restic($repository, $snapshot, \%index, @only) : 0;
+	my $has_unseen_files = (@only || !%index) && any { !is_known_data($_) } @roots;
+	list_restic($repository, $snapshot, {}) if $status == 0 && $has_unseen_files && any { is_absent($_) } @$searches;
+	return $status;
 }
 
 # borg does not record the directory of a job. Under a relative path, the data is recognised by a
@@ -235,6 +266,19 @@ sub compare_files {
 		unfinished => $status < 0 || $status > 1);
 }
 
+# Return another directory of the snapshot that seems to have most of a piece, and is not that of other
+# data. It takes an unchanged file to tell that, or the same name of the directory.
+sub other_path {
+	my ($search) = @_;
+	my ($piece, $others) = @$search{qw(piece others)};
+	for my $path (grep { !is_known_data($_) } sort keys %$others) {
+		my $files = $others->{$path};
+		next unless base_name($path) eq base_name($piece->{paths}[0]) || any {$_} values %$files;
+		return $path || '/' if share_of($piece, sub { exists $files->{ $_->{name} } }) >= 50;
+	}
+	return;
+}
+
 # Return the result of a search, with these keys:
 #   held      the percentage of the piece that the snapshot has
 #   lacking   the percentage that it lacks, not counting files that may have come later
@@ -245,6 +289,7 @@ sub compare_files {
 #   exists    it has at least the directory
 #   expected  the piece lies beneath a path of the job
 #   unsure    it has the same names in a place that may or may not be the piece
+#   elsewhere the path of what seems to be a copy, if it has no file in the piece's own place
 sub result_of {
 	my ($search, $snapshot) = @_;
 	my ($piece, @places) = ($search->{piece}, grep { $_->{exists} } values %{ $search->{places} });
@@ -252,8 +297,9 @@ sub result_of {
 		$place->{held} = share_of($piece, sub { $place->{found}{ $_->{name} } });
 	}
 	my ($best) = sort { $b->{held} <=> $a->{held} || $b->{files} <=> $a->{files} } grep { $_->{is_exact} } @places;
-	return (expected => $search->{expected}, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
-	return (%$best{qw(held files exists)}, expected => $search->{expected},
+	my %result = (expected => $search->{expected}, elsewhere => is_absent($search) ? scalar other_path($search) : undef);
+	return (%result, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
+	return (%result, %$best{qw(held files exists)},
 		$piece->{type} eq 'data' && $best->{held} >= 50 ? compare_files($piece, $best, $snapshot) : (),
 		lacking => share_of($piece, sub { !$best->{found}{ $_->{name} } && $_->{since} < $snapshot->{at} }),
 		series  => [ map {"$best->{dumps}{$_} $_"} sort keys %{ $best->{dumps} } ]);
@@ -268,7 +314,10 @@ sub new_answer {
 sub search_snapshot {
 	my ($repository, $snapshot, @pieces) = @_;
 	my @searches = map { { piece => $_, at => $snapshot->{at}, places => {} } } @pieces;
-	$listed = '';
+	($listed, %namesakes) = ('');
+	for my $search (grep { $_->{piece}{type} eq 'data' } @searches) {
+		push @{ $namesakes{ base_name($_->{name}) } }, [ $search, $_ ] for values %{ $search->{piece}{sample} };
+	}
 	my $status = ($repository->{program} eq 'restic' ? \&search_restic : \&search_borg)->($repository, $snapshot, \@searches);
 	my $is_too_long = $status == 124 || $status == 137;
 	return if $status != 0 && !$is_too_long;
@@ -332,7 +381,7 @@ sub update_answers {
 	return if $has_failed && -e $file && -M _ < 1;
 	my @disks = uniq map { disks_of_repository($_) } locations_of($repository);
 	save_records($file, @answers, { type => 'place', disks => \@disks, virtual => are_virtual(@disks),
-		foreign => @$all > 0 && !@own, piped => max(map { $_->{at} } grep { $_->{piped} } @answers) });
+		foreign => @$all > 0 && !@own, shared => @$all > @own, piped => max(map { $_->{at} } grep { $_->{piped} } @answers) });
 }
 
 # Run a function in a process of its own, and wait for it for a while. A large snapshot takes longer
@@ -374,7 +423,7 @@ sub report_repository {
 	for my $piece (@answers ? @pieces : ()) {
 		my @own = grep { $_->{name} eq $piece->{name} && $_->{path} eq $piece->{paths}[0] } @answers;
 		print format_records({ type => 'copy', name => $piece->{name}, unread => 1 }) unless @own;
-		@own = grep { $_->{files} || $_->{expected} || $_->{unread} } @own;
+		@own = grep { $_->{files} || $_->{expected} || $_->{elsewhere} || $_->{unread} } @own;
 		my %is_series = map { $_ => 1 } @{ $piece->{series} };
 		$_->{series} = [ grep { $is_series{s/^\S+ //r} } @{ $_->{series} } ] for @own;
 		print format_records(map { +{ %$_, id => undef, path => undef, piped => undef } } @own[ 0 .. min(7, $#own) ]);

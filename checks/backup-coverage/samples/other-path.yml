@@ -1,0 +1,31 @@
+about: the job saves an LVM snapshot of the volume
+origin: written
+now: '2026-12-25T06:00:00Z'
+params:
+  restic_repos: [/mnt/restic]
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=volume shop_db
+      paths=/var/lib/docker/volumes/shop_db/_data
+      containers=shop-db-1
+      disks=sda
+      files=40
+      oldest=1794938400
+      projects=/srv/shop
+
+      type=host
+  restic:
+    each:
+    - name: /mnt/restic
+      exit: 0
+      stdout: |
+        type=copy
+        name=volume shop_db
+        at=1798164000
+        elsewhere=/mnt/snap/shop_db/_data
+
+        type=place
+        disks=sdb

@@ -1,0 +1,27 @@
+about: other hosts use the repository too
+origin: written
+now: '2026-12-25T06:00:00Z'
+params:
+  restic_repos: [/mnt/restic]
+samples:
+  data:
+    exit: 0
+    stdout: |
+      type=data
+      name=volume shop_db
+      paths=/var/lib/docker/volumes/shop_db/_data
+      containers=shop-db-1
+      disks=sda
+      files=40
+      oldest=1794938400
+      projects=/srv/shop
+
+      type=host
+  restic:
+    each:
+    - name: /mnt/restic
+      exit: 0
+      stdout: |
+        type=place
+        disks=sdb
+        shared=1
