@@ -26,6 +26,34 @@ setup()
 	"$opsdeck" proposal withdraw "$id" -m seen >/dev/null
 }
 
+@test "a revert follows a rename, and leaves the new host of the old name alone" {
+	change "$(edit plain one two)"
+	first=$id
+	"$opsdeck" host rename a old --yes >/dev/null
+	sed -i "s,^hosts:,&\n  a: {transport: local}," fleet.yml
+	commit_and_accept
+	id=$(propose "{title: 'fleet: rename old to b', reason: r, steps: [{file: $box/plain, host: old, content: three}]}")
+	must_commit "$id" old
+	later=$id
+	id=$(propose "{revert: $first}")
+	review "$id"
+	has "$view" "$later changed old:"
+	must_commit "$id" old
+	is "$(cat "$box/plain" "refs/old/files$box/plain" | xargs)" 'one one'
+
+	step="an adoption"
+	echo 'size 2' >"$tmp/settings"
+	sweep
+	adopt old settings >/dev/null
+	adoption=$(git rev-parse HEAD)
+	long=old$(printf %060d 0)
+	"$opsdeck" host rename old "$long" --yes >/dev/null
+	id=$(propose "{revert: '$adoption'}")
+	review "$id"
+	has "$view" "refs/$long/settings"
+	lacks "$view" 'lost too'
+}
+
 @test "an edit changes a file and its reference, if it fits" {
 	step="an edit changes a file, and its reference in the same commit"
 	change "$(edit plain one two)"

@@ -117,7 +117,7 @@ int clone_plan_rename(struct clone_commit *out, const struct clone *c, const cha
 {
 	const struct host *h = find_host(c, from, e);
 
-	*out = (struct clone_commit){.title = xasprintf("fleet: rename %s to %s", from, to)};
+	*out = (struct clone_commit){.title = xasprintf(HOST_RENAME_SUBJECT, from, to)};
 	if (!h)
 		return -1;
 	if (!name_is_valid(to))

@@ -28,6 +28,10 @@ enum identity { IDENTITY_READ, IDENTITY_APPLY, IDENTITY_COUNT };
 /* In authorized_keys, the server's keys have this comment, followed by "read" or "apply". */
 #define KEY_COMMENT "opsdeck-"
 
+/* The subject of the commit that renames a host. A revert finds such commits by it. */
+#define HOST_RENAME_START "fleet: rename "
+#define HOST_RENAME_SUBJECT HOST_RENAME_START "%s to %s"
+
 /* What a host's logins may do with sudo. */
 enum sudo_mode {
 	SUDO_LINES, /* sudo may only start the gate */

@@ -18,6 +18,8 @@
 #include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/yaml.h"
 #include "config/finding_json.h"
+#include "config/runner/boundary.h"
+#include "model/fleet/host.h"
 #include "server/repo/record.h"
 
 #define SUBJECT_MAX 72
@@ -115,7 +117,7 @@ static const char *subject_prefix(const struct commit_spec *spec)
 	return undone ? "Partly rolled back: " : "Partly applied: ";
 }
 
-static void add_subject(struct buf *out, const char *prefix, const char *title)
+static void add_subject(struct buf *out, const char *prefix, const char *title, bool may_cut)
 {
 	CLEANUP(buf_finish) struct buf b = {0};
 	size_t n;
@@ -123,7 +125,7 @@ static void add_subject(struct buf *out, const char *prefix, const char *title)
 	buf_adds(&b, prefix);
 	safe_text(&b, title, strcspn(title, "\n"), SAFE_TEXT);
 	n = b.len;
-	if (n > SUBJECT_MAX) {
+	if (may_cut && n > SUBJECT_MAX) {
 		n = SUBJECT_MAX;
 		/* Do not cut a UTF-8 character in two. */
 		while (n > 0 && ((unsigned char)b.data[n] & 0xc0) == 0x80)
@@ -182,7 +184,8 @@ void commit_message(struct buf *out, const struct commit_spec *spec)
 	const struct decision *by = spec->decision;
 	CLEANUP_FREE char *verified = clean_verified(spec);
 
-	add_subject(out, subject_prefix(spec), spec->title);
+	add_subject(out, subject_prefix(spec), spec->title,
+		spec->proposal || !str_starts(spec->title, HOST_RENAME_START));
 	if (!str_blank(by->reason)) {
 		add_prose(out, by->reason);
 		buf_addc(out, '\n');
@@ -396,4 +399,34 @@ char *record_path(const struct commit_spec *spec)
 
 	time_format(text, spec->decision->at_ms > 0 ? spec->decision->at_ms : spec->at_ms);
 	return xasprintf("changes/%.4s/%s.yml", text, spec->proposal);
+}
+
+char *renamed_host(const char *host, const struct repo_commit *log, size_t count)
+{
+	char *name = xstrdup(host);
+
+	for (size_t i = count; i-- > 0;) {
+		CLEANUP_FREE char *start = xasprintf(HOST_RENAME_SUBJECT, name, "");
+		/* A proposer chooses the subject of a change's commit. */
+		CLEANUP_FREE char *proposal = commit_trailer(log[i].body, "Proposal");
+
+		if (!proposal && str_starts(log[i].subject, start)) {
+			free(name);
+			name = xstrdup(log[i].subject + strlen(start));
+		}
+	}
+	return name;
+}
+
+char *renamed_path(const char *path, const struct repo_commit *log, size_t count)
+{
+	CLEANUP_FREE char *old = NULL, *name = NULL;
+	const char *host;
+
+	if (!str_starts(path, "refs/") && !str_starts(path, BOUNDARY_DIR))
+		return xstrdup(path);
+	host = strchr(path, '/') + 1;
+	old = xstrndup(host, strcspn(host, "/"));
+	name = renamed_host(old, log, count);
+	return xasprintf("%.*s%s%s", (int)(host - path), path, name, host + strlen(old));
 }

@@ -95,5 +95,9 @@ void record_yaml(struct buf *out, const struct commit_spec *spec);
 char *record_path(const struct commit_spec *spec);
 /* Return the value of a trailer in a commit message, or NULL. The caller frees the result. */
 char *commit_trailer(const char *message, const char *key);
+/* Return the name that `host` has after these commits, which are newest first. Caller frees. */
+char *renamed_host(const char *host, const struct repo_commit *log, size_t count);
+/* The same for a path in the ops repo. A rename moves a host's references and its boundary. */
+char *renamed_path(const char *path, const struct repo_commit *log, size_t count);
 
 #endif

@@ -46,6 +46,14 @@ struct revert {
 	size_t job_start;  /* index in `steps` where the revert of the current job begins */
 };
 
+/* The host may have been renamed since, and another machine may have its old name. */
+static void set_host(struct doc *step, const struct revert *u, const char *host)
+{
+	CLEANUP_FREE char *name = renamed_host(host, u->log, u->at);
+
+	doc_set_str(step, "host", name);
+}
+
 /* Restore owner, group and mode only where the step changed them; the boundary may forbid more. */
 static void set_owner(struct doc *step, const struct step *s, const struct target *old)
 {
@@ -91,7 +99,7 @@ static int add_file(struct revert *u, size_t i, const struct target *old, struct
 
 	doc_push(u->steps, step);
 	doc_set_str(step, "file", s->object);
-	doc_set_str(step, "host", s->host);
+	set_host(step, u, s->host);
 	if (target_has(old, "absent")) {
 		doc_set_str(step, "do", "remove");
 		return 0;
@@ -163,7 +171,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 				doc_set_str(step, p->name, words.v[i] + strlen(p->name) + 1);
 	doc_set_str(step, s->type, words.n > 1 ? words.v[1] : "");
 	doc_set_str(step, "do", words.v[0]);
-	doc_set_str(step, "host", s->host);
+	set_host(step, u, s->host);
 	if (type && strs_has(&type->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
 	if (has_step(u->steps, u->job_start, step))
@@ -211,13 +219,14 @@ static size_t job_of(const struct proposal *p, const struct step *s, bool keep_o
 	return first;
 }
 
-static struct doc *without_link(const struct doc *step)
+static struct doc *without_link(const struct revert *u, const struct doc *step)
 {
 	struct doc *copy = doc_new_map();
 
 	for (size_t i = 0; i < doc_len(step); i++)
 		if (!str_eq(doc_key(step, i), "undoes"))
 			doc_set(copy, doc_key(step, i), doc_copy(doc_value(step, i)));
+	set_host(copy, u, doc_get_str(step, "host", ""));
 	return copy;
 }
 
@@ -255,7 +264,7 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 	/* The change ran completely, so the revert must run every rollback step. */
 	for (size_t i = 0; i < p->rollback_count; i++)
 		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
-			doc_push(u->steps, without_link(doc_at(rollback, i)));
+			doc_push(u->steps, without_link(u, doc_at(rollback, i)));
 	return 0;
 }
 
@@ -274,20 +283,24 @@ static int add_host_steps(struct revert *u, struct err *e)
 /* If the file has changed since the reverted commit, note the first such later commit. */
 static int note_later_commit(struct revert *u, const char *path, struct err *e)
 {
+	CLEANUP_FREE char *moved = renamed_path(path, u->log, u->at);
 	char then[REPO_ID_HEX], now[REPO_ID_HEX];
 	size_t i = u->at;
 
 	if (repo_blob(u->core->repo, u->log[i].id, path, then, e) ||
-		repo_blob(u->core->repo, u->log[0].id, path, now, e))
+		repo_blob(u->core->repo, u->log[0].id, moved, now, e))
 		return -1;
 	if (str_eq(then, now))
 		return 0;
 	do {
-		if (repo_blob(u->core->repo, u->log[--i].id, path, now, e))
+		i--;
+		free(moved);
+		moved = renamed_path(path, u->log + i, u->at - i);
+		if (repo_blob(u->core->repo, u->log[i].id, moved, now, e))
 			return -1;
 	} while (str_eq(then, now));
 	strs_addf(&u->notes, "Commit %.7s changed %.200s later; that is lost too.", u->log[i].id,
-		path);
+		moved);
 	return 0;
 }
 
@@ -314,7 +327,9 @@ static bool is_updated_automatically(const struct revert *u, const char *path)
 static bool revert_services(struct revert *u, const char *path)
 {
 	const char *key = str_starts(path, "refs/") ? path + strlen("refs/") : "";
-	const struct reference_file *now = refs_find(u->core->refs, key);
+	CLEANUP_FREE char *moved = renamed_path(path, u->log, u->at);
+	const struct reference_file *now =
+		refs_find(u->core->refs, *key ? moved + (key - path) : "");
 	CLEANUP(strs_finish) struct strs changes = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct doc *step;
@@ -327,27 +342,28 @@ static bool revert_services(struct revert *u, const char *path)
 			*changes.v[i] = *changes.v[i] == '+' ? '-' : '+';
 	compare_lines_patch(&text, now->data, now->len, &changes);
 	doc_push(u->steps, step = doc_new_map());
-	doc_set_str(step, "reference", path);
+	doc_set_str(step, "reference", moved);
 	doc_set_str(step, "content", buf_str(&text));
 	return true;
 }
 
 static int add_old_reference(struct revert *u, const struct repo_delta *d, struct err *e)
 {
+	CLEANUP_FREE char *path = renamed_path(d->path, u->log, u->at);
 	CLEANUP(buf_finish) struct buf old = {0};
 	struct doc *step = doc_new_map();
 
 	doc_push(u->steps, step);
-	doc_set_str(step, "reference", d->path);
+	doc_set_str(step, "reference", path);
 	if (!d->old) {
 		doc_set_str(step, "do", "remove");
 		return 0;
 	}
-	if (u->for_agent && fleet_reference_is_secret(u->core->estate->fleet, d->path) &&
+	if (u->for_agent && fleet_reference_is_secret(u->core->estate->fleet, path) &&
 		!redact_is_whole(d->old, d->old_len))
-		return err_set(e, ERR_REFUSED, "%.200s is secret: ask an operator for the revert",
-			d->path);
-	exposed_hide(&old, u->core, d->path, d->old, d->old_len);
+		return err_set(
+			e, ERR_REFUSED, "%.200s is secret: ask an operator for the revert", path);
+	exposed_hide(&old, u->core, path, d->old, d->old_len);
 	doc_set(step, "content_base64", doc_new_base64(buf_str(&old), old.len));
 	return 0;
 }
@@ -379,20 +395,23 @@ static int add_references(struct revert *u, struct err *e)
 	return rc;
 }
 
-static void note_shared_files(struct revert *u, const struct change *later)
+static void note_shared_files(struct revert *u, const struct change *later, size_t at)
 {
 	for (size_t i = 0; i < u->c.p.step_count; i++)
 		for (size_t k = 0; k < later->p.step_count; k++) {
 			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
+			CLEANUP_FREE char *host = NULL;
 
-			if (step_is(a, TYPE_FILE) && str_eq(a->host, b->host) &&
-				str_eq(a->object, b->object))
+			if (!step_is(a, TYPE_FILE) || !str_eq(a->object, b->object))
+				continue;
+			host = renamed_host(a->host, u->log + at, u->at - at);
+			if (str_eq(host, b->host))
 				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
 					later->row.p.id,
 					later->row.p.state == PROPOSAL_COMMITTED
 						? "changed"
 						: "may have changed",
-					a->host, a->object);
+					host, a->object);
 		}
 }
 
@@ -405,7 +424,7 @@ static void note_later_changes(struct revert *u)
 
 		if (id && change_load(u->core, id, &later, &e) == 0 &&
 			later.row.p.state != PROPOSAL_ROLLED_BACK)
-			note_shared_files(u, &later);
+			note_shared_files(u, &later, i);
 	}
 }
 
