@@ -99,6 +99,7 @@ same "$(proposal_state "$id")" committed "the proposal"
 say "new keys"
 steal_keys first
 as_root setup --new-keys --yes
+holds "$said" 'ends no open session of root' "the advice"
 enrol --all
 keys_are_dead first
 hosts_are_ok

@@ -443,7 +443,9 @@ static int set_up(const struct setup_options *o, const struct setup *s, struct s
 	else if (s->new_keys)
 		out_printf("\nThe hosts still trust the old keys, and not the new ones. Run this "
 			   "now, in "
-			   "your clone:\n  opsdeck host enrol --all\n");
+			   "your clone:\n  opsdeck host enrol --all\n"
+			   "That ends no open session of root. If a key was stolen, reboot the "
+			   "hosts where the server logs in as root.\n");
 	return 0;
 }
 
