@@ -134,7 +134,7 @@ items: |
   + [others, snapshot_rows]
 columns:
   - {name: vmid, unit: count, position: 70, help: the number of the guest}
-  - {name: memory, unit: bytes, position: 30, help: the memory that the guest uses}
+  - {name: memory, unit: bytes, position: 30, help: "the memory that the guest used, at most 15 minutes ago"}
   - {name: up, unit: time, position: 40, help: how long the guest has been running}
   - {name: guest, view: backups, position: 5, help: the name of the guest}
   - {name: backup, unit: time, view: fleet, position: 35, value: "null", help: the newest backup of the host or its guest}
