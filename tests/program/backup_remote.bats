@@ -67,7 +67,7 @@ locate() { open "$@" locate | sort | paste -sd ' '; }
 	printf '%s\n' '#!/bin/sh' "[ -e $tmp/job ]" | install /dev/stdin bin/pgrep
 	printf '%s\n' '#!/bin/sh' 'echo archive; exit 2' >bin/borg
 	refused 2 archive open borg ssh://far/borg list
-	printf '%s\n' '#!/bin/sh' ": >$tmp/job" 'exec sleep 20' >bin/borg
+	printf '%s\n' '#!/bin/sh' '[ "$1" = list ] || exit 2' ": >$tmp/job" 'exec sleep 20' >bin/borg
 	refused 75 'in use' open borg ssh://far/borg list
 }
 
