@@ -205,6 +205,10 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	printf '%064d %s web1 daily\0' 1 "$(date -d '1 hour ago' +%s)" >snapshots
 	printf '%s\0' '- 5 1.0 1000000000 data/file' '- 9 1.0 1 other/page' '- 9 1.0 1 snap/wiki/page' >archive
 	is "$(elsewhere borg)" 'elsewhere=/data name=/srv/shop elsewhere=/snap/wiki name=/srv/wiki'
+
+	step="the same files in other data that borg has under a relative path"
+	printf '%s\0' '- 5 1.0 1000000000 wiki/file' "- 5 $(stat -c %.6Z srv/wiki/page) 1 wiki/page" >archive
+	is "$(elsewhere borg)" 'held=100 name=/srv/wiki'
 }
 
 @test "the snapshots of other host names are reported beside this host's own" {

@@ -171,7 +171,9 @@ sub list_restic {
 	}, @{ $repository->{command} }, qw(ls --no-lock --json --recursive), $snapshot->{id}, @only);
 }
 
-sub is_absent { return $_[0]{piece}{type} eq 'data' && !any { $_->{is_exact} && $_->{files} } values %{ $_[0]{places} } }
+sub own_places { return map { $_->{path} } grep { $_->{is_exact} && $_->{files} } values %{ $_[0]{places} } }
+
+sub is_absent { return $_[0]{piece}{type} eq 'data' && own_places($_[0]) == 0 }
 
 # restic records the absolute paths of a job, but stores relative ones as they were given.
 sub search_restic {
@@ -269,9 +271,10 @@ sub compare_files {
 # Return another directory of the snapshot that seems to have most of a piece, and is not that of other
 # data. It takes an unchanged file to tell that, or the same name of the directory.
 sub other_path {
-	my ($search) = @_;
+	my ($search, @taken) = @_;
 	my ($piece, $others) = @$search{qw(piece others)};
 	for my $path (grep { !is_known_data($_) } sort keys %$others) {
+		next if any { is_within($path, $_) } @taken;
 		my $files = $others->{$path};
 		next unless base_name($path) eq base_name($piece->{paths}[0]) || any {$_} values %$files;
 		return $path || '/' if share_of($piece, sub { exists $files->{ $_->{name} } }) >= 50;
@@ -291,13 +294,13 @@ sub other_path {
 #   unsure    it has the same names in a place that may or may not be the piece
 #   elsewhere the path of what seems to be a copy, if it has no file in the piece's own place
 sub result_of {
-	my ($search, $snapshot) = @_;
+	my ($search, $snapshot, @taken) = @_;
 	my ($piece, @places) = ($search->{piece}, grep { $_->{exists} } values %{ $search->{places} });
 	for my $place (@places) {
 		$place->{held} = share_of($piece, sub { $place->{found}{ $_->{name} } });
 	}
 	my ($best) = sort { $b->{held} <=> $a->{held} || $b->{files} <=> $a->{files} } grep { $_->{is_exact} } @places;
-	my %result = (expected => $search->{expected}, elsewhere => is_absent($search) ? scalar other_path($search) : undef);
+	my %result = (expected => $search->{expected}, elsewhere => is_absent($search) ? scalar other_path($search, @taken) : undef);
 	return (%result, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
 	return (%result, %$best{qw(held files exists)},
 		$piece->{type} eq 'data' && $best->{held} >= 50 ? compare_files($piece, $best, $snapshot) : (),
@@ -321,7 +324,8 @@ sub search_snapshot {
 	my $status = ($repository->{program} eq 'restic' ? \&search_restic : \&search_borg)->($repository, $snapshot, \@searches);
 	my $is_too_long = $status == 124 || $status == 137;
 	return if $status != 0 && !$is_too_long;
-	return map { new_answer($snapshot, $_->{piece}, result_of($_, $snapshot), unread => $is_too_long && keys %{ $_->{places} } > 0) } @searches;
+	my @taken = map { own_places($_) } grep { $_->{piece}{type} eq 'data' } @searches;
+	return map { new_answer($snapshot, $_->{piece}, result_of($_, $snapshot, @taken), unread => $is_too_long && keys %{ $_->{places} } > 0) } @searches;
 }
 
 # Tell whether this is a name or address of this host, without asking a name server.
