@@ -118,7 +118,8 @@ items: |
   .known as $known
   | [.guests[] | (.status + if .lock | . == null or . == "suspended" then "" else ", locked (\(.lock))" end) as $status
    | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up,
-      hidden: (($known[.id] | hidden) + {halted: (if .status == "running" or .busy then null else .status end)})}
+      hidden: (($known[.id] | hidden) + {halted: (if .status == "running" or .busy then null else .status end),
+        unfit: (if .status == "stopped" then "shutdown reboot" elif .status == "suspended" then null else "start" end)})}
    + if .status == "running" and (.name | is_unwatched) and ($known[.id].identity // "" | one_of($params.opsdeck_hosts) | not) then
        suggestion("running, but not in fleet.yml") + {enrol: (.name | short)}
      elif .status == "running" then ok("running")

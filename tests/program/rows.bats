@@ -9,7 +9,7 @@ setup()
 	git init -q -b main "$tmp/ops"
 	cd "$tmp/ops"
 	mkdir checks "$tmp/a"
-	echo "{estate: e, hosts: {a: {transport: replay, replay: $tmp/a, tags: [linux, containers, compose]}}}" >fleet.yml
+	echo "{estate: e, hosts: {a: {transport: replay, replay: $tmp/a, tags: [linux, containers, compose, proxmox]}}}" >fleet.yml
 }
 
 # replay CHECK/SAMPLE...: install these checks, and sweep.
@@ -36,7 +36,7 @@ press()
 	"$opsdeck" --script "$tmp/script" --size 120x30 && cat "$tmp/screen"
 }
 
-verbs() { press "$1" "$2" p | grep -oE ' (restart|reload|stop|start) +(container|unit) ' | awk '{ print $1 }' | xargs; }
+verbs() { press "$1" "$2" p | grep -oE ' (restart|reload|stop|start|shutdown|reboot) +(container|unit|guest) ' | awk '{ print $1 }' | xargs; }
 
 @test "Enter shows the whole text of a row first" {
 	replay image-updates/held
@@ -55,7 +55,7 @@ verbs() { press "$1" "$2" p | grep -oE ' (restart|reload|stop|start) +(container
 }
 
 @test "p offers only the steps that fit the state" {
-	replay containers/docker-every-state units/failed timers/lab
+	replay containers/docker-every-state units/failed timers/lab proxmox-guests/fine
 	is "$(verbs containers queue)" "restart stop"
 	is "$(verbs containers crashy)" "restart stop"
 	is "$(verbs containers oneshot)" start
@@ -63,4 +63,6 @@ verbs() { press "$1" "$2" p | grep -oE ' (restart|reload|stop|start) +(container
 	is "$(verbs units upload.service)" "restart start"
 	is "$(verbs jobs busy.timer)" "restart stop"
 	is "$(verbs jobs forgotten.timer)" start
+	is "$(verbs guests '200 web')" "shutdown reboot"
+	is "$(verbs guests '102 lab')" start
 }
