@@ -45,7 +45,7 @@ function follow(remote,   name, path, type, server, upstreams, i) {
 			follow(upstreams[i])
 		}
 	} else if (type == "sftp") {
-		print "sftp:[" server "]:" path
+		print setting(name, "port") ~ /^(22)?$/ ? "sftp:[" server "]:" path : "rest:[" server "]"
 	} else if (server != "") {
 		gsub(/^[a-z]+:\/\/|[^\/]*@/, "", server)
 		sub(/[\/?].*/, "", server)
@@ -62,7 +62,7 @@ $1 == "proxyjump" { jumps = 1 }
 END { print jumps && name ~ /^(localhost$|127[.]|::1$)/ ? "" : name }'
 
 # Print where the repository is, as a path, sftp:[HOST]:PATH, rest:HOST, or "unknown". Print nothing for
-# a provider's storage, or if it is known to be elsewhere.
+# a provider's storage, or if it is known to be elsewhere. With rest:HOST, the path on that host is not known.
 print_locations() {
 	local target="${location#sftp:}" login settings name ssh=ssh
 	if [ "$program:${location%%:*}" = restic:rclone ]; then
@@ -85,7 +85,11 @@ print_locations() {
 	esac
 	settings=$($ssh -G -- "$login") || return
 	name=$(printf '%s\n' "$settings" | awk "$ssh_host_name")
-	if [ -n "$name" ]; then
+	if [ -z "$name" ]; then
+		return 0
+	elif printf '%s\n' "$settings" | grep -qx 'port 22'; then
 		printf '%s\n' "sftp:[$name]${target#"$login"}"
+	else
+		printf '%s\n' "rest:[$name]"
 	fi
 }

@@ -247,6 +247,8 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	is "$(perl functions /pool/a rest:http://localhost:8000/x s3:127.0.0.1:9000/b sftp:web1:/tank unknown rest:https://far/x)" \
 		'unknown,unknown,unknown,sdc,unknown,'
 	is "$(perl functions sftp:alias:/tank 'ssh://[2001:db8::1]/tank' sftp:192.0.2.1:/tank)" 'sdc,sdc,sdc'
+	step="a home that can be anywhere, and a port that can lead into a container"
+	is "$(perl functions borg@web1:repo ssh://web1/./repo ssh://web1:2222/tank ssh://web1:22/tank)" 'unknown,unknown,unknown,sdc'
 }
 
 @test "a repository behind an alias has the disks of its real place" {

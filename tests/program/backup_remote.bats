@@ -26,11 +26,13 @@ locate() { open "$@" locate | sort | paste -sd ' '; }
 
 @test "an alias of ssh is resolved as the job's ssh would" {
 	ssh=$(command -v ssh) || skip "it needs ssh"
-	printf '%s\n' 'Host vault tunnel' 'HostName 127.0.0.1' 'Host tunnel' 'ProxyJump far' 'Match originalhost box user me' 'HostName ::1' >config
+	printf '%s\n' 'Host vault tunnel' 'HostName 127.0.0.1' 'Host tunnel' 'ProxyJump far' 'Match originalhost box user me' 'HostName ::1' \
+		'Host boxed' 'HostName localhost' 'Port 2222' >config
 	echo "BORG_RSH=ssh -F $tmp/config" >>settings
 	is "$(locate borg ssh://me@vault:2222/srv/borg)" 'sftp:[127.0.0.1]:2222/srv/borg'
 	is "$(locate borg me@box:borg)" 'sftp:[::1]:borg'
 	is "$(locate borg you@box:borg)" 'sftp:[box]:borg'
+	is "$(locate borg boxed:/srv/borg)" 'rest:[localhost]'
 	is "$(locate borg tunnel:/srv/borg)" ''
 	printf '%s\n' '#!/bin/sh' "exec $ssh -F $tmp/config \"\$@\"" | install /dev/stdin bin/ssh
 	is "$(locate restic sftp:vault:/srv/restic)" 'sftp:[127.0.0.1]:/srv/restic'
@@ -53,6 +55,7 @@ locate() { open "$@" locate | sort | paste -sd ' '; }
 		own:a /mnt/own/a
 		far:a
 		nas:/a sftp:[nas]:/a
+		nas,port=2222:/a rest:[nas]
 		dav:a rest:localhost:8443
 		pool:a /mnt/a sftp:[nas]:/c
 		loop:a unknown

@@ -345,10 +345,11 @@ sub disks_of_repository {
 	my ($location) = @_;
 	return 'unknown' if $location eq 'unknown';
 	return disks_of(real_path($1)) if $location =~ m{^(?:local:|file://)?(/.*)};
-	my ($service, $server, $path)
-		= $location =~ m{^(?:(rest|s3):(?:[a-z+]+://)?|(?:sftp|ssh):(?://)?)?(?:[^@/]*@)?(\[.*?\]|[^:/]*):?\d*(.*)};
+	my ($service, $server, $port, $path)
+		= $location =~ m{^(?:(rest|s3):(?:[a-z+]+://)?|(?:sftp|ssh):(?://)?)?(?:[^@/]*@)?(\[.*?\]|[^:/]*):?(\d*)(.*)};
 	return unless is_this_host($server);
-	return $service ? 'unknown' : disks_of(real_path($path =~ m{^/(?![.~]/)} ? $path : '/home'));
+	# Another port can lead into a container, and a home can be on any disk.
+	return $service || ($port || 22) != 22 || $path !~ m{^/(?![.~]/)} ? 'unknown' : disks_of(real_path($path));
 }
 
 # The declared account resolves the aliases in its configuration of ssh and rclone.
