@@ -1,5 +1,5 @@
-/* Finds the values of variables in files like those of /etc/default and in units, and what the
- * comments beside variables give away. */
+/* Finds the values of variables in files like those of /etc/default and in units, the arguments of
+ * the units' commands, and what the comments beside variables give away. */
 #include "config.h"
 
 #include <fnmatch.h>
@@ -123,19 +123,44 @@ static void mark_environment(struct marks *m, size_t at, size_t to)
 	}
 }
 
+/* systemd joins continued lines with a blank, and replaces specifiers such as %i. */
+static void mark_unit_command(struct marks *m, size_t from, size_t to)
+{
+	for (size_t at = from; at + 1 < to; at++)
+		if (m->s[at] == '\\' && strchr("\r\n", m->s[at + 1]))
+			m->s[at] = ' ';
+		else if (m->s[at] == '%' && m->s[at + 1] == '%')
+			at++;
+		else if (m->s[at] == '%' && strchr(LETTERS, m->s[at + 1]))
+			m->s[at] = m->s[at + 1] = MARK_OPAQUE;
+	marks_note_variables(m, from, to);
+	mark_command_part(m, &(struct command_state){.expects_program = true}, from, to, false);
+}
+
 void mark_unit_file(struct marks *m)
 {
+	static const char commands[] = "execstart execstartpre execstartpost execcondition "
+				       "execreload execstop execstoppost";
+	static const char of_quadlet[] = "exec healthcmd podmanargs";
+
 	for (size_t from = 0, end; from < m->n; from = end + 1) {
 		size_t key = marks_skip(m, from, m->n, BLANKS "#;");
 		size_t key_end = marks_skip(m, key, m->n, LETTERS);
 		size_t sign = marks_skip(m, key_end, m->n, BLANKS);
+		bool is_variables = marks_is(m, key, key_end, "environment defaultenvironment");
+		bool is_command = marks_is(m, key, key_end, commands);
 
 		end = marks_find(m, key, m->n, "\n");
 		if (m->s[sign] != '=' ||
-			!marks_is(m, key, key_end, "environment defaultenvironment"))
+			!(is_variables || is_command || marks_is(m, key, key_end, of_quadlet)))
 			continue;
 		while (end < m->n && m->s[end - 1 - (m->s[end - 1] == '\r')] == '\\')
 			end = marks_find(m, end + 1, m->n, "\n");
-		mark_environment(m, sign + 1, end);
+		if (is_variables)
+			mark_environment(m, sign + 1, end);
+		else
+			mark_unit_command(m,
+				marks_skip(m, sign + 1, end, is_command ? BLANKS "-@:+!" : ""),
+				end);
 	}
 }

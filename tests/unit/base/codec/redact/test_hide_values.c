@@ -201,10 +201,18 @@ static void hides_other_variables(void **state)
 		{"/etc/environment", "http_proxy=http://fake@proxy:3128/\n"},
 		{"/etc/systemd/system/a.service.d/b.conf",
 			"[Service]\nEnvironment=A=fake \"B=fake fake\" C='fake fake' \\\n  D=fake\n"
-			";Environment = E=fake fake\n"}};
+			";Environment = E=fake fake\n"},
+		{UNIT, "ExecStart=-/usr/bin/ttyd -c anna:fake\n#ExecStop=x11vnc -passwd fake\n"},
+		{UNIT, "ExecStart=docker run -e A=fake \\\r\n  --env \"B=fake fake\" "
+		       "\\\n\tfake%%fake\n"},
+		{UNIT, "ExecStartPre=+/bin/sh -c 'echo fake | tool \\\n fake'\n"},
+		{"/etc/containers/systemd/a.container",
+			"Exec=--auth fake\nPodmanArgs=-e A=fake\n"}};
 	static const char *const plain[][2] = {
 		{"/etc/default/app",
 			"# Set x=y below.\nA=yes\nB=\"-L 15\" # the level\nC=\nD=\"$A\"\n"},
+		{UNIT, "ExecStart=\nExecStart=-/usr/sbin/cron -f $EXTRA_OPTS \\\n -L 15\n"},
+		{UNIT, "ExecStart=/usr/bin/wg-quick up %i\nExecStop=/bin/rm -f %t/a.pid /run/%i\n"},
 		{"/etc/default/grub", "GRUB_CMDLINE_LINUX_DEFAULT=\"quiet splash\"\n"},
 		{"/etc/systemd/system/a.service", "Description=An app\nEnvironment=\"HOME=/srv/a\" "
 						  "PORT=80\nEnvironmentFile=-x\n"}};
@@ -369,7 +377,8 @@ static void survives_damage(void **state)
 {
 	static const char signs[] = " \n\t\"'#:=-[]{}$&*|%\\`(,";
 	static const char variables[] =
-		"A=\"one two\" # three\nEnvironment=B=four \"C=-x five\" \\\n D=6\n";
+		"A=\"one two\" # three\nEnvironment=B=four \"C=-x five\" \\\n D=6\n"
+		"ExecStart=-a %i b \\\n 'c d'\n";
 	uint64_t seed = 1;
 
 	(void)state;
