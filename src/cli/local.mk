@@ -15,6 +15,7 @@ libcore_a_SOURCES += \
 	src/cli/commands/change/decide.h \
 	src/cli/commands/change/approval.c \
 	src/cli/commands/change/decide_commits.c \
+	src/cli/commands/change/decide_hosts.c \
 	src/cli/commands/change/decide_key.c \
 	src/cli/commands/change/decide_set.c \
 	src/cli/commands/change/freeze.c \

@@ -88,7 +88,8 @@ static int add_notices(struct briefing *b, struct err *e)
 {
 	const struct snapshot *s = b->snap;
 	int64_t silent = snapshot_silent_since(s, b->spec->now_ms);
-	CLEANUP_FREE char *outdated = snapshot_outdated_hosts(s);
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *outdated = NULL;
 	CLEANUP_FREE char *missing = pending_missing_commit(s);
 	char age[AGE_MAX];
 
@@ -110,7 +111,9 @@ static int add_notices(struct briefing *b, struct err *e)
 	add_notice(b, "not delivered", s->channel_error);
 	add_notice(b, "commit missing", missing);
 	add_notice(b, "not pushed", s->unpushed_ms ? s->remote_error : NULL);
-	add_notice(b, "run `opsdeck host enrol` to update the scripts on", outdated);
+	snapshot_outdated_hosts(&hosts, s);
+	outdated = hosts.n ? strs_join(&hosts, ", ") : NULL;
+	add_notice(b, "run `opsdeck proposal review hosts` to update the scripts on", outdated);
 	return 0;
 }
 

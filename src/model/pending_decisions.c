@@ -17,13 +17,15 @@ const char *pending_key_host(const char *id)
 
 bool pending_is_id(const char *id)
 {
-	return str_eq(id, PENDING_COMMITS) || pending_key_host(id);
+	return str_eq(id, PENDING_COMMITS) || str_eq(id, PENDING_HOSTS) || pending_key_host(id);
 }
 
 const char *pending_how_to_reject(const char *id)
 {
 	if (str_eq(id, PENDING_UPDATES))
 		return "reject each update by its id: see `opsdeck proposal list --all`";
+	if (str_eq(id, PENDING_HOSTS))
+		return "this can wait: the hosts are watched meanwhile, but may refuse changes";
 	if (pending_key_host(id))
 		return "the key stays untrusted until you approve it: fix the host, or remove it";
 	return "to reject commits, undo them with `git revert`, and approve the result";
@@ -89,12 +91,26 @@ char *pending_missing_commit(const struct snapshot *s)
 	return oldest ? xasprintf("%s: %s", oldest->id, oldest->note) : NULL;
 }
 
+static void add_outdated_hosts(struct strmap *out, const struct snapshot *s)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *title = NULL;
+
+	snapshot_outdated_hosts(&hosts, s);
+	if (!hosts.n)
+		return;
+	title = hosts.n == 1 ? xasprintf("update opsdeck on %s", hosts.v[0])
+			     : xasprintf("update opsdeck on %zu hosts", hosts.n);
+	strmap_set(out, PENDING_HOSTS, title);
+}
+
 void pending_list(struct strmap *out, const struct snapshot *s)
 {
 	if (s->mirror)
 		return;
 	if (s->incoming)
 		strmap_set(out, PENDING_COMMITS, "new commits in the ops repo");
+	add_outdated_hosts(out, s);
 	for (size_t i = 0; i < s->finding_count; i++) {
 		CLEANUP_FREE char *id = NULL;
 

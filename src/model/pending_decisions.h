@@ -1,6 +1,6 @@
 /*
- * Besides proposals, new commits in the ops repo and host keys wait for an operator's decision.
- * Commits and keys are listed, reviewed and approved like proposals, under special ids.
+ * Besides proposals, new commits in the ops repo, host keys and outdated enrolments wait for an
+ * operator's decision. They are listed and reviewed like proposals, under special ids.
  */
 #ifndef OPSDECK_MODEL_PENDING_DECISIONS_H
 #define OPSDECK_MODEL_PENDING_DECISIONS_H
@@ -15,15 +15,16 @@
 /* The note of a failed update begins with this if the failure points to certain packages. */
 #define NOTE_SUSPECT "probably caused by "
 #define PENDING_COMMITS "commits"
-#define PENDING_KEY "key:" /* id prefix for a host key that awaits approval: "key:web1" */
+#define PENDING_HOSTS "hosts" /* all hosts whose enrolment is out of date, as after an upgrade */
+#define PENDING_KEY "key:"    /* id prefix for a host key that awaits approval: "key:web1" */
 
 /* Return a pointer to HOST in the id "key:HOST", or NULL for any other id. */
 const char *pending_key_host(const char *id);
-/* True if the id names pending commits ("commits") or a host key ("key:HOST"). */
+/* True if the id is "commits", "hosts" or "key:HOST". */
 bool pending_is_id(const char *id);
-/* Commits and host keys cannot be rejected. Return static advice on what to do instead. */
+/* These cannot be rejected. Return static advice on what to do instead. */
 const char *pending_how_to_reject(const char *id);
-/* Map the ids of pending commits and host keys to titles. A multi-site mirror has none. */
+/* Map those of these ids that wait to titles. A multi-site mirror has none. */
 void pending_list(struct strmap *out, const struct snapshot *s);
 /* True for a routine update that waits for its approval, and so is part of PENDING_UPDATES. */
 bool pending_is_update(const struct snap_proposal *p);

@@ -259,14 +259,11 @@ const struct finding *snapshot_condition(
 	return NULL;
 }
 
-char *snapshot_outdated_hosts(const struct snapshot *s)
+void snapshot_outdated_hosts(struct strs *names, const struct snapshot *s)
 {
-	CLEANUP(strs_finish) struct strs names = {0};
-
 	for (size_t i = 0; i < s->host_count; i++)
 		if (snapshot_condition(s, &s->hosts[i], CONDITION_SUDO_OLD))
-			strs_add(&names, s->hosts[i].name);
-	return names.n ? strs_join(&names, ", ") : NULL;
+			strs_add(names, s->hosts[i].name);
 }
 
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name)

@@ -185,8 +185,8 @@ const struct finding *snapshot_reason(const struct snapshot *s, const struct sna
 /* The host's first finding with this condition, or NULL. */
 const struct finding *snapshot_condition(
 	const struct snapshot *s, const struct snap_host *h, enum finding_condition c);
-/* List the hosts whose enrolment is out of date, or return NULL if none is. Caller frees. */
-char *snapshot_outdated_hosts(const struct snapshot *s);
+/* List the hosts whose enrolment is out of date. */
+void snapshot_outdated_hosts(struct strs *names, const struct snapshot *s);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 bool snapshot_has_role(const struct snapshot *s, const char *check, enum check_role role);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);

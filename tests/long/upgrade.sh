@@ -131,7 +131,7 @@ say "the commands that apt has named finish the upgrade"
 must as max sudo opsdeck setup --yes
 must deck max host enrol --all --yes
 sweep
-lacks "$(deck max status 2>&1)" 'opsdeck host enrol' "the status"
+lacks "$(deck max status 2>&1)" 'update the scripts' "the status"
 same "$(new_problems)" '' "problems that the enrolment has caused"
 holds "$(deck max status node2 cron --json)" '"silenced": true' "the silence"
 must deck max doctor

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "ui/app/dispatch.h"
+#include "model/pending_decisions.h"
 #include "ui/change/change.h"
 #include "ui/page/page.h"
 
@@ -28,10 +29,10 @@ static void open_subject(const struct call *c)
 {
 	const struct subject *s = &c->subject;
 
-	if (s->proposal)
-		change_open_proposal(c->app, s);
-	else if (s->type == SUBJECT_AUTO_RULE)
+	if (s->type == SUBJECT_AUTO_RULE || str_eq(s->proposal, PENDING_HOSTS))
 		app_act(c->app, DO_REVIEW);
+	else if (s->proposal)
+		change_open_proposal(c->app, s);
 	else if (s->type == SUBJECT_METRIC)
 		app_act(c->app, DO_GRAPH);
 	else if (s->type == SUBJECT_RIGHTS)

@@ -115,7 +115,7 @@ static void review_selected(const struct call *c)
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	list_selected(&ids, c);
-	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES))
+	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES) || strs_has(&ids, PENDING_HOSTS))
 		run_on_set(c->app, "review", &ids);
 	else if (ids.n && app_has_marks(c->app))
 		change_open_proposal(c->app, &(struct subject){.proposal = ids.v[0]});

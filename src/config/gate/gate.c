@@ -20,6 +20,11 @@ static const char scripts_checksum[] =
 #include "host/checksum.inc"
 	;
 
+char *gate_program_version(void)
+{
+	return xasprintf(PACKAGE_VERSION " %s", scripts_checksum);
+}
+
 char *gate_script(enum identity id)
 {
 	return xasprintf("lib=" RUNNER_DIR " role=%s has_shell='" GATE_HAS_SHELL "'\n%s",

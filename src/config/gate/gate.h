@@ -25,6 +25,9 @@
 /* The start of the error text for a check's command that the host's gate does not allow. */
 #define GATE_UNLISTED "not listed on the host"
 
+/* Return this version of opsdeck, with the checksum of its scripts. Caller frees. */
+char *gate_program_version(void);
+
 /* Return the script that starts the gate for a login without a forced command. The script prints
  * GATE_HAS_SHELL, and exits with GATE_MISSING_STATUS if there is no gate. Caller frees. */
 char *gate_script(enum identity id);

@@ -58,6 +58,7 @@ const struct field_info decision_fields[] = {
 	{FIELD(decision, rule_commit, STR)},
 	{FIELD(decision, params, STR)},
 	{FIELD(decision, part_of, STR)},
+	{FIELD(decision, program, STR)},
 	{FIELD(decision, action, INT)},
 	{FIELD(decision, from_ms, INT)},
 	{FIELD(decision, until_ms, INT)},

@@ -57,6 +57,7 @@ struct decision {
 	char *rule, *rule_commit; /* automatic approval: the policy rule, and its commit id */
 	char *params;		  /* automatic update: the host's params at the approval */
 	char *part_of;		  /* the approved proposal of which this one is a part */
+	char *program;		  /* the version of opsdeck at the approval */
 	int64_t action;		  /* the enum action that the policy required */
 	int64_t from_ms;	  /* start of the maintenance window; 0 if approved for now */
 	int64_t until_ms;	  /* the change does not start after this time */

@@ -17,6 +17,9 @@ int commits_approve(struct cmd *c, const char *review_hash, struct err *e) WARN_
 /* Trust the host key if its fingerprint matches. If `fingerprint` is NULL, review the key. */
 int host_key_decide(struct cmd *c, const char *fingerprint, struct err *e) WARN_UNUSED;
 
+/* Enrol the hosts whose enrolment is out of date, which asks before it changes anything. */
+int hosts_review(struct cmd *c, struct err *e) WARN_UNUSED;
+
 /* True if the change did not finish, so that an operator must keep it or roll it back. */
 bool unfinished_is_named(struct cmd *c);
 int unfinished_review(struct cmd *c, struct err *e) WARN_UNUSED;

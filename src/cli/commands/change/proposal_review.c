@@ -300,6 +300,8 @@ static int run_review(struct cmd *c, struct err *e)
 		return set_review(c, e);
 	if (str_eq(c->args[0], PENDING_COMMITS))
 		return commits_review(c, e);
+	if (str_eq(c->args[0], PENDING_HOSTS))
+		return hosts_review(c, e);
 	if (pending_key_host(c->args[0]))
 		return host_key_decide(c, NULL, e);
 	if (with_proposal(c, review_all, e) == 0)
@@ -337,6 +339,10 @@ static int run_approve(struct cmd *c, struct err *e)
 		value = require_option(c, &opt_review_hash, e);
 		return value ? commits_approve(c, value, e) : -1;
 	}
+	if (str_eq(c->args[0], PENDING_HOSTS))
+		return err_set(e, ERR_INPUT,
+			"this needs your own ssh and sudo: run `opsdeck proposal review hosts` on "
+			"a terminal, or `opsdeck host enrol --all --yes`");
 	if (pending_key_host(c->args[0])) {
 		value = require_option(c, &opt_fingerprint, e);
 		return value ? host_key_decide(c, value, e) : -1;
@@ -367,7 +373,8 @@ const struct cmd_row cmd_proposal_review = {
 	.args = "ID...",
 	.help = "review a waiting item, then approve or reject it",
 	.description = "ID is a proposal such as P-4, \"commits\" for new commits in the ops repo, "
-		       "or key:HOST for the SSH key of a host or of its jump host. "
+		       "\"hosts\" for the hosts whose enrolment is out of date, or key:HOST for "
+		       "the SSH key of a host or of its jump host. "
 		       "For a proposal, it reads the hosts again, shows what would change, and "
 		       "asks whether to "
 		       "approve it, reject it, or leave it. Give the reason in your own words, or "

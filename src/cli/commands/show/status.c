@@ -179,10 +179,14 @@ static void print_unwatched(const struct snapshot *s, const char *only)
 /* List the hosts that need new scripts, as after an upgrade. Their findings may all be ok. */
 static void print_outdated(const struct snapshot *s)
 {
-	CLEANUP_FREE char *list = snapshot_outdated_hosts(s);
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *list = NULL;
 
-	if (list)
-		out_printf("! run `opsdeck host enrol` to update the scripts on: %s\n", list);
+	snapshot_outdated_hosts(&hosts, s);
+	list = strs_join(&hosts, ", ");
+	if (hosts.n)
+		out_printf("! run `opsdeck proposal review hosts` to update the scripts on: %s\n",
+			list);
 }
 
 static void print_counts(const struct snapshot *s)

@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "config/gate/gate.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "base/codec/doc.h"
@@ -53,6 +54,7 @@ static int read_nonce(struct decision *d, const struct req *r, struct err *e)
 		return err_set(e, ERR_INPUT,
 			"invalid request from the client: the approval's nonce is malformed");
 	d->nonce = given ? xstrdup(given) : change_new_nonce();
+	d->program = gate_program_version();
 	return 0;
 }
 

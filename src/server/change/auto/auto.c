@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "config/gate/gate.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/propose/offers.h"
@@ -336,6 +337,7 @@ static int approve_by_rule(const struct auto_job *j, struct change *c, struct er
 	c->row.decision = (struct decision){.by = xstrdup("policy"),
 		.uid = -1,
 		.nonce = change_new_nonce(),
+		.program = gate_program_version(),
 		.at_ms = j->a->now_ms,
 		.plan = xstrdup(c->row.p.plan),
 		.shown = xstrdup(c->row.shown),

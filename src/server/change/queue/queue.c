@@ -15,6 +15,7 @@
 #include "config/proposal/proposal.h"
 #include "io/git/repo.h"
 #include "model/pending_decisions.h"
+#include "config/gate/gate.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/queue/order.h"
@@ -127,11 +128,14 @@ static char *explain_void(struct server_core *core, const struct entry *x)
 {
 	const struct proposal_row *row = &x->c.row;
 	int64_t now = clock_wall(core->clock);
+	CLEANUP_FREE char *program = gate_program_version();
 	char policy[REPO_ID_HEX];
 	struct err e;
 
 	if (x->is_new)
 		return NULL;
+	if (!str_eq(row->decision.program, program))
+		return xstrdup("opsdeck was upgraded since the approval" NOTE_REVIEW_AGAIN);
 	if (!row->decision.unattended && !is_attended(x))
 		return xstrdup("the approver's session ended before it started");
 	if (now >= row->decision.until_ms)
@@ -144,7 +148,7 @@ static char *explain_void(struct server_core *core, const struct entry *x)
 	if (now < row->decision.from_ms &&
 		repo_blob(core->repo, core->accepted, "policy.yml", policy, &e) == 0 &&
 		!str_eq(policy, strmap_get(&row->binding.blobs, "policy.yml")))
-		return xstrdup("policy.yml has changed since the approval: review it again");
+		return xstrdup("policy.yml has changed since the approval" NOTE_REVIEW_AGAIN);
 	return NULL;
 }
 
