@@ -713,7 +713,7 @@ mounts, ports, networks, addresses, aliases, labels, the command, the user, righ
 An update is refused if they differ. The review of up names the differences, which then take effect, and
 the former settings are saved in the job's directory. No value is shown.
 
-Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
+Both are refused if the container has written data outside its mounts, also as it is stopped, unless the step has "mounts: change" or
 *data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
 
 - those in directories for programs, caches, logs, sessions and temporary files, or with names like _\*.pid_;

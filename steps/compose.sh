@@ -823,12 +823,15 @@ need_images() {
 	done
 }
 
-# keep_files 'SERVICE...' CONTAINER...: refuse to replace these containers if files would be lost, and save the others.
+# keep_files 'SERVICE...' 'REPLACED_SERVICE...' CONTAINER...: refuse to replace these containers if files would be lost, and
+# save the others. Set $leaving and $compose_config for stop_leaving.
 # shellcheck disable=SC2086 # a list of words
 keep_files() {
-	local lost compose_config
+	local lost
 	compose_config=$(compose config --format json $1)
-	shift
+	leaving=$(names "$2")
+	shift 2
+	listing=added losses $leaving >"$dir/added"
 	lost=$(losses "$@")
 	if is_update; then
 		refuse_first "$(explain_losses)"
@@ -857,13 +860,13 @@ prepare_up() {
 	touched=$(echo "$touched" | services_of | omit "$(containers | omit "$wanted" | cut -d ' ' -f 1 | known)" | xargs)
 	if [ -n "$touched" ]; then
 		check_sharers "$touched"
-		keep_files "$wanted" $(names "$touched $(sharers "$touched" | xargs)")
+		keep_files "$wanted" "$touched" $(names "$touched $(sharers "$touched" | xargs)")
 	fi
 }
 
 # shellcheck disable=SC2086,SC2046 # lists of words
 do_apply() {
-	local replaced wanted scale=''
+	local replaced wanted scale='' leaving='' compose_config
 	if [ "$verb" = down ]; then
 		take_down
 		return
@@ -882,6 +885,7 @@ do_apply() {
 	fi
 	prepare_data "$replaced"
 	record "$dir/touched" yes
+	stop_leaving
 	create_services "$replaced" "$@"
 	start_services "$wanted" $scale
 	start_again

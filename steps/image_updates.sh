@@ -324,7 +324,7 @@ prepare_update() {
 	printf ' to=%s' "$(old_digests)" >"$dir/result"
 	# The update of another project may have moved the tag of an image that this step does not name.
 	lend_old_tags
-	keep_files "$replaced" $(names "$replaced")
+	keep_files "$replaced" "$replaced" $(names "$replaced")
 	edit_compose_files "$replaced $(had 1)"
 	tag_updates
 	need_images "$replaced"

@@ -2,6 +2,8 @@
 # What replacing a container would lose, for compose.sh: settings that its files do not have, and files
 # that are in no mount. See WHAT A NEW CONTAINER KEEPS in opsdeck-proposal(5).
 
+startup_copy_bytes=67108864
+
 # losses CONTAINER...: print "WORD CONTAINER DETAIL", by $compose_config; see print_losses in opsdeck-images.
 losses() {
 	local found
@@ -9,7 +11,7 @@ losses() {
 		[ $# = 0 ] || [ -n "$p_mounts" ] || [ "$verb" = down ] ||
 			refuse "without perl, this host cannot tell what a new container would lose: install it, or accept any loss with \`mounts: change\`"
 	elif [ $# != 0 ]; then
-		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" losses "$@" 2>&1) ||
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" "$@" 2>&1) ||
 			refuse "cannot tell what a new container would lose (${found##*"$newline"}): try again"
 		printf '%s\n' "$found"
 	fi
@@ -100,7 +102,7 @@ save_losses() {
 	while read -r word container path; do
 		case $word in
 		data) bytes=$(df -Pk "$dir" | awk 'END { printf "%.0f", $4 * 512 }') ;; # half of what is free
-		parent | startup | changed | state) bytes=67108864 ;;
+		parent | startup | changed | state) bytes=$startup_copy_bytes ;;
 		*) continue ;;
 		esac
 		archive=$(mktemp -d "$dir/lost.XXXXXX")/files.tar
@@ -121,6 +123,22 @@ save_losses() {
 	END
 }
 
+# stop_leaving: stop the containers in $leaving, which may write their state as they end. keep_files has set
+# $compose_config, and listed their files in $dir/added.
+# shellcheck disable=SC2086 # a list of words
+stop_leaving() {
+	local lost archive container path
+	[ -n "$leaving" ] || return 0
+	docker stop $leaving >/dev/null
+	lost=$(listing=added losses $leaving)
+	lost=$(echo "$lost" | grep -vxFf "$dir/added" | sed 's/^added/data/')
+	refuse_first "$(explain_lost_files)"
+	save_losses
+	grep -s '^state ' "$dir/startup" | while read -r _ archive container _ _ path; do
+		! save_path "$container" "$path" "$archive.new" $startup_copy_bytes || mv "$archive.new" "$archive"
+	done
+}
+
 # save_newer_files CONTAINER...: not even a full disk may keep a rollback from going on.
 save_newer_files() {
 	local lost p_mounts=''
@@ -131,6 +149,15 @@ save_newer_files() {
 
 has_path() {
 	[ -n "$(docker cp "$1:$2" - 2>/dev/null | head -c 100 | tr -d '\0')" ]
+}
+
+# has_directories CONTAINER PATH: true if the path's parents are directories. Docker would follow a link into a volume.
+has_directories() {
+	local parent="${2%/*}"
+	while [ -n "$parent" ]; do
+		[ "$(docker cp "$1:$parent" - 2>/dev/null | tar -tvf - 2>/dev/null | head -c 1)" = d ] || return 1
+		parent=${parent%/*}
+	done
 }
 
 # is_mounted CONTAINER PATH: true if writing there could change data outside the container.
@@ -199,12 +226,13 @@ put_back_startup_files() {
 	{ needed=$(needed_files) || exit; } 3>&1
 	[ -n "$needed" ] || return 0
 	while read -r class container archive path; do
-		if ! has_path "$container" "${path%/*}/"; then
-			echo "$container has no place for $path, which is saved for 30 days in $archive"
-			continue
-		elif ! among "$restored" "$container" && { is_running "$container" || among "${has_failed:+$*}" "$container"; }; then
+		if ! among "$restored" "$container" && { is_running "$container" || among "${has_failed:+$*}" "$container"; }; then
 			docker stop "$container" >/dev/null
 			restored="$restored $container"
+		fi
+		if ! has_directories "$container" "$path"; then
+			echo "$container has no place for $path, which is saved for 30 days in $archive"
+			continue
 		fi
 		docker cp - "$container:${path%/*}/" <"$archive" >/dev/null 2>&1 ||
 			refuse "cannot put $path back into $container: it is saved in $archive"

@@ -8,12 +8,14 @@ keep_logins
 run_case edited-image-file
 run_case state-at-each-start
 run_case needs-copied-file
+run_case written-at-the-end
+run_case link-into-volume
 
 say "a mount takes the place of a changed file, and a setting is taken back"
 start_case changed-by-start
 on_docker "sed -i '/environment/d; \$a\    volumes: [./conf:/www/cgi-bin]' /srv/start/compose.yaml"
 propose_steps "compose: /srv/start, do: up, stays: 1s"
-must_commit "$id" docker1
+approve "$id" docker1 >/dev/null
 same "$(on docker1 cat /srv/start/conf/index.cgi)" mine "the mounted file"
 on_docker '! docker exec start cat /etc/open.conf' || fail "the new container has the former setting"
 say "done"

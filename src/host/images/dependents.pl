@@ -66,6 +66,8 @@ sub dependency {
 	return 'namespace' if any { $is_shared{"container:$_"} } $provider->{Id}, name_of($provider);
 	return if !$user->{State}{Running} || !share_a_network($user, $provider);
 	my %is_used = map { (lc() => 1) } names_used_by($user, $provider);
+	# A service is often named after its program, and so is its twin in another project.
+	delete @is_used{ names_of($user) };
 	return (any { $is_used{$_} } names_of($provider)) ? 'address' : ();
 }
 

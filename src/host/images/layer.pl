@@ -130,6 +130,21 @@ sub few_covering {
 	return @paths;
 }
 
+# Return the changed paths that are in no mount, and are no scratch.
+sub written_paths {
+	my ($container, $change, @declared) = @_;
+	my @skipped = (@declared, keys %{ $container->{HostConfig}{Tmpfs} // {} }, map { $_->{Destination} } list_of($container->{Mounts}));
+	my %is_parent = map { (s{/[^/]*\z}{}r => 1) } keys %$change;
+	return grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %$change;
+}
+
+# Return lines "added PATH", which need no look into the container.
+sub added_files {
+	my ($container, @declared) = @_;
+	my %change = changed_paths($container);
+	return map {"added $_"} grep { $change{$_} eq 'A' } written_paths($container, \%change, @declared);
+}
+
 # Return lines "CLASS PATH". What a container writes as it starts, it usually writes again, and the step sees to the rest.
 #
 #   data      it would be lost
@@ -142,10 +157,8 @@ sub few_covering {
 # Only time shows that a container has stopped adding files, so until then many count as data.
 sub unsaved_files {
 	my ($container, $image, @declared) = @_;
-	my @skipped = (@declared, keys %{ $container->{HostConfig}{Tmpfs} // {} }, map { $_->{Destination} } list_of($container->{Mounts}));
-	my %change  = changed_paths($container);
-	my %is_parent = map { (s{/[^/]*\z}{}r => 1) } keys %change;
-	my @paths     = grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %change;
+	my %change = changed_paths($container);
+	my @paths  = written_paths($container, \%change, @declared);
 	my %life = (built => build_time($image->{Created}) // $now, settings => "$container->{Id} " . join ' ', map { list_of($_) } $container->{Args}, $container->{Config}{Env});
 	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $container->{State}{StartedAt};
 	$life{is_restarted} = ($container->{State}{FinishedAt} // '') =~ /^[1-9]/;

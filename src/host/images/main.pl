@@ -151,13 +151,16 @@ sub need_patch {
 # `compose config --format json`, in which each $ is doubled, or nothing. The words are "differs", "orphan" if the files lack
 # its service, and those of unsaved_files.
 sub print_losses {
+	my ($only_added, @names) = @_;
 	my $project = from_json(read_all(\*STDIN) =~ s/\$\$/\$/gr =~ s/^\s*\z/{}/r);
-	for my $container (inspect('container', @_)) {
-		my ($image) = inspect('image', $container->{Image});
+	for my $container (inspect('container', @names)) {
 		my $service = $project->{services} && $project->{services}{ compose_label($container, 'service') };
 		my $scratch = ($service ? $service->{labels} // {} : $container->{Config}{Labels})->{$SCRATCH_LABEL} // '';
-		my @lines   = unsaved_files($container, $image // {}, copied_targets($service // {}), grep {m{^/}} split /\s*,\s*/, $scratch);
-		push @lines, $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -' if $project->{services};
+		my @skipped = (copied_targets($service // {}), grep {m{^/}} split /\s*,\s*/, $scratch);
+		my ($image) = $only_added ? () : inspect('image', $container->{Image});
+		my @lines   = $only_added ? added_files($container, @skipped) : unsaved_files($container, $image // {}, @skipped);
+		push @lines, $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -'
+			if $project->{services} && !$only_added;
 		print s/ / ${\ name_of($container)} /r =~ tr/\0-\x1f\x7f/?/r, "\n" for @lines;
 	}
 }
@@ -169,11 +172,12 @@ my %ACTIONS = (
 	digest     => \&print_digest,
 	replace    => sub { local $/; print replace_images(<STDIN> // '', @_) },
 	'is-patch' => \&need_patch,
-	losses     => \&print_losses,
+	losses     => sub { print_losses(0, @_) },
+	added      => sub { print_losses(1, @_) },
 	dependents => \&print_dependents,
 );
 my $action = $ACTIONS{ shift // '' }
 	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
-	. " | losses CONTAINER... | dependents CONTAINER...\n";
+	. " | losses|added CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

@@ -1,0 +1,26 @@
+about: an application keeps its state in memory, and first writes it as it ends; a twin runs in another project
+project: exit
+files:
+  /srv/exit/compose.yaml: |
+    services:
+      trap:
+        image: 127.0.0.1:5000/exit:1.0.0
+        container_name: shop
+        command: [sh, -c, 'trap "echo orders >/orders.json; exit" TERM; /bin/run & wait']
+        networks: [shared]
+    networks: {shared: {external: true}}
+  /srv/twin/compose.yaml: |
+    services:
+      trap: {image: '127.0.0.1:5000/app:1.0.0', command: [sh, -c, 'trap exit TERM; /bin/run & wait'], networks: [shared]}
+    networks: {shared: {external: true}}
+then: |
+  publish exit:1.0.0 old
+  docker network create shared
+  up /srv/exit
+  up /srv/twin
+later: |
+  publish exit:1.0.1 new
+review: (?s)\A(?!.*twin-trap)
+ends: rolled-back
+says: 'shop has files in no volume, which a new container would lose: /orders.json'
+test: '[ "$(version_of shop) $(docker exec shop cat /orders.json)" = "old orders" ]'
