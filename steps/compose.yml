@@ -79,6 +79,7 @@ facts:
     files-stop-step: '{container} has files in no volume: {list}; the step fails if it would replace it'
     files-lost: '{container} has files in no volume: {list}; THEY ARE LOST'
     files-replaced: '{container} has files in no volume: {list}; a new container LOSES THEM'
+    files-come-back: 'a new {container} has these deleted files of its image again: {list}'
     settings-differ: '{container} differs from its files, which take effect, in: {list}'
     scaled: '{service} has several containers, and gets as many as its files say'
     unhealthy: '{container} is unhealthy: the step fails unless it recovers, or `services` leaves it out'

@@ -58,6 +58,10 @@ explain_losses() {
 		echo "$container $container differs from its files in: $settings." \
 			"Write what \`docker inspect\` shows into its files or .env; only if the files are right, apply them with \`do: up\`"
 	done
+	lost_as deleted | while read -r container settings; do
+		echo "$container $container has deleted files of its image, which would come back: $settings." \
+			"Hide them with a mount, and apply that with \`do: up\`; if they may come back, list them in the service's label opsdeck.scratch"
+	done
 	lost_as orphan | while read -r container _; do
 		echo "$container the files no longer have the service of $container: put it back, or remove it with \`do: up\`"
 	done
@@ -82,6 +86,7 @@ show_lost() {
 # show_losses CODE: describe $lost. That fact says what becomes of a container's data.
 show_losses() {
 	show_lost differs settings-differ
+	show_lost deleted files-come-back
 	show_lost data "$1"
 	show_lost 'startup|changed|state' startup-files
 }

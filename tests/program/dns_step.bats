@@ -22,6 +22,7 @@ phases()
 		need_root() { :; }
 		refuse() { echo "$*" >&2; exit 3; }
 		old() { printf "%s\n" "$state" | sed -n "s/^$1 //p"; }
+		fact() { echo "$*"; }
 		case $1 in undo) ;; *) do_state >before ;; esac
 		state=$(cat before)
 		for phase in $1; do "do_$phase"; done' "$src/steps/dns.sh" "$1"
@@ -67,7 +68,7 @@ setup()
 	answer=192.0.2.10
 	refused 3 'answers 192.0.2.10' phases healthy set nas 192.0.2.1
 	refused 3 'answers 192.0.2.10' phases healthy remove nas
-	has "$(phases 'show healthy' set nas 192.0.2.10)" 'nothing changes'
+	has "$(phases 'show healthy' set nas 192.0.2.10)" unchanged
 }
 
 @test "a locked or unusual file is left alone" {

@@ -99,6 +99,13 @@ sub class_of_file {
 	return $path =~ $KEY_NAMES || has_key($path, $life->{settings}) ? 'data' : 'startup';
 }
 
+# The same for a stopped container whose files cannot be seen. A job that has ended well and soon has only started.
+sub class_by_name {
+	my ($path, $change, $life) = @_;
+	return $change eq 'C' ? 'changed' : () if $change ne 'A';
+	return ($life->{is_short_job} || $path =~ m{^/etc/}) && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
+}
+
 # Return the directories above a path that the container has added, the highest first.
 sub added_parents {
 	my ($path, $change) = @_;
@@ -152,7 +159,7 @@ sub added_files {
 #   state     a file that was added, and written again at a later start
 #   startup   any other that was added at a start, a link, an empty file, or a directory with many of all these
 #   parent    an added directory above such a file
-#   differs   a file of the image that was deleted later
+#   deleted   a file of the image that was deleted later
 #
 # Only time shows that a container has stopped adding files, so until then many count as data.
 sub unsaved_files {
@@ -160,16 +167,17 @@ sub unsaved_files {
 	my %change = changed_paths($container);
 	my @paths  = written_paths($container, \%change, @declared);
 	my %life = (built => build_time($image->{Created}) // $now, settings => "$container->{Id} " . join ' ', map { list_of($_) } $container->{Args}, $container->{Config}{Env});
-	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $container->{State}{StartedAt};
-	$life{is_restarted} = ($container->{State}{FinishedAt} // '') =~ /^[1-9]/;
+	my $state = $container->{State};
+	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $state->{StartedAt};
+	my $has_ended = ($state->{FinishedAt} // '') =~ /^[1-9]/;
+	$life{is_restarted} = $has_ended && ($state->{Running} || $life{started} >= $life{created} + $STARTUP_SECONDS);
+	$life{is_short_job} = $has_ended && !$state->{ExitCode} && build_time($state->{FinishedAt}) < $life{started} + $STARTUP_SECONDS;
 	return if !@paths;
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
 		for my $path (@paths) {
-			my $class = $can_look ? class_of_file($path, $change{$path}, \%life)
-				: $change{$path} eq 'D' ? '' : $change{$path} eq 'C' ? 'changed'
-				: $path =~ m{^/etc/} && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
+			my $class = $can_look ? class_of_file($path, $change{$path}, \%life) : class_by_name($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;
 		}
 		my @added = map { @{ $paths{$_} // [] } } qw(startup state);
@@ -179,7 +187,6 @@ sub unsaved_files {
 		}
 		push @{ $paths{startup} }, @{ delete $paths{changed} } if @{ $paths{changed} // [] } > $FEW_FILES;
 		push @{ $paths{startup} }, @{ delete $paths{marker} // [] };
-		$paths{'differs deleted file'} = delete $paths{deleted} // [];
 		$paths{parent} = [ uniq map { added_parents($_, \%change) } map { few_covering(@{ $paths{$_} // [] }) } qw(startup state) ];
 		$paths{data} = [ data_directories(\%change, @{ $paths{data} // [] }) ];
 		for my $class (sort keys %paths) {

@@ -14,7 +14,7 @@ files:
           migrate: {condition: service_completed_successfully}
       worker: {image: '127.0.0.1:5000/jobs:2.0.0', restart: unless-stopped}
       import: {image: '127.0.0.1:5000/app:1.0.0', volumes: ['./data:/data'], command: [sh, -c, 'echo import >>/data/runs']}
-      migrate: {image: '127.0.0.1:5000/jobs:2.0.0', volumes: ['./data:/data'], command: [sh, -c, 'cat /version >>/data/runs']}
+      migrate: {image: '127.0.0.1:5000/jobs:2.0.0', volumes: ['./data:/data'], command: [sh, -c, 'cat /version >>/data/runs; echo pm2 >/.settings']}
       edited:
         image: 127.0.0.1:5000/app:1.0.0
 then: |
