@@ -52,11 +52,12 @@ explain_lost_files() {
 
 # The same, and for those that an update would change in more than their image.
 explain_losses() {
-	local container settings
+	local container settings env
+	env=$(labelled environment_file | without_dir)
 	explain_lost_files
 	lost_as differs | while read -r container settings; do
 		echo "$container $container differs from its files in: $settings." \
-			"Write what \`docker inspect\` shows into its files or .env; only if the files are right, apply them with \`do: up\`"
+			"Write what \`docker inspect\` shows into its files or ${env:-.env}; only if the files are right, apply them with \`do: up\`"
 	done
 	lost_as deleted | while read -r container settings; do
 		echo "$container $container has deleted files of its image, which would come back: $settings." \

@@ -73,7 +73,8 @@ sub project_obstacle {
 	return 'its path has unusual characters' if any { !m{^/[!-\[\]-~]+\z} } @paths;
 	my $file = $paths[1] // $paths[0];
 	return distrust(@paths)
-		// (-f $file ? undef : "its compose file $file is not on this host: if it has moved, move it back, or start the project from there");
+		// (-f $file ? undef : "its compose file $file is gone: if it has moved, move it back. Or add `name: $project->{name}` to it, "
+			. 'which keeps its volumes, and run `docker compose up -d --force-recreate` there');
 }
 
 # Return the git checkout that has a file, or undef. git itself would run what the checkout's settings name.
