@@ -723,8 +723,8 @@ Both are refused if the container has written data outside its mounts, also as i
 
 Files of the last kind are saved, and so are links and empty files. One is put back, with a restart, if the new container has not written it, or
 if the old one wrote it again at a restart, and so may keep its state there. The outcome names the others that differ. Nothing is put into
-a mount, or into a container that gets other variables, mounts or commands. A changed file of the image cannot be put into another image: the
-step fails, and its rollback keeps the change. A file of the image that was deleted after the start holds an update back.
+a mount, or into a container that gets other variables, mounts or commands. A file of the image counts as edited if the old container has changed more of
+its lines than the new one. An edit cannot be put into another image: the step fails, and its rollback keeps the edit. A file of the image that was deleted after the start holds an update back.
 
 The review names the containers that depend on the project. One that shares a namespace is recreated from the files of its
 own project, under the same rules. Another is restarted if an address has changed that it may have kept: because its command or its nginx,

@@ -178,25 +178,44 @@ is_mounted() {
 	}
 }
 
-# has_written CONTAINER PATH: true if it has changed this file of its image.
-has_written() {
-	local written compose_config=''
-	losses "$1" | cut -sd ' ' -f 3- | {
-		while read -r written; do
-			! is_within "$2" "$written" || return 0
-		done
-		return 1
-	}
+# save_lines FILE: of the tar archive on standard input. A binary file counts as one line.
+save_lines() {
+	tar -xOf - 2>/dev/null | head -c $startup_copy_bytes >"$1"
+	grep -qI '' "$1" || record "$1" "$(sum <"$1")"
 }
 
-# is_needed CLASS CONTAINER IMAGE PATH: true if the new container lacks this saved file and has not written it itself, or if
+# from_image IMAGE PATH: print it as a tar archive. The container is never started.
+from_image() {
+	local container
+	container=$(docker create --pull never --network none --entrypoint none "$1") || return
+	docker cp "$container:$2" - 2>/dev/null || true
+	docker rm -v "$container" >/dev/null
+}
+
+# was_edited CONTAINER OLD_IMAGE PATH ARCHIVE: true if the old container had changed more lines of its image's file than
+# the new one has. What a start changes may have other values each time, but an edit has no counterpart.
+was_edited() {
+	from_image "$2" "$3" | save_lines "$dir/old-image"
+	save_lines "$dir/old-file" <"$4"
+	from_image "$(fact_of "$1" '{{.Image}}')" "$3" | save_lines "$dir/new-image"
+	docker cp "$1:$3" - | save_lines "$dir/new-file"
+	awk '{ lines[$0]; has[file, $0] = 1 }
+		END {
+			for (line in lines)
+				if (has["old", line] != has["new", line])
+					surplus += (has["old", line] != has["old image", line]) - (has["new", line] != has["new image", line])
+			exit surplus <= 0
+		}' file='old image' "$dir/old-image" file=old "$dir/old-file" file='new image' "$dir/new-image" file=new "$dir/new-file"
+}
+
+# is_needed CLASS CONTAINER IMAGE PATH ARCHIVE: true if the new container lacks this saved file or an edit of it, or if
 # it is state, which it would have found at a restart too. IMAGE is that of the old container.
 is_needed() {
 	if among 'former-*' "$1" || is_mounted "$2" "$4"; then
 		return 1
 	elif ! has_path "$2" "$4" || [ "$1" = state ]; then
 		return 0
-	elif [ "$1" != changed ] || [ -n "$has_failed" ] || has_written "$2" "$4"; then
+	elif [ "$1" != changed ] || [ -n "$has_failed" ] || ! was_edited "$2" "$3" "$4" "$5"; then
 		return 1
 	fi
 	[ "$(fact_of "$2" '{{.Image}}')" != "$3" ] || return 0
@@ -215,7 +234,7 @@ needed_files() {
 		elif has_path "$container" "$path" && { among '*parent' "$class" ||
 			[ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; }; then
 			continue
-		elif is_needed "$class" "$container" "$image" "$path"; then
+		elif is_needed "$class" "$container" "$image" "$path" "$archive"; then
 			echo "$class $container $archive $path"
 		elif [ -z "$has_failed" ] && ! among '*parent' "$class"; then
 			echo "$container does not have the old $path, which is saved for 30 days in $archive" >&3

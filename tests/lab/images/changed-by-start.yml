@@ -13,7 +13,7 @@ files:
           - sh
           - -c
           - >-
-            grep -q mine /www/cgi-bin/index.cgi || echo '# ipv6' >>/www/cgi-bin/index.cgi;
+            grep -q mine /www/cgi-bin/index.cgi || echo "# ipv6 $$HOSTNAME" >>/www/cgi-bin/index.cgi; touch /version;
             [ -z "$$OPEN" ] || echo "allow $$OPEN" >/etc/open.conf; exec /bin/run
 then: |
   publish start:1.0.0 old

@@ -1,4 +1,4 @@
-about: a file of the image was edited soon after the start, and the application changes the owner of all its files
+about: a file of the image was edited, which each start touches and the first one changes, as nginx does its default.conf
 project: dash
 files:
   /srv/dash/compose.yaml: |
@@ -6,11 +6,16 @@ files:
       dash:
         image: 127.0.0.1:5000/dash:1.0.0
         container_name: dash
-        command: [sh, -c, 'busybox chown -R 1 /www; exec /bin/run']
+        command:
+          - sh
+          - -c
+          - >-
+            touch /www/cgi-bin/index.cgi; grep -q ipv6 /www/cgi-bin/index.cgi || echo "# ipv6 $$HOSTNAME" >>/www/cgi-bin/index.cgi; exec /bin/run
 then: |
   publish dash:1.0.0 old
   up /srv/dash
   docker exec dash sh -c 'echo "echo my-links" >>/www/cgi-bin/index.cgi'
+  docker restart dash
 later: |
   publish dash:1.0.1 new
 ends: rolled-back
