@@ -336,9 +336,8 @@ keeping_stopped() {
 	path=$(apt-config dump --format %v DPkg::Path)
 	"$@" -o "DPkg::Path=$dir/bin:${path:-$PATH}" || status=$?
 	unblock_starts
-	# shellcheck disable=SC2046 # a list of words
-	list 'other services that were started or restarted meanwhile:' \
-		$(running_services | grep -vxFf "$dir/running" | cut -d ' ' -f 1 | grep -vxF "$(cut -d ' ' -f 1 "$dir/units")")
+	running_services | grep -vxFf "$dir/running" | cut -d ' ' -f 1 | grep -vxF "$(cut -d ' ' -f 1 "$dir/units")" |
+		xargs -rd '\n' echo other services that were started or restarted meanwhile:
 	return $status
 }
 
