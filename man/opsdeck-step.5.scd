@@ -247,6 +247,62 @@ may_obey PATH [as_anybody]
 refuse TEXT
 	Fail with this reason.
 
+need_root, is_root
+	Refuse, or fail, unless the runner is root.
+
+as_nobody COMMAND..., as_anybody COMMAND...
+	Run it with the rights that every account has. The second also works where the runner is not root.
+
+among 'PATTERN...' WORD...
+	True if each word matches one of the patterns.
+
+is_barred OBJECT, may_read PATH
+	True if a *never* line of the boundary names it, or a *read* line.
+
+names_access NAME
+	True if a unit, package or program of this name decides who can log in.
+
+hold_on_failure
+	From now on, a failure is not rolled back, but waits for an operator.
+
+how_to_read FILE
+	Print how an operator gets this file in $dir. Use it for output that may have secrets.
+
+# FUNCTIONS FOR THE SHIPPED TYPES
+
+The step types that come with opsdeck also call these functions of the runner, and no others. They may change with
+any release. Their arguments are described in _/usr/local/lib/opsdeck/opsdeck-host_.
+
+listed, has_line, is_inside, refuse_barred_unit, find_repository, find_risk
+	Ask the boundary, or the table of risks.
+
+is_trusted_account, read_admin_groups, account_entries, is_login_home
+	Tell which accounts can become root, and where their homes are.
+
+open_file, enter_dir, check_link_limit, is_absent, is_kernel
+	Reach a path without following a link, and keep out of devices and the kernel's files.
+
+keyed_sum, name_content, is_sealed, keep_copy
+	Name a content without revealing it, and keep it for a revert.
+
+expire_if, release_copy, cancel_expiry, remove_data
+	Let a copy, an image or saved data go, or keep it.
+
+mount_points, has_mount_point, bind_mount_of, refuse_mounts_in, free_kib
+	Look at the mounts and the free space.
+
+need_namespace, open_view, fill_view, add_to_view, add_used, compose_in_view, try_compose
+	Run Compose where it sees only the files that root may obey.
+
+check_step, run_phase, is_sibling, is_recent, identify
+	Run the phase of another step, and recognize jobs and processes.
+
+all_conffiles, was_stopped
+	Ask dpkg for its configuration files, and systemd whether somebody has stopped a unit.
+
+one_line, encode, sum, is_number, read_clock, nap, sync
+	Small helpers that behave alike with GNU and BusyBox.
+
 # SEE ALSO
 
 *opsdeck-proposal*(5), *opsdeck-runner*(7)

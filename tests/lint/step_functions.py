@@ -1,0 +1,31 @@
+"""Find the calls of steps that neither their own files nor opsdeck-step(5) explain; for step_functions.sh."""
+import pathlib
+import re
+import sys
+
+import yaml
+
+DEFINITION = re.compile(r"^(\w+)\(\)", re.M)
+COMMAND = re.compile(r"(?:^|[;&|(!{]|\b(?:if|then|elif|else|do|while|until) |^\s*\S+\) )\s*([a-z]\w*)(?=[\s;)]|$)", re.M)
+
+
+def code_of(paths):
+    return re.sub(r"(?m)^\s*#.*", "", "".join(path.read_text() for path in paths))
+
+
+host = pathlib.Path("src/host")
+of_runner = set(DEFINITION.findall(code_of([*host.glob("runner/*.sh"), host / "is_trusted.sh", host / "no_links.sh"])))
+manual = pathlib.Path("man/opsdeck-step.5.scd").read_text().partition("A phase can use these")[2]
+documented = set(re.findall(r'(?:^|, |")([a-z_]+)', manual, re.M))
+faults = []
+for path in sorted(pathlib.Path("steps").glob("*.yml")):
+    if not path.with_suffix(".sh").exists():
+        continue
+    included = yaml.safe_load(path.read_text()).get("include", [])
+    names = [path.stem] + ([included] if isinstance(included, str) else included)
+    code = code_of(path.with_name(f"{name}.sh") for name in names)
+    called = set(COMMAND.findall(code)) - set(DEFINITION.findall(code))
+    # "start" is also an action of systemctl, in the patterns of a case.
+    for name in sorted(called & of_runner - documented - {"start"}):
+        faults.append(f"{path.with_suffix('.sh')}: opsdeck-step(5) does not have the runner's function {name}")
+sys.exit("\n".join(faults) or None)
