@@ -6,7 +6,8 @@ import sys
 import yaml
 
 DEFINITION = re.compile(r"^(\w+)\(\)", re.M)
-COMMAND = re.compile(r"(?:^|[;&|(!{]|\b(?:if|then|elif|else|do|while|until) |^\s*\S+\) )\s*([a-z]\w*)(?=[\s;)]|$)", re.M)
+BEFORE_COMMAND = r"(?:^|[;&|(!{]|\b(?:if|then|elif|else|do|while|until) |^\s*\S+\) )"
+COMMAND = re.compile(BEFORE_COMMAND + r"\s*([a-z]\w*)(?=[\s;)]|$)", re.M)
 
 
 def code_of(paths):
