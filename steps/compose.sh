@@ -840,7 +840,7 @@ keep_files() {
 	save_losses
 }
 
-# Set $replaced and $wanted to the services that `up` may replace, and those that it starts.
+# Set $replaced and $wanted to the services that `up` may replace, and those that it starts; $altered to those that it must replace.
 # Compose leaves out the services of a profile unless they are named, even if they run.
 # shellcheck disable=SC2086,SC2046 # lists of words
 prepare_up() {
@@ -858,6 +858,11 @@ prepare_up() {
 	need_images "$wanted"
 	touched=$(touched_by --remove-orphans $wanted) || touched=$(names "$wanted")
 	touched=$(echo "$touched" | services_of | omit "$(containers | omit "$wanted" | cut -d ' ' -f 1 | known)" | xargs)
+	# Compose does not notice what `docker update` or `docker network connect` have changed.
+	compose_config=$(compose config --format json $wanted)
+	altered=$(losses $(names "$wanted"))
+	altered=$(echo "$altered" | awk '$1 == "differs" { print $2 }' | services_of | omit "$touched" | xargs)
+	touched=$touched${altered:+ $altered}
 	if [ -n "$touched" ]; then
 		check_sharers "$touched"
 		keep_files "$wanted" "$touched" $(names "$touched $(sharers "$touched" | xargs)")
@@ -866,7 +871,7 @@ prepare_up() {
 
 # shellcheck disable=SC2086,SC2046 # lists of words
 do_apply() {
-	local replaced wanted scale='' leaving='' compose_config
+	local replaced wanted scale='' altered='' leaving='' compose_config
 	if [ "$verb" = down ]; then
 		take_down
 		return
@@ -887,6 +892,7 @@ do_apply() {
 	record "$dir/touched" yes
 	stop_leaving
 	create_services "$replaced" "$@"
+	[ -z "$altered" ] || create_services "$altered" --force-recreate
 	start_services "$wanted" $scale
 	start_again
 	record "$dir/started" yes

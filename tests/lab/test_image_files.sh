@@ -18,4 +18,12 @@ propose_steps "compose: /srv/start, do: up, stays: 1s"
 approve "$id" docker1 >/dev/null
 same "$(on docker1 cat /srv/start/conf/index.cgi)" mine "the mounted file"
 on_docker '! docker exec start cat /etc/open.conf' || fail "the new container has the former setting"
+say "up takes back what was changed by hand, as its review says"
+on docker1 docker update --restart always start >/dev/null
+propose_steps "compose: /srv/start, do: up, stays: 1s"
+approve "$id" docker1 >/dev/null
+holds "$view" 'start differs from its files, which take effect, in: restart' "the review"
+same "$(on_docker 'fact start .HostConfig.RestartPolicy.Name')" no "the restart policy"
+
+run_case renamed-directory
 say "done"

@@ -26,6 +26,16 @@ static const struct snap_proposal *proposal_of(const struct row *r, const struct
 	return NULL;
 }
 
+/* The server does not offer a failed update again, so say how to. Caller frees. */
+static char *describe_proposal(const struct snap_proposal *p)
+{
+	CLEANUP_FREE char *brief = rows_proposal_brief(p);
+
+	if (p->state != PROPOSAL_ROLLED_BACK)
+		return TAKE(brief);
+	return xasprintf("%s · once that is fixed, propose {retry: %s}", brief, p->id);
+}
+
 static void describe_update(struct row *r, const struct rows_input *in)
 {
 	const struct snap_proposal *p = proposal_of(r, in->snap);
@@ -34,7 +44,7 @@ static void describe_update(struct row *r, const struct rows_input *in)
 	rows_describe_finding(r, in);
 	if (p) {
 		free(r->remark);
-		r->remark = rows_proposal_brief(p);
+		r->remark = describe_proposal(p);
 		r->subject.proposal = xstrdup(p->id);
 	}
 	/* The table has no room for the link, and may cut the remark. */
@@ -45,7 +55,15 @@ static void describe_update(struct row *r, const struct rows_input *in)
 	}
 }
 
-enum rank { RANK_PROBLEM, RANK_SECURITY, RANK_OFFERED, RANK_REPORTED, RANK_SUMMARY, RANK_COUNT };
+enum rank {
+	RANK_PROBLEM,
+	RANK_SECURITY,
+	RANK_HELD,
+	RANK_OFFERED,
+	RANK_REPORTED,
+	RANK_SUMMARY,
+	RANK_COUNT
+};
 
 static enum rank rank_of(const struct row *r)
 {
@@ -55,6 +73,8 @@ static enum rank rank_of(const struct row *r)
 		return RANK_SECURITY;
 	if (value_of(r, "offer").len)
 		return RANK_OFFERED;
+	if (r->state == FINDING_SUGGESTION && value_of(r, "to").len)
+		return RANK_HELD;
 	return value_of(r, "to").len || r->state != FINDING_OK ? RANK_REPORTED : RANK_SUMMARY;
 }
 

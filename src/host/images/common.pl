@@ -85,7 +85,7 @@ sub to_json {
 	my ($value) = @_;
 	return $$value if ref $value eq 'SCALAR';
 	return '[' . join(',', map { to_json($_) } @$value) . ']' if ref $value eq 'ARRAY';
-	return '"' . $value =~ s/([^ -~]|["\\])/sprintf '\u%04x', ord $1/ger . '"' unless ref $value;
+	return '"' . $value =~ s/([^ -~]|["\\])/sprintf '\u%04x', ord($1) > 0xffff ? 0xfffd : ord $1/ger . '"' unless ref $value;
 	my @keys = grep { defined $value->{$_} } sort keys %$value;
 	return '{' . join(',', map { to_json($_) . ':' . to_json($value->{$_}) } @keys) . '}';
 }

@@ -71,6 +71,7 @@ sub foresight_about {
 	my ($project, $written) = @_;
 	my $text = read_file(foresight_file($project)) or return (unexamined => 1);
 	my ($obstacle) = $text =~ /^(?:refused:|held \Q$written\E) (.*)/m;
+	utf8::decode($obstacle) if $obstacle;
 	return (obstacle => $obstacle, partial => $text =~ /^partial$/m ? 1 : undef);
 }
 

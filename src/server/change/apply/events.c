@@ -92,12 +92,25 @@ static bool word_fact(struct buf *output, const struct step_type *type)
 	return facts.v->level == STEP_FACT_NOTE;
 }
 
-/* Describe a failed step by the refusal in its output, or else by the first line. Caller frees. */
+static bool is_status_line(const char *line)
+{
+	int n = 0;
+
+	sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
+	if (!n)
+		sscanf(line, "it took more than %*4[0-9] seconds%n", &n);
+	return n && !line[n];
+}
+
+/* Describe a failed step by its refusal, and by its first line if that says nothing. Caller frees.
+ */
 static char *failure_text(const struct step_run *r)
 {
 	const char *refusal = strstr(r->output, RUNNER_REFUSED);
 	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
-	const char *first = refusal > r->output ? r->output : "";
+	CLEANUP_FREE char *verdict =
+		xstrndup(refusal ? refusal : "", refusal ? strcspn(refusal, "\n") : 0);
+	const char *first = refusal > r->output && is_status_line(verdict) ? r->output : "";
 
 	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
 		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
@@ -136,16 +149,6 @@ static bool may_quote_secret(const struct apply *a, const struct job_step *s, bo
 		return true;
 	return touches_private_file(&current_job(a)->job) &&
 	       (!type || !type->shipped || (failed && str_eq(type->name, TYPE_PACKAGE)));
-}
-
-static bool is_status_line(const char *line)
-{
-	int n = 0;
-
-	sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
-	if (!n)
-		sscanf(line, "it took more than %*4[0-9] seconds%n", &n);
-	return n && !line[n];
 }
 
 /* Restrict the output to operators, except for a last line with the exit status or timeout. */
