@@ -1,0 +1,117 @@
+#!/bin/sh
+# Gives the new containers those saved files that they need, for compose.sh. save_losses has listed them in $dir/startup, as
+# "CLASS ARCHIVE CONTAINER OLD_ID OLD_IMAGE PATH"; src/host/images/layer.pl explains the classes.
+
+has_path() {
+	[ -n "$(docker cp "$1:$2" - 2>/dev/null | head -c 100 | tr -d '\0')" ]
+}
+
+# has_directories CONTAINER PATH: true if the path's parents are directories. Docker would follow a link into a volume.
+has_directories() {
+	local parent="${2%/*}"
+	while [ -n "$parent" ]; do
+		[ "$(docker cp "$1:$parent" - 2>/dev/null | tar -tvf - 2>/dev/null | head -c 1)" = d ] || return 1
+		parent=${parent%/*}
+	done
+}
+
+# is_mounted CONTAINER PATH: true if writing there could change data outside the container.
+# shellcheck disable=SC2016 # a template
+is_mounted() {
+	local mount
+	fact_of "$1" '{{range .Mounts}}{{println .Destination}}{{end}}{{range $path, $_ := .HostConfig.Tmpfs}}{{println $path}}{{end}}' | grep . | {
+		while IFS= read -r mount; do
+			! is_within "$2" "$mount" && ! is_within "$mount" "$2" || return 0
+		done
+		return 1
+	}
+}
+
+# save_lines FILE: of the tar archive on standard input. A binary file counts as one line.
+save_lines() {
+	tar -xOf - 2>/dev/null | head -c "${startup_copy_bytes:?}" >"$1"
+	grep -qI '' "$1" || record "$1" "$(sum <"$1")"
+}
+
+# from_image IMAGE PATH: print it as a tar archive. The container is never started.
+from_image() {
+	local container
+	container=$(docker create --pull never --network none --entrypoint none "$1") || return
+	docker cp "$container:$2" - 2>/dev/null || true
+	docker rm -v "$container" >/dev/null
+}
+
+# was_edited CONTAINER OLD_IMAGE PATH ARCHIVE: true if the old container had changed more lines of its image's file than
+# the new one has. What a start changes may have other values each time, but an edit has no counterpart.
+was_edited() {
+	from_image "$2" "$3" | save_lines "$dir/old-image"
+	save_lines "$dir/old-file" <"$4"
+	from_image "$(fact_of "$1" '{{.Image}}')" "$3" | save_lines "$dir/new-image"
+	docker cp "$1:$3" - | save_lines "$dir/new-file"
+	awk '{ lines[$0]; has[file, $0] = 1 }
+		END {
+			for (line in lines)
+				if (has["old", line] != has["new", line])
+					surplus += (has["old", line] != has["old image", line]) - (has["new", line] != has["new image", line])
+			exit surplus <= 0
+		}' file='old image' "$dir/old-image" file=old "$dir/old-file" file='new image' "$dir/new-image" file=new "$dir/new-file"
+}
+
+# is_needed CLASS CONTAINER IMAGE PATH ARCHIVE: true if the new container lacks this saved file or an edit of it, or if
+# it is state, which it would have found at a restart too. IMAGE is that of the old container.
+is_needed() {
+	if among 'former-*' "$1" || is_mounted "$2" "$4"; then
+		return 1
+	elif ! has_path "$2" "$4" || [ "$1" = state ]; then
+		return 0
+	elif [ "$1" != changed ] || [ -n "$has_failed" ] || ! was_edited "$2" "$3" "$4" "$5"; then
+		return 1
+	fi
+	[ "$(fact_of "$2" '{{.Image}}')" != "$3" ] || return 0
+	may_lose_files || refuse "$4 was changed in $2, and the new image does not make that change." \
+		"Mount your version of the file, or list it in the service's label opsdeck.scratch"
+	return 1
+}
+
+# Print "CLASS CONTAINER ARCHIVE PATH" for the saved files that the new containers need, and name the others that differ.
+needed_files() {
+	local class archive container id image path
+	while read -r class archive container id image path; do
+		[ "$phase" = apply ] || class=${class#former-}
+		if among "$id -" "$(fact_of "$container" '{{.Id}}' | grep . || echo -)"; then
+			continue
+		elif has_path "$container" "$path" && { among '*parent' "$class" ||
+			[ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; }; then
+			continue
+		elif is_needed "$class" "$container" "$image" "$path" "$archive"; then
+			echo "$class $container $archive $path"
+		elif [ -z "$has_failed" ] && ! among '*parent' "$class"; then
+			echo "$container does not have the old $path, which is saved for 30 days in $archive" >&3
+		fi
+	done <"$dir/startup"
+}
+
+# put_back_startup_files HAS_FAILED CONTAINER...: set $restored to those of these containers that have got a file. They are
+# stopped first, since they may write their state as they end. The caller starts them.
+put_back_startup_files() {
+	local has_failed="$1" needed class container archive path
+	shift
+	restored=''
+	{ needed=$(needed_files) || exit; } 3>&1
+	[ -n "$needed" ] || return 0
+	while read -r class container archive path; do
+		if ! among "$restored" "$container" && { is_running "$container" || among "${has_failed:+$*}" "$container"; }; then
+			docker stop "$container" >/dev/null
+			restored="$restored $container"
+		fi
+		if ! has_directories "$container" "$path"; then
+			echo "$container has no place for $path, which is saved for 30 days in $archive"
+			continue
+		fi
+		docker cp - "$container:${path%/*}/" <"$archive" >/dev/null 2>&1 ||
+			refuse "cannot put $path back into $container: it is saved in $archive"
+		[ "$class" = parent ] || echo "$path is put back into $container; the label opsdeck.scratch can leave it out"
+	done <<-END
+		$needed
+	END
+}
