@@ -28,7 +28,8 @@ prepare_hosts()
 		for part in /www/volume /www/directory; do
 			if [ $VERSION != 1 ] && mv $part/rows $part/table 2>/dev/null; then echo late >>$part/table; sync $part/table; fi
 		done
-		echo "version $VERSION starts with password=treasure1"
+		echo "version $VERSION starts"
+		echo "password=treasure1"
 		[ $VERSION != 3 ] || exit 3
 		httpd -h /www
 		trap exit TERM
