@@ -71,8 +71,8 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 	A list of what the check says about its hosts and problems. A check that replaces a shipped
 	one also has the roles of that.
 
-	- *resolver*: its hosts answer DNS queries. Two of them are never changed together, and
-	  a review warns before the last one goes down.
+	- *resolver*: its hosts answer DNS queries. Two of them are never changed together,
+	  a review warns before the last one goes down, and the check must be ok again after a reboot.
 	- *cluster*: it notices when a cluster loses a member. Such problems share a message, and are
 	  expected while a node reboots.
 	- *system*: its problems are the host's own, so a change of containers is not blamed for them.

@@ -9,7 +9,7 @@ does: {host: reboot}
 default: host
 destructive: [host]
 verify: [quorum, qdevice, qnetd, units, mounts, zpool, ceph, containers, compose, swarm, kubernetes-nodes,
-  proxmox-storage, proxmox-ha, pihole, unbound, dnsmasq, asterisk, tailscale]
+  proxmox-storage, proxmox-ha, asterisk, tailscale]
 timeout: 1h
 include: node
 facts:

@@ -49,6 +49,16 @@ come_back_at()
 # with_step TYPE: run the standard input with the functions of a real step.
 with_step() { sh -efc "is_node() { true; }; fact() { echo \"\$*\"; }; . $src/steps/$1.sh; $(cat)"; }
 
+@test "a check with the role resolver must be ok after a reboot" {
+	mkdir -p checks/adguard
+	printf '%s\n' 'title: t' 'about: a' 'applies: everywhere' 'roles: [resolver]' 'facts: .' 'ok: .' \
+		"rules: [{when: 'false', state: warn, say: .}]" 'commands: {x: {argv: [/bin/echo, x], read: lines}}' >checks/adguard/check.yml
+	git add -A && git commit -qm "a resolver"
+	sweep
+	review "$(propose '{title: t, reason: r, steps: [{reboot: now, host: b}]}')"
+	has "$view" 'adguard must be ok'
+}
+
 @test "the server goes on after its own reboot" {
 	come_back_at 12:10
 	is "$(cat "$tmp/b/f")" x

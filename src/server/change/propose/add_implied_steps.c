@@ -129,7 +129,8 @@ static void add_checks(struct proposal *p, const struct step *s, const struct es
 	for (size_t i = 0; i < in->catalogue->check_count; i++) {
 		const struct check *c = &in->catalogue->checks[i];
 
-		if (c->verifies && !fnmatch(c->verifies, words, 0))
+		if ((c->verifies && !fnmatch(c->verifies, words, 0)) ||
+			(step_is(s, TYPE_REBOOT) && (c->roles & CHECK_RESOLVER)))
 			strs_add(&names, c->name);
 	}
 	for (size_t i = 0; i < names.n; i++) {
