@@ -32,7 +32,7 @@ facts: |
   # Say why no step can apply a candidate. A new digest needs no edit, unless the file names the old one.
   def obstacle($image):
     if .class == "major" and $image.answer.database then "a database needs a migration to another major version"
-    elif $image.unexamined then "its project has not been examined yet"
+    elif $image.unexamined then "the host is still looking at its project; a later sweep proposes it"
     else $image.obstacle // (if .edits then $image.fixed else null end) end;
 
   def candidates: . as $image

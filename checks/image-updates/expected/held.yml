@@ -3,7 +3,7 @@ summary: "2 updates available; 1 suggestion"
 items:
 - name: new/site
   state: ok
-  text: "not proposed: its project has not been examined yet"
+  text: "not proposed: the host is still looking at its project; a later sweep proposes it"
 - name: web/site
   state: suggestion
   text: "held back: site has files in no volume"

@@ -12,9 +12,10 @@ files:
 then: |
   publish ledger:1.7.3 old
   up /srv/ledger
-  docker exec ledger busybox mkdir -p /app/Bücher
-  { printf 'SQLite format 3\0'; head -c 2M /dev/zero; } | docker exec -i ledger sh -c 'cat >/app/Bücher/ledger.db'
+  docker exec ledger busybox mkdir -p /app/store
+  { printf 'SQLite format 3\0'; head -c 2M /dev/zero; } | docker exec -i ledger sh -c 'cat >/app/store/ledger.db'
+  docker exec ledger sh -c 'echo mine >/über.db'
 later: |
   publish ledger:1.8.0 new
-test: docker exec ledger ls /app/Bücher/ledger.db
-held: ledger has files in no volume.* /app/Bücher
+test: docker exec ledger ls /app/store/ledger.db
+held: ledger has files in no volume.* /app/store, /über.db
