@@ -57,6 +57,7 @@ edit()
 	votes 2
 	refused 3 "whose vote the cluster needs" edit s/0.0.3/0.0.4/
 	edit '/^totem/a token: 9000'
+	# shellcheck disable=SC2016 # code for the step
 	has "$(edit '' 'verb=write; was() { false; }; fact() { echo "$1"; }; show_corosync')" corosync-quorum
 }
 

@@ -148,6 +148,7 @@ setup()
 }
 
 @test "a check that fails once before a change is tried again" {
+	# shellcheck disable=SC2016 # code for the probe
 	printf '#!/bin/sh\nif rm "$1.busy" 2>/dev/null; then exit 1; fi\ncat "$1"\n' >"$tmp/probe"
 	sed -i "s|/usr/bin/cat,|/bin/sh, $tmp/probe,|" checks/services/check.yml
 	git commit -qam 'checks: a probe that can fail'
