@@ -17,6 +17,7 @@
 #include "base/mem.h"
 #include "base/codec/doc.h"
 #include "model/finding/cause.h"
+#include "model/finding/values.h"
 #include "model/displayed_state.h"
 #include "client/briefing.h"
 #include "store/read.h"
@@ -59,6 +60,15 @@ static bool repeats_a_rule(const struct row *r)
 	       values_get(r->ref.item->values, VALUE_IN_SUMMARY, &v);
 }
 
+static bool has_rows(const struct finding *f)
+{
+	for (size_t i = 0; i < f->item_count; i++)
+		if (f->items[i].state != FINDING_OK ||
+			!value_has_word(values_find(f->items[i].values, VALUE_VIEW), "none"))
+			return true;
+	return false;
+}
+
 static void check_pane(struct place *p, const struct rows_source *source,
 	const struct rows_input *in, const struct finding *f)
 {
@@ -69,7 +79,7 @@ static void check_pane(struct place *p, const struct rows_source *source,
 
 	rows_fill(&l, source, in);
 	if (!l.row_count) {
-		HOLDS(p, !f->item_count &&
+		HOLDS(p, !has_rows(f) &&
 				 (f->state == FINDING_OK || str_eq(l.summary, "incomplete")));
 		list_finish(&l);
 		return;
