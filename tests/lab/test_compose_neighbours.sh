@@ -60,17 +60,11 @@ approve "$id" docker1 >/dev/null
 # shellcheck disable=SC2016 # code for docker1
 on_docker '[ "$(version_of ledger)" = new ] && docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after the update"
 
-say "a revert saves what the newer image has written outside its mounts, or stops"
-update=$id
+say "a revert saves what the newer image has written outside its mounts, also if it is large"
 on_docker 'docker exec ledger sh -c "mkdir /app/uploads; echo mine >/app/uploads/Büro"; head -c 65M /dev/zero | docker exec -i ledger sh -c "cat >/app/uploads/big"' >/dev/null
-id=$(propose "{revert: $update}")
-said=$(approve "$id" docker1 2>&1) && fail "a revert has dropped large files: $said"
-holds "$said" 'cannot be saved here: /app/uploads' "the reason"
-on_docker 'docker exec ledger busybox rm /app/uploads/big' >/dev/null
-id=$update
 revert
 # shellcheck disable=SC2016 # code for docker1
-on_docker 'tar -xOf $(ls -t /var/lib/opsdeck-host/jobs/*/*/lost.*/files.tar | sed -n 1p) | grep -x mine' >/dev/null || fail "the saved file ($said)"
+on_docker 'tar -xOf $(ls -t /var/lib/opsdeck-host/jobs/*/*/lost.*/files.tar | sed -n 1p) uploads/Büro | grep -x mine' >/dev/null || fail "the saved file ($said)"
 
 start_case settings-from-shell
 propose_steps "$(up safe)"
