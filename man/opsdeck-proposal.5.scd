@@ -727,8 +727,8 @@ a mount, or into a container that gets other variables, mounts or commands. A fi
 its lines than the new one. An edit cannot be put into another image: the step fails, and its rollback keeps the edit. A file of the image that was deleted after the start holds an update back.
 
 The review names the containers that depend on the project. One that shares a namespace is recreated from the files of its
-own project, under the same rules. Another is restarted if an address has changed that it may have kept: because its command or its nginx,
-HAProxy or Varnish names the service, or, within the project, its variables or *depends_on* do.
+own project, under the same rules. Another is restarted if an address has changed that it may have kept: because its command, a variable like BACKEND or its nginx,
+HAProxy or Varnish names the service, or, within the project, other variables or *depends_on* do.
 
 A rollback first saves the data that the new containers have outside their mounts. It does not start a container that has the restart policy always or unless-stopped, and that you have
 stopped since the step. On a host without Perl, which the comparison needs, up needs "mounts: change".

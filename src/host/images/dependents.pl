@@ -48,10 +48,17 @@ sub upstreams_of {
 
 sub project_of { my ($container) = @_; return compose_label($container, 'project.working_dir') }
 
+# Return the hosts in variables like BACKEND=wiki:80. The client of a database looks its name up for each connection.
+sub backends_of {
+	my ($container) = @_;
+	return map { m{^\w*(?:HOST|SERVER|BACK|UPSTREAM|TARGET|ADDR|FORWARD|DEST)\w*=(?:\w+://)?([\w.-]+)}i }
+		grep { !/^\w*(?:DB|DATABASE|POSTGRES|PG|MYSQL|MONGO|REDIS)/i } list_of($container->{Config}{Env});
+}
+
 # A command that names another container may be a forwarder. Within a project, a restart is cheap, so any hint counts.
 sub names_used_by {
 	my ($user, $provider) = @_;
-	$user->{names_used} //= [ upstreams_of($user), join(' ', list_of($user->{Args})) =~ m{(?:^|//|[^\w./-])(\w[\w.-]*)}g ];
+	$user->{names_used} //= [ upstreams_of($user), backends_of($user), join(' ', list_of($user->{Args})) =~ m{(?:^|//|[^\w./-])(\w[\w.-]*)}g ];
 	return @{ $user->{names_used} } if !project_of($user) || project_of($user) ne project_of($provider);
 	my $values = join ' ', map {s/^[^=]*=//r} list_of($user->{Config}{Env});
 	return @{ $user->{names_used} }, $values =~ m{([\w.-]+):\d}g, $values =~ m{//([\w.-]+)}g,
