@@ -122,6 +122,7 @@ rest_of_b_waits()
 }
 
 @test "an approval for now does not cover the rest" {
+	rm "$tmp/b/readable"
 	refused 1 "did not succeed" approve_set updates "2 changes"
 	wait_for is_in P-2 outdated
 	rest_of_b_waits
@@ -162,6 +163,7 @@ rest_of_b_waits()
 }
 
 @test "an approval covers a smaller update only after a failure" {
+	rm "$tmp/b/readable"
 	mkfifo "$tmp/a/hold"
 	touch "$tmp/a/tolerant"
 	approve_set updates "2 changes" --window
