@@ -51,8 +51,9 @@ sub project_of { my ($container) = @_; return compose_label($container, 'project
 # Return the hosts in variables like BACKEND=wiki:80. The client of a database looks its name up for each connection.
 sub backends_of {
 	my ($container) = @_;
-	return map { m{^\w*(?:HOST|SERVER|BACK|UPSTREAM|TARGET|ADDR|FORWARD|DEST)\w*=(?:\w+://)?([\w.-]+)}i }
-		grep { !/^\w*(?:DB|DATABASE|POSTGRES|PG|MYSQL|MONGO|REDIS)/i } list_of($container->{Config}{Env});
+	my @values = map {/^\w*(?:HOST|SERVER|BACK|UPSTREAM|TARGET|ADDR|FORWARD|DEST|PROXY)\w*=(.*)/is}
+		grep { !/^(?:\w*_)?(?:DB|DATABASE|POSTGRES(?:QL)?|PG|MYSQL|MARIADB|MONGO(?:DB)?|REDIS)(?:_|HOST)/i } list_of($container->{Config}{Env});
+	return map {m{^(?:\w+://)?(?:[^/]*@)?([\w.-]+)}} map { split /[\s,;|="'\[\]]+/ } @values;
 }
 
 # A command that names another container may be a forwarder. Within a project, a restart is cheap, so any hint counts.
