@@ -1,4 +1,4 @@
-"""Find the calls of steps that neither their own files nor opsdeck-step(5) explain; for step_functions.sh."""
+"""Find the calls of steps that neither their own files nor opsdeck-step(5) explain, and functions that hide others."""
 import pathlib
 import re
 import sys
@@ -25,7 +25,10 @@ for path in sorted(pathlib.Path("steps").glob("*.yml")):
     included = yaml.safe_load(path.read_text()).get("include", [])
     names = [path.stem] + ([included] if isinstance(included, str) else included)
     code = code_of(path.with_name(f"{name}.sh") for name in names)
-    called = set(COMMAND.findall(code)) - set(DEFINITION.findall(code))
+    defined = DEFINITION.findall(code)
+    for name in sorted({name for name in defined if name in of_runner or defined.count(name) > 1}):
+        faults.append(f"{path.with_suffix('.sh')}: the function {name} hides another one")
+    called = set(COMMAND.findall(code)) - set(defined)
     # "start" is also an action of systemctl, in the patterns of a case.
     for name in sorted(called & of_runner - documented - {"start"}):
         faults.append(f"{path.with_suffix('.sh')}: opsdeck-step(5) does not have the runner's function {name}")
