@@ -713,7 +713,7 @@ mounts, ports, networks, addresses, aliases, labels, the command, the user, righ
 An update is refused if they differ. The review of up names the differences, which then take effect, and
 the former settings are saved in the job's directory. No value is shown.
 
-Both are refused if the container has written data outside its mounts, also as it is stopped, unless the step has "mounts: change" or
+Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
 *data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
 
 - those in directories for programs, caches, logs, sessions and temporary files, or with names like _\*.pid_;
@@ -721,9 +721,13 @@ Both are refused if the container has written data outside its mounts, also as i
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are
   more than 20 or have more than 64 KiB, the container must also be an hour old.
 
+What a container writes as it is stopped is data too, and makes the step fail before it replaces anything.
+
 Files of the last kind are saved, and so are links and empty files. One is put back, with a restart, if the new container has not written it, or
 if the old one wrote it again at a restart, and so may keep its state there. The outcome names the others that differ. Nothing is put into
-a mount, or into a container that gets other variables, mounts or commands. A file of the image counts as edited if the old container has changed more of
+a mount, through a link, or into a container that gets other variables, mounts or commands. If the new image has a link or a volume in the place of such state, the step fails.
+
+A file of the image counts as edited if the old container has changed more of
 its lines than the new one. An edit cannot be put into another image: the step fails, and its rollback keeps the edit. A file of the image that was deleted after the start holds an update back.
 
 The review names the containers that depend on the project. One that shares a namespace is recreated from the files of its

@@ -37,7 +37,7 @@ facts:
   warn:
     may-not-fit: it does not fit unless its files are sparse or compressed, and is stopped if space runs out
     owner-lost: 'all files will belong to {account}: only a repository that is declared for root restores owners'
-    group-limited: the group of that account gets no more rights to them than everybody has
+    group-limited: the account's group gets only those rights to the restored files that everybody has
     cannot-replace: replace cannot put it in place, since {why}, or copy the files by hand
     outer-links: 'symbolic links that can lead out of it: {count}'
     world-writable: 'files and directories that every account can write to: {count}'

@@ -2,29 +2,78 @@
 # Gives the new containers those saved files that they need, for compose.sh. save_losses has listed them in $dir/startup, as
 # "CLASS ARCHIVE CONTAINER OLD_ID OLD_IMAGE PATH"; src/host/images/layer.pl explains the classes.
 
-has_path() {
-	[ -n "$(docker cp "$1:$2" - 2>/dev/null | head -c 100 | tr -d '\0')" ]
+# Describe the first entry of the tar archive on standard input, as `ls -l` would.
+first_entry() {
+	head -c 10240 | tar -tvf - 2>/dev/null | head -n 1
 }
 
-# has_directories CONTAINER PATH: true if the path's parents are directories. Docker would follow a link into a volume.
-has_directories() {
-	local parent="${2%/*}"
-	while [ -n "$parent" ]; do
-		[ "$(docker cp "$1:$parent" - 2>/dev/null | tar -tvf - 2>/dev/null | head -c 1)" = d ] || return 1
-		parent=${parent%/*}
+# entry_of CONTAINER PATH
+entry_of() {
+	docker cp "$1:$2" - 2>/dev/null | first_entry
+}
+
+has_path() {
+	[ -n "$(entry_of "$@")" ]
+}
+
+link_target() {
+	sed -n 's/^l.* -> //p'
+}
+
+# is_same CONTAINER PATH ARCHIVE
+is_same() {
+	[ "$(entry_of "$1" "$2" | link_target)" = "$(first_entry <"$3" | link_target)" ] &&
+		[ "$(docker cp "$1:$2" - | tar -xOf - | sum)" = "$(tar -xOf "$3" | sum)" ]
+}
+
+# real_path CONTAINER PATH: follow the container's links, as Docker does when it mounts or copies.
+real_path() {
+	local real='' rest="$2/" name target links=0
+	while [ -n "$rest" ] && [ $links -lt 40 ]; do
+		name=${rest%%/*} rest=${rest#*/}
+		case $name in
+		'' | .) continue ;;
+		..) real=${real%/*} && continue ;;
+		esac
+		target=$(entry_of "$1" "$real/$name" | link_target)
+		case $target in
+		'') real=$real/$name && continue ;;
+		/*) real='' ;;
+		esac
+		rest=$target/$rest links=$((links + 1))
+	done
+	printf '%s\n' "$real"
+}
+
+# real_mounts CONTAINER: print where its mounts really are.
+# shellcheck disable=SC2016 # a template
+real_mounts() {
+	local mount
+	[ -e "$dir/real-mounts.$1" ] ||
+		fact_of "$1" '{{range .Mounts}}{{println .Destination}}{{end}}{{range $path, $_ := .HostConfig.Tmpfs}}{{println $path}}{{end}}' |
+		grep . | while IFS= read -r mount; do real_path "$1" "$mount"; done >"$dir/real-mounts.$1"
+	cat "$dir/real-mounts.$1"
+}
+
+# is_in_layer CONTAINER PATH PART: true if the path is in no mount, has none in it, and this part of it has no link.
+is_in_layer() {
+	local mount
+	[ "$(real_path "$1" "$3")" = "$3" ] && real_mounts "$(fact_of "$1" '{{.Id}}')" | while IFS= read -r mount; do
+		! is_within "$2" "$mount" && ! is_within "$mount" "$2" || exit 1
 	done
 }
 
-# is_mounted CONTAINER PATH: true if writing there could change data outside the container.
-# shellcheck disable=SC2016 # a template
-is_mounted() {
-	local mount
-	fact_of "$1" '{{range .Mounts}}{{println .Destination}}{{end}}{{range $path, $_ := .HostConfig.Tmpfs}}{{println $path}}{{end}}' | grep . | {
-		while IFS= read -r mount; do
-			! is_within "$2" "$mount" && ! is_within "$mount" "$2" || return 0
-		done
+# has_place CLASS CONTAINER IMAGE PATH: true if writing there changes nothing but this path of this container.
+# IMAGE is that of the old container. Another one may have moved the file into a volume, and left a link.
+has_place() {
+	if [ "$(fact_of "$2" '{{.Image}}')" = "$3" ]; then
+		is_in_layer "$2" "$4" "${4%/*}"
+	elif ! is_in_layer "$2" "$4" "$4"; then
+		[ "$1" != state ] || may_lose_files ||
+			refuse "$2 may keep its state in $4, where the new image has a link or a volume." \
+				"If you need the file, copy it to $(real_path "$2" "$4") in that volume. Then list $4 in the service's label opsdeck.scratch"
 		return 1
-	}
+	fi
 }
 
 # save_lines FILE: of the tar archive on standard input. A binary file counts as one line.
@@ -60,7 +109,7 @@ was_edited() {
 # is_needed CLASS CONTAINER IMAGE PATH ARCHIVE: true if the new container lacks this saved file or an edit of it, or if
 # it is state, which it would have found at a restart too. IMAGE is that of the old container.
 is_needed() {
-	if among 'former-*' "$1" || is_mounted "$2" "$4"; then
+	if among 'former-*' "$1"; then
 		return 1
 	elif ! has_path "$2" "$4" || [ "$1" = state ]; then
 		return 0
@@ -80,10 +129,9 @@ needed_files() {
 		[ "$phase" = apply ] || class=${class#former-}
 		if among "$id -" "$(fact_of "$container" '{{.Id}}' | grep . || echo -)"; then
 			continue
-		elif has_path "$container" "$path" && { among '*parent' "$class" ||
-			[ "$(docker cp "$container:$path" - | tar -xOf - | sum)" = "$(tar -xOf "$archive" | sum)" ]; }; then
+		elif has_path "$container" "$path" && { among '*parent' "$class" || is_same "$container" "$path" "$archive"; }; then
 			continue
-		elif is_needed "$class" "$container" "$image" "$path" "$archive"; then
+		elif is_needed "$class" "$container" "$image" "$path" "$archive" && has_place "$class" "$container" "$image" "$path"; then
 			echo "$class $container $archive $path"
 		elif [ -z "$has_failed" ] && ! among '*parent' "$class"; then
 			echo "$container does not have the old $path, which is saved for 30 days in $archive" >&3
@@ -104,7 +152,7 @@ put_back_startup_files() {
 			docker stop "$container" >/dev/null
 			restored="$restored $container"
 		fi
-		if ! has_directories "$container" "$path"; then
+		if ! has_path "$container" "${path%/*}/." || [ "$(real_path "$container" "${path%/*}")" != "${path%/*}" ]; then
 			echo "$container has no place for $path, which is saved for 30 days in $archive"
 			continue
 		fi

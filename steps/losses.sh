@@ -11,7 +11,7 @@ losses() {
 		[ $# = 0 ] || [ -n "$p_mounts" ] || [ "$verb" = down ] ||
 			refuse "without perl, this host cannot tell what a new container would lose: install it, or accept any loss with \`mounts: change\`"
 	elif [ $# != 0 ]; then
-		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" "$@" 2>&1) ||
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"${listed_at:?}"} "$@" 2>&1) ||
 			refuse "cannot tell what a new container would lose (${found##*"$newline"}): try again"
 		printf '%s\n' "$found"
 	fi
@@ -129,20 +129,22 @@ save_losses() {
 	END
 }
 
-# stop_leaving: stop the containers in $leaving, which may write their state as they end. keep_files has set
-# $compose_config, and listed their files in $dir/added.
+# stop_leaving: stop the containers in $leaving. What they write as they end is data, unless it goes into the new
+# containers anyway. keep_files has set $compose_config and $listed_at.
 # shellcheck disable=SC2086 # a list of words
 stop_leaving() {
 	local lost archive container path
 	[ -n "$leaving" ] || return 0
 	docker stop $leaving >/dev/null
-	lost=$(listing=added losses $leaving)
-	lost=$(echo "$lost" | grep -vxFf "$dir/added" | sed 's/^added/data/')
+	grep -s '^state ' "$dir/startup" | while read -r _ archive container _ _ path; do
+		if save_path "$container" "$path" "$archive.new" $startup_copy_bytes && mv "$archive.new" "$archive"; then
+			echo "data $container $path"
+		fi
+	done >"$dir/saved-again"
+	lost=$(listing=written losses $leaving)
+	lost=$(echo "$lost" | grep -vxFf "$dir/saved-again" || true)
 	refuse_first "$(explain_lost_files)"
 	save_losses
-	grep -s '^state ' "$dir/startup" | while read -r _ archive container _ _ path; do
-		! save_path "$container" "$path" "$archive.new" $startup_copy_bytes || mv "$archive.new" "$archive"
-	done
 }
 
 # save_newer_files CONTAINER...: not even a full disk may keep a rollback from going on.

@@ -9,7 +9,7 @@ run_case edited-image-file
 run_case state-at-each-start
 run_case needs-copied-file
 run_case written-at-the-end
-run_case link-into-volume
+run_case mount-behind-link
 
 say "a mount takes the place of a changed file, and a setting is taken back"
 start_case changed-by-start

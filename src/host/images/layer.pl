@@ -2,10 +2,12 @@
 # ---- the files that a container has written outside its mounts, and that go with it ----
 
 my $STARTUP_SECONDS = 120;
+my $RESTART_SECONDS = 3;
 my $PROVEN_SECONDS  = $HOUR;
 my $FEW_FILES       = 20;
 my $FEW_BYTES       = 65536;
 my $KEY_BYTES       = 4096;
+my $TAR_BLOCK       = 512;
 my $O_PATH          = oct '10000000';
 
 sub one_of { my @patterns = @_; return join '|', @patterns }
@@ -145,11 +147,35 @@ sub written_paths {
 	return grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %$change;
 }
 
-# Return lines "added PATH", which need no look into the container.
-sub added_files {
-	my ($container, @declared) = @_;
+# Return the plain files that were written since then, of those in the archive that Docker prints. `cp` prints the one path first.
+sub newer_in_archive {
+	my ($time, $command, @arguments) = @_;
+	open my $tar, '-|', 'docker', $command, @arguments or die "cannot run docker\n";
+	my (@paths, $extra);
+	while (read($tar, my $header, $TAR_BLOCK)) {
+		my ($name, $size, $modified, $type, $prefix) = unpack 'Z100 x24 Z12 Z12 x8 a x188 Z155', $header;
+		my %field = (path => $prefix ? "$prefix/$name" : $name, size => oct $size, ($extra // '') =~ /^\d+ (path|size)=(.*)/mg);
+		my $is_new = $type eq '0' && $field{size} && oct($modified) >= $time && oct($modified) <= time + 1;
+		push @paths, "/$field{path}" if $is_new;
+		return @paths if $command eq 'cp' && $type ne 'x';
+		my ($left, $text) = ($field{size} + -$field{size} % $TAR_BLOCK, '');
+		$left -= read($tar, $text, $left < $FEW_BYTES ? $left : $FEW_BYTES) || $left while $left > 0;
+		$extra = $type eq 'x' ? $text : undef;
+	}
+	close $tar or die "Docker does not show a container's files\n";
+	return @paths;
+}
+
+# Return lines "data PATH" for the files that a stopped container has written since then. Docker reads them, since not
+# every storage driver shows them. One that keeps failing may just have started again.
+sub written_since {
+	my ($time, $container, @declared) = @_;
+	($time) = sort { $b <=> $a } $time, int(build_time($container->{State}{StartedAt}) // 0) + $RESTART_SECONDS;
 	my %change = changed_paths($container);
-	return map {"added $_"} grep { $change{$_} eq 'A' } written_paths($container, \%change, @declared);
+	my @paths  = grep { $change{$_} ne 'D' } written_paths($container, \%change, @declared);
+	return map {"data $_"} grep { newer_in_archive($time, 'cp', "$container->{Id}:$_", '-') } @paths if @paths <= $FEW_FILES;
+	my %is_new = map { ($_ => 1) } newer_in_archive($time, 'export', $container->{Id});
+	return map {"data $_"} few_covering(grep { $is_new{$_} } @paths);
 }
 
 # Return lines "CLASS PATH". What a container writes as it starts, it usually writes again, and the step sees to the rest.

@@ -4,7 +4,7 @@
 registry=127.0.0.1:5000
 
 # publish NAME:TAG VERSION [OPTION...]: a web application on port 8080, with this word in /version. The options are
-# those of `docker import`.
+# those of `docker import`. $layout may be a script that adds files.
 # shellcheck disable=SC2016 # code for the image
 publish() (
 	image=$registry/$1 version=$2
@@ -21,6 +21,7 @@ publish() (
 	printf '%s\n' '#!/bin/sh' 'echo "Content-Type: text/html"; echo; cat /version' >www/cgi-bin/index.cgi
 	printf '%s\n' '#!/bin/sh' 'trap exit TERM' 'httpd -f -p "${PORT:-8080}" -h /www & wait' >bin/run
 	chmod 0755 . bin/run www/cgi-bin/index.cgi
+	eval "${layout-}"
 	old=$(docker images -q "$image")
 	tar -cf - . | docker import -c 'CMD ["/bin/run"]' "$@" - "$image"
 	docker push -q "$image"

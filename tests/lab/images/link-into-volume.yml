@@ -1,4 +1,4 @@
-about: the new version has moved its state into the volume, and left a link
+about: the new version has a link into the volume where the old one made a directory
 project: moved
 files:
   /srv/moved/compose.yaml: |
@@ -11,14 +11,13 @@ files:
           - sh
           - -c
           - if grep -q new /version; then busybox ln -sfn /data /prefs; else mkdir -p /prefs; echo stale >/prefs/theme; fi; exec /bin/run
-  /srv/moved/data/theme: |
+  /srv/moved/data/note: |
     mine
 then: |
   publish moved:1.0.0 old
   up /srv/moved
   await 'docker exec moved cat /prefs/theme'
-  docker restart moved
 later: |
   publish moved:1.0.1 new
-says: moved has no place for /prefs/theme
-test: '[ "$(version_of moved) $(cat /srv/moved/data/theme)" = "new mine" ]'
+says: moved does not have the old /prefs/theme
+test: '[ "$(version_of moved) $(ls /srv/moved/data)" = "new note" ]'

@@ -1,4 +1,4 @@
-about: an application keeps its state in memory, and first writes it as it ends; a twin runs in another project
+about: an application keeps its state in memory, and writes it as it ends, into new and old files; a twin runs in another project
 project: exit
 files:
   /srv/exit/compose.yaml: |
@@ -6,7 +6,12 @@ files:
       trap:
         image: 127.0.0.1:5000/exit:1.0.0
         container_name: shop
-        command: [sh, -c, 'trap "echo orders >/orders.json; exit" TERM; /bin/run & wait']
+        command:
+          - sh
+          - -c
+          - >-
+            [ -e /journal ] || echo empty >/journal;
+            trap "echo orders | busybox tee -a /orders.json /journal /etc/group; exit" TERM; /bin/run & wait
         networks: [shared]
     networks: {shared: {external: true}}
   /srv/twin/compose.yaml: |
@@ -22,5 +27,5 @@ later: |
   publish exit:1.0.1 new
 review: (?s)\A(?!.*twin-trap)
 ends: rolled-back
-says: 'shop has files in no volume, which a new container would lose: /orders.json'
-test: '[ "$(version_of shop) $(docker exec shop cat /orders.json)" = "old orders" ]'
+says: 'shop has files in no volume, which a new container would lose: /etc/group, /journal, /orders.json'
+test: '[ "$(version_of shop) $(docker exec shop cat /orders.json /journal | xargs)" = "old orders empty orders" ]'
