@@ -221,6 +221,56 @@ it has the part of an offer that an auto rule may install, with that offer's nam
 the lists files and series for its boundary line. An item's hidden value rule names its entry.
 On a Proxmox node, "security" has only the key proxmox.
 
+A check can write its offers itself, or pass what it has parsed to one of the next two functions.
+Both take an object that has *now* ($now) and *wait_days*.
+
+## plan_packages
+
+Leaves out the major versions of databases, skipped versions, and the suspects of failed updates.
+Packages with the same source and installed version are left out together. Its input has:
+
+*updates*
+	A list of {what, from, to, source, notes, why_not}. security: true marks a security update,
+	and reboots: true one that will ask for a reboot. For a database, *major_numbers* says how
+	many numbers its major version has.
+
+*removed*
+	The packages {what, from} that the upgrade removes.
+
+*skip*, *available*
+	The versions to leave out, and all that apt would install, each as PACKAGE=VERSION.
+
+*failed*, *host*
+	$params.opsdeck_failed and $params.opsdeck_host. Suspects wait on the host of the failure
+	until one of them is no longer available, and on other hosts for wait_days.
+
+*lists*
+	{to, reason, blocks} if the package lists need a refresh. With blocks: true, the upgrade
+	waits for it.
+
+*reboot*, *attended*, *why_not*
+	The time of the last boot, if the host needs a reboot; why it cannot boot without a person;
+	why it gets no proposals at all.
+
+The result has *offers*, *security* (the entry for *automatic*), and the *updates*, each with its
+class, why_not, left_out and failure.
+
+## plan_images
+
+Chooses the highest version of each image that can be applied, and makes one offer for each project
+and another for its major versions. Images of one project, publisher and version move together. Its
+input has:
+
+*images*
+	The lines of *opsdeck-images report*. The key seen of a candidate must be a number; the
+	candidate is proposed wait_days after that time.
+
+*skip*, *series*
+	Lists like the params image_skip and image_series.
+
+The result has *offers*, *automatic*, *ripe* (the times at which candidates stop waiting), and
+*updates*. Each of these has the name of its *offer*, and the *series* that it would leave.
+
 # PARAMS
 
 *params* declares each value that a host can set in _fleet.yml_. If two names differ
@@ -547,6 +597,9 @@ timer_result(SERVICE; $now), running_job(SINCE; PERIOD; $now), as_backup_job(JOB
 
 keep_failure(SERVICE; FAILURES), known_failures(UNSEEN)
 	A timer's item with its failure from before a reboot; the FAILURES of a list of such items.
+
+plan_packages, plan_images
+	Turn available versions into offers; see OFFERS.
 
 is_set($params; "disk_warn")
 	True if the host sets the param, false if it has its default.

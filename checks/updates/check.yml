@@ -122,86 +122,39 @@ facts: |
   def listed: .[] | select(contains(" => ")) | words | select(length == 4)
     | {what: .[0], from: .[1][1:], to: .[3][:-1], origin: ""};
   def by_package: map({key: .what, value: .}) | from_entries;
-  # The step package has the same rule.
-  def is_database_major:
-    def differs($count): [.from, .to | split(":")[-1] | [splits("[^0-9]+")][:$count]] | .[0] != .[1];
-    if .what | IN("postgresql", "redis-server", "influxdb", "elasticsearch") then differs(1)
-    else (.what | IN("mariadb-server", "mysql-server", "mysql-community-server", "mongodb-org-server")) and differs(2) end;
-  # True if the first two numbers of the upstream version change. steps/package.sh has the same rule.
-  # A regular expression would be too slow for hundreds of packages.
-  def changes_series:
-    def series: split(":")[-1] | split("really")[-1] // "" | ltrimstr("-")
-      | reduce ("-", "+", "~") as $mark (.; split($mark)[0] // "")
-      | explode | map(if . >= 48 and . <= 57 then . else 32 end) | implode | words[:2];
-    [.from, .to | strings | select(. != "") | series] | length == 2 and .[0] != .[1];
-  def new_version: "\(.what)=\(.to)";
-  def is_skipped: new_version | one_of($params.updates_skip);
+  # For a database, how many numbers its major version has. The step package has the same list.
+  def major_numbers: {postgresql: 1, "redis-server": 1, influxdb: 1, elasticsearch: 1,
+    "mariadb-server": 2, "mysql-server": 2, "mysql-community-server": 2, "mongodb-org-server": 2}[.];
+  def needs_reboot($asking): $asking[.] or IN("libc6", "dbus", "systemd", "proxmox-default-kernel") or endswith("-microcode")
+    or startswith("linux-image-") or startswith("proxmox-kernel-") or startswith("pve-kernel-");
   def notes_link($homepage):
     if .origin | startswith("Debian") then "https://tracker.debian.org/pkg/\(.source)"
     else $homepage | select(. != null and length < 100 and (startswith("https://") or startswith("http://"))) end;
-  # Packages from one source that have one version are left out together.
-  def leave_out(condition; change): [.[] | select(condition) | {source, from}] as $left
-    | map(if {source, from} | IN($left[]) then change | .except = true else . end);
-  # The server lists the suspect versions of each failed change, which may be all of them. If the operator skips some
-  # of these, on any host, then those are left out everywhere, and the others are free again.
-  def blamed: [$params.opsdeck_failed.skipped, $params.updates_skip | list | flatten[]] as $skipped
-    | .versions - (.versions - $skipped);
-  # The host of the failure tries again when one of the versions is replaced. The others do not wait for ever, since it
-  # may have been repaired by hand.
-  def is_unexplained($available):
-    if .host == $params.opsdeck_host then .versions - $available == [] else .at + $params.updates_days * 86400 > $now end;
-  def leave_out_failed($available): reduce $params.opsdeck_failed.changes[]? as $change (.;
-    ($change | blamed) as $blamed | "\($change.id) failed on \($change.host)" as $failure
-    | if $blamed != [] then leave_out(new_version | IN($blamed[]); .why_not = "skipped")
-      elif $change | is_unexplained($available)
-      then leave_out(.why_not == null and (new_version | IN($change.versions[])); .why_not = $failure | .failure = $failure)
-      else . end);
   # All updates of apt. Those that are only reported have why_not.
   def apt_updates:
     ([lines_of("Package") | {what: .[0], held: (.[1] == "hold"), source: .[2], homepage: .[3]}] | by_package) as $about
-    | [lines_of("Inst") | "\(.[0])=\(map(select(startswith("(")))[0][1:])"] as $available
+    | ([lines_of("Reboots") | {what: (.[0] // "")}] | by_package) as $asking
     | ([lines_of("Security") | {what: .[0]}] | by_package) as $fixed
     | [(listed, (lines_of("Held")[1:] | upgrade) | .why_not = "kept back by apt"), (lines_of("Inst") | upgrade)]
     | [by_package[] | $about[.what | split(":")[0] // ""] as $package
        | .source = ($package.source // .what)
        | .notes = (notes_link($package.homepage) // null)
-       | .class = (if $fixed[.what] or (.origin | contains("ecurity")) then "security" elif changes_series then "minor" else "patch" end)
-       | if $package.held then .why_not = "on hold" else . end]
-    | leave_out(is_database_major; .class = "major" | .why_not = "a major version of a database: upgrade it by hand")
-    | leave_out(is_skipped; .why_not = "skipped")
-    | leave_out_failed($available);
+       | .security = ($fixed[.what] or (.origin | contains("ecurity")))
+       | .major_numbers = (.what | major_numbers)
+       | .reboots = (.what | needs_reboot($asking))
+       | if $package.held then .why_not = "on hold" else . end];
+  # What plan_packages must know about the host, from the lines of apt.sh.
+  def apt_host:
+    {available: [lines_of("Inst") | "\(.[0])=\(map(select(startswith("(")))[0][1:])"],
+     removed: [lines_of("Remv") | {what: .[0], from: .[1][1:-1]}],
+     reboot: [lines_of("Reboot")[0] | num][0], attended: [lines_of("Attended") | join(" ")][0],
+     why_not: (if holds("Unenrolled") then "enrol the host to get a proposal" else null end)};
 
   # True if the archive of this update has a suite for security, so that its other updates are known not to be urgent.
   def is_marked: .origin | split(", ") | any(.[]; (startswith("Debian:") or startswith("Ubuntu") or startswith("Devuan"))
     and (contains("unstable") or contains("testing") or contains("backports") | not));
 
-  # A number that changes with the versions.
-  def checksum: reduce (map("\(.what) \(.from) \(.to)") | join(" ") | explode[]) as $code
-    (0; . * 257 + $code | . - (. / 999999937 | floor) * 999999937) | tostring;
-  def worst_class: map(.class) as $classes | first(("security", "major", "minor" | select(IN($classes[]))), "patch");
-  # Facts have a limited size, so the end of a long list becomes one entry.
-  def shortened($count): sort_by(.class != "security", .to != "removed", .what)
-    | if length > $count + 1 then .[:$count] + [{what: "\(length - $count) more packages", to: "set \(checksum)", class: (.[$count:] | worst_class)}]
-      else . end
-    | map({what, from, to, class, notes});
-  def upgrade_title: shortened(3)
-    | if length == 1 then .[0] | "Upgrade \(.what[:50]) from \(.from[:40]) to \(.to[:40])"
-      else map(.what[:35]) | "Upgrade \(.[:-1] | join(", ")) and \(.[-1])" end;
-  def foresees_reboot($asking): any(.[].what; IN("libc6", "dbus", "systemd", "proxmox-default-kernel", $asking[]) or endswith("-microcode")
-    or startswith("linux-image-") or startswith("proxmox-kernel-") or startswith("pve-kernel-"));
-  # The offer for the updates that can be installed. $host is {removed, except, reboot, asking, attended}.
-  def upgrade_offer($host): ($host.reboot != null or foresees_reboot($host.asking)) as $reboots
-    | {name: "packages", class: worst_class, title: upgrade_title, updates: (. + $host.removed | shortened(100)),
-       reason: (["apt has \(length | count_text("update"; "updates")), \(map(select(.class == "security")) | length) of them for security.",
-         (select($reboots and $host.attended) | "Reboot the host yourself afterwards: \($host.attended).")] | join(" ")),
-       steps: [{package: "all", do: (if $host.removed == [] then "upgrade" else "full-upgrade" end), offer: checksum}
-               + if $host.except == [] then {} else {except: $host.except} end,
-         (select($reboots and $host.attended == null) | {reboot: "if-needed"})]};
-  def reboot_offer($host):
-    {name: "packages", class: "patch", title: "Reboot to finish earlier updates", reason: "Installed updates need a reboot.",
-     updates: [{what: "reboot", to: "after \($host.reboot | todate[:10])", class: "patch"}]}
-    + if $host.attended then {why_not: "reboot it yourself: \($host.attended)"} else {steps: [{reboot: "if-needed"}]} end;
-  # Say what is wrong with apt's lists, given the facts, or return null. Old lists name files that may be gone, so
+  # Say what is wrong with apt's lists, given {fetched, unfetched}, or return null. Old lists name files that may be gone, so
   # upgrades wait for the refresh. They do not wait for a missing list, whose source may be dead. If the daily refresh
   # has not brought that list, another one will not.
   def lists_problem($apt):
@@ -210,29 +163,6 @@ facts: |
       | {blocks: true, to: "after \($day)", reason: "The lists are from \($day), so newer updates are not seen."}
     elif .unfetched != [] and ($apt | holds("Refreshing") | not) then {to: "complete", reason: "A source has no list, so its updates are not seen."}
     else null end;
-  # Debian refreshes the lists only if it is told to.
-  def refresh_offer:
-    {name: "package lists", class: "patch", title: "Refresh the package lists, now and every day",
-     reason, updates: [{what: "package lists", to, class: "patch"}],
-     steps: [{package: "all", do: "refresh", daily: true}]};
-  def reports: group_by(.why_not)[] | {name: .[0].why_not, why_not: .[0].why_not, class: worst_class, updates: shortened(25)};
-  def offers($apt; $lists_problem):
-    {removed: [$apt | lines_of("Remv") | {what: .[0], from: .[1][1:-1], to: "removed", class: "patch"}],
-     except: (map(select(.except)) | unique_by(.source, .from) | map(.what)),
-     reboot: ([$apt | lines_of("Reboot")[0] | num][0]), asking: [$apt | lines_of("Reboots")[0]],
-     attended: ([$apt | lines_of("Attended") | join(" ")][0])} as $host
-    | [(map(select(.why_not == null))
-        | if . != [] and $lists_problem.blocks
-          then upgrade_offer($host) | del(.steps) | .why_not = "the package lists must be refreshed first"
-          elif . != [] then upgrade_offer($host) elif $host.reboot then reboot_offer($host) else empty end),
-       ($lists_problem | values | refresh_offer), (map(select(.why_not)) | reports)]
-    | if $apt | holds("Unenrolled") then map(del(.steps) | .why_not //= "enrol the host to get a proposal") else . end;
-  # What an auto rule may install of the offer $whole: the security updates, without a reboot.
-  def security_part($whole): map(select(.class == "security" and .why_not == null))
-    | if . == [] or $whole.steps == null then {}
-      else {name: $whole.name, title: "\(upgrade_title), for security",
-            reason: "apt has \(length | count_text("security update"; "security updates")).",
-            steps: [$whole.steps[0] + {package: "security", do: "upgrade"}]} end;
 
   (.apt.value | list) as $apt
   # kernel.x86_64 5.14.0-427.20.1.el9_4 baseos. The replaced packages follow below "Obsoleting Packages".
@@ -255,16 +185,23 @@ facts: |
      (.pacman.value | list[] | select(contains(" -> ")) | words[0])] as $never_marked
   | [($dnf[] | words | select(length == 3) | .[0]), $never_marked[],
      (.zypper.value | list[] | select(startswith("v ")) | split("|")[2] // "" | trim)] as $others
-  | ($apt | apt_updates) as $of_apt
+  | {fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
+     unfetched: (if .indexes.status == "ran" then
+       [$sources[] | .list as $list | select(any($indexes[]; startswith($list)) | not) | .from] else [] end)} as $lists
+  | [($advisories + $patches | unique[] | {what: ., security: true}), ($others[] | {what: .})
+     | .why_not = "install it by hand"] as $by_hand
+  | (($apt | apt_host)
+     + {updates: (($apt | apt_updates) + $by_hand), lists: ($lists | lists_problem($apt)), skip: $params.updates_skip,
+        failed: $params.opsdeck_failed, host: $params.opsdeck_host, wait_days: $params.updates_days, now: $now}
+     | plan_packages) as $plan
+  | $plan.updates as $all
+  | ($all | map(select(.origin))) as $of_apt
   | ($of_apt | map(.what) + $others) as $packages
-  | ($advisories + $patches | unique) as $advised
-  | ($of_apt + [($advised[] | {what: ., class: "security"}), ($others[] | {what: ., class: "patch"})
-       | .why_not = "install it by hand"]) as $all
   | ($apt | holds("Unenrolled")) as $unenrolled
   | ($now - $params.updates_days * 86400) as $too_old
   # When each package was first seen to have an update. Nothing else would tell anybody of an update that gets no
   # proposal, so that is backdated: it counts as missing at once, and until it is installed.
-  | [$all | sort_by(.class != "security")[:500][] | select(.failure or (.except | not))
+  | [$all | sort_by(.class != "security")[:500][] | select(.failure or (.left_out | not))
      | {key: .what, class,
         value: ([$previous.since[.what] // $now, (select((.why_not and .failure == null) or $unenrolled) | $too_old)] | min)}] as $waiting
   | [$waiting[] | select(.value <= $too_old)] as $overdue
@@ -289,8 +226,7 @@ facts: |
        (select(.dnf.exit == 100 and $others == []) | "dnf")][0],
      broken: (if .apt.status == "ran" and .apt.exit == 100 then .apt | last_error | ltrimstr("E: ") | trim else null end),
      sources: (if .sources.status == "ran" and .indexes.status == "ran" then $sources | length else null end),
-     unfetched: (if .indexes.status == "ran" then
-       [$sources[] | .list as $list | select(any($indexes[]; startswith($list)) | not) | .from] else [] end),
+     unfetched: $lists.unfetched,
      expiry: [$sources[] | .list as $list | {from, until: ([$expiry[] | select(.list | startswith($list)) | .until] | first)}
               | select(.until != null)],
      # pacman and zypper list no updates when they have no package lists.
@@ -298,22 +234,20 @@ facts: |
        elif any(.zypper.value | list[]; contains("No repositories defined") or contains("because of the above error"))
        then "zypper refresh" else null end),
      unindexed: (.index.status == "ran" and .index.value == []),
-     fetched: ([.lists, .fetched, .databases, .repositories | .value | list[] | split(":")[0] | num] | max),
+     fetched: $lists.fetched,
      unsupported: (.boot.status == "ran" and all(.apt, .dnf, .apk, .pacman, .zypper; .status != "ran")),
      locked: (.boot.value[0] != null),
      days: $params.updates_lists_days}
   | .counted = (.broken == null and .unread == null and .unlisted == null and (.sources == null or (.unfetched | length) < .sources))
   | .security_crit = $params.updates_security_crit
   | .expired = (.days as $days | [.expiry[] | select(.until < $now - $days * 86400)])
-  | lists_problem($apt) as $lists_problem
-  | .offers = (if .counted then $all | offers($apt; $lists_problem) else null end)
+  | .offers = (if .counted then $plan.offers else null end)
   # The server asks for this before it lets the node of a guest reboot unattended.
   | if .locked or any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
   | del(.locked)
-  | .offers[0] as $whole
   | .automatic = (if $apt == [] or $unenrolled then null
       elif any($apt[]; . == "Proxmox") then {security: {proxmox: true}}
-      else {security: ($of_apt | security_part($whole))} end)
+      else {security: (if .counted then $plan.security else {} end)} end)
 rules:
   - when: .unsupported
     state: unknown

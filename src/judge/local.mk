@@ -29,6 +29,9 @@ libcore_a_SOURCES += \
 	src/judge/parse/tar.c \
 	src/judge/parse/text.c \
 	src/judge/parse/watch.c \
+	src/judge/updates/images.c src/judge/updates/packages.c src/judge/updates/plan.h \
+	src/judge/updates/series.c src/judge/updates/series.h \
+	src/judge/updates/update.c src/judge/updates/update.h \
 	src/judge/worker/oneshot.c src/judge/worker/oneshot.h \
 	src/judge/worker/packet.c src/judge/worker/packet.h \
 	src/judge/worker/pool.c src/judge/worker/pool.h \
@@ -42,7 +45,8 @@ libcore_a_SOURCES += \
 
 # Without comments, as one line of C. The others use basics.jq, so it comes first.
 jq_rules = src/judge/rules/basics.jq src/judge/rules/backups.jq src/judge/rules/certificates.jq \
-	src/judge/rules/http.jq src/judge/rules/jobs.jq src/judge/rules/kubernetes.jq
+	src/judge/rules/http.jq src/judge/rules/jobs.jq src/judge/rules/kubernetes.jq \
+	src/judge/rules/updates.jq
 src/judge/rules/prelude.inc: $(jq_rules)
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && (cd $(srcdir) && sed -e '/^#/d' -e '/^$$/d' -e 's/[\\"]/\\&/g' -e 's/.*/"& "/' $(jq_rules)) >$@.tmp && mv $@.tmp $@
 src/judge/compare/program.$(OBJEXT): src/judge/rules/prelude.inc

@@ -63,6 +63,8 @@ UNIT_TESTS = \
 	tests/unit/judge/test_cut \
 	tests/unit/judge/test_judge \
 	tests/unit/judge/test_steady \
+	tests/unit/judge/updates/test_plan \
+	tests/unit/judge/updates/test_series \
 	tests/unit/judge/worker/test_pool \
 	tests/unit/judge/worker/test_sandbox \
 	tests/unit/model/finding/test_forecast \

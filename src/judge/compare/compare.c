@@ -254,8 +254,7 @@ static void take_result(struct verdict_list *l, struct finding *out, const struc
 /* Run the check's jq program. An error makes the finding's state unknown. */
 static struct doc *run_program(struct verdict_list *l, const struct compare_input *in)
 {
-	const struct program_vars vars = {
-		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
+	const struct program_vars vars = compare_vars(in);
 	CLEANUP(doc_freep) struct doc *input = compare_program_input(in);
 	struct doc *result = NULL;
 	struct err e = {0};
@@ -410,8 +409,7 @@ void compare_reference_hide(
 static int adopt_lines(
 	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
 {
-	const struct program_vars vars = {
-		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
+	const struct program_vars vars = compare_vars(in);
 	CLEANUP(doc_freep) struct doc *input = compare_program_input(in), *result = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 

@@ -10,6 +10,7 @@
 
 #include "base/err.h"
 #include "judge/compare/types.h"
+#include "judge/jq/program.h"
 #include "model/finding/finding.h"
 
 struct buf;
@@ -24,6 +25,8 @@ int compare_program(
 void compare_find_compile_error(const struct doc *check, struct err *e);
 /* jq definitions that every check may use; documented in opsdeck-check(5). */
 extern const char compare_prelude[];
+/* Return the variables and C functions of a check's jq; they borrow from `in`. */
+struct program_vars compare_vars(const struct compare_input *in);
 
 /*
  * Judge the check. Set state, condition, summary, items, metrics, facts, diff, fingerprint and

@@ -10,8 +10,7 @@
 static struct doc *evaluate(
 	const struct compare_input *in, const char *text, const struct doc *input)
 {
-	const struct program_vars vars = {
-		.now_s = in->now_ms / 1000, .params = in->params, .previous = in->previous};
+	const struct program_vars vars = compare_vars(in);
 	struct program *p = program_new(compare_prelude, text);
 	struct doc *out = NULL;
 	struct err e = {0};

@@ -10,10 +10,22 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "judge/jq/program.h"
+#include "judge/updates/plan.h"
 
 const char compare_prelude[] =
 #include "judge/rules/prelude.inc"
 	;
+
+struct program_vars compare_vars(const struct compare_input *in)
+{
+	static const struct program_function functions[] = {
+		{"plan_packages", plan_packages}, {"plan_images", plan_images}, {0}};
+
+	return (struct program_vars){.now_s = in->now_ms / 1000,
+		.params = in->params,
+		.previous = in->previous,
+		.functions = functions};
+}
 
 /* Append a jq expression that yields the first result of `text`, or `otherwise` after an error.
  * Brackets limit the scope of `try`, which before jq 1.7 also caught later errors. */

@@ -85,7 +85,6 @@ static int compile(struct program *p, struct err *e)
 		return err_set(e, ERR_FAIL, "cannot initialize libjq, which evaluates the checks");
 	e->code = ERR_NONE;
 	jq_set_error_cb(p->jq, on_error, e);
-	jq_set_debug_cb(p->jq, ignore_message, NULL);
 	rc = jq_compile(p->jq, buf_str(&text)) ? 0 : -1;
 	jq_set_error_cb(p->jq, ignore_message, NULL);
 	if (rc)
@@ -233,6 +232,38 @@ static int to_doc(struct doc **out, jv v, int depth, struct err *e)
 	return rc;
 }
 
+/* ---- calls from jq to C ---- */
+
+struct pending_call {
+	const struct program_function *functions;
+	jv request; /* [NAME, ARGUMENT] */
+};
+
+static void on_debug(void *arg, jv request)
+{
+	struct pending_call *c = arg;
+
+	jv_free(c->request);
+	c->request = request;
+}
+
+static jv on_input(jq_state *jq, void *arg)
+{
+	const struct pending_call *c = arg;
+	CLEANUP(doc_freep) struct doc *request = NULL, *result = NULL;
+	struct err e = {0};
+
+	(void)jq;
+	if (to_doc(&request, jv_copy(c->request), 0, &e))
+		return jv_invalid_with_msg(jv_string(e.msg));
+	for (const struct program_function *f = c->functions; f && f->name; f++)
+		if (str_eq(f->name, doc_str(doc_at(request, 0)))) {
+			result = f->call(doc_at(request, 1));
+			return from_doc(result);
+		}
+	return jv_invalid_with_msg(jv_string("this function is not available here"));
+}
+
 /* ---- running ---- */
 
 static int run_error(jv result, struct err *e)
@@ -251,6 +282,7 @@ static int run_error(jv result, struct err *e)
 int program_run(struct program *p, const struct doc *input, const struct program_vars *vars,
 	struct doc **out, struct err *e)
 {
+	struct pending_call call = {.functions = vars->functions, .request = jv_null()};
 	jv all, result;
 	int rc;
 
@@ -259,9 +291,12 @@ int program_run(struct program *p, const struct doc *input, const struct program
 		return -1;
 	all = JV_ARRAY(jv_number((double)vars->now_s), from_doc(vars->params),
 		from_doc(vars->previous), from_doc(input));
+	jq_set_debug_cb(p->jq, on_debug, &call);
+	jq_set_input_cb(p->jq, on_input, &call);
 	jq_start(p->jq, all, 0);
 	result = jq_next(p->jq);
 	rc = jv_is_valid(result) ? to_doc(out, result, 0, e) : run_error(result, e);
 	jq_start(p->jq, jv_null(), 0); /* make libjq free the input value */
+	jv_free(call.request);
 	return rc;
 }

@@ -27,9 +27,19 @@ void program_free(struct program *p);
 /* Compile the program unless that is already done. The error names the line in the text. */
 int program_compile(struct program *p, struct err *e) WARN_UNUSED;
 
+/*
+ * A function in C that the prelude can call. libjq has no way to add one, so the prelude passes the
+ * argument out and reads the result back: `["NAME", .] | debug | input`.
+ */
+struct program_function {
+	const char *name;
+	struct doc *(*call)(const struct doc *argument); /* the caller frees the result */
+};
+
 struct program_vars {
 	int64_t now_s;
 	const struct doc *params, *previous; /* $params and $previous; NULL becomes jq's null */
+	const struct program_function *functions; /* ends with {0}; or NULL */
 };
 
 /* Run the program and return its first result, which the caller frees. Compile the program if

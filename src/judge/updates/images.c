@@ -1,0 +1,466 @@
+#include "config.h"
+
+#include "judge/updates/plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/codec/doc.h"
+#include "base/mem.h"
+#include "judge/updates/series.h"
+#include "judge/updates/update.h"
+
+#define TITLE_MAX 160
+
+struct running_image {
+	const struct doc *given;
+	size_t position;	   /* in the input */
+	char *family;		   /* the images of a project that share this move together */
+	struct updates candidates; /* the highest version first */
+};
+
+struct image_plan {
+	const struct doc *input;
+	struct strs texts; /* owns the strings of updates that are not in the input */
+	struct doc *ripe;  /* the future times at which a candidate has waited long enough */
+};
+
+/* The images of one Compose project. */
+struct compose_project {
+	const struct running_image *v;
+	size_t n;
+};
+
+static const char *text_of(const struct doc *map, const char *key)
+{
+	return doc_get_str(map, key, "");
+}
+
+static const char *keep_text(struct image_plan *p, char *text)
+{
+	strs_take(&p->texts, text);
+	return text;
+}
+
+static const char *base_name(const char *repository)
+{
+	const char *slash = strrchr(repository, '/');
+
+	return slash ? slash + 1 : repository;
+}
+
+static const char *running_version(const struct doc *image)
+{
+	return text_of(doc_get(image, "answer"), "version");
+}
+
+static bool is_major(const struct update *u)
+{
+	return str_eq(u->class, "major");
+}
+
+static bool keeps_tag(const struct update *u)
+{
+	return str_eq(text_of(u->given, "tag"), u->from);
+}
+
+/* A new digest needs no edit, unless the file names the old one. */
+static bool needs_edit(const struct update *u)
+{
+	return !keeps_tag(u) || update_flag(u->image, "pin");
+}
+
+/* ---- the candidates of one image ---- */
+
+/* True if the operator has skipped the version, or stays on a series that it would leave. */
+static bool is_unwanted(const struct image_plan *p, const struct update *u)
+{
+	const struct doc *all_series = doc_get(p->input, "series");
+	CLEANUP_FREE char *name = xasprintf("%s:%s", u->what, u->to);
+	CLEANUP_FREE char *from = xasprintf("%s:%s", u->what, running_version(u->image));
+	CLEANUP_FREE char *to = xasprintf("%s:%s", u->what, text_of(u->given, "version"));
+
+	for (size_t i = 0; i < doc_len(all_series); i++) {
+		const char *series = doc_str(doc_at(all_series, i));
+
+		if (series && series_contains(series, from) && !series_contains(series, to))
+			return true;
+	}
+	return doc_has_str(doc_get(p->input, "skip"), name);
+}
+
+/* Say why no step can apply a candidate, or return NULL. */
+static const char *find_obstacle(const struct update *u)
+{
+	if (is_major(u) && update_flag(doc_get(u->image, "answer"), "database"))
+		return "a database needs a migration to another major version";
+	if (update_flag(u->image, "unexamined"))
+		return "the host is still looking at its project; a later sweep proposes it";
+	return doc_get_str(
+		u->image, "obstacle", needs_edit(u) ? doc_get_str(u->image, "fixed", NULL) : NULL);
+}
+
+/* Hold back a candidate that the host has not known for long enough. */
+static void wait_until_ripe(struct image_plan *p, struct update *u)
+{
+	double now = doc_real(doc_get(p->input, "now")), seen = doc_real(doc_get(u->given, "seen"));
+	double ripe =
+		(seen < now ? seen : now) + doc_real(doc_get(p->input, "wait_days")) * UPDATE_DAY_S;
+	CLEANUP_FREE char *date = update_date(ripe);
+
+	if (ripe <= now)
+		return;
+	doc_push(p->ripe, doc_new_real(ripe));
+	if (!u->why_not)
+		u->why_not = keep_text(p, xasprintf("it is new, and waits until %s", date));
+}
+
+static struct updates read_candidates(struct image_plan *p, const struct doc *image)
+{
+	const struct doc *list = doc_get(doc_get(image, "answer"), "candidates");
+	struct updates candidates = {0};
+
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *given = doc_at(list, i);
+		const char *digits = strchr(text_of(given, "digest"), ':');
+		struct update u = {.what = text_of(image, "repository"),
+			.from = text_of(image, "tag"),
+			.to = text_of(given, "tag"),
+			.class = text_of(given, "class"),
+			.notes = doc_get_str(given, "notes", NULL),
+			.given = given,
+			.image = image};
+
+		if (keeps_tag(&u))
+			u.to = keep_text(p, xasprintf("%s@%.12s", u.to, digits ? digits + 1 : ""));
+		if (is_unwanted(p, &u))
+			continue;
+		u.why_not = find_obstacle(&u);
+		wait_until_ripe(p, &u);
+		updates_add(&candidates, &u);
+	}
+	return candidates;
+}
+
+/* ---- images that move together ---- */
+
+/* A family has one publisher and version. Images without a publisher, which are Docker's official
+ * ones, often share a short version by chance. */
+static char *find_family(const struct doc *image)
+{
+	const char *path = text_of(image, "repository"), *version = running_version(image);
+	size_t publisher, dots = 0;
+	char *family;
+
+	path += str_starts(path, "docker.io/") ? strlen("docker.io/") : 0;
+	path += str_starts(path, "library/") ? strlen("library/") : 0;
+	publisher = (size_t)(base_name(path) - path);
+	for (const char *at = version; *at; at++)
+		dots += *at == '.';
+	if (dots < (publisher ? 1U : 2U))
+		return xasprintf("alone %s", text_of(image, "image"));
+	family = xasprintf("family %.*s\1%s", (int)publisher, path, version);
+	/* Sort publishers by the parts of their paths. */
+	for (char *slash = family; (slash = strchr(slash, '/'));)
+		*slash = '\2';
+	return family;
+}
+
+static const char *directory_of(const struct running_image *image)
+{
+	return text_of(image->given, "directory");
+}
+
+static int by_family(const void *left, const void *right)
+{
+	const struct running_image *a = left, *b = right;
+	int order = strcmp(directory_of(a), directory_of(b));
+
+	if (!order)
+		order = strcmp(a->family, b->family);
+	return order ? order : (a->position > b->position) - (a->position < b->position);
+}
+
+static bool is_any(const struct update *u)
+{
+	(void)u;
+	return true;
+}
+
+static bool is_patch(const struct update *u)
+{
+	return series_patch_prefix(u->from) && str_eq(text_of(u->given, "verb"), "patch") &&
+	       (str_eq(u->class, "patch") || str_eq(u->class, "digest"));
+}
+
+typedef bool candidate_filter_fn(const struct update *u);
+
+static bool can_go_to(
+	const struct running_image *image, const char *version, candidate_filter_fn *allowed)
+{
+	for (size_t i = 0; i < image->candidates.n; i++) {
+		const struct update *u = &image->candidates.v[i];
+
+		if (allowed(u) && update_is_ready(u) &&
+			str_eq(text_of(u->given, "version"), version))
+			return true;
+	}
+	return false;
+}
+
+/* Hold back a candidate of `image` unless its whole family can go to that version. */
+static void keep_together(struct image_plan *p, struct update *u,
+	const struct compose_project *project, const struct running_image *image,
+	candidate_filter_fn *allowed)
+{
+	const char *version = text_of(u->given, "version");
+
+	if (str_eq(version, running_version(u->image)))
+		return;
+	for (size_t i = 0; i < project->n && !u->why_not; i++) {
+		const struct running_image *other = &project->v[i];
+
+		if (str_eq(other->family, image->family) && !can_go_to(other, version, allowed))
+			u->why_not = keep_text(
+				p, xasprintf("it moves together with %s, "
+					     "which cannot go to that version yet",
+					   base_name(text_of(other->given, "repository"))));
+	}
+}
+
+/* Append the best candidate that can be applied, and the highest if that is another. */
+static void add_best(struct updates *out, const struct updates *candidates, bool major)
+{
+	const struct update *highest = NULL, *best = NULL;
+
+	for (size_t i = 0; i < candidates->n && !best; i++) {
+		const struct update *u = &candidates->v[i];
+
+		if (is_major(u) != major)
+			continue;
+		highest = highest ? highest : u;
+		best = update_is_ready(u) ? u : NULL;
+	}
+	if (best)
+		updates_add(out, best);
+	if (highest != best)
+		updates_add(out, highest);
+}
+
+/* Choose a project's updates among the allowed candidates. The caller finishes the list. */
+static struct updates choose_updates(
+	struct image_plan *p, const struct compose_project *project, candidate_filter_fn *allowed)
+{
+	struct updates chosen = {0};
+
+	for (size_t i = 0; i < project->n; i++) {
+		CLEANUP(updates_finish)
+		struct updates candidates = updates_select(&project->v[i].candidates, allowed);
+
+		for (size_t k = 0; k < candidates.n; k++)
+			keep_together(p, &candidates.v[k], project, &project->v[i], allowed);
+		add_best(&chosen, &candidates, false);
+		add_best(&chosen, &candidates, true);
+	}
+	return chosen;
+}
+
+/* ---- offers ---- */
+
+/* Major versions have an offer of their own. */
+static char *offer_name(const struct update *u)
+{
+	return xasprintf("%s%s", text_of(u->image, "directory"), is_major(u) ? " major" : "");
+}
+
+static void add_files(struct strs *files, const struct doc *image)
+{
+	CLEANUP(strs_finish) struct strs given = {0};
+
+	doc_strs(&given, doc_get(image, "in"));
+	strs_merge(files, &given);
+	strs_sort(files);
+}
+
+static struct doc *compose_step(const struct updates *l)
+{
+	CLEANUP(strs_finish) struct strs from = {0}, to = {0}, files = {0};
+	bool only_patches = true, partial = false;
+	struct doc *step = doc_new_map();
+
+	for (const struct update *u = l->v; u < l->v + l->n; u++) {
+		const char *image = text_of(u->image, "image"),
+			   *digest = text_of(u->given, "digest");
+
+		strs_add(&from, image);
+		if (keeps_tag(u))
+			strs_addf(&to, "%.*s@%s", (int)strcspn(image, "@"), image, digest);
+		else
+			strs_addf(&to, "%s:%s@%s", u->what, u->to, digest);
+		if (needs_edit(u))
+			add_files(&files, u->image);
+		only_patches = only_patches && str_eq(text_of(u->given, "verb"), "patch");
+		partial = partial || update_flag(u->image, "partial");
+	}
+	doc_set_str(step, "compose", text_of(l->v[0].image, "directory"));
+	doc_set_str(step, "do", only_patches ? "patch" : "update");
+	doc_set_strs(step, "from", &from);
+	doc_set_strs(step, "to", &to);
+	if (files.n)
+		doc_set_strs(step, "in", &files);
+	if (partial)
+		doc_set_str(step, "backup", "partial");
+	return step;
+}
+
+static char *offer_title(const struct updates *l)
+{
+	CLEANUP(buf_finish) struct buf title = {0};
+
+	buf_addf(&title, "Update %s: ", text_of(l->v[0].image, "name"));
+	for (size_t i = 0; i < l->n; i++)
+		buf_addf(&title, "%s%s %s to %s", i ? ", " : "", base_name(l->v[i].what),
+			l->v[i].from, l->v[i].to);
+	if (title.len > TITLE_MAX)
+		return xasprintf("%.*s...", TITLE_MAX - 3, title.data);
+	return buf_take(&title);
+}
+
+static char *offer_reason(const struct updates *l)
+{
+	CLEANUP(strs_finish) struct strs notes = {0}, lines = {0};
+
+	for (size_t i = 0; i < l->n; i++)
+		if (l->v[i].notes)
+			strs_add_once(&notes, l->v[i].notes);
+	strs_sort(&notes);
+	if (is_major(&l->v[0]))
+		strs_add(&lines, "This may be a new major version: read the release notes.");
+	for (size_t i = 0; i < notes.n; i++)
+		strs_addf(&lines, "Release notes: %s", notes.v[i]);
+	return lines.n ? strs_join(&lines, "\n") : xstrdup("The registry has newer images.");
+}
+
+/* The list must not be empty. An auto rule's part of an offer has no rows and no class. */
+static struct doc *new_offer(const struct updates *l, bool is_part)
+{
+	CLEANUP_FREE char *name = offer_name(&l->v[0]);
+	CLEANUP_FREE char *title = offer_title(l), *reason = offer_reason(l);
+	struct offer o = {.name = name,
+		.title = title,
+		.reason = reason,
+		.why_not = l->v[0].why_not,
+		.steps = doc_new_list()};
+
+	doc_push(o.steps, compose_step(l));
+	if (!is_part) {
+		o.class = updates_class(l);
+		o.rows = doc_new_list();
+		for (size_t i = 0; i < l->n; i++)
+			doc_push(o.rows, update_row(&l->v[i]));
+	}
+	return offer_to_doc(&o);
+}
+
+/* Offer the updates that can be applied. If none can, report them all. */
+static void add_offers(struct doc *offers, const struct updates *chosen)
+{
+	CLEANUP(updates_finish) struct updates sorted = updates_select(chosen, NULL);
+
+	updates_sort(&sorted, offer_name);
+	for (struct updates group = {0}; updates_next_group(&group, &sorted, offer_name);) {
+		CLEANUP(updates_finish)
+		struct updates ready = updates_select(&group, update_is_ready);
+
+		doc_push(offers, new_offer(ready.n ? &ready : &group, false));
+	}
+}
+
+static bool may_run_unattended(const struct update *u)
+{
+	return update_is_ready(u) && !update_flag(u->image, "partial");
+}
+
+/* What an auto rule may install: the patches that wait, even behind a minor version. The lists
+ * `files` and `series` are the words of the project's line in the boundary. */
+static struct doc *automatic_part(struct image_plan *p, const struct compose_project *project)
+{
+	CLEANUP(updates_finish) struct updates patches = choose_updates(p, project, is_patch);
+	CLEANUP(updates_finish) struct updates ready = updates_select(&patches, may_run_unattended);
+	CLEANUP(strs_finish) struct strs files = {0}, series = {0};
+	struct doc *part = ready.n ? new_offer(&ready, true) : doc_new_map();
+
+	for (size_t i = 0; i < project->n; i++) {
+		const struct doc *image = project->v[i].given;
+		const char *tag = text_of(image, "tag");
+		int length = (int)series_patch_prefix(tag);
+		CLEANUP_FREE char *prefix =
+			xasprintf("%s:%.*s", text_of(image, "repository"), length, tag);
+
+		add_files(&files, image);
+		if (length)
+			strs_add_once(&series, prefix);
+	}
+	strs_sort(&series);
+	doc_set_strs(part, "files", &files);
+	doc_set_strs(part, "series", &series);
+	return part;
+}
+
+static struct doc *describe_update(const struct update *u)
+{
+	CLEANUP_FREE char *series =
+		series_left(running_version(u->image), text_of(u->given, "version"));
+	CLEANUP_FREE char *offer = offer_name(u);
+	struct doc *d = update_row(u);
+
+	doc_set_str(d, "project", text_of(u->image, "name"));
+	doc_set_str(d, "directory", text_of(u->image, "directory"));
+	doc_set_str(d, "why_not", u->why_not);
+	doc_set_bool(d, "held",
+		u->why_not && str_eq(u->why_not, doc_get_str(u->image, "obstacle", NULL)));
+	doc_set_str(d, "series", series);
+	doc_set_str(d, "offer", u->why_not ? NULL : offer);
+	return d;
+}
+
+struct doc *plan_images(const struct doc *input)
+{
+	const struct doc *given = doc_get(input, "images");
+	size_t n = doc_len(given);
+	struct image_plan p = {.input = input, .ripe = doc_new_list()};
+	CLEANUP_FREE struct running_image *images = xcalloc(n + 1, sizeof *images);
+	struct doc *result = doc_new_map(), *offers = doc_new_list(), *rows = doc_new_list();
+	struct doc *automatic = doc_new_map();
+
+	for (size_t i = 0; i < n; i++)
+		images[i] = (struct running_image){.given = doc_at(given, i),
+			.position = i,
+			.family = find_family(doc_at(given, i)),
+			.candidates = read_candidates(&p, doc_at(given, i))};
+	arr_sort(images, n, sizeof *images, by_family);
+	for (size_t at = 0; at < n;) {
+		struct compose_project project = {.v = &images[at]};
+		CLEANUP_FREE char *rule = xasprintf("patch:%s", directory_of(project.v));
+		CLEANUP(updates_finish) struct updates chosen = {0};
+
+		for (; at < n && str_eq(directory_of(&images[at]), directory_of(project.v)); at++)
+			project.n++;
+		chosen = choose_updates(&p, &project, is_any);
+		for (size_t i = 0; i < chosen.n; i++)
+			doc_push(rows, describe_update(&chosen.v[i]));
+		add_offers(offers, &chosen);
+		doc_set(automatic, rule, automatic_part(&p, &project));
+	}
+	doc_set(result, "offers", offers);
+	doc_set(result, "updates", rows);
+	doc_set(result, "automatic", automatic);
+	doc_set(result, "ripe", p.ripe);
+	for (size_t i = 0; i < n; i++) {
+		free(images[i].family);
+		updates_finish(&images[i].candidates);
+	}
+	strs_finish(&p.texts);
+	return result;
+}

@@ -1,0 +1,170 @@
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/mem.h"
+#include "judge/compare/compare.h"
+#include "judge/jq/program.h"
+
+/* The planner is called from jq, as a check calls it. The texts have ' in place of ". */
+struct plan_case {
+	const char *about, *input, *question, *answer;
+};
+
+static void use_double_quotes(char *text)
+{
+	for (; *text; text++)
+		if (*text == '\'')
+			*text = '"';
+}
+
+static void run_cases(const char *base, const char *function, const struct plan_case *c)
+{
+	const struct program_vars vars = compare_vars(&(struct compare_input){0});
+
+	for (; c->about; c++) {
+		CLEANUP_FREE char *text =
+			xasprintf("%s | %s | %s | %s", base, c->input, function, c->question);
+		CLEANUP_FREE char *wanted = xstrdup(c->answer), *got = NULL;
+		CLEANUP(doc_freep) struct doc *result = NULL;
+		struct program *p;
+		struct err e = {0};
+
+		use_double_quotes(text);
+		use_double_quotes(wanted);
+		p = program_new(compare_prelude, text);
+		got = program_run(p, NULL, &vars, &result, &e) ? xstrdup(e.msg) : json_text(result);
+		program_free(p);
+		if (!str_eq(got, wanted))
+			fail_msg("%s: got %s", c->about, got);
+	}
+}
+
+/* db and its client come from one source. */
+static const char packages[] =
+	"{now: 2000000, wait_days: 10, host: 'a', available: ['ssl=1.0.2', 'db=2.0'], updates: ["
+	"{what: 'ssl', from: '1.0.1', to: '1.0.2', security: true},"
+	"{what: 'db', from: '1.0', to: '2.0'},"
+	"{what: 'client', source: 'db', from: '1.0', to: '2.0'}]}";
+
+#define WHY_NOT "[.updates[].why_not]"
+#define FAILED(host, at)                                                                           \
+	".failed.changes = [{id: 'P-1', host: '" host "', at: " at                                 \
+	", versions: ['ssl=1.0.2', 'db=2.0']}]"
+
+static void packages_are_left_out(void **state)
+{
+	static const struct plan_case cases[] = {
+		{"classes", ".", "[.updates[].class]", "['security','minor','minor']"},
+		{"a database's major version", ".updates[1].major_numbers = 1",
+			"[.updates[].class, .offers[0].steps[0].except]",
+			"['security','major','major',['db']]"},
+		{"a skip covers the source", ".skip = 'client=2.0'", WHY_NOT,
+			"[null,'skipped','skipped']"},
+		{"a skip names one version", ".skip = ['client=1.9']", WHY_NOT, "[null,null,null]"},
+		{"a failure elsewhere", FAILED("b", "1900000"), "[.updates[].failure] | unique",
+			"['P-1 failed on b']"},
+		{"an old failure elsewhere", FAILED("b", "0"), WHY_NOT, "[null,null,null]"},
+		{"an old failure here", FAILED("a", "0"), WHY_NOT " | unique",
+			"['P-1 failed on a']"},
+		{"a suspect is replaced", FAILED("a", "1900000") " | .available = ['db=2.0']",
+			WHY_NOT, "[null,null,null]"},
+		{"another host skips a suspect",
+			FAILED("a", "0") " | .failed.skipped = [['db=2.0']]", WHY_NOT,
+			"[null,'skipped','skipped']"},
+		{0},
+	};
+
+	(void)state;
+	run_cases(packages, "plan_packages", cases);
+}
+
+static void packages_are_offered(void **state)
+{
+	static const struct plan_case cases[] = {
+		{"the title", ".", ".offers[0].title", "'Upgrade ssl, client and db'"},
+		/* A change of the checksum would replace every waiting proposal. */
+		{"the step", ".updates |= .[:1]", ".offers[0].steps",
+			"[{'package':'all','do':'upgrade','offer':'64635695'}]"},
+		{"a removal", ".removed = [{what: 'old', from: '1'}]",
+			"[.offers[0].steps[0].do, .security.steps[0].do]",
+			"['full-upgrade','upgrade']"},
+		{"a reboot", ".updates[0].reboots = true", "[.offers[0], .security | .steps[1]]",
+			"[{'reboot':'if-needed'},null]"},
+		{"an attended reboot", ".updates[0].reboots = true | .attended = 'x'",
+			".offers[0].steps | length", "1"},
+		{"only a reboot", ".updates = [] | .reboot = 86400", ".offers[0].updates[0].to",
+			"'after 1970-01-02'"},
+		{"old lists", ".lists = {blocks: true}", "[.offers[].steps[0].do, .security]",
+			"[null,'refresh',{}]"},
+		{"a host that takes no steps", ".lists = {} | .why_not = 'no'",
+			"[.offers[].steps, .security]", "[null,null,{}]"},
+		{"a long list", ".updates = [range(300) | {what: tostring, from: '1', to: '1-1'}]",
+			".offers[0].updates | [length, last.what]", "[101,'200 more packages']"},
+		{"nonsense", "{updates: [1, null, []], removed: {a: 1}, failed: {changes: [2]}}",
+			".offers | length", "1"},
+		{0},
+	};
+
+	(void)state;
+	run_cases(packages, "plan_packages", cases);
+}
+
+/* Two images of one publisher and version, each with a major, a minor and a patch version. */
+static const char images[] =
+	"{now: 864000, wait_days: 3, images: ['x/server', 'x/worker' | {repository: .,"
+	"image: (. + ':1.2.3'), tag: '1.2.3', name: 'p', directory: '/p', in: ['.env'],"
+	"answer: {version: '1.2.3', candidates: ["
+	"['2.0.0', 'major', 'update'], ['1.3.0', 'minor', 'update'], ['1.2.4', 'patch', 'patch']"
+	"| {tag: .[0], version: .[0], class: .[1], verb: .[2], digest: 'sha256:ab', seen: 0}]}}]}";
+
+#define PROPOSED "[.offers[] | select(.steps) | .updates[].to]"
+
+static void images_are_offered(void **state)
+{
+	static const struct plan_case cases[] = {
+		{"majors are apart", ".", "[.offers[].name]", "['/p','/p major']"},
+		{"the step", ".images |= .[:1]", ".offers[0].steps",
+			"[{'compose':'/p','do':'update','from':['x/server:1.2.3'],"
+			"'to':['x/server:1.3.0@sha256:ab'],'in':['.env']}]"},
+		{"a skip holds the family back", ".skip = ['x/worker:1.3.0']", PROPOSED,
+			"['1.2.4','1.2.4','2.0.0','2.0.0']"},
+		{"another publisher", ".images[1].repository = 'y/w' | .series = ['y/w:1.2']",
+			PROPOSED, "['1.3.0','1.2.4','2.0.0']"},
+		{"a database", ".images[].answer.database = 1", PROPOSED, "['1.3.0','1.3.0']"},
+		{"a new image waits", ".images[0].answer.candidates[].seen = 863000",
+			"[" PROPOSED ", .ripe[0]]", "[[],1122200]"},
+		{"an obstacle", ".images[].obstacle = 'no'", "[.updates[].held] | unique",
+			"[true]"},
+		{"a file that cannot be edited", ".images[].fixed = 'no'", PROPOSED, "[]"},
+		{"patches behind a minor version", ".",
+			".automatic['patch:/p'] | [.steps[0].do, .series]",
+			"['patch',['x/server:1.2.','x/worker:1.2.']]"},
+		{"a partial backup", ".images[].partial = 1",
+			"[.offers[0].steps[0].backup, .automatic[].steps]", "['partial',null]"},
+		{"nonsense", "{images: [1, {answer: {candidates: [null]}}], series: [2]}",
+			".offers | length", "1"},
+		{0},
+	};
+
+	(void)state;
+	run_cases(images, "plan_images", cases);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(packages_are_left_out),
+		cmocka_unit_test(packages_are_offered),
+		cmocka_unit_test(images_are_offered),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
