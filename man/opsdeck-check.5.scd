@@ -523,8 +523,8 @@ $params
 	could have; in a check that uses it, all such paths are appended to the first command.
 	$params.opsdeck_excepted names the items that have an exception without an end, and
 	$params.opsdeck_tags the host's tags. Only backup-coverage gets $params.opsdeck_guest, the
-	last backup of the host's guest. After a rollback of packages, updates gets their versions in
-	$params.opsdeck_failed, and the host's name in $params.opsdeck_host.
+	last backup of the host's guest. After a rollback of packages, $params.opsdeck_failed has their
+	versions; a check that uses it also gets the host's name in $params.opsdeck_host.
 
 $now
 	The time in epoch seconds. A check is judged again only if something that it uses

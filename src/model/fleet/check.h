@@ -121,6 +121,7 @@ struct check {
 	char *params;		  /* the declarations of the check's parameters, as JSON; or NULL */
 	bool uses_previous;	  /* true if the check's jq code needs the previous run's data */
 	bool uses_hosts;	  /* true if the check's jq code needs the names of all hosts */
+	bool uses_failed;	  /* true if the check asks which updates have failed */
 	bool uses_excepted;	  /* true if the check asks which items have a lasting exception */
 	bool uses_unchosen;	  /* true if the check looks for checks that the host lacks */
 	struct strs detect_paths; /* a host with one of these paths needs this check */

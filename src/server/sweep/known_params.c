@@ -117,8 +117,7 @@ char *known_params_for(
 	const struct estate *in = core->estate;
 	CLEANUP(doc_freep) struct doc *params = NULL;
 	bool uses_guest = host->guest && str_eq(c->name, COVERAGE_CHECK);
-	CLEANUP_FREE char *failed =
-		str_eq(c->name, UPDATES_CHECK) ? store_get(core->store, FAILED_PARAM) : NULL;
+	CLEANUP_FREE char *failed = c->uses_failed ? store_get(core->store, FAILED_PARAM) : NULL;
 
 	if (!in ||
 		!(failed || uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 #define OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 
-#define UPDATES_CHECK "updates"
 #define FAILED_PARAM "opsdeck_failed" /* also the key under which the store has its JSON */
 
 struct buf;

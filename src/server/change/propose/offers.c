@@ -308,10 +308,11 @@ static int withdraw_for_removed_hosts(struct server_core *core, struct err *e)
 	return snap ? 0 : -1;
 }
 
-/* Tell the check which updates have failed, and which versions the operator has blamed for that. */
+/* Tell the checks which updates have failed, and which versions the operator has blamed. */
 static int publish_failures(struct server_core *core, struct err *e)
 {
 	const struct fleet *fleet = core->estate->fleet;
+	const struct catalogue *all = core->estate->catalogue;
 	CLEANUP_FREE char *before = store_get(core->store, FAILED_PARAM), *after = NULL;
 	CLEANUP(doc_freep) struct doc *failed = doc_new_map();
 	struct doc *changes = change_list_undone_updates(core), *skipped = doc_new_list();
@@ -329,7 +330,9 @@ static int publish_failures(struct server_core *core, struct err *e)
 		return 0;
 	if (store_set(core->store, FAILED_PARAM, after, e))
 		return -1;
-	sweep_repeat_check(core->sweep, UPDATES_CHECK);
+	for (size_t i = 0; i < all->check_count; i++)
+		if (all->checks[i].uses_failed)
+			sweep_repeat_check(core->sweep, all->checks[i].name);
 	return 0;
 }
 
@@ -343,7 +346,7 @@ void offers_after_sweep(struct server_core *core)
 
 		if (str_eq(c->view, "updates"))
 			find_checked_hosts(&hosts, core, c);
-		if (hosts.n && str_eq(c->name, UPDATES_CHECK) && publish_failures(core, &e))
+		if (hosts.n && c->uses_failed && publish_failures(core, &e))
 			log_line(core->log, LOG_LEVEL_ERROR, "updates: %s", e.msg);
 		for (size_t i = 0; i < hosts.n; i++) {
 			CLEANUP(finding_finish) struct finding f = {0};
