@@ -75,6 +75,11 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 	  a review warns before the last one goes down, and the check must be ok again after a reboot.
 	- *cluster*: it notices when a cluster loses a member. Such problems share a message, and are
 	  expected while a node reboots.
+	- *voter*: its hosts vote in a cluster. The check has the view quorum, and the metrics
+	  own_votes and spare (the votes that the cluster can lose), which the policy's keep_quorum uses.
+	  Of two such checks on one host, the one with fewer spare votes counts.
+	- *quorum-device*: its hosts give a vote to a cluster of other hosts, so keep_quorum
+	  applies before they go down.
 	- *system*: its problems are the host's own, so a change of containers is not blamed for them.
 	- *independent*: its problems come from age, wear or other people, so no change is blamed.
 

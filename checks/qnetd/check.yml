@@ -4,7 +4,7 @@ list: 1
 about: >
   The clusters that use this witness: which of their nodes are connected and are members, and the vote that each node
   was given.
-roles: [cluster]
+roles: [cluster, quorum-device]
 applies: {tags: [qnetd]}
 every: 60s
 verify: {within: 2m, stays: 10s, after: 'package *upgrade *'}

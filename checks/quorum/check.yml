@@ -4,7 +4,7 @@ list: 1
 about: >
   The votes of a corosync or Proxmox VE cluster as this node counts them, its quorum device, and which further losses it
   survives. A cluster stays quorate after its reserve is gone: act then, not when it stops.
-roles: [cluster]
+roles: [cluster, voter]
 applies: {tags: [cluster]}
 every: 60s
 verify: {within: 2m, stays: 10s, after: file write /etc/pve/corosync.conf}

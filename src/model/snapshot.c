@@ -281,6 +281,30 @@ bool snapshot_has_role(const struct snapshot *s, const char *check, enum check_r
 	return c && (c->roles & role);
 }
 
+bool snapshot_host_has_role(const struct snapshot *s, const char *host, unsigned roles)
+{
+	for (size_t i = 0; i < s->check_count; i++)
+		if ((s->checks[i].roles & roles) && snapshot_finding(s, host, s->checks[i].name))
+			return true;
+	return false;
+}
+
+const struct finding *snapshot_voter(const struct snapshot *s, const char *host)
+{
+	const struct finding *weakest = NULL;
+
+	for (size_t i = 0; i < s->check_count; i++) {
+		const struct snap_check *c = &s->checks[i];
+		const struct finding *f =
+			c->roles & CHECK_VOTER ? snapshot_finding(s, host, c->name) : NULL;
+
+		if (f && (!weakest || finding_metric(f, "spare", -1) <
+					      finding_metric(weakest, "spare", -1)))
+			weakest = f;
+	}
+	return weakest;
+}
+
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id)
 {
 	for (size_t i = 0; id && i < s->proposal_count; i++)

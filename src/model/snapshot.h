@@ -189,6 +189,10 @@ const struct finding *snapshot_condition(
 void snapshot_outdated_hosts(struct strs *names, const struct snapshot *s);
 const struct snap_check *snapshot_check(const struct snapshot *s, const char *name);
 bool snapshot_has_role(const struct snapshot *s, const char *check, enum check_role role);
+/* True if the host has a finding of a check with one of these roles. */
+bool snapshot_host_has_role(const struct snapshot *s, const char *host, unsigned roles);
+/* Return the finding with the host's votes, or NULL. Of several, it has the fewest to spare. */
+const struct finding *snapshot_voter(const struct snapshot *s, const char *host);
 const struct snap_proposal *snapshot_proposal(const struct snapshot *s, const char *id);
 /* Return the committed change soon after which a problem began, or NULL. `f` may be NULL. */
 const struct snap_proposal *snapshot_change_before(

@@ -48,7 +48,7 @@ setup()
 	stand_in updates $'view: updates\ncolumns: [{name: to, help: version}]\nparams: {updates_skip: {type: list, help: versions}}'
 	stand_in image-updates 'view: updates'
 	stand_in services 'columns: [{name: ms, unit: count, help: time}, {name: container, help: owner}]'
-	stand_in quorum "metrics: [{name: spare, unit: count, value: .spare // 1}]"
+	stand_in quorum $'roles: [voter]\nmetrics: [{name: spare, unit: count, value: .spare // 1}]'
 	printf '%s\n' 'estate: e' 'sweep: {every: 24h, deadline: 240s}' 'groups: {web: [a, b]}' 'hosts:' >fleet.yml
 	for host in a b c; do
 		mkdir "$tmp/$host"

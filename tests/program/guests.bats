@@ -480,6 +480,7 @@ setup()
 
 @test "a node's votes and backups are not those of its guests" {
 	constant_check quorum quorum '{name: spare, unit: count, value: "1"}'
+	sed -i 's/view:/roles: [voter], &/' checks/quorum/check.yml
 	constant_check vzdump backups '{name: age, unit: seconds, value: "60"}'
 	echo 'limits: [{name: saved, fresh_backup: 1d}]' >>policy.yml
 	container pve1 102 cache $other_mac

@@ -58,6 +58,7 @@ setup()
 		about: The file of n1 says how many votes the cluster can lose.
 		applies: {tags: [cluster]}
 		view: quorum
+		roles: [voter]
 		commands:
 		  spare: {argv: [/usr/bin/cat, $tmp/n1/f], read: lines}
 		facts: '{spare: (.spare.value[0] | num)}'
@@ -218,9 +219,22 @@ steps: [{command: [/usr/bin/true], hosts: [n1, n2]}, {command: [/usr/bin/who], h
 	is "$(cat "$tmp/n2/f")" 1
 }
 
+@test "of two checks with the role voter, the one with fewer spare votes counts" {
+	mkdir checks/raft
+	sed "s|$tmp/n1/f|$tmp/raft|" checks/quorum/check.yml >checks/raft/check.yml
+	git add -A && git commit -qm "a second cluster"
+	echo 1 >"$tmp/raft"
+	"$opsdeck" sweep >/dev/null
+	id=$(propose <<<'{title: t, reason: r, steps: [{command: [/usr/bin/true], host: n2}]}')
+	has "$("$opsdeck" proposal review "$id")" "quorum margin 1"
+	echo 0 >"$tmp/raft"
+	"$opsdeck" sweep >/dev/null || true
+	has "$("$opsdeck" proposal review "$id")" "without n2 its cluster would stop"
+}
+
 @test "a quorum device is not stopped while nobody can count the votes" {
 	mkdir checks/qnetd
-	sed 's/\[cluster\]/[qnetd]/' checks/quorum/check.yml >checks/qnetd/check.yml
+	sed 's/\[cluster\]/[qnetd]/; s/\[voter\]/[quorum-device]/' checks/quorum/check.yml >checks/qnetd/check.yml
 	sed -i '/^  a:/s/}$/, tags: [qnetd]}/' fleet.yml
 	git add -A && git commit -qm "a quorum device"
 	plan='{title: t, reason: r, steps: [{command: [/usr/bin/true, stop, qnetd], host: a}]}'

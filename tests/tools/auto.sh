@@ -84,6 +84,7 @@ make_auto_estate()
 	cat >checks/quorum/check.yml <<-END
 		title: Quorum
 		about: Votes.
+		roles: [voter]
 		every: 24h
 		applies: {tags: [cluster]}
 		commands:

@@ -34,7 +34,8 @@ const char *const check_keys_detect[] = {"paths", "script", NULL};
 int check_read_roles(const struct load *l, const struct doc *top, unsigned *roles)
 {
 	/* In the order of enum check_role. */
-	static const char *const names[] = {"resolver", "cluster", "system", "independent", NULL};
+	static const char *const names[] = {
+		"resolver", "cluster", "system", "independent", "voter", "quorum-device", NULL};
 	CLEANUP(strs_finish) struct strs given = {0};
 
 	if (load_names(l, top, "the check", "roles", false, &given))
@@ -42,7 +43,8 @@ int check_read_roles(const struct load *l, const struct doc *top, unsigned *role
 	for (size_t i = 0; i < given.n; i++)
 		if (!str_in(given.v[i], names))
 			return load_err(l, load_item(top, "roles", i),
-				"a role must be resolver, cluster, system or independent");
+				"a role must be resolver, cluster, voter, quorum-device, "
+				"system or independent");
 	for (size_t i = 0; names[i]; i++)
 		*roles |= (unsigned)strs_has(&given, names[i]) << i;
 	return 0;

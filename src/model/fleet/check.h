@@ -86,6 +86,8 @@ enum check_role {
 	CHECK_CLUSTER = 2,
 	CHECK_SYSTEM = 4,
 	CHECK_INDEPENDENT = 8,
+	CHECK_VOTER = 16,
+	CHECK_QUORUM_DEVICE = 32,
 };
 
 struct check {

@@ -116,7 +116,7 @@ static bool concerns_cluster(const struct problem *p, const struct snapshot *s)
 	const struct finding *f = p->finding;
 
 	if (str_eq(f->check, "reachable"))
-		return snapshot_finding(s, p->outage ? p->outage : f->host, "quorum");
+		return snapshot_host_has_role(s, p->outage ? p->outage : f->host, CHECK_VOTER);
 	return snapshot_has_role(s, f->check, CHECK_CLUSTER);
 }
 

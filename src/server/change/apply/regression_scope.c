@@ -78,6 +78,13 @@ static void add_check(
 		strs_add(out, name);
 }
 
+static void add_voters(struct strs *out, const struct catalogue *all, const struct host *h)
+{
+	for (size_t i = 0; all && i < all->check_count; i++)
+		if (all->checks[i].roles & CHECK_VOTER)
+			add_check(out, all, h, all->checks[i].name);
+}
+
 bool reboots_node_of(const struct proposal *plan, const struct snapshot *snap, const char *host)
 {
 	const struct guest *g = snap ? guest_confirmed(snapshot_host(snap, host)) : NULL;
@@ -129,7 +136,7 @@ void regression_checks(struct strs *out, const struct regression_scope *scope, c
 
 	if (upgrades(scope->plan, h->name) || proposal_reboots(scope->plan, h->name)) {
 		add_check(out, scope->catalogue, h, GUESTS_CHECK);
-		add_check(out, scope->catalogue, h, "quorum");
+		add_voters(out, scope->catalogue, h);
 	}
 	if (is_changed || proxies_to_changed_host(scope, h))
 		add_check(out, scope->catalogue, h, SERVICES_CHECK);

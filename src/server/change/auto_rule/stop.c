@@ -26,8 +26,7 @@ static char *cluster_stop(const struct autonomy *a)
 	bool exists = false, known = false;
 
 	for (size_t i = 0; i < a->snap->host_count; i++) {
-		const struct finding *f =
-			snapshot_finding(a->snap, a->snap->hosts[i].name, "quorum");
+		const struct finding *f = snapshot_voter(a->snap, a->snap->hosts[i].name);
 		struct decide_host h = {0};
 
 		if (!f || f->condition == CONDITION_NOT_CHECKED)

@@ -267,7 +267,7 @@ void decide_device_losses(struct strs *down, const struct decide_input *in)
 		if (may_stop_qnetd(&s))
 			strs_add_once(&l.hosts, s.host);
 		for (size_t k = 0; k < l.hosts.n; k++)
-			if (snapshot_finding(in->snap, l.hosts.v[k], "qnetd")) {
+			if (snapshot_host_has_role(in->snap, l.hosts.v[k], CHECK_QUORUM_DEVICE)) {
 				strs_merge(down, &l.hosts);
 				strs_add_once(&stopped_from, s.host);
 			}
@@ -341,9 +341,8 @@ static void add_dependents(struct review *out, const struct decide_input *in, co
 		if (resolver)
 			strs_add(&resolvers, h->name);
 		/* The review has other lines for the vote of the step's own host. */
-		if (!str_eq(h->name, s->host) &&
-			(snapshot_finding(in->snap, h->name, "qnetd") ||
-				snapshot_finding(in->snap, h->name, "quorum")))
+		if (!str_eq(h->name, s->host) && snapshot_host_has_role(in->snap, h->name,
+							 CHECK_VOTER | CHECK_QUORUM_DEVICE))
 			strs_add(&voters, h->name);
 	}
 	if (!has_other_resolver)

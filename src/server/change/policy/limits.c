@@ -163,7 +163,7 @@ static char *check_device(const struct policy_limit *l, const struct decide_inpu
 	if (l->keep_quorum >= 0 && !in->has_begun)
 		decide_device_losses(&down, in);
 	for (size_t i = 0; i < down.n; i++) {
-		const struct finding *f = snapshot_finding(in->snap, down.v[i], "quorum");
+		const struct finding *f = snapshot_voter(in->snap, down.v[i]);
 
 		lost += device_votes(f, in->now_ms) > 0 ? finding_metric(f, "own_votes", 1) : 0;
 	}
@@ -172,7 +172,7 @@ static char *check_device(const struct policy_limit *l, const struct decide_inpu
 			.verb = (char *)"host",
 			.object = (char *)"now",
 			.host = in->snap->hosts[i].name};
-		const struct finding *f = snapshot_finding(in->snap, s.host, "quorum");
+		const struct finding *f = snapshot_voter(in->snap, s.host);
 		double votes = device_votes(f, in->now_ms);
 		CLEANUP_FREE char *mismatch = scope_mismatch(&l->scope, in, &s);
 

@@ -404,11 +404,11 @@ static char *verify_text(const struct decide_review *in, const struct verify *c)
 		times.len ? ", repeated," : "", buf_str(&times), buf_str(&command));
 }
 
-static const char *compared_objects(const char *first_check)
+static const char *compared_objects(const struct catalogue *all, const char *first_check)
 {
 	if (str_eq(first_check, GUESTS_CHECK))
 		return "guests and services";
-	if (str_eq(first_check, "quorum"))
+	if (catalogue_check(all, first_check)->roles & CHECK_VOTER)
 		return "votes and services";
 	return str_eq(first_check, "dns-server") ? "DNS names" : first_check;
 }
@@ -428,7 +428,7 @@ static void group_regression_checks(
 		if (!checks.n)
 			continue;
 		text = xasprintf("all %s must pass their checks as before%s",
-			compared_objects(checks.v[0]),
+			compared_objects(in->catalogue, checks.v[0]),
 			regression_needs_operator(in->p, in->targets, in->catalogue)
 				? ", or the change waits for you"
 				: "");

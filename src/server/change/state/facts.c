@@ -143,8 +143,6 @@ void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t 
 {
 	double spare = finding_metric(f, "spare", -1);
 
-	if (!str_eq(f->check, "quorum"))
-		return;
 	h->in_cluster = true;
 	h->is_out = f->state == FINDING_CRIT && spare < 0 && !finding_is_stale(f, now_ms);
 	h->votes = (int)finding_metric(f, "own_votes", 1);
@@ -154,11 +152,11 @@ void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t 
 static void read_host(
 	struct decide_host *h, const struct snapshot *snap, const char *name, int64_t now_ms)
 {
-	const struct finding *f = snapshot_finding(snap, name, "quorum");
-	const struct snap_check *c = snapshot_check(snap, "quorum");
+	const struct finding *f = snapshot_voter(snap, name);
+	const struct snap_check *c = f ? snapshot_check(snap, f->check) : NULL;
 
 	*h = (struct decide_host){.host = name, .spare = -1};
-	if (f && c && c->pane == PANE_QUORUM)
+	if (c && c->pane == PANE_QUORUM)
 		change_read_quorum(h, f, now_ms);
 }
 
@@ -265,14 +263,26 @@ static void on_recounted(void *arg)
 	r->fn(r->arg, judge_quorum(r, &e) ? &e : NULL);
 }
 
-static bool needs_recount(const struct estate *in, const char *host)
+static bool needs_recount(const struct estate *in)
 {
-	const struct check *c = catalogue_check(in->catalogue, "quorum");
-
-	for (size_t i = 0; c && in->policy && i < in->policy->limit_count; i++)
+	for (size_t i = 0; in->policy && i < in->policy->limit_count; i++)
 		if (in->policy->limits[i].keep_quorum >= 0)
-			return check_applies(c, fleet_host(in->fleet, host));
+			return true;
 	return false;
+}
+
+/* Add the checks that count the host's votes, if it has any. */
+static void add_recount(struct batch_spec *batch, size_t *cap, const struct host *h)
+{
+	const struct catalogue *all = batch->core->estate->catalogue;
+	struct batch_item item = {.host = h};
+	size_t check_cap = 0;
+
+	for (size_t i = 0; i < all->check_count; i++)
+		if ((all->checks[i].roles & CHECK_VOTER) && check_applies(&all->checks[i], h))
+			*ARR_ADD(item.checks, item.check_count, check_cap) = &all->checks[i];
+	if (item.check_count)
+		*ARR_ADD(batch->items, batch->item_count, *cap) = item;
 }
 
 void change_check_quorum(struct server_core *core, const struct change *c,
@@ -288,13 +298,8 @@ void change_check_quorum(struct server_core *core, const struct change *c,
 		&down, &(struct decide_input){
 			       .p = wave, .snap = core_snapshot(core, NULL), .own_macs = ""});
 	for (const struct host *h = f->hosts; h && h < f->hosts + f->host_count; h++)
-		if ((down.n || proposal_has_step_on(wave, h->name)) &&
-			needs_recount(core->estate, h->name)) {
-			CLEANUP_FREE struct batch_item *item =
-				batch_one(h, catalogue_check(core->estate->catalogue, "quorum"));
-
-			*ARR_ADD(batch.items, batch.item_count, cap) = *item;
-		}
+		if ((down.n || proposal_has_step_on(wave, h->name)) && needs_recount(core->estate))
+			add_recount(&batch, &cap, h);
 	if (!batch.item_count) {
 		fn(arg, NULL);
 		return;

@@ -150,7 +150,7 @@ void change_risks(struct review *out, const struct server_core *core, const stru
 	const struct proposal *p);
 /* Return the bastion's MAC addresses, separated by blanks. The caller frees the result. */
 char *change_own_macs(void);
-/* Take the votes from a finding of the check "quorum". */
+/* Take the votes from a finding of a check with the role voter. */
 void change_read_quorum(struct decide_host *h, const struct finding *f, int64_t now_ms);
 
 /*

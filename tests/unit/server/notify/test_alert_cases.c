@@ -434,7 +434,7 @@ static struct snapshot *make_fleet(void)
 
 	for (int i = 0; i < CHECKS; i++)
 		ARR_ADD(s->checks, s->check_count, s->check_cap)->name = xstrdup(checks[i]);
-	s->checks[2].roles = CHECK_CLUSTER;
+	s->checks[2].roles = CHECK_CLUSTER | CHECK_VOTER;
 	for (int i = 0; i < HOSTS; i++) {
 		struct snap_host *h = ARR_ADD(s->hosts, s->host_count, s->host_cap);
 
