@@ -115,7 +115,7 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 		[20000, "bills", "r"], [20000, "orders", "r"], [20001, "orders_pkey", "i"], [20002, "empty", "r"], [20003, "dropped", "r"]' >srv/shop/base/16384/1259
 	truncate -s 3M srv/shop/base/16384/2000{0,1} srv/wiki/wiki/pages.ibd
 	touch srv/shop/base/16384/20002
-	truncate -s 64k srv/wiki/wiki/{users.ibd,FTS_01_INDEX_1.ibd}
+	truncate -s 64k srv/wiki/wiki/{users#P#p0.ibd,FTS_01_INDEX_1.ibd}
 	is "$(helper data | records data tables)" 'tables=shop 6291456 bills/orders tables=wiki 3145728 pages users'
 	echo "postgresql one 1700 -,orders,foreign 17 opaque $(date +%s) ./shop.sql" >archive
 	is "$(helper dumps root "$root/dumps" | records dump 'bytes|holds|opaque|version')" 'bytes=1700 holds=- orders opaque=1 version=17'
@@ -135,15 +135,22 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	is "$(helper data | grep ^tables=wiki | awk '{ print $NF }')" +
 }
 
-@test "a directory is a database only if it has little else" {
+@test "a directory is a database only if it has no other data" {
 	mkdir -p srv/shop/pg/{pg_multixact,base/{1,5,16384}} srv/wiki/{mysql,performance_schema,a,b}
 	touch srv/shop/pg/PG_VERSION srv/wiki/ibdata1
+	rm srv/shop/file
 	is "$(helper data | grep -E '^(engine|databases)=' | xargs)" 'databases=1 engine=postgresql databases=2 engine=mysql'
 	mkdir srv/shop/pg/global
 	perl -e 'print pack "(L a64)*", 1, "template1", 16384, "orders"' >srv/shop/pg/global/1262
 	is "$(helper data | sed -n 's/^names=//p' | sort | xargs)" 'a b orders web1'
-	truncate -s 5M srv/shop/upload
-	lacks "$(helper data)" postgresql
+	echo select >srv/shop/.psql_history
+	(cd srv/shop/pg/base/16384 && seq 20000 22500 | xargs touch)
+	has "$(helper data)" postgresql
+	for other in a/master.key storage/photo uploads/photo z; do
+		install -D srv/shop/.psql_history srv/shop/$other
+		lacks "$(helper data)" postgresql
+		rm srv/shop/$other
+	done
 }
 
 @test "only the files in this host's newest snapshot count" {

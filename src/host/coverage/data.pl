@@ -46,7 +46,7 @@ sub glance_at {
 	walk($path, 5, sub { $has_others = 1; 0 }) unless @files;
 	my $is_database = any { $_->{name} =~ /(?:PG_VERSION|_fsm|ibdata1|\.ibd|\.frm)\z/ } @files;
 	return { files => scalar @files, only_logs => $has_others, oldest => min(map { int $_->{changed} } @files),
-		$is_database ? database_in($path, @files) : () };
+		$is_database ? database_in($path) : () };
 }
 
 # Return a piece of data with what its files and its mount tell about it.

@@ -40,10 +40,10 @@ sub postgresql_tables {
 	return %tables;
 }
 
-# MySQL has a file for each table, and some for full-text indexes.
+# MySQL has a file for each table or partition, and some for full-text indexes.
 sub mysql_tables {
 	my ($size_of) = @_;
-	return map { /^(?!fts_)(\w+)\.(?:ibd|MYD|MAD)\z/ai ? ($1 => $size_of->{$_}) : () } keys %$size_of;
+	return map { /^(?!fts_)(\w+)(?:#p#.*)?\.(?:ibd|MYD|MAD)\z/ai ? ($1 => $size_of->{$_}) : () } sort keys %$size_of;
 }
 
 # Return "DATABASE BYTES TABLE..." with the largest tables that have rows, and a final "+" if there are
@@ -60,15 +60,27 @@ sub describe_database {
 	return join ' ', $name =~ /^([\w.-]+)\z/a ? $1 : '-', sum0(grep { $_ > 2e6 } values %size_of), @largest;
 }
 
+# Tell whether there are files outside this subdirectory, other than those of the server's own account and settings.
+sub has_data_beside {
+	my ($path, $top) = @_;
+	my $has_data;
+	my $status = walk($path, 5, sub {
+		my ($name, $size) = @{ $_[0] }{qw(name size)};
+		$has_data = $size && index($name, $top) != 0 && !disposable_part($name) && $name !~ /(?:_history|[.]bash\w+|[.]profile|[.]co?nf)\z/;
+		return !$has_data;
+	});
+	return $has_data || $status != 0;
+}
+
 # Return the engine whose files are in a directory, and the number, names and tables of its users'
-# databases. Return nothing if the directory has much else, since a dump would not hold that.
+# databases. Return nothing if the directory may have other data, since a dump would not hold that.
 sub database_in {
-	my ($path, @files) = @_;
+	my ($path) = @_;
 	my ($handle) = open_path($path, 0) or return;
 	my (undef, @directories)
 		= parts_of("\0", qw(timeout -k 1 5 find -H), path_of_handle($handle), qw(-xdev -maxdepth 4 -type d -printf), '%P\0');
 	my ($top, $mark) = map {m{^(.*/|)(pg_multixact|performance_schema)\z}s} @directories or return;
-	return if 1e6 < sum0 map { index($_->{name}, $top) == 0 ? 0 : $_->{size} } @files;
+	return if length $top && has_data_beside($path, $top);
 	if ($mark eq 'performance_schema') {
 		my @all = map {m{^\Q$top\E(?!(?:mysql|sys|test|performance_schema|lost\+found)\z)(\w[^/]*)\z}} @directories;
 		my @few = @all > 60 ? () : @all;
