@@ -52,7 +52,7 @@ sub project_of { my ($container) = @_; return compose_label($container, 'project
 sub backends_of {
 	my ($container) = @_;
 	my @values = map {/^\w*(?:HOST|SERVER|BACK|UPSTREAM|TARGET|ADDR|FORWARD|DEST|PROXY)\w*=(.*)/is}
-		grep { !/^(?:\w*_)?(?:DB|DATABASE|POSTGRES(?:QL)?|PG|MYSQL|MARIADB|MONGO(?:DB)?|REDIS)(?:_|HOST)/i } list_of($container->{Config}{Env});
+		grep { !/^(?:\w*_)?(?:NO_|ALLOW|TRUST)/i && !/^(?:\w*_)?(?:DB|DATABASE|POSTGRES(?:QL)?|PG|MYSQL|MARIADB|MONGO(?:DB)?|REDIS)(?:_|HOST)/i } list_of($container->{Config}{Env});
 	return map {m{^(?:\w+://)?(?:[^/]*@)?([\w.-]+)}} map { split /[\s,;|="'\[\]]+/ } @values;
 }
 
