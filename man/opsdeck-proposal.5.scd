@@ -721,7 +721,7 @@ Both are refused if the container has written data outside its mounts, unless th
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are
   more than 20 or have more than 64 KiB, the container must also be an hour old.
 
-What a container writes as it is stopped is data too, and makes the step fail before it replaces anything.
+What a container writes as it is stopped is data too, and makes the step fail before it replaces anything. A container of another project that is recreated with it gets such files back.
 
 Files of the last kind are saved, and so are links and empty files. One is put back, with a restart, if the new container has not written it, or
 if the old one wrote it again at a restart, and so may keep its state there. The outcome names the others that differ. Nothing is put into

@@ -824,14 +824,14 @@ need_images() {
 }
 
 # keep_files 'SERVICE...' 'REPLACED_SERVICE...' CONTAINER...: refuse to replace these containers if files would be lost, and
-# save the others. Set $leaving, $compose_config and $listed_at for stop_leaving.
+# save the others. Set $leaving and $compose_config for stop_leaving.
 # shellcheck disable=SC2086 # a list of words
 keep_files() {
 	local lost
 	compose_config=$(compose config --format json $1)
 	leaving=$(names "$2")
 	shift 2
-	listed_at=$(date +%s)
+	note_paths $leaving
 	lost=$(losses "$@")
 	if is_update; then
 		refuse_first "$(explain_losses)"
@@ -871,7 +871,7 @@ prepare_up() {
 
 # shellcheck disable=SC2086,SC2046 # lists of words
 do_apply() {
-	local replaced wanted scale='' altered='' leaving='' compose_config listed_at
+	local replaced wanted scale='' altered='' leaving='' compose_config
 	if [ "$verb" = down ]; then
 		take_down
 		return
@@ -889,8 +889,9 @@ do_apply() {
 		set -- --remove-orphans
 	fi
 	prepare_data "$replaced"
-	record "$dir/touched" yes
+	# A rollback recreates no container before this mark, and so keeps the files for which the step may refuse.
 	stop_leaving
+	record "$dir/touched" yes
 	create_services "$replaced" "$@"
 	[ -z "$altered" ] || create_services "$altered" --force-recreate
 	start_services "$wanted" $scale

@@ -100,7 +100,12 @@ do_reconnect() {
 	need_trusted_files
 	lend_old_tags
 	find_home "$services"
+	note_paths $(names "$services")
 	lost=$(losses $(names "$services"))
+	save_losses
+	# It is too late to refuse, but the new containers have the same images, and can take any file.
+	stop_writing $(names "$services")
+	lost=$(echo "$lost" | sed '/^data/{p;s/^data/state/;}')
 	save_losses
 	create_services "$services" --force-recreate $(old_scale "$services")
 }

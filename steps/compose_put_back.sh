@@ -4,7 +4,7 @@
 
 # Describe the first entry of the tar archive on standard input, as `ls -l` would.
 first_entry() {
-	head -c 10240 | tar -tvf - 2>/dev/null | head -n 1
+	head -c 10240 | TAR_OPTIONS=--quoting-style=literal tar -tvf - 2>/dev/null | head -n 1
 }
 
 # entry_of CONTAINER PATH

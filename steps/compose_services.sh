@@ -69,10 +69,10 @@ await() {
 	fi
 	if [ ! -e "$dir/startup" ]; then
 		settle_with_dependents "$@"
-		return
-	fi
-	# A container may fail for lack of such a file.
-	if ! (settle_with_dependents "$@") 2>"$dir/unsettled"; then
+		# That may have saved the files of a dependent.
+		[ -e "$dir/startup" ] || return 0
+	elif ! (settle_with_dependents "$@") 2>"$dir/unsettled"; then
+		# A container may fail for lack of such a file.
 		put_back_startup_files yes "$@"
 		[ -n "$restored" ] || { cat "$dir/unsettled" >&2 && exit 3; }
 		start_restored "$@"

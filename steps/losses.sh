@@ -11,7 +11,7 @@ losses() {
 		[ $# = 0 ] || [ -n "$p_mounts" ] || [ "$verb" = down ] ||
 			refuse "without perl, this host cannot tell what a new container would lose: install it, or accept any loss with \`mounts: change\`"
 	elif [ $# != 0 ]; then
-		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"${listed_at:?}"} "$@" 2>&1) ||
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"$dir"} "$@" 2>&1) ||
 			refuse "cannot tell what a new container would lose (${found##*"$newline"}): try again"
 		printf '%s\n' "$found"
 	fi
@@ -129,20 +129,34 @@ save_losses() {
 	END
 }
 
-# stop_leaving: stop the containers in $leaving. What they write as they end is data, unless it goes into the new
-# containers anyway. keep_files has set $compose_config and $listed_at.
+# note_paths CONTAINER...: for stop_writing, which compares them and the time.
+note_paths() {
+	local container
+	for container; do
+		docker diff "$container" >"$dir/diff.$container"
+	done
+}
+
+# stop_writing CONTAINER...: stop them, and set $lost to what they have written since note_paths. Forget the saved files
+# that they have removed, such as a sign that they are running.
+stop_writing() {
+	local list="${dir%/other.*}/startup" class archive container id image path
+	docker stop "$@" >/dev/null
+	[ ! -e "$list" ] || record "$list" "$(while read -r class archive container id image path; do
+		if ! among "$*" "$container" || has_path "$container" "$path"; then
+			echo "$class $archive $container $id $image $path"
+		fi
+	done <"$list")"
+	lost=$(listing=written losses "$@")
+}
+
+# Stop the containers in $leaving, and refuse if they write data as they end. keep_files has prepared that.
 # shellcheck disable=SC2086 # a list of words
 stop_leaving() {
-	local lost archive container path
+	local lost
 	[ -n "$leaving" ] || return 0
-	docker stop $leaving >/dev/null
-	grep -s '^state ' "$dir/startup" | while read -r _ archive container _ _ path; do
-		if save_path "$container" "$path" "$archive.new" $startup_copy_bytes && mv "$archive.new" "$archive"; then
-			echo "data $container $path"
-		fi
-	done >"$dir/saved-again"
-	lost=$(listing=written losses $leaving)
-	lost=$(echo "$lost" | grep -vxFf "$dir/saved-again" || true)
+	[ -e "$dir/ran" ] || record "$dir/ran" "$(running_ids | grep -xF "$(docker container inspect -f '{{.Id}}' $leaving)")"
+	stop_writing $leaving
 	refuse_first "$(explain_lost_files)"
 	save_losses
 }

@@ -147,35 +147,44 @@ sub written_paths {
 	return grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %$change;
 }
 
-# Return the plain files that were written since then, of those in the archive that Docker prints. `cp` prints the one path first.
-sub newer_in_archive {
-	my ($time, $command, @arguments) = @_;
+# Return the times of the plain files with content, by their paths, in the archive that Docker prints. Of `cp`, read only the first.
+sub times_in_archive {
+	my ($command, @arguments) = @_;
 	open my $tar, '-|', 'docker', $command, @arguments or die "cannot run docker\n";
-	my (@paths, $extra);
+	my (%time_of, $extra);
 	while (read($tar, my $header, $TAR_BLOCK)) {
 		my ($name, $size, $modified, $type, $prefix) = unpack 'Z100 x24 Z12 Z12 x8 a x188 Z155', $header;
 		my %field = (path => $prefix ? "$prefix/$name" : $name, size => oct $size, ($extra // '') =~ /^\d+ (path|size)=(.*)/mg);
-		my $is_new = $type eq '0' && $field{size} && oct($modified) >= $time && oct($modified) <= time + 1;
-		push @paths, "/$field{path}" if $is_new;
-		return @paths if $command eq 'cp' && $type ne 'x';
+		$time_of{"/$field{path}"} = oct $modified if $type eq '0' && $field{size};
+		return %time_of if $command eq 'cp' && $type ne 'x';
 		my ($left, $text) = ($field{size} + -$field{size} % $TAR_BLOCK, '');
 		$left -= read($tar, $text, $left < $FEW_BYTES ? $left : $FEW_BYTES) || $left while $left > 0;
 		$extra = $type eq 'x' ? $text : undef;
 	}
 	close $tar or die "Docker does not show a container's files\n";
-	return @paths;
+	return %time_of;
 }
 
-# Return lines "data PATH" for the files that a stopped container has written since then. Docker reads them, since not
-# every storage driver shows them. One that keeps failing may just have started again.
+# Return the lines "parent" and "data" for what a stopped container has written since its `docker diff` was saved in this
+# directory. Docker reads the files, since not every storage driver shows them.
 sub written_since {
-	my ($time, $container, @declared) = @_;
-	($time) = sort { $b <=> $a } $time, int(build_time($container->{State}{StartedAt}) // 0) + $RESTART_SECONDS;
+	my ($directory, $container, @declared) = @_;
+	my $diff    = "$directory/diff." . name_of($container);
+	my $since   = (stat $diff)[9] // die "cannot read $diff\n";
+	my %had     = map { ($_ => 1) } read_file($diff) =~ /^[AC] (.*)/mg;
+	my $started = int(build_time($container->{State}{StartedAt}) // 0) + $RESTART_SECONDS;
+	# One that keeps failing may just have started again.
+	my $is_new = sub {
+		my ($path, $time) = @_;
+		return defined $time && ($time >= $since && $time >= $started && $time <= time + 1 || !$had{$path} && $started <= $since);
+	};
 	my %change = changed_paths($container);
 	my @paths  = grep { $change{$_} ne 'D' } written_paths($container, \%change, @declared);
-	return map {"data $_"} grep { newer_in_archive($time, 'cp', "$container->{Id}:$_", '-') } @paths if @paths <= $FEW_FILES;
-	my %is_new = map { ($_ => 1) } newer_in_archive($time, 'export', $container->{Id});
-	return map {"data $_"} few_covering(grep { $is_new{$_} } @paths);
+	# `cp` is quick for a few files, but also shows those of mounts.
+	return if @paths <= $FEW_FILES && !any { $is_new->($_, (times_in_archive('cp', "$container->{Id}:$_", '-'))[1]) } @paths;
+	my %time_of = times_in_archive('export', $container->{Id});
+	@paths = few_covering(grep { $is_new->($_, $time_of{$_}) } @paths);
+	return (map {"parent $_"} uniq map { added_parents($_, \%change) } @paths), map {"data $_"} @paths;
 }
 
 # Return lines "CLASS PATH". What a container writes as it starts, it usually writes again, and the step sees to the rest.
@@ -202,7 +211,10 @@ sub unsaved_files {
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
+		# The way to a mount may have a link of the image.
+		my @mounts = grep {$_} map { $can_look && Cwd::realpath($_->{Destination}) } list_of($container->{Mounts});
 		for my $path (@paths) {
+			next if any { is_below($path, $_) } @mounts;
 			my $class = $can_look ? class_of_file($path, $change{$path}, \%life) : class_by_name($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;
 		}

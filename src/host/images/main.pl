@@ -150,18 +150,18 @@ sub need_patch {
 
 # Print "WORD CONTAINER DETAIL" for what would be lost if these containers were replaced. Standard input has the output of
 # `compose config --format json`, in which each $ is doubled, or nothing. The words are "differs", "orphan" if the files lack
-# its service, and those of unsaved_files. With a time, print only those of written_since.
+# its service, and those of unsaved_files. With a directory, print only those of written_since.
 sub print_losses {
-	my ($since, @names) = @_;
+	my ($directory, @names) = @_;
 	my $project = from_json(read_all(\*STDIN) =~ s/\$\$/\$/gr =~ s/^\s*\z/{}/r);
 	for my $container (inspect('container', @names)) {
 		my $service = $project->{services} && $project->{services}{ compose_label($container, 'service') };
 		my $scratch = ($service ? $service->{labels} // {} : $container->{Config}{Labels})->{$SCRATCH_LABEL} // '';
 		my @skipped = (copied_targets($service // {}), grep {m{^/}} split /\s*,\s*/, $scratch);
-		my ($image) = $since ? () : inspect('image', $container->{Image});
-		my @lines   = $since ? written_since($since, $container, @skipped) : unsaved_files($container, $image // {}, @skipped);
+		my ($image) = $directory ? () : inspect('image', $container->{Image});
+		my @lines   = $directory ? written_since($directory, $container, @skipped) : unsaved_files($container, $image // {}, @skipped);
 		push @lines, $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -'
-			if $project->{services} && !$since;
+			if $project->{services} && !$directory;
 		print s/ / ${\ name_of($container)} /r =~ tr/\0-\x1f\x7f/?/r, "\n" for @lines;
 	}
 }
@@ -179,6 +179,6 @@ my %ACTIONS = (
 );
 my $action = $ACTIONS{ shift // '' }
 	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
-	. " | losses CONTAINER... | written SINCE CONTAINER... | dependents CONTAINER...\n";
+	. " | losses CONTAINER... | written DIRECTORY CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

@@ -1,4 +1,4 @@
-about: an application reads a small file at each start, and writes it again; it does so as it ends, too
+about: an application reads a small file at each start, and writes it again
 project: count
 files:
   /srv/count/compose.yaml: |
@@ -10,7 +10,7 @@ files:
           - sh
           - -c
           - >-
-            n=$$(($$(cat /starts || echo 0) + 1)); echo $$n >/starts; trap "echo $$n >/starts; exit" TERM; /bin/run & wait
+            n=$$(($$(cat /starts || echo 0) + 1)); echo $$n >/starts; exec /bin/run
 then: |
   publish count:1.0.0 old
   up /srv/count

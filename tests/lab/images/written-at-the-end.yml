@@ -23,6 +23,8 @@ then: |
   docker network create shared
   up /srv/exit
   up /srv/twin
+  # Compose would now recreate the container, also in a rollback.
+  sed -i 's|container_name: shop|&\n    labels: {opsdeck.scratch: /var/thumbs}|' /srv/exit/compose.yaml
 later: |
   publish exit:1.0.1 new
 review: (?s)\A(?!.*twin-trap)
