@@ -2,6 +2,7 @@
 # shellcheck disable=SC2016
 # embed: verbatim
 # Defines as_account, the only way in which checks and surveys change to another account.
+# It follows drop_root.sh.
 
 # This script runs its arguments with pipes of their own, and copies what comes out of them. The
 # account can take over any descriptor of its processes. If it got ours, it could write into the
@@ -54,23 +55,21 @@ as_account() {
 		$entry
 	END
 	if [ -n "$group" ]; then
-		set -- setpriv --reuid="$account" --regid="$group" --clear-groups --no-new-privs -- "$@"
+		rights=alone ids=$account:$group
 	elif [ -z "$uid" ]; then
 		echo "opsdeck: there is no account $account" >&2
 		exit 125
 	elif [ "$uid" != "$(id -u)" ]; then
-		set -- setpriv --reuid="$uid" --regid="$gid" --init-groups --no-new-privs -- "$@"
-	fi
-	if [ "$1" = setpriv ] && ! setpriv --version >/dev/null 2>&1; then
-		echo "opsdeck: cannot change to the account $account: install the setpriv of util-linux" >&2
-		exit 125
+		rights=member ids=$uid:$gid
+	else
+		rights=same ids=-
 	fi
 
 	# A new session has no terminal to type into. timeout keeps the caller's rights, so the
 	# account cannot stop it.
-	env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C TZ=UTC \
+	drop_root $rights "$ids" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin LC_ALL=C TZ=UTC \
 		HOME="$home" USER="$name" LOGNAME="$name" \
-		setsid timeout "$seconds" sh -c "$relay_output" sh "$@" &
+		setsid timeout "$seconds" sh -c "$relay_output" sh -- "$@" &
 	trap 'kill $!; wait; exit 143' HUP INT TERM
 	wait $!
 	exit

@@ -14,7 +14,7 @@ exec_max_seconds=3600
 # kill it, but then it prints nothing, and we try again.
 end_exec_processes() {
 	for _ in 1 2 3 4 5; do
-		if [ "$(timeout -s KILL 2 setpriv --reuid=$exec_account \
+		if [ "$(drop_root signal $exec_account:- timeout -s KILL 2 -- \
 			/bin/sh -c 'kill -KILL -1; echo ended')" = ended ]; then
 			return 0
 		fi
@@ -32,7 +32,7 @@ prepare_exec() {
 	if [ -n "$own_dir" ]; then
 		return
 	fi
-	if ! { setpriv --version && prlimit --version && flock --version; } >/dev/null 2>&1; then
+	if ! { has_setpriv && prlimit --version && flock --version; } >/dev/null 2>&1; then
 		refuse 'this host lacks the setpriv, prlimit or flock of util-linux'
 	fi
 	exec 9>"$var/exec.lock"
@@ -49,9 +49,8 @@ exec_script() {
 		set -- "$@" env HOME="${HOME:-/}"
 	else
 		# The script has no groups, no terminal, and no way to gain rights.
-		set -- "$@" prlimit --nproc=256 --fsize=67108864 \
-			setpriv --reuid=$exec_account --regid=$exec_account --clear-groups \
-			--no-new-privs --inh-caps=-all --bounding-set=-all env HOME=/nonexistent setsid -w
+		set -- drop_root sealed $exec_account:$exec_account "$@" prlimit --nproc=256 --fsize=67108864 \
+			-- env HOME=/nonexistent setsid -w
 	fi
 	# Descriptor 8 keeps the script's errors apart from the shell's report of a killed process.
 	# shellcheck disable=SC2016

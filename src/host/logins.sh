@@ -1,5 +1,6 @@
 #!/bin/sh
-# Defines the functions that create, confine and remove the server's logins. server_logins.c sets:
+# Defines the functions that create, confine and remove the server's logins. It follows drop_root.sh.
+# server_logins.c sets:
 #
 #   $lib                        the directory of the gate
 #   $set_key, $server_keys      the text of set_key.sh, and its argument KEYS
@@ -60,15 +61,16 @@ new_home() {
 as_login() {
 	local login="$1" script="$2"
 	shift 2
+	set -- sh -c "$script" sh "$@"
 	if [ "$(id -un)" = "$login" ]; then
-		sh -c "$script" sh "$@"
-	elif setpriv --version >/dev/null 2>&1; then
-		# Unlike su, this opens no session, and works for an expired account.
-		timeout -s KILL 30 setpriv --reuid="$login" --regid="$(id -g "$login")" --init-groups \
-			env -i PATH="$PATH" HOME="$(passwd_field "$login" 6)" setsid sh -c "$script" sh "$@" >/dev/null 2>&1
-	else
-		timeout -s KILL 30 su -s /bin/sh -c "$script" "$login" sh "$@" >/dev/null 2>&1
+		"$@"
+		return
 	fi
+	# Without setpriv, su sets the variables. Unlike su, setpriv opens no session, and works for an expired account.
+	if has_setpriv; then
+		set -- env -i PATH="$PATH" HOME="$(passwd_field "$login" 6)" setsid "$@"
+	fi
+	(drop_root login "$login:$(id -g "$login")" timeout -s KILL 30 -- "$@") >/dev/null 2>&1
 }
 
 # Print an unused ID for an account and its group, below all IDs in use from 700 to 779. Do not fill

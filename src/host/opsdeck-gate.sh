@@ -3,7 +3,7 @@
 # embed: verbatim
 
 # opsdeck-gate read|apply: the one entry point for the server's two keys. See opsdeck-runner(7).
-# The installed file sets $lib, and begins with entries.sh and never.sh.
+# The installed file sets $lib, and begins with drop_root.sh, entries.sh and never.sh.
 #
 # The request is on standard input, and nothing in it is trusted. Its first line is
 # "VERSION REQUEST [ARGUMENT...]". The gate answers three requests, and passes others to the runner:
@@ -44,14 +44,7 @@ as_check() {
 		return
 	fi
 	export HOME=/var/lib/$name USER=$name LOGNAME=$name
-	# The setpriv of BusyBox cannot change the account.
-	if { [ -e /etc/debian_version ] && [ -x /usr/bin/setpriv ]; } || setpriv --version >/dev/null 2>&1; then
-		exec setpriv --reuid=$name --regid=$name --init-groups -- "$@"
-	elif command -v su >/dev/null; then
-		exec su -s /usr/bin/env -- $name "$@"
-	else
-		exec start-stop-daemon -S -q -p /nonexistent -c $name -x /usr/bin/env -- "$@"
-	fi
+	drop_root login $name:$name -- "$@"
 }
 
 # is_listed LINE: true if the loaded list defines this entry. A program of that name does not count.

@@ -16,6 +16,9 @@ forbid()
 }
 
 forbid 'change the account with as_account' '^[^#]*\b(setpriv|runuser|su|sudo) ' checks/*/*.sh
+# shellcheck disable=SC2046 # one word for each file
+forbid 'change the account with drop_root' '^[^#]*(--reuid|--userspec|\bsu -|\brunuser -|start-stop-daemon -S)' \
+	$(find src/host steps -name '*.sh' ! -name drop_root.sh)
 forbid 'a service controls files that this program obeys: run it with opsdeck-as' \
 	'argv: \[[a-z/]*/(asterisk|fwconsole|gvm-cli|pihole|wazuh-control),' checks/*/check.yml
 forbid 'pihole api shows its password to every account: use opsdeck-query' \

@@ -15,7 +15,8 @@ def code_of(paths):
 
 
 host = pathlib.Path("src/host")
-of_runner = set(DEFINITION.findall(code_of([*host.glob("runner/*.sh"), host / "is_trusted.sh", host / "no_links.sh"])))
+shared = [host / name for name in ("drop_root.sh", "is_trusted.sh", "no_links.sh")]
+of_runner = set(DEFINITION.findall(code_of([*host.glob("runner/*.sh"), *shared])))
 manual = pathlib.Path("man/opsdeck-step.5.scd").read_text().partition("A phase can use these")[2]
 documented = set(re.findall(r'(?:^|, |")([a-z_]+)', manual, re.M))
 faults = []

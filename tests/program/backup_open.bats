@@ -6,7 +6,7 @@
 load ../tools/case.sh
 
 # in_srv COMMAND...: run it with our directory srv in the place of /srv.
-in_srv() { unshare -m sh -c 'mount --bind srv /srv && . "$0" && "$@"' "$src/src/host/as_account.sh" "$@"; }
+in_srv() { unshare -m sh -c 'mount --bind srv /srv && . "$0/drop_root.sh" && . "$0/as_account.sh" && "$@"' "$src/src/host" "$@"; }
 
 # open ACCOUNT REPOSITORY ENV-FILE PASSWORD-FILE PROGRAM
 open() (

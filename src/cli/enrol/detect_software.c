@@ -18,6 +18,7 @@
 
 static const char functions[] =
 #include "host/survey.sh.inc"
+#include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/backup_jobs.sh.inc"
 #include "host/dump_names.sh.inc"

@@ -16,6 +16,7 @@ static const char set_key[] =
 	;
 
 static const char functions[] =
+#include "host/drop_root.sh.inc"
 #include "host/logins.sh.inc"
 	;
 

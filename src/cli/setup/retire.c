@@ -20,6 +20,7 @@
 #include "store/read.h"
 
 static const char functions[] =
+#include "host/drop_root.sh.inc"
 #include "host/logins.sh.inc"
 #include "cli/setup/retire.sh.inc"
 	;

@@ -17,6 +17,7 @@ static const char functions[] =
 	;
 
 static const char gate[] =
+#include "host/drop_root.sh.inc"
 #include "host/entries.sh.inc"
 #include "host/never.sh.inc"
 #include "host/opsdeck-gate.sh.inc"

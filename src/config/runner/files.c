@@ -18,6 +18,7 @@ static const char runner[] = "#!/bin/sh\n"
 #include "host/is_trusted.sh.inc"
 #include "host/no_links.sh.inc"
 #include "host/runner/settings.sh.inc"
+#include "host/drop_root.sh.inc"
 #include "host/runner/helpers.sh.inc"
 #include "host/runner/boundary.sh.inc"
 #include "host/runner/phases.sh.inc"
@@ -53,6 +54,7 @@ static const char opsdeck_git[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_as[] = "#!/bin/sh\n"
+#include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/opsdeck-as.sh.inc"
 	;
@@ -67,6 +69,7 @@ static const char opsdeck_backup[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_backup_test[] = "#!/bin/sh\n"
+#include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/opsdeck-backup-test.sh.inc"
 	;
@@ -88,6 +91,7 @@ static const char backup_test_functions[] =
 	;
 
 static const char opsdeck_restore[] = "#!/bin/sh\n"
+#include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/opsdeck-restore.sh.inc"
 	;

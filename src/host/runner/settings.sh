@@ -15,7 +15,8 @@
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
 # `inspect`, which no key can do. With -C DIRECTORY, it keeps all its files there.
-# The installed file has is_trusted.sh, no_links.sh, this file, and then the others in its directory.
+# The installed file has is_trusted.sh, no_links.sh, this file, drop_root.sh, and then the others in
+# this directory.
 #
 # Lists of words are split at blanks on purpose, and boundary lines are patterns. A limit is tested
 # as `! [ VALUE -lt LIMIT ]` if a program supplies the value, so that a missing value exceeds it.

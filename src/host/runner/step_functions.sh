@@ -147,13 +147,7 @@ need_root() {
 # as_nobody COMMAND...: run it with the rights that every account has. The id 65533 is unused,
 # whereas some files belong to the account "nobody".
 as_nobody() {
-	if [ -n "$has_userspec" ] || [ -e /etc/debian_version ] || chroot --version >/dev/null 2>&1; then
-		chroot --userspec=65533:65533 --groups=65533 / "$@"
-	elif command -v su >/dev/null; then
-		su -s /bin/sh -c 'exec "$@"' -- nobody sh "$@"
-	else
-		start-stop-daemon -S -q -p /nonexistent -c 65533:65533 -x /usr/bin/env -- "$@"
-	fi
+	(drop_root anybody 65533:65533 -- "$@")
 }
 
 # Print the paths of all files that dpkg or ucf manages as the configuration of a package.

@@ -79,7 +79,7 @@ tool_ready() # HOST
 
 # detected HOST CHECK: what the enrolment would find.
 # shellcheck disable=SC2154
-detected() { in_host "$1" sh -c "$(cat "$tree"/src/{host/as_account.sh,host/survey.sh} "$tree/checks/$2/detect.sh")" 2>/dev/null; }
+detected() { in_host "$1" sh -c "$(cat "$tree"/src/{host/drop_root.sh,host/as_account.sh,host/survey.sh} "$tree/checks/$2/detect.sh")" 2>/dev/null; }
 
 tool_judge()
 {

@@ -25,7 +25,7 @@ tool_ready()
 # shell_of CHECK: print what the enrolment runs for it.
 shell_of()
 {
-	cat "$tree"/src/{host/as_account.sh,host/is_trusted.sh,host/survey.sh} "$tree/checks/$1/detect.sh"
+	cat "$tree"/src/{host/drop_root.sh,host/as_account.sh,host/is_trusted.sh,host/survey.sh} "$tree/checks/$1/detect.sh"
 }
 
 tool_judge()
