@@ -9,9 +9,12 @@ setup()
 {
 	start_case
 	cd -P "$tmp"
+	# The child without rights must get from here to its file.
+	chmod 711 .
 	mkdir bin shop
-	cat "$src"/src/host/images/{common,tags,registry,candidates,projects,settings,layer,dependents}.pl |
-		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#" >functions
+	cat "$src"/src/host/unprivileged/images/{common,tags,registry,candidates,settings}.pl | install -m 644 /dev/stdin unprivileged.pl
+	cat "$src"/src/host/{images/common,without_rights,images/{access,projects,services,layer,dependents}}.pl |
+		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#; s#^(my .UNPRIVILEGED = ).*#\1'./unprivileged.pl';#" >functions
 	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
 }
 
@@ -52,6 +55,7 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 
 @test "the tag rule" {
 	cat functions - >rule <<-'END'
+		load_unprivileged();
 		while (<STDIN>) {
 			my ($tag, $wanted, @tags) = split;
 			my ($best) = newer_tags($tag, @tags);
@@ -228,7 +232,37 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 
 @test "root does not read the answers of a registry" {
 	[ "$(id -u)" = 0 ] || skip "this needs root"
-	is "$(echo 'print without_rights(60, sub { "$< $> $( $)" })' | cat functions - | perl | tr ' ' '\n' | uniq)" 65533
+	is "$(echo 'print without_rights(60, sub { print "$< $> $( $)" })' | cat functions - | perl | tr ' ' '\n' | uniq)" 65533
+	step='its code is loaded only without rights'
+	echo 'print "$> "' >unprivileged.pl
+	is "$(echo 'print without_rights(60, sub { })' | cat functions - | perl)" '65533 '
+}
+
+# differences SERVICE-JSON: compare it with a container that has a variable, a proxy and the network of "vpn".
+differences()
+{
+	printf '%s\n' '#!/bin/sh' 'echo "[{\"Id\": \"7\", \"Name\": \"/vpn\"}]"' | install /dev/stdin bin/docker
+	cat functions - >compare <<-'END'
+		my $container = { Id => 1, Name => '/app', Config => { Hostname => '', Env => [ 'A=1', 'http_proxy=p' ] },
+			HostConfig => { NetworkMode => 'container:7' } };
+		print join ', ', differences($container, {}, from_json($ARGV[0]), {});
+	END
+	PATH=$PWD/bin:$PATH perl compare "$1"
+}
+
+@test "the settings of a container are compared with its service" {
+	local same='{"environment": {"A": "1"}, "network_mode": "container:vpn"}'
+	is "$(differences "$same" 2>&1)" 'variable http_proxy'
+	echo '{"proxies": {}}' | install -m 600 /dev/stdin LOGINS
+	is "$(differences "$same" 2>&1)" ''
+	is "$(differences '{"environment": {"A": "2", "B\nC": ""}, "network_mode": "service:tor", "user": "a"}' 2>&1)" \
+		'variable A, variable B?C, network tor, user'
+}
+
+@test "a child that fails is not taken for a result" {
+	rm unprivileged.pl
+	has "$(differences '{}' 2>&1 || true)" 'cannot compare the settings of app'
+	refused 1 'enrol the host again' perl helper is-patch a:1.0.0 a:1.0.1
 }
 
 @test "the menu of a row proposes to skip the version, or to stay on the series" {

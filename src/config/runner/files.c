@@ -126,14 +126,21 @@ static const char opsdeck_coverage[] =
 
 static const char opsdeck_images[] =
 #include "host/images/common.pl.inc"
-#include "host/images/tags.pl.inc"
-#include "host/images/registry.pl.inc"
-#include "host/images/candidates.pl.inc"
+#include "host/without_rights.pl.inc"
+#include "host/images/access.pl.inc"
 #include "host/images/projects.pl.inc"
-#include "host/images/settings.pl.inc"
+#include "host/images/services.pl.inc"
 #include "host/images/layer.pl.inc"
 #include "host/images/dependents.pl.inc"
 #include "host/images/main.pl.inc"
+	;
+
+static const char unprivileged_images[] =
+#include "host/unprivileged/images/common.pl.inc"
+#include "host/unprivileged/images/tags.pl.inc"
+#include "host/unprivileged/images/registry.pl.inc"
+#include "host/unprivileged/images/candidates.pl.inc"
+#include "host/unprivileged/images/settings.pl.inc"
 	;
 
 static const char watch_functions[] =
@@ -195,6 +202,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
 	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
 	strmap_set(out, "opsdeck-images", opsdeck_images);
+	strmap_set(out, "unprivileged-images.pl", unprivileged_images);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

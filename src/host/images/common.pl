@@ -1,10 +1,11 @@
 #!/usr/bin/perl
 # opsdeck-images finds updates for the images of the running Compose projects, and what replacing a
-# container would lose or break. The installed program consists of the files in this directory, and
-# ends with main.pl. It needs Debian's perl-base, and curl.
+# container would lose or break. The installed program consists of the files in this directory and
+# without_rights.pl, and ends with main.pl. It needs Debian's perl-base, and curl.
 #
-# Root asks Docker and reads the compose files. Only a child process without rights talks to a
-# registry, and root stores and prints that child's answer without parsing it.
+# Root asks Docker and reads the compose files. A child process without rights, whose code is in
+# unprivileged/images/, compares tags and settings and talks to the registries. Root stores and prints
+# that child's answer without parsing it.
 use strict;
 use warnings;
 use Cwd ();
@@ -16,13 +17,15 @@ my $LIB    = '/usr/local/lib/opsdeck';
 my $STATE  = '/var/lib/opsdeck-images';
 my $LOGINS = '/root/.docker/config.json';
 my $CERTS  = '/etc/docker/certs.d';
-my $NOBODY = 65533;    # See as_nobody in the runner.
 my $HOUR   = 3600;
-my $DIGEST = qr/sha256:[0-9a-f]{64}/;
-my $TAG    = qr/\w[\w.-]{0,127}/a;
-my $now    = time;
 
-my $BYTES_MAX = 8e6;
+my $UNPRIVILEGED = "$LIB/unprivileged-images.pl";
+
+# The child shares the variables that are declared with `our`.
+our $DIGEST    = qr/sha256:[0-9a-f]{64}/;
+our $TAG       = qr/\w[\w.-]{0,127}/a;
+our $BYTES_MAX = 8e6;
+our $now       = time;
 
 # Return the start of what a handle has. The result is longer than $BYTES_MAX if there is more.
 sub read_all {
@@ -49,6 +52,15 @@ sub output_within {
 	my $text = read_all($pipe);
 	close $pipe;
 	return $text;
+}
+
+# Return a build time in seconds, or undef. Reproducible builds have a date long before there were images.
+sub build_time {
+	my ($year, $month, $day, $hour, $minute, $second, $sign, $hours, $minutes) =
+		($_[0] // '') =~ /^(20[1-9]\d)-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d(?:\.\d+)?)(?:Z|([+-])(\d\d):(\d\d))\z/ or return undef;
+	local $ENV{TZ} = 'UTC';
+	my $offset = $sign ? "${sign}1" * ($hours * $HOUR + $minutes * 60) : 0;
+	return sprintf '%.3f', POSIX::mktime(0, $minute, $hour, $day, $month - 1, $year - 1900) + $second - $offset;
 }
 
 # ---- JSON, for which perl-base has no module ----

@@ -28,7 +28,7 @@ sub ask_registries {
 		my $registry = $image->{name}{registry};
 		my $access   = { %{ find_access($image->{name}) }, is_limited => $is_limited{$registry} };
 		my @texts    = map { read_file($_) } state_file($image), grep { index($_, state_prefix($image)) == 0 } files_in($STATE);
-		my $text = without_rights(300, sub { search_registry($access, $image->{running}, @texts) }) || '{"error":"it answers too slowly"}';
+		my $text = ask_registry(300, sub { search_registry($access, $image->{running}, @texts) }) || '{"error":"it answers too slowly"}';
 		$is_limited{$registry} = index($text, $RATE_LIMITED) >= 0;
 		write_state(state_file($image), $text);
 	}
@@ -137,7 +137,7 @@ sub refresh {
 
 sub print_digest {
 	my $access = find_access(parse_name($_[0]) // exit 1);
-	my $digest = without_rights(20, sub { choose_scheme($access); digest_of($access, $access->{pin} // $access->{tag}) });
+	my $digest = ask_registry(20, sub { choose_scheme($access); digest_of($access, $access->{pin} // $access->{tag}) });
 	print "$digest\n" if $digest =~ /^$DIGEST\z/;
 }
 
@@ -145,7 +145,8 @@ sub print_digest {
 sub need_patch {
 	my ($old, $new) = map { parse_name($_) // exit 1 } @_[ 0, 1 ];
 	my ($running) = inspect('image', $_[2] || ());
-	exit 1 unless defined $old->{tag} && is_patch($old->{tag}, $new->{tag} // '', database_numbers($old, $running // {}));
+	defined $old->{tag} or exit 1;
+	without_rights(20, sub { print is_patch($old->{tag}, $new->{tag} // '', database_numbers($old, $running // {})) }) or exit 1;
 }
 
 # Print "WORD CONTAINER DETAIL" for what would be lost if these containers were replaced. Standard input has the output of

@@ -32,15 +32,6 @@ sub release_notes {
 	return $url && $url =~ s{^(https://(?:github\.com|codeberg\.org)/[^/]+/[^/]+?)(?:\.git)?/?\z}{$1/releases}r;
 }
 
-# Return a build time in seconds, or undef. Reproducible builds have a date long before there were images.
-sub build_time {
-	my ($year, $month, $day, $hour, $minute, $second, $sign, $hours, $minutes) =
-		($_[0] // '') =~ /^(20[1-9]\d)-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d(?:\.\d+)?)(?:Z|([+-])(\d\d):(\d\d))\z/ or return undef;
-	local $ENV{TZ} = 'UTC';
-	my $offset = $sign ? "${sign}1" * ($hours * $HOUR + $minutes * 60) : 0;
-	return sprintf '%.3f', POSIX::mktime(0, $minute, $hour, $day, $month - 1, $year - 1900) + $second - $offset;
-}
-
 # With containerd's store, the ID of an image is the digest of the index, which also changes if only another platform
 # is rebuilt. The layers and the build time tell whether this platform's image is the same.
 sub content_of { return join ' ', build_time($_[0]) // '', map { substr $_, -12 } @{ $_[1] // [] } }
@@ -119,8 +110,6 @@ sub find_candidates {
 
 # Return the new text of an image's file in $STATE: the answer for the check, $SEPARATOR, and the examined digests.
 # The texts are those of its present file, and of all files of its repository. After a failure, the old candidates stay.
-my $SEPARATOR = ' "examined" ';
-
 sub search_registry {
 	my ($access, $running, @texts) = @_;
 	my @files  = map { eval { from_json('[' . s/$SEPARATOR/,/r . ']') } // [] } @texts;

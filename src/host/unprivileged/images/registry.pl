@@ -1,18 +1,16 @@
 
 # ---- asking a registry ----
 #
-# The functions after without_rights run only in its child. They die with a sentence for the operator.
+# These functions die with a sentence for the operator.
 
 my $PAGES_MAX      = 100;
-my $NO_CURL        = 'curl is not installed';
-my $RATE_LIMITED   = 'it limits the number of requests (HTTP 429)';
 my $MANIFEST_TYPES = join ', ', map {"application/vnd.$_+json"}
 	qw(oci.image.index.v1 oci.image.manifest.v1 docker.distribution.manifest.list.v2 docker.distribution.manifest.v2);
 
 # These registries have their logins tested at another host.
 my %LOGIN_SERVER = ('docker.io' => 'https://auth.docker.io', 'registry.gitlab.com' => 'https://gitlab.com');
 
-my ($docker_settings, %authorization_of);
+my %authorization_of;
 
 sub is_in_network {
 	my ($address, $network) = map { /^(\d+)\.(\d+)\.(\d+)\.(\d+)(?:[:\/]\d+)?\z/ ? unpack 'B*', pack 'C*', $1, $2, $3, $4 : '' } @_;
@@ -25,48 +23,6 @@ sub is_insecure {
 	my $config = $docker_settings->{RegistryConfig};
 	return !($config->{IndexConfigs}{$server}{Secure} // 1)
 		|| any { is_in_network($server =~ s/^localhost\b/127.0.0.1/r, $_) } @{ $config->{InsecureRegistryCIDRs} // [] };
-}
-
-# Return how to reach the repository of a parsed name, by the settings and logins of Docker.
-sub find_access {
-	my ($name) = @_;
-	my $registry = $name->{registry};
-	$docker_settings //= from_json(output_of(qw(docker info --format), '{{json .}}'));
-	my $logins = eval { from_json(read_file($LOGINS))->{auths} } // {};
-	my $key    = first { s{^https?://|/.*}{}gr =~ s/^index\.(?=docker\.io\z)//r eq $registry } sort keys %$logins;
-	my @certificates = map { read_file($_) } grep {/\.crt\z/} files_in("$CERTS/$registry");
-	return {
-		%$name,
-		origin       => 'https://' . ($registry eq 'docker.io' ? 'registry-1.docker.io' : $registry),
-		login        => $key && $logins->{$key}{auth},
-		certificates => join("\n", @certificates),
-	};
-}
-
-sub drop_rights {
-	$) = "$NOBODY $NOBODY";
-	POSIX::setgid($NOBODY);
-	POSIX::setuid($NOBODY);
-	POSIX::_exit(1) if $< != $NOBODY || $> != $NOBODY;
-}
-
-# Return the text that a function returns in a child process, or '' if that fails or takes too long.
-sub without_rights {
-	my ($seconds, $function) = @_;
-	my $pid = open(my $pipe, '-|') // return '';
-	if ($pid == 0) {
-		chdir '/';
-		open STDERR, '>', '/dev/null';
-		drop_rights() if $> == 0;
-		%ENV = (PATH => $ENV{PATH}, https_proxy => $docker_settings->{HttpsProxy} // '',
-			no_proxy => 'localhost,127.0.0.1,' . ($docker_settings->{NoProxy} // ''));
-		alarm $seconds;
-		print eval { $function->() } // '';
-		close STDOUT;
-		POSIX::_exit(0);
-	}
-	my $text = read_all($pipe);
-	return close $pipe ? $text =~ tr/ -~//cdr : '';
 }
 
 # Return a file without a name that has this text, and that curl inherits.

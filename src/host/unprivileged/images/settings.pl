@@ -4,16 +4,6 @@
 # Compose's own hash cannot tell: it changes with the version of Compose, and misses what `docker update` and
 # `docker network connect` have done. So both sides become maps from the name of a setting to a text.
 
-my $SCRATCH_LABEL = 'opsdeck.scratch';
-
-sub dig {
-	my ($value, $path) = @_;
-	$value = ref $value eq 'HASH' ? $value->{$_} : undef for split /\./, $path;
-	return $value;
-}
-
-sub list_of { my ($value) = @_; return ref $value ? @$value : defined $value ? $value : () }
-
 sub as_scalar { my ($value) = @_; return $value || '' }
 sub as_path   { my ($value) = @_; return $value ? plain_path($value) : '' }
 sub as_words  { my ($value) = @_; return join "\0", list_of($value) }
@@ -144,13 +134,12 @@ sub differing_keys {
 sub variables_of { my ($object) = @_; return map { /^([^=]*)(?:=(.*))?/s } list_of($object->{Config}{Env}) }
 
 sub differing_variables {
-	my ($container, $image, $service) = @_;
+	my ($container, $image, $service, $has_proxies) = @_;
 	my %given = %{ $service->{environment} // {} };
 	my %is    = variables_of($container);
 	# A variable without a value is either unset or left as the image has it, by the version of Compose.
 	my %wanted = (variables_of($image), map { ($_ => $given{$_}) } grep { defined $given{$_} || !defined $is{$_} } keys %given);
 	# Compose adds the proxies of Docker's own settings.
-	my $has_proxies = read_file($LOGINS) =~ /"proxies"/;
 	return grep { !$has_proxies || exists $given{$_} || !/_proxy\z/i } differing_keys(\%is, \%wanted);
 }
 
@@ -173,7 +162,7 @@ sub differing_ports {
 }
 
 sub differing_networks {
-	my ($container, $service, $project) = @_;
+	my ($container, $service, $project, $provider) = @_;
 	my $joined = $container->{NetworkSettings}{Networks} // {};
 	my $mode   = $container->{HostConfig}{NetworkMode};
 	my %is     = map { ($_ => dig($joined->{$_}, 'IPAMConfig.IPv4Address') // '') } keys %$joined;
@@ -181,7 +170,7 @@ sub differing_networks {
 		keys %{ $service->{networks} // {} };
 	$is{ as_namespace($mode) } = '' if $mode =~ /^container:/;
 	$wanted{ as_namespace($service->{network_mode}) =~ s/^default\z/bridge/r } = '' if $service->{network_mode};
-	return differing_keys(\%is, \%wanted), differing_provider($mode, $service->{network_mode} // '');
+	return differing_keys(\%is, \%wanted), differing_provider($provider, $service->{network_mode} // '');
 }
 
 # Return the names by which others reach the container, and which neither Docker nor Compose would give it again.
@@ -203,19 +192,10 @@ sub has_other_mac {
 
 # Return the wanted owner of the network if the container has that of another.
 sub differing_provider {
-	my ($mode, $wanted) = @_;
-	my ($provider) = $wanted =~ /:/ && $mode =~ /^container:(.+)/ ? inspect('container', $1) : () or return;
+	my ($provider, $wanted) = @_;
+	return if !$provider;
 	my @names = (name_of($provider), compose_label($provider, 'service'), $provider->{Id});
 	return (any { $wanted =~ /:\Q$_\E\z/ } @names) ? () : $wanted =~ s/.*://r;
-}
-
-sub plain_path {
-	my ($path) = @_;
-	my @parts;
-	for my $part (grep { $_ ne '' && $_ ne '.' } split m{/}, $path) {
-		$part eq '..' ? pop @parts : push @parts, $part;
-	}
-	return '/' . join '/', @parts;
 }
 
 # Return the sources of the mounts that the files ask for, by their targets.
@@ -256,34 +236,15 @@ sub differing_mounts {
 	return differing_keys(\%is, \%wanted);
 }
 
-# Return where Compose may copy a config or a secret into the container. Other secrets are in /run.
-sub copied_targets {
-	my ($service) = @_;
-	return map({ plain_path($_->{target} // $_->{source}) } list_of($service->{configs})),
-		grep {m{^/}} map { $_->{target} // '' } list_of($service->{secrets});
-}
-
-# Compose copies a config that has its content in the compose file into the container.
-sub differing_configs {
-	my ($container, $service, $project) = @_;
-	my %wanted = map { (plain_path($_->{target} // $_->{source}) => dig($project->{configs}{ $_->{source} }, 'content')) }
-		list_of($service->{configs});
-	my @paths = grep { defined $wanted{$_} } sort keys %wanted or return;
-	return in_container($container, sub {
-		my ($can_look) = @_;
-		print "$_\n" for grep { $can_look && head_of($_, $BYTES_MAX) ne $wanted{$_} } @paths;
-	});
-}
-
-# Return the names of the settings that differ, and never their values.
-sub differences {
-	my ($container, $image, $service, $project) = @_;
+# Return the names of the settings that differ, and never their values. `differences` explains $found.
+sub differing_settings {
+	my ($container, $image, $service, $project, $found) = @_;
 	return (
-		map({"variable $_"} differing_variables($container, $image, $service)),
+		map({"variable $_"} differing_variables($container, $image, $service, $found->{has_proxies})),
 		map({"mount $_"} differing_mounts($container, $image, $service, $project)),
-		map({"config $_"} differing_configs($container, $service, $project)),
+		map({"config $_"} @{ $found->{configs} }),
 		map({"port $_"} differing_ports($container, $service)),
-		map({"network $_"} differing_networks($container, $service, $project)),
+		map({"network $_"} differing_networks($container, $service, $project, $found->{provider})),
 		map({"alias $_"} lost_aliases($container, $service)),
 		has_other_mac($container, $service) ? 'mac_address' : (),
 		differing_fields($container, $image, plain_service($service)),
