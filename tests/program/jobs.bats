@@ -7,6 +7,8 @@ load ../tools/case.sh
 # The crontabs are written now, so the clock is set far ahead, to a Monday.
 monday='2080-01-08 12:00'
 
+move_paths() { sed -E "s#(['\" ])/(etc|run|proc|var|usr|lib|bin)/#\1./\2/#g; s#chdir '/'#chdir '.'#"; }
+
 setup()
 {
 	start_case
@@ -16,8 +18,10 @@ setup()
 	cd "$root" || return
 	{
 		echo 'BEGIN { *CORE::GLOBAL::time = sub () { $ENV{NOW} + (-e "stalled" ? 20 : 0) } }'
-		cat "$src"/src/host/jobs/{common,command,schedule,cron_log,cron,timers,main}.pl
-	} | sed -E "s#(['\" ])/(etc|run|proc|var|usr|lib|bin)/#\1./\2/#g" >jobs.pl
+		cat "$src"/src/host/{jobs/common,without_rights,jobs/{cron_log,cron,timers,main}}.pl
+	} | move_paths >jobs.pl
+	cat "$src"/src/host/unprivileged/jobs/{common,command,schedule,backups,history,records}.pl |
+		move_paths >usr/local/lib/opsdeck/unprivileged-jobs.pl
 	install /dev/stdin bin/journalctl <<-'END'
 		#!/bin/sh
 		case $* in *_UID=0*) tac journal ;; *) tac forged journal ;; esac
@@ -287,4 +291,22 @@ report() { NOW=$(date -ud "${2:-$monday}" +%s) PATH=$root/bin:$PATH perl jobs.pl
 	step='just after a boot'
 	touch -d '2080-01-08 11:00 UTC' run/systemd/inaccessible
 	is "$(overdue)" ''
+}
+
+@test "crontabs and scripts may be closed to the child without rights" {
+	install -d -m 700 etc/cron.daily
+	install /dev/null etc/cron.daily/restic
+	echo '@reboot root job' | install -m 600 /dev/stdin etc/crontab
+	has "$(report cron)" 'program=restic account=root backup=restic'
+	has "$(report cron)" 'program=job'
+	lacks "$(report cron)" obstacle
+}
+
+@test "a child that fails makes the report fail, and leaves the history" {
+	echo '@reboot root job' >etc/crontab
+	report cron >/dev/null
+	cp var/lib/opsdeck-jobs history
+	rm usr/local/lib/opsdeck/unprivileged-jobs.pl
+	has "$(report cron || true)" 'the jobs cannot be examined'
+	cmp history var/lib/opsdeck-jobs
 }

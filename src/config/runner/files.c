@@ -106,12 +106,20 @@ static const char borg_read[] =
 
 static const char opsdeck_jobs[] =
 #include "host/jobs/common.pl.inc"
-#include "host/jobs/command.pl.inc"
-#include "host/jobs/schedule.pl.inc"
+#include "host/without_rights.pl.inc"
 #include "host/jobs/cron_log.pl.inc"
 #include "host/jobs/cron.pl.inc"
 #include "host/jobs/timers.pl.inc"
 #include "host/jobs/main.pl.inc"
+	;
+
+static const char unprivileged_jobs[] =
+#include "host/unprivileged/jobs/common.pl.inc"
+#include "host/unprivileged/jobs/command.pl.inc"
+#include "host/unprivileged/jobs/schedule.pl.inc"
+#include "host/unprivileged/jobs/backups.pl.inc"
+#include "host/unprivileged/jobs/history.pl.inc"
+#include "host/unprivileged/jobs/records.pl.inc"
 	;
 
 static const char opsdeck_coverage[] =
@@ -200,6 +208,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "backup_restore.sh", backup_restore_functions);
 	strmap_set(out, "borg_read.py", borg_read);
 	strmap_set(out, "opsdeck-jobs", opsdeck_jobs);
+	strmap_set(out, "unprivileged-jobs.pl", unprivileged_jobs);
 	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
 	strmap_set(out, "opsdeck-images", opsdeck_images);
 	strmap_set(out, "unprivileged-images.pl", unprivileged_images);

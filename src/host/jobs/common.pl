@@ -1,16 +1,24 @@
 #!/usr/bin/perl
 # opsdeck-jobs reports what has become of cron jobs and timers. The installed program consists of
-# the files in this directory, and ends with main.pl. It needs only Debian's perl-base.
+# the files in this directory and without_rights.pl, and ends with main.pl. It needs only Debian's
+# perl-base.
+#
+# Root reads the crontabs and the log. A child process without rights, whose code is in
+# unprivileged/jobs/, parses the command lines and schedules, and writes the records of the jobs.
 #
 # A command line can hold secrets, so nothing of it is printed except the name of its program.
 # No job's script is opened or run.
 use strict;
 use warnings;
 use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK);
+use POSIX ();
 
 my $LIB = '/usr/local/lib/opsdeck';
-my ($HOUR, $DAY) = (3600, 86400);
-my $now = time;
+my $UNPRIVILEGED = "$LIB/unprivileged-jobs.pl";
+
+# The child shares the variables that are declared with `our`.
+our ($HOUR, $DAY) = (3600, 86400);
+our $now = time;
 
 # Return the first 256 KiB of a plain file, or '' if it is something else, such as a link.
 sub read_file {
@@ -48,21 +56,5 @@ sub print_record {
 	print "\n";
 }
 
-my $BACKUP_TOOL = join '|', qw(
-	restic resticprofile autorestic rustic borg borgmatic kopia duplicity duply duplicacy duplicati-cli
-	rsnapshot rdiff-backup dirvish backupninja backintime bup bupstash tarsnap timeshift btrbk syncoid
-	pve-zsync vzdump proxmox-backup-client pg_dump pg_dumpall pg_basebackup pgbackrest barman wal-g
-	mysqldump mariadb-dump mariabackup xtrabackup mydumper mongodump slapcat
-);
-
-# Return what makes a job's backup, or undef if neither its name nor its command suggests one.
-sub backup_tool {
-	my ($name, $command) = @_;
-	return $1       if $command =~ m{(?:^|[\s"'(;&|=]|bin/)($BACKUP_TOOL)(?![^\s"');&|])};
-	return 'rclone' if $command =~ /\brclone\b.* (?:sync|copy|copyto)\s/;
-	return $1       if $command =~ /\b(rsync|tar)\s/ && index(lc "$name $command", 'backup') >= 0;
-	return $1       if $name    =~ /\b($BACKUP_TOOL)\b/;
-	return 'script' if $name    =~ /backup|(?<!tcp)(?<!core)dump/i;
-	return 'script' if $command =~ /(?<!-u)(?<!-user)(?<!\bsu) (?:backup|dump)(?:\s|$)/;
-	return undef;
-}
+# Return what a function prints in a child without rights.
+sub ask_child { return without_rights(60, $_[0]) // die "the jobs cannot be examined\n" }

@@ -3,11 +3,11 @@
 
 # Reading weeks of the journal is costly, so its essence is kept here.
 my $HISTORY_FILE = '/var/lib/opsdeck-jobs';
-my $HISTORY_DAYS = 35;
+our $HISTORY_DAYS = 35;
 my $JOURNAL_LINES_MAX = 100000;
 
 # systemd creates this directory at boot. In a container, the kernel's boot time is that of the node.
-my $booted = modified_at('/run/systemd/inaccessible');
+our $booted = modified_at('/run/systemd/inaccessible');
 
 # Return {pid, started, level, zone} for Debian's cron, or undef if that is not running.
 sub find_daemon {
@@ -52,8 +52,8 @@ sub anacron_result {
 # The history covers the time between `from` and `to`. `refused` says why cron ignores a crontab.
 # `gap` is a time whose messages were not read. It is serious unless it precedes the first reading.
 # A run's result is "open", "unknown", "locked", an exit status, or 128 plus the number of a signal.
-my @RUN_FIELDS = qw(pid start result key);
-my @GAP_FIELDS = qw(from to serious);
+our @RUN_FIELDS = qw(pid start result key);
+our @GAP_FIELDS = qw(from to serious);
 
 sub load_history {
 	my %empty = (to => $now - $HISTORY_DAYS * $DAY, runs => [], refused => {});
@@ -74,19 +74,6 @@ sub load_history {
 		}
 	}
 	return \%history;
-}
-
-sub save_history {
-	my ($history) = @_;
-	return unless $history->{from};
-	my @rows = (
-		[ 'span', @$history{qw(from to)} ],
-		map({ [ 'gap', @$_{@GAP_FIELDS} ] } $history->{gap} // ()),
-		map({ [ 'refused', $_, @{ $history->{refused}{$_} }{qw(at why)} ] } keys %{ $history->{refused} }),
-		map({ [ 'run', @$_{@RUN_FIELDS} ] } @{ $history->{runs} }),
-	);
-	umask 077;    # The keys contain command lines.
-	write_file($HISTORY_FILE, join '', map { join("\t", @$_) . "\n" } @rows);
 }
 
 # Return cron's new messages as [time, pid, text], oldest first, and extend the history's span.
@@ -162,54 +149,14 @@ sub close_runs {
 	}
 }
 
-# While one run of a job holds a lock, later ones exit with 1. These are not failures.
-sub mark_locked_out_runs {
-	my ($history) = @_;
-	my %busy_until;
-	for my $run (@{ $history->{runs} }) {
-		my $until = $busy_until{ $run->{key} } // 0;
-		$run->{result} = 'locked' if $run->{result} eq '1' && $run->{start} < $until;
-		$busy_until{ $run->{key} } = latest($until, $run->{result} eq 'open' ? $now + 60 : $run->{end} // 0);
-	}
-}
-
-# True if the last result of some job may lie in the gap.
-sub gap_matters {
-	my ($history, @jobs) = @_;
-	my ($from, $to) = (latest($history->{gap}{from}, $now - $HISTORY_DAYS * $DAY), int $history->{gap}{to});
-	my %last_run_of = map { $_->{key} => $_ } grep { $_->{result} ne 'open' } @{ $history->{runs} };
-	for my $job (grep { $_->{schedule} } @jobs) {
-		my $run = $last_run_of{ $job->{key} };
-		next if $from > $to || $run && $run->{start} >= $to;
-		return 1 if $run && $run->{result} eq 'unknown' || last_due($job->{schedule}, $from, $to);
-	}
-	return 0;
-}
-
-# Of each job that still exists, keep the open runs, the last run, the last two known results, and the last success.
-sub prune_runs {
-	my ($history, @jobs) = @_;
-	my %seen_of = map { $_->{key} => {} } @jobs;
-	my @kept;
-	for my $run (reverse @{ $history->{runs} }) {
-		my $seen = $seen_of{ $run->{key} } or next;
-		my $is_last_success = $run->{result} eq '0' && !$seen->{successes}++;
-		my $is_recent       = $run->{result} =~ /^\d/ && $seen->{results}++ < 2;
-		unshift @kept, $run if $run->{result} eq 'open' || !$seen->{ended}++ || $is_recent || $is_last_success;
-	}
-	$history->{runs} = \@kept;
-}
-
 sub update_history {
 	my ($daemon, @jobs) = @_;
 	my $history = load_history();
 	add_messages($history, $daemon->{level}, read_journal($history));
 	close_runs($history, $daemon);
 	$history->{from} = $now unless $daemon->{level} & 1;    # Starts are not logged, so none is missing.
-	mark_locked_out_runs($history);
-	prune_runs($history, @jobs);
-	delete $history->{gap} if $history->{gap} && !gap_matters($history, @jobs);
-	save_history($history);
+	umask 077;    # The keys contain command lines.
+	write_file($HISTORY_FILE, ask_child(sub { print_history($history, @jobs) })) if $history->{from};
 	return $history;
 }
 

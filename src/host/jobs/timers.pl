@@ -1,4 +1,4 @@
-# The timers of users, and which timers make backups.
+# The timers of users, and the services that timers start.
 
 # These are the properties that src/judge/rules/jobs.jq needs.
 my @PROPERTIES = qw(
@@ -9,28 +9,12 @@ my @PROPERTIES = qw(
 my $ACCOUNTS_MAX = 50;
 my $UNITS_PER_ACCOUNT = 60;
 
-# Return the backup tool of a service, from its unit file or from what systemctl shows of it.
-sub backup_tool_of_service {
-	my ($name, $text) = @_;
-	return undef if $name eq 'dpkg-db-backup.service';
-	my @commands = map { substr s/^\{.*? argv\[\]=| ; ignore_errors=.*//gr, 0, 1500 } $text =~ /^ExecStart=(.*)/mg;
-	# systemctl shows no quotes, so a path with blanks is whole only in this field.
-	my @programs = map { base_name($_) } $text =~ /^ExecStart=\{ path=(.*?) ; /mg;
-	return backup_tool(join(' ', $name, @programs, map { program_words($_) } @commands), join ' ; ', @commands);
-}
-
 # Print these properties of the services that timers start, and the backup tool of each.
 sub print_services {
 	my ($manager, $properties, @names) = @_;
 	return unless @names;
-	for my $block (split /\n\n/, output_of('systemctl', $manager, 'show', '-p', "$properties,ExecStart", '--', @names)) {
-		my ($name) = $block =~ /^Id=(.*)/m or next;
-		# An argument can have line breaks, so a line is not printed just because it looks like a property.
-		my %value_of = $block =~ /^(\w+)=(.*)/mg;
-		my ($program) = $block =~ m{^ExecStart=\{ path=\S*/(\S+)}m;
-		print_record(map({ $_ => $value_of{$_} } split /,/, $properties),
-			program => $program, backup => backup_tool_of_service($name, $block));
-	}
+	my $shown = output_of('systemctl', $manager, 'show', '-p', "$properties,ExecStart", '--', @names);
+	print ask_child(sub { print_shown_services($properties, $shown) });
 }
 
 sub report_timer_backups {
@@ -52,7 +36,8 @@ sub report_own_timers {
 		my ($service) = read_file($timer =~ s/\@.*\./\@./r) =~ /^Unit=(\S+)/m;
 		$service //= $timer =~ s/timer$/service/r;
 		print_record(Id => $timer, Unit => $service, UnitFileState => 'enabled');
-		print_record(Id => $service, backup => backup_tool_of_service($service, read_file($service =~ s/\@.*\./\@./r)));
+		my $unit = read_file($service =~ s/\@.*\./\@./r);
+		print ask_child(sub { print_record(Id => $service, backup => backup_tool_of_service($service, $unit)) });
 	}
 }
 
