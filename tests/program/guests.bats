@@ -44,7 +44,14 @@ list_containers() # NODE
 	done | paste -sd ,
 }
 
-read_configs() { sed -E "s#/(etc|var|proc)/#$tmp/$1/\1/#g" "$src/src/host/opsdeck-guests.pl" | perl; }
+read_configs() # NODE
+{
+	local paths="s#/(etc|var|proc)/#$tmp/$1/\1/#g; s#/usr/local/lib/opsdeck/#$tmp/#"
+	# The child without rights must reach its file, and the stand-ins.
+	chmod 711 "$tmp"
+	sed -E "$paths" "$src/src/host/unprivileged/guests.pl" | install -m 644 /dev/stdin "$tmp/unprivileged-guests.pl"
+	cat "$src"/src/host/{guests/common,without_rights,guests/main}.pl | sed -E "$paths" | perl
+}
 
 # Let the nodes answer. The second sweep gives the hosts' checks what the first has learned from the nodes.
 look()

@@ -79,7 +79,13 @@ static const char opsdeck_pbs_test[] = "#!/bin/sh\n"
 	;
 
 static const char opsdeck_guests[] =
-#include "host/opsdeck-guests.pl.inc"
+#include "host/guests/common.pl.inc"
+#include "host/without_rights.pl.inc"
+#include "host/guests/main.pl.inc"
+	;
+
+static const char unprivileged_guests[] =
+#include "host/unprivileged/guests.pl.inc"
 	;
 
 static const char opsdeck_pvesh[] =
@@ -201,6 +207,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
 	strmap_set(out, "opsdeck-guests", opsdeck_guests);
+	strmap_set(out, "unprivileged-guests.pl", unprivileged_guests);
 	strmap_set(out, "opsdeck-pvesh", opsdeck_pvesh);
 	strmap_set(out, "opsdeck-pbs-test", opsdeck_pbs_test);
 	strmap_set(out, "backup_test.sh", backup_test_functions);

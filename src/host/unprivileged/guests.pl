@@ -1,39 +1,25 @@
-#!/usr/bin/perl
-# Print a record for each guest of this Proxmox VE cluster: what tells it from other guests, and the
-# last backup that this node has made under its number. It reads files, because a call of the
-# API takes over a second. They all belong to root, and none of their secrets is printed.
+# The part of opsdeck-guests that never has root's rights. Only a child of without_rights loads it.
 use strict;
 use warnings;
 use Digest::SHA qw(sha256_hex);
-use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK SEEK_END);
 
-# No file in /etc/pve is larger than this.
-my $LIMIT = 1 << 20;
+our (%files, @configs);
 
-# Return a regular file's text. A container can fill its backup's log with warnings, so the middle of
-# a long file is left out.
-sub read_file {
-	sysopen my $file, $_[0], O_RDONLY | O_NOFOLLOW | O_NONBLOCK or return '';
-	return '' if !-f $file;
-	read $file, my $text, $LIMIT or return '';
-	seek $file, -$LIMIT, SEEK_END if -s $file > 2 * $LIMIT;
-	read $file, $text, $LIMIT, length $text;
-	return $text;
-}
+sub text_of { return $files{ $_[0] }{text} // '' }
 
 # Clusters often have the same name, but each has a certificate authority of its own.
-my $members = read_file('/etc/pve/.members');
+my $members = text_of('/etc/pve/.members');
 my ($this_node) = $members =~ /"nodename":\s*"([\w.-]+)"/ or die "/etc/pve is not mounted\n";
 my ($cluster) = $members =~ /"cluster":\s*\{\s*"name":\s*"([\w.-]+)"/;
-$cluster = ($cluster // $this_node) . '-' . substr sha256_hex(read_file('/etc/pve/pve-root-ca.pem')), 0, 6;
+$cluster = ($cluster // $this_node) . '-' . substr sha256_hex(text_of('/etc/pve/pve-root-ca.pem')), 0, 6;
 
 # A link is not read, so it may hide such a setting.
-my $has_excluded_paths = grep { -l || read_file($_) =~ /^[^#\n]*exclude-path/m }
+my $has_excluded_paths = grep { $files{$_}{is_link} || text_of($_) =~ /^[^#\n]*exclude-path/m }
 	qw(/etc/vzdump.conf /etc/pve/jobs.cfg /etc/pve/vzdump.cron);
 
 # When a guest with each number was last created or destroyed, as far as the lists of tasks go back.
 my (%reused, %migrated);
-for my $tasks (map { read_file("/var/log/pve/tasks/$_") } qw(index.1 index active)) {
+for my $tasks (map { text_of("/var/log/pve/tasks/$_") } qw(index.1 index active)) {
 	while ($tasks =~ /^UPID:[^:]+:\w+:\w+:([0-9A-F]{8}):(?:vz|qm?)(create|destroy|migrate):(\d+):/mg) {
 		my $times = $2 eq 'migrate' ? \%migrated : \%reused;
 		$times->{$3} = hex $1 if hex $1 > ($times->{$3} // 0);
@@ -41,7 +27,7 @@ for my $tasks (map { read_file("/var/log/pve/tasks/$_") } qw(index.1 index activ
 }
 
 # A full list becomes index.1, and replaces the older tasks. They are in the order in which they ended.
-my $tasks_begin = hex((read_file('/var/log/pve/tasks/index.1') =~ /\AUPID:\S+ ([0-9A-F]{8})\b/)[0] // 0);
+my $tasks_begin = hex((text_of('/var/log/pve/tasks/index.1') =~ /\AUPID:\S+ ([0-9A-F]{8})\b/)[0] // 0);
 
 # Return the mount points of a container that the backup has included, and that the next would too.
 sub included_mounts {
@@ -64,7 +50,7 @@ sub output_of {
 }
 
 # The sections of snapshots and pending changes follow the current settings.
-sub current_config { return read_file($_[0]) =~ s/^\[.*//msr }
+sub current_config { return text_of($_[0]) =~ s/^\[.*//msr }
 
 sub name_in { return ($_[0] =~ /^(?:host)?name: (\S+)/m)[0] // '' }
 sub macs_in { return map {lc} $_[0] =~ /^net\d+: .*?=((?:[[:xdigit:]]{2}:){5}[[:xdigit:]]{2})(?:,|$)/mg }
@@ -75,16 +61,16 @@ sub ips_in  { return $_[0] =~ /^(?:net|ipconfig)\d+: .*?\bip=([\d.]+)/mg }
 sub is_other_machine {
 	my ($server, $node) = @_;
 	my @addresses = $server =~ /^[\d.]+\z|:/ ? $server =~ tr/[]//dr : output_of(qw(getent ahosts --), $server) =~ /^(\S+)/mg;
-	my %mac_of = read_file('/proc/net/arp') =~ /^(\S+) +\S+ +\S+ +(\S+)/mg;
+	my %mac_of = text_of('/proc/net/arp') =~ /^(\S+) +\S+ +\S+ +(\S+)/mg;
 	my %is_near = map { lc $_ => 1 } $node, $members =~ /"\Q$node\E":\s*\{[^}]*"ip":\s*"([^"]+)"/,
 		$node eq $this_node ? split(' ', output_of(qw(hostname -I))) : (),
 		map { (name_in($_) =~ s/\..*//r, macs_in($_), ips_in($_)) }
-		map { current_config($_) } glob "/etc/pve/nodes/$node/{lxc,qemu-server}/*.conf";
+		map { current_config($_) } grep { index($_, "/etc/pve/nodes/$node/") == 0 } @configs;
 	return @addresses && !grep { $is_near{ lc $_ } || /^(?:127\.|::1\z)/ }
 		$server =~ s/\..*//r, map { ($_, $mac_of{$_} // ()) } @addresses;
 }
 
-my @storages = grep { !/^\s+disable\b(?! 0)/m } split /^(?=\w+:)/m, read_file('/etc/pve/storage.cfg');
+my @storages = grep { !/^\s+disable\b(?! 0)/m } split /^(?=\w+:)/m, text_of('/etc/pve/storage.cfg');
 my %is_other;
 
 # A log does not say which Proxmox Backup Server has the archive, so all of them must be elsewhere.
@@ -100,7 +86,7 @@ sub is_on_other_storage {
 sub last_backup {
 	my ($node, $type, $id, $config) = @_;
 	my $path = "/var/log/vzdump/$type-$id.log";
-	my $log = read_file($path);
+	my $log = text_of($path);
 	return if $log !~ /^\S+ \S+ INFO: Finished Backup of VM $id /m || $log =~ /^\S+ \S+ ERROR: Backup of VM/m;
 	my ($archive) = $log =~ /^\S+ \S+ INFO: creating [\w ]*archive '(.*)'$/m or return;
 	my ($name) = $log =~ /^\S+ \S+ INFO: (?:CT|VM) Name: (\S+)/m;
@@ -108,7 +94,7 @@ sub last_backup {
 	my @mounts = included_mounts($config, $log);
 	my @configured = $config =~ /^(?:rootfs|mp\d+|virtiofs\d+):/mg;
 	return (
-		saved      => (stat $path)[9],
+		saved      => $files{$path}{modified},
 		saved_name => $name,
 		by         => $archive =~ m{^/} ? 'vzdump' : 'PBS',
 		elsewhere  => is_on_other_storage($archive, $config, $node) ? 1 : 0,
@@ -121,34 +107,36 @@ sub last_backup {
 # Return "NAME,TIME,CHANGE,EXPIRY" for each snapshot that matches its record. The runner describes these.
 sub own_snapshots {
 	my ($id, $path) = @_;
-	my (undef, %sections) = split /^\[([^]\n]*)\]$/m, read_file($path), -1;
+	my (undef, %sections) = split /^\[([^]\n]*)\]$/m, text_of($path), -1;
 	my @found;
 	for my $name (sort grep {/\A[\w-]+\z/} keys %sections) {
-		my ($taken, $job, $expiry) = split ' ', read_file("/etc/pve/priv/opsdeck-snapshots/$id.$name");
+		my ($taken, $job, $expiry) = split ' ', text_of("/etc/pve/priv/opsdeck-snapshots/$id.$name");
 		next if !$job || $sections{$name} !~ /^snaptime: \Q$taken\E$/m || $sections{$name} !~ /^#opsdeck \Q$job\E$/m;
 		push @found, join ',', $name, $taken, $job =~ s/^(P-\d+).*/$1/r, $expiry // '';
 	}
 	return @found;
 }
 
-print "cluster=$cluster\n";
-for my $path (glob '/etc/pve/nodes/*/{lxc,qemu-server}/*.conf') {
-	my ($node, $type, $id) = $path =~ m{([^/]+)/(lxc|qemu)[^/]*/(\d+)\.conf\z} or next;
-	my $config = current_config($path);
-	next if $config =~ /^template: 1/m;
-	my ($created) = sort { $b <=> $a } $reused{$id} // 0, $config =~ /^meta: .*\bctime=(\d+)/m;
-	my %record = (
-		id      => $id,
-		kind    => $type eq 'lxc' ? 'CT' : 'VM',
-		here    => $node eq $this_node ? 1 : 0,
-		name    => name_in($config),
-		macs    => join(' ', macs_in($config)),
-		ips     => join(' ', ips_in($config)),
-		created => $created,
-		last_backup($node, $type, $id, $config),
-	);
-	# The guest may have been replaced since its backup without a trace in this node's tasks.
-	$record{untracked} = 1 if $record{saved} && (!$record{here} || grep { $_ > $record{saved} } $tasks_begin, $migrated{$id} // 0);
-	$record{snapshots} = join ' ', own_snapshots($id, $path) if $record{here};
-	print "\n", map {"$_=$record{$_}\n"} grep { $record{$_} } sort keys %record;
+sub print_guests {
+	print "cluster=$cluster\n";
+	for my $path (@configs) {
+		my ($node, $type, $id) = $path =~ m{([^/]+)/(lxc|qemu)[^/]*/(\d+)\.conf\z} or next;
+		my $config = current_config($path);
+		next if $config =~ /^template: 1/m;
+		my ($created) = sort { $b <=> $a } $reused{$id} // 0, $config =~ /^meta: .*\bctime=(\d+)/m;
+		my %record = (
+			id      => $id,
+			kind    => $type eq 'lxc' ? 'CT' : 'VM',
+			here    => $node eq $this_node ? 1 : 0,
+			name    => name_in($config),
+			macs    => join(' ', macs_in($config)),
+			ips     => join(' ', ips_in($config)),
+			created => $created,
+			last_backup($node, $type, $id, $config),
+		);
+		# The guest may have been replaced since its backup without a trace in this node's tasks.
+		$record{untracked} = 1 if $record{saved} && (!$record{here} || grep { $_ > $record{saved} } $tasks_begin, $migrated{$id} // 0);
+		$record{snapshots} = join ' ', own_snapshots($id, $path) if $record{here};
+		print "\n", map {"$_=$record{$_}\n"} grep { $record{$_} } sort keys %record;
+	}
 }
