@@ -229,7 +229,7 @@ setup()
 }
 
 @test "on a terminal, a validator is reported unless it accepts the file" {
-	for case in $'1 fact accepted\tvalidator=lint' "3 it is not validated"; do
+	for case in '1 fact accepted validator="lint"' "3 it is not validated"; do
 		echo "${case#? }" >"$tmp/validator"
 		id=$(propose "{title: tune, reason: r, steps: [{file: $tmp/box/new, host: web1, content: '${case%% *}'}]}")
 		review "$id"

@@ -153,3 +153,40 @@ setup()
 	cp steps/lamp.yml steps/file.yml
 	refused 2 "rename it" "$opsdeck" repo validate
 }
+
+@test "refusals and output are worded on the bastion, and their fields stay text" {
+	cat >>steps/lamp.yml <<-'END'
+		facts:
+		  refusal:
+		    no-light: 'no light in {room}, since {why:fact}: use {{do: darken}}'
+		  output:
+		    lit: '{room} is lit'
+		  part:
+		    fuse: the fuse {name} has blown
+	END
+	cat >>steps/lamp.sh <<-'END'
+		hostile=$(printf 'fact fuse name="%%22"\nrefused: x')
+		no_light() { refuse no-light room="$hostile" why="$(fact fuse name="$hostile")"; }
+		do_show() {
+			case $object in
+			attic) no_light ;;
+			newer) refuse from-a-newer-host room="a b" ;;
+			plain) refuse "it is dark:" very dark ;;
+			esac
+		}
+		do_apply() { fact lit room="$object"; }
+		do_healthy() { no_light; }
+	END
+	git commit -qam "word the lamp"
+	light() { review "$(steps "{lamp: $1, do: light, host: a}")"; }
+	text='fact fuse name="%22"?refused: x'
+	text="no light in $text, since the fuse $text has blown: use {do: darken}"
+	has "$(light attic 2>&1)" "$text"
+	has "$(light newer 2>&1)" 'from-a-newer-host room="a b"'
+	has "$(light plain 2>&1)" "it is dark: very dark"
+
+	id=$(steps '{lamp: hall, do: light, host: a}')
+	said=$(approve "$id" a 2>&1) && fail "it has not failed"
+	has "$said" "light hall on a: $text"
+	has "$said" "hall is lit"
+}

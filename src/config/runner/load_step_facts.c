@@ -15,7 +15,8 @@ static int read_level(const struct load *l, const struct doc *texts, enum step_f
 	for (size_t i = 0; i < doc_len(texts); i++) {
 		const struct load_text wording = {doc_key(texts, i), true, TEXT_MAX,
 			.ok = step_fact_is_wording,
-			.want = "a text in quotes, with braces only around the names of fields"};
+			.want = "a text in quotes, with single braces only around the names of "
+				"fields"};
 		const char *code = wording.key;
 		CLEANUP_FREE char *text = NULL;
 

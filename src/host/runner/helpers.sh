@@ -34,7 +34,29 @@ sync() {
 	fi
 }
 
+# fact CODE [NAME=VALUE...]: report something that the step type's YAML words.
+fact() {
+	local line="fact $1" field
+	shift
+	for field; do
+		case $field in
+		*[[:cntrl:]%\"]*) field=$(one_line "$field" | sed 's/%/%25/g; s/"/%22/g') ;;
+		esac
+		line="$line ${field%%=*}=\"${field#*=}\""
+	done
+	printf '%s\n' "$line"
+}
+
+# refuse CODE [NAME=VALUE...], or refuse TEXT...
 refuse() {
+	case ${2-} in
+	*=*)
+		case $1${2%%=*} in
+		*[!a-z0-9-]*) ;;
+		*) set -- "$(fact "$@")" ;;
+		esac
+		;;
+	esac
 	one_line "refused: $*" >&2
 	exit 3
 }

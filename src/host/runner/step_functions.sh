@@ -13,20 +13,7 @@ how_to_read() {
 	fi
 }
 
-# fact CODE [NAME=VALUE...]: for `show`, report something that the step type's YAML words.
-fact() {
-	local line="fact $1" field
-	shift
-	for field; do
-		case $field in
-		*[[:cntrl:]]*) field=$(one_line "$field") ;;
-		esac
-		line=$line$tab$field
-	done
-	printf '%s\n' "$line"
-}
-
-# facts CODE NAME: the same for each line of standard input that is not empty, as the value of NAME.
+# facts CODE NAME: report a fact for each line of standard input that is not empty, as the value of NAME.
 facts() {
 	local value
 	while IFS= read -r value; do

@@ -11,6 +11,9 @@
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
 #define NAME_MAX_BYTES 40
 #define FACT "fact "
+#define NESTED ":fact"
+#define DEPTH_MAX 4
+#define DISTRUST FACT "distrust-"
 #define NO_ROLLBACK "rollback NONE: "
 
 static const char *const levels[STEP_FACT_LEVEL_COUNT] = {
@@ -22,6 +25,9 @@ static const char *const levels[STEP_FACT_LEVEL_COUNT] = {
 	[STEP_FACT_ROLLBACK] = "rollback",
 	[STEP_FACT_MANUAL_ROLLBACK] = "manual-rollback",
 	[STEP_FACT_NO_ROLLBACK] = "no-rollback",
+	[STEP_FACT_REFUSAL] = "refusal",
+	[STEP_FACT_OUTPUT] = "output",
+	[STEP_FACT_PART] = "part",
 };
 NAMES_DEFINE(step_fact_level, levels)
 
@@ -30,15 +36,24 @@ bool step_fact_is_name(const char *s)
 	return *s && strlen(s) <= NAME_MAX_BYTES && !s[strspn(s, NAME_CHARACTERS)];
 }
 
+/* Return the length of the {NAME}, {NAME:fact}, {{ or }} at `s`, or 0. */
+static size_t brace_length(const char *s)
+{
+	size_t n = strspn(s + 1, NAME_CHARACTERS);
+
+	if (s[1] == *s)
+		return 2;
+	if (*s != '{' || !n)
+		return 0;
+	n += str_starts(s + 1 + n, NESTED) ? strlen(NESTED) : 0;
+	return s[n + 1] == '}' ? n + 2 : 0;
+}
+
 bool step_fact_is_wording(const char *text)
 {
-	while ((text = strpbrk(text, "{}"))) {
-		size_t n = strspn(text + 1, NAME_CHARACTERS);
-
-		if (*text != '{' || !n || text[n + 1] != '}')
+	for (; (text = strpbrk(text, "{}")); text += brace_length(text))
+		if (!brace_length(text))
 			return false;
-		text += n + 2;
-	}
 	return true;
 }
 
@@ -76,66 +91,144 @@ const struct step_fact *step_facts_find(const struct step_facts *list, const cha
 	return NULL;
 }
 
-/* Return the value of a field, from the words that follow the code, or NULL. */
-static const char *field_value(const struct strs *words, const char *name)
+/* Read each ` NAME="VALUE"` at `s`, and return what follows. %22 is a quote, and %25 a percent
+ * sign. */
+static const char *read_fields(struct strmap *fields, const char *s)
 {
-	for (size_t i = 1; i < words->n; i++)
-		if (str_starts(words->v[i], name) && words->v[i][strlen(name)] == '=')
-			return words->v[i] + strlen(name) + 1;
-	return NULL;
+	for (;;) {
+		size_t n = *s == ' ' ? strspn(s + 1, NAME_CHARACTERS) : 0;
+		const char *end = n && str_starts(s + 1 + n, "=\"") ? strchr(s + n + 3, '"') : NULL;
+		CLEANUP(buf_finish) struct buf value = {0};
+		CLEANUP_FREE char *name = NULL;
+
+		if (!end)
+			return s;
+		name = xstrndup(s + 1, n);
+		for (s += n + 3; s < end; s++) {
+			bool is_escape = str_starts(s, "%22") || str_starts(s, "%25");
+
+			buf_add(&value, str_starts(s, "%22") ? "\"" : s, 1);
+			s += is_escape ? 2 : 0;
+		}
+		strmap_set(fields, name, buf_str(&value));
+		s++;
+	}
 }
 
-static int add_worded(struct step_facts *list, const struct step_fact *declared,
-	const struct strs *words, struct err *e)
+static char *word_list(const struct step_facts *declared, const char *text, int depth);
+
+/* Add the fact whose code begins at *at to the list, and move *at behind its fields. */
+/* NOLINTNEXTLINE(misc-no-recursion): DEPTH_MAX bounds it */
+static int add_worded(struct step_facts *list, const struct step_facts *declared, const char **at,
+	int depth, struct err *e)
 {
-	CLEANUP(strmap_finish) struct strmap fields = {0};
+	CLEANUP_FREE char *code = xstrndup(*at, strspn(*at, NAME_CHARACTERS));
+	const struct step_fact *found = step_facts_find(declared, code);
+	CLEANUP(strmap_finish) struct strmap given = {0}, shown = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
-	const char *rest = declared->text;
+	const char *rest;
 
-	for (const char *at; (at = strchr(rest, '{')); rest = strchr(at, '}') + 1) {
-		CLEANUP_FREE char *name = xstrndup(at + 1, strcspn(at + 1, "}"));
-		const char *value = field_value(words, name);
+	if (!found)
+		return err_set(e, ERR_FAIL,
+			"the step type has a bug: its YAML does not declare the fact %.40s", code);
+	*at = read_fields(&given, *at + strlen(code));
+	rest = found->text;
+	for (const char *brace; (brace = strpbrk(rest, "{}")); rest = brace + brace_length(brace)) {
+		CLEANUP_FREE char *name = xstrndup(brace + 1, strspn(brace + 1, NAME_CHARACTERS));
+		const char *value = strmap_get(&given, name);
+		CLEANUP_FREE char *nested = NULL;
 
+		buf_add(&text, rest, (size_t)(brace - rest) + !*name);
+		if (!*name)
+			continue;
 		if (!value)
 			return err_set(e, ERR_FAIL,
 				"the step type has a bug: its script gave the fact %s no field %s",
-				declared->code, name);
-		buf_addf(&text, "%.*s%s", (int)(at - rest), rest, value);
-		strmap_set(&fields, name, value);
+				code, name);
+		if (str_starts(brace + 1 + strlen(name), NESTED) && depth < DEPTH_MAX)
+			nested = word_list(declared, value, depth + 1);
+		buf_adds(&text, nested ? nested : value);
+		strmap_set(&shown, name, nested ? nested : value);
 	}
 	buf_adds(&text, rest);
-	strmap_copy(
-		&step_facts_add_text(list, declared->level, declared->code, buf_str(&text))->fields,
-		&fields);
+	strmap_copy(&step_facts_add_text(list, found->level, code, buf_str(&text))->fields, &shown);
 	return 0;
 }
 
-static void add_plain(struct step_facts *list, const char *line)
+/* Word a text that has only facts, with commas or semicolons between them, or else return NULL. */
+/* NOLINTNEXTLINE(misc-no-recursion): DEPTH_MAX bounds it */
+static char *word_list(const struct step_facts *declared, const char *text, int depth)
 {
+	CLEANUP(step_facts_finish) struct step_facts list = {0};
+	CLEANUP(buf_finish) struct buf out = {0};
+	struct err ignored;
+
+	while (str_starts(text, FACT)) {
+		text += strlen(FACT);
+		if (add_worded(&list, declared, &text, depth, &ignored) || !strchr(",;", *text))
+			return NULL;
+		buf_adds(&out, list.v[list.n - 1].text);
+		if (!*text)
+			return xstrdup(buf_str(&out));
+		buf_addf(&out, "%c ", *text++);
+	}
+	return NULL;
+}
+
+/* A step type of the ops repo may put $distrust, which is a fact, into a sentence of its own. */
+static char *word_sentence(const struct step_facts *declared, const char *text)
+{
+	CLEANUP(step_facts_finish) struct step_facts list = {0};
+	const char *start = strstr(text, DISTRUST), *end = start ? start + strlen(FACT) : NULL;
+	struct err ignored;
+
+	if (!start || (start > text && str_starts(text, FACT)) ||
+		add_worded(&list, declared, &end, 0, &ignored))
+		return xstrdup(text);
+	return xasprintf("%.*s%s%s", (int)(start - text), text, list.v->text, end);
+}
+
+char *step_facts_word(const struct step_facts *declared, const char *text)
+{
+	char *worded = word_list(declared, text, 0);
+
+	return worded ? worded : word_sentence(declared, text);
+}
+
+char *step_facts_word_refusal(const struct step_facts *declared, const char *text)
+{
+	const struct step_fact *bare = step_facts_find(declared, text);
+	CLEANUP_FREE char *line = xasprintf(FACT "%s", text);
+
+	return step_facts_word(declared, bare && bare->level == STEP_FACT_REFUSAL ? line : text);
+}
+
+static void add_plain(struct step_facts *list, const struct step_facts *declared, const char *plain)
+{
+	CLEANUP_FREE char *line = word_sentence(declared, plain);
 	CLEANUP_FREE char *word = xstrndup(line, strcspn(line, " "));
 	enum step_fact_level level;
 
 	if (str_starts(line, NO_ROLLBACK))
 		step_facts_add_text(list, STEP_FACT_NO_ROLLBACK, NULL, line + strlen(NO_ROLLBACK));
-	else if (line[strlen(word)] && step_fact_level_parse(word, &level))
+	else if (line[strlen(word)] && step_fact_level_parse(word, &level) &&
+		 level < STEP_FACT_REFUSAL)
 		step_facts_add_text(list, level, NULL, line + strlen(word) + 1);
 }
 
 int step_facts_read_line(
 	struct step_facts *list, const struct step_facts *declared, const char *line, struct err *e)
 {
-	CLEANUP(strs_finish) struct strs words = {0};
-	const struct step_fact *found;
-
 	if (!str_starts(line, FACT)) {
-		add_plain(list, line);
+		add_plain(list, declared, line);
 		return 0;
 	}
-	strs_split(&words, line, '\t');
-	found = step_facts_find(declared, words.v[0] + strlen(FACT));
-	if (!found)
+	line += strlen(FACT);
+	if (add_worded(list, declared, &line, 0, e))
+		return -1;
+	if (*line || list->v[list->n - 1].level >= STEP_FACT_REFUSAL)
 		return err_set(e, ERR_FAIL,
-			"the step type has a bug: its YAML does not declare the %.45s",
-			step_fact_is_name(words.v[0] + strlen(FACT)) ? words.v[0] : "fact");
-	return add_worded(list, found, &words, e);
+			"the step type has a bug: its fact %s is damaged, or not one for a review",
+			list->v[list->n - 1].code);
+	return 0;
 }

@@ -76,41 +76,76 @@ static char *output_text(const struct apply *a, const struct buf *raw, size_t ma
 	return buf_take(&shown);
 }
 
-/* If the output is one fact, word it. Return true if that is only a note. */
-static bool word_fact(struct buf *output, const struct step_type *type)
+/* True if the output is one fact, and that is only a note. */
+static bool is_one_note(const struct buf *output, const struct step_type *type)
 {
 	CLEANUP(step_facts_finish) struct step_facts facts = {0};
 	CLEANUP_FREE char *line = xstrndup(buf_str(output), strcspn(buf_str(output), "\n"));
 	struct err ignored;
 
-	if (!type || strlen(line) + 1 != output->len ||
-		step_facts_read_line(&facts, &type->facts, line, &ignored) || !facts.n ||
-		!facts.v->code)
-		return false;
-	buf_reset(output);
-	buf_addf(output, "%s\n", facts.v->text);
-	return facts.v->level == STEP_FACT_NOTE;
+	return type && strlen(line) + 1 == output->len &&
+	       !step_facts_read_line(&facts, &type->facts, line, &ignored) && facts.n &&
+	       facts.v->code && facts.v->level == STEP_FACT_NOTE;
 }
 
-static bool is_status_line(const char *line)
+/* A refusal may follow a program's output that lacks the last line break. Caller frees. */
+static char *word_line(const struct step_type *type, const char *line)
 {
+	const char *reason = strstr(line, RUNNER_REFUSED);
+	CLEANUP_FREE char *text = NULL;
+
+	if (!type)
+		return xstrdup(line);
+	if (!reason || str_starts(line, "fact "))
+		return step_facts_word(&type->facts, line);
+	reason += strlen(RUNNER_REFUSED);
+	text = step_facts_word_refusal(&type->facts, reason);
+	return xasprintf("%.*s%s", (int)(reason - line), line, text);
+}
+
+static void word_output(struct buf *out, const struct step_type *type, const struct buf *raw)
+{
+	for (size_t i = 0, n; i < raw->len; i += n + 1) {
+		CLEANUP_FREE char *line = xstrndup(raw->data + i, n = strcspn(raw->data + i, "\n"));
+		CLEANUP_FREE char *text = word_line(type, line);
+
+		buf_adds(out, text);
+		buf_add(out, raw->data + i + n, i + n < raw->len);
+	}
+}
+
+/*
+ * If the output ends with only an exit status or a timeout, return the wording of that, or else "".
+ * The second form is that of released step types. The caller frees the result.
+ */
+static char *find_status_line(const struct step_type *type, const struct buf *raw)
+{
+	size_t end = raw->len - (raw->len && raw->data[raw->len - 1] == '\n'), start = end;
+	CLEANUP_FREE char *last = NULL;
+	const char *line;
 	int n = 0;
 
-	sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
+	while (start && raw->data[start - 1] && raw->data[start - 1] != '\n')
+		start--;
+	last = xstrndup(buf_str(raw) + start, end - start);
+	line = strstr(last, RUNNER_REFUSED) ? strstr(last, RUNNER_REFUSED) : last;
+	sscanf(line, RUNNER_REFUSED "fact exit-status status=\"%*3[0-9]\"%n", &n);
+	if (!n)
+		sscanf(line, RUNNER_REFUSED "exit status %*3[0-9]%n", &n);
 	if (!n)
 		sscanf(line, "it took more than %*4[0-9] seconds%n", &n);
-	return n && !line[n];
+	return n && !line[n] ? word_line(type, line) : xstrdup("");
 }
 
 /* Describe a failed step by its refusal, and by its first line if that says nothing. Caller frees.
  */
-static char *failure_text(const struct step_run *r)
+static char *failure_text(const struct step_run *r, const char *status_line)
 {
 	const char *refusal = strstr(r->output, RUNNER_REFUSED);
 	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
 	CLEANUP_FREE char *verdict =
 		xstrndup(refusal ? refusal : "", refusal ? strcspn(refusal, "\n") : 0);
-	const char *first = refusal > r->output && is_status_line(verdict) ? r->output : "";
+	const char *first = refusal > r->output && str_eq(verdict, status_line) ? r->output : "";
 
 	return xasprintf("%s on %s: %.*s%s%.*s", r->title, r->host, (int)strcspn(line, "\n"),
 		*line ? line : "it failed", *first ? ": " : "", (int)strcspn(first, "\n"), first);
@@ -152,18 +187,13 @@ static bool may_quote_secret(const struct apply *a, const struct job_step *s, bo
 }
 
 /* Restrict the output to operators, except for a last line with the exit status or timeout. */
-static void hold_output(struct step_run *r, bool failed)
+static void hold_output(struct step_run *r, const char *status_line)
 {
-	CLEANUP_FREE char *verdict = NULL;
-	size_t n = strlen(r->output);
-	char *last;
+	const char *verdict;
 
-	r->output[n - str_ends(r->output, "\n")] = '\0';
-	last = strrchr(r->output, '\n') ? strrchr(r->output, '\n') + 1 : r->output;
-	last = strstr(last, RUNNER_REFUSED) ? strstr(last, RUNNER_REFUSED) : last;
-	verdict = xstrdup(failed && is_status_line(last) ? last : "");
-	if (*verdict)
-		*last = '\0';
+	r->output[strlen(r->output) - str_ends(r->output, "\n")] = '\0';
+	verdict = str_ends(r->output, status_line) ? status_line : "";
+	r->output[strlen(r->output) - strlen(verdict)] = '\0';
 	if (str_blank(r->output))
 		str_set(&r->output, verdict);
 	else
@@ -171,7 +201,8 @@ static void hold_output(struct step_run *r, bool failed)
 }
 
 /* Report the result of the running step. Takes ownership of `output`. */
-static void end_step(struct apply *a, const char *state, char *output, bool is_held)
+static void end_step(
+	struct apply *a, const char *state, char *output, bool is_held, const char *status_line)
 {
 	struct step_run *r = &a->running;
 	struct progress *p = &a->progress[a->at];
@@ -181,10 +212,10 @@ static void end_step(struct apply *a, const char *state, char *output, bool is_h
 	free(r->output);
 	r->output = output;
 	if (is_held)
-		hold_output(r, str_eq(state, "failed"));
+		hold_output(r, status_line);
 	str_set(&r->state, state);
 	if (str_eq(state, "failed") && !*failure) {
-		*failure = failure_text(r);
+		*failure = failure_text(r, status_line);
 		p->outdated = p->outdated || str_eq(r->phase, "compare");
 	}
 	refusal = strstr(r->output, RUNNER_REFUSED);
@@ -216,7 +247,7 @@ void events_abandon_step(struct apply *a)
 	if (!a->running.title)
 		return;
 	a->running.ended_ms = clock_wall(a->spec.env.clock);
-	end_step(a, "unknown", xstrdup(""), false);
+	end_step(a, "unknown", xstrdup(""), false, "");
 }
 
 /* If the event says that the host rolled the job back by itself, record the job as failed. */
@@ -320,6 +351,31 @@ static bool undoes_step(const struct event_type *type, const struct job_step *s)
 	return str_eq(type->name, "rollback");
 }
 
+static void end_with_output(struct apply *a, const struct event_type *event,
+	const struct job_step *s, const struct buf *raw, bool failed)
+{
+	const struct step_type *type = type_of(a, s);
+	bool is_held = str_eq(event->name, "evidence") || may_quote_secret(a, s, failed);
+	CLEANUP_FREE char *status_line = failed ? find_status_line(type, raw) : xstrdup("");
+	CLEANUP(buf_finish) struct buf worded = {0};
+	char *output;
+
+	/* The review has named the validator, so it is news only if it fails or cannot run. */
+	a->running.routine = str_eq(event->name, "validate") && is_one_note(raw, type);
+	word_output(&worded, type, raw);
+	output = output_text(a, &worded, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
+	/* Neither a container's log nor a field may forge a result, and long output must not hide
+	 * one. */
+	if (!str_eq(event->name, "evidence")) {
+		CLEANUP_FREE char *uncut = output_text(a, raw, HELD_OUTPUT_MAX);
+		CLEANUP_FREE char *result = cut_result(s, uncut);
+
+		free(cut_result(s, output));
+		store_result(a, s, result);
+	}
+	end_step(a, failed ? "failed" : "ok", output, is_held, status_line);
+}
+
 static void read_event(struct apply *a, const char *line, const char *base64)
 {
 	const struct event_type *type = NULL;
@@ -327,8 +383,6 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	CLEANUP(strs_finish) struct strs w = {0};
 	CLEANUP(buf_finish) struct buf raw = {0};
 	long long step, status = 0, ms = 0;
-	char *output;
-	bool is_held;
 
 	read_expiry(a, line);
 	if (str_starts(line, LEFT))
@@ -355,26 +409,12 @@ static void read_event(struct apply *a, const char *line, const char *base64)
 	}
 	a->running.ended_ms = a->running.started_ms + ms;
 	if (type->skipped) {
-		end_step(a, "skipped", xstrdup(type->skipped), false);
+		end_step(a, "skipped", xstrdup(type->skipped), false, "");
 		return;
 	}
-	is_held = str_eq(type->name, "evidence") ||
-		  may_quote_secret(a, &job->steps[step - 1], status);
 	if (base64_decode(&raw, base64, strlen(base64), NULL))
 		buf_reset(&raw);
-	/* The review has named the validator, so it is news only if it fails or cannot run. */
-	a->running.routine = str_eq(type->name, "validate") &&
-			     word_fact(&raw, type_of(a, &job->steps[step - 1]));
-	output = output_text(a, &raw, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
-	/* A container's log must not forge a result, and long output must not hide one. */
-	if (!str_eq(type->name, "evidence")) {
-		CLEANUP_FREE char *uncut = output_text(a, &raw, HELD_OUTPUT_MAX);
-		CLEANUP_FREE char *result = cut_result(&job->steps[step - 1], uncut);
-
-		free(cut_result(&job->steps[step - 1], output));
-		store_result(a, &job->steps[step - 1], result);
-	}
-	end_step(a, status ? "failed" : "ok", output, is_held);
+	end_with_output(a, type, &job->steps[step - 1], &raw, status);
 }
 
 const char *events_read(struct apply *a, const struct strs *lines)
@@ -414,15 +454,15 @@ static bool has_succeeded(const struct outcome *o, const char *host, const char 
 }
 
 /* Add the mounts that a step has reported as not copied, with %20 for each blank. */
-static void add_uncopied(
-	struct strs *out, const struct outcome *o, const char *host, const struct job_step *s)
+static void add_uncopied(struct strs *out, const struct step_type *type, const struct outcome *o,
+	const char *host, const struct job_step *s)
 {
 	CLEANUP_FREE char *key = result_key(host, s);
 	CLEANUP(strs_finish) struct strs words = {0};
 
 	strs_split(&words, strmap_get(&o->results, key), ' ');
 	for (size_t i = 0; i < words.n; i++) {
-		CLEANUP_FREE char *text = NULL;
+		CLEANUP_FREE char *text = NULL, *source = NULL;
 
 		if (!str_starts(words.v[i], UNCOPIED))
 			continue;
@@ -430,7 +470,8 @@ static void add_uncopied(
 			*at = ' ';
 			memmove(at + 1, at + 3, strlen(at + 3) + 1);
 		}
-		text = xasprintf("writes to %.200s on %s", words.v[i] + strlen(UNCOPIED), host);
+		source = word_line(type, words.v[i] + strlen(UNCOPIED));
+		text = xasprintf("writes to %.200s on %s", source, host);
 		strs_add_once(out, text);
 	}
 }
@@ -447,7 +488,8 @@ void apply_note_remains(char **note, const struct apply *a, size_t wave, const s
 
 			if (lacks_rollback(&j->job, i) && has_succeeded(o, j->job.host, title))
 				strs_addf(&remains, "%s on %s", title, j->job.host);
-			add_uncopied(&remains, o, j->job.host, &j->job.steps[i]);
+			add_uncopied(&remains, type_of(a, &j->job.steps[i]), o, j->job.host,
+				&j->job.steps[i]);
 		}
 	list = strs_join(&remains, ", ");
 	*note = xasprintf("%s%s%s", old, remains.n ? "; NOT UNDONE: " : "", list);

@@ -111,3 +111,16 @@ int runner_answer(
 	redact_err(&redact_keyless, e);
 	return -1;
 }
+
+void runner_word_refusal(
+	struct err *e, const struct transport_result *r, const struct step_facts *declared)
+{
+	const char *last = last_line(buf_str(&r->err));
+	CLEANUP_FREE char *line = xstrndup(last, strcspn(last, "\n")), *text = NULL;
+
+	if (e->code != ERR_INPUT || !str_starts(line, RUNNER_REFUSED))
+		return;
+	text = step_facts_word_refusal(declared, line + strlen(RUNNER_REFUSED));
+	err_set(e, ERR_INPUT, "%s", text);
+	redact_err(&redact_keyless, e);
+}

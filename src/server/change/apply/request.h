@@ -49,5 +49,9 @@ struct transport_run *runner_send(const struct apply_env *env, const struct runn
  */
 int runner_answer(struct strs *lines, const struct host *h, const struct transport_result *r,
 	struct err *e) WARN_UNUSED;
+/* If the error from runner_answer is a refusal by one of these facts, give it that fact's wording.
+ */
+void runner_word_refusal(
+	struct err *e, const struct transport_result *r, const struct step_facts *declared);
 
 #endif

@@ -373,6 +373,9 @@ static int read_answer(struct preview *l, const struct transport_result *result,
 	for (size_t i = 0; i < lines.n; i++)
 		if (read_line(l, lines.v[i], e))
 			return -1;
+	if (l->in_step)
+		runner_word_refusal(&failure, result,
+			&catalogue_type(l->read->env.catalogue, p->steps[l->step].type)->facts);
 	if (failure.code == ERR_INPUT)
 		failure.code = ERR_CONFLICT;
 	else if (failure.code == ERR_MISSING)

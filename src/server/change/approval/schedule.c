@@ -62,6 +62,15 @@ static char *explain_passphrase(struct server_core *core, const struct proposal 
 	return NULL;
 }
 
+/* Return why the host wants a person for this step, or NULL. The caller frees it. */
+static char *explain_target(struct server_core *core, const struct step *s, const struct target *t)
+{
+	const struct step_type *type = catalogue_type(core->estate->catalogue, s->type);
+	CLEANUP_FREE char *why = target_value(t, "attended");
+
+	return why && type ? step_facts_word(&type->facts, why) : xstrdup(why);
+}
+
 char *change_explain_attended(struct server_core *core, const struct change *c)
 {
 	const struct binding *b = &c->row.binding;
@@ -69,8 +78,8 @@ char *change_explain_attended(struct server_core *core, const struct change *c)
 
 	if (!why && proposal_lacks_backup(&c->p))
 		why = xstrdup("its data gets no complete copy, so a failure is not rolled back");
-	for (size_t i = 0; !why && i < b->target_count; i++)
-		why = target_value(&b->targets[i], "attended");
+	for (size_t i = 0; !why && i < b->target_count && i < c->p.step_count; i++)
+		why = explain_target(core, &c->p.steps[i], &b->targets[i]);
 	for (size_t i = 0; !why && i < c->p.step_count; i++)
 		if (step_reboots(&c->p.steps[i]) || step_does_to_guest(&c->p.steps[i], "reboot"))
 			return explain_passphrase(core, &c->p);

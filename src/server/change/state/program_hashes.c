@@ -63,6 +63,7 @@ static int check_answer(struct programs_read *r, const struct transport_result *
 	CLEANUP_FREE char *text = NULL;
 
 	if (runner_answer(&lines, r->host, res, e)) {
+		runner_word_refusal(e, res, &r->env.catalogue->shared_facts);
 		/* ERR_REFUSED makes the error appear in the audit log. */
 		if (e->code == ERR_INPUT)
 			e->code = ERR_REFUSED;

@@ -14,12 +14,20 @@
 #include "base/mem.h"
 #include "model/fleet/step_fact.h"
 
+static void declare(struct step_facts *out)
+{
+	step_facts_add_text(out, STEP_FACT_WARN, "moved", "{from} becomes {to}");
+	step_facts_add_text(out, STEP_FACT_REFUSAL, "busy", "it is busy");
+	step_facts_add_text(out, STEP_FACT_REFUSAL, "cannot", "{{path: {path}}}: {why:fact}");
+	step_facts_add_text(out, STEP_FACT_PART, "distrust-all", "all can change {path}");
+}
+
 static void read_one(struct step_facts *out, const char *line, const char *error)
 {
 	CLEANUP(step_facts_finish) struct step_facts declared = {0};
 	struct err e = {0};
 
-	step_facts_add_text(&declared, STEP_FACT_WARN, "moved", "{from} becomes {to}");
+	declare(&declared);
 	assert_int_equal(step_facts_read_line(out, &declared, line, &e), error ? -1 : 0);
 	if (error)
 		assert_non_null(strstr(e.msg, error));
@@ -30,26 +38,65 @@ static void lines(void **state)
 	CLEANUP(step_facts_finish) struct step_facts got = {0};
 
 	(void)state;
-	read_one(&got, "fact moved\tto=b\tunused=x\tfrom=", NULL);
+	read_one(&got, "fact moved to=\"b\" unused=\"x\" from=\"\"", NULL);
 	read_one(&got, "rollback NONE: it is gone", NULL);
 	read_one(&got, "note now on", NULL);
 	read_one(&got, "revert on lamp", NULL);
 	read_one(&got, "note", NULL);
-	read_one(&got, "fact moved\tto=b\tfromage=a", "no field from");
+	read_one(&got, "fact moved to=\"b\" fromage=\"a\"", "no field from");
 	read_one(&got, "fact stayed", "does not declare the fact stayed");
 	read_one(&got, "fact ", "does not declare");
+	read_one(&got, "refusal it is busy", NULL);
 	assert_int_equal(got.n, 3);
 	assert_string_equal(got.v[0].text, " becomes b");
 	assert_null(strmap_get(&got.v[0].fields, "unused"));
 	assert_int_equal(got.v[1].level, STEP_FACT_NO_ROLLBACK);
 	assert_string_equal(got.v[1].text, "it is gone");
 	assert_null(got.v[2].code);
+	read_one(&got, "fact moved to=\"b\" from=\"a\" and more", "damaged");
+	read_one(&got, "fact busy", "not one for a review");
+	read_one(&got, "warn not run: fact distrust-all path=\"/a b\".", NULL);
+	assert_string_equal(got.v[got.n - 1].text, "not run: all can change /a b.");
+}
+
+static void refusals(void **state)
+{
+	static const char *const cases[][2] = {
+		{"busy", "it is busy"},
+		{"fact busy;fact busy,fact busy", "it is busy; it is busy, it is busy"},
+		{"fact cannot path=\"fact busy\" why=\"fact busy\"",
+			"{path: fact busy}: it is busy"},
+		{"fact cannot path=\"\" why=\"fact distrust-all path=%22%2522%22\"",
+			"{path: }: all can change \""},
+		{"fact cannot path=\"a\" why=\"/b;fact busy\"", "{path: a}: /b;fact busy"},
+		{"no hook: fact distrust-all path=\"/a\"", "no hook: all can change /a"},
+		/* Sentences, and the facts of another version, stay as they are. */
+		{"busy since noon", NULL},
+		{"moved", NULL},
+		{"", NULL},
+		{"fact newer path=\"/a b\"", NULL},
+		{"fact newer path=\"fact distrust-any\"", NULL},
+		{"fact cannot path=\"a\"", NULL},
+		{"fact busy;", NULL},
+		{"fact busy path=\"", NULL},
+	};
+	CLEANUP(step_facts_finish) struct step_facts declared = {0};
+
+	(void)state;
+	declare(&declared);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEANUP_FREE char *text = step_facts_word_refusal(&declared, cases[i][0]);
+
+		assert_string_equal(text, cases[i][1] ? cases[i][1] : cases[i][0]);
+	}
 }
 
 static void wordings(void **state)
 {
 	(void)state;
 	assert_true(step_fact_is_wording("{a}{b-2} and `c`"));
+	assert_true(step_fact_is_wording("{{do: {a:fact}}}"));
+	assert_false(step_fact_is_wording("{a:b}"));
 	assert_false(step_fact_is_wording("{a"));
 	assert_false(step_fact_is_wording("a}"));
 	assert_false(step_fact_is_wording("{}"));
@@ -58,20 +105,22 @@ static void wordings(void **state)
 
 static void any_value_stays_text(void **state)
 {
-	static const char *const pieces[] = {
-		"{to}", "{", "}", "=", " ", "to=", "fact moved", "%s", "\xff", "a"};
+	static const char *const pieces[] = {"{to}", "{", "}", "=", " ", "to=", "fact moved", "%s",
+		"\xff", "a", "\"", "%22", ";"};
 	unsigned seed = 1;
 
 	(void)state;
 	for (int run = 0; run < 2000; run++) {
 		CLEANUP(step_facts_finish) struct step_facts got = {0};
-		CLEANUP(buf_finish) struct buf value = {0};
+		CLEANUP(buf_finish) struct buf value = {0}, encoded = {0};
 		CLEANUP_FREE char *line = NULL, *text = NULL;
 
 		for (int n = rand_r(&seed) % 8; n > 0; n--)
 			buf_adds(&value,
 				pieces[(size_t)rand_r(&seed) % (sizeof pieces / sizeof *pieces)]);
-		line = xasprintf("fact moved\tfrom=%s\tto=b", buf_str(&value));
+		for (const char *c = buf_str(&value); *c; c++)
+			buf_addf(&encoded, strchr("%\"", *c) ? "%%%x" : "%c", *c);
+		line = xasprintf("fact moved from=\"%s\" to=\"b\"", buf_str(&encoded));
 		text = xasprintf("%s becomes b", buf_str(&value));
 		read_one(&got, line, NULL);
 		assert_int_equal(got.n, 1);
@@ -85,6 +134,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(lines),
+		cmocka_unit_test(refusals),
 		cmocka_unit_test(wordings),
 		cmocka_unit_test(any_value_stays_text),
 	};
