@@ -102,4 +102,4 @@ facts:
   no-rollback:
     no-complete-copy: the data has no complete copy, so after a failure the whole change waits for an operator
     data-deleted: the data is deleted
-    not-started-again: it is not started again, since {why}
+    not-started-again: it is not started again, since {why:fact}

@@ -6,7 +6,7 @@ note:
   sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
   client: '{container} is restarted if {provider} gets another address'
 warn:
-  not-validated: it is not validated, since {why}
+  not-validated: it is not validated, since {why:fact}
   foreign-sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
