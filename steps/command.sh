@@ -14,7 +14,7 @@ do_save() {
 	# An earlier step may have made a link, or changed an owner.
 	may_obey "$object" || refuse "$distrust"
 	if [ ! -f "$object" ] || [ ! -x "$object" ]; then
-		refuse "the program is missing or not executable"
+		refuse not-executable
 	fi
 }
 
@@ -24,5 +24,5 @@ do_apply() {
 	eval "set -- $(cat "$dir/data")"
 	status=0
 	"$@" || status=$?
-	[ "$status" = "${p_expect:-0}" ] || refuse "exit status $status"
+	[ "$status" = "${p_expect:-0}" ] || refuse exit-status status="$status"
 }

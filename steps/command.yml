@@ -7,3 +7,7 @@ does: {run: run}
 default: run
 params:
   expect: {pattern: '[0-9]|[1-9][0-9]|1[0-9][0-9]|2[0-4][0-9]|25[0-5]', help: 'the exit status; 0 by default'}
+facts:
+  refusal:
+    not-executable: the program is missing or not executable
+    exit-status: exit status {status}

@@ -1,4 +1,4 @@
-# The facts that the functions of the runner and of shared libraries print; see FACTS in opsdeck-step(5).
+# The facts of the runner, of shared libraries, and those that several step types print; see FACTS in opsdeck-step(5).
 note:
   roughly-validated: '`{validator}` must accept it, unless that test fails already'
   accepted: '`{validator}` accepts it'
