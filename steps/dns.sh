@@ -52,14 +52,14 @@ read_entries() {
 		as_pihole sh -c 'test -f "$2" && awk "$1" "$2"' sh "$hosts_program" "$settings" 2>/dev/null && printf 0 || printf %s $?
 	} | head -c $bytes_max)
 	if [ ${#entries} -ge $bytes_max ]; then
-		refuse "dns.hosts has too many entries for this step: use Pi-hole's web interface"
+		refuse too-many-entries
 	fi
 	# The last line is the exit status.
 	case $(printf '%s\n' "$entries" | tail -n 1) in
 	0) entries=$(printf '%s\n' "$entries" | sed '$d') ;;
-	3) refuse "dns.hosts in $settings is not laid out as FTL writes it: restart pihole-FTL, which rewrites the file" ;;
-	4) refuse "misc.readOnly or the variable FTLCONF_dns_hosts locks Pi-hole's names: change them where they are managed" ;;
-	*) refuse "the account pihole cannot read $settings: for Pi-hole 5 or another resolver, edit its file with a file step" ;;
+	3) refuse unknown-layout file="$settings" ;;
+	4) refuse names-locked ;;
+	*) refuse unreadable file="$settings" ;;
 	esac
 }
 
@@ -163,13 +163,11 @@ serves() {
 check_params() {
 	local address
 	case $verb:$p_address in
-	set:) refuse "set needs the key address" ;;
-	remove:?*) refuse "remove takes no address: to keep some addresses, use set with those" ;;
+	set:) refuse set-params ;;
+	remove:?*) refuse remove-params ;;
 	esac
 	for address in $(split_list "$p_address"); do
-		if [ -z "$(echo "$address" | address_list)" ]; then
-			refuse "$address is not an IP address"
-		fi
+		[ -n "$(echo "$address" | address_list)" ] || refuse invalid-address address="$address"
 	done
 }
 
@@ -187,7 +185,7 @@ is_alias() {
 do_state() {
 	need_root
 	if ! command -v perl >/dev/null || ! command -v dig >/dev/null; then
-		refuse "a dns step needs Pi-hole 6, perl and dig on the host"
+		refuse no-pihole
 	fi
 	check_params
 	read_entries
@@ -197,9 +195,7 @@ do_state() {
 do_show() {
 	local before after
 	before=$(old addresses) after=$(new_addresses)
-	if is_alias; then
-		refuse "$object is a CNAME record: change it in Pi-hole's web interface"
-	fi
+	! is_alias || refuse cname name="$object"
 	if [ "$before" = "$after" ]; then
 		if [ -n "$before" ]; then
 			fact unchanged name="$object" addresses="$before"
@@ -238,11 +234,10 @@ do_apply() {
 }
 
 do_healthy() {
-	if ! ask pi.hole A >/dev/null; then
-		refuse "Pi-hole does not answer: restart pihole-FTL"
-	fi
+	ask pi.hole A >/dev/null || refuse no-answer
 	if ! serves "$(new_addresses)" "$(old addresses)"; then
-		refuse "Pi-hole answers ${served:-nothing} for $object: see FTL.log, and look for the name in /etc/hosts, DHCP and the upstream"
+		[ -n "$served" ] || served=$(fact nothing)
+		refuse wrong-answer answer="$served" name="$object"
 	fi
 }
 
@@ -260,10 +255,10 @@ do_undo() {
 	fi
 	for attempt in 1 2 3; do
 		if serves "$(old addresses)" "$(new_addresses)"; then
-			echo "Pi-hole gives the previous answer again"
+			fact answer-back
 			return
 		fi
 		sleep 1
 	done
-	echo "dns.hosts is restored, but Pi-hole did not give the previous answer in $attempt tries"
+	fact answer-not-back tries="$attempt"
 }

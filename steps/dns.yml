@@ -20,3 +20,20 @@ facts:
     nothing-to-undo: nothing needs to be undone
     addresses-back: '{name} has {addresses} again'
     name-removed: '{name} is removed again'
+  refusal:
+    too-many-entries: 'dns.hosts has too many entries for this step: use Pi-hole''s web interface'
+    unknown-layout: 'dns.hosts in {file} is not laid out as FTL writes it: restart pihole-FTL, which rewrites the file'
+    names-locked: 'misc.readOnly or the variable FTLCONF_dns_hosts locks Pi-hole''s names: change them where they are managed'
+    unreadable: 'the account pihole cannot read {file}: for Pi-hole 5 or another resolver, edit its file with a file step'
+    set-params: set needs the key address
+    remove-params: 'remove takes no address: to keep some addresses, use set with those'
+    invalid-address: '{address} is not an IP address'
+    no-pihole: a dns step needs Pi-hole 6, perl and dig on the host
+    cname: '{name} is a CNAME record: change it in Pi-hole''s web interface'
+    no-answer: 'Pi-hole does not answer: restart pihole-FTL'
+    wrong-answer: 'Pi-hole answers {answer:fact} for {name}: see FTL.log, and look for the name in /etc/hosts, DHCP and the upstream'
+  output:
+    answer-back: Pi-hole gives the previous answer again
+    answer-not-back: dns.hosts is restored, but Pi-hole did not give the previous answer in {tries} tries
+  part:
+    nothing: nothing

@@ -66,8 +66,8 @@ setup()
 
 @test "the old answer fails the step" {
 	answer=192.0.2.10
-	refused 3 'answers 192.0.2.10' phases healthy set nas 192.0.2.1
-	refused 3 'answers 192.0.2.10' phases healthy remove nas
+	refused 3 'wrong-answer answer=192.0.2.10' phases healthy set nas 192.0.2.1
+	refused 3 'wrong-answer answer=192.0.2.10' phases healthy remove nas
 	has "$(phases 'show healthy' set nas 192.0.2.10)" unchanged
 }
 
@@ -76,11 +76,11 @@ setup()
 		settings "${entries[@]}" | sed "$edit" >pihole.toml
 		refused 3 "$says" phases apply remove nas
 	done <<-'END'
-		s/readOnly = false/readOnly = true/|locks
-		s/CHANGED/& (env)/|locks
-		s/nas2/a", "192.0.2.1 b/|not laid out
-		3s/$/ "192.0.2.1 a",/|not laid out
+		s/readOnly = false/readOnly = true/|names-locked
+		s/CHANGED/& (env)/|names-locked
+		s/nas2/a", "192.0.2.1 b/|unknown-layout
+		3s/$/ "192.0.2.1 a",/|unknown-layout
 	END
 	settings "$(printf %0130000d 0)" >pihole.toml
-	refused 3 'too many entries' phases apply remove nas
+	refused 3 too-many-entries phases apply remove nas
 }
