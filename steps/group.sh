@@ -11,9 +11,7 @@ field() {
 
 do_state() {
 	need_root
-	if ! command -v groupadd >/dev/null; then
-		refuse "this host has no groupadd: install the package passwd or shadow"
-	fi
+	command -v groupadd >/dev/null || refuse no-groupadd
 	if getent group "$object" >/dev/null; then
 		echo "gid $(field 3)"
 	else
@@ -25,16 +23,16 @@ do_show() {
 	case $verb:$state in
 	add:absent)
 		if [ -n "$p_gid" ] && getent group "$p_gid" >/dev/null; then
-			refuse "another group has the number $p_gid"
+			refuse gid-taken gid="$p_gid"
 		fi
 		fact group-removed
 		echo "revert remove $object"
 		;;
-	add:*) refuse "the group already exists" ;;
-	remove:absent) refuse "there is no such group" ;;
+	add:*) refuse exists ;;
+	remove:absent) refuse no-group ;;
 	remove:*)
 		if [ -n "$(field 4)" ] && [ -z "$earlier" ]; then
-			refuse "it has members: let $(field 4) leave it first"
+			refuse has-members members="$(field 4)"
 		fi
 		fact files-stay
 		fact group-added
@@ -49,7 +47,7 @@ do_apply() {
 	add:*) groupadd ${p_gid:+-g "$p_gid"} "$object" ;;
 	remove::) ;;
 	remove:*:) groupdel "$object" ;;
-	*) refuse "the group still has members: $(field 4)" ;;
+	*) refuse still-has-members members="$(field 4)" ;;
 	esac
 }
 
@@ -59,5 +57,5 @@ do_undo() {
 	remove:?*:) groupadd -g "$(old gid)" "$object" ;;
 	*) return 0 ;;
 	esac
-	echo "the previous state is restored"
+	fact state-restored
 }

@@ -11,3 +11,10 @@ facts:
   rollback:
     group-removed: the group is removed
     group-added: the group is added again
+  refusal:
+    no-groupadd: 'this host has no groupadd: install the package passwd or shadow'
+    gid-taken: another group has the number {gid}
+    exists: the group already exists
+    no-group: there is no such group
+    has-members: 'it has members: let {members} leave it first'
+    still-has-members: 'the group still has members: {members}'

@@ -10,3 +10,5 @@ warn:
   foreign-sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
+output:
+  state-restored: the previous state is restored
