@@ -41,7 +41,7 @@ check_new_home() {
 		home=$(useradd -D | sed -n 's/^HOME=//p')/$object
 	fi
 	if [ -n "$home" ] && ! is_safe_home "$home" "$1"; then
-		refuse "an ordinary account can change a directory above $home: choose a home in a directory of root"
+		refuse home-parent-untrusted home="$home"
 	fi
 	# Before approval, do not search a directory that ordinary accounts cannot read.
 	if [ -z "$home" ] || is_absent "$home" || { [ -n "$1" ] && ! "$1" test -r "$home" -o -h "$home"; }; then
@@ -53,9 +53,7 @@ check_new_home() {
 		[ -z "$1" ]; then
 		foreign=$home
 	fi
-	if [ -n "$foreign" ]; then
-		refuse "$home exists, and another account can change it: choose another home, or move it away first"
-	fi
+	[ -z "$foreign" ] || refuse home-untrusted home="$home"
 }
 
 join() {
@@ -88,14 +86,14 @@ remove_user() {
 		rm -r "$home"
 	fi
 	if [ -e "$home" ]; then
-		echo "its home $home stays"
+		fact home-kept home="$home"
 	fi
 }
 
 # holders UID GID: the other accounts and groups that have these numbers.
 holders() {
-	getent passwd | awk -F : -v id="$1" -v name="$object" '$3 == id && $1 != name { print "the account", $1 }'
-	getent group | awk -F : -v id="$2" -v name="$object" '$3 == id && $1 != name { print "the group", $1 }'
+	getent passwd | awk -F : -v id="$1" -v name="$object" '$3 == id && $1 != name { print $1 }' | facts other-account name
+	getent group | awk -F : -v id="$2" -v name="$object" '$3 == id && $1 != name { print $1 }' | facts other-group name
 }
 
 # free_ranges subuid|subgid: the account's old ranges, except those that overlap another's by now.
@@ -110,9 +108,7 @@ restore_user() {
 	local other ids
 	# Two accounts with the same ID would own each other's files.
 	other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
-	if [ -n "$other" ]; then
-		refuse "$other now has the ID of the removed account: add that account again; its old entries are in $dir"
-	fi
+	[ -z "$other" ] || refuse uid-reused account="$other" dir="$dir"
 	if ! getent group "$(saved passwd 4)" >/dev/null; then
 		groupadd -g "$(saved passwd 4)" "$object"
 	fi
@@ -136,13 +132,9 @@ restore_user() {
 
 do_state() {
 	need_root
-	if ! command -v useradd >/dev/null; then
-		refuse "this host has no useradd: install the package passwd or shadow"
-	fi
+	command -v useradd >/dev/null || refuse no-useradd
 	if [ -z "$(entry passwd)" ]; then
-		if getent passwd "$object" >/dev/null; then
-			refuse "it is not a local account"
-		fi
+		! getent passwd "$object" >/dev/null || refuse not-local
 		echo absent
 		if getent group "$object" >/dev/null; then
 			echo "primary $object"
@@ -152,13 +144,11 @@ do_state() {
 	# Root may only join groups. Another account with UID 0 may also be locked or unlocked.
 	if [ "$(field passwd 3)" = 0 ] && [ "$verb" != join ] &&
 		{ [ "$object" = root ] || [ "${verb#un}" != lock ]; }; then
-		if [ "$object" = root ]; then
-			refuse "it is root, which can only join groups"
-		fi
-		refuse "it is root under another name: you can lock it"
+		[ "$object" != root ] || refuse is-root
+		refuse is-root-alias
 	fi
 	if [ "$verb" = leave ] && among "$groups" "$(id -gn "$object")"; then
-		refuse "the account cannot leave its primary group"
+		refuse primary-group
 	fi
 	echo "account $(field passwd 3,4,6,7 | tr -c '!-~\n' '?')"
 	memberships | sed 's/^/group /'
@@ -169,13 +159,13 @@ do_state() {
 
 show_account() {
 	if [ "$verb" = add ]; then
-		was absent || refuse "the account exists: to give it groups, use do: join"
+		was absent || refuse account-exists
 		check_new_home as_nobody
 		if [ -n "$p_uid" ] && getent passwd "$p_uid" >/dev/null; then
-			refuse "another account has the number $p_uid"
+			refuse uid-taken uid="$p_uid"
 		fi
 	elif was absent; then
-		[ -n "$earlier" ] || refuse "there is no such account"
+		[ -n "$earlier" ] || refuse no-account
 	else
 		fact now id="$(id "$object")"
 	fi
@@ -185,14 +175,14 @@ do_show() {
 	local changed group
 	case $verb:${p_groups:+groups}:$p_system$p_uid$p_home$p_shell in
 	add:* | join:groups: | leave:groups: | remove:: | *lock::) ;;
-	*) refuse "join and leave need groups, and only add has the other params" ;;
+	*) refuse user-params ;;
 	esac
 	show_account
 	old primary | facts existing-group group
 	changed=
 	for group in $groups $(old primary); do
 		if ! getent group "$group" >/dev/null && [ -z "$earlier" ]; then
-			refuse "there is no group $group: add {group: $group, do: add}"
+			refuse group-needed group="$group"
 		fi
 		case $verb:$group in
 		leave:*)
@@ -305,5 +295,5 @@ do_undo() {
 		;;
 	*) return 0 ;;
 	esac
-	echo "the previous state is restored"
+	fact state-restored
 }

@@ -26,3 +26,22 @@ facts:
   rollback:
     account-removed: the account is removed
     as-before: the account is as before
+  refusal:
+    home-parent-untrusted: 'an ordinary account can change a directory above {home}: choose a home in a directory of root'
+    home-untrusted: '{home} exists, and another account can change it: choose another home, or move it away first'
+    uid-reused: '{account:fact} now has the ID of the removed account: add that account again; its old entries are in {dir}'
+    no-useradd: 'this host has no useradd: install the package passwd or shadow'
+    not-local: it is not a local account
+    is-root: it is root, which can only join groups
+    is-root-alias: 'it is root under another name: you can lock it'
+    primary-group: the account cannot leave its primary group
+    account-exists: 'the account exists: to give it groups, use do: join'
+    uid-taken: another account has the number {uid}
+    no-account: there is no such account
+    user-params: join and leave need groups, and only add has the other params
+    group-needed: 'there is no group {group}: add {{group: {group}, do: add}}'
+  output:
+    home-kept: its home {home} stays
+  part:
+    other-account: the account {name}
+    other-group: the group {name}
