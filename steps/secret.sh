@@ -19,21 +19,19 @@ find_values() {
 take() {
 	local found
 	if [ ! -f "$p_from" ] || is_barred "$p_from"; then
-		refuse "$p_from is not a plain file, or the boundary bars it"
+		refuse source-unusable file="$p_from"
 	fi
 	# A symbolic or hard link could lead to a file that the boundary bars.
 	if ! open_file "$p_from" || [ "$(stat -Lc %h /proc/self/fd/3)" != 1 ]; then
-		refuse "$p_from is reached through a link: use the real path"
+		refuse source-behind-link file="$p_from"
 	fi
 	found=$(head -c 1048576 <&3 | find_values | sort -u)
-	[ -n "$found" ] || refuse "$p_from does not set $p_variable"
-	if [ "$(printf '%s\n' "$found" | wc -l)" != 1 ]; then
-		refuse "$p_from has several values for $p_variable"
-	fi
+	[ -n "$found" ] || refuse variable-missing file="$p_from" variable="$p_variable"
+	[ "$(printf '%s\n' "$found" | wc -l)" = 1 ] || refuse several-values file="$p_from" variable="$p_variable"
 	# These characters mean different things in different formats, so the value might not stay
 	# the same.
 	case $found in
-	*[\\\"\'\$]* | *[[:blank:]]\#* | [\|\>]*) refuse "its value has a quote, \\, \$ or a comment: use fetch" ;;
+	*[\\\"\'\$]* | *[[:blank:]]\#* | [\|\>]*) refuse value-not-plain ;;
 	esac
 	printf %s "$found"
 }
@@ -59,12 +57,10 @@ do_state() {
 do_show() {
 	case $verb:${p_from:+from}:${p_variable:+variable} in
 	take:from:variable | generate:: | rotate:: | fetch::) ;;
-	*) refuse "take needs the params 'from' and 'variable', which no other verb accepts" ;;
+	*) refuse take-params ;;
 	esac
 	if was absent; then
-		if [ "$verb" = rotate ]; then
-			refuse "this host has no such secret: generate or take it first"
-		fi
+		[ "$verb" != rotate ] || refuse unknown-secret
 		fact new-secret
 		fact secret-removed
 		echo revert
@@ -101,7 +97,7 @@ do_apply() {
 	fetch) cat "$dir/data" ;;
 	*) head -c 4096 /dev/urandom | tr -dc A-Za-z0-9 | cut -c "1-${p_length:-32}" | tr -d '\n' ;;
 	esac >"$dir/new"
-	[ -s "$dir/new" ] || refuse "its value is empty"
+	[ -s "$dir/new" ] || refuse empty-value
 	retire
 	cp "$dir/new" "$value.new"
 	sync "$value.new" "$store/.old"
@@ -118,5 +114,5 @@ do_undo() {
 	else
 		rm -f "$value"
 	fi
-	echo "the previous state is restored"
+	fact state-restored
 }

@@ -20,3 +20,12 @@ facts:
   rollback:
     secret-removed: the new secret is removed
     value-back: it has its present value again
+  refusal:
+    source-unusable: '{file} is not a plain file, or the boundary bars it'
+    source-behind-link: '{file} is reached through a link: use the real path'
+    variable-missing: '{file} does not set {variable}'
+    several-values: '{file} has several values for {variable}'
+    value-not-plain: 'its value has a quote, \, $ or a comment: use fetch'
+    take-params: take needs the params 'from' and 'variable', which no other verb accepts
+    unknown-secret: 'this host has no such secret: generate or take it first'
+    empty-value: its value is empty
