@@ -11,4 +11,5 @@ warn:
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
 output:
+  verb-done: '{verb}: done'
   state-restored: the previous state is restored

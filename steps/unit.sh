@@ -46,7 +46,7 @@ put_tables_back() {
 			continue
 		fi
 		if ! printf '%s\n' "add $table" "delete $table" "$before" | nft -f -; then
-			echo "cannot restore $table"
+			fact table-not-restored table="$table"
 		fi
 	done
 }
@@ -56,12 +56,12 @@ run_again() {
 	local back other mode=replace
 	if found failed && [ -n "$earlier" ] && among 'restart reload' "$verb" && systemctl -q is-active -- "$object"; then
 		if ! systemctl restart -- "$object" 2>/dev/null; then
-			echo "with its old files, it has failed as before"
+			fact failed-as-before
 		fi
 	fi
 	found active || return 0
 	if stays_stopped "$(property Id)"; then
-		echo "it was stopped after the change, and stays stopped"
+		fact left-stopped
 		return
 	elif [ "$(property ActiveState)" != active ]; then
 		back=start
@@ -76,7 +76,7 @@ run_again() {
 		! stays_stopped "$other" || mode=ignore-requirements
 	done
 	systemctl --job-mode=$mode "$back" -- "$object" || return
-	echo "$back: done"
+	fact verb-done verb="$back"
 }
 
 # parts STATE: print the units in that state that systemd stops and restarts together with this one.
@@ -118,7 +118,7 @@ check_parts() {
 		broken=$(parts failed)
 	fi
 	for part in $broken; do
-		refuse "$part, which is a part of it, is $(systemctl is-active -- "$part"): see its journal"
+		refuse part-not-active part="$part" state="$(systemctl is-active -- "$part")"
 	done
 }
 
@@ -129,7 +129,7 @@ start_lost_parts() {
 		! stays_stopped "$part" || continue
 		systemctl reset-failed -- "$part" 2>/dev/null || true
 		systemctl start -- "$part"
-		echo "start $part: done"
+		fact part-started part="$part"
 	done
 }
 
@@ -167,7 +167,7 @@ refuse_barred() {
 	local name
 	for name; do
 		if is_barred "$name" && is_inside unit "$verb" "$object"; then
-			refuse "the boundary has it as \`never $name\`: add \`never $object\`, so that the step asks for a permit"
+			refuse barred-alias alias="$name" unit="$object"
 		fi
 	done
 }
@@ -178,7 +178,7 @@ refuse_barred() {
 # it.
 do_state() {
 	need_root
-	[ -d /run/systemd/system ] || refuse "this host does not run systemd"
+	[ -d /run/systemd/system ] || refuse without-systemd
 	refuse_barred_unit "$object"
 	case $verb in
 	start | stop)
@@ -230,16 +230,16 @@ show_way_back() {
 do_show() {
 	properties=$(systemctl show -p LoadState,ActiveState,UnitFileState,CanReload -- "$object") || true
 	if [ "$(property LoadState)" = not-found ]; then
-		[ -n "$earlier" ] || refuse "there is no such unit"
+		[ -n "$earlier" ] || refuse no-unit
 		fact not-yet
 	else
 		fact now activity="$(property ActiveState)" state="$(property UnitFileState)"
 		if [ "$verb $(property CanReload)" = 'reload no' ] && [ -z "$earlier" ]; then
-			refuse "it cannot be reloaded: restart it"
+			refuse cannot-reload
 		fi
 		if [ "$verb $(property ActiveState)" = 'reload inactive' ] && ! among "$earlier" unit &&
 			! among "$earlier" package && ! among "$earlier" command; then
-			refuse "it is not running: start it, or leave this step out"
+			refuse inactive
 		fi
 		if was 'activity failed'; then
 			fact failed
@@ -289,20 +289,20 @@ do_healthy() {
 	if [ "$verb" != reload ] || was 'activity failed' || names_access "$object"; then
 		run=$(invocations)
 		sleep 2
-		[ "$run" = "$(invocations)" ] || refuse "the unit keeps restarting: see its journal"
+		[ "$run" = "$(invocations)" ] || refuse keeps-restarting
 	fi
 	check_parts
 	if has_finished; then
 		return 0
 	fi
-	[ "$(property ActiveState)" = active ] || refuse "it is $(property ActiveState): see its journal"
+	[ "$(property ActiveState)" = active ] || refuse not-active state="$(property ActiveState)"
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
 		if has_reloaded; then
 			return 0
 		fi
 		nap 0.05
 	done
-	refuse "the unit has kept its old configuration: is a port in use? See its error log"
+	refuse old-configuration
 }
 
 # Print the end of the journal of each unit that is down. As an inspection, that is subject to the
@@ -350,7 +350,7 @@ do_undo() {
 	if [ "$back" = stop ] && found inactive; then
 		systemctl reset-failed -- "$object" 2>/dev/null || true
 	fi
-	echo "$back: done"
+	fact verb-done verb="$back"
 }
 
 do_settle() {

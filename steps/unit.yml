@@ -20,3 +20,18 @@ facts:
     stays: a {verb} cannot be taken back
     way-back: '{verb} it'
     left-alone: leave it
+  refusal:
+    part-not-active: '{part}, which is a part of it, is {state}: see its journal'
+    barred-alias: 'the boundary has it as `never {alias}`: add `never {unit}`, so that the step asks for a permit'
+    without-systemd: this host does not run systemd
+    no-unit: there is no such unit
+    cannot-reload: 'it cannot be reloaded: restart it'
+    inactive: 'it is not running: start it, or leave this step out'
+    keeps-restarting: 'the unit keeps restarting: see its journal'
+    not-active: 'it is {state}: see its journal'
+    old-configuration: 'the unit has kept its old configuration: is a port in use? See its error log'
+  output:
+    part-started: 'start {part}: done'
+    table-not-restored: cannot restore {table}
+    failed-as-before: with its old files, it has failed as before
+    left-stopped: it was stopped after the change, and stays stopped
