@@ -38,9 +38,7 @@ identity() {
 
 # The state is compared when a job starts, but a later step or a rollback can run hours after that.
 need_same_guest() {
-	if [ "$(identity)" != "$(printf '%s\n' "$state" | grep -E '^(tool|mac|uuid) ')" ]; then
-		refuse "the guest has moved, or another has taken its number: propose the step again"
-	fi
+	[ "$(identity)" = "$(printf '%s\n' "$state" | grep -E '^(tool|mac|uuid) ')" ] || refuse guest-replaced
 }
 
 status() {
@@ -59,7 +57,7 @@ has_rebooted() {
 	is running && [ "$(process)" != "$1" ]
 }
 
-# await SECONDS WHAT COMMAND...: wait until the command succeeds. With high availability, qm and pct
+# await SECONDS REFUSAL COMMAND...: wait for its success. With high availability, qm and pct
 # only queue a request.
 await() {
 	local end what
@@ -68,7 +66,7 @@ await() {
 	shift 2
 	until "$@"; do
 		read_clock
-		[ "$now" -lt $end ] || refuse "the guest has not $what"
+		[ "$now" -lt $end ] || refuse "$what"
 		sleep 2
 	done
 }
@@ -80,18 +78,18 @@ act() {
 		if ! is running; then
 			"$tool" start "$object"
 		fi
-		await 180 started is running
+		await 180 "$(fact not-started)" is running
 		;;
 	shutdown)
 		if ! is stopped; then
 			"$tool" shutdown "$object" --timeout 180
 		fi
-		await 240 stopped is stopped
+		await 240 "$(fact not-stopped)" is stopped
 		;;
 	reboot)
 		pid=$(process)
 		"$tool" reboot "$object" --timeout 180
-		await 180 'started again' has_rebooted "$pid"
+		await 180 "$(fact not-rebooted)" has_rebooted "$pid"
 		;;
 	esac
 }
@@ -101,13 +99,14 @@ act() {
 do_state() {
 	local node
 	need_root
-	[ -d /etc/pve/nodes ] || refuse "this host is not a Proxmox VE node"
+	[ -d /etc/pve/nodes ] || refuse not-a-node
 	if [ ! -e "$config" ]; then
 		node=$(find /etc/pve/nodes -name "$object.conf" | cut -d / -f 5)
-		refuse "there is no such guest here${node:+: it is on $node, so propose the step again}"
+		[ -z "$node" ] || refuse on-other-node node="$node"
+		refuse no-guest
 	fi
 	if [ -n "$p_mac" ] && ! identity | grep -qxF "mac $p_mac"; then
-		refuse "another guest has this number now: it lacks the MAC address $p_mac"
+		refuse other-guest mac="$p_mac"
 	fi
 	echo "status $(status)"
 	settings
@@ -133,10 +132,10 @@ check_params() {
 	set) allowed='memory cores onboot' ;;
 	esac
 	for key in $keys ${p_name:+name} ${p_to:+to} ${p_storage:+storage} ${p_job:+job} ${p_disk:+disk} ${p_size:+size}; do
-		among "$allowed" "$key" || refuse "$verb does not take '$key': leave it out"
+		among "$allowed" "$key" || refuse extra-param verb="$verb" param="$key"
 	done
 	case $verb:$p_to$p_memory$p_cores$p_onboot in
-	migrate: | set:) refuse "$verb needs a param: $allowed" ;;
+	migrate: | set:) refuse missing-param verb="$verb" params="$allowed" ;;
 	esac
 }
 
@@ -150,7 +149,12 @@ show_settings() {
 		onboot) wanted=$p_onboot ;;
 		esac
 		value=$(old "$key" | sed 's/^current=//')
-		printf '%s\n' "remove $key ${value:-(the default)}" "add $key $wanted"
+		if [ -n "$value" ]; then
+			fact old-setting setting="$key" value="$value"
+		else
+			fact default-setting setting="$key"
+		fi
+		fact new-setting setting="$key" value="$wanted"
 		case $tool:$key:$value in
 		*:memory:) value=512 ;;
 		qm:cores:) value=1 ;;
@@ -171,22 +175,20 @@ show_settings() {
 do_show() {
 	check_params
 	if [ "$verb" != shutdown ] && grep -qs '"quorate": 0' /etc/pve/.members; then
-		refuse "the node has no quorum: see the runbook quorum"
+		refuse no-quorum
 	fi
 	if [ "$(setting template)" = 1 ] && among 'start snapshot resize' "$verb"; then
-		refuse "it is a template: clone it in Proxmox"
+		refuse template
 	fi
-	if [ -n "$(old lock)" ]; then
-		refuse "the guest is locked for $(old lock): try again when that has ended, or run '$tool unlock $object' if no task is running"
-	fi
-	among 'running stopped' "$(old status)" || refuse "it is $(old status): resume it first"
+	[ -z "$(old lock)" ] || refuse locked lock="$(old lock)" tool="$tool" guest="$object"
+	among 'running stopped' "$(old status)" || refuse suspended status="$(old status)"
 	fact now name="$(old name)$(old hostname)" status="$(old status)"
 	case $verb:$(old status) in
 	start:stopped) fact shut-down && echo "revert shutdown $object${p_mac:+ mac=$p_mac}" ;;
 	shutdown:running) fact started && echo "revert start $object${p_mac:+ mac=$p_mac}" ;;
 	start:* | shutdown:*) echo revert ;;
 	reboot:*)
-		was 'status running' || refuse "it is not running: use do: start"
+		was 'status running' || refuse not-running
 		if [ -n "$earlier" ]; then
 			fact reboot-repeated
 		else
@@ -195,7 +197,7 @@ do_show() {
 		echo "revert reboot $object${p_mac:+ mac=$p_mac}"
 		;;
 	migrate:*)
-		[ -d "/etc/pve/nodes/$p_to" ] || refuse "the cluster has no node $p_to"
+		[ -d "/etc/pve/nodes/$p_to" ] || refuse no-node node="$p_to"
 		case $tool:$(old status) in
 		pct:running) fact offline-migration ;;
 		qm:running) fact live-migration ;;
@@ -212,7 +214,7 @@ do_show() {
 do_save() {
 	need_same_guest
 	if [ -n "$p_name" ] && ! was "taken $(snapshot_time "$p_name")"; then
-		refuse "the snapshot is no longer the one that the review showed: propose the step again"
+		refuse snapshot-changed
 	fi
 	status >"$dir/status"
 }
@@ -232,14 +234,14 @@ do_apply() {
 		*) set -- ;;
 		esac
 		if ! "$tool" migrate "$object" "$p_to" "$@" >"$dir/migration" 2>&1; then
-			refuse "$(tail -n 2 "$dir/migration" | paste -sd ' ')"
+			refuse migration-failed error="$(tail -n 2 "$dir/migration" | paste -sd ' ')"
 		fi
-		await 3000 "arrived on $p_to" test -e "/etc/pve/nodes/$p_to/$configs/$object.conf"
+		await 3000 "$(fact not-arrived node="$p_to")" test -e "/etc/pve/nodes/$p_to/$configs/$object.conf"
 		;;
 	set)
 		"$tool" set "$object" ${p_memory:+--memory "$p_memory"} ${p_cores:+--cores "$p_cores"} ${p_onboot:+--onboot "$p_onboot"}
 		if [ "$(settings)" != "$(settings --current 1)" ]; then
-			echo "the change takes effect when the guest is rebooted"
+			fact needs-reboot
 		fi
 		;;
 	shutdown | reboot)
@@ -255,25 +257,23 @@ do_undo() {
 	local key
 	case $verb:$(cat "$dir/status") in
 	migrate:*)
-		if [ ! -e "$config" ]; then
-			refuse "the guest has moved to $p_to: migrate it back there"
-		fi
+		[ -e "$config" ] || refuse has-moved node="$p_to"
 		;;
 	snapshot:*)
 		if [ -e "$dir/snapshot" ]; then
-			echo "the snapshot $(cat "$dir/snapshot") stays: to go back to it, press p on the host"
+			fact snapshot-kept name="$(cat "$dir/snapshot")"
 		fi
 		;;
 	schedule:*)
 		if job_has_guest "$(old job)"; then
 			edit_job remove >/dev/null
-			echo "the guest is out of the job again"
+			fact out-of-job
 		fi
 		;;
 	start:stopped)
 		need_same_guest
 		act shutdown
-		echo "the guest is stopped again"
+		fact stopped-again
 		;;
 	set:*)
 		need_same_guest
@@ -284,7 +284,7 @@ do_undo() {
 			*) "$tool" set "$object" "--$key" "$(old "$key")" ;;
 			esac
 		done
-		echo "the old values are back"
+		fact values-back
 		;;
 	esac
 }
@@ -292,7 +292,7 @@ do_undo() {
 do_settle() {
 	# A shutdown that has timed out can still finish later.
 	if [ -e "$dir/stopping" ] && is running && [ "$(process)" = "$(cat "$dir/stopping")" ]; then
-		refuse "the guest's state is unknown, because it may still be stopping: watch '$tool status $object', and start it if it stops"
+		refuse state-unknown tool="$tool" guest="$object"
 	fi
 	case $verb:$(cat "$dir/status"):$earlier in
 	reboot:running:?*)
@@ -316,5 +316,5 @@ do_settle() {
 		;;
 	*) return 0 ;;
 	esac
-	echo "the guest runs again"
+	fact runs-again
 }

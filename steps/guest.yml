@@ -54,7 +54,9 @@ facts:
     job-stops-guests: this job shuts its guests down for each backup
     partition-stays: 'only the disk grows: then enlarge the partition and the file system in the guest, as the runbook proxmox-guests says'
   add:
-    joins-job: '{guest} to the backup job {job} ({schedule})'
+    new-setting: '{setting} {value}'
+    new-size: '{disk} {mib} MiB'
+    joins-job: '{guest} to the backup job {job} ({schedule:fact})'
   estimate:
     storage-free: the storage {storage} has {gib} GiB free
   rollback:
@@ -71,3 +73,68 @@ facts:
     newer-data-gone: to keep the newer data, back the guest up first
     snapshot-gone: the snapshot is gone
     cannot-shrink: a disk cannot shrink
+  remove:
+    old-setting: '{setting} {value}'
+    default-setting: '{setting} (the default)'
+    old-size: '{disk} {mib} MiB'
+  refusal:
+    guest-replaced: 'the guest has moved, or another has taken its number: propose the step again'
+    not-started: the guest has not started
+    not-stopped: the guest has not stopped
+    not-rebooted: the guest has not started again
+    not-a-node: this host is not a Proxmox VE node
+    on-other-node: 'there is no such guest here: it is on {node}, so propose the step again'
+    no-guest: there is no such guest here
+    other-guest: 'another guest has this number now: it lacks the MAC address {mac}'
+    extra-param: '{verb} does not take ''{param}'': leave it out'
+    missing-param: '{verb} needs a param: {params}'
+    no-quorum: 'the node has no quorum: see the runbook quorum'
+    template: 'it is a template: clone it in Proxmox'
+    locked: 'the guest is locked for {lock}: try again when that has ended, or run ''{tool} unlock {guest}'' if no task is running'
+    suspended: 'it is {status}: resume it first'
+    not-running: 'it is not running: use do: start'
+    no-node: the cluster has no node {node}
+    snapshot-changed: 'the snapshot is no longer the one that the review showed: propose the step again'
+    migration-failed: '{error}'
+    not-arrived: the guest has not arrived on {node}
+    has-moved: 'the guest has moved to {node}: migrate it back there'
+    state-unknown: 'the guest''s state is unknown, because it may still be stopping: watch ''{tool} status {guest}'', and start it if it stops'
+    snapshots-unknown: 'Proxmox does not say whether the guest can have snapshots: see ''pvesm status'' on the node'
+    reserved-name: 'Proxmox reserves the name {name}: choose another, or leave it out'
+    snapshot-exists: 'it has a snapshot of this name: choose another, or leave it out'
+    mount-prevents-snapshot: 'a bind mount or device ({mounts}) prevents snapshots: back the guest up instead, with p on its row or do: backup'
+    no-snapshot-storage: 'its storage has no snapshots: back the guest up instead, with p on its row or do: backup; or move its disks to ZFS or LVM-thin'
+    snapshot-unfinished: 'Proxmox has not finished the snapshot {name}: see the guest''s tasks'
+    no-snapshots: '''name'' must be one of the guest''s snapshots, and it has none'
+    unknown-snapshot: '''name'' must be one of the guest''s snapshots, and it has {names}'
+    snapshot-incomplete: 'the snapshot is incomplete: choose another, or restore a backup in Proxmox'
+    not-newest: 'its storage can only go back to the newest snapshot: first remove {newer}'
+    never-automatic: going back to a snapshot is never automatic
+    rollback-unfinished: 'Proxmox has not finished the rollback: see the guest''s tasks'
+    not-own-snapshot: 'opsdeck has not taken this snapshot: remove it in Proxmox'
+    snapshot-not-removed: 'Proxmox has not removed the snapshot: see the guest''s tasks'
+    no-backup-storage: 'no storage for backups is active on this node: see ''pvesm status'''
+    storage-unusable: '{storage} cannot take a backup now: set ''storage'' to one of {usable}'
+    vzdump-failed: '{error}'
+    no-new-backup: 'vzdump has ended, but {storage} has no new backup of the guest: see the node''s tasks'
+    already-in-job: 'the job {job} has this guest already: name another ''job'', or use do: backup'
+    no-job: 'no enabled job on this node has a list of guests: create one in Proxmox under Datacenter, Backup, or add the guest to a job''s pool'
+    unknown-job: '''job'' must be one of {usable}'
+    not-in-job: 'the job {job} still lacks the guest: add it in Proxmox'
+    unknown-disk: 'the node cannot tell which disk {disk} is: set ''disk'' to one of {disks}'
+    not-resizable: '{disk} is a bind mount or a device, or has no size limit: make room in {volume} on the node'
+    not-larger: 'a disk can only grow: ''size'' must be more than {mib} MiB'
+    storage-full: 'the storage {storage} has only {free} MiB free: make room there, or give a smaller ''size'''
+    not-grown: 'the disk has not grown: {error}'
+    file-system-not-grown: 'the disk has grown, but its file system has not: run resize2fs on the volume ({error})'
+  output:
+    needs-reboot: the change takes effect when the guest is rebooted
+    snapshot-kept: 'the snapshot {name} stays: to go back to it, press p on the host'
+    out-of-job: the guest is out of the job again
+    stopped-again: the guest is stopped again
+    values-back: the old values are back
+    runs-again: the guest runs again
+    snapshot-taken: took the snapshot {name}
+    grown: '{disk} now has {gib} GiB'
+  part:
+    job-schedule: '{schedule} to {storage}'

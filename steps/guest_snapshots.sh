@@ -31,23 +31,21 @@ storage_settings() {
 has_snapshot_feature() {
 	local answer
 	answer=$(pvesh get "/nodes/localhost/${configs%-server}/$object/feature" --feature snapshot --output-format json) ||
-		refuse "Proxmox does not say whether the guest can have snapshots: see 'pvesm status' on the node"
+		refuse snapshots-unknown
 	printf '%s\n' "$answer" | grep -Eq '"hasFeature": ?(1|true)'
 }
 
 # ---- snapshot
 
 show_snapshot() {
-	local mounts instead="back the guest up instead, with p on its row or do: backup"
+	local mounts
 	case $p_name in
-	vzdump | current | [Pp][Ee][Nn][Dd][Ii][Nn][Gg]) refuse "Proxmox reserves the name $p_name: choose another, or leave it out" ;;
-	?*) [ -z "$(old taken)" ] || refuse "it has a snapshot of this name: choose another, or leave it out" ;;
+	vzdump | current | [Pp][Ee][Nn][Dd][Ii][Nn][Gg]) refuse reserved-name name="$p_name" ;;
+	?*) [ -z "$(old taken)" ] || refuse snapshot-exists ;;
 	esac
 	mounts=$(disks | awk '$2 ~ /^\// { print $1 }' | paste -sd ' ')
-	if [ -n "$mounts" ]; then
-		refuse "a bind mount or device ($mounts) prevents snapshots: $instead"
-	fi
-	has_snapshot_feature || refuse "its storage has no snapshots: $instead; or move its disks to ZFS or LVM-thin"
+	[ -z "$mounts" ] || refuse mount-prevents-snapshot mounts="$mounts"
+	has_snapshot_feature || refuse no-snapshot-storage
 	if [ -n "$p_name" ]; then
 		fact named-snapshot
 	else
@@ -68,7 +66,7 @@ take_snapshot() {
 	"$tool" snapshot "$object" "$name" --description "opsdeck $its_job"
 	taken=$(snapshot_time "$name")
 	if [ -z "$taken" ] || section "$name" | grep -q '^snapstate:'; then
-		refuse "Proxmox has not finished the snapshot $name: see the guest's tasks"
+		refuse snapshot-unfinished name="$name"
 	fi
 	echo "$name" >"$dir/snapshot"
 	mkdir -p "$snapshot_index"
@@ -76,7 +74,7 @@ take_snapshot() {
 	if [ -z "$p_name" ]; then
 		echo "$object.$name" >>"${dir%/*}/snapshots"
 	fi
-	echo "took the snapshot $name"
+	fact snapshot-taken name="$name"
 }
 
 # ---- rollback
@@ -85,7 +83,8 @@ need_snapshot() {
 	local names
 	if [ -z "$(old taken)" ]; then
 		names=$(snapshot_names | paste -sd ' ')
-		refuse "'name' must be one of the guest's snapshots, and it has ${names:-none}"
+		[ -n "$names" ] || refuse no-snapshots
+		refuse unknown-snapshot names="$names"
 	fi
 }
 
@@ -114,13 +113,11 @@ newer_zfs_snapshots() {
 show_rollback() {
 	local newer changed
 	need_snapshot
-	if section "$p_name" | grep -q '^snapstate:'; then
-		refuse "the snapshot is incomplete: choose another, or restore a backup in Proxmox"
-	fi
+	! section "$p_name" | grep -q '^snapstate:' || refuse snapshot-incomplete
 	if storage_settings "$p_name" | grep -Eqx 'type (zfspool|zfs|lvm)|snapshot-as-volume-chain 1'; then
 		newer=$(newer_snapshots | paste -sd ' ')
 		newer=${newer:-$(newer_zfs_snapshots | paste -sd ' ')}
-		[ -z "$newer" ] || refuse "its storage can only go back to the newest snapshot: first remove $newer"
+		[ -z "$newer" ] || refuse not-newest newer="$newer"
 	fi
 	fact data-lost time="$(date -d "@$(old taken)" '+%F %R %Z')"
 	is_own_snapshot "$p_name" || fact foreign-snapshot
@@ -138,11 +135,11 @@ show_rollback() {
 }
 
 roll_back() {
-	[ ! -e "$dir/undoes" ] || refuse "going back to a snapshot is never automatic"
+	[ ! -e "$dir/undoes" ] || refuse never-automatic
 	need_snapshot
 	"$tool" rollback "$object" "$p_name"
 	if [ "$(setting parent)" != "$p_name" ] || [ -n "$(setting lock)" ]; then
-		refuse "Proxmox has not finished the rollback: see the guest's tasks"
+		refuse rollback-unfinished
 	fi
 	if was 'status running'; then
 		act start
@@ -152,7 +149,7 @@ roll_back() {
 # ---- discard
 
 need_own_snapshot() {
-	is_own_snapshot "$p_name" || refuse "opsdeck has not taken this snapshot: remove it in Proxmox"
+	is_own_snapshot "$p_name" || refuse not-own-snapshot
 }
 
 show_discard() {
@@ -167,7 +164,7 @@ show_discard() {
 discard_snapshot() {
 	need_own_snapshot
 	"$tool" delsnapshot "$object" "$p_name"
-	[ -z "$(snapshot_time "$p_name")" ] || refuse "Proxmox has not removed the snapshot: see the guest's tasks"
+	[ -z "$(snapshot_time "$p_name")" ] || refuse snapshot-not-removed
 	rm "$snapshot_index/$object.$p_name"
 }
 

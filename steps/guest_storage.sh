@@ -59,7 +59,7 @@ warn_of_left_out_disks() {
 choose_storage() {
 	local usable name own='' others=''
 	usable=$(pvesm status --content backup | awk '$3 == "active" { print $1 }' | sort | paste -sd ' ')
-	[ -n "$usable" ] || refuse "no storage for backups is active on this node: see 'pvesm status'"
+	[ -n "$usable" ] || refuse no-backup-storage
 	for name in $(active_jobs); do
 		if job_has_guest "$name"; then
 			own="$own $(job_setting "$name" storage)"
@@ -69,7 +69,7 @@ choose_storage() {
 	done
 	# shellcheck disable=SC2086 # lists of words
 	set -- $p_storage $own $others $usable
-	among "$usable" "$1" || refuse "$1 cannot take a backup now: set 'storage' to one of $usable"
+	among "$usable" "$1" || refuse storage-unusable storage="$1" usable="$usable"
 	echo "storage $1"
 }
 
@@ -91,10 +91,10 @@ back_up() {
 	local new
 	list_backups >"$dir/backups"
 	if ! vzdump "$object" --storage "$(old storage)" --mode snapshot --compress zstd --prune-backups keep-all=1 >"$dir/vzdump" 2>&1; then
-		refuse "$(grep ERROR "$dir/vzdump" | tail -n 1 | grep . || tail -n 1 "$dir/vzdump")"
+		refuse vzdump-failed error="$(grep ERROR "$dir/vzdump" | tail -n 1 | grep . || tail -n 1 "$dir/vzdump")"
 	fi
 	new=$(list_backups | awk 'FILENAME != "-" { old[$1]; next } /:backup\// && !($1 in old) { print $1 }' "$dir/backups" -)
-	[ -n "$new" ] || refuse "vzdump has ended, but $(old storage) has no new backup of the guest: see the node's tasks"
+	[ -n "$new" ] || refuse no-new-backup storage="$(old storage)"
 	echo "made $new"
 }
 
@@ -105,18 +105,18 @@ choose_job() {
 	local name usable=''
 	for name in $(active_jobs); do
 		if job_has_guest "$name"; then
-			[ "${p_job:-$name}" != "$name" ] || refuse "the job $name has this guest already: name another 'job', or use do: backup"
+			[ "${p_job:-$name}" != "$name" ] || refuse already-in-job job="$name"
 		elif [ -z "$(job_setting "$name" pool)" ]; then
 			usable="$usable $name"
 		fi
 	done
-	[ -n "$usable" ] || refuse "no enabled job on this node has a list of guests: create one in Proxmox under Datacenter, Backup, or add the guest to a job's pool"
+	[ -n "$usable" ] || refuse no-job
 	# shellcheck disable=SC2086 # lists of words
 	set -- $p_job $usable
-	among "$usable" "$1" || refuse "'job' must be one of$usable"
+	among "$usable" "$1" || refuse unknown-job usable="${usable# }"
 	echo "job $1"
 	echo "jobs$usable"
-	echo "runs $(job_setting "$1" schedule) to $(job_setting "$1" storage)"
+	echo "runs $(fact job-schedule schedule="$(job_setting "$1" schedule)" storage="$(job_setting "$1" storage)")"
 	echo "mode $(job_setting "$1" mode)"
 }
 
@@ -153,7 +153,7 @@ edit_job() {
 
 add_to_job() {
 	edit_job add
-	job_has_guest "$(old job)" || refuse "the job $(old job) still lacks the guest: add it in Proxmox"
+	job_has_guest "$(old job)" || refuse not-in-job job="$(old job)"
 }
 
 # ---- resize
@@ -172,7 +172,7 @@ choose_disk() {
 	qm:/* | qm:rootfs) name=$all ;;
 	*) name=$wanted ;;
 	esac
-	among "$all" "$name" || refuse "the node cannot tell which disk $wanted is: set 'disk' to one of $all"
+	among "$all" "$name" || refuse unknown-disk disk="$wanted" disks="$all"
 	echo "disk $name"
 	echo "mib $(disk_mib "$name")"
 }
@@ -190,15 +190,16 @@ show_resize() {
 	local volume free growth
 	volume=$(setting "$(old disk)")
 	if among '/*' "$volume" || was 'mib 0'; then
-		refuse "$(old disk) is a bind mount or a device, or has no size limit: make room in ${volume%%[:,]*} on the node"
+		refuse not-resizable disk="$(old disk)" volume="${volume%%[:,]*}"
 	fi
 	growth=$(($(new_gib) * 1024 - $(old mib)))
-	[ $growth -gt 0 ] || refuse "a disk can only grow: 'size' must be more than $(old mib) MiB"
+	[ $growth -gt 0 ] || refuse not-larger mib="$(old mib)"
 	free=$(pvesm status --storage "${volume%%:*}" | awk '$3 == "active" { printf "%d", $6 / 1024 }')
 	if [ "${free:-0}" -lt $growth ]; then
-		refuse "the storage ${volume%%:*} has only ${free:-0} MiB free: make room there, or give a smaller 'size'"
+		refuse storage-full storage="${volume%%:*}" free="${free:-0}"
 	fi
-	printf '%s\n' "remove $(old disk) $(old mib) MiB" "add $(old disk) $(($(new_gib) * 1024)) MiB"
+	fact old-size disk="$(old disk)" mib="$(old mib)"
+	fact new-size disk="$(old disk)" mib="$(($(new_gib) * 1024))"
 	fact storage-free storage="${volume%%:*}" gib="$((free / 1024))"
 	if [ "$tool" = qm ]; then
 		fact partition-stays
@@ -211,10 +212,10 @@ resize_disk() {
 	local said
 	if ! said=$("$tool" resize "$object" "$(old disk)" "$(new_gib)G" 2>&1) ||
 		[ "$(disk_mib "$(old disk)")" -lt $(($(new_gib) * 1024)) ]; then
-		refuse "the disk has not grown: $said"
+		refuse not-grown error="$said"
 	fi
 	case $said in
-	*'Failed to update'*) refuse "the disk has grown, but its file system has not: run resize2fs on the volume (${said##*filesystem: })" ;;
+	*'Failed to update'*) refuse file-system-not-grown error="${said##*filesystem: }" ;;
 	esac
-	echo "$(old disk) now has $(new_gib) GiB"
+	fact grown disk="$(old disk)" gib="$(new_gib)"
 }
