@@ -39,7 +39,5 @@ backup_server_task() {
 need_idle_node() {
 	local task
 	task=$(copying_task '')
-	if [ -n "$task" ]; then
-		refuse "the task $task is running on this node: try again when it has ended, or stop it in Proxmox"
-	fi
+	[ -z "$task" ] || refuse node-task-running task="$task"
 }

@@ -29,7 +29,7 @@ run_apt() {
 		fi
 		return 0
 	fi
-	echo "apt failed: $(grep -m 1 '^E: ' "$dir/apt")"
+	fact apt-failed error="$(grep -m 1 '^E: ' "$dir/apt")"
 	tail -n 15 "$dir/apt" | sed 's/\r*$//; s/.*\r//'
 	return 1
 }
@@ -38,9 +38,12 @@ run_apt() {
 simulate() {
 	local said
 	if ! said=$(apt --simulate "$@" 2>&1); then
-		refuse "apt: $(printf '%s\n' "$said" | grep -m 1 '^E: ' |
-			sed -e "/remove is disabled/s/[.]*\$/; to allow that, use do: full-upgrade for all, or do: install/" \
-				-e '/Unable to locate/s/$/; if the package lists are old, refresh them first, in a proposal of its own/')"
+		said=$(printf '%s\n' "$said" | grep -m 1 '^E: ') || true
+		case $said in
+		*'remove is disabled'*) refuse apt-may-not-remove error="${said%.}" ;;
+		*'Unable to locate'*) refuse apt-unknown-package error="$said" ;;
+		*) refuse apt-error error="$said" ;;
+		esac
 	fi
 	printf '%s\n' "$said" | sed -nE -e 's/^Inst (\S+) \[(\S+)\] \((\S+).*/\1 \2 \3/p' \
 		-e 's/^Inst (\S+) \((\S+).*/\1 - \2/p' -e 's/^(Remv|Purg) (\S+) \[(\S+)\].*/\2 \3 -/p' | sort
@@ -151,9 +154,7 @@ simulate_all() {
 		moves=$(simulate -o "Dir::Etc::Preferences=$pins" --with-new-pkgs upgrade) || exit
 	fi
 	for name; do
-		if echo "$moves" | cut -d ' ' -f 1 | grep -qxF "$name"; then
-			refuse "apt cannot upgrade the other packages without changing $name: name them instead of all"
-		fi
+		! echo "$moves" | cut -d ' ' -f 1 | grep -qxF "$name" || refuse exception-needed package="$name"
 	done
 	echo "$moves"
 }
@@ -218,9 +219,7 @@ need_files() {
 	# shellcheck disable=SC2046 # a list of words
 	timeout 60 apt-get -qy --download-only install $(exact 3) >"$dir/apt" 2>&1 || true
 	cached_files | grep -vxFf "$dir/cached" >"$dir/downloaded" || true
-	if grep -q '^E: Failed to fetch' "$dir/apt"; then
-		refuse "the reviewed versions cannot be downloaded: refresh the package lists"
-	fi
+	! grep -q '^E: Failed to fetch' "$dir/apt" || refuse cannot-download
 }
 
 # Refuse a review if the archive answers that it lacks one of the files. The wrong size ends each download at its
@@ -240,14 +239,14 @@ need_current_lists() {
 	rm -rf "$scratch"
 	if printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'; then
 		touch $stale_mark
-		refuse "the package lists name files that the archive no longer has: run \`opsdeck sweep\`, and review the updates again"
+		refuse stale-lists
 	fi
 }
 
 # Packages from one source must often have the same version, so pin them all.
 simulate_version() {
 	local source
-	[ "$names" = "$object" ] || refuse "a version needs a single package"
+	[ "$names" = "$object" ] || refuse version-of-several
 	# Not local: the trap runs after this function has returned.
 	pins=$(mktemp)
 	trap 'rm -f "$pins"' EXIT
@@ -291,7 +290,7 @@ differences() {
 			from=$to
 		fi
 		if [ "$(installed "$name")" != "$from" ]; then
-			echo "$name is $(installed "$name"), not $from"
+			fact wrong-version package="$name" found="$(installed "$name")" wanted="$from"
 		fi
 	done
 }
@@ -345,8 +344,9 @@ boot_places() {
 		fi
 	done
 	grep -sx '[0-9A-Fa-f-]\{9\}' /etc/kernel/proxmox-boot-uuids | while read -r place; do
-		fsck.fat -nv "/dev/disk/by-uuid/$place" 2>/dev/null | awk -v place="$place" '/ bytes per cluster$/ { size = $1 }
-			/ files, [0-9]+\/[0-9]+ clusters$/ { split($(NF - 1), n, "/"); print int((n[2] - n[1]) * size / 1024), "the EFI partition", place }'
+		fsck.fat -nv "/dev/disk/by-uuid/$place" 2>/dev/null | awk -v place="$(fact efi-partition uuid="$place")" '
+			/ bytes per cluster$/ { size = $1 }
+			/ files, [0-9]+\/[0-9]+ clusters$/ { split($(NF - 1), n, "/"); print int((n[2] - n[1]) * size / 1024), place }'
 	done
 }
 
@@ -360,12 +360,12 @@ need_boot_room() {
 		END { print int(count * most * 1.1) }')
 	free=$(boot_places | sort -n | sed 1q)
 	[ "$need" -gt "${free%% *}" ] || return 0
-	need="${free#* } has $((${free%% *} / 1024)) MB free, but the new kernel needs about $((need / 1024 + 1)) MB"
+	need=$(fact boot-space place="${free#* }" free="$((${free%% *} / 1024))" needed="$((need / 1024 + 1))")
 	unneeded=$(apt --simulate autoremove | awk '$1 == "Remv" { print $2 }' | grep -E "^$kernel_package" | grep -vF "$(uname -r)" | sed 3q | paste -sd ,)
-	[ -n "$unneeded" ] || refuse "$need: remove a kernel that you do not use, or other files there"
+	[ -n "$unneeded" ] || refuse boot-full space="$need"
 	# shellcheck disable=SC2154 # the runner sets $lib
 	read -r name <"$lib/name"
-	refuse "$need: remove kernels that apt no longer needs, with \`echo '{title: Remove old kernels, reason: /boot is full, runbook: disk, steps: [{package: [$unneeded], do: remove, host: $name}]}' | opsdeck proposal new -\`"
+	refuse boot-has-old-kernels space="$need" packages="$unneeded" host="$name"
 }
 
 # For a revert, print the files of steps that have now become the configuration of a package: those
@@ -389,11 +389,11 @@ brought() {
 check_words() {
 	case $verb:$object:$p_version in
 	upgrade:all: | upgrade:security: | full-upgrade:all: | refresh:all:) ;;
-	full-upgrade:* | refresh:*) refuse "$verb takes only the name all" ;;
-	*) [ -z "$p_offer$p_except" ] || refuse "offer and except are only for an upgrade of all" ;;
+	full-upgrade:* | refresh:*) refuse only-all verb="$verb" ;;
+	*) [ -z "$p_offer$p_except" ] || refuse upgrade-only-params ;;
 	esac
 	if [ "$verb:$object" = upgrade:security ] && is_node; then
-		refuse "a Proxmox node needs full upgrades: upgrade all instead"
+		refuse needs-full-upgrade
 	fi
 }
 
@@ -401,22 +401,20 @@ check_words() {
 check_moves() {
 	local moves="$1" name
 	name=$(printf '%s\n' "$moves" | awk '$1 ~ /^(proxmox-ve|pve-manager)$/ && $3 == "-" { print $1; exit }')
-	if [ -n "$name" ]; then
-		refuse "apt would remove $name, and so Proxmox itself: check that the package sources of Debian and Proxmox are complete and for the same release"
-	fi
+	[ -z "$name" ] || refuse removes-proxmox package="$name"
 	name=$(echo "$moves" | removals | head -n 1)
 	if [ "$verb" = upgrade ] && [ -n "$name" ]; then
-		refuse "apt would remove $name: to allow that, use do: full-upgrade"
+		refuse removes-package package="$name"
 	fi
 	# The runner has checked only the named packages against the boundary. Check their
 	# dependencies too.
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
 		if is_barred "${name%:*}" && ! among "$names" "${name%:*}"; then
-			refuse "apt would change $name, which a never line of the boundary bars: name it in the step, or hold it"
+			refuse changes-barred package="$name"
 		fi
 		if [ "$verb" = remove ] && ! among "$names" "${name%:*}" &&
 			! has_line package remove "${name%:*}" '' && is_inside package remove "$object"; then
-			refuse "apt would remove $name too: name it in the step"
+			refuse removes-unnamed package="$name"
 		fi
 	done
 }
@@ -426,7 +424,7 @@ check_moves() {
 do_state() {
 	local unfinished moves
 	need_root
-	command -v apt-get >/dev/null || refuse "this host has no apt"
+	command -v apt-get >/dev/null || refuse no-apt
 	check_words
 	case $verb in
 	refresh) return ;;
@@ -436,9 +434,7 @@ do_state() {
 	find /var/cache/apt/pkgcache.bin ! -newermc /var/lib/dpkg/status -delete 2>/dev/null || true
 	unfinished=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' | grep -Ev ' (installed|not-installed|config-files)$') ||
 		true
-	if [ -n "$unfinished" ]; then
-		refuse "dpkg has not finished ${unfinished%% *}: run \`dpkg --configure -a\` there"
-	fi
+	[ -z "$unfinished" ] || refuse dpkg-unfinished package="${unfinished%% *}"
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	case $verb:$object:$p_version$p_offer in
 	upgrade:security:) moves=$(simulate_routine $(echo "$p_except" | tr , ' ')) ;;
@@ -451,9 +447,7 @@ do_state() {
 	remove:*)
 		# shellcheck disable=SC2086 # a list of words
 		moves=$(simulate remove $names)
-		if echo "$moves" | grep -q ' [^-]\S*$'; then
-			refuse "apt would install other packages instead: install those first"
-		fi
+		! echo "$moves" | grep -q ' [^-]\S*$' || refuse other-packages
 		;;
 	esac
 	check_moves "$moves"
@@ -653,7 +647,7 @@ refuse_other_moves() {
 	moves=$(simulate install $(exact 3))
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
 		if ! was "simulation $(echo "$moves" | awk -v name="$name" '$1 == name')"; then
-			refuse "apt would now change $name in a way that was not reviewed"
+			refuse unreviewed-change package="$name"
 		fi
 	done
 }
@@ -674,17 +668,17 @@ refresh_lists() {
 		echo "$said"
 		return 1
 	fi
-	echo "$failed" | sed 's/.*/NOT REFRESHED: &: repair or remove this source; apt-get update says why/'
+	echo "$failed" | facts not-refreshed source
 }
 
 # What needs attention is printed first, because long output is cut.
 do_apply() {
-	local unit run line no_remove=''
+	local unit run line name from to no_remove=''
 	if [ "$verb" = refresh ]; then
 		refresh_lists
 		if [ -n "$p_daily" ]; then
 			echo 'APT::Periodic::Update-Package-Lists "1";' >$daily_file
-			systemctl -q is-active apt-daily.timer || echo "NO DAILY REFRESH until apt-daily.timer is started"
+			systemctl -q is-active apt-daily.timer || fact no-daily-refresh
 		fi
 		return
 	fi
@@ -712,22 +706,28 @@ do_apply() {
 	start_stopped_services
 	restart_services
 	if [ -e /run/reboot-required ] || [ -n "$(needs_boot)" ]; then
-		echo "A REBOOT IS NEEDED"
+		fact reboot-needed
 	fi
 	while read -r unit run; do
 		if ! systemctl -q is-active -- "$unit"; then
-			echo "$unit IS NO LONGER RUNNING"
+			fact no-longer-running unit="$unit"
 		elif [ "$(invocation "$unit")" = "$run" ] && ! grep -qsxF "$unit" "$dir/restarted"; then
-			echo "$unit was not restarted by the package"
+			fact left-running unit="$unit"
 		fi
 	done <"$dir/units"
 	# shellcheck disable=SC2046 # a list of words
 	conffiles $(present) | while read -r line; do
 		if [ -e "${line% *}.dpkg-dist" ]; then
-			echo "${line% *} was kept: compare it with its .dpkg-dist"
+			fact conffile-kept file="${line% *}"
 		fi
 	done
-	old simulation | sed -e 's/ \(.*\) -$/ is removed (was \1)/;t' -e 's/ - \(.*\)/ is \1 (new)/;t' -e 's/ \(.*\) \(.*\)/ is \2 (was \1)/'
+	old simulation | while read -r name from to; do
+		case "$from $to" in
+		*' -') fact now-removed package="$name" old="$from" ;;
+		'- '*) fact now-installed package="$name" new="$to" ;;
+		?*' '*) fact now-changed package="$name" old="$from" new="$to" ;;
+		esac
+	done
 	if [ "$verb" = install ]; then
 		# shellcheck disable=SC2046 # a list of words
 		echo "result conffiles" $(brought)
@@ -737,9 +737,7 @@ do_apply() {
 do_healthy() {
 	local wrong
 	wrong=$(differences 3)
-	if [ -n "$wrong" ]; then
-		refuse "$wrong"
-	fi
+	[ -z "$wrong" ] || refuse "$(echo "$wrong" | paste -sd ';')"
 }
 
 booted_since_save() {
@@ -763,16 +761,14 @@ do_undo() {
 	fi
 	old simulation | while read -r name from _; do
 		if [ "$from" != - ] && [ "$(installed "$name")" != "$from" ] && ! is_offered "$name" "$from"; then
-			refuse "the archive no longer has $name $from, so apt needs another source for it"
+			refuse old-version-missing package="$name" version="$from"
 		fi
 	done
 	# A rollback may touch only the packages that were reviewed.
 	# shellcheck disable=SC2046 # a list of words
 	moves=$(simulate --allow-downgrades install $(exact 2))
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
-		if ! old simulation | cut -d ' ' -f 1 | grep -qxF "$name"; then
-			refuse "the rollback would change $name too"
-		fi
+		old simulation | cut -d ' ' -f 1 | grep -qxF "$name" || refuse rollback-changes-more package="$name"
 	done
 	if [ "$verb" != remove ] || ! among "$earlier" file; then
 		with_missing=
@@ -781,11 +777,9 @@ do_undo() {
 	keeping_stopped run_apt $with_missing --allow-downgrades install $(exact 2)
 	apt-mark -f "$dir/marks" showauto | xargs -r apt-mark auto >/dev/null
 	wrong=$(differences 2)
-	if [ -n "$wrong" ]; then
-		refuse "$wrong"
-	fi
+	[ -z "$wrong" ] || refuse "$(echo "$wrong" | paste -sd ';')"
 	withdraw_reboot
-	echo "the old versions are back"
+	fact versions-restored
 }
 
 # The services that had to wait for a reboot have got the new files too. Start those that have
@@ -819,14 +813,14 @@ do_settle() {
 	for unit in $(awk '!seen[$0]++' "$dir/restarted"); do
 		how=restart
 		if stays_stopped "$unit"; then
-			echo "$unit was stopped after the change, and stays stopped"
+			fact unit-stays-stopped unit="$unit"
 			continue
 		elif grep -qxF "reload $unit" "$dir/remedies"; then
 			how=reload-or-restart
 		fi
 		systemctl reset-failed -- "$unit" 2>/dev/null || true
 		if control_alone $how "$unit"; then
-			echo "$unit runs the old version again"
+			fact runs-old-version unit="$unit"
 		else
 			status=1
 		fi

@@ -57,3 +57,52 @@ facts:
     old-versions-back: the old versions are installed, and new packages removed
   manual-rollback:
     rollback-needs-operator: 'a failure is rolled back only by your decision, since data may be converted by: {packages}'
+  refusal:
+    apt-may-not-remove: 'apt: {error}; to allow that, use do: full-upgrade for all, or do: install'
+    apt-unknown-package: 'apt: {error}; if the package lists are old, refresh them first, in a proposal of its own'
+    apt-error: 'apt: {error}'
+    exception-needed: 'apt cannot upgrade the other packages without changing {package}: name them instead of all'
+    cannot-download: 'the reviewed versions cannot be downloaded: refresh the package lists'
+    stale-lists: 'the package lists name files that the archive no longer has: run `opsdeck sweep`, and review the updates again'
+    version-of-several: a version needs a single package
+    wrong-version: '{package} is {found}, not {wanted}'
+    boot-full: '{space:fact}: remove a kernel that you do not use, or other files there'
+    boot-has-old-kernels: '{space:fact}: remove kernels that apt no longer needs, with `echo ''{{title: Remove old kernels, reason: /boot is full, runbook: disk, steps: [{{package: [{packages}], do: remove, host: {host}}}]}}'' | opsdeck proposal new -`'
+    only-all: '{verb} takes only the name all'
+    upgrade-only-params: offer and except are only for an upgrade of all
+    needs-full-upgrade: 'a Proxmox node needs full upgrades: upgrade all instead'
+    removes-proxmox: 'apt would remove {package}, and so Proxmox itself: check that the package sources of Debian and Proxmox are complete and for the same release'
+    removes-package: 'apt would remove {package}: to allow that, use do: full-upgrade'
+    changes-barred: 'apt would change {package}, which a never line of the boundary bars: name it in the step, or hold it'
+    removes-unnamed: 'apt would remove {package} too: name it in the step'
+    no-apt: this host has no apt
+    dpkg-unfinished: 'dpkg has not finished {package}: run `dpkg --configure -a` there'
+    other-packages: 'apt would install other packages instead: install those first'
+    unreviewed-change: apt would now change {package} in a way that was not reviewed
+    old-version-missing: the archive no longer has {package} {version}, so apt needs another source for it
+    rollback-changes-more: the rollback would change {package} too
+    service-barred: the boundary bars {unit}
+    service-broken: '{unit} does not start with the new packages'
+    job-running: 'the job {unit} is still running: try again when it has ended'
+  output:
+    now-removed: '{package} is removed (was {old})'
+    now-installed: '{package} is {new} (new)'
+    now-changed: '{package} is {new} (was {old})'
+    others-restarted: 'other services that were started or restarted meanwhile: {units}'
+    apt-failed: 'apt failed: {error}'
+    no-daily-refresh: NO DAILY REFRESH until apt-daily.timer is started
+    reboot-needed: A REBOOT IS NEEDED
+    no-longer-running: '{unit} IS NO LONGER RUNNING'
+    left-running: '{unit} was not restarted by the package'
+    conffile-kept: '{file} was kept: compare it with its .dpkg-dist'
+    versions-restored: the old versions are back
+    unit-stays-stopped: '{unit} was stopped after the change, and stays stopped'
+    runs-old-version: '{unit} runs the old version again'
+    service-restarted: '{unit} was restarted'
+    service-reloaded: '{unit} was reloaded'
+    service-started-again: '{unit} was stopped by its package, and was started again'
+    service-disabled-again: '{unit} was enabled by a package, and is disabled again'
+    not-refreshed: 'NOT REFRESHED: {source}: repair or remove this source; apt-get update says why'
+  part:
+    efi-partition: the EFI partition {uuid}
+    boot-space: '{place:fact} has {free} MB free, but the new kernel needs about {needed} MB'

@@ -45,7 +45,7 @@ services() {
 refuse_barred() {
 	local name
 	for name; do
-		! is_barred "$name" || refuse "the boundary bars $name"
+		! is_barred "$name" || refuse service-barred unit="$name"
 	done
 }
 
@@ -130,7 +130,7 @@ restart_service() {
 	echo "$1" >>"$dir/restarted"
 	if ! control_alone "$2" "$1"; then
 		echo "result broken $1"
-		refuse "$1 does not start with the new packages"
+		refuse service-broken unit="$1"
 	fi
 }
 
@@ -142,10 +142,10 @@ restart_services() {
 			continue
 		elif [ "$how" = restart ]; then
 			restart_service "$unit" try-restart
-			echo "$unit was restarted"
+			fact service-restarted unit="$unit"
 		elif [ "$how" = reload ]; then
 			restart_service "$unit" try-reload-or-restart
-			echo "$unit was reloaded"
+			fact service-reloaded unit="$unit"
 		elif [ "$how" = reboot ]; then
 			touch /run/reboot-required
 		fi
@@ -180,7 +180,7 @@ start_stopped_services() {
 	# shellcheck disable=SC2046 # a list of words
 	for unit in $(stopped_services $(old simulation | awk '$2 != "-" && $3 != "-" { print $1 }')); do
 		restart_service "$unit" start
-		echo "$unit was stopped by its package, and was started again"
+		fact service-started-again unit="$unit"
 	done
 }
 
@@ -214,7 +214,7 @@ await_jobs() {
 	for unit in $(scripted_services activating "$@"); do
 		while has_property "$unit" Type=oneshot && has_property "$unit" SubState=start; do
 			rounds=$((rounds + 1))
-			[ $rounds -le 300 ] || refuse "the job $unit is still running: try again when it has ended"
+			[ $rounds -le 300 ] || refuse job-running unit="$unit"
 			sleep 2
 		done
 	done
@@ -311,7 +311,7 @@ unblock_starts() {
 	# Otherwise the next boot would start it.
 	for unit in $(units_that_are enabled | grep -xFf "$dir/blocked" | grep -xFf "$dir/disabled"); do
 		systemctl -q disable -- "$unit"
-		echo "$unit was enabled by a package, and is disabled again"
+		fact service-disabled-again unit="$unit"
 	done
 }
 
@@ -337,7 +337,7 @@ keeping_stopped() {
 	"$@" -o "DPkg::Path=$dir/bin:${path:-$PATH}" || status=$?
 	unblock_starts
 	running_services | grep -vxFf "$dir/running" | cut -d ' ' -f 1 | grep -vxF "$(cut -d ' ' -f 1 "$dir/units")" |
-		xargs -rd '\n' echo other services that were started or restarted meanwhile:
+		paste -sd ' ' | facts others-restarted units
 	return $status
 }
 

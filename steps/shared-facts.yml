@@ -10,6 +10,8 @@ warn:
   foreign-sharer: '{container} uses the network or processes of {provider}, and is restarted or recreated with it'
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
+refusal:
+  node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'
 output:
   verb-done: '{verb}: done'
   state-restored: the previous state is restored

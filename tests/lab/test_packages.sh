@@ -215,7 +215,7 @@ change 'package: lab-new, do: install'
 
 say "a line that removes one package does not remove those that depend on it"
 on web1 sh -ec 'cd /usr/local/lib/opsdeck; cp boundary /root; echo may package remove lab-data >boundary'
-holds "$(on web1 /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 preview\npackage remove lab-data' 2>&1)" 'would remove lab-web too' "the runner"
+holds "$(on web1 /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 preview\npackage remove lab-data' 2>&1)" 'removes-unnamed package="lab-web"' "the runner"
 on web1 cp /root/boundary /usr/local/lib/opsdeck
 
 say "a package that the boundary has as never is not changed along with another"
@@ -223,6 +223,6 @@ on web1 sh -c 'echo never lab-data >>/usr/local/lib/opsdeck/boundary'
 publish 2.0 3.0
 for name in all lab-web lab-data+; do
 	holds "$(printf '1 preview\npackage upgrade %s\n' $name | on web1 /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true)" \
-		'would change lab-data' $name
+		'changes-barred package="lab-data"' $name
 done
 say "done"

@@ -143,7 +143,7 @@ lacks "$(state_of 'package upgrade all offer=1')" postgresql "the host itself ke
 
 say "the name of a package cannot pass for an upgrade of all"
 holds "$(preview 'package install x-upgrade:all')" 'Unable to locate' "a name that ends like the verb"
-holds "$(preview 'package upgrade libupgrade:all offer=1')" 'only for an upgrade of all' "such a name in an offer"
+holds "$(preview 'package upgrade libupgrade:all offer=1')" upgrade-only-params "such a name in an offer"
 
 say "a file that the archive has lost makes the change outdated"
 on web1 mv /srv/archive/lab-web_2.deb /srv
@@ -214,7 +214,7 @@ say "a removal is destructive, and outside the boundary"
 list_only '[1236]'
 lacks "$(state_of 'package upgrade all offer=2')" lab-old "an upgrade removes nothing"
 on web1 ln -s true /usr/bin/pveversion
-holds "$(preview 'package upgrade all')" 'apt would remove lab-old' "an upgrade removes nothing on a node"
+holds "$(preview 'package upgrade all')" 'removes-package package="lab-old"' "an upgrade removes nothing on a node"
 on web1 rm /usr/bin/pveversion
 next_offer
 holds "$view" 'apt REMOVES lab-old' "a removal"
@@ -397,5 +397,5 @@ on web1 apt-get -qqy install lab-dav-module >/dev/null </dev/null
 on web1 sh -ec 'sed -i s/sleep/lab-module/ /lib/systemd/system/barred-dav.service; systemctl daemon-reload; systemctl start barred-dav'
 list_only "1 index-1-18"
 view=$(preview 'package upgrade all offer=18' | sed -n 's/^show //p' | base64 -d)
-holds "$view" 'fact related.units=barred-dav.service lab-dav.service ' "the review of a module"
+holds "$view" 'fact related units="barred-dav.service lab-dav.service ' "the review of a module"
 say "done"
