@@ -7,19 +7,18 @@ reason() {
 	local booted
 	booted=$(sed -n 's/^btime //p' /proc/stat)
 	if [ -e /run/reboot-required ]; then
-		# shellcheck disable=SC2046 # a list of words
-		echo "packages ask for it:" $(sort -u /run/reboot-required.pkgs 2>/dev/null) | sed 's/:$//'
+		sort -u /run/reboot-required.pkgs 2>/dev/null | paste -sd ' ' | facts packages-ask packages | grep . || fact some-package-asks
 	elif ! systemd-detect-virt -qc; then
-		find /boot -maxdepth 1 -type f -name 'vmlinuz-*' -newerct "@$booted" -printf '%f is new\n' | head -n 1
+		find /boot -maxdepth 1 -type f -name 'vmlinuz-*' -newerct "@$booted" -printf '%f\n' | head -n 1 | facts new-kernel file
 	fi
 }
 
-# Print why this host cannot boot without a person, or nothing. The step reboot and the check updates
-# have the same function.
+# Print why this host cannot boot without a person, or nothing. The check updates has the same function,
+# with its own wording.
 boot_passphrase() {
 	local name device key options
 	if [ -e /etc/crypttab ] && [ ! -r /etc/crypttab ]; then
-		echo "an encrypted disk may need a passphrase at boot"
+		fact passphrase-possible
 		return
 	fi
 	grep -s '^\s*[^#[:space:]]' /etc/crypttab | while read -r name device key options; do
@@ -36,19 +35,19 @@ boot_passphrase() {
 			continue
 		fi
 		if [ ! -e "/etc/cryptsetup-keys.d/$name.key" ]; then
-			echo "the encrypted disk $name needs a passphrase at boot"
+			fact disk-passphrase disk="$name"
 		fi
 	done
 	# Alpine and Arch name their encrypted disks elsewhere, and people unlock some by hand. A container sees those of its host.
 	for device in $(set +f && grep -ls '^CRYPT-LUKS' /sys/block/dm-*/dm/uuid); do
 		name=$(cat "${device%/*}/name")
 		if [ -e "/dev/mapper/$name" ] && ! awk '{ print $1 }' /etc/crypttab 2>/dev/null | grep -qxFe "$name"; then
-			echo "the encrypted disk $name may need a passphrase at boot, since /etc/crypttab does not say how it is unlocked"
+			fact disk-not-in-crypttab disk="$name"
 		fi
 	done
 	# A dataset whose key is not loaded, such as a received backup, is not needed now either.
 	if [ -e /sys/module/zfs ] && zfs list -H -o keylocation,keystatus 2>/dev/null | grep -q '^prompt\savailable'; then
-		echo "a ZFS dataset needs a passphrase at boot"
+		fact zfs-passphrase
 	fi
 }
 
@@ -75,7 +74,7 @@ remember_guests() {
 		"ExecStart=-/usr/bin/pvenode startall --force 1 --vms $guests" >$guests_unit
 	ln -sf $guests_unit $guests_link
 	sync $guests_unit "${guests_unit%/*}" "${guests_link%/*}"
-	echo "guests to be started again: $guests"
+	fact guests-remembered guests="$guests"
 }
 
 # Print the number of votes that the node's cluster has now, or 0.
@@ -105,11 +104,11 @@ find_obstacle() {
 	task=$(copying_task "$locking_tasks") obstacle='' guests=''
 	task=${task:-$(backup_server_task)}
 	if [ -n "$task" ]; then
-		obstacle="the task $task is still running on this node: try again when it has ended"
+		obstacle=$(fact task-still-running task="$task")
 	elif has_lost_vote; then
-		obstacle="the cluster has lost a vote since this change began: bring it back first"
+		obstacle=$(fact vote-missing)
 	elif is_node && ! guests=$(running_guests 2>/dev/null); then
-		obstacle="Proxmox does not say which guests run: see 'pct list' and 'qm list'"
+		obstacle=$(fact guests-unknown)
 	fi
 }
 
@@ -122,7 +121,7 @@ await_safe_moment() {
 	while find_obstacle && [ -n "$obstacle" ]; do
 		[ "$now" -lt $end ] || refuse "$obstacle"
 		sleep 2
-		[ ! -h "$dir/../verdict" ] || refuse "the change was stopped before the reboot"
+		[ ! -h "$dir/../verdict" ] || refuse stopped-before-reboot
 		read_clock
 	done
 }
@@ -132,9 +131,9 @@ await_safe_moment() {
 # The approved state lists the clusters that use this quorum device, since their nodes may not be watched.
 do_state() {
 	need_root
-	[ -d /run/systemd/system ] || refuse "this host does not run systemd: use a command step"
+	[ -d /run/systemd/system ] || refuse no-systemd
 	if systemctl -q is-active opsdeck.service && [ "$(systemctl is-enabled opsdeck.service)" != enabled ]; then
-		refuse "opsdeck's server runs here, and would not start again: enable opsdeck.service first"
+		refuse server-not-enabled
 	fi
 	need_idle_node
 	# A guest may be restarted with its node, earlier in the same change. With if-needed, a boot
@@ -194,7 +193,7 @@ do_apply() {
 	local why guests
 	why=$(reason)
 	if [ "$object" = if-needed ] && [ -z "$why" ]; then
-		echo "not rebooted: nothing asks for it"
+		fact reboot-skipped
 		return
 	fi
 	await_safe_moment
@@ -202,7 +201,7 @@ do_apply() {
 	: >/run/opsdeck-reboot
 	if ! systemctl reboot; then
 		rm -f /run/opsdeck-reboot $guests_unit $guests_link || return
-		refuse "systemd refuses to reboot"
+		refuse reboot-refused
 	fi
-	echo "it reboots${why:+: $why}"
+	echo "$why" | facts reboots-since why | grep . || fact reboots
 }

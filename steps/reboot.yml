@@ -20,11 +20,32 @@ facts:
     waits-for-tasks: the reboot waits up to 55 minutes for the tasks of the backup server
     guests-restart: the guests that run are shut down and started again, also those without onboot
     other-guests-restart: the other guests that run are shut down and started again, also those without onboot
-    needed: '{why}'
+    needed: '{why:fact}'
   warn:
     ha-migrates: the guests under high availability MOVE to other nodes first, and back afterwards (shutdown_policy=migrate)
     ha-fails-over: the guests under high availability are shut down, and START ON OTHER NODES unless this one is back within about a minute (shutdown_policy=failover)
     cluster-may-stop: the cluster {cluster} has only one node connected to this quorum device, and MAY STOP
     vote-lost: the cluster {cluster} loses the vote of this quorum device for a while
     bastion: 'opsdeck''s server runs here: your session ends, and the change goes on after the boot'
-    attended: '{why}'
+    attended: '{why:fact}'
+  refusal:
+    task-still-running: 'the task {task} is still running on this node: try again when it has ended'
+    vote-missing: 'the cluster has lost a vote since this change began: bring it back first'
+    guests-unknown: 'Proxmox does not say which guests run: see ''pct list'' and ''qm list'''
+    stopped-before-reboot: the change was stopped before the reboot
+    no-systemd: 'this host does not run systemd: use a command step'
+    server-not-enabled: 'opsdeck''s server runs here, and would not start again: enable opsdeck.service first'
+    reboot-refused: systemd refuses to reboot
+  output:
+    guests-remembered: 'guests to be started again: {guests}'
+    reboot-skipped: 'not rebooted: nothing asks for it'
+    reboots-since: 'it reboots: {why:fact}'
+    reboots: it reboots
+  part:
+    passphrase-possible: an encrypted disk may need a passphrase at boot
+    disk-passphrase: the encrypted disk {disk} needs a passphrase at boot
+    disk-not-in-crypttab: the encrypted disk {disk} may need a passphrase at boot, since /etc/crypttab does not say how it is unlocked
+    zfs-passphrase: a ZFS dataset needs a passphrase at boot
+    packages-ask: 'packages ask for it: {packages}'
+    some-package-asks: packages ask for it
+    new-kernel: '{file} is new'

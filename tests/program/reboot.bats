@@ -122,7 +122,7 @@ reboot_after()
 
 @test "a host does not reboot if a vote was lost during its upgrade or a backup" {
 	for events in total=2 clients=1 'task=vzdump; sleep() { total=2 task=; }'; do
-		refused 1 "has lost a vote" reboot_after "$events"
+		refused 1 vote-missing reboot_after "$events"
 	done
 }
 
@@ -135,7 +135,7 @@ reboot_after()
 	echo 'UPID:pve1:00000010:00000020:6B37C000:vzdelsnapshot:101:root@pam: 0' >"$tmp/active"
 	sed "s#/var/log/pve/tasks#$tmp#; s#/usr/bin/pveversion#/bin/sh#" "$src/steps/node.sh" >"$tmp/node.sh"
 	said=$(with_step reboot <<<". $tmp/node.sh; identify() { identity=16:32:x; }; need_idle_node; find_obstacle; echo \$obstacle")
-	has "$said" "vzdelsnapshot is still running"
+	has "$said" "task-still-running task=vzdelsnapshot"
 }
 
 @test "a reboot waits for the tasks of a backup server" {
@@ -145,7 +145,7 @@ reboot_after()
 		00000010 'verify:store:root@pam: 6B37C001 OK' >"$tmp/active"
 	is "$(obstacle)" ""
 	printf '%s\n' 'UPID:pbs:00000010:00000020:00000002:6B37C000:backup:store\x3avm-100:pve@pbs!token:' >>"$tmp/active"
-	has "$(obstacle)" "the task backup is still running"
+	has "$(obstacle)" "task-still-running task=backup"
 }
 
 @test "the daemons of Proxmox that run tasks are reloaded, not restarted" {
@@ -179,9 +179,11 @@ reboot_after()
 
 @test "a disk that needs a passphrase is recognized, by the step and the check alike" {
 	function_of() { sed -n "s|/etc/|$tmp/|g; s|/sys/module/zfs|$tmp|; s|/sys/block|$tmp|; s|/dev/mapper|$tmp|; /^boot_passphrase/,/^}/p" "$src/$1"; }
-	ask() { PATH=$tmp:$PATH sh -efuc "$(function_of steps/reboot.sh); boot_passphrase" | sed 's/ needs.*//; s/.* //' | xargs; }
+	without_wording() { function_of "$1" | sed -E 's/^(\s*)(echo "|fact ).*/\1report/'; }
+	facts() { PATH=$tmp:$PATH sh -efuc "fact() { echo \"\$*\"; }; $(function_of steps/reboot.sh); boot_passphrase"; }
+	ask() { facts | sed 's/^disk-passphrase disk=//' | xargs; }
 	program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$tmp/$1"; }
-	is "$(function_of checks/updates/passphrase.sh)" "$(function_of steps/reboot.sh)"
+	is "$(without_wording checks/updates/passphrase.sh)" "$(without_wording steps/reboot.sh)"
 	printf '%s\n' '# old /dev/a' 'bare /dev/a' ' root UUID=1 none luks' 'dash /dev/a - luks' 'file /dev/a /key luks' \
 		'tpm /dev/a none tpm2-device=auto' 'pin /dev/a - tpm2-device=auto,tpm2-pin=yes' 'usb /dev/a none luks,noauto' \
 		'cached /dev/a group keyscript=decrypt_keyctl' >"$tmp/crypttab"
@@ -189,7 +191,7 @@ reboot_after()
 	command -v clevis || is "$(ask)" "bare root dash pin cached"
 	for name in clevis clevis-luks-list findfs; do program $name 'echo 1: tang'; done
 	program zfs "printf 'prompt\tavailable\n'"
-	is "$(ask)" dataset
+	is "$(ask)" zfs-passphrase
 
 	step='a disk that no crypttab names'
 	program zfs true
@@ -199,7 +201,7 @@ reboot_after()
 	touch "$tmp/root"
 	is "$(ask)" ''
 	rm "$tmp/crypttab"
-	has "$(PATH=$tmp:$PATH sh -efuc "$(function_of steps/reboot.sh); boot_passphrase")" 'disk root may need a passphrase'
+	is "$(facts)" 'disk-not-in-crypttab disk=root'
 	step='the disk of the host, seen from a container'
 	rm "$tmp/root"
 	is "$(ask)" ''
@@ -210,7 +212,7 @@ reboot_after()
 	sed "s#/boot#$tmp&#g; s# /efi # #; s#/etc/kernel#$tmp#" "$src/steps/package.sh" >"$tmp/package.sh"
 	room()
 	{
-		PATH=$tmp:$PATH object=all sh -efuc "refuse() { echo \"\$*\"; exit 3; }; . $tmp/package.sh; apt() { true; }
+		PATH=$tmp:$PATH object=all sh -efuc "fact() { echo \"\$*\"; }; refuse() { fact \"\$@\"; exit 3; }; . $tmp/package.sh; apt() { true; }
 			need_boot_room 'linux-image-6.1.0-9-amd64 - 6.1.9'"
 	}
 	mkdir -p "$tmp/boot/efi/loader/entries"
@@ -221,7 +223,7 @@ reboot_after()
 	room
 	step=systemd-boot
 	touch "$tmp/boot/efi/loader/entries/debian.conf"
-	refused 3 "/boot/efi has 1 MB free" room
+	refused 3 "/boot/efi free=1 " room
 	step=proxmox-boot-tool
 	rm -r "$tmp/boot/efi"
 	printf '%s\n' 0A1B-2C3D 4E5F-6A7B >"$tmp/proxmox-boot-uuids"
@@ -230,5 +232,5 @@ reboot_after()
 	echo 60000 | tee "$tmp/0A1B-2C3D" >"$tmp/4E5F-6A7B"
 	room
 	echo 130500 >"$tmp/4E5F-6A7B"
-	refused 3 "the EFI partition 4E5F-6A7B has 1 MB free" room
+	refused 3 "efi-partition uuid=4E5F-6A7B free=1 " room
 }
