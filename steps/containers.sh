@@ -19,10 +19,11 @@ choose_engine() {
 			engine=docker
 		fi
 	fi
-	command -v "$engine" >/dev/null || refuse "this host has no ${p_engine:-Docker or Podman}"
-	if ! "$engine" ps -q >/dev/null 2>&1; then
-		refuse "$engine does not answer: is its service running?"
+	if ! command -v "$engine" >/dev/null; then
+		[ -z "$p_engine" ] || refuse no-such-engine engine="$p_engine"
+		refuse no-engine
 	fi
+	"$engine" ps -q >/dev/null 2>&1 || refuse engine-silent engine="$engine"
 }
 
 # ---- images
@@ -78,8 +79,7 @@ bind_image() {
 	*)
 		registry=$(registry_of "$1")
 		if ! may_ask "$1"; then
-			refuse "no image here is from $registry, so that registry is not asked before an approval:" \
-				"name $1@sha256:DIGEST, or add \`may image pull $registry/*\` to the boundary"
+			refuse unknown-registry registry="$registry" image="$1"
 		fi
 		digest=
 		if [ "$engine" = docker ]; then
@@ -89,11 +89,9 @@ bind_image() {
 			digest=$(ask_skopeo "$1" 2>/dev/null)
 		fi
 		if [ -z "$digest" ] && ! command -v skopeo >/dev/null && [ "$engine" != docker ]; then
-			refuse "with Podman, it takes skopeo to ask the registry: install that package, or name $1@sha256:DIGEST"
+			refuse no-skopeo image="$1"
 		fi
-		if [ -z "$digest" ]; then
-			refuse "$registry does not offer $1: check the name; if it needs a login, the host also needs skopeo"
-		fi
+		[ -n "$digest" ] || refuse not-in-registry registry="$registry" image="$1"
 		;;
 	esac
 	echo "pull $1 $digest"
@@ -120,7 +118,7 @@ pull_digest() {
 	local said before id
 	before=$("$engine" images -aq --no-trunc)
 	if ! said=$("$engine" pull -q "$(repository_of "$1")@$2" 2>&1); then
-		refuse "cannot pull $1: $(echo "$said" | tail -n 1)"
+		refuse cannot-pull image="$1" error="$(echo "$said" | tail -n 1)"
 	fi
 	id=$(image_id "$(repository_of "$1")@$2")
 	cancel_expiry "image.$id"
@@ -143,7 +141,7 @@ pull_images() {
 		*@*) ;;
 		*) "$engine" tag "$(repository_of "$image")@$digest" "$image" ;;
 		esac
-		echo "$image is $digest"
+		fact image-digest image="$image" digest="$digest"
 	done
 }
 
@@ -159,24 +157,23 @@ describe_containers() {
 	fi
 }
 
-# Read the output of describe_containers, and print what is wrong: "fail NAME WHY", or "wait NAME WHY" if
+# Read the output of describe_containers, and print what is wrong: "fail NAME STATE [STATUS]", with "wait" if
 # it may pass. The containers named in $jobs may have ended, and those in $revivable get another start.
 judge_containers() {
 	awk -v jobs=" ${jobs-} " -v revivable=" ${revivable-} " '
-		$2 == "restarting" { print "wait", $1, "keeps restarting"; next }
+		$2 == "restarting" { print "wait", $1, $2; next }
 		$2 == "exited" && $3 == 0 && index(jobs, " " $1 " ") { next }
-		$2 == "exited" || $2 == "stopped" { print ($3 && index(revivable, " " $1 " ") ? "wait" : "fail"), $1, "has exited with status " $3; next }
-		$2 != "running" { print "fail", $1, "is " $2; next }
-		$4 == "unhealthy" { print "wait", $1, "is unhealthy" }
-		$4 == "starting" { print "wait", $1, "is starting" }'
+		$2 == "exited" || $2 == "stopped" { print ($3 && index(revivable, " " $1 " ") ? "wait" : "fail"), $1, "exited", $3; next }
+		$2 != "running" { print "fail", $1, $2; next }
+		$4 == "unhealthy" || $4 == "starting" { print "wait", $1, $4 }'
 }
 
-# has_time CONTAINER WHY SPENT: true while a container in trouble may still recover. SPENT is the time so far, in
+# has_time CONTAINER STATE SPENT: true while a container in trouble may still recover. SPENT is the time so far, in
 # multiples of `stays`. Its database may be starting, and one that keeps writing to its log may be migrating.
 has_time() {
 	case $2 in
-	'is starting') return 0 ;;
-	'is unhealthy') [ "$3" -ge 60 ] || [ -z "$("$engine" logs --since "$((6 * ${stays%s}))s" --tail 1 "$1" 2>&1)" ] || return 0 ;;
+	starting) return 0 ;;
+	unhealthy) [ "$3" -ge 60 ] || [ -z "$("$engine" logs --since "$((6 * ${stays%s}))s" --tail 1 "$1" 2>&1)" ] || return 0 ;;
 	esac
 	[ "$3" -lt 18 ]
 }
@@ -184,27 +181,32 @@ has_time() {
 # stay_up CONTAINER...: return when all have been running and healthy for a while, without a restart.
 # A rollback may remove a failed container, so its log is saved. That may have secrets, and stays here.
 stay_up() {
-	local stays began last='' told='' seen verdict container why since
+	local stays began last='' told='' seen verdict container why status trouble since
 	[ $# != 0 ] || return 0
 	read_clock
 	stays=${p_stays:-10s} began=$now
 	while :; do
 		seen=$(describe_containers "$@")
 		read_clock
-		read -r verdict container why <<-END
+		read -r verdict container why status <<-END
 			$(echo "$seen" | grep . | judge_containers | sort)
 		END
 		# A container can restart between two looks, and so never be seen restarting.
 		if [ -z "$verdict" ] && [ -n "$last" ] && [ "$seen" != "$last" ]; then
 			container=$(echo "$seen" | grep -vxF "$last" | awk '$2 == "running" { print $1; exit }')
-			verdict=${container:+wait} why='keeps restarting'
+			verdict=${container:+wait} why=restarting
 		fi
+		case $why in
+		restarting) trouble=$(fact container-restarting) ;;
+		exited) trouble=$(fact container-exited status="$status") ;;
+		?*) trouble=$(fact container-state state="$why") ;;
+		esac
 		if [ "$verdict" = wait ] && has_time "$container" "$why" $(((now - began) / 100 / ${stays%s})); then
 			if [ "$told" != "$container" ]; then
-				echo "waiting for $container, which $why"
+				fact waiting-for-container container="$container" trouble="$trouble"
 			fi
 			told=$container last=
-			if among 'exited' "$(echo "$why" | cut -d ' ' -f 2)"; then
+			if [ "$why" = exited ]; then
 				"$engine" start "$container" >/dev/null 2>&1 || true
 			elif [ "$engine" = podman ]; then
 				# Podman runs health checks by a timer, if at all.
@@ -212,7 +214,7 @@ stay_up() {
 			fi
 		elif [ -n "$verdict" ]; then
 			"$engine" logs --tail 200 "$container" >"$dir/log" 2>&1 || true
-			refuse "$container $why; for its log, $(how_to_read log)"
+			refuse container-fails container="$container" trouble="$trouble" how="$(how_to_read log)"
 		elif [ "$seen" != "$last" ]; then
 			last=$seen since=$now
 		elif [ $((now - since)) -ge $((${stays%s} * 100)) ]; then

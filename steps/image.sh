@@ -15,11 +15,11 @@ users() {
 
 do_state() {
 	case $verb:${p_id:+id}:$object in
-	tag:*@* | tag::* | pull:id:*) refuse "tag needs an id and a name without a digest, and pull takes no id" ;;
+	tag:*@* | tag::* | pull:id:*) refuse wrong-params ;;
 	esac
 	# Podman would resolve a short name by its own rules, perhaps to another registry.
 	if [ "$engine" != docker ] && [ "$(registry_of "$object")" != "${object%%/*}" ]; then
-		refuse "with Podman, the name must begin with the registry, like docker.io/library/$object"
+		refuse no-registry image="$object"
 	fi
 	echo "here $(image_id "$object")"
 	if [ "$verb" != tag ]; then
@@ -34,9 +34,7 @@ do_show() {
 		"$engine" image inspect -f '{{.Created}}' "$here" | cut -c 1-10 | facts built date
 	fi
 	if [ "$verb" = tag ]; then
-		if [ -z "$(image_id "$p_id")" ]; then
-			refuse "the host no longer has that image: pull it by its digest"
-		fi
+		[ -n "$(image_id "$p_id")" ] || refuse image-gone
 	elif "$engine" image inspect -f '{{.RepoDigests}}' "$object" 2>/dev/null | grep -qF "@$digest"; then
 		fact up-to-date digest="$digest"
 	else
@@ -72,5 +70,5 @@ do_undo() {
 		return 0
 	fi
 	"$engine" tag "$(old here)" "$object"
-	echo "the tag points to the old image again"
+	fact tag-restored
 }

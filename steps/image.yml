@@ -22,3 +22,9 @@ facts:
   rollback:
     image-stays: the new image stays on the host
     tag-back: the name goes back to the present image
+  refusal:
+    wrong-params: tag needs an id and a name without a digest, and pull takes no id
+    no-registry: with Podman, the name must begin with the registry, like docker.io/library/{image}
+    image-gone: 'the host no longer has that image: pull it by its digest'
+  output:
+    tag-restored: the tag points to the old image again

@@ -11,7 +11,21 @@ warn:
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
 refusal:
+  no-such-engine: this host has no {engine}
+  no-engine: this host has no Docker or Podman
+  engine-silent: '{engine} does not answer: is its service running?'
+  unknown-registry: 'no image here is from {registry}, so that registry is not asked before an approval: name {image}@sha256:DIGEST, or add `may image pull {registry}/*` to the boundary'
+  no-skopeo: 'with Podman, it takes skopeo to ask the registry: install that package, or name {image}@sha256:DIGEST'
+  not-in-registry: '{registry} does not offer {image}: check the name; if it needs a login, the host also needs skopeo'
+  cannot-pull: 'cannot pull {image}: {error}'
+  container-fails: '{container} {trouble:fact}; for its log, {how:fact}'
   node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'
 output:
   verb-done: '{verb}: done'
+  image-digest: '{image} is {digest}'
+  waiting-for-container: waiting for {container}, which {trouble:fact}
   state-restored: the previous state is restored
+part:
+  container-restarting: keeps restarting
+  container-exited: has exited with status {status}
+  container-state: is {state}
