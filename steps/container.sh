@@ -34,7 +34,7 @@ sharers() {
 
 # reconnect USER: for mend_dependents. This step replaces no container, so somebody else has.
 reconnect() {
-	refuse "$1 has lost a container that it depends on: recreate it"
+	refuse provider-lost container="$1"
 }
 
 # ---- phases
@@ -44,11 +44,9 @@ reconnect() {
 do_state() {
 	case $(property .Name) in
 	"$object" | "/$object") echo "id $(property .Id)" ;;
-	*) refuse "$engine has no container of this name" ;;
+	*) refuse no-container engine="$engine" ;;
 	esac
-	if [ "$(property .State.Status)" = paused ]; then
-		refuse "the container is paused: run \`$engine unpause $object\` first"
-	fi
+	[ "$(property .State.Status)" != paused ] || refuse paused engine="$engine" container="$object"
 	if [ "$verb" != restart ]; then
 		echo "activity $(activity)"
 	fi
@@ -61,7 +59,7 @@ do_show() {
 	# An image can set this label, so keep only the characters of a unit's name.
 	unit=$(property 'index .Config.Labels "PODMAN_SYSTEMD_UNIT"' | tr -cd 'A-Za-z0-9@:._-')
 	if [ "$engine" = podman ] && [ -n "$unit" ] && systemctl -q is-active -- "$unit"; then
-		refuse "systemd runs it: use {unit: $unit, do: $verb}"
+		refuse run-by-systemd unit="$unit" verb="$verb"
 	fi
 	if names_access "$object"; then
 		show_access
@@ -101,7 +99,7 @@ do_save() {
 
 do_apply() {
 	# If the container is gone, its name could match the id of another.
-	[ "$(property .Name | tr -d /)" = "$object" ] || refuse "the container no longer exists"
+	[ "$(property .Name | tr -d /)" = "$object" ] || refuse container-gone
 	act "$verb"
 }
 
@@ -110,7 +108,7 @@ do_undo() {
 		return 0
 	fi
 	act stop
-	echo "stop: done"
+	fact verb-done verb=stop
 }
 
 do_settle() {
@@ -124,5 +122,5 @@ do_settle() {
 		return 0
 	fi
 	act $back
-	echo "$back: done"
+	fact verb-done verb="$back"
 }

@@ -22,3 +22,9 @@ facts:
     left-alone: leave it
   no-rollback:
     cannot-start: it cannot be started again
+  refusal:
+    provider-lost: '{container} has lost a container that it depends on: recreate it'
+    no-container: '{engine} has no container of this name'
+    paused: 'the container is paused: run `{engine} unpause {container}` first'
+    run-by-systemd: 'systemd runs it: use {{unit: {unit}, do: {verb}}}'
+    container-gone: the container no longer exists

@@ -29,8 +29,7 @@ need_dependents_allowed() {
 	is_inside ${phase_words#* } || return 0
 	for user in $(old dependent); do
 		if ! is_inside container restart "$user"; then
-			refuse "$user depends on it, and would be restarted: to allow that, propose the step" \
-				"{boundary: \"may container restart $user\", host: $(cat "$lib/name")}"
+			refuse dependent-not-allowed container="$user" host="$(cat "$lib/name")"
 		fi
 	done
 }
@@ -98,11 +97,11 @@ mend_dependents() {
 	while read -r how user provider ran <&3; do
 		if [ "$how" = namespace ] && has_lost_provider "$user" && [ -n "$(fact_of "$provider" '{{.Id}}')" ]; then
 			reconnect "$user" 3<&-
-			echo "$user is recreated, since it depends on $provider"
+			fact dependent-recreated container="$user" provider="$provider"
 		fi
 		if is_outdated "$how" "$user" "$provider" || { [ "$how $ran" = 'namespace ran' ] && is_running "$provider" && ! is_running "$user"; }; then
-			docker restart "$user" >/dev/null 2>&1 || refuse "$user, which depends on $provider, does not start again"
-			echo "$user is started again after $provider"
+			docker restart "$user" >/dev/null 2>&1 || refuse dependent-fails container="$user" provider="$provider"
+			fact dependent-restarted container="$user" provider="$provider"
 			mended="$mended $user"
 		fi
 	done 3<"$dir/dependents"

@@ -19,11 +19,15 @@ refusal:
   not-in-registry: '{registry} does not offer {image}: check the name; if it needs a login, the host also needs skopeo'
   cannot-pull: 'cannot pull {image}: {error}'
   container-fails: '{container} {trouble:fact}; for its log, {how:fact}'
+  dependent-not-allowed: '{container} depends on it, and would be restarted: to allow that, propose the step {{boundary: "may container restart {container}", host: {host}}}'
+  dependent-fails: '{container}, which depends on {provider}, does not start again'
   node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'
 output:
   verb-done: '{verb}: done'
   image-digest: '{image} is {digest}'
   waiting-for-container: waiting for {container}, which {trouble:fact}
+  dependent-recreated: '{container} is recreated, since it depends on {provider}'
+  dependent-restarted: '{container} is started again after {provider}'
   state-restored: the previous state is restored
 part:
   container-restarting: keeps restarting
