@@ -89,7 +89,7 @@ acl_mark() {
 remove_acl() {
 	setfacl -bk "$1" 2>/dev/null || true
 	if ls --version >/dev/null 2>&1 && [ -n "$(acl_mark "$1")" ]; then
-		refuse "the files would inherit an ACL from the top of their file system: install the package acl"
+		refuse inherits-acl
 	fi
 }
 
@@ -135,18 +135,18 @@ rename_obstacle() {
 	base=$(nearest_directory "${path%/*}")
 	for vital in "$lib" "$var" /etc/passwd /bin/sh /usr/bin/sh /usr/sbin /usr/lib; do
 		if is_within "$vital" "$path"; then
-			echo "a rollback could not run without it: restore and replace only a part of it"
+			fact vital-path
 			return
 		fi
 	done
 	if [ -h "$direct$path" ] || has_link_above; then
-		echo "its path has a symbolic link, or a file for a directory: remove that"
+		fact link-in-path
 	elif has_mount_point "$path"; then
-		echo "it is or contains a mount point: restore and replace its entries one by one"
+		fact has-mount-point
 	elif [ -n "$mount" ]; then
-		echo "the bind mount ${mount%% *} would keep the present data: unmount that until it is replaced"
+		fact bind-mounted mount="${mount%% *}"
 	elif [ "$(store_of "$base/.")" != "$1" ]; then
-		echo "the saved data is on another file system: let only root write to $(top_of "$base")/ and restore it again"
+		fact other-file-system top="$(top_of "$base")"
 	fi
 }
 
@@ -154,7 +154,7 @@ rename_obstacle() {
 
 need_repository() {
 	find_repository "$repository" ||
-		refuse "$repository is not a declared repository of this host: declare it with \`opsdeck host enrol\`"
+		refuse undeclared-repository repository="$repository"
 }
 
 # ask_repository REQUEST ARGUMENT...: print the answer of backup_restore.sh. The messages of restic and
@@ -166,9 +166,9 @@ ask_repository() {
 			"$backup_password_file" "$backup_program" "$@" 2>/dev/null || echo "failed $?"
 	} | head -c 1000 | tr -c '\n -~' '?')
 	case $answer in
-	'failed 75') refuse "a job is writing to $repository: try again when it has ended, or if none runs, use \`borg break-lock\`" ;;
-	'failed 77') refuse "$repository has a declared password but is not encrypted, so it may be forged: if it never was, declare it without one" ;;
-	failed*) refuse "$backup_program cannot read this snapshot: see the checks $backup_program and backup-test, or choose another" ;;
+	'failed 75') refuse repository-busy repository="$repository" ;;
+	'failed 77') refuse not-encrypted repository="$repository" ;;
+	failed*) refuse unreadable-snapshot program="$backup_program" ;;
 	esac
 	echo "$answer"
 }
@@ -176,12 +176,12 @@ ask_repository() {
 restore_state() {
 	local found
 	if [ -z "$repository" ] || [ -z "$p_snapshot" ] || [ -n "$p_data$p_stop$p_accept" ]; then
-		refuse "restore needs the params repository and snapshot, and takes no others"
+		refuse restore-params
 	fi
 	need_repository
 	found=$(ask_repository describe-snapshot "$p_snapshot")
 	if [ "$(echo "$found" | wc -l)" != 1 ] || ! echo "$found" | grep -Eq '^[0-9a-f]{64} '; then
-		refuse "$repository has no snapshot $p_snapshot, or several: choose one in the cockpit"
+		refuse no-snapshot repository="$repository" snapshot="$p_snapshot"
 	fi
 	echo "snapshot $found"
 	echo "account $backup_user"
@@ -204,8 +204,8 @@ measure() {
 		$(echo "$answer" | grep -Ex '(whole|partial|headless)( (0|[1-9][0-9]{0,14})){2}')
 	END
 	case $extent:$entries in
-	: | whole:0) refuse "this snapshot does not have $object: choose another snapshot or path" ;;
-	headless:*) refuse "this snapshot has only parts of $object: choose a path further down" ;;
+	: | whole:0) refuse not-in-snapshot path="$object" ;;
+	headless:*) refuse partly-in-snapshot path="$object" ;;
 	esac
 }
 
@@ -221,9 +221,7 @@ spare_kib() {
 
 # need_room STORE: the size in a snapshot is no reason to refuse, since files can be sparse or compressed.
 need_room() {
-	if ! [ "$(spare_kib "${1%/*}/")" -gt 0 ]; then
-		refuse "no space can be spared in $1: make room"
-	fi
+	[ "$(spare_kib "${1%/*}/")" -gt 0 ] || refuse no-space store="$1"
 }
 
 # disk_usage PATH: print its size for a review, or nothing if that would take long.
@@ -313,10 +311,10 @@ extract() (
 	rm "$dir/pipe"
 	case $status in
 	0) ;;
-	100) refuse "the restore was stopped before it filled the disk: make room, or restore a part of it" ;;
-	101) refuse "the restore was stopped, since the job is undone" ;;
-	78) refuse "a safe restore needs the mount option nosymfollow: upgrade to Linux 5.10 and util-linux 2.38, or run $backup_program by hand" ;;
-	*) echo "$backup_program could not restore everything" >"$dir/failure" ;;
+	100) refuse disk-almost-full ;;
+	101) refuse restore-undone ;;
+	78) refuse no-nosymfollow program="$backup_program" ;;
+	*) true >"$dir/failure" ;;
 	esac
 )
 
@@ -417,18 +415,18 @@ check_complete() {
 	local count failure
 	count=$(($(find_saved -print0 2>/dev/null | tr -cd '\000' | wc -c)))
 	if [ -e "$dir/failure" ]; then
-		failure="$(cat "$dir/failure"); for the reason, $(how_to_read messages)"
+		failure=$(fact restore-failed program="$backup_program" how="$(how_to_read messages)")
 	elif [ "$count" = 0 ]; then
-		failure="$backup_program has restored nothing at $object: restore the directory above it"
+		failure=$(fact nothing-restored program="$backup_program" path="$object")
 	elif [ "$count" -lt "$entries" ]; then
-		failure="only $count of $entries files and directories were restored"
+		failure=$(fact restore-incomplete count="$count" entries="$entries")
 	else
 		return 0
 	fi
 	if [ "$count" != 0 ]; then
 		describe_set "$1" partial
-		echo "copy what is intact from $place by hand, or restore another snapshot or a smaller part"
-		echo "it was not examined: beware of links and set-user-ID files"
+		fact copy-by-hand place="$place"
+		fact not-examined
 	fi
 	refuse "$failure"
 }
@@ -465,8 +463,8 @@ restore_apply() {
 	examine "$(parents_state)"
 	sync -f "$direct$chosen_store/." "$index"
 	describe_set "$id" restored
-	echo "it is restored as $place"
-	echo "to put it in place or discard it, press p on its row in the Backups pane, which appears shortly"
+	fact restored place="$place"
+	fact restored-next
 	echo "result data=$id"
 }
 
@@ -476,12 +474,12 @@ restore_undo() {
 	index=$data_index/$id
 	[ ! -e "$index/about" ] || read -r _ type _ <"$index/about"
 	if [ "$type" = used ]; then
-		echo "the restored files stay, since a later change has put them in place"
+		fact restored-in-use
 	elif [ "$type" = partial ] || [ -e "$index/was-live" ]; then
-		echo "the files stay in $(places "$id"); to discard them, press p on their row in the Backups pane"
+		fact restored-stays place="$(places "$id")"
 	else
 		remove_data "$id" 2>>"$dir/messages"
-		echo "the restored files are deleted"
+		fact restored-deleted
 	fi
 }
 
@@ -494,7 +492,7 @@ read_set() {
 		read -r _ type time kib _ its_object <"$index/about"
 	fi
 	if [ "$its_object" != "$object" ] || ! among 'discard:* *:restored *:replaced *:absent' "$verb:$type"; then
-		refuse "\`data\` must be an ID that the check saved-data lists for this path; restore it in a proposal of its own first"
+		refuse unknown-data
 	fi
 	place=$(places "$p_data" | sed -n 1p)
 	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
@@ -510,11 +508,10 @@ check_account() {
 	if ! exists "$path"; then
 		target=$base/.
 	elif [ "$(type_of "$path")" != "$(type_of "$place")" ]; then
-		refuse "$account has restored a file for a directory, or the reverse: move the present one away first"
+		refuse other-type account="$account"
 	fi
 	if [ "$(stat -c %u "$direct$target")" != "$uid" ]; then
-		refuse "$account has restored this data and controls it, but does not own ${target%.}: declare the repository for root" \
-			"and restore it again, or first make the path with the owner $account"
+		refuse foreign-data account="$account" target="${target%.}"
 	fi
 }
 
@@ -548,17 +545,17 @@ linked_mounts() {
 	container_mounts true | while read -r _ container _ source; do
 		link=$(restored_link_in "$source")
 		if [ -n "$link" ]; then
-			one_line "$container mounts $source, which has a link in the $type data, $link"
+			fact linked-mount container="$container" source="$source" type="$type" link="$link"
 		fi
 	done | sort | tr -c '\n -~' '?'
 }
 
 check_restored() {
 	local linked
-	among 'd -' "$(type_of "$place")" || refuse "$place is neither a file nor a directory: for a link, use a path step"
+	among 'd -' "$(type_of "$place")" || refuse not-file-or-directory place="$place"
 	check_account
 	linked=$(linked_mounts)
-	[ -z "$linked" ] || refuse "${linked%%"$newline"*}: check and remove that"
+	[ -z "$linked" ] || refuse has-linked-mount mount="${linked%%"$newline"*}"
 }
 
 # former_rights DIRECTORY: print the "UID:GID MODE" that it had above the saved data, or nothing.
@@ -597,23 +594,23 @@ parents_state() {
 	done
 }
 
-# Read the state of the parents, and print a line "RISK TEXT" for each that is not known to be as it was.
+# Read the state of the parents, and print a line "RISK FACT" for each that is not known to be as it was.
 # A closed directory may be all that has kept the data private, and a former writer may have misled the job.
 parent_risks() {
 	local status owner mode above acl former
 	grep -v '^doubt' | while read -r status owner mode above acl && [ -n "$status" ]; do
 		former=$(former_rights "$above")
 		if [ "$status" = missing ]; then
-			echo "rights $above is missing, and would be made for $(account_text "${owner%:*}") with the mode $mode"
+			echo "rights $(fact risk-parent-missing parent="$above" account="$(account_text "${owner%:*}")" mode="$mode")"
 		elif [ -n "$acl" ] || grep -qsxF "$former $above acl" "$index/parents"; then
-			echo "rights $above may have an ACL, or have had one, and ACLs are not compared"
+			echo "rights $(fact risk-parent-acl parent="$above")"
 		elif [ -z "$former" ]; then
 			# These directories are alike on every system.
 			if ! among '/etc /home /opt /srv /usr /usr/local /var /var/lib' "$above"; then
-				echo "rights the backup does not show who could use $above, which now has the owner and mode $owner $mode"
+				echo "rights $(fact risk-parent-unknown parent="$above" owner="$owner" mode="$mode")"
 			fi
 		elif [ "$former" != "$owner $mode" ]; then
-			echo "rights $above had the owner and mode $former, and now has $owner $mode"
+			echo "rights $(fact risk-parent-changed parent="$above" former="$former" owner="$owner" mode="$mode")"
 		fi
 	done
 }
@@ -624,26 +621,24 @@ origin_risks() {
 	local uid
 	read -r uid _ <"$index/origin"
 	if [ "$uid" != 0 ]; then
-		echo "rights only root can restore owners and the rights of groups, so it is not known who else could write there," \
-			"and lead the job to private files of $(account_text "$uid")"
+		echo "rights $(fact risk-owners-lost account="$(account_text "$uid")")"
 	fi
 	if ! grep -qsw named "$index/named"; then
-		echo "rights the backup job does not name just this absolute path or one above it, so the files may be only a part, or from elsewhere"
+		echo "rights $(fact risk-not-named)"
 	fi
-	echo "origin a snapshot cannot be proved genuine: whoever could write to its repository or to a path of its job," \
-		"even from a container, may have forged it or led the job to private files"
+	echo "origin $(fact risk-forged)"
 }
 
 # account_text UID|several|others
 account_text() {
 	case $1 in
-	several) echo 'any account that can write there' ;;
-	others) echo 'further accounts' ;;
-	*) echo "the account $(account_name "$1")" ;;
+	several) fact any-writer ;;
+	others) fact further-accounts ;;
+	*) fact account name="$(account_name "$1")" ;;
 	esac
 }
 
-# Print a line "RISK TEXT" for each reason and account in the file "risks", without the names of files.
+# Print a line "RISK FACT" for each reason and account in the file "risks", without the names of files.
 describe_risks() {
 	local reason account owner count
 	awk '
@@ -652,22 +647,22 @@ describe_risks() {
 		END { for (key in count) print key, count[key] }' "$index/risks" | sort | while read -r reason account count; do
 		owner=$(account_text "${account#*:}") account=$(account_text "${account%:*}")
 		case $reason in
-		setuid) echo "setuid it has set-ID files, file capabilities or devices ($count in all), which can give away the rights of root" ;;
-		foreign) echo "rights $account would reach files of $owner ($count in all), which could have been private" ;;
-		owner) echo "rights $account would own files that now belong to others ($count in all)" ;;
-		mode) echo "rights files would get another type or group, or a more open mode than they have now ($count in all)" ;;
-		sticky) echo "rights $account could take names that become free in directories with the sticky bit ($count in all)" ;;
+		setuid) echo "setuid $(fact risk-setuid count="$count")" ;;
+		foreign) echo "rights $(fact risk-foreign account="$account" owner="$owner" count="$count")" ;;
+		owner) echo "rights $(fact risk-owner account="$account" count="$count")" ;;
+		mode) echo "rights $(fact risk-mode count="$count")" ;;
+		sticky) echo "rights $(fact risk-sticky account="$account" count="$count")" ;;
 		unexamined)
-			echo "rights its files could not all be examined, so any account may gain the files of others"
-			echo "setuid it may also have set-ID files, file capabilities or devices"
+			echo "rights $(fact risk-unexamined)"
+			echo "setuid $(fact risk-unexamined-setuid)"
 			;;
-		acl) echo "rights files have ACLs now or in the saved data ($count in all), and those are not compared" ;;
-		writer) echo "origin $account could have tricked the backup job into saving private files of others here, and would get them" ;;
+		acl) echo "rights $(fact risk-acl count="$count")" ;;
+		writer) echo "origin $(fact risk-writer account="$account")" ;;
 		esac
 	done
 }
 
-# find_risks PARENTS_STATE: print a line "RISK TEXT" for each thing that the step has to accept.
+# find_risks PARENTS_STATE: print a line "RISK FACT" for each thing that the step has to accept.
 find_risks() {
 	# Several reviews can run at once.
 	exec 8<"$index"
@@ -680,7 +675,7 @@ find_risks() {
 	describe_risks
 	# By winning a race, an account can make restic record the capabilities of a program for any file of its own.
 	command -v getcap >/dev/null ||
-		echo "setuid it may have file capabilities, which cannot be seen until getcap (libcap2-bin) is installed"
+		echo "setuid $(fact risk-no-getcap)"
 	linked_mounts | sed 's/^/rights /'
 	echo "$1" | parent_risks
 	[ "$type" != restored ] || origin_risks
@@ -692,30 +687,30 @@ risks_state() {
 	risks=$(find_risks "$1")
 	[ -n "$risks" ] || return 0
 	needed=$(echo "$risks" | cut -d ' ' -f 1 | sort -u | paste -sd , | sed 's/,/, /g')
-	[ "$risks" = "${risks%"$newline"*}" ] || more=', among other risks'
-	remedy="add \`accept: [$needed]\`"
-	among '*setuid' "$needed" || remedy="go back to its row in the Backups pane and press p and a, or $remedy"
+	[ "$risks" = "${risks%"$newline"*}" ] || more=$(fact other-risks)
+	remedy=$(fact add-accept risks="$needed")
+	among '*setuid' "$needed" || remedy=$(fact accept-in-pane remedy="$remedy")
 	echo "$risks" | while read -r risk text; do
-		among "*$risk*" "$p_accept" || refuse "$text$more. To review and accept that, $remedy"
+		among "*$risk*" "$p_accept" || refuse risk-not-accepted risk="$text" more="$more" remedy="$remedy"
 		echo "risk $text"
 	done
 }
 
 replace_state() {
 	local why base identity parents consumers
-	[ -z "$repository$p_snapshot" ] || refuse "replace takes its data from an earlier restore: leave out repository and snapshot"
+	[ -z "$repository$p_snapshot" ] || refuse replace-params
 	read_set
 	base=$(nearest_directory "${path%/*}")
 	identity=$(identity_of "$direct$base/.")
 	why=$(rename_obstacle "${place%/*}")
 	if [ -n "$why" ]; then
-		refuse "cannot replace it, since $why, or copy the files from $place by hand"
+		refuse not-replaceable why="$why" place="$place"
 	elif [ "$type" != absent ] && ! exists "$place"; then
-		refuse "$place is missing: mount its file system, or discard this data and restore it again"
+		refuse data-missing place="$place"
 	elif [ "$type" = absent ] && ! exists "$path"; then
-		refuse "it is missing already, so there is nothing to do"
+		refuse already-missing
 	elif ! container_mounts true >/dev/null; then
-		refuse "Docker or Podman does not say what its containers mount: start or repair it"
+		refuse mounts-unknown
 	elif [ "$type" = restored ]; then
 		check_restored
 	fi
@@ -828,7 +823,7 @@ replace_show() {
 enter_known() {
 	if ! enter_dir "$1" || ! echo "$2" | grep -qxF -e "$(identity_of .)" -e "$(birth_of .)" ||
 		[ "$(stat -c %d .)" != "$(stat -c %d "$direct${place%/*}")" ]; then
-		refuse "somebody has moved or changed the directory $1: put it back, and try again"
+		refuse directory-moved directory="$1"
 	fi
 }
 
@@ -836,9 +831,7 @@ enter_known() {
 check_entered_parents() {
 	local owner mode acl up=.
 	old above | tac | while read -r owner mode _ acl; do
-		if [ "$(stat -c '%u:%g %a' $up)$(acl_mark $up)" != "$owner $mode${acl:+ acl}" ]; then
-			refuse "a directory above it has changed since the review: propose the step again"
-		fi
+		[ "$(stat -c '%u:%g %a' $up)$(acl_mark $up)" = "$owner $mode${acl:+ acl}" ] || refuse parent-changed
 		up=$up/..
 	done
 }
@@ -846,7 +839,7 @@ check_entered_parents() {
 # move FROM TO: only an empty directory may be overwritten, such as one that Docker has made at a boot.
 move() {
 	if [ -f "$2" ] || ! mv -T "$1" "$2" 2>/dev/null; then
-		refuse "cannot rename ${1#"$direct"} to ${2#"$direct"}: move away what is there, and try again"
+		refuse cannot-rename from="${1#"$direct"}" to="${2#"$direct"}"
 	fi
 	sync . "$direct${place%/*}/."
 }
@@ -882,14 +875,10 @@ replace_apply() {
 	local aside others name="./${path##*/}"
 	read_set
 	# A rollback step has no review of its state, and could guess the ID of its own change's restore.
-	if [ ! -e "$dir/state" ]; then
-		refuse "replace needs a review of the data: propose it as a step of its own"
-	fi
+	[ -e "$dir/state" ] || refuse not-reviewed
 	if [ -e "$index/examined" ]; then
 		rm "$index/examined"
-		if [ "$(find_risks "$(parents_state)" | cut -d ' ' -f 2-)" != "$(old risk)" ]; then
-			refuse "its risks have changed since they were last examined: propose the step again"
-		fi
+		[ "$(find_risks "$(parents_state)" | cut -d ' ' -f 2-)" = "$(old risk)" ] || refuse risks-changed
 	fi
 	open_store "${place%/*}"
 	new_set "$dir/aside" replaced "$path" "$p_data"
@@ -897,16 +886,14 @@ replace_apply() {
 	record "$data_index/$aside/parents" "$(old above)"
 	control stop "$dir/consumers"
 	others=$(other_users '')
-	[ -n "$others" ] || others=$(bind_mount_of "$path" '[0-9]*' | sed 's/^/the mount /')
-	if [ -n "$others" ]; then
-		refuse "it is still in use by $others: wait for that or end it, or name its unit under \`stop\`"
-	fi
+	[ -n "$others" ] || others=$(bind_mount_of "$path" '[0-9]*' | facts used-by-mount mount | paste -sd ,)
+	[ -z "$others" ] || refuse still-in-use users="$others"
 
 	enter_known "$(nearest_directory "${path%/*}")/" "$(old identity)"
 	check_entered_parents
 	make_parents
 	if [ "$(describe "$name")" != "$(old present)" ] || has_mount_point "$path"; then
-		refuse "the path has changed since the review: propose the step again"
+		refuse path-changed
 	fi
 	record "$dir/parent" "$(identity_of .)$newline$(birth_of .)"
 	if is_here "$name"; then
@@ -925,8 +912,8 @@ replace_apply() {
 	if [ -n "$(old present)" ]; then
 		describe_set "$aside" replaced
 		examine_aside "$aside" || true
-		echo "the former data is set aside as $(places "$aside")"
-		echo "to get it back or discard it, press p on its row in the Backups pane, which appears shortly"
+		fact former-set-aside place="$(places "$aside")"
+		fact former-next
 	else
 		describe_set "$aside" absent
 	fi
@@ -963,7 +950,7 @@ replace_undo() {
 	fi
 	read -r aside <"$dir/aside"
 	if [ ! -e "$data_index/$aside/about" ] || [ ! -e "$index/about" ]; then
-		refuse "the saved data was discarded: restore the path from a backup"
+		refuse data-discarded
 	fi
 	place=$(places "$p_data")
 	if [ -e "$dir/parent" ]; then
@@ -975,17 +962,15 @@ replace_undo() {
 	record "$dir/undone" yes
 	# Only the index is removed, so that no error can delete the former data.
 	rm -r "${data_index:?}/$aside"
-	echo "the path is as it was before"
+	fact path-back
 }
 
 # ---- discard
 
 discard_state() {
-	[ -z "$repository$p_snapshot$p_stop$p_accept" ] || refuse "discard takes only the param data"
+	[ -z "$repository$p_snapshot$p_stop$p_accept" ] || refuse discard-params
 	read_set
-	if [ "$type" = used ]; then
-		refuse "this data was put in place, so no copy is left to discard: revert the replacement instead"
-	fi
+	[ "$type" != used ] || refuse data-in-place
 	refuse_mounts_in "$p_data"
 	echo "data $type $time $kib"
 }
@@ -1010,7 +995,7 @@ discard_apply() {
 
 do_state() {
 	if [ "$verb" != discard ] && { is_barred "$path" || is_kernel "$path"; }; then
-		refuse "the boundary bars this path: remove its never line if it has one, or restore it by hand"
+		refuse path-barred
 	fi
 	"${verb}_state"
 }

@@ -38,7 +38,7 @@ facts:
     may-not-fit: it does not fit unless its files are sparse or compressed, and is stopped if space runs out
     owner-lost: 'all files will belong to {account}: only a repository that is declared for root restores owners'
     group-limited: the account's group gets only those rights to the restored files that everybody has
-    cannot-replace: replace cannot put it in place, since {why}, or copy the files by hand
+    cannot-replace: replace cannot put it in place, since {why:fact}, or copy the files by hand
     outer-links: 'symbolic links that can lead out of it: {count}'
     world-writable: 'files and directories that every account can write to: {count}'
     acls: 'files and directories with ACLs, which can admit more accounts: {count}'
@@ -47,7 +47,7 @@ facts:
     stays-missing: nothing takes its place, since the path was missing on {time}; whoever can write to its directory can take the name
     container-stopped: the container {container} is stopped, and started again
     unit-stopped: '{unit} is stopped, and started again'
-    accepted-risk: 'ACCEPTED RISK: {risk}'
+    accepted-risk: 'ACCEPTED RISK: {risk:fact}'
     parent-unknown: 'only its owner can enter {directory}, since its former rights are not known: if others need to, first make it yourself, or restore it as a whole'
     parent-had-acl: 'only its owner can enter {directory}, since it may have had an ACL: if others need to, first make it yourself, or restore it as a whole'
   add:
@@ -60,7 +60,7 @@ facts:
     discard-copy: the copy of {time} ({size})
     set-aside: the present data ({rights}) is set aside as a whole, and not deleted
   estimate:
-    in-use: the step fails if it is still in use by {users}
+    in-use: the step fails if it is still in use by {users:fact}
     log-in-again: '{users} must log in again afterwards, or would go on working in the data that is set aside'
     newer-files: 'files that are newer than the snapshot, and are set aside too: at least {count}'
     size: '{size} in {count} files and directories; {free} are free'
@@ -73,3 +73,90 @@ facts:
     rename-back: the data is renamed back, and what runs now is started again
   no-rollback:
     data-deleted: the data is deleted
+  refusal:
+    inherits-acl: 'the files would inherit an ACL from the top of their file system: install the package acl'
+    undeclared-repository: '{repository} is not a declared repository of this host: declare it with `opsdeck host enrol`'
+    repository-busy: 'a job is writing to {repository}: try again when it has ended, or if none runs, use `borg break-lock`'
+    not-encrypted: '{repository} has a declared password but is not encrypted, so it may be forged: if it never was, declare it without one'
+    unreadable-snapshot: '{program} cannot read this snapshot: see the checks {program} and backup-test, or choose another'
+    restore-params: restore needs the params repository and snapshot, and takes no others
+    no-snapshot: '{repository} has no snapshot {snapshot}, or several: choose one in the cockpit'
+    not-in-snapshot: 'this snapshot does not have {path}: choose another snapshot or path'
+    partly-in-snapshot: 'this snapshot has only parts of {path}: choose a path further down'
+    no-space: 'no space can be spared in {store}: make room'
+    disk-almost-full: 'the restore was stopped before it filled the disk: make room, or restore a part of it'
+    restore-undone: the restore was stopped, since the job is undone
+    no-nosymfollow: 'a safe restore needs the mount option nosymfollow: upgrade to Linux 5.10 and util-linux 2.38, or run {program} by hand'
+    restore-failed: '{program} could not restore everything; for the reason, {how:fact}'
+    nothing-restored: '{program} has restored nothing at {path}: restore the directory above it'
+    restore-incomplete: only {count} of {entries} files and directories were restored
+    unknown-data: '`data` must be an ID that the check saved-data lists for this path; restore it in a proposal of its own first'
+    other-type: '{account} has restored a file for a directory, or the reverse: move the present one away first'
+    foreign-data: '{account} has restored this data and controls it, but does not own {target}: declare the repository for root and restore it again, or first make the path with the owner {account}'
+    not-file-or-directory: '{place} is neither a file nor a directory: for a link, use a path step'
+    has-linked-mount: '{mount:fact}: check and remove that'
+    risk-not-accepted: '{risk:fact}{more:fact}. To review and accept that, {remedy:fact}'
+    replace-params: 'replace takes its data from an earlier restore: leave out repository and snapshot'
+    not-replaceable: cannot replace it, since {why:fact}, or copy the files from {place} by hand
+    data-missing: '{place} is missing: mount its file system, or discard this data and restore it again'
+    already-missing: it is missing already, so there is nothing to do
+    mounts-unknown: 'Docker or Podman does not say what its containers mount: start or repair it'
+    directory-moved: 'somebody has moved or changed the directory {directory}: put it back, and try again'
+    parent-changed: 'a directory above it has changed since the review: propose the step again'
+    cannot-rename: 'cannot rename {from} to {to}: move away what is there, and try again'
+    not-reviewed: 'replace needs a review of the data: propose it as a step of its own'
+    risks-changed: 'its risks have changed since they were last examined: propose the step again'
+    still-in-use: 'it is still in use by {users:fact}: wait for that or end it, or name its unit under `stop`'
+    path-changed: 'the path has changed since the review: propose the step again'
+    data-discarded: 'the saved data was discarded: restore the path from a backup'
+    discard-params: discard takes only the param data
+    data-in-place: 'this data was put in place, so no copy is left to discard: revert the replacement instead'
+    path-barred: 'the boundary bars this path: remove its never line if it has one, or restore it by hand'
+    not-startable: '{name} is no unit or container that can be started again: give `stop` a whole name, such as app.service'
+    cannot-control: cannot {verb} {names}; for the reason, {how:fact}
+    consumer-fails: '{unit} does not keep running with this data: see its journal'
+  output:
+    copy-by-hand: copy what is intact from {place} by hand, or restore another snapshot or a smaller part
+    not-examined: 'it was not examined: beware of links and set-user-ID files'
+    restored: it is restored as {place}
+    restored-next: to put it in place or discard it, press p on its row in the Backups pane, which appears shortly
+    restored-in-use: the restored files stay, since a later change has put them in place
+    restored-stays: the files stay in {place}; to discard them, press p on their row in the Backups pane
+    restored-deleted: the restored files are deleted
+    former-set-aside: the former data is set aside as {place}
+    former-next: to get it back or discard it, press p on its row in the Backups pane, which appears shortly
+    path-back: the path is as it was before
+  part:
+    used-by-mount: the mount {mount}
+    vital-path: 'a rollback could not run without it: restore and replace only a part of it'
+    link-in-path: 'its path has a symbolic link, or a file for a directory: remove that'
+    has-mount-point: 'it is or contains a mount point: restore and replace its entries one by one'
+    bind-mounted: 'the bind mount {mount} would keep the present data: unmount that until it is replaced'
+    other-file-system: 'the saved data is on another file system: let only root write to {top}/ and restore it again'
+    linked-mount: '{container} mounts {source}, which has a link in the {type} data, {link}'
+    risk-parent-missing: '{parent} is missing, and would be made for {account:fact} with the mode {mode}'
+    risk-parent-acl: '{parent} may have an ACL, or have had one, and ACLs are not compared'
+    risk-parent-unknown: the backup does not show who could use {parent}, which now has the owner and mode {owner} {mode}
+    risk-parent-changed: '{parent} had the owner and mode {former}, and now has {owner} {mode}'
+    risk-owners-lost: only root can restore owners and the rights of groups, so it is not known who else could write there, and lead the job to private files of {account:fact}
+    risk-not-named: the backup job does not name just this absolute path or one above it, so the files may be only a part, or from elsewhere
+    risk-forged: 'a snapshot cannot be proved genuine: whoever could write to its repository or to a path of its job, even from a container, may have forged it or led the job to private files'
+    any-writer: any account that can write there
+    further-accounts: further accounts
+    account: the account {name}
+    risk-setuid: it has set-ID files, file capabilities or devices ({count} in all), which can give away the rights of root
+    risk-foreign: '{account:fact} would reach files of {owner:fact} ({count} in all), which could have been private'
+    risk-owner: '{account:fact} would own files that now belong to others ({count} in all)'
+    risk-mode: files would get another type or group, or a more open mode than they have now ({count} in all)
+    risk-sticky: '{account:fact} could take names that become free in directories with the sticky bit ({count} in all)'
+    risk-unexamined: its files could not all be examined, so any account may gain the files of others
+    risk-unexamined-setuid: it may also have set-ID files, file capabilities or devices
+    risk-acl: files have ACLs now or in the saved data ({count} in all), and those are not compared
+    risk-writer: '{account:fact} could have tricked the backup job into saving private files of others here, and would get them'
+    risk-no-getcap: it may have file capabilities, which cannot be seen until getcap (libcap2-bin) is installed
+    other-risks: ', among other risks'
+    add-accept: 'add `accept: [{risks}]`'
+    accept-in-pane: go back to its row in the Backups pane and press p and a, or {remedy:fact}
+    used-by-unit: process {pid} of {unit}
+    used-by-process: process {pid}
+    used-by-container: the container {container}

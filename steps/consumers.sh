@@ -170,7 +170,7 @@ named_consumer() {
 			return
 		fi
 	done
-	refuse "$1 is no unit or container that can be started again: give \`stop\` a whole name, such as app.service"
+	refuse not-startable name="$1"
 }
 
 named_consumers() {
@@ -198,14 +198,18 @@ find_consumers() {
 other_users() {
 	local pid unit
 	{
-		using_containers true | sort -u | sed 's/^[a-z]* /the container /'
+		using_containers true | sort -u | cut -d ' ' -f 2- | facts used-by-container container
 		for pid in $(processes_with fd); do
 			unit=$(unit_of "$pid")
-			if ! among "$1" "${unit:-none}"; then
-				echo "process $pid${unit:+ of $unit}"
+			if among "$1" "${unit:-none}"; then
+				continue
+			elif [ -n "$unit" ]; then
+				fact used-by-unit pid="$pid" unit="$unit"
+			else
+				fact used-by-process pid="$pid"
 			fi
 		done
-	} | head -n 5 | paste -sd , | sed 's/,/, /g'
+	} | head -n 5 | paste -sd ,
 }
 
 # Print on one line the accounts that have a terminal with its working directory in the data.
@@ -264,7 +268,7 @@ control() {
 			fi
 		fi >>"$dir/control" 2>&1
 	done
-	[ -z "$failed" ] || refuse "cannot $1$failed; for the reason, $(how_to_read control)"
+	[ -z "$failed" ] || refuse cannot-control verb="$1" names="${failed# }" how="$(how_to_read control)"
 }
 
 # await_consumers FILE: refuse unless they keep running for a few seconds.
@@ -281,8 +285,6 @@ await_consumers() {
 	names=$(sed -n 's/^systemctl //p' "$1")
 	[ -z "$names" ] || sleep "${p_stays%s}"
 	for unit in $names; do
-		if among 'failed activating' "$(systemctl is-active -- "$unit")"; then
-			refuse "$unit does not keep running with this data: see its journal"
-		fi
+		! among 'failed activating' "$(systemctl is-active -- "$unit")" || refuse consumer-fails unit="$unit"
 	done
 }

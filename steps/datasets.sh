@@ -67,7 +67,7 @@ open_store() {
 		mkdir -m 700 "$direct$1"
 	fi
 	if [ "$(stat -c '%u %A' "$direct$1" | tr S -)" != '0 drwx------' ]; then
-		refuse "$1 must be a directory of root with the mode 0700: check its content, and move it away"
+		refuse store-not-private store="$1"
 	fi
 }
 

@@ -19,6 +19,7 @@ refusal:
   not-in-registry: '{registry} does not offer {image}: check the name; if it needs a login, the host also needs skopeo'
   cannot-pull: 'cannot pull {image}: {error}'
   container-fails: '{container} {trouble:fact}; for its log, {how:fact}'
+  store-not-private: '{store} must be a directory of root with the mode 0700: check its content, and move it away'
   dependent-not-allowed: '{container} depends on it, and would be restarted: to allow that, propose the step {{boundary: "may container restart {container}", host: {host}}}'
   dependent-fails: '{container}, which depends on {provider}, does not start again'
   node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'

@@ -44,7 +44,7 @@ on "$host" install /dev/stdin /usr/sbin/use-data <<-'END'
 END
 there 'printf "[Service]\nType=oneshot\nExecStart=use-data\n" >/etc/systemd/system/use-data.service'
 apply rolled-back "$replace, stop: use-data.service"
-holds "$(undo_restore)" 'files stay' "the undo"
+holds "$(undo_restore)" restored-stays "the undo"
 propose_steps "$discard"
 review "$id"
 holds "$view" 'no other copy' "the review"
@@ -71,7 +71,7 @@ apply committed "$replace"
 holds "$view" 'NOT THE RESTORED' "the review"
 holds "$view" 'had the owner' "the review"
 holds "$view" 'lead out of it: 1' "the review"
-holds "$(undo_restore)" 'has put them in place' "the undo"
+holds "$(undo_restore)" restored-in-use "the undo"
 refuses 'was put in place' "$discard"
 
 say "another file system: its mount point, and its free space"
