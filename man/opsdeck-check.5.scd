@@ -526,6 +526,7 @@ $params
 	that opsdeck uses on the host, and $params.opsdeck_hosts the names and addresses of
 	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
 	could have; in a check that uses it, all such paths are appended to the first command.
+	$params.opsdeck_wording has the texts of the compose step's refusals, by code.
 	$params.opsdeck_excepted names the items that have an exception without an end, and
 	$params.opsdeck_tags the host's tags. Only backup-coverage gets $params.opsdeck_guest, the
 	last backup of the host's guest. After a rollback of packages, $params.opsdeck_failed has their

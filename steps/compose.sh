@@ -101,11 +101,9 @@ in_dir() {
 }
 
 need_usual_file() {
-	if [ -h "$object" ]; then
-		refuse "it is reached through a link: use the real path"
-	fi
+	[ ! -h "$object" ] || refuse behind-link
 	if [ -z "$(echo "$p_files" | tr -d ,)$(in_dir -name 'compose.y*ml' -o -name 'docker-compose.y*ml')" ]; then
-		refuse "the directory has no compose file of a usual name: name it with files"
+		refuse no-compose-file
 	fi
 }
 
@@ -224,9 +222,7 @@ refuse_barred() {
 	local name
 	has_line compose "$verb" "$object" '' || return 0
 	for name; do
-		if is_barred "$name"; then
-			refuse "a never line of the boundary bars $name: remove the \`may compose\` line for this project, so that the step asks for a permit"
-		fi
+		! is_barred "$name" || refuse name-barred name="$name"
 	done
 }
 
@@ -247,7 +243,7 @@ may_use() {
 refuse_shared_name() {
 	set -- -aq -f "label=com.docker.compose.project=$1"
 	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ]; then
-		refuse "a project of the same name was started from another directory: use that path, or give each a name of its own"
+		refuse name-taken
 	fi
 }
 
@@ -300,13 +296,14 @@ refuse_failure() {
 	local said
 	said=$(grep -Eo -e 'port is already allocated|(address|is) already in use( by container)?|no space left on device' \
 		-e 'permission denied|no such file or directory|not a directory|is unhealthy' "$view.err" | tail -n 1)
-	refuse_quietly "$view.err" "\`docker compose $1\` has failed${said:+ ($said)}"
+	[ -z "$said" ] || refuse_quietly "$view.err" "$(fact compose-failed-with command="$1" reason="$said")"
+	refuse_quietly "$view.err" "$(fact compose-failed command="$1")"
 }
 
-# refuse_quietly FILE TEXT: the file may contain secrets, so say only where it is.
+# refuse_quietly FILE FACT: the file may contain secrets, so say only where it is.
 refuse_quietly() {
 	mv "$1" "$dir/$phase.failure"
-	refuse "$2; for more, $(how_to_read "$phase.failure")"
+	refuse failed-quietly what="$2" how="$(how_to_read "$phase.failure")"
 }
 
 # find_home SERVICE...: set $home to what ~ stood for when the project was started. Another would give
@@ -324,9 +321,7 @@ find_home() {
 			echo "$each"
 		fi
 	done)
-	if [ "$(echo "$home" | grep -c .)" != 1 ]; then
-		refuse "a volume begins with ~ or \$HOME, and no container shows whose home that is: write the whole path"
-	fi
+	[ "$(echo "$home" | grep -c .)" = 1 ] || refuse unknown-home
 }
 
 # Print those services on standard input that the compose files define.
@@ -403,10 +398,10 @@ data_state() {
 		read -r _ type time kib _ project <"$data_index/$p_data/about"
 	fi
 	if [ "$verb" != discard ]; then
-		advice=". Without \`data\`, the step uses the present data, which an older image may not understand"
+		advice=$(fact without-data)
 	fi
 	if [ "$project" != "$object" ] || [ "$type" = used ] || ! among 'discard:* *:copy *:aside' "$verb:$type"; then
-		refuse "\`data\` must be an ID that the check saved-data lists for this project; copies expire after $copy_days days$advice"
+		refuse unknown-data-set days="$copy_days" advice="$advice"
 	fi
 	echo "data $type $time $kib"
 }
@@ -416,28 +411,22 @@ check_project() {
 	local forged project
 	# Labels become arguments of Compose, which runs as root.
 	forged=$(forged | head -n 1)
-	if [ -n "$forged" ]; then
-		refuse "$forged or its image has labels that Compose has not made: remove it, or use a command step"
-	fi
+	[ -z "$forged" ] || refuse forged-labels container="$forged"
 	# shellcheck disable=SC2046 # a list of words
 	refuse_barred $(each '{{slice .Name 1}}')
 	project=$(each "$(label project)")
 	case $project in
 	'') ;;
-	*"$newline"*) refuse "several projects were started in this directory ($(echo "$project" | xargs)): give each its own" ;;
+	*"$newline"*) refuse several-projects projects="$(echo "$project" | xargs)" ;;
 	"${p_project:-$project}") refuse_shared_name "$project" ;;
-	*) refuse "it runs as the project $project: bring that down first" ;;
+	*) refuse other-project project="$project" ;;
 	esac
 }
 
 do_state() {
 	local image sharers
-	if ! docker compose version >/dev/null 2>&1; then
-		refuse "this host has no \`docker compose\`: install version 2 of Docker Compose"
-	fi
-	if is_barred "$object"; then
-		refuse "a never line of the boundary bars this directory"
-	fi
+	docker compose version >/dev/null 2>&1 || refuse no-compose
+	! is_barred "$object" || refuse directory-barred
 	if [ "$verb" = discard ]; then
 		data_state
 		return
@@ -447,12 +436,11 @@ do_state() {
 	list_containers_once
 	check_project
 	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
-		refuse "no container was started from this directory"
+		refuse no-project
 	fi
 	# A container loses its network if the one that provides it is replaced.
 	if [ -n "$services" ] && [ -n "$(names "$services")" ] && sharers=$(sharers "$services") && [ -n "$sharers" ]; then
-		# shellcheck disable=SC2086 # a list of words
-		refuse "these services share a network with the named ones; add them to services:" $sharers
+		refuse shared-network services="$(echo "$sharers" | xargs)"
 	fi
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
 	echo "files $(describe_files | sort | keyed_sum)"
@@ -463,7 +451,7 @@ do_state() {
 	if is_update; then
 		update_state
 	elif [ -n "$p_from$p_to$p_in" ]; then
-		refuse "only update and patch take the params from, to and in"
+		refuse update-only-params
 	fi
 	for image in $(echo "$p_images" | tr , ' '); do
 		if [ -z "$(image_id "$image")" ]; then
@@ -494,7 +482,7 @@ show_replaced() {
 	lost_as orphan | cut -d ' ' -f 1 | facts orphan container
 	[ -z "$earlier" ] || return 0
 	for image in $(missing_images); do
-		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+		refuse image-missing image="$image"
 	done
 }
 
@@ -593,9 +581,9 @@ do_show() {
 	local files env given lost accepted=none viewer=as_nobody
 	given=$p_services$p_stays$p_images$p_project$p_files$p_env$p_backup$p_media$p_mounts
 	if [ "$verb" = down ] && [ -n "$given$p_data" ]; then
-		refuse "down takes no params: to drop a service, take it out of the file, and use up"
+		refuse down-params
 	elif [ "$verb" = discard ]; then
-		[ -z "$given" ] || refuse "discard takes only the param data"
+		[ -z "$given" ] || refuse discard-only-data
 		refuse_mounts_in "$p_data"
 		show_data_set
 		fact data-deleted
@@ -661,8 +649,7 @@ do_show() {
 	up:*) echo "revert up $object${p_services:+ services=$p_services}${p_stays:+ stays=$p_stays}" ;;
 	*[!!-~]*) ;;
 	*)
-		echo "revert up $object services=$(each "$(label service)" | paste -sd ,)" \
-			"project=$(each "$(label project)") files=$files${env:+ env=$env}"
+		echo "revert up $object services=$(each "$(label service)" | paste -sd ,) project=$(each "$(label project)") files=$files${env:+ env=$env}"
 		;;
 	esac
 }
@@ -696,8 +683,7 @@ do_save() {
 # Refuse if Compose has warned of an unset variable. Call this right after need_trusted_files.
 check_variables() {
 	if [ -s "$dir/before" ] && grep -q 'variable is not set' "$view.err"; then
-		refuse_quietly "$view.err" \
-			"a variable is not set, and the containers may have got it from a shell: set it in .env, even if empty"
+		refuse_quietly "$view.err" "$(fact variable-unset)"
 	fi
 }
 
@@ -721,11 +707,9 @@ take_down() {
 		# With only a name, and outside the directory, Compose goes by labels and reads no file.
 		: >"$dir/touched"
 		docker compose --env-file /dev/null "$(grep '^--project-name=' "$dir/old-options")" down --remove-orphans >"$dir/compose" 2>&1 ||
-			refuse_quietly "$dir/compose" "\`docker compose down\` has failed"
+			refuse_quietly "$dir/compose" "$(fact compose-failed command=down)"
 	fi
-	if [ -n "$(containers)" ]; then
-		refuse "some of its containers are still there"
-	fi
+	[ -z "$(containers)" ] || refuse containers-remain
 }
 
 # prepare_data 'SERVICE...': do what must be done with the data before these services start.
@@ -777,9 +761,9 @@ print_result() {
 	previous=$(steps_with previous | sed -n 1p)
 	if [ -n "$previous" ]; then
 		if [ -z "$p_data" ] && only_adds_services "$previous"; then
-			echo "a revert keeps the newer data, since services were only added"
+			fact revert-keeps-data
 		else
-			echo "a revert of this change would go back to the data $(cat "$previous/previous")"
+			fact revert-data data="$(cat "$previous/previous")"
 			params="$params data=$(cat "$previous/previous")"
 		fi
 	fi
@@ -817,9 +801,9 @@ need_images() {
 		# Name the image only if no variable, and so no secret, is part of its name.
 		echo "$image" >"$dir/image"
 		if ! compose config --no-interpolate | grep -qF -- "image: $image"; then
-			refuse_quietly "$dir/image" "the host lacks an image whose name has a variable: put an image step before this one"
+			refuse_quietly "$dir/image" "$(fact variable-image-missing)"
 		fi
-		refuse "the host lacks the image $image: put the step {image: \"$image\"} before this one"
+		refuse image-missing image="$image"
 	done
 }
 
@@ -898,7 +882,7 @@ do_apply() {
 	start_again
 	record "$dir/started" yes
 	await $(names "$wanted") $(restarted | grep -xFf "$dir/well")
-	containers | pick "$wanted" | grep -q '^\S* \S* running' || is_update || refuse "no container is running"
+	containers | pick "$wanted" | grep -q '^\S* \S* running' || is_update || refuse none-running
 	if [ "$verb" = patch ]; then
 		need_health_checks
 	fi
@@ -930,7 +914,7 @@ do_evidence() {
 			tail -n 20 "$var/logs/$container.failed" | cut -d ' ' -f 2- | without_named_secrets
 		else
 			cp "$var/logs/$container.failed" "$dir/$container.failure"
-			echo "the boundary does not open the log of $container; $(how_to_read "$container.failure")"
+			fact log-closed container="$container" how="$(how_to_read "$container.failure")"
 		fi
 		echo "$container" >>"$dir/logged"
 	done
@@ -954,17 +938,17 @@ do_undo() {
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
 		compose --profile '*' down >/dev/null
-		echo "the project is down again"
+		fact down-again
 	fi
 	if [ -e "$dir/logged" ]; then
-		sed 's/.*/the log of & is saved; an agent can inspect the container-log &.failed/' "$dir/logged"
+		facts log-saved container <"$dir/logged"
 	fi
 	# Compose makes a replacement under a temporary name, and a crash can leave both containers.
 	containers | awk '{ has[$2] } END { for (name in has) if (name ~ /^[0-9a-f]+_/ && substr(name, 14) in has) print name }' |
 		xargs -r docker rm -f >/dev/null
 	containers | awk 'FILENAME != "-" { had[$1]; next } !($1 in had) { print $2 }' "$dir/before" - | while read -r container; do
 		docker stop "$container" >/dev/null
-		docker rm "$container" | sed 's/$/ is removed/'
+		docker rm "$container" | facts leftover-removed container
 	done
 }
 
@@ -975,15 +959,15 @@ need_old_images() {
 	if [ -n "$(upgraded "$1")" ]; then
 		# The containers that were not replaced still have their old images.
 		start_again
-		refuse "the old data is back, but the compose files still name a new image: put the old one there, and roll back again"
+		refuse files-name-new-image
 	fi
 }
 
 # Bring the old containers back.
 do_settle() {
-	local stopped running lost
+	local stopped running lost container volume
 	if [ "$(steps_with previous)" != "$(steps_with restored)" ]; then
-		refuse "the old images are not started, since the old data is not back: fix that error, and roll back again"
+		refuse data-not-back
 	elif [ ! -s "$dir/before" ] || [ "$(steps_with touched | sed -n 1p)" != "$dir" ]; then
 		# Only the first step that changed the project knows how it was before the job.
 		start_again
@@ -1021,19 +1005,16 @@ do_settle() {
 	fi
 	start_again
 	lost=$(containers | awk 'FILENAME == "-" { has[$2] = $5; next } $3 == "running" && has[$2] != $5 { print $2 }' - "$dir/before")
-	if [ -n "$lost" ]; then
-		# shellcheck disable=SC2086 # a list of words
-		refuse "these containers are not back with the old image:" $lost
-	fi
-	lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | sed 's/ / had the volume /' | paste -sd ,)
-	if [ -n "$lost" ]; then
-		refuse "back WITHOUT ITS DATA: $lost"
-	fi
+	[ -z "$lost" ] || refuse images-not-back containers="$(echo "$lost" | xargs)"
+	lost=$(unnamed_volumes | comm -13 - "$dir/volumes" | while read -r container volume; do
+		fact had-volume container="$container" volume="$volume"
+	done | paste -sd ,)
+	[ -z "$lost" ] || refuse volumes-lost volumes="$lost"
 	# shellcheck disable=SC2046 # a list of words
 	await $(cat "$dir/well")
-	echo "the old images are back"
+	fact old-images-run
 	if [ -n "${alone-}" ]; then
 		return 0
 	fi
-	settings | comm -13 - "$dir/settings" | sed 's/ .*/ has the settings of its files now, which differ from its earlier ones/'
+	settings | comm -13 - "$dir/settings" | cut -d ' ' -f 1 | facts settings-changed container
 }

@@ -57,9 +57,9 @@ facts:
     new-project: a new project
     new-project-data: any data in its writable mounts is copied first, or the step fails; name large shares under `media`
     started-with: started with {files}
-    copied: 'copied before a new image starts: {source}'
-    omitted: 'not copied: {source} ({why})'
-    startup-files: 'a new {container} should write these again at its start: {list}'
+    copied: 'copied before a new image starts: {source:fact}'
+    omitted: 'not copied: {source:fact} ({why:fact})'
+    startup-files: 'a new {container} should write these again at its start: {list:fact}'
     data-path: it has {path}
   warn:
     new-override: it also uses {file} from now on
@@ -72,18 +72,18 @@ facts:
     mounts-change: 'its mounts may change: a service can start WITHOUT ITS DATA, which stays where it is'
     unknown-origin: 'UNKNOWN ORIGIN: a local image that is named only by its ID becomes {image}, and it can be ANY program'
     digest-unconfirmed: 'the registry does not confirm that {image} has this digest now: it may be another version'
-    copy-declined: 'NOT COPIED: {source}'
-    skipped: 'NOT COPIED, and a rollback leaves it as it is: {source} ({why})'
-    cannot-copy: 'NOT COPIED: {source} ({why})'
-    files-must-be-copied: '{container} has files in no volume: {list}; a new container has them ONLY IF YOU HAVE COPIED THEM into a mount'
-    files-stop-step: '{container} has files in no volume: {list}; the step fails if it would replace it'
-    files-lost: '{container} has files in no volume: {list}; THEY ARE LOST'
-    files-replaced: '{container} has files in no volume: {list}; a new container LOSES THEM'
-    files-come-back: 'a new {container} has these deleted files of its image again: {list}'
-    settings-differ: '{container} differs from its files, which take effect, in: {list}'
+    copy-declined: 'NOT COPIED: {source:fact}'
+    skipped: 'NOT COPIED, and a rollback leaves it as it is: {source:fact} ({why:fact})'
+    cannot-copy: 'NOT COPIED: {source:fact} ({why:fact})'
+    files-must-be-copied: '{container} has files in no volume: {list:fact}; a new container has them ONLY IF YOU HAVE COPIED THEM into a mount'
+    files-stop-step: '{container} has files in no volume: {list:fact}; the step fails if it would replace it'
+    files-lost: '{container} has files in no volume: {list:fact}; THEY ARE LOST'
+    files-replaced: '{container} has files in no volume: {list:fact}; a new container LOSES THEM'
+    files-come-back: 'a new {container} has these deleted files of its image again: {list:fact}'
+    settings-differ: '{container} differs from its files, which take effect, in: {list:fact}'
     scaled: '{service} has several containers, and gets as many as its files say'
     unhealthy: '{container} is unhealthy: the step fails unless it recovers, or `services` leaves it out'
-    may-not-go-back: 'MAY NOT GO BACK WITH THE REST: {source} ({why})'
+    may-not-go-back: 'MAY NOT GO BACK WITH THE REST: {source:fact} ({why:fact})'
     dependent-may-stop: '{container} depends on the project, and may stop working'
     job-runs: the job {container} runs with the new image
   remove:
@@ -103,3 +103,124 @@ facts:
     no-complete-copy: the data has no complete copy, so after a failure the whole change waits for an operator
     data-deleted: the data is deleted
     not-started-again: it is not started again, since {why:fact}
+  refusal:
+    no-compose-file: 'the directory has no compose file of a usual name: name it with files'
+    name-barred: 'a never line of the boundary bars {name}: remove the `may compose` line for this project, so that the step asks for a permit'
+    name-taken: 'a project of the same name was started from another directory: use that path, or give each a name of its own'
+    failed-quietly: '{what:fact}; for more, {how:fact}'
+    unknown-home: 'a volume begins with ~ or $HOME, and no container shows whose home that is: write the whole path'
+    unknown-data-set: '`data` must be an ID that the check saved-data lists for this project; copies expire after {days} days{advice:fact}'
+    forged-labels: '{container} or its image has labels that Compose has not made: remove it, or use a command step'
+    several-projects: 'several projects were started in this directory ({projects}): give each its own'
+    other-project: 'it runs as the project {project}: bring that down first'
+    no-compose: 'this host has no `docker compose`: install version 2 of Docker Compose'
+    directory-barred: a never line of the boundary bars this directory
+    no-project: no container was started from this directory
+    shared-network: 'these services share a network with the named ones; add them to services: {services}'
+    update-only-params: only update and patch take the params from, to and in
+    image-missing: 'the host lacks the image {image}: put the step {{image: "{image}"}} before this one'
+    down-params: 'down takes no params: to drop a service, take it out of the file, and use up'
+    discard-only-data: discard takes only the param data
+    containers-remain: some of its containers are still there
+    none-running: no container is running
+    files-name-new-image: 'the old data is back, but the compose files still name a new image: put the old one there, and roll back again'
+    data-not-back: 'the old images are not started, since the old data is not back: fix that error, and roll back again'
+    images-not-back: 'these containers are not back with the old image: {containers}'
+    volumes-lost: 'back WITHOUT ITS DATA: {volumes:fact}'
+    sharer-outside-compose: '{container} uses its network or processes, and only a container of Compose can be recreated: add {container} to a project, or update both by hand'
+    dependent-barred: a never line of the boundary bars {project}, which has a container that depends on it
+    dependent-untrusted: '{project} has a container that depends on it, but {why:fact}'
+    state-behind-link: '{container} may keep its state in {path}, where the new image has a link or a volume. If you need the file, copy it to {target} in that volume. Then list {path} in the service''s label opsdeck.scratch'
+    change-not-in-image: '{path} was changed in {container}, and the new image does not make that change. Mount your version of the file, or list it in the service''s label opsdeck.scratch'
+    cannot-put-back: 'cannot put {path} back into {container}: it is saved in {archive}'
+    unpaired-images: '{verb} needs each image once under `from`, and as many under `to`'
+    update-params: '{verb} does not take the params services, images, project, files and env'
+    image-unused: no container of the project has the image {image}
+    other-repository: 'an update keeps the name {repository}: for another image, edit the file and use up'
+    file-not-named: name the compose file that has {image} under `in`
+    not-a-patch: 'patch can only raise the last number of a version, or change its digest, and keeps a database in its series: use update'
+    patch-unconfirmed: 'the registry does not confirm that {image} has this digest: wait for the next offer, or use update'
+    digest-gone: '{registry} does not answer, or no longer has this digest of {image}: try again later'
+    file-unused: the project was not started with {file}
+    file-not-plain: '{file} is a link, or not a plain file: edit the real file, and use up'
+    image-not-running: no running container of the project has this image
+    project-paused: 'a container of the project is paused: unpause or stop it first'
+    tag-used-elsewhere: 'a tag is also set elsewhere, or used for more than an image: edit the files, and use up'
+    no-health-check: 'the new image of {container} has no health check: use update'
+    no-perl: 'without perl, this host cannot tell what a new container would lose: install it, or accept any loss with `mounts: change`'
+    losses-unknown: 'cannot tell what a new container would lose ({error}): try again'
+    would-lose-files: '{container} has files in no volume, which a new container would lose: {list:fact}. Save them with `docker cp`, mount them, and apply that with `do: up` and `mounts: change`; if they are of no value, list them in the service''s label opsdeck.scratch'
+    differs-from-files: '{container} differs from its files in: {list:fact}. Write what `docker inspect` shows into its files or {env}; only if the files are right, apply them with `do: up`'
+    deleted-files: '{container} has deleted files of its image, which would come back: {list:fact}. Hide them with a mount, and apply that with `do: up`; if they may come back, list them in the service''s label opsdeck.scratch'
+    service-gone: 'the files no longer have the service of {container}: put it back, or remove it with `do: up`'
+    cannot-save: '{container} has files in no volume that cannot be saved here: {path}. Save them with `docker cp`, and add `mounts: change`'
+    mount-dropped: '{service} would start without its data, since {source} would no longer be mounted on {target}: keep that mount, or add `mounts: change` to the step if this is intended'
+    copy-incomplete: 'cannot copy {source:fact} ({why:fact}) before the new image starts: back it up yourself, and add `backup: partial` to the step. If it is a mount that has only media, name it under `media`'
+    cannot-exchange: 'cannot replace {path}, since {why:fact}: change that for the time of this step'
+    source-gone: 'cannot copy {path}, which is gone or behind a link: put it back'
+    no-bind-mount: 'a copy of the data needs a bind mount of {store}: allow that{advice:fact}'
+    copy-needs-space: 'a copy of the data needs {size} in {store}, but only {free} are free: make room{advice:fact}'
+    place-taken: 'something else has made {place}: find out what, and try again'
+    store-missing: '{store} is missing: mount its file system, and try again'
+    moved-file-system: 'cannot move {from} to {path}, which is now on another file system: unmount that'
+    cannot-move-aside: 'cannot move {path} to {to}: is it a mount point?'
+    cannot-move-back: 'cannot move {from} to {path}: remove any link in that path, and move away what is there'
+    containers-do-not-stop: 'the project''s containers do not stop: stop them by hand, and try again'
+    data-moved: 'something outside the project has moved its data: put it back'
+    started-during-copy: 'something has started a container while the data was copied: turn that off, and try again'
+    changed-during-copy: 'something outside the project has changed its data during the copy: stop that program{advice:fact}'
+    cannot-change-restored: 'cannot change {file} in the restored data: remove that difference, or propose the other steps with `data: {data}`, and change that path afterwards'
+    copy-discarded: 'the copy {data} was discarded: restore the data from a backup'
+  output:
+    leftover-removed: '{container} is removed'
+    revert-keeps-data: a revert keeps the newer data, since services were only added
+    revert-data: a revert of this change would go back to the data {data}
+    log-closed: the boundary does not open the log of {container}; {how:fact}
+    down-again: the project is down again
+    old-images-run: the old images are back
+    old-file-missing: '{container} does not have the old {path}, which is saved for 30 days in {archive}'
+    no-place: '{container} has no place for {path}, which is saved for 30 days in {archive}'
+    put-back: '{path} is put back into {container}; the label opsdeck.scratch can leave it out'
+    file-changed-again: '{file} had been changed again; that version is in {dir}/found.{file}'
+    old-tags-back: the old tags are back in {file}
+    settings-saved: the former settings of {container} are saved for 30 days in {dir}/{container}.json
+    file-saved: '{path} of {container} is saved for 30 days in {archive}'
+    not-saved: 'NOT SAVED, and lost with its container: {file}'
+    does-not-start: '{service} does not start again'
+    newer-set-aside: the newer data is set aside as {data}
+    restart-outsiders: 'RESTART the containers outside the project that use {source}: they still see the newer data'
+    data-back: 'the copied data is back: {paths}'
+    log-saved: the log of {container} is saved; an agent can inspect the container-log {container}.failed
+    settings-changed: '{container} has the settings of its files now, which differ from its earlier ones'
+    stays-stopped: '{container} stays stopped, since somebody has stopped it'
+    writes-stay: what the new containers have written to {source:fact} stays as it is
+    not-gone-back: '{source:fact} has not gone back, since it was not copied'
+  part:
+    compose-failed-with: '`docker compose {command}` has failed ({reason})'
+    compose-failed: '`docker compose {command}` has failed'
+    without-data: '. Without `data`, the step uses the present data, which an older image may not understand'
+    variable-unset: 'a variable is not set, and the containers may have got it from a shell: set it in .env, even if empty'
+    variable-image-missing: 'the host lacks an image whose name has a variable: put an image step before this one'
+    had-volume: '{container} had the volume {volume}'
+    partial-list: '{list} and {count} more'
+    whole-list: '{list}'
+    unusual-path: its path has a symbolic link or an unusual character
+    contains-project: it contains the compose files or a home directory
+    contains-mount: it is or contains a mount point
+    host-may-use: it is writable, and the host may use it too
+    top-untrusted: an ordinary account can change the top directory of its file system
+    parent-untrusted: an ordinary account can rename a directory in {parent}
+    volume-with-driver: it is a volume with a driver or with options
+    too-large: it has more than {size}
+    no-room: its disk has no room for a copy
+    system-path: part of the system
+    media: media
+    declared-media: the proposer says that it has only media
+    shared-outside: 'shared with a container outside the project: {container}'
+    outside-project: it is outside the project
+    outside-socket: it leads to a database outside the project
+    read-only: read-only
+    anonymous-volume: the volume without a name {id}
+    copy-failed: 'cannot copy {path} ({error}): fix that{advice:fact}'
+    back-up-yourself: ', or back the data up yourself and add `backup: none` to the step'
+    outside-database: the database in {variable}

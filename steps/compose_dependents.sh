@@ -45,8 +45,7 @@ in_project_of() {
 	directory=$(fact_of "$1" "$(label project.working_dir)") service=$(fact_of "$1" "$(label service)")
 	# Any container inherits the labels of its image.
 	if [ -z "$directory" ] || ! among "$(object=$directory listed_ids='' is_listed='' names "$service")" "$1"; then
-		refuse "$1 uses its network or processes, and only a container of Compose can be recreated:" \
-			"add $1 to a project, or update both by hand"
+		refuse sharer-outside-compose container="$1"
 	fi
 	# Labels are not to be trusted.
 	check_step compose up "$directory" "services=$service" || exit
@@ -76,13 +75,11 @@ check_sharers() {
 # shellcheck disable=SC2046,SC2034 # a list of words; losses.sh reads $lost
 do_examine() {
 	local lost options
-	if is_barred "$object"; then
-		refuse "a never line of the boundary bars $object, which has a container that depends on it"
-	fi
+	! is_barred "$object" || refuse dependent-barred project="$object"
 	list_containers_once
 	check_project
 	options=$(old_options)
-	may_use "$options" || refuse "$object has a container that depends on it, but $distrust"
+	may_use "$options" || refuse dependent-untrusted project="$object" why="$distrust"
 	find_losses "$options" $(names "$services")
 	refuse_first "$(explain_losses)"
 }

@@ -70,8 +70,7 @@ has_place() {
 		is_in_layer "$2" "$4" "${4%/*}"
 	elif ! is_in_layer "$2" "$4" "$4"; then
 		[ "$1" != state ] || may_lose_files ||
-			refuse "$2 may keep its state in $4, where the new image has a link or a volume." \
-				"If you need the file, copy it to $(real_path "$2" "$4") in that volume. Then list $4 in the service's label opsdeck.scratch"
+			refuse state-behind-link container="$2" path="$4" target="$(real_path "$2" "$4")"
 		return 1
 	fi
 }
@@ -117,8 +116,7 @@ is_needed() {
 		return 1
 	fi
 	[ "$(fact_of "$2" '{{.Image}}')" != "$3" ] || return 0
-	may_lose_files || refuse "$4 was changed in $2, and the new image does not make that change." \
-		"Mount your version of the file, or list it in the service's label opsdeck.scratch"
+	may_lose_files || refuse change-not-in-image path="$4" container="$2"
 	return 1
 }
 
@@ -134,7 +132,7 @@ needed_files() {
 		elif is_needed "$class" "$container" "$image" "$path" "$archive" && has_place "$class" "$container" "$image" "$path"; then
 			echo "$class $container $archive $path"
 		elif [ -z "$has_failed" ] && ! among '*parent' "$class"; then
-			echo "$container does not have the old $path, which is saved for 30 days in $archive" >&3
+			fact old-file-missing container="$container" path="$path" archive="$archive" >&3
 		fi
 	done <"$dir/startup"
 }
@@ -153,12 +151,12 @@ put_back_startup_files() {
 			restored="$restored $container"
 		fi
 		if ! has_path "$container" "${path%/*}/." || [ "$(real_path "$container" "${path%/*}")" != "${path%/*}" ]; then
-			echo "$container has no place for $path, which is saved for 30 days in $archive"
+			fact no-place container="$container" path="$path" archive="$archive"
 			continue
 		fi
 		docker cp - "$container:${path%/*}/" <"$archive" >/dev/null 2>&1 ||
-			refuse "cannot put $path back into $container: it is saved in $archive"
-		[ "$class" = parent ] || echo "$path is put back into $container; the label opsdeck.scratch can leave it out"
+			refuse cannot-put-back path="$path" container="$container" archive="$archive"
+		[ "$class" = parent ] || fact put-back path="$path" container="$container"
 	done <<-END
 		$needed
 	END

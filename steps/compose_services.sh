@@ -112,7 +112,7 @@ note_stopped_by_hand() {
 		echo "$how $user $provider $ran"
 	done <"$dir/dependents")"
 	[ -n "$stopped" ] || return 0
-	awk -v stopped=" $stopped " '$3 == "running" && index(stopped, " " $2 " ") { print $2 " stays stopped, since somebody has stopped it" }' "$dir/before"
+	awk -v stopped=" $stopped " '$3 == "running" && index(stopped, " " $2 " ") { print $2 }' "$dir/before" | facts stays-stopped container
 	record "$dir/before" "$(awk -v stopped=" $stopped " 'index(stopped, " " $2 " ") { $3 = "exited" } 1' "$dir/before")"
 	omit "$stopped" <"$dir/well" >"$dir/well.new" && mv "$dir/well.new" "$dir/well"
 	[ ! -e "$dir/ran" ] || record "$dir/ran" "$(omit "$stopped" <"$dir/ran")"

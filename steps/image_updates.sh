@@ -52,9 +52,9 @@ local_id() {
 check_update_params() {
 	if [ -z "$p_from" ] || [ -z "$p_to" ] || [ "$(echo "$p_from" | tr -cd ,)" != "$(echo "$p_to" | tr -cd ,)" ] ||
 		[ -n "$(echo "$p_from" | tr , '\n' | sort | uniq -d)" ]; then
-		refuse "$verb needs each image once under \`from\`, and as many under \`to\`"
+		refuse unpaired-images verb="$verb"
 	elif [ -n "$p_services$p_images$p_project$p_files$p_env" ]; then
-		refuse "$verb does not take the params services, images, project, files and env"
+		refuse update-params verb="$verb"
 	fi
 }
 
@@ -64,33 +64,31 @@ check_change() {
 	repository=$(repository_of "$1")
 	id=$(containers | awk -v name="$1" '$4 == name && !found++ { print $5 }')
 	if [ -z "$id" ]; then
-		refuse "no container of the project has the image $1"
+		refuse image-unused image="$1"
 	elif [ "$(repository_of "$2")" != "$repository" ]; then
-		refuse "an update keeps the name $repository: for another image, edit the file and use up"
+		refuse other-repository repository="$repository"
 	elif [ "$1" != "$2" ] && [ -z "$p_in" ]; then
-		refuse "name the compose file that has $1 under \`in\`"
+		refuse file-not-named image="$1"
 	elif [ "$verb" = patch ] && ! "$lib/opsdeck-images" is-patch "$1" "$2" "$id"; then
-		refuse "patch can only raise the last number of a version, or change its digest, and keeps a database in its series: use update"
+		refuse not-a-patch
 	fi
 	if is_under_narrow_line; then
 		if [ "$(registry_digest "${2%@*}")" != "$3" ]; then
-			refuse "the registry does not confirm that ${2%@*} has this digest: wait for the next offer, or use update"
+			refuse patch-unconfirmed image="${2%@*}"
 		fi
 	elif [ -z "$(local_id "$repository" "$3")" ] && [ "$(registry_digest "$repository@$3")" != "$3" ]; then
-		refuse "$(registry_of "$1") does not answer, or no longer has this digest of ${2%@*}: try again later"
+		refuse digest-gone registry="$(registry_of "$1")" image="${2%@*}"
 	fi
 }
 
 # need_editable NAME: no ordinary account can change a file that passes, or the way to it.
 need_editable() {
 	local file="$object/$1"
-	if ! labelled config_files | grep -qxF -- "$file"; then
-		refuse "the project was not started with $1"
-	fi
+	labelled config_files | grep -qxF -- "$file" || refuse file-unused file="$1"
 	refuse_barred "$file"
 	may_obey "$file" || refuse "$distrust"
 	if [ "$(stat -c '%F %h' "$file")" != 'regular file 1' ]; then
-		refuse "$1 is a link, or not a plain file: edit the real file, and use up"
+		refuse file-not-plain file="$1"
 	fi
 }
 
@@ -108,7 +106,7 @@ updated_services() {
 replaced_services() {
 	local updated
 	updated=$(updated_services)
-	[ -n "$updated" ] || refuse "no running container of the project has this image"
+	[ -n "$updated" ] || refuse image-not-running
 	{ echo "$updated" && sharers "$updated"; } | xargs
 }
 
@@ -117,9 +115,7 @@ replaced_services() {
 check_update() {
 	local options replaced
 	options=$(old_options) replaced=$(replaced_services)
-	if containers | grep -q '^\S* \S* paused'; then
-		refuse "a container of the project is paused: unpause or stop it first"
-	fi
+	! containers | grep -q '^\S* \S* paused' || refuse project-paused
 	may_use "$options" || refuse "$distrust"
 	find_losses "$options" $(names "$replaced")
 	refuse_first "$(explain_losses)"
@@ -281,9 +277,7 @@ edit_compose_files() {
 	# The view still has the files that were replaced.
 	need_trusted_files
 	compose config $1 >/dev/null
-	if [ "$(effective_config '' | sum)" != "$expected" ]; then
-		refuse "a tag is also set elsewhere, or used for more than an image: edit the files, and use up"
-	fi
+	[ "$(effective_config '' | sum)" = "$expected" ] || refuse tag-used-elsewhere
 }
 
 # Give the new images their names. $dir/retagged has "ID NAME" for the names that meant another image before.
@@ -295,7 +289,7 @@ tag_updates() {
 		sync "$dir/retagged"
 		record "$dir/lent" "$(awk -v name="$new" '$2 != name' "$dir/lent")"
 		docker tag "$(local_id "$(repository_of "$new")" "$digest")" "$new"
-		echo "$new is $digest"
+		fact image-digest image="$new" digest="$digest"
 	done
 }
 
@@ -335,9 +329,7 @@ need_health_checks() {
 	local lost
 	# BusyBox takes an empty list of patterns for one that matches everything.
 	lost=$({ with_health healthy && echo /; } | grep -vxFf - "$dir/healthy" | head -n 1)
-	if [ -n "$lost" ]; then
-		refuse "the new image of $lost has no health check: use update"
-	fi
+	[ -z "$lost" ] || refuse no-health-check container="$lost"
 }
 
 undo_update() {
@@ -348,9 +340,9 @@ undo_update() {
 		if [ ! -e "$dir/new.$name" ] || cmp -s "$object/$name" "$dir/old.$name"; then
 			continue
 		elif may_obey "$object/$name" && ! cmp -s "$object/$name" "$dir/new.$name" && cp -a "$object/$name" "$dir/found.$name"; then
-			echo "$name had been changed again; that version is in $dir/found.$name"
+			fact file-changed-again file="$name" dir="$dir"
 		fi
 		put_compose_file "$name" "$dir/old.$name"
-		echo "the old tags are back in $name"
+		fact old-tags-back file="$name"
 	done
 }

@@ -9,10 +9,10 @@ losses() {
 	local found
 	if ! command -v perl >/dev/null; then
 		[ $# = 0 ] || [ -n "$p_mounts" ] || [ "$verb" = down ] ||
-			refuse "without perl, this host cannot tell what a new container would lose: install it, or accept any loss with \`mounts: change\`"
+			refuse no-perl
 	elif [ $# != 0 ]; then
-		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"$dir"} "$@" 2>&1) ||
-			refuse "cannot tell what a new container would lose (${found##*"$newline"}): try again"
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"${listed_at:?}"} "$@" 2>&1) ||
+			refuse losses-unknown error="${found##*"$newline"}"
 		printf '%s\n' "$found"
 	fi
 }
@@ -28,11 +28,20 @@ find_losses() {
 	fi
 }
 
-# lost_as 'WORD|...': print "CONTAINER DETAIL, DETAIL..." for the lines of $lost with these words.
+# lost_as 'WORD|...': print "CONTAINER FACT", which lists the details, for the lines of $lost with these words.
 lost_as() {
+	local container more list
 	echo "$lost" | awk -v word="$1" '
 		$1 ~ "^(" word ")$" { name = $2; sub(/^[^ ]* [^ ]* /, ""); if (++count[name] <= 4) list[name] = list[name] ", " $0 }
-		END { for (name in list) print name, substr(list[name], 3) (count[name] > 4 ? " and " count[name] - 4 " more" : "") }' | sort
+		END { for (name in list) print name, count[name] - 4, substr(list[name], 3) }' | sort |
+		while read -r container more list; do
+			printf '%s ' "$container"
+			if [ "$more" -gt 0 ]; then
+				fact partial-list list="$list" count="$more"
+			else
+				fact whole-list list="$list"
+			fi
+		done
 }
 
 # True if the step accepts the loss of files. Going back to older data must be possible whatever the newer image has written.
@@ -40,13 +49,11 @@ may_lose_files() {
 	[ -n "$p_mounts$p_data" ]
 }
 
-# Print "CONTAINER WHY" for the containers in $lost whose files would be lost.
+# Print a refusal for the containers in $lost whose files would be lost.
 explain_lost_files() {
 	local container paths
 	may_lose_files || lost_as data | while read -r container paths; do
-		echo "$container $container has files in no volume, which a new container would lose: $paths." \
-			"Save them with \`docker cp\`, mount them, and apply that with \`do: up\` and \`mounts: change\`;" \
-			"if they are of no value, list them in the service's label opsdeck.scratch"
+		fact would-lose-files container="$container" list="$paths"
 	done
 }
 
@@ -56,24 +63,19 @@ explain_losses() {
 	env=$(labelled environment_file | without_dir)
 	explain_lost_files
 	lost_as differs | while read -r container settings; do
-		echo "$container $container differs from its files in: $settings." \
-			"Write what \`docker inspect\` shows into its files or ${env:-.env}; only if the files are right, apply them with \`do: up\`"
+		fact differs-from-files container="$container" list="$settings" env="${env:-.env}"
 	done
 	lost_as deleted | while read -r container settings; do
-		echo "$container $container has deleted files of its image, which would come back: $settings." \
-			"Hide them with a mount, and apply that with \`do: up\`; if they may come back, list them in the service's label opsdeck.scratch"
+		fact deleted-files container="$container" list="$settings"
 	done
 	lost_as orphan | while read -r container _; do
-		echo "$container the files no longer have the service of $container: put it back, or remove it with \`do: up\`"
+		fact service-gone container="$container"
 	done
 }
 
-# refuse_first 'CONTAINER WHY...'
+# refuse_first LINES
 refuse_first() {
-	if [ -n "$1" ]; then
-		set -- "${1%%"$newline"*}"
-		refuse "${1#* }"
-	fi
+	[ -z "$1" ] || refuse "${1%%"$newline"*}"
 }
 
 # show_lost 'WORD|...' CODE
@@ -103,7 +105,7 @@ save_losses() {
 	local word container path archive bytes
 	lost_as differs | while read -r container _; do
 		docker container inspect "$container" >"$dir/$container.json"
-		echo "the former settings of $container are saved for 30 days in $dir/$container.json"
+		fact settings-saved container="$container" dir="$dir"
 	done
 	while read -r word container path; do
 		case $word in
@@ -115,10 +117,9 @@ save_losses() {
 		if ! save_path "$container" "$path" "$archive" "$bytes"; then
 			rm "$archive"
 			[ "$word" != data ] || [ -n "$p_mounts" ] ||
-				refuse "$container has files in no volume that cannot be saved here: $path." \
-					"Save them with \`docker cp\`, and add \`mounts: change\`"
+				refuse cannot-save container="$container" path="$path"
 		elif [ "$word" = data ]; then
-			echo "$path of $container is saved for 30 days in $archive"
+			fact file-saved path="$path" container="$container" archive="$archive"
 		else
 			# What a start has made of the former settings must not undo the new ones.
 			! echo "$lost" | grep -Eq "^differs $container (variable|mount|config|command|entrypoint)" || word=former-$word
@@ -165,6 +166,6 @@ stop_leaving() {
 save_newer_files() {
 	local lost p_mounts=''
 	losses "$@" 2>/dev/null | grep '^data ' | while read -r lost; do
-		(save_losses 2>/dev/null) || echo "NOT SAVED, and lost with its container: ${lost#data }"
+		(save_losses 2>/dev/null) || fact not-saved file="${lost#data }"
 	done
 }

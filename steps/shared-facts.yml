@@ -11,6 +11,7 @@ warn:
   foreign-client: '{container} is restarted if {provider} gets another address'
   no-boot-timer: nothing rolls it back if the host restarts before the change is confirmed
 refusal:
+  behind-link: 'it is reached through a link: use the real path'
   no-such-engine: this host has no {engine}
   no-engine: this host has no Docker or Podman
   engine-silent: '{engine} does not answer: is its service running?'

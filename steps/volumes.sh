@@ -182,8 +182,7 @@ check_mounts() {
 	lost_mounts "$dir/old-mounts" "$dir/new-mounts" "$1" >"$dir/lost-mounts"
 	while IFS=$tab read -r service source target _; do
 		if ! is_system_path "$source" && has_content "$source"; then
-			refuse "$service would start without its data, since $source would no longer be mounted on $target:" \
-				"keep that mount, or add \`mounts: change\` to the step if this is intended"
+			refuse mount-dropped service="$service" source="$source" target="$target"
 		fi
 	done <"$dir/lost-mounts"
 }
@@ -193,18 +192,18 @@ check_mounts() {
 # obstacle PATH: print why it cannot be copied and later replaced, or nothing.
 obstacle() {
 	if [ ! -e "$direct$1" ]; then
-		echo "its path has a symbolic link or an unusual character"
+		fact unusual-path
 	elif is_within "$object" "$1" || is_login_home "$1" || [ "$1" = /home ]; then
-		echo "it contains the compose files or a home directory"
+		fact contains-project
 	elif has_mount_point "$1"; then
-		echo "it is or contains a mount point"
+		fact contains-mount
 	elif among '/etc/* /usr/share/*' "$1" && ! is_within "$1" "$object"; then
-		echo "it is writable, and the host may use it too"
+		fact host-may-use
 	elif ! may_obey "$(store_of "$1")"; then
-		echo "an ordinary account can change the top directory of its file system"
+		fact top-untrusted
 	elif ! may_obey "$(dirname "${1%/*}/")"; then
 		# That account could put a closed directory in place of the parent, and get its content copied.
-		echo "an ordinary account can rename a directory in ${1%/*}"
+		fact parent-untrusted parent="${1%/*}"
 	fi
 }
 
@@ -268,11 +267,11 @@ size_state() {
 # copy_obstacle SOURCE PATH: print why no copy is made, or nothing.
 copy_obstacle() {
 	if [ "$2" != "$1" ] && [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" != 'local 0' ]; then
-		echo "it is a volume with a driver or with options"
+		fact volume-with-driver
 	elif was "large $(as_ascii "$1")"; then
-		echo "it has more than $(size_text $((large_bytes / 1024)))"
+		fact too-large size="$(size_text $((large_bytes / 1024)))"
 	elif was "tight $(as_ascii "$1")"; then
-		echo "its disk has no room for a copy"
+		fact no-room
 	else
 		obstacle "$2"
 	fi
@@ -294,16 +293,16 @@ classify() {
 	if [ -z "$path" ] || [ -S "$path" ]; then
 		return 0
 	elif is_system_path "$1"; then
-		detail="part of the system"
+		detail=$(fact system-path)
 		if among '/dev/* /proc/* /run/* /sys/* /var/run/*' "$1/"; then
 			action=omit
 		fi
 	elif is_media "$1"; then
-		detail=media
+		detail=$(fact media)
 	elif is_declared_media "$1" && ! is_own "$1"; then
-		detail="the proposer says that it has only media"
+		detail=$(fact declared-media)
 	elif detail=$(mounted_by "$1" "$2" true); then
-		detail="shared with a container outside the project: $detail"
+		detail=$(fact shared-outside container="$detail")
 		if is_own "$1" && ! is_share "$1" "$path"; then
 			action=lack
 		fi
@@ -347,7 +346,7 @@ external_databases() {
 #   lack SOURCE WHY     it may have the project's data, but cannot be copied
 data_plan() {
 	local foreign source line copied=/nonexistent
-	external_databases | sed "s/.*/lack${tab}the database in &${tab}it is outside the project/"
+	external_databases | facts outside-database variable | sed "s/.*/lack$tab&$tab$(fact outside-project)/"
 	[ -n "$1" ] || return 0
 	foreign=$(foreign_mounts)
 	# With a final slash, a directory sorts right before its contents, which are copied with it.
@@ -357,11 +356,11 @@ data_plan() {
 		if is_within "$source" "$copied" && [ -e "$direct$source" ]; then
 			continue
 		elif among '*/run/postgresql* */run/mysqld*' "$source" && is_system_path "$source"; then
-			line="lack$tab$source${tab}it leads to a database outside the project"
+			line="lack$tab$source$tab$(fact outside-socket)"
 		elif echo "$1" | cut -f 2,4 | grep -qxF -- "$source${tab}true"; then
 			line=$(classify "$source" "$foreign")
 		else
-			line="omit$tab$source${tab}read-only"
+			line="omit$tab$source$tab$(fact read-only)"
 		fi
 		if [ "${line%%"$tab"*}" = copy ]; then
 			copied=$source
@@ -378,10 +377,9 @@ paths_to_copy() {
 # need_complete_copy PLAN
 need_complete_copy() {
 	local lacking
-	lacking=$(echo "$1" | sed -n "s/^lack$tab\(.*\)$tab\(.*\)/\1 (\2)/p" | head -n 1)
+	lacking=$(echo "$1" | sed -n "s/^lack$tab//p" | head -n 1)
 	if [ -n "$lacking" ] && [ -z "$p_backup" ]; then
-		refuse "cannot copy $lacking before the new image starts: back it up yourself, and add \`backup: partial\`" \
-			"to the step. If it is a mount that has only media, name it under \`media\`"
+		refuse copy-incomplete source="${lacking%"$tab"*}" why="${lacking##*"$tab"}"
 	fi
 }
 
@@ -392,7 +390,7 @@ need_replaceable() {
 	originals "$1" | while IFS= read -r path; do
 		why=$(obstacle "$path")
 		if [ -n "$why" ] && [ -e "$path" ]; then
-			refuse "cannot replace $path, since $why: change that for the time of this step"
+			refuse cannot-exchange path="$path" why="$why"
 		fi
 	done
 }
@@ -423,7 +421,7 @@ show_plan() {
 	local action source detail
 	while IFS=$tab read -r action source detail; do
 		if [ ${#source} = 64 ] && ! among '*[!0-9a-f]*' "$source"; then
-			source=$(printf 'the volume without a name %.12s' "$source")
+			source=$(fact anonymous-volume id="$(printf %.12s "$source")")
 		fi
 		case $action:$p_backup in
 		copy:none) fact copy-declined source="$source" ;;
@@ -463,7 +461,7 @@ confine() {
 confine_all() {
 	local path
 	echo "$1" | while IFS= read -r path; do
-		confine "$path" 2>/dev/null || refuse "cannot copy $path, which is gone or behind a link: put it back"
+		confine "$path" 2>/dev/null || refuse source-gone path="$path"
 	done
 }
 
@@ -513,14 +511,13 @@ need_space() {
 	done | awk -F '\t' '{ kib[$2] += $1 } END { for (store in kib) printf "%.0f %s\n", kib[store], store }' >"$dir/sizes"
 	while read -r kib store; do
 		open_store "$store"
-		confined=$(confine "$store") || refuse "a copy of the data needs a bind mount of $store: allow that$3"
+		confined=$(confine "$store") || refuse no-bind-mount store="$store" advice="$3"
 		if can_clone "$store"; then
 			kib=0
 		fi
 		kib=$((kib + 2 * data_reserve_kib))
 		if ! [ "$(free_kib "$store")" -ge $kib ]; then
-			refuse "a copy of the data needs $(size_text $kib) in $store, but only $(size_text "$(free_kib "$store")")" \
-				"are free: make room$3"
+			refuse copy-needs-space size="$(size_text $kib)" store="$store" free="$(size_text "$(free_kib "$store")")" advice="$3"
 		fi
 		if [ "$(stat -c %s "$confined/reserve" 2>/dev/null)" != $((data_reserve_kib * 1024)) ]; then
 			head -c $((data_reserve_kib * 1024)) /dev/urandom >"$confined/reserve"
@@ -532,14 +529,12 @@ need_space() {
 fill_set() {
 	local from place path
 	echo "$2" | paste - "$data_index/$1/parts" | while IFS=$tab read -r from place path; do
-		if exists "$place"; then
-			refuse "something else has made $place: find out what, and try again"
-		fi
+		! exists "$place" || refuse place-taken place="$place"
 		# The messages of cp have the names of private files.
 		if ! copy_confined "$from" "$place" 2>"$view.err"; then
 			# Make room first, or a full disk would swallow the message.
 			remove_data "$1"
-			refuse_quietly "$view.err" "cannot copy $path ($(sed -n 's/.*: //p' "$view.err" | tail -n 1)): fix that$3"
+			refuse_quietly "$view.err" "$(fact copy-failed path="$path" error="$(sed -n 's/.*: //p' "$view.err" | tail -n 1)" advice="$3")"
 		fi
 	done
 }
@@ -549,23 +544,19 @@ fill_set() {
 exchange() {
 	local from to path
 	places "$1" | paste - "$data_index/$2/parts" | while IFS=$tab read -r from to path; do
-		if ! exists "${from%/*}"; then
-			refuse "${from%/*} is missing: mount its file system, and try again"
-		fi
+		exists "${from%/*}" || refuse store-missing store="${from%/*}"
 		open_store "${from%/*}"
 		if ! exists "$from"; then
 			continue
 		fi
 		# Between two file systems, mv would copy the data, perhaps to one that an account has mounted.
-		if [ "$(store_of "$path")" != "${from%/*}" ]; then
-			refuse "cannot move $from to $path, which is now on another file system: unmount that"
-		fi
+		[ "$(store_of "$path")" = "${from%/*}" ] || refuse moved-file-system from="$from" path="$path"
 		if exists "$path" && ! exists "$to"; then
-			mv -T "$direct$path" "$direct$to" 2>/dev/null || refuse "cannot move $path to $to: is it a mount point?"
+			mv -T "$direct$path" "$direct$to" 2>/dev/null || refuse cannot-move-aside path="$path" to="$to"
 		fi
 		# If something has made the directory again, this fails unless it is empty.
 		mv -T "$direct$from" "$direct$path" 2>/dev/null ||
-			refuse "cannot move $from to $path: remove any link in that path, and move away what is there"
+			refuse cannot-move-back from="$from" path="$path"
 		sync -f "$direct${from%/*}/."
 	done
 }
@@ -583,9 +574,7 @@ stop_project() {
 	[ -n "$(running_ids)" ] || return 0
 	docker compose --env-file /dev/null "$(each "--project-name=$(label project)")" stop >/dev/null 2>&1 || true
 	running_ids | xargs -r docker stop >/dev/null 2>&1 || true
-	if [ -n "$(running_ids)" ]; then
-		refuse "the project's containers do not stop: stop them by hand, and try again"
-	fi
+	[ -z "$(running_ids)" ] || refuse containers-do-not-stop
 }
 
 # with_health STATUS: print the services that have a running container with this health.
@@ -618,7 +607,7 @@ start_stopped() {
 			fi
 		done
 		if ! among "$skipped" "$service"; then
-			docker start "$id" >/dev/null 2>&1 || echo "$service does not start again"
+			docker start "$id" >/dev/null 2>&1 || fact does-not-start service="$service"
 		fi
 	done <"$dir/ran"
 }
@@ -693,15 +682,15 @@ note_uncopied() {
 # For `undo`: the server adds the words of this result to the outcome.
 report_uncopied() {
 	if grep -qs . "$dir/uncopied"; then
-		sed 's/.*/what the new containers have written to & stays as it is/' "$dir/uncopied"
+		facts writes-stay source <"$dir/uncopied"
 		echo "result$(sed 's/ /%20/g; s/^/ uncopied=/' "$dir/uncopied" | tr -d '\n')"
 	fi
 }
 
 # Stop the project and copy its data, if it has any.
 copy_data() {
-	local plan paths sources id started before after step identity
-	local advice=", or back the data up yourself and add \`backup: none\` to the step"
+	local plan paths sources id started before after step identity advice
+	advice=$(fact back-up-yourself)
 	plan=$(data_plan "$(cat "$dir/old-mounts" && added_mounts)")
 	need_complete_copy "$plan"
 	note_uncopied "$plan"
@@ -714,16 +703,14 @@ copy_data() {
 	stop_project
 	started=$(each '{{.State.StartedAt}}')
 	sources=$(confine_all "$paths")
-	before=$(fingerprint "$id" "$sources") || refuse "something outside the project has moved its data: put it back"
+	before=$(fingerprint "$id" "$sources") || refuse data-moved
 	fill_set "$id" "$sources" "$advice"
-	if [ "$(each '{{.State.StartedAt}}')" != "$started" ]; then
-		refuse "something has started a container while the data was copied: turn that off, and try again"
-	fi
+	[ "$(each '{{.State.StartedAt}}')" = "$started" ] || refuse started-during-copy
 	copied_identities "$id" >"$dir/identities"
 	# Such a copy is not consistent. And by swapping two directories, an account could have got the
 	# files of a closed one copied into its own.
 	if ! after=$(fingerprint "$id" "$sources") || [ "$after" != "$before" ]; then
-		refuse "something outside the project has changed its data during the copy: stop that program$advice"
+		refuse changed-during-copy advice="$advice"
 	fi
 	while read -r step identity; do
 		echo "$identity" >>"$step/identity"
@@ -801,8 +788,7 @@ repeat_edits() {
 	for step in $(earlier_steps); do
 		read -r type _ file _ <"$step/words"
 		if among 'file path' "$type" && [ -n "$(place_in "$1" "$file")" ] && ! repeat_step "$step"; then
-			refuse "cannot change $file in the restored data: remove that difference, or propose the other steps" \
-				"with \`data: $p_data\`, and change that path afterwards"
+			refuse cannot-change-restored file="$file" data="$p_data"
 		fi
 	done
 }
@@ -829,18 +815,18 @@ restore_data() {
 	enable_restarts
 	remove_data "$copy"
 	note_uncopied "$(data_plan "$(cat "$dir/old-mounts")")"
-	sed -n 's/..*/& has not gone back, since it was not copied/p' "$dir/uncopied"
+	facts not-gone-back source <"$dir/uncopied"
 }
 
 # report_aside ID
 report_aside() {
 	local foreign source
 	describe_set "$1" aside
-	echo "the newer data is set aside as $1"
+	fact newer-set-aside data="$1"
 	foreign=$(foreign_mounts)
 	cut -f 2 "$dir/old-mounts" | sort -u | while IFS= read -r source; do
 		if mounted_by "$source" "$foreign" '' >/dev/null && originals "$1" | grep -qxF -- "$(path_of "$source")"; then
-			echo "RESTART the containers outside the project that use $source: they still see the newer data"
+			fact restart-outsiders source="$source"
 		fi
 	done
 }
@@ -849,9 +835,7 @@ report_aside() {
 # nothing until the containers have stopped and the reserve is free.
 bring_back() {
 	local place
-	if [ ! -e "$data_index/$1/about" ]; then
-		refuse "the copy $1 was discarded: restore the data from a backup"
-	fi
+	[ -e "$data_index/$1/about" ] || refuse copy-discarded data="$1"
 	stop_project
 	places "$1" | while IFS= read -r place; do
 		rm -f "$direct${place%/*}/reserve"
@@ -863,7 +847,7 @@ bring_back() {
 	exchange "$1" "$(cat "$dir/aside")"
 	report_aside "$(cat "$dir/aside")"
 	record "$dir/restored" "$1"
-	echo "the copied data is back: $(originals "$1" | paste -sd ' ')"
+	fact data-back paths="$(originals "$1" | paste -sd ' ')"
 }
 
 undo_data() {

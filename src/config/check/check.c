@@ -387,6 +387,7 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	out->uses_hosts = strstr(out->body, "$params.opsdeck_hosts");
 	out->uses_failed = strstr(out->body, "$params.opsdeck_failed");
 	out->uses_excepted = strstr(out->body, "$params.opsdeck_excepted");
+	out->uses_wording = strstr(out->body, "$params.opsdeck_wording");
 	out->uses_unchosen = strstr(out->body, "$params.opsdeck_unchosen");
 	sha256_hex(digest, buf_str(&r.hashed), r.hashed.len);
 	out->digest = xstrdup(digest);

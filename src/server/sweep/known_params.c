@@ -10,6 +10,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "model/guests.h"
+#include "model/proposal/proposal.h"
 #include "server/state/core.h"
 #include "server/state/lost_key.h"
 #include "config/check/argv.h"
@@ -111,6 +112,21 @@ void known_params_outdated(struct strs *hosts, struct server_core *core)
 	}
 }
 
+/* Return the texts of the compose step's refusals and their parts, by code. */
+static struct doc *compose_wording(const struct catalogue *c)
+{
+	const struct step_type *type = catalogue_type(c, TYPE_COMPOSE);
+	struct doc *texts = doc_new_map();
+
+	for (size_t i = 0; type && i < type->facts.n; i++) {
+		const struct step_fact *f = &type->facts.v[i];
+
+		if (f->level == STEP_FACT_REFUSAL || f->level == STEP_FACT_PART)
+			doc_set_str(texts, f->code, f->text);
+	}
+	return texts;
+}
+
 char *known_params_for(
 	struct server_core *core, const struct host *host, const struct check *c, const char *usual)
 {
@@ -121,7 +137,7 @@ char *known_params_for(
 
 	if (!in ||
 		!(failed || uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
-			c->baseline == BASELINE_TREE) ||
+			c->uses_wording || c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
 	if (c->baseline == BASELINE_TREE)
@@ -143,6 +159,8 @@ char *known_params_for(
 		strmap_set(guests_given(core), host->name, text);
 		doc_set(params, "opsdeck_guest", backup);
 	}
+	if (c->uses_wording)
+		doc_set(params, "opsdeck_wording", compose_wording(in->catalogue));
 	if (c->uses_unchosen)
 		doc_set(params, "opsdeck_unchosen", unchosen_checks(in->catalogue, host));
 	return json_text(params);
