@@ -95,7 +95,7 @@ short_timeouts() {
 
 show_corosync() {
 	if [ "$verb" != write ] || was absent; then
-		refuse "this file can only be edited: use pvecm to create or leave a cluster"
+		refuse corosync-edit-only
 	fi
 	fact corosync-everywhere
 	fact corosync-quorum
@@ -107,23 +107,21 @@ check_corosync() {
 	local version
 	version=$(config_version "$object")
 	if [ "$(config_version "$dir/new")" -le "$version" ]; then
-		refuse "Proxmox needs a higher config_version for each change: set it to $((version + 1)), and name it only once"
+		refuse corosync-low-version version="$((version + 1))"
 	elif ! corosync -t -c "$dir/new" >"$dir/validator" 2>&1; then
-		refuse "\`corosync -t\` finds an error; to see it, $(how_to_read validator)"
+		refuse corosync-invalid how="$(how_to_read validator)"
 	elif ! proxmox_parses "$dir/new" >"$dir/validator" 2>&1; then
-		refuse "Proxmox cannot parse it; for the reason, $(how_to_read validator)"
+		refuse corosync-unparsable how="$(how_to_read validator)"
 	elif [ -n "$(unclear_lines "$dir/new")" ] && [ "$(unclear_lines "$dir/new")" != "$(unclear_lines "$object")" ]; then
-		refuse "corosync and Proxmox might read it differently: give each \`key: value\`, \`section {\`, \`}\`" \
-			"and comment a short line of its own"
+		refuse corosync-ambiguous
 	elif [ "$(vital_settings "$object")" != "$(vital_settings "$dir/new")" ]; then
-		refuse "it changes the name, transport, encryption, nodes or votes of the cluster," \
-			"which could not be rolled back: do that by hand as pvecm(1) describes, and adopt the drift"
+		refuse corosync-identity
 	elif ! keeps_working_link "$dir/new"; then
-		refuse "it keeps no link that connects all members: add the new link first, and see \`corosync-cfgtool -s\`"
+		refuse corosync-no-link
 	elif [ "$(device_settings "$object")" != "$(device_settings "$dir/new")" ] && needs_device; then
-		refuse "it changes the quorum device, whose vote the cluster needs now: bring the missing nodes back first"
+		refuse corosync-device
 	elif short_timeouts "$dir/new" | grep -qvxFe "$(short_timeouts "$object")"; then
-		refuse "a token or consensus below 1000 ms could split the cluster: these values are milliseconds"
+		refuse corosync-timeout
 	fi
 	member_versions >"$dir/members"
 }
@@ -142,19 +140,19 @@ await_corosync() {
 		[ $good -le 5 ] || return 0
 		sleep 1
 	done
-	refuse "corosync does not run with version $version on all members, or has no quorum: see its journal"
+	refuse corosync-not-running version="$version"
 }
 
 # The old settings return under a new version.
 undo_corosync() {
 	local version
-	is_quorate || refuse "/etc/pve is read-only without quorum: follow the runbook quorum; the old file is $dir/old"
+	is_quorate || refuse corosync-no-quorum dir="$dir"
 	if ! cmp -s "$object" "$dir/new" && ! cmp -s "$object" "$dir/renumbered"; then
-		refuse "somebody has changed it again, perhaps by adding a node: take the edit back with a new one"
+		refuse corosync-changed-again
 	fi
 	version=$(($(config_version "$object") + 1))
 	sed "/^[[:blank:]]*config_version[[:blank:]]*:/s/:.*/: $version/" "$dir/old" >"$dir/renumbered"
 	put "$dir/renumbered"
 	await_corosync
-	echo "the old settings are back, with config_version $version; that line shows as drift until you adopt it"
+	fact corosync-back version="$version"
 }

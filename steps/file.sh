@@ -18,13 +18,11 @@ hold() {
 
 # The open file must be the one that has its name in the working directory.
 check_held() {
-	if [ "$(stat -c %d:%i "$name")" != "$(stat -Lc %d:%i "$held")" ]; then
-		refuse "somebody has swapped a directory of the path during the step"
-	fi
+	[ "$(stat -c %d:%i "$name")" = "$(stat -Lc %d:%i "$held")" ] || refuse directory-swapped
 }
 
 refuse_other() {
-	refuse "it is not a plain file; only plain files can be replaced"
+	refuse not-plain
 }
 
 # describe PATH [as_nobody]: print its owner, mode, keyed hash and ACL.
@@ -165,7 +163,7 @@ closed_dirs() {
 			d?????[-S]??[-T]*) echo "$uid" ;;
 			*+) echo "$uid $gid $bits" $(getfacl -acnpE "${rest##* }" 2>/dev/null || stat -c '%i %w' "${rest##* }") ;;
 			*[-T]) echo "$uid and $gid" ;;
-			*) echo "$uid and all but $gid" ;;
+			*) echo "$uid and all-but $gid" ;;
 			esac
 		done
 }
@@ -180,7 +178,7 @@ check_dirs() {
 		! closed_dirs | awk '
 		FILENAME == "-" { has[$0]; next }
 		!($0 in has || $1 in has) { exit 1 }' - "$dir/closed"; then
-		refuse "a parent directory now admits more accounts than before; the old content is in $dir/old"
+		refuse parent-opened dir="$dir"
 	fi
 }
 
@@ -215,7 +213,7 @@ put() {
 		sync "$held"
 	else
 		replace "$@"
-		echo "its owner, mode or ACL has changed, so containers that mount it see the new file only after a restart"
+		fact mounts-see-old-file
 	fi
 }
 
@@ -223,7 +221,7 @@ put() {
 restore_acl() {
 	if [ -e "$dir/old" ] && [ -n "$(saved ACL)" ] && ! cp --version >/dev/null 2>&1; then
 		setfacl --set "$(saved ACL | tr ' ' ,)" "$staged" 2>/dev/null ||
-			refuse "the file would lose its ACL: install acl, or the cp of GNU coreutils"
+			refuse would-lose-acl
 	fi
 }
 
@@ -231,7 +229,7 @@ restore_acl() {
 replace() {
 	enter_stage
 	if [ -e "$dir/old" ] && ! cp --version >/dev/null 2>&1 && has_default_acl; then
-		refuse "the file would get the default ACL of its directory: install the cp of GNU coreutils"
+		refuse would-gain-acl
 	fi
 	cat "$1" >"$staged"
 	cp -a --attributes-only "$dir/old" "$staged" 2>/dev/null || true
@@ -258,7 +256,7 @@ fill() {
 	# Require read access, or a proposal could move parts of a private file to where they are
 	# shown.
 	if was hidden || was unread; then
-		refuse "its secrets may not be read"
+		refuse secrets-closed
 	fi
 	copied=0
 	while read -r at from length; do
@@ -274,11 +272,11 @@ insert_secrets() {
 	local secret value token rest
 	for secret in $(echo "$p_secrets" | tr , ' '); do
 		# The dot preserves final newlines.
-		value=$(cat "$var/secrets/$secret" && echo .) || refuse "this host has no secret $secret"
+		value=$(cat "$var/secrets/$secret" && echo .) || refuse no-secret name="$secret"
 		value=${value%.} token="[secret:$secret]"
 		# A second line would set a variable that nobody has reviewed.
 		if [ "$verb" = set ] && [ "$(printf %s "$value" | wc -l)" != 0 ]; then
-			refuse "the secret $secret has several lines"
+			refuse secret-has-lines name="$secret"
 		fi
 		rest=$(cat "$dir/new" && echo .)
 		while [ "${rest#*"$token"}" != "$rest" ]; do
@@ -310,17 +308,13 @@ merge_variables() {
 
 set_variables() {
 	local old
-	if grep -Evqx '([A-Za-z_][A-Za-z0-9_.-]*(=.*)?)?' "$dir/new"; then
-		refuse "each line must be NAME=VALUE or NAME"
-	fi
+	! grep -Evqx '([A-Za-z_][A-Za-z0-9_.-]*(=.*)?)?' "$dir/new" || refuse invalid-line
 	old=/dev/null
 	if [ -e "$dir/old" ]; then
 		check_set
 		old=$dir/old
 	fi
-	if ! merge_variables "$old" >"$dir/merged"; then
-		refuse "one of these variables has a value of several lines"
-	fi
+	merge_variables "$old" >"$dir/merged" || refuse value-has-lines
 	mv "$dir/merged" "$dir/new"
 }
 
@@ -329,7 +323,7 @@ set_variables() {
 check_copy() {
 	if [ ! -f "$var/copies/$p_copy" ] ||
 		[ "$(name_content <"$var/copies/$p_copy")" != "$p_copy" ]; then
-		refuse "the host has no copy $p_copy of it: write the file with a content, or get it from a backup"
+		refuse no-copy copy="$p_copy"
 	fi
 }
 
@@ -346,9 +340,7 @@ is_shown() {
 }
 
 check_shown() {
-	if ! is_shown "$1" "$dir/data"; then
-		refuse "the host's copy is not the text that the review showed: write the file with a content, or adopt it"
-	fi
+	is_shown "$1" "$dir/data" || refuse copy-differs
 }
 
 # split_lines FILE RANGES: put those lines into FILE.changed, and the others into FILE.rest.
@@ -373,7 +365,7 @@ check_folded() {
 		! split_lines "$dir/reviewed" "$removed" || ! split_lines "$dir/new" "$added" ||
 		[ "$(sum <"$dir/reviewed.rest")" != "$(sum <"$dir/new.rest")" ] ||
 		! is_shown "$dir/reviewed.changed" "$dir/removed"; then
-		refuse "other lines would change than the review showed"
+		refuse other-lines
 	fi
 }
 
@@ -398,7 +390,7 @@ release_old_copy() {
 check_set() {
 	case $verb:$p_owner$p_group:${p_mode:-0600} in
 	set::0?00 | write:* | remove:*) ;;
-	*) refuse "set cannot give an existing file another owner or group, or a mode that lets others in" ;;
+	*) refuse set-opens-file ;;
 	esac
 }
 
@@ -478,7 +470,7 @@ do_content() {
 	fi
 	# A file above 1 MiB is not compared, since the server does not show it.
 	if ! decode "$text" | is_described && ! [ "$(decode "$text" | wc -c)" -gt 1048576 ]; then
-		refuse "another process is changing the file"
+		refuse being-changed
 	fi
 	decode "$text"
 }
@@ -489,9 +481,7 @@ show_secrets() {
 		case "$earlier " in
 		*" secret "*) ;;
 		*)
-			if [ ! -e "$var/secrets/$secret" ]; then
-				refuse "this host has no secret $secret: add a step before, like {secret: $secret, do: generate}"
-			fi
+			[ -e "$var/secrets/$secret" ] || refuse secret-needed name="$secret"
 			;;
 		esac
 	done
@@ -520,7 +510,7 @@ show_new_file() {
 		fact new-own-file mode="${p_mode:-$new_mode}"
 	fi
 	if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
-		refuse "the directory $parent is missing"
+		refuse parent-missing parent="$parent"
 	fi
 	if among "$earlier" package; then
 		fact replaced-unseen
@@ -565,9 +555,7 @@ show_existing_file() {
 	case ${p_mode:-$(old mode)} in
 	0*) ;;
 	*)
-		if [ "$verb" != remove ]; then
-			refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode"
-		fi
+		[ "$verb" = remove ] || refuse special-bits
 		;;
 	esac
 	check_set
@@ -587,9 +575,9 @@ show_existing_file() {
 
 show_clustered() {
 	if [ -n "$p_owner$p_group$p_mode" ]; then
-		refuse "/etc/pve sets owner and mode itself: leave them out"
+		refuse pve-sets-rights
 	elif grep -qs '"quorate": *0' /etc/pve/.members; then
-		refuse "/etc/pve is read-only, since this node has no quorum: use another node, or see the runbook quorum"
+		refuse pve-read-only
 	elif is_corosync; then
 		show_corosync
 	else
@@ -659,7 +647,7 @@ do_save() {
 	*package*) ;;
 	*)
 		if ! was unread && [ "$(cat "$dir/was")" != "$(printf '%s\n' "$state" | grep -vx hidden)" ]; then
-			refuse "somebody has changed it just now"
+			refuse just-changed
 		fi
 		;;
 	esac
@@ -672,13 +660,9 @@ do_save() {
 	identity >"$dir/identity"
 	cat "$held" >"$dir/old"
 	# The copy must match the description, or a rollback could give a content the wrong owner or mode.
-	if [ "$(keyed_sum <"$dir/old")" != "$(saved content)" ]; then
-		refuse "it is too large, or another process is changing the file"
-	fi
+	[ "$(keyed_sum <"$dir/old")" = "$(saved content)" ] || refuse too-large-or-changing
 	cp -aL --attributes-only "$held" "$dir/old" 2>/dev/null || true
-	if [ "$(stat -Lc '%u:%g %04a' "$held")" != "$(saved owner) $(saved mode)" ]; then
-		refuse "another process is changing the file"
-	fi
+	[ "$(stat -Lc '%u:%g %04a' "$held")" = "$(saved owner) $(saved mode)" ] || refuse being-changed
 	remember "$dir/old"
 }
 
@@ -739,7 +723,7 @@ do_apply() {
 	# A new content must not inherit the right to run as another account.
 	case $(wanted_mode) in
 	0*) ;;
-	*) refuse "it has a set-user-ID, set-group-ID or sticky bit: give a mode" ;;
+	*) refuse special-bits ;;
 	esac
 	make_content
 	if is_corosync; then
@@ -777,7 +761,7 @@ do_apply() {
 do_repeat() {
 	if [ "$verb" = set ] && ! describe_as_root |
 		grep -qxF -e absent -e "content $(saved content)" -e "content $(keyed_sum <"$dir/new")"; then
-		refuse "the file has other settings there, which would be lost"
+		refuse other-settings
 	fi
 	if [ "$verb" != remove ]; then
 		put_new
@@ -795,19 +779,17 @@ do_healthy() {
 	esac
 	now=$(describe_as_root)
 	if [ "$verb" = remove ]; then
-		[ "$now" = absent ] || refuse "it is still there"
+		[ "$now" = absent ] || refuse still-there
 		return
 	fi
 	case $now in
 	*"content $(keyed_sum <"$dir/new")"*) ;;
-	*) refuse "the file differs from what was written" ;;
+	*) refuse differs ;;
 	esac
 	case $now in
 	*ACL*) ;;
 	*)
-		if [ -n "$(saved ACL)" ]; then
-			refuse "it has lost its ACL"
-		fi
+		[ -z "$(saved ACL)" ] || refuse acl-lost
 		;;
 	esac
 }
@@ -836,23 +818,21 @@ do_undo() {
 		hold
 		if ! cmp -s "$held" "$dir/new"; then
 			# The file's owner must not be able to fill root's disk with the copy.
-			if ! [ "$(stat -Lc %s "$held")" -le 67108864 ]; then
-				refuse "the file has grown too large to keep a copy: move it away"
-			fi
+			[ "$(stat -Lc %s "$held")" -le 67108864 ] || refuse grown-too-large
 			if [ -e "$dir/found" ]; then
 				mv "$dir/found" "$dir/found.$$"
 			fi
 			head -c 67108864 "$held" >"$dir/found"
-			echo "the file had been changed again; that version is in $dir/found"
+			fact changed-again dir="$dir"
 		fi
 	fi
 	if grep -qx absent "$dir/was"; then
 		rm -f "$name"
-		echo "the new file is removed again"
+		fact new-file-removed
 	elif is_corosync; then
 		undo_corosync
 	else
 		put "$dir/old" "$(saved owner)" "$(saved mode)"
-		echo "the old file is back"
+		fact file-restored
 	fi
 }

@@ -49,3 +49,47 @@ facts:
     old-file-back: the old file is put back
   no-rollback:
     corosync-quorum: if it costs the quorum, since /etc/pve is then read-only; otherwise the old settings come back
+  refusal:
+    corosync-edit-only: 'this file can only be edited: use pvecm to create or leave a cluster'
+    corosync-low-version: 'Proxmox needs a higher config_version for each change: set it to {version}, and name it only once'
+    corosync-invalid: '`corosync -t` finds an error; to see it, {how:fact}'
+    corosync-unparsable: Proxmox cannot parse it; for the reason, {how:fact}
+    corosync-ambiguous: 'corosync and Proxmox might read it differently: give each `key: value`, `section {{`, `}}` and comment a short line of its own'
+    corosync-identity: 'it changes the name, transport, encryption, nodes or votes of the cluster, which could not be rolled back: do that by hand as pvecm(1) describes, and adopt the drift'
+    corosync-no-link: 'it keeps no link that connects all members: add the new link first, and see `corosync-cfgtool -s`'
+    corosync-device: 'it changes the quorum device, whose vote the cluster needs now: bring the missing nodes back first'
+    corosync-timeout: 'a token or consensus below 1000 ms could split the cluster: these values are milliseconds'
+    corosync-not-running: 'corosync does not run with version {version} on all members, or has no quorum: see its journal'
+    corosync-no-quorum: '/etc/pve is read-only without quorum: follow the runbook quorum; the old file is {dir}/old'
+    corosync-changed-again: 'somebody has changed it again, perhaps by adding a node: take the edit back with a new one'
+    not-plain: it is not a plain file; only plain files can be replaced
+    parent-opened: a parent directory now admits more accounts than before; the old content is in {dir}/old
+    would-lose-acl: 'the file would lose its ACL: install acl, or the cp of GNU coreutils'
+    would-gain-acl: 'the file would get the default ACL of its directory: install the cp of GNU coreutils'
+    secrets-closed: its secrets may not be read
+    no-secret: this host has no secret {name}
+    secret-has-lines: the secret {name} has several lines
+    invalid-line: each line must be NAME=VALUE or NAME
+    value-has-lines: one of these variables has a value of several lines
+    no-copy: 'the host has no copy {copy} of it: write the file with a content, or get it from a backup'
+    copy-differs: 'the host''s copy is not the text that the review showed: write the file with a content, or adopt it'
+    other-lines: other lines would change than the review showed
+    set-opens-file: set cannot give an existing file another owner or group, or a mode that lets others in
+    being-changed: another process is changing the file
+    secret-needed: 'this host has no secret {name}: add a step before, like {{secret: {name}, do: generate}}'
+    special-bits: 'it has a set-user-ID, set-group-ID or sticky bit: give a mode'
+    pve-sets-rights: '/etc/pve sets owner and mode itself: leave them out'
+    pve-read-only: '/etc/pve is read-only, since this node has no quorum: use another node, or see the runbook quorum'
+    just-changed: somebody has changed it just now
+    too-large-or-changing: it is too large, or another process is changing the file
+    other-settings: the file has other settings there, which would be lost
+    still-there: it is still there
+    differs: the file differs from what was written
+    acl-lost: it has lost its ACL
+    grown-too-large: 'the file has grown too large to keep a copy: move it away'
+  output:
+    corosync-back: the old settings are back, with config_version {version}; that line shows as drift until you adopt it
+    mounts-see-old-file: its owner, mode or ACL has changed, so containers that mount it see the new file only after a restart
+    changed-again: the file had been changed again; that version is in {dir}/found
+    new-file-removed: the new file is removed again
+    file-restored: the old file is back

@@ -19,7 +19,7 @@ describe() (
 	d*) printf 'dir %04o %s %s\n' "0$2" "$3" "$4" ;;
 	-*) printf 'file %04o %s %s\n' "0$2" "$3" "$4" ;;
 	l*) printf 'symlink 0777 %s %s %s\n' "$3" "$4" "$(readlink -n "$name" | tr -c '!-~' '?')" ;;
-	*) refuse "the path is not a file, directory or link" ;;
+	*) refuse special-file ;;
 	esac
 )
 
@@ -29,22 +29,22 @@ examine() {
 	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
 	case $verb:$type:$mode:${p_mode:-0} in
 	directory:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
-	directory:dir:*) has_wanted || refuse "the path exists with another owner or mode: use do: mode" ;;
-	mode:file:*) refuse "a file may not have a set-user-ID, set-group-ID or sticky bit" ;;
-	mode:symlink:*) refuse "it is a link, which has no mode: name its target" ;;
-	remove:file:*) refuse "it is a file: remove it with a file step" ;;
-	*:absent:*) refuse "it does not exist" ;;
-	*) refuse "a file of another type has that name" ;;
+	directory:dir:*) has_wanted || refuse other-rights ;;
+	mode:file:*) refuse file-with-special-bits ;;
+	mode:symlink:*) refuse link-has-no-mode ;;
+	remove:file:*) refuse is-file ;;
+	*:absent:*) refuse absent ;;
+	*) refuse name-taken-by-file ;;
 	esac
 }
 
 # Refuse to destroy what a rollback could not restore.
 refuse_loss() {
 	case $verb:$type:$(ls -ld "$object" 2>/dev/null) in
-	remove:dir:d?????????+*) refuse "the path has an ACL, which a rollback would not bring back: use a command step" ;;
+	remove:dir:d?????????+*) refuse has-acl ;;
 	mode:file:*)
 		if [ -n "$p_owner$p_group" ] && [ -n "$(getcap "$object" 2>/dev/null)" ]; then
-			refuse "the path has capabilities, which a new owner or group would take away: use a command step"
+			refuse has-capabilities
 		fi
 		;;
 	esac
@@ -59,7 +59,7 @@ has_wanted() {
 # Open the path as $held, so that chown and chmod cannot be redirected. Opening a pipe would block.
 hold() {
 	if [ ! -d "$name" ] && [ ! -f "$name" ]; then
-		refuse "the path is not a file or directory"
+		refuse neither-file-nor-directory
 	fi
 	open_path
 }
@@ -93,7 +93,7 @@ make_dir() {
 	# Change the owner only of the empty directory that was just made, not one that was moved
 	# here.
 	if [ "$(stat -Lc %u:%A "$held" | tr S -) $(ls -A "$held/")" != '0:d--------- ' ]; then
-		refuse "somebody has swapped a directory of the path during the step"
+		refuse directory-swapped
 	fi
 	give "$@"
 }
@@ -108,7 +108,7 @@ is_empty() {
 do_state() {
 	need_root
 	if is_kernel "$object" || among '/dev/* /etc/pve/*' "$object/"; then
-		refuse "path steps do not work in /dev, /proc, /sys or /etc/pve"
+		refuse kernel-path
 	fi
 	# This runs before any approval, so describe only what is public or named in the boundary.
 	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
@@ -121,14 +121,14 @@ do_state() {
 check_params() {
 	case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
 	link:to: | directory::* | mode::?* | remove::) ;;
-	*) refuse "link needs the param 'to'; mode needs 'owner', 'group' or 'mode'; remove takes no params" ;;
+	*) refuse path-params ;;
 	esac
 	if [ -z "$earlier" ]; then
 		case $p_owner in
-		*[!0-9]*) getent passwd "$p_owner" >/dev/null || refuse "there is no user $p_owner" ;;
+		*[!0-9]*) getent passwd "$p_owner" >/dev/null || refuse unknown-user user="$p_owner" ;;
 		esac
 		case $p_group in
-		*[!0-9]*) getent group "$p_group" >/dev/null || refuse "there is no group $p_group" ;;
+		*[!0-9]*) getent group "$p_group" >/dev/null || refuse unknown-group group="$p_group" ;;
 		esac
 	fi
 }
@@ -137,7 +137,7 @@ show_examined() {
 	case $type in
 	absent)
 		if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
-			refuse "the directory $parent is missing: add {path: $parent, do: directory}"
+			refuse parent-needed parent="$parent"
 		fi
 		if [ "$verb" != link ]; then
 			fact new-directory owner="${p_owner:-root}" group="${p_group:-root}" mode="${p_mode:-0755}"
@@ -155,7 +155,7 @@ show_examined() {
 		fact now owner="$(name_of passwd "$uid")" group="$(name_of group "$gid")" mode="$mode"
 		if [ "$verb" = remove ]; then
 			if ! is_empty && [ -z "$earlier" ]; then
-				refuse "it is not empty"
+				refuse not-empty
 			fi
 			fact unless-empty
 			echo "revert directory $object owner=$uid group=$gid mode=$mode"
@@ -210,7 +210,7 @@ do_save() {
 	esac
 	describe >"$dir/was"
 	if ! was unread && [ -z "$earlier" ] && [ "$(cat "$dir/was")" != "$state" ]; then
-		refuse "it has changed since the job began"
+		refuse changed-since-start
 	fi
 	# shellcheck disable=SC2046 # a list of words
 	examine $(cat "$dir/was")
@@ -221,9 +221,7 @@ do_save() {
 		identity >"$dir/identity"
 		acls_of "$held" >"$dir/acls"
 		# The saved owner and mode must be those of the open file, since a rollback gives them to it.
-		if [ "$(stat -Lc '%04a %u %g' "$held")" != "$mode $uid $gid" ]; then
-			refuse "somebody has swapped the path during the step"
-		fi
+		[ "$(stat -Lc '%04a %u %g' "$held")" = "$mode $uid $gid" ] || refuse path-swapped
 		if [ ! -d "$held" ]; then
 			examine file "$mode"
 		fi
@@ -233,7 +231,7 @@ do_save() {
 		enter
 		stamp=$(stat -c "$uid $gid %i %z" "$name")
 		readlink "$name" >"$dir/target"
-		[ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse "somebody has swapped the path during the step"
+		[ "$(stat -c '%u %g %i %z' "$name")" = "$stamp" ] || refuse path-swapped
 	fi
 }
 
@@ -245,7 +243,7 @@ change_path() {
 	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
-		is_same || refuse "somebody has swapped the path during the step"
+		is_same || refuse path-swapped
 		give "$p_owner" "$p_group" "$p_mode"
 		;;
 	remove:symlink) rm "$name" ;;
@@ -253,12 +251,12 @@ change_path() {
 		if is_empty; then
 			rmdir "$name"
 		else
-			echo "it is not empty, so it stays"
+			fact not-empty-stays
 		fi
 		;;
 	esac
 	if [ "$verb" = link ] && [ ! -e "$name" ]; then
-		echo "its target does not exist"
+		fact target-missing
 	fi
 	sync .
 	echo "result $(describe)"
@@ -281,7 +279,7 @@ repeat_mode() {
 	if [ "$(identity | cut -d ' ' -f 2-)" != "$(sed -n '1s/^[^ ]* //p' "$dir/identity")" ] ||
 		[ "$uid:${p_group:-$gid}" != "$3:${p_group:-$4}" ] || [ $((0$2 & ~0$mode)) != 0 ] ||
 		[ "$(acls_of "$held")" != "$(cat "$dir/acls")" ]; then
-		refuse "the path has another type, owner, group or ACL there, or a stricter mode"
+		refuse differs-there
 	fi
 	give "${p_owner:-$3}" "${p_group:-$4}" "${p_mode:-$2}"
 }
@@ -322,7 +320,7 @@ do_undo() {
 	case $verb:$type in
 	directory:absent)
 		if ! is_empty; then
-			echo "it is not empty, so it stays"
+			fact not-empty-stays
 			return
 		fi
 		rmdir "$name"
@@ -335,7 +333,7 @@ do_undo() {
 	*:symlink)
 		# shellcheck disable=SC2119 # its argument is optional
 		if exists && [ ! -h "$name" ]; then
-			refuse "a file of another type has that name now"
+			refuse name-taken-now
 		fi
 		# Make the link where nobody can swap it before chown.
 		enter_stage
@@ -350,11 +348,11 @@ do_undo() {
 	remove:dir) make_dir "$uid" "$gid" "$mode" ;;
 	mode:*)
 		if ! is_same; then
-			echo "another file has replaced the path, and stays as it is"
+			fact replaced-stays
 			return
 		fi
 		give "$uid" "$gid" "$mode"
 		;;
 	esac
-	echo "the previous state is restored"
+	fact state-restored
 }

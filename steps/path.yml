@@ -27,3 +27,28 @@ facts:
     directory-removed: a new directory is removed, if it is empty
     mode-back: the present owner and mode come back
     as-before: the path is as before
+  refusal:
+    special-file: the path is not a file, directory or link
+    other-rights: 'the path exists with another owner or mode: use do: mode'
+    file-with-special-bits: a file may not have a set-user-ID, set-group-ID or sticky bit
+    link-has-no-mode: 'it is a link, which has no mode: name its target'
+    is-file: 'it is a file: remove it with a file step'
+    absent: it does not exist
+    name-taken-by-file: a file of another type has that name
+    has-acl: 'the path has an ACL, which a rollback would not bring back: use a command step'
+    has-capabilities: 'the path has capabilities, which a new owner or group would take away: use a command step'
+    neither-file-nor-directory: the path is not a file or directory
+    kernel-path: path steps do not work in /dev, /proc, /sys or /etc/pve
+    path-params: link needs the param 'to'; mode needs 'owner', 'group' or 'mode'; remove takes no params
+    unknown-user: there is no user {user}
+    unknown-group: there is no group {group}
+    parent-needed: 'the directory {parent} is missing: add {{path: {parent}, do: directory}}'
+    not-empty: it is not empty
+    changed-since-start: it has changed since the job began
+    path-swapped: somebody has swapped the path during the step
+    differs-there: the path has another type, owner, group or ACL there, or a stricter mode
+    name-taken-now: a file of another type has that name now
+  output:
+    not-empty-stays: it is not empty, so it stays
+    target-missing: its target does not exist
+    replaced-stays: another file has replaced the path, and stays as it is

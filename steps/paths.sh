@@ -7,15 +7,15 @@ name=./${object##*/}
 
 # Change to the object's directory. From there, $name cannot be redirected by a link further up.
 enter() {
-	[ -d "$parent" ] || refuse "the directory $parent is missing"
+	[ -d "$parent" ] || refuse parent-missing parent="$parent"
 	enter_dir "$parent" || refuse_way -x "$parent"
 	# What a step reveals depends on the directories above its path. So it is repeated on restored data
 	# only if they are exactly as it has found them.
 	if [ "$phase" = apply ] && [ ! -e "$dir/parents" ]; then
 		describe_parents >"$dir/parents"
 	elif [ "$phase" = repeat ] && [ "$(describe_parents)" != "$(cat "$dir/parents")" ]; then
-		refuse "a directory above it has another owner, mode or ACL there ($(describe_parents | grep -vxFf "$dir/parents" |
-			sed -n 1p)): give the present directory the same, and install acl if it has an ACL"
+		refuse parent-differs parent="$(describe_parents | grep -vxFf "$dir/parents" |
+			sed -n 1p)"
 	fi
 }
 
@@ -41,20 +41,21 @@ open_path() {
 	held=/proc/self/fd/3
 	# The other name of a hard link may be outside the boundary.
 	if [ ! -d $held ] && [ "$(stat -Lc %h $held)" != 1 ]; then
-		refuse "it has more than one name (a hard link)"
+		refuse hard-linked
 	fi
 }
 
 # refuse_way -r|-x PATH: say why the path could not be opened. If permissions allow it, the cause is
 # a link.
 refuse_way() {
-	test "$@" || refuse "$2 cannot be opened"
+	test "$@" || refuse cannot-open path="$2"
 	refuse_link
 }
 
 # refuse_link [REAL_PATH]
 refuse_link() {
-	refuse "it is reached through a link: use the real path${1:+, $1}"
+	[ -z "${1-}" ] || refuse behind-link-to path="$1"
+	refuse behind-link
 }
 
 # exists [as_nobody]: true if the object exists, even as a dangling link.
@@ -96,7 +97,7 @@ enter_stage() {
 	# Whoever can write to the parent can replace the new directory, so examine it from inside.
 	# It may have inherited the set-group-ID bit.
 	if ! enter_dir "$stage" || [ "$(stat -c %u:%A . | tr S -)" != "$(id -u):drwx------" ]; then
-		refuse "somebody has swapped a directory of the path during the step"
+		refuse directory-swapped
 	fi
 }
 
@@ -298,7 +299,7 @@ check_pg_hba() {
 # if it has the account of the service, which obeys the same file.
 may_validate() {
 	if [ "${validator_account:-root}" != root ]; then
-		distrust="the runner cannot use the account $validator_account"
+		distrust=$(fact validator-account-unusable account="$validator_account")
 		[ -x "$lib/opsdeck-as" ]
 		return
 	fi
@@ -343,7 +344,7 @@ try_validator() {
 		if call_validator >"$dir/validator" 2>&1; then
 			return 0
 		elif [ $? = $untested ]; then
-			distrust="\`$validator\` could not run; for the reason, $(how_to_read validator)"
+			distrust=$(fact validator-cannot-run validator="$validator" how="$(how_to_read validator)")
 			return 1
 		fi
 		return 2
@@ -389,11 +390,12 @@ run_validator() {
 	if try_validator; then
 		fact accepted validator="$validator"
 	elif [ $? = 1 ]; then
-		echo "it is not validated, since $distrust"
+		fact not-validated why="$distrust"
 	elif [ -e "$dir/rejected-before" ]; then
-		echo "it is not validated, since \`$validator\` failed before this step too; $(how_to_read validator)"
+		fact validator-failed-before validator="$validator" how="$(how_to_read validator)"
 	else
 		line=$(find_error_line | head -n 1)
-		refuse "\`$validator\` finds an error${line:+ at line $line}; to see it, $(how_to_read validator)"
+		[ -z "$line" ] || refuse invalid-at-line validator="$validator" line="$line" how="$(how_to_read validator)"
+		refuse invalid-file validator="$validator" how="$(how_to_read validator)"
 	fi
 }

@@ -23,7 +23,20 @@ refusal:
   store-not-private: '{store} must be a directory of root with the mode 0700: check its content, and move it away'
   dependent-not-allowed: '{container} depends on it, and would be restarted: to allow that, propose the step {{boundary: "may container restart {container}", host: {host}}}'
   dependent-fails: '{container}, which depends on {provider}, does not start again'
+  directory-swapped: somebody has swapped a directory of the path during the step
+  parent-missing: the directory {parent} is missing
   node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'
+  parent-differs: 'a directory above it has another owner, mode or ACL there ({parent}): give the present directory the same, and install acl if it has an ACL'
+  hard-linked: it has more than one name (a hard link)
+  cannot-open: '{path} cannot be opened'
+  behind-link-to: 'it is reached through a link: use the real path, {path}'
+  invalid-at-line: '`{validator}` finds an error at line {line}; to see it, {how:fact}'
+  invalid-file: '`{validator}` finds an error; to see it, {how:fact}'
+  view-not-plain: '{path} is not a plain file: use a copy'
+  view-too-large: '{path} is too large: run Compose in a command step'
+  mounted-in-data: 'a file system is mounted in {place}: unmount it first'
+  data-still-mounted: '{place} is still in use through the mount {mount}: unmount that, or restart the process'
+  needs-root: 'a {type} step needs root, which this server lacks: see `opsdeck setup`'
 output:
   verb-done: '{verb}: done'
   image-digest: '{image} is {digest}'
@@ -31,7 +44,21 @@ output:
   dependent-recreated: '{container} is recreated, since it depends on {provider}'
   dependent-restarted: '{container} is started again after {provider}'
   state-restored: the previous state is restored
+  validator-failed-before: it is not validated, since `{validator}` failed before this step too; {how:fact}
 part:
   container-restarting: keeps restarting
   container-exited: has exited with status {status}
   container-state: is {state}
+  validator-account-unusable: the runner cannot use the account {account}
+  validator-cannot-run: '`{validator}` could not run; for the reason, {how:fact}'
+  distrust-absent: '{path} does not exist, and a login can create it: use another directory'
+  distrust-special: '{path} is not a plain file or directory: use the real path'
+  distrust-sticky: 'an ordinary account can change {path}: use another directory'
+  distrust-home: 'an ordinary account can change {path}, its home: use a copy in a directory of root, such as /opt'
+  distrust-directory: 'an ordinary account can change {path}: check its content and run `{remedy} {path}`, and the same for the scripts, compose files and env files in it'
+  distrust-file: 'an ordinary account can change {path}: check its content and run `{remedy} {path}`'
+  view-remote-file: 'it includes a file from the network: use a local copy'
+  compose-rejects: '`docker compose config` rejects its files'
+  no-chroot: 'Compose does not start in a chroot here, so its files cannot be tested: run it in a command step'
+  read-on-host: read {dir}/{file} there
+  fetch-output: run `opsdeck proposal output P-{number} --fetch`

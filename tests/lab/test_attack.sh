@@ -152,7 +152,7 @@ program() { on bastion /usr/local/lib/opsdeck/opsdeck-host look <<<$'1 program\n
 on bastion sh -ec 'useradd -m dora; chmod 755 /home/dora; install -o dora /usr/bin/true /home/dora/run'
 for rule in 'dora ALL=(ALL) /usr/bin/id' 'dora ALL=(luna) ALL' $'Defaults:dora targetpw\ndora ALL=(ALL) ALL'; do
 	on bastion install -m 440 /dev/stdin /etc/sudoers.d/dora <<<"$rule"
-	holds "$(program /home/dora/run)" 'its home: use a copy' "with $rule"
+	holds "$(program /home/dora/run)" distrust-home "with $rule"
 done
 on bastion sed -i /targetpw/d /etc/sudoers.d/dora
 lacks "$(program /home/dora/run)" refused "an administrator's program"

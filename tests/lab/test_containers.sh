@@ -145,7 +145,7 @@ say "such a project can be taken down, but no rollback starts it"
 propose_steps 'compose: /srv/blog, do: down'
 review "$id"
 holds "$view" 'it is not started again' "the review"
-holds "$(job 'compose down /srv/blog')" 'chown root /srv/blog/.env' "the rollback"
+holds "$(job 'compose down /srv/blog')" '/srv/blog/.env" remedy="chown root' "the rollback"
 same "$(on docker1 docker ps -aqf name=blog)" '' "its containers"
 on docker1 rm /srv/blog/.env
 

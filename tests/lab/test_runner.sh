@@ -240,7 +240,7 @@ swapped_after()
 	on web1 sh -ec "rm /usr/sbin/$1; cd /home/luna; mv d away; mv kept d"
 }
 watched() { printf '1 watch\npath %s\n' "$1" | to_gate read; }
-holds "$(swapped_after getent look /home/luna/d/f)" 'through a link' "what was read"
+holds "$(swapped_after getent look /home/luna/d/f)" behind-link "what was read"
 holds "$(swapped_after stat watched /home/luna/d/f)" '^blind link' "what was watched"
 swapped_after cp start apply away 'file write /home/luna/d/f' >/dev/null
 same "$(on web1 sh -ec 'cat /root/victim/f; cd /home/luna; rm -r d away')" treasure "root's file"
@@ -255,7 +255,7 @@ say "a look tells nothing about a file that has taken the place of the one that 
 on web1 sh -ec 'cd /home/luna; umask 022; chmod 0755 .; mkdir d away; echo decoy >away/f; echo treasure >d/f; chmod 0600 d/f'
 holds "$(look /home/luna/away/f)" '^public' "the decoy"
 said=$(swapped_after base64 look /home/luna/d/f)
-holds "$said" 'another process is changing the file' "what was read"
+holds "$said" 'being-changed|too-large-or-changing' "what was read"
 lacks "$said" '^public|decoy' "what was read"
 on web1 rm -r /home/luna/{d,away}
 

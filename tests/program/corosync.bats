@@ -35,27 +35,27 @@ edit()
 }
 
 @test "an outdated or broken file is refused" {
-	refused 3 "set it to 4" edit 's/version: 4/version: 3/'
-	refused 3 "finds an error" edit s/off/broken/
+	refused 3 "corosync-low-version version=4" edit 's/version: 4/version: 3/'
+	refused 3 corosync-invalid edit s/off/broken/
 }
 
 @test "what could split the cluster is refused" {
 	for script in 's/nodeid: 2/nodeid: 7/' s/lab/lab:2/ 's/^votes: 1/votes: 9/' '/^provider/a two_node: 1' \
 		'/secauth/d; /debug/a secauth: on' '/config_version/d; /debug/a config_version: 4' '/secauth/a secauth: off' \
 		'/^nodelist/a node {\nnodeid: 3\nquorum_votes: 9\n}' '/^totem/a interface {\nmcastport: 9\n}'; do
-		refused 3 "nodes or votes" edit "$script"
+		refused 3 corosync-identity edit "$script"
 	done
-	refused 3 "keeps no link" edit /ring0/d
-	refused 3 "keeps no link" edit s/10.0.0.2/10.0.0.9/
+	refused 3 corosync-no-link edit /ring0/d
+	refused 3 corosync-no-link edit s/10.0.0.2/10.0.0.9/
 }
 
 @test "what would cost the quorum is refused, and the review promises no rollback" {
-	refused 3 "below 1000 ms" edit '/^totem/a token: 30'
+	refused 3 corosync-timeout edit '/^totem/a token: 30'
 	votes() { stand_in corosync-quorumtool "printf 'Total votes:      $1\nQuorum:           2  \n0x00000000          1            Qdevice\n'"; }
 	votes 3
 	edit s/0.0.3/0.0.4/
 	votes 2
-	refused 3 "whose vote the cluster needs" edit s/0.0.3/0.0.4/
+	refused 3 corosync-device edit s/0.0.3/0.0.4/
 	edit '/^totem/a token: 9000'
 	# shellcheck disable=SC2016 # code for the step
 	has "$(edit '' 'verb=write; was() { false; }; fact() { echo "$1"; }; show_corosync')" corosync-quorum
@@ -64,10 +64,10 @@ edit()
 @test "a setting cannot be disguised" {
 	for script in '1i totem.crypto_cipher: none' '/secauth/a token: 9000 cluster_name: other' 's/secauth: on/& # yes/' \
 		"/secauth/a #$(printf %510s '')secauth: off"; do
-		refused 3 "read it differently" edit "$script"
+		refused 3 corosync-ambiguous edit "$script"
 	done
 }
 
 @test "a rollback leaves a later edit alone" {
-	refused 3 "changed it again" edit '' undo_corosync
+	refused 3 corosync-changed-again edit '' undo_corosync
 }

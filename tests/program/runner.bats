@@ -114,8 +114,8 @@ setup()
 	job linked 'step command run /bin/ln' "$(data "/bin/ln -s $tmp/open/true $tmp/other/true")" "step command run $tmp/other/true" "$(data "$tmp/other/true")"
 	permit
 	has "$(start)" "end undone"
-	has "$(cat "$lib/var/jobs/linked/2/apply.out")" "chmod go-w $tmp/open"
-	has "$(look "command run $tmp/open/true")" "chmod go-w $tmp/open"
+	has "$(cat "$lib/var/jobs/linked/2/apply.out")" "$tmp/open\" remedy=\"chmod go-w"
+	has "$(look "command run $tmp/open/true")" "$tmp/open\" remedy=\"chmod go-w"
 	rm "$tmp/other/true"
 }
 
@@ -221,10 +221,10 @@ revert c' "$tmp/link"
 	for text in 'a X c evil' 'a X c d evil' 'a X c' 'a X d c'; do
 		# shellcheck disable=SC2086 # one line for each word
 		is "$(folded "hidden-$(echo $text | tr -d ' ')" '2,2 / 2,2' $text | xargs)" \
-			"refused: other lines would change than the review showed a b c d"
+			"refused: other-lines a b c d"
 	done
-	has "$(removed='# a comment\n' && folded other '2,2 /' a c d)" "other lines would change"
-	has "$(removed='' fill='0 0 3' && folded filled '/ 3,3' '[secret-0123456789ab]' evil c d)" "other lines would change"
+	has "$(removed='# a comment\n' && folded other '2,2 /' a c d)" other-lines
+	has "$(removed='' fill='0 0 3' && folded filled '/ 3,3' '[secret-0123456789ab]' evil c d)" other-lines
 	job unbound "step file write $box/long" 'changed 1,9 / 1,9' "$(data x)"
 	has "$(start)" "end undone"
 	job sed "step file write $box/long" "changed 1w$box/x / 1" "$(data x)"
@@ -465,17 +465,17 @@ revert c' "$tmp/link"
 	ln -s "$tmp/other" "$box/directory"
 	ln -s "$tmp/other/f" "$box/soft"
 	for path in directory/f directory/new soft; do
-		has "$(look "file write $box/$path")" "through a link"
+		has "$(look "file write $box/$path")" behind-link
 	done
 	ln "$tmp/other/f" "$box/hard"
-	has "$(look "file write $box/hard")" "hard link"
+	has "$(look "file write $box/hard")" hard-linked
 
 	step="a look does not run the program behind a link"
 	printf '#!/bin/sh\ntouch %s\n' "$tmp/linked-ran" >"$tmp/other/program"
 	chmod +x "$tmp/other/program"
 	cp "$lib/steps/file" "$lib/steps/unprivileged"
 	echo 'is_root() { false; }' >>"$lib/steps/unprivileged"
-	has "$(look "unprivileged write $box/directory/program")" "use the real path, $tmp/other/program"
+	has "$(look "unprivileged write $box/directory/program")" "behind-link-to path=\"$tmp/other/program\""
 	[ ! -e "$tmp/linked-ran" ] || fail "it ran"
 	rm "$lib/steps/unprivileged"
 }

@@ -72,7 +72,7 @@ setup()
 	step=owners
 	directory 0:0 755 passes
 	directory 1000:0 755 passes
-	directory 1001:0 755 "chown root $tmp/d\`"
+	directory 1001:0 755 "$tmp/d\" remedy=\"chown root"
 	directory 4711:0 755 chown
 
 	step="a review reveals nothing of a closed directory"
@@ -81,49 +81,49 @@ setup()
 
 @test "only groups of administrators are trusted" {
 	for gid in 27 50 1000; do directory 1000:$gid 775 passes; done
-	for gid in 60 70 1001 4711; do directory 0:$gid 775 "chmod go-w $tmp/d\`"; done
+	for gid in 60 70 1001 4711; do directory 0:$gid 775 "$tmp/d\" remedy=\"chmod go-w"; done
 	directory 0:0 757 chmod
 }
 
 @test "a directory like /tmp is not trusted" {
-	directory 0:0 1777 'another directory'
+	directory 0:0 1777 distrust-sticky
 	says passes "may_obey $tmp/d/sub/absent"
-	for name in . absent sub/../absent; do says 'another directory' "may_obey $tmp/d/$name"; done
+	for name in . absent sub/../absent; do says distrust-sticky "may_obey $tmp/d/$name"; done
 }
 
 @test "a directory that its owner covers with FUSE is not absent" {
 	if [ ! -c /dev/fuse ] || ! (: <>/dev/fuse) 2>/dev/null; then skip "it needs FUSE"; fi
 	install -d -o 1001 covered
-	says "can change $tmp/covered" "exec 7<>/dev/fuse
+	says "path=\"$tmp/covered\" remedy=" "exec 7<>/dev/fuse
 		/bin/mount -i -t fuse -o fd=7,rootmode=40000,user_id=1001,group_id=1001 x $tmp/covered || exit
 		may_obey $tmp/covered/run"
 }
 
 @test "a name that the system creates for an account is not trusted" {
-	for name in /run/user/4711 /home/nobody-yet; do says "$name does not exist" "may_obey $name/x"; done
+	for name in /run/user/4711 /home/nobody-yet; do says "distrust-absent path=\"$name\"" "may_obey $name/x"; done
 }
 
 @test "what a compose file pulls in is checked too" {
 	make_project
 	reading 'cat sub/env' '/srv/p/compose.yaml /srv/p/sub/env'
 	for code in 'cat eve/x' 'cat link/optional; true' 'cat sub/env && cat sub/../eve/x'; do
-		reading "$code" 'chown root /srv/p/eve'
+		reading "$code" '/srv/p/eve" remedy="chown root'
 	done
-	reading 'cat /tmp/optional; true' 'another directory'
+	reading 'cat /tmp/optional; true' distrust-sticky
 }
 
 @test "large, special and closed files stay out of the view" {
 	make_project
-	reading 'cat huge' 'too large'
+	reading 'cat huge' view-too-large
 	for name in /proc/self/environ /dev/zero; do reading "head -c 1 $name" rejects; done
-	reading 'cat closed/x' 'chown root /srv/p/closed/x'
+	reading 'cat closed/x' '/srv/p/closed/x" remedy="chown root'
 	paths=$PATH
 	reading 'cat closed/x' rejects as_nobody
 }
 
 @test "validators do not run on a file of another account" {
 	make_project
-	says 'not validated' "dir=$tmp object=$tmp/srv/p/eve/x; . $src/steps/paths.sh
+	says not-validated "dir=$tmp object=$tmp/srv/p/eve/x; . $src/steps/paths.sh
 		find_validator() { validator=nginx-absent; }; run_validator"
 }
 

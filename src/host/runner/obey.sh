@@ -14,7 +14,7 @@ may_obey() {
 	local admin_groups untrusted unresolved remedy=''
 	read_admin_groups
 	if ! is_trusted "$1" "$admin_groups" "${2-}"; then
-		explain_distrust
+		distrust=$(explain_distrust)
 		return 1
 	fi
 }
@@ -36,22 +36,20 @@ read_admin_groups() {
 		"${kinds%/*}/risks.txt")
 }
 
-# Set $distrust from the $untrusted and $remedy of is_trusted.
+# Print a fact about the $untrusted and $remedy of is_trusted.
 explain_distrust() {
-	distrust="an ordinary account can change $untrusted"
 	if [ -z "$remedy" ] && [ ! -h "$untrusted" ] && is_absent "$untrusted"; then
-		distrust="$untrusted does not exist, and a login can create it: use another directory"
+		fact distrust-absent path="$untrusted"
 	elif [ -z "$remedy" ]; then
-		distrust="$untrusted is not a plain file or directory: use the real path"
+		fact distrust-special path="$untrusted"
 	elif [ -k "$untrusted" ]; then
-		distrust="$distrust: use another directory"
+		fact distrust-sticky path="$untrusted"
 	elif [ "$remedy" = 'chown root' ] && is_login_home "$untrusted"; then
 		# Do not advise chown for a home directory: that could lock its account out.
-		distrust="$distrust, its home: use a copy in a directory of root, such as /opt"
+		fact distrust-home path="$untrusted"
+	elif [ -d "$untrusted" ]; then
+		fact distrust-directory path="$untrusted" remedy="$remedy"
 	else
-		distrust="$distrust: check its content and run \`$remedy $untrusted\`"
-		if [ -d "$untrusted" ]; then
-			distrust="$distrust, and the same for the scripts, compose files and env files in it"
-		fi
+		fact distrust-file path="$untrusted" remedy="$remedy"
 	fi
 }

@@ -42,11 +42,11 @@ refuse_mounts_in() {
 	local place mount
 	while IFS=$tab read -r place _; do
 		if has_mount_point "$place"; then
-			refuse "a file system is mounted in $place: unmount it first"
+			refuse mounted-in-data place="$place"
 		fi
 		mount=$(bind_mount_of "$place" '[0-9]*')
 		if [ -n "$mount" ]; then
-			refuse "$place is still in use through the mount $mount: unmount that, or restart the process"
+			refuse data-still-mounted place="$place" mount="$mount"
 		fi
 	done <"$data_index/$1/parts"
 }

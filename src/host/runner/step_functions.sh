@@ -2,14 +2,14 @@
 # embed: verbatim
 # Functions for step scripts; see opsdeck-step(5).
 
-# how_to_read FILE: say how an operator gets this file of the step, which the server must not see.
+# how_to_read FILE: print a fact that says how an operator gets this file of the step, which the server must not see.
 # The client fetches only the files that src/cli/enrol/read_saved.sh names.
 how_to_read() {
 	local name="${dir#/var/lib/opsdeck-host/jobs/P-}"
 	if [ "$name" = "$dir" ]; then
-		echo "read $dir/$1 there"
+		fact read-on-host dir="$dir" file="$1"
 	else
-		echo "run \`opsdeck proposal output P-${name%%-*} --fetch\`"
+		fact fetch-output number="${name%%-*}"
 	fi
 }
 
@@ -128,7 +128,7 @@ is_root() {
 }
 
 need_root() {
-	is_root || refuse "a $kind step needs root, which this server lacks: see \`opsdeck setup\`"
+	is_root || refuse needs-root type="$kind"
 }
 
 # as_nobody COMMAND...: run it with the rights that every account has. The id 65533 is unused,

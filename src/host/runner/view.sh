@@ -7,7 +7,6 @@
 # Every other name there is a placeholder: a link to itself, whose access time shows that Compose has
 # wanted it. Those files are tested and added, and Compose runs again.
 
-no_view='Compose does not start in a chroot here, so its files cannot be tested: run it in a command step'
 
 # add_placeholders DIRECTORY: add a placeholder link to the view for each entry, with timestamps of
 # 0.
@@ -35,13 +34,13 @@ add_directory() {
 # add_file PATH: $on_file is empty while Docker's own files are added.
 add_file() {
 	if [ ! -f "$1" ] && [ ! -S "$1" ] || is_kernel "$1"; then
-		refuse "$1 is not a plain file: use a copy"
+		refuse view-not-plain path="$1"
 	fi
 	if [ -n "$on_file" ]; then
 		"$on_file" "$1"
 		# Compose reads a file into memory, and anybody who proposes can name a huge one.
 		if ! [ "$(stat -c %s "$1")" -lt $request_max_bytes ]; then
-			refuse "$1 is too large: run Compose in a command step"
+			refuse view-too-large path="$1"
 		fi
 	fi
 	bind_file "$1"
@@ -64,8 +63,7 @@ add_to_view() {
 	elif [ -c "$1" ]; then
 		return 0
 	elif ! has_no_other_writer "$1"; then
-		explain_distrust
-		refuse "$distrust"
+		refuse "$(explain_distrust)"
 	elif [ -d "$1" ] && $viewer test -x "$1"; then
 		add_directory "$1"
 	elif [ ! -d "$1" ] && $viewer test -r "$1"; then
@@ -122,7 +120,7 @@ open_view() {
 	# Add the usual paths with ls first, since it starts much faster than Compose.
 	fill_view run_in_view ls -dL /dev/null /proc /sys /sbin /usr/libexec /usr/local/lib /usr/local/libexec \
 		/var/run/docker.sock "$HOME/.docker" || true
-	fill_view run_in_view docker compose version || refuse "$no_view"
+	fill_view run_in_view docker compose version || refuse "$(fact no-chroot)"
 }
 
 # Begin the present phase again, in a mount namespace of its own.
@@ -147,7 +145,7 @@ serve_view() {
 		awk '{ print "config", $0 }' "$view.out"
 		echo accepted
 	elif grep -Eq 'dial tcp|failed to access repository' "$view.err"; then
-		refuse "it includes a file from the network: use a local copy"
+		refuse "$(fact view-remote-file)"
 	else
 		cat "$view.err" >&3
 		echo rejected
@@ -168,11 +166,11 @@ try_compose() {
 	case $answer in
 	accepted) return 0 ;;
 	rejected)
-		distrust='`docker compose config` rejects its files'
+		distrust=$(fact compose-rejects)
 		return 2
 		;;
 	refused:*) distrust=${answer#* } ;;
-	*) distrust=$no_view ;;
+	*) distrust=$(fact no-chroot) ;;
 	esac
 	return 1
 }
