@@ -11,6 +11,12 @@ CALL = re.compile(r"\b(facts?|refuse|list_fact|show_losses|show_rollback|show_lo
 DEFINITION = re.compile(r"^(\w+)\(\)", re.M)
 BEFORE_COMMAND = r"(?:^|[;&|(!{]|\b(?:if|then|elif|else|do|while|until) |^\s*\S+\) )"
 COMMAND = re.compile(BEFORE_COMMAND + r"\s*([a-z]\w*)(?=[\s;)]|$)", re.M)
+# A refusal in words, a line of a review, and English in what is printed or assigned.
+SENTENCE = re.compile(r"""\brefuse ['"](?!\$\(|\$\w+"|\$\{[^}]*\}")|['"/](note|warn|estimate|rollback) |"""
+                      r"""(\b(echo|printf?) |\w=|s/[^/]*/)['"]?([^'"|;(]* )?([a-z]{2,}[:,]? ){2}[a-z]{2,}\b|"""
+                      r"""["/]the |(/|[^&]&) (is|has) """)
+NO_SENTENCE = re.compile(r'^\s*local |\bread -r|"revert |echo result|>&2$|'
+                         r'Description=|allowed=|old snapshot|\b(awk|docker|systemctl|grep) ')
 
 
 def code_of(paths):
@@ -53,12 +59,20 @@ def check_functions(script, of_runner, documented):
         yield f"opsdeck-step(5) does not have the runner's function {name}"
 
 
+def find_sentences():
+    for path in sorted(STEPS.glob("*.sh")):
+        for line in code_of([path]).splitlines():
+            if SENTENCE.search(line) and ("refuse " in line or not NO_SENTENCE.search(line)):
+                yield f"{path}: print a fact, and word it in the YAML; see FACTS in opsdeck-step(5): {line.strip()}"
+
+
 def find_faults():
     runner = code_of([*HOST.glob("runner/*.sh"), HOST / "is_trusted.sh", HOST / "no_links.sh"])
     manual = pathlib.Path("man/opsdeck-step.5.scd").read_text().partition("A phase can use these")[2]
     documented = set(re.findall(r'(?:^|, |")([a-z_]+)', manual, re.M))
     shared = texts(yaml.safe_load((STEPS / "shared-facts.yml").read_text()))
     printed = {code for _, code, _ in CALL.findall(runner)}
+    yield from find_sentences()
     yield from (f"src/host/runner: {fault}" for fault in check_calls(runner, shared))
     for path in sorted(path for path in STEPS.glob("*.yml") if path.with_suffix(".sh").exists()):
         step_type = yaml.safe_load(path.read_text())
