@@ -28,6 +28,8 @@ facts:
     now: now {state}
   rollback:
     state-back: it is {state} again
+  refusal:
+    no-site: there is no site {site}
 ```
 
 ```
@@ -42,6 +44,7 @@ set_site() {
 }
 
 do_state() {
+  [ -e "/etc/nginx/sites-available/$object" ] || refuse no-site site="$object"
   if [ -h "$link" ]; then
     echo enabled
   else
@@ -65,7 +68,7 @@ do_validate() {
 
 do_undo() {
   set_site "${state%d}"
-  echo "it is $state again"
+  fact state-back state="$state"
 }
 ```
 
@@ -130,18 +133,20 @@ the line "may site \* shop".
 	files _steps/NAME.sh_ in its data directory.
 
 *facts*
-	The wording of what *show* reports; see FACTS.
+	The wording of what the script reports; see FACTS.
 
 # FACTS
 
-The script reports what it finds as a code with fields, and the YAML file words it. So a new wording needs no enrolment.
+The script reports what it finds, does or refuses as a code with fields, and the YAML file words it. So a new wording needs no enrolment.
 
 ```
 fact edited files="/etc/a.conf /etc/b.conf"
+refuse cannot-edit why="$(fact locked pid="$pid")"
 ```
 
 Under *facts*, each level maps codes to texts. A text names the fields that it shows, as in _edited: 'it keeps {files}'_.
-The review is refused if a code is not declared, or a field is missing. The levels are:
+A field is plain text, unless it is written like _{why:fact}_. It can then hold other facts, with commas or semicolons between them.
+Write {{ and }} for a brace. The levels are:
 
 *note*, *warn*
 	Something to know. A review of several updates keeps only the warnings.
@@ -155,8 +160,20 @@ The review is refused if a code is not declared, or a field is missing. The leve
 *rollback*, *manual-rollback*, *no-rollback*
 	What happens if the change fails: it is undone, it waits for an operator, or there is no way back. The last two are shown as warnings.
 
-A script can also word a line itself, as in *echo "warn it is full"*; the line begins with its level. "rollback NONE:" stands for *no-rollback*.
-*opsdeck proposal review --json* has the code and the fields of each line.
+*refusal*
+	Why the step fails.
+
+*output*
+	What *apply*, *undo* or another phase has done.
+
+*part*
+	The value of another fact's field.
+
+*show* cannot report the last three levels. The review is refused if a code is not declared, or a field is missing; in a refusal or in
+output, such a fact is shown as the host sent it. *opsdeck proposal review --json* has the code and the fields of each line.
+
+A script can also word a refusal or a line itself. In *show*, the line begins with its level, as in *echo "warn it is full"*, and
+"rollback NONE:" stands for *no-rollback*.
 
 # PHASES
 
@@ -212,7 +229,7 @@ echo
 	can choose, and *printf* for several lines.
 
 fact CODE NAME=VALUE...
-	In *show*, report a fact. A value can be any text. "facts CODE NAME" reports one for each line of standard input.
+	Print a fact. A value can be any text. "facts CODE NAME" prints one for each line of standard input.
 
 $verb, $object, $p_NAME
 	The words of the step. A param that was left out is empty. Anybody who can propose
@@ -240,12 +257,12 @@ stays_stopped UNIT
 	In *settle*, true if somebody has stopped the unit since the change. Do not start it.
 
 may_obey PATH [as_anybody]
-	True if no ordinary account can change the path; otherwise $distrust says why not. Call
-	it before root runs or obeys a file. In *show*, add as_anybody, which keeps it out of
+	True if no ordinary account can change the path; otherwise $distrust is a fact that says why not, and
+	may also stand in a sentence. Call it before root runs or obeys a file. In *show*, add as_anybody, which keeps it out of
 	closed directories.
 
-refuse TEXT
-	Fail with this reason.
+refuse CODE NAME=VALUE..., refuse TEXT
+	Fail with this reason. The text can also be the output of *fact*.
 
 need_root, is_root
 	Refuse, or fail, unless the runner is root.
@@ -266,7 +283,7 @@ hold_on_failure
 	From now on, a failure is not rolled back, but waits for an operator.
 
 how_to_read FILE
-	Print how an operator gets this file in $dir. Use it for output that may have secrets.
+	Print a fact that says how an operator gets this file in $dir. Use it for output that may have secrets.
 
 # FUNCTIONS FOR THE SHIPPED TYPES
 
