@@ -11,7 +11,7 @@ losses() {
 		[ $# = 0 ] || [ -n "$p_mounts" ] || [ "$verb" = down ] ||
 			refuse no-perl
 	elif [ $# != 0 ]; then
-		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"${listed_at:?}"} "$@" 2>&1) ||
+		found=$(printf '%s\n' "${compose_config-}" | "$lib/opsdeck-images" "${listing:-losses}" ${listing:+"$dir"} "$@" 2>&1) ||
 			refuse losses-unknown error="${found##*"$newline"}"
 		printf '%s\n' "$found"
 	fi

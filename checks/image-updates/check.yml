@@ -21,14 +21,6 @@ commands:
     cap: 1M
     timeout: 40s
 facts: |
-  def base_name: split("/") | last;
-
-  # ---- the candidates of one image, which the host lists with the highest first
-
-  def is_in_series($image): "\($image.repository):\(.version)." as $new
-    | [$params.image_series | list[] | "\(.)." | select(. as $series | "\($image.repository):\($image.version)." | startswith($series))]
-    | all(. as $series | $new | startswith($series));
-
   # Word a refusal of the compose step; see FACTS in opsdeck-step(5). Any other text stays as it is.
   def worded($depth): . as $text
     | [capture("^(fact )?(?<code>[a-z0-9-]+)(?<fields>( [a-z]+=\"[^\"]*\")*)$")][0] as $fact
@@ -38,86 +30,12 @@ facts: |
       else gsub("(?<brace>[{}])\\k<brace>|[{](?<name>[a-z]+)(?<nested>:fact)?[}]"; . as $at
         | .brace // ($fields[.name] // "?" | gsub("%22"; "\"") | gsub("%25"; "%") | if $at.nested then worded($depth + 1) else . end))
       end;
-  def refusal: .obstacle | if . then worded(0) else null end;
 
-  # Say why no step can apply a candidate. A new digest needs no edit, unless the file names the old one.
-  def obstacle($image):
-    if .class == "major" and $image.answer.database then "a database needs a migration to another major version"
-    elif $image.unexamined then "the host is still looking at its project; a later sweep proposes it"
-    else ($image | refusal) // (if .edits then $image.fixed else null end) end;
-
-  def candidates: . as $image
-    | [.answer.candidates[]?
-       | .to = (if .tag == $image.tag then "\(.tag)@\(.digest[7:19])" else .tag end)
-       | select(("\($image.repository):\(.to)" | one_of($params.image_skip) | not) and is_in_series($image))
-       | .edits = (.tag != $image.tag or $image.pin != null)
-       | .ripe = ([(.seen | num), $now] | min) + $params.image_wait_days * 86400
-       | .why_not = (obstacle($image) // (select(.ripe > $now) | "it is new, and waits until \(.ripe | todate[:10])") // null)];
-
-  # ---- images that move together
-
-  # These have the same publisher and version. Docker's official images often share a short version by chance.
-  def family: (.repository | ltrimstr("docker.io/") | ltrimstr("library/") | split("/")[:-1]) as $publisher
-    | if (.version // "" | split(".") | length) < (if $publisher == [] then 3 else 2 end) then [.image]
-      else [$publisher, .version] end;
-
-  def can_go_to($version): any(.candidates[]; .version == $version and .why_not == null);
-
-  def keep_together: . as $family
-    | map(.version as $present | .candidates |= map(.version as $version
-        | ($family | map(select(can_go_to($version) | not)) | first) as $other
-        | if .why_not or $version == $present or $other == null then .
-          else .why_not = "it moves together with \($other.repository | base_name), which cannot go to that version yet" end));
-
-  # ---- updates and offers
-
-  # The best candidate that can be applied, and the highest if that is another.
-  def best: (map(select(.why_not == null))[0] | values), (.[0] | select(.why_not));
-
-  def updates: . as $image
-    | .candidates | (map(select(.class != "major")), map(select(.class == "major"))) | best
-    | . + {what: $image.repository, from: $image.tag, image: $image.image, present: $image.version, held: (.why_not and .why_not == ($image | refusal)),
-           project: $image.name, directory: $image.directory, partial: $image.partial, in: (if .edits then $image.in else [] end)};
-
-  def step: ([.[].in[]] | unique) as $files
-    | {compose: .[0].directory, do: (if all(.verb == "patch") then "patch" else "update" end), from: map(.image),
-       to: map("\(if .tag == .from then .image | split("@")[0] else "\(.what):\(.tag)" end)@\(.digest)")}
-      + (if $files == [] then {} else {in: $files} end)
-      + if any(.partial) then {backup: "partial"} else {} end;
-
-  def title: "Update \(.[0].project): \(map("\(.what | base_name) \(.from) to \(.to)") | join(", "))"
-    | if length > 160 then .[:157] + "..." else . end;
-
-  def reason: [(select(.[0].class == "major") | "This may be a new major version: read the release notes."),
-               (map(.notes | values) | unique[] | "Release notes: \(.)")]
-    | if . == [] then "The registry has newer images." else join("\n") end;
-
-  def offer: (map(select(.why_not == null)) as $ready | if $ready == [] then . else $ready end)
-    | map(.class) as $classes
-    | {name: (.[0].directory + if $classes[0] == "major" then " major" else "" end),
-       class: first(("major", "minor", "patch", "digest") | select(one_of($classes))),
-       title: title, reason: reason, updates: map({what, from, to, class, notes})}
-      + if .[0].why_not then {why_not: .[0].why_not} else {steps: [step]} end;
-
-  # ---- what an auto rule may install
-
-  # An image's name up to the last number of its tag. Nothing if the tag has fewer than three numbers.
-  def patch_series: "\(.repository):\(.tag // "" | match("^([a-z][a-z0-9]*-)*?v?([0-9]+[.]){2,}(?=[0-9])").string)";
-
-  def only_patches: ([patch_series] != []) as $has_series
-    | .candidates |= map(select($has_series and .verb == "patch" and (.class | IN("patch", "digest"))));
-
-  # For the images of one project: the words of its boundary line, and the patches that wait, even behind a minor version.
-  def automatic: {files: ([.[].in[]?] | unique), series: (map(patch_series) | unique)}
-    + ([map(only_patches) | group_by(family)[] | keep_together[] | updates | select(.why_not == null and .partial == null)]
-       | if . == [] then {} else offer | {name, title, reason, steps} end);
-
-  [.images.value[]? | .version = .answer.version | .candidates = candidates] as $images
-  | [$images | group_by([.directory, family])[] | keep_together[] | updates] as $updates
-  | {offers: ($updates | group_by([.directory, .class == "major"]) | map(offer)),
-     updates: ($updates | map({project, directory, what, from, to, class, notes, why_not, held, present, version})),
-     automatic: ($images | group_by(.directory) | map({key: "patch:\(.[0].directory)", value: automatic}) | from_entries),
-     unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
+  [.images.value[]? | if .obstacle then .obstacle |= worded(0) else . end
+   | if .answer.candidates then .answer.candidates |= map(.seen = (.seen | num)) else . end] as $images
+  | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
+  | plan_images
+  + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, what: .repository, from: .tag, registry, error: .answer.error, asked: (.answer.asked | num)}],
      answered: ($images | map(select(.answer and .answer.error == null)) | length),
      unasked: ($images | map(select(.unasked)) | length)}
