@@ -115,7 +115,7 @@ facts:
     other-project: 'it runs as the project {project}: bring that down first'
     no-compose: 'this host has no `docker compose`: install version 2 of Docker Compose'
     directory-barred: a never line of the boundary bars this directory
-    no-project: no container was started from this directory
+    no-project: 'no container was started from this directory; if you have renamed it, move it back and recreate the containers there'
     shared-network: 'these services share a network with the named ones; add them to services: {services}'
     update-only-params: only update and patch take the params from, to and in
     image-missing: 'the host lacks the image {image}: put the step {{image: "{image}"}} before this one'
@@ -142,6 +142,7 @@ facts:
     patch-unconfirmed: 'the registry does not confirm that {image} has this digest: wait for the next offer, or use update'
     digest-gone: '{registry} does not answer, or no longer has this digest of {image}: try again later'
     file-unused: the project was not started with {file}
+    file-gone: '{file} is gone: if you have renamed the directory, move it back'
     file-not-plain: '{file} is a link, or not a plain file: edit the real file, and use up'
     image-not-running: no running container of the project has this image
     project-paused: 'a container of the project is paused: unpause or stop it first'

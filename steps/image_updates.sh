@@ -87,6 +87,7 @@ need_editable() {
 	labelled config_files | grep -qxF -- "$file" || refuse file-unused file="$1"
 	refuse_barred "$file"
 	may_obey "$file" || refuse "$distrust"
+	[ -e "$file" ] || refuse file-gone file="$file"
 	if [ "$(stat -c '%F %h' "$file")" != 'regular file 1' ]; then
 		refuse file-not-plain file="$1"
 	fi
