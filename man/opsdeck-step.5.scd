@@ -241,7 +241,8 @@ $state
 	"old WORD" prints the rest of the lines that begin with the word.
 
 $dir
-	A directory for this step, from *save* on.
+	A directory for this step, from *save* on. "not_in FILE" prints the lines of standard input that
+	a file lacks, and fails if there are none.
 
 $earlier
 	The types of the job's earlier steps.

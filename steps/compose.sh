@@ -738,7 +738,7 @@ prepare_data() {
 only_adds_services() {
 	local service source writable path copied
 	containers | cut -d ' ' -f 1,5 >"$dir/after"
-	if [ ! -s "$1/before" ] || cut -d ' ' -f 1,5 "$1/before" | grep -qvxFf "$dir/after"; then
+	if [ ! -s "$1/before" ] || cut -d ' ' -f 1,5 "$1/before" | not_in "$dir/after" >/dev/null; then
 		return 1
 	fi
 	present_mounts >"$dir/mounts-after" || return
@@ -767,7 +767,7 @@ print_result() {
 			params="$params data=$(cat "$previous/previous")"
 		fi
 	fi
-	if [ -n "$p_mounts" ] || present_mounts | grep 'true$' | grep -qvxFf "$dir/old-mounts"; then
+	if [ -n "$p_mounts" ] || present_mounts | grep 'true$' | not_in "$dir/old-mounts" >/dev/null; then
 		params="$params mounts=change"
 	fi
 	if is_update; then
@@ -894,7 +894,7 @@ do_apply() {
 # Print the names of the containers that the step has made, those in trouble first.
 new_containers() {
 	# shellcheck disable=SC2046 # a list of words
-	describe_containers $(container_ids | grep -vxFf "$dir/ids") |
+	describe_containers $(container_ids | not_in "$dir/ids") |
 		awk '{ print ($2 == "running" && $4 != "unhealthy" && !$5), $1 }' | sort | cut -d ' ' -f 2
 }
 
@@ -924,7 +924,7 @@ do_undo() {
 	local container
 	note_stopped_by_hand
 	# shellcheck disable=SC2046 # a list of words
-	save_newer_files $(container_ids | grep -vxFf "$dir/ids")
+	save_newer_files $(container_ids | not_in "$dir/ids")
 	undo_data
 	if is_update; then
 		undo_update

@@ -328,8 +328,7 @@ prepare_update() {
 # An auto rule relies on the health checks of the old images, which the new ones may lack.
 need_health_checks() {
 	local lost
-	# BusyBox takes an empty list of patterns for one that matches everything.
-	lost=$({ with_health healthy && echo /; } | grep -vxFf - "$dir/healthy" | head -n 1)
+	lost=$(omit "$(with_health healthy | xargs)" <"$dir/healthy" | head -n 1)
 	[ -z "$lost" ] || refuse no-health-check container="$lost"
 }
 

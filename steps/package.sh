@@ -218,7 +218,7 @@ need_files() {
 	cached_files >"$dir/cached"
 	# shellcheck disable=SC2046 # a list of words
 	timeout 60 apt-get -qy --download-only install $(exact 3) >"$dir/apt" 2>&1 || true
-	cached_files | grep -vxFf "$dir/cached" >"$dir/downloaded" || true
+	cached_files | not_in "$dir/cached" >"$dir/downloaded" || true
 	! grep -q '^E: Failed to fetch' "$dir/apt" || refuse cannot-download
 }
 
@@ -372,7 +372,7 @@ need_boot_room() {
 # that were written before, and those in /etc that are still to be written.
 brought() {
 	local each
-	all_conffiles | grep -vxFf "$dir/conffiles" | grep -xFf "$var/written" 2>/dev/null || true
+	all_conffiles | not_in "$dir/conffiles" | grep -xFf "$var/written" 2>/dev/null || true
 	for each in $(set +f && echo "$dir"/../*/words); do
 		# shellcheck disable=SC2046 # a list of words
 		set -- $(cat "$each")

@@ -14,7 +14,7 @@ enter() {
 	if [ "$phase" = apply ] && [ ! -e "$dir/parents" ]; then
 		describe_parents >"$dir/parents"
 	elif [ "$phase" = repeat ] && [ "$(describe_parents)" != "$(cat "$dir/parents")" ]; then
-		refuse parent-differs parent="$(describe_parents | grep -vxFf "$dir/parents" |
+		refuse parent-differs parent="$(describe_parents | not_in "$dir/parents" |
 			sed -n 1p)"
 	fi
 }

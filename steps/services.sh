@@ -260,7 +260,7 @@ stopped_units() {
 block_starts() {
 	local unit units
 	units=$(printf '%s\n' "$@" | grep -Ev '^(-|$)|@([.]|$)' | xargs -r -d '\n' systemctl show -p Id,Wants,Requires,BindsTo --value -- |
-		tr ' ' '\n' | sort -u | grep -xFf "$dir/down" | grep -vxFf "$dir/blocked") || return 0
+		tr ' ' '\n' | sort -u | grep -xFf "$dir/down" | not_in "$dir/blocked") || return 0
 	for unit in $units; do
 		echo "$unit" >>"$dir/blocked"
 		install -D -m 644 "$dir/condition" "/run/systemd/system/$unit.d/opsdeck.conf"
@@ -336,7 +336,7 @@ keeping_stopped() {
 	path=$(apt-config dump --format %v DPkg::Path)
 	"$@" -o "DPkg::Path=$dir/bin:${path:-$PATH}" || status=$?
 	unblock_starts
-	running_services | grep -vxFf "$dir/running" | cut -d ' ' -f 1 | grep -vxF "$(cut -d ' ' -f 1 "$dir/units")" |
+	running_services | not_in "$dir/running" | cut -d ' ' -f 1 | grep -vxF "$(cut -d ' ' -f 1 "$dir/units")" |
 		paste -sd ' ' | facts others-restarted units
 	return $status
 }

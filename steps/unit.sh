@@ -150,7 +150,7 @@ workers() {
 }
 
 has_reloaded() {
-	[ ! -s "$dir/workers" ] || workers | grep -qvxFf "$dir/workers"
+	[ ! -s "$dir/workers" ] || workers | not_in "$dir/workers" >/dev/null
 }
 
 has_finished() {

@@ -107,7 +107,7 @@ free_ranges() {
 restore_user() {
 	local other ids
 	# Two accounts with the same ID would own each other's files.
-	other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | grep -vxFf "$dir/holders" | head -n 1)
+	other=$(holders "$(saved passwd 3)" "$(saved passwd 4)" | not_in "$dir/holders" | head -n 1)
 	[ -z "$other" ] || refuse uid-reused account="$other" dir="$dir"
 	if ! getent group "$(saved passwd 4)" >/dev/null; then
 		groupadd -g "$(saved passwd 4)" "$object"

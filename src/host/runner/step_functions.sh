@@ -34,6 +34,12 @@ old() {
 	printf '%s\n' "$state" | sed -n "s/^$1 //p"
 }
 
+# not_in FILE: print the lines of standard input that the file lacks, and fail if there are none. The grep of BusyBox takes
+# an empty list of patterns for one that matches everything.
+not_in() {
+	if [ -e "$1" ] && [ ! -s "$1" ]; then grep ''; else grep -vxFf "$1"; fi
+}
+
 # Set $host_key. Its file has one line, which may lack the line break.
 read_host_key() {
 	if [ -z "$host_key" ]; then
