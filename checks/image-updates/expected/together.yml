@@ -3,7 +3,7 @@ summary: "1 update available"
 items:
 - name: photos/server
   state: ok
-  text: "not proposed: it moves together with worker, which cannot go to that version yet"
+  text: "not proposed: it moves together with worker, which cannot go to that version yet; to go ahead, change the tag yourself"
 columns:
   photos/server:
     from: v2.3.1

@@ -224,7 +224,8 @@ static void keep_together(struct image_plan *p, struct update *u,
 		if (str_eq(other->family, image->family) && !can_go_to(other, version, allowed))
 			u->why_not = keep_text(
 				p, xasprintf("it moves together with %s, "
-					     "which cannot go to that version yet",
+					     "which cannot go to that version yet; to go ahead, "
+					     "change the tag yourself",
 					   base_name(text_of(other->given, "repository"))));
 	}
 }
