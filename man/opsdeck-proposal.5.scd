@@ -677,7 +677,7 @@ Each project gets one proposal for its routine updates, and another for major ve
 behind a tag like latest counts as major, unless the version labels show a smaller step. Only one change
 of a project can be queued, so approve the two for different nights.
 
-Images of one publisher that have the same version move together. An image that was built before the
+Images of a project move together if they have the same version, and their names differ only after the last slash. An image that was built before the
 running one is no update. opsdeck reports, but does not propose, the major version of a database, and a
 tag that is in a variable, in a git checkout, or in a file that says "Ansible managed". A new digest needs
 no edit, so it is proposed there too.
@@ -716,16 +716,17 @@ the former settings are saved in the job's directory. No value is shown.
 Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
 *data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
 
-- those in directories for programs, caches, logs, sessions and temporary files, or with names like _\*.pid_;
+- those in directories named _tmp_, _cache_, _log_, _run_ or the like, those with names like _\*.pid_, and sessions with long IDs;
+- programs and libraries that apt or apk has installed, or a start;
 - those below the paths in the service's label *opsdeck.scratch*, which has commas between them;
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are
   more than 20 or have more than 64 KiB, the container must also be an hour old.
 
-What a container writes as it is stopped is data too, and makes the step fail before it replaces anything. A container of another project that is recreated with it gets such files back.
-
 Files of the last kind are saved, and so are links and empty files. One is put back, with a restart, if the new container has not written it, or
 if the old one wrote it again at a restart, and so may keep its state there. The outcome names the others that differ. Nothing is put into
 a mount, through a link, or into a container that gets other variables, mounts or commands. If the new image has a link or a volume in the place of such state, the step fails.
+
+What a container writes as it is stopped is data too, and makes the step fail before it replaces anything. A container of another project that is recreated with it gets such files back.
 
 A file of the image counts as edited if the old container has changed more of
 its lines than the new one. An edit cannot be put into another image: the step fails, and its rollback keeps the edit. A file of the image that was deleted after the start holds an update back.

@@ -8,7 +8,6 @@
 # that child's answer without parsing it.
 use strict;
 use warnings;
-use Cwd ();
 use Fcntl qw(LOCK_EX LOCK_NB O_NONBLOCK O_RDONLY);
 use List::Util qw(any first sum0 uniq);
 use POSIX ();

@@ -13,7 +13,10 @@ my $O_PATH          = oct '10000000';
 sub one_of { my @patterns = @_; return join '|', @patterns }
 
 my $LIB_NAME   = 'lib(32|64|x32|exec)?';
-my $PROGRAMS   = one_of("/usr(/local)?/(s?bin|$LIB_NAME|include)", "/(s?bin|$LIB_NAME|dev|proc|sys)", qw{/var/lib/(apk|apt|dpkg|logrotate\S*|nginx)});
+my $PACKAGED   = "(/usr)?/(s?bin|$LIB_NAME|include)";
+my $PROGRAMS   = one_of($PACKAGED, "/usr/local/($LIB_NAME|include)");
+my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
+my $SESSION    = qr{/sessions?/(?:.*/)?[^/]*[\w,-]{16}[^/]*\z}i;
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
@@ -24,8 +27,10 @@ my $KEY_TEXT   = qr{PRIVATE KEY|(?<![:\w])(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20,}|[
 
 sub is_scratch {
 	my ($path) = @_;
-	return $path =~ m{/(?:$TEMPORARY)/|(?:$LEFTOVERS)\z}i || $path =~ m{^(?:$PROGRAMS)/|/sessions?/}i && $path !~ $DATABASE;
+	return $path =~ m{/(?:$TEMPORARY)/|(?:$LEFTOVERS)\z}i || $path =~ $SYSTEM && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
 }
+
+sub is_program { my ($path) = @_; return $path =~ m{^(?:$PROGRAMS)/} && $path !~ $DATABASE }
 
 # Run a function in a child that sees only the container's files, so that no link there leads to the host's. Return the lines
 # that it prints. Of a container that does not run, it sees at most the written files. If it gets false, it must not look at any.
@@ -88,10 +93,11 @@ sub class_of_file {
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
-	return $is_added && (-l _ || -f _) ? 'marker' : () if !-f _ || !$size;
+	return $is_added && (-l _ || -f _) && !is_program($path) ? 'marker' : () if !-f _ || !$size;
 	my $is_copy = $modified < $life->{created};
 	my $written = $is_copy ? $changed : $modified;
 	return 'data' if any { !is_at_start($_, $life) } $written, $changed;
+	return if is_program($path);
 	# A file of the image has only got another owner, unless one that is newer than the image has replaced it.
 	return $modified > $life->{built} ? 'data' : () if $is_copy && !$is_added;
 	return 'data'    if $path =~ $DATA_NAMES || head_of($path, 15) eq 'SQLite format 3';
@@ -104,6 +110,7 @@ sub class_of_file {
 # The same for a stopped container whose files cannot be seen. A job that has ended well and soon has only started.
 sub class_by_name {
 	my ($path, $change, $life) = @_;
+	return if is_program($path);
 	return $change eq 'C' ? 'changed' : () if $change ne 'A';
 	return ($life->{is_short_job} || $path =~ m{^/etc/}) && $path !~ /$DATA_NAMES|$KEY_NAMES/ ? 'startup' : 'data';
 }
@@ -139,12 +146,22 @@ sub few_covering {
 	return @paths;
 }
 
-# Return the changed paths that are in no mount, and are no scratch.
+# Return the container's mount points, with links followed, and with those that Docker has added by itself.
+sub mount_points {
+	my ($container) = @_;
+	my @real = $container->{State}{Pid} ? read_file("/proc/$container->{State}{Pid}/mountinfo") =~ m{^(?:\S+ ){4}(/\S+)}mg : ();
+	return (map {s/\\([0-7]{3})/chr oct $1/ger} @real), keys %{ $container->{HostConfig}{Tmpfs} // {} },
+		map { $_->{Destination} } list_of($container->{Mounts});
+}
+
+# Return the changed paths that are in no mount, and are no scratch. Neither are the programs of apt or apk.
 sub written_paths {
 	my ($container, $change, @declared) = @_;
-	my @skipped = (@declared, keys %{ $container->{HostConfig}{Tmpfs} // {} }, map { $_->{Destination} } list_of($container->{Mounts}));
-	my %is_parent = map { (s{/[^/]*\z}{}r => 1) } keys %$change;
-	return grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %$change;
+	my @skipped       = (@declared, mount_points($container));
+	my $has_installed = any { $change->{$_} } qw(/var/lib/dpkg/status /lib/apk/db/installed /usr/lib/apk/db/installed);
+	my %is_parent     = map { (s{/[^/]*\z}{}r => 1) } keys %$change;
+	my @paths         = grep { !$is_parent{$_} && !is_scratch($_) && !($has_installed && m{^$PACKAGED/} && is_program($_)) } sort keys %$change;
+	return grep { my $path = $_; !any { is_below($path, $_) } @skipped } @paths;
 }
 
 # Return the times of the plain files with content, by their paths, in the archive that Docker prints. Of `cp`, read only the first.
@@ -211,10 +228,7 @@ sub unsaved_files {
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
-		# The way to a mount may have a link of the image.
-		my @mounts = grep {$_} map { $can_look && Cwd::realpath($_->{Destination}) } list_of($container->{Mounts});
 		for my $path (@paths) {
-			next if any { is_below($path, $_) } @mounts;
 			my $class = $can_look ? class_of_file($path, $change{$path}, \%life) : class_by_name($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;
 		}

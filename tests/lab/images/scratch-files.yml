@@ -7,15 +7,16 @@ files:
         image: 127.0.0.1:5000/tidy:1.0.0
         container_name: tidy
         restart: unless-stopped
+        init: true
         volumes: ['./data:/data']
         labels: {opsdeck.scratch: /app/store}
         command:
           - sh
           - -c
           - >-
-            mkdir -p /app/__pycache__ /app/logs /app/store /var/cache/app /run;
+            mkdir -p /app/__pycache__ /app/logs /app/store /var/cache/app /run /app/sessions;
             for file in /app/__pycache__/a.pyc /app/logs/today /app/app.pid /app/store/index.db /var/cache/app/x /run/x /tmp/x /etc/app.conf
-            /app/config.js; do cat /version >$$file; done; exec /bin/run
+            /bin/installed /app/sessions/sess_0123456789abcdef.json /app/config.js; do cat /version >$$file; done; exec /bin/run
 then: |
   publish tidy:1.0.0 old
   up /srv/tidy
