@@ -13,10 +13,10 @@ my $O_PATH          = oct '10000000';
 sub one_of { my @patterns = @_; return join '|', @patterns }
 
 my $LIB_NAME   = 'lib(32|64|x32|exec)?';
-my $PACKAGED   = "(/usr)?/(s?bin|$LIB_NAME|include)";
-my $PROGRAMS   = one_of($PACKAGED, "/usr/local/($LIB_NAME|include)");
+my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
+my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION    = qr{/sessions?/(?:.*/)?[^/]*[\w,-]{16}[^/]*\z}i;
+my $SESSION    = qr{/sessions?/(?:.*/)?(?:sess(?:ion)?_[\w,-]{16}[^/]*|[a-z\d]{16,})\z}i;
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
@@ -30,7 +30,11 @@ sub is_scratch {
 	return $path =~ m{/(?:$TEMPORARY)/|(?:$LEFTOVERS)\z}i || $path =~ $SYSTEM && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
 }
 
-sub is_program { my ($path) = @_; return $path =~ m{^(?:$PROGRAMS)/} && $path !~ $DATABASE }
+# Some applications keep their data beside their code.
+sub is_program {
+	my ($path) = @_;
+	return $path =~ m{^(?:$PROGRAMS)/} && $path !~ m{^(?:$PROGRAMS)/[^/]+$DATA_NAMES|$DATABASE};
+}
 
 # Run a function in a child that sees only the container's files, so that no link there leads to the host's. Return the lines
 # that it prints. Of a container that does not run, it sees at most the written files. If it gets false, it must not look at any.
@@ -90,6 +94,8 @@ sub is_at_start {
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
 	my ($path, $change, $life) = @_;
+	# An application that installs the libraries of its plugins does so again.
+	return if $life->{has_used_pip} && ($path =~ $OF_PIP || $path =~ m{^/usr/local/bin/} && head_of($path, 80) =~ /\A#!\S*python/);
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
@@ -154,14 +160,12 @@ sub mount_points {
 		map { $_->{Destination} } list_of($container->{Mounts});
 }
 
-# Return the changed paths that are in no mount, and are no scratch. Neither are the programs of apt or apk.
+# Return the changed paths that are in no mount, and are no scratch.
 sub written_paths {
 	my ($container, $change, @declared) = @_;
-	my @skipped       = (@declared, mount_points($container));
-	my $has_installed = any { $change->{$_} } qw(/var/lib/dpkg/status /lib/apk/db/installed /usr/lib/apk/db/installed);
-	my %is_parent     = map { (s{/[^/]*\z}{}r => 1) } keys %$change;
-	my @paths         = grep { !$is_parent{$_} && !is_scratch($_) && !($has_installed && m{^$PACKAGED/} && is_program($_)) } sort keys %$change;
-	return grep { my $path = $_; !any { is_below($path, $_) } @skipped } @paths;
+	my @skipped   = (@declared, mount_points($container));
+	my %is_parent = map { (s{/[^/]*\z}{}r => 1) } keys %$change;
+	return grep { my $path = $_; !$is_parent{$path} && !is_scratch($path) && !any { is_below($path, $_) } @skipped } sort keys %$change;
 }
 
 # Return the times of the plain files with content, by their paths, in the archive that Docker prints. Of `cp`, read only the first.
@@ -221,6 +225,7 @@ sub unsaved_files {
 	my %life = (built => build_time($image->{Created}) // $now, settings => "$container->{Id} " . join ' ', map { list_of($_) } $container->{Args}, $container->{Config}{Env});
 	my $state = $container->{State};
 	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $state->{StartedAt};
+	$life{has_used_pip} = any { m{(?:$OF_PIP)[^/]+[.]dist-info\z} && $change{$_} eq 'A' } keys %change;
 	my $has_ended = ($state->{FinishedAt} // '') =~ /^[1-9]/;
 	$life{is_restarted} = $has_ended && ($state->{Running} || $life{started} >= $life{created} + $STARTUP_SECONDS);
 	$life{is_short_job} = $has_ended && !$state->{ExitCode} && build_time($state->{FinishedAt}) < $life{started} + $STARTUP_SECONDS;

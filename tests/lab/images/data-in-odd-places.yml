@@ -19,7 +19,7 @@ files:
     configs:
       settings: {content: 'signups=${SIGNUPS:-open}'}
 then: |
-  layout='mkdir -p usr/local/bin usr/lib64; echo . >usr/lib64/a' publish quiet:1.0.0 old
+  layout='mkdir -p usr/local/bin usr/lib' publish quiet:1.0.0 old
   sleep 2
   echo root:x:0:mine >/root/group
   sleep 1
@@ -27,16 +27,16 @@ then: |
   docker exec books sh -c 'mkdir -p /library /usr/lib/app; for file in /library/books.db /usr/lib/app/app.db; do echo x >$file; done'
   docker exec books sh -c 'for n in $(busybox seq 30); do echo x >/www/cgi-bin/$n.db; done'
   docker cp -q /root/group copied:/etc/group
-  docker exec copied sh -c 'mkdir -p /app/data/sessions /usr/local/bin; echo 12 km >/app/data/sessions/2027-01-06.json'
+  docker exec copied sh -c 'mkdir -p /app/sessions /usr/lib/unifi/data; echo 12 km | busybox tee /app/sessions/2027-01-06_10-15-00.json /usr/lib/unifi/data/keystore'
   docker exec copied sh -c 'mkdir -p /usr/lib/app; for file in /usr/local/bin/hook.sh /usr/lib/app/patch.py; do echo x >$file; done'
   # As if written ten minutes after the start.
-  docker exec copied busybox touch -d "@$(($(date +%s) + 600))" /usr/local/bin/hook.sh /usr/lib/app/patch.py
+  docker exec copied busybox touch -d "@$(($(date +%s) + 600))" /usr/local/bin/hook.sh /usr/lib/app/patch.py /app/sessions/2027-01-06_10-15-00.json
   await 'docker exec keys cat /etc/app.env'
 later: |
   publish quiet:1.1.0 new
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/etc/group,/app/data/sessions,/usr/lib/app,/usr/local/bin/hook.sh} 'data keys /etc/app.env' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
+  for line in 'data copied '{/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} 'data keys /etc/app.env' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

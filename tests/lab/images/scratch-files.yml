@@ -21,6 +21,9 @@ then: |
   publish tidy:1.0.0 old
   up /srv/tidy
   await 'docker exec tidy cat /app/config.js'
+  # As if pip had run ten minutes after the start.
+  docker exec tidy sh -c 'mkdir -p /usr/lib/site-packages/a-1.dist-info; cd /usr/lib/site-packages; echo x | busybox tee a.py a-1.dist-info/RECORD
+    busybox touch -d @$(($(busybox date +%s) + 600)) a.py'
   docker exec tidy sh -c 'echo mine >/note; echo too >/etc/Büro; echo ls >/.ash_history'
 later: |
   publish tidy:1.1.0 new
