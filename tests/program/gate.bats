@@ -109,7 +109,7 @@ setup()
 	has "$(send read '1 program' /bin/sh)" 'sum '
 	ln -s '/bin
 ' "$tmp/odd"
-	refused 3 'not a plain file' send read '1 program' "$tmp/odd/sh"
+	refused 3 distrust-special send read '1 program' "$tmp/odd/sh"
 	has "$(send apply '1 exec 9' 'exit 7')" 'exit 7'
 	for request in 'exec 9' ask 'start a 0 0' 'keep a 0' 'undo a 0' 'permit a 0'; do
 		refused 3 invalid send read "1 $request" "touch $tmp/ran"

@@ -101,6 +101,17 @@ setup()
 	is "$(cat "$tmp/cellar.lamp" "$tmp/seen" | xargs)" "dark old"
 }
 
+@test "a refusal may have the code of another step of the job" {
+	echo "do_healthy() { refuse other-settings; }" >>steps/lamp.sh
+	commit_and_accept
+	refused 1 "the file has other settings" approve "$(steps "{file: $tmp/box/f, content: new, host: a}, {lamp: hall, do: light, host: a}")" a
+}
+
+@test "of the end of a long output, the host sends only the result" {
+	{ seq 9000 && echo result broken && echo 'half a key'; } >"$tmp/output"
+	is "$(sh -c ". '$src/src/host/runner/apply.sh'; shorten '$tmp/output'" | tail -n 1)" 'result broken'
+}
+
 @test "a job outlives the server, and the next one commits it" {
 	mkfifo "$tmp/hold"
 	id=$(steps "{command: [/usr/bin/cat, $tmp/hold], host: a, timeout: 5m}, {file: $tmp/box/f, content: later, host: a}")

@@ -273,6 +273,15 @@ intact() {
 	done
 }
 
+# shorten FILE: print the start of a step's output, and of the rest only its result or refusal. Other lines there may be
+# a part of a secret, which the server would not recognize.
+shorten() {
+	head -c 12288 "$1"
+	[ "$(wc -c <"$1")" -gt 12288 ] || return 0
+	echo
+	tail -c +12289 "$1" | sed -n '1d; /^result /p; /^refused: /p' | tail -n 2 | head -c 4000
+}
+
 # report SEEN: wait up to ten seconds for the job's worker to finish. Then print the events after
 # the first SEEN, each with its output, and whether a worker runs.
 report() {
@@ -307,7 +316,7 @@ report() {
 	printf '%s\n' "$log" | tail -n +$(($1 + 1)) | while read -r name n rest; do
 		echo "event $name${n:+ $n}${rest:+ $rest}"
 		if [ $shows_output = yes ] && [ -s "$job/$n/$name.out" ]; then
-			echo "output $(head -c 16384 "$job/$n/$name.out" | encode)"
+			echo "output $(shorten "$job/$n/$name.out" | encode)"
 		fi
 	done
 	printf '%s %s\n' $activity "$(printf '%s\n' "$log" | tail -n 1)"

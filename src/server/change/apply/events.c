@@ -103,11 +103,25 @@ static char *word_line(const struct step_type *type, const char *line)
 	return xasprintf("%.*s%s", (int)(reason - line), line, text);
 }
 
-static void word_output(struct buf *out, const struct step_type *type, const struct buf *raw)
+/* A step may run a phase of an earlier one, so its line may have a code of that type. */
+static char *word_in_job(const struct apply *a, const struct job_step *s, const char *line)
+{
+	const struct job *job = &current_job(a)->job;
+	char *text = word_line(type_of(a, s), line);
+
+	for (size_t i = 0; i < job->step_count && str_eq(text, line); i++) {
+		free(text);
+		text = word_line(type_of(a, &job->steps[i]), line);
+	}
+	return text;
+}
+
+static void word_output(
+	struct buf *out, const struct apply *a, const struct job_step *s, const struct buf *raw)
 {
 	for (size_t i = 0, n; i < raw->len; i += n + 1) {
 		CLEANUP_FREE char *line = xstrndup(raw->data + i, n = strcspn(raw->data + i, "\n"));
-		CLEANUP_FREE char *text = word_line(type, line);
+		CLEANUP_FREE char *text = word_in_job(a, s, line);
 
 		buf_adds(out, text);
 		buf_add(out, raw->data + i + n, i + n < raw->len);
@@ -362,7 +376,7 @@ static void end_with_output(struct apply *a, const struct event_type *event,
 
 	/* The review has named the validator, so it is news only if it fails or cannot run. */
 	a->running.routine = str_eq(event->name, "validate") && is_one_note(raw, type);
-	word_output(&worded, type, raw);
+	word_output(&worded, a, s, raw);
 	output = output_text(a, &worded, is_held ? HELD_OUTPUT_MAX : SHOWN_OUTPUT_MAX);
 	/* Neither a container's log nor a field may forge a result, and long output must not hide
 	 * one. */
