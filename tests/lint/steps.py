@@ -67,7 +67,8 @@ def find_sentences():
 
 
 def find_faults():
-    runner = code_of([*HOST.glob("runner/*.sh"), *(HOST / f"{name}.sh" for name in ("drop_root", "is_trusted", "no_links"))])
+    embedded = [HOST / f"{name}.sh" for name in ("drop_root", "is_trusted", "no_links")]
+    runner = code_of([*HOST.glob("runner/*.sh"), *embedded])
     manual = pathlib.Path("man/opsdeck-step.5.scd").read_text().partition("A phase can use these")[2]
     documented = set(re.findall(r'(?:^|, |")([a-z_]+)', manual, re.M))
     shared = texts(yaml.safe_load((STEPS / "shared-facts.yml").read_text()))
