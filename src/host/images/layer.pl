@@ -16,7 +16,7 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION    = qr{/sessions?/(?:.*/)?(?:sess(?:ion)?_[\w,-]{16}[^/]*|[a-z\d]{16,})\z}i;
+my $SESSION    = qr{/sessions?/(?:.*/)?(?:sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?[a-z\d]{16,})\z}i;
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
@@ -91,11 +91,24 @@ sub is_at_start {
 	return any { $time >= $_ && $time < $_ + $STARTUP_SECONDS } @$life{qw(created started)};
 }
 
+# Return the changed paths that are as pip has installed them. It writes a package's list of files last.
+sub files_of_pip {
+	my ($change) = @_;
+	my %is_installed;
+	for my $list (grep { m{[.]dist-info/RECORD\z} && -f } keys %$change) {
+		my $installed = (lstat $list)[9];
+		for my $path (map { plain_path("$list/../../$_") } head_of($list, $BYTES_MAX) =~ /^"?(.+?)"?,[^,\n]*,\d*\r?$/mg) {
+			$is_installed{$path} = 1 if $change->{$path} && ((lstat $path)[9] // 0) <= $installed;
+		}
+	}
+	return \%is_installed;
+}
+
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
 	my ($path, $change, $life) = @_;
-	# An application that installs the libraries of its plugins does so again.
-	return if $life->{has_used_pip} && ($path =~ $OF_PIP || $path =~ m{^/usr/local/bin/} && head_of($path, 80) =~ /\A#!\S*python/);
+	# An application that installs the libraries of its plugins does so again, and pip deletes their old versions.
+	return if $change eq 'D' ? %{ $life->{of_pip} } && $path =~ $OF_PIP : $life->{of_pip}{$path};
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
@@ -225,7 +238,6 @@ sub unsaved_files {
 	my %life = (built => build_time($image->{Created}) // $now, settings => "$container->{Id} " . join ' ', map { list_of($_) } $container->{Args}, $container->{Config}{Env});
 	my $state = $container->{State};
 	@life{qw(created started)} = map { int(build_time($_) // 0) } $container->{Created}, $state->{StartedAt};
-	$life{has_used_pip} = any { m{(?:$OF_PIP)[^/]+[.]dist-info\z} && $change{$_} eq 'A' } keys %change;
 	my $has_ended = ($state->{FinishedAt} // '') =~ /^[1-9]/;
 	$life{is_restarted} = $has_ended && ($state->{Running} || $life{started} >= $life{created} + $STARTUP_SECONDS);
 	$life{is_short_job} = $has_ended && !$state->{ExitCode} && build_time($state->{FinishedAt}) < $life{started} + $STARTUP_SECONDS;
@@ -233,6 +245,7 @@ sub unsaved_files {
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
+		$life{of_pip} = files_of_pip(\%change) if $can_look;
 		for my $path (@paths) {
 			my $class = $can_look ? class_of_file($path, $change{$path}, \%life) : class_by_name($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;

@@ -22,8 +22,10 @@ then: |
   up /srv/tidy
   await 'docker exec tidy cat /app/config.js'
   # As if pip had run ten minutes after the start.
-  docker exec tidy sh -c 'mkdir -p /usr/lib/site-packages/a-1.dist-info; cd /usr/lib/site-packages; echo x | busybox tee a.py a-1.dist-info/RECORD
-    busybox touch -d @$(($(busybox date +%s) + 600)) a.py'
+  docker exec tidy sh -c 'mkdir -p /opt/venv/bin /opt/venv/lib/python3/site-packages/a-1.dist-info; cd /opt/venv/lib/python3/site-packages
+    files="a.py ../../../bin/a a-1.dist-info/RECORD"; echo x | busybox tee $files; printf "%s,sha256=x,2\r\n" $files >a-1.dist-info/RECORD
+    mkdir /app/session; echo x >/app/session/ci_session0123456789abcdef
+    busybox touch -d @$(($(busybox date +%s) + 600)) $files /app/session/*'
   docker exec tidy sh -c 'echo mine >/note; echo too >/etc/Büro; echo ls >/.ash_history'
 later: |
   publish tidy:1.1.0 new
