@@ -164,7 +164,7 @@ Write {{ and }} for a brace. The levels are:
 	Why the step fails.
 
 *output*
-	What *apply*, *undo* or another phase has done.
+	What *apply*, *undo* or another phase has done. Of more than 4000 bytes, the start and the end are shown, with "[...]" between them.
 
 *part*
 	The value of another fact's field.

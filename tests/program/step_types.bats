@@ -107,9 +107,37 @@ setup()
 	refused 1 "the file has other settings" approve "$(steps "{file: $tmp/box/f, content: new, host: a}, {lamp: hall, do: light, host: a}")" a
 }
 
-@test "of the end of a long output, the host sends only the result" {
-	{ seq 9000 && echo result broken && echo 'half a key'; } >"$tmp/output"
-	is "$(sh -c ". '$src/src/host/runner/apply.sh'; shorten '$tmp/output'" | tail -n 1)" 'result broken'
+@test "a long output is cut between two lines, says so, and keeps its refusal" {
+	cat >>steps/lamp.sh <<-'END'
+		do_apply() {
+			yes 123456789 | head -n 1226
+			echo "at postgres://app:Zx81kQp0Lm3vT7yBq@db/app"
+			seq 5000
+			printf 'half a key'
+			refuse "the bulb is broken"
+		}
+	END
+	commit_and_accept
+	id=$(steps '{lamp: hall, do: light, host: a}')
+	refused 1 "the bulb is broken" approve "$id" a
+	output=$("$opsdeck" proposal show "$id" --json)
+	has "$output" '[...]'
+	lacks "$output" Zx81
+	lacks "$output" 'half a key'
+}
+
+@test "the server keeps the end of an output that it cuts" {
+	echo 'do_apply() { seq 1300; refuse "the bulb is broken"; }' >>steps/lamp.sh
+	commit_and_accept
+	refused 1 "the bulb is broken" approve "$(steps '{lamp: hall, do: light, host: a}')" a
+}
+
+@test "the result of a step is kept wherever the cut falls" {
+	local lines
+	for lines in 1227 1228 1229 5000; do
+		{ yes 123456789 | head -n $lines && echo result broken nginx && seq 2000; } >"$tmp/output"
+		is "$(sh -c ". '$src/src/host/runner/apply.sh'; shorten '$tmp/output'" | grep result)" 'result broken nginx'
+	done
 }
 
 @test "a job outlives the server, and the next one commits it" {

@@ -273,13 +273,21 @@ intact() {
 	done
 }
 
-# shorten FILE: print the start of a step's output, and of the rest only its result or refusal. Other lines there may be
-# a part of a secret, which the server would not recognize.
+# shorten FILE: print a step's output. Of a long one, print only the first whole lines, the result, and why it has failed.
+# Anything else may be a piece of a secret, which the server would not recognize.
 shorten() {
-	head -c 12288 "$1"
-	[ "$(wc -c <"$1")" -gt 12288 ] || return 0
-	echo
-	tail -c +12289 "$1" | sed -n '1d; /^result /p; /^refused: /p' | tail -n 2 | head -c 4000
+	local bytes
+	if [ "$(wc -c <"$1")" -le 16384 ]; then
+		cat "$1"
+		return
+	fi
+	bytes=$({ head -c 12288 "$1" && echo; } | sed '$d' | wc -c)
+	head -c "$bytes" "$1"
+	echo '[...]'
+	{
+		tail -c +$((bytes + 1)) "$1" | tail -c 1048576 | grep -a '^result ' | tail -n 1
+		tail -c 4096 "$1" | tail -n 2 | grep -aEo '(refused: |it took more than ).*'
+	} | head -c 4000
 }
 
 # report SEEN: wait up to ten seconds for the job's worker to finish. Then print the events after

@@ -65,14 +65,26 @@ static const struct step_type *type_of(const struct apply *a, const struct job_s
 	return catalogue_type(a->spec.env.catalogue, name);
 }
 
-/* Redact before truncating: half a secret is not recognized. */
+/* Return the output with its secrets hidden. Of a long one, keep the start and the end, which says
+ * how the step went. Redact before cutting: half a secret is not recognized. */
 static char *output_text(const struct apply *a, const struct buf *raw, size_t max)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 	struct buf shown = {0};
+	const char *rest, *end;
 
 	redact_text(&text, &a->spec.env.redact, buf_str(raw), raw->len);
-	safe_lines(&shown, buf_str(&text), text.len < max ? text.len : max, SAFE_TEXT);
+	rest = buf_str(&text);
+	end = rest + text.len;
+	if (text.len > max) {
+		const char *last = memrchr(rest, '\n', max / 2), *tail = end - max / 2;
+		const char *first = memchr(tail, '\n', max / 2 - 1);
+
+		safe_lines(&shown, rest, last ? (size_t)(last - rest) + 1 : max / 2, SAFE_TEXT);
+		buf_adds(&shown, "[...]");
+		rest = first ? first : tail;
+	}
+	safe_lines(&shown, rest, (size_t)(end - rest), SAFE_TEXT);
 	return buf_take(&shown);
 }
 
