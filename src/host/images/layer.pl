@@ -16,7 +16,8 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION    = qr{/sessions?/(?:.*/)?(?:sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?[a-z\d]{16,})\z}i;
+my $SESSION_ID = qr{sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?[a-z\d]{16,}|(?=[^/]*(?-i:[A-Z]))[\w-]{32}[.]json}i;
+my $SESSION    = qr{/sessions?/(?:.*/)?(?:$SESSION_ID)\z}i;
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
