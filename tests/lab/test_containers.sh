@@ -166,7 +166,7 @@ on docker1 docker rm -f app-{a,b}-1 >/dev/null
 say "a never line holds against a line for the project"
 for each in 'shop-db-1 down /srv/shop' '/srv/shop/compose.yaml down /srv/shop' '/srv/blog/db.yml up /srv/blog' 'blog-a-1 up /srv/blog'; do
 	on docker1 sed -i "1i never ${each%% *}" /usr/local/lib/opsdeck/boundary
-	holds "$(job "compose ${each#* }")" "bars ${each%% *}" "the job"
+	holds "$(job "compose ${each#* }")" "name-barred name=\"${each%% *}\"" "the job"
 	on docker1 sed -i 1d /usr/local/lib/opsdeck/boundary
 done
 
