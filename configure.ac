@@ -6,8 +6,13 @@ AC_CONFIG_HEADERS([config.h])
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects -Wall -Wno-portability no-dist-gzip dist-xz tar-ustar])
 AM_SILENT_RULES([yes])
 
+# opsdeck is written in C23. The GCC of Debian 12 is too old for that, but its Clang is not.
+gcc -std=c23 -E -x c /dev/null >/dev/null 2>&1 || : "${CC=clang-19${host_alias:+ --target=$host_alias}}"
 AC_PROG_CC
 AC_USE_SYSTEM_EXTENSIONS
+CC="$CC -std=c23"
+AC_COMPILE_IFELSE([AC_LANG_PROGRAM([[#include <stdckdint.h>]], [[constexpr bool c23 = true;]])], [],
+	[AC_MSG_ERROR([$CC cannot compile C23. Install GCC 16, or run tests/packages build on Debian.])])
 AC_PROG_RANLIB
 AC_SYS_LARGEFILE
 PKG_PROG_PKG_CONFIG([0.29])
@@ -69,7 +74,7 @@ AC_DEFUN([OPSDECK_CFLAG], [
 	AC_COMPILE_IFELSE([AC_LANG_PROGRAM([], [])],
 		[AC_MSG_RESULT([yes]); OWN_CFLAGS="$OWN_CFLAGS $1"], [AC_MSG_RESULT([no])])
 	CFLAGS=$save_CFLAGS])
-OWN_CFLAGS="-std=c11"
+OWN_CFLAGS=
 m4_foreach_w([flag], [-Wall -Wextra -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wold-style-definition
 	-Wpointer-arith -Wwrite-strings -Wundef -Wswitch-enum -Wformat=2 -Wvla -Wnull-dereference
 	-fno-common -fstack-protector-strong -fstack-clash-protection],

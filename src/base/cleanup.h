@@ -29,7 +29,7 @@
 /* Hand a pointer to a new owner: return it, and set the variable to NULL. */
 #define TAKE(pointer)                                                                              \
 	__extension__({                                                                            \
-		__typeof__(pointer) taken_ = (pointer);                                            \
+		typeof(pointer) taken_ = (pointer);                                                \
 		(pointer) = NULL;                                                                  \
 		taken_;                                                                            \
 	})

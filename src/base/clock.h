@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_CLOCK_H
 #define OPSDECK_BASE_CLOCK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct clock {

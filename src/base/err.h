@@ -5,8 +5,6 @@
 #ifndef OPSDECK_BASE_ERR_H
 #define OPSDECK_BASE_ERR_H
 
-#include <stdbool.h>
-
 enum err_code {
 	ERR_NONE,
 	ERR_FAIL,  /* any failure without a more specific code */

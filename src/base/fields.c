@@ -75,7 +75,7 @@ static size_t value_size(const struct field_info *f)
 
 static struct doc *member_to_doc(const struct field_info *f, const char *member)
 {
-	union value v = {.map = {{0}, {0}}};
+	union value v = {};
 	struct doc *list;
 
 	if (f->type != FIELD_CHARS)
@@ -123,7 +123,7 @@ struct doc *fields_to_doc(const struct field_info *table, const void *object)
 
 static void member_from_doc(const struct field_info *f, char *member, const struct doc *d)
 {
-	union value v = {.map = {{0}, {0}}};
+	union value v = {};
 
 	switch (f->type) {
 	case FIELD_BOOL:

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_FIELDS_H
 #define OPSDECK_BASE_FIELDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum field_type {

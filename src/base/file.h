@@ -4,7 +4,6 @@
 #ifndef OPSDECK_BASE_FILE_H
 #define OPSDECK_BASE_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

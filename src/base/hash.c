@@ -6,7 +6,6 @@
 #include <limits.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +14,7 @@
 #include "base/buf.h"
 #include "base/mem.h"
 
-static _Noreturn void die(const char *what)
+[[noreturn]] static void die(const char *what)
 {
 	fprintf(stderr, "opsdeck: %s failed\n", what);
 	abort();

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 
+#include <stdckdint.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +10,7 @@
 
 #define SMALL 1024
 
-_Noreturn void out_of_memory(void)
+[[noreturn]] void out_of_memory(void)
 {
 	fputs("opsdeck: out of memory\n", stderr);
 	abort();
@@ -17,9 +18,11 @@ _Noreturn void out_of_memory(void)
 
 static size_t checked_multiply(size_t n, size_t size)
 {
-	if (size && n > SIZE_MAX / size)
+	size_t product;
+
+	if (ckd_mul(&product, n, size))
 		out_of_memory();
-	return n * size;
+	return product;
 }
 
 void *xmalloc(size_t size)

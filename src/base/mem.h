@@ -11,7 +11,7 @@
 #include "base/cleanup.h"
 
 /* Abort, because a library has run out of memory. */
-_Noreturn void out_of_memory(void);
+[[noreturn]] void out_of_memory(void);
 
 void *xmalloc(size_t size);
 void *xcalloc(size_t n, size_t size);

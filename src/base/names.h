@@ -4,8 +4,6 @@
 #ifndef OPSDECK_BASE_NAMES_H
 #define OPSDECK_BASE_NAMES_H
 
-#include <stdbool.h>
-
 #include "base/strs.h"
 
 /* Set *out to the index of s in names[0..count). False if s is NULL or not found. */

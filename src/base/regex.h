@@ -6,7 +6,6 @@
 #define OPSDECK_BASE_REGEX_H
 
 #include <regex.h>
-#include <stdbool.h>
 
 #include "base/cleanup.h"
 #include "base/err.h"

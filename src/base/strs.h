@@ -4,7 +4,6 @@
 #ifndef OPSDECK_BASE_STRS_H
 #define OPSDECK_BASE_STRS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/cleanup.h"

@@ -7,7 +7,6 @@
 #ifndef OPSDECK_CLIENT_BRIEFING_H
 #define OPSDECK_CLIENT_BRIEFING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLIENT_CLIENT_H
 #define OPSDECK_CLIENT_CLIENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_CLIENT_SIGN_H
 #define OPSDECK_CLIENT_SIGN_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "client/client.h"
 

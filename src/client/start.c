@@ -96,7 +96,7 @@ static void server_argv(struct strs *argv, const struct client_start *how)
 }
 
 /* Runs after fork: call only async-signal-safe functions. */
-static _Noreturn void become_server(
+[[noreturn]] static void become_server(
 	const struct strs *argv, const struct strs *env, int log, int ready)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CONFIG_AFFECTED_CHECKS_H
 #define OPSDECK_CONFIG_AFFECTED_CHECKS_H
 
-#include <stdbool.h>
-
 struct check;
 struct estate;
 struct host;

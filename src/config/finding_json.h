@@ -7,7 +7,6 @@
 #ifndef OPSDECK_CONFIG_FINDING_JSON_H
 #define OPSDECK_CONFIG_FINDING_JSON_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct doc;

@@ -9,7 +9,6 @@
 #ifndef OPSDECK_CONFIG_LOAD_H
 #define OPSDECK_CONFIG_LOAD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

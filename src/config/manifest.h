@@ -10,7 +10,6 @@
 #ifndef OPSDECK_CONFIG_MANIFEST_H
 #define OPSDECK_CONFIG_MANIFEST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

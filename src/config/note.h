@@ -13,7 +13,6 @@
 #ifndef OPSDECK_CONFIG_NOTE_H
 #define OPSDECK_CONFIG_NOTE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

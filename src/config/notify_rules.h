@@ -4,7 +4,6 @@
 #ifndef OPSDECK_CONFIG_NOTIFY_RULES_H
 #define OPSDECK_CONFIG_NOTIFY_RULES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_CONFIG_REFERENCES_H
 #define OPSDECK_CONFIG_REFERENCES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A file of the reference. The path is relative to refs/HOST/: "ports", "sudoers/MANIFEST",

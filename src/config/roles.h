@@ -2,7 +2,6 @@
 #ifndef OPSDECK_CONFIG_ROLES_H
 #define OPSDECK_CONFIG_ROLES_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "model/permissions.h"

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CONFIG_UPGRADE_H
 #define OPSDECK_CONFIG_UPGRADE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

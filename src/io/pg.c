@@ -26,7 +26,7 @@
 /* clang-format on */
 
 struct libpq {
-#define MEMBER(name) __typeof__(PQ##name) *name;
+#define MEMBER(name) typeof(PQ##name) *name;
 	FUNCTIONS(MEMBER)
 };
 

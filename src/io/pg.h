@@ -10,7 +10,6 @@
 #ifndef OPSDECK_IO_PG_H
 #define OPSDECK_IO_PG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/cleanup.h"

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_IO_TRANSPORT_H
 #define OPSDECK_IO_TRANSPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

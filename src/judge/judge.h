@@ -13,7 +13,6 @@
 #ifndef OPSDECK_JUDGE_JUDGE_H
 #define OPSDECK_JUDGE_JUDGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

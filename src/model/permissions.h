@@ -5,8 +5,6 @@
 #ifndef OPSDECK_MODEL_PERMISSIONS_H
 #define OPSDECK_MODEL_PERMISSIONS_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 enum role { ROLE_NONE, ROLE_VIEWER, ROLE_AGENT, ROLE_OPERATOR, ROLE_COUNT };

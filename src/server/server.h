@@ -6,7 +6,6 @@
 #ifndef OPSDECK_SERVER_SERVER_H
 #define OPSDECK_SERVER_SERVER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_STORE_INTERNAL_H
 #define OPSDECK_STORE_INTERNAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -8,7 +8,6 @@
 #ifndef OPSDECK_STORE_REPLICA_H
 #define OPSDECK_STORE_REPLICA_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -10,7 +10,6 @@
 #ifndef OPSDECK_STORE_WRITE_H
 #define OPSDECK_STORE_WRITE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

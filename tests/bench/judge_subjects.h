@@ -26,7 +26,7 @@ struct subjects {
 };
 
 /* Prints why and ends the program. */
-_Noreturn void die(const char *what, const struct err *e);
+[[noreturn]] void die(const char *what, const struct err *e);
 
 void subjects_load(struct subjects *s, const char *dir);
 /* Only the samples from which facts come are kept. */

@@ -1,4 +1,4 @@
-# Fuzz targets, for clang:  ./configure CC=clang --enable-fuzzers && make fuzz FUZZ_SECONDS=60
+# Fuzz targets, for clang:  ./configure CC=clang-22 --enable-fuzzers && make fuzz FUZZ_SECONDS=60
 # Each reader of outside bytes has one. tests/fuzz/NAME.seeds/, if there is one, holds the inputs to begin with.
 FUZZ_SECONDS = 10
 FUZZ_TARGETS = \

@@ -12,7 +12,6 @@
 #include <errno.h>
 #include <netinet/tcp.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,13 +77,13 @@ static int64_t now_us(void)
 	return (int64_t)ts.tv_sec * 1000000 + ts.tv_nsec / 1000;
 }
 
-static _Noreturn void fatal(const char *what)
+[[noreturn]] static void fatal(const char *what)
 {
 	fprintf(stderr, "delay_proxy: %s: %s\n", what, strerror(errno));
 	exit(1);
 }
 
-static _Noreturn void usage(void)
+[[noreturn]] static void usage(void)
 {
 	fprintf(stderr, "usage: delay_proxy DELAY_MS LISTEN:PORT|LISTEN:ADDR:PORT ...\n");
 	exit(2);

@@ -9,7 +9,7 @@ for h in $(find src ui -name '*.h' | sort); do
 	[ ! -f "${h%.h}.c" ] || continue
 	# Included, since clang warns of unused inline functions in the file that it is given.
 	printf '#include "%s"\n' "$h" |
-		${CC:-cc} -D_GNU_SOURCE -std=c11 -Wall -Wextra -Werror -I"$here" -Isrc -I. -fsyntax-only -x c - ||
+		${CC:-cc} -D_GNU_SOURCE -std=c23 -Wall -Wextra -Werror -I"$here" -Isrc -I. -fsyntax-only -x c - ||
 		{ echo "$h: does not compile alone"; fail=1; }
 done
 find src ui -name '*.[ch]' -exec awk '

@@ -6,7 +6,7 @@ set -euf
 build=$(pwd)
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}"
 
-for tool in clang-tidy perlcritic flake8 mypy shellcheck; do
+for tool in clang-tidy-22 perlcritic flake8 mypy shellcheck; do
 	command -v $tool >/dev/null || { echo "skipped: $tool is not installed; run tests/packages lint"; exit 77; }
 done
 
@@ -21,7 +21,7 @@ done <tests/lint/exempt.txt
 
 lint_c() {
 	# shellcheck disable=SC2046 # a list of words
-	clang-tidy --quiet "$1" -- -x c -std=c11 -w -DHAVE_CONFIG_H -D_GNU_SOURCE -DPKGDATADIR='""' \
+	clang-tidy-22 --quiet "$1" -- -x c -std=c23 -w -DHAVE_CONFIG_H -D_GNU_SOURCE -DPKGDATADIR='""' \
 		-Isrc -I. -I"$build" -I"$build/src" $(pkg-config --cflags libpq ncursesw)
 }
 

@@ -4,7 +4,6 @@
 #ifndef OPSDECK_TESTS_SCREENS_PTY_RUN_H
 #define OPSDECK_TESTS_SCREENS_PTY_RUN_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 #include <termios.h>
 

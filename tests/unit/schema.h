@@ -6,8 +6,6 @@
 #ifndef OPSDECK_TESTS_UNIT_SCHEMA_H
 #define OPSDECK_TESTS_UNIT_SCHEMA_H
 
-#include <stdbool.h>
-
 struct buf;
 struct doc;
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_TESTS_UNIT_SSHD_H
 #define OPSDECK_TESTS_UNIT_SSHD_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct sshd {

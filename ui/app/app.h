@@ -7,7 +7,6 @@
 #ifndef OPSDECK_UI_APP_APP_H
 #define OPSDECK_UI_APP_APP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/permissions.h"

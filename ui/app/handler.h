@@ -5,8 +5,6 @@
 #ifndef OPSDECK_UI_APP_HANDLER_H
 #define OPSDECK_UI_APP_HANDLER_H
 
-#include <stdbool.h>
-
 #include "model/snapshot.h"
 #include "ui/keymap/action.h"
 #include "ui/list/subject.h"

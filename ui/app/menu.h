@@ -5,7 +5,6 @@
 #ifndef OPSDECK_UI_APP_MENU_H
 #define OPSDECK_UI_APP_MENU_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "ui/widget/widget.h"

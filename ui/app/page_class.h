@@ -5,7 +5,6 @@
 #ifndef OPSDECK_UI_APP_PAGE_CLASS_H
 #define OPSDECK_UI_APP_PAGE_CLASS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "ui/app/handler.h"

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_UI_APP_SPEC_H
 #define OPSDECK_UI_APP_SPEC_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/permissions.h"

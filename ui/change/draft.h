@@ -3,8 +3,6 @@
 #ifndef OPSDECK_UI_CHANGE_DRAFT_H
 #define OPSDECK_UI_CHANGE_DRAFT_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 #include "ui/list/subject.h"

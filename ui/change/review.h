@@ -6,8 +6,6 @@
 #ifndef OPSDECK_UI_CHANGE_REVIEW_H
 #define OPSDECK_UI_CHANGE_REVIEW_H
 
-#include <stdbool.h>
-
 #include "base/hash.h"
 #include "model/proposal/proposal.h"
 #include "model/proposal/review.h"

@@ -7,7 +7,6 @@
 #ifndef OPSDECK_UI_KEYMAP_KEYIN_H
 #define OPSDECK_UI_KEYMAP_KEYIN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef OPSDECK_UI_LIST_LIST_H
 #define OPSDECK_UI_LIST_LIST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

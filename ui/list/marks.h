@@ -2,8 +2,6 @@
 #ifndef OPSDECK_UI_LIST_MARKS_H
 #define OPSDECK_UI_LIST_MARKS_H
 
-#include <stdbool.h>
-
 #include "base/strs.h"
 
 struct marks {

@@ -2,8 +2,6 @@
 #ifndef OPSDECK_UI_LIST_SUBJECT_H
 #define OPSDECK_UI_LIST_SUBJECT_H
 
-#include <stdbool.h>
-
 struct rows_source;
 
 enum subject_type {

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_UI_ROWS_VISIT_H
 #define OPSDECK_UI_ROWS_VISIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/snapshot.h"

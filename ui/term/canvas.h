@@ -5,7 +5,6 @@
 #ifndef OPSDECK_UI_TERM_CANVAS_H
 #define OPSDECK_UI_TERM_CANVAS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,8 +8,6 @@
 #ifndef OPSDECK_UI_TERM_TERM_H
 #define OPSDECK_UI_TERM_TERM_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "ui/term/canvas.h"
 #include "ui/term/theme.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_UI_WIDGET_DIFFTEXT_H
 #define OPSDECK_UI_WIDGET_DIFFTEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/codec/diff.h"

@@ -4,8 +4,6 @@
 #ifndef OPSDECK_UI_WIDGET_DIFFWORDS_H
 #define OPSDECK_UI_WIDGET_DIFFWORDS_H
 
-#include <stdbool.h>
-
 /* The length of the common prefix and suffix, as a percentage of the longer line. */
 int diffwords_likeness(const char *a, const char *b);
 /* Return a flag for each byte of `line`: true in the words that `other` lacks. NULL if the lines

@@ -4,7 +4,6 @@
 #ifndef OPSDECK_UI_WIDGET_FIELD_H
 #define OPSDECK_UI_WIDGET_FIELD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

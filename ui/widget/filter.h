@@ -6,7 +6,6 @@
 #ifndef OPSDECK_UI_WIDGET_FILTER_H
 #define OPSDECK_UI_WIDGET_FILTER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

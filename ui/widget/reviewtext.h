@@ -4,7 +4,6 @@
 #ifndef OPSDECK_UI_WIDGET_REVIEWTEXT_H
 #define OPSDECK_UI_WIDGET_REVIEWTEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct text;

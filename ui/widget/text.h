@@ -5,7 +5,6 @@
 #ifndef OPSDECK_UI_WIDGET_TEXT_H
 #define OPSDECK_UI_WIDGET_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buf.h"

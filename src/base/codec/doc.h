@@ -8,7 +8,6 @@
 #ifndef OPSDECK_BASE_CODEC_DOC_H
 #define OPSDECK_BASE_CODEC_DOC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_CODEC_EDIT_COUNT_H
 #define OPSDECK_BASE_CODEC_EDIT_COUNT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct buf;

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_BASE_CODEC_YAML_PLACES_H
 #define OPSDECK_BASE_CODEC_YAML_PLACES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A node of the text, of any type. Keys of maps are nodes too. Offsets are in bytes. */

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_EVENT_CHILD_H
 #define OPSDECK_BASE_EVENT_CHILD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

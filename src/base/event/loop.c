@@ -6,6 +6,7 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -65,7 +66,7 @@ struct loop {
 	bool stopped;
 };
 
-static _Noreturn void die(const char *what)
+[[noreturn]] static void die(const char *what)
 {
 	fprintf(stderr, "opsdeck: %s: %s\n", what, strerror(errno));
 	abort();
@@ -220,7 +221,8 @@ struct loop_timer *loop_timer_add(struct loop *l, int64_t ms, loop_timer_fn *fn,
 	if (ms < 0)
 		ms = 0;
 	*t = (struct loop_timer){.loop = l, .fn = fn, .arg = arg, .seq = l->next_seq++};
-	t->due = ms > INT64_MAX - now ? INT64_MAX : now + ms;
+	if (ckd_add(&t->due, now, ms))
+		t->due = INT64_MAX;
 	*ARR_ADD(l->timers, l->timer_count, l->timer_cap) = t;
 	sift_timer(l, l->timer_count - 1, t);
 	return t;

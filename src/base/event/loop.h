@@ -9,7 +9,6 @@
 #ifndef OPSDECK_BASE_EVENT_LOOP_H
 #define OPSDECK_BASE_EVENT_LOOP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct loop;

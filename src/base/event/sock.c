@@ -130,7 +130,7 @@ union one_descriptor {
 
 ssize_t sock_send(int fd, const void *p, size_t n, int passed)
 {
-	union one_descriptor control = {0};
+	union one_descriptor control = {};
 	struct iovec data = {(void *)(uintptr_t)p, n};
 	struct msghdr m = {.msg_iov = &data, .msg_iovlen = 1};
 

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLI_COMMON_COMMON_H
 #define OPSDECK_CLI_COMMON_COMMON_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

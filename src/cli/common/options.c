@@ -2,7 +2,6 @@
 
 #include "cli/common/options.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/mem.h"

@@ -4,8 +4,6 @@
 #ifndef OPSDECK_CLI_COMMON_PATHS_H
 #define OPSDECK_CLI_COMMON_PATHS_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /* The absolute paths that a command works with. Free them with paths_finish. */

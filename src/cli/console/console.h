@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLI_CONSOLE_CONSOLE_H
 #define OPSDECK_CLI_CONSOLE_CONSOLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

@@ -4,7 +4,6 @@
 #ifndef OPSDECK_CLI_CONSOLE_OUT_H
 #define OPSDECK_CLI_CONSOLE_OUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

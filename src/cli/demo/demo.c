@@ -46,7 +46,7 @@ static void isolate_environment(const char *directory)
 }
 
 /* Run the server in a new session, so that the server can clean up if the cockpit is killed. */
-static _Noreturn void run_server(const struct demo *d, int line, bool stopped)
+[[noreturn]] static void run_server(const struct demo *d, int line, bool stopped)
 {
 	CLEANUP_FREE char *data = realpath(estate_datadir(), NULL);
 	struct err e = {0};

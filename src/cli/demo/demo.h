@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLI_DEMO_DEMO_H
 #define OPSDECK_CLI_DEMO_DEMO_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "base/err.h"

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_CLI_DEMO_PEOPLE_H
 #define OPSDECK_CLI_DEMO_PEOPLE_H
 
-#include <stdbool.h>
-
 #include "model/permissions.h"
 #include "base/err.h"
 

@@ -4,8 +4,6 @@
 #ifndef OPSDECK_CLI_DEMO_STORY_H
 #define OPSDECK_CLI_DEMO_STORY_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct demo_clock;

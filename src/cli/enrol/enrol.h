@@ -7,7 +7,6 @@
 #ifndef OPSDECK_CLI_ENROL_ENROL_H
 #define OPSDECK_CLI_ENROL_ENROL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

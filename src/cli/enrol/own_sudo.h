@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CLI_ENROL_OWN_SUDO_H
 #define OPSDECK_CLI_ENROL_OWN_SUDO_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct buf;

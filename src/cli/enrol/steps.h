@@ -5,7 +5,6 @@
 #ifndef OPSDECK_CLI_ENROL_STEPS_H
 #define OPSDECK_CLI_ENROL_STEPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buf.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_CLI_IMPORT_ANSIBLE_H
 #define OPSDECK_CLI_IMPORT_ANSIBLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

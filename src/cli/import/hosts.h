@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLI_IMPORT_HOSTS_H
 #define OPSDECK_CLI_IMPORT_HOSTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/strs.h"

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CLI_INIT_INIT_H
 #define OPSDECK_CLI_INIT_INIT_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 enum init_source {

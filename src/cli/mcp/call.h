@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CLI_MCP_CALL_H
 #define OPSDECK_CLI_MCP_CALL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/permissions.h"

@@ -7,7 +7,6 @@
 #ifndef OPSDECK_CLI_MCP_MCP_H
 #define OPSDECK_CLI_MCP_MCP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_CLI_REPO_CLONE_H
 #define OPSDECK_CLI_REPO_CLONE_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 #include "io/git/repo.h"

@@ -10,8 +10,6 @@
 #ifndef OPSDECK_CLI_SETUP_BACKUP_H
 #define OPSDECK_CLI_SETUP_BACKUP_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct serve_file;

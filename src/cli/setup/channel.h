@@ -2,8 +2,6 @@
 #ifndef OPSDECK_CLI_SETUP_CHANNEL_H
 #define OPSDECK_CLI_SETUP_CHANNEL_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct setup_roles;

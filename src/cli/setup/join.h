@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CLI_SETUP_JOIN_H
 #define OPSDECK_CLI_SETUP_JOIN_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /* Test the database login, then install and start the site's publisher. `password` may be NULL.

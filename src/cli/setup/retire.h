@@ -2,8 +2,6 @@
 #ifndef OPSDECK_CLI_SETUP_RETIRE_H
 #define OPSDECK_CLI_SETUP_RETIRE_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 /*

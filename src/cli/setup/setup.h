@@ -7,8 +7,6 @@
 #ifndef OPSDECK_CLI_SETUP_SETUP_H
 #define OPSDECK_CLI_SETUP_SETUP_H
 
-#include <stdbool.h>
-
 #include "model/permissions.h"
 #include "base/err.h"
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_CLI_SETUP_STEPS_H
 #define OPSDECK_CLI_SETUP_STEPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

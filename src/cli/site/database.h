@@ -7,8 +7,6 @@
 #ifndef OPSDECK_CLI_SITE_DATABASE_H
 #define OPSDECK_CLI_SITE_DATABASE_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 #include "io/pg.h"

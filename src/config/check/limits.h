@@ -2,7 +2,6 @@
 #ifndef OPSDECK_CONFIG_CHECK_LIMITS_H
 #define OPSDECK_CONFIG_CHECK_LIMITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct doc;

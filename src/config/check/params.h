@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CONFIG_CHECK_PARAMS_H
 #define OPSDECK_CONFIG_CHECK_PARAMS_H
 
-#include <stdbool.h>
-
 #include "config/load.h"
 
 /* The keys allowed in a param declaration in check.yml, ending with NULL. */

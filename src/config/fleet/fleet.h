@@ -6,7 +6,6 @@
 #ifndef OPSDECK_CONFIG_FLEET_FLEET_H
 #define OPSDECK_CONFIG_FLEET_FLEET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

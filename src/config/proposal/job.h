@@ -24,7 +24,6 @@
 #ifndef OPSDECK_CONFIG_PROPOSAL_JOB_H
 #define OPSDECK_CONFIG_PROPOSAL_JOB_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

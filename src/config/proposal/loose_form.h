@@ -5,8 +5,6 @@
 #ifndef OPSDECK_CONFIG_PROPOSAL_LOOSE_FORM_H
 #define OPSDECK_CONFIG_PROPOSAL_LOOSE_FORM_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct catalogue;

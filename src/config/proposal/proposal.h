@@ -28,7 +28,6 @@
 #ifndef OPSDECK_CONFIG_PROPOSAL_PROPOSAL_H
 #define OPSDECK_CONFIG_PROPOSAL_PROPOSAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

@@ -2,7 +2,6 @@
 
 #include "io/db/busy.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

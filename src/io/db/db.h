@@ -8,7 +8,6 @@
 #ifndef OPSDECK_IO_DB_DB_H
 #define OPSDECK_IO_DB_DB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

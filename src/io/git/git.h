@@ -5,7 +5,6 @@
 #ifndef OPSDECK_IO_GIT_GIT_H
 #define OPSDECK_IO_GIT_GIT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <git2.h>

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_IO_GIT_JOURNAL_H
 #define OPSDECK_IO_GIT_JOURNAL_H
 
-#include <stdbool.h>
-
 #include "base/cleanup.h"
 #include "base/err.h"
 #include "io/git/git.h"

@@ -13,7 +13,6 @@
 #ifndef OPSDECK_IO_GIT_REPO_H
 #define OPSDECK_IO_GIT_REPO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_JUDGE_COMPARE_APPLY_EXCEPTIONS_H
 #define OPSDECK_JUDGE_COMPARE_APPLY_EXCEPTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct buf;

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_JUDGE_COMPARE_PARTS_H
 #define OPSDECK_JUDGE_COMPARE_PARTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/buf.h"

@@ -4,7 +4,6 @@
 #ifndef OPSDECK_JUDGE_COMPARE_TYPES_H
 #define OPSDECK_JUDGE_COMPARE_TYPES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,6 @@
 #ifndef OPSDECK_JUDGE_JQ_PROGRAM_H
 #define OPSDECK_JUDGE_JQ_PROGRAM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

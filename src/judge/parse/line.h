@@ -4,7 +4,6 @@
 #ifndef OPSDECK_JUDGE_PARSE_LINE_H
 #define OPSDECK_JUDGE_PARSE_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Part of a text; borrowed, not NUL-terminated. */

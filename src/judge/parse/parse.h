@@ -6,7 +6,6 @@
 #ifndef OPSDECK_JUDGE_PARSE_PARSE_H
 #define OPSDECK_JUDGE_PARSE_PARSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

@@ -4,7 +4,6 @@
 #ifndef OPSDECK_JUDGE_UPDATES_SERIES_H
 #define OPSDECK_JUDGE_UPDATES_SERIES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* True if two versions of a package differ in their first `count` numbers, after the epoch. */

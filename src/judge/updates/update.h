@@ -4,7 +4,6 @@
 #ifndef OPSDECK_JUDGE_UPDATES_UPDATE_H
 #define OPSDECK_JUDGE_UPDATES_UPDATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct doc;

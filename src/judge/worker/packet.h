@@ -9,7 +9,6 @@
 #ifndef OPSDECK_JUDGE_WORKER_PACKET_H
 #define OPSDECK_JUDGE_WORKER_PACKET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_JUDGE_WORKER_POOL_H
 #define OPSDECK_JUDGE_WORKER_POOL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

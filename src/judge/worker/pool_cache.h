@@ -8,7 +8,6 @@
 #ifndef OPSDECK_JUDGE_WORKER_POOL_CACHE_H
 #define OPSDECK_JUDGE_WORKER_POOL_CACHE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/hash.h"

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_JUDGE_WORKER_POOL_GENERATION_H
 #define OPSDECK_JUDGE_WORKER_POOL_GENERATION_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/strs.h"
 #include "judge/worker/pool_calls.h"

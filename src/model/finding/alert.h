@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_FINDING_ALERT_H
 #define OPSDECK_MODEL_FINDING_ALERT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_MODEL_FINDING_CAUSE_H
 #define OPSDECK_MODEL_FINDING_CAUSE_H
 
-#include <stdbool.h>
-
 #include "model/finding/finding.h"
 
 struct buf;

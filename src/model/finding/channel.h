@@ -2,8 +2,6 @@
 #ifndef OPSDECK_MODEL_FINDING_CHANNEL_H
 #define OPSDECK_MODEL_FINDING_CHANNEL_H
 
-#include <stdbool.h>
-
 #include "base/strs.h"
 
 enum channel_type {

@@ -8,7 +8,6 @@
 #ifndef OPSDECK_MODEL_FINDING_FINDING_H
 #define OPSDECK_MODEL_FINDING_FINDING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_MODEL_FINDING_SAMPLE_H
 #define OPSDECK_MODEL_FINDING_SAMPLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_MODEL_FINDING_VALUES_H
 #define OPSDECK_MODEL_FINDING_VALUES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct buf;

@@ -2,7 +2,6 @@
 
 #include "model/fleet/agent_files.h"
 
-#include <stdbool.h>
 #include <string.h>
 #include <strings.h>
 

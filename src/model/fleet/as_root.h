@@ -6,8 +6,6 @@
 #ifndef OPSDECK_MODEL_FLEET_AS_ROOT_H
 #define OPSDECK_MODEL_FLEET_AS_ROOT_H
 
-#include <stdbool.h>
-
 #include "base/strs.h"
 
 /* The text of risks.txt, which explains the columns. */

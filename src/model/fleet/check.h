@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_FLEET_CHECK_H
 #define OPSDECK_MODEL_FLEET_CHECK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_FLEET_COLUMN_H
 #define OPSDECK_MODEL_FLEET_COLUMN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum column_unit {

@@ -4,8 +4,6 @@
 #ifndef OPSDECK_MODEL_FLEET_HOP_H
 #define OPSDECK_MODEL_FLEET_HOP_H
 
-#include <stdbool.h>
-
 #include "base/strs.h"
 
 #define HOPS_MAX 8

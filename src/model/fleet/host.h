@@ -7,7 +7,6 @@
 #ifndef OPSDECK_MODEL_FLEET_HOST_H
 #define OPSDECK_MODEL_FLEET_HOST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_MODEL_FLEET_HOURS_H
 #define OPSDECK_MODEL_FLEET_HOURS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/strs.h"

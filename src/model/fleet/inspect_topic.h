@@ -4,8 +4,6 @@
 #ifndef OPSDECK_MODEL_FLEET_INSPECT_TOPIC_H
 #define OPSDECK_MODEL_FLEET_INSPECT_TOPIC_H
 
-#include <stdbool.h>
-
 struct inspect_topic {
 	const char *name;
 	const char *object; /* the argument's name in the help, in [] if optional; or NULL */

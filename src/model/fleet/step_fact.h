@@ -5,8 +5,6 @@
 #ifndef OPSDECK_MODEL_FLEET_STEP_FACT_H
 #define OPSDECK_MODEL_FLEET_STEP_FACT_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "base/strs.h"
 

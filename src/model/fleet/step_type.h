@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_FLEET_STEP_TYPE_H
 #define OPSDECK_MODEL_FLEET_STEP_TYPE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

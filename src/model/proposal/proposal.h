@@ -6,7 +6,6 @@
 #ifndef OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
 #define OPSDECK_MODEL_PROPOSAL_PROPOSAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_PROPOSAL_REVIEW_H
 #define OPSDECK_MODEL_PROPOSAL_REVIEW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/safe.h"

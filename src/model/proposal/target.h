@@ -5,7 +5,6 @@
 #ifndef OPSDECK_MODEL_PROPOSAL_TARGET_H
 #define OPSDECK_MODEL_PROPOSAL_TARGET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "model/fleet/step_fact.h"

@@ -8,7 +8,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_ALERTS_H
 #define OPSDECK_SERVER_NOTIFY_ALERTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct alarm;

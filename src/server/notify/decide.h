@@ -8,7 +8,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_DECIDE_H
 #define OPSDECK_SERVER_NOTIFY_DECIDE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_PROBLEM_H
 #define OPSDECK_SERVER_NOTIFY_PROBLEM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_WATCHDOG_H
 #define OPSDECK_SERVER_NOTIFY_WATCHDOG_H
 
-#include <stdbool.h>
-
 struct err;
 struct server_core;
 struct watchdog;

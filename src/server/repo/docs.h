@@ -2,8 +2,6 @@
 #ifndef OPSDECK_SERVER_REPO_DOCS_H
 #define OPSDECK_SERVER_REPO_DOCS_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct commit_data;

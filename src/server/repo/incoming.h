@@ -5,8 +5,6 @@
 #ifndef OPSDECK_SERVER_REPO_INCOMING_H
 #define OPSDECK_SERVER_REPO_INCOMING_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "io/git/repo.h"
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_SERVER_REPO_RECORD_H
 #define OPSDECK_SERVER_REPO_RECORD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_SERVER_REPO_SIGNATURE_H
 #define OPSDECK_SERVER_REPO_SIGNATURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/buf.h"

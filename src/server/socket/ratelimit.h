@@ -6,7 +6,6 @@
 #ifndef OPSDECK_SERVER_SOCKET_RATELIMIT_H
 #define OPSDECK_SERVER_SOCKET_RATELIMIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_SERVER_SOCKET_SOCKET_H
 #define OPSDECK_SERVER_SOCKET_SOCKET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

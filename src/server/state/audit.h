@@ -2,8 +2,6 @@
 #ifndef OPSDECK_SERVER_STATE_AUDIT_H
 #define OPSDECK_SERVER_STATE_AUDIT_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 #include "server/state/core.h"
 

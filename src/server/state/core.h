@@ -6,7 +6,6 @@
 #ifndef OPSDECK_SERVER_STATE_CORE_H
 #define OPSDECK_SERVER_STATE_CORE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "model/permissions.h"

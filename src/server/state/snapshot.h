@@ -6,8 +6,6 @@
 #ifndef OPSDECK_SERVER_STATE_SNAPSHOT_H
 #define OPSDECK_SERVER_STATE_SNAPSHOT_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct server_core;

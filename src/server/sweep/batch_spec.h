@@ -2,7 +2,6 @@
 #ifndef OPSDECK_SERVER_SWEEP_BATCH_SPEC_H
 #define OPSDECK_SERVER_SWEEP_BATCH_SPEC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

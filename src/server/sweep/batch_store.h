@@ -2,7 +2,6 @@
 #ifndef OPSDECK_SERVER_SWEEP_BATCH_STORE_H
 #define OPSDECK_SERVER_SWEEP_BATCH_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef OPSDECK_SERVER_SWEEP_COLLECT_H
 #define OPSDECK_SERVER_SWEEP_COLLECT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef OPSDECK_SERVER_SWEEP_FRAME_H
 #define OPSDECK_SERVER_SWEEP_FRAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_STORE_CHANGES_MEMORY_H
 #define OPSDECK_STORE_CHANGES_MEMORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/err.h"

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_BASE_CODEC_REDACT_FIND_BY_NAME_H
 #define OPSDECK_BASE_CODEC_REDACT_FIND_BY_NAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* True for "db_password", "API-KEY", "clientSecret"; false for "NOPASSWD". */

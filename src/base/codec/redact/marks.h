@@ -2,7 +2,6 @@
 #ifndef OPSDECK_BASE_CODEC_REDACT_MARKS_H
 #define OPSDECK_BASE_CODEC_REDACT_MARKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* These bytes take the place of others, so that offsets stay the same. */

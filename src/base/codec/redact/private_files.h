@@ -11,7 +11,6 @@
 #ifndef OPSDECK_BASE_CODEC_REDACT_PRIVATE_FILES_H
 #define OPSDECK_BASE_CODEC_REDACT_PRIVATE_FILES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

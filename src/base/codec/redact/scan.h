@@ -3,7 +3,6 @@
 #define OPSDECK_BASE_CODEC_REDACT_SCAN_H
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/codec/redact/token.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_BASE_CODEC_REDACT_TOKEN_H
 #define OPSDECK_BASE_CODEC_REDACT_TOKEN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/hash.h"

@@ -2,8 +2,6 @@
 #ifndef OPSDECK_IO_SSH_COMMON_KEYS_H
 #define OPSDECK_IO_SSH_COMMON_KEYS_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/err.h"
 #include "base/strs.h"

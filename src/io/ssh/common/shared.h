@@ -8,7 +8,6 @@
 #define OPSDECK_IO_SSH_COMMON_SHARED_H
 
 #include <libssh2.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/clock.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_IO_SSH_COMMON_THROTTLE_H
 #define OPSDECK_IO_SSH_COMMON_THROTTLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct throttle; /* the limit on concurrent logins to one sshd */

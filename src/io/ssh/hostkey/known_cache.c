@@ -3,7 +3,6 @@
 #include "io/ssh/hostkey/known_cache.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 

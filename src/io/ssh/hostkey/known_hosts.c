@@ -2,7 +2,6 @@
 
 #include "io/ssh/hostkey/known_hosts.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

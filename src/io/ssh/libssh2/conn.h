@@ -9,7 +9,6 @@
 #define OPSDECK_IO_SSH_LIBSSH2_CONN_H
 
 #include <libssh2.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,8 +5,6 @@
 #ifndef OPSDECK_IO_SSH_LIBSSH2_LOGIN_H
 #define OPSDECK_IO_SSH_LIBSSH2_LOGIN_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "io/ssh/common/shared.h"
 

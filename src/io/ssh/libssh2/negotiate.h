@@ -2,7 +2,6 @@
 #ifndef OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
 #define OPSDECK_IO_SSH_LIBSSH2_NEGOTIATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"

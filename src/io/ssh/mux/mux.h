@@ -6,8 +6,6 @@
 #ifndef OPSDECK_IO_SSH_MUX_MUX_H
 #define OPSDECK_IO_SSH_MUX_MUX_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 
 struct loop_io;

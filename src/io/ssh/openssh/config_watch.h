@@ -5,8 +5,6 @@
 #ifndef OPSDECK_IO_SSH_OPENSSH_CONFIG_WATCH_H
 #define OPSDECK_IO_SSH_OPENSSH_CONFIG_WATCH_H
 
-#include <stdbool.h>
-
 #include "base/buf.h"
 #include "base/strs.h"
 #include "model/fleet/hop.h"

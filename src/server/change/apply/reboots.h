@@ -2,8 +2,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_REBOOTS_H
 #define OPSDECK_SERVER_CHANGE_APPLY_REBOOTS_H
 
-#include <stdbool.h>
-
 #include "model/proposal/proposal.h"
 
 /* True if the plan reboots this host, by a reboot step or by a well-known command. */

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_APPLY_WAVES_H
 #define OPSDECK_SERVER_CHANGE_APPLY_WAVES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "model/proposal/change.h"

@@ -2,7 +2,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 #define OPSDECK_SERVER_CHANGE_POLICY_INTERNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "server/change/policy/policy.h"

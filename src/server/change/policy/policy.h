@@ -7,7 +7,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
 #define OPSDECK_SERVER_CHANGE_POLICY_POLICY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,8 +6,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_STATE_OLD_VALUES_H
 #define OPSDECK_SERVER_CHANGE_STATE_OLD_VALUES_H
 
-#include <stdbool.h>
-
 #include "base/err.h"
 
 struct change;

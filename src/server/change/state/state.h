@@ -5,7 +5,6 @@
 #ifndef OPSDECK_SERVER_CHANGE_STATE_STATE_H
 #define OPSDECK_SERVER_CHANGE_STATE_STATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

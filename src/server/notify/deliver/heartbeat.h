@@ -5,8 +5,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_HEARTBEAT_H
 
-#include <stdbool.h>
-
 struct server_core;
 
 /* Send a heartbeat ping if due and configured in serve.yml. Call after each event. */

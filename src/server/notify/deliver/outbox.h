@@ -8,7 +8,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_OUTBOX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "server/state/core.h"

@@ -5,7 +5,6 @@
 #ifndef OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
 #define OPSDECK_SERVER_NOTIFY_DELIVER_PAYLOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/strs.h"
