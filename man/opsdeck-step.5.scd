@@ -165,6 +165,7 @@ Write {{ and }} for a brace. The levels are:
 
 *output*
 	What *apply*, *undo* or another phase has done. Of more than 4000 bytes, the start and the end are shown, with "[...]" between them.
+	Of more than 16 KiB, the end is only the result and the refusal, because other lines may be a piece of a secret.
 
 *part*
 	The value of another fact's field.

@@ -132,6 +132,12 @@ setup()
 	refused 1 "the bulb is broken" approve "$(steps '{lamp: hall, do: light, host: a}')" a
 }
 
+@test "what a program calls refused is not taken for the step's refusal" {
+	echo 'do_apply() { echo "connection refused: retrying"; refuse "the bulb is broken"; }' >>steps/lamp.sh
+	commit_and_accept
+	refused 1 "on a: the bulb is broken" approve "$(steps '{lamp: hall, do: light, host: a}')" a
+}
+
 @test "the result of a step is kept wherever the cut falls" {
 	local lines
 	for lines in 1227 1228 1229 5000; do

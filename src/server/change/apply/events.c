@@ -163,11 +163,19 @@ static char *find_status_line(const struct step_type *type, const struct buf *ra
 	return n && !line[n] ? word_line(type, line) : xstrdup("");
 }
 
+/* A program may print "connection refused: " too, so prefer a refusal that begins a line. */
+static char *find_refusal(char *output)
+{
+	char *first = strstr(output, RUNNER_REFUSED), *own = strstr(output, "\n" RUNNER_REFUSED);
+
+	return own && first != output ? own + 1 : first;
+}
+
 /* Describe a failed step by its refusal, and by its first line if that says nothing. Caller frees.
  */
 static char *failure_text(const struct step_run *r, const char *status_line)
 {
-	const char *refusal = strstr(r->output, RUNNER_REFUSED);
+	const char *refusal = find_refusal(r->output);
 	const char *line = refusal ? refusal + strlen(RUNNER_REFUSED) : r->output;
 	CLEANUP_FREE char *verdict =
 		xstrndup(refusal ? refusal : "", refusal ? strcspn(refusal, "\n") : 0);
@@ -244,7 +252,7 @@ static void end_step(
 		*failure = failure_text(r, status_line);
 		p->outdated = p->outdated || str_eq(r->phase, "compare");
 	}
-	refusal = strstr(r->output, RUNNER_REFUSED);
+	refusal = find_refusal(r->output);
 	if (refusal && str_eq(state, "failed"))
 		memmove(refusal, refusal + strlen(RUNNER_REFUSED),
 			strlen(refusal) - strlen(RUNNER_REFUSED) + 1);
