@@ -16,8 +16,9 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION_ID = qr{sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?[a-z\d]{16,}|(?=[^/]*(?-i:[A-Z]))[\w-]{32}[.]json}i;
-my $SESSION    = qr{/sessions?/(?:.*/)?(?:$SESSION_ID)\z}i;
+my $SESSION_ID = qr{sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{16,}};
+my $SESSION    = qr{/(?:flask_)?sessions?/(?:.*/)?(?:$SESSION_ID)\z}i;
+my $OF_EXPRESS = '{"cookie":{"originalMaxAge"';
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
@@ -114,6 +115,7 @@ sub class_of_file {
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
 	return $is_added && (-l _ || -f _) && !is_program($path) ? 'marker' : () if !-f _ || !$size;
+	return if $path =~ m{/sessions?/} && head_of($path, length $OF_EXPRESS) eq $OF_EXPRESS;
 	my $is_copy = $modified < $life->{created};
 	my $written = $is_copy ? $changed : $modified;
 	return 'data' if any { !is_at_start($_, $life) } $written, $changed;

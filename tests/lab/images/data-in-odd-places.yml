@@ -31,6 +31,9 @@ then: |
   docker exec copied sh -c 'mkdir -p /usr/lib/app; for file in /usr/local/bin/hook.sh /usr/lib/app/patch.py; do echo x >$file; done'
   # As if written ten minutes after the start.
   docker exec copied busybox touch -d "@$(($(date +%s) + 600))" /usr/local/bin/hook.sh /usr/lib/app/patch.py /app/sessions/2027-01-06_10-15-00.json
+  # These names only look like those of sessions.
+  docker exec copied sh -c 'for file in a/sessions/Interview_with_Grandma_2026-12-2.json b/sessions/session-20270106101500123 c/sessions/TherapySessionNotesJanuary
+    do mkdir -p /${file%/*}; echo x >/$file; busybox touch -d @$(($(busybox date +%s) + 600)) /$file; done'
   # Beside what pip has installed, there are a database, and a file that was edited since.
   docker exec node sh -c 'mkdir -p /usr/lib/site-packages/a-1.dist-info /usr/lib/site-packages/a /usr/lib/site-packages/b; cd /usr/lib/site-packages
     echo x | busybox tee a/main.py b/a.db; printf "%s,,\n" a/main.py a-1.dist-info/RECORD >a-1.dist-info/RECORD
@@ -41,6 +44,6 @@ later: |
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} 'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
+  for line in 'data copied '{/{a,b,c}/sessions,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} 'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

@@ -24,7 +24,8 @@ then: |
   # As if pip had run ten minutes after the start.
   docker exec tidy sh -c 'mkdir -p /opt/venv/bin /opt/venv/lib/python3/site-packages/a-1.dist-info; cd /opt/venv/lib/python3/site-packages
     files="a.py ../../../bin/a a-1.dist-info/RECORD"; echo x | busybox tee $files; printf "%s,sha256=x,2\r\n" $files >a-1.dist-info/RECORD
-    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef /app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
+    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef
+    echo "{\"cookie\":{\"originalMaxAge\":null}}" >/app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
     busybox touch -d @$(($(busybox date +%s) + 600)) $files /app/session/*'
   docker exec tidy sh -c 'echo mine >/note; echo too >/etc/Büro; echo ls >/.ash_history'
 later: |
