@@ -7,6 +7,7 @@ load ../tools/case.sh
 serve_until()
 {
 	cat >"$tmp/die.c" <<-END
+		#define _GNU_SOURCE
 		#include <fcntl.h>
 		#include <fnmatch.h>
 		#include <signal.h>
