@@ -16,20 +16,23 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION_ID = qr{sess(?:ion)?_[\w,-]{16}[^/]*|(?:\w*session-?)?(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{16,}};
-my $SESSION    = qr{/(?:flask_)?sessions?/(?:.*/)?(?:$SESSION_ID)\z}i;
+my $SESSION_ID = qr{(?:\w*sess(?:ion)?[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{24,})}i;
+my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:prod|dev|\w\w?)/)*$SESSION_ID\z}i;
 my $OF_EXPRESS = '{"cookie":{"originalMaxAge"';
-my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* logs? run node_modules \.npm \.next storage/framework});
-my $LEFTOVERS  = one_of(qw{\.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
+my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* run node_modules \.npm \.next storage/framework});
+my $LEFTOVERS  = one_of(qw{/logs?/.* \.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
-my $DATABASE   = qr{\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)\z}i;
-my $DATA_NAMES = qr{/(?:data|db|databases?|store|storage|uploads?|media|files|documents|backups?)/|$DATABASE}i;
+my $DATABASE   = qr{(?:\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)|/0\d{5,}\.log)\z}i;
+my $OF_USERS   = qr{/(?:uploads?|media|documents)/}i;
+my $DATA_NAMES = qr{/(?:data|db|databases?|store|storage|files|backups?)/|$OF_USERS|$DATABASE}i;
 my $KEY_NAMES  = qr{(?:secret|token|(?<![a-z])keys?(?![a-z]))[^/]*\z}i;
 my $KEY_TEXT   = qr{PRIVATE KEY|(?<![:\w])(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20,}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}}i;
 
+# Users name their own files, so those names tell nothing.
 sub is_scratch {
 	my ($path) = @_;
-	return $path =~ m{/(?:$TEMPORARY)/|(?:$LEFTOVERS)\z}i || $path =~ $SYSTEM && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
+	$path =~ s{$OF_USERS.*}{/};
+	return $path =~ m{/(?:$TEMPORARY)/}i || $path =~ m{(?:$LEFTOVERS)\z|$SYSTEM}i && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
 }
 
 # Some applications keep their data beside their code.
@@ -71,12 +74,13 @@ sub head_of {
 
 sub is_below { my ($path, $top) = @_; return index("$path/", $top =~ s{/*\z}{/}r) == 0 }
 
-# Return A, C or D for each path that the container has added, changed or deleted. A name with a line break can forge a line,
-# but not one that leads upwards, since no directory is named "..".
+# Return A, C or D for each path that the container has added, changed or deleted. Return ? for the start of a name with a line
+# break. Such a name can forge a line, but not one that leads upwards, since no directory is named "..".
 sub changed_paths {
 	my ($container) = @_;
 	open my $diff, '-|', qw(timeout 60 docker diff), $container->{Id} or die "cannot run docker\n";
-	my %change = map { m{^([ACD]) (/.*)} ? ($2 => $1) : () } readline $diff;
+	my $last;
+	my %change = map { m{^([ACD]) (/.*)} ? (($last = $2) => $1) : ($last => '?') } readline $diff;
 	close $diff or die 'Docker does not list the files that ', name_of($container), " has written\n";
 	return %change;
 }
@@ -99,8 +103,14 @@ sub files_of_pip {
 	my %is_installed;
 	for my $list (grep { m{[.]dist-info/RECORD\z} && -f } keys %$change) {
 		my $installed = (lstat $list)[9];
-		for my $path (map { plain_path("$list/../../$_") } head_of($list, $BYTES_MAX) =~ /^"?(.+?)"?,[^,\n]*,\d*\r?$/mg) {
-			$is_installed{$path} = 1 if $change->{$path} && ((lstat $path)[9] // 0) <= $installed;
+		my $text      = head_of($list, $BYTES_MAX);
+		$is_installed{$list} = 1;
+		while ($text =~ /^"?(.{1,4096}?)"?,[^,\n]*,(\d+)\r?$/mg) {
+			my ($name, $size) = ($1, $2);
+			# With --target, programs are not above the libraries, as the list says, but among them.
+			for my $path (map { plain_path("$list/../../$_") } $name, $name =~ s{^(?:[.][.]/)+}{}r) {
+				$is_installed{$path} = 1 if $change->{$path} && lstat $path && (-s _ || 0) == $size && (lstat _)[9] <= $installed;
+			}
 		}
 	}
 	return \%is_installed;
@@ -115,7 +125,7 @@ sub class_of_file {
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
 	return $is_added && (-l _ || -f _) && !is_program($path) ? 'marker' : () if !-f _ || !$size;
-	return if $path =~ m{/sessions?/} && head_of($path, length $OF_EXPRESS) eq $OF_EXPRESS;
+	return if $path =~ m{/[.]?sessions?/} && head_of($path, length $OF_EXPRESS) eq $OF_EXPRESS;
 	my $is_copy = $modified < $life->{created};
 	my $written = $is_copy ? $changed : $modified;
 	return 'data' if any { !is_at_start($_, $life) } $written, $changed;
@@ -250,7 +260,7 @@ sub unsaved_files {
 		my %paths;
 		$life{of_pip} = files_of_pip(\%change) if $can_look;
 		for my $path (@paths) {
-			my $class = $can_look ? class_of_file($path, $change{$path}, \%life) : class_by_name($path, $change{$path}, \%life);
+			my $class = $change{$path} eq '?' ? 'data' : ($can_look ? \&class_of_file : \&class_by_name)->($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;
 		}
 		my @added = map { @{ $paths{$_} // [] } } qw(startup state);

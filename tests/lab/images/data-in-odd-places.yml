@@ -31,12 +31,18 @@ then: |
   docker exec copied sh -c 'mkdir -p /usr/lib/app; for file in /usr/local/bin/hook.sh /usr/lib/app/patch.py; do echo x >$file; done'
   # As if written ten minutes after the start.
   docker exec copied busybox touch -d "@$(($(date +%s) + 600))" /usr/local/bin/hook.sh /usr/lib/app/patch.py /app/sessions/2027-01-06_10-15-00.json
-  # These names only look like those of sessions.
-  docker exec copied sh -c 'for file in a/sessions/Interview_with_Grandma_2026-12-2.json b/sessions/session-20270106101500123 c/sessions/TherapySessionNotesJanuary
+  # These names only look like those of sessions and logs.
+  docker exec copied sh -c 'for file in a/sessions/Interview_with_Grandma_2026-12-2.json b/sessions/session-20270106101500123 c/sessions/TherapySessionNotesJanuary \
+    d/sessions/session_notes_for_january.md e/sessions/Interview2026January f/sessions/objects/0123456789abcdef \
+    g/uploads/dive.log h/leveldb/000003.log i/log/audit.sqlite
     do mkdir -p /${file%/*}; echo x >/$file; busybox touch -d @$(($(busybox date +%s) + 600)) /$file; done'
+  docker exec copied sh -c 'mkdir /j; echo x >"/j/$(printf "two\nlines")"'
+  # This file is older than pip's list, but not the one that the list means.
+  docker exec copied sh -c 'mkdir -p /k/a-1.dist-info; echo mine >/k/cacert.pem; echo cacert.pem,sha256=x,2 >/k/a-1.dist-info/RECORD
+    busybox touch -d @$(($(busybox date +%s) + 600)) /k/cacert.pem /k/a-1.dist-info/RECORD'
   # Beside what pip has installed, there are a database, and a file that was edited since.
   docker exec node sh -c 'mkdir -p /usr/lib/site-packages/a-1.dist-info /usr/lib/site-packages/a /usr/lib/site-packages/b; cd /usr/lib/site-packages
-    echo x | busybox tee a/main.py b/a.db; printf "%s,,\n" a/main.py a-1.dist-info/RECORD >a-1.dist-info/RECORD
+    echo x | busybox tee a/main.py b/a.db; printf "%s,,2\n" a/main.py a-1.dist-info/RECORD >a-1.dist-info/RECORD
     busybox touch -d @$(($(busybox date +%s) + 600)) a/main.py'
   await 'docker exec keys cat /etc/app.env'
 later: |
@@ -44,6 +50,7 @@ later: |
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/{a,b,c}/sessions,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} 'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
+  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
+    'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

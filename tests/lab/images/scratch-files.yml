@@ -16,15 +16,16 @@ files:
           - >-
             mkdir -p /app/__pycache__ /app/logs /app/store /var/cache/app /run /app/sessions;
             for file in /app/__pycache__/a.pyc /app/logs/today /app/app.pid /app/store/index.db /var/cache/app/x /run/x /tmp/x /etc/app.conf
-            /bin/installed /app/sessions/sess_0123456789abcdef.json /app/config.js; do cat /version >$$file; done; exec /bin/run
+            /bin/installed /app/sessions/sess_0123456789abcdef /app/config.js; do cat /version >$$file; done; exec /bin/run
 then: |
   publish tidy:1.0.0 old
   up /srv/tidy
   await 'docker exec tidy cat /app/config.js'
   # As if pip had run ten minutes after the start.
   docker exec tidy sh -c 'mkdir -p /opt/venv/bin /opt/venv/lib/python3/site-packages/a-1.dist-info; cd /opt/venv/lib/python3/site-packages
-    files="a.py ../../../bin/a a-1.dist-info/RECORD"; echo x | busybox tee $files; printf "%s,sha256=x,2\r\n" $files >a-1.dist-info/RECORD
-    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef
+    mkdir bin; files="a.py ../../../bin/a bin/b a-1.dist-info/RECORD"; echo x | busybox tee $files
+    printf "%s,sha256=x,2\r\n" a.py ../../../bin/a ../../bin/b >a-1.dist-info/RECORD
+    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef /app/session/Ab0123456789abcdefghijklmnopqrstuvABCDEF
     echo "{\"cookie\":{\"originalMaxAge\":null}}" >/app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
     busybox touch -d @$(($(busybox date +%s) + 600)) $files /app/session/*'
   docker exec tidy sh -c 'echo mine >/note; echo too >/etc/Büro; echo ls >/.ash_history'
