@@ -717,7 +717,7 @@ Both are refused if the container has written data outside its mounts, unless th
 *data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
 
 - those in directories named _tmp_, _cache_, _log_, _run_ or the like, those with names like _\*.pid_, and the session files of web frameworks.
-  But a database among logs is data, and so is everything below _uploads_, _media_ or _documents_;
+  But a database among logs is data, and names count only down to a directory _uploads_, _media_ or _documents_;
 - programs and libraries that a start has installed, and the files that are as pip has installed them;
 - those below the paths in the service's label *opsdeck.scratch*, which has commas between them;
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are

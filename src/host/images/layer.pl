@@ -16,13 +16,13 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
-my $SESSION_ID = qr{(?:\w*sess(?:ion)?[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{24,})}i;
-my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:prod|dev|\w\w?)/)*$SESSION_ID\z}i;
+my $SESSION_ID = qr{(?:\w*session[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{40,})}i;
+my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:.*/)?sess_[a-z\d,-]{16,}|(?:\w\w?/)*$SESSION_ID)\z}i;
 my $OF_EXPRESS = '{"cookie":{"originalMaxAge"';
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* run node_modules \.npm \.next storage/framework});
-my $LEFTOVERS  = one_of(qw{/logs?/.* \.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|pyc|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
+my $LEFTOVERS  = one_of(qw{/logs?/.* \.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
-my $DATABASE   = qr{(?:\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)|/0\d{5,}\.log)\z}i;
+my $DATABASE   = qr{(?:\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)(?:-wal|-shm|-journal)?|/00\d{4,}\.log)\z}i;
 my $OF_USERS   = qr{/(?:uploads?|media|documents)/}i;
 my $DATA_NAMES = qr{/(?:data|db|databases?|store|storage|files|backups?)/|$OF_USERS|$DATABASE}i;
 my $KEY_NAMES  = qr{(?:secret|token|(?<![a-z])keys?(?![a-z]))[^/]*\z}i;
@@ -31,8 +31,9 @@ my $KEY_TEXT   = qr{PRIVATE KEY|(?<![:\w])(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20,}|[
 # Users name their own files, so those names tell nothing.
 sub is_scratch {
 	my ($path) = @_;
-	$path =~ s{$OF_USERS.*}{/};
-	return $path =~ m{/(?:$TEMPORARY)/}i || $path =~ m{(?:$LEFTOVERS)\z|$SYSTEM}i && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
+	my $telling = $path =~ s{$OF_USERS.*}{/}r;
+	return 1 if $telling =~ m{/(?:$TEMPORARY)/}i || $path =~ /[.]pyc\z/;
+	return $telling =~ m{(?:$LEFTOVERS)\z|$SYSTEM}i && $path !~ $DATABASE || $path =~ $SESSION && $path !~ $DATA_NAMES;
 }
 
 # Some applications keep their data beside their code.
@@ -74,13 +75,13 @@ sub head_of {
 
 sub is_below { my ($path, $top) = @_; return index("$path/", $top =~ s{/*\z}{/}r) == 0 }
 
-# Return A, C or D for each path that the container has added, changed or deleted. Return ? for the start of a name with a line
-# break. Such a name can forge a line, but not one that leads upwards, since no directory is named "..".
+# Return A, C or D for each path that the container has added, changed or deleted. A name with a line break ends there with ?,
+# and its change is ? too. Such a name can forge a line, but not one that leads upwards, since no directory is named "..".
 sub changed_paths {
 	my ($container) = @_;
 	open my $diff, '-|', qw(timeout 60 docker diff), $container->{Id} or die "cannot run docker\n";
 	my $last;
-	my %change = map { m{^([ACD]) (/.*)} ? (($last = $2) => $1) : ($last => '?') } readline $diff;
+	my %change = map { m{^([ACD]) (/.*)} ? (($last = $2) => $1) : ("$last?" => '?') } readline $diff;
 	close $diff or die 'Docker does not list the files that ', name_of($container), " has written\n";
 	return %change;
 }

@@ -33,10 +33,10 @@ then: |
   docker exec copied busybox touch -d "@$(($(date +%s) + 600))" /usr/local/bin/hook.sh /usr/lib/app/patch.py /app/sessions/2027-01-06_10-15-00.json
   # These names only look like those of sessions and logs.
   docker exec copied sh -c 'for file in a/sessions/Interview_with_Grandma_2026-12-2.json b/sessions/session-20270106101500123 c/sessions/TherapySessionNotesJanuary \
-    d/sessions/session_notes_for_january.md e/sessions/Interview2026January f/sessions/objects/0123456789abcdef \
-    g/uploads/dive.log h/leveldb/000003.log i/log/audit.sqlite
+    d/sessions/session_notes_for_january.md e/sessions/Interview2026JanuaryWithGrandma f/sessions/objects/0123456789abcdef \
+    g/uploads/dive.log h/leveldb/000003.log i/log/audit.sqlite-wal l/logs/uploads/a.db
     do mkdir -p /${file%/*}; echo x >/$file; busybox touch -d @$(($(busybox date +%s) + 600)) /$file; done'
-  docker exec copied sh -c 'mkdir /j; echo x >"/j/$(printf "two\nlines")"'
+  docker exec copied sh -c 'mkdir /j; echo x >"/j/$(printf "two.log\nlines")"'
   # This file is older than pip's list, but not the one that the list means.
   docker exec copied sh -c 'mkdir -p /k/a-1.dist-info; echo mine >/k/cacert.pem; echo cacert.pem,sha256=x,2 >/k/a-1.dist-info/RECORD
     busybox touch -d @$(($(busybox date +%s) + 600)) /k/cacert.pem /k/a-1.dist-info/RECORD'
@@ -50,7 +50,7 @@ later: |
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
+  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k,/l/logs/uploads,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
     'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

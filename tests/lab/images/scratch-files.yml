@@ -27,6 +27,8 @@ then: |
     printf "%s,sha256=x,2\r\n" a.py ../../../bin/a ../../bin/b >a-1.dist-info/RECORD
     mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef /app/session/Ab0123456789abcdefghijklmnopqrstuvABCDEF
     echo "{\"cookie\":{\"originalMaxAge\":null}}" >/app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
+    mkdir -p documents/__pycache__ /var/sessions/staging
+    for file in documents/__pycache__/a.pyc /var/sessions/staging/sess_Ab3,dE-fGh1jKlMn0pQrStUvWx /app/logs/01072027.log; do echo x >$file; files="$files $file"; done
     busybox touch -d @$(($(busybox date +%s) + 600)) $files /app/session/*'
   docker exec tidy sh -c 'echo mine >/note; echo too >/etc/Büro; echo ls >/.ash_history'
 later: |
