@@ -718,7 +718,7 @@ Both are refused if the container has written data outside its mounts, unless th
 
 - those in directories named _tmp_, _cache_, _log_, _run_ or the like, those with names like _\*.pid_, and the session files of web frameworks.
   But a database among logs is data, and names count only down to a directory _uploads_, _media_ or _documents_;
-- programs and libraries that a start has installed, and the files that are as pip has installed them;
+- programs and libraries that a start has installed;
 - those below the paths in the service's label *opsdeck.scratch*, which has commas between them;
 - those that were last written within two minutes of a start, unless they look like a database, uploads or a key, by name or content. If they are
   more than 20 or have more than 64 KiB, the container must also be an hour old.

@@ -14,7 +14,6 @@ sub one_of { my @patterns = @_; return join '|', @patterns }
 
 my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
-my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
 my $SESSION_ID = qr{(?:\w*session[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{40,})}i;
 my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:.*/)?sess_[a-z\d,-]{16,}|(?:\w\w?/)*$SESSION_ID)\z}i;
@@ -39,7 +38,7 @@ sub is_scratch {
 # Some applications keep their data beside their code.
 sub is_program {
 	my ($path) = @_;
-	return $path =~ m{^(?:$PROGRAMS)/} && $path !~ m{^(?:$PROGRAMS)/[^/]+$DATA_NAMES|$DATABASE};
+	return $path =~ m{^(?:$PROGRAMS)/|/(?:site|dist)-packages/} && $path !~ m{^(?:$PROGRAMS)/[^/]+$DATA_NAMES|$DATABASE};
 }
 
 # Run a function in a child that sees only the container's files, so that no link there leads to the host's. Return the lines
@@ -98,30 +97,9 @@ sub is_at_start {
 	return any { $time >= $_ && $time < $_ + $STARTUP_SECONDS } @$life{qw(created started)};
 }
 
-# Return the changed paths that are as pip has installed them. It writes a package's list of files last.
-sub files_of_pip {
-	my ($change) = @_;
-	my %is_installed;
-	for my $list (grep { m{[.]dist-info/RECORD\z} && -f } keys %$change) {
-		my $installed = (lstat $list)[9];
-		my $text      = head_of($list, $BYTES_MAX);
-		$is_installed{$list} = 1;
-		while ($text =~ /^"?(.{1,4096}?)"?,[^,\n]*,(\d+)\r?$/mg) {
-			my ($name, $size) = ($1, $2);
-			# With --target, programs are not above the libraries, as the list says, but among them.
-			for my $path (map { plain_path("$list/../../$_") } $name, $name =~ s{^(?:[.][.]/)+}{}r) {
-				$is_installed{$path} = 1 if $change->{$path} && lstat $path && (-s _ || 0) == $size && (lstat _)[9] <= $installed;
-			}
-		}
-	}
-	return \%is_installed;
-}
-
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
 	my ($path, $change, $life) = @_;
-	# An application that installs the libraries of its plugins does so again, and pip deletes their old versions.
-	return if $change eq 'D' ? %{ $life->{of_pip} } && $path =~ $OF_PIP : $life->{of_pip}{$path};
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
@@ -259,7 +237,6 @@ sub unsaved_files {
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
-		$life{of_pip} = files_of_pip(\%change) if $can_look;
 		for my $path (@paths) {
 			my $class = $change{$path} eq '?' ? 'data' : ($can_look ? \&class_of_file : \&class_by_name)->($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;

@@ -37,20 +37,17 @@ then: |
     g/uploads/dive.log h/leveldb/000003.log i/log/audit.sqlite-wal l/logs/uploads/a.db
     do mkdir -p /${file%/*}; echo x >/$file; busybox touch -d @$(($(busybox date +%s) + 600)) /$file; done'
   docker exec copied sh -c 'mkdir /j; echo x >"/j/$(printf "two.log\nlines")"'
-  # This file is older than pip's list, but not the one that the list means.
-  docker exec copied sh -c 'mkdir -p /k/a-1.dist-info; echo mine >/k/cacert.pem; echo cacert.pem,sha256=x,2 >/k/a-1.dist-info/RECORD
-    busybox touch -d @$(($(busybox date +%s) + 600)) /k/cacert.pem /k/a-1.dist-info/RECORD'
-  # Beside what pip has installed, there are a database, and a file that was edited since.
-  docker exec node sh -c 'mkdir -p /usr/lib/site-packages/a-1.dist-info /usr/lib/site-packages/a /usr/lib/site-packages/b; cd /usr/lib/site-packages
-    echo x | busybox tee a/main.py b/a.db; printf "%s,,2\n" a/main.py a-1.dist-info/RECORD >a-1.dist-info/RECORD
-    busybox touch -d @$(($(busybox date +%s) + 600)) a/main.py'
+  # A package was installed by hand, and another one keeps a database beside its code.
+  docker exec copied sh -c 'mkdir -p /k/site-packages/a-1.dist-info; cd /k/site-packages; echo x >a.py; echo a.py,sha256=x,2 >a-1.dist-info/RECORD
+    busybox touch -d @$(($(busybox date +%s) + 600)) a.py a-1.dist-info/RECORD'
+  docker exec node sh -c 'mkdir -p /usr/lib/site-packages/b; echo x >/usr/lib/site-packages/b/a.db'
   await 'docker exec keys cat /etc/app.env'
 later: |
   publish quiet:1.1.0 new
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k,/l/logs/uploads,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
-    'data keys /etc/app.env' 'data node /usr/lib/site-packages' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
+  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k/site-packages,/l/logs/uploads,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
+    'data keys /etc/app.env' 'data node /usr/lib/site-packages/b' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

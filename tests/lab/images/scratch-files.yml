@@ -21,10 +21,9 @@ then: |
   publish tidy:1.0.0 old
   up /srv/tidy
   await 'docker exec tidy cat /app/config.js'
-  # As if pip had run ten minutes after the start.
-  docker exec tidy sh -c 'mkdir -p /opt/venv/bin /opt/venv/lib/python3/site-packages/a-1.dist-info; cd /opt/venv/lib/python3/site-packages
-    mkdir bin; files="a.py ../../../bin/a bin/b a-1.dist-info/RECORD"; echo x | busybox tee $files
-    printf "%s,sha256=x,2\r\n" a.py ../../../bin/a ../../bin/b >a-1.dist-info/RECORD
+  # The start has installed a package; the rest is as if written ten minutes later.
+  docker exec tidy sh -c 'mkdir -p /opt/venv/lib/python3/site-packages/a/data; cd /opt/venv/lib/python3/site-packages
+    echo x | busybox tee a/token.py a/data/words.txt
     mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef /app/session/Ab0123456789abcdefghijklmnopqrstuvABCDEF
     echo "{\"cookie\":{\"originalMaxAge\":null}}" >/app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
     mkdir -p documents/__pycache__ /var/sessions/staging
