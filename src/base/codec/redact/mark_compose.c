@@ -18,6 +18,7 @@
 #define REMARKS "note todo fixme warning important see http https"
 #define SERVICE_KEYS REMARKS " image restart command user hostname network_mode container_name"
 #define COMMAND_KEYS "command entrypoint test"
+#define DOCKER_OPTIONS "type o device parent"
 #define OPEN_MAX 16
 #define PASSES_MAX 8
 #define REMARKS_MAX 3
@@ -26,7 +27,9 @@ enum role {
 	IN_EXTENSION = 1, /* below a key x-NAME, from where an alias may fetch it */
 	IN_VARIABLES = 2, /* a list or map of variables, or a part of it */
 	IS_VALUE = 4,
-	IN_COMMAND = 8
+	IN_COMMAND = 8,
+	IN_OPTIONS = 16, /* of a driver */
+	IS_FILE = 32
 };
 
 /* True if the text has the key, with a list or map as its value unless `of_text`. Only the
@@ -126,6 +129,37 @@ static void mark_assignments(struct marks *m, size_t from, size_t to)
 		mark_variable(m, name, marks_skip(m, name, sign, NAME),
 			marks_skip(m, from, next, " "), next - (next < end));
 		from = next;
+	}
+}
+
+/* Return where the value begins in a line such as "name value", "name: value" or "<name>value".
+ * A word that stands alone is a value. */
+static size_t value_after(const struct marks *m, size_t name, size_t name_end, size_t to)
+{
+	size_t sign = name_end + (strchr("\"'", m->s[name_end]) && m->s[name_end + 1] == ':');
+
+	if (sign >= to || !strchr(" \t:=]>", m->s[sign]))
+		return name;
+	return marks_skip(m, sign + 1, to, " \t");
+}
+
+/* A file in a Compose file has any format. Of each line, only the first word counts as a name. */
+static void mark_inline_file(struct marks *m, size_t from, size_t to)
+{
+	for (size_t next; from < to; from = next + 1) {
+		size_t line_end = next = marks_find(m, from, to, "\n");
+		size_t name = marks_skip(m, from, line_end, " \t#;-\"'{[</");
+		size_t name_end = marks_skip(m, name, line_end, NAME "\1");
+		size_t end = marks_find(m, name, line_end, "="), value;
+
+		while (line_end > name && strchr(BLANKS, m->s[line_end - 1]))
+			line_end--;
+		/* What follows is for mark_assignments. */
+		if (end < line_end && name_before(m, name, end) < end)
+			line_end = name_before(m, name, end);
+		value = value_after(m, name, name_end, line_end);
+		if (value < line_end && !marks_is(m, name, name_end, "from"))
+			mark_variable(m, name, value == name ? name : name_end, value, line_end);
 	}
 }
 
@@ -285,6 +319,9 @@ static unsigned role_of(
 		return above | IN_VARIABLES;
 	if (marks_is(m, key->from, key->to, COMMAND_KEYS))
 		return above | IN_COMMAND;
+	if (marks_is(m, key->from, key->to,
+		    is_text ? "content dockerfile_inline" : "driver_opts options"))
+		return above | (is_text ? IS_FILE : IN_OPTIONS);
 	if ((above & IN_EXTENSION) && is_text && is_capital_name(m, key->from, key->to))
 		return above | IS_VALUE;
 	return above | (strncmp(m->s + key->from, "x-", 2) ? 0 : IN_EXTENSION);
@@ -338,6 +375,10 @@ static void mark_scalar(struct marks *m, const struct yaml_places *all, size_t i
 			mark_command_part(m, command, p->from, p->to, is_literal(m, p->from));
 		else
 			mark_assignments(m, p->from, p->to);
+		if (role & IS_FILE)
+			mark_inline_file(m, p->from, p->to);
+		else if ((role & IN_OPTIONS) && !marks_is(m, key->from, key_end, DOCKER_OPTIONS))
+			mark_variable(m, key->from, key_end, p->from, p->to);
 	}
 }
 

@@ -73,6 +73,14 @@ static const char *const compose_files[] = {
 	    "ARG C=fake=fake\n",
 	APP "    user: ${A:-fake:fake}\n    labels: {a.login: fake}\n    # dns: ${B:-fake}\n",
 	APP "configs: {c: {content: \"a = fake\"}, d: {content: \"a ${B:-fake}\"}}\n",
+	APP
+	"configs:\n  c:\n    content: |\n      login anna fake\n      anna:fake\r\n      fake \n"
+	"      - fake\n      \"a\": [\n       \"fake\", \"fake\"]\n      <a>fake</a>\n"
+	"      a fake b=fake\n      fake@fake\n      # was fake\n      a =fake\n",
+	"x-a: &a fake\n" APP "configs: {c: {content: *a}, d: {content: \"a\\nfake\"}}\n",
+	APP "    build:\n      dockerfile_inline: |\n        RUN echo anna:fake | chpasswd\n",
+	APP "    logging: {options: {splunk-id: fake}}\nvolumes:\n  v:\n    driver_opts:\n"
+	    "      o: addr=nas.lan,login=fake\n      webdav-login: fake\n      a: fake b=fake\n",
 	APP "    enviroment: [A=fake]\n    env: {b: fake}\n    environment: C=fake\n",
 	"#services:\n#  a:\n#    image: app:1.2\n#    environment:\n#      - A=fake\n",
 	"web:\n  image: app:1.2\n  environment:\n    - A=fake\n",
@@ -174,7 +182,14 @@ static void keeps_harmless_values(void **state)
 		"1']}\n"
 		"    command:\n    - --providers.docker\n    - --entrypoints.web.address=:80\n"
 		"    labels:\n    - traefik.enable=true\n    - a.entrypoints=web,websecure\n"
-		"    - a.rule=Host(`a.example.com`) && PathPrefix(`/api`)\n";
+		"    - a.rule=Host(`a.example.com`) && PathPrefix(`/api`)\n"
+		"    logging: {options: {max-size: 10m, max-file: '3'}}\n"
+		"    build: {dockerfile_inline: FROM alpine:edge}\n"
+		"volumes: {v: {driver_opts: {type: nfs, o: bind, device: ':/tank/a'}}}\n"
+		"networks: {n: {driver_opts: {parent: eth0, com.docker.network.bridge.name: "
+		"br0}}}\n"
+		"configs:\n  c:\n    content: |\n      [main]\n      server {\n        listen 80;\n"
+		"        proxy_pass http://app:3000;\n      }\n      jobs:\n      - name: node\n";
 	static const char no_compose[] = "hosts: files [NOTFOUND=return] dns\nservices: db files\n";
 	CLEANUP_FREE char *other = redacted("/etc/nsswitch.conf", no_compose);
 	CLEANUP_FREE char *rest = redacted(COMPOSE, others);
