@@ -16,12 +16,12 @@ my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
 my $SESSION_ID = qr{(?:\w*session[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{40,})}i;
-my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:.*/)?sess_[a-z\d,-]{16,}|(?:\w\w?/)*$SESSION_ID)\z}i;
+my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:[^/]+/){0,3}(?:sess_|ci_session)[a-z\d,-]{16,}|(?:\w\w?/)*$SESSION_ID)\z}i;
 my $OF_EXPRESS = '{"cookie":{"originalMaxAge"';
 my $TEMPORARY  = one_of(qw{\.?te?mp \w*[._]?caches?_* run node_modules \.npm \.next storage/framework});
 my $LEFTOVERS  = one_of(qw{/logs?/.* \.(log[.\d]*(\.gz)?|pid|lock|sock|te?mp|swp|cache) /\.(\w+_history|viminfo|lesshst|wget-hsts) /nohup\.out
 	/(core[.\d]*|heartbeat|health[a-z]*|ready)});
-my $DATABASE   = qr{(?:\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)(?:-wal|-shm|-journal)?|/00\d{4,}\.log)\z}i;
+my $DATABASE   = qr{(?:\.(?:db|sqlite3?|rdb|aof|ibd|mdb|bolt|wt)(?:-wal|-shm|-journal)?|/0(?:0\d{4,}|\d{5})\.log)\z}i;
 my $OF_USERS   = qr{/(?:uploads?|media|documents)/}i;
 my $DATA_NAMES = qr{/(?:data|db|databases?|store|storage|files|backups?)/|$OF_USERS|$DATABASE}i;
 my $KEY_NAMES  = qr{(?:secret|token|(?<![a-z])keys?(?![a-z]))[^/]*\z}i;
@@ -38,7 +38,7 @@ sub is_scratch {
 # Some applications keep their data beside their code.
 sub is_program {
 	my ($path) = @_;
-	return $path =~ m{^(?:$PROGRAMS)/|/(?:site|dist)-packages/} && $path !~ m{^(?:$PROGRAMS)/[^/]+$DATA_NAMES|$DATABASE};
+	return $path =~ m{^(?:$PROGRAMS)/} && $path !~ m{^(?:$PROGRAMS)/[^/]+$DATA_NAMES|$DATABASE};
 }
 
 # Run a function in a child that sees only the container's files, so that no link there leads to the host's. Return the lines
@@ -97,9 +97,29 @@ sub is_at_start {
 	return any { $time >= $_ && $time < $_ + $STARTUP_SECONDS } @$life{qw(created started)};
 }
 
+# Return the changed paths that are as pip has installed them at a start, and so will again. It writes a package's list of files last.
+sub files_of_pip {
+	my ($change, $life) = @_;
+	my %is_installed;
+	for my $list (grep { m{[.]dist-info/RECORD\z} && -f && is_at_start((stat _)[9], $life) } keys %$change) {
+		my $installed = (lstat $list)[9];
+		my $text      = head_of($list, $BYTES_MAX);
+		$is_installed{$list} = 1;
+		while ($text =~ /^"?(.{1,4096}?)"?,[^,\n]*,(\d+)\r?$/mg) {
+			my ($name, $size) = ($1, $2);
+			# With --target, programs are not above the libraries, as the list says, but among them.
+			for my $path (map { plain_path("$list/../../$_") } $name, $name =~ s{^(?:[.][.]/)+}{}r) {
+				$is_installed{$path} = 1 if $change->{$path} && lstat $path && (-s _ || 0) == $size && (lstat _)[9] <= $installed;
+			}
+		}
+	}
+	return \%is_installed;
+}
+
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
 	my ($path, $change, $life) = @_;
+	return if $life->{of_pip}{$path};
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
@@ -237,6 +257,7 @@ sub unsaved_files {
 	return in_container($container, sub {
 		my ($can_look) = @_;
 		my %paths;
+		$life{of_pip} = files_of_pip(\%change, \%life) if $can_look;
 		for my $path (@paths) {
 			my $class = $change{$path} eq '?' ? 'data' : ($can_look ? \&class_of_file : \&class_by_name)->($path, $change{$path}, \%life);
 			push @{ $paths{$class} }, $path if $class;

@@ -34,20 +34,20 @@ then: |
   # These names only look like those of sessions and logs.
   docker exec copied sh -c 'for file in a/sessions/Interview_with_Grandma_2026-12-2.json b/sessions/session-20270106101500123 c/sessions/TherapySessionNotesJanuary \
     d/sessions/session_notes_for_january.md e/sessions/Interview2026JanuaryWithGrandma f/sessions/objects/0123456789abcdef \
-    g/uploads/dive.log h/leveldb/000003.log i/log/audit.sqlite-wal l/logs/uploads/a.db
+    g/uploads/dive.log h/leveldb/000003.log m/rocksdb/010234.log i/log/audit.sqlite-wal l/logs/uploads/a.db
     do mkdir -p /${file%/*}; echo x >/$file; busybox touch -d @$(($(busybox date +%s) + 600)) /$file; done'
   docker exec copied sh -c 'mkdir /j; echo x >"/j/$(printf "two.log\nlines")"'
-  # A package was installed by hand, and another one keeps a database beside its code.
+  # A package was installed by hand, and another one keeps a key beside its code.
   docker exec copied sh -c 'mkdir -p /k/site-packages/a-1.dist-info; cd /k/site-packages; echo x >a.py; echo a.py,sha256=x,2 >a-1.dist-info/RECORD
     busybox touch -d @$(($(busybox date +%s) + 600)) a.py a-1.dist-info/RECORD'
-  docker exec node sh -c 'mkdir -p /usr/lib/site-packages/b; echo x >/usr/lib/site-packages/b/a.db'
+  docker exec node sh -c 'mkdir -p /venv/site-packages/b; echo x >/venv/site-packages/b/.secret_key'
   await 'docker exec keys cat /etc/app.env'
 later: |
   publish quiet:1.1.0 new
 held: books has files in no volume.* /library, /usr/lib, /www/cgi-bin
 test: |
   lost=$(cd /srv/quiet; docker compose config --format json | /usr/local/lib/opsdeck/opsdeck-images losses copied keys node)
-  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/i/log,/j,/k/site-packages,/l/logs/uploads,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
-    'data keys /etc/app.env' 'data node /usr/lib/site-packages/b' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
+  for line in 'data copied '{/{a,b,c,d,e}/sessions,/f/sessions/objects,/g/uploads,/h/leveldb,/m/rocksdb,/i/log,/j,/k/site-packages,/l/logs/uploads,/etc/group,/app/sessions,/usr/lib/app,/usr/lib/unifi/data,/usr/local/bin/hook.sh} \
+    'data keys /etc/app.env' 'data node /venv/site-packages/b' 'differs node '{hostname,ulimits,'config /etc/app.ini'}; do
     grep -qx "$line" <<<"$lost" || { echo "no $line in: $lost" >&2; exit 1; }
   done

@@ -23,8 +23,9 @@ then: |
   await 'docker exec tidy cat /app/config.js'
   # The start has installed a package; the rest is as if written ten minutes later.
   docker exec tidy sh -c 'mkdir -p /opt/venv/lib/python3/site-packages/a/data; cd /opt/venv/lib/python3/site-packages
-    echo x | busybox tee a/token.py a/data/words.txt
-    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789abcdef /app/session/Ab0123456789abcdefghijklmnopqrstuvABCDEF
+    mkdir a-1.dist-info bin; echo x | busybox tee a/token.py a/data/words.txt bin/b
+    printf "%s,sha256=x,2\r\n" a/token.py a/data/words.txt ../../bin/b >a-1.dist-info/RECORD
+    mkdir /app/session; echo x | busybox tee /app/session/ci_session0123456789klmnop /app/session/Ab0123456789abcdefghijklmnopqrstuvABCDEF
     echo "{\"cookie\":{\"originalMaxAge\":null}}" >/app/session/Xk3_9fQ-2LmZp0aB7cD1eF4gH5iJ6kLm.json
     mkdir -p documents/__pycache__ /var/sessions/staging
     for file in documents/__pycache__/a.pyc /var/sessions/staging/sess_Ab3,dE-fGh1jKlMn0pQrStUvWx /app/logs/01072027.log; do echo x >$file; files="$files $file"; done
