@@ -18,6 +18,7 @@
 #define REMARKS "note todo fixme warning important see http https"
 #define SERVICE_KEYS REMARKS " image restart command user hostname network_mode container_name"
 #define COMMAND_KEYS "command entrypoint test"
+#define FILE_KEYS "content dockerfile_inline"
 #define DOCKER_OPTIONS "type o device parent"
 #define OPEN_MAX 16
 #define PASSES_MAX 8
@@ -132,35 +133,26 @@ static void mark_assignments(struct marks *m, size_t from, size_t to)
 	}
 }
 
-/* Return where the value begins in a line such as "name value", "name: value" or "<name>value".
- * A word that stands alone is a value. */
-static size_t value_after(const struct marks *m, size_t name, size_t name_end, size_t to)
+/* A file in a Compose file has any format. Hide each line but for a first word that is a name, as
+ * in "name value", "name: value" or "<name>value". */
+static void mark_inline_line(struct marks *m, size_t from, size_t to)
 {
-	size_t sign = name_end + (strchr("\"'", m->s[name_end]) && m->s[name_end + 1] == ':');
+	size_t name = marks_skip(m, from, to, " \t#;-\"'{[</");
+	size_t end = marks_skip(m, name, to, NAME "\1");
+	size_t sign = marks_skip(m, end, to, "\"'"), value = marks_skip(m, sign, to, " \t:=]>");
+	bool is_alone = marks_skip(m, value, to, BLANKS "\"',") == to || m->s[value] == '#';
+	bool is_item = marks_find(m, from, name, "-") < name || sign > end;
+	bool has_colon = marks_find(m, sign, value, ":") < value;
 
-	if (sign >= to || !strchr(" \t:=]>", m->s[sign]))
-		return name;
-	return marks_skip(m, sign + 1, to, " \t");
-}
-
-/* A file in a Compose file has any format. Of each line, only the first word counts as a name. */
-static void mark_inline_file(struct marks *m, size_t from, size_t to)
-{
-	for (size_t next; from < to; from = next + 1) {
-		size_t line_end = next = marks_find(m, from, to, "\n");
-		size_t name = marks_skip(m, from, line_end, " \t#;-\"'{[</");
-		size_t name_end = marks_skip(m, name, line_end, NAME "\1");
-		size_t end = marks_find(m, name, line_end, "="), value;
-
-		while (line_end > name && strchr(BLANKS, m->s[line_end - 1]))
-			line_end--;
-		/* What follows is for mark_assignments. */
-		if (end < line_end && name_before(m, name, end) < end)
-			line_end = name_before(m, name, end);
-		value = value_after(m, name, name_end, line_end);
-		if (value < line_end && !marks_is(m, name, name_end, "from"))
-			mark_variable(m, name, value == name ? name : name_end, value, line_end);
-	}
+	while (to > name && strchr(BLANKS, m->s[to - 1]))
+		to--;
+	if (!strncmp(m->s + name, "FROM ", 5))
+		return;
+	/* Base64 can end with =. */
+	if (value == sign || (!has_colon && (is_item || (is_alone && !strchr("]>", m->s[sign])))))
+		mark_variable(m, 0, 0, name, to);
+	else if (value < to) /* in "user:word", that is an account */
+		mark_variable(m, name, has_colon && value == sign + 1 ? name : end, value, to);
 }
 
 /* ---- comments, and files that are not valid YAML ---- */
@@ -215,7 +207,7 @@ static void mark_remarks(struct marks *m, size_t from, size_t to)
 /* Find the variables by the indentation. */
 static void mark_lines(struct marks *m, size_t from, size_t to, enum range range)
 {
-	bool only_comments = range != WHOLE_FILE;
+	bool only_comments = range != WHOLE_FILE, in_file = false;
 	size_t indent = SIZE_MAX;
 
 	for (size_t end; from < to; from = end + 1) {
@@ -228,7 +220,13 @@ static void mark_lines(struct marks *m, size_t from, size_t to, enum range range
 		if (text < end && text - from + (m->s[text] == '-') <= indent &&
 			marks_find(m, from, text, "\t") == text)
 			indent = SIZE_MAX;
-		if (colon < end && marks_is(m, text, colon, "environment args")) {
+		if (indent != SIZE_MAX && in_file) {
+			mark_inline_line(m, text, end);
+			continue;
+		}
+		if (colon < end && marks_is(m, text, colon,
+					   "environment args driver_opts options " FILE_KEYS)) {
+			in_file = marks_is(m, text, colon, FILE_KEYS);
 			indent = text - from;
 			at = colon + 1;
 		}
@@ -319,8 +317,7 @@ static unsigned role_of(
 		return above | IN_VARIABLES;
 	if (marks_is(m, key->from, key->to, COMMAND_KEYS))
 		return above | IN_COMMAND;
-	if (marks_is(m, key->from, key->to,
-		    is_text ? "content dockerfile_inline" : "driver_opts options"))
+	if (marks_is(m, key->from, key->to, is_text ? FILE_KEYS : "driver_opts options"))
 		return above | (is_text ? IS_FILE : IN_OPTIONS);
 	if ((above & IN_EXTENSION) && is_text && is_capital_name(m, key->from, key->to))
 		return above | IS_VALUE;
@@ -375,9 +372,11 @@ static void mark_scalar(struct marks *m, const struct yaml_places *all, size_t i
 			mark_command_part(m, command, p->from, p->to, is_literal(m, p->from));
 		else
 			mark_assignments(m, p->from, p->to);
-		if (role & IS_FILE)
-			mark_inline_file(m, p->from, p->to);
-		else if ((role & IN_OPTIONS) && !marks_is(m, key->from, key_end, DOCKER_OPTIONS))
+		for (size_t at = p->from, end; (role & IS_FILE) && at < p->to; at = end + 1)
+			mark_inline_line(m, at, end = marks_find(m, at, p->to, "\n"));
+		if ((role & IN_OPTIONS) && (!marks_is(m, key->from, key_end, DOCKER_OPTIONS) ||
+						   marks_find(m, p->from, p->to, "@") <
+							   marks_find(m, p->from, p->to, "=")))
 			mark_variable(m, key->from, key_end, p->from, p->to);
 	}
 }
@@ -404,8 +403,8 @@ void mark_compose_file(struct marks *m)
 		if (!p->is_scalar || p->from < done)
 			continue;
 		mark_lines(m, done, p->from,
-			(last | roles[p->parent]) & IN_VARIABLES ? BESIDE_VARIABLES
-								 : BETWEEN_SCALARS);
+			(last | roles[p->parent]) & (IN_VARIABLES | IN_OPTIONS) ? BESIDE_VARIABLES
+										: BETWEEN_SCALARS);
 		last = roles[p->parent];
 		done = p->to;
 		/* "{NAME=value}" and "- NAME=a: b" are maps by mistake. */
@@ -416,5 +415,6 @@ void mark_compose_file(struct marks *m)
 			mark_scalar(m, &all, i, roles[i], &command);
 	}
 	if (roles)
-		mark_lines(m, done, m->n, last & IN_VARIABLES ? BESIDE_VARIABLES : BETWEEN_SCALARS);
+		mark_lines(m, done, m->n,
+			last & (IN_VARIABLES | IN_OPTIONS) ? BESIDE_VARIABLES : BETWEEN_SCALARS);
 }

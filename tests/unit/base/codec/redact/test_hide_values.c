@@ -77,6 +77,12 @@ static const char *const compose_files[] = {
 	"configs:\n  c:\n    content: |\n      login anna fake\n      anna:fake\r\n      fake \n"
 	"      - fake\n      \"a\": [\n       \"fake\", \"fake\"]\n      <a>fake</a>\n"
 	"      a fake b=fake\n      fake@fake\n      # was fake\n      a =fake\n",
+	APP "configs:\n  c:\n    content: |\n      \"a\": \"fake==\"\n      fake=\n      - fake=\n"
+	    "      a: fake=fake\n      user:fake\n      - fake  # a\n      FROM: fake\n",
+	APP "#configs:\n#  c:\n#    content: |\n#      login anna fake\n#      anna:fake\n",
+	APP "configs:\n  c:\n    content: |\n      login fake\n \"x\n",
+	APP "volumes:\n  v:\n    driver_opts:\n      device: //anna:fake@nas/a\n      #b: fake\n"
+	    "      c: fake # was fake\n",
 	"x-a: &a fake\n" APP "configs: {c: {content: *a}, d: {content: \"a\\nfake\"}}\n",
 	APP "    build:\n      dockerfile_inline: |\n        RUN echo anna:fake | chpasswd\n",
 	APP "    logging: {options: {splunk-id: fake}}\nvolumes:\n  v:\n    driver_opts:\n"
