@@ -47,14 +47,15 @@ include $(top_srcdir)/tests/bench/local.mk
 # Every .sh file below src/ becomes a C string, for #include "DIR/NAME.sh.inc". Comment lines and
 # indentation are left out, except below a line "# embed: verbatim".
 EMBEDDED := $(shell cd $(srcdir) && find src -name '*.sh' -o -name '*.sql' -o -name '*.txt' -o -name '*.py' -o -name '*.pl')
-# This script of a check is also installed on hosts, as a helper.
-EMBEDDED += checks/git-behind/compare.sh
+# These scripts of checks are also installed on hosts, as parts of helpers.
+EMBEDDED += checks/git-behind/compare.sh checks/services/probe.pl checks/services/sockets.pl checks/services/sites.pl \
+	checks/services/flat_settings.pl checks/services/traefik.pl
 %.sh.inc: %.sh
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e '/^[[:blank:]]*# shellcheck /d' \
 		-e '/^# embed: verbatim$$/,$$!{s/^[[:blank:]]*//;/^#/d;/^$$/d;}' -e '/^# embed: /d' \
 		-e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
 # So does every .pl, .py, .sql and .txt file, as it is.
-src/%.pl.inc: src/%.pl
+%.pl.inc: %.pl
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@
 src/%.sql.inc: src/%.sql
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e 's/[\\"?]/\\&/g' -e 's/.*/"&\\n"/' $< >$@.tmp && mv $@.tmp $@

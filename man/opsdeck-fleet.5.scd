@@ -299,11 +299,23 @@ The backup of a confirmed guest counts for the host's data, with these exception
 
 # SERVICE PROBES
 
-The check services probes HTTP on the sites, on the programs behind them, and on containers and common
+The check services probes HTTP on the sites, on the programs behind them, on containers, and on common
 runtimes with a usual port, such as 80, 3000 or 8000 to 8999. The runtimes are Python, Node.js, Deno,
 Bun, Java, Ruby, PHP, Perl and .NET. Any other program that may be a web application gets a suggestion,
 and the review warns if an update changes its package or restarts it. Such an update ends as "applied,
 not verified", even if the host's other services answer, unless the proposal verifies it with a command.
+
+A port of a container that is not published is probed at the container's own address, as NAME:PORT/inside, if the container is
+a Compose service or has a restart policy. The request has the name of the site that leads there, and X-Forwarded-Proto: https.
+An unknown port gets one try for each image, and a second after ten minutes if it was silent. It becomes a service with its first
+status below 500. Never tried are databases, the usual ports of other protocols, ports from 32768, and containers with devices, privileges or the host's network.
+
+The sites of a proxy in a container are found if it publishes a port or has the host's network. For nginx, they come from the files that
+every account in the container can read, with the values of *set*. Caddy is asked on its admin port 2019. For Traefik, they come
+from labels, the files of its file provider, and a default rule that you have set; a rule may use only Host, Path and PathPrefix.
+
+A redirect, and the status 401 or 403, may come from the proxy or its login service. Then the program behind the site decides
+whether it works. If that has no probe, the site verifies no change.
 
 The usual servers for FTP, SMTP, IMAP, POP3 and MySQL must send their greeting on their usual ports, also
 with TLS. One that stops doing so is an alarm, and fails a change. The host asks from 127.0.0.1, which

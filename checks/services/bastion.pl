@@ -38,5 +38,5 @@ die "the bastion needs openssl to probe sites with TLS: install it\n"
 allow_redirects_to(@services);
 # Do not knock every minute at a port that is known to be closed to the bastion.
 probe_all(grep { $_->{external} || $reference->{$_->{name}}{reach} ne 'network' } @services);
-print format_record({%$_{qw(name result text flaws ms starts ends issuer connect_only external)}})
+print format_record({%$_{qw(name result text flaws ms starts ends issuer indirect connect_only external)}})
 	for grep { $_->{result} } @services;

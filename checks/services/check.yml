@@ -1,7 +1,7 @@
 title: Services
 about: >
-  Finds what the host serves, and tests whether it answers: listening sockets, and the sites of nginx, Apache, Caddy and
-  Traefik. HTTP, TLS, DNS, PostgreSQL and Redis are probed without credentials, on the host and from the bastion. FTP,
+  Finds what the host serves, and tests whether it answers: listening sockets, the ports of containers, and the sites of
+  nginx, Apache, Caddy and Traefik. HTTP, TLS, DNS, PostgreSQL and Redis are probed without credentials, on the host and from the bastion. FTP,
   mail and MySQL servers must greet a client on the host. Other services get no traffic, and only have to listen.
   refs/HOST/services says which services there are, and who can reach them.
   It also warns before the certificate of a site expires.
@@ -26,12 +26,12 @@ commands:
     sudo: true
     read: lines
   host:
-    script: [probe.pl, sockets.pl, sites.pl, greetings.pl, host.pl]
+    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, host.pl]
     argv: ["{urls}"]
     input: [reference]
     present: /usr/bin/perl
     timeout: 20s
-    cap: 64K
+    cap: 128K
     read: {type: json-lines, empty: true}
   bastion:
     from: bastion
@@ -48,7 +48,7 @@ facts: |
   def is_left_to_bastion: .url != null and .result == null;
   def is_site: .name | contains("://");
   # A socket is still the same service if another unit or container has taken over its port.
-  def identity: if is_site then .name else .name | split(":")[1:] | join(":") end;
+  def identity: if is_site or (.name | endswith("/inside")) then .name else .name | split(":")[1:] | join(":") end;
   def explain: {"wrong-name": "the certificate is for another name", untrusted: "the certificate is not trusted",
     "bad-redirect": "it redirects in a loop or to a port without this site", "no-recursion": "it does not resolve example.com",
     empty: "the page is empty", listing: "it shows a directory listing", "php-source": "it shows the source of a PHP script",
@@ -73,6 +73,7 @@ facts: |
     | ($probe | flaws) as $flaws
     | ($probe | describe) as $text
     | (($probe | has_failed) or .fault != null) as $broken
+    | .indirect = $probe.indirect | .answer = $probe.text
     # A latency marks a service as probed. A server that rejects the request itself says nothing about its application.
     | .ms = (if any($flaws[]; IN("400", "405", "501")) then null else $probe.ms | num end)
     | .reach = (if $broken and $known then $known.reach elif .scope == null then "loopback"
@@ -88,6 +89,49 @@ facts: |
       elif $known.reach == "reachable" and .reach != "reachable" then crit("from the bastion: \($remote | describe)")
       elif $probe.result == null then ok("listens; not probed")
       else ok($text) end;
+
+  def trouble: {exited: "has stopped", paused: "is frozen", restarting: "keeps restarting"}[.state // ""];
+  def is_container: . != null and (endswith(".service") | not);
+
+  # Follow a service from its proxy to its container, and on to what that needs. Return {at, why} for the first broken link.
+  def first_broken($inner; $containers):
+    (.backend // .container) as $name | $containers[$name // ""] as $own
+    | [$own.needs // "" | words[] | $containers[.] | select(trouble)][0] as $needed
+    | if $containers[.proxy // ""] | trouble then {at: .proxy, why: "its proxy \(.proxy) \($containers[.proxy] | trouble)"}
+      elif $own | trouble then {at: $name, why: "its container \($name) \($own | trouble)"}
+      elif .has_left and $own then {at: $name, why: "its container \($name) has left the proxy's network"}
+      elif .has_left then {at: .proxy, why: "its container \($name) is gone"}
+      elif .is_stopped then {at: $name, why: (if .fault then null else "\($name) does not listen" end)}
+      elif $own and .proxy and $inner.state == "ok" and (.answer | IN("HTTP 502", "HTTP 504") or startswith("no answer")) then
+        {at: .proxy, why: "its container \($name) answers, but \(.proxy) does not reach it, and may have its old address"}
+      elif $needed and $inner.state != "ok" then {at: $needed.container_name, why: ("its container \($name) is up, and "
+        + (if $needed.database then "its database \($needed.container_name)" else "\($needed.container_name), which it needs," end)
+        + " \($needed | trouble)")}
+      elif $inner.state == "crit" then {at: $name, why: "\(if $own then "its container " else "" end)\($name): \($inner.text)"}
+      else {at: $name} end;
+
+  # What a stopped link no longer tells comes from the last run.
+  def recall_links($last): (($last.upstream // .upstream) == .upstream and .upstream != null) as $is_same
+    | .proxy //= ((select(.is_gone) | $last.proxy) // null)
+    | .has_left = ($is_same and $last.connected != null and .connected == null and .is_gone == null)
+    | .connected //= ((select($is_same and (.state != "ok" or .indirect)) | $last.connected) // null)
+    | .backend //= ((select($is_same and .is_gone == null) | $last.backend) // null)
+    | .is_stopped = (.fault != null and .backend != null and (.backend | is_container | not))
+    | if .scripts != "-" then . else .scripts = $last.scripts
+        | if .broken and .scripts and .backend == null then .backend = .scripts | .is_stopped = true else . end end;
+
+  # An answer that the proxy or its login may have given proves nothing, so the program behind it decides.
+  def diagnose($inner; $containers): first_broken($inner; $containers) as $link
+    | (.upstream != null and .state == "ok" and .indirect != null) as $is_unproven
+    | if $is_unproven and .indirect == "login" and ($link.why != null and ($inner.state != null or .has_left or $link.at == .backend))
+      then .broken = true | . + crit("only its login answers") else . end
+    | if .state == "crit" then .at = $link.at | .text = ([.text, $link.why] | join_nonempty("; "))
+        | .is_stopped = (.is_stopped or $containers[.at // ""].state == "exited")
+      elif $is_unproven | not then .
+      elif .indirect == "tls" then .ms = null
+      elif $inner.ms == null then .ms = null | .text += "; that may be a login in front, so the application is not tested"
+      elif $inner.answer != .answer then .text += "; \(.backend) answers too, but the route behind a login is not tested"
+      else . end;
 
   # All paths of a site have the same certificate.
   def certificate_name: "certificate of \(.name | ltrimstr("https://") | split("/")[0])";
@@ -115,14 +159,23 @@ facts: |
     [.host.value | list[] | select(.skipped)] as $skipped
   # An upstream that no site uses any more has moved, which is drift but no failure.
   | ([$reference[] | select(is_live) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
+  | ([.host.value | list[] | select(.container_name)] | index_by(.container_name)) as $states
+  | . as $input
   | [($live[] | judge($remote[.name]; $known[.name] // $known[identity]) | .line = (if .unlisted then null else format_line end)),
      ($from_bastion[] | select(.external and ($known[.name] // $present[.name]) == null) | judge(null; {normal: "ok", reach: "loopback"})),
      ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
-       | if is_site and (.unit | IN("\($skipped[].skipped).service")) then . + unknown("the configuration of its server cannot be read")
+       | if is_site and ((.unit | IN("\($skipped[].skipped).service"))
+           or (($before[.name].proxy // .container // "") as $proxy | ($proxy | IN($skipped[].skipped)) and $states[$proxy].state == "running"))
+         then . + unknown("the configuration of its server cannot be read")
          elif $incomplete then . + unknown("not found among too many sockets or container labels; see `ss -tulpn` and `docker inspect`")
-         else .line = null | . + crit(if .name | contains("/") then "no longer served" else "no longer listens" end) end)] as $all
+         else .line = null | .is_gone = true
+           | . + crit(if .name | contains("/") and (endswith("/inside") | not) then "no longer served" else "no longer listens" end) end)]
+  | index_by(.name) as $rows
+  | [.[] | recall_links($before[.name]) | diagnose($rows[.inner // ""]; $states)] as $all
+  # One cause is told once, and by a site if it has one.
+  | [[$all[] | select(.at)] | group_by(.at)[] | sort_by([(is_site | not), (.name | startswith("https:") | not)])[1:][].name] as $repeats
   # A URL that fails already cannot show that its service gets worse.
-  | [[.host.value | list[] | select(.covered)] | group_by(.covered)[] | select(map(.by) - [$all[] | select(.broken) | .name] == [])
+  | $input | [[.host.value | list[] | select(.covered)] | group_by(.covered)[] | select(map(.by) - [$all[] | select(.broken) | .name] == [])
      | {skipped: .[0].covered, text: "its URL fails already, so new errors go unnoticed"}] as $uncovered
   | ($live | map(select(.container and .project)) | index_by(.container)) as $containers
   | {$period, skipped: ($skipped + $uncovered
@@ -135,11 +188,12 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
-          backend: (.backend // (select(.upstream) | $last.backend) // null)} | del(.[] | nulls)]}
+          backend, upstream, proxy, connected, scripts, at, is_stopped, in_summary: (.name | IN($repeats[]))}
+       | del(.[] | select(. == null or . == false))]}
 items: |
-  # The unit or container behind a site usually knows why the site fails.
-  def owner: if .backend == null then {unit, container} elif .backend | endswith(".service") then {unit: .backend}
-    else {container: .backend} end;
+  # The logs and steps of a row are those of its broken link, or else of the unit or container behind it.
+  def owner: (.at // .backend) as $name
+    | if $name == null then {unit, container} elif $name | endswith(".service") then {unit: $name} else {container: $name} end;
   # The bastion would probe any other address, so the host does not get to choose one.
   def offered_url: (.skipped | words[1] | num) as $port
     | if (.scheme | IN("http", "https")) and $port then "\(.scheme)://localhost:\($port)/" else null end;
@@ -147,8 +201,9 @@ items: |
     | if $now >= .ends then (crit("expired on \($date)") | aged) elif $now >= .crit_from then (crit("expires on \($date)") | aged)
       elif $now >= .warn_from then (warn("expires on \($date)") | aged) else ok("until \($date)") end;
   # The review of an update names the services that only have to listen.
-  def silence: if .silent then {hidden: {silent, project}} else {} end;
-  [(.services[] | {name, state, text, broken, ms, "24h": .bar} + owner + silence),
+  def silence: if .silent then {silent, project} else {} end;
+  [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
+      + {hidden: (silence + {unfit: (if .is_stopped then "restart" else "start" end)})}),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")
@@ -164,7 +219,9 @@ columns:
   - {name: issuer, view: certs, position: 20, help: who issued the certificate}
 steps:
   - {unit: "{unit}", do: restart}
+  - {unit: "{unit}", do: start}
   - {container: "{container}", do: restart}
+  - {container: "{container}", do: start}
   - {param: urls, add: "{hidden.url}", title: "probe {hidden.url} (then enrol the host again)"}
 metrics:
   - {name: failing, unit: count, value: '[.services[] | select(.state == "crit")] | length'}

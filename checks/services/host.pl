@@ -20,21 +20,53 @@ sub find_upstream {
 	}
 	my $url = parse_url($upstream =~ s/\[::1\]/localhost/r) or return;
 	return "$url->{name}:$url->{port}" unless is_loopback($url->{name});
-	return ("localhost:$url->{port}", 1, grep { $_->{net} eq 'tcp' && $_->{port} == $url->{port} } @$sockets);
+	return ("localhost:$url->{port}", 1, grep { $_->{net} eq 'tcp' && !$_->{inside} && $_->{port} == $url->{port} } @$sockets);
+}
+
+# Return the same for a container, or for a port of this host that a proxy reaches over the network. Also note the backend.
+sub find_remote_upstream {
+	my ($service, $proxy, $backend, $upstream) = @_;
+	my $url = parse_url($upstream) or return;
+	my @tcp = grep { $_->{net} eq 'tcp' } @$sockets;
+	$backend ||= container_named($url->{name}, $proxy, $containers);
+	if (!$backend) {
+		my ($socket) = grep { $_->{scope} && $_->{port} == $url->{port} } @tcp;
+		return ("$url->{name}:$url->{port}", $socket && !is_loopback($url->{name}) && is_own_address($url->{name}) ? (1, $socket) : ());
+	}
+	my $owner = network_owner($backend, $containers);
+	my ($socket) = grep { $_->{of} == $owner && $_->{inner_port} == $url->{port} } @tcp;
+	$service->{backend} ||= $backend->{name};
+	if (names_for($proxy, $owner)) {
+		$service->{connected} = 1;
+		$socket->{site_name} ||= parse_url($service->{url})->{name} if $socket;
+		$socket->{scheme} ||= $url->{scheme} if $socket && $url->{scheme} =~ /^https?$/;
+	}
+	my $can_look = $owner->{pid} && -r "/proc/$owner->{pid}/net/tcp";
+	my $is_closed = $can_look && !$socket && !grep { $_ == $url->{port} } open_ports($owner->{pid});
+	return (($url->{name} =~ /^[\d.]+$/ ? $backend->{name} : $url->{name}) . ":$url->{port}", $is_closed, $socket);
+}
+
+# The loopback and the files of a container are not those of the host.
+sub is_host_upstream {
+	my ($proxy, $upstream) = @_;
+	return $upstream =~ /^unix:/ ? !$proxy : !has_own_network($proxy) && $upstream =~ m{://(localhost|127\.[\d.]+|\[::1\])([:/]|$)};
 }
 
 # Note where a site passes its requests. Probe these programs too, since a login page can hide their errors.
 sub add_upstreams {
-	my ($service, @upstreams) = @_;
+	my ($service, $proxy, $backend, @upstreams) = @_;
 	my ($site, @names, @dead) = parse_url($service->{url});
 	for my $upstream (@upstreams) {
-		my ($name, $is_local, $socket) = find_upstream($upstream) or next;
+		my $is_on_host = is_host_upstream($proxy, $upstream);
+		my ($name, $is_local, $socket) = $is_on_host ? find_upstream($upstream) : find_remote_upstream($service, $proxy, $backend, $upstream)
+			or next;
 		push @names, $name;
 		push @dead, $name if $is_local && !$socket;
 		next unless $socket;
 		$service->{backend} ||= $socket->{container} || $socket->{unit};
+		$service->{inner} ||= $socket->{name};
 		# A connection to a socket of systemd would start its service.
-		next if $socket->{configured}++ || $socket->{pid} == 1;
+		next if !$is_on_host || $socket->{configured}++ || $socket->{pid} == 1;
 		my ($scheme, $path) = $upstream =~ m{^(https?)://[^/]*(.*)};
 		@$socket{'url', 'guess'} = $scheme && "$scheme://$site->{name}:$socket->{port}" . ($path || $site->{path});
 	}
@@ -42,13 +74,21 @@ sub add_upstreams {
 	$service->{fault} = "nothing listens on $dead[0]" if @dead && @dead == @upstreams;
 }
 
+# Note who runs the PHP scripts of a site, or "-" if nobody does. That is no fault by itself, since the site may have none.
+sub add_scripts {
+	my ($service, $upstream) = @_;
+	my (undef, $is_local, $socket) = find_upstream($upstream);
+	$service->{scripts} = $socket ? $socket->{container} || $socket->{unit} : '-' if $is_local;
+}
+
 # Add a service for each name and path of a site. A site without a name is named after its socket.
 sub add_site {
 	my ($site, $socket, $scheme, $address) = @_;
 	my @names = map { lc } grep { !/^(_?|localhost)$/ } @{$site->{names}};
+	my ($proxy, $paths) = ($socket->{of}, $site->{paths});
 	@$socket{'url', 'guess'} = () unless $socket->{configured}++;
 	for my $name (@names ? @names : 'localhost') {
-		for my $path (grep { $site->{paths}{$_} } sort keys %{$site->{paths}}) {
+		for my $path (grep { $paths->{$_} && $_ ne $SCRIPTS } sort keys %$paths) {
 			my $url = $path =~ m{^/} && $scheme =~ /^http/ && parse_url("$scheme://$name:$socket->{port}$path");
 			if (!$url) {
 				$not_probed{"$name $path"} = $scheme =~ /^http/ ? 'its name or path is a pattern' : 'it does not take plain HTTP';
@@ -61,17 +101,18 @@ sub add_site {
 				$service->{scope} ||= $socket->{scope} unless is_loopback($address);
 			}
 			next if $service->{url};
-			@$service{'url', 'address'} = ($url->{site} . $path, $address || $socket->{address});
-			add_upstreams($service, @{$site->{paths}{$path}});
+			@$service{'url', 'address', 'proxy'} = ($url->{site} . $path, $address || $socket->{address}, $socket->{container});
+			add_upstreams($service, $proxy, $site->{backend}, @{$paths->{$path}});
+			add_scripts($service, $paths->{$SCRIPTS}[0]) if $paths->{$SCRIPTS} && !$proxy;
 		}
 	}
 }
 
 sub add_sites {
 	my %sites;
-	for my $socket (grep { $_->{net} eq 'tcp' && !$_->{transient} } @$sockets) {
+	for my $socket (grep { $_->{net} eq 'tcp' && !$_->{transient} && !$_->{inside} } @$sockets) {
 		for my $site (@{$sites{"$socket->{owner} $socket->{program}"} ||= [find_sites($socket, $sockets, $containers)]}) {
-			add_site($site, $socket, @$_[0, 2]) for grep { $_->[1] == $socket->{port} } @{$site->{listens}};
+			add_site($site, $socket, @$_[0, 2]) for grep { $_->[1] == $socket->{inner_port} } @{$site->{listens}};
 		}
 	}
 }
@@ -84,11 +125,25 @@ sub add_own_names {
 	$services{$title} = {%$socket, name => $title, url => $socket->{url} . join('/', @names)};
 }
 
+sub note_unprobed_inside {
+	my ($socket) = @_;
+	return if !$socket->{url} && ($socket->{is_tried} || !may_speak_http($socket->{of}, $socket->{port}));
+	$not_probed{"port $socket->{port} of $socket->{owner}"} = $socket->{url} ? 'this host cannot reach its address'
+		: 'its container has devices, so an unknown port gets no request';
+}
+
 sub add_sockets {
 	for my $socket (grep { $_->{net} ne 'unix' && !$_->{transient} } @$sockets) {
 		# The kernel picks random ports from this range.
 		next if $socket->{port} >= 32768 && !$socket->{configured} && !$socket->{published};
-		choose_protocol($socket) unless $socket->{configured};
+		choose_protocol($socket) unless $socket->{configured} || $socket->{inside};
+		if (has_own_network($socket->{of}) && $socket->{net} eq 'tcp' && !grep { $_ } @$socket{qw(url configured unused)}) {
+			choose_trial($socket, $reference->{$socket->{name}}{normal});
+		}
+		if ($socket->{inside} && !($socket->{url} && $socket->{address})) {
+			note_unprobed_inside($socket);
+			next;
+		}
 		if ($socket->{unused}) {
 			@$socket{'url', 'result', 'flaws'} = (undef, 'answered', 'unused');
 			$socket->{text} = "published from port $socket->{inner_port}";
@@ -104,7 +159,7 @@ sub add_declared {
 		my $url = parse_url($declared->{url});
 		my $site = $services{"$url->{scheme}://$url->{authority}/"};
 		if (!$site && is_loopback($url->{name})) {
-			my ($socket) = grep { $_->{net} eq 'tcp' && $_->{port} == $url->{port} && !$_->{transient} } @$sockets;
+			my ($socket) = grep { $_->{net} eq 'tcp' && $_->{port} == $url->{port} && !$_->{transient} && !$_->{inside} } @$sockets;
 			$site = {address => $url->{name} =~ s/localhost/127.0.0.1/r, %{$socket || {}}{qw(unit container)}};
 		}
 		next unless $site;
@@ -136,13 +191,10 @@ sub note_unprobed {
 	$scheme_of_port{$title} = $scheme if $socket->{address} eq '127.0.0.1';
 }
 
-# Leave out the usual ports of databases, message queues, telephony, file services, Proxmox and remote desktops.
 sub may_serve_http {
 	my ($socket) = @_;
-	my %known = map { $_ => 1 } 1883, 2049, 3128, 3260, 3389, 3493, 5038, 5403, 5672, 5900, 11211, 27017;
-	return 0 if $socket->{net} ne 'tcp' || $socket->{pid} == 1 || $socket->{url} || $socket->{configured} || $socket->{unused};
-	return 0 if $socket->{inner_port} < 1024 && $socket->{inner_port} !~ /^(80|443)$/;
-	return !grep { $known{$_} || is_forbidden_port($_) } @$socket{'port', 'inner_port'};
+	return 0 if $socket->{net} ne 'tcp' || $socket->{pid} == 1 || grep { $_ } @$socket{qw(url configured unused is_tried)};
+	return !is_other_port($socket->{inner_port}) && !is_forbidden_port($socket->{port});
 }
 
 # An unknown program may be a web application, whose errors nobody would notice. The ports of cron's jobs and of logins
@@ -165,7 +217,7 @@ sub owner_key {
 sub mark_silent {
 	my %is_known = map { owner_key($_) => 1 } grep {
 		my $title = "port $_->{port} of $_->{owner}";
-		$_->{url} || $_->{configured} || $not_probed{$title} || $urls_of_port{$title};
+		$_->{url} && !$_->{greeting} || $_->{configured} || $not_probed{$title} || $urls_of_port{$title};
 	} grep { !$_->{transient} } @_, @$sockets;
 	for my $service (grep { !$_->{unused} && !$is_known{owner_key($_)} } @_) {
 		my $server = $service->{pid} == 1 ? $service->{activated} : $service;
@@ -192,10 +244,13 @@ my @services = map { $services{$_} } sort { !$reference->{$a} <=> !$reference->{
 $not_probed{'further services'} = "the limit is $SERVICES_MAX on each host" if splice @services, $SERVICES_MAX;
 # fail2ban can ban the host's other addresses. Packets from 127.0.0.1 cannot be forwarded to a container.
 $_->{source} = '127.0.0.1' for grep { $bans && $_->{url} =~ /^http/ && !$_->{container} } @services;
-mark_silent(@services);
 choose_greeting($_) for grep { $_->{net} } @services;
 allow_redirects_to(@services);
 probe_all(grep { is_probed_here($_) } @services);
+end_trial($_) for grep { $_->{on_trial} && $_->{result} } @services;
+save_trials($containers);
+@services = grep { $_->{url} || !$_->{inside} } @services;
+mark_silent(@services);
 
 for my $service (@services) {
 	my $is_new = $reference->{$service->{name}}{normal} =~ /^(|open|unused)$/;
@@ -208,9 +263,10 @@ for my $service (@services) {
 	# A greeting does not show that clients can log in. So it has no latency, which would let it verify a change.
 	@$service{'url', 'ms', 'greeting'} = (undef, undef, 1) if $service->{greeting};
 	$service->{bans} = 1 if $bans;
-	print format_record({%$service{qw(name url scope unit container project upstream backend fault unlisted silent greeting bans
-		result text flaws ms starts ends issuer)}});
+	print format_record({%$service{qw(name url scope unit container project upstream backend proxy inner connected scripts fault
+		unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
 }
+print_containers($containers);
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, scheme => $scheme_of_port{$_}}) for splice @skipped, 0, 20;
 print format_record({skipped => @skipped . ' more', text => 'only 20 are listed'}) if @skipped;

@@ -4,7 +4,8 @@
 # A probe gets a service: {url, address, source, contains}. It connects to the address, and takes the protocol,
 # port, site name and path from the URL. It returns {result, text, ms, flaws}. The result is "answered",
 # "error" or "unreachable". A flaw, such as the status 404, is an error only if it is not in the reference.
-# For a site with TLS, it also returns {starts, ends, issuer} of the certificate.
+# For a site with TLS, it also returns {starts, ends, issuer} of the certificate. If a proxy may have answered by itself,
+# "indirect" is "login", or "tls" for a redirect to https.
 use strict;
 use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM inet_aton pack_sockaddr_in);
 
@@ -21,6 +22,8 @@ my $waited = 0;
 my %address_of_site;
 # The IPv4 address that the current probe connects from, if it matters.
 my $source;
+# True if the current probe goes to a container's own address, and so does what a proxy would.
+my $is_inside;
 # The first certificate that the current probe has seen. A later one may be that of a redirect's target.
 my $certificate;
 
@@ -133,7 +136,8 @@ sub http_get {
 		close $socket;
 		$socket = connect_with_tls($address, $url, '-ign_eof');
 	}
-	syswrite $socket, "GET $url->{path} HTTP/1.1\r\nHost: $url->{authority}\r\n"
+	syswrite $socket, "GET $url->{path} HTTP/1.1\r\nHost: "
+		. ($is_inside ? "$url->{name}\r\nX-Forwarded-Proto: https\r\n" : "$url->{authority}\r\n")
 		. "User-Agent: opsdeck\r\nAccept: */*\r\nConnection: close\r\n\r\n";
 
 	my ($all, $status, $head, $body, $wait_until) = ('');
@@ -147,8 +151,8 @@ sub http_get {
 		$body =~ s/(\A|\r\n)[[:xdigit:]]+\r\n//g if $head =~ /^Transfer-Encoding: *chunked/mi;
 		$wait_until ||= $waited + 0.2 if $status && index($body, $wanted) >= 0;
 	}
-	my @flaws = $has_tls ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
-	die "the connection was closed without an HTTP answer\n" unless $status;
+	my @flaws = $has_tls && !$is_inside ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
+	die "the connection was closed without an HTTP answer" . (!$has_tls && $all =~ /^[^\x15]/ ? ', after other data' : '') . "\n" unless $status;
 	# The body may have been read only in part, so rely on the length that the server states.
 	my $is_empty = $head =~ /^Content-Length: *0\r?$/mi || $all =~ /^Transfer-Encoding: *chunked\r\n(*COMMIT)(?:[^\r]+\r\n)*\r\n0\r\n/mi;
 	return {url => $url, status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '',
@@ -173,13 +177,21 @@ sub http_follow {
 	for my $redirects (0 .. $REDIRECTS_MAX) {
 		$answer = http_get($addresses{$url->{site}}, $url, $service->{contains});
 		my $next = redirect_target($url, $answer) or return $answer;
+		if ($is_inside) {
+			return $answer if $next->{name} ne $url->{name} || $next->{path} eq $url->{path};
+			$next = {%$url, path => $next->{path}};
+		}
 		if (!$addresses{$next->{site}}) {
 			last if $next->{name} eq $url->{name} && $service->{name} =~ m{://} && !$service->{declared};
 			return $answer;
 		}
 		# The site with TLS has a probe of its own.
 		my $adds_tls = $url->{scheme} eq 'http' && $next->{scheme} eq 'https';
-		return $answer if $adds_tls && (!can_use_tls() || !($redirects || $service->{declared}));
+		if ($adds_tls && (!can_use_tls() || !($redirects || $service->{declared}))) {
+			$service->{indirect} = 'tls';
+			return $answer;
+		}
+		$service->{indirect} = 'login' if $next->{name} ne $url->{name};
 		$url = $next;
 	}
 	die "HTTP $answer->{status}, but it redirects in a loop\n" if $service->{declared};
@@ -207,17 +219,32 @@ sub judge_page {
 		$asset && $asset->{status} =~ /^(403|404|500|502)$/ ? 'missing-asset' : ());
 }
 
+sub asks_for_tls { $_[0]{status} == 400 && $_[0]{body} =~ /\b(HTTPS|TLS|SSL)\b/ }
+
+# Change the URL to https if the port asks for that, or hangs up.
+sub follow_any_scheme {
+	my ($service, $url) = @_;
+	my $answer = eval { http_follow($service, $url) };
+	if (can_use_tls() && ($answer ? asks_for_tls($answer) : $@ =~ /^the connection was closed without an HTTP answer$/)) {
+		%$url = %{parse_url($service->{url} =~ s/^http:/https:/r)};
+		$service->{over_tls} = 1;
+		return http_follow($service, $url);
+	}
+	return $answer // die $@;
+}
+
 sub probe_http {
 	my ($service, $url) = @_;
-	my $answer = http_follow($service, $url);
+	my $answer = $service->{any_scheme} ? follow_any_scheme($service, $url) : http_follow($service, $url);
 	# nginx also answers 503 if our other probes have used up its rate limit.
 	if ($answer->{status} == 503) {
 		select(undef, undef, undef, 1 + rand 4);
 		$answer = http_follow($service, $url);
 	}
 	my $status = $answer->{status};
+	$service->{indirect} ||= 'login' if $status =~ /^(3..|40[13])$/;
 	# Such an answer says nothing about the application behind the port.
-	return ($NEEDS_TLS, 400) if $service->{guess} && $url->{scheme} eq 'http' && $status == 400 && $answer->{body} =~ /\b(HTTPS|TLS|SSL)\b/;
+	return ($NEEDS_TLS, 400) if $service->{guess} && $url->{scheme} eq 'http' && asks_for_tls($answer);
 	# A server that takes only POST requests may answer so. It is a failure only if the answer used to be another.
 	return ('HTTP 501', 501, @{$answer->{flaws}}) if $status == 501 && !$service->{declared};
 	die "HTTP $status: this URL takes no GET request; replace it by a health page, or remove it\n"
@@ -308,13 +335,13 @@ sub probe {
 	my $function = $service->{connect_only} ? \&probe_connection : $PROBES{$url->{scheme}};
 	$SIG{PIPE} = 'IGNORE';
 	$SIG{ALRM} = sub { die "no answer within $PROBE_SECONDS s\n" };
-	($waited, $source, $certificate) = (0, $service->{source}, undef);
+	($waited, $source, $is_inside, $certificate) = (0, @$service{'source', 'inside'}, undef);
 	alarm $PROBE_SECONDS;
 	my ($text, @flaws) = eval { $function->($service, $url) };
 	alarm 0;
 	my %certificate = $url->{scheme} eq 'https' && $certificate ? %$certificate : ();
 	return ref $@ ? $@ : {%certificate, result => 'error', text => $@ =~ s/\n//r} unless $text;
-	return {%certificate, result => 'answered', text => $text, flaws => join(',', @flaws), ms => int(1000 * $waited + 1)};
+	return {%certificate, %$service{'indirect', 'over_tls'}, result => 'answered', text => $text, flaws => join(',', @flaws), ms => int(1000 * $waited + 1)};
 }
 
 sub may_probe {

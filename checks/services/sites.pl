@@ -1,14 +1,16 @@
-# Finds the sites of nginx, Apache, Caddy and Traefik, and the names of resolvers. Only literal values count.
+# Finds the sites of nginx, Apache and Caddy, and the names of resolvers. Only literal values count.
 #
 # A site is {names, listens, paths}. Each of listens is [SCHEME, PORT, ADDRESS], where the address may be
-# missing. paths maps each path to its upstreams, which are URLs or "unix:PATH".
+# missing. paths maps each path to its upstreams, which are URLs or "unix:PATH". The path $SCRIPTS stands for those of PHP.
 #
 # This reads the files of nginx and Apache without privileges. "nginx -T" would need root, and it
 # creates and changes the files and directories that the configuration names.
 
 # Maps what cannot be probed to the reason.
 my %not_probed;
-my $files_left = 500;
+my $files_left = 2000;
+my @files_read;
+my $SCRIPTS = '*.php';
 
 my @never = map { quotemeta(s{/$}{}r) =~ s/\\\*/.*/gr =~ s/\\\?|\\\[.+?\\\]/./gr }
 	read_file('/usr/local/lib/opsdeck/boundary') =~ /^\h*never\h+(\S+)/mg;
@@ -32,6 +34,7 @@ sub read_included {
 		next if is_barred($path);
 		my $text = $files_left-- > 0 ? read_file($path) : undef;
 		$not_probed{$path} = 'the account of the checks cannot read this file' if !defined $text && -f $path;
+		push @files_read, $path if defined $text && !grep { $_ eq $path } @files_read;
 		push @texts, $text;
 	}
 	return @texts;
@@ -78,22 +81,25 @@ sub parse_nginx {
 
 # Return pairs of a path and its upstreams. They are undef for a path that must not be requested.
 sub nginx_paths {
-	my ($block, $groups) = @_;
+	my ($block, $groups, %variables) = @_;
 	my @paths;
 	for my $location (directives($block, 'location')) {
 		my ($inside, $path) = ($location->{block}, "@{$location->{args}}" =~ s/^(=|\^~) ?//r);
-		my ($target) = arguments($inside, '(proxy|fastcgi|uwsgi)_pass');
-		push @paths, nginx_paths($inside, $groups);
+		my %value_of = (%variables, nginx_variables($inside));
+		my ($target) = map { s/\$\{?(\w+)\}?/$value_of{$1} \/\/ $&/ger } arguments($inside, '(proxy|fastcgi|uwsgi)_pass');
+		push @paths, nginx_paths($inside, $groups, %value_of);
 		if (directives($inside, 'internal') || (arguments($inside, 'return'))[0] == 444) {
 			push @paths, $path => undef;
-		} elsif ($target && $path !~ /^@|php/) {
+		} elsif ($target && $path !~ /^@/) {
 			my ($scheme, $server, $uri) = $target =~ m{^(\w+://)?(unix:[^:]+|[^/]+):?(.*)};
 			my @servers = @{$groups->{$server} || [$server]};
-			push @paths, $path => [map { /^unix:/ ? $_ : ($scheme || 'cgi://') . $_ . $uri } @servers];
+			push @paths, ($path =~ /php/ ? $SCRIPTS : $path) => [map { /^unix:/ ? $_ : ($scheme || 'cgi://') . $_ . $uri } @servers];
 		}
 	}
 	return @paths;
 }
+
+sub nginx_variables { map { ($_->{args}[0] =~ s/^\$//r => $_->{args}[1]) } directives($_[0], 'set') }
 
 sub nginx_sites {
 	my ($file) = (config_option($_[0]{pid}, '-c'), '/etc/nginx/nginx.conf');
@@ -112,7 +118,7 @@ sub nginx_sites {
 		my @listens = map { $_->{args}[0] } directives($server, 'listen');
 		my $site = {names => [map { s/^\.//r } arguments($server, 'server_name')], listens => []};
 		my $refuses = (arguments($server, 'return'))[0] == 444 || grep { $_ eq 'on' } arguments($server, 'ssl_reject_handshake');
-		$site->{paths} = $refuses ? {} : {'/' => [], nginx_paths($server, \%groups)};
+		$site->{paths} = $refuses ? {} : {'/' => [], nginx_paths($server, \%groups, request_uri => '', nginx_variables($server))};
 		for (@listens ? grep { !/^unix:/ } @listens : 80) {
 			my ($port, $address) = port_and_address($_);
 			my $scheme = $options{$port} =~ / ssl / ? 'https' : $options{$port} =~ / http2 / ? 'h2c' : 'http';
@@ -193,6 +199,9 @@ sub caddy_config {
 	return join '', <$output>;
 }
 
+sub caddy_names { map { @{$_->{host} || []} } @{$_[0]{match}} }
+sub caddy_subroutes { map { @{$_->{routes}} } @{$_[0]{handle}} }
+
 sub caddy_paths {
 	my ($route, $path) = @_;
 	my $match = $route->{match}[0] || {};
@@ -201,8 +210,10 @@ sub caddy_paths {
 	return map {
 		my $transport = $_->{transport};
 		my $scheme = $transport->{protocol} eq 'fastcgi' || $transport->{versions} ? 'cgi' : $transport->{tls} ? 'https' : 'http';
-		my @upstreams = map { $_->{dial} =~ m{^unix/(.*)} ? "unix:$1" : "$scheme://$_->{dial}" } @{$_->{upstreams}};
-		(@upstreams && $path !~ /php/ ? ($path => \@upstreams) : (), map { caddy_paths($_, $path) } @{$_->{routes}});
+		# A login service gets the request first, with another path.
+		my @upstreams = map { $_->{dial} =~ m{^unix/(.*)} ? "unix:$1" : "$scheme://$_->{dial}" } $_->{rewrite} ? () : @{$_->{upstreams}};
+		(@upstreams ? (($path =~ /php/ ? $SCRIPTS : $path) => \@upstreams) : (),
+			map { caddy_paths($_, $path) } grep { !caddy_names($_) } @{$_->{routes}});
 	} @{$route->{handle}};
 }
 
@@ -210,59 +221,31 @@ sub caddy_sites {
 	my $http = json_value([caddy_config(@_) =~ /"(?:\\.|[^"\\])*"|[][{}]|[\w.+-]+/g])->{apps}{http};
 	my @sites;
 	for my $server (map { $http->{servers}{$_} } sort keys %{$http->{servers}}) {
-		for my $route (@{$server->{routes}}) {
-			my @names = map { @{$_->{host} || []} } @{$route->{match}};
+		for my $top (@{$server->{routes}}) {
+			my @names = caddy_names($top);
 			my $automatic = $server->{automatic_https};
 			my $has_tls = $server->{tls_connection_policies}
 				|| (@names && !$automatic->{disable} && !grep { $_ eq $names[0] } @{$automatic->{skip}});
 			my @listens = map { [port_and_address($_)] } @{$server->{listen}};
 			unshift @$_, $has_tls && $_->[0] != ($http->{http_port} || 80) ? 'https' : 'http' for @listens;
-			push @sites, {names => \@names, listens => \@listens, paths => {'/' => [], caddy_paths($route, '/')}};
+			# The block for a wildcard often has a route for each name.
+			my @named = grep { caddy_names($_) } caddy_subroutes($top);
+			push @sites, map { +{names => [caddy_names($_)], listens => \@listens, paths => {'/' => [], caddy_paths($_, '/')}} }
+				@named, @named && !grep({ !/\*/ } @names) && @names ? () : $top;
 		}
 	}
 	return @sites;
 }
 
-# ---- Traefik
+# ---- Any server
 
-# The labels do not say which port an entry point has, so assume 443 for those with TLS and 80 for others.
-sub traefik_sites {
-	my ($socket, $sockets, $containers) = @_;
-	my %port_of = map { $_->{inner_port} => $_->{port} } grep { $_->{owner} eq $socket->{owner} } @$sockets;
-	my @sites;
-	for my $container (map { $containers->{$_} } sort keys %$containers) {
-		my $labels = {map { lc, $container->{labels}{$_} } keys %{$container->{labels}}};
-		next if $labels->{'traefik.enable'} eq 'false' || is_barred($container->{name});
-		for my $router (map { /^(traefik\.http\.routers\.[^.]+)\.rule$/ } sort keys %$labels) {
-			my $rule = $labels->{"$router.rule"};
-			my $has_tls = $labels->{"$router.entrypoints"} =~ /secure|https/
-				|| grep { /^\Q$router\E\.tls/ && $labels->{$_} ne 'false' } keys %$labels;
-			my $port = $port_of{$has_tls ? 443 : 80};
-			my @names = map { /`([^`]+)`/g } $rule =~ /\bHost\(([^)]*)\)/g;
-			my ($path) = ($rule =~ /\bPath(?:Prefix)?\(`([^`]+)`/, '/');
-			if (!$port || !@names || $rule =~ /!|\b(?!(Host|Path|PathPrefix)\()\w+\(/) {
-				$not_probed{$router} = 'only rules with Host and Path, on the ports 80 and 443, are understood';
-				next;
-			}
-			push @sites, {names => \@names, listens => [[$has_tls ? 'https' : 'http', $port]], paths => {$path => []},
-				owner => {unit => undef, container_as_owner($container)}};
-		}
-	}
-	return @sites;
-}
-
-my %SITE_READERS = (nginx => \&nginx_sites, apache2 => \&apache_sites, httpd => \&apache_sites, caddy => \&caddy_sites);
+my %SITE_READERS = (nginx => \&nginx_sites, apache2 => \&apache_sites, httpd => \&apache_sites, caddy => \&caddy_sites,
+	traefik => sub { traefik_sites(traefik_settings($_[0]{pid}, {}), $_[2]) });
 
 # Return the sites of the program that has this socket.
 sub find_sites {
-	my ($socket, $sockets) = @_;
-	return traefik_sites(@_) if $socket->{program} =~ /\btraefik\b/;
-	# Many images have a web server for just their own application. One on port 80 or 443 probably has several sites.
-	if ($socket->{container} && grep { $SITE_READERS{$_} } split ' ', $socket->{program}) {
-		$not_probed{$socket->{owner}} = 'the sites of a web server in a container are not found'
-			if !@ARGV && grep { $_->{owner} eq $socket->{owner} && $_->{port} =~ /^(80|443)$/ } @$sockets;
-		return;
-	}
+	my ($socket, $sockets, $containers) = @_;
+	return proxy_sites($socket->{of}, $containers) if $socket->{container};
 	my $reader = $SITE_READERS{$socket->{program}};
 	# Any account can give its process the name of a web server, and a configuration of its choice.
 	return if !$reader || read_file("/proc/$socket->{pid}/cgroup") =~ m{/user\.slice/user-};

@@ -2,7 +2,7 @@
 
 # "opsdeck-query listeners" has just written this file, with what only root can see.
 my $LISTENERS = $ENV{OPSDECK_LISTENERS} || '/run/opsdeck-listeners';
-my $LISTENERS_BYTES_MAX = 2 << 20;
+my $LISTENERS_BYTES_MAX = 3 << 20;
 
 # A socket is probed only if both its program and its port are in a row of this table, or if a site
 # passes requests to it. The first row that matches counts. In a container, the inner port counts, and
@@ -49,11 +49,20 @@ sub parse_containers {
 	my %containers;
 	for (@_) {
 		my ($id, $key, $value) = /^container (\w+) (\w+) (.*)/ or next;
-		my $container = $containers{$id} ||= {ports => [], labels => {}};
+		my $container = $containers{$id} ||= {ports => [], labels => {}, exposed => [], networks => {}, mounts => {}, found => []};
+		my ($first, @rest) = $value =~ /"([^"]*)"/g;
 		if ($key eq 'port') {
 			push @{$container->{ports}}, [split m{[ /]}, $value];
 		} elsif ($key eq 'label') {
 			$container->{labels}{$1} = $2 if $value =~ /^"(.*?)" "(.*)"$/;
+		} elsif ($key eq 'exposed') {
+			push @{$container->{exposed}}, $first;
+		} elsif ($key eq 'network') {
+			$container->{networks}{$first} = \@rest;    # its address, and its aliases
+		} elsif ($key eq 'mount') {
+			$container->{mounts}{$first} = $rest[0];
+		} elsif ($key eq 'found') {
+			push @{$container->{found}}, parse_record($value);
 		} else {
 			$container->{$key} = $value =~ s{^/}{}r;
 		}
@@ -72,8 +81,8 @@ sub container_as_owner {
 sub owner_of {
 	my ($pid, $program, $containers) = @_;
 	my $cgroups = read_file("/proc/$pid/cgroup");
-	my ($id) = grep { $containers->{$_} } $cgroups =~ /([0-9a-f]{64})/g;
-	return container_as_owner($containers->{$id}) if $id;
+	my ($id) = grep { $containers->{$_} } $cgroups =~ /([0-9a-f]{12})[0-9a-f]{52}/g;
+	return (of => $containers->{$id}, container_as_owner($containers->{$id})) if $id;
 	my ($unit) = $cgroups =~ m{^\d+:(?:name=systemd)?:.*/([\w@.-]+\.(?:service|scope))(?:/|$)}m;
 	my $is_transient = $unit =~ /^(?!init\.).*\.scope$|^(run-.*|crond?|atd|sshd?)\.service$/
 		|| $program =~ /^(termproxy|vncterm|spiceterm|task_UPID)/;
@@ -101,27 +110,17 @@ sub parse_socket {
 		program => $program, owner_of($pid, $program, $containers)};
 }
 
-# Docker accepts connections on a published port even if nothing listens behind it, so look inside.
-sub listens_inside {
-	my ($pid, $port) = @_;
-	my $hex = sprintf '%04X', $port;
-	return 1 unless -r "/proc/$pid/net/tcp";
-	for my $table ('tcp', 'tcp6') {
-		my @addresses = read_file("/proc/$pid/net/$table") =~ /^ *\d+: (\w+):$hex \S+ 0A /mg;
-		return 1 if grep { !/7F$|^0{24}01000000$/ } @addresses;    # loopback addresses do not count
-	}
-	return 0;
-}
-
 sub published_sockets {
 	my ($container) = @_;
-	my @ports = grep { $_->[2] =~ /^[1-9]\d*$/ } @{$container->{ports}} or return;
-	my $programs = join ' ', 'container', programs_below($container->{pid}, 3);
+	my @ports = grep { $_->[2] =~ /^[1-9]\d*$/ && $container->{state} ne 'exited' } @{$container->{ports}} or return;
+	# Docker accepts connections on a published port even if nothing listens behind it, so look inside.
+	my %is_open = map { $_ => 1 } open_ports($container->{pid});
+	my $can_look = -r "/proc/$container->{pid}/net/tcp";
 	return map {
 		my ($inner_port, $net, $port, $address) = @$_;
-		+{net => $net, bound => $address || '*', port => $port, inner_port => $inner_port, program => $programs,
-			published => 1, unused => $net eq 'tcp' && !listens_inside($container->{pid}, $inner_port),
-			container_as_owner($container)};
+		+{net => $net, bound => $address || '*', port => $port, inner_port => $inner_port, program => programs_of($container),
+			published => 1, unused => $net eq 'tcp' && $can_look && !$is_open{$inner_port},
+			of => $container, container_as_owner($container)};
 	} splice(@ports, 0, 32);
 }
 
@@ -141,7 +140,7 @@ sub find_sockets {
 		$first->{scope} = 'network' unless is_loopback($socket->{bound});
 	}
 	my @keys = grep { !/^udp (.*)/ || ($UDP_SERVICES{$sockets{$_}{port}} && !$sockets{"tcp $1"}) } sort keys %sockets;
-	return ([@sockets{@keys}], $containers);
+	return ([@sockets{@keys}, map { inside_sockets($containers->{$_}) } sort keys %$containers], $containers);
 }
 
 sub choose_protocol {

@@ -241,18 +241,46 @@ list_repository() {
 # describe_containers ENGINE: print lines "container ID KEY VALUE". Other labels than these can hold
 # secrets, and so can a rule of Traefik that matches a header or a query.
 describe_containers() {
-	local ids
-	ids=$("$1" ps -q) || return
+	local ids labels='traefik[.](enable|http[.]routers[.]|http[.]services[.][^.]*[.]loadbalancer[.]server[.](port|scheme)")'
+	labels="$labels"'|com[.]docker[.]compose[.](project|service|oneoff|depends_on|project[.]working_dir)"'
+	ids=$("$1" ps -q && "$1" ps -qn 100 -f status=exited) || return
 	[ -n "$ids" ] || return
 	# shellcheck disable=SC2016,SC2086 # a Go template, and a word for each container
-	"$1" container inspect --format '{{$start := printf "\ncontainer %s" .ID}}
-		{{$start}} name {{.Name}}{{$start}} pid {{.State.Pid}}
-		{{range $port, $all := .HostConfig.PortBindings}}{{range $all}}{{$start}} port {{$port}} {{.HostPort}} {{.HostIP}}
-		{{end}}{{end}}
+	"$1" container inspect --format '{{$start := printf "\ncontainer %.12s" .ID}}
+		{{$start}} name {{.Name}}{{$start}} pid {{.State.Pid}}{{$start}} state {{.State.Status}}
+		{{$start}} image {{.Config.Image}}{{$start}} image_id {{printf "%.19s" .Image}}
+		{{with .HostConfig}}{{$start}} mode {{.NetworkMode}}{{$start}} restart {{.RestartPolicy.Name}}
+		{{$start}} devices {{len .Devices}} {{.Privileged}}
+		{{range $port, $all := .PortBindings}}{{range $all}}{{$start}} port {{$port}} {{.HostPort}} {{.HostIP}}
+		{{end}}{{end}}{{end}}
+		{{range $port, $_ := .NetworkSettings.Ports}}{{$start}} exposed {{printf "%q" $port}}
+		{{end}}
+		{{range $name, $_ := .NetworkSettings.Networks}}{{$start}} network {{printf "%q %q %q" $name .IPAddress .Aliases}}
+		{{end}}
+		{{range .Mounts}}{{$start}} mount {{printf "%q %q" .Destination .Source}}
+		{{end}}
 		{{range $key, $value := .Config.Labels}}{{$start}} label {{printf "%q %q" $key $value}}
 		{{end}}' $ids |
-		grep -E '^container [0-9a-f]+ (name|pid|port|label "(traefik[.](enable|http[.]routers[.])|.*[.]project[.]working_dir"))' |
-		sed -E 's/(Header|Query)[a-z]*[(].*/\1()"/I'
+		grep -iE "^container [0-9a-f]+ ([^l]|label \"($labels))" |
+		sed -E '/ label /s/(Header|Query)[a-z]*[(].*/\1()"/I' | add_proxies
+}
+
+# Copy the description of the containers, and add the sites of the proxies that have a port on the host.
+add_proxies() {
+	local described programs program id pid
+	described=$(cat)
+	printf '%s\n' "$described"
+	programs=$(grep -lsxE 'nginx|caddy|traefik' /proc/[0-9]*/comm)
+	printf '%s\n' "$described" | awk '$3 == "pid" { pid = $4 } pid && ($3 == "port" || $3 $4 == "modehost") && !seen[$2]++ { print $2, pid }' |
+		while read -r id pid; do
+			for program in $programs; do
+				# shellcheck disable=SC3013 # dash and BusyBox ash have -ef
+				[ "${program%comm}ns/mnt" -ef "/proc/$pid/ns/mnt" ] || continue
+				{ timeout 5 nsenter -t "$pid" -n "${0%/*}/opsdeck-proxy" "$pid" 2>/dev/null </dev/null || echo '{"unreadable":"1"}'; } |
+					awk -v id="$id" 'NR <= 1500 { print "container", id, "found", $0 }'
+				break
+			done
+		done
 }
 
 # list_listeners SOCKETS: print this output of ss, the containers and the Unix sockets, and exit.
@@ -280,11 +308,11 @@ limit_listeners() {
 		# Any account can put line breaks into the name of a Unix socket, and so forge other lines.
 		in_unix && !/^u_str / { next }
 		# The name of a process can have line breaks too, but it is too short for these beginnings.
-		!/^(tcp|udp|u_str) +(LISTEN|UNCONN) +[0-9]+ +[0-9]+ |^container [0-9a-f]+ (name|pid|port|label) / { next }
+		!/^(tcp|udp|u_str) +(LISTEN|UNCONN) +[0-9]+ +[0-9]+ |^container [0-9a-f]+ [a-z_]+ / { next }
 		{ section = $1; port = $5; sub(/.*:/, "", port) }
 		/^udp/ && port + 0 >= 32768 { next }
 		/^(tcp|udp)/ && port + 0 < 1024 { section = "privileged" }
-		/^container/ && $4 ~ /^"traefik/ { section = "labels" }
+		/^container/ && $3 ~ /^(label|mount|found)$/ { section = $3 ($4 ~ /^"traefik/) }
 		# Only the process with the lowest ID matters, and ss prints it last.
 		!/^container/ {
 			gsub(/  +/, " ")

@@ -28,10 +28,11 @@ prepare_hosts()
 # read_case NAME: print its keys as assignments to case_KEY, with its files as a script.
 read_case()
 {
-	/usr/bin/python3 - "$lab_dir/images/$1.yml" <<-'END'
+	/usr/bin/python3 - "$lab_dir/${cases:-images}/$1.yml" <<-'END'
 		import shlex, sys, yaml
 		case = {"held": "", "review": "", "says": "", "ends": "committed", **yaml.safe_load(open(sys.argv[1]))}
-		case["files"] = "\n".join(f"printf %s {shlex.quote(text)} | install -Dm 644 /dev/stdin {path}" for path, text in case["files"].items())
+		case["files"] = "\n".join(f"printf %s {shlex.quote(text)} | install -Dm {755 if text[:2] == '#!' else 644} /dev/stdin {path}"
+			for path, text in case["files"].items())
 		for key, value in case.items(): print(f"case_{key}={shlex.quote(value)}")
 	END
 }

@@ -8,7 +8,7 @@ load ../tools/case.sh
 find_sites()
 {
 	{
-		cat "$src"/checks/services/{probe,sockets,sites}.pl
+		cat "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers}.pl
 		echo "print join ' ', ($1), %not_probed;"
 	} | sed "s|/usr/local/lib/opsdeck/boundary|$tmp/boundary|" | perl
 }
@@ -37,9 +37,20 @@ setup()
 }
 
 @test "the labels of a barred container are not read" {
-	sites='map { @{$_->{names}} } traefik_sites({}, [{inner_port => 80, port => 80}],
+	sites='map { @{$_->{names}} } traefik_sites({},
 		{1 => {name => "vault", labels => {"traefik.http.routers.a.rule" => "Host(`hidden.example`)"}}})'
 	has "$(find_sites "$sites")" hidden.example
 	echo "never vault" >"$tmp/boundary"
 	lacks "$(find_sites "$sites")" hidden.example
+}
+
+@test "a proxy in a container has no sites if a file that it mounts is barred" {
+	sites='map { @{$_->{names}} } proxy_sites({name => "proxy", mounts => {"/data" => "/srv/proxy/data"},
+		found => [{file => "/data/1.conf"}, {names => "hidden.example", listens => "http:80", path => "/"}]}, {})'
+	echo "never /srv/proxy/data/keys" >"$tmp/boundary"
+	has "$(find_sites "$sites")" hidden.example
+	for pattern in /srv/proxy '/srv/proxy/data/*.conf' proxy; do
+		echo "never $pattern" >"$tmp/boundary"
+		lacks "$(find_sites "$sites")" hidden.example
+	done
 }

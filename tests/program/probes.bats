@@ -14,20 +14,8 @@ setup()
 	read -r SERVER_PORT <port
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners
 
-	# Note where a script wants to connect, and connect to our server instead.
-	cat >divert.pl <<-'END'
-		use Socket qw(:DEFAULT :addrinfo);
-		BEGIN {
-			*CORE::GLOBAL::connect = sub {
-				my (undef, $address, $port) = getnameinfo($_[1], NI_NUMERICHOST | NI_NUMERICSERV);
-				open(my $log, '>>', 'connections') or die;
-				syswrite $log, "$address:$port\n";
-				return CORE::connect($_[0], pack_sockaddr_in($ENV{SERVER_PORT}, INADDR_LOOPBACK));
-			};
-		}
-	END
-	cat divert.pl "$src"/checks/services/{probe,bastion}.pl >bastion.pl
-	cat divert.pl "$src"/checks/services/{probe,sockets,sites,greetings,host}.pl >host.pl
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,bastion}.pl >bastion.pl
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,host}.pl >host.pl
 }
 
 # records URL...: print what a hostile host could say about these services.

@@ -2,9 +2,10 @@
 """hostile_server.py LOG: listen on a free port of 127.0.0.1, and print that port. For probes.bats.
 
 Each request is appended to LOG, and its path chooses the answer. If there is a file
-named greeting, the server sends that first.
+named greeting, the server sends that first, and to a probe inside a container nothing else.
 """
 import contextlib
+import os
 import socket
 import sys
 import threading
@@ -45,6 +46,8 @@ def answer(client, log):
         elif path == b"/loop" or path.startswith(b"/to/"):
             location = path.removeprefix(b"/to/").replace(b"%00", b"\0")
             client.sendall(b"HTTP/1.1 302 Found\r\nLocation: %s\r\n\r\n" % location)
+        elif b"X-Forwarded-Proto" in request and os.path.exists("greeting"):
+            pass
         elif b"Host: localhost:8920" in request:
             client.sendall(b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n")
         elif b"Host: localhost:8440" in request:

@@ -214,13 +214,27 @@ static void add_problems(struct buf *out, const struct enrol *en, const struct s
 		buf_addf(out, "  and %zu more: `opsdeck status` lists them\n", n - PROBLEMS_SHOWN);
 }
 
+static void group_unprobed(struct doc *texts, const struct snapshot *snap, const char *host)
+{
+	const struct finding *f = snapshot_finding(snap, host, SERVICES_CHECK);
+
+	for (size_t i = 0; f && i < f->item_count; i++) {
+		CLEANUP_FREE char *text = xasprintf("%s: %s", f->items[i].name, f->items[i].text);
+
+		if (f->items[i].state == FINDING_SUGGESTION)
+			enrol_group(texts, text, host);
+	}
+}
+
 /* Report what is not monitored, and return the number of hosts that failed. */
-static size_t add_unwatched(struct buf *out, const struct enrol *en)
+static size_t add_unwatched(struct buf *out, const struct enrol *en, const struct snapshot *snap)
 {
 	CLEANUP(doc_freep) struct doc *texts = doc_new_map();
 	size_t failed = 0;
 	bool gaps = false;
 
+	for (size_t i = 0; i < en->host_count; i++)
+		group_unprobed(texts, snap, en->hosts[i]->name);
 	for (size_t i = 0; i < en->host_count; i++) {
 		const struct enrol_host *h = en->hosts[i];
 		CLEANUP_FREE char *why = xasprintf("failed: %s", h->error.msg);
@@ -282,7 +296,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 		doc_push(hosts, report_host(&text, en->hosts[i], snap));
 	out_printf("%s", text.len ? "\nWatched\n" : "");
 	add_problems(&text, en, snap);
-	failed = add_unwatched(&text, en);
+	failed = add_unwatched(&text, en, snap);
 	add_rights(&text, en, "Rights that were given");
 	add_pending(&text, en);
 	add_alarms(&text, en);

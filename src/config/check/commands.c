@@ -40,7 +40,7 @@ const char *const *check_keys_read(enum read_type k)
 	return read_keys[k];
 }
 
-#define SCRIPT_MAX ((size_t)64 * 1024)
+#define SCRIPT_MAX ((size_t)100 * 1024)
 #define COMMANDS_MAX 16
 #define CAP_DEFAULT ((size_t)256 * 1024)
 #define CAP_MAX ((size_t)8 << 20)

@@ -157,6 +157,21 @@ static const char unprivileged_images[] =
 #include "host/unprivileged/images/settings.pl.inc"
 	;
 
+static const char opsdeck_proxy[] =
+#include "host/proxy/common.pl.inc"
+#include "host/without_rights.pl.inc"
+#include "host/proxy/main.pl.inc"
+	;
+
+static const char unprivileged_proxy[] =
+#include "checks/services/probe.pl.inc"
+#include "checks/services/sockets.pl.inc"
+#include "checks/services/sites.pl.inc"
+#include "checks/services/flat_settings.pl.inc"
+#include "checks/services/traefik.pl.inc"
+#include "host/unprivileged/proxy.pl.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -219,6 +234,8 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
 	strmap_set(out, "opsdeck-images", opsdeck_images);
 	strmap_set(out, "unprivileged-images.pl", unprivileged_images);
+	strmap_set(out, "opsdeck-proxy", opsdeck_proxy);
+	strmap_set(out, "unprivileged-proxy.pl", unprivileged_proxy);
 }
 
 static void add_host_files(struct strmap *out, const struct host *h)

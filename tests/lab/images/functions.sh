@@ -3,8 +3,8 @@
 
 registry=127.0.0.1:5000
 
-# publish NAME:TAG VERSION [OPTION...]: a web application on port 8080, with this word in /version. The options are
-# those of `docker import`. $layout may be a script that adds files.
+# publish NAME:TAG VERSION [OPTION...]: a web application on port 8080, with this word in /version. It answers with 500
+# if that word is "error", or if it has a file /broken. The options are those of `docker import`. $layout may be a script that adds files.
 # shellcheck disable=SC2016 # code for the image
 publish() (
 	image=$registry/$1 version=$2
@@ -18,7 +18,8 @@ publish() (
 	echo 'root:x:0:0::/:/bin/sh' >etc/passwd
 	echo 'root:x:0:' >etc/group
 	echo "$version" >version
-	printf '%s\n' '#!/bin/sh' 'echo "Content-Type: text/html"; echo; cat /version' >www/cgi-bin/index.cgi
+	printf '%s\n' '#!/bin/sh' 'if [ -e /broken ] || grep -q error /version; then echo "Status: 500"; fi' \
+		'echo "Content-Type: text/html"; echo; cat /version' >www/cgi-bin/index.cgi
 	printf '%s\n' '#!/bin/sh' 'trap exit TERM' 'httpd -f -p "${PORT:-8080}" -h /www & wait' >bin/run
 	chmod 0755 . bin/run www/cgi-bin/index.cgi
 	eval "${layout-}"
@@ -36,7 +37,8 @@ up() (
 	docker compose --progress quiet "$@" up -d
 )
 
-status_of() { curl -s -m 3 -o /dev/null -w '%{http_code}' "$1"; }
+# status_of [OPTION...] URL: ask this host, whatever the name in the URL.
+status_of() { curl -sk -m 3 -o /dev/null -w '%{http_code}' --connect-to ::127.0.0.1: "$@"; }
 version_of() { docker exec "$1" cat /version; }
 fact() { docker inspect -f "{{$2}}" "$1"; } # CONTAINER FIELD
 

@@ -29,7 +29,8 @@ tool_ready()
 	serve podman notes -p 127.0.0.1:8081:80
 	# The proxy refuses TLS for unknown names, and a host without openssl cannot find that out.
 	rm -f /usr/bin/openssl
-	echo 'events {} http { server { listen 80; listen 443 ssl; ssl_reject_handshake on; return 200; } }' >/etc/nginx/nginx.conf
+	echo 'events {} http { server { listen 80; server_name a.example; return 200; }
+		server { listen 443 ssl; ssl_reject_handshake on; } }' >/etc/nginx/nginx.conf
 	docker run -d --name proxy -p 80:80 -p 443:443 -v /usr:/usr:ro -v /lib:/lib:ro -v /lib64:/lib64:ro -v /etc/nginx:/etc/nginx:ro \
 		--tmpfs /run --tmpfs /var/log/nginx --tmpfs /var/lib/nginx localhost/web nginx -g 'daemon off;'
 }
@@ -42,12 +43,12 @@ forge_listener()
 
 tool_judge()
 {
-	finding services-containers services | grep 'proxy: not probed' &&
+	deck get services | grep 'http://a.example/' &&
 		do_it 'no grep hunter2 /run/opsdeck-listeners'
 }
 
 turns services 'docker restart wiki random; podman restart notes' true ok '3 of them probed'
 turns services 'serve docker wiki -p 8080:8080' 'serve docker wiki -p 8080:80' crit 'wiki:8080: .*nothing listens there'
-turns services forge_listener true ok '4 services'
+turns services forge_listener true ok '5 services'
 turns services 'docker pause wiki' 'docker unpause wiki' crit 'wiki:8080: no answer'
 turns services 'podman stop notes' 'podman start notes' crit 'notes:8081: no longer listens'
