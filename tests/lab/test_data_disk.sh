@@ -24,8 +24,7 @@ use_small_disks
 say "without enough space, nothing is stopped"
 before=$(started)
 on docker1 fallocate -l 130M /srv/ledger/files/large
-change rolled-back "$bad" "$up"
-holds "$said" 'needs 19. MiB in /srv/.opsdeck-data.*make room' "the reason for too little space"
+refuses 'cannot copy /srv/ledger/files .its disk has no room for a copy' "$bad" "$up"
 same "$(started)" "$before" "the start of the container"
 on docker1 rm /srv/ledger/files/large
 

@@ -25,10 +25,14 @@ carry_out()
 	# On a busy machine, the reviews also name the hosts with a high load.
 	lines=$((lines + $(grep -Ecv "^  Already .* (load|pressure): " "$tmp/review")))
 	screen_wait "$id .*${1:0:12}" 30
-	keys g Enter
+	# The decision to update the hosts' lists of commands may come first.
+	type_text "/$id"
+	keys Enter g Enter
 	screen_approve "$2" "Agreed: $1."
 	screen_wait 'committed as|recorded as|check the host' 400
 	screen_print
+	keys Escape
+	screen_wait "/$id"
 	keys Escape
 	tool proposals "{\"id\": \"$id\", \"wait\": 45}"
 	holds "$said" "^$id done" "$1"
