@@ -159,11 +159,14 @@ facts: |
     [.host.value | list[] | select(.skipped)] as $skipped
   # An upstream that no site uses any more has moved, which is drift but no failure.
   | ([$reference[] | select(is_live) | .upstream // "" | split(",")[]] - [$live[].upstream // "" | split(",")[]]) as $moved
-  | ([.host.value | list[] | select(.container_name)] | index_by(.container_name)) as $states
+  # So has a published port, if its container has a new one that answers.
+  | [$live[] | select(.published and .result == "answered" and .flaws == null and $known[.name] == null) | .container] as $republished
+  | def has_moved: ("localhost:\(identity)" | IN($moved[])) or ((.name | contains("/") | not) and (.container | IN($republished[])));
+    ([.host.value | list[] | select(.container_name)] | index_by(.container_name)) as $states
   | . as $input
   | [($live[] | judge($remote[.name]; $known[.name] // $known[identity]) | .line = (if .unlisted then null else format_line end)),
      ($from_bastion[] | select(.external and ($known[.name] // $present[.name]) == null) | judge(null; {normal: "ok", reach: "loopback"})),
-     ($reference[] | select($has_run and (is_live | not) and ("localhost:\(identity)" | IN($moved[]) | not))
+     ($reference[] | select($has_run and (is_live | not) and (has_moved | not))
        | if is_site and ((.unit | IN("\($skipped[].skipped).service"))
            or (($before[.name].proxy // .container // "") as $proxy | ($proxy | IN($skipped[].skipped)) and $states[$proxy].state == "running"))
          then . + unknown("the configuration of its server cannot be read")

@@ -264,7 +264,7 @@ for my $service (@services) {
 	@$service{'url', 'ms', 'greeting'} = (undef, undef, 1) if $service->{greeting};
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend proxy inner connected scripts fault
-		unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
+		published unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
 }
 print_containers($containers);
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;

@@ -88,8 +88,9 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 @test "an address that could be another machine's gets no request" {
 	container 2 forms 8080 'network "front" "192.0.2.7" []'
 	container 3 notes 8080 'network "front" "198.51.100.7" []'
-	has "$(probe)" 'cannot reach its address'
+	said=$(probe)
 	connected_only_to || fail "another machine was probed"
+	has "$said" 'cannot reach its address'
 }
 
 @test "the configuration of a proxy chooses no target" {
