@@ -319,7 +319,7 @@ service must work too, unless another one was already broken. If services report
 certificate expires soon, that fails no change, not even as an entry of *verify*.
 
 A service may disappear if a step stops or removes its unit, package, container or Compose
-project, or if it was a local upstream that no site uses any more. Announce any other loss,
+project, if it was a local upstream that no site uses any more, or if its container now answers on another published port. Announce any other loss,
 such as a site that you remove or a port that you close. Then the service's line in
 _refs/HOST/services_ may change, but an error such as the status 502 still fails.
 
@@ -714,7 +714,8 @@ An update is refused if they differ. The review of up names the differences, whi
 the former settings are saved in the job's directory. No value is shown.
 
 Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
-*data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy. These files are no data:
+*data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy.
+If a new mount has such a copy, and the container has written there since, the step fails. These files are no data:
 
 - those in directories named _tmp_, _cache_, _log_, _run_ or the like, those with names like _\*.pid_, and the session files of web frameworks.
   But a database among logs is data, and names count only down to a directory _uploads_, _media_ or _documents_;

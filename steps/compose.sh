@@ -808,7 +808,7 @@ need_images() {
 }
 
 # keep_files 'SERVICE...' 'REPLACED_SERVICE...' CONTAINER...: refuse to replace these containers if files would be lost, and
-# save the others. Set $leaving and $compose_config for stop_leaving.
+# save the others. Set $leaving, $unsaved and $compose_config for stop_leaving.
 # shellcheck disable=SC2086 # a list of words
 keep_files() {
 	local lost
@@ -817,6 +817,7 @@ keep_files() {
 	shift 2
 	note_paths $leaving
 	lost=$(losses "$@")
+	unsaved=$lost
 	if is_update; then
 		refuse_first "$(explain_losses)"
 	fi
@@ -855,7 +856,7 @@ prepare_up() {
 
 # shellcheck disable=SC2086,SC2046 # lists of words
 do_apply() {
-	local replaced wanted scale='' altered='' leaving='' compose_config
+	local replaced wanted scale='' altered='' leaving='' unsaved='' compose_config
 	if [ "$verb" = down ]; then
 		take_down
 		return

@@ -151,6 +151,32 @@ stop_writing() {
 	lost=$(listing=written losses "$@")
 }
 
+# explain_old_copy CONTAINER PATH COPY: print a refusal if the container has a file there that is newer than all of the copy.
+explain_old_copy() {
+	local newest
+	has_content "$3" || return 0
+	newest=$(docker cp "$1:$2" - 2>/dev/null | TZ=UTC tar --numeric-owner --full-time -tvf - | awk '/^-/ { print $4, $5 }' | sort | tail -n 1)
+	[ -z "$newest" ] || find "${direct-}$3" -type f -newermt "@$(($(date -ud "$newest" +%s) - 1))" -print -quit | grep -q . ||
+		fact copy-is-old container="$1" path="$2"
+}
+
+# The same for each new mount that takes the place of the data in $unsaved.
+explain_old_copies() {
+	local container path source target
+	echo "${unsaved-}" | grep '^data ' | while read -r _ container path; do
+		grep "^$(echo "$container" | services_of)${tab}[^-]" "$dir/new-mounts" | while IFS=$tab read -r _ source target _; do
+			source=$(path_of "$source")
+			if [ -z "$source" ]; then
+				continue
+			elif is_within "$path" "$target"; then
+				explain_old_copy "$container" "$path" "$source${path#"$target"}"
+			elif is_within "$target" "$path"; then
+				explain_old_copy "$container" "$target" "$source"
+			fi
+		done
+	done
+}
+
 # Stop the containers in $leaving, and refuse if they write data as they end. keep_files has prepared that.
 # shellcheck disable=SC2086 # a list of words
 stop_leaving() {
@@ -159,6 +185,7 @@ stop_leaving() {
 	[ -e "$dir/ran" ] || record "$dir/ran" "$(running_ids | grep -xF "$(docker container inspect -f '{{.Id}}' $leaving)")"
 	stop_writing $leaving
 	refuse_first "$(explain_lost_files)"
+	[ -z "$p_mounts" ] || refuse_first "$(explain_old_copies)"
 	save_losses
 }
 

@@ -51,14 +51,20 @@ start_case data-in-container
 change rolled-back "$(edit ledger 1.7.3 1.8.0)" "$(up ledger)"
 holds "$view" 'ledger has files in no volume: /app/store' "the review"
 on_docker 'docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after a refusal"
+say "a copy that lacks a later write is refused"
+on_docker 'docker cp -q ledger:/app/store /srv/ledger/store; touch -d "1 minute ago" /srv/ledger/store/*; docker exec ledger sh -c "echo late >>/app/store/ledger.db"'
+propose_steps "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
+said=$(approve "$id" docker1 2>&1) || true
+on_docker 'docker exec ledger grep late /app/store/ledger.db' >/dev/null || fail "the late write is lost"
+holds "$said" 'ledger has written in /app/store since you copied it' "the refusal"
 say "the way forward works"
-on_docker 'docker cp -q ledger:/app/store /srv/ledger/store'
+on_docker 'docker stop ledger; docker cp -q ledger:/app/store /srv/ledger' >/dev/null
 change committed "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
 find_image_updates
 id=$(image_proposal ledger:)
 approve "$id" docker1 >/dev/null
 # shellcheck disable=SC2016 # code for docker1
-on_docker '[ "$(version_of ledger)" = new ] && docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after the update"
+on_docker '[ "$(version_of ledger)" = new ] && docker exec ledger grep late /app/store/ledger.db' >/dev/null || fail "the database after the update"
 
 say "a revert saves what the newer image has written outside its mounts, also if it is large"
 on_docker 'docker exec ledger sh -c "mkdir /app/uploads; echo mine >/app/uploads/Büro"; head -c 65M /dev/zero | docker exec -i ledger sh -c "cat >/app/uploads/big"' >/dev/null
