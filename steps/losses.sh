@@ -151,27 +151,48 @@ stop_writing() {
 	lost=$(listing=written losses "$@")
 }
 
-# explain_old_copy CONTAINER PATH COPY: print a refusal if the container has a file there that is newer than all of the copy.
+# explain_old_copy CONTAINER PATH COPY 'MOUNT...': print a refusal if the copy lacks a file that the container has there, or
+# has an older one. What is in a mount below the path does not count. Each mount has a line.
 explain_old_copy() {
-	local newest
-	has_content "$3" || return 0
-	newest=$(docker cp "$1:$2" - 2>/dev/null | TZ=UTC tar --numeric-owner --full-time -tvf - | awk '/^-/ { print $4, $5 }' | sort | tail -n 1)
-	[ -z "$newest" ] || find "${direct-}$3" -type f -newermt "@$(($(date -ud "$newest" +%s) - 1))" -print -quit | grep -q . ||
-		fact copy-is-old container="$1" path="$2"
+	local file
+	TZ=UTC find -H "$3" -type f -printf '%s %TF %.8TT %P\n' >"$dir/copied" 2>/dev/null || true
+	file=$(docker cp "$1:$2" - 2>/dev/null | TZ=UTC tar --numeric-owner --full-time --quoting-style=literal -tvf - | top=$2 mounts=$4 awk '
+		function name_after(fields,   name) {
+			name = $0
+			while (fields--)
+				sub(/^ *[^ ]+/, "", name)
+			return substr(name, 2)
+		}
+		BEGIN { n = split(ENVIRON["mounts"], mounts, "\n") }
+		FILENAME != "-" { time[name_after(3)] = $2 " " $3; size[name_after(3)] = $1; next }
+		/^-/ && !found {
+			name = name_after(5)
+			sub(/^[^\/]*\/?/, "", name)
+			path = ENVIRON["top"] (name == "" ? "" : "/" name)
+			for (i = 1; i <= n; i++)
+				if (index(mounts[i], ENVIRON["top"] "/") == 1 && index(path "/", mounts[i] "/") == 1)
+					next
+			if (time[name] < $4 " " $5 || (time[name] == $4 " " $5 && size[name] != $3))
+				found = path
+		}
+		END { print found }' "$dir/copied" -)
+	[ -z "$file" ] || fact copy-is-old container="$1" file="$file"
 }
 
 # The same for each new mount that takes the place of the data in $unsaved.
 explain_old_copies() {
-	local container path source target
+	local container path service mounts source target
 	echo "${unsaved-}" | grep '^data ' | while read -r _ container path; do
-		grep "^$(echo "$container" | services_of)${tab}[^-]" "$dir/new-mounts" | while IFS=$tab read -r _ source target _; do
-			source=$(path_of "$source")
-			if [ -z "$source" ]; then
-				continue
-			elif is_within "$path" "$target"; then
-				explain_old_copy "$container" "$path" "$source${path#"$target"}"
+		service=$(echo "$container" | services_of)
+		mounts=$(cat "$dir/old-mounts" "$dir/new-mounts" | grep "^$service$tab" | cut -f 3)
+		# Of several mounts above a path, the deepest counts.
+		grep "^$service${tab}[^-]" "$dir/new-mounts" | sort -rt "$tab" -k 3,3 | while IFS=$tab read -r _ source target _; do
+			source=$(path_of "$source" | grep . || echo /nonexistent)
+			if is_within "$path" "$target"; then
+				explain_old_copy "$container" "$path" "$source${path#"$target"}" "$mounts"
+				break
 			elif is_within "$target" "$path"; then
-				explain_old_copy "$container" "$target" "$source"
+				explain_old_copy "$container" "$target" "$source" "$mounts"
 			fi
 		done
 	done

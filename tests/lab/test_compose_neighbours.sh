@@ -51,14 +51,16 @@ start_case data-in-container
 change rolled-back "$(edit ledger 1.7.3 1.8.0)" "$(up ledger)"
 holds "$view" 'ledger has files in no volume: /app/store' "the review"
 on_docker 'docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after a refusal"
-say "a copy that lacks a later write is refused"
-on_docker 'docker cp -q ledger:/app/store /srv/ledger/store; touch -d "1 minute ago" /srv/ledger/store/*; docker exec ledger sh -c "echo late >>/app/store/ledger.db"'
-propose_steps "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
-said=$(approve "$id" docker1 2>&1) || true
-on_docker 'docker exec ledger grep late /app/store/ledger.db' >/dev/null || fail "the late write is lost"
-holds "$said" 'ledger has written in /app/store since you copied it' "the refusal"
+say "a copy that lacks a file or a later write is refused"
+for mistake in 'echo late >>/app/store/ledger.db' 'mkdir /app/store/new; echo late >/app/store/new/a\ b; busybox touch -d 2020-01-01 /app/store/new/*'; do
+	on_docker "docker cp -q ledger:/app/store/. /srv/ledger/store; docker exec ledger sh -c '$mistake'; touch /srv/ledger/store/edited"
+	propose_steps "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
+	said=$(approve "$id" docker1 2>&1) || true
+	on_docker 'docker exec ledger grep late /app/store/ledger.db' >/dev/null || fail "the late write is lost"
+	holds "$said" 'new mount of ledger lacks its file /app/store/(ledger.db|new/a b),' "the refusal"
+done
 say "the way forward works"
-on_docker 'docker stop ledger; docker cp -q ledger:/app/store /srv/ledger' >/dev/null
+on_docker 'docker stop ledger; docker cp -q ledger:/app/store/. /srv/ledger/store' >/dev/null
 change committed "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
 find_image_updates
 id=$(image_proposal ledger:)

@@ -14,6 +14,7 @@ sub one_of { my @patterns = @_; return join '|', @patterns }
 
 my $LIB_NAME   = 'lib(32|64|x32|exec)?';
 my $PROGRAMS   = one_of("(/usr)?/s?bin", "(/usr(/local)?)?/($LIB_NAME|include)");
+my $OF_PIP     = qr{/(?:site|dist)-packages/};
 my $SYSTEM     = qr{^/(?:dev|proc|sys|lib/apk|var/lib/(?:apk|apt|dpkg|logrotate\S*|nginx))/};
 my $SESSION_ID = qr{(?:\w*session[_-]?)?(?=[a-z]*\d)(?=\d*[a-z])(?:[\da-f]{16,}|[a-z\d]{40,})}i;
 my $SESSION    = qr{/(?:flask_)?sessions?/(?:(?:[^/]+/){0,3}(?:sess_|ci_session)[a-z\d,-]{16,}|(?:\w\w?/)*$SESSION_ID)\z}i;
@@ -119,7 +120,8 @@ sub files_of_pip {
 # Return one of the classes of unsaved_files, or nothing if the file is of no value. $life has the container's times and settings.
 sub class_of_file {
 	my ($path, $change, $life) = @_;
-	return if $life->{of_pip}{$path};
+	# pip also deletes the old versions of what it installs.
+	return if $change eq 'D' ? %{ $life->{of_pip} } && $path =~ $OF_PIP : $life->{of_pip}{$path};
 	return is_at_start((lstat $path =~ s{[^/]*\z}{}r)[9] // 0, $life) ? () : 'deleted' if $change eq 'D';
 	my ($size, $modified, $changed) = (lstat $path)[ 7, 9, 10 ];
 	my $is_added = $change eq 'A';
