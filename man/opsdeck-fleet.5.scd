@@ -313,6 +313,7 @@ status below 500. Never tried are databases, the usual ports of other protocols,
 The sites of a proxy in a container are found if it publishes a port or has the host's network. For nginx, they come from the files that
 every account in the container can read, with the values of *set*. Caddy is asked on its admin port 2019. For Traefik, they come
 from labels, the files of its file provider, and a default rule that you have set; a rule may use only Host, Path and PathPrefix.
+A path that looks like that of a webhook, or has a generated word, is left out.
 
 A redirect, and the status 401 or 403, may come from the proxy or its login service. Then the program behind the site decides
 whether it works. If that has no probe, the site verifies no change.

@@ -110,7 +110,7 @@ sub proxy_sites {
 	$not_probed{"$_->{skipped} in $proxy->{name}"} = $_->{text} for grep { $_->{skipped} } @found;
 	my %settings = map { $_->{key} ? @$_{qw(key value)} : () } @found;
 	my @sites = map {
-		+{names => [grep {/\./} split ' ', $_->{names}], listens => [map { [split /:/] } split ' ', $_->{listens}],
+		+{names => [grep {/\./} split ' ', $_->{names}], listens => [map { [(split /:/)[0, 1]] } split ' ', $_->{listens}],
 			paths => {$_->{path} => [split ' ', $_->{upstreams}]}}
 	} grep { $_->{path} } @found;
 	return (grep { @{$_->{names}} } @sites), programs_of($proxy) =~ /\btraefik\b/ ? traefik_sites(\%settings, $containers) : ();

@@ -6,6 +6,8 @@
 # This reads the files of nginx and Apache without privileges. "nginx -T" would need root, and it
 # creates and changes the files and directories that the configuration names.
 
+use File::Glob ();
+
 # Maps what cannot be probed to the reason.
 my %not_probed;
 my $files_left = 2000;
@@ -25,12 +27,18 @@ sub is_barred {
 	return 1;
 }
 
+# Perl's own glob would look up the account in ~NAME, with the libraries of a container.
+sub paths_like { File::Glob::bsd_glob($_[0], 0) }
+
+# Such a path may be all that protects a webhook, and a request could trigger that.
+sub is_secret_path { $_[0] =~ m{/webhooks?/.|(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{12}|[\da-f]{8}-[\da-f]{4}-}i }
+
 sub read_included {
 	my ($pattern, $directory) = @_;
 	$pattern = "$directory/$pattern" unless $pattern =~ m{^/};
 	$pattern =~ s{/?$}{/*} if -d $pattern;
 	my @texts;
-	for my $path ($pattern =~ /[*?[]/ ? glob(qq("$pattern")) : $pattern) {
+	for my $path ($pattern =~ /[*?[]/ ? paths_like($pattern) : $pattern) {
 		next if is_barred($path);
 		my $text = $files_left-- > 0 ? read_file($path) : undef;
 		$not_probed{$path} = 'the account of the checks cannot read this file' if !defined $text && -f $path;

@@ -52,7 +52,7 @@ sub parse_containers {
 		my $container = $containers{$id} ||= {ports => [], labels => {}, exposed => [], networks => {}, mounts => {}, found => []};
 		my ($first, @rest) = $value =~ /"([^"]*)"/g;
 		if ($key eq 'port') {
-			push @{$container->{ports}}, [split m{[ /]}, $value];
+			push @{$container->{ports}}, [split m{[ /]}, $value =~ s/invalid IP//r];    # Docker 29 prints that for none
 		} elsif ($key eq 'label') {
 			$container->{labels}{$1} = $2 if $value =~ /^"(.*?)" "(.*)"$/;
 		} elsif ($key eq 'exposed') {

@@ -25,7 +25,7 @@ sub static_settings {
 
 sub files_below {
 	my ($directory, $depth) = @_;
-	return map { -d $_ && $depth ? files_below($_, $depth - 1) : $_ } glob qq("$directory/*");
+	return map { -d $_ && $depth ? files_below($_, $depth - 1) : $_ } paths_like("$directory/*");
 }
 
 # Return what the process and its files say about entry points and routes. Of a section like tls, only its presence counts.
@@ -36,7 +36,9 @@ sub traefik_settings {
 	%all = (%all, map { read_traefik_file($_, $environment) } grep {/\.(?:toml|ya?ml)$/} $directory ? files_below($directory, 3) : $file);
 	my %settings = map { /^($TRAEFIK_SECTIONS)(?:\.|$)/ && $all{$_} ne 'false' ? ($1 => 'true') : () } keys %all;
 	for my $key (grep {/^(?:$TRAEFIK_KEYS)$/} keys %all) {
-		$settings{$key} = $all{$key} =~ tr/"/`/r =~ s/(Header|Query)[a-z]*[(].*/$1()/isr =~ s{(://)(?:[^,]*@)?([\w.:-]*)[^,]*}{$1$2}gr;
+		$settings{$key} = $all{$key} =~ tr/"/`/r =~ s/(Header|Query)[a-z]*[(].*/$1()/isr;
+		$settings{$key} = 'Secret()' if $key =~ /\.rule$/ && grep { is_secret_path($_) } $settings{$key} =~ /Path\w*\((.*?)\)/g;
+		$settings{$key} = join ',', map {s{//.*@}{//}r} $all{$key} =~ m{(?:^|,)(\w+://(?:[^/]*@)?[\w.-]+(?::\d+)?)}g if $key =~ /\.url$/;
 	}
 	return \%settings;
 }
@@ -136,6 +138,7 @@ sub traefik_sites {
 	for my $router ((map { labelled_routers($settings, $_) } @containers), map { router_of($settings, $_) } names_below($settings, 'http.routers')) {
 		my @names = map { /`([^`]+)`/g } $router->{rule} =~ /\bHost\(([^)]*)\)/g;
 		my ($path) = ($router->{rule} =~ /\bPath(?:Prefix)?\(`([^`]+)`/, '/');
+		next if is_secret_path($path) || $router->{rule} eq 'Secret()';
 		if (!@names || $router->{rule} =~ /!|\b(?!(Host|Path|PathPrefix)\()\w+\(/) {
 			$not_probed{"Traefik's router $router->{name}"} = 'only rules with Host and Path are understood';
 			next;

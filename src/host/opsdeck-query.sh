@@ -276,7 +276,9 @@ add_proxies() {
 			for program in $programs; do
 				# shellcheck disable=SC3013 # dash and BusyBox ash have -ef
 				[ "${program%comm}ns/mnt" -ef "/proc/$pid/ns/mnt" ] || continue
-				{ timeout 5 nsenter -t "$pid" -n "${0%/*}/opsdeck-proxy" "$pid" 2>/dev/null </dev/null || echo '{"unreadable":"1"}'; } |
+				# shellcheck disable=SC3045 # and ulimit -v
+				{ ulimit -v 300000 && timeout 5 nsenter -t "$pid" -n "${0%/*}/opsdeck-proxy" "$pid" 2>/dev/null </dev/null ||
+					echo '{"unreadable":"1"}'; } |
 					awk -v id="$id" 'NR <= 1500 { print "container", id, "found", $0 }'
 				break
 			done
@@ -312,7 +314,9 @@ limit_listeners() {
 		{ section = $1; port = $5; sub(/.*:/, "", port) }
 		/^udp/ && port + 0 >= 32768 { next }
 		/^(tcp|udp)/ && port + 0 < 1024 { section = "privileged" }
-		/^container/ && $3 ~ /^(label|mount|found)$/ { section = $3 ($4 ~ /^"traefik/) }
+		# A range of ports has a line for each.
+		/^container/ && $3 ~ /^(port|exposed)$/ && ++lines[$2, $3] > 32 { next }
+		/^container/ && $3 ~ /^(exposed|label|mount|found)$/ { section = $3 ($4 ~ /^"traefik/) }
 		# Only the process with the lowest ID matters, and ss prints it last.
 		!/^container/ {
 			gsub(/  +/, " ")

@@ -103,6 +103,30 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	connected_only_to 127.0.0.1:80 || fail "the proxy chose a target"
 }
 
+@test "a proxy chooses no address to be probed at" {
+	proxy nginx '{"names":"a.example","listens":"http:80:198.51.100.7","path":"/"}'
+	sed -i '/port 443/d; s|port 80/tcp 80|& invalid IP|' listeners
+	probe
+	connected_only_to 127.0.0.1:80
+}
+
+@test "a pattern in a configuration looks up no account, and no secret leaves the files of Traefik" {
+	mkdir -p proc/9 routes
+	printf 'traefik\0--providers.file.directory=%s/routes\0' "$tmp" >proc/9/cmdline
+	cat >routes/a.yml <<-'END'
+		http:
+		  routers: {a: {rule: "Host(`a.example`) && Path(`/api/webhook/fake`)"}, b: {rule: "Path(`/fake0123456789`)"}}
+		  services: {a: {loadBalancer: {servers: [{url: "http://anna:fake,fake@cam:80/?a=1,2&b=fake"}, {url: "http://nas"}]}}}
+	END
+	said=$({
+		sed '/^# Knows the containers/,$d' host.pl
+		echo 'print join " ", paths_like(q{/none*" "~root}), paths_like("~root"), %{traefik_settings(9, {})};'
+	} | perl)
+	has "$said" http://cam:80,http://nas
+	lacks "$said" fake
+	lacks "$said" /root
+}
+
 @test "the container behind a site gets the site's name" {
 	container 2 zigbee 8080 'devices 1 false' 'network "front" "172.18.0.2" ["web"]'
 	proxy nginx "$(site a.example http://web:8080)"

@@ -277,6 +277,15 @@ find_limited()
 	lacks "$found" incomplete
 }
 
+@test "a container with a range of ports hides no other" {
+	seq -f 'container 11 exposed "%g/udp"' 10000 30000 >listeners
+	seq -f 'container 11 port %g/udp 10000' 10000 30000 >>listeners
+	printf 'container 12 %s\n' 'name /photos' 'pid 9999999' 'port 7000/tcp 7001' >>listeners
+	found=$(find_limited)
+	has "$found" photos:7001
+	lacks "$found" incomplete
+}
+
 @test "a flood of sockets or labels is reported, and spares privileged ports" {
 	for line in 'tcp LISTEN 0 5 *:7000 *:*' 'udp UNCONN 0 0 *:7000 *:*' 'container 12 label "traefik.enable" "true"'; do
 		perl -e 'print "$ARGV[0]\n" x 100000' "$line" >listeners

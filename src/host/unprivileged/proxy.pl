@@ -4,7 +4,7 @@
 sub print_site {
 	my ($site) = @_;
 	my %common = (names => "@{$site->{names}}", listens => join ' ', map {"$_->[0]:$_->[1]"} @{$site->{listens}});
-	for my $path (grep { $site->{paths}{$_} } sort keys %{$site->{paths}}) {
+	for my $path (grep { $site->{paths}{$_} && !is_secret_path($_) } sort keys %{$site->{paths}}) {
 		# Such a pattern only gives some of the site's files other headers.
 		next if $path !~ m{^/} && "@{$site->{paths}{$path}}" eq "@{$site->{paths}{'/'} || []}";
 		# A URL can have a password, and its path or query a token.
