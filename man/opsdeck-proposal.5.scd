@@ -715,7 +715,7 @@ the former settings are saved in the job's directory. No value is shown.
 
 Both are refused if the container has written data outside its mounts, unless the step has "mounts: change" or
 *data*. Each such path is then saved there too, if half of the free space is enough; otherwise it needs "mounts: change", and your own copy.
-A new mount that takes the place of such files must have each of them, and no older one, or the step fails. These files are no data:
+A new mount that takes the place of such files must have each of them, with the same size and no older time, or the step fails. These files are no data:
 
 - those in directories named _tmp_, _cache_, _log_, _run_ or the like, those with names like _\*.pid_, and the session files of web frameworks.
   But a database among logs is data, and names count only down to a directory _uploads_, _media_ or _documents_;

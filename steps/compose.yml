@@ -151,7 +151,7 @@ facts:
     no-perl: 'without perl, this host cannot tell what a new container would lose: install it, or accept any loss with `mounts: change`'
     losses-unknown: 'cannot tell what a new container would lose ({error}): try again'
     would-lose-files: '{container} has files in no volume, which a new container would lose: {list:fact}. Stop it, save them with `docker cp`, mount them, and apply that with `do: up` and `mounts: change`; if they are of no value, list them in the service''s label opsdeck.scratch'
-    copy-is-old: 'the new mount of {container} lacks its file {file}, or has an older one. Stop it, and copy with `docker cp {container}:PATH/. DIRECTORY`; if the files are of no value, list them in the service''s label opsdeck.scratch'
+    copy-is-old: 'the new mount of {container} lacks its file {file}, or has another version. Stop it, copy with `docker cp {container}:PATH/. DIRECTORY`, and edit the copy only afterwards; if none of its files is of value, list PATH in the service''s label opsdeck.scratch'
     differs-from-files: '{container} differs from its files in: {list:fact}. Write what `docker inspect` shows into its files or {env}; only if the files are right, apply them with `do: up`'
     deleted-files: '{container} has deleted files of its image, which would come back: {list:fact}. Hide them with a mount, and apply that with `do: up`; if they may come back, list them in the service''s label opsdeck.scratch'
     service-gone: 'the files no longer have the service of {container}: put it back, or remove it with `do: up`'

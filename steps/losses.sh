@@ -152,7 +152,7 @@ stop_writing() {
 }
 
 # explain_old_copy CONTAINER PATH COPY 'MOUNT...': print a refusal if the copy lacks a file that the container has there, or
-# has an older one. What is in a mount below the path does not count. Each mount has a line.
+# has one that is older or of another size. What is in a mount below the path does not count. Each mount has a line.
 explain_old_copy() {
 	local file
 	TZ=UTC find -H "$3" -type f -printf '%s %TF %.8TT %P\n' >"$dir/copied" 2>/dev/null || true
@@ -172,21 +172,22 @@ explain_old_copy() {
 			for (i = 1; i <= n; i++)
 				if (index(mounts[i], ENVIRON["top"] "/") == 1 && index(path "/", mounts[i] "/") == 1)
 					next
-			if (time[name] < $4 " " $5 || (time[name] == $4 " " $5 && size[name] != $3))
+			if (time[name] < $4 " " $5 || size[name] != $3)
 				found = path
 		}
 		END { print found }' "$dir/copied" -)
 	[ -z "$file" ] || fact copy-is-old container="$1" file="$file"
 }
 
-# The same for each new mount that takes the place of the data in $unsaved.
+# The same for each new mount that takes the place of the data in $unsaved or $lost.
 explain_old_copies() {
 	local container path service mounts source target
-	echo "${unsaved-}" | grep '^data ' | while read -r _ container path; do
+	printf '%s\n' "${unsaved-}" "$lost" | grep '^data ' | while read -r _ container path; do
 		service=$(echo "$container" | services_of)
 		mounts=$(cat "$dir/old-mounts" "$dir/new-mounts" | grep "^$service$tab" | cut -f 3)
 		# Of several mounts above a path, the deepest counts.
-		grep "^$service${tab}[^-]" "$dir/new-mounts" | sort -rt "$tab" -k 3,3 | while IFS=$tab read -r _ source target _; do
+		grep "^$service$tab" "$dir/new-mounts" | not_in "$dir/old-mounts" | sort -rt "$tab" -k 3,3 | while IFS=$tab read -r _ source target _; do
+			! among '- /dev/shm' "$source" || continue
 			source=$(path_of "$source" | grep . || echo /nonexistent)
 			if is_within "$path" "$target"; then
 				explain_old_copy "$container" "$path" "$source${path#"$target"}" "$mounts"

@@ -121,7 +121,7 @@ sub published_sockets {
 		+{net => $net, bound => $address || '*', port => $port, inner_port => $inner_port, program => programs_of($container),
 			published => 1, unused => $net eq 'tcp' && $can_look && !$is_open{$inner_port},
 			of => $container, container_as_owner($container)};
-	} splice(@ports, 0, 32);
+	} splice(@ports, 0, 64);
 }
 
 # Return the sockets and the containers. A port that a program has on several addresses counts once.

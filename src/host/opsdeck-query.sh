@@ -315,7 +315,7 @@ limit_listeners() {
 		/^udp/ && port + 0 >= 32768 { next }
 		/^(tcp|udp)/ && port + 0 < 1024 { section = "privileged" }
 		# A range of ports has a line for each.
-		/^container/ && $3 ~ /^(port|exposed)$/ && ++lines[$2, $3] > 32 { next }
+		/^container/ && $3 ~ /^(port|exposed)$/ && ++lines[$2, $3, $4 ~ /udp/] > 32 { next }
 		/^container/ && $3 ~ /^(exposed|label|mount|found)$/ { section = $3 ($4 ~ /^"traefik/) }
 		# Only the process with the lowest ID matters, and ss prints it last.
 		!/^container/ {

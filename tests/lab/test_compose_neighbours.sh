@@ -53,7 +53,7 @@ holds "$view" 'ledger has files in no volume: /app/store' "the review"
 on_docker 'docker exec ledger ls /app/store/ledger.db' >/dev/null || fail "the database after a refusal"
 say "a copy that lacks a file or a later write is refused"
 for mistake in 'echo late >>/app/store/ledger.db' 'mkdir /app/store/new; echo late >/app/store/new/a\ b; busybox touch -d 2020-01-01 /app/store/new/*'; do
-	on_docker "docker cp -q ledger:/app/store/. /srv/ledger/store; docker exec ledger sh -c '$mistake'; touch /srv/ledger/store/edited"
+	on_docker "docker cp -q ledger:/app/store/. /srv/ledger/store; docker exec ledger sh -c '$mistake'; touch /srv/ledger/store/*"
 	propose_steps "$(edit ledger ./data:/data ./store:/app/store)" "$(up ledger), mounts: change"
 	said=$(approve "$id" docker1 2>&1) || true
 	on_docker 'docker exec ledger grep late /app/store/ledger.db' >/dev/null || fail "the late write is lost"
