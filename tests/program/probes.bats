@@ -278,10 +278,12 @@ find_limited()
 }
 
 @test "a container with a range of ports hides no other" {
-	seq -f 'container 11 exposed "%g/udp"' 10000 30000 >listeners
-	seq -f 'container 11 port %g/udp 10000' 10000 30000 >>listeners
-	printf 'container 11 %s\n' 'name /pbx' 'port 80/tcp 8080' >>listeners
-	printf 'container 12 %s\n' 'name /photos' 'pid 9999999' 'port 7000/tcp 7001' >>listeners
+	{
+		seq -f 'container 11 exposed "%g/udp"' 10000 30000
+		seq -f 'container 11 port %g/udp 10000' 10000 30000
+		printf 'container 11 %s\n' 'name /pbx' 'port 80/tcp 8080'
+		printf 'container 12 %s\n' 'name /photos' 'pid 9999999' 'port 7000/tcp 7001'
+	} >listeners
 	found=$(find_limited)
 	has "$found" photos:7001
 	has "$found" pbx:8080
