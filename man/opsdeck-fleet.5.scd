@@ -201,10 +201,14 @@ commands there. A threshold or an interval needs no enrolment.
 
 # BACKUP REPOSITORIES
 
-On a host that has restic or borg, the enrolment asks for the repositories, and writes them into
-the host's params. It suggests those that a cron line or the unit of a timer names, but does not
-read scripts. With *--yes*, it declares none. It also lists a local repository under backup_repos,
-so that a missing disk is noticed within minutes.
+If a cron job or timer uses restic or borg, the enrolment asks for its repositories, and writes them
+into the host's params. With *--yes*, it declares none. It also lists a local repository under
+backup_repos, so that a missing disk is noticed within minutes. If you enrol one host again, it asks
+for further repositories of each program that is installed.
+
+The enrolment offers what is stated literally in the job, in the scripts that it starts, in the files
+that these source, and in borgmatic's files. A variable counts if it gets only one value. A file is
+read only if nobody but root can change it, and never for the crontab of another account.
 
 The name of a repository is its path or URL, without credentials, and with \_ for each blank or
 special character. If the name is not the exact location, the env_file must have the location.

@@ -86,6 +86,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/fetch_secrets.c src/cli/enrol/fetch_secrets.h \
 	src/cli/enrol/hosts.c \
 	src/cli/enrol/install.c \
+	src/cli/enrol/list_params.c \
 	src/cli/enrol/operator_login.c \
 	src/cli/enrol/server_logins.c \
 	src/cli/enrol/own_ssh.c src/cli/enrol/own_ssh.h \

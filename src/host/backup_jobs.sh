@@ -1,8 +1,9 @@
 #!/bin/sh
-# shellcheck shell=dash disable=SC2016
-# Defines suggest_repositories for the enrolment's survey. It looks at the words of cron lines and
-# of the units that timers start. It opens no file that they name, and runs nothing. What it prints
-# takes effect only if an operator declares it (src/cli/enrol/declare_backups.c).
+# shellcheck shell=dash disable=SC2016,SC2154
+# Defines suggest_repositories for the enrolment's survey. It lists the jobs of cron and of timers,
+# and reads the files that they name if only root can change them. It runs nothing. backup_suggest.sh
+# takes the repositories from this text. They take effect only if an operator declares them
+# (src/cli/enrol/declare_backups.c).
 
 # A job is one line with five fields between tabs: its file, its account, the most days between two
 # runs, its variables, and its commands. Only the simplest schedules are recognised. Any other counts
@@ -77,91 +78,60 @@ list_jobs() {
 	done
 }
 
-# For each job that may be a backup, print its rank, its file, and the repository settings in its
-# command line as KEY=VALUE.
-print_suggestions='
-# Keep only literal paths and URLs. Any other value may be computed by the shell, and a URL with a
-# user name may contain a password.
-function set(key, value) {
-	if (value ~ /^(".*"|\047.*\047)$/)
-		value = substr(value, 2, length(value) - 2)
-	if (length(value) > 200 || value !~ /^[A-Za-z0-9_.\/:@+-]+$/ || value !~ /^\/|.:/ || value ~ /(http|:\/\/.*:).*@/)
-		value = ""
-	found[key] = value
+# describe_file WANTED PATH: print "file WANTED PATH KIND", and "line PATH TEXT" for each line, with tabs between.
+describe_file() {
+	local kind=text
+	if ! is_trusted "$2"; then
+		kind=untrusted
+	elif [ ! -f "$2" ]; then
+		return
+	elif head -c 4 "$2" | grep -q ELF; then
+		kind=binary
+	elif [ -x "$2" ] || head -c 2 "$2" | grep -q '#!'; then
+		kind=script
+	fi
+	printf 'file\t%s\t%s\t%s\n' "$1" "$2" $kind
+	case $kind in
+	text | script) head -c 262144 "$2" | tr '\t\r\0' '   ' | awk -v path="$2" '!/^ *(#|$)/ { print "line\t" path "\t" $0 }' ;;
+	esac
 }
-function take_variable(word,    value) {
-	value = substr(word, index(word, "=") + 1)
-	if (word ~ (program == "borg" ? "^BORG_REPO=" : "^RESTIC_REPOSITORY="))
-		set("name", value)
-	else if (word ~ /^RESTIC_PASSWORD_FILE=/)
-		set("password_file", value)
-	else if (word ~ /^"?(RESTIC_PASSWORD|BORG_PASS|BORG_RSH|AWS_|B2_)/)
-		set("env_file", $1)
-}
-function take_argument(word, before) {
-	if (program == "borg" && word ~ /[^"\047]::/ && sub(/::.*/, "", word)) {
-		sub(/^["\047]/, "", word)
-		set("name", word)
-	} else if (program == "restic" && (before ~ /^(-r|--repo)$/ || sub(/^--repo=/, "", word))) {
-		set("name", word)
-	} else if (program == "restic" && (before ~ /^(-p|--password-file)$/ || sub(/^--password-file=/, "", word))) {
-		set("password_file", word)
-	}
-}
-# Only the first word of a command can become the env file. An argument could be a log or an archive,
-# with text that any account has written.
-function take_command(command,    word, n, i) {
-	sub(/^ *(\/usr\/bin\/)?flock +(-[nx] +)*\/[^ ]+/, "", command)
-	n = split(command, word, " ")
-	for (i = 1; i <= n && word[i] ~ /^"?[A-Za-z0-9_]+=|^(\/.*bin\/)?(nice|ionice|chronic|sh|bash|export)$|^-?[cn]?[0-9]*$/; i++)
-		take_variable(word[i])
-	if (word[i] ~ /^["\047]?([.]|source)$/)
-		set("env_file", word[i + 1])
-	else if (word[i] ~ /^\// && word[i] !~ "^(/usr)?/s?bin/|bin/" program "$" && script == "" && command !~ /["\047]/)
-		script = word[i]
-	for (; i <= n && word[i] !~ "^[\"\047]?(/.*bin/)?" program "$"; i++) {
-		if (word[i] ~ /(^|bin\/)borgmatic$/)
-			set("env_file", "/etc/borgmatic/config.yaml")
-		# The rest runs under another account, or on another machine. A job that is not one of root
-		# must never lead to a declaration for any account but its own.
-		if ($2 == "root" && word[i] ~ /(^|bin\/)(su|sudo|runuser|setpriv|doas|ssh|docker|podman|pct)$/)
-			found["user"] = ""
-	}
-	runs_program += i <= n
-	while (++i <= n)
-		take_argument(word[i], word[i - 1])
-}
-{
-	text = tolower($1 " " $5)
-	# Skip the backup units of packages: they save things like the dpkg database.
-	if (!index(text, program) && (text !~ /backup/ || text ~ /restic|borg|vzdump|^(\/usr)?\/lib\//))
-		next
-	split("", found)
-	found["user"] = $2
-	found["hours"] = $3 > 1 ? $3 * 24 + 2 : ""
-	script = ""
-	runs_program = 0
-	sub(/ #.*/, "", $5)
-	# Never split a word: a part of a URL could have a password that set does not recognise.
-	count = split($4 $5, commands, /[;&|]+( |$)/)
-	for (c = 1; c <= count && !runs_program; c++)
-		take_command(commands[c])
-	if (!runs_program && found["env_file"] == "")
-		set("env_file", script)
-	if (!index(text, program) && found["env_file"] == "")
-		next
-	# A weekly prune or check says nothing about how old a backup may be.
-	if (text ~ /prune|forget|check|compact/ && text !~ / (backup|create) /)
-		found["hours"] = ""
 
-	line = $1
-	count = split("name user env_file password_file hours", keys, " ")
-	for (k = 1; k <= count; k++)
-		if (found[keys[k]] != "")
-			line = line " " keys[k] "=" found[keys[k]]
-	if (!seen[line]++ && ++lines_of[$2] <= ($2 == "root" ? 12 : 3))
-		print $3 + ($2 == "root" ? 0 : 100), line
-}'
+# Describe each path of the input. A directory stands for its YAML files, as it does for borgmatic.
+describe_files() {
+	local wanted path
+	while read -r wanted; do
+		printf 'file\t%s\n' "$wanted"
+		if [ ! -d "$wanted" ] || ! is_trusted "$wanted"; then
+			describe_file "$wanted" "$wanted"
+			continue
+		fi
+		for path in "$wanted"/*.yaml "$wanted"/*.yml; do
+			case $path in
+			*[!A-Za-z0-9_./:@+-]*) ;;
+			*) describe_file "$wanted" "$path" ;;
+			esac
+		done
+	done
+}
+
+# examine_jobs PROGRAM: $files has passwords, so it must not become the argument of a program.
+examine_jobs() {
+	printf '%s\n' "$files" "$jobs" | awk -F '\t' -v program="$1" "$print_suggestions"
+}
+
+# find_repositories PROGRAM: print "FILE KEY=VALUE..." for each repository that a job may use.
+find_repositories() {
+	local jobs files='' wanted
+	jobs=$(list_jobs)
+	# A job starts a script, which may start another, which reads its settings from a file.
+	for _ in 1 2 3; do
+		wanted=$(examine_jobs "$1" | sed -n 's/^wants //p' | head -n 100)
+		[ -n "$wanted" ] || break
+		files=$(printf '%s\n' "$files" && printf '%s\n' "$wanted" | describe_files)
+	done
+	# Root's jobs come first. Among the jobs for one repository, the most frequent does.
+	examine_jobs "$1" | grep -v '^wants ' | head -n 16 | sort -s -n -k 1,1 | cut -d ' ' -f 2-
+}
 
 # suggest_repositories PROGRAM: have the enrolment ask for the repositories of restic or borg.
 suggest_repositories() {
@@ -170,10 +140,7 @@ suggest_repositories() {
 		return
 	fi
 	say repository
-	# Suggest root's jobs first. Among the jobs for one repository, the most frequent comes
-	# first.
-	list_jobs | awk -F '\t' -v program="$1" "$print_suggestions" | head -n 16 | sort -s -n -k 1,1 |
-		while read -r _ suggestion; do
-			say repository "$suggestion"
-		done
+	find_repositories "$1" | while read -r suggestion; do
+		say repository "$suggestion"
+	done
 }

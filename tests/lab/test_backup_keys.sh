@@ -93,7 +93,8 @@ as max opsdeck init ops --from-ssh-config >/dev/null
 as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
 until_true 60 "the server" server_answers
 keep_logins
-enrol_start --all
+refused 0 "the first enrolment" deck max host enrol --all --yes
+enrol_start web1
 for program in borg restic; do
 	name_repository /opt/$program '' /root/pw '' ''
 	name_repository ''

@@ -112,12 +112,14 @@ say "dump directories are suggested with their owners"
 on bastion sh -c 'echo "item dump_dirs /srv/forged" >>/usr/local/share/opsdeck/checks/dumps/detect.sh' # as a hostile host
 refused 2 "an enrolment without a terminal" deck max host enrol --all </dev/null
 lacks "$said" forged "what is declared by the plan"
-enrol_start --all
+refused 0 "the first enrolment" deck max host enrol --all --yes
+enrol_start web1
 name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' ''
 answer_last 'test these backups' yes
 answer_last 'test these backups' yes
+answer_last '^  Directory' ''
 name_repository /srv/restic '' /root/pw '' ''
 name_repository /srv/second '' /root/pw2 '' ''
 name_repository ''

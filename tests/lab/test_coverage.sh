@@ -76,11 +76,13 @@ on bastion tee -a /etc/opsdeck/serve.yml >/dev/null <<<"channels: {phone: {type:
 on bastion systemctl restart opsdeck
 until_true 60 "the server" server_answers
 keep_logins
-enrol_start --all
+refused 0 "the first enrolment" deck max host enrol --all --yes
+enrol_start docker1
 name_repository /srv/borg '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0
 answer_last 'test these backups' yes
+answer_last '^  Directory' ''
 name_repository /mnt/usb/restic '' /root/pw '' ''
 name_repository ''
 answer_last 'Gigabytes a day' 0

@@ -63,19 +63,20 @@ say "an entry of an older version, which names no file, is completed"
 # shellcheck disable=SC2016 # for sed
 as max sed -i -e '/^  web1:/,$s/tags: \[/&restic, /' -e '/^  web1:/a\    params: {restic_repos: [/srv/script]}' fleet.yml
 enrol_start --all
+answer_last 'test these backups' edit
 answer_last 'Repository' rest:https://me:typo@nas/x
-name_repository /srv/script '' '' '' ''
+name_repository '' '' '' '' ''
 answer_last 'test these backups' y
 screen_wait 'one of these words in full' 600
+answer_last 'test these backups' edit
+name_repository '' '' '' '' ''
 answer_last 'test these backups' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''
 answer_last 'Password file' ''
 answer_last 'Env file or script' ''
 answer_last 'Hours until' ''
-answer_last 'test these backups' yes
-name_repository ''
-for gigabytes in 0 much 0.5 ''; do answer_last 'Gigabytes a day' "$gigabytes"; done
+for gigabytes in 0 much 0.5; do answer_last 'Gigabytes a day' "$gigabytes"; done
 screen_wait 'to make the changes' 600
 same "$(traces)" '' "what was opened before the operator agreed"
 answer 'to make the changes' yes

@@ -84,10 +84,10 @@ answer '^Channel: *$' "ntfy $url"
 answer 'Type yes to run them' yes
 answer 'author of your commits' ''
 answer '^sudo password' "$password"
-name_repository /srv/restic '' '' /usr/local/bin/nightly ''
+answer_last 'test these backups' yes
 name_repository /srv/copies/store1 '' '' /root/env ''
 name_repository ''
-for _ in 1 2; do answer_last 'Gigabytes a day' ''; done
+answer_last 'Gigabytes a day' ''
 answer 'Type yes to make the changes' yes
 answer 'Type adopt' adopt
 screen_wait '^ended with' 600

@@ -94,6 +94,26 @@ setup()
 	lacks "$("$opsdeck" diff h000 logins || true)" 127.0.0.1
 }
 
+@test "a site that is not probed comes first among what is not watched" {
+	cd ..
+	check services <<-'END'
+		title: Services
+		about: One site is probed, and one is not.
+		applies: {tags: [here]}
+		commands: {a: {argv: [/bin/true], read: {type: lines, empty: true}}}
+		facts: '{}'
+		items: '[{name: "wiki.example"} + ok("fine"), {name: "shop.example"} + suggestion("not probed: it is a pattern")]'
+		ok: '"fine"'
+	END
+	cd ops
+	refused 1 'Not watched' enrol off h000 --yes
+	unwatched=$(sed -n '/^Not watched/,/^$/p' <<<"$said")
+	is "$(sed -n 2p <<<"$unwatched")" '  h000: shop.example: not probed: it is a pattern'
+	has "$unwatched" 'off: failed'
+	has "$unwatched" 'the param place is not set'
+	lacks "$unwatched" wiki.example
+}
+
 @test "without a yes, nothing is changed" {
 	refused 2 'usage: opsdeck host enrol' enrol
 	refused 3 --read-only enrol h000 --read-only

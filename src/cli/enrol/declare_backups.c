@@ -3,8 +3,7 @@
  * suggests them, and any account on the host can cause a suggestion, so nothing is declared without
  * an answer.
  *
- * The repository is not derived from a backup script's text, which would be unreliable. Each check
- * reads the declared env file again, because a copy of a password would go stale.
+ * Each check reads the declared env file again, because a copy of a password would go stale.
  */
 #include "config.h"
 
@@ -26,12 +25,6 @@
 #define LOCAL_TEST_GB 20
 #define REMOTE_TEST_GB 1
 #define TEST_MINUTES 60 /* the default of backup_test_minutes in the check backup-test */
-
-static const char introduction[] =
-	"opsdeck opens only the repositories that you declare.\n"
-	"Each needs an account, and a file on the host that has its password: a password\n"
-	"file, or an env file or script, of which only NAME=value lines are read. If a\n"
-	"script takes its password from another file, name that file.\n";
 
 /* Each validator below returns advice if the typed value is unusable, and otherwise NULL. */
 
@@ -101,6 +94,8 @@ static const struct field {
 };
 #define FIELD_COUNT (sizeof fields / sizeof *fields)
 
+static const struct field budget_field = {
+	"test_gb", "Gigabytes a day, or 0 for no test", NONE, "none", check_gigabytes};
 static const struct field directory_field = {"name", "Directory", NONE, "none", check_directory};
 
 /* Return a field of a backup repository's entry as text, or the default. Caller frees. */
@@ -209,8 +204,8 @@ static void ask_entry(struct doc *declared, const struct doc *draft, const struc
 		if (doc_get(old, f->key))
 			doc_set(entry, f->key, doc_copy(doc_get(old, f->key)));
 		if (str_eq(f->key, "password_file"))
-			out_printf("  Two files can give the password: one that has only it, or\n"
-				   "  the job's env file or script. If in doubt, give both.\n");
+			out_printf("  Name a file that has only the password, or the env file or\n"
+				   "  script with its NAME=value line. If in doubt, give both.\n");
 		if (!ask_field(entry, f))
 			return;
 	}
@@ -238,32 +233,63 @@ static bool is_worth_asking(const struct doc *declared, const struct doc *draft)
 						     doc_get_str(draft, "user", NULL)));
 }
 
-static void offer_suggestion(struct doc *declared, const struct doc *draft, const char *program)
+/*
+ * Return how much the check backup-test should read from a repository, and say so. Reading can cost
+ * money, so this never comes from a host's suggestion, and the operator must agree to it.
+ */
+static double offer_budget(const struct enrol_host *h, const char *name, const struct doc *old)
 {
-	const char *job = doc_get_str(draft, "job", ""), *answer;
+	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
+	const struct doc *minutes = doc_get(params, "backup_test_minutes");
+	const struct doc *known = doc_get(old, budget_field.key);
+	double gigabytes = known ? doc_real(known) : *name == '/' ? LOCAL_TEST_GB : REMOTE_TEST_GB;
 
-	if (!is_complete(draft) || !doc_get(draft, "user")) {
-		out_printf("A job in %.200s may make backups", job);
-		if (!doc_get(draft, "name") && !str_eq(doc_get_str(draft, "env_file", job), job))
-			out_printf(" with %s", doc_get_str(draft, "env_file", ""));
-		out_printf(".\nIf it uses %s, look up its repository there; opsdeck reads no\n"
-			   "scripts. With the answer none, these backups are not watched.\n",
-			program);
-		ask_entry(declared, draft, fields);
-		return;
-	}
-	out_printf("A job in %.200s suggests:\n", job);
+	out_printf("  A daily test of %s may read %g GB, for up to %g minutes.%s\n", name,
+		gigabytes, minutes ? doc_real(minutes) : TEST_MINUTES,
+		*name == '/' ? "" : "\n  Remote storage may charge for that.");
+	return gigabytes;
+}
+
+static void set_budget(struct doc *declared, const char *name, const char *gigabytes)
+{
+	struct doc *entry = doc_copy(doc_get(declared, name));
+
+	doc_set(entry, budget_field.key, json_parse(gigabytes));
+	doc_set(declared, name, entry);
+}
+
+/* Ask one question about a suggestion that is complete. */
+static void offer_suggestion(
+	struct doc *declared, const struct doc *draft, const struct enrol_host *h)
+{
+	const char *name = doc_get_str(draft, "name", ""), *answer;
+	CLEANUP_FREE char *gigabytes = NULL;
+
 	for (const struct field *f = fields; f < fields + FIELD_COUNT; f++) {
 		CLEANUP_FREE char *value = value_of(draft, f);
 
 		if (doc_get(draft, f->key))
 			out_printf("  %s: %s\n", f->label, value);
 	}
+	gigabytes = xasprintf("%g", offer_budget(h, name, doc_get(declared, name)));
 	answer = ask_whether_to_declare();
-	if (str_eq(answer, "yes"))
+	if (str_eq(answer, "yes")) {
 		declare_repository(declared, draft);
-	else if (str_eq(answer, "edit"))
+		set_budget(declared, name, gigabytes);
+	} else if (str_eq(answer, "edit")) {
 		ask_entry(declared, draft, fields);
+	}
+}
+
+static void complete_suggestion(struct doc *declared, const struct doc *draft)
+{
+	const char *untrusted = doc_get_str(draft, "untrusted", NULL);
+
+	if (untrusted)
+		out_printf("  %.200s was not read: another account can change it.\n", untrusted);
+	out_printf("  Root's files do not state all of this literally, so look it up in the job.\n"
+		   "  With the answer none, these backups are not watched.\n");
+	ask_entry(declared, draft, fields);
 }
 
 /* Return "change", "remove", or NULL at end of input. A new name needs no question. */
@@ -276,7 +302,7 @@ static const char *ask_change_or_remove(const struct doc *declared, const char *
 }
 
 /* Let the operator add, change or remove a backup repository. False if no name is entered. */
-static bool ask_further(struct doc *declared, const char *program)
+static bool ask_further(struct doc *declared, const char *host, const char *program)
 {
 	CLEANUP(doc_freep) struct doc *entry = doc_new_map();
 	const char *name, *answer;
@@ -284,9 +310,8 @@ static bool ask_further(struct doc *declared, const char *program)
 	for (size_t i = 0; i < doc_len(declared); i++)
 		if (is_complete(doc_value(declared, i)))
 			out_printf("Declared: %s\n", doc_key(declared, i));
-	out_printf(
-		"Press Enter if that is all, or name a %s repository to add, change or remove.\n",
-		program);
+	out_printf("Name a %s repository of %s to add, change or remove, or press Enter.\n",
+		program, host);
 	if (!ask_field(entry, fields))
 		return false;
 	name = doc_get_str(entry, "name", "");
@@ -298,71 +323,12 @@ static bool ask_further(struct doc *declared, const char *program)
 	return true;
 }
 
-/* Return a host's list param, including pending edits, as a map from names to entries. */
-static struct doc *read_list(const struct enrol_host *h, const char *param)
-{
-	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
-	const struct doc *changed = doc_get(doc_get(h->changes, "params"), param);
-	const struct doc *list = changed ? changed : doc_get(params, param);
-	struct doc *entries = doc_new_map();
-
-	for (size_t i = 0; i < doc_len(list); i++) {
-		const struct doc *entry = doc_at(list, i);
-		const char *name = doc_get_str(entry, "name", doc_str(entry));
-
-		if (name)
-			doc_set(entries, name, doc_copy(entry));
-	}
-	return entries;
-}
-
-static void set_tag(struct enrol_host *h, const char *tag, bool wanted)
-{
-	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
-
-	if (doc_get(h->changes, "tags"))
-		doc_strs(&old, doc_get(h->changes, "tags"));
-	else
-		host_check_tags(&old, h->host);
-	if (strs_has(&old, tag) == wanted)
-		return;
-	for (size_t i = 0; i < old.n; i++)
-		if (!str_eq(old.v[i], tag))
-			strs_add(&new, old.v[i]);
-	if (wanted)
-		strs_add(&new, tag);
-	doc_set_strs(h->changes, "tags", &new);
-}
-
-/*
- * Plan to store the non-null `entries` as a list param of the host in fleet.yml. Also add `tag` to
- * the host, or remove the tag if the list is empty. Does nothing if the list is unchanged.
- */
-static void write_list(
-	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag)
-{
-	CLEANUP(doc_freep) struct doc *before = read_list(h, param);
-	CLEANUP(doc_freep) struct doc *list = doc_new_list();
-	struct doc *params;
-
-	for (size_t i = 0; i < doc_len(entries); i++)
-		if (doc_type(doc_value(entries, i)) != DOC_NULL)
-			doc_push(list, doc_copy(doc_value(entries, i)));
-	if (doc_equal(before, entries) || (!doc_len(before) && !doc_len(list)))
-		return;
-	params = doc_get(h->changes, "params") ? doc_copy(doc_get(h->changes, "params"))
-					       : doc_new_map();
-	doc_set(params, param, doc_len(list) ? doc_copy(list) : doc_new_null());
-	doc_set(h->changes, "params", params);
-	set_tag(h, tag, doc_len(list));
-}
-
 /* Add a local repository to the check backup-presence, to detect a lost repository sooner. */
 static void watch_presence(struct enrol_host *h, const char *name, const struct doc *entry)
 {
-	CLEANUP(doc_freep) struct doc *watched = read_list(h, "backup_repos");
-	CLEANUP(doc_freep) struct doc *restic = read_list(h, "restic_repos");
-	CLEANUP(doc_freep) struct doc *borg = read_list(h, "borg_repos");
+	CLEANUP(doc_freep) struct doc *watched = enrol_read_list(h, "backup_repos");
+	CLEANUP(doc_freep) struct doc *restic = enrol_read_list(h, "restic_repos");
+	CLEANUP(doc_freep) struct doc *borg = enrol_read_list(h, "borg_repos");
 	CLEANUP(doc_freep) struct doc *new = doc_new_map();
 
 	if (*name != '/' || strs_has(&h->host->without, "backup-presence"))
@@ -373,37 +339,23 @@ static void watch_presence(struct enrol_host *h, const char *name, const struct 
 	doc_set_str(new, "name", name);
 	doc_set_str(new, "user", doc_get_str(entry, "user", "root"));
 	doc_set(watched, name, doc_copy(doc_type(entry) == DOC_NULL ? entry : new));
-	write_list(h, "backup_repos", watched, "backup-presence");
+	enrol_write_list(h, "backup_repos", watched, "backup-presence");
 }
 
-/*
- * Ask how much the check backup-test may read from each repository that has no budget yet. Reading
- * can cost money, so a budget comes only from this answer, and never from a host's suggestion.
- */
+/* Ask for the budget of each repository that has none yet. */
 static void ask_budgets(struct doc *declared, const struct doc *before, const struct enrol_host *h)
 {
-	static const struct field budget = {
-		"test_gb", "Gigabytes a day, or 0 for no test", NONE, "none", check_gigabytes};
-	CLEANUP(doc_freep) struct doc *params = check_host_params(h->host);
-	const struct doc *minutes = doc_get(params, "backup_test_minutes");
-
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		CLEANUP(doc_freep) struct doc *entry = doc_copy(doc_value(declared, i));
-		CLEANUP_FREE char *name = xstrdup(doc_key(declared, i));
-		const struct doc *old = doc_get(doc_get(before, name), budget.key);
-		double gigabytes = *name == '/' ? LOCAL_TEST_GB : REMOTE_TEST_GB;
-		CLEANUP_FREE char *offer = xasprintf("%g", old ? doc_real(old) : gigabytes);
+		CLEANUP_FREE char *name = xstrdup(doc_key(declared, i)), *offer = NULL;
 
-		if (!is_complete(entry) || doc_get(entry, budget.key))
+		if (!is_complete(entry) || doc_get(entry, budget_field.key))
 			continue;
-		out_printf("%s can test %s for up to %g minutes a day. How much may it read?%s\n",
-			h->name, name, minutes ? doc_real(minutes) : TEST_MINUTES,
-			*name == '/' ? "" : "\nRemote storage may charge for that.");
-		doc_set_str(entry, budget.key, offer);
-		if (!ask_field(entry, &budget))
+		offer = xasprintf("%g", offer_budget(h, name, doc_get(before, name)));
+		doc_set_str(entry, budget_field.key, offer);
+		if (!ask_field(entry, &budget_field))
 			return;
-		doc_set(entry, budget.key, json_parse(doc_get_str(entry, budget.key, "0")));
-		doc_set(declared, name, TAKE(entry));
+		set_budget(declared, name, doc_get_str(entry, budget_field.key, "0"));
 	}
 }
 
@@ -415,32 +367,57 @@ static bool is_settled(const struct doc *declared)
 	return doc_len(declared);
 }
 
-/* Prompt for each suggested or incomplete backup repository, and then for further ones. */
-static void ask_repositories(struct doc *declared, const struct doc *drafts, const char *program)
+/*
+ * Prompt for each suggested or incomplete backup repository. Return true if a job may have more of
+ * them than it suggests.
+ */
+static bool ask_repositories(struct doc *declared, const struct enrol_host *h, const char *program)
 {
+	const struct doc *drafts = doc_get(h->repositories, program);
+	CLEANUP(strs_finish) struct strs asked = {0};
 	/* If the host already declares backup repositories, skip suggestions without a name. */
-	bool only_named = is_settled(declared);
+	bool only_named = is_settled(declared), may_have_more = false;
 
-	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++)
-		if (is_worth_asking(declared, doc_at(drafts, i)) &&
-			(!only_named || doc_get(doc_at(drafts, i), "name")))
-			offer_suggestion(declared, doc_at(drafts, i), program);
+	for (size_t i = 0; i < doc_len(drafts) && i < SUGGESTIONS_MAX; i++) {
+		const struct doc *draft = doc_at(drafts, i);
+		const char *name = doc_get_str(draft, "name", NULL);
+		size_t count = doc_len(declared);
+
+		if (!is_worth_asking(declared, draft) ||
+			(name ? strs_has(&asked, name) : only_named))
+			continue;
+		out_printf("\n%s: a job in %.200s %s %s.\n", h->name, doc_get_str(draft, "job", ""),
+			name ? "uses" : "may use", program);
+		if (is_complete(draft) && doc_get(draft, "user")) {
+			offer_suggestion(declared, draft, h);
+			strs_add(&asked, name);
+		} else {
+			complete_suggestion(declared, draft);
+			may_have_more = may_have_more || (!name && doc_len(declared) > count);
+		}
+	}
 	for (size_t i = 0; i < doc_len(declared); i++) {
 		CLEANUP(doc_freep) struct doc *draft = doc_new_map();
 
 		if (is_complete(doc_value(declared, i)))
 			continue;
-		out_printf("fleet.yml does not say where this repository's password is.\n");
+		out_printf("\n%s: fleet.yml does not say where this repository's password is.\n",
+			h->name);
 		doc_set_str(draft, "name", doc_key(declared, i));
 		ask_entry(declared, draft, fields);
 	}
-	while (ask_further(declared, program))
-		continue;
+	return may_have_more;
 }
 
 static bool can_ask(const struct enrol *en, const struct enrol_host *h)
 {
 	return !en->options->assume_yes && console_is_terminal() && !h->implied;
+}
+
+/* Enrolling one host again is the way to change its backups, or to add those that no job shows. */
+static bool is_enrolled_again(const struct enrol *en, const struct enrol_host *h)
+{
+	return en->options->host_count == 1 && h->host->has_found;
 }
 
 /* Decide whether to ask about backups. `enrol --all` skips hosts whose entries are complete. */
@@ -494,13 +471,13 @@ static bool ask_further_directory(struct doc *declared, const char *host)
 }
 
 /*
- * Offer the dump directories that a host suggests. If it is enrolled alone and has some sign of
+ * Offer the dump directories that a host suggests. If it is enrolled again and has some sign of
  * dumps, which may be a suggestion without a name, ask for further ones.
  */
 static void declare_directories(
 	const struct enrol *en, struct enrol_host *h, const struct doc *drafts)
 {
-	CLEANUP(doc_freep) struct doc *declared = read_list(h, "dump_dirs");
+	CLEANUP(doc_freep) struct doc *declared = enrol_read_list(h, "dump_dirs");
 	bool ask = should_ask(en, h, "dumps", NULL) &&
 		   (en->options->host_count == 1 || !doc_len(declared));
 
@@ -521,10 +498,10 @@ static void declare_directories(
 				name);
 		}
 	}
-	if (ask && en->options->host_count == 1 && (doc_len(drafts) || doc_len(declared)))
+	if (ask && is_enrolled_again(en, h) && (doc_len(drafts) || doc_len(declared)))
 		while (ask_further_directory(declared, h->name))
 			continue;
-	write_list(h, "dump_dirs", declared, "dumps");
+	enrol_write_list(h, "dump_dirs", declared, "dumps");
 }
 
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
@@ -533,24 +510,28 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 		const char *program = doc_key(h->repositories, i);
 		CLEANUP_FREE char *param = xasprintf("%s_repos", program);
 		CLEANUP(doc_freep)
-		struct doc *before = read_list(h, param), *declared = doc_copy(before);
+		struct doc *before = enrol_read_list(h, param), *declared = doc_copy(before);
 
 		if (str_eq(program, "dumps")) {
 			declare_directories(en, h, doc_value(h->repositories, i));
 			continue;
 		}
-		if (should_ask(en, h, program, declared)) {
-			out_printf("\n%s has %s. %s", h->name, program, introduction);
-			ask_repositories(declared, doc_value(h->repositories, i), program);
-		}
+		if (should_ask(en, h, program, declared) &&
+			(ask_repositories(declared, h, program) || is_enrolled_again(en, h)))
+			while (ask_further(declared, h->name, program))
+				continue;
 		if (can_ask(en, h) && !en->options->keep_sudo)
 			ask_budgets(declared, before, h);
-		write_list(h, param, declared, program);
+		enrol_write_list(h, param, declared, program);
 		for (size_t k = 0; k < doc_len(declared); k++)
 			if (k >= doc_len(before) ||
 				!doc_equal(doc_value(before, k), doc_value(declared, k)))
 				watch_presence(h, doc_key(declared, k), doc_value(declared, k));
-		if (!doc_len(declared))
+		if (!doc_len(declared) && !doc_len(doc_value(h->repositories, i)))
+			strs_addf(&h->notes,
+				"no job seems to use %s; if one does, enrol that host again, alone",
+				program);
+		else if (!doc_len(declared))
 			strs_addf(&h->gaps,
 				"%s: no repository is declared; `opsdeck host enrol HOST` asks for "
 				"them, unless you give --yes",
@@ -560,8 +541,8 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 
 bool enrol_has_repositories(const struct enrol_host *h)
 {
-	CLEANUP(doc_freep) struct doc *restic = read_list(h, "restic_repos");
-	CLEANUP(doc_freep) struct doc *borg = read_list(h, "borg_repos");
+	CLEANUP(doc_freep) struct doc *restic = enrol_read_list(h, "restic_repos");
+	CLEANUP(doc_freep) struct doc *borg = enrol_read_list(h, "borg_repos");
 
 	return doc_len(restic) || doc_len(borg);
 }

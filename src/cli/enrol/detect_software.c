@@ -21,6 +21,7 @@ static const char functions[] =
 #include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
 #include "host/backup_jobs.sh.inc"
+#include "host/backup_suggest.sh.inc"
 #include "host/dump_names.sh.inc"
 #include "host/is_trusted.sh.inc"
 	;

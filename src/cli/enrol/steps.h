@@ -95,6 +95,13 @@ int enrol_give_keys(struct enrol *en, bool new_hosts, struct err *e) WARN_UNUSED
 
 /* detect_software.c: test each check's detection paths and script on the host. */
 void enrol_survey(struct enrol *en, struct enrol_host *h, bool sudo);
+/* list_params.c: return a host's list param, including pending edits, as a map from names to
+ * entries. Caller frees. */
+struct doc *enrol_read_list(const struct enrol_host *h, const char *param);
+/* Plan to store the non-null `entries` as that param. Also add `tag` to the host, or remove the tag
+ * if the list is empty. Does nothing if the list is unchanged. */
+void enrol_write_list(
+	struct enrol_host *h, const char *param, const struct doc *entries, const char *tag);
 /* declare_backups.c: ask for the host's backup repositories, and plan their entries and tags in
  * fleet.yml. With --yes, or without a terminal, declare none. */
 void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h);
