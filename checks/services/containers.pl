@@ -15,7 +15,7 @@ sub has_own_network { $_[0] && $_[0]{mode} ne 'host' }
 
 # An application may have a database beside it in its container, but a database's own image has nothing else.
 sub is_database { $_[0]{image} =~ s{.*/|[:@].*}{}gr =~ /^$DATABASES(?:-rs)?$/ }
-sub may_speak_http { !is_database($_[0]) && !is_other_port($_[1]) }
+sub may_speak_http { !is_database($_[0]) && !grep { is_other_port($_) } $_[1], map { $_->{stream} == $_[1] ? $_->{to} : () } @{$_[0]{found}} }
 
 # Jobs, and the containers of orchestrators, come and go.
 sub is_lasting {

@@ -13,6 +13,8 @@ my %not_probed;
 my $files_left = 2000;
 my @files_read;
 my $SCRIPTS = '*.php';
+# Maps each port on which nginx passes on plain TCP to the port that it passes it to.
+my %stream_to;
 
 my @never = map { quotemeta(s{/$}{}r) =~ s/\\\*/.*/gr =~ s/\\\?|\\\[.+?\\\]/./gr }
 	read_file('/usr/local/lib/opsdeck/boundary') =~ /^\h*never\h+(\S+)/mg;
@@ -33,10 +35,15 @@ sub paths_like { File::Glob::bsd_glob($_[0], 0) }
 # Such a path may be all that protects a webhook, and a request could trigger that.
 sub is_secret_path { $_[0] =~ m{/webhooks?/.|(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{12}|[\da-f]{8}-[\da-f]{4}-}i }
 
+# A directory like /phpmyadmin is a path like any other.
+sub path_or_scripts { $_[0] =~ m{^[^/].*php|\.php} ? $SCRIPTS : $_[0] }
+
 sub read_included {
 	my ($pattern, $directory) = @_;
 	$pattern = "$directory/$pattern" unless $pattern =~ m{^/};
 	$pattern =~ s{/?$}{/*} if -d $pattern;
+	my ($parent) = $pattern =~ m{^([^*?[]+)/[^/]*\*};
+	$not_probed{$parent} = 'the account of the checks cannot read this directory' if $parent && !opendir(my $listing, $parent) && $! == 13;    # EACCES
 	my @texts;
 	for my $path ($pattern =~ /[*?[]/ ? paths_like($pattern) : $pattern) {
 		next if is_barred($path);
@@ -101,7 +108,7 @@ sub nginx_paths {
 		} elsif ($target && $path !~ /^@/) {
 			my ($scheme, $server, $uri) = $target =~ m{^(\w+://)?(unix:[^:]+|[^/]+):?(.*)};
 			my @servers = @{$groups->{$server} || [$server]};
-			push @paths, ($path =~ /php/ ? $SCRIPTS : $path) => [map { /^unix:/ ? $_ : ($scheme || 'cgi://') . $_ . $uri } @servers];
+			push @paths, path_or_scripts($path) => [map { /^unix:/ ? $_ : ($scheme || 'cgi://') . $_ . $uri } @servers];
 		}
 	}
 	return @paths;
@@ -109,9 +116,17 @@ sub nginx_paths {
 
 sub nginx_variables { map { ($_->{args}[0] =~ s/^\$//r => $_->{args}[1]) } directives($_[0], 'set') }
 
+sub note_streams {
+	for my $server (map { $_->{block} } map { directives($_->{block}, 'server') } directives($_[0], 'stream')) {
+		my ($target) = map {/:(\d+)$/} arguments($server, 'proxy_pass') or next;
+		$stream_to{(port_and_address($_->{args}[0]))[0]} = $target for directives($server, 'listen');
+	}
+}
+
 sub nginx_sites {
 	my ($file) = (config_option($_[0]{pid}, '-c'), '/etc/nginx/nginx.conf');
 	my @top = map { parse_nginx($_, $file =~ s{/[^/]*$}{}r) } read_included($file);
+	note_streams(\@top);
 	my $http = [map { @{$_->{block}} } directives(\@top, 'http')];
 	my %groups = map { $_->{args}[0] => [map { $_->{args}[0] } directives($_->{block}, 'server')] }
 		directives($http, 'upstream');
@@ -220,7 +235,7 @@ sub caddy_paths {
 		my $scheme = $transport->{protocol} eq 'fastcgi' || $transport->{versions} ? 'cgi' : $transport->{tls} ? 'https' : 'http';
 		# A login service gets the request first, with another path.
 		my @upstreams = map { $_->{dial} =~ m{^unix/(.*)} ? "unix:$1" : "$scheme://$_->{dial}" } $_->{rewrite} ? () : @{$_->{upstreams}};
-		(@upstreams ? (($path =~ /php/ ? $SCRIPTS : $path) => \@upstreams) : (),
+		(@upstreams ? (path_or_scripts($path) => \@upstreams) : (),
 			map { caddy_paths($_, $path) } grep { !caddy_names($_) } @{$_->{routes}});
 	} @{$route->{handle}};
 }

@@ -85,6 +85,12 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 	has "$said" '"skipped":"port 6638 of zigbee"'
 }
 
+@test "a port that a proxy streams to a database gets no request" {
+	container 2 proxy 13306 'found {"stream":"13306","to":"3306"}'
+	probe
+	connected_only_to || fail "the database got a request"
+}
+
 @test "an address that could be another machine's gets no request" {
 	container 2 forms 8080 'network "front" "192.0.2.7" []'
 	container 3 notes 8080 'network "front" "198.51.100.7" []'

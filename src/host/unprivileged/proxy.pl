@@ -3,10 +3,12 @@
 
 sub print_site {
 	my ($site) = @_;
-	my %common = (names => "@{$site->{names}}", listens => join ' ', map {"$_->[0]:$_->[1]"} @{$site->{listens}});
+	# Nginx Proxy Manager calls its page for unknown names so.
+	my @names = grep { $_ ne 'default-host.localhost' } @{$site->{names}};
+	my %common = (names => "@names", listens => join ' ', map {"$_->[0]:$_->[1]"} @{$site->{listens}});
 	for my $path (grep { $site->{paths}{$_} && !is_secret_path($_) } sort keys %{$site->{paths}}) {
-		# Such a pattern only gives some of the site's files other headers.
-		next if $path !~ m{^/} && "@{$site->{paths}{$path}}" eq "@{$site->{paths}{'/'} || []}";
+		# Such a pattern only gives some of the site's files other headers, or a cache.
+		next if $path !~ m{^/} && ($path =~ /[(|]css[|)]/ || "@{$site->{paths}{$path}}" eq "@{$site->{paths}{'/'} || []}");
 		# A URL can have a password, and its path or query a token.
 		my @upstreams = map { m{^(\w+://)(?:.*@)?([\w.-]+(?::\d+)?)} ? "$1$2" : () } @{$site->{paths}{$path}};
 		print format_record({%common, path => $path, upstreams => "@upstreams"});
@@ -23,6 +25,7 @@ sub print_proxies {
 		my $settings = traefik_settings($pid_of{traefik}, {map { split /=/, $_, 2 } grep {/=/} split /\0/, $environment});
 		print format_record({key => $_, value => $settings->{$_}}) for sort keys %$settings;
 	}
+	print format_record({stream => $_, to => $stream_to{$_}}) for sort keys %stream_to;
 	print format_record({file => $_}) for @files_read;
 	print format_record({skipped => $_, text => $not_probed{$_}}) for sort keys %not_probed;
 }
