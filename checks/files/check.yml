@@ -25,3 +25,4 @@ ok: '"\(.files | count_text("file"; "files")) as in the reference"'
 metrics:
   - {name: files, unit: count, value: .files}
 baseline: {type: tree, from: tree}
+detect: {script: detect.sh}

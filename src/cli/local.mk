@@ -97,6 +97,7 @@ libcore_a_SOURCES += \
 	src/cli/enrol/rename.c \
 	src/cli/enrol/steps.h \
 	src/cli/enrol/summary.c \
+	src/cli/enrol/watch_mounted.c \
 	src/cli/enrol/detect_software.c \
 	src/cli/import/ansible.c src/cli/import/ansible.h src/cli/import/ansible_run.c \
 	src/cli/import/hosts.c src/cli/import/hosts.h \

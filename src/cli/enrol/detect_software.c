@@ -108,7 +108,7 @@ static void take_note(struct enrol_host *h, const struct check *c, const char *l
 	CLEANUP_FREE char *gap = NULL;
 
 	if (!str_starts(line, "note ") ||
-		(check_is_chosen(c, h->host) && !doc_get(h->found_params, c->name)))
+		(c->tags.n && check_is_chosen(c, h->host) && !doc_get(h->found_params, c->name)))
 		return;
 	gap = xasprintf("%s: %.*s", c->name, NOTE_MAX, line + strlen("note "));
 	strs_add_once(&h->gaps, gap);
@@ -145,6 +145,10 @@ static void take_value(struct enrol_host *h, const struct check *c, const char *
 		take_note(h, c, "note a name that looks like a secret is left out");
 	} else if (words.n == 2 && str_eq(words.v[0], "watch")) {
 		strs_add(&h->found_watch, words.v[1]);
+	} else if (words.n == 3 && str_eq(words.v[0], "mounted")) {
+		strmap_set(&h->found_mounted, words.v[1], words.v[2]);
+	} else if (words.n == 2 && str_eq(words.v[0], "private")) {
+		strs_add(&h->found_private, words.v[1]);
 	} else if (words.n == 3 && str_eq(words.v[0], "param")) {
 		set_answer(h->found_params, c->name, words.v[1], make_value(words.v[2]), false);
 	} else if (words.n > 2 && str_eq(words.v[0], "item")) {

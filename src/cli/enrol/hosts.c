@@ -57,6 +57,8 @@ void enrol_finish(struct enrol *en)
 		strs_finish(&h->lacks);
 		strs_finish(&h->found_lines);
 		strs_finish(&h->found_watch);
+		strmap_finish(&h->found_mounted);
+		strs_finish(&h->found_private);
 		free(h->boundary);
 		strs_finish(&h->notes);
 		strs_finish(&h->gaps);

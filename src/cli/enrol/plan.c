@@ -250,7 +250,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
 		return -1;
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		bool sudo;
+		bool sudo, has_watch = doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch");
 
 		h->changes = doc_copy(h->route);
 		sudo = plan_sudo(en, h);
@@ -262,8 +262,9 @@ int enrol_plan(struct enrol *en, struct err *e)
 		enrol_declare_repositories(en, h);
 		if (sudo)
 			enrol_plan_boundary(en, h);
-		if (!doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch"))
+		if (!has_watch)
 			enrol_plan_watch(en, h);
+		enrol_watch_mounted(en, h, !has_watch && !h->host->has_found);
 	}
 	if (enrol_make_fleet(en, e))
 		return -1;

@@ -37,6 +37,9 @@ struct enrol_host {
 	char *boundary;		  /* the planned boundary; NULL if the host gets no runner */
 	struct strs found_paths;  /* paths that checks look for and that exist on the host */
 	struct doc *found_params; /* detected, untrusted params: {CHECK: {PARAM: VALUE}} */
+	/* The paths of configuration that proxies mount, each "open", "closed" or "writable". */
+	struct strmap found_mounted;
+	struct strs found_private; /* those of their files whose text must stay out of git */
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;
 	struct doc *route;	 /* changes to the address, port and jump hosts in fleet.yml */
@@ -114,6 +117,8 @@ int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
 /* Plan the watched files of a newly enrolled host. Call this after enrol_plan_boundary. */
 void enrol_plan_watch(const struct enrol *en, struct enrol_host *h);
+/* watch_mounted.c: then add what proxies mount, if `may_add`. Note what stays unwatched. */
+void enrol_watch_mounted(const struct enrol *en, struct enrol_host *h, bool may_add);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.
  */
 void enrol_changed_files(struct strmap *out, const struct enrol *en);
