@@ -334,6 +334,20 @@ verify:
   - {check: services, host: web1, announce: "-*//shop.example/*"}
 ```
 
+The host also fetches the front page of each HTTP service, and the pages in its param *pages*. With each, it fetches
+up to 12 style sheets, 12 scripts and 24 images that the HTML names on the same origin. It follows no link. A page
+that had the status 200 has stopped working if:
+
+- it has an error status other than 401, 429 or 503, or changes from HTML or JSON to an untitled other type
+- it loses its title or its end, or its title becomes that of a default page or has an English word such as "error"
+- it shrinks to under a quarter, or to under half with another title
+- one of its files gets an error or turns into HTML; a file with a new name counts if it replaces one that worked
+- its style sheets or scripts shrink to under a quarter, or it no longer has a style sheet from this host
+
+If a page now gives no answer in time, the change ends as "applied, not verified". The host has 15 seconds for all
+probes and pages, and leaves out the rest. URLs that only the bastion probes are not compared. To replace a page on
+purpose, announce its service.
+
 If something has stopped working, an approver at a terminal has 30 seconds to type "keep".
 Otherwise the wave is rolled back. But if the wave has package steps or rollback steps, or
 nothing that can be undone, it stays as it is: its timers stop, an alarm is sent, and the

@@ -16,6 +16,11 @@ params:
     default: []
     pattern: ' *https?://[A-Za-z0-9_][A-Za-z0-9_.-]*(:[1-9][0-9]{0,4})?(/[A-Za-z0-9_./~%+=&?:,;@!-]*)?([[:space:]].*)?'
     help: more URLs to probe, like https://example.org/health, without a password; after a blank, each can have a text that the page must contain
+  pages:
+    type: list
+    default: []
+    pattern: '[^[:space:]]+( /[A-Za-z0-9_./~%+=&?:,;@!-]*)+'
+    help: more pages to compare before and after a change; each entry has a service and its paths, like "https://example.org/ /news /about"
   tls_warn_days: {type: number, unit: days, default: 30,
     help: warn this long before a certificate expires; the default is limited to a quarter of its life}
   tls_crit_days: {type: number, unit: days, default: 7,
@@ -26,12 +31,12 @@ commands:
     sudo: true
     read: lines
   host:
-    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, host.pl]
-    argv: ["{urls}"]
+    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, pages.pl, host.pl]
+    argv: ["{urls}", "pages:", "{pages}"]
     input: [reference]
     present: /usr/bin/perl
     timeout: 20s
-    cap: 128K
+    cap: 384K
     read: {type: json-lines, empty: true}
   bastion:
     from: bastion

@@ -1,9 +1,12 @@
 # Finds the services of this host, probes them, and prints a record for each.
 #
-# The arguments are the param urls. Standard input has the reference, which only turns probes off: the
-# read key chooses that input, and must not be able to choose a target or a request.
+# The arguments are the params urls and pages. Standard input has the reference, which only turns probes off, and around
+# a change a line that asks for the pages. The read key chooses that input, and must not be able to choose a target or a request.
 
-my $reference = parse_reference(<STDIN>);
+my @input = <STDIN>;
+my $reference = parse_reference(@input);
+my ($separator) = ((grep { $ARGV[$_] eq 'pages:' } 0 .. $#ARGV), scalar @ARGV);
+my $listed_pages = listed_pages(splice @ARGV, $separator);
 my ($sockets, $containers) = find_sockets();
 my (%services, %urls_of_port, %scheme_of_port);
 
@@ -267,6 +270,7 @@ for my $service (@services) {
 		published unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
 }
 print_containers($containers);
+print_pages($listed_pages, @services) if grep { $_ eq "# with pages\n" } @input;
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, scheme => $scheme_of_port{$_}}) for splice @skipped, 0, 20;
 print format_record({skipped => @skipped . ' more', text => 'only 20 are listed'}) if @skipped;

@@ -127,9 +127,10 @@ sub judge_handshake {
 
 # ---- Protocols
 
-# Return {status, location, body, is_empty, flaws}. The body is read only until it has the text $wanted, if any.
+# Return {status, location, type, size, body, is_empty, is_whole, flaws}. Once the body has the text $wanted, the rest
+# is awaited only for a moment, or for $seconds.
 sub http_get {
-	my ($address, $url, $wanted) = @_;
+	my ($address, $url, $wanted, $seconds) = @_;
 	my $has_tls = $url->{scheme} eq 'https';
 	my $socket = connect_to($address, $url->{port}, SOCK_STREAM);
 	if ($has_tls) {
@@ -149,14 +150,17 @@ sub http_get {
 		$all .= $bytes;
 		($status, $head, $body) = $all =~ m{^HTTP/1\.[01] ([2-5]\d\d)(*COMMIT)(.*?)\r?\n\r?\n(.*)}ms;
 		$body =~ s/(\A|\r\n)[[:xdigit:]]+\r\n//g if $head =~ /^Transfer-Encoding: *chunked/mi;
-		$wait_until ||= $waited + 0.2 if $status && index($body, $wanted) >= 0;
+		$wait_until ||= $waited + ($seconds || 0.2) if $status && index($body, $wanted) >= 0;
 	}
 	my @flaws = $has_tls && !$is_inside ? judge_handshake($all =~ s{^HTTP/.*}{}msr) : ();
 	die "the connection was closed without an HTTP answer" . (!$has_tls && $all =~ /^[^\x15]/ ? ', after other data' : '') . "\n" unless $status;
 	# The body may have been read only in part, so rely on the length that the server states.
 	my $is_empty = $head =~ /^Content-Length: *0\r?$/mi || $all =~ /^Transfer-Encoding: *chunked\r\n(*COMMIT)(?:[^\r]+\r\n)*\r\n0\r\n/mi;
+	my $is_whole = length $all < $BODY_MAX && $waited < $wait_until - 0.01;
+	my ($size) = ($head =~ /^Content-Length: *(\d{1,9})\r?$/mi, $is_whole ? length $body : ());
 	return {url => $url, status => $status, location => ($head =~ /^Location: *([^\s#]+)/mi)[0] // '',
-		body => $body, is_empty => $is_empty, flaws => \@flaws};
+		type => lc(($head =~ m{^Content-Type: *([\w/.+-]{1,60})}mi)[0]), size => $size,
+		body => $body, is_empty => $is_empty, is_whole => $is_whole, flaws => \@flaws};
 }
 
 sub redirect_target {

@@ -77,6 +77,8 @@ libcore_a_SOURCES += \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
 	src/server/change/run/resume.c \
+	src/server/change/run/pages.c src/server/change/run/pages.h \
+	src/server/change/run/regression_items.c src/server/change/run/regression_items.h \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \
 	src/server/change/run/ask_approver.c \

@@ -352,6 +352,8 @@ static void on_reference(void *arg, struct buf *out, const struct host *h, const
 	/* For a new reference, the bastion must also try what it could not reach so far. */
 	if (cmd->on_bastion && (spec->adopt || spec->proposed))
 		return;
+	if (spec->with_pages && str_eq(c->name, SERVICES_CHECK))
+		buf_adds(out, "# with pages\n");
 	if (spec->proposed)
 		refs_overlay(&refs, &n, spec->proposed, h->name, c->name);
 	file = reference_files_find(refs, n, c->name);

@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/codec/diff.h"
+#include "base/codec/redact/redact.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
@@ -27,6 +28,8 @@
 #include "server/change/apply/regression_scope.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
+#include "server/change/run/pages.h"
+#include "server/change/run/regression_items.h"
 #include "server/change/run/run.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/batch.h"
@@ -35,15 +38,14 @@
 #define BOOT_PAUSE_MS 10000 /* the same after a guest has refused a login, to avoid a ban */
 #define FIRST_INDEX 5000    /* step number under which the first host's result is reported */
 #define AFTER_ROLLBACK_INDEX 7000
-#define NAMED_MAX 4	     /* maximum number of failing services that a result names */
-#define LATENCY_COLUMN "ms"  /* a service has a value in this column if it has answered a probe */
-#define EXPIRY_COLUMN "ends" /* only a certificate has a value in this column */
+#define NAMED_MAX 4 /* maximum number of failing services that a result names */
 #define LOOP_CLEARED_MS                                                                            \
 	150000 /* a restart loop is reported until its container has run for 2 min */
 #define RECORD_TRIES 3
 #define CAUSE_MAX 200 /* maximum number of bytes that say why a check has no result */
 #define TITLE "test what worked before"
 #define NO_UNIT "?"
+#define PAGES_KEY "%s pages" /* where outcome.items_before has the pages of a host */
 
 /* What the latest round of checks has found on one host. */
 struct tested_host {
@@ -51,6 +53,7 @@ struct tested_host {
 	struct strs failures, counts;
 	struct strs broken;	     /* the unit behind each failure, or NO_UNIT */
 	struct strs left;	     /* units that were stopped after the change, and stay so */
+	struct strs silent;	     /* the services with a page that could not be compared */
 	struct strs service_changes; /* the lines that the reference of services gains and loses */
 	bool may_be_intended; /* true if a service is gone or closed, as opposed to giving an error
 			       */
@@ -106,6 +109,7 @@ static void start_batch(const struct regression_spec *spec,
 	}
 	batch.core = spec->core;
 	batch.fresh = true;
+	batch.with_pages = true;
 	batch_start(&batch);
 }
 
@@ -119,27 +123,6 @@ static const char *why_no_result(const struct host_result *result, const struct 
 	return c->judged ? c->answer.finding.summary : result->error.msg;
 }
 
-static bool is_broken(const struct finding_item *item)
-{
-	struct value mark;
-
-	return values_get(item->values, VALUE_BROKEN, &mark);
-}
-
-/* A guest that is off counts as failed here, even if it is not set to start at boot. */
-static enum finding_state state_of(const struct finding_item *item)
-{
-	return values_find(item->values, "halted").len ? FINDING_CRIT : item->state;
-}
-
-/* A site works until its certificate has expired, and then the site's own item fails. */
-static bool is_certificate(const struct check *c, const struct finding_item *item)
-{
-	struct value end;
-
-	return str_eq(c->name, SERVICES_CHECK) && values_get(item->values, EXPIRY_COLUMN, &end);
-}
-
 bool regressions_is_working(const struct check *c, const struct finding *f)
 {
 	size_t causes = 0, expiring = 0;
@@ -148,7 +131,7 @@ bool regressions_is_working(const struct check *c, const struct finding *f)
 	for (const char *at = f->causes; cause_next(&at, &cause);)
 		causes++;
 	for (size_t i = 0; i < f->item_count; i++)
-		expiring += f->items[i].state != FINDING_OK && is_certificate(c, &f->items[i]);
+		expiring += f->items[i].state != FINDING_OK && item_is_certificate(c, &f->items[i]);
 	return f->state == FINDING_OK || (expiring && expiring == causes);
 }
 
@@ -162,34 +145,6 @@ static void note_answers(
 }
 
 /* ---- before the change ---- */
-
-/* A service that is present and gives no error counts as working, whatever its reference says. */
-static enum finding_state state_to_record(
-	const struct check_result *c, const struct finding_item *item)
-{
-	CLEANUP_FREE char *line = xasprintf("\n%s ", item->name);
-	const char *present = c->answer.adopted_count ? c->answer.adopted[0].data : "";
-
-	if (str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item) &&
-		(strstr(present, line) || str_starts(present, line + 1)))
-		return FINDING_OK;
-	return state_of(item);
-}
-
-/* A line for a service that answers, but with a flaw such as an untrusted certificate. */
-#define FLAWED_LINE "\n%s\tflawed\n"
-
-static void record_item(
-	struct buf *items, const struct check_result *c, const struct finding_item *item)
-{
-	enum finding_state state = state_to_record(c, item);
-	struct value latency;
-
-	buf_addf(items, "%s\t%s\n", item->name, finding_state_name(state));
-	if (state == FINDING_CRIT && !is_broken(item) &&
-		values_get(item->values, LATENCY_COLUMN, &latency))
-		buf_addf(items, FLAWED_LINE, item->name);
-}
 
 struct recording {
 	struct regression_spec spec;
@@ -217,6 +172,15 @@ static void note_no_result(struct recording *r, const struct host_result *result
 	}
 }
 
+static void record_pages(const struct regression_spec *spec, const struct host_result *result)
+{
+	const struct redact redact = core_redact(spec->core);
+	CLEANUP_FREE char *key = xasprintf(PAGES_KEY, result->host->name);
+	CLEANUP_FREE char *pages = pages_read(result, &redact);
+
+	strmap_set(&spec->outcome->items_before, key, pages);
+}
+
 static void record_host(void *arg, struct host_result *result)
 {
 	struct recording *r = arg;
@@ -236,9 +200,11 @@ static void record_host(void *arg, struct host_result *result)
 		}
 		buf_addc(&items, '\n');
 		for (size_t i = 0; i < f->item_count; i++)
-			if (!is_certificate(c->check, &f->items[i]))
-				record_item(&items, c, &f->items[i]);
+			if (!item_is_certificate(c->check, &f->items[i]))
+				item_record(&items, c, &f->items[i]);
 		strmap_set(&o->items_before, key, items.data);
+		if (str_eq(c->check->name, SERVICES_CHECK))
+			record_pages(spec, result);
 		if (c->check->baseline == BASELINE_LINES && c->answer.adopted_count)
 			strmap_set(&o->lines_before, key, c->answer.adopted[0].data);
 	}
@@ -278,56 +244,6 @@ void regressions_record(const struct regression_spec *spec)
 }
 
 /* ---- which items have become worse ---- */
-
-/* Find the state that record_host has noted for an item. Return false if the item is new. */
-static bool find_state_before(enum finding_state *out, const char *items, const char *name)
-{
-	CLEANUP_FREE char *start = xasprintf("\n%s\t", name), *state = NULL;
-	const char *at = strstr(items, start);
-
-	if (!at)
-		return false;
-	at += strlen(start);
-	state = xstrndup(at, strcspn(at, "\n"));
-	return finding_item_state_parse(state, out);
-}
-
-static bool is_worse(
-	const struct regression_run *run, const char *before, const struct finding_item *item)
-{
-	CLEANUP_FREE char *flawed = xasprintf(FLAWED_LINE, item->name);
-	enum finding_state state;
-
-	if (is_broken(item) && strstr(before, flawed))
-		return true;
-	if (find_state_before(&state, before, item->name))
-		return finding_state_rank(state_of(item)) > finding_state_rank(state);
-	/* A new service must work too. But a repair can reveal one that was broken all along. */
-	return item->state == FINDING_CRIT && !run->spec.after_rollback &&
-	       !strstr(before, "\tcrit\n");
-}
-
-/* True if the item's state means that it does not work. A stopped unit is drift, and a stopped or
- * removed container is a warning. Container and Compose steps judge their own containers. */
-static bool is_down(const struct proposal *wave, const char *host, const struct check *c,
-	const struct finding_item *item)
-{
-	if (!str_eq(c->name, CONTAINERS_CHECK) && !str_eq(c->name, GUESTS_CHECK) &&
-		c->pane != PANE_QUORUM)
-		return item->state == FINDING_CRIT || item->state == FINDING_DRIFT;
-	for (const struct step *s = wave->steps; s < wave->steps + wave->step_count; s++) {
-		if (!str_eq(s->host, host))
-			continue;
-		if (step_is(s, "container") && str_eq(s->object, item->name))
-			return false;
-		if ((s->argv.n || str_eq(s->verb, "shutdown")) &&
-			value_has_word(values_find(item->values, "number"), step_guest(s)))
-			return false;
-		if (step_is(s, "compose") && item->state == FINDING_WARN)
-			return false;
-	}
-	return finding_state_is_problem(state_of(item));
-}
 
 /* Add the differences from the recorded state, as "+LINE" and "-LINE". */
 static void list_changes(struct strs *out, const struct finding *f)
@@ -381,16 +297,18 @@ static void compare_check(
 	list_changes(&changes, f);
 	for (const struct finding_item *item = f->items; item && item < f->items + f->item_count;
 		item++) {
-		if (is_certificate(c->check, item))
+		if (item_is_certificate(c->check, item))
 			continue;
-		working += !finding_state_is_problem(state_of(item));
+		working += !finding_state_is_problem(item_state(item));
 		t->was_probed |= item->state == FINDING_OK &&
 				 values_get(item->values, LATENCY_COLUMN, &latency);
-		if (!is_down(run->spec.wave, host, c->check, item) ||
-			!is_worse(run, before, item) || note_left_stopped(run, t, c->check, item))
+		if (!item_is_down(run->spec.wave, host, c->check, item) ||
+			!item_is_worse(before, item, run->spec.after_rollback) ||
+			note_left_stopped(run, t, c->check, item))
 			continue;
-		t->may_be_intended |= str_eq(c->check->name, SERVICES_CHECK) && !is_broken(item);
-		if (run->spec.after_rollback || is_broken(item) ||
+		t->may_be_intended |=
+			str_eq(c->check->name, SERVICES_CHECK) && !item_is_broken(item);
+		if (run->spec.after_rollback || item_is_broken(item) ||
 			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,
 				item->name, &changes)) {
 			strs_addf(&t->failures, "%s: %s", item->name, item->text);
@@ -402,6 +320,45 @@ static void compare_check(
 		strs_copy(&t->service_changes, &changes);
 }
 
+static bool is_announced(const struct regression_spec *spec, const char *host,
+	const struct check *c, const char *service)
+{
+	CLEANUP(strs_finish) struct strs changes = {0};
+
+	strs_addf(&changes, "-%s", service);
+	return follow_intends(spec->core->refs, spec->plan, host, c, service, &changes);
+}
+
+/* Compare the pages of the services that pass their probes. The others have been judged already. */
+static void compare_pages(const struct regression_spec *spec, struct tested_host *t,
+	const struct host_result *result, const struct check_result *c)
+{
+	const struct finding *f = &c->answer.finding;
+	const struct redact redact = core_redact(spec->core);
+	CLEANUP_FREE char *key = xasprintf(PAGES_KEY, t->step.host);
+	CLEANUP_FREE char *now = pages_read(result, &redact);
+	CLEANUP(page_comparison_finish) struct page_comparison pages = {0};
+
+	pages_compare(&pages, strmap_get(&spec->outcome->items_before, key), now);
+	for (size_t i = 0; i < f->item_count; i++) {
+		const char *name = f->items[i].name, *why = strmap_get(&pages.damaged, name);
+
+		if (f->items[i].state != FINDING_OK)
+			continue;
+		if (strs_has(&pages.silent, name))
+			strs_addf(&t->silent, "the pages of %s", name);
+		if (!why ||
+			(!spec->after_rollback && is_announced(spec, t->step.host, c->check, name)))
+			continue;
+		strs_addf(&t->failures, "%s: %s", name, why);
+		/* The web server is seldom at fault, so no package is singled out. */
+		strs_add(&t->broken, NO_UNIT);
+		t->may_be_intended = true;
+	}
+	if (pages.same)
+		strs_addf(&t->counts, "pages: %zu ok", pages.same);
+}
+
 /* ---- after the change ---- */
 
 static void forget_round(struct tested_host *t)
@@ -410,6 +367,7 @@ static void forget_round(struct tested_host *t)
 	strs_finish(&t->counts);
 	strs_finish(&t->broken);
 	strs_finish(&t->left);
+	strs_finish(&t->silent);
 	strs_finish(&t->service_changes);
 	*t = (struct tested_host){.step = t->step};
 }
@@ -493,6 +451,8 @@ static void compare_host(void *arg, struct host_result *result)
 		t->step.routine &= has_result(c);
 		if (has_result(c)) {
 			compare_check(run, t, c);
+			if (str_eq(c->check->name, SERVICES_CHECK))
+				compare_pages(&run->spec, t, result, c);
 		} else if (c->answer.finding.condition == CONDITION_SUDO_MISSING) {
 			/* The change itself has replaced the host's list of commands. */
 			strs_addf(&t->counts, "%s: not tested", c->check->name);
@@ -524,6 +484,15 @@ static void follow_services(const struct regression_run *run, const struct teste
 		strmap_set(&o->followed, key, text);
 }
 
+/* A change is not verified while a page that it may have broken gives no answer. */
+static void note_silent_pages(struct outcome *o, const struct tested_host *t)
+{
+	CLEANUP_FREE char *names = strs_join_first(&t->silent, NAMED_MAX);
+
+	if (t->silent.n && !strmap_get(&o->unprobed, t->step.host))
+		strmap_set(&o->unprobed, t->step.host, names);
+}
+
 static void end_run(struct regression_run *run)
 {
 	CLEANUP(buf_finish) struct buf failed = {0};
@@ -537,6 +506,7 @@ static void end_run(struct regression_run *run)
 		if (!run->spec.after_rollback &&
 			proposal_has_step_on(run->spec.wave, t->step.host)) {
 			follow_services(run, t);
+			note_silent_pages(run->spec.outcome, t);
 			strs_copy(run->spec.broken, &t->broken);
 			if (t->was_probed && !t->failures.n)
 				strs_add_once(&run->spec.outcome->probed, t->step.host);
