@@ -31,7 +31,7 @@ commands:
     sudo: true
     read: lines
   host:
-    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, pages.pl, host.pl]
+    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, pages.pl, links.pl, host.pl]
     argv: ["{urls}", "pages:", "{pages}"]
     input: [reference]
     present: /usr/bin/perl
@@ -186,6 +186,7 @@ facts: |
   | $input | [[.host.value | list[] | select(.covered)] | group_by(.covered)[] | select(map(.by) - [$all[] | select(.broken) | .name] == [])
      | {skipped: .[0].covered, text: "its URL fails already, so new errors go unnoticed"}] as $uncovered
   | ($live | map(select(.container and .project)) | index_by(.container)) as $containers
+  | ([.host.value | list[] | select(.of and .suggested)] | index_by(.of)) as $suggestions
   | {$period, skipped: ($skipped + $uncovered
        | map(.project = $containers[.skipped | words | last // ""].project | del(.project | nulls))),
      has_perl: (.host.status != "absent"),
@@ -196,7 +197,8 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
-          backend, upstream, proxy, connected, scripts, at, is_stopped, in_summary: (.name | IN($repeats[]))}
+          backend, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
+          in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
 items: |
   # The logs and steps of a row are those of its broken link, or else of the unit or container behind it.
@@ -210,8 +212,9 @@ items: |
       elif $now >= .warn_from then (warn("expires on \($date)") | aged) else ok("until \($date)") end;
   # The review of an update names the services that only have to listen.
   def silence: if .silent then {silent, project} else {} end;
+  def offered_pages: if .suggested and .state == "ok" then {pages: "\(.name) \(.suggested)"} else {} end;
   [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
-      + {hidden: (silence + {unfit: (if .is_stopped then "restart" else "start" end)})}),
+      + {hidden: (silence + offered_pages + {unfit: (if .is_stopped then "restart" else "start" end)})}),
    (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")
@@ -231,6 +234,7 @@ steps:
   - {container: "{container}", do: restart}
   - {container: "{container}", do: start}
   - {param: urls, add: "{hidden.url}", title: "probe {hidden.url} (then enrol the host again)"}
+  - {param: pages, add: "{hidden.pages}", title: "compare more pages of {item} around each change (then enrol the host again)"}
 metrics:
   - {name: failing, unit: count, value: '[.services[] | select(.state == "crit")] | length'}
 valid_until: '[(.period + 1) * 7200, (.certificates[] | .warn_from, .crit_from, .ends)] | next_time($now; 7200)'

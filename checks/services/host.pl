@@ -271,6 +271,7 @@ for my $service (@services) {
 }
 print_containers($containers);
 print_pages($listed_pages, @services) if grep { $_ eq "# with pages\n" } @input;
+print_suggestions($listed_pages);
 my @skipped = sort { ($a =~ /^port /) <=> ($b =~ /^port /) || $a cmp $b } keys %not_probed;
 print format_record({skipped => substr($_, 0, 100), text => $not_probed{$_}, scheme => $scheme_of_port{$_}}) for splice @skipped, 0, 20;
 print format_record({skipped => @skipped . ' more', text => 'only 20 are listed'}) if @skipped;

@@ -109,6 +109,7 @@ sub part_records {
 sub page_records {
 	my ($service, $url, $own_names) = @_;
 	my $answer = fetch($service, $url);
+	$service->{front} ||= $answer;
 	my $page = {answer_facts($answer)};
 	return $page if $answer->{status} != 200 || $answer->{type} !~ /html/;
 	my $html = visible_html($answer->{body});
@@ -159,7 +160,8 @@ sub start_fetcher {
 sub describe_sites {
 	my ($listed, $own_names, @sites) = @_;
 	my $all = '';
-	for my $text (map { describe_site($_, $own_names, @{$listed->{$_->{name}} || []}) } @sites) {
+	my @texts = map { describe_site($_, $own_names, @{$listed->{$_->{name}} || []}) } @sites;
+	for my $text (@texts, map { suggest_pages($_) } grep { !$listed->{$_->{name}} } @sites) {
 		$all .= $text if length($all) + length($text) <= $FETCHER_BYTES_MAX;
 	}
 	return $all;
@@ -173,6 +175,8 @@ sub print_pages {
 	my @shares;
 	push @{$shares[$_ % $FETCHERS]}, $sites[$_] for 0 .. $#sites;
 	my @pipes = map { my $share = $_; start_fetcher(sub { describe_sites($listed, \%own_names, @$share) }) } @shares;
-	print readline $_ for @pipes;
+	my @records = map { readline $_ } @pipes;
+	print grep { !parse_record($_)->{suggested} } @records;
+	save_suggestions(@records);
 	return;
 }

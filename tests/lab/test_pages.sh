@@ -150,6 +150,19 @@ harmless_changes()
 	harmless "a restart" "$(unit restart mariadb), $(unit restart apache2)"
 }
 
+# Approve the pages that are suggested for DokuWiki. Then a change that loses one of them is rolled back.
+listed_pages()
+{
+	local paths
+	on web1 cat /var/lib/opsdeck-check/suggested-pages
+	paths=$(on web1 grep doku /var/lib/opsdeck-check/suggested-pages | json_field suggested)
+	holds "$paths" 'id=wiki:syntax' "the suggestion"
+	change committed committed "{param: pages, host: web1, add: 'http://doku.example/ $paths'}"
+	deck max host enrol web1 --yes >"$tmp/log" 2>&1 </dev/null || fail "$(cat "$tmp/log")"
+	wrong 'doku.example/: the page /doku.php.id=wiki:syntax gets HTTP 403' \
+		"$(apache doku '<If \"%{QUERY_STRING} =~ /syntax/\">\nRequire all denied\n</If>')"
+}
+
 sites=/etc/apache2/sites-enabled/sites.conf
 lab_up
 make_server
@@ -163,6 +176,7 @@ sweep
 holds "$(finding web1 services)" '^ok' "the services"
 harmless_changes
 wrong_changes
+listed_pages
 all_show_their_photo
 same "$(on web1 ls /srv/todo/items | xargs)" '1 2 3' "the items that a link would delete"
 say "done"

@@ -16,7 +16,7 @@ setup()
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners HOME=$tmp
 	mkdir -p proc/net sys/class/net/{br-1,vmbr0}/bridge
 	printf '%s %s %s 0 0 0 0 %s\n' vmbr0 00000000 010200C0 00000000 vmbr0 000200C0 00000000 00FFFFFF br-1 000012AC 00000000 0000FFFF >proc/net/route
-	cat "$src"/tests/tools/divert.pl "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,host}.pl |
+	cat "$src"/tests/tools/divert.pl "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl |
 		sed -E "s#(['\"])/(proc|sys)/#\1$tmp/\2/#g" >host.pl
 }
 

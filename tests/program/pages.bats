@@ -3,6 +3,7 @@
 # the changes write. tests/lab/test_pages.sh does the same with real applications.
 
 load ../tools/case.sh
+load ../tools/terminal.sh
 
 head='<link rel="stylesheet" href="s.css?a=1&amp;b=2"><script src=/app.js></script>'
 body="<img data-src=/no src='../up/a.png'><a href=/news>News</a>{4000}"
@@ -28,6 +29,7 @@ damage()
 }
 
 requested() { sort -u "$tmp/requests" | sed 's/^localhost:8000//' | xargs; }
+clean_up() { terminal kill-server 2>/dev/null || true; }
 
 setup()
 {
@@ -41,7 +43,7 @@ setup()
 	"$src/tests/tools/site_server.py" "$tmp/a/site" "$tmp/requests" >"$tmp/port" 3>&- &
 	read -r port <"$tmp/port"
 	echo 'tcp LISTEN 0 5 127.0.0.1:8000 0.0.0.0:* users:(("gunicorn",pid=9999999,fd=3))' >"$tmp/listeners"
-	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,host}.pl \
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl \
 		>"$tmp/host.pl"
 	sed '/^commands:/,/^logs:/d; /^verify:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" \
 		>checks/services/check.yml
@@ -108,7 +110,7 @@ setup()
 	change committed '/news 500 text/html -'
 	[[ $(requested) != */delete/* ]] || fail "a link was followed"
 	[[ $(requested) != */other/* ]] || fail "a request has left the origin"
-	is "$(requested)" '/ /app.js /away /s.css?a=1&b=2'
+	is "$(requested)" '/ /app.js /away /s.css?a=1&b=2 /sitemap.xml'
 	is "$(sort -u "$tmp/connections")" 127.0.0.1:8000
 }
 
@@ -131,4 +133,24 @@ setup()
 	git commit -qam 'fleet: more pages'
 	change committed '/news 503 text/html -'
 	has "$said" "applied, not verified: no probe has tested the pages of gunicorn:8000"
+}
+
+@test "one key proposes the suggested pages, and none is requested before" {
+	links='<a href=/news>n</a><a href="/item/1/delete">d</a><a href="?id=7">d</a><a href=/x rel=nofollow>x</a><a href=//else.example/y>y</a>'
+	echo '/sitemap.xml 200 text/xml <sitemapindex><loc>http://localhost:8000/sitemap-1.xml</loc>' >>"$tmp/a/site"
+	echo '/sitemap-1.xml 200 text/xml <urlset><loc>http://localhost:8000/deep/page.html</loc><loc>/a.zip</loc>' >>"$tmp/a/site"
+	change committed "$(front Wiki "$head" "$links{4000}")"
+	sweep
+	lacks "$(requested)" /news
+	lacks "$(requested)" /deep
+	terminal new-session -d -x 80 -y 24
+	cockpit "$opsdeck"
+	shows operator
+	enter :services
+	shows gunicorn:8000
+	keys Down p
+	shows "x  compare"
+	keys x
+	shows "press A to approve"
+	has "$("$opsdeck" proposal show P-2)" 'gunicorn:8000 /news /deep/page.html"]'
 }

@@ -15,7 +15,7 @@ setup()
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners
 
 	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,bastion}.pl >bastion.pl
-	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,host}.pl >host.pl
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl >host.pl
 }
 
 # records URL...: print what a hostile host could say about these services.

@@ -265,7 +265,8 @@ static long long total_size(const struct page *p, const struct doc *like)
 static bool is_hollow(const struct page *before, const struct page *after, const struct doc *part)
 {
 	for (size_t i = 0; !str_eq(text_of(part, "kind"), "image") && i < before->part_count; i++)
-		if (have_same(before->parts[i], part, "part"))
+		if (have_same(before->parts[i], part, "kind") &&
+			have_same(before->parts[i], part, "part"))
 			return has_shrunk(
 				total_size(before, part), total_size(after, part), SHRUNK);
 	return false;
