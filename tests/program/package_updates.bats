@@ -403,3 +403,39 @@ approve_conversion()
 	enter :updates
 	shows "deb12u10  security  P-1"
 }
+
+@test "an update that nothing can test says so in every review, and is not called verified" {
+	publish a lib
+	review_offer a
+	for view in "$view" "$("$opsdeck" proposal review updates </dev/null)"; do
+		has "$(echo "$view" | tr -s ' \n' ' ')" "NO PROBE will test this change"
+	done
+	has "$(approve_reviewed "$id" a 2>&1)" "applied, not verified"
+}
+
+@test "a service that answers does not verify the update of a container without a probe or health check" {
+	watch_services
+	echo '{"name": "blog:80", "container": "blog", "result": "answered", "text": "HTTP 200", "ms": "1"}' >"$tmp/results"
+	echo 'blog:80 ok loopback container=blog' >refs/a/services
+	stand_in_for_compose 'unchecked worker' 'unchecked blog blog-cron'
+	review_image_update
+	has "$view" "NO PROBE or health check will notice errors of worker;"
+	has "$(approve_reviewed "$id" a 2>&1 | tr -s ' \n' ' ')" "applied, not verified: no probe has tested worker on a"
+}
+
+# stand_in_for_compose LINE...: the state of each compose step has these lines.
+stand_in_for_compose()
+{
+	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"
+	printf '%s\n' "$@" >"$tmp/bound"
+	printf '%s\n' "do_state() { cat $tmp/bound; }" 'do_show() { echo "note an update"; }' 'do_apply() { true; }' >"$tmp/data/steps/compose.sh"
+	git add -A && git commit -qm "watch the services"
+	sweep
+}
+review_image_update() # [HOST]
+{
+	id=$(propose "{title: t, reason: r, steps: [{compose: /srv/shop, host: ${1:-a}, do: update, in: c.yml,
+		from: 'mq:1', to: 'mq:2@sha256:$(printf %064d 0)'}]}")
+	review "$id"
+}
+

@@ -8,7 +8,8 @@ struct review;
 struct server_core;
 struct snapshot;
 
-/* Add a risk for each such check that has no result at present, and note it in the binding. */
+/* Add a risk for each such check that has no result at present, and note it in the binding.
+ * Do the same for a changed host, or an updated container, that no probe tests. */
 void untestable_find(struct review *risks, struct change *c, struct server_core *core,
 	const struct snapshot *snap);
 
