@@ -77,6 +77,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
 	src/server/change/run/resume.c \
+	src/server/change/run/late_failures.c src/server/change/run/late_failures.h \
 	src/server/change/run/pages.c src/server/change/run/pages.h \
 	src/server/change/run/regression_items.c src/server/change/run/regression_items.h \
 	src/server/change/run/regressions.c \

@@ -28,6 +28,7 @@
 #include "server/change/change.h"
 #include "server/change/queue/queue.h"
 #include "server/change/propose/offers.h"
+#include "server/change/run/late_failures.h"
 #include "server/state/serve_file.h"
 #include "server/state/agent_identity.h"
 #include "server/state/lost_key.h"
@@ -332,6 +333,7 @@ static void allow_many_files(void)
 static void after_sweep(struct server_core *core, bool current)
 {
 	incoming_refresh(core, true);
+	late_failures_find(core);
 	queue_wake(core);
 	if (!current)
 		return;

@@ -74,6 +74,8 @@ int write_audit_pruned(struct store *s, int64_t now_ms, int limit, struct err *e
 
 /* Recompute a host's state from the findings and any connection error. Ignores an unknown host. */
 int write_host_state(struct store *s, const char *host, int64_t at_ms, struct err *e) WARN_UNUSED;
+/* Tell readers that the host has changed. */
+int stamp_host(struct store *s, const char *host, struct err *e) WARN_UNUSED;
 /* Return the id for a new row of `finding`. */
 int write_finding_id(struct store *s, const char *check, int64_t *out, struct err *e) WARN_UNUSED;
 /* Replace the stored command output (samples) of a finding. */

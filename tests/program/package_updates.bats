@@ -439,3 +439,62 @@ review_image_update() # [HOST]
 	review "$id"
 }
 
+# fail_late PATTERN: the update P-1 of host a succeeds, and then the services that match fail.
+fail_late()
+{
+	sed -E "\\#$1#s/answered/error/" "$tmp/good" >"$tmp/results"
+	sweep
+}
+update_a()
+{
+	echo 'kernel unchanged' >"$tmp/a/state"
+	offer_breaking_update nothing
+	review P-1
+	approve_reviewed P-1 a
+	publish a
+}
+
+@test "a version that fails soon after its update is named by the problem, and goes to no further host" {
+	update_a
+	lacks "$(git grep -h '' HEAD -- changes)" items_before
+	must_commit "$(propose "{title: later, reason: r, steps: [{file: $tmp/a/other, host: a, content: x}]}")" a
+	publish b app-data lib
+
+	step="a service that the update has not touched"
+	fail_late wiki
+	review_offer b
+	[[ $view != *FAILED* ]] || fail "an update is blamed for what it has not touched"
+
+	step="its own service"
+	fail_late 'wiki|app'
+	has "$("$src/tests/tools/mcp-call" findings '{"host": "a"}' "$opsdeck" agent mcp)" "soon after P-1"
+	has "$("$opsdeck" proposal show P-1)" "FAILED soon afterwards"
+	fail_late nothing
+	"$opsdeck" server stop
+	review_offer b
+	has "$view" "app-data=2 was part of a change that has FAILED on a (P-1)"
+	publish b lib
+	review_offer b
+	lacks "$view" FAILED
+}
+
+@test "a failure after a quarter of an hour holds no version back" {
+	opsdeck=$build/tests/tools/moved_clock
+	echo 0 >"$tmp/clock"
+	update_a
+	echo 960 >"$tmp/new" && mv "$tmp/new" "$tmp/clock"
+	fail_late app
+	lacks "$("$opsdeck" proposal show P-1)" FAILED
+}
+
+@test "an image that fails soon after its update goes to no further host" {
+	watch_services
+	printf '{"name": "%s:80", "container": "%s", "result": "answered", "text": "HTTP 200", "ms": "1"}\n' shop shop |
+		tee "$tmp/good" >"$tmp/results"
+	stand_in_for_compose 'container web shop mq:1 id' "pull mq:2 sha256:$(printf %064d 0)"
+	review_image_update
+	approve_reviewed "$id" a
+	fail_late shop
+	review_image_update b
+	has "$view" "FAILED on a"
+}

@@ -355,12 +355,21 @@ static struct doc *recorded_change(const struct commit_spec *spec)
 	return out;
 }
 
+/* What worked before an update stays in the store for a while, but is no part of its record. */
+static struct doc *outcome_for_record(const struct outcome *o)
+{
+	struct outcome shown = *o;
+
+	shown.items_before = (struct strmap){0};
+	return fields_to_doc(outcome_fields, &shown);
+}
+
 void record_yaml(struct buf *out, const struct commit_spec *spec)
 {
 	const struct decision *by = spec->decision;
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	CLEANUP(doc_freep)
-	struct doc *outcome = spec->outcome ? fields_to_doc(outcome_fields, spec->outcome) : NULL;
+	struct doc *outcome = spec->outcome ? outcome_for_record(spec->outcome) : NULL;
 	CLEANUP_FREE char *reason = safe_prose(by->reason), *verified = clean_verified(spec);
 
 	set_text(d, "proposal", spec->proposal);

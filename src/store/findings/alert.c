@@ -187,3 +187,19 @@ int store_get_expected(struct store *s, struct expected_change **out, size_t *n,
 			.until_ms = db_col_int(q, 5)};
 	return db_end(q);
 }
+
+static int blame_change(
+	struct store *s, const char *host, const char *check, const char *id, struct err *e)
+{
+	if (db_run(s->db,
+		    "UPDATE finding SET after_change=? WHERE host=? AND check_name=? AND held=0",
+		    DB_ARGS(db_int(proposal_number(id)), db_text(host), db_text(check)), e) != 0)
+		return -1;
+	return stamp_host(s, host, e);
+}
+
+int store_blame_change(
+	struct store *s, const char *host, const char *check, const char *id, struct err *e)
+{
+	return write_begin(s, e) != 0 ? -1 : write_end(s, blame_change(s, host, check, id, e), e);
+}

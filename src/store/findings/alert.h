@@ -43,4 +43,8 @@ int store_get_expected(
 int store_get_suspects(struct store *s, int64_t since_ms, struct finding **out, size_t *n,
 	struct err *e) WARN_UNUSED;
 
+/* Note that the check's current problem came after the proposal `id`. */
+int store_blame_change(struct store *s, const char *host, const char *check, const char *id,
+	struct err *e) WARN_UNUSED;
+
 #endif

@@ -144,7 +144,7 @@ int reader_finding(
 }
 
 /* Make reader_update read this host again. Call after every write to a host's row or findings. */
-static int stamp_host(struct store *s, const char *host, struct err *e)
+int stamp_host(struct store *s, const char *host, struct err *e)
 {
 	return db_run(s->db, "UPDATE host SET seq=?2 WHERE name=?1 AND seq<>?2",
 		DB_ARGS(db_text(host), db_int(s->seq + 1)), e);

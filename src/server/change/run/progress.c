@@ -20,6 +20,7 @@
 #include "server/change/propose/propose.h"
 #include "server/change/run/commit.h"
 #include "server/change/run/expected_changes.h"
+#include "server/change/run/late_failures.h"
 #include "server/change/state/old_values.h"
 #include "server/change/run/update_references.h"
 #include "server/notify/deliver/outbox.h"
@@ -211,10 +212,8 @@ static int store_run(struct change_run *run, struct err *e)
 
 	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
 		return -1;
-	if (waves_passed(row->p.state) || proposal_state_is_final(row->p.state)) {
-		strmap_finish(&run->outcome->items_before);
-		strmap_finish(&run->outcome->lines_before);
-	}
+	if (waves_passed(row->p.state) || proposal_state_is_final(row->p.state))
+		late_failures_trim(row);
 	if (((row->p.state == PROPOSAL_HELD && !run->outcome->resolved) || run->is_still_down) &&
 		raise_alarm(run->core, &row->p, e))
 		return -1;

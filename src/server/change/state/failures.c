@@ -91,12 +91,24 @@ static bool has_failed(enum proposal_state s)
 	       s == PROPOSAL_HELD || s == PROPOSAL_INTERRUPTED || s == PROPOSAL_RESOLVED;
 }
 
+/* True if an update has succeeded, but is blamed for what happened next. It then has a note. */
+static bool has_failed_late(struct server_core *core, const struct snap_proposal *p)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct err e;
+
+	return p->note && (p->state == PROPOSAL_COMMITTED || p->state == PROPOSAL_UNCOMMITTED) &&
+	       !store_get_proposal(core->store, p->id, &row, &e) && row.outcome.suspects.n &&
+	       !row.outcome.overruled;
+}
+
 void change_list_failed(struct strs *out, struct server_core *core)
 {
 	const struct snapshot *snap = core_snapshot(core, NULL);
 
 	for (size_t i = 0; snap && i < snap->proposal_count; i++)
-		if (has_failed(snap->proposals[i].state))
+		if (has_failed(snap->proposals[i].state) ||
+			has_failed_late(core, &snap->proposals[i]))
 			strs_add(out, snap->proposals[i].id);
 }
 
@@ -137,7 +149,7 @@ static void list_suspects(
 		if (p->state == PROPOSAL_COMMITTED && p->moved_ms > failed->p.moved_ms &&
 			strs_equal(&p->hosts, &failed->p.hosts) &&
 			!store_get_proposal(core->store, p->id, &later, &e) &&
-			!later.outcome.overruled)
+			!later.outcome.overruled && !later.outcome.suspects.n)
 			change_versions(&cleared, &later.binding);
 	}
 	for (size_t i = 0; i < versions.n; i++)
