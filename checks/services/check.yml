@@ -19,7 +19,7 @@ params:
   pages:
     type: list
     default: []
-    pattern: '[^[:space:]]+( /[A-Za-z0-9_./~%+=&?:,;@!-]*)+'
+    pattern: '[^[:space:]]+( /[A-Za-z0-9_./~%+=&?:,;@!-]*)*'
     help: more pages to compare before and after a change; each entry has a service and its paths, like "https://example.org/ /news /about"
   tls_warn_days: {type: number, unit: days, default: 30,
     help: warn this long before a certificate expires; the default is limited to a quarter of its life}
