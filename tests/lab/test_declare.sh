@@ -70,12 +70,12 @@ answer_last 'test these backups' y
 screen_wait 'one of these words in full' 600
 answer_last 'test these backups' edit
 name_repository '' '' '' '' ''
-answer_last 'test these backups' yes
 answer_last 'Repository' /srv/cron
 answer_last 'Account .root.' ''
 answer_last 'Password file' ''
 answer_last 'Env file or script' ''
 answer_last 'Hours until' ''
+answer_last 'test these backups' yes
 for gigabytes in 0 much 0.5; do answer_last 'Gigabytes a day' "$gigabytes"; done
 screen_wait 'to make the changes' 600
 same "$(traces)" '' "what was opened before the operator agreed"
