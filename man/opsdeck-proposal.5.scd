@@ -345,7 +345,8 @@ that had the status 200 has stopped working if:
 - its style sheets or scripts shrink to under a quarter, or it no longer has a style sheet from this host
 
 If a page now gives no answer in time, the change ends as "applied, not verified". The host has 15 seconds for all
-probes and pages, and leaves out the rest. URLs that only the bastion probes are not compared. To replace a page on
+probes and pages, and leaves out the rest. URLs that only the bastion probes are not compared. A page from the
+application's own cache can hide a fault. To replace a page on
 purpose, announce its service.
 
 If something has stopped working, an approver at a terminal has 30 seconds to type "keep".

@@ -38,7 +38,9 @@ make_dokuwiki()
 
 make_mediawiki()
 {
-	put_file web1 $media <<<'<?php'
+	# MediaWiki drops its cached pages when LocalSettings.php changes. Let this file do the same.
+	# shellcheck disable=SC2016 # PHP's variables
+	put_file web1 $media <<<'<?php $wgCacheEpoch = gmdate("YmdHis", filemtime(__FILE__));'
 	# shellcheck disable=SC2016 # PHP's variables
 	on web1 sh -ec 'cd /usr/share/mediawiki/maintenance
 		php install.php --dbtype sqlite --dbpath /var/lib/mediawiki/data --server http://media.example --scriptpath "" \
@@ -154,8 +156,7 @@ harmless_changes()
 listed_pages()
 {
 	local paths
-	on web1 cat /var/lib/opsdeck-check/suggested-pages
-	paths=$(on web1 grep doku /var/lib/opsdeck-check/suggested-pages | json_field suggested)
+	paths=$(on web1 grep doku /var/lib/opsdeck-check/suggested-pages | json "d['suggested']")
 	holds "$paths" 'id=wiki:syntax' "the suggestion"
 	change committed committed "{param: pages, host: web1, add: 'http://doku.example/ $paths'}"
 	deck max host enrol web1 --yes >"$tmp/log" 2>&1 </dev/null || fail "$(cat "$tmp/log")"
