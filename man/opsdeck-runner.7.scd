@@ -85,7 +85,8 @@ inspect log /var/log/nginx/*error.log
 	Such a step needs no permit. It still needs an approval. A step may set only
 	the params that the line names, so the third line above does not allow a step
 	with a mode, a copy or secrets. For a list of packages, each one needs a line.
-	If a param is a list, each item must match by itself.
+	If a param is a list, each item must match by itself. For a unit or a container, the verb
+	restart also allows start.
 
 *read* _PATH_
 	The server may read this file, even if only root can. Whether its text is shown is
@@ -138,6 +139,18 @@ Without a *read* line, the runner tells only what every account on the host can 
 out, and a keyed hash. Other files can still be replaced, but the review cannot show their
 present text. If such a file is in a closed directory, no line names it, and no change has
 written it, the approval is not bound to its content: the review says NOT SHOWN AND NOT BOUND.
+
+On a host with Docker or Podman, the enrolment offers "may container restart \* engine=\* stays=\*". This also covers
+the containers that are made later. But with the object \*, the step still needs a permit, and its review says why, if:
+
+- an ordinary account can replace the path of a mount or device, or a directory above it; see WHAT ROOT OBEYS. The mounted data
+  can belong to anybody;
+- any container, even a stopped one or the same one, can write to a directory above that path;
+- that path does not exist;
+- the container has ended, and was made by *docker compose run*, or in the foreground without a restart policy;
+- the step is a rollback step.
+
+A line that names the container has none of these limits, and is as good as root.
 
 On a host with a declared backup repository, the enrolment adds the line "may backup restore /\* repository=\*
 snapshot=\*". To keep it out, turn it into a comment.

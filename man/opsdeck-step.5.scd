@@ -295,8 +295,8 @@ any release. Their arguments are described in _/usr/local/lib/opsdeck/opsdeck-ho
 listed, has_line, is_inside, refuse_barred_unit, find_repository, find_risk
 	Ask the boundary, or the table of risks.
 
-is_trusted_account, read_admin_groups, account_entries, is_login_home
-	Tell which accounts can become root, and where their homes are.
+is_trusted, is_trusted_account, read_admin_groups, account_entries, is_login_home
+	Tell who can change a path, which accounts can become root, and where their homes are.
 
 open_file, enter_dir, check_link_limit, is_absent, is_kernel
 	Reach a path without following a link, and keep out of devices and the kernel's files.
@@ -313,7 +313,7 @@ mount_points, has_mount_point, bind_mount_of, refuse_mounts_in, free_kib
 need_namespace, open_view, fill_view, add_to_view, add_used, compose_in_view, try_compose
 	Run Compose where it sees only the files that root may obey.
 
-check_step, run_phase, is_sibling, is_recent, identify
+check_step, run_phase, is_sibling, is_recent, had_permit, identify
 	Run the phase of another step, and recognize jobs and processes.
 
 all_conffiles, was_stopped

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The phases of container.yml; see opsdeck-step(5). The runner reads this file before each phase,
-# with `set -efu`, after containers.sh and dependents.sh.
+# with `set -efu`, after the libraries that container.yml includes.
 
 choose_engine
 
@@ -20,7 +20,9 @@ found() {
 	[ "$(cat "$dir/activity")" = "$1" ]
 }
 
+# shellcheck disable=SC2086 # a list of words
 act() {
+	[ "$1" = stop ] || need_fixed_mounts ${phase_words#* container }
 	"$engine" "$1" "$object" >/dev/null
 	if [ "$1" != stop ]; then
 		settle_with_dependents "$object"
@@ -37,6 +39,19 @@ reconnect() {
 	refuse provider-lost container="$1"
 }
 
+# Print why the step needs a permit although a line of the boundary matches it, or nothing.
+# shellcheck disable=SC2086 # a list of words
+permit_reason() {
+	local why user
+	is_inside ${phase_words#* } || return 0
+	why=$(start_risk ${phase_words#* container })
+	for user in $(others_among "$(sharers)" "$object" | cut -d ' ' -f 2); do
+		is_inside container restart "$user" || why=$(fact dependent-outside container="$user")
+		why=${why:-$(start_risk restart "$user")}
+	done
+	printf %s "$why"
+}
+
 # ---- phases
 
 # Require the exact name. Docker and Podman also accept an ID prefix, which would bypass the
@@ -51,6 +66,7 @@ do_state() {
 		echo "activity $(activity)"
 	fi
 	others_among "$(sharers)" "$object"
+	[ -z "$(permit_reason)" ] || echo permit
 }
 
 do_show() {
@@ -64,7 +80,9 @@ do_show() {
 	if names_access "$object"; then
 		show_access
 	fi
-	need_dependents_allowed
+	if was permit; then
+		fact needs-permit why="$(permit_reason)"
+	fi
 	if [ "$verb" = stop ]; then
 		old dependent | facts dependent-may-stop container
 	else
@@ -93,7 +111,9 @@ do_show() {
 
 do_save() {
 	activity >"$dir/activity"
-	need_dependents_allowed
+	if was permit && ! had_permit "${dir%/*}"; then
+		refuse start-needs-permit why="$(permit_reason)"
+	fi
 	save_dependents "$(sharers)"
 }
 

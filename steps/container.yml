@@ -9,11 +9,12 @@ params:
   stays: {pattern: '[1-9][0-9]{0,2}s', help: 'for how long it must stay up, like 30s; 10s by default'}
   engine: {pattern: 'docker|podman', help: 'docker or podman, if the host has both'}
 timeout: 5m
-include: [containers, dependents]
+include: [containers, mounts, dependents]
 facts:
   note:
     now: now {status}, with the image {image}
   warn:
+    needs-permit: 'it needs a permit, since {why:fact}'
     auto-remove: it is REMOVED when it stops
     dependent-may-stop: '{container} uses its network or processes, and may stop working'
   rollback:
@@ -28,3 +29,5 @@ facts:
     paused: 'the container is paused: run `{engine} unpause {container}` first'
     run-by-systemd: 'systemd runs it: use {{unit: {unit}, do: {verb}}}'
     container-gone: the container no longer exists
+  part:
+    dependent-outside: '{container} is restarted with it, and the boundary does not allow that'

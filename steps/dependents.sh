@@ -28,7 +28,7 @@ need_dependents_allowed() {
 	local user
 	is_inside ${phase_words#* } || return 0
 	for user in $(old dependent); do
-		if ! is_inside container restart "$user"; then
+		if ! is_inside container restart "$user" || [ -n "$(start_risk restart "$user")" ]; then
 			refuse dependent-not-allowed container="$user" host="$(cat "$lib/name")"
 		fi
 	done
@@ -100,6 +100,7 @@ mend_dependents() {
 			fact dependent-recreated container="$user" provider="$provider"
 		fi
 		if is_outdated "$how" "$user" "$provider" || { [ "$how $ran" = 'namespace ran' ] && is_running "$provider" && ! is_running "$user"; }; then
+			! was "dependent $user" || need_fixed_mounts restart "$user"
 			docker restart "$user" >/dev/null 2>&1 || refuse dependent-fails container="$user" provider="$provider"
 			fact dependent-restarted container="$user" provider="$provider"
 			mended="$mended $user"

@@ -22,6 +22,7 @@ refusal:
   container-fails: '{container} {trouble:fact}; for its log, {how:fact}'
   store-not-private: '{store} must be a directory of root with the mode 0700: check its content, and move it away'
   dependent-not-allowed: '{container} depends on it, and would be restarted: to allow that, propose the step {{boundary: "may container restart {container}", host: {host}}}'
+  start-needs-permit: 'it needs a permit, since {why:fact}: propose it again'
   dependent-fails: '{container}, which depends on {provider}, does not start again'
   directory-swapped: somebody has swapped a directory of the path during the step
   parent-missing: the directory {parent} is missing
@@ -46,6 +47,11 @@ output:
   state-restored: the previous state is restored
   validator-failed-before: it is not validated, since `{validator}` failed before this step too; {how:fact}
 part:
+  mount-of-account: '{container} mounts {path}, which an ordinary account can replace by a link'
+  mount-of-container: '{container} mounts {path}, which a container that writes to {shared} can replace by a link'
+  mount-missing: '{container} mounts {path}, which does not exist'
+  mounts-unlisted: 'Docker or Podman does not list all mounts, so those of {container} cannot be tested'
+  one-off: '{container} was made to run one command, and would run it again'
   container-restarting: keeps restarting
   container-exited: has exited with status {status}
   container-state: is {state}

@@ -153,6 +153,7 @@ offer_boundary_lines() {
 			offer_unit "$unit"
 		done
 	if has_program docker || has_program podman; then
+		say line may container restart '*' 'engine=*' 'stays=*'
 		say line inspect container,container-log '*'
 	fi
 	for server in nginx apache2; do

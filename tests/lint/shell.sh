@@ -62,7 +62,7 @@ for file in $({
 	steps/image_updates.sh | steps/losses.sh | steps/compose_*)
 		check_part "$file" "export$runner"' services="$1" options_file="$1" compose_config="$1";'" $(context_of steps/compose.sh | sed 's/[.] .*//')"
 		;;
-	steps/dependents.sh) check_part "$file" "export$runner"' engine="$1" phase_words="$1"' ;;
+	steps/dependents.sh | steps/mounts.sh) check_part "$file" "export$runner"' engine="$1" phase_words="$1"' ;;
 	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
 	steps/gains.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;

@@ -32,8 +32,9 @@ static bool may_offer(const char *line, const struct catalogue *c)
 {
 	static const char *const fixed[] = {"read /etc/sudoers", "read /etc/sudoers.d/*",
 		"read /var/spool/cron/crontabs/root", "may package refresh all daily=true",
-		"may package upgrade * offer=* except=*", "inspect container,container-log *",
-		"inspect log /var/log/nginx/*error.log", "inspect log /var/log/apache2/*error.log"};
+		"may package upgrade * offer=* except=*", BOUNDARY_ANY_CONTAINER,
+		"inspect container,container-log *", "inspect log /var/log/nginx/*error.log",
+		"inspect log /var/log/apache2/*error.log"};
 	bool known =
 		(str_starts(line, "may unit restart ") || str_starts(line, "may unit reload ")) &&
 		!strchr(line, '*');

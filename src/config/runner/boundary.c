@@ -178,8 +178,8 @@ static const char *as_root_line(const struct strs *w, const struct catalogue *c)
 		return "its step type lists this verb under as_root";
 	if (str_eq(k->name, "unit"))
 		return as_root_unit(w->v[WORD_OBJECT]);
-	if (str_eq(k->name, "container"))
-		return as_root_container;
+	if (str_eq(k->name, TYPE_CONTAINER))
+		return str_eq(w->v[WORD_OBJECT], "*") ? NULL : as_root_container;
 	for (size_t i = WORD_PARAMS; str_eq(k->name, TYPE_FILE) && i < w->n; i++)
 		if (str_starts(w->v[i], "copy=") || str_starts(w->v[i], "secrets="))
 			return "it can put secrets into a file that everybody can read";
@@ -254,10 +254,18 @@ static bool has_param(const struct strs *w, const char *name, const char *value)
 	return found && found == given.n;
 }
 
+/* A restart also starts what has stopped, so its line covers both. */
+static bool verb_covers(const char *pattern, const struct step *s)
+{
+	return matches(pattern, s->verb) ||
+	       (str_eq(pattern, "restart") && str_eq(s->verb, "start") &&
+		       (step_is(s, "unit") || step_is(s, TYPE_CONTAINER)));
+}
+
 static bool line_covers(const struct strs *w, const struct step *s, const char *item)
 {
 	bool ok = w->n >= WORD_PARAMS && str_eq(w->v[WORD_MAY], "may") &&
-		  step_is(s, w->v[WORD_TYPE]) && matches(w->v[WORD_VERB], s->verb) &&
+		  step_is(s, w->v[WORD_TYPE]) && verb_covers(w->v[WORD_VERB], s) &&
 		  matches(w->v[WORD_OBJECT], item);
 
 	for (size_t i = 0; ok && i < s->params.keys.n; i++)
@@ -285,11 +293,17 @@ static bool is_own_file(const char *path)
 	return false;
 }
 
-/* True if the boundary does not forbid the step on `item`. `needs_line` requires a `may` line. */
+enum need {
+	NEED_NOTHING,
+	NEED_LINE, /* a `may` line */
+	NEED_NAME, /* one with another object than a single asterisk */
+};
+
+/* True if the boundary does not forbid the step on `item`, and has what is needed. */
 static bool allows_item(
-	const struct strs *lines, const struct step *s, const char *item, bool needs_line)
+	const struct strs *lines, const struct step *s, const char *item, enum need need)
 {
-	bool covered = !needs_line;
+	bool covered = need == NEED_NOTHING;
 
 	for (size_t i = 0; i < lines->n; i++) {
 		CLEANUP(strs_finish) struct strs w = {0};
@@ -297,12 +311,13 @@ static bool allows_item(
 		boundary_split(&w, lines->v[i]);
 		if (w.n >= 2 && str_eq(w.v[0], "never") && pattern_forbids(w.v[1], item))
 			return false;
-		covered = covered || line_covers(&w, s, item);
+		covered = covered || (line_covers(&w, s, item) &&
+					     !(need == NEED_NAME && str_eq(w.v[WORD_OBJECT], "*")));
 	}
 	return covered && *item && !is_own_file(item);
 }
 
-static bool allows_step(const struct host *h, const struct step *s, bool needs_line)
+static bool allows_step(const struct host *h, const struct step *s, enum need need)
 {
 	CLEANUP_FREE char *text = boundary_text(h);
 	CLEANUP(strs_finish) struct strs lines = {0}, items = {0};
@@ -315,13 +330,18 @@ static bool allows_step(const struct host *h, const struct step *s, bool needs_l
 	else
 		strs_split(&items, s->object, ',');
 	for (size_t i = 0; ok && i < items.n; i++)
-		ok = allows_item(&lines, s, items.v[i], needs_line);
+		ok = allows_item(&lines, s, items.v[i], need);
 	return ok;
 }
 
 bool boundary_allows(const struct host *h, const struct step *s)
 {
-	return allows_step(h, s, true);
+	return allows_step(h, s, NEED_LINE);
+}
+
+bool boundary_allows_by_name(const struct host *h, const struct step *s)
+{
+	return allows_step(h, s, NEED_NAME);
 }
 
 bool boundary_allows_restart(const struct host *h, const char *unit)
@@ -329,7 +349,8 @@ bool boundary_allows_restart(const struct host *h, const char *unit)
 	char type[] = "unit", verb[] = "restart";
 	CLEANUP_FREE char *object = xstrdup(unit);
 
-	return allows_step(h, &(struct step){.type = type, .verb = verb, .object = object}, true);
+	return allows_step(
+		h, &(struct step){.type = type, .verb = verb, .object = object}, NEED_LINE);
 }
 
 bool boundary_forbids(const struct host *h, const char *path)
@@ -337,12 +358,13 @@ bool boundary_forbids(const struct host *h, const char *path)
 	char type[] = TYPE_FILE, verb[] = "write";
 	CLEANUP_FREE char *object = xstrdup(path);
 
-	return !allows_step(h, &(struct step){.type = type, .verb = verb, .object = object}, false);
+	return !allows_step(
+		h, &(struct step){.type = type, .verb = verb, .object = object}, NEED_NOTHING);
 }
 
 bool boundary_could_allow(const struct host *h, const struct step *s)
 {
-	return allows_step(h, s, false);
+	return allows_step(h, s, NEED_NOTHING);
 }
 
 bool boundary_allows_questions(const struct host *h)

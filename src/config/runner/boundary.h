@@ -12,6 +12,8 @@
 #include "model/proposal/proposal.h"
 
 #define BOUNDARY_DIR "boundary/"
+/* The host tests each time whether this line covers a container; see steps/mounts.sh. */
+#define BOUNDARY_ANY_CONTAINER "may container restart * engine=* stays=*"
 #define BOUNDARY_COMMAND "command" /* boundary keyword that lets agents ask to run commands */
 
 /* Validate a boundary file. Fails with ERR_INPUT, giving PATH:LINE of the first error. */
@@ -30,6 +32,8 @@ void boundary_warnings(
 char *boundary_text(const struct host *h);
 /* True if the step needs no permit on this host. */
 bool boundary_allows(const struct host *h, const struct step *s);
+/* The same, but a line whose object is a single asterisk does not count. */
+bool boundary_allows_by_name(const struct host *h, const struct step *s);
 bool boundary_allows_restart(const struct host *h, const char *unit);
 /* True if the path is opsdeck's own file, or a `never` line of the host's boundary matches. */
 bool boundary_forbids(const struct host *h, const char *path);

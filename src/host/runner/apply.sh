@@ -187,7 +187,8 @@ start() {
 	while read -r key rest || [ -n "$key" ]; do
 		unpack_line "$key" "$rest"
 	done <"$new/job"
-	if [ -n "$outside" ]; then
+	# A step inside the boundary can still find that it needs the permit.
+	if [ -n "$outside" ] || [ -e "$var/permits/$hash" ]; then
 		if ! { read -r expires who <"$var/permits/$hash"; } 2>/dev/null; then
 			refuse "outside the boundary, and there is no permit: $outside"
 		fi

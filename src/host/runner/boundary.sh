@@ -119,12 +119,19 @@ split_params() {
 }
 
 # has_line KIND VERB OBJECT 'PARAM...': true if one `may` line of the boundary allows this step.
+# If $needs_name is set, a line with the object * does not count.
 has_line() {
 	local word its_kind its_verb its_object its_params given_params split
 	split_params $4
 	given_params=$split
 	while read -r word its_kind its_verb its_object its_params || [ -n "$word" ]; do
+		# A restart also starts what has stopped.
+		if among 'unit:restart container:restart' "$its_kind:$its_verb"; then
+			its_verb='restart start'
+		fi
 		if [ "$word $its_kind" != "may $1" ] || ! among "$its_verb" "$2" || ! among "$its_object" "$3"; then
+			continue
+		elif [ -n "${needs_name-}" ] && [ "$its_object" = '*' ]; then
 			continue
 		fi
 		split_params $its_params

@@ -13,9 +13,17 @@
 #define CONFIRM_MIN_S 30
 #define CONFIRM_MAX_S 180
 
-enum permit permit_for(const struct host *h, const struct step *s)
+/* Only the host knows whether a line for all containers covers this one. */
+static bool is_inside(const struct host *h, const struct step *s, const struct target *t)
 {
-	if (!h || boundary_allows(h, s))
+	if (step_is(s, TYPE_CONTAINER) && !t)
+		return boundary_allows_by_name(h, s);
+	return boundary_allows(h, s) && !(step_is(s, TYPE_CONTAINER) && target_has(t, "permit"));
+}
+
+enum permit permit_for(const struct host *h, const struct step *s, const struct target *t)
+{
+	if (!h || is_inside(h, s, t))
 		return PERMIT_NONE;
 	if (host_is_own_account(h) || h->transport == TRANSPORT_REPLAY)
 		return PERMIT_SERVER;
@@ -74,7 +82,8 @@ bool proposal_needs_own_login(
 
 		if (!str_eq(s->host, h->name))
 			continue;
-		permit = permit || permit_for(h, s) == PERMIT_APPROVER;
+		permit = permit || permit_for(h, s, i < p->step_count ? &targets[i] : NULL) ==
+					   PERMIT_APPROVER;
 		access = access || (i < p->step_count && targets[i].access);
 	}
 	return permit && access;
@@ -137,11 +146,12 @@ static struct planned_job *find_job(const struct maker *m, const char *host)
 	return NULL;
 }
 
-static struct job_step *add_step(const struct maker *m, struct planned_job *j, const struct step *s)
+static struct job_step *add_step(
+	const struct maker *m, struct planned_job *j, const struct step *s, const struct target *t)
 {
 	struct job_step *out = ARR_ADD(j->job.steps, j->job.step_count, j->job.step_cap);
 	const struct step_type *type = catalogue_type(m->env->catalogue, s->type);
-	enum permit permit = permit_for(fleet_host(m->env->fleet, s->host), s);
+	enum permit permit = permit_for(fleet_host(m->env->fleet, s->host), s, t);
 
 	out->words = step_words(s);
 	out->seconds = s->timeout_ms / 1000;
@@ -195,7 +205,7 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 		j->is_precaution = step_is_precaution(s);
 		if (j->is_precaution)
 			j->job.confirm_seconds = 0;
-		added = add_step(m, j, s);
+		added = add_step(m, j, s, &part->targets[i]);
 		places[i] = (struct job_place){(size_t)(j - m->jobs->v), j->job.step_count};
 		added->fill = xstrdup(part->targets[i].fill);
 		j->lacks_backup |=
@@ -226,7 +236,7 @@ static void add_wave(const struct maker *m, const struct plan_part *part)
 
 		if (!undone) /* proposal_check refuses such a plan */
 			continue;
-		added = add_step(m, &m->jobs->v[places[undone - p->steps].job], s);
+		added = add_step(m, &m->jobs->v[places[undone - p->steps].job], s, NULL);
 		added->rollback = true;
 		added->undoes = places[undone - p->steps].position;
 	}

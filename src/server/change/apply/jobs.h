@@ -12,7 +12,8 @@ enum permit {
 	PERMIT_APPROVER, /* the approver's own login must leave a permit on the host */
 };
 
-enum permit permit_for(const struct host *h, const struct step *s);
+/* `t` is what the review has found, or NULL for a rollback step, about which no host is asked. */
+enum permit permit_for(const struct host *h, const struct step *s, const struct target *t);
 
 /* Return how long a host waits to hear from the server before it rolls a change back. */
 int64_t confirm_seconds(const struct host *h);

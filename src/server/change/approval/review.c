@@ -256,12 +256,12 @@ static int make_review(
 	drift_warn(&warnings, core, &c->p, targets);
 	binding_finish(&c->row.binding);
 	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
-		judge_for_review(&verdict, &risks, core, c, e) ||
 		read_references(&references, core, &c->p, e) ||
 		check_lines(&c->p, targets, &references, e) ||
 		rejections_topic(&topic, core, &c->p, e) ||
 		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
-		binding_make(&c->row.binding, core, c, targets, e))
+		binding_make(&c->row.binding, core, c, targets, e) ||
+		judge_for_review(&verdict, &risks, core, c, e))
 		return -1;
 	/* This replaces the server's snapshot, so it must come before that is borrowed. */
 	failure = change_find_failed_version(core, &c->row.binding, false);

@@ -26,23 +26,26 @@ int change_verdict_at(struct verdict *out, struct server_core *core, const struc
 	if (c->p.runbook && reader_doc(core->reader, "runbook", c->p.runbook, &runbook, NULL))
 		runbook = NULL;
 	if (rc == 0)
-		decide_verdict(out, &(struct decide_input){.p = &c->p,
-					    .fleet = core->estate->fleet,
-					    .policy = core->estate->policy,
-					    .catalogue = core->estate->catalogue,
-					    .restores = restores,
-					    .runbook = runbook,
-					    .proposer = c->row.p.proposer,
-					    .frozen = frozen,
-					    .has_begun = c->row.p.state == PROPOSAL_WAVE_DONE,
-					    .now_ms = now,
-					    .week_minute = week_minute(at_ms > now ? at_ms : now),
-					    .hosts = facts.hosts,
-					    .host_count = facts.host_count,
-					    .snap = facts.snap,
-					    .own_macs = facts.own_macs,
-					    .applied = facts.applied,
-					    .applied_count = facts.applied_count});
+		decide_verdict(out,
+			&(struct decide_input){.p = &c->p,
+				.fleet = core->estate->fleet,
+				.policy = core->estate->policy,
+				.catalogue = core->estate->catalogue,
+				.restores = restores,
+				.targets =
+					binding_check_size(c, NULL) ? NULL : c->row.binding.targets,
+				.runbook = runbook,
+				.proposer = c->row.p.proposer,
+				.frozen = frozen,
+				.has_begun = c->row.p.state == PROPOSAL_WAVE_DONE,
+				.now_ms = now,
+				.week_minute = week_minute(at_ms > now ? at_ms : now),
+				.hosts = facts.hosts,
+				.host_count = facts.host_count,
+				.snap = facts.snap,
+				.own_macs = facts.own_macs,
+				.applied = facts.applied,
+				.applied_count = facts.applied_count});
 	if (rc == 0 && c->row.p.id && c->p.step_count && !c->p.steps[0].host)
 		rc = auto_judge_grant(out, core, c->row.p.id, e);
 	return rc;

@@ -16,12 +16,27 @@ static char *explain_outside(const struct host *h, const struct step *s, const s
 
 	if (!boundary_could_allow(h, s))
 		return xasprintf("no boundary line can allow `%s` on %s", words, h->name);
+	if (boundary_allows(h, s))
+		return xasprintf(
+			"the boundary of %s does not cover `%s` in this case", h->name, words);
+	if (step_is(s, TYPE_CONTAINER) && !str_eq(s->verb, "stop"))
+		str_set(&line, BOUNDARY_ANY_CONTAINER);
 	if (boundary_line_as_root(line, c))
 		return xasprintf("%s has no boundary line for `%s`; one would be as good as root",
 			h->name, words);
 	return xasprintf("%s has no boundary line for `%s`; to add one, propose the step "
 			 "{boundary: \"%s\", host: %s}",
 		h->name, words, line, h->name);
+}
+
+/* Before the review, assume that the host asks for no permit. A rollback step has no target. */
+static const struct target *target_at(const struct decide_input *in, size_t i)
+{
+	static const struct target unknown;
+
+	if (i >= in->p->step_count)
+		return NULL;
+	return in->targets ? &in->targets[i] : &unknown;
 }
 
 void judge_boundary(struct verdict *v, const struct decide_input *in)
@@ -32,7 +47,7 @@ void judge_boundary(struct verdict *v, const struct decide_input *in)
 
 	for (size_t i = 0; i < in->p->step_count + in->p->rollback_count; i++) {
 		const struct host *h = act_at(in->p, i, &s) ? fleet_host(in->fleet, s.host) : NULL;
-		enum permit permit = permit_for(h, &s);
+		enum permit permit = permit_for(h, &s, target_at(in, i));
 		struct strs *hosts =
 			permit == PERMIT_SERVER ? &v->permit_by_server : &v->permit_by_approver;
 

@@ -40,7 +40,8 @@ struct decide_input {
 	/* For each step, whether it restores a file's content, owner and mode to the accepted
 	 * reference. NULL means that no step does. */
 	const bool *restores;
-	const char *runbook; /* accepted text of the proposal's runbook; or NULL */
+	const struct target *targets; /* what the review has found for each step; or NULL */
+	const char *runbook;	      /* accepted text of the proposal's runbook; or NULL */
 	const char *proposer;
 	const char *frozen; /* why changes are frozen; or NULL */
 	bool has_begun;	    /* true between two waves; of the limits, only the windows count then */

@@ -208,8 +208,9 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 		strs_addf(&text,
 			"needs a permit for that one change: you approve, and type the host's "
 			"name%s",
-			permit_for(h, &outside) == PERMIT_APPROVER ? "; your own login is used"
-								   : "");
+			permit_for(h, &outside, NULL) == PERMIT_APPROVER
+				? "; your own login is used"
+				: "");
 	add_section(sections, "Any other change", &text);
 	add_section(sections, "Without approval, opsdeck itself may do", &r.automatic);
 	add_section(sections, "For a review, opsdeck may read as root", &r.reads);

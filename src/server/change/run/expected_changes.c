@@ -159,7 +159,7 @@ static bool is_in_project(const struct proposal *p, const struct step *file)
 
 static bool changes_only_containers(const struct proposal *p, const char *host)
 {
-	static const char *const types[] = {TYPE_COMPOSE, "container", "image", NULL};
+	static const char *const types[] = {TYPE_COMPOSE, TYPE_CONTAINER, "image", NULL};
 
 	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
 		if (str_eq(s->host, host) && !str_in(s->type, types) &&

@@ -78,6 +78,8 @@ static void wide_lines_are_named(void **state)
 		{"may unit restart docker.service", true},
 		{"may unit stop contain*", true},
 		{"may container restart web", true},
+		{"may container restart w*", true},
+		{BOUNDARY_ANY_CONTAINER, false},
 	};
 
 	(void)state;
@@ -134,6 +136,7 @@ static const char boundary[] = "# may file write /no/comment\n"
 			       "may file write /no/env secrets=app-* secrets=a,b\n"
 			       "may file remove /etc/*\n"
 			       "may unit re* no-*.service\n"
+			       "may unit restart no.service\n"
 			       "may package upgrade no-*\n"
 			       "may command run *\n"
 			       "read /no/read\n"
@@ -169,6 +172,9 @@ static const struct {
 	{"file remove /etc/sudoers.d/zz-opsdeck", false},
 	{"unit reload no-a.service", true},
 	{"unit stop no-a.service", false},
+	{"unit start no-a.service", false},
+	{"unit start no.service", true},
+	{"unit stop no.service", false},
 	{"unit restart no-ssh.service", false},
 	{"package upgrade no-a,no-b", true},
 	{"package upgrade no-a,vim", false},
