@@ -607,6 +607,9 @@ keep_failure(SERVICE; FAILURES), known_failures(UNSEEN)
 plan_packages, plan_images
 	Turn available versions into offers; see OFFERS.
 
+step_words($params.opsdeck_wording)
+	The sentence for a fact of the compose step. Any other text stays as it is.
+
 is_set($params; "disk_warn")
 	True if the host sets the param, false if it has its default.
 

@@ -228,10 +228,10 @@ refuse_barred() {
 
 # may_use OPTIONS [VIEWER]: try_compose for the project. Refuse if it reads a barred file.
 may_use() {
-	local compose_files status=0 IFS="$newline"
+	local status=0 IFS="$newline"
 	# shellcheck disable=SC2086 # a list of lines
 	try_compose /dev/null "${2-}" "$object" $1 || status=$?
-	# shellcheck disable=SC2086 # a list of lines
+	# shellcheck disable=SC2086,SC2154 # a list of lines, from try_compose
 	set -- $compose_files
 	unset IFS
 	refuse_barred "$@"
@@ -460,8 +460,12 @@ do_state() {
 	done
 }
 
+has_pending_edits() {
+	[ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]
+}
+
 show_pending_edits() {
-	if [ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]; then
+	if has_pending_edits; then
 		fact pending-edits
 		if [ "$verb" = up ]; then
 			fact pending-image
@@ -490,7 +494,7 @@ show_replaced() {
 # containers show their names anyway, but a variable could make a secret into the name of another repository.
 missing_images() {
 	local image
-	printf '%s\n' "$compose_config" | awk -F '"' '/^    "/ { service = $2 } /^      "image": / { print service, $4 }' | pick "$services" |
+	configured_images | pick "$services" |
 		while read -r _ image; do
 			if [ -z "$(image_id "$image")" ] && ! among "$(old pull)" "$image" &&
 				among "$(old container | cut -d ' ' -f 3 | sed 's/@.*//; s/:[^:/]*$//')" "$(repository_of "$image")"; then

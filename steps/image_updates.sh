@@ -188,6 +188,10 @@ do_foresee() {
 	local images="$p_from"
 	list_containers_once
 	check_project
+	if [ "$verb" = up ]; then
+		print_drift
+		return
+	fi
 	for p_from in $(echo "$images" | tr , ' '); do
 		check_update 2>&1 | sed -n "s/^refused://p" | head -n 1 | image=$p_from awk '{ print "held " ENVIRON["image"] $0 }'
 	done

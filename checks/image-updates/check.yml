@@ -21,18 +21,7 @@ commands:
     cap: 1M
     timeout: 40s
 facts: |
-  # Word a refusal of the compose step; see FACTS in opsdeck-step(5). Any other text stays as it is.
-  # A secret that was hidden at its end may have taken the last quote with it.
-  def worded($depth): . as $text
-    | [capture("^(fact )?(?<code>[a-z0-9-]+)(?<fields>( [a-z]+=\"[^\"]*\"?)*)$")][0] as $fact
-    | ([$fact.fields // "" | capture(" (?<key>[a-z]+)=\"(?<value>[^\"]*)"; "g")] | from_entries) as $fields
-    | $params.opsdeck_wording[$fact.code // ""]
-    | if . == null or $depth > 4 then $text
-      else gsub("(?<brace>[{}])\\k<brace>|[{](?<name>[a-z]+)(?<nested>:fact)?[}]"; . as $at
-        | .brace // ($fields[.name] // "?" | gsub("%22"; "\"") | gsub("%25"; "%") | if $at.nested then worded($depth + 1) else . end))
-      end;
-
-  [.images.value[]? | (.obstacle | values) |= worded(0)
+  [.images.value[]? | (.obstacle | values) |= step_words($params.opsdeck_wording)
    | if .answer.candidates then .answer.candidates |= map(.seen = (.seen | num)) else . end] as $images
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images

@@ -146,6 +146,7 @@ static const char opsdeck_images[] =
 #include "host/images/services.pl.inc"
 #include "host/images/layer.pl.inc"
 #include "host/images/dependents.pl.inc"
+#include "host/images/drift.pl.inc"
 #include "host/images/main.pl.inc"
 	;
 

@@ -19,7 +19,7 @@ sub is_due {
 sub write_state {
 	my ($path, $text) = @_;
 	my $file;
-	open($file, '>', "$STATE/.new") && print($file $text) && close($file) && rename("$STATE/.new", $path) or die "cannot write to $STATE\n";
+	open($file, '>', "$STATE/.new$$") && print($file $text) && close($file) && rename("$STATE/.new$$", $path) or die "cannot write to $STATE\n";
 }
 
 sub ask_registries {
@@ -149,37 +149,37 @@ sub need_patch {
 	without_rights(20, sub { print is_patch($old->{tag}, $new->{tag} // '', database_numbers($old, $running // {})) }) or exit 1;
 }
 
-# Print "WORD CONTAINER DETAIL" for what would be lost if these containers were replaced. Standard input has the output of
-# `compose config --format json`, in which each $ is doubled, or nothing. The words are "differs", "orphan" if the files lack
-# its service, and those of unsaved_files. With a directory, print only those of written_since.
+# Print "WORD CONTAINER DETAIL" for what would be lost if these containers were replaced. The words are those of
+# compare_with_files and unsaved_files. With a directory, print only those of written_since.
 sub print_losses {
 	my ($directory, @names) = @_;
-	my $project = from_json(read_all(\*STDIN) =~ s/\$\$/\$/gr =~ s/^\s*\z/{}/r);
+	my $project = read_configuration();
 	for my $container (inspect('container', @names)) {
 		my $service = $project->{services} && $project->{services}{ compose_label($container, 'service') };
 		my $scratch = ($service ? $service->{labels} // {} : $container->{Config}{Labels})->{$SCRATCH_LABEL} // '';
 		my @skipped = (copied_targets($service // {}), grep {m{^/}} split /\s*,\s*/, $scratch);
 		my ($image) = $directory ? () : inspect('image', $container->{Image});
 		my @lines   = $directory ? written_since($directory, $container, @skipped) : unsaved_files($container, $image // {}, @skipped);
-		push @lines, $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -'
-			if $project->{services} && !$directory;
-		print s/ / ${\ name_of($container)} /r =~ tr/\0-\x1f\x7f/?/r, "\n" for @lines;
+		push @lines, compare_with_files($container, $image, $project) if $project->{services} && !$directory;
+		print_about($container, @lines);
 	}
 }
 
-# All but the first two are for the steps.
+# All but the first three are for the steps.
 my %ACTIONS = (
 	report     => \&report,
 	refresh    => \&refresh,
+	drift      => \&report_drift,
 	digest     => \&print_digest,
 	replace    => sub { local $/; print replace_images(<STDIN> // '', @_) },
 	'is-patch' => \&need_patch,
 	losses     => sub { print_losses(0, @_) },
 	written    => \&print_losses,
+	compare    => \&print_differences,
 	dependents => \&print_dependents,
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-images report | refresh | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
-	. " | losses CONTAINER... | written DIRECTORY CONTAINER... | dependents CONTAINER...\n";
+	or die "usage: opsdeck-images report | refresh | drift | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
+	. " | losses CONTAINER... | written DIRECTORY CONTAINER... | compare DIRECTORY CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

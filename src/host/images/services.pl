@@ -59,3 +59,20 @@ sub differences {
 		// die 'cannot compare the settings of ', name_of($container), "\n";
 	return split /\n/, $names;
 }
+
+# Standard input has the output of `compose config --format json`, in which each $ is doubled, or nothing.
+sub read_configuration { return from_json(read_all(\*STDIN) =~ s/\$\$/\$/gr =~ s/^\s*\z/{}/r) }
+
+# Return "differs SETTING" for each difference, or "orphan -" if the files lack the container's service.
+sub compare_with_files {
+	my ($container, $image, $project) = @_;
+	my $service = $project->{services}{ compose_label($container, 'service') };
+	return $service ? map {"differs $_"} differences($container, $image // {}, $service, $project) : 'orphan -';
+}
+
+# Print lines "WORD DETAIL" as "WORD CONTAINER DETAIL".
+sub print_about {
+	my ($container, @lines) = @_;
+	print s/ / ${\ name_of($container)} /r =~ tr/\0-\x1f\x7f/?/r, "\n" for @lines;
+	return;
+}

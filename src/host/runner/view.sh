@@ -143,6 +143,7 @@ serve_view() {
 	shift
 	if fill_view compose_in_view "$@" config --format json; then
 		awk '{ print "config", $0 }' "$view.out"
+		! grep -q 'variable is not set' "$view.err" || echo unset
 		echo accepted
 	elif grep -Eq 'dial tcp|failed to access repository' "$view.err"; then
 		refuse "$(fact view-remote-file)"
@@ -154,14 +155,15 @@ serve_view() {
 
 # try_compose ERROR_FILE VIEWER DIRECTORY OPTION...: run `docker compose config` in a new view, without
 # a network. Set $compose_files to the files that it has read, and $compose_config to its JSON, which
-# has secrets. The status is 0 if it accepts the files, 2 if it rejects them, and 1 if root may not obey
-# them. $distrust then has the reason.
+# has secrets. $compose_lacks_variable is empty unless they use one that is not set. The status is 0 if it
+# accepts the files, 2 if it rejects them, and 1 if root may not obey them. $distrust then has the reason.
 try_compose() {
 	local errors="$1" answer
 	shift
 	answer=$(unshare -mn /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} view "$@" 3>"$errors" 2>&1) || true
 	compose_files=$(printf '%s\n' "$answer" | sed -n 's/^file //p')
 	compose_config=$(printf '%s\n' "$answer" | sed -n 's/^config //p')
+	compose_lacks_variable=$(printf '%s\n' "$answer" | sed -n '/^unset$/p')
 	answer=${answer##*"$newline"}
 	case $answer in
 	accepted) return 0 ;;
