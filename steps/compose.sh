@@ -759,7 +759,12 @@ only_adds_services() {
 	done <"$dir/mounts-after"
 }
 
-# Print the params that a revert of this step needs, for the server.
+# Print " removed=CONTAINER" for each container that is gone since the step began, and has no successor of its name.
+print_removed() {
+	cut -d ' ' -f 2 "$dir/before" | omit "$(names)" | sed 's/^/ removed=/' | tr -d '\n'
+}
+
+# For the server, print the params that a revert of this step needs, and the containers that it has removed.
 print_result() {
 	local previous params="${p_backup:+ backup=$p_backup}${p_media:+ media=$p_media}"
 	previous=$(steps_with previous | sed -n 1p)
@@ -777,6 +782,7 @@ print_result() {
 	if is_update; then
 		params=$params$(cat "$dir/result")
 	fi
+	params=$params$(print_removed)
 	if [ -n "$params" ]; then
 		echo "result$params"
 	fi
@@ -863,6 +869,7 @@ do_apply() {
 	local replaced wanted scale='' altered='' leaving='' unsaved='' compose_config
 	if [ "$verb" = down ]; then
 		take_down
+		echo "result$(print_removed)"
 		return
 	elif [ "$verb" = discard ]; then
 		remove_data "$p_data"

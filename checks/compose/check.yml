@@ -24,6 +24,15 @@ commands:
     sudo: true
     read: {type: json-lines, empty: true}
     timeout: 20s
+  # A project that was added after the enrolment has its rows too. The check `containers` judges them.
+  members:
+    argv: [/usr/bin/docker, ps, -a, --filter, label=com.docker.compose.oneoff=False, --format,
+      '{"Name": {{json .Names}}, "State": {{json .State}}, "Image": {{json .Image}},
+      "Project": {{json (.Label "com.docker.compose.project")}}, "Service": {{json (.Label "com.docker.compose.service")}} }']
+    sudo: true
+    optional: true
+    read: {type: json-lines, empty: true}
+    cap: 1M
 logs: container-log {hidden.containers}
 facts: |
   # "exited(1), running(2)"
@@ -33,30 +42,35 @@ facts: |
   {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts),
      directory: (.ConfigFiles // "" | split(",")[0] // "" | split("/")[:-1] | join("/"))}],
    # Before version 2.21 docker compose prints one list; since then, one object a line.
-   containers: [.containers.each[]?.value[]? | list[]
+   containers: [(.containers.each[]?.value[]? | list[]), (.members.value[]? | select(.Project | one_of($params.compose_projects) | not))
      | {name: .Name, state: .State, health: .Health, code: .ExitCode, image: (.Image | short_image),
         project: .Project, service: .Service}],
    read: (.projects.status == "ran")}
-  | .missing = (if .read then ($params.compose_projects | list) - [.projects[] | select(.counts.running > 0) | .name]
-                else [] end)
+  | remember_retired($params.opsdeck_retired; [.containers[] | select(.state | IN("running", "restarting", "paused")).name]; $previous; $now)
+  | [.projects[] | select(.counts.running > 0) | .name] as $running | .retired as $retired
+  # The projects that a change has stopped or taken down.
+  | .resting = ([$previous.resting[]?, ($previous.containers[]?, .containers[] | select($retired[.name // ""]).project)] - $running | unique)
+  | .missing = (if .read then ($params.compose_projects | list) - $running - .resting else [] end)
 rules:
-  - when: .read and .projects == []
+  - when: .read and .projects == [] and .resting == []
     state: warn
     say: '"docker compose has no projects"'
   - when: .missing != []
     state: crit
     say: '"not running: \(.missing | join(", "))"'
 items: |
-  .containers as $containers | (.projects | by_name(.directory)) as $directories
+  . as {$containers, $retired, $resting} | (.projects | by_name(.directory)) as $directories
   | [(.projects[] | .name as $name | {name, image: "(whole project)", project: .name,
        hidden: {whole: .directory, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
      if .counts.restarting > 0 or .counts.dead > 0 then crit(.status)
-     elif .counts.paused > 0 or .counts.running == null then warn(.status)
+     elif .counts.paused > 0 or (.counts.running == null and ($name | one_of($resting) | not)) then warn(.status)
      else ok(.status) end),
    # The check `containers` gives the same id, so that a container has one row.
    (.containers[] | {name, id: "\($params.name // "")/\(.name)", image, project,
        hidden: {containers: .name, service, directory: $directories[.project // ""]}} +
-     if .state == "exited" then if .code == 0 then ok("exited (0)") else warn("exited (\(.code))") end
+     if $retired[.name // ""] then ok("stopped by \($retired[.name])")
+     elif .project | one_of($params.compose_projects) | not then ok(.state)
+     elif .state == "exited" then if .code == 0 then ok("exited (0)") else warn("exited (\(.code))") end
      elif .state == "restarting" or .state == "dead" then crit(.state)
      elif .state != "running" then warn(.state)
      elif .health == "unhealthy" then crit("running, unhealthy")

@@ -169,22 +169,26 @@ facts: |
            | . + {$cpu_time, $memory} | .cpu = cpu_since($before; $seconds)
          else .up = null end
        | compact]}
+  | remember_retired($params.opsdeck_retired; [.containers[] | select(.state | IN("running", "restarting", "paused")).name]; $previous; $now)
+  | (.retired // {} | keys) as $retired
   # Orchestrators and CI runners remove their containers all the time.
   | . as {$unread, $containers}
   | .lasting = [($containers[] | select(.state == "running" and (.service or .kept or (.status | contains("hours"))))
        | select(.in_swarm or (.name | test("^(k8s_|runner-|wp_|drone-|[A-Z]+-ACTIONS-|[0-9a-f]{12,}[_-]|$)")) | not)
        | {name}),
-     ($previous.lasting[]? | select(.name | IN($containers[].name) | not)
+     ($previous.lasting[]? | select(.name | IN($containers[].name, $retired[]) | not)
        | if $unread then . else .gone //= $now | select(.gone > $now - 86400) end)]
-  | .had = (.containers != [] or $previous.had == true or ($previous.containers // []) != [])
+  | [$previous.containers[]?.name] as $last
+  | .had = (.containers != [] or $last - $retired != [] or ($last == [] and $previous.had == true and (.lasting != [] or $retired == [])))
   | .missing = (if .unread then [] else
-      ($params.containers | list) - [.containers[] | select(.state == "running") | .name] end)
+      ($params.containers | list) - $retired - [.containers[] | select(.state == "running") | .name] end)
 rules:
   - when: .containers == [] and .had and (.unread | not)
     state: warn
     say: '"all containers are gone"'
   - when: >
       .containers != [] and .missing == [] and (.unread | not) and all(.containers[].state; IN("exited", "stopped"))
+      and ([.retired[.containers[].name] | values] == [])
     state: warn
     say: '"no container is running"'
   - when: .missing != []
@@ -193,10 +197,12 @@ rules:
 items: |
   def no_steps: {unfit: "restart stop start"};
   # The check `compose` gives the same id, so that a container has one row.
-  [.containers[]
+  .retired as $retired
+  | [.containers[]
     | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project,
        hidden: {unfit: (if .state | IN("running", "restarting", "paused") then "start" else "restart stop" end)}} +
     if .name == "" then {name: "?", id: null, hidden: no_steps} + unknown("its line was cut off")
+    elif $retired[.name] then ok("stopped by \($retired[.name])")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then
       crit("restart loop: exited at least 3 times in 10 minutes")
     elif .new_restarts >= 2 then crit("restart loop: restarted \(.new_restarts) times since the last run")

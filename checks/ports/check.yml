@@ -82,3 +82,8 @@ baseline:
   follows:
     "compose * *": "* docker-proxy"
     "container st* *": "* docker-proxy"
+    "unit st* *": "*"
+    "file * /etc/*": "*"
+    "path * /etc/*": "*"
+    "package install *": "+*"
+    "package remove *": "-*"

@@ -246,4 +246,6 @@ baseline:
     "package remove *": "-unit={name}*"
     "container stop *": "-container={name}"
     "compose down *": "-project={name}"
+    "* remove /etc/nginx/sites-enabled/*": "-unit=nginx.service"
+    "* remove /etc/apache2/sites-enabled/*": "-unit=apache2.service"
 detect: {paths: [/usr/bin/ss, /usr/sbin/ss]}

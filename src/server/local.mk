@@ -80,6 +80,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/late_failures.c src/server/change/run/late_failures.h \
 	src/server/change/run/pages.c src/server/change/run/pages.h \
 	src/server/change/run/regression_items.c src/server/change/run/regression_items.h \
+	src/server/change/run/retired.c src/server/change/run/retired.h \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \
 	src/server/change/run/ask_approver.c \

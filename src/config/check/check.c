@@ -386,6 +386,7 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	out->uses_previous = strstr(out->body, "$previous");
 	out->uses_hosts = strstr(out->body, "$params.opsdeck_hosts");
 	out->uses_failed = strstr(out->body, "$params.opsdeck_failed");
+	out->uses_retired = strstr(out->body, "$params.opsdeck_retired");
 	out->uses_excepted = strstr(out->body, "$params.opsdeck_excepted");
 	out->uses_wording = strstr(out->body, "$params.opsdeck_wording");
 	out->uses_unchosen = strstr(out->body, "$params.opsdeck_unchosen");

@@ -91,3 +91,11 @@ def remember_gone(names; $before; $excepted):
 # The items for `gone`. Use them only if the list could be read.
 def gone_items($state):
   .gone[] | {name: "missing \(.)", $state, text: "it was there before; if it may be away, add an exception"};
+
+# Add to the facts "retired": the containers that a change has stopped or removed, and that have not run since, with its id.
+# Output from before a change can arrive after it, so a change is "heeded" only when its containers are down, or a minute later.
+def remember_retired($changes; $running; $previous; $now):
+  [$changes[]? | select(.id | IN($previous.heeded[]?) | not)] as $new
+  | .retired = (($previous.retired // {}) + ([$new[] | {key: .containers[], value: .id}] | from_entries) | del(.[$running[]]))
+  | .heeded = [$changes[]?.id] - [$new[] | select(.at > $now - 60 and .containers - $running != .containers).id]
+  | del(.retired | select(. == {})) | del(.heeded | select(. == []));

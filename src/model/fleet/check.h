@@ -124,6 +124,7 @@ struct check {
 	bool uses_hosts;	  /* true if the check's jq code needs the names of all hosts */
 	bool uses_failed;	  /* true if the check asks which updates have failed */
 	bool uses_excepted;	  /* true if the check asks which items have a lasting exception */
+	bool uses_retired;	  /* true if the check asks which containers changes have stopped */
 	bool uses_wording;	  /* true if the check words refusals of the compose step */
 	bool uses_unchosen;	  /* true if the check looks for checks that the host lacks */
 	struct strs detect_paths; /* a host with one of these paths needs this check */

@@ -9,6 +9,7 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
+#include "base/mem.h"
 #include "model/guests.h"
 #include "model/proposal/proposal.h"
 #include "server/state/core.h"
@@ -134,10 +135,12 @@ char *known_params_for(
 	CLEANUP(doc_freep) struct doc *params = NULL;
 	bool uses_guest = host->guest && str_eq(c->name, COVERAGE_CHECK);
 	CLEANUP_FREE char *failed = c->uses_failed ? store_get(core->store, FAILED_PARAM) : NULL;
+	CLEANUP_FREE char *key = c->uses_retired ? xasprintf(RETIRED_KEY, host->name) : NULL;
+	CLEANUP_FREE char *retired = key ? store_get(core->store, key) : NULL;
 
 	if (!in ||
-		!(failed || uses_guest || c->uses_hosts || c->uses_unchosen || c->uses_excepted ||
-			c->uses_wording || c->baseline == BASELINE_TREE) ||
+		!(failed || retired || uses_guest || c->uses_hosts || c->uses_unchosen ||
+			c->uses_excepted || c->uses_wording || c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
 	if (c->baseline == BASELINE_TREE)
@@ -150,6 +153,8 @@ char *known_params_for(
 		doc_set(params, FAILED_PARAM, json_parse(failed));
 		doc_set_str(params, "opsdeck_host", host->name);
 	}
+	if (retired)
+		doc_set(params, "opsdeck_retired", json_parse(retired));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (uses_guest) {

@@ -99,6 +99,7 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	apply_free(run->apply);
 	job_list_finish(&run->jobs);
 	plan_part_finish(&run->wave);
+	plan_effects_finish(&run->effects);
 	change_finish(&run->c);
 	free(run->why);
 	strs_finish(&run->broken);

@@ -4,6 +4,7 @@
 
 #include "server/change/apply/apply.h"
 #include "server/change/apply/waves.h"
+#include "server/change/run/retired.h"
 #include "server/change/state/state.h"
 
 struct change_run {
@@ -17,7 +18,8 @@ struct change_run {
 	struct plan_part wave;	   /* the part of the plan for the current wave of hosts */
 	struct job_list jobs;	   /* the jobs for all hosts of the change */
 	struct apply *apply;
-	struct proposal references; /* what the commit will write, during the last checks */
+	struct plan_effects effects; /* the plan by which lost services are judged */
+	struct proposal references;  /* what the commit will write, during the last checks */
 	bool resumed;		/* true if the change was interrupted, and is now being resumed */
 	bool may_go_on;		/* true if it was interrupted by a reboot, and not long ago */
 	bool may_have_verified; /* true if the current wave's verification may have begun earlier */

@@ -50,8 +50,9 @@ static void compare_services(
 	/* A sweep during a lock-out has paused the host's logins, but the lock-out may be over. */
 	for (size_t i = 0; i < run->c.p.hosts.n; i++)
 		ssh_unblock(run->core->transports[TRANSPORT_SSH], run->c.p.hosts.v[i]);
+	plan_effects_set(&run->effects, &run->c.p, run->outcome);
 	start(&(struct regression_spec){.core = run->core,
-		.plan = &run->c.p,
+		.plan = &run->effects.plan,
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
 		.untestable = &run->c.row.binding.untestable,
@@ -224,9 +225,12 @@ static char *explain_left_out(const struct verify *v)
 static void on_kept(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
+	struct err e = {0};
 
 	if (end != APPLY_DONE)
 		hold_or_roll_back(run, xasprintf("not kept: %s", why));
+	else if (retired_record(run->core, &run->c, &run->wave.plan, &e))
+		run_abort(run, &e);
 	else if (run_set_state(run, waves_state(run->waves, ++run->done), NULL))
 		after_wave(run);
 }

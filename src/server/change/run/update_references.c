@@ -88,8 +88,7 @@ static void add_step_patterns(struct strs *out, const struct step *s, const stru
 	}
 }
 
-/* True if the step stops a unit, container or project that a later step starts again. */
-static bool is_started_again(const struct proposal *p, const struct step *s)
+bool follow_is_started_again(const struct proposal *p, const struct step *s)
 {
 	static const char *const stops[] = {"stop", "down", NULL};
 	static const char *const starts[] = {"start", "restart", "up", NULL};
@@ -110,7 +109,7 @@ static void patterns_of(struct strs *out, const struct proposal *p, const char *
 	if (follow_own_reference(p, key))
 		return;
 	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++)
-		if (str_eq(s->host, host) && !is_started_again(p, s))
+		if (str_eq(s->host, host) && !follow_is_started_again(p, s))
 			add_step_patterns(out, s, c);
 	for (const struct verify *v = p->verify; v && v < p->verify + p->verify_count; v++)
 		if (announced && str_eq(v->host, host) && str_eq(v->check, c->name))

@@ -37,6 +37,8 @@ const char *follow_missing(
  * `changes`. These are lines of the reference, as "+LINE" and "-LINE". */
 bool follow_intends(const struct refs *refs, const struct proposal *plan, const char *host,
 	const struct check *c, const char *item, const struct strs *changes);
+/* True if the step stops a unit, container or project that a later step starts again. */
+bool follow_is_started_again(const struct proposal *p, const struct step *s);
 /* Return the plan's step that writes the reference "HOST/CHECK", or NULL. */
 const struct step *follow_own_reference(const struct proposal *plan, const char *key);
 
