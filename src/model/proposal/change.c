@@ -107,6 +107,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, suspects, STRS)},
 	{FIELD(outcome, overruled, STR)},
 	{FIELD(outcome, checks_planned, INT)},
+	{FIELD(outcome, still_open, STR)},
 	{FIELD(outcome, unverified, STR)},
 	{FIELD(outcome, failed, STR)},
 	{FIELD(outcome, rollback, STR)},

@@ -103,6 +103,7 @@ struct outcome {
 	struct strs suspects; /* "NAME=VERSION" of the packages that a failure points to, if any */
 	char *overruled; /* what had stopped working when the approver kept the change anyway */
 	int64_t checks_planned; /* total number of verifications planned for the change */
+	char *still_open;	/* an alarm that the change should have ended, but has not */
 	char *unverified;	/* why the verification failed */
 	char *failed;		/* why the change stopped */
 	char *rollback;		/* "done", or why the rollback failed */

@@ -179,6 +179,12 @@ static int store_committed(struct server_core *core, struct change *c,
 	row->p.note = make_note(row, "committed, but the work tree was not updated", left);
 	if (!row->p.note && row->p.state == PROPOSAL_COMMITTED)
 		row->p.note = explain_unverified(c);
+	if (row->outcome.still_open) {
+		CLEANUP_FREE char *rest = row->p.note;
+
+		row->p.note = xasprintf(
+			"%s%s%s", row->outcome.still_open, rest ? "; " : "", rest ? rest : "");
+	}
 	return store_put_proposal(core->store, row, e);
 }
 

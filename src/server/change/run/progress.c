@@ -21,13 +21,15 @@
 #include "server/change/run/commit.h"
 #include "server/change/run/expected_changes.h"
 #include "server/change/run/late_failures.h"
+#include "server/change/run/repairs.h"
 #include "server/change/state/old_values.h"
 #include "server/change/run/update_references.h"
 #include "server/notify/deliver/outbox.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/sweep.h"
 
-#define RETRY_MS 300000 /* pause before a scheduled change tries a host again */
+#define RETRY_MS 300000	   /* pause before a scheduled change tries a host again */
+#define REPAIRS_INDEX 9000 /* step number under which the first alarm is reported */
 
 struct change_run *changes_find_run(struct server_core *core, const char *id)
 {
@@ -99,6 +101,7 @@ static void on_revoked(void *arg, enum apply_end end, const char *why)
 	apply_free(run->apply);
 	job_list_finish(&run->jobs);
 	plan_part_finish(&run->wave);
+	strmap_finish(&run->repairs);
 	plan_effects_finish(&run->effects);
 	change_finish(&run->c);
 	free(run->why);
@@ -294,10 +297,31 @@ void run_commit_and_end(struct change_run *run)
 	change_commit_start(run->core, &run->c, on_committed, run);
 }
 
+/* Tell the approver which alarms have ended. The first that has not becomes the change's note. */
+static void report_repairs(struct change_run *run)
+{
+	for (size_t i = 0; i < run->repairs.keys.n; i++) {
+		const char *key = run->repairs.keys.v[i];
+		CLEANUP(step_run_finish)
+		struct step_run line = {.index = REPAIRS_INDEX + (int)i,
+			.phase = xstrdup("verify"),
+			.host = xstrndup(key, strcspn(key, " "))};
+		bool has_ended;
+
+		line.title = repairs_judge(
+			&has_ended, run->core, &run->c, key, run->repairs.values.v[i]);
+		line.state = xstrdup(has_ended ? "ok" : "failed");
+		run_on_step(run, &line);
+		if (!has_ended && !run->outcome->still_open)
+			run->outcome->still_open = xstrdup(line.title);
+	}
+}
+
 static void on_rechecked(void *arg)
 {
 	struct change_run *run = arg;
 
+	report_repairs(run);
 	proposal_finish(&run->references);
 	run_commit_and_end(run);
 }
@@ -317,10 +341,12 @@ static bool may_be_repaired(const struct regression_scope *scope, const struct f
 	return proposal_has_step_on(scope->plan, f->host) || strs_has(&tested, f->check);
 }
 
-/* If an approver is waiting, look at the hosts' problems again, so that a repair shows at once. */
+/* Look again at the alarms that the change should end. If an approver is waiting, also look at the
+ * hosts' other problems, so that a repair shows at once. */
 static void recheck_and_commit(struct change_run *run)
 {
-	const struct snapshot *snap = run->req ? core_snapshot(run->core, NULL) : NULL;
+	const struct snapshot *snap =
+		run->req || run->repairs.keys.n ? core_snapshot(run->core, NULL) : NULL;
 	const struct estate *in = run->core->estate;
 	const struct regression_scope scope = {
 		&run->c.p, in->fleet, in->catalogue, run->core->refs, snap};
@@ -330,7 +356,7 @@ static void recheck_and_commit(struct change_run *run)
 	for (size_t i = 0; snap && i < snap->finding_count; i++) {
 		const struct finding *f = &snap->findings[i];
 
-		if (may_be_repaired(&scope, f))
+		if (repairs_include(&run->repairs, f) || (run->req && may_be_repaired(&scope, f)))
 			*ARR_ADD(list, n, cap) = f;
 	}
 	if (n)

@@ -18,6 +18,7 @@ struct change_run {
 	struct plan_part wave;	   /* the part of the plan for the current wave of hosts */
 	struct job_list jobs;	   /* the jobs for all hosts of the change */
 	struct apply *apply;
+	struct strmap repairs;	     /* the alarms that it should end; see repairs_find */
 	struct plan_effects effects; /* the plan by which lost services are judged */
 	struct proposal references;  /* what the commit will write, during the last checks */
 	bool resumed;		/* true if the change was interrupted, and is now being resumed */

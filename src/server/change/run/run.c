@@ -14,6 +14,7 @@
 #include "server/change/propose/propose.h"
 #include "server/change/run/expected_changes.h"
 #include "server/change/run/progress.h"
+#include "server/change/run/repairs.h"
 #include "server/change/state/program_hashes.h"
 #include "base/codec/doc.h"
 
@@ -395,6 +396,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 		run_end_outdated(run, &e);
 	} else {
 		change_note_effects(&run->c);
+		repairs_find(&run->repairs, run->core, &run->c);
 		note_drift(run);
 	}
 	targets_free(targets, count);
