@@ -527,6 +527,7 @@ $params
 	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
 	could have; in a check that uses it, all such paths are appended to the first command.
 	$params.opsdeck_wording has the texts of the compose step's refusals, by code.
+	$params.opsdeck_retired has {id, at, containers} for the last changes that stopped or removed containers.
 	$params.opsdeck_excepted names the items that have an exception without an end, and
 	$params.opsdeck_tags the host's tags. Only backup-coverage gets $params.opsdeck_guest, the
 	last backup of the host's guest. After a rollback of packages, $params.opsdeck_failed has their
@@ -581,6 +582,10 @@ remember_gone(NAMES; $previous; $params.opsdeck_excepted), gone_items("crit")
 	The first adds "gone" to the facts: the names that the expression NAMES gave for earlier facts,
 	but does not give now. The second makes an item "missing NAME" of each. A name is forgotten when
 	it returns, or when its item has an exception without an end.
+
+remember_retired($params.opsdeck_retired; RUNNING; $previous; $now)
+	Adds "retired" to the facts: a map from each container that a change has stopped or removed to that
+	change's id. A container is forgotten once it is in the list RUNNING.
 
 named("gitea")
 	An item from a {state, text}; nothing from null.

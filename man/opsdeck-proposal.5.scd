@@ -122,9 +122,13 @@ References follow a change in the same commit, so that it is not drift.
   the units that are named after an installed or removed package. A line that had drifted
   before stays drift, unless a step names its unit. The review says which lines have
   followed, since somebody else could have changed one at the same moment.
-- So do the host's services, and the ports that Docker publishes, after a compose or container step.
-- Any other line, such as a new port, follows only if the proposal announces it; see
-  VERIFICATION.
+- So do the host's services. Its ports follow a compose or container step, the start or stop of a
+  unit, a change in _/etc_, and a package that is installed or removed.
+- Any other line follows only if the proposal announces it; see VERIFICATION.
+
+A container that a change has stopped or removed raises no alarm until it has run again, even if a
+param says that it must run. The same holds for a Compose project that was taken down. The store
+remembers this, not git, so remove such names from _fleet.yml_ when they are gone for good.
 
 # SECRETS
 
@@ -319,8 +323,9 @@ service must work too, unless another one was already broken. If services report
 certificate expires soon, that fails no change, not even as an entry of *verify*.
 
 A service may disappear if a step stops or removes its unit, package, container or Compose
-project, if it was a local upstream that no site uses any more, or if its container now answers on another published port. Announce any other loss,
-such as a site that you remove or a port that you close. Then the service's line in
+project, or removes a site from _sites-enabled_ of nginx or Apache. It may also disappear if *compose up* removes its
+container, if it was a local upstream that no site uses any more, or if its container now answers on another published port. Announce any other loss,
+such as a site that you delete from another file, or a port that you close. Then the service's line in
 _refs/HOST/services_ may change, but an error such as the status 502 still fails.
 
 ```
@@ -366,6 +371,9 @@ If a changed host has neither a verify entry nor a service that answers a probe,
 is "applied, not verified by any probe", and the record has the state applied. The same state
 follows if the review said NO PROBE about a service, and no verify command tests its host. If
 other services have answered, the result names that service.
+
+If a step names a unit, container or project that has an alarm, that check runs again at the end, and
+the result says whether the alarm has ended. An alarm that is still open rolls nothing back.
 
 # ROLLBACK STEPS
 

@@ -15,12 +15,12 @@ enrol_as_offered()
 	publish app:1 one
 	prepare_hosts
 	give_max_his_key
-	as max install -m 0600 /dev/stdin .ssh/config <<<'Host docker1'
+	as max install -m 0600 /dev/stdin .ssh/config <<<"Host ${all_hosts[*]:1}"
 	as max opsdeck init ops --from-ssh-config >/dev/null
 	refused 0 "the setup" as max sudo opsdeck setup --yes
 	until_true 60 "the server" server_answers
 	keep_logins
-	refused 0 "the enrolment" deck max host enrol docker1 --yes
+	refused 0 "the enrolment" deck max host enrol "${all_hosts[@]:1}" --yes
 }
 
 # commit TYPED STEP...: approve the steps with this text. $view has the review, and $said the outcome.
@@ -33,7 +33,7 @@ commit()
 }
 without_permit()
 {
-	commit docker1 "$@"
+	commit "$host" "$@"
 	lacks "$(ops_git log -1 --format=%B main)" '^Permit' "the commit"
 }
-with_permit() { commit 'docker1 as myself' "$@"; }
+with_permit() { commit "$host as myself" "$@"; }

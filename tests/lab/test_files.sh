@@ -63,10 +63,10 @@ same "$(committed)" "refs/web1/files$site refs/web1/ports" "the commit"
 no_drift
 first=$id
 
-say "a port that nobody announces stays drift"
+say "a port follows without an announcement too"
 change "$(edit $site 'listen 82' 'listen 82; listen 83'), {unit: nginx.service, do: reload, host: web1}"
 until_true 10 "the new port" listens_on ':82 :83'
-holds "$(drift)" '^ports .*\+tcp .* 83 nginx$' "the drift"
+holds "$(ops_git show main:refs/web1/ports)" '^tcp .* 83 nginx$' "the reference"
 change "$(edit $site '; listen 83' ''), {unit: nginx.service, do: reload, host: web1}"
 approve "$(propose "{revert: $first}")" web1 >"$tmp/said" 2>&1 || fail "revert: $(cat "$tmp/said")"
 until_true 10 "the old port" listens_on :81

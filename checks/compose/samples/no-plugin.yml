@@ -9,3 +9,4 @@ samples:
       See 'docker --help'.
   containers:
     status: absent
+  members: {exit: 0, stdout: ''}
