@@ -163,6 +163,9 @@ with a permit, and can be a step of a larger proposal:
 {boundary: may unit restart nginx.service, host: web1, reason: It leaks.}
 ```
 
+If a proposal with a permit writes a new compose file outside _/opt_ and _/srv_, and brings its project up, the
+server adds a *read* line for that file in the same way. The review shows it.
+
 You can also edit the file, commit and approve it, and run *opsdeck host enrol*. While
 the copy on a host differs from the accepted file, no proposal for that host can be
 reviewed.

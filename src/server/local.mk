@@ -59,6 +59,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/step.c \
 	src/server/change/propose/adopt_step.c \
 	src/server/change/propose/add_implied_steps.c \
+	src/server/change/propose/widen_boundary.c src/server/change/propose/widen_boundary.h \
 	src/server/change/propose/compose_images.c src/server/change/propose/compose_images.h \
 	src/server/change/propose/edit.c \
 	src/server/change/propose/kept_text.c src/server/change/propose/kept_text.h \

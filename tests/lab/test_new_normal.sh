@@ -93,6 +93,14 @@ holds "$(deck max get containers --csv)" 'wiki-app-1.*,"wiki",' "the row of the 
 lacks "$(deck max get containers --csv)" compose-drift "the rows of the containers"
 without_permit 'container: wiki-app-1, do: restart, stays: 1s'
 
+say "a project in a closed directory brings its boundary line, so that its file can be edited later"
+with_permit 'path: /root/notes, do: directory' "$(project /root/notes "$(web app 8084)")" "$(up /root/notes)"
+holds "$view" '[+] *read /root/notes/compose.yaml' "the review"
+all_is_normal "a project in a closed directory"
+with_permit 'file: /root/notes/compose.yaml, edit: [{old: "period: 1s", new: "period: 2s"}]' "$(up /root/notes)"
+all_is_normal "its edit"
+with_permit 'compose: /root/notes, do: down'
+
 say "a unit with a port is added and removed"
 unit='[Service]\nExecStart=/bin/busybox httpd -f -p 8090 -h /srv\n[Install]\nWantedBy=multi-user.target\n'
 with_permit "file: /etc/systemd/system/small.service, content: \"$unit\"" 'unit: small, do: enable' 'unit: small, do: start'

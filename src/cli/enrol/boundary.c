@@ -1,7 +1,6 @@
 /* The boundary and the watched files with which a host is enrolled. */
 #include "config.h"
 
-#include <fnmatch.h>
 #include <string.h>
 
 #include "base/file.h"
@@ -58,13 +57,9 @@ static bool is_plain_path(const char *path)
 /* Return the boundary permission ("read" or "hash") that a watched path needs, or NULL. */
 static const char *access_for(const char *path)
 {
-	bool is_compose = !fnmatch("*compose*.y*ml", path_base(path), 0);
-	bool closed = is_plain_path(path) && (is_compose || str_eq(path_base(path), ".env")) &&
-		      !str_starts(path, "/opt/") && !str_starts(path, "/srv/");
-
-	if (str_eq(path, CLUSTER_KEYS) || (closed && is_compose))
+	if (str_eq(path, CLUSTER_KEYS))
 		return "read";
-	return closed ? "hash" : NULL;
+	return is_plain_path(path) ? boundary_access_for(path) : NULL;
 }
 
 /* Append a boundary's default `inspect` lines, which exclude the contents of home directories. */

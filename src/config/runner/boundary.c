@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "config/runner/runner.h"
 #include "config/typos.h"
@@ -365,6 +366,30 @@ bool boundary_forbids(const struct host *h, const char *path)
 bool boundary_could_allow(const struct host *h, const struct step *s)
 {
 	return allows_step(h, s, NEED_NOTHING);
+}
+
+bool boundary_reads(const struct host *h, const char *path)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+	bool found = false;
+
+	strs_split(&lines, h->boundary ? h->boundary : "", '\n');
+	for (size_t i = 0; !found && i < lines.n; i++) {
+		CLEANUP(strs_finish) struct strs w = {0};
+
+		boundary_split(&w, lines.v[i]);
+		found = w.n == 2 && str_eq(w.v[0], "read") && matches(w.v[1], path);
+	}
+	return found;
+}
+
+const char *boundary_access_for(const char *path)
+{
+	if (str_starts(path, "/opt/") || str_starts(path, "/srv/") || strchr(path, '*'))
+		return NULL;
+	if (matches("*compose*.y*ml", path_base(path)))
+		return "read";
+	return str_eq(path_base(path), ".env") ? "hash" : NULL;
 }
 
 bool boundary_allows_questions(const struct host *h)

@@ -39,6 +39,10 @@ bool boundary_allows_restart(const struct host *h, const char *unit);
 bool boundary_forbids(const struct host *h, const char *path);
 /* True if adding a `may` line to the host's boundary could allow the step. */
 bool boundary_could_allow(const struct host *h, const struct step *s);
+/* True if a `read` line matches the path. */
+bool boundary_reads(const struct host *h, const char *path);
+/* Return "read" or "hash" for a project's file whose directory may be closed, or else NULL. */
+const char *boundary_access_for(const char *path);
 /* True if the host's boundary allows running the command in an agent's question. */
 bool boundary_allows_questions(const struct host *h);
 

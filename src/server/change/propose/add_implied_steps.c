@@ -11,6 +11,7 @@
 #include "server/change/apply/waves.h"
 #include "server/change/propose/compose_images.h"
 #include "server/change/propose/propose.h"
+#include "server/change/propose/widen_boundary.h"
 #include "server/state/snapshot.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
@@ -182,7 +183,8 @@ int change_complete(struct server_core *core, struct proposal *p, struct err *e)
 	const struct snapshot *snap;
 
 	follow_root_list(p, core->estate);
-	if (follow_boundaries(p, core->estate->fleet, e) || !(snap = core_snapshot(core, e)))
+	if (widen_boundaries(core, p, e) || follow_boundaries(p, core->estate->fleet, e) ||
+		!(snap = core_snapshot(core, e)))
 		return -1;
 	for (struct step *s = p->steps; s < p->steps + p->step_count; s++) {
 		if (check_reboot(p, s, e) || check_offer(p, s, core->estate->catalogue, e))
