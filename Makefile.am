@@ -67,7 +67,7 @@ src/%.py.inc: src/%.py
 ON_HOSTS = $(sort $(filter src/host/% checks/%,$(EMBEDDED:=.inc))) $(sort $(wildcard $(srcdir)/steps/*.sh))
 src/host/checksum.inc: $(ON_HOSTS)
 	$(AM_V_GEN)cat $^ | sha256sum | sed 's/^\(.\{8\}\).*/"\1"/' >$@.tmp && mv $@.tmp $@
-$(libcore_a_OBJECTS): | $(EMBEDDED:=.inc) src/host/checksum.inc
+$(libcore_a_OBJECTS) $(libui_a_OBJECTS): | $(EMBEDDED:=.inc) src/host/checksum.inc
 CLEANFILES += $(EMBEDDED:=.inc) src/host/checksum.inc
 EXTRA_DIST += $(EMBEDDED)
 
@@ -85,7 +85,7 @@ EXTRA_DIST += debian
 
 nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/limits.md docs/measurements.md \
 	docs/security.md docs/tutorial.md \
-	docs/guide/agent.md docs/guide/agent-alarms.md docs/guide/auto-repairs.md docs/guide/auto-updates.md \
+	docs/guide/agent.md docs/guide/applications.md docs/guide/agent-alarms.md docs/guide/auto-repairs.md docs/guide/auto-updates.md \
 	docs/guide/backup-tests.md docs/guide/change.md docs/guide/checks.md docs/guide/cluster-settings.md \
 	docs/guide/cluster-upgrade.md docs/guide/cockpit.md docs/guide/coverage.md docs/guide/dns.md \
 	docs/guide/drift.md docs/guide/dumps.md docs/guide/guest-backups.md docs/guide/guests.md \

@@ -14,7 +14,7 @@
 #   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
 
 # The demo has no other checks than these.
-checks: [backup-coverage, backup-test, borg, containers, cups, disk, dumps, honeypots, image-updates, jobs,
+checks: [backup-coverage, backup-test, borg, compose, containers, cups, disk, dumps, honeypots, image-updates, jobs,
   kubernetes-nodes, load, logins, memory, package-log, pbs-backups, pihole, ports, proxmox-backup-jobs,
   proxmox-guests, proxmox-nodes, qnetd, quorum, reachable, restarts, restic, services, smart, sudoers,
   tls-endpoints, units, updates, ups, wireguard, zpool]
@@ -93,6 +93,10 @@ scenes:
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     containers.ended.out: ""
   web:
+    compose.projects.out: '[{"Name": "web", "Status": "running(2)", "ConfigFiles": "/srv/web/compose.yml"}]'
+    compose.members.out: |
+      {"Name": "anubis", "State": "running", "Image": "techarohq/anubis:v1.23", "Project": "web", "Service": "anubis"}
+      {"Name": "caddy", "State": "running", "Image": "caddy:2.10", "Project": "web", "Service": "caddy"}
     services.host.out: |
       {"name": "https://www.example.org/", "container": "caddy", "result": "answered", "text": "HTTP 200", "ms": "31"}
     ports.ss.out: |
@@ -253,6 +257,12 @@ scenes:
       192.0.2.14 nas.example.org
       192.0.2.45 laser.example.org
   docs:
+    compose.projects.out: '[{"Name": "paperless", "Status": "running(2)", "ConfigFiles": "/srv/paperless/compose.yml"}]'
+    compose.members.out: |
+      {"Name": "paperless", "State": "running", "Image": "paperless-ngx:2.19", "Project": "paperless", "Service": "paperless"}
+      {"Name": "redis", "State": "running", "Image": "redis:8", "Project": "paperless", "Service": "redis"}
+    services.host.out: |
+      {"name": "https://docs.example.org/", "container": "paperless", "result": "answered", "text": "HTTP 200", "ms": "38"}
     backup-coverage.data.out: |
       type=data
       searched=1
@@ -278,6 +288,9 @@ scenes:
       598a97b123d6 ${usage 1130}
       86a1b907d54b ${usage 14}
   git:
+    compose.projects.out: '[{"Name": "gitea", "Status": "running(1)", "ConfigFiles": "/srv/gitea/compose.yml"}]'
+    compose.members.out: |
+      {"Name": "gitea", "State": "running", "Image": "gitea/gitea:1.25", "Project": "gitea", "Service": "gitea"}
     services.host.out: |
       {"name": "https://git.example.org/", "container": "gitea", "result": "answered", "text": "HTTP 200", "ms": "38"}
     backup-coverage.data.out: |

@@ -31,6 +31,12 @@ server as well.
 	One finding with its diff, history and earlier proposals, what can be proposed,
 	and who would decide.
 
+*view*
+	Any table of the cockpit, such as apps, updates or timeline. With a *name*, the page of the
+	application that has this name or site. With *fresh*, the sites are probed first. The view
+	snapshots lists the restic and borg repositories of a host, or the snapshots of the one
+	that *name* gives, but no files.
+
 *logs*
 	The logs behind a finding, as far as *inspect* would show them.
 

@@ -3,10 +3,16 @@
 #include "ui/get.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
+#include "base/mem.h"
+#include "model/application.h"
 #include "ui/list/columns.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
+
+#define NAMED_MAX 8
 
 static int refuse(const char *what, const char *word, const struct strs *known, struct err *e)
 {
@@ -40,26 +46,92 @@ static void take_cells(struct get_result *out, struct list *l, const struct list
 	}
 }
 
+static bool is_called(const struct application *a, const char *name, bool by_site)
+{
+	CLEANUP_FREE char *full = xasprintf("%s/%s", a->host->name, a->name);
+	const char *wanted = strstr(name, "://") ? strstr(name, "://") + strlen("://") : name;
+	size_t n = strcspn(wanted, "/");
+
+	for (size_t i = 0; by_site && i < a->part_count && a->parts[i].type == PART_SITE; i++) {
+		const char *site = strstr(a->parts[i].item->name, "://") + strlen("://");
+
+		if (n && !strncmp(site, wanted, n) && strchr(":/", site[n]))
+			return true;
+	}
+	return str_eq(a->name, name) || str_eq(full, name);
+}
+
+/* Set *about to the one application that spec->name stands for. Names come before sites. */
+static int find_application(struct subject *about, const struct get_spec *spec, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs found = {0};
+	CLEANUP_FREE char *names = NULL;
+
+	for (int by_site = 0; by_site < 2 && !found.n; by_site++)
+		for (size_t i = 0; i < spec->snap->host_count; i++) {
+			CLEANUP(applications_finish) struct applications all = {0};
+			const struct snap_host *h = &spec->snap->hosts[i];
+
+			if (!spec->host || str_eq(spec->host, h->name))
+				applications_of(&all, spec->snap, h);
+			for (size_t k = 0; k < all.n; k++) {
+				if (!is_called(&all.v[k], spec->name, by_site))
+					continue;
+				strs_addf(&found, "%s/%s", h->name, all.v[k].name);
+				subject_finish(about);
+				subject_copy(about,
+					&(struct subject){.host = h->name, .name = all.v[k].name});
+			}
+		}
+	names = strs_join_first(&found, NAMED_MAX);
+	if (found.n > 1)
+		return err_set(
+			e, ERR_INPUT, "\"%.64s\" can mean %s: choose one", spec->name, names);
+	return found.n ? 0
+		       : err_set(e, ERR_INPUT,
+				 "no application is called \"%.64s\": the view apps lists them",
+				 spec->name);
+}
+
+static void name_findings(struct list *l)
+{
+	for (struct row *r = l->rows; r && r < l->rows + l->row_count; r++)
+		if (r->subject.item && finding_state_is_problem(r->state)) {
+			CLEANUP_FREE char *text = r->text;
+
+			r->text = xasprintf("%s (host: %s, check: %s, item: %s)", text,
+				r->subject.host, r->subject.check, r->subject.item);
+		}
+}
+
 int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 {
 	const struct rows_source *source = rows_source_find(spec->snap, spec->view);
-	const struct subject about = {.name = source == &rows_table ? spec->view : NULL};
+	CLEANUP(subject_finish)
+	struct subject about = {.name = xstrdup(source == &rows_table ? spec->view : NULL),
+		.host = xstrdup(spec->host)};
 	struct visit visit;
 	CLEANUP(list_finish) struct list l = {.wide = true, .order.reverse = spec->reverse};
 	struct list_columns all;
 
 	if (!source)
 		return refuse_view(spec, e);
+	if (spec->name && source != &rows_applications)
+		return err_set(e, ERR_INPUT, "only the view apps takes a name: use a filter");
+	if (spec->name && find_application(&about, spec, e))
+		return -1;
 	if (spec->filter && filter_set(&l.filter, spec->filter, e))
 		return -1;
 	snprintf(l.order.column, sizeof l.order.column, "%s", spec->sort ? spec->sort : "");
 	visit_begin(&visit, NULL, spec->now_ms);
-	rows_fill(&l, source,
+	rows_fill(&l, spec->name ? &rows_application : source,
 		&(struct rows_input){.snap = spec->snap,
 			.reader = spec->reader,
 			.about = &about,
 			.visit = &visit,
 			.now_ms = spec->now_ms});
+	if (spec->name && spec->names_findings)
+		name_findings(&l);
 	list_columns(&all, &l, false);
 	if (spec->sort && !list_column_named(&all, spec->sort)) {
 		for (size_t i = 0; i < all.n; i++)
@@ -71,6 +143,7 @@ int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 		return 0;
 	}
 	list_columns(&all, &l, true);
+	all.n -= spec->name ? 2 : 0; /* a page has no details or times */
 	for (size_t i = 0; i < all.n; i++)
 		strs_add(&out->heads, all.v[i].name);
 	take_cells(out, &l, &all);

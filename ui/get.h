@@ -12,6 +12,9 @@ struct get_spec {
 	struct reader *reader;
 	int64_t now_ms;
 	const char *view;
+	const char *host; /* the only host to show, or NULL */
+	const char *name; /* the application whose page to show: [HOST/]NAME, or a site; or NULL */
+	bool names_findings;	   /* true to add to a page the check and item of each row */
 	const char *sort, *filter; /* sort column and filter pattern; each may be NULL */
 	bool reverse;
 	enum export_format format;
@@ -23,8 +26,15 @@ struct get_result {
 	struct strs cells; /* for EXPORT_TEXT: the cells, row by row, not yet sanitized */
 };
 
-/* Build a list for `opsdeck get`. ERR_INPUT for an unknown view or column, or a bad filter. The
- * caller finishes the members of *out. */
+static inline void get_result_finish(struct get_result *r)
+{
+	buf_finish(&r->text);
+	strs_finish(&r->heads);
+	strs_finish(&r->cells);
+}
+
+/* Build a list for `opsdeck get`. ERR_INPUT for an unknown view, application or column, or a bad
+ * filter. The caller finishes *out. */
 int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e) WARN_UNUSED;
 
 #endif

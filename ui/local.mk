@@ -22,6 +22,8 @@ libui_a_SOURCES = \
 	ui/app/trail.c ui/app/trail.h \
 	ui/app/view.c ui/app/view.h \
 	ui/app/watch_store.c ui/app/watch_store.h \
+	ui/change/application.h ui/change/application_add.c ui/change/application_menu.c \
+	ui/change/application_steps.c ui/change/deploy.c \
 	ui/change/approve.c \
 	ui/change/browse_backup.c \
 	ui/change/change.h \
@@ -61,6 +63,7 @@ libui_a_SOURCES = \
 	ui/page/finding.c \
 	ui/page/graph.c \
 	ui/page/home.c \
+	ui/page/application.c \
 	ui/page/host.c \
 	ui/page/list.c \
 	ui/page/logs.c \
@@ -74,6 +77,7 @@ libui_a_SOURCES = \
 	ui/rows/backups.c \
 	ui/rows/enrol.c \
 	ui/rows/fleet.c \
+	ui/rows/application.c ui/rows/applications.c \
 	ui/rows/host.c ui/rows/host.h \
 	ui/rows/rows.c ui/rows/rows.h \
 	ui/rows/silence.c \

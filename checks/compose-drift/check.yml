@@ -33,7 +33,7 @@ items: |
    | (.differing[]? | (.name | row($project)) + {hidden: {$directory, service}} + drift("differs from its files in: \(.settings | short)")),
      (.orphans[]? | row($project) + {hidden: {project_directory: $directory}} + drift("its files no longer have this service")),
      (.missing[]? | {name: "\($project)/\(.)", $project, hidden: {$directory, service: .}} + drift("is in the files, but has no container")),
-     (select(.obstacle) | {name: $directory, view: "none"} + suggestion("its containers are not compared with its files: \(.obstacle)"))]
+     (select(.obstacle) | {name: $directory, $project, view: "none"} + suggestion("its containers are not compared with its files: \(.obstacle)"))]
   # Without an item, the check itself would be a row among the containers.
   | if . == [] then [{name: "containers", view: "none"} + ok("none differs from its files")] else . end
 ok: >

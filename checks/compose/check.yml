@@ -39,7 +39,7 @@ facts: |
   def counts: split(", ") | map(split("(") | {key: .[0], value: (.[1] | rtrimstr(")") | num)}) | from_entries;
   def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
     | if . != null and startswith("sha256:") then .[7:19] else . end;
-  {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts),
+  {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts), files: .ConfigFiles,
      directory: (.ConfigFiles // "" | split(",")[0] // "" | split("/")[:-1] | join("/"))}],
    # Before version 2.21 docker compose prints one list; since then, one object a line.
    containers: [(.containers.each[]?.value[]? | list[]), (.members.value[]? | select(.Project | one_of($params.compose_projects) | not))
@@ -60,8 +60,9 @@ rules:
     say: '"not running: \(.missing | join(", "))"'
 items: |
   . as {$containers, $retired, $resting} | (.projects | by_name(.directory)) as $directories
-  | [(.projects[] | .name as $name | {name, image: "(whole project)", project: .name,
-       hidden: {whole: .directory, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
+  | [(.projects[] | .name as $name | {name: (if .name | IN($containers[].name) then "\(.name) (project)" else .name end),
+       image: "(whole project)", project: .name,
+       hidden: {whole: .directory, files, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
      if .counts.restarting > 0 or .counts.dead > 0 then crit(.status)
      elif .counts.paused > 0 or (.counts.running == null and ($name | one_of($resting) | not)) then warn(.status)
      else ok(.status) end),

@@ -127,7 +127,7 @@ facts: |
   | {unread: any(.podman, .docker; .status != "ran" and .status != "absent"), uptime: $uptime, kills: $usage.kills[0],
      containers: [
        (.podman.value[]? | list[] | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
-         restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
+         engine: "podman", restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
          up: .StartedAt, image: .Image, project: (.Labels | project)}),
        (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
          code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0),
@@ -200,7 +200,7 @@ items: |
   .retired as $retired
   | [.containers[]
     | {name, id: "\($params.name // "")/\(.name)", up, restarts, cpu, memory, image, project,
-       hidden: {unfit: (if .state | IN("running", "restarting", "paused") then "start" else "restart stop" end)}} +
+       hidden: {engine, unfit: (if .state | IN("running", "restarting", "paused") then "start" else "restart stop" end)}} +
     if .name == "" then {name: "?", id: null, hidden: no_steps} + unknown("its line was cut off")
     elif $retired[.name] then ok("stopped by \($retired[.name])")
     elif .deaths >= 3 and (.state != "running" or .began != null or (.status | contains("About a minute"))) then

@@ -43,10 +43,10 @@ items: |
 
   [((.offers | by_name(.title)) as $titles | .updates[] | .what as $what
     | {name: name, from, to, class, notes,
-       hidden: {offer: $titles[.offer // ""], rule: "patch:\(.directory)",
+       hidden: {offer: $titles[.offer // ""], project, rule: "patch:\(.directory)",
                 version: "\(.what):\(.to)", series: ((.series | values | "\($what):\(.)") // null)}}
       + if .held then suggestion("held back: \(.why_not)") elif .why_not then ok("not proposed: \(.why_not)") else ok("can be updated") end),
-   (.unanswered[] | {name: name, from} + unanswered)]
+   (.unanswered[] | {name: name, from, hidden: {project}} + unanswered)]
   | numbered
 ok: |
   [(.updates | length | select(. > 0) | count_text("update"; "updates") + " available"),

@@ -213,9 +213,16 @@ items: |
   # The review of an update names the services that only have to listen.
   def silence: if .silent then {silent, project} else {} end;
   def offered_pages: if .suggested and .state == "ok" then {pages: "\(.name) \(.suggested)"} else {} end;
-  [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
-      + {hidden: (silence + offered_pages + {unfit: (if .is_stopped then "restart" else "start" end)})}),
-   (.certificates[] | {name, ends, issuer, view: "certs"} + expiry),
+  # The parts of the system that every host has are no applications.
+  def application: .backend // .container // .unit
+    | if . // "" | test("^(sshd?|systemd-.*|rpc[a-z-]*|chronyd?|ntp[a-z]*|avahi-daemon|NetworkManager|networking|ifup@.*|dhcpcd|docker|containerd)[.]service$")
+      then null else . end;
+  def links: {owners: application} + if .backend then {proxy: (.proxy // .container // .unit)} else {project} end;
+  ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
+   | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
+  | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
+      + {hidden: (silence + offered_pages + links + {unfit: (if .is_stopped then "restart" else "start" end)})}),
+   (.certificates[] | {name, ends, issuer, view: "certs", hidden: {owners: $certified[.name]}} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")
       else suggestion("not probed: \(.text); if it has a page that answers GET, add its URL to the param urls") end),

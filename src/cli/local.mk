@@ -115,7 +115,7 @@ libcore_a_SOURCES += \
 	src/cli/mcp/tool_findings.c \
 	src/cli/mcp/tool_inspect.c \
 	src/cli/mcp/tool_propose.c \
-	src/cli/mcp/tool_repo.c \
+	src/cli/mcp/tool_repo.c src/cli/mcp/tool_view.c \
 	src/cli/mcp/tools.c src/cli/mcp/tools.h \
 	src/cli/repo/clone.c src/cli/repo/clone.h \
 	src/cli/repo/rename.c src/cli/repo/rename.h \

@@ -1,4 +1,5 @@
 libcore_a_SOURCES += \
+	src/model/application.c src/model/application.h src/model/application_table.c \
 	src/model/guests.c src/model/guests.h \
 	src/model/outage.c src/model/outage.h \
 	src/model/pending_decisions.c src/model/pending_decisions.h \

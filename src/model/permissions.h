@@ -40,7 +40,8 @@ enum request_flag {
 	X(CANCEL, "cancel", handle_cancel, ROLE_O, REQ_AUDITED)                                    \
 	X(CHECK_RUN, "check-run", handle_check_run, ROLE_A | ROLE_O, REQ_AUDITED | REQ_HOSTS)      \
 	X(LOGS, "logs", handle_logs, ROLE_A | ROLE_O, REQ_AUDITED | REQ_HOSTS)                     \
-	X(BROWSE, "browse", handle_browse, ROLE_O, REQ_FLEET)                                      \
+	X(BROWSE, "browse", handle_browse, ROLE_A | ROLE_O, REQ_FLEET | REQ_HOSTS)                                      \
+	X(READ_FILE, "read-file", handle_read_file, ROLE_O, REQ_AUDITED | REQ_FLEET | REQ_HOSTS)   \
 	X(INSPECT, "inspect", handle_inspect, ROLE_A | ROLE_O,                                     \
 		REQ_AUDITED | REQ_FLEET | REQ_HOSTS)                                               \
 	X(ASK, "ask", handle_ask, ROLE_O, REQ_AUDITED)                                             \

@@ -376,6 +376,7 @@ void table_finish(struct table *t)
 	free(t->columns);
 	free(t->rows);
 	free(t->parts);
+	finding_finish(&t->made_up);
 	*t = (struct table){0};
 }
 

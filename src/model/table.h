@@ -38,6 +38,7 @@ struct table {
 	const struct table_part **rows;
 	size_t row_count;
 	struct table_part *parts;
+	struct finding made_up; /* owns the items of rows that no check has reported */
 };
 
 bool table_exists(const struct snapshot *s, const char *view);

@@ -26,6 +26,8 @@ unsigned app_contexts(struct app *a)
 	contexts |= IN_ANY;
 	if (!app_list(a))
 		return contexts;
+	if (app_top(a)->about.list == &rows_applications)
+		contexts |= IN_APPLICATIONS;
 	if (s->host && !type->exclusive)
 		contexts |= IN_FINDING;
 	if (s->proposal && !type->exclusive)

@@ -12,7 +12,7 @@
 
 struct doc;
 
-extern const struct page_class page_review, page_approve, page_adopt, page_restore;
+extern const struct page_class page_review, page_approve, page_adopt, page_restore, page_deploy;
 
 /* These functions open a page, which shows any server error. Subject arguments are copied. */
 
@@ -20,6 +20,12 @@ extern const struct page_class page_review, page_approve, page_adopt, page_resto
 void change_open_proposal(struct app *a, const struct subject *s);
 /* Send a proposal, and open its review. Takes ownership of `proposal`. */
 void change_propose(struct app *a, struct doc *proposal);
+/* Replace the page with this state, which has sent a proposal, by the review. A tentative proposal
+ * is withdrawn when the review is left. */
+void change_show_proposed(struct app *a, void *state, const char *id, bool tentative);
+/* Edit the selected proposal or document of the ops repo, and propose the result. */
+void change_edit(const struct call *c);
+bool change_can_edit(const struct call *c);
 /* Let the operator choose a snapshot and a path in a host's backups, and propose to restore it. */
 void change_browse_backups(struct app *a, const char *host);
 /* Send an approval, and open the progress page. Takes ownership of `args`. */

@@ -25,22 +25,34 @@ static char *plain_name(const char *path, const char *suffix)
 	return name;
 }
 
-int draft_init(struct draft *d, const struct subject *s, const char *text, struct err *e)
+static int write_copy(struct draft *d, const char *text, struct err *e)
 {
-	const struct subject_row *p = &subject_table[s->type];
 	const char *tmp = getenv("TMPDIR");
-	CLEANUP_FREE char *dir = xasprintf(
-				  "%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp"),
-			  *plain = NULL;
+	CLEANUP_FREE char *dir =
+		xasprintf("%s/opsdeck-edit.XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp");
+	CLEANUP_FREE char *plain = plain_name(d->path, d->is_proposal ? ".yml" : "");
 
-	*d = (struct draft){.is_proposal = !p->document, .base = xstrdup(text)};
-	d->path = d->is_proposal ? xstrdup(s->proposal)
-				 : xasprintf("%s%s%s", p->directory, s->name, p->suffix);
-	plain = plain_name(d->path, d->is_proposal ? ".yml" : "");
+	d->base = xstrdup(text);
 	if (!mkdtemp(dir))
 		return err_sys(e, errno, "%s", dir);
 	d->file = path_join(dir, plain);
 	return file_write(d->file, text, strlen(text), 0600, e);
+}
+
+int draft_init(struct draft *d, const struct subject *s, const char *text, struct err *e)
+{
+	const struct subject_row *p = &subject_table[s->type];
+
+	*d = (struct draft){.is_proposal = !p->document};
+	d->path = d->is_proposal ? xstrdup(s->proposal)
+				 : xasprintf("%s%s%s", p->directory, s->name, p->suffix);
+	return write_copy(d, text, e);
+}
+
+int draft_init_file(struct draft *d, const char *path, const char *text, struct err *e)
+{
+	*d = (struct draft){.path = xstrdup(path)};
+	return write_copy(d, text, e);
 }
 
 void draft_finish(struct draft *d)
@@ -83,15 +95,22 @@ static struct doc *new_proposal(const char *path, const struct buf *text)
 	return proposal;
 }
 
+int draft_read(struct buf *text, struct draft *d, struct err *e)
+{
+	d->keep = true;
+	if (file_read(text, d->file, (d->is_proposal ? 2 : 1) * PROPOSAL_CONTENT_MAX, e))
+		return -1;
+	d->keep = text->len != strlen(d->base) || !str_eq(buf_str(text), d->base);
+	return 0;
+}
+
 int draft_proposal(struct doc **out, struct draft *d, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	*out = NULL;
-	d->keep = true;
-	if (file_read(&text, d->file, (d->is_proposal ? 2 : 1) * PROPOSAL_CONTENT_MAX, e))
+	if (draft_read(&text, d, e))
 		return -1;
-	d->keep = text.len != strlen(d->base) || !str_eq(buf_str(&text), d->base);
 	if (!d->keep)
 		return 0;
 	if (d->is_proposal && text_check_utf8(buf_str(&text), text.len, path_base(d->file), e))

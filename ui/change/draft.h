@@ -7,6 +7,7 @@
 #include "base/strs.h"
 #include "ui/list/subject.h"
 
+struct buf;
 struct doc;
 
 struct draft {
@@ -21,10 +22,14 @@ struct draft {
  * Call draft_finish, also after an error. */
 int draft_init(
 	struct draft *d, const struct subject *s, const char *text, struct err *e) WARN_UNUSED;
+/* The same for a file of a host. */
+int draft_init_file(struct draft *d, const char *path, const char *text, struct err *e) WARN_UNUSED;
 /* Free the draft and remove its temporary directory, unless d->keep protects unsaved edits. */
 void draft_finish(struct draft *d);
 /* Append the command that opens the draft in $VISUAL, $EDITOR, or the system's editor. */
 void draft_editor(struct strs *argv, const struct draft *d);
+/* Append the text as it is now, and set d->keep if it was edited or cannot be read. */
+int draft_read(struct buf *text, struct draft *d, struct err *e) WARN_UNUSED;
 /* Build the request that proposes the edited draft; the caller frees *out, which is NULL if nothing
  * was edited. Edits set d->keep, so the file survives. Fails if the file is unreadable or too
  * large, or if a proposal is not UTF-8. */

@@ -39,6 +39,20 @@ static void refuse(struct proposing *p, const char *why)
 				   : xstrdup(why);
 }
 
+void change_show_proposed(struct app *a, void *state, const char *id, bool tentative)
+{
+	if (app_top(a)->state != state) { /* do not steal the focus from another page */
+		app_close(a, state);
+		app_info(a, "proposed as %s", id);
+		return;
+	}
+	app_back(a);
+	app_unmark(a);
+	change_open_proposal(a, &(struct subject){.proposal = id});
+	if (app_top(a)->class == &page_review)
+		review_current(a)->tentative = tentative;
+}
+
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct proposing *p = state;
@@ -50,20 +64,9 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 		return;
 	}
 	p->draft.keep = false;
-	if (app_top(a)->state == p) {
-		bool replaces = p->draft.is_proposal, tentative = p->from_menu && !error;
-
-		app_back(a);
-		if (replaces && app_top(a)->class == &page_review)
-			app_back(a);
-		app_unmark(a);
-		change_open_proposal(a, &(struct subject){.proposal = id});
-		if (app_top(a)->class == &page_review)
-			review_current(a)->tentative = tentative;
-	} else { /* the user is on another page, so do not steal the focus for the review */
-		app_close(a, p);
-		app_info(a, "proposed as %s", id);
-	}
+	if (p->draft.is_proposal && app_top(a)->state == p && app_top(a)[-1].class == &page_review)
+		app_close(a, app_top(a)[-1].state);
+	change_show_proposed(a, p, id, p->from_menu && !error);
 }
 
 /* Initialize the page and send `proposal`, if any, to the server. Takes ownership of `proposal`. */
@@ -317,7 +320,7 @@ static void open_reference(struct app *a, const struct finding *f)
 		app_error(a, "edit: %s on %s has no reference", f->check, f->host);
 }
 
-static void edit(const struct call *c)
+void change_edit(const struct call *c)
 {
 	struct app *a = c->app;
 	const struct finding *f = c->subject.drift_group ? NULL : c->finding;
@@ -337,12 +340,10 @@ static void edit(const struct call *c)
 		run_editor(a, app_top(a)->state);
 }
 
-static bool can_edit(const struct call *c)
+bool change_can_edit(const struct call *c)
 {
 	return editable_subject(c->app) || (!app_list(c->app) && call_has_drift(c));
 }
-
-const struct handler do_edit = {.run = edit, .offered = can_edit};
 
 /* ---- taking snapshots first ---- */
 

@@ -18,6 +18,7 @@
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
+#include "ui/change/application.h"
 #include "ui/change/change.h"
 #include "store/read.h"
 
@@ -455,6 +456,8 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 {
 	CLEANUP(doc_freep) struct doc *proposal = json_parse(value), *number = json_parse(typed);
 
+	if (application_choose(a, value, typed))
+		return;
 	if (str_eq(value, EDIT)) {
 		app_act(a, DO_EDIT);
 		return;
@@ -528,6 +531,7 @@ static void open_propose_menu(const struct call *c)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding ||
 			shares_row(c->app, &s->findings[h->first_finding + i], &c->subject))
 			offer_steps(c, s->check_of[h->first_finding + i]);
+	application_offer(c);
 	if (h && stands_for_host(c) && !app_has_marks(c->app))
 		offer_confirm(c->app, h);
 	if (can_restore_backup(c))
@@ -535,7 +539,7 @@ static void open_propose_menu(const struct call *c)
 	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && !app_has_marks(c->app) &&
 		compares_lines(c->app, c->finding))
 		offer_adopt(c);
-	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c))
+	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c) && !application_can_edit(c))
 		offer_edit(c);
 	if (c->finding && !app_has_marks(c->app) &&
 		(c->subject.check || c->finding->state != FINDING_OK))
@@ -568,7 +572,8 @@ static bool has_offers(const struct call *c)
 		(h && stands_for_host(c) &&
 			(guest_is_unconfirmed(h) || guests_to_confirm(c->app->snap))))
 		return true;
-	return app_has_marks(c->app) || call_has_drift(c) || can_restore_backup(c) ||
+	return app_has_marks(c->app) || application_can_edit(c) || call_has_drift(c) ||
+	       can_restore_backup(c) ||
 	       (stands_for_host(c) && host_has_steps(c->app->snap, c->subject.host)) ||
 	       (check && (check->steps || check->params));
 }

@@ -12,6 +12,7 @@ static const struct page_class *const pages[SUBJECT_TYPE_COUNT] = {
 	[SUBJECT_UPDATES] = &page_list,
 	[SUBJECT_OUTAGE] = &page_list,
 	[SUBJECT_CONDITION] = &page_list,
+	[SUBJECT_APPLICATION] = &page_application,
 	[SUBJECT_COMMIT] = &page_commit,
 	[SUBJECT_REFERENCE] = &page_doc,
 	[SUBJECT_RUNBOOK] = &page_runbook,
@@ -29,6 +30,8 @@ static void open_subject(const struct call *c)
 {
 	const struct subject *s = &c->subject;
 
+	if (s->type == SUBJECT_PLAIN && app_list(c->app) && page_open_application(c->app, s))
+		return;
 	if (s->type == SUBJECT_AUTO_RULE || str_eq(s->proposal, PENDING_HOSTS))
 		app_act(c->app, DO_REVIEW);
 	else if (s->proposal)

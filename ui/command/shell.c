@@ -12,11 +12,13 @@
 #include "store/read.h"
 #include "ui/app/lend_terminal.h"
 #include "ui/app/selection.h"
+#include "ui/change/application.h"
 #include "ui/command/command.h"
 
 #define SSH_PORT 22
 #define SSH_FAILED 255
 #define SETTINGS_MS 30000
+#define CONTAINER_NAME "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 
 /* ---- the shell ---- */
 
@@ -56,7 +58,6 @@ static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct h
 {
 	struct buf jumps = {0};
 
-	strs_add(out, "ssh");
 	if (ssh_knows(h->name)) {
 		strs_add(out, h->name);
 		return;
@@ -73,16 +74,55 @@ static void ssh_argv(struct strs *out, const struct fleet *fleet, const struct h
 	strs_add(out, h->address);
 }
 
-static void run_shell(struct app *a, const struct fleet *fleet, const struct host *h)
+/* On an application's page, append the command that enters the selected container. */
+static void container_argv(struct strs *out, const struct call *c)
 {
-	CLEANUP(strs_finish) struct strs argv = {0};
+	static const char script[] =
+#include "client/enter_container.sh.inc"
+		;
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a = app_top(c->app)->about.type == SUBJECT_APPLICATION
+					      ? application_of_call(&all, c)
+					      : NULL;
+
+	for (size_t i = 0; a && !out->n && i < a->part_count; i++) {
+		const struct application_part *p = &a->parts[i];
+		const char *name = p->item->name;
+
+		/* The name comes from the host, and passes through the login shell there. */
+		if (p->type != PART_CONTAINER || p->finding != c->finding ||
+			!str_eq(name, c->subject.item) || *name == '-' ||
+			name[strspn(name, CONTAINER_NAME)])
+			continue;
+		strs_split(out, "sh -c", ' ');
+		strs_add(out, script);
+		strs_add(out, "sh");
+		strs_add(out,
+			value_has_word(part_value(p, "engine"), "podman") ? "podman" : "docker");
+		strs_add(out, name);
+	}
+}
+
+static void run_shell(const struct call *c, const struct fleet *fleet, const struct host *h)
+{
+	CLEANUP(strs_finish) struct strs argv = {0}, inside = {0};
+	struct app *a = c->app;
+	struct buf command = {0};
 	int status;
 
-	if (h->transport == TRANSPORT_SSH)
+	container_argv(&inside, c);
+	if (h->transport == TRANSPORT_SSH) {
+		strs_split(&argv, inside.n ? "ssh -t" : "ssh", ' ');
 		ssh_argv(&argv, fleet, h);
-	else
+		shell_quote_argv(&command, &inside);
+		if (inside.n)
+			strs_take(&argv, buf_take(&command));
+	} else if (inside.n) {
+		strs_copy(&argv, &inside);
+	} else {
 		strs_add(&argv, str_empty(getenv("SHELL")) ? "/bin/sh" : getenv("SHELL"));
-	status = app_run(a, "shell", &argv, SSH_FAILED);
+	}
+	status = app_run(a, "shell", &argv, inside.n ? 1 : SSH_FAILED);
 	if (status > 0)
 		app_info(a, "back from %s: %s exited with %d", h->name, argv.v[0], status);
 	else if (status == 0)
@@ -114,7 +154,7 @@ static void shell(const struct call *c)
 		app_error(a, "shell: %s is a recording (`transport: replay`), not a real host",
 			s->host);
 	else
-		run_shell(a, fleet, h);
+		run_shell(c, fleet, h);
 }
 
 const struct handler do_shell = {.run = shell, .offered = is_one_host};

@@ -29,9 +29,10 @@ enum context {
 	IN_OUTAGE = 1 << 18,	/* the row of an outage */
 	IN_AUTO_RULE = 1 << 19, /* a row that shows a rule for automatic changes */
 	IN_GRAPH = 1 << 20,
-	IN_FILE = 1 << 21,    /* a page or row that shows a file of the ops repo */
-	IN_UPDATES = 1 << 22, /* the row that stands for all routine updates */
-	IN_ANY = 1 << 23,     /* every page except dialogs */
+	IN_FILE = 1 << 21,	   /* a page or row that shows a file of the ops repo */
+	IN_UPDATES = 1 << 22,	   /* the row that stands for all routine updates */
+	IN_APPLICATIONS = 1 << 23, /* the table of applications */
+	IN_ANY = 1 << 24,	   /* every page except dialogs */
 };
 
 /* The privileges that an action requires; app_forbidden enforces them. */
@@ -76,6 +77,8 @@ enum access {
 		"say what the agent may do on this host")                                          \
 	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
 		"propose to restore a drift, or else a step, an edit or a limit for this row")     \
+	X(ADD, "add", "+", IN_APPLICATIONS, CHANGE, do_add, "add",                                 \
+		"add an application, from a Compose file")                                         \
 	X(NEXT_PANE, "next-pane", "tab", IN_HOME, VIEW, by_page, "pane", "go to the next pane")    \
 	X(LOGS, "logs", "l", IN_FINDING, CHANGE, do_logs, "logs",                                  \
 		"follow the logs behind this row")                                                 \
@@ -106,7 +109,7 @@ enum access {
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their enrolment")                                           \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
-		"edit a copy of the proposal, reference or document, and propose it")              \
+		"edit a copy of the proposal, document or Compose file, and propose it")           \
 	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_COMMIT, VIEW, by_page, "details",     \
 		"show or hide details: policy, waves, whole hashes, a commit's record")            \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
@@ -194,7 +197,7 @@ enum access {
 	X(FILTER, "filter", "/", IN_LIST | IN_TEXT, VIEW, do_filter, "filter",                     \
 		"search a text, or filter rows (!WORD: all others, -f WORD: fuzzy, -t TAG)")       \
 	X(SHELL, "shell", "s", IN_FINDING | IN_DIFF | IN_ENROL, RUN, do_shell, "shell",            \
-		"open a shell on the host, with your own ssh and keys")                            \
+		"open a shell on the host or in a container, with your own ssh and keys")          \
 	X(HELP, "help", "?", IN_ANY, VIEW, do_help, "help", "show all keys and commands")          \
 	X(SAVE, "save", "ctrl-s", IN_ANY, SAVE, do_command, NULL,                                  \
 		"save the screen or view as text, CSV or JSON")                                    \

@@ -16,7 +16,8 @@ enum subject_type {
 	SUBJECT_SILENCE,
 	SUBJECT_ENROL, /* one host to enrol or, if none is named, all that need enrolment */
 	SUBJECT_AUTO_RULE,
-	SUBJECT_UPDATES, /* all routine updates that wait */
+	SUBJECT_UPDATES,     /* all routine updates that wait */
+	SUBJECT_APPLICATION, /* subject.name; its check and item are those of one of its parts */
 	SUBJECT_SITE,
 	SUBJECT_REFERENCE,
 	SUBJECT_RUNBOOK,

@@ -39,7 +39,7 @@ static void rule_rows(struct list *l, const struct rows_source *source, const st
 
 	if (in->reader && (reader_docs(in->reader, source->name, &names, &e) ||
 				  reader_docs(in->reader, "auto-stopped", &stopped, &e)))
-		list_add(l, NULL)->name = xstrdup(e.msg);
+		list_add(l, NULL)->text = xstrdup(e.msg);
 	for (size_t i = 0; i < names.n; i++)
 		add_rule(l, in->reader, names.v[i], strs_has(&stopped, names.v[i]));
 	list_sort_worst(l);

@@ -34,7 +34,9 @@ struct rows_source {
 extern const struct rows_source rows_fleet, rows_drift, rows_quorum, rows_backups, rows_containers,
 	rows_proposals, rows_findings, rows_tree, rows_guests, rows_updates, rows_checks,
 	rows_runbooks, rows_notes, rows_references, rows_timeline, rows_audit, rows_enrol,
-	rows_auto, rows_silences;
+	rows_auto, rows_silences, rows_applications;
+/* The page of the application subject.name on subject.host. */
+extern const struct rows_source rows_application;
 
 /* The generic list for any table that checks declare; the subject's name selects the table. */
 extern const struct rows_source rows_table;
@@ -61,6 +63,8 @@ void rows_of_table(struct list *l, const struct rows_source *source, const struc
 struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
 	size_t name_cells, row_describe_fn *describe);
 void rows_describe_finding(struct row *r, const struct rows_input *in);
+/* The same for an update, whose row also names its proposal. */
+void rows_describe_update(struct row *r, const struct rows_input *in);
 /* The check's metric "NAME" or "NAME ITEM" with the highest value; or NULL. */
 const struct metric *rows_metric(
 	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name);

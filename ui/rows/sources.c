@@ -15,7 +15,8 @@
 	}
 
 const struct rows_source *const rows_sources[] = {&rows_fleet, &rows_drift, &rows_quorum,
-	&rows_backups, &rows_containers, &rows_proposals, &rows_tree, &rows_guests,
+	&rows_backups, &rows_containers, &rows_proposals, &rows_applications, &rows_tree,
+	&rows_guests,
 	TABLE("services", "svc", "Services", "sites and ports, and whether they answer"),
 	TABLE("units", "systemd", "Units", "the services of systemd"),
 	TABLE("jobs", "", "Jobs", "timers and cron jobs, and their results"),
@@ -45,6 +46,10 @@ const struct rows_source *rows_source_find(const struct snapshot *s, const char 
 {
 	if (s->mirror && rows_is_named(rows_sites.name, rows_sites.aliases, word))
 		return &rows_sites;
+	/* A check of the ops repo may have a table of its own by that name. */
+	if (rows_is_named(rows_applications.name, rows_applications.aliases, word) &&
+		table_exists(s, word))
+		return &rows_table;
 	for (size_t i = 0; rows_sources[i]; i++) {
 		if (rows_is_named(rows_sources[i]->name, rows_sources[i]->aliases, word))
 			return rows_sources[i];

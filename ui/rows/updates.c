@@ -36,7 +36,7 @@ static char *describe_proposal(const struct snap_proposal *p)
 	return xasprintf("%s · once that is fixed, propose {retry: %s}", brief, p->id);
 }
 
-static void describe_update(struct row *r, const struct rows_input *in)
+void rows_describe_update(struct row *r, const struct rows_input *in)
 {
 	const struct snap_proposal *p = proposal_of(r, in->snap);
 	struct value notes = value_of(r, "notes");
@@ -91,7 +91,7 @@ static void update_rows(
 		for (size_t i = 0; i < l->row_count; i++)
 			if (rank_of(&unsorted[i]) == rank) {
 				l->rows[n] = unsorted[i];
-				l->rows[n++].ref.describe = describe_update;
+				l->rows[n++].ref.describe = rows_describe_update;
 			}
 }
 

@@ -137,3 +137,19 @@ int call_request(
 	doc_set_str(args, "agent", c->env->agent);
 	return exchange(c, request, args, result, e);
 }
+
+int call_sweep_if_asked(struct call *c, struct err *e)
+{
+	struct doc *args, *hosts, *result;
+
+	if (!doc_get_bool(c->args, "fresh", false))
+		return 0;
+	args = doc_new_map();
+	doc_set(args, "hosts", hosts = doc_new_list());
+	if (call_text(c, "host"))
+		doc_push_str(hosts, call_text(c, "host"));
+	if (call_request(c, REQUEST_SWEEP, args, &result, e))
+		return -1;
+	doc_free(result);
+	return 0;
+}

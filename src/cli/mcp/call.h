@@ -15,6 +15,8 @@
 struct client;
 struct clock;
 struct doc;
+struct get_result;
+struct get_spec;
 struct reader;
 
 /* The time limit of a tool call. MCP clients give up after 60 seconds. */
@@ -26,6 +28,8 @@ struct call_env {
 	int (*open_store)(void *arg, struct reader **out, struct err *e);
 	int (*connect)(void *arg, struct client **out, struct err *e);
 	void *arg;
+	int (*get)(
+		struct get_result *out, const struct get_spec *spec, struct err *e); /* ui/get.h */
 };
 
 struct call {
@@ -53,10 +57,11 @@ struct tool_arg {
 };
 
 #define TOOL_ARGS_MAX 12
-/* The paging argument of every tool whose answer can be longer than a page. */
+/* The paging argument of every tool whose answer can be longer than a page. The last line of a page
+ * explains it. */
 #define TOOL_ARG_FROM                                                                              \
 	{                                                                                          \
-		.name = "from", .type = TOOL_NUMBER, .help = "lines to skip"                       \
+		.name = "from", .type = TOOL_NUMBER                                                \
 	}
 
 struct agent_tool {
@@ -68,7 +73,7 @@ struct agent_tool {
 
 extern const struct agent_tool tool_briefing, tool_findings, tool_finding, tool_logs, tool_inspect,
 	tool_metrics, tool_read, tool_grep, tool_checks, tool_commits, tool_boundary, tool_propose,
-	tool_question, tool_proposals, tool_withdraw;
+	tool_question, tool_proposals, tool_withdraw, tool_view;
 
 void call_finish(struct call *c);
 /* A text argument; NULL if it is missing or empty. */
@@ -90,5 +95,7 @@ struct doc *call_copy_args(const struct call *c, const char *names);
  */
 int call_request(struct call *c, enum request request, struct doc *args, struct doc **result,
 	struct err *e) WARN_UNUSED;
+/* If the tool call has `fresh`, check its host, or else all hosts, and wait for the results. */
+int call_sweep_if_asked(struct call *c, struct err *e) WARN_UNUSED;
 
 #endif

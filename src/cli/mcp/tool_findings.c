@@ -16,22 +16,6 @@
 #define HOSTS_TEXT_MAX 200 /* maximum bytes for the list of hosts that share a suggestion */
 #define ALIKE_SHOWN 3	   /* maximum findings listed with the same check and state */
 
-static int sweep_if_asked(struct call *c, struct err *e)
-{
-	struct doc *args, *hosts, *result;
-
-	if (!doc_get_bool(c->args, "fresh", false))
-		return 0;
-	args = doc_new_map();
-	doc_set(args, "hosts", hosts = doc_new_list());
-	if (call_text(c, "host"))
-		doc_push_str(hosts, call_text(c, "host"));
-	if (call_request(c, REQUEST_SWEEP, args, &result, e))
-		return -1;
-	doc_free(result);
-	return 0;
-}
-
 static int compare_types(const struct finding *a, const struct finding *b)
 {
 	int order = finding_state_rank(b->state) - finding_state_rank(a->state);
@@ -103,7 +87,7 @@ static int run_findings(struct call *c, struct err *e)
 	const struct finding **list;
 	size_t n = 0, total = 0, ok = 0, stale = 0;
 
-	if (sweep_if_asked(c, e) || call_read_snapshot(c, e))
+	if (call_sweep_if_asked(c, e) || call_read_snapshot(c, e))
 		return -1;
 	list = outages_and_findings(c->snapshot, !host || outage_named(c->snapshot, host));
 	for (const struct finding **f = list; *f; f++) {
@@ -155,7 +139,7 @@ static int run_finding(struct call *c, struct err *e)
 	bool known;
 	int rc;
 
-	if (sweep_if_asked(c, e) || call_read_snapshot(c, e))
+	if (call_sweep_if_asked(c, e) || call_read_snapshot(c, e))
 		return -1;
 	known = !call_request(
 		c, REQUEST_OPTIONS, call_copy_args(c, "host check"), &result, &unknown);

@@ -12,7 +12,7 @@
 #define PAGE_MAX (TOOLS_ANSWER_MAX - 128) /* bytes per page, less the "next page" line */
 
 static const struct agent_tool *const tools[] = {&tool_briefing, &tool_findings, &tool_finding,
-	&tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_checks,
+	&tool_view, &tool_logs, &tool_inspect, &tool_metrics, &tool_read, &tool_grep, &tool_checks,
 	&tool_commits, &tool_boundary, &tool_propose, &tool_question, &tool_proposals,
 	&tool_withdraw, NULL};
 

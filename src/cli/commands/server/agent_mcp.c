@@ -27,7 +27,8 @@ static int run_mcp(struct cmd *c, struct err *e)
 		.agent = cmd_option(c, &opt_agent),
 		.open_store = open_store,
 		.connect = connect_server,
-		.arg = c};
+		.arg = c,
+		.get = c->ui->get};
 
 	if (env.agent && !name_is_valid(env.agent))
 		return err_set(

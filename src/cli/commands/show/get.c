@@ -31,13 +31,6 @@ static const struct cmd_option opt_csv = {
 	.help = "print CSV",
 };
 
-static void result_finish(struct get_result *r)
-{
-	buf_finish(&r->text);
-	strs_finish(&r->heads);
-	strs_finish(&r->cells);
-}
-
 /*
  * Print the table. On a terminal, a state symbol replaces the first column. In a pipe, cells after
  * the host name are marked as untrusted, and empty cells become "-" to keep the columns.
@@ -81,8 +74,9 @@ static int run_get(struct cmd *c, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
-	CLEANUP(result_finish) struct get_result r = {0};
+	CLEANUP(get_result_finish) struct get_result r = {0};
 	struct get_spec spec = {.view = cmd_arg(c, 0),
+		.name = cmd_arg(c, 1),
 		.now_ms = clock_wall(clock_system()),
 		.sort = cmd_option(c, &opt_sort),
 		.filter = cmd_option(c, &opt_filter),
@@ -115,11 +109,13 @@ static int run_get(struct cmd *c, struct err *e)
 
 const struct cmd_row cmd_get = {
 	.name = "get",
-	.args = "VIEW",
+	.args = "VIEW [APPLICATION]",
 	.help = "print a table of the cockpit",
-	.description = "VIEW is fleet, containers, backups, quorum, guests, units, certs, updates, "
-		       "or any other name that the cockpit takes after a colon. In JSON and CSV, "
-		       "figures are exact, and times are in UTC.",
+	.description =
+		"VIEW is fleet, apps, containers, backups, quorum, guests, units, certs, updates, "
+		"or any other name that the cockpit takes after a colon. After apps, a name, "
+		"HOST/NAME or a site shows the page of that application. In JSON and CSV, "
+		"figures are exact, and times are in UTC.",
 	.example = "opsdeck get containers --sort memory",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_sort, &opt_reverse, &opt_filter, &opt_json, &opt_csv, &opt_sites),

@@ -1,8 +1,11 @@
 /*
  * List what a host's backups hold, so that an operator can choose what to restore. The names of
- * files can be private, so they go only to that operator, and are never stored.
+ * files can be private, so they go only to that operator, and are never stored. An agent gets only
+ * the lists of repositories and snapshots.
  */
 #include "config.h"
+
+#include <string.h>
 
 #include "base/codec/doc.h"
 #include "base/mem.h"
@@ -53,6 +56,11 @@ int handle_browse(struct req *r, struct err *e)
 		xasprintf("browse\n%s\n%s\n%s\n", doc_get_str(r->args, "repository", ""),
 			doc_get_str(r->args, "snapshot", ""), doc_get_str(r->args, "path", "/"));
 
+	/* A second line in the repository's name would be read as a snapshot. */
+	if (r->role != ROLE_OPERATOR &&
+		(doc_get(r->args, "snapshot") ||
+			strchr(doc_get_str(r->args, "repository", ""), '\n')))
+		return err_set(e, ERR_REFUSED, "only an operator may list the files of a backup");
 	if (!h)
 		return err_set(e, ERR_MISSING, "there is no such host: see fleet.yml");
 	if (!host_has_runner(h))

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "server/change/propose/propose.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "config/load.h"
 #include "base/codec/redact/private_files.h"
 #include "config/estate.h"
@@ -219,4 +220,26 @@ void edit_as_proposal(
 	env = change_env(core, &x->c);
 	core_borrow(core);
 	targets_read_start(&env, on_targets, x);
+}
+
+static void on_read(void *arg, const struct doc *proposal, const struct err *e)
+{
+	if (e)
+		req_fail(arg, e);
+	else
+		req_answer(arg, doc_copy(doc_at(doc_get(proposal, "steps"), 0)));
+}
+
+/* Read a file as an edit would see it, for an editor: {file, host} -> {content, edited}. */
+int handle_read_file(struct req *r, struct err *e)
+{
+	const char *path = req_str(r, "file", e), *host = path ? req_str(r, "host", e) : NULL;
+	CLEANUP(doc_freep) struct doc *step = json_parse("{\"edit\": [{\"new\": \"\"}]}");
+
+	if (!host)
+		return -1;
+	doc_set_str(step, TYPE_FILE, path);
+	doc_set_str(step, "host", host);
+	edit_as_proposal(r->core, step, "the request", on_read, r);
+	return 0;
 }

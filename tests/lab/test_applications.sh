@@ -1,0 +1,164 @@
+#!/usr/bin/env bash
+# The everyday work on applications, in a real terminal of 80x24: a log, a restart, a shell, an edit, a variable, adding and
+# retiring. The agent finds the cause of a 502.
+# shellcheck source=tests/lab/proxies.sh
+. "$(dirname -- "$0")/proxies.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
+# shellcheck source=tests/lab/agent.sh
+. "$lab_dir/agent.sh"
+
+checks=(files compose compose-drift containers services image-updates backup-coverage)
+host_keys()
+{
+	[ "$1" != docker1 ] || echo 'tags: [linux, compose, containers], watch: [/srv/shop/compose.yaml, /srv/shop/index.cgi],
+		params: {image_wait_days: 0, compose_projects: [shop, notes, traefik], containers: [shop, shop-db]}' | tr -d '\t\n'
+}
+boundary_of()
+{
+	printf 'may %s\n' 'compose * /srv/* images=*' 'container * *' 'file * /srv/* secrets=*' 'path directory /srv/*' 'secret * *'
+	printf '%s\n' 'read /srv/*' 'inspect container-log *'
+}
+
+in_estate() { on_docker "$(cat "$lab_dir/proxies/estate.sh"); $1" >/dev/null; }
+
+started_at() { on_docker "fact $1 .State.StartedAt"; }
+variables() { on_docker "fact $1 .Config.Env"; }
+
+# editor_does SCRIPT: the editor is this script, which gets the file as $1.
+editor_does() { printf '#!/bin/sh\n%s\n' "$1" | on bastion install /dev/stdin /usr/bin/editor; }
+
+# select_application NAME: in the table, from anywhere.
+select_application()
+{
+	keys : && type_text apps && keys Enter
+	screen_wait 'Applications'
+	keys / && type_text "docker1 $1 " && keys Enter
+	screen_wait " $1 on docker1: " 30
+}
+
+commit() # TYPED
+{
+	screen_read
+	screen_print
+	screen_approve "$1" 'A test.'
+	screen_wait 'committed as' 180
+}
+
+nothing_is_wrong()
+{
+	sweep
+	lacks "$(deck max status --all | grep -v backup-coverage)" '^(warn|crit|drift|unknown) ' "after $1"
+}
+
+estate_make
+keep_logins
+give_max_his_key
+in_estate 'start_applications; start_traefik; start_caddy; start_nginx; await_visitors'
+sweep
+estate_adopt
+sweep
+
+say "each application has its parts"
+rows=$(deck max get apps)
+holds "$rows" '^ok +docker1 +\| shop +shop.example ' "the table"
+lacks "$rows" 'tasks-db|ssh.service' "the table"
+holds "$(deck max get apps tasks.example)" 'Container +tasks-db ' "a project that no param names"
+page=$(deck max get apps shop)
+for row in 'Site +https://shop.example/' 'Project +/srv/shop' 'Container +shop-db' 'TLS' 'Proxy +traefik' 'File +compose.yaml'; do
+	holds "$page" "^(ok|-) +\| $row" "the page"
+done
+holds "$(deck max get apps traefik)" 'Proxy of +https://notes.example/' "the page of a proxy"
+
+say "the agent finds the cause of a failure in one call, and the log in the next"
+in_estate 'docker stop shop-db'
+sweep
+tool view '{"name": "https://shop.example/cart", "fresh": true}'
+holds "$said" '^crit \| Site .*its database shop-db has stopped.*check: services, item: https://shop.example/' "the agent's page"
+tool logs '{"host": "docker1", "check": "services", "item": "https://shop.example/"}'
+holds "$said" 'container-log shop-db' "the log"
+
+say "l and p act on the broken link"
+screen_open max max
+screen_wait operator 60
+select_application shop
+keys Enter
+screen_wait 'Application +shop on docker1'
+screen_print
+keys l
+screen_wait 'container-log shop-db' 30
+keys Escape p
+screen_wait 't +start +container shop-db'
+screen_print
+keys t
+commit docker1
+nothing_is_wrong "the start"
+
+say "a restart of the whole project"
+before=$(started_at shop-db)
+select_application shop
+keys p
+screen_wait 'r +restart +all containers of shop'
+screen_print
+keys r
+commit docker1
+[ "$(started_at shop-db)" != "$before" ] || fail "shop-db was not restarted"
+
+say "a shell in a container"
+select_application shop
+keys Enter
+screen_wait 'Application +shop on docker1'
+keys j j j s
+enter 'BusyBox' 'cat /version'
+enter '^fine' exit
+screen_wait 'back from docker1' 30
+
+say "edit and deploy"
+# shellcheck disable=SC2016 # for the editor and for Compose
+editor_does 'sed -i "s/container_name: shop,/& environment: [COLOUR=\${COLOUR:-red}, \"DB_PASSWORD=\${DB_PASSWORD:-}\"],/" "$1"'
+keys e
+screen_wait 'compose.yaml:2:' 60
+screen_print
+# shellcheck disable=SC2016
+editor_does 'sed -i "s/COLOUR=[^,]*/\"&\"/" "$1"'
+keys e
+commit docker1
+holds "$(variables shop)" COLOUR=red "the new setting"
+nothing_is_wrong "the edit"
+
+say "a variable, and a password"
+select_application shop
+keys p v
+enter 'NAME=VALUE' 'COLOUR = green'
+commit docker1
+holds "$(variables shop)" COLOUR=green "the new value"
+select_application shop
+keys p v
+enter 'NAME=VALUE' DB_PASSWORD
+screen_approve docker1 'A test.'
+enter 'Value of the secret' plumtree
+screen_wait 'committed as' 180
+holds "$(variables shop)" DB_PASSWORD=plumtree "the password"
+lacks "$(ops_git log -p)" plumtree "the ops repo"
+nothing_is_wrong "the variables"
+
+say "add"
+editor_does "echo 'services: {web: {image: \"127.0.0.1:5000/app:1.0.0\", ports: [\"8090:8080\"], environment: [\"API_KEY=[secret:board]\"]}}' >>\"\$1\""
+select_application shop
+keys +
+enter 'its name' board
+commit docker1
+same "$(on_docker 'status_of http://localhost:8090/')" 200 "the new application"
+holds "$(variables board-web-1)" 'API_KEY=[A-Za-z0-9]{32}' "its generated secret"
+lacks "$(on docker1 cat /srv/board/compose.yaml)" Paste "its file"
+nothing_is_wrong "adding"
+
+say "retire"
+select_application notes
+keys p x
+commit docker1
+same "$(on docker1 docker ps -aqf name=notes)" '' "its containers"
+nothing_is_wrong "retiring"
+lacks "$(deck max get apps)" notes "the table"
+holds "$(deck max get apps shop)" 'Change .*edit compose.yaml and deploy shop' "the changes of an application"
+say "done"

@@ -1,0 +1,35 @@
+/*
+ * What an operator does to a whole application. Each choice becomes one ordinary proposal.
+ * application_menu.c offers the choices, and deploy.c opens the editor for those that need one.
+ */
+#ifndef OPSDECK_UI_CHANGE_APPLICATION_H
+#define OPSDECK_UI_CHANGE_APPLICATION_H
+
+#include "model/application.h"
+#include "ui/app/app.h"
+
+#define COMPOSE_CHECK "compose"
+
+struct doc;
+
+/* The application of the selected row, or else of the page; or NULL. It is borrowed from *all. */
+const struct application *application_of_call(struct applications *all, const struct call *c);
+
+/* Add the choices for the selected application to the menu that is being built. */
+void application_offer(const struct call *c);
+/* If the value is one of these choices, act on it and return true. */
+bool application_choose(struct app *a, const char *value, const char *typed);
+/* True if the edit key deploys the selected file, or else the application's Compose file. */
+bool application_can_edit(const struct call *c);
+
+/* A proposal without steps. Takes `title`. Caller frees. */
+struct doc *application_proposal(char *title, const char *runbook);
+/* Append {TYPE: OBJECT, do: VERB, host: HOST} to its steps, and return that step. */
+struct doc *application_step(struct doc *proposal, const char *host, const char *type,
+	const char *object, const char *verb);
+
+/* Let the operator write the content of the proposal's file step, and propose it. The editor begins
+ * with `text`, or with the file on the host if that is NULL. Takes `proposal`. */
+void deploy_open(struct app *a, struct doc *proposal, const char *text);
+
+#endif

@@ -1,0 +1,263 @@
+/* Turn a choice about an application into the steps of a proposal. */
+#include "config.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "model/fleet/host.h"
+#include "ui/app/menu.h"
+#include "ui/app/selection.h"
+#include "ui/change/application.h"
+#include "ui/change/change.h"
+
+#define SMALL "abcdefghijklmnopqrstuvwxyz"
+#define DIGITS "0123456789"
+
+const struct application *application_of_call(struct applications *all, const struct call *c)
+{
+	const struct subject *s = &c->subject, *page = &app_top(c->app)->about;
+	const struct subject *named = s->type == SUBJECT_APPLICATION	  ? s
+				      : page->type == SUBJECT_APPLICATION ? page
+									  : NULL;
+	const struct application *found;
+
+	if (app_has_marks(c->app) || !s->item)
+		return NULL;
+	applications_of(all, c->app->snap, snapshot_host(c->app->snap, s->host));
+	found = named == s ? NULL : application_with(all, s->check, s->item);
+	return found || !named ? found : application_named(all, named->name);
+}
+
+/* Add a step for each container whose state allows it. */
+static void add_to_containers(struct doc *proposal, const struct application *a, const char *verb)
+{
+	for (const struct application_part *p = a->parts; p < a->parts + a->part_count; p++)
+		if (p->type == PART_CONTAINER && !value_has_word(part_value(p, VALUE_UNFIT), verb))
+			application_step(proposal, a->host->name, "container", p->item->name, verb);
+}
+
+/* ---- the proposals ---- */
+
+static struct doc *for_containers(const struct application *a, const char *verb)
+{
+	struct doc *proposal = application_proposal(
+		xasprintf("%s %.100s on %s", verb, a->name, a->host->name), "containers");
+
+	add_to_containers(proposal, a, verb);
+	return proposal;
+}
+
+static struct doc *retirement(const struct application *a, const char *directory)
+{
+	static const char *const runbooks[] = {[APPLICATION_PROJECT] = COMPOSE_CHECK,
+		[APPLICATION_CONTAINER] = "containers",
+		[APPLICATION_UNIT] = "units"};
+	const char *host = a->host->name;
+	struct doc *proposal = application_proposal(
+		xasprintf("retire %.100s on %s", a->name, host), runbooks[a->type]);
+
+	if (directory) {
+		application_step(proposal, host, "compose", directory, "down");
+	} else if (a->type == APPLICATION_UNIT) {
+		application_step(proposal, host, "unit", a->name, "stop");
+		application_step(proposal, host, "unit", a->name, "disable");
+	} else {
+		add_to_containers(proposal, a, "stop");
+	}
+	return proposal;
+}
+
+static void list_compose_files(struct strs *out, const struct application *a)
+{
+	struct value v = part_value(application_part(a, PART_PROJECT), VALUE_FILES);
+	CLEANUP_FREE char *list = xstrndup(v.len ? v.text : "", v.len);
+
+	strs_split(out, list, ',');
+}
+
+/* Compose applies its own files. Any other file is read by a container when that starts. */
+static struct doc *deployment(const struct application *a, const char *directory, const char *path)
+{
+	CLEANUP(strs_finish) struct strs files = {0};
+	struct doc *proposal =
+		application_proposal(xasprintf("edit %.60s and deploy %.60s on %s", path_base(path),
+					     a->name, a->host->name),
+			COMPOSE_CHECK);
+
+	list_compose_files(&files, a);
+	application_step(proposal, a->host->name, "file", path, NULL);
+	if (strs_has(&files, path) || !fnmatch("*compose*.y*ml", path_base(path), 0))
+		application_step(proposal, a->host->name, "compose", directory, "up");
+	else
+		add_to_containers(proposal, a, "restart");
+	return proposal;
+}
+
+/* A name without a value stands for a password, which only the host gets to know. */
+static void set_variable(struct app *a, const struct doc *choice, const char *typed)
+{
+	const char *host = doc_get_str(choice, "host", "");
+	const char *directory = doc_get_str(choice, "directory", "");
+	int n = (int)strspn(
+		typed += strspn(typed, " "), SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS);
+	const char *rest = typed + n + strspn(typed + n, " ");
+	CLEANUP_FREE char *path = path_join(directory, ".env"), *line = NULL;
+	CLEANUP_FREE char *secret = xasprintf("%.24s-%.*s", path_base(directory), n, typed);
+	struct doc *proposal;
+
+	if (!n || (*rest && *rest != '=')) {
+		app_error(a, "type NAME=VALUE, or only NAME for a password; nothing was proposed");
+		return;
+	}
+	proposal =
+		application_proposal(xasprintf("set %.*s and deploy %.60s on %s", n < 60 ? n : 60,
+					     typed, doc_get_str(choice, "variable", ""), host),
+			COMPOSE_CHECK);
+	for (char *c = secret; *c; c++)
+		*c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a')
+		     : strchr(SMALL "_", *c) || (c > secret && strchr(DIGITS "-", *c)) ? *c
+										       : 'x';
+	line = *rest ? xasprintf("%.*s=%s\n", n, typed, rest + 1 + strspn(rest + 1, " "))
+		     : xasprintf("%.*s=[secret:%s]\n", n, typed, secret);
+	if (!*rest)
+		application_step(proposal, host, "secret", secret, "fetch");
+	doc_set_str(application_step(proposal, host, "file", path, "set"), "content", line);
+	application_step(proposal, host, "compose", directory, "up");
+	change_propose(a, proposal);
+}
+
+/* ---- the menu ---- */
+
+/* Takes `value`. */
+static void offer(
+	struct app *a, const char *keys, const char *label, const char *help, struct doc *value)
+{
+	CLEANUP(buf_finish) struct buf json = {0};
+
+	json_write(&json, value);
+	if (!doc_get(value, "steps") || doc_len(doc_get(value, "steps")))
+		menu_add(a, keys, label, help, buf_str(&json));
+	doc_free(value);
+}
+
+static struct doc *variable_choice(const struct application *a, const char *directory)
+{
+	struct doc *choice = doc_new_map();
+
+	doc_set_str(choice, "variable", a->name);
+	doc_set_str(choice, "host", a->host->name);
+	doc_set_str(choice, "directory", directory);
+	return choice;
+}
+
+static void offer_edits(struct app *app, const struct application *a, const char *directory)
+{
+	CLEANUP(strs_finish) struct strs files = {0};
+
+	list_compose_files(&files, a);
+	for (size_t i = 0; i < files.n; i++) {
+		CLEANUP_FREE char *help = xasprintf("%s, and deploy it", files.v[i]);
+		struct doc *choice = doc_new_map();
+
+		doc_set(choice, "deploy", deployment(a, directory, files.v[i]));
+		offer(app, "e123456789", "edit", help, choice);
+	}
+	offer(app, "v", "variable", "set one in .env, and deploy that",
+		variable_choice(a, directory));
+}
+
+void application_offer(const struct call *c)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a = application_of_call(&all, c);
+	const struct application_part *whole = a ? application_part(a, PART_PROJECT) : NULL;
+	CLEANUP_FREE char *directory = a ? application_directory(a) : NULL;
+	CLEANUP_FREE char *each = NULL, *retire = NULL;
+
+	if (!a || a->host->down)
+		return;
+	each = xasprintf("all containers of %s", a->name);
+	if (whole && whole->finding == c->finding && str_eq(whole->item->name, c->subject.item)) {
+		offer(c->app, "r", "restart", each, for_containers(a, "restart"));
+		offer(c->app, "s", "stop", each, for_containers(a, "stop"));
+	}
+	if (directory)
+		offer_edits(c->app, a, directory);
+	retire = xasprintf("%s: stop it for good; its files and data stay", a->name);
+	offer(c->app, "x", "retire", retire, retirement(a, directory));
+}
+
+static void on_choice(struct app *a, const char *value, const char *typed)
+{
+	application_choose(a, value, typed);
+}
+
+bool application_choose(struct app *a, const char *value, const char *typed)
+{
+	CLEANUP(doc_freep) struct doc *choice = json_parse(value);
+
+	if (doc_get(choice, "deploy"))
+		deploy_open(a, doc_copy(doc_get(choice, "deploy")), NULL);
+	else if (!doc_get(choice, "variable"))
+		return false;
+	else if (typed)
+		set_variable(a, choice, typed);
+	else
+		menu_ask(a, "Set a variable in .env",
+			"NAME=VALUE, or only NAME for a password:", value, on_choice);
+	return true;
+}
+
+bool application_can_edit(const struct call *c)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a =
+		c->subject.type == SUBJECT_APPLICATION ||
+				app_top(c->app)->about.type == SUBJECT_APPLICATION
+			? application_of_call(&all, c)
+			: NULL;
+
+	return a && application_part(a, PART_PROJECT);
+}
+
+static void edit_file(const struct call *c)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a = application_of_call(&all, c);
+	CLEANUP_FREE char *directory = application_directory(a);
+	CLEANUP(doc_freep) struct doc *choice = variable_choice(a, directory);
+	CLEANUP(buf_finish) struct buf json = {0};
+	CLEANUP(strs_finish) struct strs files = {0};
+
+	if (str_eq(c->subject.check, WATCH_CHECK))
+		strs_add(&files, c->subject.item);
+	else
+		list_compose_files(&files, a);
+	if (files.n != 1) {
+		menu_begin(c->app, "Edit", on_choice);
+		offer_edits(c->app, a, directory);
+	} else if (str_eq(path_base(files.v[0]), ".env")) {
+		json_write(&json, choice);
+		application_choose(c->app, buf_str(&json), NULL);
+	} else {
+		deploy_open(c->app, deployment(a, directory, files.v[0]), NULL);
+	}
+}
+
+static void edit(const struct call *c)
+{
+	(application_can_edit(c) ? edit_file : change_edit)(c);
+}
+
+static bool can_edit(const struct call *c)
+{
+	return application_can_edit(c) || change_can_edit(c) ||
+	       app_top(c->app)->class == &page_deploy;
+}
+
+const struct handler do_edit = {.run = edit, .offered = can_edit};

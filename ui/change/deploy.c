@@ -1,0 +1,254 @@
+/*
+ * Edit and deploy: put a file of a host into an editor, and propose it together with the steps that
+ * make it take effect. The review replaces this page, which stays only to show a refusal.
+ */
+#include "config.h"
+
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/codec/doc.h"
+#include "base/codec/yaml.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/text.h"
+#include "ui/app/connection.h"
+#include "ui/app/lend_terminal.h"
+#include "ui/change/application.h"
+#include "ui/change/change.h"
+#include "ui/change/draft.h"
+#include "ui/widget/text.h"
+
+#define SECRET_BEGIN "[secret:"
+
+struct deploy_page {
+	struct doc *proposal;
+	struct doc *file; /* the step of the proposal that writes the file */
+	struct draft draft;
+	const char *hints; /* the lines with which a new file begins; or NULL */
+	char *refusal;
+	char *doubted; /* the last text that was no YAML to us; or NULL */
+	struct text text;
+};
+
+static void refuse(struct deploy_page *p, const char *why)
+{
+	free(p->refusal);
+	p->refusal = p->draft.keep
+			     ? xasprintf("%s\n\nPress e to edit it again. Your text is kept in %s",
+				       why, p->draft.file)
+			     : xstrdup(why);
+}
+
+static void on_proposed(
+	struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct deploy_page *p = state;
+	const char *id = error ? error->existing : doc_get_str(result, "id", "");
+
+	if (error && !*id) {
+		refuse(p, error->msg);
+		return;
+	}
+	p->draft.keep = false;
+	change_show_proposed(a, p, id, false);
+}
+
+/* Build the request. Each [secret:NAME] is generated first, unless the host has it. Caller frees.
+ */
+static struct doc *request_for(const struct deploy_page *p, const char *content)
+{
+	struct doc *args = doc_new_map(), *proposal = doc_copy(p->proposal);
+	const struct doc *steps = doc_get(p->proposal, "steps");
+	CLEANUP(strs_finish) struct strs names = {0};
+
+	doc_set(args, "proposal", proposal);
+	doc_set(proposal, "steps", doc_new_list());
+	for (const char *at = content; (at = strstr(at, SECRET_BEGIN));) {
+		CLEANUP_FREE char *name = NULL;
+
+		at += strlen(SECRET_BEGIN);
+		name = xstrndup(at, strcspn(at, "]\n"));
+		strs_add_once(&names, name);
+	}
+	for (size_t i = 0; i < names.n; i++)
+		application_step(proposal, doc_get_str(p->file, "host", ""), "secret", names.v[i],
+			"generate");
+	for (size_t i = 0; i < doc_len(steps); i++) {
+		struct doc *step = doc_copy(doc_at(steps, i));
+
+		if (doc_at(steps, i) == p->file)
+			doc_set_str(step, "content", content);
+		doc_push((struct doc *)doc_get(proposal, "steps"), step);
+	}
+	return args;
+}
+
+/* Return the text without the lines of the hints, wherever they are now. Caller frees. */
+static char *without_hints(const struct deploy_page *p, const char *text)
+{
+	CLEANUP(strs_finish) struct strs hints = {0}, lines = {0}, kept = {0};
+
+	strs_split(&hints, p->hints ? p->hints : "", '\n');
+	strs_split(&lines, text, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (!*lines.v[i] || !strs_has(&hints, lines.v[i]))
+			strs_add(&kept, lines.v[i]);
+	return strs_join(&kept, "\n");
+}
+
+/*
+ * Compose finds a syntax error only after the approval. Its parser may accept more than this
+ * reader, so a text that has failed once passes the next time.
+ */
+static int check_syntax(struct deploy_page *p, const char *content, struct err *e)
+{
+	CLEANUP_FREE char *text = xstrdup(content);
+	CLEANUP(doc_freep) struct doc *parsed = NULL;
+	const char *name = path_base(p->draft.path);
+
+	if (fnmatch("*.y*ml", name, 0) || str_eq(content, p->doubted))
+		return 0;
+	for (char *at = text; (at = strstr(at, "[secret"));)
+		memset(at, 'x', strcspn(at, "]\n") + (at[strcspn(at, "]\n")] == ']'));
+	if (!yaml_read_foreign(&parsed, text, strlen(text), name, e))
+		return 0;
+	str_set(&p->doubted, content);
+	return -1;
+}
+
+static void send_text(struct app *a, struct deploy_page *p, const char *content)
+{
+	CLEANUP_FREE char *why = NULL, *own = NULL;
+	struct err e;
+
+	if (check_syntax(p, content, &e)) {
+		why = xasprintf(
+			"%s\nIf that is no error, leave the editor without a change.", e.msg);
+		refuse(p, why);
+		return;
+	}
+	free(TAKE(p->refusal));
+	own = without_hints(p, content);
+	app_request(a, REQUEST_PROPOSE, request_for(p, own), NULL, on_proposed);
+}
+
+static void run_editor(struct app *a, struct deploy_page *p)
+{
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	struct err e;
+	int status;
+
+	draft_editor(&argv, &p->draft);
+	status = app_run(a, "edit", &argv, 1);
+	if (draft_read(&text, &p->draft, &e) ||
+		text_check_utf8(buf_str(&text), text.len, p->draft.path, &e)) {
+		refuse(p, e.msg);
+	} else if (!p->draft.keep) {
+		if (status >= 0)
+			app_info(a, "nothing was changed");
+		app_back(a);
+	} else if (status) {
+		refuse(p, "The editor failed.");
+	} else {
+		send_text(a, p, buf_str(&text));
+	}
+}
+
+static void begin(struct app *a, struct deploy_page *p, const char *text)
+{
+	struct err e;
+
+	if (draft_init_file(&p->draft, doc_get_str(p->file, "file", ""), text, &e))
+		refuse(p, e.msg);
+	else
+		run_editor(a, p);
+}
+
+static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error)
+{
+	struct deploy_page *p = state;
+
+	if (error || app_top(a)->state != p) {
+		refuse(p, error ? error->msg : "You have left this page: try again.");
+		return;
+	}
+	/* This ties the step to what the editor shows, so that it cannot undo a later edit. */
+	doc_set_str(p->file, "edited", doc_get_str(result, "edited", ""));
+	begin(a, p, doc_get_str(result, "content", ""));
+}
+
+static void close_page(void *state)
+{
+	struct deploy_page *p = state;
+
+	doc_free(p->proposal);
+	free(p->refusal);
+	free(p->doubted);
+	draft_finish(&p->draft);
+	text_finish(&p->text);
+}
+
+static void draw_page(struct app *a, void *state, struct draw *d, struct rect at)
+{
+	struct deploy_page *p = state;
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	(void)a;
+	text_clear(&p->text);
+	p->text.wrap = text_wrap_in(at);
+	strs_split(&lines, p->refusal ? p->refusal : "asking the host ...", '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		text_column(&p->text, 1, p->refusal ? AS_TEXT : AS_DIM, lines.v[i]);
+	text_draw_framed(&p->text, d, at,
+		&(struct frame){.title = doc_get_str(p->proposal, "title", ""),
+			.right = p->refusal ? "not proposed" : "",
+			.focus = true});
+}
+
+static bool can_edit_again(const struct call *c)
+{
+	const struct deploy_page *p = c->state;
+
+	return p->refusal && p->draft.keep;
+}
+
+static void edit_again(const struct call *c)
+{
+	if (can_edit_again(c))
+		run_editor(c->app, c->state);
+}
+
+static const struct page_action actions[] = {
+	{DO_EDIT, edit_again, can_edit_again},
+	{0},
+};
+
+const struct page_class page_deploy = {
+	.name = "deploy",
+	.contexts = IN_TEXT,
+	.actions = actions,
+	.size = sizeof(struct deploy_page),
+	.close = close_page,
+	.draw = draw_page,
+};
+
+void deploy_open(struct app *a, struct doc *proposal, const char *text)
+{
+	struct deploy_page *p = app_open(a, &page_deploy, NULL);
+	const struct doc *steps = doc_get(proposal, "steps");
+
+	p->proposal = proposal;
+	p->hints = text;
+	text_init(&p->text, &a->now, 0);
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (doc_get(doc_at(steps, i), "file"))
+			p->file = (struct doc *)doc_at(steps, i);
+	if (text)
+		begin(a, p, text);
+	else
+		app_request(a, REQUEST_READ_FILE, doc_copy(p->file), NULL, on_text);
+}
