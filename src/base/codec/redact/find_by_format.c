@@ -9,6 +9,8 @@
 #include "base/codec/redact/scan.h"
 
 #define KEY_LINE_MIN 40
+#define MD5_HEX 32
+#define REALM_MAX 64
 #define HASH_MIN 20
 #define URL_KEY_MIN 16
 #define UUID_LEN 36
@@ -235,6 +237,22 @@ static bool replace_password_hash(struct scan *t)
 	return false;
 }
 
+/* Redact "USER:REALM:HASH" of htdigest(1), which Traefik takes too. Such a hash is enough to log
+ * in. */
+static bool replace_digest_hash(struct scan *t)
+{
+	size_t from = t->at + 1, realm = t->at;
+
+	if (scan_skip(t, from, "0123456789abcdef") != from + MD5_HEX ||
+		scan_run_end(t, from, "") != from + MD5_HEX)
+		return false;
+	while (realm && t->at - realm < REALM_MAX &&
+		(scan_is_name_byte(t->s[realm - 1]) || t->s[realm - 1] == ' '))
+		realm--;
+	return realm > 1 && t->s[realm - 1] == ':' && isalnum((unsigned char)t->s[realm]) &&
+	       scan_is_name_byte(t->s[realm - 2]) && scan_replace(t, from, from + MD5_HEX, "");
+}
+
 size_t redact_vendor_token(const char *s, size_t n)
 {
 	static const struct {
@@ -298,7 +316,7 @@ bool scan_form(struct scan *t)
 		return replace_url_key(t, t->at + 3) || replace_url_password(t, t->at + 3) ||
 		       replace_url_path(t, t->at + 3);
 	if (c == ':')
-		return replace_dsn_password(t);
+		return replace_dsn_password(t) || replace_digest_hash(t);
 	if (c == '@')
 		return replace_proxmox_token(t);
 	if (c == '$' || c == '{')

@@ -44,6 +44,7 @@ static const struct {
 	{"curl -H 'Authorization: Bearer hunter2hunter2'", "Authorization: Bearer "},
 	{"root:$6$saltsalt$hunter2hunter2hunter2:19000:0:", ":19000:0:"},
 	{"users=max:$$apr1$$salt$$hunter2hunter2", "users=max:"},
+	{"users: [\"anna:my home:a2688e031edb4be6a3797f3882655c05\"]", "anna:my home:[secret-"},
 	{"password='{hunter2'", "password="},
 	{"Environment=\"DB_PASS=a hunter2\" \"B=c\"", "\" \"B=c\""},
 	{"- \"DB_PASS=a&hunter2\"", "DB_PASS="},
