@@ -152,6 +152,12 @@ same "$(on_docker 'status_of http://localhost:8090/')" 200 "the new application"
 holds "$(variables board-web-1)" 'API_KEY=[A-Za-z0-9]{32}' "its generated secret"
 lacks "$(on docker1 cat /srv/board/compose.yaml)" Paste "its file"
 nothing_is_wrong "adding"
+editor_does "sed -i s/8090/8091/ \"\$1\""
+select_application board
+keys e
+commit docker1
+same "$(on_docker 'status_of http://localhost:8091/')" 200 "an edit of the new application"
+nothing_is_wrong "its edit"
 
 say "retire"
 select_application notes

@@ -4,6 +4,7 @@
  */
 #include "config.h"
 
+#include <ctype.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,7 +26,8 @@
 
 struct deploy_page {
 	struct doc *proposal;
-	struct doc *file; /* the step of the proposal that writes the file */
+	struct doc *file;    /* the step of the proposal that writes the file */
+	const char *project; /* the directory, if a compose step applies the file; or NULL */
 	struct draft draft;
 	const char *hints; /* the lines with which a new file begins; or NULL */
 	char *refusal;
@@ -56,32 +58,68 @@ static void on_proposed(
 	change_show_proposed(a, p, id, false);
 }
 
-/* Build the request. Each [secret:NAME] is generated first, unless the host has it. Caller frees.
- */
-static struct doc *request_for(const struct deploy_page *p, const char *content)
+/* The variable that stands for a secret: WIKI_DB for wiki-db. Caller frees. */
+static char *variable_for(const char *secret)
 {
-	struct doc *args = doc_new_map(), *proposal = doc_copy(p->proposal);
-	const struct doc *steps = doc_get(p->proposal, "steps");
+	char *name = xstrdup(secret);
+
+	for (char *c = name; *c; c++)
+		*c = *c == '-' ? '_' : (char)toupper((unsigned char)*c);
+	return name;
+}
+
+/*
+ * Add a step that generates each [secret:NAME] of the text, unless the host has it. A file with a
+ * secret is private, and cannot be edited again. So a Compose file gets a variable of .env instead.
+ * Return the content of the file. Caller frees.
+ */
+static char *add_secrets(struct doc *proposal, const struct deploy_page *p, const char *text)
+{
+	const char *host = doc_get_str(p->file, "host", "");
+	CLEANUP_FREE char *env = p->project ? path_join(p->project, ".env") : NULL;
+	CLEANUP(buf_finish) struct buf content = {0}, lines = {0};
 	CLEANUP(strs_finish) struct strs names = {0};
 
-	doc_set(args, "proposal", proposal);
-	doc_set(proposal, "steps", doc_new_list());
-	for (const char *at = content; (at = strstr(at, SECRET_BEGIN));) {
-		CLEANUP_FREE char *name = NULL;
+	for (const char *at; (at = strstr(text, SECRET_BEGIN));) {
+		const char *start = at + strlen(SECRET_BEGIN), *end = start + strcspn(start, "]\n");
+		CLEANUP_FREE char *name = xstrndup(start, (size_t)(end - start));
+		CLEANUP_FREE char *variable = variable_for(name);
 
-		at += strlen(SECRET_BEGIN);
-		name = xstrndup(at, strcspn(at, "]\n"));
-		strs_add_once(&names, name);
+		end += *end == ']';
+		buf_add(&content, text, (size_t)((env ? at : end) - text));
+		if (env)
+			buf_addf(&content, "${%s}", variable);
+		text = end;
+		if (strs_has(&names, name))
+			continue;
+		strs_add(&names, name);
+		application_step(proposal, host, "secret", name, "generate");
+		buf_addf(&lines, "%s=" SECRET_BEGIN "%s]\n", variable, name);
 	}
-	for (size_t i = 0; i < names.n; i++)
-		application_step(proposal, doc_get_str(p->file, "host", ""), "secret", names.v[i],
-			"generate");
-	for (size_t i = 0; i < doc_len(steps); i++) {
-		struct doc *step = doc_copy(doc_at(steps, i));
+	if (env && lines.len)
+		doc_set_str(application_step(proposal, host, "file", env, "set"), "content",
+			buf_str(&lines));
+	buf_adds(&content, text);
+	return buf_take(&content);
+}
 
-		if (doc_at(steps, i) == p->file)
+/* Build the request that proposes the text. Caller frees. */
+static struct doc *request_for(const struct deploy_page *p, const char *text)
+{
+	struct doc *args = doc_new_map(), *proposal = doc_copy(p->proposal),
+		   *steps = doc_new_list();
+	const struct doc *given = doc_get(p->proposal, "steps");
+
+	doc_set(args, "proposal", proposal);
+	doc_set(proposal, "steps", steps);
+	for (size_t i = 0; i < doc_len(given); i++) {
+		struct doc *step = doc_copy(doc_at(given, i));
+		CLEANUP_FREE char *content =
+			doc_at(given, i) == p->file ? add_secrets(proposal, p, text) : NULL;
+
+		if (content)
 			doc_set_str(step, "content", content);
-		doc_push((struct doc *)doc_get(proposal, "steps"), step);
+		doc_push(steps, step);
 	}
 	return args;
 }
@@ -244,9 +282,11 @@ void deploy_open(struct app *a, struct doc *proposal, const char *text)
 	p->proposal = proposal;
 	p->hints = text;
 	text_init(&p->text, &a->now, 0);
-	for (size_t i = 0; i < doc_len(steps); i++)
+	for (size_t i = 0; i < doc_len(steps); i++) {
 		if (doc_get(doc_at(steps, i), "file"))
 			p->file = (struct doc *)doc_at(steps, i);
+		p->project = doc_get_str(doc_at(steps, i), "compose", p->project);
+	}
 	if (text)
 		begin(a, p, text);
 	else
