@@ -48,8 +48,12 @@ facts: |
    read: (.projects.status == "ran")}
   | remember_retired($params.opsdeck_retired; [.containers[] | select(.state | IN("running", "restarting", "paused")).name]; $previous; $now)
   | [.projects[] | select(.counts.running > 0) | .name] as $running | .retired as $retired
-  # The projects that a change has stopped or taken down.
-  | .resting = ([$previous.resting[]?, ($previous.containers[]?, .containers[] | select($retired[.name // ""]).project)] - $running | unique)
+  # The projects of which a change has stopped or removed all that ran.
+  | ([$previous.containers[]?, .containers[] | select($retired[.name // ""]).project]
+     - [$previous.containers[]? | select(.state == "running" and $retired[.name // ""] == null).project] - ($previous.lost // [])) as $ended
+  | .resting = ([$previous.resting[]?] + $ended - $running | unique)
+  | .lost = ([$previous.lost[]?, ($previous.containers[]? | select(.state == "running").project)] - $running - .resting | unique
+     | if . == [] then null else . end)
   | .missing = (if .read then ($params.compose_projects | list) - $running - .resting else [] end)
 rules:
   - when: .read and .projects == [] and .resting == []

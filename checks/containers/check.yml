@@ -188,7 +188,7 @@ rules:
     say: '"all containers are gone"'
   - when: >
       .containers != [] and .missing == [] and (.unread | not) and all(.containers[].state; IN("exited", "stopped"))
-      and ([.retired[.containers[].name] | values] == [])
+      and (.retired as $retired | $retired == null or any(.containers[]; .ran and $retired[.name] == null))
     state: warn
     say: '"no container is running"'
   - when: .missing != []

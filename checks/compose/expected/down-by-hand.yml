@@ -1,0 +1,4 @@
+state: crit
+summary: 'not running: shop'
+items:
+  - {name: wiki, state: ok, text: running(1)}
