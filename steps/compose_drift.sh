@@ -20,6 +20,8 @@ configured_services() {
 print_drift() {
 	local options
 	options=$(options)
+	# Compose reads an override file by itself only if it is given no list of files.
+	[ "$(labelled config_files | wc -l)" = 1 ] || options=$(old_options)
 	may_use "$options" || refuse "$distrust"
 	printf '%s\n' "$compose_files" | sed 's/^/file /'
 	[ -z "$compose_lacks_variable" ] || refuse variable-unset
@@ -29,7 +31,9 @@ print_drift() {
 	fi
 	if [ -n "$(containers | omit "$(configured_services | xargs)")" ]; then
 		may_use "$options$newline--profile=*" || refuse "$distrust"
+		printf '%s\n' "$compose_files" | sed 's/^/file /'
 	fi
-	{ configured_images && containers; } | awk 'NF == 2 { image[$1] = $2 } NF > 2 && $1 in image && image[$1] != $4 { print "differs", $2, "image" }'
+	{ configured_images && containers; } | sed -E 's/:latest( |$)/\1/' |
+		awk 'NF == 2 { image[$1] = $2 } NF > 2 && $1 in image && image[$1] != $4 { print "differs", $2, "image" }'
 	listing=compare losses $(names)
 }
