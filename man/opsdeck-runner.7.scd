@@ -147,7 +147,8 @@ the containers that are made later. But with the object \*, the step still needs
   can belong to anybody;
 - any container, even a stopped one or the same one, can write to a directory above that path;
 - that path does not exist;
-- the container has ended, and was made by *docker compose run*, or in the foreground without a restart policy;
+- the container was made by *docker compose run*;
+- it has ended, has no restart policy, and ran in the foreground or under Podman, which does not record that;
 - the step is a rollback step.
 
 A line that names the container has none of these limits, and is as good as root.

@@ -24,6 +24,12 @@ sources() {
 	volume_devices "$program" $volumes
 }
 
+# Print the mount points below the paths on standard input.
+mount_points_below() {
+	printf '%b\n' "$(awk 'FILENAME == "-" { if (/./) { sub(/\/$/, ""); gsub(/ /, "\\040"); above[$0 "/"] } next }
+		{ for (path in above) if (index($2, path) == 1 && $2 != "/") print $2 }' - /proc/mounts)"
+}
+
 # Print what any container can write to. A stopped one counts, since it may have left a link.
 # shellcheck disable=SC2086 # a list of words
 writable_sources() {
@@ -31,6 +37,11 @@ writable_sources() {
 	for program in docker podman; do
 		if command -v $program >/dev/null; then
 			all=$($program ps -aq) && sources $program .RW $all || return
+			# Only Docker 25 and later make the file systems within a read-only mount read-only too.
+			if [ $program = podman ] || ! [ "$(docker version -f '{{.Server.Version}}' | cut -d . -f 1)" -ge 25 ]; then
+				all=$(sources $program 'not .RW' $all) || return
+				printf '%s\n' "$all" | mount_points_below
+			fi
 		fi
 	done
 }
@@ -49,8 +60,10 @@ note_shared() {
 # has_fixed_path PATH: true if no ordinary account can make it lead elsewhere. What it leads to can belong to anybody.
 # shellcheck disable=SC2034 # is_trusted sets the variables
 has_fixed_path() {
-	local admin_groups untrusted unresolved remedy=''
+	local admin_groups untrusted unresolved remedy
 	read_admin_groups
+	has_no_other_writer / || return
+	remedy=''
 	[ "$1" = /proc ] || is_trusted "$1" "$admin_groups" note_shared || { [ -n "$remedy" ] && [ -z "${unresolved#/}" ]; }
 }
 
@@ -86,11 +99,11 @@ is_named() {
 # start_risk VERB CONTAINER [PARAM...]: print a fact if only the object * allows this step, and does not cover the container.
 start_risk() {
 	! is_named "$@" || return 0
-	# A command that somebody once ran in the foreground, such as a restore, must not run again.
-	case $("$engine" container inspect -f \
+	# A command that somebody once ran in the foreground, such as a restore, must not run again. Podman does not record that.
+	case $engine\ $("$engine" container inspect -f \
 		'{{.State.Running}} {{.Config.AttachStdout}} {{or .HostConfig.RestartPolicy.Name "no"}} {{index .Config.Labels "com.docker.compose.oneoff"}}' -- "$2") in
 	*' False') mount_risk "$2" ;;
-	'false true no'* | 'false '*' True') fact one-off container="$2" ;;
+	*' false true no'* | 'podman false false no'* | *' True') fact one-off container="$2" ;;
 	*) mount_risk "$2" ;;
 	esac
 }

@@ -51,7 +51,7 @@ part:
   mount-of-container: '{container} mounts {path}, which a container that writes to {shared} can replace by a link'
   mount-missing: '{container} mounts {path}, which does not exist'
   mounts-unlisted: 'Docker or Podman does not list all mounts, so those of {container} cannot be tested'
-  one-off: '{container} was made to run one command, and would run it again'
+  one-off: '{container} may have been made to run one command, and would run it again'
   container-restarting: keeps restarting
   container-exited: has exited with status {status}
   container-state: is {state}

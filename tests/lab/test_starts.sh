@@ -63,7 +63,7 @@ needs_permit self 'self mounts /srv/self/conf, which a container'
 on docker1 docker run -d --stop-timeout 1 --name sharer --network container:wiki -v /srv/luna/data:/data "$registry/app:1" >/dev/null
 needs_permit wiki 'sharer mounts'
 on docker1 docker run --name once --network none "$registry/app:1" cat /version >/dev/null
-needs_permit once 'once was made to run one command'
+needs_permit once 'once may have been made to run one command'
 
 say "the host enforces that"
 for name in owned once; do
