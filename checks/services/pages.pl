@@ -50,7 +50,7 @@ sub within_origin {
 # Turn the value of an attribute into a URL, as a browser would. Return nothing unless it is a plain one for HTTP.
 sub resolve_link {
 	my ($base, $link) = @_;
-	$link = $link =~ s/&(?:amp|#0*38);/&/gr =~ s/#.*//sr =~ s/^\s+//r;
+	$link = $link =~ s/&(?:amp|#0*(\d{2,3})|#x0*([2-7][\da-f]));/$1 ? chr $1 : $2 ? chr hex $2 : '&'/gier =~ s/#.*//sr =~ s/^\s+//r;
 	$link =~ s/\s+\z// if length $link < 1000;
 	$link =~ s{([^\w./~%+=&?:,;@!-])}{sprintf '%%%02X', ord $1}gae;
 	return if !length $link || length $link > 1000;
@@ -70,8 +70,10 @@ sub visible_html { $_[0] =~ s{<!--.*?(?:-->|\z)|(<(script|template|textarea|nosc
 sub find_links {
 	my ($html, $base) = @_;
 	my @links;
-	while ($html =~ /<(a|base|img|link|script)\s([^<>]*+)>/gi) {
+	# Read every tag, since the value of any attribute may look like one.
+	while ($html =~ m{<([a-z][^\s/>]*+)((?:[^>=]++|=\s*+(?:"[^"]*+"|'[^']*+')?)*+)}gi) {
 		my ($tag, $rest, %link) = (lc $1, $2);
+		next if $tag !~ /^(?:a|base|img|link|script)\z/;
 		$link{lc $1} //= $2 while $rest =~ /([\w:-]++)(?:\s*+=\s*+(?|"([^"]*)"|'([^']*)'|(\S+)))?/g;
 		my $url = resolve_link($base, $link{$tag =~ /^(?:img|script)$/ ? 'src' : 'href'}) or next;
 		$base = $url if $tag eq 'base';

@@ -154,3 +154,18 @@ setup()
 	shows "press A to approve"
 	has "$("$opsdeck" proposal show P-2)" 'gunicorn:8000 /news /deep/page.html"]'
 }
+
+@test "a new title, encoded links and a split bundle are harmless" {
+	change committed "$(front 'Exceptional Coffee' "$head" '<img src="&#x2F;up&#47;a.png">{4000}')"
+	printf '%s\n' "$(front Wiki '<script src=/config.js></script><script src=/a.js></script>')" '/config.js 200 text/javascript {100}' \
+		'/a.js 200 text/javascript {200000}' >>"$tmp/a/site"
+	change committed "$(front Wiki '<script src=/config.js></script><script src=/b.js></script><link rel=modulepreload href=/c.js>')" \
+		'/b.js 200 text/javascript {30000}'
+}
+
+@test "a tag inside an attribute is not requested" {
+	front Wiki "$head" "<input value=\"<img src=/delete/1>\"><p title='<img src=/delete/2>'><img alt=\"a > b\" src=/up/a.png>{4000}" >>"$tmp/a/site"
+	change committed '/unused 200 text/html -'
+	has "$(requested)" /up/a.png
+	lacks "$(requested)" /delete
+}

@@ -153,13 +153,15 @@ static bool has_error_title(const struct doc *page)
 {
 	static const char *const words[] = {"error", "fatal", "exception", "not found",
 		"unavailable", "maintenance", "installation", "upgrade required", NULL};
-	CLEANUP_FREE char *title = xstrdup(text_of(page, "title"));
+	const char *title = text_of(page, "title");
 
-	for (char *c = title; *c; c++)
-		*c = (char)tolower((unsigned char)*c);
+	/* A capital begins a word, as in "TypeError". */
 	for (const char *const *word = words; *word; word++)
-		if (strstr(title, *word))
-			return true;
+		for (const char *at = title; (at = strcasestr(at, *word)); at++)
+			if ((at == title || !isalpha((unsigned char)at[-1]) ||
+				    isupper((unsigned char)*at)) &&
+				!isalpha((unsigned char)at[strlen(*word)]))
+				return true;
 	return false;
 }
 
@@ -244,15 +246,15 @@ static bool is_newly_lost(
 	       count_parts(after, part, is_loaded) < count_parts(before, part, is_loaded);
 }
 
-/* Return the size of all parts of the same kind as `like`, or -1 if that is not known. */
-static long long total_size(const struct page *p, const struct doc *like)
+/* Return the size of all parts with the same `key` as `like`, or -1 if that is not known. */
+static long long total_size(const struct page *p, const struct doc *like, const char *key)
 {
 	long long total = 0;
 
 	for (size_t i = 0; i < p->part_count; i++) {
 		const struct doc *part = p->parts[i];
 
-		if (!have_same(part, like, "kind") || is_lost(part))
+		if (!have_same(part, like, key) || is_lost(part))
 			continue;
 		if (!is_loaded(part) || number_of(part, "size") < 0)
 			return -1;
@@ -264,12 +266,11 @@ static long long total_size(const struct page *p, const struct doc *like)
 /* A script that joins style sheets answers with the status 200, even if it has found none. */
 static bool is_hollow(const struct page *before, const struct page *after, const struct doc *part)
 {
-	for (size_t i = 0; !str_eq(text_of(part, "kind"), "image") && i < before->part_count; i++)
-		if (have_same(before->parts[i], part, "kind") &&
-			have_same(before->parts[i], part, "part"))
-			return has_shrunk(
-				total_size(before, part), total_size(after, part), SHRUNK);
-	return false;
+	return !str_eq(text_of(part, "kind"), "image") &&
+	       has_shrunk(
+		       total_size(before, part, "part"), total_size(after, part, "part"), SHRUNK) &&
+	       has_shrunk(
+		       total_size(before, part, "kind"), total_size(after, part, "kind"), SHRUNK);
 }
 
 static char *compare_parts(const struct page *before, const struct page *after)
@@ -285,7 +286,8 @@ static char *compare_parts(const struct page *before, const struct page *after)
 			return xasprintf("has lost its %.20s %.110s, which %s", kind, path, answer);
 		if (is_hollow(before, after, part))
 			return xasprintf("has %.20ss of %lld bytes instead of %lld, such as %.110s",
-				kind, total_size(after, part), total_size(before, part), path);
+				kind, total_size(after, part, "kind"),
+				total_size(before, part, "kind"), path);
 	}
 	return NULL;
 }
