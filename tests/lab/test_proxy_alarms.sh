@@ -27,6 +27,8 @@ fault()
 
 lab_up
 install_build
+# The hosts share the load of this machine, and have no package lists.
+on bastion rm -r /usr/local/share/opsdeck/checks/{load,pressure,updates}
 prepare_hosts
 in_estate 'start_applications; start_traefik; start_caddy; start_nginx; await_visitors'
 give_max_his_key
