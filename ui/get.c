@@ -46,43 +46,57 @@ static void take_cells(struct get_result *out, struct list *l, const struct list
 	}
 }
 
-static bool is_called(const struct application *a, const char *name, bool by_site)
+static const char *without_scheme(const char *url)
 {
-	CLEANUP_FREE char *full = xasprintf("%s/%s", a->host->name, a->name);
-	const char *wanted = strstr(name, "://") ? strstr(name, "://") + strlen("://") : name;
-	size_t n = strcspn(wanted, "/");
-
-	for (size_t i = 0; by_site && i < a->part_count && a->parts[i].type == PART_SITE; i++) {
-		const char *site = strstr(a->parts[i].item->name, "://") + strlen("://");
-
-		if (n && !strncmp(site, wanted, n) && strchr(":/", site[n]))
-			return true;
-	}
-	return str_eq(a->name, name) || str_eq(full, name);
+	return strstr(url, "://") ? strstr(url, "://") + strlen("://") : url;
 }
 
-/* Set *about to the one application that spec->name stands for. Names come before sites. */
+/* Say how well a name fits: 0 not at all, then a site's host, then the longest URL, then its own.
+ */
+static size_t fit_of(const struct application *a, const char *name)
+{
+	CLEANUP_FREE char *full = xasprintf("%s/%s", a->host->name, a->name);
+	CLEANUP_FREE char *wanted = xasprintf("%s/", without_scheme(name));
+	size_t n = strcspn(wanted, "/"), best = 0;
+
+	for (size_t i = 0; i < a->part_count && a->parts[i].type == PART_SITE; i++) {
+		const char *site = without_scheme(a->parts[i].item->name);
+		size_t fit = str_starts(wanted, site)
+				     ? strlen(site) + 1
+				     : n && !strncmp(site, wanted, n) && strchr(":/", site[n]);
+
+		best = fit > best ? fit : best;
+	}
+	return str_eq(a->name, name) || str_eq(full, name) ? SIZE_MAX : best;
+}
+
+/* Set *about to the one application that spec->name fits best. */
 static int find_application(struct subject *about, const struct get_spec *spec, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs found = {0};
 	CLEANUP_FREE char *names = NULL;
+	size_t best = 1;
 
-	for (int by_site = 0; by_site < 2 && !found.n; by_site++)
-		for (size_t i = 0; i < spec->snap->host_count; i++) {
-			CLEANUP(applications_finish) struct applications all = {0};
-			const struct snap_host *h = &spec->snap->hosts[i];
+	for (size_t i = 0; i < spec->snap->host_count; i++) {
+		CLEANUP(applications_finish) struct applications all = {0};
+		const struct snap_host *h = &spec->snap->hosts[i];
 
-			if (!spec->host || str_eq(spec->host, h->name))
-				applications_of(&all, spec->snap, h);
-			for (size_t k = 0; k < all.n; k++) {
-				if (!is_called(&all.v[k], spec->name, by_site))
-					continue;
-				strs_addf(&found, "%s/%s", h->name, all.v[k].name);
-				subject_finish(about);
-				subject_copy(about,
-					&(struct subject){.host = h->name, .name = all.v[k].name});
-			}
+		if (!spec->host || str_eq(spec->host, h->name))
+			applications_of(&all, spec->snap, h);
+		for (size_t k = 0; k < all.n; k++) {
+			size_t fit = fit_of(&all.v[k], spec->name);
+
+			if (fit < best)
+				continue;
+			if (fit > best)
+				strs_finish(&found);
+			best = fit;
+			strs_addf(&found, "%s/%s", h->name, all.v[k].name);
+			subject_finish(about);
+			subject_copy(
+				about, &(struct subject){.host = h->name, .name = all.v[k].name});
 		}
+	}
 	names = strs_join_first(&found, NAMED_MAX);
 	if (found.n > 1)
 		return err_set(

@@ -197,6 +197,7 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
+          was_for: (if .is_gone then $last.backend // $last.was_for else null end),
           backend, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
@@ -214,10 +215,10 @@ items: |
   def silence: if .silent then {silent, project} else {} end;
   def offered_pages: if .suggested and .state == "ok" then {pages: "\(.name) \(.suggested)"} else {} end;
   # The parts of the system that every host has are no applications.
-  def application: .backend // .container // .unit
+  def application: .backend // .was_for // .container // .unit
     | if . // "" | test("^(sshd?|systemd-.*|rpc[a-z-]*|chronyd?|ntp[a-z]*|avahi-daemon|NetworkManager|networking|ifup@.*|dhcpcd|docker|containerd)[.]service$")
       then null else . end;
-  def links: {owners: application} + if .backend then {proxy: (.proxy // .container // .unit)} else {project} end;
+  def links: {owners: application} + if .backend or .was_for then {proxy: (.proxy // .container // .unit)} else {project} end;
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
   | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner

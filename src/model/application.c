@@ -184,6 +184,26 @@ static void link_proxy(struct applications *all, const struct application_part *
 	}
 }
 
+static void application_finish(struct application *a)
+{
+	free(a->name);
+	strs_finish(&a->members);
+	free(a->parts);
+}
+
+static const struct finding *blind_finding(const struct snapshot *s, const struct snap_host *h)
+{
+	static const char *const checks[] = {SERVICES_CHECK, "containers"};
+
+	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+		const struct finding *f = snapshot_finding(s, h->name, checks[i]);
+
+		if (f && f->state == FINDING_UNKNOWN && !f->item_count)
+			return f;
+	}
+	return NULL;
+}
+
 static int by_name(const void *a, const void *b)
 {
 	return strverscmp(
@@ -211,18 +231,23 @@ void applications_of(struct applications *out, const struct snapshot *s, const s
 	for (size_t pass = 0; pass < sizeof passes / sizeof *passes; pass++)
 		for (size_t i = 0; i < n; i++)
 			passes[pass](out, &parts[i]);
-	for (size_t i = 0; i < out->n; i++)
+	for (size_t i = 0; i < out->n; i++) {
 		out->v[i].host = h;
+		out->v[i].blind = blind_finding(s, h);
+		/* Two checks may disagree about the project of a container. */
+		if (!out->v[i].part_count) {
+			application_finish(&out->v[i]);
+			out->v[i] = out->v[--out->n];
+			i--;
+		}
+	}
 	arr_sort(out->v, out->n, sizeof *out->v, by_name);
 }
 
 void applications_finish(struct applications *all)
 {
-	for (size_t i = 0; i < all->n; i++) {
-		free(all->v[i].name);
-		strs_finish(&all->v[i].members);
-		free(all->v[i].parts);
-	}
+	for (size_t i = 0; i < all->n; i++)
+		application_finish(&all->v[i]);
 	free(all->v);
 	*all = (struct applications){0};
 }
@@ -275,6 +300,8 @@ enum finding_state application_state(const struct application *a)
 
 	if (a->host->down)
 		return a->host->state;
+	if (a->blind && !finding_state_is_problem(state))
+		return FINDING_UNKNOWN;
 	return state == FINDING_SUGGESTION ? FINDING_OK : state;
 }
 
@@ -285,6 +312,8 @@ char *application_summary(const struct application *a)
 
 	if (a->host->down)
 		return xstrdup("its host is down");
+	if (a->blind && !finding_state_is_problem(lead->item->state))
+		return xasprintf("the check %s has no result", a->blind->check);
 	/* A container knows more than a probe does, such as that it ran out of memory. */
 	for (size_t i = 0; lead->type == PART_SITE && i < a->part_count; i++)
 		if (a->parts[i].type == PART_CONTAINER && !is_worse(lead, &a->parts[i]) &&

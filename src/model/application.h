@@ -53,7 +53,8 @@ struct application {
 	const struct snap_host *host;
 	char *name; /* unique on its host */
 	enum application_type type;
-	struct strs members; /* the names of its containers, or of its unit */
+	const struct finding *blind; /* a check that should have parts of it, but has failed */
+	struct strs members;	     /* the names of its containers, or of its unit */
 	struct application_part *parts;
 	size_t part_count, part_cap;
 };

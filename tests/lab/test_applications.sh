@@ -136,10 +136,11 @@ select_application shop
 keys p v
 enter 'NAME=VALUE' DB_PASSWORD
 screen_approve docker1 'A test.'
-enter 'Value of the secret' plumtree
+# shellcheck disable=SC2016 # Compose must not expand this
+enter 'Value of the secret' 'plum$tree #1'
 screen_wait 'committed as' 180
-holds "$(variables shop)" DB_PASSWORD=plumtree "the password"
-lacks "$(ops_git log -p)" plumtree "the ops repo"
+holds "$(variables shop)" 'DB_PASSWORD=plum.tree #1' "the password"
+lacks "$(ops_git log -p)" 'plum.tree' "the ops repo"
 nothing_is_wrong "the variables"
 
 say "add"
@@ -166,5 +167,9 @@ commit docker1
 same "$(on docker1 docker ps -aqf name=notes)" '' "its containers"
 nothing_is_wrong "retiring"
 lacks "$(deck max get apps)" notes "the table"
+select_application shop
+keys +
+enter 'its name' notes
+screen_wait 'bring back notes' 60
 holds "$(deck max get apps shop)" 'Change .*edit compose.yaml and deploy shop' "the changes of an application"
 say "done"

@@ -109,6 +109,35 @@ break_database()
 	has "$("$opsdeck" get apps)" 'its host is down'
 }
 
+@test "no application is ok while its sites cannot be probed" {
+	echo 1 >"$tmp/web1/services.host.rc"
+	sweep
+	sweep
+	lacks "$("$opsdeck" get apps)" 'ok '
+	has "$("$opsdeck" get apps shop | tr -s ' ')" 'unknown | Check services'
+}
+
+@test "a site that is gone stays a problem of its application" {
+	sed -i /shop/d "$tmp/web1/services.host.out"
+	sweep
+	sweep
+	has "$("$opsdeck" get apps | xargs)" 'crit web1 | shop shop.example'
+	has "$("$opsdeck" get apps | xargs)" 'ok web1 | front'
+}
+
+@test "two checks may disagree about a container's project" {
+	sed -i 's/"project": "shop"/"project": "renamed"/' "$tmp/web1/services.host.out"
+	sweep
+	lacks "$("$opsdeck" get apps)" renamed
+}
+
+@test "of two applications on one domain, the longer URL is meant" {
+	echo '{"name": "https://shop.example/blog/", "container": "front", "backend": "lonely", "result": "answered"}' >>"$tmp/web1/services.host.out"
+	sweep
+	has "$("$opsdeck" get apps https://shop.example/blog/1)" lonely
+	has "$("$opsdeck" get apps shop.example)" shop-db
+}
+
 @test "Enter on a container, a site, a volume or an update opens the application at that row" {
 	for pair in containers:shop-db services:https://shop.example/ 'backups:volume shop_rows' updates:shop/shop; do
 		said=$(screen "type :${pair%%:*}" 'key enter /' "type ${pair#*:}" 'key enter enter')

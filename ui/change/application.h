@@ -29,7 +29,7 @@ struct doc *application_step(struct doc *proposal, const char *host, const char 
 	const char *object, const char *verb);
 
 /* Let the operator write the content of the proposal's file step, and propose it. The editor begins
- * with `text`, or with the file on the host if that is NULL. Takes `proposal`. */
+ * with the file on the host, or with `text` for a project that is to be added. Takes `proposal`. */
 void deploy_open(struct app *a, struct doc *proposal, const char *text);
 
 #endif

@@ -7,6 +7,7 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
+#include "base/codec/redact/private_files.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "model/fleet/host.h"
@@ -106,7 +107,8 @@ static void set_variable(struct app *a, const struct doc *choice, const char *ty
 	int n = (int)strspn(
 		typed += strspn(typed, " "), SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS);
 	const char *rest = typed + n + strspn(typed + n, " ");
-	CLEANUP_FREE char *path = path_join(directory, ".env"), *line = NULL;
+	const char *path = doc_get_str(choice, "file", "");
+	CLEANUP_FREE char *line = NULL;
 	CLEANUP_FREE char *secret = xasprintf("%.24s-%.*s", path_base(directory), n, typed);
 	struct doc *proposal;
 
@@ -123,7 +125,7 @@ static void set_variable(struct app *a, const struct doc *choice, const char *ty
 		     : strchr(SMALL "_", *c) || (c > secret && strchr(DIGITS "-", *c)) ? *c
 										       : 'x';
 	line = *rest ? xasprintf("%.*s=%s\n", n, typed, rest + 1 + strspn(rest + 1, " "))
-		     : xasprintf("%.*s=[secret:%s]\n", n, typed, secret);
+		     : xasprintf("%.*s='[secret:%s]'\n", n, typed, secret);
 	if (!*rest)
 		application_step(proposal, host, "secret", secret, "fetch");
 	doc_set_str(application_step(proposal, host, "file", path, "set"), "content", line);
@@ -147,11 +149,13 @@ static void offer(
 
 static struct doc *variable_choice(const struct application *a, const char *directory)
 {
+	CLEANUP_FREE char *path = path_join(directory, ".env");
 	struct doc *choice = doc_new_map();
 
 	doc_set_str(choice, "variable", a->name);
 	doc_set_str(choice, "host", a->host->name);
 	doc_set_str(choice, "directory", directory);
+	doc_set_str(choice, "file", path);
 	return choice;
 }
 
@@ -200,6 +204,8 @@ static void on_choice(struct app *a, const char *value, const char *typed)
 bool application_choose(struct app *a, const char *value, const char *typed)
 {
 	CLEANUP(doc_freep) struct doc *choice = json_parse(value);
+	CLEANUP_FREE char *title =
+		xasprintf("Set a variable in %s", doc_get_str(choice, "file", ""));
 
 	if (doc_get(choice, "deploy"))
 		deploy_open(a, doc_copy(doc_get(choice, "deploy")), NULL);
@@ -208,8 +214,7 @@ bool application_choose(struct app *a, const char *value, const char *typed)
 	else if (typed)
 		set_variable(a, choice, typed);
 	else
-		menu_ask(a, "Set a variable in .env",
-			"NAME=VALUE, or only NAME for a password:", value, on_choice);
+		menu_ask(a, title, "NAME=VALUE, or only NAME for a password:", value, on_choice);
 	return true;
 }
 
@@ -241,7 +246,8 @@ static void edit_file(const struct call *c)
 	if (files.n != 1) {
 		menu_begin(c->app, "Edit", on_choice);
 		offer_edits(c->app, a, directory);
-	} else if (str_eq(path_base(files.v[0]), ".env")) {
+	} else if (file_is_secret(NULL, files.v[0])) {
+		doc_set_str(choice, "file", files.v[0]);
 		json_write(&json, choice);
 		application_choose(c->app, buf_str(&json), NULL);
 	} else {

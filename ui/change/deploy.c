@@ -58,10 +58,11 @@ static void on_proposed(
 	change_show_proposed(a, p, id, false);
 }
 
-/* The variable that stands for a secret: WIKI_DB for wiki-db. Caller frees. */
+/* The variable that stands for a secret: OPSDECK_WIKI_DB for wiki-db. The prefix keeps it from
+ * replacing one of the user's. Caller frees. */
 static char *variable_for(const char *secret)
 {
-	char *name = xstrdup(secret);
+	char *name = xasprintf("OPSDECK_%s", secret);
 
 	for (char *c = name; *c; c++)
 		*c = *c == '-' ? '_' : (char)toupper((unsigned char)*c);
@@ -206,17 +207,38 @@ static void begin(struct app *a, struct deploy_page *p, const char *text)
 		run_editor(a, p);
 }
 
+/* A project that was retired still has its file. Propose to start it as it is. */
+static void bring_back(struct app *a, const struct deploy_page *p)
+{
+	const char *host = doc_get_str(p->file, "host", "");
+	struct doc *proposal = application_proposal(
+		xasprintf("bring back %.100s on %s, with the files that it has",
+			path_base(p->project), host),
+		COMPOSE_CHECK);
+
+	application_step(proposal, host, "compose", p->project, "up");
+	app_back(a);
+	change_propose(a, proposal);
+}
+
 static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct deploy_page *p = state;
 
-	if (error || app_top(a)->state != p) {
-		refuse(p, error ? error->msg : "You have left this page: try again.");
-		return;
+	if (app_top(a)->state != p) {
+		refuse(p, "You have left this page: try again.");
+	} else if (p->hints && error) {
+		begin(a, p, p->hints);
+	} else if (p->hints) {
+		bring_back(a, p);
+	} else if (error) {
+		refuse(p, error->msg);
+	} else {
+		/* This ties the step to what the editor shows, so that it cannot undo a later edit.
+		 */
+		doc_set_str(p->file, "edited", doc_get_str(result, "edited", ""));
+		begin(a, p, doc_get_str(result, "content", ""));
 	}
-	/* This ties the step to what the editor shows, so that it cannot undo a later edit. */
-	doc_set_str(p->file, "edited", doc_get_str(result, "edited", ""));
-	begin(a, p, doc_get_str(result, "content", ""));
 }
 
 static void close_page(void *state)
@@ -287,8 +309,5 @@ void deploy_open(struct app *a, struct doc *proposal, const char *text)
 			p->file = (struct doc *)doc_at(steps, i);
 		p->project = doc_get_str(doc_at(steps, i), "compose", p->project);
 	}
-	if (text)
-		begin(a, p, text);
-	else
-		app_request(a, REQUEST_READ_FILE, doc_copy(p->file), NULL, on_text);
+	app_request(a, REQUEST_READ_FILE, doc_copy(p->file), NULL, on_text);
 }

@@ -97,6 +97,16 @@ static void add_part(struct list *l, const struct application_part *p, bool is_f
 		list_add(l, NULL)->text = xasprintf("↳ %s", cause + strlen("; "));
 }
 
+static void add_blind(struct list *l, const struct finding *f)
+{
+	struct row *r = rows_add_link(l, "Check",
+		xasprintf("%s  %s", f->check, f->summary ? f->summary : "not checked yet"),
+		(struct subject){.host = f->host, .check = f->check});
+
+	r->sign = true;
+	r->state = f->state;
+}
+
 /* ---- files ---- */
 
 static bool has_drifted(const struct finding *f, const char *path)
@@ -257,6 +267,8 @@ static void page_rows(struct list *l, const struct rows_source *source, const st
 	for (size_t i = 0; i < a->part_count; i++)
 		if (a->parts[i].type != PART_PROJECT)
 			add_part(l, &a->parts[i], !i || a->parts[i - 1].type != a->parts[i].type);
+	if (a->blind)
+		add_blind(l, a->blind);
 	if (directory)
 		add_files(l, a, directory);
 	add_evidence(l, a);
