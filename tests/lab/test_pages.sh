@@ -78,6 +78,7 @@ make_wordpress()
 		wp_insert_post(['post_title' => 'A photo', 'post_status' => 'publish', 'post_content' => "<img src='$photo[url]'>"]);
 		update_option('blogdescription', 'Notes');
 	END
+	# shellcheck disable=SC2016 # for MariaDB
 	on web1 sh -ec 'mariadb -e "CREATE DATABASE blog; GRANT ALL ON blog.* TO \`www-data\`@localhost IDENTIFIED VIA unix_socket"
 		install -d -o www-data /var/lib/wordpress/wp-content/uploads
 		runuser -u www-data php /srv/install.php

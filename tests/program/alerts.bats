@@ -23,7 +23,7 @@ setup()
 	mkdir checks runbooks "$tmp/box" "$tmp/web" "$tmp/state"
 	for check in files reachable quorum; do
 		mkdir checks/$check
-		cp "$src/checks/$check/check.yml" checks/$check
+		find "$src/checks/$check" -maxdepth 1 -type f -exec cp -t checks/$check {} +
 		cp "$src/runbooks/$check.md" runbooks
 	done
 	cat >fleet.yml <<-END

@@ -56,6 +56,7 @@ setup()
 	END
 	mkdir -p "$tmp/data/checks/vault"
 	echo 'params: {password: {type: text, help: a secret}}' | cat checks/files/check.yml - >"$tmp/data/checks/vault/check.yml"
+	cp checks/files/detect.sh "$tmp/data/checks/vault"
 	echo 'rules: [{name: box, types: [file], action: approve}]' >policy.yml
 	printf 'Ask before you adopt.\npassword=hunter2-in-a-runbook\n' >runbooks/files.md
 	echo hunter2 | tee vault >"$tmp/box/safe"

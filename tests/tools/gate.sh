@@ -38,7 +38,7 @@ make_gate_estate()
 		'cat: {argv: [/usr/bin/cat], read: lines}' 'env: {argv: [/usr/bin/env], read: lines}'
 	write_check mighty mighty 'who: {argv: [/usr/bin/whoami], sudo: true, read: lines}'
 	mkdir boundary checks/files
-	cp "$src/checks/files/check.yml" checks/files
+	cp "$src/checks/files/check.yml" "$src/checks/files/detect.sh" checks/files
 	echo 'may unit restart a.service' >boundary/web1
 	cat >fleet.yml <<-END
 		estate: gate
