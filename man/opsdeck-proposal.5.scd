@@ -326,7 +326,8 @@ A service may disappear if a step stops or removes its unit, package, container 
 project, or removes a site from _sites-enabled_ of nginx or Apache. It may also disappear if *compose up* removes its
 container, if it was a local upstream that no site uses any more, or if its container now answers on another published port. Announce any other loss,
 such as a site that you delete from another file, or a port that you close. Then the service's line in
-_refs/HOST/services_ may change, but an error such as the status 502 still fails.
+_refs/HOST/services_ may change, but an error such as the status 502 still fails. The one exception is a site
+whose own container the change stops or takes down, while its proxy still has it.
 
 ```
 # proposal.yml

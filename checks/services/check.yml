@@ -105,7 +105,7 @@ facts: |
     | if $containers[.proxy // ""] | trouble then {at: .proxy, why: "its proxy \(.proxy) \($containers[.proxy] | trouble)"}
       elif $own | trouble then {at: $name, why: "its container \($name) \($own | trouble)"}
       elif .has_left and $own then {at: $name, why: "its container \($name) has left the proxy's network"}
-      elif .has_left then {at: .proxy, why: "its container \($name) is gone"}
+      elif .has_left then {at: .proxy, why: "its container \($name) is gone", is_orphan: true}
       elif .is_stopped then {at: $name, why: (if .fault then null else "\($name) does not listen" end)}
       elif $own and .proxy and $inner.state == "ok" and (.answer | IN("HTTP 502", "HTTP 504") or startswith("no answer")) then
         {at: .proxy, why: "its container \($name) answers, but \(.proxy) does not reach it, and may have its old address"}
@@ -118,6 +118,7 @@ facts: |
   # What a stopped link no longer tells comes from the last run.
   def recall_links($last): (($last.upstream // .upstream) == .upstream and .upstream != null) as $is_same
     | .proxy //= ((select(.is_gone) | $last.proxy) // null)
+    | .was_for = (if .is_gone then $last.backend // $last.was_for else null end)
     | .has_left = ($is_same and $last.connected != null and .connected == null and .is_gone == null)
     | .connected //= ((select($is_same and (.state != "ok" or .indirect)) | $last.connected) // null)
     | .backend //= ((select($is_same and .is_gone == null) | $last.backend) // null)
@@ -130,12 +131,18 @@ facts: |
     | (.upstream != null and .state == "ok" and .indirect != null) as $is_unproven
     | if $is_unproven and .indirect == "login" and ($link.why != null and ($inner.state != null or .has_left or $link.at == .backend))
       then .broken = true | . + crit("only its login answers") else . end
-    | if .state == "crit" then .at = $link.at | .text = ([.text, $link.why] | join_nonempty("; "))
+    | if .state == "crit" then .at = $link.at | .is_orphan = $link.is_orphan | .text = ([.text, $link.why] | join_nonempty("; "))
         | .is_stopped = (.is_stopped or $containers[.at // ""].state == "exited")
       elif $is_unproven | not then .
       elif .indirect == "tls" then .ms = null
       elif $inner.ms == null then .ms = null | .text += "; that may be a login in front, so the application is not tested"
       elif $inner.answer != .answer then .text += "; \(.backend) answers too, but the route behind a login is not tested"
+      else . end;
+
+  # A proxy may keep the site of a retired application. nginx then fails at its next start.
+  def excuse($retired): (.backend // .was_for) as $name
+    | if .state == "crit" and $retired[$name // ""] then del(.broken, .at) + {is_orphan: true}
+        + suggestion("\($name) was stopped by \($retired[$name])\(if .is_gone then "" else "; remove this site before its proxy restarts" end)")
       else . end;
 
   # All paths of a site have the same certificate.
@@ -179,7 +186,8 @@ facts: |
          else .line = null | .is_gone = true
            | . + crit(if .name | contains("/") and (endswith("/inside") | not) then "no longer served" else "no longer listens" end) end)]
   | index_by(.name) as $rows
-  | [.[] | recall_links($before[.name]) | diagnose($rows[.inner // ""]; $states)] as $all
+  | ({} | remember_retired($params.opsdeck_retired; [$states[] | select(.state != "exited").container_name]; $previous; $now)) as $retirements
+  | [.[] | recall_links($before[.name]) | diagnose($rows[.inner // ""]; $states) | excuse($retirements.retired)] as $all
   # One cause is told once, and by a site if it has one.
   | [[$all[] | select(.at)] | group_by(.at)[] | sort_by([(is_site | not), (.name | startswith("https:") | not)])[1:][].name] as $repeats
   # A URL that fails already cannot show that its service gets worse.
@@ -187,7 +195,7 @@ facts: |
      | {skipped: .[0].covered, text: "its URL fails already, so new errors go unnoticed"}] as $uncovered
   | ($live | map(select(.container and .project)) | index_by(.container)) as $containers
   | ([.host.value | list[] | select(.of and .suggested)] | index_by(.of)) as $suggestions
-  | {$period, skipped: ($skipped + $uncovered
+  | $retirements + {$period, skipped: ($skipped + $uncovered
        | map(.project = $containers[.skipped | words | last // ""].project | del(.project | nulls))),
      has_perl: (.host.status != "absent"),
      lines: (if $has_run then [$all[].line | values] else [$reference[].line] end),
@@ -197,8 +205,7 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
-          was_for: (if .is_gone then $last.backend // $last.was_for else null end),
-          backend, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
+          backend, was_for, is_orphan, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
 items: |
@@ -222,7 +229,7 @@ items: |
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
   | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
-      + {hidden: (silence + offered_pages + links + {unfit: (if .is_stopped then "restart" else "start" end)})}),
+      + {hidden: (silence + offered_pages + links + {unfit: (if .is_orphan then "restart start" elif .is_stopped then "restart" else "start" end)})}),
    (.certificates[] | {name, ends, issuer, view: "certs", hidden: {owners: $certified[.name]}} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")

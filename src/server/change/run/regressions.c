@@ -29,6 +29,7 @@
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/run/pages.h"
+#include "server/change/run/retired.h"
 #include "server/change/run/regression_items.h"
 #include "server/change/run/run.h"
 #include "server/state/snapshot.h"
@@ -308,6 +309,9 @@ static void compare_check(
 			continue;
 		t->may_be_intended |=
 			str_eq(c->check->name, SERVICES_CHECK) && !item_is_broken(item);
+		if (!run->spec.after_rollback && item_is_broken(item) &&
+			plan_effects_retire(run->spec.plan, host, item->values))
+			continue;
 		if (run->spec.after_rollback || item_is_broken(item) ||
 			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,
 				item->name, &changes)) {

@@ -8,6 +8,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/mem.h"
+#include "model/application.h"
 #include "server/change/run/update_references.h"
 #include "server/sweep/known_params.h"
 
@@ -65,6 +66,25 @@ void plan_effects_finish(struct plan_effects *x)
 	free(x->plan.steps);
 	strs_finish(&x->removed);
 	*x = (struct plan_effects){0};
+}
+
+bool plan_effects_retire(const struct proposal *effects, const char *host, const char *values)
+{
+	struct value owners = values_find(values, VALUE_OWNERS);
+	bool is_stopped = false;
+
+	for (const struct step *s = effects->steps; s && s < effects->steps + effects->step_count;
+		s++) {
+		if (!str_eq(s->host, host))
+			continue;
+		/* That may have given the container another name, which its proxy must follow. */
+		if (step_is(s, TYPE_COMPOSE) && !str_eq(s->verb, "down"))
+			return false;
+		is_stopped |= step_is(s, TYPE_CONTAINER) && str_eq(s->verb, "stop") &&
+			      value_has_word(owners, s->object) &&
+			      !follow_is_started_again(effects, s);
+	}
+	return is_stopped;
 }
 
 static int add_change(struct server_core *core, const char *host, const char *id,

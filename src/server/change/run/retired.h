@@ -15,6 +15,9 @@ void plan_effects_set(
 	struct plan_effects *out, const struct proposal *plan, const struct outcome *o);
 void plan_effects_finish(struct plan_effects *x);
 
+/* True if the service with these values is served by a container that the plan stops for good. */
+bool plan_effects_retire(const struct proposal *effects, const char *host, const char *values);
+
 /* Tell the checks of a wave's hosts what it has retired. Fails only if the store does. */
 int retired_record(struct server_core *core, const struct change *c, const struct proposal *wave,
 	struct err *e) WARN_UNUSED;
