@@ -129,6 +129,9 @@ nothing_is_wrong "the edit"
 say "a variable, and a password"
 select_application shop
 keys p v
+enter 'NAME=VALUE' PORT=1
+screen_wait 'PORT is not read from .env'
+keys p v
 enter 'NAME=VALUE' 'COLOUR = green'
 commit docker1
 holds "$(variables shop)" COLOUR=green "the new value"
@@ -144,10 +147,13 @@ lacks "$(ops_git log -p)" 'plum.tree' "the ops repo"
 nothing_is_wrong "the variables"
 
 say "add"
-editor_does "echo 'services: {web: {image: \"127.0.0.1:5000/app:1.0.0\", ports: [\"8090:8080\"], environment: [\"API_KEY=[secret:board]\"]}}' >>\"\$1\""
+editor_does "echo 'services: {web: {image: \"127.0.0.1:5000/app:1.0.0\", ports: [\"8090:8080\"], environment: [\"API_KEY=changeme1\"]}}' >>\"\$1\""
 select_application shop
 keys +
 enter 'its name' board
+screen_wait 'A password must not go into the ops repo. See line 3' 60
+editor_does "sed -i s/changeme1/[secret:board]/ \"\$1\""
+keys e
 commit docker1
 same "$(on_docker 'status_of http://localhost:8090/')" 200 "the new application"
 holds "$(variables board-web-1)" 'API_KEY=[A-Za-z0-9]{32}' "its generated secret"
@@ -167,6 +173,14 @@ commit docker1
 same "$(on docker1 docker ps -aqf name=notes)" '' "its containers"
 nothing_is_wrong "retiring"
 lacks "$(deck max get apps)" notes "the table"
+
+say "a site that stays in its proxy neither stops the retirement, nor becomes an alarm"
+select_application blog
+keys p x
+commit docker1
+nothing_is_wrong "retiring behind nginx"
+holds "$(deck max get apps blog)" 'blog was stopped by P-[0-9]+; remove this site' "its site"
+
 select_application shop
 keys +
 enter 'its name' notes

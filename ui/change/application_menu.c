@@ -11,6 +11,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "model/fleet/host.h"
+#include "store/read.h"
 #include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/change/application.h"
@@ -18,6 +19,7 @@
 
 #define SMALL "abcdefghijklmnopqrstuvwxyz"
 #define DIGITS "0123456789"
+#define NAME_CHARACTERS SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS /* of a variable */
 
 const struct application *application_of_call(struct applications *all, const struct call *c)
 {
@@ -99,21 +101,62 @@ static struct doc *deployment(const struct application *a, const char *directory
 	return proposal;
 }
 
+/* True if the text has the name as a whole word, and after it one of the characters of `after`. */
+static bool has_word(const char *text, const char *name, const char *after)
+{
+	for (const char *at = text; (at = strstr(at, name)); at++) {
+		char next = at[strlen(name)];
+
+		if ((at == text || !strchr(NAME_CHARACTERS, at[-1])) && next && strchr(after, next))
+			return true;
+	}
+	return false;
+}
+
+/* False if the references of the Compose files show that no container would get the variable. */
+static bool may_take_effect(struct app *a, const struct doc *choice, const char *name)
+{
+	const struct doc *files = doc_get(choice, "files");
+	CLEANUP_FREE char *plain = xasprintf("$%s", name), *braced = xasprintf("${%s", name);
+	CLEANUP(buf_finish) struct buf all = {0};
+
+	for (size_t i = 0; i < doc_len(files); i++) {
+		CLEANUP_FREE char *text = NULL, *path = xasprintf("%s/" WATCH_CHECK "%s",
+							doc_get_str(choice, "host", ""),
+							doc_str(doc_at(files, i)));
+
+		if (!a->reader || reader_doc(a->reader, "reference", path, &text, NULL) || !text ||
+			!strstr(text, "services") || has_word(text, "include", ":") ||
+			has_word(text, "extends", ":"))
+			return true;
+		buf_addf(&all, "%s\n", text);
+	}
+	if (!all.len || str_starts(name, "COMPOSE_") || strstr(all.data, plain) ||
+		strstr(all.data, braced) || has_word(all.data, name, "\n\r,]\"'"))
+		return true;
+	/* A value in the Compose file wins over that of an env file. */
+	return strstr(all.data, "env_file") && !has_word(all.data, name, "=:");
+}
+
 /* A name without a value stands for a password, which only the host gets to know. */
 static void set_variable(struct app *a, const struct doc *choice, const char *typed)
 {
 	const char *host = doc_get_str(choice, "host", "");
 	const char *directory = doc_get_str(choice, "directory", "");
-	int n = (int)strspn(
-		typed += strspn(typed, " "), SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS);
+	int n = (int)strspn(typed += strspn(typed, " "), NAME_CHARACTERS);
 	const char *rest = typed + n + strspn(typed + n, " ");
 	const char *path = doc_get_str(choice, "file", "");
-	CLEANUP_FREE char *line = NULL;
+	CLEANUP_FREE char *line = NULL, *name = xstrndup(typed, (size_t)n);
 	CLEANUP_FREE char *secret = xasprintf("%.24s-%.*s", path_base(directory), n, typed);
 	struct doc *proposal;
 
 	if (!n || (*rest && *rest != '=')) {
 		app_error(a, "type NAME=VALUE, or only NAME for a password; nothing was proposed");
+		return;
+	}
+	if (!may_take_effect(a, choice, name)) {
+		app_error(a, "%s is not read from %s: press e, and set it in the Compose file",
+			name, path_base(path));
 		return;
 	}
 	proposal =
@@ -150,12 +193,15 @@ static void offer(
 static struct doc *variable_choice(const struct application *a, const char *directory)
 {
 	CLEANUP_FREE char *path = path_join(directory, ".env");
+	CLEANUP(strs_finish) struct strs files = {0};
 	struct doc *choice = doc_new_map();
 
 	doc_set_str(choice, "variable", a->name);
 	doc_set_str(choice, "host", a->host->name);
 	doc_set_str(choice, "directory", directory);
 	doc_set_str(choice, "file", path);
+	list_compose_files(&files, a);
+	doc_set_strs(choice, "files", &files);
 	return choice;
 }
 

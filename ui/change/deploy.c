@@ -11,6 +11,7 @@
 
 #include "base/buf.h"
 #include "base/codec/doc.h"
+#include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/yaml.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -44,6 +45,29 @@ static void refuse(struct deploy_page *p, const char *why)
 			     : xstrdup(why);
 }
 
+/* Name the lines of the draft that look like passwords, or return NULL. Caller frees. */
+static char *explain_passwords(struct deploy_page *p)
+{
+	CLEANUP(strs_finish) struct strs lines = {0}, numbers = {0};
+	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP_FREE char *list = NULL;
+	struct err e;
+
+	if (!draft_read(&text, &p->draft, &e))
+		strs_split(&lines, buf_str(&text), '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		if (!strstr(p->draft.base, lines.v[i]) &&
+			secret_scan("", lines.v[i], strlen(lines.v[i]), &e))
+			strs_addf(&numbers, "%zu", i + 1);
+	list = strs_join(&numbers, ", ");
+	return !numbers.n
+		       ? NULL
+		       : xasprintf("A password must not go into the ops repo. See line%s %s.\n"
+				   "Write [secret:NAME] in its place, and the host generates one. "
+				   "The same name gives the same password.",
+				 numbers.n > 1 ? "s" : "", list);
+}
+
 static void on_proposed(
 	struct app *a, void *state, const struct doc *result, const struct err *error)
 {
@@ -51,7 +75,10 @@ static void on_proposed(
 	const char *id = error ? error->existing : doc_get_str(result, "id", "");
 
 	if (error && !*id) {
-		refuse(p, error->msg);
+		CLEANUP_FREE char *passwords =
+			error->code == ERR_REFUSED ? explain_passwords(p) : NULL;
+
+		refuse(p, passwords ? passwords : error->msg);
 		return;
 	}
 	p->draft.keep = false;
