@@ -62,7 +62,7 @@ note_shared() {
 has_fixed_path() {
 	local admin_groups untrusted unresolved remedy
 	read_admin_groups
-	has_no_other_writer / || return
+	is_trusted / "$admin_groups" || return
 	remedy=''
 	[ "$1" = /proc ] || is_trusted "$1" "$admin_groups" note_shared || { [ -n "$remedy" ] && [ -z "${unresolved#/}" ]; }
 }
