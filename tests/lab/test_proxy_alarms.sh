@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The applications of test_proxies.sh, enrolled as the README says, with the default checks and times. A time with restarts and new
-# certificates sends no message, and each fault sends one. OPSDECK_QUIET_MINUTES sets the length of that time.
+# certificates sends no message, and each fault sends one alarm. OPSDECK_QUIET_MINUTES sets the length of that time.
 # shellcheck source=tests/lab/proxies.sh
 . "$(dirname -- "$0")/proxies.sh" "$@"
 
@@ -22,7 +22,8 @@ fault()
 	in_estate "$2; await_visitors"
 	until_true 400 "the recovery" has_message '"resolved"'
 	say "$1: $(messages)"
-	same "$(messages | grep -vc '"resolved"')" 1 "the alarms after $1"
+	# A container on other networks also differs from its files, and that drift has a message of its own.
+	same "$(messages | grep -vc -e '"resolved"' -e '"title":"drift: compose-drift')" 1 "the alarms after $1"
 }
 
 lab_up
