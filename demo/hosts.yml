@@ -12,6 +12,8 @@
 #   ${uptime} ${ticks}           seconds since the host booted, and what /proc/stat has counted since
 #   ${usage 200}                 the CPU time and memory of a container that takes about 200 MiB
 #   ${repeat 13}                 at the start of a line: that line for each of the 13 days before
+#
+# The samples preview.package and preview.compose@DIRECTORY have the facts that an update's review shows.
 
 # The demo has no other checks than these.
 checks: [backup-coverage, backup-test, borg, compose, containers, cups, disk, dumps, honeypots, image-updates, jobs,
@@ -27,8 +29,6 @@ units:
   restic-backup.service:
     - {scene: backup-made}
   all: [{scene: packages-upgraded}]
-  /srv/web: [{scene: images-updated}]
-  /srv/gitea: [{scene: images-updated}]
 
 scenes:
   # ---- by tag ----
@@ -81,7 +81,7 @@ scenes:
     updates.apt.out: &no-updates "0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n"
     updates.lists.out: "${midnight}:/var/lib/apt/lists\n"
   compose:
-    image-updates.images.out: &no-images |
+    image-updates.images.out: |
       {"name": "app", "directory": "/srv/app", "image": "app:1", "repository": "app", "tag": "1", "answer": {"version": "1"}}
   containers:
     units.services.out: |
@@ -257,12 +257,18 @@ scenes:
       192.0.2.14 nas.example.org
       192.0.2.45 laser.example.org
   docs:
-    compose.projects.out: '[{"Name": "paperless", "Status": "running(2)", "ConfigFiles": "/srv/paperless/compose.yml"}]'
+    compose.projects.out: |
+      [{"Name": "paperless", "Status": "running(3)", "ConfigFiles": "/srv/paperless/compose.yml"},
+       {"Name": "proxy", "Status": "running(1)", "ConfigFiles": "/srv/proxy/compose.yml"}]
     compose.members.out: |
-      {"Name": "paperless", "State": "running", "Image": "paperless-ngx:2.19", "Project": "paperless", "Service": "paperless"}
+      {"Name": "paperless", "State": "running", "Image": "paperless-ngx:2.19", "Project": "paperless", "Service": "web"}
+      {"Name": "postgres", "State": "running", "Image": "postgres:15", "Project": "paperless", "Service": "db"}
       {"Name": "redis", "State": "running", "Image": "redis:8", "Project": "paperless", "Service": "redis"}
-    services.host.out: |
-      {"name": "https://docs.example.org/", "container": "paperless", "result": "answered", "text": "HTTP 200", "ms": "38"}
+      {"Name": "caddy", "State": "running", "Image": "caddy:2.10", "Project": "proxy", "Service": "caddy"}
+    services.host.out: >
+      {"name": "https://docs.example.org/", "container": "caddy", "project": "proxy", "proxy": "caddy", "backend": "paperless",
+      "upstream": "paperless:8000", "result": "answered", "text": "HTTP 200", "ms": "38",
+      "starts": "Nov  3 06:00:00 2026 GMT", "ends": "Feb  1 06:00:00 2027 GMT", "issuer": "Example CA"}
     backup-coverage.data.out: |
       type=data
       searched=1
@@ -274,25 +280,59 @@ scenes:
       bytes=700000000
       oldest=1760000000
 
+      type=data
+      searched=1
+      name=volume paperless_db
+      paths=/var/lib/docker/volumes/paperless_db/_data
+      containers=postgres
+      engine=postgresql
+      names=paperless
+      databases=1
+      disks=sda
+      files=1300
+      bytes=210000000
+      oldest=1760000000
+
       type=host
       system=Debian 13
+    backup-coverage.dumps@%2Fmnt%2Fdumps.out: |
+      type=dump
+      name=paperless-*.sql.gz
+      engine=postgresql
+      extent=all
+      at=${midnight}
+
+      type=place
+      disks=sdb
+    dumps.files@%2Fmnt%2Fdumps.out: |
+      ${repeat 6} complete ${midnight} 19340211 ./paperless-${daily 0h}.sql.gz
+      complete ${midnight} 19340211 ./paperless-${daily 0h}.sql.gz
+      end
     disk.df.out: |
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
       /dev/sda1 ext4 ${full 2026-12-08T18:00:00Z} /
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       598a97b123d6   paperless-ngx:2.19            Up 3 weeks (healthy)            paperless
+      c41f0d7e92ab   postgres:15                   Up 3 weeks (healthy)            postgres
       86a1b907d54b   redis:8                       Up 3 weeks                      redis
+      aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
     containers.usage.out: |
       uptime ${uptime}
       598a97b123d6 ${usage 1130}
+      c41f0d7e92ab ${usage 90}
       86a1b907d54b ${usage 14}
+      aeafa7587164 ${usage 52}
   git:
-    compose.projects.out: '[{"Name": "gitea", "Status": "running(1)", "ConfigFiles": "/srv/gitea/compose.yml"}]'
+    compose.projects.out: |
+      [{"Name": "gitea", "Status": "running(1)", "ConfigFiles": "/srv/gitea/compose.yml"},
+       {"Name": "proxy", "Status": "running(1)", "ConfigFiles": "/srv/proxy/compose.yml"}]
     compose.members.out: |
       {"Name": "gitea", "State": "running", "Image": "gitea/gitea:1.25", "Project": "gitea", "Service": "gitea"}
-    services.host.out: |
-      {"name": "https://git.example.org/", "container": "gitea", "result": "answered", "text": "HTTP 200", "ms": "38"}
+      {"Name": "caddy", "State": "running", "Image": "caddy:2.10", "Project": "proxy", "Service": "caddy"}
+    services.host.out: >
+      {"name": "https://git.example.org/", "container": "caddy", "project": "proxy", "proxy": "caddy", "backend": "gitea",
+      "upstream": "gitea:3000", "result": "answered", "text": "HTTP 200", "ms": "27"}
     backup-coverage.data.out: |
       type=data
       searched=1
@@ -328,9 +368,11 @@ scenes:
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
       e3bef03c5f3b   gitea/gitea:1.25              Up 3 weeks (healthy)            gitea
+      aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
     containers.usage.out: |
       uptime ${uptime}
       e3bef03c5f3b ${usage 260}
+      aeafa7587164 ${usage 52}
   gw:
     wireguard.interfaces.out: "wg0\n"
     wireguard.handshakes.out: "wg0\tbWlyYSdzIGxhcHRvcCwgaW52ZW50ZWQgZm9yIGRlbW8=\t${midnight}\n"
@@ -360,8 +402,8 @@ scenes:
       issuer=CN=Example CA
   media:
     services.host.out: &media |
-      {"name": "https://films.example.org/", "container": "jellyfin", "result": "answered", "text": "HTTP 200", "ms": "46"}
-      {"name": "https://music.example.org/", "container": "navidrome", "result": "answered", "text": "HTTP 200", "ms": "18"}
+      {"name": "https://films.example.org/", "container": "caddy", "proxy": "caddy", "backend": "jellyfin", "upstream": "jellyfin:8096", "result": "answered", "text": "HTTP 200", "ms": "46"}
+      {"name": "https://music.example.org/", "container": "caddy", "proxy": "caddy", "backend": "navidrome", "upstream": "navidrome:4533", "result": "answered", "text": "HTTP 200", "ms": "18"}
     /srv/media/compose.yml: |
       services:
         jellyfin:
@@ -722,8 +764,8 @@ scenes:
   restart-loop:
     package-log.upgrades.out: "2026-11-24 03:08:40 upgrade docker-ce:amd64 28.5.1 28.5.2\n"
     services.host.out: |
-      {"name": "https://films.example.org/", "container": "jellyfin", "result": "error", "text": "HTTP 502"}
-      {"name": "https://music.example.org/", "container": "navidrome", "result": "answered", "text": "HTTP 200", "ms": "18"}
+      {"name": "https://films.example.org/", "container": "caddy", "proxy": "caddy", "backend": "jellyfin", "upstream": "jellyfin:8096", "result": "error", "text": "HTTP 502"}
+      {"name": "https://music.example.org/", "container": "caddy", "proxy": "caddy", "backend": "navidrome", "upstream": "navidrome:4533", "result": "answered", "text": "HTTP 200", "ms": "18"}
     inspect.container-log@jellyfin.out: |
       2026-11-24T07:11:22Z [INF] Main: starting
       2026-11-24T07:11:24Z [FTL] Main: the plugin in /config/plugins/subtitles needs version 10.10
@@ -765,11 +807,14 @@ scenes:
       0x00000000          1            Qdevice
 
   # ---- the week's updates ----
+  # In a folded text, an empty line ends a line of JSON.
   updates-web:
     updates.apt.out: &updates |
       Inst curl [8.14.1-2] (8.14.1-3 Debian:13.2/stable [amd64])
       Inst libssl3t64 [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
       Inst openssl [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+    preview.package.out: &restarts-ssh |
+      fact restarts units="ssh.service"
     image-updates.images.out: >
       {"name": "web", "directory": "/srv/web", "image": "caddy:2.10", "repository": "caddy", "tag": "2.10", "in": ["compose.yml"],
       "answer": {"version": "2.10", "candidates": [{"tag": "2.11", "version": "2.11", "seen": "1794900000", "verb": "update", "class": "minor",
@@ -777,25 +822,53 @@ scenes:
       "digest": "sha256:093dac35674029aeeb0b6746c84e991a7b99642e71e2ab4db8001c09ed3f054a"}]}}
   updates-git:
     updates.apt.out: *updates
+    preview.package.out: *restarts-ssh
     image-updates.images.out: >
       {"name": "gitea", "directory": "/srv/gitea", "image": "gitea/gitea:1.25", "repository": "gitea/gitea", "tag": "1.25", "in": ["compose.yml"],
       "answer": {"version": "1.25", "candidates": [{"tag": "1.26", "version": "1.26", "seen": "1794900000", "verb": "update", "class": "minor",
       "notes": "https://github.com/go-gitea/gitea/releases",
       "digest": "sha256:e87ab0067179cc389da8ef85787d5e80823b96947df420593fb5064c6911d3bb"}]}}
+
+      {"name": "proxy", "directory": "/srv/proxy", "image": "caddy:2.10", "repository": "caddy", "tag": "2.10", "in": ["compose.yml"],
+      "answer": {"version": "2.10", "candidates": [{"tag": "2.11", "version": "2.11", "seen": "1794900000", "verb": "update", "class": "minor",
+      "notes": "https://github.com/caddyserver/caddy/releases",
+      "digest": "sha256:093dac35674029aeeb0b6746c84e991a7b99642e71e2ab4db8001c09ed3f054a"}]}}
+    preview.compose@%2Fsrv%2Fgitea.out: |
+      fact copied source="/srv/gitea/data"
+      fact copy-size size="1.2 GB" free="31 GB" seconds="12"
   updates-docs:
-    updates.apt.out: *updates
+    updates.apt.out: |
+      Inst libssl3t64 [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+      Inst openssl [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
+    preview.package.out: *restarts-ssh
     image-updates.images.out: >
-      {"name": "paperless", "directory": "/srv/paperless", "image": "redis:8", "repository": "redis", "tag": "8", "in": ["compose.yml"],
-      "answer": {"version": "8", "candidates": [{"tag": "9", "version": "9", "seen": "1794900000", "verb": "update", "class": "major",
-      "digest": "sha256:ba2e779006c7b4376373ec88a5501d369d53cf47ed11c604428c63057b2a2117"}], "database": "1"}}
+      {"name": "paperless", "directory": "/srv/paperless", "image": "paperless-ngx:2.19", "repository": "paperless-ngx", "tag": "2.19", "in": ["compose.yml"],
+      "answer": {"version": "2.19", "candidates": [{"tag": "2.20", "version": "2.20", "seen": "1794900000", "verb": "update", "class": "minor",
+      "notes": "https://github.com/paperless-ngx/paperless-ngx/releases",
+      "digest": "sha256:5d1c7be0a3f94c2688e1b07f4a9d63c5e2087b1fd94a6c30b8e5f7129ac4d06e"}]}}
+
+      {"name": "paperless", "directory": "/srv/paperless", "image": "postgres:15", "repository": "postgres", "tag": "15", "in": ["compose.yml"],
+      "answer": {"version": "15", "database": "1", "candidates": [{"tag": "17", "version": "17", "seen": "1794900000", "verb": "update", "class": "major",
+      "digest": "sha256:ba2e779006c7b4376373ec88a5501d369d53cf47ed11c604428c63057b2a2117"}]}}
+
+      {"name": "proxy", "directory": "/srv/proxy", "image": "caddy:2.10", "repository": "caddy", "tag": "2.10", "in": ["compose.yml"],
+      "answer": {"version": "2.10", "candidates": [{"tag": "2.11", "version": "2.11", "seen": "1794900000", "verb": "update", "class": "minor",
+      "notes": "https://github.com/caddyserver/caddy/releases",
+      "digest": "sha256:093dac35674029aeeb0b6746c84e991a7b99642e71e2ab4db8001c09ed3f054a"}]}}
+    preview.compose@%2Fsrv%2Fpaperless.out: |
+      fact copied source="paperless_db"
+      fact copied source="paperless_media"
+      fact copy-size size="868 MB" free="7.8 GB" seconds="9"
   updates-db:
     updates.apt.out: *updates
+    preview.package.out: |
+      fact restarts units="postgresql.service ssh.service"
   updates-mail:
     updates.apt.out: |
       Inst libssl3t64 [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
       Inst openssl [3.5.1-1] (3.5.4-1 Debian-Security:13/stable-security [amd64])
       Inst postfix [3.10.4-1] (3.10.5-1 Debian:13.2/stable [amd64])
+    preview.package.out: |
+      fact restarts units="dovecot.service postfix.service ssh.service"
   packages-upgraded:
     updates.apt.out: *no-updates
-  images-updated:
-    image-updates.images.out: *no-images

@@ -85,7 +85,9 @@ hosts:
   docs:
     transport: replay
     replay: hosts/docs
-    tags: [linux, containers, compose]
+    tags: [linux, containers, compose, dumps]
+    params:
+      dump_dirs: [/mnt/dumps]
   siem:
     transport: replay
     replay: hosts/siem

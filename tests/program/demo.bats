@@ -13,6 +13,19 @@ try() {
 	mira proposal approve "$id" --review-hash "$shown" --confirm dns2 -m Try. >out 2>&1 || :
 }
 
+# Set $pid to the cockpit, and $demo to its directory.
+start_demo()
+{
+	printf 'save-screen ready\nwait-for what never comes\n' >script
+	TMPDIR=$tmp "$opsdeck" demo --script script --size 80x24 &
+	pid=$!
+	wait_for test -e ready
+	kill -STOP "$pid" # or its wait would time out on a slow machine
+	demo=$(echo "$tmp"/opsdeck-demo.*)
+}
+
+mira() { "$opsdeck" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
+
 setup()
 {
 	start_case
@@ -27,14 +40,7 @@ setup()
 }
 
 @test "nothing leaves the demo's directory, which is removed after a kill" {
-	printf 'save-screen ready\nwait-for what never comes\n' >script
-	TMPDIR=$tmp "$opsdeck" demo --script script --size 80x24 &
-	pid=$!
-	wait_for test -e ready
-	kill -STOP "$pid" # or its wait would time out on a slow machine
-	demo=$(echo "$tmp"/opsdeck-demo.*)
-	mira() { "$opsdeck" --state "$demo/state" --socket "$demo/mira.sock" "$@"; }
-
+	start_demo
 	file='{file: /etc/pihole/custom.list, host: dns2, content: changed}'
 	try "steps: [$file], verify: [{command: [/usr/bin/touch, $tmp/escaped], host: dns2}]"
 	[ ! -e escaped ] || fail "a command ran outside of the demo"
@@ -45,6 +51,27 @@ setup()
 
 	try "steps: [{reference: fleet.yml, content: '{estate: real, hosts: {here: {transport: local}}}'}]"
 	grep -q 'the demo stays a demo' out || fail "the demo took a real host: $(cat out)"
+
+	kill -KILL "$pid"
+	wait_for test ! -e "$demo"
+}
+
+@test "the week's updates are approved together, and each gets its commit" {
+	start_demo
+	page=$(mira get apps paperless)
+	for part in https://docs.example.org/ postgres:15 "in dump /mnt/dumps" caddy:2.10; do has "$page" "$part"; done
+
+	review=$(mira proposal review updates </dev/null)
+	for part in "12 changes" openssl curl gitea 1.26; do has "$review" "$part"; done
+	mira proposal approve updates --review-hash "$(echo "$review" | sed -n 's/^review-hash *//p')" \
+		--confirm "12 changes" -m "The week's updates." </dev/null
+	is "$(git -C "$demo/ops" log --oneline --grep "The week's updates." | wc -l)" 12
+
+	mira sweep git docs || :
+	has "$(mira get apps gitea)" gitea:1.26
+	updates=$(mira get updates)
+	has "$updates" postgres
+	lacks "$updates" waiting
 
 	kill -KILL "$pid"
 	wait_for test ! -e "$demo"

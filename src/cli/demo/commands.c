@@ -73,6 +73,15 @@ static void preview_file(struct buf *out, const char *host, const char *name)
 	add_encoded(out, "content", buf_str(&text), text.len);
 }
 
+/* Append the facts that the host's sample preview.TYPE, or preview.TYPE@OBJECT, has. */
+static void add_facts(struct buf *show, const struct host *h, const char *type, const char *object)
+{
+	CLEANUP(sample_finish) struct sample s = {0};
+
+	replay_sample(&s, h->replay, "preview", type, object, BUF_MAX_DEFAULT, 0);
+	buf_add(show, s.out, s.out_len);
+}
+
 /* Preview an upgrade of the packages that the host's sample of apt lists. */
 static void preview_packages(struct buf *out, const struct host *h)
 {
@@ -88,8 +97,51 @@ static void preview_packages(struct buf *out, const struct host *h)
 		}
 	if (!strstr(buf_str(&state), "linux-") && !strstr(buf_str(&state), "pve-"))
 		buf_adds(&state, "kernel unchanged\n");
-	buf_adds(&show, "rollback the old versions are installed\nundoable");
+	add_facts(&show, h, "package", NULL);
+	buf_adds(&show, "fact scripts-restart\nfact old-versions-back\nundoable");
 	add_encoded(out, "state", buf_str(&state), state.len);
+	add_encoded(out, "show", show.data, show.len);
+}
+
+/* The images of a step `compose update`, before and after it. */
+struct images {
+	struct strs from, to;
+};
+
+static void images_finish(struct images *im)
+{
+	strs_finish(&im->from);
+	strs_finish(&im->to);
+}
+
+/* Return the number of images that the step's words update; 0 for any other step. */
+static size_t read_images(struct images *out, const struct strs *words)
+{
+	for (size_t i = 3; str_eq(words->v[0], "compose") && i < words->n; i++)
+		if (str_starts(words->v[i], "from="))
+			strs_split(&out->from, words->v[i] + strlen("from="), ',');
+		else if (str_starts(words->v[i], "to="))
+			strs_split(&out->to, words->v[i] + strlen("to="), ',');
+	return out->from.n == out->to.n ? out->from.n : 0;
+}
+
+static void preview_images(struct buf *out, const struct host *h, const struct strs *words)
+{
+	CLEANUP(images_finish) struct images im = {0};
+	CLEANUP(buf_finish) struct buf show = {0}, from = {0}, to = {0};
+	char digest[SHA256_HEX];
+
+	for (size_t i = 0, n = read_images(&im, words); i < n; i++) {
+		const char *old = im.from.v[i], *new = im.to.v[i], *comma = i ? "," : "";
+
+		sha256_hex(digest, old, strlen(old));
+		buf_addf(&show, "remove %s\nadd %s\n", old, new);
+		buf_addf(&from, "%s%.*s", comma, (int)strcspn(new, "@"), new);
+		buf_addf(&to, "%s%s@sha256:%s", comma, old, digest);
+	}
+	add_facts(&show, h, "compose", words->v[2]);
+	buf_addf(&show, "fact images-back\nrevert update %s from=%s to=%s in=compose.yml",
+		words->v[2], buf_str(&from), buf_str(&to));
 	add_encoded(out, "show", show.data, show.len);
 }
 
@@ -109,8 +161,7 @@ static int preview_steps(
 			continue;
 		}
 		if (str_starts(lines->v[i], "compose update ")) {
-			show = xstrdup("rollback the old images come back, with their data");
-			add_encoded(out, "show", show, strlen(show));
+			preview_images(out, h, &words);
 			continue;
 		}
 		if (!str_eq(words.v[0], TYPE_FILE) && !str_starts(lines->v[i], "unit re") &&
@@ -170,6 +221,7 @@ static int run_step(struct world *w, const struct job *j, const struct job_step 
 	struct job *undo, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs words = {0};
+	CLEANUP(images_finish) struct images im = {0};
 	CLEANUP_FREE char *path = NULL;
 	struct job_step *back =
 		undo ? ARR_ADD(undo->steps, undo->step_count, undo->step_cap) : NULL;
@@ -177,6 +229,10 @@ static int run_step(struct world *w, const struct job *j, const struct job_step 
 	strs_split(&words, s->words, ' ');
 	if (back)
 		back->words = xstrdup(s->words);
+	for (size_t i = 0, n = read_images(&im, &words); i < n; i++)
+		if (world_replace_image(w, j->host, undo ? im.from.v[i] : im.to.v[i],
+			    undo ? im.to.v[i] : im.from.v[i], e))
+			return -1;
 	if (!str_eq(words.v[0], TYPE_FILE))
 		return world_restart(w, j->host, words.v[2], e);
 	path = world_path(j->host, words.v[2]);

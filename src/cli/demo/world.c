@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "config/estate.h"
 #include "config/sudo/sudoers.h"
 
@@ -238,6 +239,59 @@ int world_restart(struct world *w, const char *host, const char *unit, struct er
 		if (!file || file_has(host, file, doc_get_str(c, "has", "")))
 			return world_show(w, host, doc_get_str(c, "scene", ""), e);
 	}
+	return 0;
+}
+
+/* Append a line of the check image-updates as it is once its image has become `image`. */
+static void add_updated(struct buf *out, struct doc *line, const char *image)
+{
+	const char *tag = strrchr(image, ':') ? strrchr(image, ':') + 1 : "latest";
+	struct doc *answer = doc_new_map();
+
+	doc_set_str(answer, "version", tag);
+	doc_set(line, "answer", answer);
+	doc_set_str(line, "image", image);
+	doc_set_str(line, "tag", tag);
+	json_write(out, line);
+}
+
+static int replace_image(struct world *w, const char *host, const char *sample, const char *from,
+	const char *to, struct err *e)
+{
+	CLEANUP_FREE char *path = xasprintf("hosts/%s/%s", host, sample);
+	CLEANUP(buf_finish) struct buf old = {0}, new = {0};
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	if (file_read(&old, path, BUF_MAX_DEFAULT, NULL))
+		return 0;
+	strs_split(&lines, buf_str(&old), '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP(doc_freep) struct doc *json = NULL;
+		const char *line = lines.v[i], *at = strstr(line, from);
+
+		if (!at)
+			buf_adds(&new, line);
+		else if (!json_read(&json, line, strlen(line), path, NULL) &&
+			 doc_get(json, "answer"))
+			add_updated(&new, json, to);
+		else
+			buf_addf(&new, "%.*s%s%s", (int)(at - line), line, to, at + strlen(from));
+		buf_adds(&new, *line ? "\n" : "");
+	}
+	return set_sample(w, host, sample, buf_str(&new), e);
+}
+
+int world_replace_image(
+	struct world *w, const char *host, const char *from, const char *to, struct err *e)
+{
+	static const char *const samples[] = {
+		"compose.members.out", "containers.docker.out", "image-updates.images.out"};
+	CLEANUP_FREE char *old = xstrndup(from, strcspn(from, "@"));
+	CLEANUP_FREE char *new = xstrndup(to, strcspn(to, "@"));
+
+	for (size_t i = 0; i < sizeof samples / sizeof *samples; i++)
+		if (replace_image(w, host, samples[i], old, new, e))
+			return -1;
 	return 0;
 }
 

@@ -26,6 +26,9 @@ void world_finish(struct world *w);
 int world_show(struct world *w, const char *host, const char *scene, struct err *e) WARN_UNUSED;
 /* Simulate a unit's restart or reload on a demo host, with the effect given in demo/hosts.yml. */
 int world_restart(struct world *w, const char *host, const char *unit, struct err *e) WARN_UNUSED;
+/* Let a demo host run the image `to` in place of `from`. Each is NAME:TAG[@DIGEST]. */
+int world_replace_image(struct world *w, const char *host, const char *from, const char *to,
+	struct err *e) WARN_UNUSED;
 /* Bring the figures and dates in a host's samples up to the present time. */
 int world_age(const struct world *w, const char *host, struct err *e) WARN_UNUSED;
 /* Write a file on a demo host, or remove the file if `text` is NULL. `name` is absolute. */
