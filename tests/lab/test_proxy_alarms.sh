@@ -20,10 +20,9 @@ fault()
 	sweep
 	sweep
 	in_estate "$2; await_visitors"
-	until_true 400 "the recovery" has_message '"resolved"'
+	until_true 400 "the recovery of the site" has_message '"title":"resolved: [^"]*services'
 	say "$1: $(messages)"
-	# A container on other networks also differs from its files, and that drift has a message of its own.
-	same "$(messages | grep -vc -e '"resolved"' -e '"title":"drift: compose-drift')" 1 "the alarms after $1"
+	same "$(messages | grep -vc '"resolved"')" 1 "the alarms after $1"
 }
 
 lab_up

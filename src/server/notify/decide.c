@@ -498,7 +498,7 @@ static bool examine_alert(struct round *r, struct problem *p, struct alert *a)
 	*p = problem_describe(r->in, r->reaches_nothing, a, snapshot_host(r->in->snap, a->host), f);
 	if (awaits_answer(r, p))
 		return true;
-	items_follow(p, r->now);
+	items_follow(p, r->in);
 	follow_trend(p);
 	limit_times(a, r->now);
 	if (!a->emergency) {

@@ -49,19 +49,24 @@ static bool is_about_item(const char *line, const struct strs *names)
 	return (*word == '-' || *word == '+') && strs_has(names, word + 1);
 }
 
-/* List the crit items, and the files and lines that have drifted. */
-static void list_failing(struct strs *names, const struct finding *f, const struct alert *a)
+/* List the crit items, and the items, files and lines that have drifted. */
+static void list_failing(struct strs *names, const struct finding *f, const struct alert *a,
+	const struct alert_input *in)
 {
+	CLEANUP(strs_finish) struct strs covered = {0};
 	const char *at = f->causes;
 	struct cause c;
 
+	problem_list_covered(&covered, in, f);
 	for (size_t i = 0; i < f->item_count && names->n < ITEMS_MAX; i++) {
 		const struct finding_item *item = &f->items[i];
 		const struct alert_item *known =
 			item->state == FINDING_OK ? NULL : find_item(a, item->name);
+		bool drifts = item->state == FINDING_DRIFT && !f->differs &&
+			      !strs_has(&covered, item->name);
 
 		/* An item that becomes unknown, or only less bad, has not recovered. */
-		if (item->state == FINDING_CRIT || (known && known->reported))
+		if (item->state == FINDING_CRIT || drifts || (known && known->reported))
 			strs_add(names, item->name);
 	}
 	while (names->n < ITEMS_MAX && cause_next(&at, &c))
@@ -95,14 +100,15 @@ static void update_items(struct alert *a, const struct strs *failing, int64_t at
 	a->item_count = kept;
 }
 
-void items_follow(struct problem *p, int64_t now_ms)
+void items_follow(struct problem *p, const struct alert_input *in)
 {
 	CLEANUP(strs_finish) struct strs failing = {0};
+	int64_t now_ms = in->now_ms;
 	struct alert *a = p->alert;
 
 	if (p->held || p->state == FINDING_UNKNOWN)
 		return;
-	list_failing(&failing, p->finding, a);
+	list_failing(&failing, p->finding, a, in);
 	update_items(a, &failing, p->finding->at_ms);
 	/* In a truncated list, an old item could look new. */
 	if (a->emergency || failing.n == ITEMS_MAX)

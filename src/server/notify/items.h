@@ -9,7 +9,7 @@
 #include "server/notify/problem.h"
 
 /* Update the alert's items from the finding, and set p->items to what can be reported. */
-void items_follow(struct problem *p, int64_t now_ms);
+void items_follow(struct problem *p, const struct alert_input *in);
 /* Note that a message reports the problem. Return a remark on its items, or NULL. Caller frees. */
 char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms);
 

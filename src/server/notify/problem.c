@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "config/notify_rules.h"
+#include "model/application.h"
 #include "model/guests.h"
 #include "model/outage.h"
 
@@ -110,6 +111,48 @@ static const struct notify_rule *find_rule(
 	return rule;
 }
 
+/* True if the application is broken, and the rules make that an alarm. */
+static bool has_alarm(const struct alert_input *in, const struct application *a)
+{
+	for (size_t i = 0; i < a->part_count && a->parts[i].type <= PART_UNIT; i++) {
+		const struct application_part *part = &a->parts[i];
+
+		if (part->item->state == FINDING_CRIT && part->finding->state == FINDING_CRIT &&
+			!part->finding->expired &&
+			find_rule(in, a->host, part->finding)->urgency > URGENCY_BRIEFING)
+			return true;
+	}
+	return false;
+}
+
+bool problem_list_covered(struct strs *out, const struct alert_input *in, const struct finding *f)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+	bool is_whole = !f->rules_fired;
+
+	if (f->state != FINDING_DRIFT || !f->item_count)
+		return false;
+	applications_of(&all, in->snap, snapshot_host(in->snap, f->host));
+	for (const struct finding_item *item = f->items; item < f->items + f->item_count; item++) {
+		const struct application *a = item->state == FINDING_DRIFT
+						      ? application_with(&all, f->check, item->name)
+						      : NULL;
+
+		if (a && has_alarm(in, a))
+			strs_add(out, item->name);
+		else if (finding_state_is_problem(item->state))
+			is_whole = false;
+	}
+	return is_whole && out->n;
+}
+
+static bool is_explained(const struct alert_input *in, const struct finding *f)
+{
+	CLEANUP(strs_finish) struct strs covered = {0};
+
+	return guests_explain(in->snap, f) || problem_list_covered(&covered, in, f);
+}
+
 /* True for a check of a cluster's votes or links, and for the loss of one of its nodes. */
 static bool concerns_cluster(const struct problem *p, const struct snapshot *s)
 {
@@ -137,7 +180,7 @@ struct problem problem_describe(const struct alert_input *in, bool reaches_nothi
 	if (problem_is_emergency(&p) && !a->emergency)
 		p.silenced = false;
 	p.host_lost = h->state == FINDING_UNREACHABLE && f->state != FINDING_UNREACHABLE;
-	p.held = is_held(&p) || (!problem_is_emergency(&p) && guests_explain(in->snap, f));
+	p.held = is_held(&p) || (!problem_is_emergency(&p) && is_explained(in, f));
 	if (f == h->down)
 		describe_down(&p, in->snap, h, reaches_nothing);
 	p.of_cluster = concerns_cluster(&p, in->snap);

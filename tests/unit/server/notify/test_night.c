@@ -663,6 +663,82 @@ static void a_slow_sweep_keeps_a_newer_finding(void **state)
 	assert_int_equal(state_of(n, "web", "slow"), FINDING_OK);
 }
 
+/* The site shop.example answers, or not; and these containers differ from their files. */
+static void show_shop(struct night *n, const char *result, const char *const *differing)
+{
+	const char *projects = "";
+
+	for (; *differing; differing++)
+		projects = text(n,
+			"%s{\"directory\": \"/srv/%s\", \"name\": \"%s\", \"lines\": [\"differs %s "
+			"networks\"]}\n",
+			projects, *differing, *differing, *differing);
+	scratch_write(n->dir, "web/compose-drift.projects.out", projects);
+	scratch_write(n->dir, "web/services.host.out",
+		text(n,
+			"{\"name\": \"http://shop.example/\", \"container\": \"shop\", \"result\": "
+			"\"%s\", \"text\": \"HTTP\"}\n",
+			result));
+}
+#define SHOP(n, result, ...)                                                                       \
+	show_shop(n, result, (const char *const[]){__VA_ARGS__ __VA_OPT__(, ) NULL})
+
+static void start_shop(struct night *n)
+{
+	static const char *const scripts[] = {"probe", "sockets", "sites", "flat_settings",
+		"traefik", "containers", "trials", "greetings", "pages", "links", "host", "bastion",
+		NULL};
+
+	show(n, "web", "services", "site-retired");
+	show(n, "web", "compose-drift", "fine");
+	for (const char *const *name = scripts; *name; name++)
+		scratch_write(n->dir, text(n, "checks/services/%s.pl", *name), "1;\n");
+	scratch_write(n->dir, "ops/refs/web/services",
+		"http://shop.example/ ok loopback container=shop\n");
+	SHOP(n, "answered");
+	START(n, "web: tags: [linux, compose]");
+	run_until(n, AT(1, 1));
+}
+
+static void the_alarm_of_an_application_covers_its_drift(void **state)
+{
+	struct night *n = *state;
+
+	start_shop(n);
+	SHOP(n, "error", "shop");
+	run_until(n, AT(1, 12));
+	SHOP(n, "answered");
+	run_until(n, AT(1, 22));
+	assert_string_equal(sent(n, "title"), "crit: services on web\nresolved: services on web\n");
+}
+
+static void only_that_drift_is_covered_and_only_so_long(void **state)
+{
+	struct night *n = *state;
+
+	start_shop(n);
+	SHOP(n, "error", "wiki");
+	run_until(n, AT(1, 12));
+	SHOP(n, "error", "wiki", "shop");
+	run_until(n, AT(1, 22));
+	assert_string_equal(
+		sent(n, "title"), "crit: services on web\ndrift: compose-drift on web\n");
+	SHOP(n, "answered", "wiki", "shop");
+	run_until(n, AT(1, 32));
+	assert_said(n, "new: shop");
+}
+
+static void a_failure_without_an_alarm_covers_no_drift(void **state)
+{
+	struct night *n = *state;
+
+	scratch_write(n->dir, "ops/notify.yml", "rules: [{checks: services, notify: never}]\n");
+	start_shop(n);
+	SHOP(n, "error", "shop");
+	run_until(n, AT(1, 12));
+	assert_string_equal(sent(n, "title"), "drift: compose-drift on web\n");
+}
+
 static int setup(void **state)
 {
 	struct night *n = *state = xcalloc(1, sizeof *n);
@@ -711,6 +787,9 @@ int main(int argc, char **argv)
 		T(an_upgrade_in_the_future_counts_from_now),
 		T(an_alarm_that_cannot_be_stored_is_not_lost),
 		T(a_slow_sweep_keeps_a_newer_finding),
+		T(the_alarm_of_an_application_covers_its_drift),
+		T(only_that_drift_is_covered_and_only_so_long),
+		T(a_failure_without_an_alarm_covers_no_drift),
 	};
 
 	if (argc > 1 && !strcmp(argv[1], "worker"))
