@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/codec/redact/find_by_name.h"
 #include "base/codec/redact/redact.h"
@@ -11,6 +12,9 @@
 #define KEY_LINE_MIN 40
 #define MD5_HEX 32
 #define REALM_MAX 64
+#define SECTION_MAX 512 /* how far before a key its section is looked for */
+#define USER_MAX 128
+#define USERS_MAX 256 /* entries of a list that are passed over, to keep the scan linear */
 #define HASH_MIN 20
 #define URL_KEY_MIN 16
 #define UUID_LEN 36
@@ -214,27 +218,92 @@ static bool replace_proxmox_token(struct scan *t)
 	return end - from == UUID_LEN && t->s[from + 8] == '-' && scan_replace(t, from, end, "");
 }
 
-/* Redact password hashes such as those of crypt(5). Compose files double each $. */
-static bool replace_password_hash(struct scan *t)
+/* Return the end of a password hash such as those of crypt(5), or 0. Compose files double each $.
+ */
+static size_t password_hash_end(struct scan *t, size_t at)
 {
 	static const char *const types[] = {"$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$7$",
 		"$y$", "$gy$", "$P$", "$apr1$", "$argon2", "$scrypt$", "$pbkdf2", "$BALLOON-",
 		"{SHA}", "{SSHA}", "{SSHA256}", "{SSHA512}", "{MD5}", "{SMD5}", "{PLAIN}", NULL};
-	size_t from = t->at + scan_starts_with(t, t->at, "$$");
+	size_t from = at + scan_starts_with(t, at, "$$"), type = scan_any(t, from, types), end;
 
-	for (size_t i = 0; types[i]; i++) {
-		size_t end;
+	if (!type)
+		return 0;
+	end = scan_run_end(t, from + type, scan_in_rule(t) ? "$./+-_" : "$./=,+-_");
+	return end - from < HASH_MIN ? 0 : end;
+}
 
-		if (!scan_starts_with(t, from, types[i]))
-			continue;
-		end = scan_run_end(
-			t, from + strlen(types[i]), scan_in_rule(t) ? "$./+-_" : "$./=,+-_");
-		if (end - from < HASH_MIN)
-			return false;
+static bool replace_password_hash(struct scan *t)
+{
+	size_t end = password_hash_end(t, t->at);
+
+	if (end)
 		scan_put_token(t, t->at, end, "");
-		return true;
-	}
+	return end;
+}
+
+/* True if the word from t->at to `end` is the key "users" of Traefik's basicAuth, in any syntax. */
+static bool is_basic_auth_key(const struct scan *t, size_t end)
+{
+	static const char section[] = "basicauth", key[] = "users";
+
+	if (end - t->at < strlen(key) || strncasecmp(t->s + end - strlen(key), key, strlen(key)))
+		return false;
+	for (size_t at = end > SECTION_MAX ? end - SECTION_MAX : 0; at + strlen(section) < end;
+		at++)
+		if (!strncasecmp(t->s + at, section, strlen(section)))
+			return true;
 	return false;
+}
+
+/* Return where the password of "USER:PASSWORD" begins, or 0. */
+static size_t after_user(const struct scan *t, size_t at)
+{
+	size_t end = at;
+
+	while (end < t->n && end - at < USER_MAX && !strchr(" \t\r\n\"':=,", t->s[end]))
+		end++;
+	return end > at && end + 1 < t->n && t->s[end] == ':' &&
+			       !isspace((unsigned char)t->s[end + 1])
+		       ? end + 1
+		       : 0;
+}
+
+/* A password ends with its quotes or its word, or where the next user begins. */
+static size_t listed_password_end(const struct scan *t, size_t at, char quote)
+{
+	for (; at < t->n && t->s[at] != '\n'; at++)
+		if ((quote ? t->s[at] == quote : strchr(" \t\r\"'", t->s[at]) != NULL) ||
+			(t->s[at] == ',' && after_user(t, at + 1)))
+			break;
+	return at;
+}
+
+/* Redact the plain passwords in a list of basicAuth. Traefik wants hashes there, but a mistake is a
+ * real password. Hashes are left to replace_password_hash. */
+static bool replace_basic_auth(struct scan *t)
+{
+	size_t start = t->at, at = scan_run_end(t, start, "_-."), from, left = 0;
+	char quote = 0;
+
+	if (!is_basic_auth_key(t, at))
+		return false;
+	while (left < USERS_MAX) {
+		size_t next = scan_skip(t, at, " \t\r\n\\\"':=[-,");
+
+		if (scan_starts_with(t, next, "#")) {
+			at = scan_line_end(t, next);
+			left++;
+			continue;
+		}
+		if (next == at || !(from = after_user(t, next)))
+			break;
+		if (next > at + 1 || t->s[at] != ',')
+			quote = strchr("\"'", t->s[next - 1]) ? t->s[next - 1] : 0;
+		at = listed_password_end(t, from, quote);
+		left += password_hash_end(t, from) || !scan_replace(t, from, at, "");
+	}
+	return t->at != start;
 }
 
 /* Redact "USER:REALM:HASH" of htdigest(1), which Traefik takes too. Such a hash is enough to log
@@ -326,7 +395,8 @@ bool scan_form(struct scan *t)
 	n = redact_vendor_token(t->s + t->at, t->n - t->at);
 	if (n)
 		scan_put_token(t, t->at, t->at + n, "");
-	return n || replace_prefixed(t) || (strchr("ABbTt", c) && replace_authorization(t));
+	return n || replace_prefixed(t) || (strchr("ABbTt", c) && replace_authorization(t)) ||
+	       replace_basic_auth(t);
 }
 
 /* Redact HOST:PORT:DATABASE:USER:SECRET, as in .pgpass. */

@@ -45,6 +45,15 @@ static const struct {
 	{"root:$6$saltsalt$hunter2hunter2hunter2:19000:0:", ":19000:0:"},
 	{"users=max:$$apr1$$salt$$hunter2hunter2", "users=max:"},
 	{"users: [\"anna:my home:a2688e031edb4be6a3797f3882655c05\"]", "anna:my home:[secret-"},
+	{"old: {basicAuth: {users: ['anna:hunter2', \"bob:a hunter2\"]}}", "\"]}}"},
+	{"basicAuth:\n  realm: a\n  users:\n  - anna:hunter2\n  # bob\n  - 'bob:hunter2'\nports: "
+	 "[80:80]",
+		"ports: [80:80]"},
+	{"[http.middlewares.a.basicAuth]\nusers = [\n  \"anna:a,hunter2\",\n]", "\"anna:[secret-"},
+	{"- \"traefik.http.middlewares.a.basicauth.users=anna:hunter2,bob:hunter2\"",
+		",bob:[secret-"},
+	{"a.basicauth.users=anna:$apr1$salt$hunter2hunter2,bob:hunter2", "users=anna:"},
+	{"{\"a.basicauth.users\":\"anna:hunter2\",\"b\":\"c\"}", "\",\"b\":\"c\"}"},
 	{"password='{hunter2'", "password="},
 	{"Environment=\"DB_PASS=a hunter2\" \"B=c\"", "\" \"B=c\""},
 	{"- \"DB_PASS=a&hunter2\"", "DB_PASS="},
@@ -209,6 +218,8 @@ static void hides_only_the_secret(void **state)
 
 static const char *const harmless[] = {
 	"MAX_TOKEN: 128000",
+	"users: [anna:staff]",
+	"basicAuth:\n  users: [\"anna:${HASH}\"]\n  realm: home",
 	"password_file = /etc/app/KEEPpw\ntoken_lifetime = KEEPweek",
 	"url = https://KEEPwiki.example/start",
 	"password_encryption = scram-sha-256",
