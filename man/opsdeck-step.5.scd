@@ -248,6 +248,9 @@ $dir
 $earlier
 	The types of the job's earlier steps.
 
+is_in_new_directory PATH
+	True if an earlier path step with "new: yes" makes a directory above the path.
+
 show_access
 	In *show*, say that the step can lock people out.
 

@@ -439,6 +439,8 @@ do_state() {
 				echo hidden
 			fi
 		)
+	elif is_in_new_directory "$object"; then
+		said=absent
 	else
 		said=unread
 	fi
@@ -452,6 +454,7 @@ do_state() {
 		fi
 		;;
 	esac
+	[ "$verb" = remove ] || print_heir "$said"
 }
 
 decode() {
@@ -505,7 +508,7 @@ show_new_file() {
 	if is_clustered; then
 		fact new-on-proxmox
 	elif is_root; then
-		fact new-file owner="${p_owner:-root}" group="${p_group:-root}" mode="${p_mode:-$new_mode}"
+		fact new-file owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-$new_mode}"
 	else
 		fact new-own-file mode="${p_mode:-$new_mode}"
 	fi
@@ -614,6 +617,9 @@ do_show() {
 		else
 			fact unread-replaced path="$object"
 		fi
+		if [ "$heir" != 0:0 ]; then
+			fact if-new owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-$new_mode}"
+		fi
 		fact as-found
 	elif was absent && [ "$verb" = remove ]; then
 		show_missing_file
@@ -696,7 +702,7 @@ wanted_mode() {
 put_new() {
 	local owner
 	owner=$(saved owner)
-	owner=${owner:-0:0}
+	owner=${owner:-$heir}
 	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$(wanted_mode)"
 }
 

@@ -27,6 +27,7 @@ describe() (
 # cannot change.
 examine() {
 	type=$1 mode=${2-} uid=${3-} gid=${4-} target=${5-}
+	[ -z "$p_new" ] || [ "$type" = absent ] || refuse not-new
 	case $verb:$type:$mode:${p_mode:-0} in
 	directory:absent:* | link:absent:* | link:symlink:* | mode:dir:* | mode:file:0*:0* | remove:dir:* | remove:symlink:*) ;;
 	directory:dir:*) has_wanted || refuse other-rights ;;
@@ -106,21 +107,25 @@ is_empty() {
 # ---- phases
 
 do_state() {
+	local said=unread
 	need_root
 	if is_kernel "$object" || among '/dev/* /etc/pve/*' "$object/"; then
 		refuse kernel-path
 	fi
 	# This runs before any approval, so describe only what is public or named in the boundary.
 	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
-		describe
-	else
-		echo unread
+		said=$(describe)
+	elif [ -n "$p_new" ]; then
+		# Nothing is revealed, and do_save refuses if this is wrong.
+		said=absent
 	fi
+	printf '%s\n' "$said"
+	[ "$verb" != directory ] || print_heir "$said"
 }
 
 check_params() {
-	case $verb:${p_to:+to}:$p_owner$p_group$p_mode in
-	link:to: | directory::* | mode::?* | remove::) ;;
+	case $verb:${p_to:+to}${p_new:+new}:$p_owner$p_group$p_mode in
+	link:to: | directory::* | directory:new:* | mode::?* | remove::) ;;
 	*) refuse path-params ;;
 	esac
 	if [ -z "$earlier" ]; then
@@ -136,11 +141,11 @@ check_params() {
 show_examined() {
 	case $type in
 	absent)
-		if [ ! -d "$parent" ] && [ -z "$earlier" ]; then
+		if [ ! -d "$parent" ] && [ -z "$earlier" ] && { [ -z "$p_new" ] || is_reachable; }; then
 			refuse parent-needed parent="$parent"
 		fi
 		if [ "$verb" != link ]; then
-			fact new-directory owner="${p_owner:-root}" group="${p_group:-root}" mode="${p_mode:-0755}"
+			fact new-directory owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-0755}"
 		fi
 		echo "revert remove $object"
 		;;
@@ -209,7 +214,7 @@ do_save() {
 	link | remove) try_validator_before ;;
 	esac
 	describe >"$dir/was"
-	if ! was unread && [ -z "$earlier" ] && [ "$(cat "$dir/was")" != "$state" ]; then
+	if ! was unread && [ -z "$earlier$p_new" ] && [ "$(cat "$dir/was")" != "$state" ]; then
 		refuse changed-since-start
 	fi
 	# shellcheck disable=SC2046 # a list of words
@@ -240,7 +245,7 @@ change_path() {
 	enter
 	case $verb:$type in
 	directory:dir) return ;;
-	directory:absent) make_dir "${p_owner:-0}" "${p_group:-0}" "${p_mode:-0755}" ;;
+	directory:absent) make_dir "${p_owner:-${heir%:*}}" "${p_group:-${heir#*:}}" "${p_mode:-0755}" ;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
 		is_same || refuse path-swapped
@@ -293,7 +298,7 @@ do_repeat() {
 	case $verb:$1:$found in
 	mode:*:absent | remove:*:absent | directory:dir:dir*) return 0 ;;
 	directory:dir:*) p_mode=$2 p_owner=$3 p_group=$4 ;;
-	directory:*) p_mode=${p_mode:-0755} p_owner=${p_owner:-0} p_group=${p_group:-0} ;;
+	directory:*) p_mode=${p_mode:-0755} p_owner=${p_owner:-${heir%:*}} p_group=${p_group:-${heir#*:}} p_new='' ;;
 	esac
 	# shellcheck disable=SC2086 # a list of words
 	examine $found

@@ -7,10 +7,11 @@ verbs: [directory, link, mode, remove]
 does: {directory: make the directory, link: make the link, mode: set the owner or mode of, remove: remove}
 as_root: [link, mode]
 params:
-  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new directory'}
-  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new directory'}
+  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; for a new directory root, or the administrator who owns the one above'}
+  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; for a new directory root, or that of an administrator''s directory above'}
   mode: {pattern: '[0-3][0-7]{3}', help: 'like "0750", in quotes; 0755 for a new directory'}
   to: {pattern: '.+', help: 'the target of a link: an absolute path, or one without . and ..'}
+  new: {pattern: 'yes', help: 'yes, if the directory must not exist yet; the review can then show what is put into it in a closed directory'}
 include: paths
 facts:
   note:
@@ -34,12 +35,13 @@ facts:
     link-has-no-mode: 'it is a link, which has no mode: name its target'
     is-file: 'it is a file: remove it with a file step'
     absent: it does not exist
+    not-new: 'it exists already: choose another name'
     name-taken-by-file: a file of another type has that name
     has-acl: 'the path has an ACL, which a rollback would not bring back: use a command step'
     has-capabilities: 'the path has capabilities, which a new owner or group would take away: use a command step'
     neither-file-nor-directory: the path is not a file or directory
     kernel-path: path steps do not work in /dev, /proc, /sys or /etc/pve
-    path-params: link needs the param 'to'; mode needs 'owner', 'group' or 'mode'; remove takes no params
+    path-params: link needs the param 'to'; mode needs 'owner', 'group' or 'mode'; remove takes no params; only directory takes 'new'
     unknown-user: there is no user {user}
     unknown-group: there is no group {group}
     parent-needed: 'the directory {parent} is missing: add {{path: {parent}, do: directory}}'

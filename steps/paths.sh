@@ -5,6 +5,12 @@ parent=${object%/*}
 parent=${parent:-/}
 name=./${object##*/}
 
+# The last line of the state may name the owner and group of a new path; see print_heir.
+heir=0:0
+case $state in
+*"${newline}heir "*) heir=${state##*heir } state=${state%"$newline"heir *} ;;
+esac
+
 # Change to the object's directory. From there, $name cannot be redirected by a link further up.
 enter() {
 	[ -d "$parent" ] || refuse parent-missing parent="$parent"
@@ -152,6 +158,31 @@ is_reachable() {
 		above=$(dirname "$above")
 	done
 	as_nobody test -x "$above" 2>/dev/null
+}
+
+# print_heir STATE: a new path belongs to the owner of its directory, if that account can become root anyway. Any other
+# account would gain rights. In a closed directory, the nearest owner that everybody can see counts.
+print_heir() {
+	local above="$parent" admin_groups owner
+	if ! is_root || [ -n "$p_owner$p_group" ] || ! among 'absent unread' "$1"; then
+		return 0
+	fi
+	until [ "$above" = / ] || as_nobody test -e "$above" 2>/dev/null; do
+		above=$(dirname "$above")
+	done
+	owner=$(as_nobody stat -c %u:%g "$above")
+	read_admin_groups
+	if [ "${owner%:*}" != 0 ] && is_trusted_account "${owner%:*}"; then
+		echo "heir $owner"
+	fi
+}
+
+new_owner() {
+	echo "${p_owner:-$(name_of passwd "${heir%:*}")}"
+}
+
+new_group() {
+	echo "${p_group:-$(name_of group "${heir#*:}")}"
 }
 
 # Tell the review if the path can lock people out, and what has to load it first.

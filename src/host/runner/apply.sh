@@ -89,11 +89,11 @@ unpack_step() {
 	mkdir "$new/$n" || exit
 	printf '%s\n' "$*" >"$new/$n/words" || exit
 	echo 30 >"$new/$n/timeout" || exit
-	echo "$earlier" >"$new/$n/earlier" || exit
+	printf '%s\n' "$earlier" "${new_directories-}" >"$new/$n/earlier" || exit
 	if [ ! -e "$new/kinds/$kind" ]; then
 		cp "$lib/steps/$kind" "$new/kinds" || exit
 	fi
-	earlier="$earlier $kind"
+	note_step "$@"
 }
 
 # unpack_line KEY REST: validate one line of a job, and store it with step number $n.
@@ -183,7 +183,7 @@ start() {
 		refuse "this host is enrolled as $name: run \`opsdeck host enrol\`"
 	fi
 	mkdir "$new/kinds" || exit
-	n=0 steps='' rollbacks='' earlier='' outside='' who=''
+	n=0 steps='' rollbacks='' earlier='' new_directories='' outside='' who=''
 	while read -r key rest || [ -n "$key" ]; do
 		unpack_line "$key" "$rest"
 	done <"$new/job"

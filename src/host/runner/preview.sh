@@ -24,7 +24,7 @@ show_phase() {
 # With "again", the server only compares the states, so apt's slow part of the review is left out.
 preview() {
 	local count=0 occasion="$1"
-	kinds=$lib/steps dir=/nonexistent earlier=''
+	kinds=$lib/steps dir=/nonexistent earlier='' new_directories=''
 	echo "boundary $(sum <"$lib/boundary")"
 	while read -r words; do
 		count=$((count + 1))
@@ -46,7 +46,7 @@ preview() {
 		if [ "$1" = file ]; then
 			show_phase content
 		fi
-		earlier="$earlier $1"
+		note_step "$@"
 	done
 }
 

@@ -31,6 +31,7 @@
 #   hash new                       a job that is arriving: its SHA-256 and its temporary directory
 #   n dir words seconds            the step: its number, directory, words and time limit
 #   kinds state earlier            its script directory, its state before the job, earlier step types
+#   new_directories                those that earlier steps make, and that must not exist yet
 #   phase kind verb object p_NAME  the running phase and the parts of the step, for its script
 #   types phases interruptible patience    set by the step script
 #   written host_key has_userspec  looked up once by watch

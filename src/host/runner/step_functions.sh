@@ -34,6 +34,23 @@ old() {
 	printf '%s\n' "$state" | sed -n "s/^$1 //p"
 }
 
+# note_step KIND VERB OBJECT [PARAM...]: add the step to $earlier and $new_directories, for the steps after it.
+note_step() {
+	earlier="$earlier $1"
+	case "$1 $2 $* " in
+	'path directory '*' new=yes '*) new_directories="${new_directories-} $3" ;;
+	esac
+}
+
+# is_in_new_directory PATH: true if an earlier step makes a directory above it, and fails if that exists.
+is_in_new_directory() {
+	local made
+	for made in $new_directories; do
+		[ "${1#"$made"/}" = "$1" ] || return 0
+	done
+	return 1
+}
+
 # not_in FILE: print the lines of standard input that the file lacks, and fail if there are none. The grep of BusyBox takes
 # an empty list of patterns for one that matches everything.
 not_in() {

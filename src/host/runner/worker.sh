@@ -7,7 +7,7 @@ select_step() {
 	dir=$job/$n
 	read -r words <"$dir/words"
 	read -r seconds <"$dir/timeout"
-	read -r earlier <"$dir/earlier"
+	{ read -r earlier && read -r new_directories; } <"$dir/earlier" || new_directories=''
 	kind=${words%% *}
 	state=''
 	if [ -s "$dir/before" ]; then
