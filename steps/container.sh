@@ -23,6 +23,7 @@ found() {
 # shellcheck disable=SC2086 # a list of words
 act() {
 	[ "$1" = stop ] || need_fixed_mounts ${phase_words#* container }
+	[ "$1" != restart ] || need_valid_nginx
 	"$engine" "$1" "$object" >/dev/null
 	if [ "$1" != stop ]; then
 		settle_with_dependents "$object"
@@ -80,6 +81,9 @@ do_show() {
 	if names_access "$object"; then
 		show_access
 	fi
+	if [ "$verb" = restart ] && [ -n "$(nginx_master)" ]; then
+		fact nginx-tested
+	fi
 	if was permit; then
 		fact needs-permit why="$(permit_reason)"
 	fi
@@ -136,7 +140,7 @@ do_settle() {
 	found running || return 0
 	if [ "$(activity)" = stopped ]; then
 		back=start
-	elif [ "$verb" = restart ] && [ -n "$earlier" ]; then
+	elif [ "$verb" = restart ] && [ -n "$earlier" ] && [ ! -e "$dir/not-restarted" ]; then
 		back=restart
 	else
 		return 0

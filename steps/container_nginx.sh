@@ -1,0 +1,62 @@
+#!/bin/sh
+# Tests the configuration of an nginx in a container, for container.sh. A running nginx outlives an error in its files, and
+# the loss of an upstream's name. It finds both only at its next start, when all of its sites go down.
+
+# Print the process ID of the container's nginx, unless its configuration is generated at each start.
+# shellcheck disable=SC3013 # dash and BusyBox ash have -ef
+nginx_master() (
+	first=$(property .State.Pid) || exit 0
+	case $(property 'range .Mounts}} {{.Destination}}{{end') in
+	*' /etc/nginx/templates'*) exit 0 ;;
+	esac
+	set +f
+	grep -lsx nginx /proc/[0-9]*/comm | while IFS=/ read -r _ _ pid _; do
+		if [ "/proc/$pid/ns/mnt" -ef "/proc/$first/ns/mnt" ] && grep -qs '^nginx: master process' "/proc/$pid/cmdline"; then
+			echo "$pid"
+			break
+		fi
+	done
+)
+
+# id_inside PID Uid|Gid uid_map|gid_map: print the ID of this process as its container numbers it.
+id_inside() {
+	awk -v key="$2:" '$1 == key { id = $3 } FILENAME ~ /map$/ && id >= $2 && id < $2 + $3 { print $1 + id - $2 }' "/proc/$1/status" "/proc/$1/$3"
+}
+
+# nginx_command PID: print the program of this process, and the options that choose its files.
+nginx_command() {
+	tr '\0' ' ' <"/proc/$1/cmdline" | awk '{ print $4; for (i = 5; i < NF; i++) if ($i ~ /^-[cpe]$/) print $i, $(i + 1); exit }'
+}
+
+# nginx may quote a secret, so only a file's name, a line number and the name of an upstream leave the host.
+explain_nginx_error() {
+	local line place upstream
+	line=$(grep -m 1 '\[emerg\]' "$dir/nginx.failure") || true
+	place=$(printf '%s\n' "$line" | sed -En 's|.* in (/[A-Za-z0-9_./-]{1,200}:[0-9]{1,6})$|\1|p')
+	upstream=$(printf '%s\n' "$line" | sed -En 's/.*host not found in upstream "([A-Za-z0-9_.-]{1,64})(:[0-9]+)?" in .*/\1/p')
+	if [ -z "$place" ]; then
+		fact nginx-error how="$(how_to_read nginx.failure)"
+	elif [ -n "$upstream" ]; then
+		fact nginx-no-upstream place="$place" name="$upstream"
+	else
+		fact nginx-error-at place="$place" how="$(how_to_read nginx.failure)"
+	fi
+}
+
+# Any process in the container can pose as nginx, so the test gets only the rights that this process has.
+# shellcheck disable=SC2046 # a list of words
+need_valid_nginx() {
+	local pid uid gid
+	pid=$(nginx_master)
+	if [ -z "$pid" ] || ! uid=$(id_inside "$pid" Uid uid_map) || ! gid=$(id_inside "$pid" Gid gid_map) || [ -z "$uid" ] || [ -z "$gid" ]; then
+		return 0
+	fi
+	timeout 60 "$engine" exec -u "$uid:$gid" -- "$object" $(nginx_command "$pid") -t </dev/null 2>&1 | head -c 65536 >"$dir/nginx.failure"
+	# A test that cannot run proves nothing, and a restart may be what the container needs.
+	if ! grep -q 'configuration file .* test failed' "$dir/nginx.failure" || grep -q 'syntax is ok' "$dir/nginx.failure"; then
+		rm "$dir/nginx.failure"
+		return 0
+	fi
+	[ "$phase" != apply ] || true >"$dir/not-restarted"
+	refuse nginx-rejects why="$(explain_nginx_error)"
+}
