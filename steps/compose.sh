@@ -147,6 +147,9 @@ describe_files() (
 
 # is_described PATH: true if a change to this file changes what describe_files prints.
 is_described() {
+	if is_in_new_directory "$1"; then
+		return 0
+	fi
 	case ${1#"$object"/} in
 	*/*) ;;
 	*.y*ml | *.env)
@@ -460,8 +463,17 @@ do_state() {
 	done
 }
 
+# This file has the time at which the last successful `up` of the whole project began. That may have replaced no container.
+last_up_file() {
+	echo "$(last_mounts_file).up"
+}
+
 has_pending_edits() {
-	[ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) -newerct "$(made)")" ]
+	set -- -newerct "$(made)"
+	if [ -e "$(last_up_file)" ]; then
+		set -- "$@" -cnewer "$(last_up_file)"
+	fi
+	[ -n "$(in_dir \( -name '*compose*.y*ml' -o -name .env \) "$@")" ]
 }
 
 show_pending_edits() {
@@ -876,6 +888,7 @@ do_apply() {
 		return
 	fi
 	need_trusted_files
+	true >"$dir/began"
 	if is_update; then
 		prepare_update
 		scale=$(old_scale "$replaced")
@@ -899,6 +912,10 @@ do_apply() {
 		need_health_checks
 	fi
 	containers | pick "$wanted" | awk '{ print $2 ": " $3 ", " $4 }'
+	if [ "$verb$p_services" = up ]; then
+		mkdir -p "$var/mounts"
+		touch -r "$dir/began" "$(last_up_file)"
+	fi
 	release_images
 	print_result
 }
