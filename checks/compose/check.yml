@@ -28,7 +28,8 @@ commands:
   members:
     argv: [/usr/bin/docker, ps, -a, --filter, label=com.docker.compose.oneoff=False, --format,
       '{"Name": {{json .Names}}, "State": {{json .State}}, "Image": {{json .Image}},
-      "Project": {{json (.Label "com.docker.compose.project")}}, "Service": {{json (.Label "com.docker.compose.service")}} }']
+      "Project": {{json (.Label "com.docker.compose.project")}}, "Service": {{json (.Label "com.docker.compose.service")}},
+      "Env": {{json (.Label "com.docker.compose.project.environment_file")}} }']
     sudo: true
     optional: true
     read: {type: json-lines, empty: true}
@@ -39,7 +40,9 @@ facts: |
   def counts: split(", ") | map(split("(") | {key: .[0], value: (.[1] | rtrimstr(")") | num)}) | from_entries;
   def short_image: (. // "" | split("@")[0] // "" | split("/") | last)
     | if . != null and startswith("sha256:") then .[7:19] else . end;
-  {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts), files: .ConfigFiles,
+  # Of several env files, the last one wins.
+  ([.members.value[]? | select(.Env // "" | startswith("/")) | {name: .Project, file: (.Env | split(",") | last)}] | by_name(.file)) as $env
+  | {projects: [.projects.value[]? | {name: .Name, status: .Status, counts: (.Status | counts), files: .ConfigFiles, env_file: $env[.Name // ""],
      directory: (.ConfigFiles // "" | split(",")[0] // "" | split("/")[:-1] | join("/"))}],
    # Before version 2.21 docker compose prints one list; since then, one object a line.
    containers: [(.containers.each[]?.value[]? | list[]), (.members.value[]? | select(.Project | one_of($params.compose_projects) | not))
@@ -66,7 +69,7 @@ items: |
   . as {$containers, $retired, $resting} | (.projects | by_name(.directory)) as $directories
   | [(.projects[] | .name as $name | {name: (if .name | IN($containers[].name) then "\(.name) (project)" else .name end),
        image: "(whole project)", project: .name,
-       hidden: {whole: .directory, files, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
+       hidden: {whole: .directory, files, env_file, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
      if .counts.restarting > 0 or .counts.dead > 0 then crit(.status)
      elif .counts.paused > 0 or (.counts.running == null and ($name | one_of($resting) | not)) then warn(.status)
      else ok(.status) end),

@@ -205,7 +205,7 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
-          backend, was_for, is_orphan, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
+          backend, was_for, is_orphan, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
 items: |
@@ -225,11 +225,12 @@ items: |
   def application: .backend // .was_for // .container // .unit
     | if . // "" | test("^(sshd?|systemd-.*|rpc[a-z-]*|chronyd?|ntp[a-z]*|avahi-daemon|NetworkManager|networking|ifup@.*|dhcpcd|docker|containerd)[.]service$")
       then null else . end;
+  def site_file: if .site_file then {site_file} + if .is_orphan and .is_alone then {leftover: "yes"} else {} end else {} end;
   def links: {owners: application} + if .backend or .was_for then {proxy: (.proxy // .container // .unit)} else {project} end;
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
   | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
-      + {hidden: (silence + offered_pages + links + {unfit: (if .is_orphan then "restart start" elif .is_stopped then "restart" else "start" end)})}),
+      + {hidden: (silence + offered_pages + links + site_file + {unfit: (if .is_orphan then "restart start" elif .is_stopped then "restart" else "start" end)})}),
    (.certificates[] | {name, ends, issuer, view: "certs", hidden: {owners: $certified[.name]}} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")

@@ -98,6 +98,17 @@ sub is_proxy_barred {
 	return is_barred($proxy->{name});
 }
 
+# Return where the host has the file of a site, and whether removing it removes just that site. The container chooses the
+# name, so it must stay within a mount. Nginx Proxy Manager and the templates of nginx's image write their files again.
+sub site_file {
+	my ($proxy, $site) = @_;
+	my ($file, $mounts) = ($site->{source}, $proxy->{mounts});
+	return if $file !~ m{^(?:/[\w@+-][\w.@+-]*)+\z}a || $file =~ m{^/data/nginx/\w+_host/};
+	return if $file =~ m{^/etc/nginx/conf\.d/} && grep {m{^/etc/nginx/templates}} keys %$mounts;
+	my ($mount) = sort { length $b <=> length $a } grep { index("$file/", "$_/") == 0 } keys %$mounts or return;
+	return (site_file => $mounts->{$mount} . substr($file, length $mount), is_alone => $file ne $mount && $site->{is_alone} ? 1 : '');
+}
+
 # Return the sites that opsdeck-proxy has found. A name without a dot is an image's name for its own page.
 sub proxy_sites {
 	my ($proxy, $containers) = @_;
@@ -111,7 +122,7 @@ sub proxy_sites {
 	my %settings = map { $_->{key} ? @$_{qw(key value)} : () } @found;
 	my @sites = map {
 		+{names => [grep {/\./} split ' ', $_->{names}], listens => [map { [(split /:/)[0, 1]] } split ' ', $_->{listens}],
-			paths => {$_->{path} => [split ' ', $_->{upstreams}]}}
+			paths => {$_->{path} => [split ' ', $_->{upstreams}]}, site_file($proxy, $_)}
 	} grep { $_->{path} } @found;
 	return (grep { @{$_->{names}} } @sites), programs_of($proxy) =~ /\btraefik\b/ ? traefik_sites(\%settings, $containers) : ();
 }

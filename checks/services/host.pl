@@ -105,6 +105,7 @@ sub add_site {
 			}
 			next if $service->{url};
 			@$service{'url', 'address', 'proxy'} = ($url->{site} . $path, $address || $socket->{address}, $socket->{container});
+			@$service{'site_file', 'is_alone'} = @$site{'site_file', 'is_alone'};
 			add_upstreams($service, $proxy, $site->{backend}, @{$paths->{$path}});
 			add_scripts($service, $paths->{$SCRIPTS}[0]) if $paths->{$SCRIPTS} && !$proxy;
 		}
@@ -267,7 +268,7 @@ for my $service (@services) {
 	@$service{'url', 'ms', 'greeting'} = (undef, undef, 1) if $service->{greeting};
 	$service->{bans} = 1 if $bans;
 	print format_record({%$service{qw(name url scope unit container project upstream backend proxy inner connected scripts fault
-		published unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
+		site_file is_alone published unlisted silent greeting bans indirect result text flaws ms starts ends issuer)}});
 }
 print_containers($containers);
 print_pages($listed_pages, @services) if grep { $_ eq "# with pages\n" } @input;

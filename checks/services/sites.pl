@@ -50,7 +50,7 @@ sub read_included {
 		my $text = $files_left-- > 0 ? read_file($path) : undef;
 		$not_probed{$path} = 'the account of the checks cannot read this file' if !defined $text && -f $path;
 		push @files_read, $path if defined $text && !grep { $_ eq $path } @files_read;
-		push @texts, $text;
+		push @texts, {path => $path, text => $text};
 	}
 	return @texts;
 }
@@ -74,8 +74,8 @@ sub port_and_address {
 # ---- nginx
 
 sub parse_nginx {
-	my ($text, $directory) = @_;
-	my (@open_blocks, @words) = ([]);
+	my ($file, $directory) = @_;
+	my ($text, @open_blocks, @words) = ($file->{text}, []);
 	while ($text =~ /\G\s*(?:#.*|([;{}])|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|((?:\$\{|\\.|[^\s;{])+))/g) {
 		my ($mark, $word) = ($1, $2 // $3 // $4);
 		push @words, $word if defined $word;
@@ -87,10 +87,12 @@ sub parse_nginx {
 			next if $args[0] =~ /mime\.types$/;
 			push @{$open_blocks[-1]}, map { parse_nginx($_, $directory) } read_included($args[0], $directory);
 		} else {
-			push @{$open_blocks[-1]}, {name => $name, args => \@args, block => my $block = []};
+			push @{$open_blocks[-1]}, {name => $name, args => \@args, file => $file, block => my $block = []};
 			push @open_blocks, $block if $mark eq '{';
 		}
 	}
+	my %contents = map { join(' ', $_->{name}, sort(arguments($_->{block}, 'server_name'))) => 1 } @{$open_blocks[0]};
+	$file->{has_one_site} = keys %contents == 1;
 	return @{$open_blocks[0]};
 }
 
@@ -137,9 +139,10 @@ sub nginx_sites {
 	$options{(port_and_address($_->{args}[0]))[0]} .= " @{$_->{args}} " for map { directives($_, 'listen') } @servers;
 
 	my @sites;
-	for my $server (@servers) {
+	for (directives($http, 'server')) {
+		my ($server, $source) = @$_{'block', 'file'};
 		my @listens = map { $_->{args}[0] } directives($server, 'listen');
-		my $site = {names => [map { s/^\.//r } arguments($server, 'server_name')], listens => []};
+		my $site = {names => [map { s/^\.//r } arguments($server, 'server_name')], listens => [], source => $source};
 		my $refuses = (arguments($server, 'return'))[0] == 444 || grep { $_ eq 'on' } arguments($server, 'ssl_reject_handshake');
 		$site->{paths} = $refuses ? {} : {'/' => [], nginx_paths($server, \%groups, request_uri => '', nginx_variables($server))};
 		for (@listens ? grep { !/^unix:/ } @listens : 80) {
@@ -155,8 +158,8 @@ sub nginx_sites {
 # ---- Apache
 
 sub parse_apache {
-	my ($text, $root, $modules) = @_;
-	my @open_blocks = ([]);
+	my ($file, $root, $modules) = @_;
+	my ($text, @open_blocks) = ($file->{text}, []);
 	for my $line ($text =~ s/\\\n//gr =~ /^[ \t]*([^\s#].*)/mg) {
 		my ($name, @args) = map { s/^"|"$//gr } split ' ', $line =~ s/>\s*$//r;
 		if ($name =~ m{^</}) {

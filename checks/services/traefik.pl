@@ -7,7 +7,7 @@ my $TRAEFIK_SECTIONS = 'providers\.docker|(?:entrypoints\.[^.]+\.http|http\.rout
 
 sub read_traefik_file {
 	my ($path, $environment) = @_;
-	my ($text) = read_included($path, '/');
+	my ($text) = map { $_->{text} } read_included($path, '/');
 	$text =~ s/\{\{-?\s*env\s+["`](\w+)["`]\s*-?\}\}/$environment->{$1}/g;
 	return %{$path =~ /\.toml$/ ? parse_toml($text) : parse_yaml($text)};
 }

@@ -338,6 +338,14 @@ char *application_directory(const struct application *a)
 	return p ? text_of(p->item, VALUE_DIRECTORY) : NULL;
 }
 
+char *application_env_file(const struct application *a, const char *directory)
+{
+	const struct application_part *p = a ? application_part(a, PART_PROJECT) : NULL;
+	char *named = p ? text_of(p->item, VALUE_ENV_FILE) : NULL;
+
+	return named ? named : xasprintf("%s/.env", directory);
+}
+
 struct value part_value(const struct application_part *p, const char *name)
 {
 	struct value v = values_find(p ? p->item->values : NULL, name);

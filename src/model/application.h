@@ -16,9 +16,15 @@
 #define VALUE_PROJECT "project"
 /* The container or unit through which a site is reached. */
 #define VALUE_PROXY "proxy"
+/* The file on the host from which that container reads the site. With VALUE_LEFTOVER, the site's
+ * application is gone, and the file has nothing else. */
+#define VALUE_SITE_FILE "site_file"
+#define VALUE_LEFTOVER "leftover"
 /* An item that stands for a whole project has its directory, and its files with commas between. */
 #define VALUE_DIRECTORY "whole"
 #define VALUE_FILES "files"
+/* The file with its variables, if it was started with --env-file. */
+#define VALUE_ENV_FILE "env_file"
 
 enum application_type { APPLICATION_PROJECT, APPLICATION_CONTAINER, APPLICATION_UNIT };
 
@@ -81,6 +87,9 @@ enum finding_state application_state(const struct application *a);
 char *application_summary(const struct application *a);
 /* The directory of a project, or NULL if there is none or it is unknown. Caller frees. */
 char *application_directory(const struct application *a);
+/* The file from which Compose takes the variables of the project in this directory. `a` is NULL for
+ * a new project. Caller frees. */
+char *application_env_file(const struct application *a, const char *directory);
 /* Find a value in the part's item or its twins. `p` may be NULL. */
 struct value part_value(const struct application_part *p, const char *name);
 

@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
 # The everyday work on applications, in a real terminal of 80x24: a log, a restart, a shell, an edit, a variable, adding and
 # retiring. The agent finds the cause of a 502.
-# shellcheck source=tests/lab/proxies.sh
-. "$(dirname -- "$0")/proxies.sh" "$@"
-# shellcheck source=tests/lab/screen.sh
-. "$lab_dir/screen.sh"
+# shellcheck source=tests/lab/applications.sh
+. "$(dirname -- "$0")/applications.sh" "$@"
 # shellcheck source=tests/lab/agent.sh
 . "$lab_dir/agent.sh"
 
@@ -18,37 +16,6 @@ boundary_of()
 {
 	printf 'may %s\n' 'compose * /srv/* images=*' 'container * *' 'file * /srv/* secrets=*' 'path directory /srv/*' 'secret * *'
 	printf '%s\n' 'read /srv/*' 'inspect container-log *'
-}
-
-in_estate() { on_docker "$(cat "$lab_dir/proxies/estate.sh"); $1" >/dev/null; }
-
-started_at() { on_docker "fact $1 .State.StartedAt"; }
-variables() { on_docker "fact $1 .Config.Env"; }
-
-# editor_does SCRIPT: the editor is this script, which gets the file as $1.
-editor_does() { printf '#!/bin/sh\n%s\n' "$1" | on bastion install /dev/stdin /usr/bin/editor; }
-
-# select_application NAME: in the table, from anywhere.
-select_application()
-{
-	keys : && type_text apps && keys Enter
-	screen_wait 'Applications'
-	keys / && type_text "docker1 $1 " && keys Enter
-	screen_wait " $1 on docker1: " 30
-}
-
-commit() # TYPED
-{
-	screen_read
-	screen_print
-	screen_approve "$1" 'A test.'
-	screen_wait 'committed as' 180
-}
-
-nothing_is_wrong()
-{
-	sweep
-	lacks "$(deck max status --all | grep -v backup-coverage)" '^(warn|crit|drift|unknown) ' "after $1"
 }
 
 estate_make

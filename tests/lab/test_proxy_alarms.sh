@@ -20,7 +20,7 @@ fault()
 	sweep
 	sweep
 	in_estate "$2; await_visitors"
-	until_true 400 "the recovery of the site" has_message '"title":"resolved: [^"]*services'
+	until_true 400 "the recovery of the site" has_message '"kind":"resolved".*services on docker1: ok'
 	say "$1: $(messages)"
 	same "$(messages | grep -vc '"resolved"')" 1 "the alarms after $1"
 }

@@ -153,6 +153,37 @@ break_database()
 	done
 }
 
+@test "a variable goes into the env file that the project was started with" {
+	echo '{"Name": "shop", "Project": "shop", "Env": "/srv/base.env,/srv/shop/live.env"}' | sample compose.members
+	sweep
+	has "$(screen 'type /shop.example' 'key enter p v')" 'Set a variable in /srv/shop/live.env'
+}
+
+@test "the menu of a single container has nothing about its checks" {
+	echo '{"name": "lonely:80", "container": "lonely", "result": "error", "text": "HTTP 500"}' >>"$tmp/web1/services.host.out"
+	sweep
+	sweep
+	said=$(screen 'type /lonely' 'key enter p')
+	has "$said" 'retire'
+	lacks "$said" 'watches'
+	lacks "$said" 'tls_'
+}
+
+@test "the table gives the cause of a failure the room of its figures" {
+	has "$(screen)" 'UPDATE'
+	break_database
+	has "$(screen)" 'HTTP 502; its container shop is up, and its'
+}
+
+@test "the file of a site can be edited, and is removed only if nothing else needs it" {
+	site='"result": "error", "text": "HTTP 502", "site_file": "/srv/front/shop.conf", "is_alone": "1"'
+	shop_db 'Up 3 weeks' running "$site"
+	sweep
+	said=$(screen 'type /shop.example' 'key enter p' | tr -s ' ')
+	has "$said" 'w edit site /srv/front/shop.conf'
+	lacks "$said" 'remove site'
+}
+
 @test "bad input for a variable or a new project proposes nothing" {
 	screen 'type /shop.example' 'key enter p v' 'type two words=1' 'key enter' 'wait-for type NAME=VALUE' \
 		'key +' 'type shop' 'key enter' 'wait-for web1 has shop already' \

@@ -24,16 +24,16 @@ setup()
 }
 
 @test "a barred file is not read, also behind a link" {
-	has "$(find_sites "read_included('$tmp/enabled/*')")" hidden.example
+	has "$(find_sites "map { \$_->{text} } read_included('$tmp/enabled/*')")" hidden.example
 	for pattern in "$tmp/available/hid*" "$tmp/enabled/[gh]idde?"; do
 		printf 'never %s\n' "$pattern" "$tmp/avail" >"$tmp/boundary"
-		said=$(find_sites "read_included('$tmp/enabled/*')")
+		said=$(find_sites "map { \$_->{text} } read_included('$tmp/enabled/*')")
 		has "$said" open.example
 		lacks "$said" hidden.example
 		has "$said" "boundary bars it"
 	done
 	echo "never $tmp/available/" >"$tmp/boundary"
-	lacks "$(find_sites "read_included('$tmp/enabled/*')")" .example
+	lacks "$(find_sites "map { \$_->{text} } read_included('$tmp/enabled/*')")" .example
 }
 
 @test "the labels of a barred container are not read" {
@@ -53,4 +53,11 @@ setup()
 		echo "never $pattern" >"$tmp/boundary"
 		lacks "$(find_sites "$sites")" hidden.example
 	done
+}
+
+@test "the file of a site stays within a mount of its container" {
+	file_of() { find_sites "site_file({mounts => {'/etc/nginx' => '/srv/etc', '/etc/nginx/a.conf' => '/srv/a', '/data' => '/srv/data'}}, {source => '$1', is_alone => 1})"; }
+	is "$(file_of /etc/nginx/b.conf)" 'site_file /srv/etc/b.conf is_alone 1'
+	is "$(file_of /etc/nginx/a.conf)" 'site_file /srv/a is_alone '
+	for path in /etc/nginx/../../etc/shadow /etc/nginx2/b.conf /data/nginx/proxy_host/1.conf; do is "$(file_of $path)" ''; done
 }

@@ -32,7 +32,7 @@ records()
 # finds LINE...: each is NAME PATH UPSTREAM, for the names that a visitor could use.
 finds()
 {
-	is "$(records | sed -En 's/.*"names":"([^"]*\.[^"]*)","path":"([^"]*)"(,"upstreams":"([^"]*)")?.*/\1 \2 \4/p' | xargs)" "$*"
+	is "$(records | sed -En 's/.*"names":"([^"]*\.[^"]*)","path":"([^"]*)","source":"[^"]*"(,"upstreams":"([^"]*)")?.*/\1 \2 \4/p' | xargs)" "$*"
 }
 
 setup()
@@ -98,4 +98,13 @@ setup()
 	chmod 700 "$tmp/data/nginx/dead_host"
 	has "$said" 'a.example.conf","text":"the account of the checks cannot read this file'
 	has "$said" 'dead_host","text":"the account of the checks cannot read this directory'
+}
+
+@test "a site is alone in its file only without other names, settings or applications" {
+	site() { echo "server { server_name $1; location / { proxy_pass http://a; } ${2-} }"; }
+	put /etc/nginx/conf.d/1.conf "$(site one.example) server { listen 443 ssl; server_name one.example; }"
+	put /etc/nginx/conf.d/2.conf "$(site two.example) $(site other.example)"
+	put /etc/nginx/conf.d/3.conf "$(site three.example) gzip on;"
+	put /etc/nginx/conf.d/4.conf "$(site four.example 'location /b { proxy_pass http://b; }')"
+	is "$(records | sed -En 's/.*"is_alone":"1".*"names":"([^"]*example)".*"source":"[^"]*\/([^"/]*)".*/\1 \2/p' | sort -u)" 'one.example 1.conf'
 }

@@ -108,7 +108,7 @@ static void open_adopt(struct app *a, void *state, const struct subject *subject
 		doc_set_str(args, "check", subject->check);
 	if (subject->item) {
 		doc_set_str(args, "path", subject->item);
-		doc_set_bool(args, "keep_private", true);
+		doc_set_bool(args, "keep_private", subject->type != SUBJECT_REFERENCE);
 	}
 	if (subject->type == SUBJECT_CONDITION)
 		doc_set_bool(args, "missing", true);

@@ -19,6 +19,10 @@ const struct application *application_of_call(struct applications *all, const st
 void application_offer(const struct call *c);
 /* If the value is one of these choices, act on it and return true. */
 bool application_choose(struct app *a, const char *value, const char *typed);
+/* True in the table of applications, and on the page of one. */
+bool application_is_shown(const struct call *c);
+/* False if the limits of the row's check have nothing to do with this part of an application. */
+bool application_has_limits(const struct call *c);
 /* True if the edit key deploys the selected file, or else the application's Compose file. */
 bool application_can_edit(const struct call *c);
 

@@ -36,6 +36,13 @@ const struct application *application_of_call(struct applications *all, const st
 	return found || !named ? found : application_named(all, named->name);
 }
 
+static char *text_of(const struct application_part *p, const char *name)
+{
+	struct value v = part_value(p, name);
+
+	return v.len ? xstrndup(v.text, v.len) : NULL;
+}
+
 /* Add a step for each container whose state allows it. */
 static void add_to_containers(struct doc *proposal, const struct application *a, const char *verb)
 {
@@ -77,10 +84,9 @@ static struct doc *retirement(const struct application *a, const char *directory
 
 static void list_compose_files(struct strs *out, const struct application *a)
 {
-	struct value v = part_value(application_part(a, PART_PROJECT), VALUE_FILES);
-	CLEANUP_FREE char *list = xstrndup(v.len ? v.text : "", v.len);
+	CLEANUP_FREE char *list = text_of(application_part(a, PART_PROJECT), VALUE_FILES);
 
-	strs_split(out, list, ',');
+	strs_split(out, list ? list : "", ',');
 }
 
 /* Compose applies its own files. Any other file is read by a container when that starts. */
@@ -99,6 +105,83 @@ static struct doc *deployment(const struct application *a, const char *directory
 	else
 		add_to_containers(proposal, a, "restart");
 	return proposal;
+}
+
+/* Let the sites in this file leave the reference, or change there, if they do not work anyway. */
+static void announce_sites(struct doc *proposal, const struct application *a, const char *path)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct doc *entry, *list;
+
+	for (const struct application_part *p = a->parts; p < a->parts + a->part_count; p++) {
+		CLEANUP_FREE char *own = p->type == PART_SITE ? text_of(p, VALUE_SITE_FILE) : NULL;
+
+		if (str_eq(own, path) && p->item->state == FINDING_SUGGESTION)
+			strs_add(&names, p->item->name);
+	}
+	if (!names.n)
+		return;
+	doc_set(proposal, "verify", list = doc_new_list());
+	doc_push(list, entry = doc_new_map());
+	doc_set_str(entry, "check", SERVICES_CHECK);
+	doc_set_str(entry, "host", a->host->name);
+	doc_set_strs(entry, "announce", &names);
+}
+
+/* True if the site's application is retired, and so is one in another file of the same proxy. That
+ * nginx cannot be restarted until both sites are gone. */
+static bool has_other_leftover(const struct application_part *site)
+{
+	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE),
+			  *proxy = text_of(site, VALUE_PROXY);
+	const struct finding *f = site->finding;
+
+	for (size_t i = 0; site->item->state == FINDING_SUGGESTION && i < f->item_count; i++) {
+		const struct application_part other = {.item = &f->items[i]};
+		CLEANUP_FREE char *own = text_of(&other, VALUE_SITE_FILE);
+
+		if (other.item->state == FINDING_SUGGESTION && own && !str_eq(own, path) &&
+			value_has_word(part_value(&other, VALUE_PROXY), proxy))
+			return true;
+	}
+	return false;
+}
+
+/* Write or remove the file of a site, and restart its proxy. */
+static struct doc *site_change(
+	const struct application *a, const struct application_part *site, bool removes)
+{
+	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE),
+			  *proxy = text_of(site, VALUE_PROXY);
+	const char *host = a->host->name;
+	struct doc *proposal =
+		application_proposal(xasprintf("%s the site %.100s on %s",
+					     removes ? "remove" : "edit", site->item->name, host),
+			SERVICES_CHECK);
+
+	application_step(proposal, host, "file", path, removes ? "remove" : NULL);
+	if (!has_other_leftover(site))
+		application_step(proposal, host, "container", proxy, "restart");
+	announce_sites(proposal, a, path);
+	return proposal;
+}
+
+static bool has_site_file(const struct application_part *p)
+{
+	return p->type == PART_SITE && part_value(p, VALUE_SITE_FILE).len &&
+	       part_value(p, VALUE_PROXY).len;
+}
+
+/* The selected site if its file is known, or else the application's first such site; or NULL. */
+static const struct application_part *site_with_file(
+	const struct application *a, const struct call *c)
+{
+	const struct application_part *found = NULL;
+
+	for (const struct application_part *p = a->parts; p < a->parts + a->part_count; p++)
+		if (has_site_file(p) && (!found || str_eq(p->item->name, c->subject.item)))
+			found = p;
+	return found;
 }
 
 /* True if the text has the name as a whole word, and after it one of the characters of `after`. */
@@ -192,7 +275,7 @@ static void offer(
 
 static struct doc *variable_choice(const struct application *a, const char *directory)
 {
-	CLEANUP_FREE char *path = path_join(directory, ".env");
+	CLEANUP_FREE char *path = application_env_file(a, directory);
 	CLEANUP(strs_finish) struct strs files = {0};
 	struct doc *choice = doc_new_map();
 
@@ -207,6 +290,9 @@ static struct doc *variable_choice(const struct application *a, const char *dire
 
 static void offer_edits(struct app *app, const struct application *a, const char *directory)
 {
+	CLEANUP_FREE char *env = application_env_file(a, directory);
+	CLEANUP_FREE char *of_variable =
+		xasprintf("set one in %s, and deploy that", path_base(env));
 	CLEANUP(strs_finish) struct strs files = {0};
 
 	list_compose_files(&files, a);
@@ -217,8 +303,21 @@ static void offer_edits(struct app *app, const struct application *a, const char
 		doc_set(choice, "deploy", deployment(a, directory, files.v[i]));
 		offer(app, "e123456789", "edit", help, choice);
 	}
-	offer(app, "v", "variable", "set one in .env, and deploy that",
-		variable_choice(a, directory));
+	offer(app, "v", "variable", of_variable, variable_choice(a, directory));
+}
+
+static void offer_site(
+	struct app *app, const struct application *a, const struct application_part *site)
+{
+	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE);
+	CLEANUP_FREE char *help =
+		xasprintf("%s%s", path, has_other_leftover(site) ? "" : ", and restart");
+	struct doc *choice = doc_new_map();
+
+	if (part_value(site, VALUE_LEFTOVER).len)
+		offer(app, "d", "remove site", help, site_change(a, site, true));
+	doc_set(choice, "deploy", site_change(a, site, false));
+	offer(app, "w", "edit site", help, choice);
 }
 
 void application_offer(const struct call *c)
@@ -238,6 +337,8 @@ void application_offer(const struct call *c)
 	}
 	if (directory)
 		offer_edits(c->app, a, directory);
+	if (site_with_file(a, c))
+		offer_site(c->app, a, site_with_file(a, c));
 	retire = xasprintf("%s: stop it for good; its files and data stay", a->name);
 	offer(c->app, "x", "retire", retire, retirement(a, directory));
 }
@@ -264,22 +365,34 @@ bool application_choose(struct app *a, const char *value, const char *typed)
 	return true;
 }
 
+bool application_is_shown(const struct call *c)
+{
+	return c->subject.type == SUBJECT_APPLICATION ||
+	       app_top(c->app)->about.type == SUBJECT_APPLICATION;
+}
+
+bool application_has_limits(const struct call *c)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a = application_is_shown(c) ? application_of_call(&all, c) : NULL;
+
+	for (size_t i = 0; a && i < a->part_count; i++)
+		if (a->parts[i].finding == c->finding &&
+			str_eq(a->parts[i].item->name, c->subject.item))
+			return a->parts[i].type > PART_UNIT && a->parts[i].type < PART_PROXY;
+	return true;
+}
+
 bool application_can_edit(const struct call *c)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
-	const struct application *a =
-		c->subject.type == SUBJECT_APPLICATION ||
-				app_top(c->app)->about.type == SUBJECT_APPLICATION
-			? application_of_call(&all, c)
-			: NULL;
+	const struct application *a = application_is_shown(c) ? application_of_call(&all, c) : NULL;
 
-	return a && application_part(a, PART_PROJECT);
+	return a && (application_part(a, PART_PROJECT) || site_with_file(a, c));
 }
 
-static void edit_file(const struct call *c)
+static void edit_file(const struct call *c, const struct application *a)
 {
-	CLEANUP(applications_finish) struct applications all = {0};
-	const struct application *a = application_of_call(&all, c);
 	CLEANUP_FREE char *directory = application_directory(a);
 	CLEANUP(doc_freep) struct doc *choice = variable_choice(a, directory);
 	CLEANUP(buf_finish) struct buf json = {0};
@@ -303,7 +416,15 @@ static void edit_file(const struct call *c)
 
 static void edit(const struct call *c)
 {
-	(application_can_edit(c) ? edit_file : change_edit)(c);
+	CLEANUP(applications_finish) struct applications all = {0};
+	const struct application *a = application_can_edit(c) ? application_of_call(&all, c) : NULL;
+
+	if (!a)
+		change_edit(c);
+	else if (application_part(a, PART_PROJECT))
+		edit_file(c, a);
+	else
+		deploy_open(c->app, site_change(a, site_with_file(a, c), false), NULL);
 }
 
 static bool can_edit(const struct call *c)

@@ -16,6 +16,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/text.h"
+#include "model/fleet/host.h"
 #include "ui/app/connection.h"
 #include "ui/app/lend_terminal.h"
 #include "ui/change/application.h"
@@ -29,8 +30,10 @@ struct deploy_page {
 	struct doc *proposal;
 	struct doc *file;    /* the step of the proposal that writes the file */
 	const char *project; /* the directory, if a compose step applies the file; or NULL */
+	char *env;	     /* the env file of that project; or NULL */
 	struct draft draft;
 	const char *hints; /* the lines with which a new file begins; or NULL */
+	char *lacks;	   /* why the file's text was not shown, as the server calls it; or NULL */
 	char *refusal;
 	char *doubted; /* the last text that was no YAML to us; or NULL */
 	struct text text;
@@ -104,7 +107,7 @@ static char *variable_for(const char *secret)
 static char *add_secrets(struct doc *proposal, const struct deploy_page *p, const char *text)
 {
 	const char *host = doc_get_str(p->file, "host", "");
-	CLEANUP_FREE char *env = p->project ? path_join(p->project, ".env") : NULL;
+	const char *env = p->env;
 	CLEANUP(buf_finish) struct buf content = {0}, lines = {0};
 	CLEANUP(strs_finish) struct strs names = {0};
 
@@ -248,19 +251,77 @@ static void bring_back(struct app *a, const struct deploy_page *p)
 	change_propose(a, proposal);
 }
 
+/* The host does not tell what a closed directory has, so the project must not replace anything. */
+static void require_new_directory(const struct deploy_page *p)
+{
+	doc_set_str((struct doc *)doc_at(doc_get(p->proposal, "steps"), 0), "new", "yes");
+}
+
+static void explain_lack(struct deploy_page *p)
+{
+	const char *path = doc_get_str(p->file, "file", "");
+	CLEANUP_FREE char *why =
+		str_eq(p->lacks, "file") ? xasprintf("%s does not exist.", path)
+		: str_eq(p->lacks, "read")
+			? xasprintf("opsdeck may not read %s.\n\nPress e to propose that it may. "
+				    "Approve that, come back here, and press e again.",
+				  path)
+			: xasprintf("%s is private.\n\nPress e to see its text, with the secrets "
+				    "hidden. If you adopt that, the ops repo and the agent get it. "
+				    "Then press e again, to edit it.",
+				  path);
+
+	refuse(p, why);
+}
+
+static void propose_reading(struct app *a, const char *host, const char *path)
+{
+	CLEANUP_FREE char *line = xasprintf("read %s", path);
+	struct doc *proposal = application_proposal(
+		xasprintf("let opsdeck read %.100s on %s", path_base(path), host), WATCH_CHECK);
+
+	application_step(proposal, host, "boundary", line, NULL);
+	change_propose(a, proposal);
+}
+
+/* Explain what the editor lacks. If the operator has read that already, ask for it. */
+static void handle_lack(struct app *a, struct deploy_page *p, const char *lacks)
+{
+	const char *host = doc_get_str(p->file, "host", ""),
+		   *path = doc_get_str(p->file, "file", "");
+	bool is_explained = str_eq(p->lacks, lacks);
+
+	str_set(&p->lacks, lacks);
+	explain_lack(p);
+	if (is_explained && str_eq(lacks, "read"))
+		propose_reading(a, host, path);
+	else if (is_explained && str_eq(lacks, "release"))
+		app_open(a, &page_adopt,
+			&(struct subject){.type = SUBJECT_REFERENCE,
+				.hosts = host,
+				.check = WATCH_CHECK,
+				.item = path});
+}
+
 static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct deploy_page *p = state;
+	const char *lacks = error ? NULL : doc_get_str(result, "lacks", NULL);
 
 	if (app_top(a)->state != p) {
 		refuse(p, "You have left this page: try again.");
-	} else if (p->hints && error) {
+	} else if (p->hints && (error || str_eq(lacks, "file") || str_eq(lacks, "read"))) {
+		if (!str_eq(lacks, "file"))
+			require_new_directory(p);
 		begin(a, p, p->hints);
 	} else if (p->hints) {
 		bring_back(a, p);
 	} else if (error) {
 		refuse(p, error->msg);
+	} else if (lacks) {
+		handle_lack(a, p, lacks);
 	} else {
+		free(TAKE(p->lacks));
 		/* This ties the step to what the editor shows, so that it cannot undo a later edit.
 		 */
 		doc_set_str(p->file, "edited", doc_get_str(result, "edited", ""));
@@ -275,6 +336,8 @@ static void close_page(void *state)
 	doc_free(p->proposal);
 	free(p->refusal);
 	free(p->doubted);
+	free(p->lacks);
+	free(p->env);
 	draft_finish(&p->draft);
 	text_finish(&p->text);
 }
@@ -300,13 +363,21 @@ static bool can_edit_again(const struct call *c)
 {
 	const struct deploy_page *p = c->state;
 
-	return p->refusal && p->draft.keep;
+	return p->refusal && (p->draft.keep || p->lacks);
 }
 
 static void edit_again(const struct call *c)
 {
-	if (can_edit_again(c))
-		run_editor(c->app, c->state);
+	struct deploy_page *p = c->state;
+
+	if (!can_edit_again(c))
+		return;
+	if (p->lacks) {
+		free(TAKE(p->refusal));
+		app_request(c->app, REQUEST_READ_FILE, doc_copy(p->file), NULL, on_text);
+	} else {
+		run_editor(c->app, p);
+	}
 }
 
 static const struct page_action actions[] = {
@@ -323,6 +394,21 @@ const struct page_class page_deploy = {
 	.draw = draw_page,
 };
 
+/* Caller frees. */
+static char *find_env_file(const struct snapshot *s, const struct deploy_page *p)
+{
+	CLEANUP(applications_finish) struct applications all = {0};
+
+	applications_of(&all, s, snapshot_host(s, doc_get_str(p->file, "host", "")));
+	for (size_t i = 0; i < all.n; i++) {
+		CLEANUP_FREE char *directory = application_directory(&all.v[i]);
+
+		if (str_eq(directory, p->project))
+			return application_env_file(&all.v[i], directory);
+	}
+	return application_env_file(NULL, p->project);
+}
+
 void deploy_open(struct app *a, struct doc *proposal, const char *text)
 {
 	struct deploy_page *p = app_open(a, &page_deploy, NULL);
@@ -336,5 +422,7 @@ void deploy_open(struct app *a, struct doc *proposal, const char *text)
 			p->file = (struct doc *)doc_at(steps, i);
 		p->project = doc_get_str(doc_at(steps, i), "compose", p->project);
 	}
+	if (p->project)
+		p->env = find_env_file(a->snap, p);
 	app_request(a, REQUEST_READ_FILE, doc_copy(p->file), NULL, on_text);
 }

@@ -539,9 +539,9 @@ static void open_propose_menu(const struct call *c)
 	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && !app_has_marks(c->app) &&
 		compares_lines(c->app, c->finding))
 		offer_adopt(c);
-	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c) && !application_can_edit(c))
+	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c) && !application_is_shown(c))
 		offer_edit(c);
-	if (c->finding && !app_has_marks(c->app) &&
+	if (c->finding && !app_has_marks(c->app) && application_has_limits(c) &&
 		(c->subject.check || c->finding->state != FINDING_OK))
 		offer_limits(c);
 	if (!menu_is_open(c->app))

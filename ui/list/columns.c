@@ -9,6 +9,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "model/application.h"
 
 #define MEASURED_MAX 100 /* above this many rows, only visible rows set column widths */
 #define CELL_MAX 32
@@ -227,6 +228,22 @@ static void fit_updates(struct layout *t, int room)
 	}
 }
 
+/* The cause of a broken application matters more than figures, so drop columns from the right. */
+static void fit_applications(struct layout *t, const struct list *l, const struct draw *d, int room)
+{
+	int wanted = 0;
+
+	for (size_t i = 0; i < l->row_count; i++) {
+		const struct row *r = &l->rows[i];
+		int cells = finding_state_is_problem(r->state) ? canvas_cells(d->c, r->remark) : 0;
+
+		wanted = cells > wanted ? cells : wanted;
+	}
+	for (size_t i = t->columns.n; i-- > 0 && total_width(t, 0) + wanted > room;)
+		if (t->columns.v[i].field == ROW_VALUE && !is_sorted_by(l, &t->columns.v[i]))
+			t->widths[i] = 0;
+}
+
 static void draw_cell(
 	struct canvas *c, struct rect at, bool right, enum role_id role, const char *text)
 {
@@ -278,6 +295,8 @@ void layout_begin(struct layout *t, struct list *l, struct draw *d, struct rect 
 	}
 	if (str_eq(l->table.view, "updates"))
 		fit_updates(t, at.w);
+	if (str_eq(l->table.view, TABLE_APPLICATIONS))
+		fit_applications(t, l, d, at.w);
 	fit_columns(t, l, at.w);
 	draw_headings(t, l, d->c, at);
 }

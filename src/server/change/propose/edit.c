@@ -12,6 +12,7 @@
 #include "config/estate.h"
 #include "config/manifest.h"
 #include "config/proposal/proposal.h"
+#include "config/runner/boundary.h"
 
 #define EDITS_MAX 64
 
@@ -26,6 +27,7 @@ struct edit {
 	struct change c; /* a dummy plan, used only to read the file on each host */
 	adopt_fn *fn;
 	void *arg;
+	bool only_reads; /* true for handle_read_file */
 };
 
 /* Copy an edit step, with the file's full content in place of the edits. `host` is optional. */
@@ -87,15 +89,33 @@ static size_t broken_tokens(const char *text)
 	return count_of(text, REDACT_PREFIX, false) - count_of(text, REDACT_PREFIX, true);
 }
 
-static int refuse_unseen(const struct edit *x, const struct target *t, struct err *e)
+/* Say what keeps the text of a file from being shown: "file", "read" or "release". */
+static const char *what_lacks(const struct target *t)
 {
-	if (target_has(t, "absent"))
+	return target_has(t, "absent")				    ? "file"
+	       : target_has(t, "unread") || target_has(t, "hidden") ? "read"
+								    : "release";
+}
+
+static int refuse_unseen(
+	struct doc *steps, const struct edit *x, const struct target *t, struct err *e)
+{
+	const struct host *h = fleet_host(x->estate->fleet, t->host);
+	const char *lacks = what_lacks(t);
+	struct doc *answer;
+
+	if (!str_eq(lacks, "file") && file_is_secret(&h->secret_files, t->object))
+		return err_set(e, ERR_REFUSED, "the file is secret, so its text cannot be edited");
+	if (x->only_reads && !(str_eq(lacks, "read") && boundary_reads(h, t->object))) {
+		doc_push(steps, answer = doc_new_map());
+		doc_set_str(answer, "lacks", lacks);
+		return 0;
+	}
+	if (str_eq(lacks, "file"))
 		return err_set(e, ERR_INPUT,
 			"the file does not exist: give its whole `content`, or first propose the "
 			"change that creates it");
-	if (file_is_secret(&fleet_host(x->estate->fleet, t->host)->secret_files, t->object))
-		return err_set(e, ERR_REFUSED, "the file is secret, so its text cannot be edited");
-	if (target_has(t, "unread") || target_has(t, "hidden"))
+	if (str_eq(lacks, "read"))
 		return err_set(e, ERR_REFUSED,
 			"the file is private, and may not be read. Unless opsdeck has put a secret "
 			"into it, propose {boundary: read %s, host: %s}; then an operator can "
@@ -114,7 +134,7 @@ static int add_step(struct doc *steps, const struct edit *x, const struct target
 	struct doc *d;
 
 	if (!text)
-		return refuse_unseen(x, t, e);
+		return refuse_unseen(steps, x, t, e);
 	for (size_t i = 0; i < doc_len(edits); i++)
 		if (replace_once(&text, doc_at(edits, i), i + 1, e))
 			return -1;
@@ -203,15 +223,19 @@ static int read_step(struct edit *x, const char *name, struct err *e)
 	return 0;
 }
 
-void edit_as_proposal(
-	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+static void start_edit(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg, bool only_reads)
 {
 	struct edit *x = xcalloc(1, sizeof *x);
 	struct apply_env env;
 	struct err e = {0};
 
-	*x = (struct edit){
-		.core = core, .estate = core->estate, .step = doc_copy(step), .fn = fn, .arg = arg};
+	*x = (struct edit){.core = core,
+		.estate = core->estate,
+		.step = doc_copy(step),
+		.fn = fn,
+		.arg = arg,
+		.only_reads = only_reads};
 	if (read_step(x, name, &e)) {
 		edit_free(x);
 		fn(arg, NULL, &e);
@@ -222,6 +246,12 @@ void edit_as_proposal(
 	targets_read_start(&env, on_targets, x);
 }
 
+void edit_as_proposal(
+	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
+{
+	start_edit(core, step, name, fn, arg, false);
+}
+
 static void on_read(void *arg, const struct doc *proposal, const struct err *e)
 {
 	if (e)
@@ -230,7 +260,8 @@ static void on_read(void *arg, const struct doc *proposal, const struct err *e)
 		req_answer(arg, doc_copy(doc_at(doc_get(proposal, "steps"), 0)));
 }
 
-/* Read a file as an edit would see it, for an editor: {file, host} -> {content, edited}. */
+/* Read a file as an edit would see it, for an editor: {file, host} -> {content, edited}, or
+ * {lacks}; see what_lacks. */
 int handle_read_file(struct req *r, struct err *e)
 {
 	const char *path = req_str(r, "file", e), *host = path ? req_str(r, "host", e) : NULL;
@@ -240,6 +271,6 @@ int handle_read_file(struct req *r, struct err *e)
 		return -1;
 	doc_set_str(step, TYPE_FILE, path);
 	doc_set_str(step, "host", host);
-	edit_as_proposal(r->core, step, "the request", on_read, r);
+	start_edit(r->core, step, "the request", on_read, r, true);
 	return 0;
 }
