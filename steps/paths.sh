@@ -7,8 +7,8 @@ name=./${object##*/}
 
 # The last line of the state may name the owner and group of a new path; see print_heir.
 heir=0:0
-case $state in
-*"${newline}heir "*) heir=${state##*heir } state=${state%"$newline"heir *} ;;
+case ${state-} in
+*?'heir '*) heir=${state##*heir } state=${state%?heir *} ;;
 esac
 
 # Change to the object's directory. From there, $name cannot be redirected by a link further up.
