@@ -151,8 +151,10 @@ facts: |
     | .warn_from = .ends - certificate_limit($params; "tls_warn_days"; 1 / 4)
     | .crit_from = .ends - certificate_limit($params; "tls_crit_days"; 1 / 8);
 
-  # Each cell of the bar stands for two hours.
-  def next_bar($before; $steps): (($before // "") + ([range([$steps, 12] | min) | "·"] | join(""))) as $bar
+  # Each cell of the bar stands for two hours. The last state holds until the next probe, unless that is over two cells later.
+  def next_bar($last; $steps):
+    (if $steps > 3 or $last.bar == null then "·" elif $last.state == "crit" then "x" else "■" end) as $between
+    | (($last.bar // "") + ([range(1; [$steps, 12] | min) | $between] | join("")) + (if $steps > 0 then "·" else "" end)) as $bar
     | ("············" + $bar)[-12:-1] + (if .state == "crit" or ($bar | endswith("x")) then "x" else "■" end);
   # Ignore small changes of the latency, or each run would have to be stored.
   def steady($before): if . and $before and (. - $before | fabs) <= 10 + $before / 4 then $before else . end;
@@ -204,7 +206,7 @@ facts: |
        ([$all[] | select(.state != "ok") | certificate_name] as $failing | $previous.certificates | list[] | select(.name | IN($failing[])))]
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
-       | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last.bar; $period - ($previous.period // 0)),
+       | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last; $period - ($previous.period // 0)),
           backend, was_for, is_orphan, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
@@ -239,7 +241,7 @@ items: |
 ok: '"\(.services | length | count_text("service"; "services")), \([.services[].ms | values] | length) of them probed"'
 columns:
   - {name: ms, unit: count, help: about how many milliseconds it took to answer}
-  - {name: 24h, help: "its availability in the last day, in cells of two hours; x means that a probe failed"}
+  - {name: 24h, help: "its availability in the last day, in cells of two hours; ■ is up, x down, and · not watched"}
   - {name: unit, position: 50, help: "the unit that serves it; for a proxy, the one behind it"}
   - {name: container, position: 60, help: "the container that serves it; for a proxy, the one behind it"}
   - {name: ends, unit: deadline, view: certs, position: 10, help: when the certificate expires}
