@@ -15,6 +15,7 @@ struct rights {
 	struct decide_input in;
 	const struct host *h;
 	struct strs steps[ACTION_COUNT];
+	struct strs briefs[ACTION_COUNT]; /* the same steps without their options */
 	struct strs automatic, reads, inspections, rules;
 };
 
@@ -48,6 +49,28 @@ static enum action judge_line(const struct rights *r, const struct step *s, cons
 	return action;
 }
 
+/* Return "unit web.service", "any package" or "all packages". Caller frees. */
+static char *describe_object(const struct step *s)
+{
+	if (str_eq(s->object, "all"))
+		return xasprintf("all %ss", s->type);
+	return str_eq(s->object, "*") ? xasprintf("any %s", s->type)
+				      : xasprintf("%s %s", s->type, s->object);
+}
+
+/* Return " (it may set: owner, mode=0644)", or "". Caller frees. */
+static char *describe_options(const struct strs *words)
+{
+	CLEANUP(strs_finish) struct strs options = {0};
+	CLEANUP_FREE char *list = NULL;
+
+	for (size_t i = 4; i < words->n; i++)
+		strs_addn(&options, words->v[i],
+			strlen(words->v[i]) - 2 * str_ends(words->v[i], "=*"));
+	list = strs_join(&options, ", ");
+	return options.n ? xasprintf(" (it may set: %s)", list) : xstrdup("");
+}
+
 /* List the verbs of the boundary line "may TYPE VERB OBJECT [PARAM...]", grouped by verdict. */
 static void add_steps(struct rights *r, const struct strs *words)
 {
@@ -56,6 +79,7 @@ static void add_steps(struct rights *r, const struct strs *words)
 		strs_join(&(struct strs){.v = words->v + 3, .n = words->n - 3}, " ");
 	struct strs verbs[ACTION_COUNT] = {0};
 	struct step s = {.type = words->v[1], .object = words->v[3], .host = r->h->name};
+	CLEANUP_FREE char *object = describe_object(&s), *options = describe_options(words);
 
 	for (size_t i = 0; type && i < type->verbs.n; i++) {
 		s.verb = type->verbs.v[i];
@@ -66,8 +90,10 @@ static void add_steps(struct rights *r, const struct strs *words)
 	for (enum action a = 0; a < ACTION_COUNT; a++) {
 		CLEANUP_FREE char *list = strs_join(&verbs[a], ", ");
 
-		if (verbs[a].n)
-			strs_addf(&r->steps[a], "%s %s %s", list, s.type, rest);
+		if (verbs[a].n) {
+			strs_addf(&r->steps[a], "%s %s%s", list, object, options);
+			strs_addf(&r->briefs[a], "%s %s", list, object);
+		}
 		strs_finish(&verbs[a]);
 	}
 }
@@ -164,9 +190,9 @@ static char *summary_of(const struct rights *r)
 	if (!host_has_runner(r->h))
 		return xstrdup("the agent may only read findings: it can change nothing here");
 	for (enum action a = 0; a < ACTION_FORBID; a++)
-		for (size_t i = 0; i < r->steps[a].n && out.len < 400; i++)
+		for (size_t i = 0; i < r->briefs[a].n && out.len < 400; i++)
 			buf_addf(&out, "%s%s", out.len ? "; " : "if you approve, the agent may ",
-				r->steps[a].v[i]);
+				r->briefs[a].v[i]);
 	return out.len ? buf_take(&out) : xstrdup("each change by the agent needs a permit");
 }
 
@@ -200,8 +226,10 @@ struct doc *decide_rights(const struct decide_input *in, const struct host *h)
 	strs_copy(&text, &r.inspections);
 	strs_finish(&r.inspections);
 	add_section(sections, "Without asking, the agent may", &text);
-	for (enum action a = 0; a < ACTION_COUNT; a++)
+	for (enum action a = 0; a < ACTION_COUNT; a++) {
 		add_section(sections, titles[a], &r.steps[a]);
+		strs_finish(&r.briefs[a]);
+	}
 	if (!host_has_runner(h))
 		strs_addf(&text, "is not possible before `opsdeck host enrol %s`", h->name);
 	else
