@@ -130,7 +130,8 @@ int64_t forecast_spark_seconds(const struct series *s)
 
 void forecast_spark(char *out, size_t width, const struct series *s, int64_t seconds)
 {
-	static const char *const blocks[] = {"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
+	/* Higher blocks would touch the line above. */
+	static const char *const blocks[] = {"▁", "▂", "▃", "▄", "▅", "▆"};
 	double low = 0, high = str_eq(s->unit, "ratio") ? 1 : s->full,
 	       step = (double)seconds / (double)width;
 	char *end = out + 4 * width + 1;
@@ -150,10 +151,10 @@ void forecast_spark(char *out, size_t width, const struct series *s, int64_t sec
 				continue;
 			}
 			level = high > low && !isnan(v)
-					? (size_t)((v - low) / (high - low) * 7 + 0.5)
+					? (size_t)((v - low) / (high - low) * 5 + 0.5)
 					: 0;
 			out += snprintf(out, (size_t)(end - out), "%s",
 				at < s->points[0].at_s || isnan(v) ? " "
-								   : blocks[level > 7 ? 7 : level]);
+								   : blocks[level > 5 ? 5 : level]);
 		}
 }

@@ -143,7 +143,7 @@ static void gaps_are_passed_over(void **state)
 	add(&s, T0 + 200, 5);
 	s.seen_s = T0 + 300;
 	forecast_spark(spark, 4, &s, 400);
-	assert_string_equal(spark, "▂ ██");
+	assert_string_equal(spark, "▂ ▆▆");
 	series_finish(&s);
 	/* Fewer than a quarter known: that is too little. */
 	s.full = 1;
@@ -167,7 +167,7 @@ static void values_stay_until_they_change(void **state)
 	assert_true(series_at(&s, T0 - 5) == 1 && series_at(&s, T0 + 99) == 1);
 	assert_true(series_at(&s, T0 + 100) == 5 && series_at(&s, T0 + 999) == 5);
 	forecast_spark(spark, 4, &s, 400);
-	assert_string_equal(spark, " ▂██");
+	assert_string_equal(spark, " ▂▆▆");
 	assert_int_equal(forecast_spark_seconds(&s), 3600);
 	s.seen_s = T0 + 7200;
 	assert_int_equal(forecast_spark_seconds(&s), 7200);
