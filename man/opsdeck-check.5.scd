@@ -127,6 +127,7 @@ The worst state wins, and the summary joins the texts.
 	and no change is blamed for it.
 	The key hidden, here and in the facts, is reserved for values that opsdeck itself reads.
 	In the view updates, hidden.offer is the title of the offer that applies the item.
+	In the view backups, hidden.repository says where the item is saved.
 	An item is shown on the page of an application if hidden.owners has a shell pattern for
 	one of its containers or for its unit, or if hidden.project names its Compose project.
 

@@ -49,8 +49,13 @@ Hosts
 Tables
 	z turns a pane into a table, and :tree, :guests, :units, :certs, :updates and :sudo are
 	tables too. Checks declare their columns; see *opsdeck-check*(5). A narrow screen
-	drops columns from the right, and empty ones are hidden. *opsdeck get* prints all of
-	them. In Backups, DAYS has a square for each of the last 14 days with a backup.
+	drops columns from the right, and empty ones are hidden. A long status takes the place
+	of the empty cells before it, and of a column of words that few rows have. The lower
+	edge of the frame explains strips such as DAYS and 24H.
+
+	Updates has a row for each update, Backups for each thing that is worth keeping, and
+	Quorum for each cluster and member. *opsdeck get* prints the same rows. With *--json*
+	or *--csv*, it prints a row for each host and item, with all declared columns.
 
 Suggestions
 	:suggestions lists what could be made safer, and the title of Fleet counts them. They

@@ -34,6 +34,17 @@ static int refuse_view(const struct get_spec *spec, struct err *e)
 	return refuse("view", spec->view, &known, e);
 }
 
+static void shorten_hosts(struct buf *cell)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *first = NULL;
+
+	strs_split(&hosts, buf_str(cell), ' ');
+	first = strs_join_first(&hosts, NAMED_MAX);
+	buf_reset(cell);
+	buf_adds(cell, first);
+}
+
 static void take_cells(struct get_result *out, struct list *l, const struct list_columns *all)
 {
 	for (size_t i = 0; i < l->row_count; i++) {
@@ -41,6 +52,8 @@ static void take_cells(struct get_result *out, struct list *l, const struct list
 			struct buf cell = {0};
 
 			list_cell(&cell, l, list_at(l, i), &all->v[k]);
+			if (l->grouped && all->v[k].field == ROW_NAME)
+				shorten_hosts(&cell);
 			strs_take(&out->cells, buf_take(&cell));
 		}
 	}
@@ -118,6 +131,19 @@ static void name_findings(struct list *l)
 		}
 }
 
+/* A column that the table sums up in others can still be sorted by: it is shown as declared. */
+static void fill(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	struct list_columns all;
+
+	rows_fill(l, source, in);
+	list_columns(&all, l, false);
+	if (*l->order.column && !l->raw && !list_column_named(&all, l->order.column)) {
+		l->raw = true;
+		rows_fill(l, source, in);
+	}
+}
+
 int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 {
 	const struct rows_source *source = rows_source_find(spec->snap, spec->view);
@@ -125,7 +151,9 @@ int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 	struct subject about = {.name = xstrdup(source == &rows_table ? spec->view : NULL),
 		.host = xstrdup(spec->host)};
 	struct visit visit;
-	CLEANUP(list_finish) struct list l = {.wide = true, .order.reverse = spec->reverse};
+	CLEANUP(list_finish)
+	struct list l = {
+		.wide = true, .raw = spec->format != EXPORT_TEXT, .order.reverse = spec->reverse};
 	struct list_columns all;
 
 	if (!source)
@@ -138,7 +166,7 @@ int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 		return -1;
 	snprintf(l.order.column, sizeof l.order.column, "%s", spec->sort ? spec->sort : "");
 	visit_begin(&visit, NULL, spec->now_ms);
-	rows_fill(&l, spec->name ? &rows_application : source,
+	fill(&l, spec->name ? &rows_application : source,
 		&(struct rows_input){.snap = spec->snap,
 			.reader = spec->reader,
 			.about = &about,

@@ -49,6 +49,7 @@ libui_a_SOURCES = \
 	ui/keymap/key.c ui/keymap/key.h \
 	ui/keymap/keyin.c ui/keymap/keyin.h \
 	ui/keymap/keymap.c ui/keymap/keymap.h \
+	ui/list/layout.c ui/list/layout.h \
 	ui/list/columns.c ui/list/columns.h \
 	ui/list/draw.c \
 	ui/list/export.c ui/list/export.h \
@@ -74,6 +75,7 @@ libui_a_SOURCES = \
 	ui/page/runbook.c \
 	ui/page/runbook_pane.c ui/page/runbook_pane.h \
 	ui/rows/auto.c \
+	ui/rows/backup_table.c ui/rows/quorum.c \
 	ui/rows/backups.c \
 	ui/rows/enrol.c \
 	ui/rows/fleet.c \
@@ -102,6 +104,7 @@ libui_a_SOURCES = \
 	ui/widget/doctext.c ui/widget/doctext.h \
 	ui/widget/field.c ui/widget/field.h \
 	ui/widget/filter.c ui/widget/filter.h \
+	ui/widget/meter.c ui/widget/meter.h \
 	ui/widget/plot.c ui/widget/plot.h \
 	ui/widget/reviewtext.c ui/widget/reviewtext.h \
 	ui/widget/text.c ui/widget/text.h \

@@ -376,8 +376,11 @@ rules:
     state: unknown
     say: '"the host has too many volumes and mounts to follow them all: add an exception, or turn this check off"'
 items: |
+  # Where the backup is, if `by` ends with a repository or a dump.
+  def repository: .by // "" | split(" and ")[-1] // "" | (words[0] // "") as $tool | ltrimstr("\($tool) ")
+    | if $tool == "dump" then sub("/[^/]*$"; "") elif $tool | IN("restic", "borg") then . else null end;
   [.data[]? | select(.gone | not) | {name, state, text, backed_up, last, by: (.by // "" | ascii_downcase | words[0]),
-     hidden: {owners: ([.steps | list[] | select(startswith("container ", "unit ")) | words[1]] | join(" "))}}]
+     hidden: {repository: repository, owners: ([.steps | list[] | select(startswith("container ", "unit ")) | words[1]] | join(" "))}}]
   + (.left_out | list)
 columns:
   - {name: backed_up, position: 70, help: "whether a backup holds the data: yes, partly, same disk, or no"}

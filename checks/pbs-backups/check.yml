@@ -83,7 +83,7 @@ items: |
    | backup_rows(verdict + {verified: (if .damaged then "FAILED" elif .verified then "yes" else null end)}
        | if $verified then .text += ", verified" else . end)]
   + [select(.snapshots > 0) | .missing[] | {name: tostring, last: "never", in_summary: true} + crit("no snapshot")]
-  | map(. + {id: (.name | guest_id), by: "pbs", backup: .last, hidden: {kind: {"ct/": "CT", "vm/": "VM"}[.name[:3]]}})
+  | map(. + {id: (.name | guest_id), by: "pbs", backup: .last, hidden: (.hidden + {kind: {"ct/": "CT", "vm/": "VM"}[.name[:3]]})})
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}

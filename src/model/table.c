@@ -218,19 +218,6 @@ static int by_suggestion(const void *a, const void *b)
 	return c ? c : (x->index > y->index) - (x->index < y->index);
 }
 
-static bool is_for_security(const struct table_part *p)
-{
-	return p->item && value_has_word(values_find(p->item->values, "class"), "security");
-}
-
-static int security_first(const void *a, const void *b)
-{
-	const struct table_part *x = a, *y = b;
-	int c = is_for_security(y) - is_for_security(x);
-
-	return c ? c : (x->index > y->index) - (x->index < y->index);
-}
-
 static void sort_parts(struct parts *all, int (*compare)(const void *, const void *))
 {
 	arr_sort(all->v, all->n, sizeof *all->v, compare);
@@ -364,8 +351,6 @@ void table_build(struct table *t, const struct snapshot *s, const char *view, co
 	}
 	if (str_eq(view, TABLE_SUGGESTIONS))
 		sort_parts(&all, by_suggestion);
-	else if (str_eq(view, "updates"))
-		sort_parts(&all, security_first);
 	t->parts = all.v;
 	make_rows(t, all.n, host);
 }

@@ -15,7 +15,7 @@ sent=/var/lib/opsdeck/sent
 
 clean_up() { on bastion cat $sent; }
 was_sent() { on bastion grep -Eqs -- "$1" $sent; }
-has_row() { grep -E -- "$1" <<<"$(deck max get backups)"; }
+has_row() { grep -E -- "$1" <<<"$(deck max get backups --csv | sed 's/"//g; s/,/  /g')"; }
 sweep_shows() { sweep && has_row "$1"; }
 row_becomes() { has_row "$1" || (until_true 60 "the row /$1/" sweep_shows "$1") || fail "$(deck max get backups)"; }
 review_of() { deck max proposal review "$(propose <<<"{title: Test, reason: Test., steps: [{host: docker1, $1}]}")"; }

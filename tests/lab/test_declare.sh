@@ -94,7 +94,7 @@ holds "$(as max cat fleet.yml | tr -s '\n ' ' ')" 'test_gb: 0[^.].*test_gb: 0.5.
 on web1 find /var/lib/opsdeck-backup-test -name lock -exec flock {} true ';'
 sweep
 holds "$(finding web1 backup-test)" '^ok 2 of 3 repositories tested' "the tests"
-holds "$(deck max get backups)" '/srv/unit .*restored 1 file' "the table"
+holds "$(deck max get backups --csv)" '/srv/unit",.*restored 1 file' "the table"
 
 say "a later enrolment of all hosts asks nothing more"
 enrol_start --all

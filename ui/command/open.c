@@ -32,7 +32,9 @@ static void open_subject(const struct call *c)
 
 	if (s->type == SUBJECT_PLAIN && app_list(c->app) && page_open_application(c->app, s))
 		return;
-	if (s->type == SUBJECT_AUTO_RULE || str_eq(s->proposal, PENDING_HOSTS))
+	if (s->list && s->hosts)
+		app_open(c->app, &page_list, &(struct subject){.list = s->list, .name = s->name});
+	else if (s->type == SUBJECT_AUTO_RULE || str_eq(s->proposal, PENDING_HOSTS))
 		app_act(c->app, DO_REVIEW);
 	else if (s->proposal)
 		change_open_proposal(c->app, s);

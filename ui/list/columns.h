@@ -34,24 +34,13 @@ struct list_columns {
 void list_columns(struct list_columns *out, const struct list *l, bool used);
 /* Find a column by name, ignoring case; NULL if there is none. */
 const struct list_column *list_column_named(const struct list_columns *all, const char *name);
+/* True for a column that no check declares, whose values come from the list's `derive`. */
+bool list_is_derived(const struct list_column *c);
 /* Get a row's value in a column that a check declares. The row's text need not be built yet. */
 struct table_part list_value(
 	struct value *out, const struct list *l, const struct row *r, const struct list_column *c);
 /* Append the text of a cell. The row must come from list_at or row_peek. */
 void list_cell(
 	struct buf *out, const struct list *l, const struct row *r, const struct list_column *c);
-
-/* Where the columns of a table are on the screen. */
-struct layout {
-	struct list_columns columns;
-	int widths[LIST_COLUMNS_MAX]; /* width of each column; 0 if hidden */
-	bool bars;
-};
-
-/* Choose the columns that fit into the first row of `at`, and draw their headings there. */
-void layout_begin(struct layout *out, struct list *l, struct draw *d, struct rect at);
-/* Draw a row from list_at into the first line of `at`. */
-void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
-	struct rect at);
 
 #endif

@@ -1,11 +1,13 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "ui/list/columns.h"
+#include "ui/list/layout.h"
 #include "ui/list/list.h"
+#include "ui/widget/meter.h"
 
 struct widths {
 	int clock, name, age;
@@ -45,7 +47,7 @@ static void draw_row(
 		draw_age_text(d, age, sizeof age, r->age_ms);
 		canvas_right(c, x, y, limit, r->stale ? AS_STALE : AS_AGE, age);
 	}
-	if (w->age)
+	if (w->age && r->key && !(r->meters && str_empty(r->right)))
 		limit -= w->age + 1;
 	if (r->right && r->right[0])
 		limit = canvas_right(c, x, y, limit, AS_DIM, r->right) - 1;
@@ -65,7 +67,10 @@ static void draw_row(
 		if (end > x + 3) /* omit a name that would be cut to almost nothing */
 			x = canvas_fit(c, x, y, end, role, head);
 	}
-	if (r->text)
+	if (r->meters)
+		meter_draw(c, (struct rect){x, y, limit - x, 1}, role, r->dim ? AS_DIM : AS_BAR,
+			r->text);
+	else if (r->text)
 		canvas_fit(c, x, y, limit, r->key ? role : AS_DIM,
 			r->text + r->head + (r->head && x == start ? 2 : 0));
 }
@@ -109,6 +114,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	l->height = at.h;
 	l->area = at;
 	l->highlight = 0;
+	memset(l->legends, 0, sizeof l->legends);
 	if (at.w < 4 || at.h < 1)
 		return;
 	if (!l->row_count) {
@@ -147,6 +153,19 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 		highlight_cursor(l, d->c);
 }
 
+/* Draw the legends that fit before `limit`. */
+static void draw_legends(const struct list *l, struct canvas *c, int limit)
+{
+	int x = l->area.x + 1;
+
+	for (size_t i = 0; i < LIST_LEGENDS_MAX && l->legends[i]; i++) {
+		CLEANUP_FREE char *text = xasprintf(" %s ", l->legends[i]);
+
+		if (x + canvas_cells(c, text) < limit)
+			x = canvas_text(c, x, l->area.y + l->area.h, limit, AS_DIM, text) + 1;
+	}
+}
+
 void list_draw_more(const struct list *l, struct canvas *c)
 {
 	struct rect at = l->area;
@@ -155,11 +174,12 @@ void list_draw_more(const struct list *l, struct canvas *c)
 
 	for (size_t i = end; i < l->row_count && i < end + 100; i++)
 		below += row_takes_cursor(&l->rows[i]);
-	if (!below || at.w < 16 || at.h < 1)
+	if (at.w < 16 || at.h < 1)
 		return;
 	snprintf(text, sizeof text, " +%zu more ",
 		l->row_count > end + 100 ? l->row_count - end : below);
-	canvas_right(c, at.x, at.y + at.h, at.x + at.w - 1, AS_DIM, text);
+	draw_legends(l, c,
+		canvas_right(c, at.x, at.y + at.h, at.x + at.w - 1, AS_DIM, below ? text : ""));
 }
 
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f)

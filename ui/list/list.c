@@ -33,7 +33,8 @@ void list_clear(struct list *l)
 	l->row_count = 0;
 	l->name_cells = l->highlight = 0;
 	l->cells = (struct cell_widths){0};
-	l->measured = l->has_text = l->has_age = false;
+	l->measured = l->has_text = l->has_age = l->grouped = false;
+	l->derive = NULL;
 }
 
 void list_finish(struct list *l)
@@ -164,6 +165,20 @@ void list_sort_worst(struct list *l)
 	arr_sort(bad, n, sizeof *bad, by_rank);
 	for (size_t i = 0; i < n; i++)
 		from[i] = bad[i].index;
+	permute(l, from);
+}
+
+void list_sort_ranked(struct list *l, int (*rank_of)(const struct row *r))
+{
+	CLEANUP_FREE size_t *from = xcalloc(l->row_count + 1, sizeof *from);
+	CLEANUP_FREE int *ranks = xcalloc(l->row_count + 1, sizeof *ranks);
+
+	for (size_t i = 0; i < l->row_count; i++)
+		ranks[i] = rank_of(&l->rows[i]);
+	for (size_t n = 0, rank = 0; n < l->row_count; rank++)
+		for (size_t i = 0; i < l->row_count; i++)
+			if (ranks[i] == (int)rank)
+				from[n++] = i;
 	permute(l, from);
 }
 

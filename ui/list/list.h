@@ -3,8 +3,8 @@
  * are rebuilt from each snapshot; the cursor stays on the same thing when rows move. Rows of long
  * lists only refer to the snapshot until they are shown.
  *
- * Read on in columns.h (tables) and subject.h (what a row is about). What each list contains is
- * decided in ui/rows.
+ * Read on in columns.h and layout.h (tables), and subject.h (what a row is about). What each list
+ * contains is decided in ui/rows.
  */
 #ifndef OPSDECK_UI_LIST_LIST_H
 #define OPSDECK_UI_LIST_LIST_H
@@ -19,6 +19,7 @@
 #include "ui/widget/widget.h"
 
 #define LIST_COLUMNS_MAX 32
+#define LIST_LEGENDS_MAX 2
 
 struct reader;
 struct visit;
@@ -50,8 +51,10 @@ struct row {
 	enum finding_state state;
 	bool sign; /* true to show the symbol for the row's state */
 	bool dim;
+	bool meters; /* true if the text has meters (ui/widget/meter.h) */
 	char *name, *text, *right;
 	char *remark;	   /* the row's text when the list is drawn as a table, or NULL */
+	char *label;	   /* what a table calls the row, or NULL for the name of its item */
 	size_t head, keep; /* bytes of the text's cuttable prefix; columns reserved after it */
 	int64_t age_ms;	   /* wall-clock time whose age is shown on the right; 0: none */
 	bool stale;
@@ -68,6 +71,8 @@ struct order {
 /* The widest cell of each column of a table, in the rows from `first` to before `end`. */
 struct cell_widths {
 	int v[LIST_COLUMNS_MAX];
+	int filled[LIST_COLUMNS_MAX], rows; /* the cells that are not empty, and all rows */
+	int problem;			    /* the widest status of a row that is a problem */
 	size_t first, end;
 };
 
@@ -86,7 +91,8 @@ struct list {
 	size_t sort_memo_count;
 	struct table table; /* columns and values, if the list is a table; else {0} */
 	bool wide;	    /* true to show the list as a table, if it has columns */
-	bool clock;	    /* true if rows begin with a time instead of ending with an age */
+	bool raw;   /* true for a row per item and the declared columns, which scripts rely on */
+	bool clock; /* true if rows begin with a time instead of ending with an age */
 	struct filter filter;
 	bool shallow; /* true if the filter ignores the findings of each row's host */
 	struct marks marks;
@@ -98,6 +104,11 @@ struct list {
 	bool partial;	  /* true if the list was built before all findings were loaded */
 	size_t urgent;	  /* number of leading rows needed to show every problem */
 	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
+	bool grouped; /* true if a table's row may stand for several hosts, which then come last */
+	/* Gets the values of those columns of the table that belong to no view; or NULL. */
+	struct table_part (*derive)(struct value *out, const struct list *l, const struct row *r,
+		const struct column *c);
+	const char *legends[LIST_LEGENDS_MAX]; /* what the columns of the last draw mean */
 	bool measured, has_text, has_age;
 	int name_cells;
 	struct cell_widths cells;
@@ -116,6 +127,8 @@ void list_finish(struct list *l);
 void list_settle(struct list *l);
 /* Sort the worst first, then the newest. Rows that are ok keep their order. */
 void list_sort_worst(struct list *l);
+/* Sort by a small rank, the lowest first, in linear time. Equal rows keep their order. */
+void list_sort_ranked(struct list *l, int (*rank_of)(const struct row *r));
 const struct row *list_row(const struct list *l);
 void list_move(struct list *l, long by);
 void list_to(struct list *l, bool last);
@@ -129,7 +142,7 @@ bool list_is_marked(const struct list *l, size_t i);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
 /* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
 bool list_move_highlight(struct list *l, struct canvas *c);
-/* After list_draw, show on the frame's lower edge how many more rows follow. */
+/* After list_draw, show on the frame's lower edge the legends, and how many rows follow. */
 void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw a frame showing the list's filter, order and summary, and return the inner area. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);

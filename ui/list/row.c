@@ -71,6 +71,7 @@ void row_finish(struct row *r)
 	free(r->text);
 	free(r->right);
 	free(r->remark);
+	free(r->label);
 	free(r->status);
 	free(r->hosts);
 	subject_finish(&r->subject);

@@ -36,13 +36,14 @@ static void set_text(struct sort_entry *e, const struct list *l, const struct ro
 	if (f && c->field == ROW_NAME) {
 		e->text = f->host;
 		e->more = f->check;
-	} else if (f && (c->field == ROW_ITEM || (c->field == ROW_TEXT && item))) {
+	} else if (f && !l->derive && (c->field == ROW_ITEM || (c->field == ROW_TEXT && item))) {
 		e->text = item ? item->name : f->check;
-	} else if (f && c->field != ROW_DETAIL && (item || f->state == FINDING_OK)) {
+	} else if (f && c->field != ROW_DETAIL && c->field != ROW_ITEM &&
+		   (item || f->state == FINDING_OK)) {
 		e->text = item ? item->text : f->summary;
 	} else if (r->ref.host && c->field == ROW_NAME) {
 		e->text = r->ref.host->name;
-	} else if (!f || f->state != FINDING_OK) { /* an ok finding has no detail */
+	} else if (!f || f->state != FINDING_OK || c->field != ROW_DETAIL) {
 		list_cell(&text, l, row_peek(r, &l->input, &scratch), c);
 		e->text = e->own = buf_take(&text);
 		row_finish(&scratch);

@@ -3,6 +3,7 @@
 #include "ui/page/detail.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -13,9 +14,11 @@
 #include "store/read.h"
 
 #define VALUE_COLUMN 11
+#define CHECK_COLUMN 20
 #define SPARK 24 /* width of a sparkline, in characters */
 #define SPARK_COLUMN 33
-#define BEFORE_MAX 5 /* the most events that are shown before a problem */
+#define TABLE_EXTRA 3 /* the lines of a table's frame and headings */
+#define BEFORE_MAX 5  /* the most events that are shown before a problem */
 
 void detail_pair(struct text *t, const char *name, enum role_id role, const char *value)
 {
@@ -54,6 +57,11 @@ static void add_localized(
 
 	text_to(t, t->column + (t->column >= column && column > 3));
 	text_column(t, column, role, local);
+}
+
+static void add_sign(struct text *t, enum finding_state s)
+{
+	text_addf(t, state_role(s), " %s ", finding_state_sign(s, false));
 }
 
 static void add_state(struct text *t, struct draw *d, enum finding_state s, const char *summary)
@@ -133,7 +141,7 @@ static void add_items(struct text *t, struct draw *d, const struct finding *f)
 	for (size_t i = 0; i < f->item_count; i++) {
 		const struct finding_item *it = &f->items[i];
 
-		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
+		add_sign(t, rows_item_state(it));
 		text_add(
 			t, it->state == FINDING_OK ? AS_TEXT : AS_STRONG, it->name ? it->name : "");
 		add_localized(t, d, widest + 5, AS_TEXT, it->text);
@@ -157,7 +165,8 @@ static void add_values(
 	}
 }
 
-void detail_item(
+/* Add an item's text and values; false if the finding has no such item. */
+static bool add_item(
 	struct app *a, struct text *t, struct draw *d, const struct finding *f, const char *name)
 {
 	const struct snap_check *c = snapshot_check(a->snap, f->check);
@@ -171,13 +180,20 @@ void detail_item(
 		text = xasprintf("%s%s%s%s", name, str_empty(it->text) ? "" : ": ",
 			f->expired && !str_empty(it->text) ? "last seen: " : "",
 			it->text ? it->text : "");
-		text_addf(t, state_role(it->state), " %s ", finding_state_sign(it->state, false));
+		add_sign(t, rows_item_state(it));
 		add_localized(t, d, 3, AS_STRONG, text);
 		if (c)
 			add_values(t, d, &c->columns, it);
-		text_add(t, AS_DIM, "\n The whole check:\n");
-		return;
+		return true;
 	}
+	return false;
+}
+
+void detail_item(
+	struct app *a, struct text *t, struct draw *d, const struct finding *f, const char *name)
+{
+	if (add_item(a, t, d, f, name))
+		text_add(t, AS_DIM, "\n The whole check:\n");
 }
 
 static const struct series *series_of(
@@ -198,10 +214,16 @@ static void add_history(struct text *t, const struct series *s, int64_t shown)
 	forecast_text(when, sizeof when, &f);
 	if (s->point_count > 1) {
 		text_to(t, SPARK_COLUMN);
-		text_add(t, AS_DIM, spark);
+		text_add(t, AS_BAR, spark);
 	}
 	if (*when) {
-		text_to(t, SPARK_COLUMN + SPARK + 1);
+		int column = SPARK_COLUMN + SPARK + 1;
+
+		if (t->wrap && column + (int)strlen(when) > t->wrap) {
+			text_break(t);
+			column = SPARK_COLUMN;
+		}
+		text_to(t, column);
 		text_add(t, f.type == FORECAST_FULL ? AS_STRONG : AS_DIM, when);
 	}
 }
@@ -293,6 +315,16 @@ static void add_before(
 		text_column(t, 1, AS_DIM, "no login, upgrade, boot or change is known");
 }
 
+/* True if the finding's summary is just the name and text of its only item. */
+static bool is_summary_of_item(const struct finding *f)
+{
+	CLEANUP_FREE char *line = f->item_count == 1 && f->items->text
+					  ? xasprintf("%s: %s", f->items->name, f->items->text)
+					  : NULL;
+
+	return line && str_eq(line, f->summary);
+}
+
 void detail_finding(struct app *a, struct text *t, struct draw *d, const struct finding *f,
 	const struct series *past, size_t past_count, const struct list *recent)
 {
@@ -332,18 +364,41 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	if (recent && finding_state_is_problem(f->state) && f->state != FINDING_UNKNOWN)
 		add_before(t, d, f, recent);
 	add_answer(a, t, d, f);
-	add_items(t, d, f);
+	if (!is_summary_of_item(f))
+		add_items(t, d, f);
 	add_metrics(t, f, past, past_count);
+}
+
+/* List the findings that are problems of a host that answers, or else all the others. */
+static void add_checks(struct text *t, struct draw *d, const struct snapshot *s,
+	const struct snap_host *h, bool others)
+{
+	bool has_problems = !h->error && h->checked && h->state != FINDING_OK;
+
+	for (size_t i = 0; i < h->finding_count; i++) {
+		const struct finding *f = &s->findings[h->first_finding + i];
+
+		if ((has_problems && finding_state_is_problem(f->state)) == others)
+			continue;
+		add_sign(t, f->state);
+		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
+		add_localized(t, d, CHECK_COLUMN, AS_TEXT, f->summary);
+	}
 }
 
 static void add_host(struct app *a, struct text *t, struct draw *d, const struct snap_host *h)
 {
 	CLEANUP_FREE char *tags = strs_join(&h->tags, " "), *groups = strs_join(&h->groups, " ");
 
-	add_state(t, d, h->checked ? h->state : FINDING_UNKNOWN,
-		h->error     ? h->error
-		: h->checked ? NULL
-			     : "not checked yet");
+	if (h->error || !h->checked || h->state == FINDING_OK) {
+		add_state(t, d, h->checked ? h->state : FINDING_UNKNOWN,
+			h->error     ? h->error
+			: h->checked ? NULL
+				     : "not checked yet");
+	} else {
+		add_checks(t, d, a->snap, h, false);
+		text_break(t);
+	}
 	add_silences(a, t, h->name, NULL);
 	detail_notes(a, t, h->name, NULL);
 	if (!str_empty(h->address))
@@ -358,13 +413,7 @@ static void add_host(struct app *a, struct text *t, struct draw *d, const struct
 	detail_age(t, d, "checked", h->at_ms, "");
 	detail_age(t, d, "since", h->since_ms, "");
 	text_break(t);
-	for (size_t i = 0; i < h->finding_count; i++) {
-		const struct finding *f = &a->snap->findings[h->first_finding + i];
-
-		text_addf(t, state_role(f->state), " %s ", finding_state_sign(f->state, false));
-		text_add(t, f->state == FINDING_OK ? AS_TEXT : AS_STRONG, f->check);
-		add_localized(t, d, 18, AS_TEXT, f->summary);
-	}
+	add_checks(t, d, a->snap, h, true);
 }
 
 void detail_proposal(struct text *t, struct draw *d, const struct snap_proposal *p)
@@ -402,7 +451,14 @@ static void add_pane_items(struct text *t, struct draw *d, const struct snapshot
 
 static void add_subject(struct app *a, struct text *t, struct draw *d, const struct subject *about)
 {
-	if (about->proposal) {
+	if (about->list && about->hosts) {
+		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
+
+		if (f)
+			add_item(a, t, d, f, about->item);
+		text_break(t);
+		detail_hosts(t, about->hosts);
+	} else if (about->proposal) {
 		const struct snap_proposal *p = snapshot_proposal(a->snap, about->proposal);
 
 		if (p)
@@ -444,13 +500,26 @@ static void add_row(struct text *t, struct draw *d, const struct row *r)
 
 void detail_title(const struct subject *about, char *out, size_t size)
 {
-	const char *name = about->proposal ? about->proposal
-			   : about->host   ? about->host
-					   : about->name;
-	bool finding = !about->proposal && about->host && about->check;
+	bool is_shared = about->list && about->hosts;
+	const char *name = is_shared	     ? about->name
+			   : about->proposal ? about->proposal
+			   : about->host     ? about->host
+					     : about->name;
+	bool finding = !is_shared && !about->proposal && about->host && about->check;
 
 	snprintf(out, size, "%s%s%s", name ? name : "", finding ? " " : "",
 		finding ? about->check : "");
+}
+
+struct rect detail_cut(struct rect *at, const struct list *l)
+{
+	/* Count the rows that a filter hides too, so that typing does not move the panes. */
+	size_t rows = (l->filter.text ? l->total : l->row_count) + TABLE_EXTRA;
+	int spare = rows < (size_t)at->h ? at->h - (int)rows : 0;
+
+	if (!l->table.view || spare < DETAIL_MIN_H)
+		return rect_cut_right(at, at->w / 3);
+	return rect_cut_bottom(at, spare < at->h / 2 ? spare : at->h / 2);
 }
 
 void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, struct list *l)

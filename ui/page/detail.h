@@ -30,4 +30,9 @@ void detail_draw(struct app *a, struct text *t, struct draw *d, struct rect at, 
 /* Count and name the hosts of an action, which are separated by blanks. */
 void detail_hosts(struct text *t, const char *hosts);
 
+#define DETAIL_MIN_H 12
+/* Cut the area for a list's details off *at: below a short table, so that its columns get the whole
+ * width, and else beside the list. */
+struct rect detail_cut(struct rect *at, const struct list *l);
+
 #endif

@@ -195,6 +195,21 @@ static void close_page(void *state)
 
 /* ---- the page ---- */
 
+/* Explain, on the frame's lower edge, the marks that the graph has. */
+static void draw_legend(const struct plot *p, struct canvas *c, struct rect at)
+{
+	CLEANUP(buf_finish) struct buf text = {0};
+	bool has_change = false, has_state = false;
+
+	for (size_t i = 0; i < p->event_count; i++)
+		if (p->events[i].at >= (double)(p->now_s - p->span_s))
+			*(p->events[i].role == AS_STRONG ? &has_change : &has_state) = true;
+	buf_adds(&text, has_state ? " ▲ ✖ ● the check's state changed " : "");
+	buf_adds(&text, has_change ? " ◆ a change " : "");
+	buf_adds(&text, p->forecast.type == FORECAST_FULL ? " after now: the forecast " : "");
+	canvas_fit(c, at.x + 1, at.y + at.h, at.x + at.w, AS_DIM, buf_str(&text));
+}
+
 static void draw_page(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct graph_page *p = state;
@@ -216,10 +231,12 @@ static void draw_page(struct app *a, void *state, struct draw *d, struct rect at
 	p->plot.level_count = p->levels.n;
 	p->plot.events = p->events.v;
 	p->plot.event_count = p->events.n;
-	if (p->plot.series)
-		plot_draw(&p->plot, d->c, at);
-	else
+	if (!p->plot.series) {
 		canvas_fit(d->c, at.x + 1, at.y, at.x + at.w, AS_DIM, "this figure has no history");
+		return;
+	}
+	plot_draw(&p->plot, d->c, at);
+	draw_legend(&p->plot, d->c, at);
 }
 
 static void status(struct app *a, void *state, struct buf *out)

@@ -16,7 +16,7 @@
 #define BESIDE_W 110 /* minimum room for the Fleet pane beside the other panes */
 #define BESIDE_H 24
 #define WIDE 160    /* minimum screen width to show the Fleet pane as a table */
-#define DETAIL_H 16 /* minimum height of the detail pane */
+#define DETAIL_H 16 /* height of the detail pane below the narrow panes */
 
 struct home {
 	struct list panes[LISTS];
@@ -154,7 +154,10 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 	for (size_t i = 0; i < LISTS; i++) /* a hidden pane takes no click */
 		h->panes[i].area = (struct rect){0};
 	if (h->zoom && d->c->w >= WIDE)
-		detail_draw(a, &h->detail, d, rect_cut_right(&at, at.w / 3), &h->panes[h->focus]);
+		detail_draw(a, &h->detail, d,
+			has_guests(h) ? rect_cut_right(&at, at.w / 3)
+				      : detail_cut(&at, &h->panes[h->focus]),
+			&h->panes[h->focus]);
 	if (has_guests(h)) {
 		int members = wanted_height(h, QUORUM, QUORUM + 1, true) + 1;
 
@@ -166,7 +169,7 @@ static void draw_home(struct app *a, void *state, struct draw *d, struct rect at
 		struct rect right = rect_cut_right(&at, at.w * 7 / 20);
 
 		/* Draw the details below the Fleet pane if they fit, else below the other panes. */
-		if (at.h - wanted_height(h, 0, 1, true) - 1 >= DETAIL_H)
+		if (at.h - wanted_height(h, 0, 1, true) - 1 >= DETAIL_MIN_H)
 			detail_draw(a, &h->detail, d,
 				rect_cut_bottom(&at, at.h - wanted_height(h, 0, 1, true) - 1),
 				&h->panes[h->focus]);

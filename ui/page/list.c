@@ -60,8 +60,10 @@ static const char *title_of(const struct list_page *p)
 static void draw_list(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct list_page *p = state;
-	const char *part =
-		p->source == &rows_fleet || p->source == &rows_proposals ? p->about.name : NULL;
+	const char *part = p->source == &rows_fleet || p->source == &rows_proposals ||
+					   p->source == &rows_updates
+				   ? p->about.name
+				   : NULL;
 	const char *host = part ? part : p->about.host;
 	const char *file = p->about.item ? p->about.item : p->about.name;
 	const char *check = p->source == &rows_timeline && file ? file : p->about.check;
@@ -73,7 +75,7 @@ static void draw_list(struct app *a, void *state, struct draw *d, struct rect at
 	snprintf(right, sizeof right, "%zu", p->list.row_count);
 	f.bad = p->list.crit && !p->list.clock;
 	if (d->c->w >= WIDE)
-		detail_draw(a, &p->detail, d, rect_cut_right(&at, at.w / 3), &p->list);
+		detail_draw(a, &p->detail, d, detail_cut(&at, &p->list), &p->list);
 	at = list_frame(&p->list, d->c, at, f);
 	list_draw(&p->list, d, at, true);
 	list_draw_more(&p->list, d->c);
@@ -87,7 +89,8 @@ static struct list *list_of(void *state)
 static void crumb(void *state, struct buf *out)
 {
 	const struct list_page *p = state;
-	const char *name = p->about.type == SUBJECT_CONDITION || p->source == &rows_table
+	const char *name = p->source == &rows_updates && p->about.name ? p->about.name
+			   : p->about.type == SUBJECT_CONDITION || p->source == &rows_table
 				   ? title_of(p)
 				   : p->source->name;
 

@@ -1,6 +1,7 @@
 /*
  * The Backups pane answers "what would I lose?". It has a row for each problem, and then one for
- * each host, beginning with those that have unprotected data. Zoomed, it is the whole table.
+ * each host, beginning with those that have unprotected data. Zoomed, it is a table
+ * (backup_table.c).
  */
 #include "config.h"
 
@@ -129,6 +130,17 @@ static bool needs_own_row(const struct row *r, const struct snapshot *s, const b
 	return !h || !summarized[h - s->hosts];
 }
 
+static void digest(struct list *l, const struct rows_source *source, const struct rows_input *in)
+{
+	size_t missing = rows_digest_backups(l), used;
+
+	rows_summarize(l, source, in);
+	used = str_eq(l->summary, source->good) ? 0 : strlen(l->summary);
+	if (missing)
+		snprintf(l->summary + used, sizeof l->summary - used, "%s%zu in no backup",
+			used ? ", " : "", missing);
+}
+
 static void backup_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
@@ -150,6 +162,8 @@ static void backup_rows(
 			add_host(l, in->snap->hosts[i].name, &p, in->now_ms);
 	}
 	rows_of_table(l, source, in);
+	if (l->wide && !l->raw)
+		digest(l, source, in);
 	if (unprotected && (str_eq(l->summary, source->good) || str_ends(l->summary, "excepted")))
 		snprintf(l->summary, sizeof l->summary, "%d unprotected", unprotected);
 	if (l->wide)

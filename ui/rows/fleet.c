@@ -10,6 +10,7 @@
 #include "base/strs.h"
 #include "model/guests.h"
 #include "ui/rows/rows.h"
+#include "ui/widget/meter.h"
 
 /* ---- a healthy host ---- */
 
@@ -29,30 +30,50 @@ const struct metric *rows_metric(
 	return best;
 }
 
-/* Summarize a host's load, memory and fullest disk: "load 0.4 mem 61% disk / 71%". Caller frees. */
-static char *vitals(const struct snap_host *h, const struct rows_input *in)
+/* Append a label, a meter and a percentage, or as many blanks, so that all hosts line up. */
+static void add_meter(struct buf *out, const char *label, const struct metric *m)
 {
-	const struct metric *load = rows_metric(in->snap, h, "load", "load1");
+	if (!m) {
+		buf_addf(out, "%*s", (int)(strlen(label) + METER_CELLS + strlen(" 100%  ")), "");
+		return;
+	}
+	buf_addf(out, "%s ", label);
+	meter_text(out, m->value);
+	buf_addf(out, "%3.0f%%  ", m->value * 100);
+}
+
+/* Show a host's processors, memory and fullest disk. */
+static void show_vitals(struct row *r, const struct snap_host *h, const struct rows_input *in)
+{
+	const struct metric *cpu = rows_metric(in->snap, h, "load", "cpu");
+	const struct metric *load = cpu ? NULL : rows_metric(in->snap, h, "load", "load1");
 	const struct metric *memory = rows_metric(in->snap, h, "memory", "memory");
 	const struct metric *disk = rows_metric(in->snap, h, "disk", "disk");
-	struct buf out = {0};
+	const char *mount = disk ? disk->name + strlen("disk") : "";
+	CLEANUP(buf_finish) struct buf out = {0};
 
-	if (load)
-		buf_addf(&out, "load %.1f", load->value);
-	if (memory)
-		buf_addf(&out, "%smem %2.0f%%", out.len ? "  " : "", memory->value * 100);
-	if (disk)
-		buf_addf(&out, "%s%s %2.0f%%", out.len ? "  " : "", disk->name, disk->value * 100);
-	if (!out.len)
-		buf_addf(&out, "%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
-	return buf_take(&out);
+	r->meters = cpu || load || memory || disk;
+	if (!r->meters) {
+		r->text = xasprintf(
+			"%zu check%s", h->finding_count, h->finding_count == 1 ? "" : "s");
+		return;
+	}
+	if (load) /* the share of the processors is known only from the second sweep on */
+		buf_addf(&out, "load %-10.1f", load->value);
+	else
+		add_meter(&out, "cpu", cpu);
+	add_meter(&out, "mem", memory);
+	add_meter(&out, "disk", disk);
+	while (out.data[out.len - 1] == ' ')
+		out.len--;
+	r->text = xasprintf("%.*s%s", (int)out.len, out.data, str_eq(mount, " /") ? "" : mount);
 }
 
 static void describe_healthy(struct row *r, const struct snap_host *h, const struct rows_input *in)
 {
 	const struct finding *unseen = snapshot_condition(in->snap, h, CONDITION_NO_SUDO);
 
-	r->text = vitals(h, in);
+	show_vitals(r, h, in);
 	r->remark = xstrdup("");
 	r->right = unseen ? xstrdup("without sudo") : NULL;
 	if (unseen)

@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "model/application.h"
 #include "model/guests.h"
 
 #define GUEST_BACKUP_AGE                                                                           \
@@ -289,7 +290,8 @@ static void add_table(
 	static const char *const stores[] = {"pbs-backups", "borg", "restic", NULL};
 	const struct rows_source *source = rows_source_find(l->input.snap, view);
 	struct subject all = {.type = SUBJECT_LIST, .list = source, .host = h->name};
-	CLEANUP(list_finish) struct list table = {.wide = true}, rows = {0}, others = {0};
+	CLEANUP(list_finish) struct list table = {.wide = true, .raw = true};
+	CLEANUP(list_finish) struct list rows = {0}, others = {0};
 
 	if (source == &rows_backups && guest_confirmed(h) && h->guest->saved)
 		add_guest_backup(&rows, h->guest, l->input.now_ms);
@@ -312,6 +314,22 @@ static void add_table(
 	add_section(l, "Backups of", &others, most, all);
 }
 
+static bool is_for_security(
+	const struct snapshot *s, const struct snap_host *h, const struct snap_proposal *p)
+{
+	const struct finding *f = snapshot_finding(s, h->name, "updates");
+
+	for (size_t i = 0; f && i < f->item_count; i++) {
+		struct value offer = values_find(f->items[i].values, "offer");
+
+		if (offer.len && offer.len == strlen(p->title) &&
+			!memcmp(offer.text, p->title, offer.len) &&
+			value_has_word(values_find(f->items[i].values, "class"), "security"))
+			return true;
+	}
+	return false;
+}
+
 /* Add the updates that wait, are queued or run. Without any, add the summary of each check. */
 static void add_updates(struct list *l, const struct snap_host *h, size_t most)
 {
@@ -325,8 +343,10 @@ static void add_updates(struct list *l, const struct snap_host *h, size_t most)
 
 		if (proposer_is_updates(p->proposer) && strs_has(&p->hosts, h->name) &&
 			!proposal_state_is_final(p->state))
-			rows_add_link(&open, p->id, xasprintf("%s · %s", brief, p->title),
-				(struct subject){.proposal = p->id});
+			show_state(
+				rows_add_link(&open, p->id, xasprintf("%s · %s", brief, p->title),
+					(struct subject){.proposal = p->id}),
+				is_for_security(s, h, p) ? FINDING_WARN : FINDING_SUGGESTION);
 	}
 	for (size_t i = h->first_finding; i < h->first_finding + h->finding_count; i++) {
 		const struct finding *f = &s->findings[i];
@@ -341,8 +361,10 @@ static void add_updates(struct list *l, const struct snap_host *h, size_t most)
 void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)
 {
 	const struct finding *restarts = snapshot_finding(l->input.snap, h->name, "restarts");
+	CLEANUP(applications_finish) struct applications running = {0};
 
-	add_table(l, h, "services", most, "none are known");
+	applications_of(&running, l->input.snap, h);
+	add_table(l, h, "services", most, running.n ? NULL : "none are known");
 	add_table(l, h, "containers", most - 1, NULL);
 	add_table(l, h, "backups", most + 1,
 		l->input.snap->mirror ? "none of its own are known" : "none are known");

@@ -4,7 +4,8 @@
  *
  * A table needs no constant: any view that a check names is a list (rows_table).
  *
- * Read on in fleet.c (hosts), rows.c (findings and drift), table.c (items), store.c (proposals,
+ * Read on in fleet.c (hosts), rows.c (findings and drift), table.c (items; updates.c,
+ * backups.c and quorum.c condense theirs), store.c (proposals,
  * documents, requests), timeline.c and visit.h (what is new since the last visit).
  */
 #ifndef OPSDECK_UI_ROWS_ROWS_H
@@ -59,12 +60,19 @@ bool rows_is_named(const char *name, const char *aliases, const char *word);
 void rows_fill(struct list *l, const struct rows_source *source, const struct rows_input *in);
 /* Fill the list with the rows of the table named source->name. */
 void rows_of_table(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Count the list's rows that are not ok, for its title. */
+void rows_summarize(struct list *l, const struct rows_source *source, const struct rows_input *in);
+/* Reduce the table of backups to what is worth keeping. Return how much of it is in no backup. */
+size_t rows_digest_backups(struct list *l);
 /* Add a row for a finding or item, with its text built on demand. Valid until the list changes. */
 struct row *rows_refer(struct list *l, const struct finding *f, const struct finding_item *item,
 	size_t name_cells, row_describe_fn *describe);
 void rows_describe_finding(struct row *r, const struct rows_input *in);
 /* The same for an update, whose row also names its proposal. */
 void rows_describe_update(struct row *r, const struct rows_input *in);
+/* The state whose sign an item gets. An update that is still to be installed is no problem, but
+ * green would say that all is done. */
+enum finding_state rows_item_state(const struct finding_item *item);
 /* The check's metric "NAME" or "NAME ITEM" with the highest value; or NULL. */
 const struct metric *rows_metric(
 	const struct snapshot *s, const struct snap_host *h, const char *check, const char *name);

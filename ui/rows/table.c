@@ -1,10 +1,9 @@
-/* Lists that are tables (model/table.h), including the Quorum and Containers panes. */
+/* Lists that are tables (model/table.h), including the Containers pane. */
 #include "config.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/mem.h"
 #include "ui/rows/rows.h"
 
@@ -32,11 +31,12 @@ static bool has_problem(const struct rows_input *in, enum pane pane)
 	return false;
 }
 
-static void summarize(struct list *l, const struct rows_source *source, const struct rows_input *in)
+void rows_summarize(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	size_t counts[FINDING_STATE_COUNT] = {0}, size = sizeof l->summary, wrong;
 	char total[32] = "";
 
+	l->summary[0] = '\0';
 	for (size_t i = 0; i < l->row_count; i++)
 		counts[l->rows[i].state]++;
 	wrong = l->row_count - counts[FINDING_OK] - counts[FINDING_EXCEPTED] -
@@ -90,7 +90,7 @@ void rows_of_table(struct list *l, const struct rows_source *source, const struc
 	}
 	sort_by_urgency(l);
 	list_sort_worst(l);
-	summarize(l, source, in);
+	rows_summarize(l, source, in);
 }
 
 const struct rows_source rows_table = {
@@ -117,75 +117,4 @@ const struct rows_source rows_guests = {
 	.empty = "no host has a check for guests",
 	.help = "virtual machines and containers of Proxmox VE",
 	.rows = rows_of_table,
-};
-
-/* ---- quorum ---- */
-
-static bool is_same_cluster(const struct finding *a, const struct finding *b)
-{
-	if (!str_eq(a->check, b->check) || a->state != b->state ||
-		!str_eq(a->summary, b->summary) || a->item_count != b->item_count)
-		return false;
-	for (size_t i = 0; i < a->item_count; i++) {
-		if (!str_eq(a->items[i].name, b->items[i].name) ||
-			a->items[i].state != b->items[i].state)
-			return false;
-	}
-	return true;
-}
-
-static void add_nodes(struct list *l, const struct finding *f)
-{
-	struct buf nodes = {0};
-
-	for (size_t i = 0; i < f->item_count; i++)
-		buf_addf(&nodes, "%s%s %s", i ? "   " : "", f->items[i].name,
-			finding_state_sign(f->items[i].state, false));
-	if (f->item_count)
-		list_add(l, NULL)->text = buf_take(&nodes);
-	for (size_t i = 0; i < f->item_count; i++) {
-		if (f->items[i].state != FINDING_OK && !f->expired && !str_empty(f->items[i].text))
-			list_add(l, NULL)->text =
-				xasprintf("%s: %s", f->items[i].name, f->items[i].text);
-	}
-}
-
-/* All nodes of a cluster report the same finding: show it once. */
-static void quorum_rows(
-	struct list *l, const struct rows_source *source, const struct rows_input *in)
-{
-	const struct finding *last = NULL;
-
-	if (l->wide) {
-		rows_of_table(l, source, in);
-		return;
-	}
-	for (size_t i = 0; i < in->snap->finding_count; i++) {
-		const struct finding *f = &in->snap->findings[i];
-		struct row *r;
-
-		if (snapshot_pane(in->snap, i) != PANE_QUORUM ||
-			(last && f->condition == CONDITION_NONE && is_same_cluster(last, f) &&
-				snapshot_site(in->snap, last->host) ==
-					snapshot_site(in->snap, f->host)))
-			continue;
-		rows_refer(l, f, NULL, 0, rows_describe_finding);
-		r = list_at(l, l->row_count - 1);
-		r->dim |= r->stale;
-		add_nodes(l, f);
-		last = f;
-	}
-	list_sort_worst(l);
-	summarize(l, source, in);
-}
-
-const struct rows_source rows_quorum = {
-	.name = "quorum",
-	.aliases = "cluster",
-	.title = "Quorum",
-	.empty = "no host has a quorum check",
-	.help = "clusters, and which of their members can be rebooted",
-	.rows = quorum_rows,
-	.pane = PANE_QUORUM,
-	.good = "quorate",
 };

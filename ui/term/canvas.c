@@ -13,7 +13,7 @@
 /* Pairs of a symbol that the cockpit draws and its ASCII replacement. */
 static const char plain_forms[] = "─-━=│|┃|┏+┓+┗+┛+╭+╮+╯+╰+├|┤|┼+●.≠~▲!✖X⊘#…~·.›>−-▏|▕|▁_☑x☐o•*"
 				  "→>←<↑^↓v–-—-█#░.↳>✓+▸>▀-○o◇+▄_’'‘'“\"”\"×x▂_▃.▅-▆=▇#"
-				  "■#◆*╌-┬+";
+				  "■#◆*╌-┬+╸-";
 
 #define RETURN_SIGN 0x23ce /* the Enter symbol, written as "enter" in ASCII */
 

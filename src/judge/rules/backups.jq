@@ -195,7 +195,7 @@ def backup_measured:
 # Judge a series of backups by the time of the newest one.
 def backup_age($newest; $limit; $now):
   if $newest == null then unknown("the newest has no readable date")
-  elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago") + {last: $newest}
+  elif $now - $newest > $limit then crit("newest is from \($newest | todate), more than \($limit | age_text) ago") + {last: $newest, late: 1}
   elif $newest > $now + 3600 then warn("newest is from the future, \($newest | todate): check the clocks")
   else ok("newest is from \($newest | todate)") + {last: $newest} end;
 
@@ -208,7 +208,7 @@ def backup_verdict($now): (.running and $now - (.newest // 0) <= .limit + 43200)
 
 # The items of a series: its row with the given {state, text}, and what else is wrong with it.
 def backup_rows($verdict): (.row // .name) as $name
-  | {name: $name, last: .newest, days, size} + $verdict,
+  | {name: $name, last: .newest, days, size, hidden: {repository, late: $verdict.late}} + ($verdict | del(.late)),
     (select($verdict.state != "crit" and .sizes.small_since) | {name: backup_drop_name}
      + warn("\(if .size then "only \(.size | bytes_text)" else "much smaller" end), down from \(.sizes | backup_usual_size | bytes_text)")),
     (select($verdict.state == "ok" and .retired and (.running | not)) | {name: "exception for \($name)"}
