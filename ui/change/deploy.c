@@ -311,7 +311,7 @@ static void on_text(struct app *a, void *state, const struct doc *result, const 
 	if (app_top(a)->state != p) {
 		refuse(p, "You have left this page: try again.");
 	} else if (p->hints && (error || str_eq(lacks, "file") || str_eq(lacks, "read"))) {
-		if (!str_eq(lacks, "file"))
+		if (str_eq(lacks, "read"))
 			require_new_directory(p);
 		begin(a, p, p->hints);
 	} else if (p->hints) {
