@@ -56,6 +56,7 @@ enum request_flag {
 	X(EXPLAIN, "explain", handle_explain, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET)                 \
 	X(RIGHTS, "rights", handle_rights, ROLE_V | ROLE_A | ROLE_O, REQ_FLEET) \
 	X(REVIEW, "review", handle_review, ROLE_O, REQ_AUDITED | REQ_FLEET)                        \
+	X(LEAVE_OUT, "leave-out", handle_leave_out, ROLE_O, REQ_AUDITED | REQ_FLEET)               \
 	X(APPROVE, "approve", handle_approve, ROLE_O,                                              \
 		REQ_AUDITED | REQ_COMMITS | REQ_FETCHES | REQ_FLEET)                               \
 	X(UNQUEUE, "unqueue", handle_unqueue, ROLE_O, REQ_AUDITED | REQ_FLEET)                     \

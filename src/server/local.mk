@@ -91,6 +91,7 @@ libcore_a_SOURCES += \
 	src/server/change/state/binding.c \
 	src/server/change/state/facts.c \
 	src/server/change/state/failures.c \
+	src/server/change/state/offer_record.c src/server/change/state/offer_record.h \
 	src/server/change/state/old_values.c src/server/change/state/old_values.h \
 	src/server/change/state/program_hashes.c src/server/change/state/program_hashes.h \
 	src/server/change/state/restores.c \

@@ -83,15 +83,20 @@ static void add_facts(struct buf *show, const struct host *h, const char *type, 
 }
 
 /* Preview an upgrade of the packages that the host's sample of apt lists. */
-static void preview_packages(struct buf *out, const struct host *h)
+static void preview_packages(struct buf *out, const struct host *h, const struct strs *words)
 {
 	CLEANUP(sample_finish) struct sample s = {0};
 	CLEANUP(buf_finish) struct buf state = {0}, show = {0};
+	CLEANUP(strs_finish) struct strs except = {0};
 	char name[64], from[64], to[64];
 
+	for (size_t i = 0; i < words->n; i++)
+		if (str_starts(words->v[i], "except="))
+			strs_split(&except, words->v[i] + strlen("except="), ',');
 	replay_sample(&s, h->replay, "updates", "apt", NULL, BUF_MAX_DEFAULT, 0);
 	for (const char *at = s.out; at && (at = strstr(at, "Inst ")); at++)
-		if (sscanf(at, "Inst %63s [%63[^]]] (%63s", name, from, to) == 3) {
+		if (sscanf(at, "Inst %63s [%63[^]]] (%63s", name, from, to) == 3 &&
+			!strs_has(&except, name)) {
 			buf_addf(&state, "simulation %s %s %s\n", name, from, to);
 			buf_addf(&show, "remove %s %s\nadd %s %s\n", name, from, name, to);
 		}
@@ -157,7 +162,7 @@ static int preview_steps(
 		strs_split(&words, lines->v[i], ' ');
 		buf_adds(out, "step\n");
 		if (str_starts(lines->v[i], "package upgrade all")) {
-			preview_packages(out, h);
+			preview_packages(out, h, &words);
 			continue;
 		}
 		if (str_starts(lines->v[i], "compose update ")) {

@@ -29,11 +29,14 @@ enum review_type {
 
 /* The label of the lines in a review that say what can go wrong. */
 #define REVIEW_RISKS "Risks"
-/* Codes by which a client knows lines. The last is a fact of steps/package.yml. */
+/* Codes by which a client knows lines. The last two are facts of step types. */
 #define REVIEW_CODE_SEE_WARNINGS "see-warnings"
 #define REVIEW_CODE_REST_GOES_ON "rest-goes-on"
 #define REVIEW_CODE_OFFER "offer" /* the server has proposed this update by itself */
+#define REVIEW_CODE_SECURITY "security"
+#define REVIEW_CODE_LEFT_OUT "left-out"
 #define REVIEW_CODE_RESTARTS "restarts"
+#define REVIEW_CODE_COPY_SIZE "copy-size"
 /* The review of an update says this, since the approval also covers that part. */
 #define REVIEW_REST_GOES_ON                                                                        \
 	"if a package fails in the window, the others go on, unless they need you"

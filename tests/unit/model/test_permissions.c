@@ -35,6 +35,7 @@ static const struct {
 	{"subscribe", true, true, true},
 	{"propose", false, true, true},
 	{"confirm", false, false, true},
+	{"leave-out", false, false, true},
 	{"unqueue", false, false, true},
 	{"resolve", false, false, true},
 	{"reject", false, false, true},

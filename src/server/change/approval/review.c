@@ -17,6 +17,7 @@
 #include "server/change/approval/rejections.h"
 #include "server/change/approval/untestable.h"
 #include "server/change/inspect/question.h"
+#include "server/change/state/offer_record.h"
 #include "server/change/state/old_values.h"
 #include "server/change/state/program_hashes.h"
 #include "base/codec/doc.h"
@@ -246,7 +247,7 @@ static int make_review(
 	CLEANUP(verdict_finish) struct verdict verdict = {0};
 	CLEANUP(strs_finish)
 	struct strs references = {0}, notes = {0}, rejections = {0}, warnings = {0};
-	CLEANUP(review_finish) struct review review = {0}, risks = {0};
+	CLEANUP(review_finish) struct review review = {0}, risks = {0}, details = {0};
 	const struct snapshot *snap;
 	CLEANUP(topic_finish) struct topic topic = {0};
 	const struct redact redact = core_redact(core);
@@ -272,6 +273,7 @@ static int make_review(
 	untestable_find(&risks, c, core, snap);
 	if (failure)
 		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
+	offer_record_describe(&details, core, &c->row.p);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
 				       .plan = c->row.p.plan,
@@ -286,6 +288,7 @@ static int make_review(
 				       .catalogue = core->estate->catalogue,
 				       .waves = &c->row.binding.waves,
 				       .risks = &risks,
+				       .details = &details,
 				       .snap = snap,
 				       .fixes = &topic.findings,
 				       .notes = &notes,

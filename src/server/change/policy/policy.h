@@ -98,6 +98,7 @@ struct decide_review {
 	const struct refs *refs;       /* the references of all hosts; may be NULL */
 	const struct waves *waves;     /* the order in which hosts are changed; may be NULL */
 	const struct review *risks;    /* quorum and backup risks; may be NULL */
+	const struct review *details;  /* further details; may be NULL */
 	const struct snapshot *snap;   /* the current findings; may be NULL */
 	const struct strs *fixes;      /* "HOST CHECK" of each finding that the change should fix */
 	const struct strs *notes;      /* notes from memory/ in the ops repo; may be NULL */

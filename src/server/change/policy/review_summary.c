@@ -98,15 +98,20 @@ static char *command_of(const struct step *s)
 
 /*
  * Describe what a step acts on, with the step's parameters, such as the target of a link. The id of
- * a saved copy is omitted, and so are the images of an update, which its diff shows. Caller frees.
+ * a saved copy is omitted, and so are the images of an update, which its diff shows, and the number
+ * of an offer. Caller frees.
  */
 static char *object_of(const struct step *s)
 {
 	static const char *const in_diff[] = {"from", "to", "in", NULL};
+	const char *except = strmap_get(&s->params, "except");
 	struct buf text = {0};
 
 	if (s->argv.n)
 		return command_of(s);
+	if (step_is(s, TYPE_PACKAGE) && strmap_get(&s->params, "offer"))
+		return xasprintf("%s packages%s%s", s->object, except ? " except " : "",
+			except ? except : "");
 	buf_adds(&text, s->object);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		if (!str_eq(s->params.keys.v[i], "copy") &&

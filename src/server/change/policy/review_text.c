@@ -206,6 +206,8 @@ static void add_details(struct review *v, const struct decide_review *in)
 	CLEANUP_FREE char *order = in->waves && in->waves->n > 1 ? waves_text(in->waves) : NULL;
 	char created[TIME_RFC3339], expires[TIME_RFC3339];
 
+	for (size_t i = 0; in->details && i < in->details->line_count; i++)
+		review_copy_line(v, &in->details->lines[i]);
 	add_timeouts(v, in);
 	if (order)
 		review_add_detail(v, "Order", SAFE_ASCII, "%s", order);

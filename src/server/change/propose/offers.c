@@ -15,6 +15,7 @@
 #include "config/proposal/proposal.h"
 #include "model/pending_decisions.h"
 #include "server/change/propose/propose.h"
+#include "server/change/state/offer_record.h"
 #include "server/state/snapshot.h"
 #include "server/sweep/known_params.h"
 #include "server/sweep/sweep.h"
@@ -24,7 +25,7 @@
 #define DAY_MS ((int64_t)24 * 3600 * 1000)
 #define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 #define LIFETIME_MS (30 * DAY_MS)
-#define RECORDS_KEY "offers %s %s" /* the host and the check */
+#define TITLE_NAMES_MAX 3
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
@@ -39,10 +40,7 @@ static const struct {
 	{"reboot host if-needed", {NULL}},
 };
 
-/*
- * The offers of one finding. For the name of each, the store has a record {id, versions, content}:
- * its last proposal, and hashes of the versions and of the title and steps that were proposed.
- */
+/* The offers of one finding. */
 struct offers {
 	struct server_core *core;
 	const struct check *check;
@@ -130,14 +128,27 @@ static int spend_budget(const struct offers *o, struct err *e)
 	return store_set(o->core->store, key, after, e);
 }
 
+/* Store the proposal of an offer. Return its record, which o->records owns; or NULL. */
+static struct doc *store_offer(struct offers *o, const char *name, const struct doc *offer,
+	struct proposal *p, const char *proposer, struct err *e)
+{
+	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
+	struct doc *record;
+
+	if (change_propose_own(&row, o->core, p, proposer, -1, e))
+		return NULL;
+	doc_set(o->records, name, record = new_record(offer));
+	doc_set_str(record, "id", row.p.id);
+	row.p.expires_ms = row.p.created_ms + LIFETIME_MS;
+	return store_put_proposal(o->core->store, &row, e) ? NULL : record;
+}
+
 /* Propose an offer and record that. An offer that cannot be proposed is only logged. */
 static int propose_offer(struct offers *o, const char *name, const struct doc *offer, struct err *e)
 {
 	bool is_major = str_eq(doc_get_str(offer, "class", NULL), "major");
 	const char *proposer = is_major ? PROPOSER_MAJOR : PROPOSER_UPDATES;
-	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	CLEANUP(proposal_finish) struct proposal p = {0};
-	struct doc *record;
 	struct err why;
 
 	if (read_offer(&p, o, offer, &why) || change_check_own(o->core, &p, proposer, &why) ||
@@ -147,12 +158,7 @@ static int propose_offer(struct offers *o, const char *name, const struct doc *o
 			why.msg);
 		return 0;
 	}
-	if (change_propose_own(&row, o->core, &p, proposer, -1, e))
-		return -1;
-	doc_set(o->records, name, record = new_record(offer));
-	doc_set_str(record, "id", row.p.id);
-	row.p.expires_ms = row.p.created_ms + LIFETIME_MS;
-	return store_put_proposal(o->core->store, &row, e);
+	return store_offer(o, name, offer, &p, proposer, e) ? 0 : -1;
 }
 
 static bool is_undecided(const struct snap_proposal *p)
@@ -233,7 +239,7 @@ static int follow_offers(
 static int follow_finding(
 	struct server_core *core, const struct check *c, const struct finding *f, struct err *e)
 {
-	CLEANUP_FREE char *key = xasprintf(RECORDS_KEY, f->host, c->name);
+	CLEANUP_FREE char *key = xasprintf(OFFER_RECORDS_KEY, f->host, c->name);
 	CLEANUP_FREE char *before = store_get(core->store, key), *after = NULL;
 	CLEANUP(doc_freep) struct doc *facts = change_json(f->facts), *old = change_json(before);
 	CLEANUP(doc_freep) struct doc *offered = doc_new_map(), *records = doc_new_map();
@@ -264,7 +270,7 @@ int offers_read_part(struct proposal *p, struct server_core *core, const struct 
 	const struct doc *part, struct err *e)
 {
 	const struct offers o = {core, catalogue_check(core->estate->catalogue, f->check), f, NULL};
-	CLEANUP_FREE char *key = xasprintf(RECORDS_KEY, f->host, f->check);
+	CLEANUP_FREE char *key = xasprintf(OFFER_RECORDS_KEY, f->host, f->check);
 	CLEANUP_FREE char *text = store_get(core->store, key);
 	CLEANUP(doc_freep) struct doc *records = change_json(text);
 	const char *id = doc_get_str(doc_get(records, doc_get_str(part, "name", "")), "id", NULL);
@@ -278,6 +284,105 @@ int offers_read_part(struct proposal *p, struct server_core *core, const struct 
 		return err_set(e, ERR_REFUSED, "a person has decided on these updates: %s is %s",
 			id, proposal_status(&whole.p));
 	return read_offer(p, &o, part, e);
+}
+
+/* True if only packages that are left out ask for the offer's reboot. */
+static bool spares_reboot(const struct doc *updates, const struct strs *packages)
+{
+	bool spares = false;
+
+	for (size_t i = 0; i < doc_len(updates); i++) {
+		if (!doc_get_bool(doc_at(updates, i), "reboots", false))
+			continue;
+		if (!strs_has(packages, doc_get_str(doc_at(updates, i), "what", "")))
+			return false;
+		spares = true;
+	}
+	return spares;
+}
+
+/* Return the offer with these packages added to the exceptions of its upgrade; NULL if it has no
+ * upgrade. Caller frees. */
+static struct doc *offer_without(const struct doc *offer, const struct strs *packages)
+{
+	const struct doc *steps = doc_get(offer, "steps"), *first = doc_at(steps, 0);
+	CLEANUP_FREE char *names = strs_join_first(packages, TITLE_NAMES_MAX);
+	CLEANUP_FREE char *title = xasprintf("Upgrade packages, but not %.120s", names);
+	CLEANUP(strs_finish) struct strs except = {0};
+	struct doc *rest, *upgrade, *list;
+
+	if (!packages->n)
+		return doc_copy(offer);
+	if (!doc_get(first, TYPE_PACKAGE) || !str_ends(doc_get_str(first, "do", ""), "upgrade"))
+		return NULL;
+	doc_strs(&except, doc_get(first, "except"));
+	strs_merge(&except, packages);
+	doc_set_strs(upgrade = doc_copy(first), "except", &except);
+	doc_push(list = doc_new_list(), upgrade);
+	for (size_t i = 1; i < doc_len(steps); i++)
+		if (!spares_reboot(doc_get(offer, "updates"), packages))
+			doc_push(list, doc_copy(doc_at(steps, i)));
+	doc_set_str(rest = doc_new_map(), "title", title);
+	doc_set_str(rest, "reason", doc_get_str(offer, "reason", NULL));
+	doc_set(rest, "steps", list);
+	return rest;
+}
+
+/* Replace the proposal of an offer by one without these packages, within a store transaction. */
+static int propose_without(struct offer_record *found, struct server_core *core,
+	const struct snap_proposal *old, const struct strs *packages, struct err *e)
+{
+	struct offers o = {core, found->check, &found->finding, found->records};
+	CLEANUP(doc_freep) struct doc *rest = offer_without(found->offer, packages);
+	CLEANUP_FREE char *key = xasprintf(OFFER_RECORDS_KEY, o.finding->host, o.check->name);
+	CLEANUP_FREE char *text = NULL;
+	CLEANUP(proposal_finish) struct proposal p = {0};
+	struct doc *record;
+
+	if (!rest)
+		return err_set(e, ERR_INPUT, "%s upgrades no packages", old->id);
+	if (read_offer(&p, &o, rest, e) || withdraw(core, old, "a new proposal replaces it", e) ||
+		!(record = store_offer(&o, found->name, found->offer, &p, PROPOSER_UPDATES, e)))
+		return -1;
+	if (packages->n)
+		doc_set_strs(record, "without", packages);
+	found->record = record;
+	text = json_text(found->records);
+	return store_set(core->store, key, text, e);
+}
+
+/*
+ * Replace a waiting routine update by one that leaves packages alone. Request: {id, packages},
+ * where an empty list brings back the whole offer. Response: {id}, of the new proposal. What is
+ * left out is proposed again when that has been applied, or when the host offers other versions.
+ */
+int handle_leave_out(struct req *r, struct err *e)
+{
+	struct server_core *core = r->core;
+	const char *id = req_str(r, "id", e);
+	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
+	CLEANUP(offer_record_finish) struct offer_record found = {0};
+	CLEANUP(strs_finish) struct strs packages = {0};
+	CLEANUP(doc_freep) struct doc *now = NULL;
+	struct doc *answer;
+
+	if (!id || store_get_proposal(core->store, id, &old, e))
+		return -1;
+	if (!doc_strs(&packages, doc_get(r->args, "packages")))
+		return err_set(e, ERR_INPUT, "packages must be a list of names");
+	if (!pending_is_update(&old.p))
+		return err_set(e, ERR_CONFLICT, "%s is no routine update that waits", id);
+	if (offer_record_find(&found, core, &old.p, e))
+		return -1;
+	now = new_record(found.offer);
+	if (!doc_equal(doc_get(found.record, "content"), doc_get(now, "content")))
+		return err_set(e, ERR_CONFLICT, "the host offers other updates than %s by now", id);
+	if (store_begin(core->store, e) ||
+		store_end(core->store, propose_without(&found, core, &old.p, &packages, e), e))
+		return -1;
+	doc_set_str(answer = doc_new_map(), "id", doc_get_str(found.record, "id", NULL));
+	req_answer(r, answer);
+	return 0;
 }
 
 /* List the hosts on which the check has run since the last pass. */

@@ -219,6 +219,7 @@ static const struct {
 	{"stop-auto", "o", true},
 	{"reject", "o", true},
 	{"confirm", "o", true},
+	{"leave-out", "o", true},
 	{"unqueue", "o", true},
 	{"resolve", "o", true},
 	{"commit", "o", true},
