@@ -638,8 +638,8 @@ and the host gets no further updates until the change is reviewed.
   snapshot.debian.org, run "apt-get update", and review the change again.
 - The proposal updates a kernel or a Proxmox node, and reboots; see REBOOTS.
 - A service went to another series, as from 1.2 to 1.3, and may have converted its data. Such an update
-  has the class minor, unless it is a security update. The answer r in *opsdeck proposal review updates*
-  allows the rollback, for example for a service that keeps no data.
+  has the class minor, unless it is a security update. The review of all updates can
+  allow the rollback, for example for a service that keeps no data.
 
 ## Suspect versions
 

@@ -80,6 +80,7 @@ static int cockpit(struct cmd *c, struct err *e)
 		.start = c->paths.system || !c->paths.socket ? NULL : &start,
 		.command = &command,
 		.permit_answer = permit_answer,
+		.permit_session_for_set = permit_session_for_set,
 		.permit_session_free = permit_session_free,
 		.read_only = cmd_option(c, &opt_read_only),
 		.theme = cmd_option(c, &opt_theme),

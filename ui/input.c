@@ -54,7 +54,7 @@ void input_key(struct app *a, int32_t key)
 		menu_key(a, key);
 		return;
 	}
-	if (key == (KEY_MOD_CTRL | 'c')) {
+	if (key == (KEY_MOD_CTRL | 'c') && !top->class->takes_interrupt) {
 		a->quit = true;
 		return;
 	}

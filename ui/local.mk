@@ -14,6 +14,7 @@ libui_a_SOURCES = \
 	ui/app/handler.h \
 	ui/app/keyboard.c ui/app/keyboard.h \
 	ui/app/lend_terminal.c ui/app/lend_terminal.h \
+	ui/app/own_login.c ui/app/own_login.h ui/app/pty.c ui/app/pty.h \
 	ui/app/menu.c ui/app/menu.h \
 	ui/app/page_class.h \
 	ui/app/selection.c ui/app/selection.h \
@@ -24,7 +25,10 @@ libui_a_SOURCES = \
 	ui/app/watch_store.c ui/app/watch_store.h \
 	ui/change/application.h ui/change/application_add.c ui/change/application_menu.c \
 	ui/change/application_steps.c ui/change/deploy.c \
-	ui/change/approve.c \
+	ui/change/approval_form.c ui/change/approval_form.h ui/change/approve.c \
+	ui/change/cancel.c \
+	ui/change/set.c ui/change/set.h ui/change/set_approve.c ui/change/set_text.c \
+	ui/change/whole_reviews.c \
 	ui/change/browse_backup.c \
 	ui/change/change.h \
 	ui/change/adopt.c \

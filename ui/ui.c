@@ -133,6 +133,7 @@ struct app *ui_new(const struct ui_spec *spec, struct terminal *term, struct loo
 
 void ui_free(struct app *a)
 {
+	a->quit = true;
 	connection_finish(a);
 	watch_finish(a);
 	trail_free(a->trail);

@@ -252,6 +252,14 @@ static void add_key(struct strs *options, const char *repo)
 	}
 }
 
+bool sign_is_configured(const char *repo)
+{
+	CLEANUP(doc_freep) struct doc *args = doc_new_map();
+
+	sign_add_identity(args, repo);
+	return doc_get_bool(doc_get(args, "git"), "sign", false);
+}
+
 bool sign_is_asked(const struct doc *answer)
 {
 	return doc_get(answer, "sign") || doc_get_bool(answer, "unsigned", false);

@@ -14,6 +14,7 @@ struct doc;
 /* Add to a request's arguments the operator's git identity, and whether commits are to be signed.
  * `repo` is the operator's clone, whose git settings also apply, or NULL. */
 void sign_add_identity(struct doc *args, const char *repo);
+bool sign_is_configured(const char *repo);
 /* True if the answer offers a commit to sign, or says that the record of a change is not signed
  * yet. */
 bool sign_is_asked(const struct doc *answer);

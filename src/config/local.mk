@@ -31,6 +31,7 @@ libcore_a_SOURCES += \
 	src/config/gate/install.c src/config/gate/install.h \
 	src/config/proposal/match_finding.c \
 	src/config/proposal/condense.c src/config/proposal/condense.h \
+	src/config/proposal/set_row.c src/config/proposal/set_row.h \
 	src/config/proposal/fold_review.c src/config/proposal/fold_review.h \
 	src/config/proposal/job.c src/config/proposal/job.h \
 	src/config/proposal/loose_form.c src/config/proposal/loose_form.h \

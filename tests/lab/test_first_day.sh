@@ -128,9 +128,10 @@ type_text '/sensors'
 keys Enter
 screen_wait 'web1 .*sensors.*this check is off'
 keys E
+screen_wait 'type the answer' 600
 answer 'Type yes to make the changes' yes
 until_true 60 "the new tag" as max grep -q sensors fleet.yml
-until_true 120 "the end of the enrolment" on bastion sh -c '! pgrep -f "host [e]nrol"'
+screen_wait 'done; press Enter to go back' 120
 screen_close
 
 say "after logout and a reboot, five faults reach the channel"

@@ -54,8 +54,16 @@ screen_wait 'operator' 60
 keys 6 Enter
 screen_wait 'YOUR OWN LOGIN' 60
 screen_approve 'web1 as myself' 'Too rare for the boundary.'
-screen_wait 'sudo password' 60
+screen_wait 'type the answer' 60
+screen_wait 'sudo password'
+keys Escape
+screen_wait 'your login was interrupted' 60
+same "$(proposal_state "$id")" proposed "the proposal after Esc"
+keys a
+screen_approve 'web1 as myself' 'Too rare for the boundary.'
+screen_wait 'type the answer' 60
 type_text secret
+screen_lacks secret
 keys Enter
 screen_wait 'committed as' 60
 screen_wait "approver's new login" 10

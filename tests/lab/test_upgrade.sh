@@ -100,7 +100,7 @@ screen_wait 'Type yes to make the changes' 300
 screen_print
 type_text yes
 keys Enter
-until_true 300 "the end of the enrolment" on bastion sh -c '! pgrep -f "proposal [r]eview"'
+screen_wait 'done; press Enter to go back' 300
 screen_close
 sweep
 lacks "$(deck max proposal list)" '^hosts ' "the decisions"

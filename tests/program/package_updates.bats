@@ -86,7 +86,7 @@ approve_conversion()
 	offer_breaking_update app
 	terminal new-session -d -x 80 -y 50
 	enter "$opsdeck proposal review updates"
-	shows "If P-1 fails, its service stays down"
+	shows "If the update of a fails, its service stays down"
 	for key in "$@" w; do enter "$key"; done
 	shows "own words"
 	enter "It is time."
@@ -345,7 +345,8 @@ approve_conversion()
 	enter "They are old."
 	shows "to apply it now"
 	enter "1 change"
-	shows "P-2 a: package upgrade all"
+	shows "1 change"
+	shows "leave all"
 }
 
 @test "the briefing names an approved update that a failure elsewhere has stopped" {
@@ -384,7 +385,7 @@ approve_conversion()
 	sweep
 	: >"$tmp/paused"
 	wait $!
-	has "$(cat "$tmp/view")" "P-2 a: package upgrade all"
+	has "$(cat "$tmp/view")" "proposals P-2"
 }
 
 @test "an undecided update does not block the removal of its host" {

@@ -49,7 +49,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 @test "a set has one hash and one confirmation, and goes on after a failure" {
 	upgrade broken && upgrade bad && upgrade luks
 	review_set P-{1,4,5,6}
-	has "$view" "P-1 a: package upgrade all"
+	has "$view" "[x] curl"
 	has "$view" "my reason"
 	has "$(grep 'Left out' <<<"$view")" "apt is broken"
 	has "$(grep 'Only now' <<<"$view")" "P-6: it needs a passphrase"
@@ -68,7 +68,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	has "$("$opsdeck" briefing)" "3 routine updates on 3 hosts: opsdeck proposal review updates"
 	upgrade luks
 	review_set updates P-4
-	has "$view" "a, b, c: curl 1 -> 2"
+	has "$(grep -F '[x] curl' <<<"$view" | tr -s " ")" "curl 1 -> 2 a, b, c"
 	refused 0 "P-4 still waits" approve_set updates P-4 --confirm "4 changes" --window
 	has "$said" "$hours"
 	is "$(states 1 2 3 4)" "approved approved approved proposed"
@@ -86,22 +86,24 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	VISUAL=true refused 0 "need a new approval" "$opsdeck" repo edit policy.yml -m later --yes
 }
 
-@test "the commits of a set are signed" {
+sign_commits()
+{
 	ssh-keygen -q -t ed25519 -N '' -f "$tmp/key"
 	git config --global commit.gpgsign true
 	git config --global gpg.format ssh
 	git config --global user.signingkey "$tmp/key.pub"
+}
+
+@test "the commits of a set are signed" {
+	sign_commits
 	review_set P-1 P-2
 	approve_set P-1 P-2 --confirm "2 changes"
 	is "$(git log -2 --format=raw | grep -c '^gpgsig')" 2
 }
 
-@test "the cockpit reviews marked rows together, schedules and cancels" {
-	terminal new-session -d -x 120 -y 50
-	cockpit "$opsdeck"
-	shows operator
-	shows "1 waiting"
-	keys 6 Enter Space Space Space a
+@test "the command line shows one review of a set in full, and leaves a host out" {
+	terminal new-session -d -x 120 -y 70
+	enter "$opsdeck proposal review updates"
 	shows "leave all"
 	shows "Reading the hosts: 3 of 3 done"
 	enter "P-1 -c"
@@ -114,18 +116,23 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	enter yes
 	shows 'type "2 changes" in full'
 	enter "2 changes"
-	shows "Press Enter"
-	keys Enter
-	shows "scheduled for"
-	leave
-	run_cockpit 120x40 "wait-for operator;wait-for 1 waiting, 2 queued;pane-6;top;open;open;wait-for W for;schedule;type why;next-field;type c;confirm;wait-for press x to cancel;unqueue;wait-for is cancelled"
-	is "$(states 1 2 3)" "approved approved outdated"
-	step="several are cancelled"
-	cockpit "$opsdeck"
-	shows operator
-	keys 6 j Space Space x
-	shows "Press Enter"
-	keys Enter
-	shows "3 routine updates"
-	leave
+	shows "2 queued for"
+	is "$(states 1 2 3)" "approved approved proposed"
+}
+
+@test "the cockpit reviews marked rows together, schedules and cancels" {
+	upgrade luks
+	run_cockpit 120x50 "wait-for operator;wait-for 2 waiting;pane-6;top;mark;mark;review;wait-for my reason;
+		wait-for Only now: P-4: it needs a passphrase;schedule;type weekly;next-field;type 4 changes;confirm;
+		wait-for not approved;wait-for c  waiting"
+	is "$(states 1 2 3 4)" "approved approved approved proposed"
+	run_cockpit 120x40 "wait-for operator;wait-for 3 queued;pane-6;top;down;mark;mark;unqueue;wait-for are cancelled"
+	is "$(states 1 2 3 | tr ' ' '\n' | sort | xargs)" "approved outdated outdated"
+}
+
+@test "the cockpit signs the commits of a set" {
+	sign_commits
+	run_cockpit 80x24 "wait-for operator;review-updates;wait-for you have read all;approve;type why;next-field;
+		type 3 changes;confirm;wait-for 3 of 3 committed"
+	is "$(git log -3 --format=raw | grep -c '^gpgsig')" 3
 }

@@ -15,6 +15,7 @@
 #include "client/sign.h"
 #include "base/codec/doc.h"
 #include "ui/app/lend_terminal.h"
+#include "ui/app/own_login.h"
 #include "ui/app/watch_store.h"
 #include "base/strs.h"
 
@@ -35,12 +36,13 @@ struct connection {
 struct request_wait {
 	struct request_wait *next;
 	struct app *app;
-	int64_t page; /* unique ID of the page that sent the request */
+	int64_t page; /* unique ID of the page that sent the request; or 0 */
+	void *arg;
 	app_progress_fn *progress;
 	app_answer_fn *answer;
 	enum request request;
 	struct doc *args; /* request arguments, to resend with a signature or permit; or NULL */
-	struct permit_session *permits;
+	struct own_login *login;
 };
 
 static void on_update(void *arg, int64_t seq)
@@ -216,8 +218,7 @@ static void remove_wait(struct request_wait *w)
 		at = &(*at)->next;
 	if (*at)
 		*at = w->next;
-	if (w->permits)
-		w->app->spec->permit_session_free(w->permits);
+	own_login_release(w->login);
 	doc_free(w->args);
 	free(w);
 }
@@ -245,31 +246,65 @@ static bool is_read_request(enum request request)
 	return request == REQUEST_PATCH || request == REQUEST_RIGHTS || request == REQUEST_REVIEW;
 }
 
+static void end_request(struct request_wait *w, const struct doc *result, const struct err *error)
+{
+	const struct request_wait was = *w;
+	void *state;
+
+	remove_wait(w);
+	state = app_state_of(was.app, was.page);
+	if (state || !was.page)
+		was.answer(was.app, was.arg ? was.arg : state, result, error);
+	else if (error && !is_read_request(was.request))
+		app_error(was.app, "%s", error->msg);
+	app_dirty(was.app);
+}
+
+static void on_answer(void *arg, const struct doc *result, const struct err *error);
+
+static void send_again(struct request_wait *w)
+{
+	struct client *client = w->app->connection->client;
+	struct err e;
+
+	if (client) {
+		client_send(client, w->request, doc_copy(w->args), w->progress ? on_progress : NULL,
+			on_answer, w);
+	} else {
+		err_set(&e, ERR_UNREACHABLE, "not connected to a server");
+		end_request(w, NULL, &e);
+	}
+}
+
+static void on_login(void *arg, enum request next, const struct doc *args, const struct err *error)
+{
+	struct request_wait *w = arg;
+
+	if (error) {
+		end_request(w, NULL, error);
+		return;
+	}
+	w->request = next;
+	doc_free(w->args);
+	w->args = doc_copy(args);
+	send_again(w);
+}
+
 static void on_answer(void *arg, const struct doc *result, const struct err *error)
 {
 	struct request_wait *w = arg;
-	struct app *a = w->app;
-	void *state = app_state_of(a, w->page);
-	app_answer_fn *answer = w->answer;
-	bool matters = !is_read_request(w->request);
 	struct err e;
 
-	if (!error && w->args && (sign_is_asked(result) || client_login_is_asked(result))) {
-		if (sign_is_asked(result)
-				? !app_sign(a, &w->request, w->args, result, &e)
-				: !app_permit(a, &w->permits, &w->request, w->args, result, &e)) {
-			client_send(a->connection->client, w->request, doc_copy(w->args),
-				w->progress ? on_progress : NULL, on_answer, w);
-			return;
-		}
-		error = &e;
+	if (error || !w->args || !(sign_is_asked(result) || client_login_is_asked(result))) {
+		end_request(w, result, error);
+	} else if (!sign_is_asked(result)) {
+		w->login = w->login ? w->login : own_login_new(w->app, NULL);
+		own_login_answer(w->login, w->request, w->args, result, on_login, w);
+	} else if (app_sign(w->app, &w->request, w->args, result, &e)) {
+		end_request(w, result, &e);
+	} else {
+		send_again(w);
 	}
-	remove_wait(w);
-	if (state)
-		answer(a, state, result, error);
-	else if (error && matters)
-		app_error(a, "%s", error->msg);
-	app_dirty(a);
 }
 
 static void on_progress(void *arg, const struct doc *progress)
@@ -291,33 +326,44 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 void app_request_for(struct app *a, void *state, enum request request, struct doc *args,
 	app_progress_fn *progress, app_answer_fn *answer)
 {
+	app_send(a, &(struct app_request){.page = state,
+			    .request = request,
+			    .args = args,
+			    .progress = progress,
+			    .answer = answer});
+}
+
+void app_send(struct app *a, const struct app_request *r)
+{
 	struct connection *c = a->connection;
 	const struct open_page *page = app_top(a);
 	struct request_wait *w;
 	struct err e;
 
-	if (!c->client || (a->spec->read_only && !is_read_request(request))) {
-		doc_free(args);
+	if (!c->client || (a->spec->read_only && !is_read_request(r->request))) {
+		doc_free(r->args);
 		err_set(&e, a->spec->read_only ? ERR_REFUSED : ERR_UNREACHABLE, "%s",
 			a->spec->read_only ? "this cockpit is read-only"
 					   : "not connected to a server");
-		answer(a, state, NULL, &e);
+		r->answer(a, r->arg ? r->arg : r->page, NULL, &e);
 		return;
 	}
-	while (page->state != state)
+	while (r->page && page->state != r->page)
 		page--;
 	watch_pause(a, false);
 	w = xcalloc(1, sizeof *w);
 	*w = (struct request_wait){.next = c->waits,
 		.app = a,
-		.page = page->serial,
-		.progress = progress,
-		.answer = answer,
-		.request = request};
+		.page = r->page ? page->serial : 0,
+		.arg = r->arg,
+		.progress = r->progress,
+		.answer = r->answer,
+		.request = r->request,
+		.login = r->login ? own_login_hold(r->login) : NULL};
 	c->waits = w;
-	if (request_is(request, REQ_COMMITS)) {
-		sign_add_identity(args, a->spec->start ? a->spec->start->repo : NULL);
-		w->args = doc_copy(args);
+	if (request_is(r->request, REQ_COMMITS)) {
+		sign_add_identity(r->args, a->spec->start ? a->spec->start->repo : NULL);
+		w->args = doc_copy(r->args);
 	}
-	client_send(c->client, request, args, progress ? on_progress : NULL, on_answer, w);
+	client_send(c->client, r->request, r->args, r->progress ? on_progress : NULL, on_answer, w);
 }

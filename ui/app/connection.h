@@ -8,6 +8,7 @@
 #include "ui/app/app.h"
 
 struct doc;
+struct own_login;
 
 /* Create a->connection. The status is "connecting" if a socket is configured. */
 void connection_init(struct app *a);
@@ -27,5 +28,19 @@ void app_request(struct app *a, enum request request, struct doc *args, app_prog
 /* Like app_request, but for the open page with this state, which need not be on top. */
 void app_request_for(struct app *a, void *state, enum request request, struct doc *args,
 	app_progress_fn *progress, app_answer_fn *answer);
+
+/* A request in its general form. */
+struct app_request {
+	void *page; /* the state of the open page that gets the answer; NULL if none needs to be
+		       open */
+	enum request request;
+	struct doc *args;
+	app_progress_fn *progress;
+	app_answer_fn *answer;
+	void *arg;		 /* what `answer` gets instead of the page's state; or NULL */
+	struct own_login *login; /* a login that several approvals share (own_login.h); or NULL */
+};
+
+void app_send(struct app *a, const struct app_request *r);
 
 #endif

@@ -50,23 +50,17 @@ int app_sign(struct app *a, enum request *request, struct doc *args, const struc
 	return rc;
 }
 
-int app_permit(struct app *a, struct permit_session **session, enum request *request,
-	struct doc *args, const struct doc *answer, struct err *e)
+int app_fetch_secrets(struct app *a, struct doc *args, const struct doc *answer, struct err *e)
 {
+	struct permit_session *session = NULL;
+	enum request request = REQUEST_APPROVE;
 	bool real = a->term->fd >= 0;
 	int rc;
 
-	if (!a->spec->permit_answer)
-		return err_set(e, ERR_REFUSED,
-			"this cockpit cannot leave permits on hosts: approve the change with "
-			"`opsdeck proposal review`");
-	if (real) {
+	if (real)
 		a->term->ops->suspend(a->term);
-		if (doc_get(answer, "permit"))
-			puts("Leaving permits with your own login ...");
-		fflush(stdout);
-	}
-	rc = a->spec->permit_answer(session, request, args, answer, e);
+	rc = a->spec->permit_answer(&session, &request, args, answer, e);
+	a->spec->permit_session_free(session);
 	if (real)
 		reclaim_terminal(a, false);
 	return rc;

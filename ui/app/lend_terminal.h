@@ -16,8 +16,9 @@ int app_run(struct app *a, const char *what, const struct strs *argv, int pause_
  * the terminal, since signing may ask for a passphrase. */
 int app_sign(struct app *a, enum request *request, struct doc *args, const struct doc *answer,
 	struct err *e) WARN_UNUSED;
-/* Call permit_answer (cli/enrol/permit.h), with the terminal available to ssh and sudo. */
-int app_permit(struct app *a, struct permit_session **session, enum request *request,
-	struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
+/* Add the secrets that an answer asks for to `args` (cli/enrol/permit.h). The user's commands that
+ * print them get the terminal, since they may draw a screen to ask for a passphrase. */
+int app_fetch_secrets(
+	struct app *a, struct doc *args, const struct doc *answer, struct err *e) WARN_UNUSED;
 
 #endif

@@ -21,6 +21,7 @@ struct ui_spec {
 	/* Callbacks that leave permits on hosts. permit_answer is NULL if no host is reachable. */
 	int (*permit_answer)(struct permit_session **session, enum request *request,
 		struct doc *args, const struct doc *answer, struct err *e);
+	struct permit_session *(*permit_session_for_set)(const struct strs *hosts);
 	void (*permit_session_free)(struct permit_session *s);
 	bool read_only;	    /* true to send only read requests, and to start no server */
 	const char *visit;  /* file that records when the cockpit was last used, or NULL */

@@ -14,22 +14,17 @@
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
-#include "ui/app/keyboard.h"
+#include "ui/change/approval_form.h"
 #include "ui/change/change.h"
 #include "ui/change/review.h"
-#include "ui/keymap/key.h"
 
 struct approve {
+	struct approval_form form;
 	struct subject about;
 	char *plan, *shown, *fingerprint;
-	char *confirm;	    /* the word to type as confirmation; NULL or "" if none is needed */
-	char *question;	    /* what approval does, such as "trust this key"; NULL for a change */
 	struct doc *window; /* the window for which the change is approved, or NULL for now */
 	char *when;	    /* that window as text */
-	struct field why, typed;
-	bool taken;	 /* true if the approval's reason was copied from the proposal */
-	bool placed;	 /* true once the change has been scrolled to its first step */
-	bool confirming; /* true if the cursor is in the confirmation field */
+	bool placed;	    /* true once the change has been scrolled to its first step */
 };
 
 static void open_approve(struct app *a, void *state, const struct subject *subject)
@@ -38,14 +33,15 @@ static void open_approve(struct app *a, void *state, const struct subject *subje
 	const struct review_page *r = review_current(a);
 
 	p->about = *subject;
-	p->why.multiline = true;
+	p->form.why.multiline = p->form.can_take = true;
 	if (r) {
 		p->plan = xstrdup(r->plan);
 		p->shown = xstrdup(r->shown);
 		p->fingerprint = xstrdup(r->fingerprint);
-		p->confirm = xstrdup(r->confirm);
-		p->question = xstrdup(r->question);
-		p->confirming = r->question;
+		p->form.confirm = xstrdup(r->confirm);
+		p->form.action = r->question ? xstrdup(r->question)
+					     : xasprintf("approve plan %.8s", r->plan);
+		p->form.confirming = p->form.is_question = r->question;
 		p->window = r->later ? doc_copy(r->window) : NULL;
 		p->when = r->later ? xstrdup(r->when) : NULL;
 	}
@@ -58,12 +54,9 @@ static void close_approve(void *state)
 	free(p->plan);
 	free(p->shown);
 	free(p->fingerprint);
-	free(p->confirm);
-	free(p->question);
 	doc_free(p->window);
 	free(p->when);
-	field_finish(&p->why);
-	field_finish(&p->typed);
+	approval_form_finish(&p->form);
 }
 
 static const char outdated[] = "the change is outdated: press esc, then a to read it again";
@@ -73,40 +66,6 @@ static bool is_outdated(struct app *a)
 	const struct review_page *r = review_current(a);
 
 	return !r || r->changed;
-}
-
-static void draw_confirm(struct app *a, struct approve *p, struct draw *d, struct rect in, int y)
-{
-	enum role_id role = p->confirming ? AS_STRONG : AS_DIM;
-	int x = in.x + 1, limit = in.x + in.w;
-	char text[200], key[32];
-
-	if (is_outdated(a)) {
-		canvas_fit(d->c, x, y, limit, AS_CRIT, outdated);
-	} else if (keyboard_is_discarding(a->keyboard)) {
-		canvas_fit(d->c, x, y, limit, AS_WARN, KEYBOARD_DISCARDING);
-	} else if (!str_empty(p->confirm)) {
-		if (p->question)
-			snprintf(text, sizeof text, "Type \"%s\" to %s: ", p->confirm, p->question);
-		else
-			snprintf(text, sizeof text,
-				"Type \"%s\" to approve plan %.8s: ", p->confirm, p->plan);
-		x = canvas_fit(d->c, x, y, limit, role, text) + 1;
-		field_draw(&p->typed, d->c,
-			(struct rect){x, y, limit - x - 1 > 1 ? limit - x - 1 : 1, 1},
-			p->confirming);
-	} else {
-		keymap_key(&a->keymap, DO_CONFIRM, key, sizeof key);
-		if (p->question)
-			snprintf(text, sizeof text, "Do you want to %s?  %s: yes   esc: no",
-				p->question, key);
-		else
-			snprintf(text, sizeof text, "Approve plan %.8s?  %s: yes   esc: no",
-				p->plan, key);
-		canvas_fit(d->c, x, y, limit, role, text);
-		if (p->confirming)
-			canvas_cursor(d->c, x, y);
-	}
 }
 
 /* Repeat the review's warnings in the approval dialog, worst first. */
@@ -127,8 +86,7 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 {
 	struct review_page *r = review_current(a);
 	size_t ticked = r ? runbook_pane_ticked(&r->beside, a, NULL) : 0;
-	int form_rows = at.h > 30 ? 8 : at.h > 16 ? 5 : 3;
-	int fields = p->question ? 1 : form_rows;
+	int fields = approval_form_rows(&p->form, at);
 	char title[96], right[64] = "";
 	CLEANUP(text_finish) struct text risks = {0};
 	struct rect panel, room;
@@ -159,43 +117,19 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 static void draw_approve(struct app *a, void *state, struct draw *d, struct rect at)
 {
 	struct approve *p = state;
-	struct rect panel = draw_frames(a, p, d, at);
-	char title[96], key[32];
 
-	d->c->cursor_x = -1;
-	if (p->question) {
-		draw_confirm(a, p, d, panel, panel.y);
-		return;
-	}
-	keymap_key(&a->keymap, DO_TAKE_REASON, key, sizeof key);
-	snprintf(title, sizeof title,
-		p->taken ? "Why, in the proposer's words (the commit will say so):"
-			 : "Why, in your own words (%s takes the proposer's):",
-		key);
-	canvas_fit(d->c, panel.x + 1, panel.y, panel.x + panel.w,
-		p->confirming ? AS_DIM : AS_STRONG, title);
-	field_draw(&p->why, d->c,
-		(struct rect){panel.x + 1, panel.y + 1, panel.w - 2, panel.h > 4 ? panel.h - 3 : 1},
-		!p->confirming);
-	draw_confirm(a, p, d, panel, panel.y + panel.h - 1);
+	approval_form_draw(
+		a, &p->form, d, draw_frames(a, p, d, at), is_outdated(a) ? outdated : NULL);
 }
 
 /* What the operator still has to do; NULL if the approval can be sent. */
 static const char *approval_obstacle(struct app *a, const struct approve *p)
 {
-	const char *why = field_text(&p->why);
-
 	if (is_outdated(a))
 		return outdated;
 	if (!review_current(a)->text.end_seen)
 		return review_unread(review_current(a), NULL);
-	if (!p->question && strspn(why, " \n") == strlen(why))
-		return "write a reason: it goes into the commit message";
-	if (!p->confirming)
-		return "check the reason, then press tab to go on";
-	if (!str_empty(p->confirm) && strcmp(field_text(&p->typed), p->confirm) != 0)
-		return "type the name exactly as shown";
-	return NULL;
+	return approval_form_obstacle(&p->form);
 }
 
 static void on_pending_approved(
@@ -249,12 +183,12 @@ static void approve(struct app *a, struct approve *p)
 	doc_set_str(args, "id", p->about.proposal);
 	doc_set_str(args, "plan", p->plan);
 	doc_set_str(args, "review_hash", p->shown);
-	doc_set_str(args, "reason", field_text(&p->why));
-	doc_set_bool(args, "taken", p->taken);
+	doc_set_str(args, "reason", field_text(&p->form.why));
+	doc_set_bool(args, "taken", p->form.taken);
 	if (p->window)
 		doc_set(args, "window", doc_copy(p->window));
-	if (!str_empty(p->confirm))
-		doc_set_str(args, "typed", field_text(&p->typed));
+	if (!str_empty(p->form.confirm))
+		doc_set_str(args, "typed", field_text(&p->form.typed));
 	runbook = &review_current(a)->beside;
 	runbook_pane_ticked(runbook, a, args);
 	checklist_spend(&a->checklist, runbook->name, &runbook->scope, p->about.proposal);
@@ -273,9 +207,9 @@ static void take_reason(const struct call *c)
 		app_error(c->app, "the proposer gave no reason");
 		return;
 	}
-	field_set(&p->why, r->reason);
-	p->taken = true;
-	p->confirming = false;
+	field_set(&p->form.why, r->reason);
+	p->form.taken = true;
+	p->form.confirming = false;
 }
 
 static void turn_page(const struct call *c)
@@ -284,13 +218,6 @@ static void turn_page(const struct call *c)
 
 	if (r)
 		text_scroll(&r->text, (c->action == DO_PAGE_UP ? -1 : 1) * text_page(&r->text));
-}
-
-static void next_field(const struct call *c)
-{
-	struct approve *p = c->state;
-
-	p->confirming = !p->confirming || p->question;
 }
 
 static void confirm_approval(const struct call *c)
@@ -306,46 +233,18 @@ static void reject(const struct call *c)
 
 static bool has_reason(const struct call *c)
 {
-	return !((const struct approve *)c->state)->question;
+	return !((const struct approve *)c->state)->form.is_question;
 }
 
 static const struct page_action actions[] = {
 	{DO_TAKE_REASON, take_reason, has_reason},
 	{DO_PAGE_UP, turn_page, NULL},
 	{DO_PAGE_DOWN, turn_page, NULL},
-	{DO_NEXT_FIELD, next_field, has_reason},
+	{DO_NEXT_FIELD, approval_form_next_field, has_reason},
 	{DO_CONFIRM, confirm_approval, NULL},
 	{DO_REJECT, reject, NULL},
 	{0},
 };
-
-static void key(struct app *a, void *state, int32_t k)
-{
-	struct approve *p = state;
-	char confirm[32];
-
-	if (!p->confirming) {
-		field_key(&p->why, k);
-		p->taken = p->taken && *field_text(&p->why);
-		return;
-	}
-	if (k == KEYCODE_ENTER) {
-		keymap_key(&a->keymap, DO_CONFIRM, confirm, sizeof confirm);
-		app_info(a, "Enter does not approve; %s does", confirm);
-	} else if (!str_empty(p->confirm)) {
-		field_key(&p->typed, k);
-	}
-}
-
-static void paste(struct app *a, void *state, const char *text, size_t n)
-{
-	struct approve *p = state;
-
-	if (p->confirming)
-		app_error(a, "type the confirmation; it cannot be pasted");
-	else
-		field_paste(&p->why, text, n);
-}
 
 static void status(struct app *a, void *state, struct buf *out)
 {
@@ -356,8 +255,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	keymap_key(&a->keymap, DO_CONFIRM, k, sizeof k);
 	if (why)
 		buf_adds(out, why);
-	else if (p->question)
-		buf_addf(out, "press %s to %s", k, p->question);
+	else if (p->form.is_question)
+		buf_addf(out, "press %s to %s", k, p->form.action);
 	else if (p->when)
 		buf_addf(out, "%s approves plan %.8s for %s", k, p->plan, p->when);
 	else
@@ -372,7 +271,7 @@ const struct page_class page_approve = {
 	.open = open_approve,
 	.close = close_approve,
 	.draw = draw_approve,
-	.key = key,
-	.paste = paste,
+	.key = approval_form_key,
+	.paste = approval_form_paste,
 	.status = status,
 };

@@ -11,6 +11,7 @@
 #include "ui/app/app.h"
 
 struct doc;
+struct review;
 
 extern const struct page_class page_review, page_approve, page_adopt, page_restore, page_deploy;
 
@@ -30,6 +31,13 @@ bool change_can_edit(const struct call *c);
 void change_browse_backups(struct app *a, const char *host);
 /* Send an approval, and open the progress page. Takes ownership of `args`. */
 void change_approve(struct app *a, const struct subject *s, struct doc *args);
+
+/* Open one review for several proposals, among which "updates" stands for the routine updates. */
+void change_review_set(struct app *a, const struct strs *ids);
+/* Show reviews that follow each other in *all, for reading only. Takes the lines of *all. */
+void change_show_reviews(struct app *a, const char *name, struct review *all);
+/* Take back the approvals of queued changes. */
+void change_cancel(struct app *a, const struct strs *ids);
 
 enum reason_for {
 	REASON_REJECT,

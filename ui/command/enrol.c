@@ -1,8 +1,8 @@
-/* The key that runs `opsdeck host enrol` on the terminal. */
+/* The key that runs `opsdeck host enrol` in a dialog. */
 #include "config.h"
 
 #include "base/mem.h"
-#include "ui/app/lend_terminal.h"
+#include "ui/app/pty.h"
 #include "ui/page/page.h"
 
 static void run_enrol(struct app *a, const struct strs *hosts)
@@ -13,17 +13,11 @@ static void run_enrol(struct app *a, const struct strs *hosts)
 		app_error(a, "the hosts of the demo cannot be enrolled");
 		return;
 	}
-	if (a->term->fd < 0 || !a->spec->command) {
-		app_error(a, "enrolling %zu host%s needs a terminal", hosts->n,
-			hosts->n == 1 ? "" : "s");
-		return;
-	}
-	strs_copy(&argv, a->spec->command);
 	strs_add(&argv, "host");
 	strs_add(&argv, "enrol");
 	strs_add(&argv, "--");
 	strs_copy(&argv, hosts);
-	app_run(a, "enrol", &argv, 0);
+	pty_run_opsdeck(a, "enrol", &argv);
 }
 
 /* Enrol the selected hosts. On an ordinary row, first list all hosts that need enrolment. */

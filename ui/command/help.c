@@ -85,9 +85,12 @@ static void add_actions(struct app *a, struct help *h, bool here)
 {
 	for (int i = 0; i < DO_COUNT; i++) {
 		const struct action_row *row = &action_table[i];
+		int32_t key = keymap_first(&a->keymap, (enum action_id)i);
+		bool works = key ? keymap_find(&a->keymap, key, h->contexts) == (enum action_id)i
+				 : row->contexts & h->contexts;
 		char keys[96];
 
-		if (((row->contexts & h->contexts) != 0) != here)
+		if (works != here)
 			continue;
 		keymap_keys(&a->keymap, (enum action_id)i, keys, sizeof keys);
 		add_entry(h, keys, row->name, row->help, app_forbidden(a, (enum action_id)i));

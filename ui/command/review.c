@@ -6,7 +6,7 @@
 #include "model/finding/values.h"
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
-#include "ui/app/lend_terminal.h"
+#include "ui/app/pty.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/review.h"
@@ -74,22 +74,13 @@ static void list_selected(struct strs *ids, const struct call *c)
 	}
 }
 
-/* Run `opsdeck proposal VERB IDS` on the terminal, which ssh and sudo may need anyway. */
-static void run_on_set(struct app *a, const char *verb, const struct strs *ids)
+/* Bring the hosts up to date whose enrolment is old. */
+static void review_hosts(struct app *a)
 {
-	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP(strs_finish) struct strs args = {0};
 
-	if (!a->spec->command || a->snap->mirror) {
-		app_error(a, "%s several proposals in the cockpit of their own bastion", verb);
-		return;
-	}
-	strs_copy(&argv, a->spec->command);
-	strs_add(&argv, "proposal");
-	strs_add(&argv, verb);
-	strs_add(&argv, "--");
-	strs_copy(&argv, ids);
-	if (app_run(a, verb, &argv, 0) == 0)
-		app_unmark(a);
+	strs_split(&args, "proposal review " PENDING_HOSTS, ' ');
+	pty_run_opsdeck(a, "bring hosts up to date", &args);
 }
 
 static void review_updates(const struct call *c)
@@ -97,7 +88,7 @@ static void review_updates(const struct call *c)
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	strs_add(&ids, PENDING_UPDATES);
-	run_on_set(c->app, "review", &ids);
+	change_review_set(c->app, &ids);
 }
 
 /* The key works everywhere, but the footer names it only beside an update. */
@@ -115,8 +106,13 @@ static void review_selected(const struct call *c)
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	list_selected(&ids, c);
-	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES) || strs_has(&ids, PENDING_HOSTS))
-		run_on_set(c->app, "review", &ids);
+	if (ids.n > 1 || strs_has(&ids, PENDING_UPDATES)) {
+		app_unmark(c->app);
+		change_review_set(c->app, &ids);
+		return;
+	}
+	if (strs_has(&ids, PENDING_HOSTS))
+		review_hosts(c->app);
 	else if (ids.n && app_has_marks(c->app))
 		change_open_proposal(c->app, &(struct subject){.proposal = ids.v[0]});
 	/* Let the proposal's state choose the page: an interrupted change shows its progress. */
@@ -130,9 +126,15 @@ static void review_selected(const struct call *c)
 		app_open(c->app, &page_review, &(struct subject){.proposal = remedy->id});
 }
 
+/* The page of a set decides for itself which keys apply. */
+static bool is_set(const struct call *c)
+{
+	return app_top(c->app)->class->contexts & IN_SET;
+}
+
 static bool has_proposal(const struct call *c)
 {
-	return c->subject.proposal || c->subject.type == SUBJECT_AUTO_RULE ||
+	return is_set(c) || c->subject.proposal || c->subject.type == SUBJECT_AUTO_RULE ||
 	       c->subject.type == SUBJECT_UPDATES || rows_remedy(c->app->snap, c->finding);
 }
 
@@ -145,36 +147,18 @@ static void review_commits(const struct call *c)
 
 const struct handler do_incoming = {.run = review_commits};
 
-static void on_cancelled(
-	struct app *a, void *state, const struct doc *result, const struct err *error)
-{
-	(void)state;
-	if (error)
-		app_error(a, "cancel: %s", error->msg);
-	else
-		app_info(a, "%s is cancelled, and waits for a decision again",
-			doc_get_str(result, "id", "the change"));
-}
-
 static void cancel_selected(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs ids = {0};
 
 	list_selected(&ids, c);
-	if (ids.n > 1) {
-		run_on_set(c->app, "cancel", &ids);
-	} else if (ids.n) {
-		struct doc *args = doc_new_map();
-
-		doc_set_str(args, "id", ids.v[0]);
-		app_request(c->app, REQUEST_UNQUEUE, args, NULL, on_cancelled);
-	}
+	change_cancel(c->app, &ids);
 	app_unmark(c->app);
 }
 
 static bool is_queued(const struct call *c)
 {
-	return c->proposal && c->proposal->state == PROPOSAL_APPROVED;
+	return c->proposal ? c->proposal->state == PROPOSAL_APPROVED : is_set(c);
 }
 
 const struct handler do_unqueue = {.run = cancel_selected, .offered = is_queued};

@@ -32,7 +32,9 @@ enum context {
 	IN_FILE = 1 << 21,	   /* a page or row that shows a file of the ops repo */
 	IN_UPDATES = 1 << 22,	   /* the row that stands for all routine updates */
 	IN_APPLICATIONS = 1 << 23, /* the table of applications */
-	IN_ANY = 1 << 24,	   /* every page except dialogs */
+	IN_SET = 1 << 24,	   /* the page of a set of proposals */
+	IN_REVIEWS = 1 << 25,	   /* the whole reviews behind a row of a set */
+	IN_ANY = 1 << 26,	   /* every page except dialogs */
 };
 
 /* The privileges that an action requires; app_forbidden enforces them. */
@@ -50,8 +52,10 @@ enum access {
  * handler.
  */
 #define ACTIONS(X)                                                                                 \
-	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK, VIEW, do_open,   \
-		"open", "open the selected row")                                                   \
+	X(LEAVE_OUT, "leave-out", "space", IN_SET, CHANGE, by_page, "leave out",                   \
+		"leave this update out, or take it back")                                          \
+	X(OPEN, "open", "enter", IN_LIST | IN_FINDING | IN_PROPOSAL | IN_RUNBOOK | IN_SET, VIEW,   \
+		do_open, "open", "open the selected row")                                          \
 	X(TIMELINE, "timeline", "u", IN_HOME, VIEW, do_timeline, "timeline",                       \
 		"show what has happened, and where you last looked")                               \
 	X(ZOOM, "zoom", "z", IN_HOME, VIEW, by_page, "zoom",                                       \
@@ -69,9 +73,10 @@ enum access {
 		"show the previous figure's graph")                                                \
 	X(DIFF, "diff", "d", IN_FINDING, VIEW, do_diff, "diff",                                    \
 		"show what differs from the reference")                                            \
-	X(REVIEW, "review", "a", IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE | IN_UPDATES, \
-		CHANGE, do_review, "review", "read exactly what a proposed change would do")       \
-	X(UPDATES, "review-updates", "M", IN_ANY, CHANGE, do_review_updates, "review all",         \
+	X(REVIEW, "review", "a",                                                                   \
+		IN_PROPOSAL | IN_REVIEW | IN_FINDING | IN_AUTO_RULE | IN_UPDATES | IN_SET, CHANGE, \
+		do_review, "review", "read exactly what a proposed change would do")               \
+	X(UPDATES, "review-updates", "M", IN_ANY, VIEW, do_review_updates, "review all",           \
 		"review all routine updates together")                                             \
 	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
@@ -92,11 +97,11 @@ enum access {
 		"show the timeline of this host, finding or file")                                 \
 	X(RUNBOOK, "runbook", "r", IN_FINDING | IN_REVIEW | IN_PROPOSAL | IN_DIFF, VIEW,           \
 		do_runbook, "runbook", "read the runbook: what to do about it")                    \
-	X(APPROVE, "approve", "A", IN_REVIEW | IN_PROPOSAL, CHANGE, by_page, "approve",            \
+	X(APPROVE, "approve", "A", IN_REVIEW | IN_PROPOSAL | IN_SET, CHANGE, by_page, "approve",   \
 		"approve the change, after reading all of it")                                     \
-	X(SCHEDULE, "schedule", "W", IN_REVIEW, CHANGE, by_page, "later",                          \
+	X(SCHEDULE, "schedule", "W", IN_REVIEW | IN_SET, CHANGE, by_page, "later",                 \
 		"approve the change for the next maintenance window")                              \
-	X(UNQUEUE, "unqueue", "x", IN_PROPOSAL, CHANGE, do_unqueue, "cancel",                      \
+	X(UNQUEUE, "unqueue", "x", IN_PROPOSAL | IN_SET, CHANGE, do_unqueue, "cancel",             \
 		"cancel a queued change, or all marked ones")                                      \
 	X(REJECT, "reject", "ctrl-x", IN_REVIEW | IN_APPROVE | IN_PROPOSAL, CHANGE, by_page,       \
 		"reject", "reject the proposal; roll back a change that did not finish")           \
@@ -110,8 +115,8 @@ enum access {
 		"enrol hosts, or renew their enrolment")                                           \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \
 		"edit a copy of the proposal, document or Compose file, and propose it")           \
-	X(DETAILS, "details", "w", IN_REVIEW | IN_ADOPT | IN_COMMIT, VIEW, by_page, "details",     \
-		"show or hide details: policy, waves, whole hashes, a commit's record")            \
+	X(DETAILS, "details", "w", IN_REVIEW | IN_REVIEWS | IN_ADOPT | IN_COMMIT, VIEW, by_page,   \
+		"details", "show or hide details: policy, waves, whole hashes, a commit's record") \
 	X(ASK, "ask", "t", IN_FINDING, CHANGE, do_ask, NULL, "ask the agent about this finding")   \
 	X(SIDES, "side-by-side", "D", IN_PATCH | IN_REVIEW, VIEW, by_page, "split",                \
 		"show a diff side by side, or unified again")                                      \

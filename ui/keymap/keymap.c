@@ -179,7 +179,8 @@ static bool contexts_overlap(unsigned a, unsigned b)
 {
 	const unsigned dialogs = IN_DIALOG | IN_APPROVE;
 	const unsigned lists = IN_LIST | IN_HOME | IN_FINDING | IN_PROPOSAL | IN_ENROL | IN_COMMIT;
-	const unsigned texts = ~(dialogs | IN_LIST | IN_HOME | IN_ENROL);
+	/* The keys of a set are meant to take the place of those of its text. */
+	const unsigned texts = ~(dialogs | IN_LIST | IN_HOME | IN_ENROL | IN_SET);
 
 	if ((a & IN_ANY) && (b & ~dialogs))
 		return true;

@@ -20,6 +20,7 @@
 #include "base/codec/json.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
+#include "config/proposal/set_row.h"
 
 #define WRAP_INDENT 6
 
@@ -368,11 +369,15 @@ static void add_wrapped(struct buf *text, const char *first, const char *more, c
 	} while (*s);
 }
 
+static bool is_ascii(void)
+{
+	return !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
+}
+
 static void format_line(struct buf *text, const struct review *v, size_t i, size_t width)
 {
 	const struct review_line *l = &v->lines[i];
 	const char *value = review_value(l), *prefix = review_prefix(l->type);
-	bool ascii = !out_is_styled() || !str_eq(nl_langinfo(CODESET), "UTF-8");
 	int name = value ? (int)(value - 1 - l->text) : 0;
 	CLEANUP_FREE char *first = NULL, *more = NULL;
 
@@ -388,7 +393,7 @@ static void format_line(struct buf *text, const struct review *v, size_t i, size
 	if (width && i && !strncmp(l[-1].text, l->text, (size_t)name + 1))
 		name = 0;
 	first = xasprintf("  %-9.*s %s%s", name, l->text,
-		l->state ? finding_state_sign(l->state, ascii) : "", l->state ? " " : "");
+		l->state ? finding_state_sign(l->state, is_ascii()) : "", l->state ? " " : "");
 	more = xasprintf("%*s", VALUE_COLUMN + 2, "");
 	add_wrapped(text, first, more, value, width, true);
 }
@@ -435,6 +440,29 @@ void out_format_review(
 		for (; at < text->len; at++)
 			if (text->data[at] == '\n')
 				buf_addc(colours, style);
+	}
+}
+
+void out_format_rows(struct buf *text, struct buf *colours, const struct set_rows *rows)
+{
+	static const char below[] = "        ";
+	size_t width = terminal_width(), box = strlen("  [x] ");
+	struct set_layout layout = set_rows_layout(rows, width > box ? width - box : 0, is_ascii());
+
+	for (const struct set_row *r = rows->v; r && r < rows->v + rows->n; r++) {
+		CLEANUP(strs_finish) struct strs cells = {0};
+		CLEANUP_FREE char *row = NULL;
+		size_t at = text->len;
+
+		set_row_cells(&cells, r, &layout);
+		row = strs_join(&(struct strs){.v = cells.v, .n = SET_CELL_COUNT}, "");
+		add_wrapped(text, r->left_out ? "  [ ] " : "  [x] ", below, row, width, true);
+		for (size_t i = SET_CELL_COUNT; i < cells.n; i++)
+			add_wrapped(text, below, below, cells.v[i], width, true);
+		for (; at < text->len; at++)
+			if (text->data[at] == '\n')
+				buf_addc(colours,
+					r->type == SET_ROW_SECURITY && !r->left_out ? BOLD : 0);
 	}
 }
 

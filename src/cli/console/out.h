@@ -13,6 +13,7 @@
 struct buf;
 struct doc;
 struct review;
+struct set_rows;
 
 /*
  * True if output is styled for a person: on a terminal, unless NO_COLOR is set or TERM is dumb.
@@ -50,6 +51,8 @@ void out_review(const struct review *v, bool unfolded);
 /* Append a review's text to `text`, and one colour code per line to `colours`. */
 void out_format_review(
 	struct buf *text, struct buf *colours, const struct review *v, bool unfolded);
+/* The same for the rows of a set. */
+void out_format_rows(struct buf *text, struct buf *colours, const struct set_rows *rows);
 /* Append the review in a server response as plain text. Fails as review_from_answer. */
 int out_add_review(struct buf *text, const struct doc *answer, struct err *e) WARN_UNUSED;
 /* Print lines with `colours` from out_format_review (or NULL). Return the number of lines. */

@@ -2,114 +2,274 @@
 
 #include "config/proposal/condense.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/file.h"
 #include "base/mem.h"
 #include "config/proposal/job.h"
 #include "config/proposal/review.h"
 #include "model/proposal/proposal.h"
 
-#define CHECKSUM " offer="
-#define DIGEST "sha256:"
-#define DIGEST_SHOWN 12
+#define PACKAGES "packages"
 
 /* The types of lines, in the order in which they are shown. A line is stored as "DIGIT TEXT". */
-enum topic { UPGRADE, ADDITION, REMOVAL, DANGER, WARNING, REMARK, TOPIC_COUNT };
+enum topic { REMOVAL, DANGER, WARNING, ONLY_NOW, REBOOT, ADDITION, REMARK, TOPIC_COUNT };
 
 static const struct {
 	const char *name;
 	enum finding_state state;
 } topics[TOPIC_COUNT] = {
-	[UPGRADE] = {"Versions", FINDING_OK},
-	[ADDITION] = {"Adds", FINDING_OK},
 	[REMOVAL] = {"REMOVES", FINDING_CRIT},
 	[DANGER] = {REVIEW_RISKS, FINDING_CRIT},
 	[WARNING] = {REVIEW_RISKS, FINDING_WARN},
+	[ONLY_NOW] = {"Only now", FINDING_WARN},
+	[REBOOT] = {"Reboots", FINDING_OK},
+	[ADDITION] = {"Adds", FINDING_OK},
 	[REMARK] = {"Note", FINDING_OK},
+};
+
+/* The steps that the rows and lines can describe completely, with the params that they may have. */
+static const struct {
+	const char *start, *params[5];
+} routine_steps[] = {
+	{"package upgrade all ", {"offer", "except"}},
+	{"package upgrade security ", {"offer", "except"}},
+	{"package full-upgrade all ", {"offer", "except"}},
+	{"package refresh all ", {"daily"}},
+	{"compose update /", {"from", "to", "in", "backup"}},
+	{"compose patch /", {"from", "to", "in", "backup"}},
+	{"reboot host if-needed ", {NULL}},
+};
+
+/* A proposal that is not left out. */
+struct condensed_part {
+	char *host;    /* NULL if its review is shown in full */
+	char *subject; /* "packages", its images, or else its id */
+};
+
+/* A routine update, while its review is read. */
+struct reading {
+	struct condensed *c;
+	const struct condense_input *in;
+	char number[24]; /* its index in c->parts */
+	char *host;
+	bool is_left_out;   /* true while a line is read that names a package as left out */
+	struct strs steps;  /* the words of each step, with a blank at the end */
+	struct strs images; /* the old and new images that the steps name */
+	struct strs security, subjects;
 };
 
 void condensed_finish(struct condensed *c)
 {
-	groups_finish(&c->steps);
+	review_finish(&c->common);
+	set_rows_finish(&c->rows);
+	review_finish(&c->notes);
+	for (size_t i = 0; i < c->part_count; i++) {
+		free(c->parts[i].host);
+		free(c->parts[i].subject);
+	}
+	free(c->parts);
 	groups_finish(&c->lines);
 	groups_finish(&c->restarts);
-	strs_finish(&c->hosts);
+	*c = (struct condensed){0};
 }
 
-/* ---- reading a review ---- */
+static void reading_finish(struct reading *r)
+{
+	free(r->host);
+	strs_finish(&r->steps);
+	strs_finish(&r->images);
+	strs_finish(&r->security);
+	strs_finish(&r->subjects);
+}
+
+/* ---- reading the steps ---- */
+
+/* Append the values of a step's param. */
+static void read_param(struct strs *out, const char *words, const char *name)
+{
+	CLEANUP_FREE char *key = xasprintf(" %s=", name), *value = NULL;
+	const char *at = strstr(words, key);
+
+	if (!at)
+		return;
+	value = xstrndup(at + strlen(key), strcspn(at + strlen(key), " "));
+	strs_split(out, value, ',');
+}
+
+/* Return the length of an image's name, without its tag and digest. */
+static size_t image_name_length(const char *image)
+{
+	const char *base = path_base(image);
+
+	return (size_t)(base - image) + strcspn(base, ":@");
+}
+
+/* True if each new image is a version of the old one, so that a row need not say whose it is. */
+static bool keeps_image_names(const char *words)
+{
+	CLEANUP(strs_finish) struct strs from = {0}, to = {0};
+
+	read_param(&from, words, "from");
+	read_param(&to, words, "to");
+	for (size_t i = 0; i < from.n && i < to.n; i++)
+		if (image_name_length(from.v[i]) != image_name_length(to.v[i]) ||
+			strncmp(from.v[i], to.v[i], image_name_length(to.v[i])))
+			return false;
+	return from.n == to.n && (from.n || !str_starts(words, TYPE_COMPOSE));
+}
 
 static bool is_update_step(const char *words)
 {
-	static const char *const routine[] = {"package upgrade ", "package full-upgrade ",
-		"package refresh ", "reboot host ", "compose update ", "compose patch "};
+	CLEANUP(strs_finish) struct strs parts = {0}, keys = {0};
 
-	for (size_t i = 0; i < sizeof routine / sizeof *routine; i++)
-		if (str_starts(words, routine[i]))
-			return true;
+	strs_split(&parts, words, ' ');
+	for (size_t i = 0; i < sizeof routine_steps / sizeof *routine_steps; i++) {
+		if (!str_starts(words, routine_steps[i].start))
+			continue;
+		for (size_t k = 3; k + 1 < parts.n; k++) {
+			parts.v[k][strcspn(parts.v[k], "=")] = '\0';
+			if (!str_in(parts.v[k], routine_steps[i].params) ||
+				strs_has(&keys, parts.v[k]))
+				return false;
+			strs_add(&keys, parts.v[k]);
+		}
+		return keeps_image_names(words);
+	}
 	return false;
 }
 
-/* Drop the checksum of the versions, which would keep equal steps from merging. Caller frees. */
-static char *without_checksum(const char *words)
-{
-	const char *at = strstr(words, CHECKSUM), *digits = at ? at + strlen(CHECKSUM) : NULL;
-
-	if (!at || strspn(digits, "0123456789") != strcspn(digits, " "))
-		return xstrdup(words);
-	return xasprintf("%.*s%s", (int)(at - words), words, digits + strcspn(digits, " "));
-}
-
-/* List the steps of a review, and set *host. Return false unless it is a routine update. */
-static bool read_steps(struct strs *steps, char **host, const struct review *v)
+/* List the steps of a review, and set r->host. Return false unless it is a routine update. */
+static bool read_steps(struct reading *r, const struct review *v)
 {
 	bool is_offer = false, rollback;
 	size_t number;
 
 	for (const struct review_line *l = v->lines; l && l < v->lines + v->line_count; l++) {
-		CLEANUP_FREE char *on = NULL;
-		const char *words = job_review_read_head(l, &rollback, &number, &on);
+		CLEANUP_FREE char *on = NULL, *words = NULL;
+		const char *head = job_review_read_head(l, &rollback, &number, &on);
 
 		is_offer |= str_eq(l->code, REVIEW_CODE_OFFER) && l->type == REVIEW_KEY;
+		if (str_eq(l->code, REVIEW_CODE_SECURITY) && strmap_get(&l->fields, PACKAGES))
+			strs_split(&r->security, strmap_get(&l->fields, PACKAGES), ' ');
 		if (l->type == REVIEW_SAME) /* part of the data that a permit would cover */
 			return false;
 		if (l->type != REVIEW_HEAD)
 			continue;
-		if (!words || rollback || !is_update_step(words) || (*host && !str_eq(*host, on)))
+		words = head ? xasprintf("%s ", head) : NULL;
+		if (!words || rollback || !is_update_step(words) ||
+			(r->host && !str_eq(r->host, on)))
 			return false;
-		str_set(host, on);
-		strs_take(steps, without_checksum(words));
+		str_set(&r->host, on);
+		strs_take(&r->steps, TAKE(words));
 	}
-	return is_offer && steps->n;
+	return is_offer && r->steps.n;
 }
 
-static const char *host_of(const char *label)
-{
-	return strrchr(label, ' ') + 1;
-}
+/* ---- reading a routine update ---- */
 
-static void add_line(struct condensed *c, const char *label, enum topic topic, const char *text)
+static void add_line(const struct reading *r, enum topic topic, const char *text)
 {
 	CLEANUP_FREE char *line = xasprintf("%d %s", topic, text);
 
-	groups_add(&c->lines, line, label);
+	if (!r->in->left_out)
+		groups_add(&r->c->lines, line, r->number);
+}
+
+static struct set_row *add_row(const struct reading *r, enum set_row_type type, const char *name,
+	const char *from, const char *to)
+{
+	CLEANUP_FREE char *version = xstrdup(to);
+	const struct set_row like = {.type = type,
+		.to = version,
+		.left_out =
+			r->in->left_out ||
+			(r->in->wanted_out ? strs_has(r->in->wanted_out, name) : r->is_left_out)};
+
+	return set_rows_add(&r->c->rows, &like, name, from, r->in->id, r->host);
+}
+
+/* Return the tag of an image. Caller frees. */
+static char *image_tag(const char *image)
+{
+	const char *rest = image + image_name_length(image);
+
+	return *rest == ':' ? xstrndup(rest + 1, strcspn(rest + 1, "@")) : xstrdup("latest");
+}
+
+/* Return the size of the copy of the data that the review foresees, or NULL. */
+static const char *copy_size(const struct review *v)
+{
+	for (size_t i = 0; i < v->line_count; i++)
+		if (str_eq(v->lines[i].code, REVIEW_CODE_COPY_SIZE))
+			return strmap_get(&v->lines[i].fields, "size");
+	return NULL;
+}
+
+static void add_images(struct reading *r, const char *words)
+{
+	CLEANUP(strs_finish) struct strs from = {0}, to = {0};
+	const char *size = copy_size(r->in->review);
+
+	read_param(&from, words, "from");
+	read_param(&to, words, "to");
+	for (size_t i = 0; i < from.n; i++) {
+		CLEANUP_FREE char *name = xstrndup(from.v[i], image_name_length(from.v[i]));
+		CLEANUP_FREE char *old = image_tag(from.v[i]), *new = image_tag(to.v[i]);
+		CLEANUP_FREE char *rebuilt = xasprintf("a new build of %s", new);
+		struct set_row *row = str_eq(old, new)
+					      ? add_row(r, SET_ROW_IMAGE, name, NULL, rebuilt)
+					      : add_row(r, SET_ROW_IMAGE, name, old, new);
+
+		free(TAKE(row->remark));
+		if (size && !i && row->ids.n == 1)
+			row->remark = xasprintf("copies %s of data first", size);
+		strs_add_once(&r->subjects, path_base(name));
+	}
+	strs_copy(&r->images, &from);
+	strs_copy(&r->images, &to);
+	if (strstr(words, " backup="))
+		add_line(r, WARNING, "it goes on without a complete copy of the data");
+}
+
+static void add_step(struct reading *r, const char *words)
+{
+	if (str_starts(words, TYPE_COMPOSE))
+		add_images(r, words);
+	else if (str_starts(words, TYPE_REBOOT))
+		add_line(r, REBOOT, "if the updates ask for it");
+	else
+		strs_add_once(&r->subjects, PACKAGES);
+	if (str_starts(words, "package refresh "))
+		add_row(r, SET_ROW_LISTS, "package lists", NULL,
+			strstr(words, " daily=") ? "refresh, and then every day" : "refresh");
+}
+
+static bool names_object(const struct reading *r, const char *subject)
+{
+	CLEANUP_FREE char *object = xasprintf(" %s ", subject);
+
+	for (size_t i = 0; i < r->steps.n; i++)
+		if (strstr(r->steps.v[i], object))
+			return true;
+	return false;
 }
 
 /* Add a labelled line without the name of its host or project, so that equal lines can merge. */
-static void add_key(
-	struct condensed *c, const char *label, const char *steps, const struct review_line *l)
+static void add_key(const struct reading *r, const struct review_line *l)
 {
 	const char *value = review_value(l);
 	CLEANUP_FREE char *subject = xstrndup(value, strcspn(value, ":")), *text = NULL;
-	CLEANUP_FREE char *place = xasprintf(" on %s", host_of(label));
-	CLEANUP_FREE char *object = xasprintf(" %s ", subject), *words = xasprintf("%s ", steps);
+	CLEANUP_FREE char *place = xasprintf(" on %s", r->host);
 
 	if (str_starts(l->text, "Note\t") || str_starts(l->text, "Earlier\t"))
-		add_line(c, label, REMARK, value);
+		add_line(r, REMARK, value);
 	if (!l->state || str_starts(l->text, "For\t") || str_eq(l->code, REVIEW_CODE_SEE_WARNINGS))
 		return;
 	if (str_starts(value + strlen(subject), ": ") &&
-		(str_eq(subject, host_of(label)) || strstr(words, object)))
+		(str_eq(subject, r->host) || names_object(r, subject)))
 		value += strlen(subject) + strlen(": ");
 	if (str_eq(subject, "if-needed"))
 		text = xasprintf("the reboot: %s", value);
@@ -118,169 +278,269 @@ static void add_key(
 			value, strlen(value) - (str_ends(value, place) ? strlen(place) : 0));
 	if (str_ends(text, ","))
 		text[strlen(text) - 1] = '\0';
-	add_line(c, label, l->state == FINDING_WARN ? WARNING : DANGER, text);
+	add_line(r, l->state == FINDING_WARN ? WARNING : DANGER, text);
 }
 
-/* If two lines remove "NAME OLD" and add "NAME NEW", return "NAME OLD -> NEW". Caller frees. */
-static char *version_change(const struct review_line *l)
+/* If line i removes "NAME OLD" and the next adds "NAME NEW", return NAME. Caller frees. */
+static char *upgraded_package(const struct review *v, size_t i)
 {
-	size_t name = strcspn(l->text, " ") + 1;
+	const struct review_line *l = &v->lines[i];
+	size_t name = strcspn(l->text, " ");
 
-	if (l->type != REVIEW_REMOVED || l[1].type != REVIEW_ADDED || !l->text[name - 1] ||
-		strncmp(l->text, l[1].text, name))
+	if (l->type != REVIEW_REMOVED || i + 1 == v->line_count || l[1].type != REVIEW_ADDED ||
+		!l->text[name] || strncmp(l->text, l[1].text, name + 1))
 		return NULL;
-	return xasprintf("%s -> %s", l->text, l[1].text + name);
+	return xstrndup(l->text, name);
 }
 
-/* True if the text is an image that the params of the steps show already. */
-static bool names_image(const char *steps, const char *text)
+static const char *field(const struct review_line *l, const char *name)
 {
-	return str_starts(steps, TYPE_COMPOSE) && !strchr(text, ' ') && strstr(steps, text);
+	return strmap_get(&l->fields, name) ? strmap_get(&l->fields, name) : "";
 }
 
-static void add_restarts(struct condensed *c, const char *label, const char *names)
+void condense_list_packages(struct strs *upgraded, struct strs *left_out, const struct review *v)
+{
+	for (size_t i = 0; i < v->line_count; i++) {
+		char *name = upgraded_package(v, i);
+
+		if (name)
+			strs_take(upgraded, name);
+		else if (str_eq(v->lines[i].code, REVIEW_CODE_LEFT_OUT))
+			strs_add(left_out, field(&v->lines[i], "package"));
+	}
+}
+
+static void add_restarts(const struct reading *r, const char *names)
 {
 	CLEANUP(strs_finish) struct strs units = {0};
 
 	strs_split(&units, names, ' ');
-	for (size_t i = 0; i < units.n; i++)
-		groups_add(&c->restarts, units.v[i], label);
+	for (size_t i = 0; !r->in->left_out && i < units.n; i++)
+		groups_add(&r->c->restarts, units.v[i], r->number);
 }
 
-bool condensed_add(struct condensed *c, const char *id, const struct review *v)
+static void add_left_out(struct reading r, const struct review_line *l)
 {
-	CLEANUP(strs_finish) struct strs list = {0};
-	CLEANUP_FREE char *host = NULL, *label = NULL, *steps = NULL;
+	r.is_left_out = true;
+	add_row(&r, str_eq(field(l, "class"), "security") ? SET_ROW_SECURITY : SET_ROW_PACKAGE,
+		field(l, "package"), field(l, "from"), field(l, "to"));
+}
 
-	if (!read_steps(&list, &host, v))
-		return false;
-	label = xasprintf("%s %s", id, host);
-	steps = strs_join(&list, " + ");
-	groups_add(&c->steps, steps, label);
-	strs_add_once(&c->hosts, host);
+static void add_review_line(const struct reading *r, const struct review_line *l)
+{
+	if (review_is_content(l) && !strs_has(&r->images, l->text))
+		add_line(r, l->type == REVIEW_ADDED ? ADDITION : REMOVAL, l->text);
+	else if (l->type == REVIEW_WARN)
+		add_line(r, WARNING, l->text);
+	else if (review_value(l) && l->state)
+		add_key(r, l);
+	else if (str_eq(l->code, REVIEW_CODE_RESTARTS))
+		add_restarts(r, field(l, "units"));
+	else if (str_eq(l->code, REVIEW_CODE_REST_GOES_ON))
+		r->c->rest_goes_on |= !r->in->left_out;
+	else if (str_eq(l->code, REVIEW_CODE_LEFT_OUT))
+		add_left_out(*r, l);
+	else if (review_value(l))
+		add_key(r, l);
+}
+
+static void add_update(struct reading *r)
+{
+	const struct review *v = r->in->review;
+
+	for (size_t i = 0; i < r->steps.n; i++)
+		add_step(r, r->steps.v[i]);
 	for (size_t i = 0; i < v->line_count; i++) {
+		CLEANUP_FREE char *name = r->images.n ? NULL : upgraded_package(v, i);
 		const struct review_line *l = &v->lines[i];
-		CLEANUP_FREE char *change = i + 1 < v->line_count ? version_change(l) : NULL;
 
-		if (change) {
-			add_line(c, label, UPGRADE, change);
-			i++;
-		} else if (review_is_content(l) && !names_image(steps, l->text)) {
-			add_line(c, label, l->type == REVIEW_ADDED ? ADDITION : REMOVAL, l->text);
-		} else if (l->type == REVIEW_WARN) {
-			add_line(c, label, WARNING, l->text);
-		} else if (str_eq(l->code, REVIEW_CODE_RESTARTS)) {
-			add_restarts(c, label, strmap_get(&l->fields, "units"));
-		} else if (str_eq(l->code, REVIEW_CODE_REST_GOES_ON)) {
-			c->rest_goes_on = true;
-		} else if (review_value(l)) {
-			add_key(c, label, steps, l);
+		if (!name) {
+			add_review_line(r, l);
+			continue;
 		}
-	}
-	return true;
-}
-
-/* ---- writing the text ---- */
-
-static void abbreviate_digests(char *text)
-{
-	while ((text = strstr(text, DIGEST))) {
-		text += strlen(DIGEST);
-		if (strspn(text, "0123456789abcdef") == SHA256_HEX - 1)
-			memmove(text + DIGEST_SHOWN, text + SHA256_HEX - 1,
-				strlen(text + SHA256_HEX - 1) + 1);
+		add_row(r, strs_has(&r->security, name) ? SET_ROW_SECURITY : SET_ROW_PACKAGE, name,
+			l->text + strlen(name) + 1, l[1].text + strlen(name) + 1);
+		i++;
 	}
 }
 
-/* Name updates of one host: as "P-2, P-8 web1", or by the host if they are all of its updates.
- * Caller frees. */
-static char *name_on_host(const struct condensed *c, const struct strs *labels)
+static void add_proposal(struct reading *r)
 {
-	const char *host = host_of(labels->v[0]);
-	CLEANUP(buf_finish) struct buf ids = {0};
-	size_t all = 0;
+	const struct condense_input *in = r->in;
+	struct set_row *row;
 
-	for (size_t i = 0; i < c->steps.n; i++)
-		for (size_t k = 0; k < c->steps.names[i].n; k++)
-			all += str_eq(host_of(c->steps.names[i].v[k]), host);
-	if (labels->n > 1 && labels->n == all)
-		return xstrdup(host);
-	for (size_t i = 0; i < labels->n; i++)
-		buf_addf(&ids, "%s%.*s", i ? ", " : "", (int)strcspn(labels->v[i], " "),
-			labels->v[i]);
-	return xasprintf("%s %s", buf_str(&ids), host);
+	free(TAKE(r->host));
+	row = add_row(r, in->is_major ? SET_ROW_MAJOR : SET_ROW_PROPOSAL, in->id, NULL, in->title);
+	strs_copy(&row->hosts, in->hosts);
+	row->whole = in->review->line_count && !in->left_out ? in->review : NULL;
+	strs_add(&r->subjects, in->id);
 }
 
-/* Name the updates that a line is about; if they are on several hosts, by these. Caller frees. */
-static char *name_updates(const struct condensed *c, const struct strs *labels)
+void condensed_add(struct condensed *c, const struct condense_input *in)
 {
-	CLEANUP(strs_finish) struct strs hosts = {0}, others = {0};
+	CLEANUP(reading_finish) struct reading r = {.c = c, .in = in};
+
+	snprintf(r.number, sizeof r.number, "%zu", c->part_count);
+	if (read_steps(&r, in->review))
+		add_update(&r);
+	else
+		add_proposal(&r);
+	if (in->only_now)
+		add_line(&r, ONLY_NOW, in->only_now);
+	if (!in->left_out)
+		*ARR_ADD(c->parts, c->part_count, c->part_cap) = (struct condensed_part){
+			.host = xstrdup(r.host), .subject = strs_join(&r.subjects, ", ")};
+}
+
+/* ---- writing the lines ---- */
+
+static const struct condensed_part *part_at(
+	const struct condensed *c, const struct strs *numbers, size_t i)
+{
+	return &c->parts[strtoul(numbers->v[i], NULL, 10)];
+}
+
+/* Name some of the hosts, by the others if that is shorter. Caller frees. */
+static char *name_hosts(struct strs *hosts, const struct strs *all)
+{
+	CLEANUP(strs_finish) struct strs others = {0};
 	CLEANUP_FREE char *except = NULL;
 
-	for (size_t i = 0; i < labels->n; i++)
-		strs_add_once(&hosts, host_of(labels->v[i]));
-	for (size_t i = 0; i < c->hosts.n; i++)
-		if (!strs_has(&hosts, c->hosts.v[i]))
-			strs_add(&others, c->hosts.v[i]);
-	if (hosts.n == 1)
-		return name_on_host(c, labels);
-	if (hosts.n <= others.n + 3)
-		return strs_join(&hosts, ", ");
+	strs_sort(hosts);
+	if (hosts->n <= all->n - hosts->n + 3)
+		return strs_join(hosts, ", ");
+	for (size_t i = 0; hosts->n < all->n && i < all->n; i++)
+		if (!strs_has(hosts, all->v[i]))
+			strs_add(&others, all->v[i]);
 	except = strs_join(&others, ", ");
 	return xasprintf("all hosts%s%s", others.n ? " but " : "", except);
 }
 
-/* Write the lines of a topic. Packages with the same versions on the same hosts share a line. */
-static void write_topic(struct review *out, const struct condensed *c, enum topic topic)
+/* Name the updates of images among these parts. Caller frees. */
+static char *name_images(
+	const struct condensed *c, const struct strs *all_hosts, const struct strs *numbers)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0}, images = {0};
+	CLEANUP_FREE char *where = NULL, *what = NULL;
+	size_t all = 0;
+
+	for (size_t i = 0; i < c->part_count; i++)
+		all += c->parts[i].host && !str_eq(c->parts[i].subject, PACKAGES);
+	if (numbers->n == all && all > 1)
+		return xstrdup("all images");
+	for (size_t i = 0; i < numbers->n; i++) {
+		strs_add_once(&images, part_at(c, numbers, i)->subject);
+		strs_add_once(&hosts, part_at(c, numbers, i)->host);
+	}
+	what = strs_join(&images, ", ");
+	where = name_hosts(&hosts, all_hosts);
+	return xasprintf("%s on %s", what, where);
+}
+
+/* Name the updates that a line is about: by their hosts, and also by what they update if these
+ * hosts have other updates too. `all` has the parts of each host. Caller frees. */
+static char *name_updates(
+	const struct condensed *c, const struct groups *all, const struct strs *numbers)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0}, packages = {0}, images = {0}, names = {0};
+	CLEANUP_FREE char *where = NULL;
+	size_t on_hosts = 0;
+
+	for (size_t i = 0; i < numbers->n; i++) {
+		const struct condensed_part *p = part_at(c, numbers, i);
+
+		if (!p->host)
+			strs_add(&names, p->subject);
+		else if (str_eq(p->subject, PACKAGES))
+			strs_add_once(&packages, p->host);
+		else
+			strs_add(&images, numbers->v[i]);
+		if (p->host)
+			strs_add_once(&hosts, p->host);
+	}
+	for (size_t i = 0; i < all->n; i++)
+		on_hosts += strs_has(&hosts, all->texts.v[i]) ? all->names[i].n : 0;
+	if (hosts.n && on_hosts + names.n == numbers->n && (packages.n || images.n == 1)) {
+		strs_take(&names, name_hosts(&hosts, &all->texts));
+		return strs_join(&names, ", ");
+	}
+	if (images.n)
+		strs_take(&names, name_images(c, &all->texts, &images));
+	where = name_hosts(&packages, &all->texts);
+	if (packages.n)
+		strs_addf(&names, PACKAGES " on %s", where);
+	return strs_join(&names, ", and ");
+}
+
+static void write_topic(struct condensed *c, const struct groups *all, enum topic topic)
 {
 	CLEANUP(groups_finish) struct groups merged = {0};
+	bool lists = topic == ADDITION || topic == REMOVAL;
 
 	for (size_t i = 0; i < c->lines.n; i++) {
 		const char *text = c->lines.texts.v[i] + 2;
-		CLEANUP_FREE char *name = NULL, *who = NULL, *key = NULL;
+		CLEANUP_FREE char *who = NULL;
 
 		if (*c->lines.texts.v[i] != '0' + (int)topic)
 			continue;
-		name = xstrndup(text, topic == UPGRADE ? strcspn(text, " ") : 0);
-		who = name_updates(c, &c->lines.names[i]);
-		key = xasprintf("%s\n%s", who, text + strlen(name));
-		groups_add(&merged, key, name);
+		if (!lists && topics[topic].state && c->lines.names[i].n == c->part_count) {
+			review_add_key(&c->common, topics[topic].name, SAFE_TEXT, "%s", text);
+			review_last(&c->common)->state = topics[topic].state;
+			continue;
+		}
+		who = name_updates(c, all, &c->lines.names[i]);
+		groups_add(&merged, who, text);
 	}
-	for (size_t i = 0; i < merged.n; i++) {
-		CLEANUP_FREE char *names = strs_join(&merged.names[i], ", ");
-		char *rest = merged.texts.v[i], *who = strsep(&rest, "\n");
+	for (size_t i = 0; i < merged.n; i++)
+		for (size_t k = 0; k < (lists ? 1 : merged.names[i].n); k++) {
+			CLEANUP_FREE char *list = lists ? strs_join(&merged.names[i], ", ") : NULL;
 
-		review_add_key(out, topics[topic].name, SAFE_TEXT, "%s: %s%s", who, names, rest);
-		review_last(out)->state = topics[topic].state;
-		abbreviate_digests(review_last(out)->text);
-	}
+			review_add_key(&c->notes, topics[topic].name, SAFE_TEXT, "%s: %s",
+				merged.texts.v[i], lists ? list : merged.names[i].v[k]);
+			review_last(&c->notes)->state = topics[topic].state;
+		}
 }
 
-static void write_restarts(struct review *out, const struct condensed *c)
+static void write_restarts(struct condensed *c, const struct groups *all)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
+	CLEANUP(groups_finish) struct groups merged = {0};
 
 	for (size_t i = 0; i < c->restarts.n; i++) {
-		CLEANUP_FREE char *who = name_updates(c, &c->restarts.names[i]);
+		CLEANUP(strs_finish) struct strs hosts = {0};
+		CLEANUP_FREE char *where = NULL;
 
-		buf_addf(&text, "%s%s (%s)", i ? ", " : "", c->restarts.texts.v[i], who);
+		for (size_t k = 0; k < c->restarts.names[i].n; k++)
+			strs_add_once(&hosts, part_at(c, &c->restarts.names[i], k)->host);
+		where = name_hosts(&hosts, &all->texts);
+		groups_add(&merged, where, c->restarts.texts.v[i]);
+	}
+	for (size_t i = 0; i < merged.n; i++) {
+		CLEANUP_FREE char *units = strs_join(&merged.names[i], ", ");
+
+		buf_addf(&text, "%s on %s; ", units, merged.texts.v[i]);
 	}
 	if (text.len)
-		review_add_key(out, "Restarts", SAFE_TEXT, "%s; packages may restart more",
+		review_add_key(&c->notes, "Restarts", SAFE_TEXT, "%spackages may restart more",
 			buf_str(&text));
 }
 
-void condensed_write(struct review *out, const struct condensed *c)
+void condensed_close(struct condensed *c)
 {
-	for (size_t i = 0; i < c->steps.n; i++) {
-		CLEANUP_FREE char *labels = strs_join(&c->steps.names[i], ", ");
+	CLEANUP(groups_finish) struct groups all = {0};
 
-		review_add_key(out, "Does", SAFE_TEXT, "%s: %s", labels, c->steps.texts.v[i]);
-		abbreviate_digests(review_last(out)->text);
+	for (size_t i = 0; i < c->part_count; i++) {
+		CLEANUP_FREE char *number = xasprintf("%zu", i);
+
+		if (c->parts[i].host)
+			groups_add(&all, c->parts[i].host, number);
 	}
-	write_restarts(out, c);
-	for (enum topic topic = 0; topic < TOPIC_COUNT; topic++)
-		write_topic(out, c, topic);
+	set_rows_close(&c->rows);
+	for (enum topic topic = 0; topic < TOPIC_COUNT; topic++) {
+		write_topic(c, &all, topic);
+		if (topic == REBOOT)
+			write_restarts(c, &all);
+	}
 	if (c->rest_goes_on)
-		review_add_key(out, "Rollback", SAFE_TEXT, REVIEW_REST_GOES_ON);
+		review_add_key(&c->notes, "Rollback", SAFE_TEXT, REVIEW_REST_GOES_ON);
 }

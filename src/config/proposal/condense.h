@@ -1,32 +1,48 @@
 /*
- * One text for the reviews of several proposals. As with fold_review.h, the client derives it from
- * the hashed reviews, so the server cannot choose what is left out.
+ * One text for the reviews of several proposals: a row for each thing that changes, and each
+ * warning once. As with fold_review.h, the client derives it from the hashed reviews, so the server
+ * cannot choose what is left out.
  */
 #ifndef OPSDECK_CONFIG_PROPOSAL_CONDENSE_H
 #define OPSDECK_CONFIG_PROPOSAL_CONDENSE_H
 
 #include "base/groups.h"
-#include "model/proposal/review.h"
+#include "config/proposal/set_row.h"
 
-/* The routine updates of a set. Each is known by a label such as "P-4 web1". Start with {0}. */
+/* A proposal of a set. All members are borrowed, and `review` must outlive the rows. */
+struct condense_input {
+	const char *id, *title;
+	const struct strs *hosts;
+	const struct review *review; /* empty if the proposal has not been reviewed */
+	bool left_out, is_major;
+	/* While its review is out of date: the packages that are to be left out. Otherwise NULL, so
+	 * that the rows say what the review does. */
+	const struct strs *wanted_out;
+	const char *only_now; /* why it cannot wait for the window; or NULL */
+};
+
+/* Start with {0}, add the proposals, and call condensed_close. */
 struct condensed {
-	struct groups steps;	/* each sequence of steps, with the labels of its updates */
-	struct groups lines;	/* each version or warning, with the labels of its updates */
-	struct groups restarts; /* the updates that restart each service */
-	struct strs hosts;
-	bool rest_goes_on; /* true if a review has the line REVIEW_REST_GOES_ON */
+	struct review common; /* the warnings that hold for every row */
+	struct set_rows rows;
+	struct review notes; /* all other lines, each with the hosts that it is about */
+
+	/* These are private. */
+	struct condensed_part *parts;
+	size_t part_count, part_cap;
+	struct groups lines, restarts; /* each text, with the numbers of its parts */
+	bool rest_goes_on;
 };
 
 void condensed_finish(struct condensed *c);
 /*
- * Add a review, if it is that of a routine update on one host. Otherwise return false: the caller
- * must then show that review in full.
+ * Add a proposal. Of a routine update on one host, every version, removal and warning is kept, and
+ * the reason and the descriptions of the verification and the rollback are dropped. Any other
+ * proposal becomes one row with its whole review.
  */
-bool condensed_add(struct condensed *c, const char *id, const struct review *v);
-/*
- * Append every step, version, removal and warning to *out, each only once. Notes, the reason, and
- * the descriptions of the verification and the rollback are left out, and digests are abbreviated.
- */
-void condensed_write(struct review *out, const struct condensed *c);
+void condensed_add(struct condensed *c, const struct condense_input *in);
+void condensed_close(struct condensed *c);
+/* Append the packages that a review upgrades, and those that an operator has left out of it. */
+void condense_list_packages(struct strs *upgraded, struct strs *left_out, const struct review *v);
 
 #endif

@@ -36,19 +36,12 @@ char *approval_ask(const char *risk, const char *confirm, const struct doc *wind
 	return NULL;
 }
 
-struct doc *approval_args(const char *id, const char *hash, const char *reason, const char *typed)
+void approval_set_reason(struct doc *args, const char *reason)
 {
-	struct doc *args = doc_new_map();
-
-	doc_set_str(args, "id", id);
-	doc_set_str(args, "review_hash", hash);
 	if (str_eq(reason, "."))
 		doc_set_bool(args, "taken", true);
 	else if (reason)
 		doc_set_str(args, "reason", reason);
-	if (typed)
-		doc_set_str(args, "typed", typed);
-	return args;
 }
 
 int approval_send(const struct cmd *c, struct client *client, struct permit_session **session,

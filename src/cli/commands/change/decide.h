@@ -27,8 +27,6 @@ int unfinished_close(struct cmd *c, bool roll_back, const char *reason, struct e
 
 /* True if the arguments name several proposals, or the routine updates. */
 bool set_is_named(const struct cmd *c);
-/* List the arguments, with the waiting or the queued routine updates in place of "updates". */
-int set_list_ids(struct strs *out, struct cmd *c, bool queued, struct err *e) WARN_UNUSED;
 int set_review(struct cmd *c, struct err *e) WARN_UNUSED;
 /* Approve a set by --review-hash and -m; with `later`, for the next maintenance window. */
 int set_approve(struct cmd *c, const char *typed, bool later, struct err *e) WARN_UNUSED;
@@ -38,8 +36,8 @@ char *approval_choices(const struct doc *window);
 /* Ask for the reason and the confirmation. Each argument may be NULL. Return the reason, which the
  * caller frees, or NULL if the operator cancels. */
 char *approval_ask(const char *risk, const char *confirm, const struct doc *window);
-/* Build the arguments of an approval. The reason "." takes the proposer's. Caller frees. */
-struct doc *approval_args(const char *id, const char *hash, const char *reason, const char *typed);
+/* Add the reason to the arguments of an approval. "." takes the proposer's. */
+void approval_set_reason(struct doc *args, const char *reason);
 /* Send an approval, and provide the signatures and logins that the server asks for. The caller
  * frees *session and *result, even after a failure. */
 int approval_send(const struct cmd *c, struct client *client, struct permit_session **session,

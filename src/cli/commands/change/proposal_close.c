@@ -110,12 +110,34 @@ static int send_cancel(struct cmd *c, const char *id, struct err *e)
 	return cmd_call(c, REQUEST_UNQUEUE, args, NULL, e);
 }
 
+/* List the arguments, with the queued routine updates in place of "updates". */
+static int list_ids(struct strs *out, struct cmd *c, struct err *e)
+{
+	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
+
+	if (cmd_snapshot(c, &snap, e))
+		return -1;
+	for (int i = 0; i < c->arg_count; i++) {
+		if (!str_eq(c->args[i], PENDING_UPDATES)) {
+			strs_add_once(out, c->args[i]);
+			continue;
+		}
+		for (size_t k = snap->proposal_count; k-- > 0;) {
+			const struct snap_proposal *p = &snap->proposals[k];
+
+			if (str_eq(p->proposer, PROPOSER_UPDATES) && p->state == PROPOSAL_APPROVED)
+				strs_add_once(out, p->id);
+		}
+	}
+	return 0;
+}
+
 static int run_cancel(struct cmd *c, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs ids = {0};
 	int status = 0;
 
-	if (set_list_ids(&ids, c, true, e))
+	if (list_ids(&ids, c, e))
 		return -1;
 	if (!ids.n) {
 		out_printf("no routine updates are queued\n");

@@ -104,11 +104,15 @@ static int print_result(const struct review_cmd *r, const struct doc *result, st
 static int approve(const struct review_cmd *r, const char *shown, const char *reason,
 	const char *typed, struct err *e)
 {
-	CLEANUP(doc_freep) struct doc *args = approval_args(r->id, shown, reason, typed);
+	CLEANUP(doc_freep) struct doc *args = doc_new_map();
 	CLEANUP(doc_freep) struct doc *result = NULL;
 	struct permit_session *session = NULL;
 	int rc;
 
+	doc_set_str(args, "id", r->id);
+	doc_set_str(args, "review_hash", shown);
+	doc_set_str(args, "typed", typed);
+	approval_set_reason(args, reason);
 	if (r->window)
 		doc_set(args, "window", doc_copy(r->window));
 	rc = approval_send(r->cmd, r->client, &session, args,

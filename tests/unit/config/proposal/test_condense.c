@@ -17,16 +17,26 @@
 #define UPGRADE OFFER "=1. a: package upgrade all\n"
 #define RESTARTS "s"
 #define HEX "0123456789abcdef"
-#define IMAGE "app:2@sha256:" HEX HEX HEX HEX
+#define DIGEST "@sha256:" HEX HEX HEX HEX
+#define UPDATE(dir, from, to) OFFER "=1. a: compose update " dir " from=" from " to=" to DIGEST "\n"
 
-/* The first character of each line is its type. "r" is a risk, "o" says that the server
- * offers the update, and "s" lists the services that it restarts. */
+static void set_code(struct review *v, const char *code, const char *field, const char *value)
+{
+	review_set_code(v, code, NULL);
+	strmap_set(&review_last(v)->fields, field, value);
+}
+
+/* The first character of each line is its type. "r" is a risk, "o" says that the server offers the
+ * update, "s" lists the services that it restarts, "S" its security updates, and "L" names a
+ * package as left out. Return true if the proposal was condensed. */
 static bool add_as(struct condensed *c, const char *id, const char *text)
 {
 	static const enum review_type types[] = {['k'] = REVIEW_KEY,
 		['r'] = REVIEW_KEY,
 		['o'] = REVIEW_KEY,
 		['s'] = REVIEW_NOTE,
+		['S'] = REVIEW_DETAIL,
+		['L'] = REVIEW_DETAIL,
 		['='] = REVIEW_HEAD,
 		[' '] = REVIEW_SAME,
 		['-'] = REVIEW_REMOVED,
@@ -38,55 +48,81 @@ static bool add_as(struct condensed *c, const char *id, const char *text)
 
 	strs_split(&lines, text, '\n');
 	for (size_t i = 0; i < lines.n; i++) {
-		review_add(&v, types[(int)*lines.v[i]], lines.v[i] + 1);
+		const char *rest = lines.v[i] + 1;
+
+		if (!*lines.v[i])
+			continue;
+		review_add(&v, types[(int)*lines.v[i]], rest);
 		review_last(&v)->state = *lines.v[i] == 'r' ? FINDING_WARN : FINDING_OK;
 		if (*lines.v[i] == 'o')
 			review_set_code(&v, REVIEW_CODE_OFFER, NULL);
-		if (*lines.v[i] == 's') {
-			review_set_code(&v, REVIEW_CODE_RESTARTS, NULL);
-			strmap_set(&review_last(&v)->fields, "units", lines.v[i] + 1);
-		}
+		if (*lines.v[i] == 's')
+			set_code(&v, REVIEW_CODE_RESTARTS, "units", rest);
+		if (*lines.v[i] == 'S')
+			set_code(&v, REVIEW_CODE_SECURITY, "packages", rest);
+		if (*lines.v[i] == 'L')
+			set_code(&v, REVIEW_CODE_LEFT_OUT, "package", rest);
 	}
-	return condensed_add(c, id, &v);
+	condensed_add(
+		c, &(struct condense_input){
+			   .id = id, .title = "a title", .hosts = &(struct strs){0}, .review = &v});
+	return !c->rows.n || !c->rows.v[c->rows.n - 1].whole;
 }
 
 static bool add(struct condensed *c, const char *text)
 {
-	return add_as(c, "P-1", text);
+	CLEANUP_FREE char *id = xasprintf("P-%zu", c->part_count + 1);
+
+	return add_as(c, id, text);
 }
 
-static void expect_lines(const struct condensed *c, size_t first, const char *wanted)
+static void expect_text(struct condensed *c, const char *wanted)
 {
-	CLEANUP(review_finish) struct review v = {0};
 	CLEANUP(buf_finish) struct buf text = {0};
+	struct set_layout layout;
 
-	condensed_write(&v, c);
-	for (size_t i = first; i < v.line_count; i++)
-		buf_addf(&text, "%s\n", v.lines[i].text);
+	condensed_close(c);
+	layout = set_rows_layout(&c->rows, 72, true);
+	for (size_t i = 0; i < c->common.line_count; i++)
+		buf_addf(&text, "%s\n", c->common.lines[i].text);
+	for (size_t i = 0; i < c->rows.n; i++) {
+		CLEANUP(strs_finish) struct strs cells = {0};
+
+		set_row_cells(&cells, &c->rows.v[i], &layout);
+		buf_adds(&text, c->rows.v[i].left_out ? "[ ] " : "[x] ");
+		for (size_t k = 0; k < cells.n; k++)
+			buf_addf(&text, "%s%s", cells.v[k], k >= SET_CELL_HOSTS ? "\n" : "");
+	}
+	for (size_t i = 0; i < c->notes.line_count; i++)
+		buf_addf(&text, "%s\n", c->notes.lines[i].text);
 	assert_string_equal(buf_str(&text), wanted);
 }
 
-static void thirty_hosts_share_their_lines(void **state)
+static void three_hundred_hosts_share_their_lines(void **state)
 {
 	CLEANUP(condensed_finish) struct condensed c = {0};
 
 	(void)state;
-	for (int i = 0; i < 30; i++) {
+	for (int i = 0; i < 300; i++) {
 		CLEANUP_FREE char *text =
 			xasprintf(OFFER "rRisks\tyour login, once, on h%d\n"
-					"=1. h%d: package upgrade all offer=%d\n-ssl 1\n+ssl "
-					"2\n-libssl 1\n+libssl 2\n%s",
-				i, i, i, i == 7 ? "-vim 1\n+vi 1\n!no way back" : "-vim 1\n+vim 3");
+					"=1. h%d: package upgrade all offer=%d\n-libssl 1\n+libssl "
+					"2\n-ssl 1\n+ssl 2\n"
+					"Slibssl ssl\n%s",
+				i, i, i,
+				i == 7	? "-vim 1\n+vi 1\n!no way back"
+				: i % 2 ? "-vim 1\n+vim 3\n!slow"
+					: "-vim 2\n+vim 3\n!slow");
 
 		assert_true(add(&c, text));
 	}
-	expect_lines(&c, 1,
-		"Versions\tall hosts: ssl, libssl 1 -> 2\n"
-		"Versions\tall hosts but h7: vim 1 -> 3\n"
-		"Adds\tP-1 h7: vi 1\n"
-		"REMOVES\tP-1 h7: vim 1\n"
-		"Risks\tall hosts: your login, once\n"
-		"Risks\tP-1 h7: no way back\n");
+	expect_text(&c, "Risks\tyour login, once\n"
+			"[x] ssl, libssl  1 -> 2       security  300 hosts\n"
+			"[x] vim          2 or 1 -> 3            299 hosts\n"
+			"REMOVES\th7: vim 1\n"
+			"Risks\tall hosts but h7: slow\n"
+			"Risks\th7: no way back\n"
+			"Adds\th7: vi 1\n");
 }
 
 static void restarts_share_one_line(void **state)
@@ -95,54 +131,66 @@ static void restarts_share_one_line(void **state)
 
 	(void)state;
 	add(&c, UPGRADE RESTARTS "cron db");
-	add(&c, OFFER "=1. b: package upgrade all\n" RESTARTS "cron");
-	expect_lines(&c, 1, "Restarts\tcron (a, b), db (P-1 a); packages may restart more\n");
+	add(&c, OFFER "=1. b: package upgrade all\n" RESTARTS "cron\n=2. b: reboot host if-needed");
+	expect_text(&c, "Reboots\tb: if the updates ask for it\n"
+			"Restarts\tcron on a, b; db on a; packages may restart more\n");
 }
 
-static void a_host_is_named_once(void **state)
+static void a_warning_names_the_updates_that_it_is_about(void **state)
 {
 	CLEANUP(condensed_finish) struct condensed c = {0};
 
 	(void)state;
-	add_as(&c, "P-1", OFFER "=1. a: compose patch /x\n!load\n!root");
-	add_as(&c, "P-2", OFFER "=1. a: compose patch /y\n!load");
-	add_as(&c, "P-3", OFFER "=1. a: compose patch /z\n!load\n!root");
-	expect_lines(&c, 3, "Risks\ta: load\nRisks\tP-1, P-3 a: root\n");
+	add(&c, UPDATE("/x", "team/x:1", "team/x:2") "!load\n!root\n!big\n-team/x:1\n+db:9");
+	add(&c, UPDATE("/y", "y", "y:latest") "!load\n!root");
+	add(&c, UPGRADE "!load");
+	expect_text(&c, "Risks\tload\n"
+			"[x] x  1 -> 2                 image  a\n"
+			"[x] y  a new build of latest  image  a\n"
+			"Risks\tall images: root\n"
+			"Risks\tx on a: big\n"
+			"Adds\tx on a: db:9\n");
 }
 
-static void an_image_is_named_once(void **state)
+/* A host that ignores the exception must not look as if it had obeyed. */
+static void a_row_is_ticked_if_the_review_upgrades_it(void **state)
 {
 	CLEANUP(condensed_finish) struct condensed c = {0};
 
 	(void)state;
-	add(&c, OFFER "=1. a: compose update /x from=app:1 to=" IMAGE "\n-app:1\n+" IMAGE
-		      "\n+db:9");
-	expect_lines(&c, 0,
-		"Does\tP-1 a: compose update /x from=app:1 to=app:2@sha256:0123456789ab\n"
-		"Adds\tP-1 a: db:9\n");
+	add(&c, UPGRADE "-curl 1\n+curl 2\nLcurl\nLvim");
+	expect_text(&c, "[ ] curl          a\n"
+			"[x] curl  1 -> 2  a\n"
+			"[ ] vim           a\n");
 }
 
 static void only_routine_updates_are_condensed(void **state)
 {
 	static const char *const others[] = {UPGRADE "=2. a: command run /bin/sh",
-		UPGRADE "=2. b: reboot host now", UPGRADE "=Rollback of 1. a: reboot host now",
+		UPGRADE "=2. a: reboot host now", UPGRADE "=2. b: reboot host if-needed",
+		UPGRADE "=Rollback of 1. a: reboot host if-needed",
 		UPGRADE "=2. ops repo: policy.yml", UPGRADE " hidden data",
-		"kReason\tluna says:\n=1. a: package upgrade all"};
-	CLEANUP(condensed_finish) struct condensed c = {0};
+		"kReason\tluna says:\n=1. a: package upgrade all",
+		OFFER "=1. a: package upgrade all version=1", UPDATE("/x", "app:1", "evil/app:1"),
+		UPDATE("/x", "app:1", "app:2,db:2"), UPDATE("/x files=/tmp/f", "app:1", "app:2"),
+		UPDATE("/x from=app:1 to=app:2", "app:1", "evil:2")};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+		CLEANUP(condensed_finish) struct condensed c = {0};
+
 		assert_false(add(&c, others[i]));
-	expect_lines(&c, 0, "");
+		expect_text(&c, "[x] P-1  a title  \n");
+	}
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(thirty_hosts_share_their_lines),
+		cmocka_unit_test(three_hundred_hosts_share_their_lines),
 		cmocka_unit_test(restarts_share_one_line),
-		cmocka_unit_test(a_host_is_named_once),
-		cmocka_unit_test(an_image_is_named_once),
+		cmocka_unit_test(a_warning_names_the_updates_that_it_is_about),
+		cmocka_unit_test(a_row_is_ticked_if_the_review_upgrades_it),
 		cmocka_unit_test(only_routine_updates_are_condensed),
 	};
 
