@@ -578,8 +578,9 @@ ok(T), suggestion(T), warn(T), crit(T), unknown(T)
 together("fine"), worst
 	One {state, text} from a list of them; the worst of a list of states.
 
-worst_items(50)
-	Shortens a list of items to that length, and keeps the worst.
+first_items(50), worst_items(50)
+	Shorten a list of items to the first or the worst of that number, and add an item "more"
+	that counts the rest.
 
 remember_gone(NAMES; $previous; $params.opsdeck_excepted), gone_items("crit")
 	The first adds "gone" to the facts: the names that the expression NAMES gave for earlier facts,
@@ -628,9 +629,10 @@ certificate_limit($params; "tls_warn_days"; 1 / 4)
 next_time($now; 86400)
 	For *valid_until*: the next time in a list, a day away at most.
 
-events
-	Turns a list of {at, text} into a value for the key hidden of the facts. The host's page
-	and timeline show the last ten.
+events, events(100)
+	Turns the last ten, or up to 100, of a list of {at, text} into a value for the key hidden of
+	the facts. The store keeps the last 500 of each check and host, for the host's page and the
+	timeline. An event that is reported again is stored once.
 
 body_object, curl_failure, http_problem("NAME"; VALID)
 	For the type http: the JSON answer; why there was none; what is wrong with it.

@@ -35,7 +35,8 @@ server as well.
 	Any table of the cockpit, such as apps, updates or timeline. With a *name*, the page of the
 	application that has this name or site. With *fresh*, the sites are probed first. The view
 	snapshots lists the restic and borg repositories of a host, or the snapshots of the one
-	that *name* gives, but no files.
+	that *name* gives, but no files. On the timeline, *filter* searches the whole past, and takes
+	days such as "tuesday"; see *opsdeck*(1).
 
 *logs*
 	The logs behind a finding, as far as *inspect* would show them.
@@ -52,7 +53,8 @@ server as well.
 	references of private files are only tokens. *grep* takes a literal text.
 
 *checks*, *commits*
-	The checks, where they run, and their params; the latest commits with their reasons.
+	The checks, where they run, and their params; the commits with their reasons. *match*
+	searches all of them by words and days.
 
 *boundary*
 	The steps that need no permit on a host, and the policy's verdict on each.
@@ -67,7 +69,8 @@ server as well.
 	List proposals, or withdraw one. With *wait*, *proposals* waits up to 45 seconds
 	for the outcome.
 
-An answer has at most 8 KiB. Its last line says how to get the rest.
+An answer has at most 8 KiB. Its last line says how to get the rest. A list that leaves out older
+entries says so too.
 
 # INSPECTING
 

@@ -67,11 +67,25 @@ Graphs
 	changes that were applied to the host.
 
 The timeline
-	u lists changes of state, proposals and commits by their local time, with a line
-	where you last looked. h limits it to a host, a finding or a file. Its filter also
-	sees times and the files of commits: "/03:" or "/sudoers.d/backup". It has the last
-	1,000 changes of state and 300 commits. Who changed a file outside opsdeck is not
-	known.
+	u lists changes of state, proposals, commits and the events of hosts by their local
+	time, with a line where you last looked. Events are logins, package upgrades, boots, new
+	images of containers, and the commits of watched checkouts. h limits the list to a host, a
+	finding or a file. Who changed a file outside opsdeck is not known.
+
+	Its filter searches all of git and the store, also times, whole reasons and the files of
+	commits: "/03:" or "/sudoers.d/backup". Words may come in any order, and a phrase goes
+	in double quotes. A dot stands for itself. With any other special character, the words
+	are one regular expression.
+
+	The filter also takes days, in local time: today, yesterday, tuesday, last tuesday,
+	2026-11-24, Nov 24, or the month 2026-11. A weekday is the latest of that name, and "last"
+	leaves out today. Two days include those between them. "since" and "before" take a day, or
+	a time like 2026-11-24T03:10:00Z. To search for such a word itself, put it in double quotes.
+
+	The list has the newest 1,000 entries that match, and its lower edge says how to get the
+	next. Commits stay for good. Changes of state stay for 180 days, and at most 200,000 of
+	them; proposals for a year; events until their check has reported 500 newer ones for that
+	host. Of one commit, a megabyte of file names is searched.
 
 The header
 	It shows the age of the oldest finding, and counts the changes since your previous

@@ -171,7 +171,9 @@ int ui_get(struct get_result *out, const struct get_spec *spec, struct err *e)
 			.reader = spec->reader,
 			.about = &about,
 			.visit = &visit,
-			.now_ms = spec->now_ms});
+			.now_ms = spec->now_ms,
+			.waits = true});
+	out->cut = xstrdup(*l.cut ? l.cut : NULL);
 	if (spec->name && spec->names_findings)
 		name_findings(&l);
 	list_columns(&all, &l, false);

@@ -2,6 +2,8 @@
 #ifndef OPSDECK_UI_GET_H
 #define OPSDECK_UI_GET_H
 
+#include <stdlib.h>
+
 #include "base/buf.h"
 #include "base/err.h"
 #include "base/strs.h"
@@ -24,6 +26,7 @@ struct get_result {
 	struct buf text;   /* the output, if the format is CSV or JSON */
 	struct strs heads; /* for EXPORT_TEXT: the headings of the non-empty columns */
 	struct strs cells; /* for EXPORT_TEXT: the cells, row by row, not yet sanitized */
+	char *cut;	   /* what the list leaves out, and how to get that; or NULL */
 };
 
 static inline void get_result_finish(struct get_result *r)
@@ -31,6 +34,7 @@ static inline void get_result_finish(struct get_result *r)
 	buf_finish(&r->text);
 	strs_finish(&r->heads);
 	strs_finish(&r->cells);
+	free(r->cut);
 }
 
 /* Build a list for `opsdeck get`. ERR_INPUT for an unknown view, application or column, or a bad

@@ -85,6 +85,9 @@ libui_a_SOURCES = \
 	ui/rows/fleet.c \
 	ui/rows/application.c ui/rows/applications.c \
 	ui/rows/host.c ui/rows/host.h \
+	ui/rows/past.c ui/rows/past.h \
+	ui/rows/past_commit.c \
+	ui/rows/past_query.c \
 	ui/rows/rows.c ui/rows/rows.h \
 	ui/rows/silence.c \
 	ui/rows/sites.c \

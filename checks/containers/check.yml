@@ -173,11 +173,21 @@ facts: |
   | (.retired // {} | keys) as $retired
   # Orchestrators and CI runners remove their containers all the time.
   | . as {$unread, $containers}
+  | ([$previous.lasting[]?.name] | INDEX(.)) as $lasted
+  | ([$previous.lasting[]?, ($previous.containers[]? | select(.service or $lasted[.name // ""]))] | INDEX(.name)) as $earlier
   | .lasting = [($containers[] | select(.state == "running" and (.service or .kept or (.status | contains("hours"))))
        | select(.in_swarm or (.name | test("^(k8s_|runner-|wp_|drone-|[A-Z]+-ACTIONS-|[0-9a-f]{12,}[_-]|$)")) | not)
        | {name}),
      ($previous.lasting[]? | select(.name | IN($containers[].name, $retired[]) | not)
+       | .image //= $earlier[.name].image
        | if $unread then . else .gone //= $now | select(.gone > $now - 86400) end)]
+  # Docker shows an ID in place of a tag that has moved on. That is no new image until the container is replaced.
+  | ([$containers[] | $earlier[.name // ""] as $old | select($old.image and .image)
+       | if .image != $old.image and (.id != $old.id or (.image | test("^[0-9a-f]{12}$") | not))
+         then "image of \(.name): \($old.image) → \(.image)"
+         elif .id != $old.id then "container \(.name) recreated from \(.image)" else empty end
+       | {at: $now, text: .}] | events(100)) as $events
+  | if $events == {} then . else .hidden = $events end
   | [$previous.containers[]?.name] as $last
   | .had = (.containers != [] or $last - $retired != [] or ($last == [] and $previous.had == true and (.lasting != [] or $retired == [])))
   | .missing = (if .unread then [] else

@@ -2,7 +2,8 @@ title: Git repositories
 about: >
   Whether checked-out git repositories are behind the branch they follow, or have changes or commits that the remote
   does not have. The remote is asked (git ls-remote), and nothing is fetched. Submodules and files of Git LFS are not checked.
-  New files are noticed only if no other account can write to any directory of the checkout.
+  New files are noticed only if no other account can write to any directory of the checkout. The timeline gets the authors and
+  subjects of the last 20 commits, unless another account can write to the repository.
 system: Git
 list: 1
 roles: [independent]
@@ -49,7 +50,17 @@ facts: |
   {repos: [.["compare", "compare-owned"].each[]? | select(.value != null)
      | {name, wanted: .item.branch, dirty: .item.dirty, upstream: "\(.item.remote)/\(.item.branch)"}
        + (.value | {branch, head, tracked, latest, error, ahead: (.ahead | num), behind: (.behind | num),
-           changes: (.changes | num), shared: (.changes == "shared")})]}
+           changes: (.changes | num), shared: (.changes == "shared")})]} as $facts
+  | ($previous.repos | list | by_name(.head)) as $heads
+  # A commit has the time at which it was made. If it came later, as by a pull, that is an event of its own.
+  | [.["compare", "compare-owned"].each[]? | select(.value.head) | .name as $name | .value
+     | [to_entries[] | select(.key | startswith("commit")).value | words
+        | {id: .[0], at: (.[1] | num), text: "\($name): commit \(.[0][:7]) by \(.[2:] | join(" "))"}] as $commits
+     | [$commits[].id] as $ids | ($heads[$name] // .head) as $old
+     | $commits[:if $heads[$name] then $ids | index($old) else null end][],
+       (select($old != .head and (($old | IN($ids[]) | not) or $commits[0].at < $now - 7200))
+        | {at: $now, text: "\($name): the checkout moved from \($old[:7]) to \(.head[:7])"})] as $events
+  | $facts + {hidden: ($events | events(100))}
 items: |
   def commits: count_text("commit"; "commits");
   [.repos[] | {name} + if (.changes == null and (.shared | not)) or (.latest // .error) == null then unknown("the output is incomplete")

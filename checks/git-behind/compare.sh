@@ -185,6 +185,14 @@ print_commits() {
 	fi
 }
 
+# Print the latest commits, for the timeline.
+print_log() {
+	if may_use_git; then
+		plain_git log --max-count=20 --format='%H %ct %an: %s' "refs/heads/$branch" -- | tr -d '\001-\011\013-\037' |
+			awk '{ print "commit" NR ": " substr($0, 1, 1000) }'
+	fi
+}
+
 tree_git() {
 	plain_git -c core.excludesFile="$ignore_file" -C "$checkout" --work-tree=. --no-optional-locks "$@"
 }
@@ -365,3 +373,7 @@ case $trusted:$url in
 false:* | *://*:*@* | *[!A-Za-z0-9_./:@+-]*) ;;
 *) echo "url: $url" ;;
 esac
+# This comes last, because a subject that looks like the start of a key hides the lines after it.
+if [ "$2" != - ]; then
+	print_log
+fi

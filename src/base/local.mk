@@ -10,6 +10,7 @@ libcore_a_SOURCES += \
 	src/base/log.c src/base/log.h \
 	src/base/mem.c src/base/mem.h \
 	src/base/names.h \
+	src/base/period.c src/base/period.h \
 	src/base/provenance.c src/base/provenance.h \
 	src/base/regex.c src/base/regex.h \
 	src/base/safe.c src/base/safe.h \

@@ -155,6 +155,8 @@ static int add_proposals(struct buf *out, const struct report *r, const struct f
 		}
 		proposal_row_finish(&row);
 	}
+	if (rejected == PROPOSALS_SHOWN || others == PROPOSALS_SHOWN)
+		provenance_own(out, "any older proposals are in the view timeline");
 	return 0;
 }
 
@@ -229,14 +231,16 @@ static int add_transitions(struct buf *out, const struct report *r, struct err *
 	struct transition *t;
 	size_t n;
 
-	if (reader_transitions(r->reader, r->host, r->check, TRANSITIONS_SHOWN, &t, &n, e))
+	if (reader_transitions(r->reader, r->host, r->check, TRANSITIONS_SHOWN + 1, &t, &n, e))
 		return -1;
-	for (size_t i = 0; i < n; i++) {
+	for (size_t i = 0; i < n && i < TRANSITIONS_SHOWN; i++) {
 		provenance_data(out, t[i].summary, "%s %s to %s", report_time(t[i].at_ms).text,
 			finding_state_name(t[i].from), finding_state_name(t[i].to));
 		if (t[i].cause)
 			provenance_data(out, t[i].cause, "  after");
 	}
+	if (n > TRANSITIONS_SHOWN)
+		provenance_own(out, "older changes of state are in the view timeline");
 	transitions_free(t, n);
 	return 0;
 }

@@ -143,6 +143,8 @@ struct snapshot {
 	size_t check_count, check_cap;
 	struct snap_proposal *proposals; /* the proposals: waiting ones first, then newest first */
 	size_t proposal_count, proposal_cap;
+	size_t proposals_omitted; /* the number of older, finished proposals that are left out */
+	int64_t proposal_kept;	  /* the number of a proposal that is never left out; or 0 */
 	/* The overall state and that of each pane, set by summary_update. */
 	enum finding_state state, pane_states[PANE_COUNT];
 };

@@ -118,6 +118,7 @@ libcore_a_SOURCES += \
 	src/server/repo/commit_text.c \
 	src/server/repo/docs.c src/server/repo/docs.h \
 	src/server/repo/incoming.c src/server/repo/incoming.h \
+	src/server/repo/log.c src/server/repo/log.h \
 	src/server/repo/load.c src/server/repo/load.h \
 	src/server/repo/adopt_scope.c src/server/repo/adopt_scope.h \
 	src/server/repo/exposed.c src/server/repo/exposed.h \

@@ -95,6 +95,11 @@ int write_folded(struct store *s, int64_t now_ms, struct err *e) WARN_UNUSED;
 int write_transition(struct store *s, const struct finding *f, enum finding_state from,
 	const char *cause, struct err *e) WARN_UNUSED;
 
+/* Store the events among a finding's values, which are from the time at_ms. Do not call this for
+ * a pending finding: its check would see the same change again, at a later time. */
+int write_events(struct store *s, const char *host, const char *check, const char *values,
+	int64_t at_ms, struct err *e) WARN_UNUSED;
+
 /* Apply the exceptions in force to the current finding. `cause` explains any change of state. */
 int write_excepted(struct store *s, const char *host, const char *check, const char *cause,
 	struct err *e) WARN_UNUSED;
@@ -182,6 +187,24 @@ void row_finding(struct db_rows *q, struct finding *out);
 	" commit_id, question"
 /* Read a proposal from a row. The caller frees the members of *out. */
 void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
+
+/* The same with all that lists show, except the findings. */
+#define LISTED_PROPOSAL_COLS                                                                       \
+	SNAP_PROPOSAL_COLS                                                                         \
+	", full_id, CASE WHEN state<>'rolled-back' THEN 0"                                         \
+	" WHEN json_valid(outcome) THEN json_array_length(outcome, '$.undone') END,"               \
+	" CASE WHEN state<>'outdated' THEN 0"                                                      \
+	" WHEN json_valid(decision) THEN json_extract(decision, '$.cancelled') END,"               \
+	" (SELECT name FROM topic WHERE proposal=n AND kind='agent')"
+void row_listed_proposal(struct db_rows *q, struct snap_proposal *out);
+
+#define TRANSITION_COLS "at_ms, host, check_name, was, became, summary, cause, id"
+void row_transition(struct db_rows *q, struct transition *out);
+#define EVENT_COLS "id, at_ms, host, check_name, text"
+void row_event(struct db_rows *q, struct host_event *out);
+#define COMMIT_COL_COUNT 6
+#define COMMIT_COLS "id, author, subject, body, at_ms, paths"
+void row_commit(struct db_rows *q, struct commit_row *out);
 
 /* Return the number in a proposal id such as "P-12", or -1 for an invalid id. */
 long long proposal_number(const char *id);

@@ -2,6 +2,7 @@ libcore_a_SOURCES += \
 	src/store/handle.c \
 	src/store/internal.h \
 	src/store/lock.c src/store/lock.h \
+	src/store/past.c src/store/past.h \
 	src/store/read.h \
 	src/store/replica.c src/store/replica.h \
 	src/store/schema.c src/store/schema.h \
@@ -9,11 +10,13 @@ libcore_a_SOURCES += \
 	src/store/changes/audit.c src/store/changes/audit.h \
 	src/store/changes/auto.c src/store/changes/auto.h \
 	src/store/changes/docs.c \
+	src/store/changes/log.c \
 	src/store/changes/memory.c src/store/changes/memory.h \
 	src/store/changes/proposal.c \
 	src/store/changes/topic.c src/store/changes/topic.h \
 	src/store/findings/alert.c src/store/findings/alert.h \
 	src/store/findings/briefing.c src/store/findings/briefing.h \
+	src/store/findings/event.c \
 	src/store/findings/finding.c \
 	src/store/findings/fleet.c \
 	src/store/findings/history.c \

@@ -58,6 +58,23 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;
 
+/* Something that a check has found in a host's logs, or has seen change. The host can forge it. */
+struct host_event {
+	int64_t id, at_ms;
+	char *host, *check, *text;
+};
+void host_event_finish(struct host_event *x);
+void host_events_free(struct host_event *v, size_t n);
+/* Read a host's newest events. */
+int reader_events(struct reader *r, const char *host, size_t limit, struct host_event **out,
+	size_t *n, struct err *e) WARN_UNUSED;
+
+/* Add to a snapshot the old proposals that it has left out. Pointers to its proposals become
+ * invalid. */
+int reader_all_proposals(struct reader *r, struct snapshot *s, struct err *e) WARN_UNUSED;
+/* The same for one proposal, if it is left out. It stays after updates, until the next call. */
+int reader_keep_proposal(
+	struct reader *r, struct snapshot *s, const char *id, struct err *e) WARN_UNUSED;
 /* Read a proposal by its id. ERR_MISSING if it does not exist. */
 int reader_proposal(
 	struct reader *r, const char *id, struct proposal_row *out, struct err *e) WARN_UNUSED;
@@ -101,9 +118,10 @@ int reader_doc(struct reader *r, const char *type, const char *name, char **out,
 	struct err *e) WARN_UNUSED;
 /* The names of all documents of a type, sorted. */
 int reader_docs(struct reader *r, const char *type, struct strs *out, struct err *e) WARN_UNUSED;
-/* Recent commits, newest first. */
-int reader_log(struct reader *r, size_t limit, struct commit_row **out, size_t *n,
+/* Read the commits whose id begins with `id`, newest first. To search them, see past.h. */
+int reader_log(struct reader *r, const char *id, struct commit_row **out, size_t *n,
 	struct err *e) WARN_UNUSED;
+void commit_row_finish(struct commit_row *c);
 void commit_rows_free(struct commit_row *rows, size_t n);
 
 /* Audit rows after row `after`, oldest first. */

@@ -26,6 +26,8 @@ static const char *const migrations[] = {
 	,
 #include "store/migrations/23.sql.inc"
 	,
+#include "store/migrations/24.sql.inc"
+	,
 	NULL,
 };
 

@@ -123,6 +123,16 @@ CREATE INDEX transition_host ON transition(host, check_name, id);
 CREATE INDEX transition_chk ON transition(check_name, id);
 CREATE INDEX transition_ok ON transition(at_ms) WHERE became='ok';
 
+-- What hosts have logged: logins, upgrades, boots, new images, commits of checkouts (event.c).
+CREATE TABLE event (
+	id INTEGER PRIMARY KEY,
+	host TEXT NOT NULL,
+	check_name TEXT NOT NULL,
+	at_ms INTEGER NOT NULL,
+	text TEXT NOT NULL,
+	UNIQUE(host, check_name, at_ms, text)
+);
+
 CREATE TABLE doc (
 	kind TEXT NOT NULL,
 	name TEXT NOT NULL,
@@ -130,6 +140,7 @@ CREATE TABLE doc (
 	PRIMARY KEY(kind, name)
 );
 
+-- All accepted commits (log.c). `paths` is NULL until the server has listed them.
 CREATE TABLE log (
 	pos INTEGER PRIMARY KEY,
 	id TEXT NOT NULL,
@@ -139,6 +150,8 @@ CREATE TABLE log (
 	at_ms INTEGER NOT NULL,
 	paths TEXT
 );
+CREATE INDEX log_id ON log(id);
+CREATE INDEX log_unlisted ON log(pos) WHERE paths IS NULL;
 
 CREATE TABLE sweep (
 	id INTEGER PRIMARY KEY,

@@ -91,11 +91,18 @@ int store_keep_docs(
 struct commit_row {
 	char *id, *author, *subject, *body;
 	int64_t at_ms;
-	char *paths; /* changed files, one per line; may be truncated or NULL */
+	char *paths; /* changed files, one per line; NULL if they are not listed yet */
 };
-/* Replace the list of recent commits, newest first. */
-int store_put_log(
-	struct store *s, const struct commit_row *rows, size_t n, struct err *e) WARN_UNUSED;
+/* The last line of `paths`, if the commit has more files than are listed. */
+#define COMMIT_PATHS_CUT "(not all files are listed: see git show)"
+/* Add commits, newest first, on top of the stored log, or in its place. */
+int store_add_log(struct store *s, const struct commit_row *rows, size_t n, bool replaces,
+	struct err *e) WARN_UNUSED;
+/* Set *id to the newest stored commit, or to NULL. Caller frees. */
+int store_log_head(struct store *s, char **id, struct err *e) WARN_UNUSED;
+/* Append the ids of the newest commits whose paths are not listed yet. */
+int store_log_unlisted(struct store *s, size_t limit, struct strs *ids, struct err *e) WARN_UNUSED;
+int store_log_paths(struct store *s, const char *id, const char *paths, struct err *e) WARN_UNUSED;
 
 int store_sweep_start(struct store *s, int hosts, struct err *e) WARN_UNUSED;
 int store_sweep_progress(struct store *s, int done, struct err *e) WARN_UNUSED;

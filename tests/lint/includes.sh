@@ -9,7 +9,7 @@ fail=0
 
 # ---- clients reach hosts and git only through the server, and the cockpit uses only the main headers of the store ----
 if grep -rn '^#include "io/' src ui | grep -E '^(ui|src/client|src/cli/console)/' ||
-	grep -rn '^#include "store/' ui | grep -vE '"store/(read|write|changes/audit)\.h"'; then
+	grep -rn '^#include "store/' ui | grep -vE '"store/(read|write|past|changes/audit)\.h"'; then
 	echo "a client may not include that"
 	fail=1
 fi

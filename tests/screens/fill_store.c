@@ -537,6 +537,7 @@ static struct commit_row commit(
 		.author = xstrdup("Max"),
 		.subject = xstrdup(subject),
 		.body = xstrdup(body),
+		.paths = xstrdup(""),
 		.at_ms = at_ms};
 }
 
@@ -558,7 +559,7 @@ static void fill_docs(struct fill *f)
 		f->end_ms - 3 * HOUR);
 	rows[1] = commit("77aa10b2c3d4e5f60718293a4b5c6d7e8f901014", "refs: adopt what is live", "",
 		f->end_ms - 5 * DAY);
-	must(store_put_log(f->store, rows, 2, &e), &e);
+	must(store_add_log(f->store, rows, 2, true, &e), &e);
 	commit_rows_free(rows, 2);
 	put_doc(f, "runbook", "sudoers-drift", runbook);
 	put_doc(f, "memory", "web1", "# web1\n\nFront door.\n");

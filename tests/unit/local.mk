@@ -13,6 +13,7 @@ UNIT_TESTS = \
 	tests/unit/base/event/test_loop \
 	tests/unit/base/test_buf \
 	tests/unit/base/test_clock \
+	tests/unit/base/test_period \
 	tests/unit/base/test_err \
 	tests/unit/base/test_fields \
 	tests/unit/base/test_file \
@@ -94,8 +95,10 @@ UNIT_TESTS = \
 	tests/unit/store/test_store \
 	tests/unit/ui/keymap/test_keys \
 	tests/unit/ui/list/test_list \
+	tests/unit/ui/rows/test_timeline \
 	tests/unit/ui/term/test_canvas \
 	tests/unit/ui/term/test_theme \
+	tests/unit/ui/widget/test_filter \
 	tests/unit/ui/test_settings \
 	tests/unit/ui/test_watch
 check_PROGRAMS += $(UNIT_TESTS)

@@ -358,9 +358,19 @@ static const struct page_class page_progress = {
 	.status = status,
 };
 
+/* The timeline also leads to proposals that are too old for the snapshot. */
+static const struct snap_proposal *find_proposal(struct app *a, const char *id)
+{
+	struct err e;
+
+	if (a->reader && reader_keep_proposal(a->reader, a->snap, id, &e))
+		app_error(a, "%s", e.msg);
+	return snapshot_proposal(a->snap, id);
+}
+
 void change_open_proposal(struct app *a, const struct subject *s)
 {
-	const struct snap_proposal *p = snapshot_proposal(a->snap, s->proposal);
+	const struct snap_proposal *p = find_proposal(a, s->proposal);
 	/* A proposal that is not in the snapshot yet was made a moment ago. */
 	bool review =
 		!p || (p->state == PROPOSAL_PROPOSED || p->state == PROPOSAL_OUTDATED ||

@@ -80,6 +80,10 @@ void command_save(struct app *a, const char *format)
 		app_error(a, "save: the findings are still being read");
 		return;
 	}
+	if (l && l->searching && !screen) {
+		app_error(a, "save: the search has not ended yet");
+		return;
+	}
 	if (l && !screen)
 		export_list(&data, l, as, true);
 	else if (t && !screen)

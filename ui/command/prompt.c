@@ -160,6 +160,9 @@ static void draw_hint(struct app *a, int y)
 		app_list(a) ? "⏎ keep   !WORD all others   -f WORD fuzzy   -t TAG   esc cancel"
 			    : "⏎ keep   esc cancel";
 
+	if (app_list(a) && app_list(a)->searches)
+		hint = "⏎ keep   WORDS   tuesday   Nov 24   since DAY   !WORD all others   esc "
+		       "cancel";
 	if (a->prompt->mode == PROMPT_COMMAND) {
 		command_offers(a, &a->prompt->input, &offers);
 		hint = offers.len ? buf_str(&offers)

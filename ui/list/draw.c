@@ -118,7 +118,8 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	if (at.w < 4 || at.h < 1)
 		return;
 	if (!l->row_count) {
-		const char *why = l->filter.text ? "nothing matches the filter" : l->empty;
+		const char *why =
+			l->filter.text && !l->searches ? "nothing matches the filter" : l->empty;
 
 		if (why)
 			canvas_fit(d->c, at.x + 1, at.y, at.x + at.w, AS_DIM, why);
@@ -170,6 +171,7 @@ void list_draw_more(const struct list *l, struct canvas *c)
 {
 	struct rect at = l->area;
 	size_t end = l->top + (size_t)at.h, below = 0;
+	int limit = at.x + at.w - 1;
 	char text[32];
 
 	for (size_t i = end; i < l->row_count && i < end + 100; i++)
@@ -178,8 +180,15 @@ void list_draw_more(const struct list *l, struct canvas *c)
 		return;
 	snprintf(text, sizeof text, " +%zu more ",
 		l->row_count > end + 100 ? l->row_count - end : below);
-	draw_legends(l, c,
-		canvas_right(c, at.x, at.y + at.h, at.x + at.w - 1, AS_DIM, below ? text : ""));
+	limit = canvas_right(c, at.x, at.y + at.h, limit, AS_DIM, below ? text : "");
+	/* A pane has room for the note only once its last row is shown. */
+	if (*l->cut && (l->wide || !below)) {
+		CLEANUP_FREE char *note = xasprintf(" %s ", l->cut);
+
+		canvas_fit(c, at.x + 1, at.y + at.h, limit, AS_TEXT, note);
+	} else {
+		draw_legends(l, c, limit);
+	}
 }
 
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f)
@@ -195,7 +204,7 @@ struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, s
 	if (l->filter.text) {
 		buf_addf(&title, "  /%s", l->filter.text);
 		snprintf(count, sizeof count, "%zu of %zu", l->matched, l->total);
-		f.right = l->partial ? l->summary : count;
+		f.right = l->partial || l->searches ? l->summary : count;
 	}
 	f.title = buf_str(&title);
 	at = frame_draw(c, at, &f);

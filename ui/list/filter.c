@@ -83,23 +83,25 @@ static bool has_pattern(const struct list *l, const struct row *row, struct buf 
 	return filter_occurs(&l->filter, buf_str(text));
 }
 
-static bool host_has_tag(const struct list *l, const char *name)
+bool list_host_has_tag(const struct list *l, const char *host, const char *tag)
 {
-	const struct snap_host *h = name ? snapshot_host(l->input.snap, name) : NULL;
+	const struct snap_host *h = host ? snapshot_host(l->input.snap, host) : NULL;
 
-	return h && (strs_has(&h->tags, l->filter.tag) || strs_has(&h->groups, l->filter.tag));
+	return h && (strs_has(&h->tags, tag) || strs_has(&h->groups, tag));
 }
 
 static bool has_tag(const struct list *l, const struct row *r)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
-	bool found = host_has_tag(l, r->ref.host      ? r->ref.host->name
-				     : r->ref.finding ? r->ref.finding->host
-						      : r->subject.host);
+	bool found = list_host_has_tag(l,
+		r->ref.host	 ? r->ref.host->name
+		: r->ref.finding ? r->ref.finding->host
+				 : r->subject.host,
+		l->filter.tag);
 
 	strs_split(&hosts, r->hosts ? r->hosts : "", '\n');
 	for (size_t i = 0; i < hosts.n && !found; i++)
-		found = host_has_tag(l, hosts.v[i]);
+		found = list_host_has_tag(l, hosts.v[i], l->filter.tag);
 	return found;
 }
 
@@ -148,7 +150,7 @@ void list_filter(struct list *l)
 	size_t kept = 0;
 	bool keep = true;
 
-	if (!l->filter.text)
+	if (!l->filter.text || l->searches)
 		return;
 	l->matched = l->total = 0;
 	for (size_t i = 0; i < l->row_count; i++) {

@@ -2,6 +2,8 @@
 
 #include "ui/list/list.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/mem.h"
@@ -25,6 +27,15 @@ struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells)
 	return r;
 }
 
+void list_note_cut(struct list *l, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(l->cut, sizeof l->cut, fmt, ap);
+	va_end(ap);
+}
+
 void list_clear(struct list *l)
 {
 	for (size_t i = 0; i < l->row_count; i++)
@@ -33,8 +44,9 @@ void list_clear(struct list *l)
 	l->row_count = 0;
 	l->name_cells = l->highlight = 0;
 	l->cells = (struct cell_widths){0};
-	l->measured = l->has_text = l->has_age = l->grouped = false;
+	l->measured = l->has_text = l->has_age = l->grouped = l->searching = false;
 	l->derive = NULL;
+	l->cut[0] = '\0';
 }
 
 void list_finish(struct list *l)
@@ -43,6 +55,8 @@ void list_finish(struct list *l)
 	free(l->rows);
 	free(l->selected);
 	list_sort_forget(l);
+	if (l->cache.state)
+		l->cache.free(l->cache.state);
 	filter_finish(&l->filter);
 	marks_finish(&l->marks);
 	*l = (struct list){0};

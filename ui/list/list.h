@@ -30,6 +30,7 @@ struct rows_input {
 	const struct subject *about; /* the host, check or condition that the list is limited to */
 	const struct visit *visit;
 	int64_t now_ms;
+	bool waits; /* true to finish a search at once, however long that takes */
 };
 
 struct row;
@@ -76,6 +77,12 @@ struct cell_widths {
 	size_t first, end;
 };
 
+/* What a list's source keeps between refills. */
+struct list_cache {
+	void *state;
+	void (*free)(void *state);
+};
+
 struct list {
 	struct row *rows;
 	size_t row_count, row_cap;
@@ -94,7 +101,9 @@ struct list {
 	bool raw;   /* true for a row per item and the declared columns, which scripts rely on */
 	bool clock; /* true if rows begin with a time instead of ending with an age */
 	struct filter filter;
-	bool shallow; /* true if the filter ignores the findings of each row's host */
+	bool shallow;  /* true if the filter ignores the findings of each row's host */
+	bool searches; /* true if the source applies the filter, also to what it has not loaded */
+	struct list_cache cache;
 	struct marks marks;
 	const char *empty;	 /* message shown when there are no rows, or NULL */
 	struct rows_input input; /* the input from which the rows were built */
@@ -102,6 +111,8 @@ struct list {
 	char summary[64]; /* counts shown in the frame's title */
 	bool crit;	  /* true if any row is critical, including rows hidden by the filter */
 	bool partial;	  /* true if the list was built before all findings were loaded */
+	bool searching;	  /* true if the source wants another refill, to go on with its search */
+	char cut[96];	  /* what the list leaves out, and how to get that; or "" */
 	size_t urgent;	  /* number of leading rows needed to show every problem */
 	size_t matched, total; /* with a filter: number of matching rows, and of all rows */
 	bool grouped; /* true if a table's row may stand for several hosts, which then come last */
@@ -120,6 +131,8 @@ struct row *list_add(struct list *l, const char *key);
 /* Append a row whose text is built on demand; `name_cells` is the width of the row's name. Refill
  * the list whenever the snapshot changes. The result is valid until the list changes. */
 struct row *list_add_ref(struct list *l, struct row_ref ref, size_t name_cells);
+/* Say what the list leaves out, and how to get it. The text must not come from a host. */
+void list_note_cut(struct list *l, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Remove the rows, but keep the cursor and the filter. */
 void list_clear(struct list *l);
 void list_finish(struct list *l);
@@ -142,7 +155,8 @@ bool list_is_marked(const struct list *l, size_t i);
 void list_draw(struct list *l, struct draw *d, struct rect at, bool focus);
 /* Move the highlight of the last draw to the cursor. False if the list must be drawn again. */
 bool list_move_highlight(struct list *l, struct canvas *c);
-/* After list_draw, show on the frame's lower edge the legends, and how many rows follow. */
+/* After list_draw, show on the frame's lower edge l->cut or the legends, and how many rows follow.
+ */
 void list_draw_more(const struct list *l, struct canvas *c);
 /* Draw a frame showing the list's filter, order and summary, and return the inner area. */
 struct rect list_frame(const struct list *l, struct canvas *c, struct rect at, struct frame f);
@@ -171,6 +185,8 @@ uint64_t row_stamp(const struct row *r, const struct rows_input *in);
 /* ---- filtering (filter.c) ---- */
 /* Drop the rows that do not match the filter. A host also matches by its findings and items. */
 void list_filter(struct list *l);
+/* True if the host, which may be NULL or unknown, has this tag or group. */
+bool list_host_has_tag(const struct list *l, const char *host, const char *tag);
 
 /* ---- sorting (sort.c) ---- */
 /* Sort by the chosen column. Equal rows keep their order; rows without a value come last. */

@@ -303,14 +303,15 @@ static void add_before(
 	int shown = 0;
 
 	text_add(t, AS_DIM, "\n Just before, on this host (not necessarily the cause):\n");
-	for (size_t i = 0; i < recent->row_count && shown < BEFORE_MAX; i++) {
-		if (!rows_is_just_before(&recent->rows[i], f))
+	for (size_t i = 0; i < recent->row_count; i++) {
+		if (!rows_is_just_before(&recent->rows[i], f) || shown++ >= BEFORE_MAX)
 			continue;
 		draw_clock_text(when, recent->rows[i].age_ms, d->now_ms);
 		text_addf(t, AS_AGE, " %s  ", when);
 		text_column(t, t->column, AS_TEXT, recent->rows[i].text);
-		shown++;
 	}
+	if (shown > BEFORE_MAX)
+		text_addf(t, AS_DIM, " and %d more, in the host's timeline\n", shown - BEFORE_MAX);
 	if (!shown)
 		text_column(t, 1, AS_DIM, "no login, upgrade, boot or change is known");
 }

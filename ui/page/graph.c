@@ -14,7 +14,6 @@
 #include "ui/widget/plot.h"
 
 #define DAY 86400
-#define TRANSITIONS_MAX 100
 
 static const struct {
 	const char *name;
@@ -132,8 +131,7 @@ static void read_events(struct app *a, struct graph_page *p)
 					"◆", changes[i].id);
 		applied_changes_free(changes, n);
 	}
-	if (reader_transitions(
-		    a->reader, p->about.host, p->about.check, TRANSITIONS_MAX, &t, &n, NULL))
+	if (reader_transitions(a->reader, p->about.host, p->about.check, SIZE_MAX, &t, &n, NULL))
 		return;
 	for (size_t i = n; i-- > 0;)
 		add_mark(&p->events, (double)t[i].at_ms / 1000, state_role(t[i].to),

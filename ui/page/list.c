@@ -14,7 +14,11 @@ struct list_page {
 	struct subject about;
 	struct list list;
 	struct text detail;
+	struct app *app;
+	struct loop_timer *timer; /* for the next turn of a search */
 };
+
+static void on_turn(void *arg);
 
 static void refresh(struct app *a, void *state)
 {
@@ -22,12 +26,24 @@ static void refresh(struct app *a, void *state)
 	struct rows_input in = app_rows_input(a, &p->about);
 
 	rows_fill(&p->list, p->source, &in);
+	if (p->list.searching && !p->timer)
+		p->timer = loop_timer_add(a->loop, 0, on_turn, p);
+}
+
+static void on_turn(void *arg)
+{
+	struct list_page *p = arg;
+
+	p->timer = NULL;
+	refresh(p->app, p);
+	app_dirty(p->app);
 }
 
 static void open_list(struct app *a, void *state, const struct subject *subject)
 {
 	struct list_page *p = state;
 
+	p->app = a;
 	p->about = *subject;
 	p->list.wide = true;
 	p->source = subject->list ? subject->list : &rows_findings;
@@ -41,6 +57,7 @@ static void close_list(void *state)
 {
 	struct list_page *p = state;
 
+	loop_timer_del(p->timer);
 	list_finish(&p->list);
 	text_finish(&p->detail);
 }

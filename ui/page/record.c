@@ -20,7 +20,6 @@
 #include "ui/widget/difftext.h"
 #include "ui/widget/doctext.h"
 
-#define LOG_MAX 500   /* maximum number of commits to search */
 #define OLDER_MS 5000 /* warn if stored output is this much older than its finding */
 
 struct record_page {
@@ -240,16 +239,12 @@ static void commit_status(struct app *a, void *state, struct buf *out)
 static void build_commit(struct app *a, struct record_page *p, struct draw *d)
 {
 	struct commit_row *rows = NULL;
-	size_t count = 0, i = 0;
+	size_t count = 0;
 	struct err e;
 
 	detail_pair(&p->text, "commit", AS_STRONG, p->about.name);
-	if (!a->reader || reader_log(a->reader, LOG_MAX, &rows, &count, &e) < 0)
-		count = 0;
-	while (i < count && !str_eq(rows[i].id, p->about.name))
-		i++;
-	if (i < count) {
-		add_commit(&p->text, d, &rows[i], p->details);
+	if (a->reader && !reader_log(a->reader, p->about.name, &rows, &count, &e) && count) {
+		add_commit(&p->text, d, rows, p->details);
 	} else {
 		text_break(&p->text);
 		text_addf(&p->text, AS_DIM,

@@ -204,13 +204,7 @@ static void add_changes(struct list *l, const struct application *a, const char 
 		if (is_no_news(p) || !strs_has(&p->hosts, a->host->name))
 			continue;
 		if (read++ == PROPOSALS_READ || shown == CHANGES_SHOWN) {
-			str_set(&rows_add_link(l, "older",
-					xstrdup("more are in the host's timeline"),
-					(struct subject){.type = SUBJECT_LIST,
-						.list = &rows_timeline,
-						.host = a->host->name})
-					 ->name,
-				shown ? "" : "Change");
+			rows_add_timeline_link(l, "older", a->host->name, shown ? "" : "Change");
 			return;
 		}
 		if (!is_concerned(a, directory, l->input.reader, p->id))
@@ -237,7 +231,7 @@ static void add_evidence(struct list *l, const struct application *a)
 		return;
 	of_host.about = &(struct subject){.host = a->host->name};
 	rows_fill(&recent, &rows_recent, &of_host);
-	for (size_t i = 0; i < recent.row_count && shown < EVIDENCE_SHOWN; i++) {
+	for (size_t i = 0; i < recent.row_count; i++) {
 		const struct row *event = &recent.rows[i];
 		CLEANUP_FREE char *key = xasprintf("before/%s", event->key);
 		char when[CLOCK_MAX];
@@ -245,6 +239,10 @@ static void add_evidence(struct list *l, const struct application *a)
 
 		if (event->sign || !rows_is_just_before(event, lead->finding))
 			continue;
+		if (shown == EVIDENCE_SHOWN) {
+			rows_add_timeline_link(l, "before/more", a->host->name, "");
+			return;
+		}
 		draw_date_text(when, event->age_ms, l->input.now_ms);
 		r = rows_add_link(l, key, xasprintf("%s  %s", when, event->text), event->subject);
 		str_set(&r->name, shown++ && !l->wide ? "" : "Just before");

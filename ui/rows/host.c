@@ -375,6 +375,14 @@ void rows_host_tables(struct list *l, const struct snap_host *h, size_t most)
 
 /* ---- what has happened to it? ---- */
 
+void rows_add_timeline_link(struct list *l, const char *key, const char *host, const char *label)
+{
+	struct row *r = rows_add_link(l, key, xstrdup("more are in the host's timeline"),
+		(struct subject){.type = SUBJECT_LIST, .list = &rows_timeline, .host = host});
+
+	str_set(&r->name, label);
+}
+
 void rows_host_recent(struct list *l, const struct list *recent, size_t most)
 {
 	for (size_t i = 0; i < recent->row_count && i < most; i++) {
@@ -387,4 +395,6 @@ void rows_host_recent(struct list *l, const struct list *recent, size_t most)
 		r->sign = false; /* it would look like a present problem */
 		str_set(&r->name, i ? "" : "Recently");
 	}
+	if (recent->row_count > most)
+		rows_add_timeline_link(l, "older", l->input.about->host, "");
 }

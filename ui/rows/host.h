@@ -15,5 +15,7 @@ void rows_host_relations(struct list *l, const struct snap_host *h, size_t most)
 /* Add the host's services, containers, backups and updates. */
 void rows_host_tables(struct list *l, const struct snap_host *h, size_t most);
 void rows_host_recent(struct list *l, const struct list *recent, size_t most);
+/* Add a row that stands for what a section leaves out, and opens the host's timeline. */
+void rows_add_timeline_link(struct list *l, const char *key, const char *host, const char *label);
 
 #endif

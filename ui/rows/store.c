@@ -244,6 +244,8 @@ static void proposal_rows(
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);
 	}
+	if (s->proposals_omitted)
+		list_note_cut(l, "%zu older proposals: search the timeline", s->proposals_omitted);
 }
 
 static void proposal_summary(
@@ -419,9 +421,12 @@ static void audit_rows(
 
 	(void)source;
 	l->clock = true;
-	if (!in->reader || reader_audit_last(in->reader, ROWS_MAX, &rows, &n, &e) < 0)
+	if (!in->reader || reader_audit_last(in->reader, ROWS_MAX + 1, &rows, &n, &e) < 0)
 		return;
-	for (size_t i = n; i-- > 0;) {
+	if (n > ROWS_MAX)
+		list_note_cut(l, "for older rows: opsdeck server audit --limit %lld",
+			(long long)rows[n - 1].seq);
+	for (size_t i = n; i-- > (n > ROWS_MAX);) {
 		CLEANUP_FREE char *key = xasprintf("%lld", (long long)rows[i].seq);
 		struct row *r;
 

@@ -118,5 +118,6 @@ void cmd_print_text(const struct cmd *c, const char *text);
 bool cmd_json(const struct cmd *c);
 /* Set *limit if --limit was given. ERR_INPUT unless the value is from 1 to a million. */
 int cmd_limit(const struct cmd *c, size_t *limit, struct err *e) WARN_UNUSED;
+#define CMD_LIMIT_NOTE "for older rows, raise --limit"
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "base/provenance.h"
 #include "base/codec/doc.h"
@@ -11,10 +12,9 @@
 #include "config/known_names.h"
 #include "cli/mcp/call.h"
 #include "client/report.h"
-#include "store/read.h"
+#include "store/past.h"
 #include "store/write.h"
 
-#define COMMITS_READ 1000
 #define COMMITS_SHOWN 20
 
 static void add_catalogue(struct call *c, const char *host)
@@ -104,10 +104,10 @@ const struct agent_tool tool_checks = {
 	.run = run_checks,
 };
 
-static bool is_about(const struct commit_row *r, const char *text)
+static bool has_word(const struct commit_row *r, const char *word)
 {
-	return !text || strcasestr(r->subject, text) || (r->body && strcasestr(r->body, text)) ||
-	       (r->paths && strcasestr(r->paths, text));
+	return strcasestr(r->subject, word) || (r->body && strcasestr(r->body, word)) ||
+	       (r->paths && strcasestr(r->paths, word));
 }
 
 /* Add the proposer's reason from the store; the commit message has only the approver's. */
@@ -141,32 +141,88 @@ static void add_commit(struct call *c, const struct commit_row *r, bool whole)
 		provenance_data(out, r->paths, "changes");
 }
 
+struct commit_search {
+	struct call *call;
+	struct strs words;
+	size_t found;
+	int64_t oldest_ms; /* of the commits that are shown */
+	size_t omitted;
+};
+
+static void on_commit(void *arg, struct past_entry *x)
+{
+	struct commit_search *s = arg;
+	size_t i = 0;
+
+	while (i < s->words.n && has_word(&x->commit, s->words.v[i]))
+		i++;
+	/* `before` cannot part the commits of one second. */
+	if (i == s->words.n && (s->found++ < COMMITS_SHOWN || x->at_ms >= s->oldest_ms)) {
+		add_commit(s->call, &x->commit, false);
+		if (x->at_ms < s->oldest_ms)
+			s->oldest_ms = x->at_ms;
+	} else if (i == s->words.n) {
+		s->omitted++;
+	}
+	past_entry_finish(x);
+}
+
+static int search_commits(struct call *c, struct err *e)
+{
+	struct commit_search s = {.call = c, .oldest_ms = INT64_MAX};
+	struct past_scope scope = {0};
+	struct past_extent extent;
+	CLEANUP_FREE char *words =
+		period_take(&scope.period, call_text(c, "match"), clock_wall(c->env->clock));
+	char before[TIME_RFC3339];
+	int rc = reader_past_extent(c->reader, &extent, e);
+
+	strs_split(&s.words, words, ' ');
+	for (int64_t cursor = PAST_FIRST; !rc && cursor != PAST_END;)
+		rc = reader_past(c->reader, PAST_COMMIT, &scope, &cursor, on_commit, &s, e);
+	if (!s.found)
+		provenance_own(&c->out, "no commit matches");
+	if (s.omitted) {
+		time_format(before, s.oldest_ms);
+		provenance_own(&c->out, "%zu older commits are omitted: add to `match`: before %s",
+			s.omitted, before);
+	}
+	if (extent.lacks_paths && s.words.n)
+		provenance_own(
+			&c->out, "the files of old commits are still being listed: try again");
+	strs_finish(&s.words);
+	return rc;
+}
+
 static int run_commits(struct call *c, struct err *e)
 {
-	const char *id = call_text(c, "id"), *match = call_text(c, "match");
+	const char *id = call_text(c, "id");
 	struct commit_row *rows;
-	size_t n, found = 0;
+	size_t n;
 
-	if (call_open_store(c, e) || reader_update(c->reader, &c->snapshot, 0, e) ||
-		reader_log(c->reader, COMMITS_READ, &rows, &n, e))
+	if (call_open_store(c, e))
 		return -1;
-	for (size_t i = 0; i < n; i++)
-		if ((id ? str_starts(rows[i].id, id) : is_about(&rows[i], match)) &&
-			found++ < COMMITS_SHOWN)
-			add_commit(c, &rows[i], id);
+	if (!id)
+		return search_commits(c, e);
+	if (reader_update(c->reader, &c->snapshot, 0, e) ||
+		reader_all_proposals(c->reader, c->snapshot, e) ||
+		reader_log(c->reader, id, &rows, &n, e))
+		return -1;
+	for (size_t i = 0; i < n && i < COMMITS_SHOWN; i++)
+		add_commit(c, &rows[i], true);
 	commit_rows_free(rows, n);
-	if (!found)
-		provenance_own(&c->out, "none of the last %zu commits matches", n);
-	if (found > COMMITS_SHOWN)
-		provenance_own(&c->out,
-			"%zu older commits are omitted: narrow the list with `match`",
-			found - COMMITS_SHOWN);
+	if (!n)
+		provenance_own(&c->out, "no commit matches");
+	if (n > COMMITS_SHOWN)
+		provenance_own(&c->out, "%zu older commits are omitted: give more of the id",
+			n - COMMITS_SHOWN);
 	return 0;
 }
 
 const struct agent_tool tool_commits = {
 	.name = "commits",
 	.help = "List the latest commits with their reasons, or show one.",
-	.args = {{.name = "match", .help = "a host, path or word"}, {.name = "id"}, TOOL_ARG_FROM},
+	.args = {{.name = "match", .help = "hosts, paths, words, a day"}, {.name = "id"},
+		TOOL_ARG_FROM},
 	.run = run_commits,
 };

@@ -107,6 +107,8 @@ static void add_allowed(struct call *c, const struct doc *trial)
 			!doc_get_bool(doc_get(doc_at(options, i), "verdict"), "final", false))
 			doc_push(allowed, doc_copy(doc_at(options, i)));
 	report_options(&c->after_error, allowed);
+	if (doc_len(allowed) == ALLOWED_SHOWN)
+		provenance_own(&c->after_error, "the tool boundary lists all such steps");
 }
 
 /* Do a dry run, and refuse what no operator could approve. Ignore slow or unreachable hosts. */
@@ -342,6 +344,9 @@ static int add_list(struct call *c, struct err *e)
 		report_proposal(&c->out, &row);
 		proposal_row_finish(&row);
 	}
+	if (finished > FINISHED_SHOWN)
+		provenance_own(&c->out, "%zu older proposals are omitted: search the view timeline",
+			finished - FINISHED_SHOWN + c->snapshot->proposals_omitted);
 	return 0;
 }
 

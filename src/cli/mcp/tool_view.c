@@ -76,7 +76,8 @@ static int run_view(struct call *c, struct err *e)
 	spec.now_ms = clock_wall(c->env->clock);
 	if (c->env->get(&r, &spec, e))
 		return -1;
-	provenance_own(&c->out, "%zu rows", r.cells.n / r.heads.n);
+	provenance_own(&c->out, "%zu rows%s%s", r.cells.n / r.heads.n, r.cut ? "; " : "",
+		r.cut ? r.cut : "");
 	for (size_t i = 0; i < r.cells.n; i += r.heads.n)
 		add_row(&c->out, &r.heads, r.cells.v + i);
 	return 0;
@@ -93,7 +94,7 @@ const struct agent_tool tool_view = {
 					", services, guests, ..."},
 			{.name = "name", .help = "of an application or its site"},
 			{.name = "host"},
-			{.name = "filter"},
+			{.name = "filter", .help = "timeline: also a day or date"},
 			{.name = "fresh", .type = TOOL_FLAG, .help = "probe again first"},
 			TOOL_ARG_FROM,
 		},

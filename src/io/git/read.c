@@ -152,22 +152,43 @@ static void fill_commit(struct repo_commit *out, const git_commit *c)
 	out->body = xstrdup(end != NULL ? end : "");
 }
 
+int repo_parent(struct repo *r, const char *commit, char out[REPO_ID_HEX], struct err *e)
+{
+	git_commit *c;
+
+	out[0] = '\0';
+	if (git_commit_of(&c, r, commit, e) != 0)
+		return -1;
+	if (git_commit_parentcount(c))
+		git_hex(out, git_commit_parent_id(c, 0));
+	git_commit_free(c);
+	return 0;
+}
+
 int repo_log(struct repo *r, const char *from, size_t limit, struct repo_commit **out, size_t *n,
 	struct err *e)
 {
+	return repo_log_after(r, from, NULL, limit, out, n, e);
+}
+
+int repo_log_after(struct repo *r, const char *from, const char *known, size_t limit,
+	struct repo_commit **out, size_t *n, struct err *e)
+{
 	git_revwalk *walk = NULL;
 	git_commit *c;
-	git_oid id;
+	git_oid id, hidden;
 	size_t cap = 0;
 	int rc;
 
 	*out = NULL;
 	*n = 0;
-	if (git_id(&id, from, e) != 0)
+	if (git_id(&id, from, e) != 0 || (known && git_id(&hidden, known, e) != 0))
 		return -1;
 	rc = git_revwalk_new(&walk, r->git);
 	if (rc == 0)
 		rc = git_revwalk_push(walk, &id);
+	if (rc == 0 && known)
+		rc = git_revwalk_hide(walk, &hidden);
 	if (rc == 0)
 		rc = git_revwalk_sorting(walk, GIT_SORT_TOPOLOGICAL | GIT_SORT_TIME);
 	while (rc == 0 && *n < limit && (rc = git_revwalk_next(&id, walk)) == 0) {

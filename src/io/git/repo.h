@@ -115,6 +115,12 @@ struct repo_commit {
 /* The last `limit` commits up to `from`, newest first. */
 int repo_log(struct repo *r, const char *from, size_t limit, struct repo_commit **out, size_t *n,
 	struct err *e) WARN_UNUSED;
+/* The same without `known`, which may be NULL, and its ancestors. */
+int repo_log_after(struct repo *r, const char *from, const char *known, size_t limit,
+	struct repo_commit **out, size_t *n, struct err *e) WARN_UNUSED;
+/* Get a commit's first parent, or "" if it has none. */
+int repo_parent(
+	struct repo *r, const char *commit, char out[REPO_ID_HEX], struct err *e) WARN_UNUSED;
 void repo_commits_free(struct repo_commit *v, size_t n);
 
 struct repo_delta {

@@ -52,14 +52,19 @@ def ctime: [try (words - ["GMT"] | .[-4:] | join(" ") | strptime("%b %d %H:%M:%S
 def next_time($now; $within): map(select(. > $now)) + [$now + $within] | min;
 
 # Turn a list of {at, text} into the hidden values from which the cockpit shows the last ten events of a host.
-def events: map(select(.at != null)) | unique_by([-.at, .text])[:10]
+def events($most): map(select(.at != null)) | unique_by([-.at, .text])[:$most]
   | with_entries({key: "event\(.key)", value: {value: .value.at, text: .value.text[:200]}});
+def events: events(10);
 
 # ---- states ----
 def worst: if any(.[]; . == "crit") then "crit" elif any(.[]; . == "warn") then "warn"
   elif any(.[]; . == "unknown") then "unknown" else "ok" end;
-# At most $count items of a list. Those that are left out are never worse than those that are kept.
-def worst_items($count): if length > $count then sort_by({crit: 0, warn: 1, unknown: 2}[.state] // 3)[:$count] else . end;
+# The first $count items of a list, and one that stands for the rest.
+def first_items($count): .[:$count] + [.[$count:] | select(. != [])
+  | {name: "more", state: (map(.state) | worst), in_summary: true, hidden: {unfit: "start stop restart reload"},
+     text: "\(length) more \(if length == 1 then "is" else "are" end) not listed; the raw output has them"}];
+# The same, but those that are left out are never worse than those that are kept.
+def worst_items($count): if length > $count then sort_by({crit: 0, warn: 1, unknown: 2}[.state] // 3) else . end | first_items($count);
 # One number per item, as a metric: .disks | by_name(.wear / 100). An error gives null.
 def by_name(figure): map({key: .name, value: (try figure catch null)}) | from_entries;
 # State and text of an item: {name} + warn("degraded").

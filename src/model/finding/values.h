@@ -28,6 +28,7 @@ struct buf;
 #define VALUE_UNFIT "unfit"
 /* The hidden values event0, event1, ... have the time and text of what happened on the host. */
 #define VALUE_EVENT "event"
+#define VALUE_EVENTS_MAX 100
 
 /* The value of a table cell: a number, a text, or both, such as 0.87 and "/srv". */
 struct value {

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/buf.h"
-#include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/codec/redact/redact.h"
@@ -16,6 +15,7 @@
 #include "config/note.h"
 #include "config/references.h"
 #include "server/repo/load.h"
+#include "server/repo/log.h"
 #include "server/repo/exposed.h"
 #include "io/git/repo.h"
 #include "store/changes/memory.h"
@@ -24,10 +24,6 @@
 
 #define DOC_MAX ((size_t)1 << 20)
 #define ENTRIES_MAX 100000
-#define LOG_MAX 300
-#define LOG_PATHS_MAX ((size_t)128 << 10) /* maximum bytes of paths stored per commit */
-/* Limits the git tree entries that are visited to list the changed paths of all commits. */
-#define LOG_ENTRIES_MAX 500000
 
 struct doc_loading {
 	struct server_core *core;
@@ -252,65 +248,6 @@ static int put_agent_files(const struct doc_loading *in)
 }
 
 /*
- * Return the paths that a commit changed, with a limit on the git tree entries visited; NULL if the
- * parent commit is missing, as in a shallow clone. The caller frees the result.
- */
-static char *paths_of(struct repo *repo, const struct repo_commit *c, size_t *budget)
-{
-	CLEANUP(buf_finish) struct buf paths = {0};
-	size_t share = *budget < LOG_ENTRIES_MAX / 10 ? *budget : LOG_ENTRIES_MAX / 10;
-	int rc;
-
-	*budget -= share;
-	rc = repo_changed_paths(repo, c->parent, c->id, LOG_PATHS_MAX, &share, &paths, NULL);
-	*budget += share;
-	return rc ? NULL : buf_take(&paths);
-}
-
-/* Take a commit's changed paths from the stored log; NULL if the paths are not stored. */
-static char *take_paths(struct commit_row *known, size_t n, const char *id)
-{
-	for (size_t i = 0; i < n; i++)
-		if (str_eq(known[i].id, id))
-			return TAKE(known[i].paths);
-	return NULL;
-}
-
-/* Store the git log. Commit messages are redacted, and dates in the future are corrected. */
-static int put_log(const struct doc_loading *in)
-{
-	int64_t now = clock_wall(in->core->clock), latest = now;
-	size_t n, known_count = 0, budget = LOG_ENTRIES_MAX;
-	struct repo_commit *commits;
-	struct commit_row *rows, *known = NULL;
-	int rc;
-
-	if (repo_log(in->core->repo, in->commit, LOG_MAX, &commits, &n, in->e))
-		return -1;
-	(void)!reader_log(in->core->reader, LOG_MAX, &known, &known_count, NULL);
-	rows = xcalloc(n + 1, sizeof *rows);
-	for (size_t i = 0; i < n; i++) {
-		const struct repo_commit *c = &commits[i];
-
-		/* A date in the future would keep the commit above all later commits. */
-		latest = c->at_ms <= now ? c->at_ms : latest;
-		rows[i] = (struct commit_row){.id = xstrdup(c->id),
-			.author = xstrdup(c->author),
-			.subject = redact_str(&redact_keyless, c->subject),
-			.body = redact_str(&redact_keyless, c->body),
-			.at_ms = latest,
-			.paths = take_paths(known, known_count, c->id)};
-		if (!rows[i].paths)
-			rows[i].paths = paths_of(in->core->repo, c, &budget);
-	}
-	commit_rows_free(known, known_count);
-	rc = store_put_log(in->core->store, rows, n, in->e);
-	commit_rows_free(rows, n);
-	repo_commits_free(commits, n);
-	return rc;
-}
-
-/*
  * Store the runbooks and their paths. The directory named in fleet.yml overrides runbooks/, which
  * overrides the shipped runbooks. A shipped runbook gets the path at which an edited copy would be
  * saved.
@@ -367,7 +304,7 @@ int opsrepo_store_docs(struct server_core *core, const struct commit_data *l, st
 		put_references(&in, l->refs) || put_file(&in, "policy", "policy.yml") ||
 		put_file(&in, "fleet", "fleet.yml") || put_agent_files(&in))
 		return -1;
-	return put_log(&in);
+	return opsrepo_store_log(core, l->commit, e);
 }
 
 static int put_note(

@@ -408,7 +408,8 @@ static int make_current(struct store *s, struct finding *f, const struct stored_
 	f->since_ms = shown.since_ms = same && !first ? old->since_ms : f->at_ms;
 	if (put_row(s, f, old, CURRENT, f->since_ms, 0, 0, NULL, e) != 0 ||
 		(covered != NULL && put_excepted(s, &shown, f->state, covered, e) != 0) ||
-		update_finding_silence(s, f, e) != 0)
+		update_finding_silence(s, f, e) != 0 ||
+		write_events(s, f->host, f->check, f->values, f->at_ms, e) != 0)
 		return -1;
 	if (!same && !(first && f->state == FINDING_OK) &&
 		write_transition(s, &shown, old->shown, cause, e) != 0)

@@ -89,6 +89,9 @@ static int prune(struct store *s, int64_t now, struct err *e)
 			DB_ARGS(db_int(SWEEPS_MAX)), e) != 0 ||
 		db_run(s->db, "DELETE FROM series WHERE last IS NULL AND last_at<?",
 			DB_ARGS(db_int((now - SERIES_MS) / 1000)), e) != 0 ||
+		db_run(s->db,
+			"DELETE FROM event WHERE at_ms<? AND host NOT IN (SELECT name FROM host)",
+			DB_ARGS(db_int(now - TRANSITIONS_MS)), e) != 0 ||
 		db_run(s->db, "DELETE FROM silence WHERE ended IS NOT NULL AND until_ms<?",
 			DB_ARGS(db_int(now - SILENCES_MS)), e) != 0 ||
 		delete_proposals(s, "DELETE FROM auto_case WHERE n", now, e) != 0 ||

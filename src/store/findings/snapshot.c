@@ -314,52 +314,78 @@ static bool is_unrecorded(const struct snap_proposal *p)
 	return str_empty(p->commit) && proposal_state_needs_record(p->state);
 }
 
-static int read_topic(struct db *d, struct snap_proposal *p, int64_t n, struct err *e)
+void row_listed_proposal(struct db_rows *q, struct snap_proposal *out)
 {
-	static const char sql[] = "SELECT name FROM topic WHERE proposal=? AND kind=?";
-
-	if (proposal_state_waits(p->state) &&
-		read_strs(&p->findings, d, sql, DB_ARGS(db_int(n), db_text("finding")), e))
-		return -1;
-	return db_one_text(&p->agent, d, sql, DB_ARGS(db_int(n), db_text("agent")), e);
+	row_snap_proposal(q, out);
+	if (!db_col_null(q, SNAP_PROPOSAL_COL_COUNT))
+		str_set(&out->id, db_col_text(q, SNAP_PROPOSAL_COL_COUNT));
+	out->rolled_back = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 1);
+	out->cancelled = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 2);
+	out->agent = db_col_dup(q, SNAP_PROPOSAL_COL_COUNT + 3);
+	out->unrecorded = is_unrecorded(out);
 }
 
-static int read_proposals(struct db *d, struct snapshot *s, struct err *e)
+static int read_proposal(struct db *d, struct snap_proposal *p, int64_t n, struct err *e)
+{
+	struct db_rows *q = db_query(d, "SELECT " LISTED_PROPOSAL_COLS " FROM proposal WHERE n=?",
+		DB_ARGS(db_int(n)), e);
+
+	if (db_next(q, e))
+		row_listed_proposal(q, p);
+	if (db_end(q) != 0)
+		return -1;
+	if (!proposal_state_waits(p->state))
+		return 0;
+	return read_strs(&p->findings, d,
+		"SELECT name FROM topic WHERE proposal=? AND kind='finding'", DB_ARGS(db_int(n)),
+		e);
+}
+
+/* Read all open proposals, and at most `most` finished ones of each kind. */
+static int read_proposals(struct db *d, struct snapshot *s, size_t most, struct err *e)
 {
 	struct db_rows *q;
 	size_t finished[2] = {0}; /* without and with a commit, so that a flood hides no change */
 	int rc = 0;
 
-	q = db_query(d,
-		"SELECT " SNAP_PROPOSAL_COLS ", full_id,"
-		" CASE WHEN state<>'rolled-back' THEN 0"
-		" WHEN json_valid(outcome) THEN json_array_length(outcome, '$.undone') END,"
-		" CASE WHEN state<>'outdated' THEN 0"
-		" WHEN json_valid(decision) THEN json_extract(decision, '$.cancelled') END"
-		" FROM proposal ORDER BY n DESC",
-		DB_NONE, e);
-	while (db_next(q, e)) {
+	q = db_query(
+		d, "SELECT n, state, commit_id NOTNULL FROM proposal ORDER BY n DESC", DB_NONE, e);
+	while (!rc && db_next(q, e)) {
 		enum proposal_state state;
-		struct snap_proposal *p;
 
-		if (proposal_state_parse(db_col_text(q, 5), &state) &&
-			proposal_state_is_final(state) &&
-			finished[!db_col_null(q, 11)]++ >= FINISHED_MAX)
-			continue;
-		p = ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap);
-		row_snap_proposal(q, p);
-		if (s->mirror)
-			str_set(&p->id, db_col_text(q, SNAP_PROPOSAL_COL_COUNT));
-		p->rolled_back = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 1);
-		p->cancelled = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 2);
-		p->unrecorded = is_unrecorded(p);
-		if ((rc = read_topic(d, p, db_col_int(q, 0), e)))
-			break;
+		if (proposal_state_parse(db_col_text(q, 1), &state) &&
+			proposal_state_is_final(state) && finished[db_col_int(q, 2)]++ >= most &&
+			db_col_int(q, 0) != s->proposal_kept)
+			s->proposals_omitted++;
+		else
+			rc = read_proposal(d,
+				ARR_ADD(s->proposals, s->proposal_count, s->proposal_cap),
+				db_col_int(q, 0), e);
 	}
-	if (db_end(q) != 0)
+	if (db_end(q) != 0 || rc)
 		return -1;
 	arr_sort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
-	return rc;
+	return 0;
+}
+
+static int reread_proposals(struct reader *r, struct snapshot *s, size_t most, struct err *e)
+{
+	snap_proposals_free(TAKE(s->proposals), s->proposal_count);
+	s->proposal_count = s->proposal_cap = s->proposals_omitted = 0;
+	return read_proposals(reader_db(r, e), s, most, e);
+}
+
+int reader_all_proposals(struct reader *r, struct snapshot *s, struct err *e)
+{
+	return reread_proposals(r, s, SIZE_MAX, e);
+}
+
+int reader_keep_proposal(struct reader *r, struct snapshot *s, const char *id, struct err *e)
+{
+	if (!s->proposals_omitted || snapshot_proposal(s, id))
+		return 0;
+	s->proposal_kept = proposal_number(id);
+	return reread_proposals(r, s, FINISHED_MAX, e);
 }
 
 static int count_silences(struct db *d, struct snapshot *s, struct err *e)
@@ -381,7 +407,7 @@ static int read_server(struct db *d, struct snapshot *s, struct err *e)
 	if (read_meta(d, s, e) != 0 || read_sweep(d, s, e) != 0 || count_silences(d, s, e) != 0 ||
 		(s->mirror && read_sites(d, s, e) != 0))
 		return -1;
-	return read_proposals(d, s, e);
+	return read_proposals(d, s, FINISHED_MAX, e);
 }
 
 static bool can_reuse_fleet(const struct snapshot *s, const struct snapshot *old)
@@ -411,6 +437,7 @@ static int read_all(
 {
 	int rc;
 
+	s->proposal_kept = old != NULL ? old->proposal_kept : 0;
 	if (read_server(d, s, e) != 0)
 		return -1;
 	rc = reuse_fleet(d, s, old, hosts, e);
@@ -517,7 +544,7 @@ static int read_named_proposals(struct db *d, struct snapshot *s, struct err *e)
 {
 	for (size_t i = 0; i < s->finding_count; i++)
 		if (s->findings[i].after_change && finding_state_is_problem(s->findings[i].state))
-			return read_proposals(d, s, e);
+			return read_proposals(d, s, FINISHED_MAX, e);
 	return 0;
 }
 

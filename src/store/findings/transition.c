@@ -20,31 +20,30 @@ int write_transition(struct store *s, const struct finding *f, enum finding_stat
 		e);
 }
 
-#define COLS "at_ms, host, check_name, was, became, summary, cause, id"
-
 /* Query the state changes. Each filter has its own SQL statement, so that an index is used. */
 static struct db_rows *query_history(
 	struct db *d, const char *host, const char *check, int64_t limit, struct err *e)
 {
 	if (host != NULL && check != NULL)
 		return db_query(d,
-			"SELECT " COLS " FROM transition WHERE host=? AND check_name=?"
+			"SELECT " TRANSITION_COLS " FROM transition WHERE host=? AND check_name=?"
 			" ORDER BY id DESC LIMIT ?",
 			DB_ARGS(db_text(host), db_text(check), db_int(limit)), e);
 	if (host != NULL)
 		return db_query(d,
-			"SELECT " COLS " FROM transition WHERE host=? ORDER BY id DESC LIMIT ?",
+			"SELECT " TRANSITION_COLS
+			" FROM transition WHERE host=? ORDER BY id DESC LIMIT ?",
 			DB_ARGS(db_text(host), db_int(limit)), e);
 	if (check != NULL)
 		return db_query(d,
-			"SELECT " COLS
+			"SELECT " TRANSITION_COLS
 			" FROM transition WHERE check_name=? ORDER BY id DESC LIMIT ?",
 			DB_ARGS(db_text(check), db_int(limit)), e);
-	return db_query(d, "SELECT " COLS " FROM transition ORDER BY id DESC LIMIT ?",
+	return db_query(d, "SELECT " TRANSITION_COLS " FROM transition ORDER BY id DESC LIMIT ?",
 		DB_ARGS(db_int(limit)), e);
 }
 
-static void row_transition(struct db_rows *q, struct transition *out)
+void row_transition(struct db_rows *q, struct transition *out)
 {
 	*out = (struct transition){
 		.id = db_col_int(q, 7),

@@ -143,6 +143,7 @@ static int put_silenced(
 /* Store a finding. Prefix the fingerprint with the site, so that drift is grouped per site. */
 static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 {
+	CLEANUP_FREE char *host = xasprintf("%s/%s", (const char *)v[0].p, (const char *)v[1].p);
 	struct db_arg row[16];
 	int64_t id;
 
@@ -158,6 +159,7 @@ static int put_finding(struct store *s, const struct db_arg *v, struct err *e)
 		    ") VALUES(?16, ?1||'/'||?2, ?3, 0, 0, " FINDING_VALUES ")"
 		    " ON CONFLICT(id) DO UPDATE SET (" FINDING_SET ")=(" FINDING_VALUES ")",
 		    row, 16, e) != 0 ||
+		write_events(s, host, v[2].p, v[8].p, v[12].i, e) != 0 ||
 		put_detail(s, id, v[15].i, v[16].i, e) != 0 ||
 		put_silenced(s, v, SILENCE_FINDING, v[17].i, e) != 0)
 		return -1;
@@ -226,7 +228,8 @@ static const struct {
 		"DELETE FROM topic WHERE proposal IN (SELECT n FROM proposal"
 		" WHERE " OF_SITE("full_id") ")",
 		"DELETE FROM proposal WHERE " OF_SITE("full_id")}},
-	[RECORD_TRANSITION] = {put_transition, {"DELETE FROM transition WHERE " SITE_HISTORY}},
+	[RECORD_TRANSITION] = {put_transition, {"DELETE FROM transition WHERE " SITE_HISTORY,
+		"DELETE FROM event WHERE " OF_SITE("host")}},
 	/* clang-format on */
 };
 

@@ -100,9 +100,13 @@ static int run_proposals(struct cmd *c, struct err *e)
 {
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	CLEANUP(strmap_finish) struct strmap pending = {0};
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	CLEANUP_FREE char *updates = NULL;
 
 	if (cmd_snapshot(c, &s, e))
+		return -1;
+	if (cmd_option(c, &opt_all) && s->proposals_omitted &&
+		(cmd_reader(c, &r, e) || reader_all_proposals(r, s, e)))
 		return -1;
 	pending_list(&pending, s);
 	if ((updates = pending_updates_title(s)))

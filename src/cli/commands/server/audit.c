@@ -67,18 +67,22 @@ static int run_audit_list(struct cmd *c, struct err *e)
 	CLEANUP(reader_closep) struct reader *r = NULL;
 
 	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
-		reader_audit_last(r, limit, &rows, &n, e))
+		reader_audit_last(r, limit + 1, &rows, &n, e))
 		return -1;
 	d = doc_new_map();
 	list = doc_new_list();
 	doc_set(d, "rows", list);
-	for (size_t i = n; i-- > 0;)
+	if (n > limit)
+		doc_set_str(d, "cut", CMD_LIMIT_NOTE);
+	for (size_t i = n; i-- > (n > limit);)
 		doc_push(list, row_to_doc(&rows[i]));
 	audit_rows_free(rows, n);
 	if (cmd_json(c))
 		out_json(d);
 	else
 		print_rows(list);
+	if (n > limit && !cmd_json(c))
+		out_note(CMD_LIMIT_NOTE);
 	return 0;
 }
 
@@ -172,7 +176,7 @@ static int check_commits(struct tally *t, struct reader *r, struct err *e)
 	int rc = 0;
 
 	if (reader_audit_restart(r, &t->restart, &t->restart_count, e) ||
-		reader_log(r, 1000, &rows, &n, e))
+		reader_log(r, "", &rows, &n, e))
 		return -1;
 	for (size_t i = 0; i < n && !rc; i++)
 		rc = check_commit(t, r, &rows[i], e);

@@ -58,14 +58,16 @@ static void print_table(struct get_result *r)
 	out_table_end(&t);
 }
 
-static int print_json(const struct buf *rows, struct err *e)
+static int print_json(const struct get_result *r, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct doc *list;
 
-	if (json_read(&list, buf_str(rows), rows->len, "the table", e))
+	if (json_read(&list, buf_str(&r->text), r->text.len, "the table", e))
 		return -1;
 	doc_set(d, "rows", list);
+	if (r->cut)
+		doc_set_str(d, "cut", r->cut);
 	out_json(d);
 	return 0;
 }
@@ -99,11 +101,13 @@ static int run_get(struct cmd *c, struct err *e)
 	if (r.text.overflow)
 		return err_set(e, ERR_INPUT, "the table is too large: use --filter");
 	if (spec.format == EXPORT_JSON)
-		return print_json(&r.text, e);
+		return print_json(&r, e);
 	if (spec.format == EXPORT_CSV)
 		fputs(buf_str(&r.text), stdout); /* the cells are already sanitized */
 	else
 		print_table(&r);
+	if (r.cut)
+		out_note("%s", r.cut);
 	return 0;
 }
 
@@ -115,7 +119,8 @@ const struct cmd_row cmd_get = {
 		"VIEW is fleet, apps, containers, backups, quorum, guests, units, certs, updates, "
 		"or any other name that the cockpit takes after a colon. After apps, a name, "
 		"HOST/NAME or a site shows the page of that application. In JSON and CSV, "
-		"figures are exact, and times are in UTC.",
+		"figures are exact, and times are in UTC. A filter on the timeline searches the "
+		"whole past, and takes days, as in 'tuesday web1'.",
 	.example = "opsdeck get containers --sort memory",
 	.group = GROUP_SEE,
 	.options = OPTIONS(&opt_sort, &opt_reverse, &opt_filter, &opt_json, &opt_csv, &opt_sites),

@@ -44,7 +44,7 @@ static void print_table(const struct transition *t, size_t n)
 	out_table_end(&table);
 }
 
-static void print_json(const struct transition *t, size_t n)
+static void print_json(const struct transition *t, size_t n, const char *cut)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct doc *list = doc_new_list();
@@ -52,6 +52,8 @@ static void print_json(const struct transition *t, size_t n)
 	for (size_t i = 0; i < n; i++)
 		doc_push(list, transition_to_doc(&t[i]));
 	doc_set(d, "transitions", list);
+	if (cut)
+		doc_set_str(d, "cut", cut);
 	out_json(d);
 }
 
@@ -65,16 +67,18 @@ static int run_history(struct cmd *c, struct err *e)
 
 	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
 		reader_transitions(r, host, check,
-			limit + (cmd_option(c, &opt_sites) ? LATE_MAX : 0), &t, &n, e))
+			limit + (cmd_option(c, &opt_sites) ? LATE_MAX : 1), &t, &n, e))
 		return -1;
 	/* A host that has left the fleet may still have a history. */
 	if (!n && cmd_check_names(c, host, check, e))
 		return -1;
 	arr_sort(t, n, sizeof *t, newest_first);
 	if (cmd_json(c))
-		print_json(t, n < limit ? n : limit);
+		print_json(t, n < limit ? n : limit, n > limit ? CMD_LIMIT_NOTE : NULL);
 	else
 		print_table(t, n < limit ? n : limit);
+	if (n > limit && !cmd_json(c))
+		out_note(CMD_LIMIT_NOTE);
 	transitions_free(t, n);
 	return 0;
 }
