@@ -18,6 +18,8 @@ bench-judge: tests/bench/judge
 	tests/bench/judge $(srcdir)/checks 100
 bench-fleet: all
 	$(top_srcdir)/tests/bench/fleet .
+bench-past: all
+	$(top_srcdir)/tests/bench/past .
 bench-screen: opsdeck tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
@@ -30,7 +32,7 @@ bench-updates: all
 	$(top_srcdir)/tests/bench/updates .
 bench-month:
 	$(top_srcdir)/tests/bench/month --seed "$${SEED:-1}" --deb "$${DEB:-}"
-.PHONY: bench-month bench-updates bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
+.PHONY: bench-past bench-month bench-updates bench-agent bench-change bench-fleet bench-guest bench-screen bench-sweep bench-judge
 CLEANFILES += tests/bench/judge tests/bench/fleet_server tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal
 
