@@ -65,7 +65,7 @@ rules:
     say: >
       [.reports[] | select(.clean == false)
        | "\(.added // "?") added, \(.removed // "?") removed, \(.changed // "?") changed"] | join("; ")
-items: '[.reports[].entries[] | {name: .path, state: "warn", in_summary: true, text: .how}] | .[:50]'
+items: '[.reports[].entries[] | {name: .path, state: "warn", in_summary: true, text: .how}] | first_items(50)'
 ok: '"no differences in \([.reports[].total] | add | count_text("entry"; "entries"))"'
 metrics:
   - {name: added, unit: count, value: '.reports[0] | if .clean then 0 else .added end'}

@@ -62,9 +62,10 @@ rules:
     say: '"the log is empty: check that the honeypot is running, or set the param honeypot_quiet"'
 items: |
   (if .public then "ok" else "crit" end) as $state
-  | .hits | group_by(.from) | sort_by(-length) | .[:50] | sort_by(.[0].from)
+  | .hits | group_by(.from) | sort_by(-length) | (.[:50] | sort_by(.[0].from)) + .[50:]
   | map({name: .[0].from, state: $state, text: ("\(map(.on) | unique | join(", ")): "
      + ["connected", "tried to log in", "logged in", "logged in and gave commands"][map(.depth) | max])})
+  | first_items(50)
 ok: >
   if .public then "the honeypot is working"
   else "no hits within \(.minutes / 60 | floor) hours" end

@@ -125,7 +125,7 @@ facts: |
      failures: ($timers | known_failures(if $is_incomplete then $previous.failures else {} end))}
 items: |
   # Root's problems come first, so that no other account can crowd them out.
-  .notes + (.jobs | sort_by(.state == "ok", .account != "root") | .[:300])
+  .notes + (.jobs | sort_by(.state == "ok", .account != "root") | first_items(300))
 ok: '"\(.jobs | length | count_text("job"; "jobs")), no failure is known"'
 columns:
   - {name: account, position: 10, help: the account that runs the job}

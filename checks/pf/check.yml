@@ -68,7 +68,7 @@ items: |
   (.minutes * 60) as $seconds
   | [.failed_logins[] | select(.at == null or $now - .at <= $seconds)] | group_by([.ip, .user])
   | map(select((map(.times) | add) >= 3)
-    | {name: "login \(.[0].user)"} + warn("several failed logins from \(.[0].ip)")) | .[:50]
+    | {name: "login \(.[0].user)"} + warn("several failed logins from \(.[0].ip)")) | first_items(50)
 ok: >
   ["pf is enabled", if .filter_log then "the filter log is readable" else empty end,
    if .login_log then "no repeated failed logins" else empty end] | join(", ")

@@ -142,8 +142,8 @@ rules:
       + "most from \(.from[0].from)"
 items: |
   (if .failures >= .warn then "warn" else "ok" end) as $state
-  | [.from[:10][] | {name: .from, state: $state, in_summary: true,
-                     text: (.count | count_text("failed login"; "failed logins"))}]
+  | [.from[] | {name: .from, state: $state, in_summary: true,
+                     text: (.count | count_text("failed login"; "failed logins"))}] | first_items(10)
 ok: >
   "\(if .failures == 0 then "no" else .failures end | count_text("failed login"; "failed logins")) in \(.hours) hours"
 metrics:

@@ -148,7 +148,8 @@ rules:
       + ([.by[] | "\(.user) (\(.why))"] | join(", "))
 items: |
   (if .failures >= .crit then "crit" else "warn" end) as $state
-  | [.by[:20][] | {name: .user, state: $state, in_summary: true, text: "\(.why), \(.count | count_text("time"; "times"))"}]
+  | [.by[] | {name: .user, state: $state, in_summary: true, text: "\(.why), \(.count | count_text("time"; "times"))"}]
+  | first_items(20)
 ok: >
   "no failed attempts to use sudo or su in \(.hours) hours"
   + if .typos > 0 then ", apart from \(.typos | count_text("possible typo"; "possible typos"))" else "" end

@@ -71,8 +71,8 @@ rules:
     say: '"systemctl lists no timers"'
 items: |
   (.timers | INDEX(.unit)) as $timers
-  | [(.off[] | {name: .} + crit("not active"))] + (.jobs | sort_by(.state == "ok") | .[:200])
-  | map(.hidden.unfit = if $timers[.name].on then "start" else "restart stop" end)
+  | [(.off[] | {name: .} + crit("not active"))] + (.jobs | sort_by(.state == "ok") | first_items(200))
+  | map(.hidden.unfit //= if $timers[.name].on then "start" else "restart stop" end)
 ok: '"\(.timers | length | count_text("timer"; "timers")) as in the reference"'
 columns:
   - {name: account, position: 10, help: the account that runs the job}

@@ -114,7 +114,7 @@ items: |
       + if .is | startswith("active") | not then crit("must run, but is \(.is)")
         elif .file == "disabled" then warn("running, but not enabled: it will not start at boot") else ok(.is) end)]
   | . + [($stopped - map(.name))[:100][] | {name: ., state: "drift", text: "not running", in_summary: true}]
-  | . + [($running - map(.name))[:200][] | {name: .} + ok("running")]
+  | . + ([($running - map(.name))[] | {name: .} + ok("running")] | first_items(200))
   | map(. + $units[.name] + {hidden: {unfit: $unfit[.name]}})
 ok: '"none of \(.services) services failed"'
 columns:
