@@ -427,7 +427,7 @@ scenes:
   mon:
     containers.docker.out: |
       CONTAINER ID   IMAGE                         STATUS                          NAMES
-      d9c0e52dd152   grafana/grafana:12.2          Up 3 weeks                      grafana
+      d9c0e52dd152   grafana/grafana:12.1          Up 3 weeks                      grafana
     containers.usage.out: |
       uptime ${uptime}
       d9c0e52dd152 ${usage 330}
@@ -683,6 +683,10 @@ scenes:
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
       /dev/sda1 ext4 62914560 60397978 2516582 96% /
   disk-pruned: {disk.df.out: *disk}
+  grafana-by-hand:
+    containers.docker.out: |
+      CONTAINER ID   IMAGE                         STATUS                          NAMES
+      d9c0e52dd152   grafana/grafana:12.2          Up 9 minutes                    grafana
   manager-port:
     ports.ss.out: |
       tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* users:(("sshd",pid=724,fd=3))

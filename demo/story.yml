@@ -17,7 +17,7 @@ events:
   - {at: 2026-11-14T06:30:00Z, sweep: {docs: null}}
   - {at: 2026-11-15T06:30:00Z, sweep: {docs: null}}
   - {at: 2026-11-16T06:30:00Z, sweep: {docs: null}}
-  - {at: 2026-11-17T06:30:00Z, sweep: {docs: null}}
+  - {at: 2026-11-17T06:30:00Z, sweep: {docs: null, mon: grafana-by-hand}}
   - {at: 2026-11-18T06:30:00Z, sweep: {docs: null}}
   - {at: 2026-11-19T06:30:00Z, sweep: {docs: null}}
   - {at: 2026-11-20T06:30:00Z, sweep: {docs: null}}
