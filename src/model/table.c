@@ -274,7 +274,9 @@ static void add_row(struct table *t, struct table_part *p, size_t n, const char 
 	bool wanted = !host;
 
 	for (struct table_part *at = p; at < p + n; at++) {
-		if (!t->by_host && !is_row_of(at, t->view) && !str_eq(t->view, TABLE_SUGGESTIONS))
+		/* A part without an id is here only because it is a row. */
+		if (!value_is_empty(&at->id) && !t->by_host && !is_row_of(at, t->view) &&
+			!str_eq(t->view, TABLE_SUGGESTIONS))
 			continue;
 		wanted = wanted || str_eq(at->finding->host, host);
 		if (!at->stale)

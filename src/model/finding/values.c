@@ -23,7 +23,7 @@ bool values_get(const char *values, const char *name, struct value *out)
 	const char *at = values;
 
 	*out = (struct value){.number = NAN};
-	while (at && (strncmp(at, name, n) != 0 || at[n] != '\t')) {
+	while (at && (*at != *name || strncmp(at, name, n) != 0 || at[n] != '\t')) {
 		at = strchr(at, '\n');
 		at = at ? at + 1 : NULL;
 	}
