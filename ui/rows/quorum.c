@@ -90,12 +90,12 @@ static void add_cluster(struct list *l, const struct finding *f)
 	char *rest = finding_state_is_problem(f->state) ? strstr(r->text, "; ") : NULL;
 
 	r->dim |= r->stale;
-	if (f->item_count > 1)
-		add_members(l, f);
 	if (rest) {
 		list_add(l, NULL)->text = xstrdup(rest + strlen("; "));
 		*rest = '\0';
 	}
+	if (f->item_count > 1)
+		add_members(l, f);
 }
 
 static void pane_rows(struct list *l, const struct snapshot *s, const struct finding *const *counts)

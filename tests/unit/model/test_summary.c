@@ -69,6 +69,17 @@ static bool has_rows(const struct finding *f)
 	return false;
 }
 
+/* True if a row has this text, alone or with the line that continues it. */
+static bool says(struct list *l, size_t i, const char *text)
+{
+	const char *first = list_at(l, i)->text;
+	bool continues = i + 1 < l->row_count && !row_takes_cursor(&l->rows[i + 1]);
+	CLEANUP_FREE char *both =
+		continues ? xasprintf("%s; %s", first, l->rows[i + 1].text) : NULL;
+
+	return str_eq(first, text) || (both && str_eq(both, text));
+}
+
 static void check_pane(struct place *p, const struct rows_source *source,
 	const struct rows_input *in, const struct finding *f)
 {
@@ -89,7 +100,7 @@ static void check_pane(struct place *p, const struct rows_source *source,
 	if (!str_ends(l.summary, " unprotected"))
 		HOLDS(p, str_eq(l.summary, source->good) == (in->snap->state == FINDING_OK));
 	for (size_t i = 0; i < l.row_count; i++)
-		explained |= str_eq(list_at(&l, i)->text, summary) ||
+		explained |= says(&l, i, summary) ||
 			     (count_rules(f->causes) == 1 && repeats_a_rule(list_at(&l, i)));
 	HOLDS(p, explained || !count_rules(f->causes));
 	list_finish(&l);
