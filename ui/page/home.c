@@ -25,6 +25,11 @@ struct home {
 	struct text detail;
 };
 
+static const struct rows_source *source_of(size_t list)
+{
+	return list == GUESTS ? &rows_guests : rows_sources[list];
+}
+
 static bool is_wide(const struct canvas *c)
 {
 	return c->w >= WIDE && c->h >= BESIDE_H + 4;
@@ -52,7 +57,7 @@ static void refresh(struct app *a, void *state)
 				i == h->focus || i == GUESTS || (i == QUORUM && shows_cluster(h));
 		else
 			h->panes[i].wide = i == 0 && is_wide(&a->now);
-		rows_fill(&h->panes[i], rows_sources[i], &in);
+		rows_fill(&h->panes[i], source_of(i), &in);
 	}
 	if (h->focus == GUESTS && !has_guests(h))
 		h->focus = QUORUM;
@@ -82,9 +87,9 @@ static void draw_pane(struct home *h, struct draw *d, size_t i, struct rect at)
 	char title[32];
 	struct frame f = {.title = title, .focus = i == h->focus, .bad = l->crit};
 
-	snprintf(title, sizeof title, "%zu %s", i + 1, rows_sources[i]->title);
+	snprintf(title, sizeof title, "%zu %s", i + 1, source_of(i)->title);
 	if (i == GUESTS)
-		f.title = rows_sources[i]->title;
+		f.title = source_of(i)->title;
 	list_draw(l, d, list_frame(l, d->c, at, f), f.focus);
 	list_draw_more(l, d->c);
 }
