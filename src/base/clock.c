@@ -3,6 +3,7 @@
 #include "base/clock.h"
 
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #define SECOND ((int64_t)1000)
@@ -259,4 +260,50 @@ bool duration_parse(const char *s, int64_t *ms)
 			return true;
 		}
 	return false;
+}
+
+/* Read the day at the start of s into *tm, and return the rest. *repeats is the number of days
+ * after which the same words mean another day; 0 if they never do. */
+static const char *read_coming_day(const char *s, struct tm *tm, int *repeats)
+{
+	static const char *const days[] = {"sunday", "monday", "tuesday", "wednesday", "thursday",
+		"friday", "saturday", "today", "tomorrow"};
+	size_t n = strcspn(s, " ");
+	struct tm date = *tm;
+	const char *rest = strptime(s, "%Y-%m-%d", &date);
+
+	*repeats = 0;
+	if (rest) {
+		*tm = date;
+		return mktime(&date) != -1 && date.tm_mday == tm->tm_mday ? rest : NULL;
+	}
+	for (int i = 0; n >= 3 && i < (int)(sizeof days / sizeof *days); i++)
+		if (!strncasecmp(s, days[i], n)) {
+			tm->tm_mday += i < 7 ? (i - tm->tm_wday + 7) % 7 : i - 7;
+			*repeats = i < 7 ? 7 : 0;
+			return s + n;
+		}
+	*repeats = 1;
+	return *s ? s : NULL;
+}
+
+bool time_parse_coming(const char *s, int64_t now_ms, int64_t *ms)
+{
+	time_t now = (time_t)(now_ms / SECOND);
+	struct tm day, at;
+	int repeats;
+
+	localtime_r(&now, &day);
+	day.tm_hour = day.tm_min = day.tm_sec = 0;
+	day.tm_isdst = -1;
+	s = read_coming_day(s + strspn(s, " "), &day, &repeats);
+	if (s && s[strspn(s, " ")])
+		s = strptime(s, " %H:%M", &day);
+	if (!s || s[strspn(s, " ")])
+		return false;
+	at = day;
+	if (mktime(&at) <= now)
+		day.tm_mday += repeats;
+	*ms = mktime(&day) * SECOND;
+	return true;
 }

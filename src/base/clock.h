@@ -35,4 +35,9 @@ int64_t age_next_change(int64_t age_ms);
 /* Parse "90s", "15m", "36h", "7d" or a number of seconds; false if s is invalid. */
 bool duration_parse(const char *s, int64_t *ms);
 
+/* Parse a local time such as "22:00", "tomorrow 22:00", "sat 8:30" or "2027-01-09 22:00". Without a
+ * date it is the next such time, and without a time it is midnight. False if s is invalid. */
+bool time_parse_coming(const char *s, int64_t now_ms, int64_t *ms);
+#define TIME_COMING_FORMS "22:00, tomorrow 22:00, sat 8:30 or 2027-01-09 22:00"
+
 #endif

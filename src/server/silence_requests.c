@@ -26,6 +26,7 @@
 #include "store/write.h"
 
 #define DAY_MS ((int64_t)86400000)
+#define AHEAD_MAX_DAYS 90
 #define EXCEPTIONS_BYTES_MAX ((size_t)8 << 20)
 
 /* A parsed request for silences or exceptions. */
@@ -34,7 +35,7 @@ struct silence_request {
 	struct req *r;
 	enum silence_type type;
 	char *reason;
-	int64_t now_ms, until_ms;
+	int64_t now_ms, from_ms, until_ms;
 	struct silence *list;
 	size_t count, cap;
 	struct doc *answer;
@@ -85,7 +86,7 @@ static int read_end(struct silence_request *a, enum silence_type type, struct er
 			"the duration is too long: give %s at most, or add an exception without an "
 			"end",
 			row->longest);
-	a->until_ms = a->now_ms + lasts;
+	a->until_ms = a->from_ms + lasts;
 	return 0;
 }
 
@@ -96,7 +97,8 @@ static struct silence *add_silence(struct silence_request *a, const char *check)
 	*s = (struct silence){.type = a->type,
 		.who = xstrdup(a->r->user),
 		.reason = xstrdup(a->reason),
-		.from_ms = a->now_ms,
+		.from_ms = a->from_ms,
+		.begins_later = a->from_ms > a->now_ms,
 		.until_ms = a->until_ms};
 	if (check)
 		strs_add(&s->checks, check);
@@ -197,8 +199,9 @@ static int add_target(struct silence_request *a, const struct strs *target, stru
 	if (check && !tag && read_target(&f, a, target, e))
 		return -1;
 	if (read_end(a,
-		    has_problem(&f) && f.state != FINDING_EXCEPTED ? SILENCE_FINDING
-								   : SILENCE_HOSTS,
+		    has_problem(&f) && f.state != FINDING_EXCEPTED && a->from_ms == a->now_ms
+			    ? SILENCE_FINDING
+			    : SILENCE_HOSTS,
 		    e))
 		return -1;
 	s = add_silence(a, check);
@@ -211,6 +214,12 @@ static int add_target(struct silence_request *a, const struct strs *target, stru
 
 static int start_silences(struct silence_request *a, struct err *e)
 {
+	a->from_ms = doc_get_int(a->r->args, "from_ms", a->now_ms);
+	if (a->from_ms < a->now_ms || a->from_ms > a->now_ms + AHEAD_MAX_DAYS * DAY_MS)
+		return err_set(e, ERR_INPUT, "a silence must begin within the next %d days",
+			AHEAD_MAX_DAYS);
+	if (a->from_ms > a->now_ms)
+		doc_set(a->answer, "from", time_to_doc(a->from_ms));
 	return each_target(a, add_target, e) ? -1 : store_all(a, e);
 }
 
@@ -373,6 +382,7 @@ static int handle_request(struct req *r, request_fn *fn, struct err *e)
 		.now_ms = clock_wall(r->core->clock),
 		.answer = doc_new_map()};
 
+	a.from_ms = a.now_ms;
 	if (read_reason(&a, e) || fn(&a, e))
 		return -1;
 	if (a.count)
@@ -383,8 +393,8 @@ static int handle_request(struct req *r, request_fn *fn, struct err *e)
 	return 0;
 }
 
-/* Silence findings. Request: {targets, tag?, reason?, for?}. Response: {count, until, ids}. A
- * target may be a whole host, or "*" for all hosts with the given tag. */
+/* Silence findings. Request: {targets, tag?, reason?, for?, from_ms?}. Response: {count, from?,
+ * until, ids}. A target may be a whole host, or "*" for all hosts with the given tag. */
 int handle_silence(struct req *r, struct err *e)
 {
 	return handle_request(r, start_silences, e);

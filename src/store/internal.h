@@ -156,6 +156,8 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 /* The state named in a column; FINDING_UNKNOWN if this version does not know the name. */
 enum finding_state row_state(struct db_rows *q, int col);
 
+/* An SQL condition for a row of `silence` that has not begun yet. */
+#define SQL_BEGINS_LATER "(kind='hosts' AND due_ms<until_ms)"
 /* SQL conditions that test whether a row of `finding j` is silenced. */
 #define SQL_SILENCED                                                                               \
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='finding' AND "                  \

@@ -252,7 +252,8 @@ CREATE TABLE reading (
 
 -- Silences and exceptions (silence.c). `silenced` lists what those in force
 -- cover; an empty `check_name` means all checks. Where exceptions cover causes of a finding, the
--- finding's `excepted` lists these, and `judged` is the state that the check gave.
+-- finding's `excepted` lists these, and `judged` is the state that the check gave. A silence of hosts
+-- has not begun while its `due_ms` is before its `until_ms`.
 CREATE TABLE silence (
 	id INTEGER PRIMARY KEY,
 	kind TEXT NOT NULL,

@@ -27,6 +27,7 @@ setup()
 {
 	start_case
 
+	export OPSDECK_STATE="$tmp/state"
 	box=$tmp/box
 	mkdir "$box" "$tmp/data/checks"
 	cp -R "$src/checks/files" "$tmp/data/checks"
@@ -191,4 +192,21 @@ setup()
 	step="an exception without a near end is named"
 	has "$("$opsdeck" status)" "exceptions.yml:2:3: this exception is ignored"
 	refused 2 "exceptions.yml:2:3" "$opsdeck" repo validate
+}
+
+@test "a silence that begins later covers nothing until then" {
+	export TZ=UTC
+	drift
+	refused 2 "sat 8:30" "$opsdeck" silence a --from soon
+	refused 2 "within the next 90 days" "$opsdeck" silence a --from 2020-01-01
+	has "$("$opsdeck" silence a files --from "tomorrow 22:00" --for 1h)" "$(date -d tomorrow +%F)T23:00"
+	has "$("$opsdeck" silence list)" "(from $(date -d tomorrow +%F)T22:00"
+	has "$(finding a)" '"silenced": false'
+	lacks "$("$opsdeck" status)" silenced
+	"$opsdeck" silence end "$(id_of silence)"
+	is "$(id_of silence)" ""
+	step="in the cockpit"
+	run_cockpit 80x24 "wait-for operator;silence;next-choice;
+		wait-for From;next-field;next-field;type tomorrow 22:00;confirm;wait-for silenced from;command;type silences;
+		key enter;wait-for begins on $(date -d tomorrow +%F) 22:00"
 }

@@ -39,7 +39,7 @@ struct silence_page {
 	struct selection selections[SILENCE_TYPE_COUNT];
 	enum silence_type type;
 	char *ends; /* ID of the silence to end, or NULL to start a new silence */
-	struct field why, lasts, *focus;
+	struct field why, lasts, from, *focus;
 	bool sent;
 };
 
@@ -74,6 +74,7 @@ static void close_silence(void *state)
 	free(p->ends);
 	field_finish(&p->why);
 	field_finish(&p->lasts);
+	field_finish(&p->from);
 }
 
 static struct rect frame_over(struct canvas *c, struct rect at, const struct frame *f)
@@ -132,6 +133,12 @@ static void draw_form(struct silence_page *p, struct canvas *c, struct rect at, 
 		p->focus == &p->why);
 	if (p->ends)
 		return;
+	if (p->type == SILENCE_HOSTS && in.h > 3) {
+		canvas_fit(c, x, last, limit, AS_STRONG, "From");
+		field_draw(&p->from, c, (struct rect){x + 6, last, 17, 1}, p->focus == &p->from);
+		canvas_fit(c, x + 25, last--, limit, AS_DIM,
+			"empty for now, or like 22:00 or sat 8:30");
+	}
 	canvas_fit(c, x, last, limit, AS_STRONG, "For");
 	field_draw(&p->lasts, c, (struct rect){x + 6, last, 8, 1}, p->focus == &p->lasts);
 	x = canvas_fit(c, x + 16, last, limit, AS_DIM,
@@ -155,14 +162,18 @@ static void draw_silence(struct app *a, void *state, struct draw *d, struct rect
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct silence_page *p = state;
+	char from[CLOCK_MAX] = "";
+	int64_t from_ms;
 
 	p->sent = false;
 	if (error) {
 		app_error(a, "%s", error->msg);
 		return;
 	}
-	app_info(a, "%s%s%.7s%s", p->ends ? "ended" : silence_table[p->type].done,
-		doc_get(result, "commit") ? ", committed as " : "",
+	if (time_parse(doc_get_str(result, "from", ""), &from_ms))
+		draw_clock_text(from, from_ms, app_now(a));
+	app_info(a, "%s%s%s%s%.7s%s", p->ends ? "ended" : silence_table[p->type].done,
+		*from ? " from " : "", from, doc_get(result, "commit") ? ", committed as " : "",
 		doc_get_str(result, "commit", ""), p->ends ? "" : "; :silences can end it");
 	app_back(a);
 	app_unmark(a);
@@ -172,11 +183,19 @@ static void send_form(const struct call *c)
 {
 	struct silence_page *p = c->state;
 	enum request request = p->type == SILENCE_EXCEPTION ? REQUEST_EXCEPT : REQUEST_SILENCE;
+	bool is_later = p->type == SILENCE_HOSTS && !str_blank(field_text(&p->from));
 	struct doc *args;
+	int64_t from_ms = 0;
 
 	if (p->sent)
 		return;
+	if (is_later && !time_parse_coming(field_text(&p->from), app_now(c->app), &from_ms)) {
+		app_error(c->app, "give the beginning like " TIME_COMING_FORMS);
+		return;
+	}
 	args = doc_new_map();
+	if (is_later)
+		doc_set_int(args, "from_ms", from_ms);
 	doc_set_str(args, "reason", field_text(&p->why));
 	if (p->ends) {
 		request = REQUEST_UNSILENCE;
@@ -199,7 +218,9 @@ static void next_field(const struct call *c)
 {
 	struct silence_page *p = c->state;
 
-	if (is_starting(c))
+	if (p->focus == &p->lasts && p->type == SILENCE_HOSTS)
+		p->focus = &p->from;
+	else if (is_starting(c))
 		p->focus = p->focus == &p->why ? &p->lasts : &p->why;
 }
 
@@ -212,6 +233,8 @@ static void next_choice(const struct call *c)
 	if (p->ends || p->sent)
 		return;
 	p->type = (p->type + 1) % SILENCE_TYPE_COUNT;
+	if (p->focus == &p->from)
+		p->focus = &p->why;
 	if (is_default)
 		field_set(&p->lasts, silence_table[p->type].usual);
 }

@@ -10,15 +10,22 @@
 #include "store/read.h"
 #include "ui/rows/rows.h"
 
-static void add_until(struct buf *out, const struct silence *s)
+static void add_time(struct buf *out, const char *word, int64_t ms)
 {
-	time_t at = (time_t)(s->until_ms / 1000);
+	time_t at = (time_t)(ms / 1000);
 	char text[48];
 	struct tm tm;
 
-	if (s->until_ms != SILENCE_FOREVER && localtime_r(&at, &tm) &&
-		strftime(text, sizeof text, " until %Y-%m-%d %H:%M", &tm))
-		buf_adds(out, text);
+	if (localtime_r(&at, &tm) && strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm))
+		buf_addf(out, " %s %s", word, text);
+}
+
+static void add_until(struct buf *out, const struct silence *s)
+{
+	if (s->begins_later)
+		add_time(out, "from", s->from_ms);
+	if (s->until_ms != SILENCE_FOREVER)
+		add_time(out, "until", s->until_ms);
 }
 
 char *rows_silence_text(const struct silence *s)
@@ -76,8 +83,11 @@ static void silence_rows(
 		silence_scope(&text, s);
 		r->name = buf_take(&text);
 		r->text = xstrdup(s->reason);
-		buf_adds(&text, silence_table[s->type].done);
-		add_until(&text, s);
+		buf_adds(&text, s->begins_later ? "begins" : silence_table[s->type].done);
+		if (s->begins_later)
+			add_time(&text, "on", s->from_ms);
+		else
+			add_until(&text, s);
 		r->right = buf_take(&text);
 		r->status = rows_silence_text(s);
 		r->subject = (struct subject){.type = SUBJECT_SILENCE,

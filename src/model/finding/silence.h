@@ -44,6 +44,7 @@ struct silence {
 	char *who;		  /* who created the silence; or NULL */
 	char *reason;
 	int64_t from_ms, until_ms;
+	bool begins_later; /* true for a silence of hosts that covers nothing until from_ms */
 };
 
 void silence_finish(struct silence *s);

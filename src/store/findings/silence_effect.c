@@ -11,7 +11,7 @@
 #include "store/internal.h"
 
 #define TERMS "id, kind, key, state, who, reason, from_ms, until_ms, items"
-#define SELECT_SILENCES "SELECT " TERMS ", checks, tags, hosts FROM silence"
+#define SELECT_SILENCES "SELECT " TERMS ", checks, tags, hosts, " SQL_BEGINS_LATER " FROM silence"
 
 static void row_silence(struct db_rows *q, struct silence *out)
 {
@@ -23,7 +23,8 @@ static void row_silence(struct db_rows *q, struct silence *out)
 		.who = db_col_dup(q, 4),
 		.reason = db_col_dup(q, 5),
 		.from_ms = db_col_int(q, 6),
-		.until_ms = db_col_int(q, 7)};
+		.until_ms = db_col_int(q, 7),
+		.begins_later = db_col_int(q, 12)};
 	for (int i = 0; i < SILENCE_TYPE_COUNT; i++)
 		if (str_eq(silence_table[i].stored, db_col_text(q, 1)))
 			out->type = (enum silence_type)i;
@@ -107,7 +108,7 @@ int read_excepted(struct db *d, struct finding *f, char **covered, struct err *e
 	if ((f->state == FINDING_OK && !f->item_count) || f->condition == CONDITION_NOT_CHECKED)
 		return 0;
 	if (read_list(&exceptions, &n, d,
-		    "SELECT " TERMS ", NULL, NULL, NULL FROM silence WHERE id IN"
+		    "SELECT " TERMS ", NULL, NULL, NULL, 0 FROM silence WHERE id IN"
 		    " (SELECT silence FROM silenced WHERE host=? AND kind='exception' AND "
 		    "check_name=?)",
 		    DB_ARGS(db_text(f->host), db_text(f->check)), e) != 0)

@@ -31,6 +31,8 @@ static int cover_each(struct store *s, const struct silence *what, const char *s
 
 static int insert_coverage(struct store *s, const struct silence *what, struct err *e)
 {
+	if (what->begins_later)
+		return 0;
 	for (size_t i = 0; i == 0 || i < what->checks.n; i++) {
 		const char *check = what->checks.n ? what->checks.v[i] : "";
 
@@ -102,14 +104,15 @@ static int insert_silence(struct store *s, const struct silence *what, struct er
 	return db_run(s->db,
 		"INSERT INTO silence(id, kind, key, state, who, reason, from_ms, until_ms, due_ms,"
 		" items, checks, tags, hosts, causes)"
-		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?9, ?10, ?11, ?12,"
+		" VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?13, ?9, ?10, ?11, ?12,"
 		" (SELECT causes FROM finding JOIN detail USING(id)"
 		" WHERE host=?12 AND held=0 AND check_name=?10))",
 		DB_ARGS(db_int(what->id), db_text(silence_table[what->type].stored),
 			db_text(what->key), db_text(finding_state_name(what->state)),
 			db_text(what->who), db_text(what->reason), db_int(what->from_ms),
 			db_int(what->until_ms), db_text(items), db_text(checks), db_text(tags),
-			db_text(hosts)),
+			db_text(hosts),
+			db_int(what->begins_later ? what->from_ms : what->until_ms)),
 		e);
 }
 
@@ -151,6 +154,22 @@ int store_end_silence(struct store *s, int64_t id, const char *why, struct err *
 	return write_begin(s, e) != 0 ? -1 : write_end(s, end_silence(s, id, why, e), e);
 }
 
+/* Begin or end a silence that is due. */
+static int advance_silence(struct store *s, int64_t id, struct err *e)
+{
+	CLEANUP(silence_finish) struct silence what = {0};
+
+	if (read_silence(s->db, id, &what, e) != 0)
+		return -1;
+	if (!what.begins_later || what.until_ms <= clock_wall(s->clock))
+		return end_silence(s, id, NULL, e);
+	what.begins_later = false;
+	if (db_run(s->db, "UPDATE silence SET due_ms=until_ms WHERE id=?", DB_ARGS(db_int(id)),
+		    e) != 0)
+		return -1;
+	return apply_silence(s, &what, e);
+}
+
 static int expire_silences(struct store *s, int64_t *next_ms, struct err *e)
 {
 	int64_t id;
@@ -159,7 +178,7 @@ static int expire_silences(struct store *s, int64_t *next_ms, struct err *e)
 		if (db_one_int(&id, 0, s->db,
 			    "SELECT id FROM silence WHERE ended IS NULL AND due_ms<=?",
 			    DB_ARGS(db_int(clock_wall(s->clock))), e) != 0 ||
-			(id != 0 && end_silence(s, id, NULL, e) != 0))
+			(id != 0 && advance_silence(s, id, e) != 0))
 			return -1;
 	} while (id != 0);
 	return db_one_int(next_ms, 0, s->db, "SELECT min(due_ms) FROM silence WHERE ended IS NULL",

@@ -394,7 +394,8 @@ static int count_silences(struct db *d, struct snapshot *s, struct err *e)
 		int64_t n;
 
 		if (db_one_int(&n, 0, d,
-			    "SELECT count(*) FROM silence WHERE kind=? AND ended IS NULL",
+			    "SELECT count(*) FROM silence WHERE kind=? AND ended IS NULL"
+			    " AND NOT " SQL_BEGINS_LATER,
 			    DB_ARGS(db_text(silence_table[i].stored)), e) != 0)
 			return -1;
 		s->silences[i] = (size_t)n;

@@ -4,6 +4,8 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
+#include <time.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -250,6 +252,29 @@ static void reads_durations(void **state)
 	}
 }
 
+static void reads_coming_times(void **state)
+{
+	static const char *const cases[][2] = {{"22:00", "2027-03-26T21:00:00Z"},
+		{"9:05", "2027-03-27T08:05:00Z"}, {"tomorrow 22:00", "2027-03-27T21:00:00Z"},
+		{" Sun  8:30 ", "2027-03-28T06:30:00Z"}, {"friday 11:00", "2027-04-02T09:00:00Z"},
+		{"fri 13:00", "2027-03-26T12:00:00Z"}, {"2027-04-01", "2027-03-31T22:00:00Z"},
+		{"today 1:00", "2027-03-26T00:00:00Z"}, {"2027-02-30 10:00", NULL}, {"24:00", NULL},
+		{"", NULL}, {"8", NULL}, {"su 8:30", NULL}, {"sat 8:30 pm", NULL}, {"2h", NULL}};
+	int64_t now, ms, wanted;
+
+	(void)state;
+	setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
+	tzset();
+	assert_true(time_parse("2027-03-26T11:00:00Z", &now));
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		assert_int_equal(time_parse_coming(cases[i][0], now, &ms), cases[i][1] != NULL);
+		if (cases[i][1]) {
+			assert_true(time_parse(cases[i][1], &wanted));
+			assert_int_equal(ms, wanted);
+		}
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -263,6 +288,7 @@ int main(void)
 		cmocka_unit_test(ages_are_short),
 		cmocka_unit_test(an_age_changes_exactly_when_told),
 		cmocka_unit_test(reads_durations),
+		cmocka_unit_test(reads_coming_times),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

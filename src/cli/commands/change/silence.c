@@ -2,6 +2,7 @@
 
 #include "model/permissions.h"
 #include "base/buf.h"
+#include "base/clock.h"
 #include "cli/common/common.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
@@ -13,6 +14,11 @@ static const struct cmd_option opt_for = {
 	.name = "for",
 	.arg = "TIME",
 	.help = "how long, such as 30m, 8h or 7d",
+};
+static const struct cmd_option opt_from = {
+	.name = "from",
+	.arg = "TIME",
+	.help = "begin later, such as at 22:00 or \"sat 8:30\"",
 };
 static const struct cmd_option opt_item = {
 	.name = "item",
@@ -30,6 +36,8 @@ static void print_done(const struct doc *result, const char *done)
 	const struct doc *ids = doc_get(result, "ids");
 
 	out_printf("%s", done);
+	if (doc_get(result, "from"))
+		out_printf(" from %s", doc_get_str(result, "from", ""));
 	if (doc_get(result, "until"))
 		out_printf(" until %s", doc_get_str(result, "until", ""));
 	if (doc_get(result, "commit"))
@@ -68,7 +76,11 @@ static int send_target(struct cmd *c, enum request request, enum silence_type ty
 	const struct finding *outage = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *s = NULL;
 	struct doc *args;
+	int64_t from_ms = 0;
 
+	if (cmd_option(c, &opt_from) &&
+		!time_parse_coming(cmd_option(c, &opt_from), clock_wall(clock_system()), &from_ms))
+		return err_set(e, ERR_INPUT, "--from needs a time such as " TIME_COMING_FORMS);
 	if (str_eq(check, "reachable") && !cmd_snapshot(c, &s, e))
 		outage = outage_named(s, host);
 	for (size_t i = 0; outage && i < s->host_count; i++)
@@ -78,6 +90,8 @@ static int send_target(struct cmd *c, enum request request, enum silence_type ty
 		strs_addf(&targets, "%s%s%s", host, check ? " " : "", check ? check : "");
 	args = doc_new_map();
 	doc_set_strs(args, "targets", &targets);
+	if (cmd_option(c, &opt_from))
+		doc_set_int(args, "from_ms", from_ms);
 	return send_request(c, request, args, silence_table[type].done, e);
 }
 
@@ -112,6 +126,8 @@ static void print_table(const struct silence *list, const struct doc *docs)
 		CLEANUP(buf_finish) struct buf scope = {0};
 
 		silence_scope(&scope, &list[i]);
+		if (list[i].begins_later)
+			buf_addf(&scope, " (from %s)", doc_get_str(d, "from", ""));
 		out_row(&t,
 			(const char *[]){doc_get_str(d, "id", ""), doc_get_str(d, "kind", ""),
 				buf_str(&scope), doc_get_str(d, "until", "-"),
@@ -156,7 +172,7 @@ const struct cmd_row cmd_silence = {
 		"days. See also `opsdeck silence list` and `opsdeck silence end`.",
 	.example = "opsdeck silence nas zpool --for 3d -m \"disk is ordered\"",
 	.group = GROUP_QUIET,
-	.options = OPTIONS(&opt_json, &opt_for, &opt_tag, &opt_reason),
+	.options = OPTIONS(&opt_json, &opt_for, &opt_from, &opt_tag, &opt_reason),
 	.needs_paths = true,
 	.run = run_silence,
 };
@@ -180,7 +196,7 @@ const struct cmd_row cmd_silence_list = {
 	.name = "silence list",
 	.args = "[HOST]",
 	.help = "list silences and exceptions",
-	.description = "It lists the active silences and exceptions, with their ids.",
+	.description = "It lists the silences and exceptions that have not ended, with their ids.",
 	.example = "opsdeck silence list",
 	.group = GROUP_QUIET,
 	.options = OPTIONS(&opt_json),

@@ -297,6 +297,29 @@ static void a_silence_survives_a_blip(void **state)
 	assert_true(shown(p)->silenced);
 }
 
+static void a_later_silence_begins_and_ends_on_time(void **state)
+{
+	struct place *p = *state;
+	CLEANUP(silence_finish)
+	struct silence later = {.type = SILENCE_HOSTS,
+		.reason = xstrdup("new disks"),
+		.from_ms = p->now + HOUR,
+		.until_ms = p->now + 2 * HOUR,
+		.begins_later = true};
+
+	judge(p, CRIT_A);
+	strs_add(&later.hosts, "h0");
+	OK(store_silence(p->s, &later, &p->e));
+	pass(p, HOUR - 1);
+	grow_fleet(p, 1);
+	assert_false(shown(p)->host_silenced);
+	assert_int_equal(p->snap->silences[SILENCE_HOSTS], 0);
+	pass(p, 1);
+	assert_true(shown(p)->host_silenced);
+	pass(p, HOUR);
+	assert_false(shown(p)->host_silenced);
+}
+
 static void a_silence_survives_a_restart(void **state)
 {
 	struct place *p = *state;
@@ -667,6 +690,7 @@ int main(void)
 		TEST(a_silence_stays_when_the_finding_improves),
 		TEST(a_silence_ends_after_15_minutes_of_ok),
 		TEST(a_silence_survives_a_blip),
+		TEST(a_later_silence_begins_and_ends_on_time),
 		TEST(a_silence_survives_a_restart),
 		TEST(a_silence_ends_on_time_and_leaves_its_reason),
 		TEST(a_silence_outlasts_a_clock_that_was_ahead),
