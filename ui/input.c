@@ -54,7 +54,7 @@ void input_key(struct app *a, int32_t key)
 		menu_key(a, key);
 		return;
 	}
-	if (key == (KEY_MOD_CTRL | 'c') && !top->class->takes_interrupt) {
+	if (key == (KEY_MOD_CTRL | 'c') && !top->class->takes_all_keys) {
 		a->quit = true;
 		return;
 	}

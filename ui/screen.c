@@ -503,6 +503,10 @@ static void draw_all(struct app *a)
 	if (d.now_ms - a->refreshed_ms >= AGE_LEAST_MS ||
 		snapshot_next_silence(a->snap, a->refreshed_ms) <= d.now_ms)
 		app_refresh(a);
+	if (top->class->takes_all_keys) { /* a password must not be typed into either */
+		prompt_close(a->prompt);
+		menu_close(a);
+	}
 	fade_message(a, &d);
 	d.search = &top->search;
 	a->term->mouse = a->keymap.mouse;

@@ -21,6 +21,7 @@ static void member_free(struct set_member *m)
 	free(m->title);
 	strs_finish(&m->hosts);
 	strs_finish(&m->without);
+	strs_finish(&m->updates);
 	review_finish(&m->review);
 	doc_free(m->answer);
 	free(m->obstacle);
@@ -60,6 +61,7 @@ static struct set_member *add_member(
 	m = xcalloc(1, sizeof *m);
 	*m = (struct set_member){.id = xstrdup(id),
 		.title = xstrdup(p ? p->title : ""),
+		.is_routine = p && str_eq(p->proposer, PROPOSER_UPDATES),
 		.is_major = p && str_eq(p->proposer, PROPOSER_MAJOR),
 		.due = SET_TO_REVIEW,
 		.set = s,
@@ -69,12 +71,21 @@ static struct set_member *add_member(
 	return *at = m;
 }
 
+/* A snapshot lacks proposals that have ended long ago, and those that are newer than itself. */
+static bool is_withdrawn(const struct set_member *m, const struct snapshot *snap)
+{
+	const struct snap_proposal *p = snapshot_proposal(snap, m->id);
+
+	for (size_t i = 0; !p && i < snap->proposal_count; i++)
+		if (strverscmp(snap->proposals[i].id, m->id) > 0)
+			return true;
+	return p && p->state == PROPOSAL_WITHDRAWN;
+}
+
 static void drop_withdrawn(struct proposal_set *s, const struct snapshot *snap, bool *changed)
 {
 	for (struct set_member **at = &s->members, *m; (m = *at);) {
-		const struct snap_proposal *p = snapshot_proposal(snap, m->id);
-
-		if (p && p->state == PROPOSAL_WITHDRAWN && proposer_is_updates(p->proposer)) {
+		if ((m->is_routine || m->is_major) && is_withdrawn(m, snap)) {
 			*at = m->next;
 			member_free(m);
 			*changed = true;
@@ -114,6 +125,8 @@ static void read_left_out(struct set_member *m)
 
 	strs_finish(&m->without);
 	condense_list_packages(&upgraded, &m->without, &m->review);
+	strs_sort(&m->without);
+	m->left_out |= m->without.n && !upgraded.n;
 }
 
 void set_read_stored(struct proposal_set *s, struct reader *r)
@@ -246,6 +259,9 @@ void set_choose_member(struct set_member *m, bool left_out)
 {
 	m->left_out = left_out;
 	m->due = !left_out && (!m->answer || m->obstacle) ? SET_TO_REVIEW : SET_IDLE;
+	/* A review may fail because of packages that were left out earlier, so take them back. */
+	if (m->due && m->obstacle && m->is_routine && !m->review.line_count)
+		m->due = SET_TO_REPLACE;
 }
 
 static void choose_packages(struct set_member *m, const struct strs *names, bool left_out)
@@ -254,6 +270,7 @@ static void choose_packages(struct set_member *m, const struct strs *names, bool
 	struct strs after = {};
 
 	condense_list_packages(&all, &before, &m->review);
+	strs_sort(&before);
 	strs_merge(&all, &before);
 	for (size_t i = 0; i < all.n; i++)
 		if (strs_has(names, all.v[i]) ? left_out
@@ -371,16 +388,19 @@ void set_sum_up(struct proposal_set *s)
 			s->count == 1 ? "" : "s", personal ? CONFIRM_PERSONAL : "");
 }
 
-void set_name_updates(struct strs *out, const struct set_member *m)
+const struct strs *set_name_updates(struct set_member *m)
 {
 	CLEANUP(condensed_finish) struct condensed own = {};
 
+	if (m->updates.n)
+		return &m->updates;
 	add_to_text(&own, m);
 	set_rows_close(&own.rows);
 	for (const struct set_row *r = own.rows.v; r && r < own.rows.v + own.rows.n; r++)
 		if (!r->left_out)
-			strs_add_once(
-				out, r->type >= SET_ROW_PROPOSAL ? m->title : set_row_name(r));
+			strs_add_once(&m->updates,
+				r->type >= SET_ROW_PROPOSAL ? m->title : set_row_name(r));
+	return &m->updates;
 }
 
 char *set_explain_rollback(const struct proposal_set *s)
@@ -441,4 +461,12 @@ const struct snap_proposal *set_find_state(
 	m->ended = row.p;
 	row.p = (struct snap_proposal){};
 	return &m->ended;
+}
+
+const char *set_failure(const struct set_member *m, const struct snap_proposal *now)
+{
+	return !now || now->state == PROPOSAL_PROPOSED || now->state == PROPOSAL_OUTDATED ||
+			       now->state == PROPOSAL_WITHDRAWN
+		       ? m->failure
+		       : nullptr;
 }

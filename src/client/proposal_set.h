@@ -17,13 +17,14 @@ struct reader;
 struct set_member {
 	char *id, *title;
 	struct strs hosts;
-	bool is_major;
-	bool left_out;	     /* by the operator's choice */
-	struct strs without; /* the packages that the operator leaves out of it */
+	bool is_routine, is_major; /* true for the updates that the server proposes */
+	bool left_out;		   /* by the operator's choice */
+	struct strs without;	   /* the packages that the operator leaves out of it */
 	struct review review;
-	struct doc *answer; /* the server's answer with that review; NULL for a stored review */
-	char *obstacle;	    /* why it cannot be approved with the others; or NULL */
-	char *refusal;	    /* why the last packages could not be left out; or NULL */
+	struct strs updates; /* see set_name_updates */
+	struct doc *answer;  /* the server's answer with that review; NULL for a stored review */
+	char *obstacle;	     /* why it cannot be approved with the others; or NULL */
+	char *refusal;	     /* why the last packages could not be left out; or NULL */
 	enum { SET_IDLE, SET_TO_REPLACE, SET_TO_REVIEW } due;
 	bool asked;	/* true while the request that is due has no answer */
 	bool is_sent;	/* true once its approval has been sent */
@@ -75,8 +76,8 @@ void set_choose_row(struct proposal_set *s, const struct set_row *row, bool left
 void set_choose_member(struct set_member *m, bool left_out);
 /* Say what happens if an update fails that may convert data; NULL if none may. Caller frees. */
 char *set_explain_rollback(const struct proposal_set *s);
-/* Append what a member updates, such as "openssl, curl". */
-void set_name_updates(struct strs *out, const struct set_member *m);
+/* Return what a member updates, such as openssl and curl, once the set no longer changes. */
+const struct strs *set_name_updates(struct set_member *m);
 
 /*
  * Return the next member to approve, or NULL, with the arguments but for the reason; the caller
@@ -88,6 +89,8 @@ struct set_member *set_next_approval(struct proposal_set *s, bool later, struct 
  * so others are read from `r`, which may be NULL. The result is valid as long as the snapshot. */
 const struct snap_proposal *set_find_state(
 	struct set_member *m, const struct snapshot *snap, struct reader *r);
+/* Return why the member was not approved, or NULL. `now` is its proposal, and has the last word. */
+const char *set_failure(const struct set_member *m, const struct snap_proposal *now);
 /* True if the member can neither wait for the window nor go on without the client. */
 bool set_needs_client(const struct set_member *m);
 

@@ -63,6 +63,7 @@ libcore_a_SOURCES += \
 	src/server/change/propose/compose_images.c src/server/change/propose/compose_images.h \
 	src/server/change/propose/edit.c \
 	src/server/change/propose/kept_text.c src/server/change/propose/kept_text.h \
+	src/server/change/propose/leave_out.c src/server/change/propose/leave_out.h \
 	src/server/change/propose/offers.c src/server/change/propose/offers.h \
 	src/server/change/propose/options.c \
 	src/server/change/propose/propose.c src/server/change/propose/propose.h \

@@ -50,7 +50,7 @@ keys A
 screen_wait 'Type "10 changes as myself"'
 type_text 'The weekly updates.'
 keys Tab
-screen_wait 'type the name exactly'
+screen_wait 'type the words exactly'
 type_text '10 changes as myself'
 screen_wait 'approves them'
 keys C-y

@@ -14,7 +14,7 @@ setup()
 	cat >>"$tmp/data/steps/package.sh" <<-END
 		do_state() {
 			case ,\$p_except, in *,tied,*) refuse exception-needed package=tied ;; esac
-			for name in \$(cut -d ' ' -f 2 \$host/apt); do
+			for name in \$(sed -n 's/^Inst //p' \$host/apt | cut -d ' ' -f 1); do
 				case ,\$p_except, in *,\$name,*) ;; *) echo "simulation \$name 1 \${#name}" ;; esac
 			done
 		}
@@ -53,6 +53,52 @@ approval='type why;next-field;type 2 changes;confirm'
 	review_in_cockpit "wait-for [ ] vim;down;leave-out;wait-for 2 updates;wait-for you have read all;
 		approve;$approval;wait-for 2 of 2 committed"
 	is "$(installed)" "openssl vim"
+}
+
+@test "a choice covers the package's source, and outlasts a new offer" {
+	offer_with_source() { offer "$@" && echo 'Package libssl install openssl' | tee -a "$tmp"/{a,b}/apt && sweep; }
+	offer_with_source libssl openssl vim
+	review_in_cockpit "down;leave-out;wait-for [ ] libssl, openssl;wait-for you have read all"
+	offer_with_source libssl openssl vim xz
+	review_in_cockpit "wait-for [ ] libssl, openssl;wait-for [x] xz;leave-out;wait-for you have read all;wait-for [x] openssl;wait-for [x] libssl"
+}
+
+@test "a review that a sweep has changed is not approved at the first key" {
+	offer vim
+	terminal new-session -d -x 80 -y 24
+	cockpit "$opsdeck"
+	shows operator
+	keys M
+	shows "you have read all"
+	offer vim xz
+	shows "[x] xz"
+	shows "look at the rows again"
+	keys A A
+	shows 'Type "2 changes"'
+	keys Escape
+	shows "you have read all"
+	leave
+}
+
+@test "the approval ends if the server is lost" {
+	offer vim
+	terminal new-session -d -x 80 -y 24
+	cockpit "$opsdeck"
+	shows operator
+	keys M
+	shows "you have read all"
+	keys A
+	shows 'Type "2 changes"'
+	keys why Tab "2 changes"
+	shows "approves them"
+	server=$("$opsdeck" server info --json | sed -n 's/^ *"pid": \([0-9]*\),*$/\1/p')
+	kill -STOP "$server"
+	keys C-y
+	shows "approving 1 of 2"
+	kill -KILL "$server"
+	shows "the approval was stopped"
+	shows "esc back"
+	leave
 }
 
 @test "a kernel that is left out takes its reboot with it" {

@@ -43,6 +43,7 @@ struct request_wait {
 	enum request request;
 	struct doc *args; /* request arguments, to resend with a signature or permit; or NULL */
 	struct own_login *login;
+	bool at_login; /* true while it waits for that login, and not for the server */
 };
 
 static void on_update(void *arg, int64_t seq)
@@ -75,6 +76,8 @@ static void schedule_retry(struct app *a)
 				 : loop_timer_add(a->loop, c->retry_ms, on_retry, a);
 }
 
+static void end_request(struct request_wait *w, const struct doc *result, const struct err *error);
+
 static void on_disconnect(void *arg, const struct err *why)
 {
 	struct app *a = arg;
@@ -83,6 +86,15 @@ static void on_disconnect(void *arg, const struct err *why)
 	a->server.connected = false;
 	a->server.joining = false;
 	a->server.role = ROLE_VIEWER;
+	/* The callbacks of the failed requests may have sent further ones. */
+	for (struct request_wait *w = a->connection->waits; w;) {
+		if (w->at_login) {
+			w = w->next;
+		} else {
+			end_request(w, NULL, why);
+			w = a->connection->waits;
+		}
+	}
 	app_error(a, "lost the connection to the server (%s); showing the last stored state",
 		why->msg);
 	schedule_retry(a);
@@ -280,6 +292,7 @@ static void on_login(void *arg, enum request next, const struct doc *args, const
 {
 	struct request_wait *w = arg;
 
+	w->at_login = false;
 	if (error) {
 		end_request(w, NULL, error);
 		return;
@@ -299,6 +312,7 @@ static void on_answer(void *arg, const struct doc *result, const struct err *err
 		end_request(w, result, error);
 	} else if (!sign_is_asked(result)) {
 		w->login = w->login ? w->login : own_login_new(w->app, NULL);
+		w->at_login = true;
 		own_login_answer(w->login, w->request, w->args, result, on_login, w);
 	} else if (app_sign(w->app, &w->request, w->args, result, &e)) {
 		end_request(w, result, &e);

@@ -22,8 +22,8 @@ struct page_class {
 	const struct page_action *actions; /* page-specific handlers, ending with {0}; or NULL */
 	bool acts_on_subject; /* true if actions target what the page shows, not a row */
 	bool can_reopen; /* true if opening the page has no side effects, so "back" may reopen it */
-	bool takes_interrupt; /* true if Ctrl-C goes to `key`, instead of ending the cockpit */
-	size_t size;	      /* size of the page's state, which the app allocates and zeroes */
+	bool takes_all_keys; /* true to get Ctrl-C, and to close any prompt or menu */
+	size_t size;	     /* size of the page's state, which the app allocates and zeroes */
 	/* Initialize the page's state. The strings of `subject` last until the page closes. */
 	void (*open)(struct app *a, void *state, const struct subject *subject);
 	void (*close)(void *state);

@@ -155,6 +155,21 @@ static struct winsize size_of(const struct app *a)
 	_exit(spec->main(spec->arg));
 }
 
+static void destroy(struct pty *p)
+{
+	if (p->pid) {
+		kill(-p->pid, SIGHUP);
+		kill(p->pid, SIGKILL);
+		reap(p);
+	}
+	loop_io_del(p->output_io);
+	close(p->master);
+	close(p->pidfd);
+	buf_finish(&p->output);
+	free(p->title);
+	free(p);
+}
+
 int pty_start(struct pty **out, struct app *a, const struct pty_spec *spec, struct err *e)
 {
 	struct winsize size = size_of(a);
@@ -178,23 +193,13 @@ int pty_start(struct pty **out, struct app *a, const struct pty_spec *spec, stru
 		.master = master,
 		.pidfd = pidfd_open(pid, 0),
 		.output_io = loop_io_add(a->loop, master, POLLIN, on_output, p)};
+	if (p->pidfd < 0) {
+		err_set(e, ERR_FAIL, "cannot watch a process: %s", strerror(errno));
+		destroy(TAKE(*out));
+		return -1;
+	}
 	p->exit_io = loop_io_add(a->loop, p->pidfd, POLLIN, on_ended, p);
 	return 0;
-}
-
-static void destroy(struct pty *p)
-{
-	if (p->pid) {
-		kill(-p->pid, SIGHUP);
-		kill(p->pid, SIGKILL);
-		reap(p);
-	}
-	loop_io_del(p->output_io);
-	close(p->master);
-	close(p->pidfd);
-	buf_finish(&p->output);
-	free(p->title);
-	free(p);
 }
 
 /* The rest of a password that is being typed must not reach the page below as commands. */
@@ -363,7 +368,7 @@ static const struct page_class page_pty = {
 	.name = "dialog",
 	.contexts = IN_DIALOG,
 	.actions = actions,
-	.takes_interrupt = true,
+	.takes_all_keys = true,
 	.size = sizeof(struct pty_page),
 	.close = close_pty,
 	.draw = draw_pty,

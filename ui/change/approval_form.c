@@ -86,7 +86,9 @@ const char *approval_form_obstacle(const struct approval_form *f)
 	if (!f->confirming)
 		return "check the reason, then press tab to go on";
 	if (!str_empty(f->confirm) && strcmp(field_text(&f->typed), f->confirm) != 0)
-		return "type the name exactly as shown";
+		return isdigit((unsigned char)*f->confirm) && strstr(f->confirm, " change")
+			       ? "type the words exactly as shown"
+			       : "type the name exactly as shown";
 	return nullptr;
 }
 

@@ -10,6 +10,8 @@
 #include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 
+#define CHANGED "the hosts offer other updates by now: look at the rows again"
+
 /* ---- getting the reviews ---- */
 
 static struct set_page *page_of(struct set_member *m)
@@ -78,6 +80,7 @@ static void follow_proposals(struct app *a, struct set_page *p)
 	}
 	if (!set_add_named(&p->set, &p->names, a->snap) && p->has_rows)
 		return;
+	p->has_changed = p->has_rows;
 	p->is_stored |= is_stored;
 	if (p->is_stored)
 		set_read_stored(&p->set, a->reader);
@@ -107,6 +110,8 @@ static void follow_approved(struct app *a, struct set_page *p)
 	}
 	p->follows = set_add_named(&p->set, &ids, a->snap);
 	set_read_stored(&p->set, a->reader);
+	for (struct set_member *m = p->set.members; m; m = m->next)
+		m->is_queued = !app_forbidden(a, DO_REVIEW);
 	if (p->follows)
 		sum_up(a, p, true);
 }
@@ -157,7 +162,7 @@ static void sweep_after_refresh(struct app *a, struct set_page *p)
 	for (struct set_member *m = p->set.members; refreshes && m; m = m->next) {
 		const struct snap_proposal *s = set_find_state(m, a->snap, a->reader);
 
-		if (set_is_chosen(m) && !m->failure &&
+		if (set_is_chosen(m) && !set_failure(m, s) &&
 			!(m->is_sent && s && proposal_state_is_final(s->state)))
 			return;
 	}
@@ -168,6 +173,31 @@ static void sweep_after_refresh(struct app *a, struct set_page *p)
 }
 
 /* ---- the page ---- */
+
+/* List the queued members, oldest first, and on the page of all updates also those queued earlier.
+ */
+static void list_queued(struct strs *ids, const struct app *a, const struct set_page *p)
+{
+	bool all = strs_has(&p->names, PENDING_UPDATES);
+
+	for (size_t i = a->snap->proposal_count; i-- > 0;) {
+		const struct snap_proposal *s = &a->snap->proposals[i];
+
+		if (s->state == PROPOSAL_APPROVED && ((all && proposer_is_updates(s->proposer)) ||
+							     strs_has(&p->set.known, s->id)))
+			strs_add(ids, s->id);
+	}
+}
+
+static void count_queued(const struct app *a, struct set_page *p)
+{
+	CLEANUP(strs_finish) struct strs ids = {};
+
+	list_queued(&ids, a, p);
+	if (ids.n != p->queued)
+		set_text_expire(p, false);
+	p->queued = ids.n;
+}
 
 static void open_set(struct app *a, void *state, const struct subject *subject)
 {
@@ -206,8 +236,10 @@ static void refresh(struct app *a, void *state)
  */
 static void draw_set(struct app *a, void *state, struct draw *d, struct rect at)
 {
-	if (app_top(a)->state == state)
+	if (app_top(a)->state == state) {
 		follow_proposals(a, state);
+		count_queued(a, state);
+	}
 	set_text_draw(a, state, d, at, true);
 }
 
@@ -260,6 +292,7 @@ static void choose(const struct call *c)
 		app_error(c->app, "wait until the hosts have been read");
 		return;
 	}
+	p->has_changed = false;
 	if (stop->row)
 		set_choose_row(&p->set, stop->row, !adds);
 	else
@@ -288,6 +321,9 @@ static void approve(const struct call *c)
 		app_error(c->app, "approve: %s", why);
 	} else if (c->app->snap->incoming) {
 		app_error(c->app, "new commits must be approved first: press i to see them");
+	} else if (p->has_changed) {
+		p->has_changed = false;
+		app_error(c->app, CHANGED);
 	} else if (!p->text.end_seen) {
 		if (text_unseen(&p->text, &first, &last))
 			p->text.top = first > 1 ? first - 2 : 0;
@@ -329,23 +365,11 @@ static void read_again(const struct call *c)
 	send_requests(c->app, p);
 }
 
-static void list_queued(struct strs *ids, const struct call *c)
-{
-	for (const struct set_member *m = ((struct set_page *)c->state)->set.members; m;
-		m = m->next) {
-		const struct snap_proposal *s = snapshot_proposal(c->app->snap, m->id);
-
-		if (s && s->state == PROPOSAL_APPROVED)
-			strs_add(ids, m->id);
-	}
-}
-
 static bool has_queued(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs ids = {};
 
-	if (((const struct set_page *)c->state)->follows)
-		list_queued(&ids, c);
+	list_queued(&ids, c->app, c->state);
 	return ids.n;
 }
 
@@ -353,7 +377,7 @@ static void cancel_queued(const struct call *c)
 {
 	CLEANUP(strs_finish) struct strs ids = {};
 
-	list_queued(&ids, c);
+	list_queued(&ids, c->app, c->state);
 	change_cancel(c->app, &ids);
 }
 
@@ -404,7 +428,7 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 	if (action == DO_LEAVE_OUT)
 		return !row ? "choose" : row->left_out ? "take" : usual;
 	if (action == DO_REVIEW || action == DO_UNQUEUE)
-		return action == DO_REVIEW ? "try again" : "cancel all";
+		return action == DO_REVIEW ? "try again" : "cancel queued";
 	return action == DO_CLOSE || action == DO_UPDATES ? nullptr : usual;
 }
 
@@ -419,7 +443,7 @@ static void sum_up_progress(struct app *a, const struct set_page *p, struct buf 
 		const struct snap_proposal *s = set_find_state(m, a->snap, a->reader);
 
 		done += set_is_chosen(m) && s && s->state == PROPOSAL_COMMITTED;
-		open += set_is_chosen(m) && s && !m->failure &&
+		open += set_is_chosen(m) && s && !set_failure(m, s) &&
 			(is_under_way(s) || s->state == PROPOSAL_PROPOSED);
 	}
 	for (size_t i = 0; i < a->snap->proposal_count; i++)
@@ -447,6 +471,8 @@ static void status(struct app *a, void *state, struct buf *out)
 			app_forbidden(a, DO_REVIEW) ? app_forbidden(a, DO_REVIEW) : "");
 	else if (due)
 		buf_addf(out, "reading the hosts: %zu review%s to go", due, due == 1 ? "" : "s");
+	else if (p->has_changed)
+		buf_adds(out, CHANGED);
 	else if (!p->set.count)
 		buf_adds(out, p->set.members ? "nothing is chosen" : "");
 	else if (!p->text.end_seen && text_unseen(&p->text, &first, &last))
@@ -486,6 +512,9 @@ void change_review_set(struct app *a, const struct strs *ids)
 		app_error(a, "review several proposals in the cockpit of their own bastion");
 		return;
 	}
+	if (app_top(a)->class == &page_set && !((struct set_page *)app_top(a)->state)->follows &&
+		str_eq(app_top(a)->about.name, names))
+		return;
 	if (app_top(a)->class == &page_set)
 		app_back(a);
 	app_open(a, &page_set, &(struct subject){.name = names});

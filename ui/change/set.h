@@ -21,12 +21,15 @@ struct set_stop {
 struct set_page {
 	struct strs names; /* as for set_add_named */
 	struct proposal_set set;
-	bool is_stored;	 /* true if the reviews come from the store, and cannot be approved */
-	bool has_rows;	 /* true once all of the first reviews have arrived */
-	bool follows;	 /* true after the approval */
-	bool is_signing; /* true while the request for a commit is open */
-	bool has_swept;	 /* true once a sweep was requested for refreshed package lists */
-	bool is_fresh;	 /* true if the text reflects the set */
+	bool is_stored;	  /* true if the reviews come from the store, and cannot be approved */
+	bool has_rows;	  /* true once all of the first reviews have arrived */
+	bool follows;	  /* true after the approval */
+	bool is_signing;  /* true while the request for a commit is open */
+	bool has_swept;	  /* true once a sweep was requested for refreshed package lists */
+	bool has_changed; /* true if a sweep has replaced updates, and the operator was not told yet
+			   */
+	size_t queued;	  /* routine updates that were approved before this review */
+	bool is_fresh;	  /* true if the text reflects the set */
 	struct text text;
 	struct strs seen; /* lines of earlier texts that the operator need not read again */
 	struct set_stop *stops;

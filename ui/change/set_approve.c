@@ -78,7 +78,7 @@ static void send_next(struct app *a, struct set_approval *p)
 	}
 	for (struct set_member *m = page->set.members; m; m = m->next)
 		if (set_is_chosen(m) && !m->is_sent)
-			m->failure = xstrdup(p->stops ? "you have stopped the approval"
+			m->failure = xstrdup(p->stops ? "the approval was stopped"
 						      : review_unschedulable(m->answer));
 	app_close(a, p);
 }
@@ -89,6 +89,7 @@ static void on_approved(
 	struct set_approval *p = state;
 	const char *now = doc_get_str(result, "state", "");
 
+	p->stops |= error && error->code == ERR_UNREACHABLE;
 	if (error)
 		p->sending->failure = xstrdup(error->msg);
 	else if (str_eq(now, "proposed"))

@@ -165,8 +165,11 @@ static void add_review(struct set_page *p)
 	CLEANUP_FREE char *rollback = set_explain_rollback(&p->set);
 	struct text *t = &p->text;
 
+	if (p->queued)
+		text_addf(t, AS_STRONG, " %zu other%s approved already, and queued\n", p->queued,
+			p->queued == 1 ? " is" : "s are");
 	add_lines(t, &c->common);
-	if (c->common.line_count && c->rows.n)
+	if ((c->common.line_count || p->queued) && c->rows.n)
 		text_break(t);
 	add_rows(p);
 	if (c->notes.line_count || rollback)
@@ -212,11 +215,11 @@ static char *describe_state(
 	const char *status = s ? proposal_status(s) : "", *detail = strchr(status, '(');
 	enum finding_state severity = s ? rows_proposal_severity(s->state) : FINDING_OK;
 
-	*role = m->failure ? AS_CRIT : AS_DIM;
-	if (m->failure || !s || s->state == PROPOSAL_PROPOSED)
-		return xstrdup(m->failure   ? "not approved"
-			       : m->is_sent ? "approving"
-					    : "not approved yet");
+	*role = set_failure(m, s) ? AS_CRIT : AS_DIM;
+	if (set_failure(m, s) || !s || s->state == PROPOSAL_PROPOSED)
+		return xstrdup(set_failure(m, s) ? "not approved"
+			       : m->is_sent	 ? "approving"
+						 : "not approved yet");
 	if (s->state == PROPOSAL_APPROVED || s->cancelled)
 		return xstrdup(s->state == PROPOSAL_APPROVED ? "waiting" : "cancelled");
 	*role = severity == FINDING_CRIT || severity == FINDING_WARN ? state_role(severity)
@@ -250,15 +253,13 @@ static void add_stages(struct text *t, const struct snap_proposal *s, enum role_
 static void add_member(
 	struct set_page *p, struct set_member *m, const struct snap_proposal *s, int host_width)
 {
-	CLEANUP(strs_finish) struct strs names = {};
 	CLEANUP_FREE char *hosts = strs_join_first(&m->hosts, 2), *what = nullptr;
-	const char *note = m->failure ? m->failure : s ? s->note : nullptr;
+	const char *note = set_failure(m, s) ? set_failure(m, s) : s ? s->note : nullptr;
 	struct text *t = &p->text;
 	enum role_id role;
 	CLEANUP_FREE char *state = describe_state(m, s, &role);
 
-	set_name_updates(&names, m);
-	what = strs_join_first(&names, t->wrap > 100 ? NAMES_MAX : NAMES_MAX / 2);
+	what = strs_join_first(set_name_updates(m), t->wrap > 100 ? NAMES_MAX : NAMES_MAX / 2);
 	begin_stop(p, nullptr, m);
 	text_to(t, 1);
 	add_stages(t, s, role);
@@ -301,7 +302,8 @@ static bool needs_attention(const struct followed *f)
 {
 	enum finding_state severity = f->now ? rows_proposal_severity(f->now->state) : FINDING_OK;
 
-	return f->member->failure || severity == FINDING_CRIT || severity == FINDING_WARN;
+	return set_failure(f->member, f->now) || severity == FINDING_CRIT ||
+	       severity == FINDING_WARN;
 }
 
 static int by_attention_and_host(const void *a, const void *b)

@@ -38,6 +38,11 @@ bool prompt_is_open(const struct prompt *p)
 	return p->mode != PROMPT_CLOSED;
 }
 
+void prompt_close(struct prompt *p)
+{
+	p->mode = PROMPT_CLOSED;
+}
+
 static void ask_command(const struct call *c)
 {
 	struct prompt *p = c->app->prompt;

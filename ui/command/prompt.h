@@ -7,6 +7,7 @@
 struct prompt *prompt_new(void);
 void prompt_free(struct prompt *p);
 bool prompt_is_open(const struct prompt *p);
+void prompt_close(struct prompt *p);
 
 /* Handle a key in the open prompt. After Enter, return the command to run and free; else NULL. */
 char *prompt_key(struct app *a, int32_t key);

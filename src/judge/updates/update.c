@@ -25,6 +25,8 @@ struct doc *update_row(const struct update *u)
 	doc_set(row, "to", doc_new_str(u->to));
 	doc_set(row, "class", doc_new_str(u->class));
 	doc_set(row, "notes", doc_new_str(u->notes));
+	if (!str_eq(doc_get_str(u->given, "source", u->what), u->what))
+		doc_set_str(row, "source", doc_get_str(u->given, "source", NULL));
 	if (update_flag(u->given, "reboots"))
 		doc_set_bool(row, "reboots", true);
 	return row;

@@ -310,15 +310,16 @@ static bool choose_named(struct set *s, const char *name, bool left_out)
 	const struct set_rows *rows = &s->all.text.rows;
 	bool found = false;
 
-	for (struct set_member *m = s->all.members; m; m = m->next)
-		if (names_member(name, m) &&
-			(left_out || !m->is_major || !strcasecmp(name, m->id))) {
-			set_choose_member(m, left_out);
-			found = true;
-		}
-	for (size_t i = 0, n = found ? 0 : rows->n; i < n; i++)
+	for (size_t i = 0; i < rows->n; i++)
 		if (names_row(name, &rows->v[i])) {
 			set_choose_row(&s->all, &rows->v[i], left_out);
+			found = true;
+		}
+	for (struct set_member *m = s->all.members; m; m = m->next)
+		if (names_member(name, m) && (left_out || !m->is_major)) {
+			m->left_out = left_out;
+			if (!m->due)
+				set_choose_member(m, left_out);
 			found = true;
 		}
 	ask_server(s);
@@ -382,7 +383,7 @@ static int ask_decision(struct set *s, struct err *e)
 			return err_set(e, ERR_REFUSED, "only what was shown can be approved");
 		}
 	}
-	out_printf("left as it is\n");
+	out_printf("nothing was approved\n");
 	return 0;
 }
 

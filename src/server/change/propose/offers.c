@@ -14,6 +14,7 @@
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
 #include "model/pending_decisions.h"
+#include "server/change/propose/leave_out.h"
 #include "server/change/propose/propose.h"
 #include "server/change/state/offer_record.h"
 #include "server/state/snapshot.h"
@@ -25,7 +26,6 @@
 #define DAY_MS ((int64_t)24 * 3600 * 1000)
 #define CLOCK_STEP_MS 60000 /* how far time synchronisation may set the clock back */
 #define LIFETIME_MS (30 * DAY_MS)
-#define TITLE_NAMES_MAX 3
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
@@ -130,7 +130,7 @@ static int spend_budget(const struct offers *o, struct err *e)
 
 /* Store the proposal of an offer. Return its record, which o->records owns; or NULL. */
 static struct doc *store_offer(struct offers *o, const char *name, const struct doc *offer,
-	struct proposal *p, const char *proposer, struct err *e)
+	const struct doc *without, struct proposal *p, const char *proposer, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
 	struct doc *record;
@@ -139,26 +139,32 @@ static struct doc *store_offer(struct offers *o, const char *name, const struct 
 		return NULL;
 	doc_set(o->records, name, record = new_record(offer));
 	doc_set_str(record, "id", row.p.id);
+	if (doc_len(without))
+		doc_set(record, "without", doc_copy(without));
 	row.p.expires_ms = row.p.created_ms + LIFETIME_MS;
 	return store_put_proposal(o->core->store, &row, e) ? NULL : record;
 }
 
-/* Propose an offer and record that. An offer that cannot be proposed is only logged. */
-static int propose_offer(struct offers *o, const char *name, const struct doc *offer, struct err *e)
+/* Propose an offer and record that. `chosen` is what was left out of the proposal that it replaces,
+ * or NULL. An offer that cannot be proposed is only logged. */
+static int propose_offer(struct offers *o, const char *name, const struct doc *offer,
+	const struct doc *chosen, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *without = leave_out_carry_over(offer, chosen);
+	CLEANUP(doc_freep) struct doc *rest = leave_out_apply(offer, without);
 	bool is_major = str_eq(doc_get_str(offer, "class", NULL), "major");
 	const char *proposer = is_major ? PROPOSER_MAJOR : PROPOSER_UPDATES;
 	CLEANUP(proposal_finish) struct proposal p = {0};
 	struct err why;
 
-	if (read_offer(&p, o, offer, &why) || change_check_own(o->core, &p, proposer, &why) ||
+	if (read_offer(&p, o, rest, &why) || change_check_own(o->core, &p, proposer, &why) ||
 		spend_budget(o, &why)) {
 		log_line(o->core->log, LOG_LEVEL_WARN,
 			"%s: cannot propose the update of %.200s: %s", o->finding->host, name,
 			why.msg);
 		return 0;
 	}
-	return store_offer(o, name, offer, &p, proposer, e) ? 0 : -1;
+	return store_offer(o, name, offer, without, &p, proposer, e) ? 0 : -1;
 }
 
 static bool is_undecided(const struct snap_proposal *p)
@@ -199,7 +205,8 @@ static bool still_stands(const struct offers *o, const struct snap_proposal *p,
 	/* What a host reported before the end of a change may be half of that change. */
 	if (!proposal_state_is_final(p->state) || o->finding->at_ms < p->moved_ms)
 		return true;
-	if (p->state == PROPOSAL_EXPIRED)
+	if (p->state == PROPOSAL_EXPIRED ||
+		(p->state == PROPOSAL_COMMITTED && doc_get(record, "without")))
 		return false;
 	/* A rejection or a failure is remembered even if the offer is missing for a while. */
 	if (!offer)
@@ -211,6 +218,8 @@ static bool still_stands(const struct offers *o, const struct snap_proposal *p,
 static int follow_offers(
 	struct offers *o, const struct doc *records, const struct doc *offered, struct err *e)
 {
+	CLEANUP(doc_freep) struct doc *choices = doc_new_map();
+
 	for (size_t i = 0; i < doc_len(records); i++) {
 		const struct doc *record = doc_value(records, i);
 		const struct doc *offer = doc_get(offered, doc_key(records, i));
@@ -224,6 +233,8 @@ static int follow_offers(
 				continue;
 			return -1;
 		}
+		if (row.p.state != PROPOSAL_COMMITTED && doc_get(record, "without"))
+			doc_set(choices, doc_key(records, i), doc_copy(doc_get(record, "without")));
 		if (still_stands(o, &row.p, record, offer))
 			doc_set(o->records, doc_key(records, i), doc_copy(record));
 		else if (is_undecided(&row.p) && withdraw(o->core, &row.p, why, e))
@@ -231,7 +242,8 @@ static int follow_offers(
 	}
 	for (size_t i = 0; i < doc_len(offered); i++)
 		if (!doc_get(o->records, doc_key(offered, i)) &&
-			propose_offer(o, doc_key(offered, i), doc_value(offered, i), e))
+			propose_offer(o, doc_key(offered, i), doc_value(offered, i),
+				doc_get(choices, doc_key(offered, i)), e))
 			return -1;
 	return 0;
 }
@@ -286,54 +298,12 @@ int offers_read_part(struct proposal *p, struct server_core *core, const struct 
 	return read_offer(p, &o, part, e);
 }
 
-/* True if only packages that are left out ask for the offer's reboot. */
-static bool spares_reboot(const struct doc *updates, const struct strs *packages)
-{
-	bool spares = false;
-
-	for (size_t i = 0; i < doc_len(updates); i++) {
-		if (!doc_get_bool(doc_at(updates, i), "reboots", false))
-			continue;
-		if (!strs_has(packages, doc_get_str(doc_at(updates, i), "what", "")))
-			return false;
-		spares = true;
-	}
-	return spares;
-}
-
-/* Return the offer with these packages added to the exceptions of its upgrade; NULL if it has no
- * upgrade. Caller frees. */
-static struct doc *offer_without(const struct doc *offer, const struct strs *packages)
-{
-	const struct doc *steps = doc_get(offer, "steps"), *first = doc_at(steps, 0);
-	CLEANUP_FREE char *names = strs_join_first(packages, TITLE_NAMES_MAX);
-	CLEANUP_FREE char *title = xasprintf("Upgrade packages, but not %.120s", names);
-	CLEANUP(strs_finish) struct strs except = {0};
-	struct doc *rest, *upgrade, *list;
-
-	if (!packages->n)
-		return doc_copy(offer);
-	if (!doc_get(first, TYPE_PACKAGE) || !str_ends(doc_get_str(first, "do", ""), "upgrade"))
-		return NULL;
-	doc_strs(&except, doc_get(first, "except"));
-	strs_merge(&except, packages);
-	doc_set_strs(upgrade = doc_copy(first), "except", &except);
-	doc_push(list = doc_new_list(), upgrade);
-	for (size_t i = 1; i < doc_len(steps); i++)
-		if (!spares_reboot(doc_get(offer, "updates"), packages))
-			doc_push(list, doc_copy(doc_at(steps, i)));
-	doc_set_str(rest = doc_new_map(), "title", title);
-	doc_set_str(rest, "reason", doc_get_str(offer, "reason", NULL));
-	doc_set(rest, "steps", list);
-	return rest;
-}
-
 /* Replace the proposal of an offer by one without these packages, within a store transaction. */
 static int propose_without(struct offer_record *found, struct server_core *core,
-	const struct snap_proposal *old, const struct strs *packages, struct err *e)
+	const struct snap_proposal *old, const struct doc *without, struct err *e)
 {
 	struct offers o = {core, found->check, &found->finding, found->records};
-	CLEANUP(doc_freep) struct doc *rest = offer_without(found->offer, packages);
+	CLEANUP(doc_freep) struct doc *rest = leave_out_apply(found->offer, without);
 	CLEANUP_FREE char *key = xasprintf(OFFER_RECORDS_KEY, o.finding->host, o.check->name);
 	CLEANUP_FREE char *text = NULL;
 	CLEANUP(proposal_finish) struct proposal p = {0};
@@ -342,10 +312,9 @@ static int propose_without(struct offer_record *found, struct server_core *core,
 	if (!rest)
 		return err_set(e, ERR_INPUT, "%s upgrades no packages", old->id);
 	if (read_offer(&p, &o, rest, e) || withdraw(core, old, "a new proposal replaces it", e) ||
-		!(record = store_offer(&o, found->name, found->offer, &p, PROPOSER_UPDATES, e)))
+		!(record = store_offer(
+			  &o, found->name, found->offer, without, &p, PROPOSER_UPDATES, e)))
 		return -1;
-	if (packages->n)
-		doc_set_strs(record, "without", packages);
 	found->record = record;
 	text = json_text(found->records);
 	return store_set(core->store, key, text, e);
@@ -353,8 +322,9 @@ static int propose_without(struct offer_record *found, struct server_core *core,
 
 /*
  * Replace a waiting routine update by one that leaves packages alone. Request: {id, packages},
- * where an empty list brings back the whole offer. Response: {id}, of the new proposal. What is
- * left out is proposed again when that has been applied, or when the host offers other versions.
+ * where an empty list brings back the whole offer. Response: {id}, of the proposal that now waits.
+ * What is left out is proposed again when the rest has been applied, or when it has a newer
+ * version.
  */
 int handle_leave_out(struct req *r, struct err *e)
 {
@@ -363,7 +333,8 @@ int handle_leave_out(struct req *r, struct err *e)
 	CLEANUP(proposal_row_finish) struct proposal_row old = {0};
 	CLEANUP(offer_record_finish) struct offer_record found = {0};
 	CLEANUP(strs_finish) struct strs packages = {0};
-	CLEANUP(doc_freep) struct doc *now = NULL;
+	CLEANUP(doc_freep) struct doc *now = NULL, *without = NULL;
+	const struct doc *before;
 	struct doc *answer;
 
 	if (!id || store_get_proposal(core->store, id, &old, e))
@@ -377,8 +348,12 @@ int handle_leave_out(struct req *r, struct err *e)
 	now = new_record(found.offer);
 	if (!doc_equal(doc_get(found.record, "content"), doc_get(now, "content")))
 		return err_set(e, ERR_CONFLICT, "the host offers other updates than %s by now", id);
-	if (store_begin(core->store, e) ||
-		store_end(core->store, propose_without(&found, core, &old.p, &packages, e), e))
+	before = doc_get(found.record, "without");
+	without = leave_out_choose(found.offer, before, &packages);
+	if ((before ? !doc_equal(before, without) : doc_len(without) > 0) &&
+		(store_begin(core->store, e) ||
+			store_end(
+				core->store, propose_without(&found, core, &old.p, without, e), e)))
 		return -1;
 	doc_set_str(answer = doc_new_map(), "id", doc_get_str(found.record, "id", NULL));
 	req_answer(r, answer);

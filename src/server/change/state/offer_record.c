@@ -71,7 +71,7 @@ static void add_security(struct review *v, const struct doc *updates, const stru
 		const char *name = doc_get_str(doc_at(updates, i), "what", "");
 
 		if (str_eq(doc_get_str(doc_at(updates, i), "class", ""), "security") &&
-			!doc_has_str(without, name))
+			!doc_get(without, name))
 			strs_add(&names, name);
 	}
 	if (!names.n)
@@ -109,5 +109,5 @@ void offer_record_describe(
 	without = doc_get(o.record, "without");
 	add_security(v, doc_get(o.offer, "updates"), without);
 	for (size_t i = 0; i < doc_len(without); i++)
-		add_left_out(v, doc_get(o.offer, "updates"), doc_str(doc_at(without, i)));
+		add_left_out(v, doc_get(o.offer, "updates"), doc_key(without, i));
 }

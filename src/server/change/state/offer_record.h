@@ -3,7 +3,7 @@
  *
  * For each finding, the store maps the names of its offers to records {id, versions, content,
  * without?}: the last proposal, hashes of the versions and of the title and steps that were
- * offered, and the packages that an operator has left out of that proposal.
+ * offered, and the packages that an operator has left out of it (propose/leave_out.h).
  */
 #ifndef OPSDECK_SERVER_CHANGE_STATE_OFFER_RECORD_H
 #define OPSDECK_SERVER_CHANGE_STATE_OFFER_RECORD_H
