@@ -2,6 +2,7 @@
 
 #include "ui/app/menu.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,6 +18,7 @@ struct menu {
 	char keys[ENTRIES_MAX + 1];
 	struct strs labels, helps, values;
 	bool asks;
+	size_t omitted; /* the number of entries for which no key was left */
 	struct field input;
 };
 
@@ -57,8 +59,10 @@ void menu_add(
 	struct menu *m = a->menu;
 	const char *key = letters;
 
-	if (m->labels.n == ENTRIES_MAX)
+	if (m->labels.n == ENTRIES_MAX) {
+		m->omitted++;
 		return;
+	}
 	while (!is_key(*key) || strchr(m->keys, *key))
 		key++;
 	m->keys[m->labels.n] = *key;
@@ -121,6 +125,7 @@ void menu_draw(struct app *a, struct rect at)
 {
 	struct menu *m = a->menu;
 	struct canvas *c = &a->now;
+	char more[48] = "";
 	int x;
 
 	canvas_fit(c, 1, at.y + at.h, c->w - 1, AS_HINT,
@@ -130,7 +135,12 @@ void menu_draw(struct app *a, struct rect at)
 		canvas_repeat(c, at.x, at.y + y, at.w, AS_TEXT, " ");
 		canvas_background(c, at.x, at.y + y, at.w, AS_TEXT);
 	}
-	at = frame_draw(c, at, &(struct frame){.title = m->title, .focus = true});
+	if (m->omitted)
+		snprintf(more, sizeof more, "%zu more have no key", m->omitted);
+	else if (at.h < (int)m->labels.n + 2)
+		snprintf(more, sizeof more, "more in a taller window");
+	at = frame_draw(c, at,
+		&(struct frame){.title = m->title, .right = *more ? more : NULL, .focus = true});
 	c->cursor_x = -1;
 	if (!m->asks) {
 		draw_entries(m, c, at);

@@ -89,7 +89,7 @@ static void add_drifted_files(struct strs *out, struct app *a, const char *host,
 
 	if (a->reader && reader_finding(a->reader, host, check, &f, NULL) == 0)
 		d = difftext_read(&f);
-	for (size_t i = 0; d && i < d->line_count && out->n < FILES_MAX; i++)
+	for (size_t i = 0; d && i < d->line_count && out->n <= FILES_MAX; i++)
 		if (d->lines[i].type == DIFF_FILE)
 			strs_add_once(out, d->lines[i].text);
 }
@@ -181,8 +181,11 @@ static void choose_file(const struct call *c)
 		app_error(c->app, "adopt: there are not several files to choose from");
 		return;
 	}
-	menu_begin(c->app, "Adopt one file", on_file);
-	for (size_t i = 0; i < p->files.n; i++)
+	menu_begin(c->app,
+		p->files.n > FILES_MAX ? "Adopt one file (for others: opsdeck drift adopt --path)"
+				       : "Adopt one file",
+		on_file);
+	for (size_t i = 0; i < p->files.n && i < FILES_MAX; i++)
 		menu_add(c->app, "123456789abcdef", p->files.v[i], NULL, p->files.v[i]);
 }
 
