@@ -141,10 +141,6 @@ present text. If such a file is in a closed directory, no line names it, and no 
 written it, the approval is not bound to its content: the review says NOT SHOWN AND NOT BOUND.
 That does not apply in a directory that the same change makes with "new: yes": the change fails if that exists.
 
-A new file or directory belongs to root, unless its step names an owner or group, or the directory above belongs to
-an account that can become root. It then gets the owner and group of that directory. Within a closed directory, those
-of the closed directory count.
-
 On a host with Docker or Podman, the enrolment offers "may container restart \* engine=\* stays=\*". This also covers
 the containers that are made later. But with the object \*, the step still needs a permit, and its review says why, if:
 

@@ -454,7 +454,6 @@ do_state() {
 		fi
 		;;
 	esac
-	[ "$verb" = remove ] || print_heir "$said"
 }
 
 decode() {
@@ -508,7 +507,7 @@ show_new_file() {
 	if is_clustered; then
 		fact new-on-proxmox
 	elif is_root; then
-		fact new-file owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-$new_mode}"
+		fact new-file owner="${p_owner:-$(name_of passwd "$new_owner")}" group="${p_group:-root}" mode="${p_mode:-$new_mode}"
 	else
 		fact new-own-file mode="${p_mode:-$new_mode}"
 	fi
@@ -617,9 +616,6 @@ do_show() {
 		else
 			fact unread-replaced path="$object"
 		fi
-		if [ "$heir" != 0:0 ]; then
-			fact if-new owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-$new_mode}"
-		fi
 		fact as-found
 	elif was absent && [ "$verb" = remove ]; then
 		show_missing_file
@@ -702,7 +698,7 @@ wanted_mode() {
 put_new() {
 	local owner
 	owner=$(saved owner)
-	owner=${owner:-$heir}
+	owner=${owner:-$new_owner:0}
 	put "$dir/new" "${p_owner:-${owner%:*}}:${p_group:-${owner#*:}}" "$(wanted_mode)"
 }
 

@@ -10,8 +10,8 @@ verbs: [write, remove, set]
 does: {write: write, remove: remove, set: set variables in}
 default: write
 params:
-  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default; for a new file root, or the administrator who owns its directory'}
-  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default; for a new file root, or that of an administrator''s directory'}
+  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*|@home', help: 'a name or number; unchanged by default, root for a new file. "@home" gives a new file in /home/NAME to the owner of that directory'}
+  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; unchanged by default, root for a new file'}
   mode: {pattern: '0[0-7]{3}', help: 'like "0644", in quotes; unchanged by default, 0644 for a new file, or 0600 for a crontab and with set or secrets'}
   copy: {pattern: '[0-9a-f]{16}', help: 'in place of a content, the id of an earlier one that the host has kept, in quotes'}
   secrets: {pattern: '[a-z][a-z0-9_,-]*', help: 'the names in [secret:NAME]; the server adds them'}
@@ -22,7 +22,6 @@ facts:
     corosync-members: all members must then run with it, and keep the quorum
     new-on-proxmox: a new file, whose owner and mode Proxmox sets
     new-file: 'a new file: {owner}:{group}, {mode}'
-    if-new: 'if the file is new: {owner}:{group}, {mode}'
     new-own-file: 'a new file: {mode}'
     now: now {owner}:{group}, {mode}
     acl: has the ACL {acl}

@@ -107,20 +107,19 @@ is_empty() {
 # ---- phases
 
 do_state() {
-	local said=unread
 	need_root
 	if is_kernel "$object" || among '/dev/* /etc/pve/*' "$object/"; then
 		refuse kernel-path
 	fi
 	# This runs before any approval, so describe only what is public or named in the boundary.
 	if may_read "$object" || { ! is_barred "$object" && { is_reachable || has_line path "$verb" "$object" ''; }; }; then
-		said=$(describe)
+		describe
 	elif [ -n "$p_new" ]; then
 		# Nothing is revealed, and do_save refuses if this is wrong.
-		said=absent
+		echo absent
+	else
+		echo unread
 	fi
-	printf '%s\n' "$said"
-	[ "$verb" != directory ] || print_heir "$said"
 }
 
 check_params() {
@@ -145,7 +144,7 @@ show_examined() {
 			refuse parent-needed parent="$parent"
 		fi
 		if [ "$verb" != link ]; then
-			fact new-directory owner="$(new_owner)" group="$(new_group)" mode="${p_mode:-0755}"
+			fact new-directory owner="${p_owner:-$(name_of passwd "$new_owner")}" group="${p_group:-root}" mode="${p_mode:-0755}"
 		fi
 		echo "revert remove $object"
 		;;
@@ -245,7 +244,7 @@ change_path() {
 	enter
 	case $verb:$type in
 	directory:dir) return ;;
-	directory:absent) make_dir "${p_owner:-${heir%:*}}" "${p_group:-${heir#*:}}" "${p_mode:-0755}" ;;
+	directory:absent) make_dir "$new_owner" "${p_group:-0}" "${p_mode:-0755}" ;;
 	link:*) ln -sfT "$p_to" "$name" ;;
 	mode:*)
 		is_same || refuse path-swapped
@@ -298,7 +297,7 @@ do_repeat() {
 	case $verb:$1:$found in
 	mode:*:absent | remove:*:absent | directory:dir:dir*) return 0 ;;
 	directory:dir:*) p_mode=$2 p_owner=$3 p_group=$4 ;;
-	directory:*) p_mode=${p_mode:-0755} p_owner=${p_owner:-${heir%:*}} p_group=${p_group:-${heir#*:}} p_new='' ;;
+	directory:*) p_mode=${p_mode:-0755} p_owner=$new_owner p_group=${p_group:-0} p_new='' ;;
 	esac
 	# shellcheck disable=SC2086 # a list of words
 	examine $found

@@ -7,8 +7,8 @@ verbs: [directory, link, mode, remove]
 does: {directory: make the directory, link: make the link, mode: set the owner or mode of, remove: remove}
 as_root: [link, mode]
 params:
-  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; for a new directory root, or the administrator who owns the one above'}
-  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; for a new directory root, or that of an administrator''s directory above'}
+  owner: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*|@home', help: 'a name or number; root for a new directory. "@home" gives a new directory in /home/NAME to the owner of that directory'}
+  group: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'a name or number; root for a new directory'}
   mode: {pattern: '[0-3][0-7]{3}', help: 'like "0750", in quotes; 0755 for a new directory'}
   to: {pattern: '.+', help: 'the target of a link: an absolute path, or one without . and ..'}
   new: {pattern: 'yes', help: 'yes, if the directory must not exist yet; the review can then show what is put into it in a closed directory'}

@@ -5,11 +5,13 @@ parent=${object%/*}
 parent=${parent:-/}
 name=./${object##*/}
 
-# The last line of the state may name the owner and group of a new path; see print_heir.
-heir=0:0
-case ${state-} in
-*?'heir '*) heir=${state##*heir } state=${state%?heir *} ;;
-esac
+# The owner of a new path. @home stands for the owner of its directory in /home, and leaves an existing path as it is.
+new_owner=${p_owner:-0}
+if [ "$new_owner" = @home ]; then
+	new_owner=${object#/home/} p_owner=''
+	new_owner=$(as_nobody stat -c %u "/home/${new_owner%%/*}" 2>/dev/null) || new_owner=0
+	[ "$verb" != mode ] || p_owner=$new_owner
+fi
 
 # Change to the object's directory. From there, $name cannot be redirected by a link further up.
 enter() {
@@ -158,31 +160,6 @@ is_reachable() {
 		above=$(dirname "$above")
 	done
 	as_nobody test -x "$above" 2>/dev/null
-}
-
-# print_heir STATE: a new path belongs to the owner of its directory, if that account can become root anyway. Any other
-# account would gain rights. In a closed directory, the nearest owner that everybody can see counts.
-print_heir() {
-	local above="$parent" admin_groups owner
-	if ! is_root || [ -n "$p_owner$p_group" ] || ! among 'absent unread' "$1"; then
-		return 0
-	fi
-	until [ "$above" = / ] || as_nobody test -e "$above" 2>/dev/null; do
-		above=$(dirname "$above")
-	done
-	owner=$(as_nobody stat -c %u:%g "$above")
-	read_admin_groups
-	if [ "${owner%:*}" != 0 ] && is_trusted_account "${owner%:*}"; then
-		echo "heir $owner"
-	fi
-}
-
-new_owner() {
-	echo "${p_owner:-$(name_of passwd "${heir%:*}")}"
-}
-
-new_group() {
-	echo "${p_group:-$(name_of group "${heir#*:}")}"
 }
 
 # Tell the review if the path can lock people out, and what has to load it first.

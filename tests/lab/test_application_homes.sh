@@ -45,15 +45,16 @@ sweep
 screen_open max max
 screen_wait operator 60
 
-say "a new project belongs to the owner of its directory"
+say "a new project belongs to the owner of the home"
 add $home/board
 screen_wait 'press (space|A)' 60
 id=$(deck max proposal list | awk '/add board/ { print $1 }')
 review "$id"
 lacks "$view" 'NOT BOUND' "the review"
-holds "$view" 'a new file: max:max, 0600' "the review"
+holds "$view" 'a new directory: max:root, 0755' "the review"
+holds "$view" 'a new file: max:root, 0600' "the review"
 commit "$myself"
-same "$(owners $home/board{,/compose.yaml,/.env})" max:max "its files"
+same "$(owners $home/board{,/compose.yaml,/.env})" max:root "its files"
 nothing_is_wrong "adding"
 
 say "a deployment that replaces no container leaves no edits pending"
@@ -75,13 +76,17 @@ screen_approve "$myself" 'A test.'
 screen_wait 'it exists already' 120
 same "$(on docker1 cat $home/taken/compose.yaml)" '# mine' "the file that was there"
 
-say "an ordinary account gets neither a project nor a file"
+say "an ordinary account gets no project, and other new paths belong to root"
 add /home/bob/board2
 screen_wait 'an ordinary account can change' 60
-id=$(propose <<<'{file: /home/bob/note, content: a, host: docker1, title: A note, reason: A test.}')
+id=$(propose <<<"{title: Notes, reason: A test., steps: [{path: $home/notes, do: directory, host: docker1}, {file: $home/note, content: a, host: docker1}]}")
 review "$id"
 approve_reviewed "$id" "$myself" >/dev/null
-same "$(owners /home/bob/note)" root:root "a file in its home"
+same "$(owners $home/notes $home/note)" root:root "the paths that name no owner"
+
+say "a project is brought back although its file may not be read"
+add $home/old
+screen_wait 'bring back old' 60
 
 say "the data of a retired project stays, and comes back with it"
 on docker1 docker exec board-web-1 sh -c 'echo one >/rows/a; echo two >/files/b'

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/codec/doc.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "ui/app/menu.h"
@@ -42,9 +43,14 @@ static void add_project(struct app *a, const char *host, const char *directory)
 	CLEANUP_FREE char *path = path_join(directory, "compose.yaml");
 	struct doc *proposal = application_proposal(
 		xasprintf("add %.100s on %s", path_base(directory), host), COMPOSE_CHECK);
+	struct doc *made = application_step(proposal, host, "path", directory, "directory"),
+		   *file = application_step(proposal, host, "file", path, NULL);
 
-	application_step(proposal, host, "path", directory, "directory");
-	application_step(proposal, host, "file", path, NULL);
+	/* Only there, since a boundary line for /srv need not allow an owner. */
+	if (str_starts(directory, "/home/")) {
+		doc_set_str(made, "owner", "@home");
+		doc_set_str(file, "owner", "@home");
+	}
 	application_step(proposal, host, "compose", directory, "up");
 	deploy_open(a, proposal, NEW_FILE);
 }

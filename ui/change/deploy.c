@@ -127,9 +127,13 @@ static char *add_secrets(struct doc *proposal, const struct deploy_page *p, cons
 		application_step(proposal, host, "secret", name, "generate");
 		buf_addf(&lines, "%s=" SECRET_BEGIN "%s]\n", variable, name);
 	}
-	if (env && lines.len)
-		doc_set_str(application_step(proposal, host, "file", env, "set"), "content",
-			buf_str(&lines));
+	if (env && lines.len) {
+		struct doc *step = application_step(proposal, host, "file", env, "set");
+
+		doc_set_str(step, "content", buf_str(&lines));
+		if (doc_get(p->file, "owner"))
+			doc_set(step, "owner", doc_copy(doc_get(p->file, "owner")));
+	}
 	buf_adds(&content, text);
 	return buf_take(&content);
 }
