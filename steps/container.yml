@@ -1,6 +1,6 @@
 about: >-
   Restart, stop or start a container of Docker, or of root's Podman. It keeps its image and settings;
-  to change those, use compose. It must become healthy and stay up. An nginx is restarted only if it accepts its configuration. Containers that use its network
+  to change those, use compose. It must become healthy and stay up. If the review says so, an nginx must first accept its configuration. Containers that use its network
   are restarted after it. A rollback restarts it again, after the files are back.
 object: {name: NAME, pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*', help: the name of a container}
 verbs: [restart, stop, start]

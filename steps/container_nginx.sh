@@ -2,25 +2,42 @@
 # Tests the configuration of an nginx in a container, for container.sh. A running nginx outlives an error in its files, and
 # the loss of an upstream's name. It finds both only at its next start, when all of its sites go down.
 
-# Print the process ID of the container's nginx, unless its configuration is generated at each start.
+# True if the container still has a file that was replaced on the host. A restart mounts the new one.
 # shellcheck disable=SC3013 # dash and BusyBox ash have -ef
+has_stale_file() {
+	property 'range .Mounts}}{{println .Source}}{{println .Destination}}{{end' | while read -r source && read -r destination; do
+		[ ! -f "$source" ] || [ "$source" -ef "/proc/$1/root$destination" ] || echo stale
+	done | grep -q stale
+}
+
+ids_of() {
+	grep -s '^[UG]id:' "/proc/$1/status"
+}
+
+# Print the process ID of the container's nginx, unless a restart would give it other files.
+#
+# A process chooses its own title, and with that the program of the test, which gets the container's environment. So only the
+# first process counts, or a child with the same IDs. Neither may have borrowed them from a set-user-ID or set-group-ID program.
 nginx_master() (
 	first=$(property .State.Pid) || exit 0
 	case $(property 'range .Mounts}} {{.Destination}}{{end') in
 	*' /etc/nginx/templates'*) exit 0 ;;
 	esac
+	! has_stale_file "$first" || exit 0
 	set +f
 	grep -lsx nginx /proc/[0-9]*/comm | while IFS=/ read -r _ _ pid _; do
-		if [ "/proc/$pid/ns/mnt" -ef "/proc/$first/ns/mnt" ] && grep -qs '^nginx: master process' "/proc/$pid/cmdline"; then
+		[ "$pid" = "$first" ] || grep -qsx "PPid:.$first" "/proc/$pid/status" || continue
+		[ "$(ids_of "$pid")" = "$(ids_of "$first")" ] || continue
+		if [ ! -u "/proc/$pid/exe" ] && [ ! -g "/proc/$pid/exe" ] && grep -qs '^nginx: master process' "/proc/$pid/cmdline"; then
 			echo "$pid"
 			break
 		fi
 	done
 )
 
-# id_inside PID Uid|Gid uid_map|gid_map: print the ID of this process as its container numbers it.
+# id_inside PID Uid|Gid uid_map|gid_map: print the real ID of this process as its container numbers it.
 id_inside() {
-	awk -v key="$2:" '$1 == key { id = $3 } FILENAME ~ /map$/ && id >= $2 && id < $2 + $3 { print $1 + id - $2 }' "/proc/$1/status" "/proc/$1/$3"
+	awk -v key="$2:" '$1 == key { id = $2 } FILENAME ~ /map$/ && id >= $2 && id < $2 + $3 { print $1 + id - $2 }' "/proc/$1/status" "/proc/$1/$3"
 }
 
 # nginx_command PID: print the program of this process, and the options that choose its files.
@@ -43,7 +60,7 @@ explain_nginx_error() {
 	fi
 }
 
-# Any process in the container can pose as nginx, so the test gets only the rights that this process has.
+# The test runs as the account of the process that has named its program.
 # shellcheck disable=SC2046 # a list of words
 need_valid_nginx() {
 	local pid uid gid

@@ -170,4 +170,12 @@ keys p w
 commit "$myself"
 holds "$(on docker1 cat $sites/3.conf)" 'listen 80; client_max_body_size 9m; server_name' "the site"
 nothing_is_wrong "the edit"
+say "a container that has a stale file is not tested with it"
+restart="{container: nginx, do: restart, host: docker1, title: Restart, reason: A test.}"
+id=$(propose <<<"$restart")
+review "$id"
+holds "$view" 'only if .nginx -t' "the review"
+on docker1 sh -c 'cd /opt/tools && cp nginx new && mv new nginx'
+review "$id"
+lacks "$view" 'nginx -t' "the review with a stale file"
 say "done"
