@@ -5,7 +5,7 @@
 
 checks=(files compose compose-drift containers services)
 host_keys() { [ "$1" != docker1 ] || echo 'tags: [linux, compose, containers], watch: [/etc/hostname]'; }
-boundary_of() { echo 'may container restart * engine=* stays=*'; }
+boundary_of() { printf '%s\n' 'may container restart * engine=* stays=*' 'hash /home/max/old/compose.yaml'; }
 
 home=/home/max sites=/home/max/nginx/data/proxy_host myself='docker1 as myself'
 owners() { on docker1 stat -c %U:%G "$@" | sort -u; }
@@ -33,6 +33,7 @@ in_estate "$(cat <<-END
 	mv /srv/nginx $home
 	up $home/nginx
 	install -Dm 644 /dev/stdin $home/taken/compose.yaml <<<'# mine'
+	install -Dm 644 /dev/stdin $home/old/compose.yaml <<<'services: {web: {image: "127.0.0.1:5000/app:1.0.0"}}'
 	chown -R max: $home
 	chmod 700 $home
 	useradd -m bob

@@ -192,6 +192,12 @@ break_database()
 	lacks "$("$opsdeck" proposal list)" P-1
 }
 
+@test "no project is added if the host cannot be asked for its file" {
+	printf '#!/bin/sh\ntouch %s/edited\n' "$tmp" | install /dev/stdin "$tmp/editor"
+	has "$(VISUAL=$tmp/editor EDITOR=$tmp/editor screen 'key +' 'type wiki' 'key enter' 'wait-for not proposed')" 'web1 is only watched'
+	[ ! -e "$tmp/edited" ]
+}
+
 @test "a viewer sees the page, and can change nothing" {
 	role=viewer screen 'type /shop.example' 'key enter +' 'wait-for add: this cockpit is read-only' 'key enter' 'wait-for Application  shop' \
 		'key e' 'wait-for edit: this cockpit is read-only' 'key s' 'wait-for shell: ' >/dev/null

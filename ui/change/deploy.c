@@ -314,14 +314,14 @@ static void on_text(struct app *a, void *state, const struct doc *result, const 
 
 	if (app_top(a)->state != p) {
 		refuse(p, "You have left this page: try again.");
-	} else if (p->hints && (error || str_eq(lacks, "file") || str_eq(lacks, "read"))) {
+	} else if (error) {
+		refuse(p, error->msg);
+	} else if (p->hints && doc_get_bool(result, "exists", true)) {
+		bring_back(a, p);
+	} else if (p->hints) {
 		if (str_eq(lacks, "read"))
 			require_new_directory(p);
 		begin(a, p, p->hints);
-	} else if (p->hints) {
-		bring_back(a, p);
-	} else if (error) {
-		refuse(p, error->msg);
 	} else if (lacks) {
 		handle_lack(a, p, lacks);
 	} else {

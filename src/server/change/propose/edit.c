@@ -109,6 +109,8 @@ static int refuse_unseen(
 	if (x->only_reads && !(str_eq(lacks, "read") && boundary_reads(h, t->object))) {
 		doc_push(steps, answer = doc_new_map());
 		doc_set_str(answer, "lacks", lacks);
+		doc_set_bool(
+			answer, "exists", !target_has(t, "absent") && !target_has(t, "unread"));
 		return 0;
 	}
 	if (str_eq(lacks, "file"))
@@ -261,7 +263,7 @@ static void on_read(void *arg, const struct doc *proposal, const struct err *e)
 }
 
 /* Read a file as an edit would see it, for an editor: {file, host} -> {content, edited}, or
- * {lacks}; see what_lacks. */
+ * {lacks, exists}; see what_lacks. `exists` is also false if the host does not tell. */
 int handle_read_file(struct req *r, struct err *e)
 {
 	const char *path = req_str(r, "file", e), *host = path ? req_str(r, "host", e) : NULL;
