@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/hash.h"
+#include "base/mem.h"
 #include "base/safe.h"
 #include "base/strs.h"
 #include "model/finding/values.h"
@@ -51,6 +52,14 @@ bool cause_next(const char **at, struct cause *out)
 	       finding_item_state_parse(state, &out->state) &&
 	       take_field(at, ' ', out->mark, sizeof out->mark) &&
 	       take_field(at, '\n', out->name, sizeof out->name);
+}
+
+bool cause_is_about(const struct cause *c, const struct strs *items)
+{
+	CLEANUP_FREE char *word = xstrndup(c->name, strcspn(c->name, " "));
+
+	return strs_has(items, c->name) ||
+	       ((*word == '-' || *word == '+') && strs_has(items, word + 1));
 }
 
 void causes_limit(struct buf *list)

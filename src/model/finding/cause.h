@@ -9,6 +9,7 @@
 #include "model/finding/finding.h"
 
 struct buf;
+struct strs;
 
 #define CAUSE_NAME_MAX 256
 #define CAUSES_MAX 500
@@ -28,6 +29,8 @@ void cause_add(struct buf *list, enum finding_state state, const char *mark, con
 void causes_limit(struct buf *list);
 /* Parse the cause at *at (may be NULL) and advance *at. Return false at the end of the list. */
 bool cause_next(const char **at, struct cause *out);
+/* True if the cause is one of these items, or a drifted line about one, such as "-web:80 ok". */
+bool cause_is_about(const struct cause *c, const struct strs *items);
 /* List why a finding is bad; by default its condition, such as "down". Caller frees. */
 char *causes_of(const struct finding *f);
 

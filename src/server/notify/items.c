@@ -41,14 +41,6 @@ static struct alert_item *find_item(const struct alert *a, const char *name)
 	return NULL;
 }
 
-/* True if a drifted line, such as "-web:80 ok", is about one of these items. */
-static bool is_about_item(const char *line, const struct strs *names)
-{
-	CLEANUP_FREE char *word = xstrndup(line, strcspn(line, " "));
-
-	return (*word == '-' || *word == '+') && strs_has(names, word + 1);
-}
-
 /* List the crit items, and the items, files and lines that have drifted. */
 static void list_failing(struct strs *names, const struct finding *f, const struct alert *a,
 	const struct alert_input *in)
@@ -70,7 +62,8 @@ static void list_failing(struct strs *names, const struct finding *f, const stru
 			strs_add(names, item->name);
 	}
 	while (names->n < ITEMS_MAX && cause_next(&at, &c))
-		if (c.state == FINDING_DRIFT && !is_about_item(c.name, names))
+		if (c.state == FINDING_DRIFT && !cause_is_about(&c, names) &&
+			!cause_is_about(&c, &covered))
 			strs_add(names, c.name);
 }
 

@@ -8,8 +8,11 @@
 #include "base/mem.h"
 #include "config/notify_rules.h"
 #include "model/application.h"
+#include "model/finding/cause.h"
 #include "model/guests.h"
 #include "model/outage.h"
+
+#define COVER_MS (24 * 3600000) /* for how long an alarm covers drift */
 
 bool problem_is_emergency(const struct problem *p)
 {
@@ -111,15 +114,15 @@ static const struct notify_rule *find_rule(
 	return rule;
 }
 
-/* True if the application is broken, and the rules make that an alarm. */
+/* True if the application is broken, and that has been an alarm for less than a day. */
 static bool has_alarm(const struct alert_input *in, const struct application *a)
 {
 	for (size_t i = 0; i < a->part_count && a->parts[i].type <= PART_UNIT; i++) {
-		const struct application_part *part = &a->parts[i];
+		const struct finding *f = a->parts[i].finding;
 
-		if (part->item->state == FINDING_CRIT && part->finding->state == FINDING_CRIT &&
-			!part->finding->expired &&
-			find_rule(in, a->host, part->finding)->urgency > URGENCY_BRIEFING)
+		if (a->parts[i].item->state == FINDING_CRIT && f->state == FINDING_CRIT &&
+			!f->expired && !f->silenced && in->now_ms - f->since_ms < COVER_MS &&
+			find_rule(in, a->host, f)->urgency > URGENCY_BRIEFING)
 			return true;
 	}
 	return false;
@@ -129,6 +132,7 @@ bool problem_list_covered(struct strs *out, const struct alert_input *in, const 
 {
 	CLEANUP(applications_finish) struct applications all = {0};
 	bool is_whole = !f->rules_fired;
+	struct cause c;
 
 	if (f->state != FINDING_DRIFT || !f->item_count)
 		return false;
@@ -143,6 +147,8 @@ bool problem_list_covered(struct strs *out, const struct alert_input *in, const 
 		else if (finding_state_is_problem(item->state))
 			is_whole = false;
 	}
+	for (const char *at = f->causes; cause_next(&at, &c);)
+		is_whole &= cause_is_about(&c, out);
 	return is_whole && out->n;
 }
 

@@ -43,8 +43,9 @@ struct problem {
 /* Gather the facts for alerting on a finding. Set `reaches_nothing` if all hosts are down. */
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f);
-/* The alarm of a broken application covers the drift of its containers, for as long as it is
- * broken. List those items of the finding, and return true if it has no other problem. */
+/* The alarm of a broken application covers the drift of its containers, for at most a day, and not
+ * while it is silenced. List those items of the finding, and return true if it has no other
+ * problem. */
 bool problem_list_covered(struct strs *out, const struct alert_input *in, const struct finding *f);
 bool problem_is_emergency(const struct problem *p);
 bool problem_may_alarm(const struct problem *p);

@@ -739,6 +739,58 @@ static void a_failure_without_an_alarm_covers_no_drift(void **state)
 	assert_string_equal(sent(n, "title"), "drift: compose-drift on web\n");
 }
 
+static void a_silenced_alarm_covers_no_drift(void **state)
+{
+	struct night *n = *state;
+
+	start_shop(n);
+	SHOP(n, "error", "shop");
+	run_until(n, AT(1, 12));
+	acknowledge(n, "web", "services");
+	run_until(n, AT(1, 22));
+	assert_said(n, "shop: differs from its files");
+}
+
+static void an_alarm_covers_drift_for_a_day(void **state)
+{
+	struct night *n = *state;
+
+	start_shop(n);
+	SHOP(n, "error", "shop");
+	run_until(n, AT(1, 12));
+	assert_string_equal(sent(n, "title"), "crit: services on web\n");
+	rest_until(n, AT(25, 12));
+	run_until(n, AT(25, 22));
+	assert_non_null(strstr(sent(n, "title"), "drift: compose-drift on web\n"));
+}
+
+#define ENABLED(name, state)                                                                       \
+	"Id=" name ".service\nActiveState=" state "\nSubState=any\nUnitFileState=enabled\n\n"
+
+static void an_alarm_covers_no_line_about_another_item(void **state)
+{
+	struct night *n = *state;
+
+	show(n, "web", "units", "adopted-stopped");
+	scratch_write(n->dir, "checks/units/list.sh", "true\n");
+	scratch_write(n->dir, "web/units.container.rc", "absent");
+	scratch_write(n->dir, "ops/refs/web/units", "cron.service\nnginx.service\n");
+	scratch_write(n->dir, "web/units.shown.out",
+		ENABLED("cron", "active") ENABLED("nginx", "active"));
+	start_shop(n);
+	scratch_write(n->dir, "web/units.shown.out",
+		ENABLED("cron", "active") ENABLED("nginx", "inactive"));
+	scratch_write(n->dir, "web/services.host.out",
+		"{\"name\": \"http://shop.example/\", \"unit\": \"nginx.service\", \"result\": "
+		"\"error\", \"text\": \"HTTP\"}\n");
+	run_until(n, AT(1, 12));
+	assert_string_equal(sent(n, "title"), "crit: services on web\n");
+	scratch_write(n->dir, "web/units.shown.out",
+		ENABLED("cron", "active") ENABLED("nginx", "inactive") ENABLED("other", "active"));
+	run_until(n, AT(1, 22));
+	assert_string_equal(sent(n, "title"), "crit: services on web\ndrift: units on web\n");
+}
+
 static int setup(void **state)
 {
 	struct night *n = *state = xcalloc(1, sizeof *n);
@@ -790,6 +842,9 @@ int main(int argc, char **argv)
 		T(the_alarm_of_an_application_covers_its_drift),
 		T(only_that_drift_is_covered_and_only_so_long),
 		T(a_failure_without_an_alarm_covers_no_drift),
+		T(a_silenced_alarm_covers_no_drift),
+		T(an_alarm_covers_drift_for_a_day),
+		T(an_alarm_covers_no_line_about_another_item),
 	};
 
 	if (argc > 1 && !strcmp(argv[1], "worker"))
