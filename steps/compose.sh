@@ -951,6 +951,7 @@ do_evidence() {
 
 do_undo() {
 	local container
+	rm -f "$(last_up_file)"
 	note_stopped_by_hand
 	# shellcheck disable=SC2046 # a list of words
 	save_newer_files $(container_ids | not_in "$dir/ids")

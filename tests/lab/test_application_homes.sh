@@ -70,6 +70,11 @@ on docker1 touch $home/board/compose.yaml
 id=$(propose <<<"{compose: $home/board, do: up, stays: 5s, host: docker1, title: Up, reason: A test.}")
 review "$id"
 holds "$view" 'may have changed' "the review after an edit by hand"
+start_change "$myself" <<<"steps: [{compose: $home/board, do: up, stays: 1s, host: docker1}, {path: $home/taken, do: directory, new: yes, host: docker1}]"
+ends rolled-back
+id=$(propose <<<"{compose: $home/board, do: up, stays: 6s, host: docker1, title: Up, reason: A test.}")
+review "$id"
+holds "$view" 'may have changed' "the review after a rollback"
 
 say "it replaces nothing that the review could not see"
 add $home/taken
