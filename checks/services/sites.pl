@@ -91,7 +91,7 @@ sub parse_nginx {
 			push @open_blocks, $block if $mark eq '{';
 		}
 	}
-	my %contents = map { join(' ', $_->{name}, sort(arguments($_->{block}, 'server_name'))) => 1 } @{$open_blocks[0]};
+	my %contents = map { join(' ', $_->{file}{path}, $_->{name}, sort(arguments($_->{block}, 'server_name'))) => 1 } @{$open_blocks[0]};
 	$file->{has_one_site} = keys %contents == 1;
 	return @{$open_blocks[0]};
 }
@@ -114,6 +114,15 @@ sub nginx_paths {
 		}
 	}
 	return @paths;
+}
+
+# True if nginx itself serves something in this server or location, other than a redirection, an error or an ACME challenge.
+sub serves_itself {
+	my ($block) = @_;
+	return 0 if (arguments($block, 'return'))[0] =~ /^(?:[345]|http)/;
+	my @locations = grep { $_->{args}[-1] !~ /acme-challenge/ } directives($block, 'location');
+	return 1 if grep { serves_itself($_->{block}) } @locations;
+	return !directives($block, '(proxy|fastcgi|uwsgi)_pass') && !grep { "@{$_->{args}}" =~ m{^(?:\^~ ?)?/$} } @locations;
 }
 
 sub nginx_variables { map { ($_->{args}[0] =~ s/^\$//r => $_->{args}[1]) } directives($_[0], 'set') }
@@ -144,7 +153,9 @@ sub nginx_sites {
 		my @listens = map { $_->{args}[0] } directives($server, 'listen');
 		my $site = {names => [map { s/^\.//r } arguments($server, 'server_name')], listens => [], source => $source};
 		my $refuses = (arguments($server, 'return'))[0] == 444 || grep { $_ eq 'on' } arguments($server, 'ssl_reject_handshake');
-		$site->{paths} = $refuses ? {} : {'/' => [], nginx_paths($server, \%groups, request_uri => '', nginx_variables($server))};
+		my @paths = nginx_paths($server, \%groups, request_uri => '', nginx_variables($server));
+		$site->{paths} = $refuses ? {} : {'/' => [], @paths};
+		$source->{routes}{"@$_"} = 1 for grep({ref} @paths), serves_itself($server) ? ['nginx'] : ();
 		for (@listens ? grep { !/^unix:/ } @listens : 80) {
 			my ($port, $address) = port_and_address($_);
 			my $scheme = $options{$port} =~ / ssl / ? 'https' : $options{$port} =~ / http2 / ? 'h2c' : 'http';

@@ -102,9 +102,14 @@ setup()
 
 @test "a site is alone in its file only without other names, settings or applications" {
 	site() { echo "server { server_name $1; location / { proxy_pass http://a; } ${2-} }"; }
-	put /etc/nginx/conf.d/1.conf "$(site one.example) server { listen 443 ssl; server_name one.example; }"
+	put /etc/nginx/conf.d/1.conf "$(site one.example) server { listen 81; server_name one.example; return 301 https://one.example; }"
 	put /etc/nginx/conf.d/2.conf "$(site two.example) $(site other.example)"
 	put /etc/nginx/conf.d/3.conf "$(site three.example) gzip on;"
 	put /etc/nginx/conf.d/4.conf "$(site four.example 'location /b { proxy_pass http://b; }')"
-	is "$(records | sed -En 's/.*"is_alone":"1".*"names":"([^"]*example)".*"source":"[^"]*\/([^"/]*)".*/\1 \2/p' | sort -u)" 'one.example 1.conf'
+	put /etc/nginx/conf.d/5.conf "$(site five.example) server { listen 81; server_name five.example; location / { proxy_pass http://b; } }"
+	put /etc/nginx/conf.d/6.conf "$(site six.example) server { listen 81; server_name six.example; root /www; }"
+	put /etc/nginx/conf.d/7.conf 'server { server_name seven.example; location / { root /www; } location /a { proxy_pass http://a; } }'
+	put /etc/nginx/conf.d/8.conf "$(site eight.example 'location /files { root /www; }')"
+	put /etc/nginx/conf.d/9.conf "$(site nine.example 'location /.well-known/acme-challenge/ { root /www; }')"
+	is "$(records | sed -En 's/.*"is_alone":"1".*"names":"([^"]*example)".*"source":"[^"]*\/([^"/]*)".*/\1 \2/p' | sort -u | xargs)" 'nine.example 9.conf one.example 1.conf'
 }

@@ -6,8 +6,8 @@ sub print_site {
 	# Nginx Proxy Manager calls its page for unknown names so.
 	my @names = grep { $_ ne 'default-host.localhost' } @{$site->{names}};
 	my %common = (names => "@names", listens => join ' ', map {"$_->[0]:$_->[1]"} @{$site->{listens}});
-	my %routes = map { ("@$_" => 1) } grep { $_ && @$_ } values %{$site->{paths}};
-	@common{'source', 'is_alone'} = ($site->{source}{path}, $site->{source}{has_one_site} && keys %routes <= 1 ? 1 : '') if $site->{source};
+	my $source = $site->{source};
+	@common{'source', 'is_alone'} = ($source->{path}, $source->{has_one_site} && keys %{$source->{routes}} <= 1 ? 1 : '') if $source;
 	for my $path (grep { $site->{paths}{$_} && !is_secret_path($_) } sort keys %{$site->{paths}}) {
 		# Such a pattern only gives some of the site's files other headers, or a cache.
 		next if $path !~ m{^/} && ($path =~ /[(|]css[|)]/ || "@{$site->{paths}{$path}}" eq "@{$site->{paths}{'/'} || []}");
