@@ -14,6 +14,7 @@
 #define REALM_MAX 64
 #define SECTION_MAX 512 /* how far before a key its section is looked for */
 #define USER_MAX 128
+#define PASSWORD_MAX 512
 #define USERS_MAX 256 /* entries of a list that are passed over, to keep the scan linear */
 #define HASH_MIN 20
 #define URL_KEY_MIN 16
@@ -269,14 +270,41 @@ static size_t after_user(const struct scan *t, size_t at)
 		       : 0;
 }
 
-/* A password ends with its quotes or its word, or where the next user begins. */
-static size_t listed_password_end(const struct scan *t, size_t at, char quote)
+/* True if a password ends here: where the next user begins, before a comment, or at one of `ends`.
+ * A quote or bracket within a word does not count, nor does YAML's doubled quote. */
+static bool ends_password(const struct scan *t, size_t at, const char *ends)
 {
-	for (; at < t->n && t->s[at] != '\n'; at++)
-		if ((quote ? t->s[at] == quote : strchr(" \t\r\"'", t->s[at]) != NULL) ||
-			(t->s[at] == ',' && after_user(t, at + 1)))
-			break;
-	return at;
+	char c = t->s[at], next = at + 1 < t->n ? t->s[at + 1] : '\n';
+
+	if (c == ',')
+		return after_user(t, at + 1 + (next == ' ')) || (next == ' ' && strchr(ends, ']'));
+	if (scan_is_blank(c))
+		return strchr(ends, ' ') || (next == '#' && !*ends);
+	return c == '\r' || c == '\n' ||
+	       (c && strchr(ends, c) && !isalnum((unsigned char)next) && !(c == '\'' && next == c));
+}
+
+/* Return what ends the entry at `entry`, which has no quotes of its own. `gap` follows the key, or
+ * the previous entry. */
+static const char *unquoted_ends(const struct scan *t, size_t key, size_t gap, size_t entry)
+{
+	if (memchr(t->s + gap, '\n', entry - gap) ||
+		(key == t->line.text + 2 && scan_follows(t, key, "- ") && t->s[gap] == '='))
+		return ""; /* an item of a YAML list */
+	if (t->s[gap] != '=' || scan_starts_with(t, gap, "=["))
+		return "\"']}";
+	return scan_follows(t, key, "\"") ? "\"" : scan_follows(t, key, "'") ? "'" : " \"'";
+}
+
+/* Return the end of what may stand in a list without being a user: a comment, a template, a
+ * variable, or an anchor, tag or block indicator of YAML. Return 0 for anything else. */
+static size_t list_filler_end(struct scan *t, size_t at)
+{
+	if (scan_starts_with(t, at, "#") || scan_starts_with(t, at, "{{"))
+		return scan_line_end(t, at);
+	if (at == t->n || !strchr("$&*!>|", t->s[at]) || after_user(t, at))
+		return 0;
+	return scan_run_end(t, at + 1, "${}!_+-");
 }
 
 /* Redact the plain passwords in a list of basicAuth. Traefik wants hashes there, but a mistake is a
@@ -284,23 +312,29 @@ static size_t listed_password_end(const struct scan *t, size_t at, char quote)
 static bool replace_basic_auth(struct scan *t)
 {
 	size_t start = t->at, at = scan_run_end(t, start, "_-."), from, left = 0;
-	char quote = 0;
+	const char *ends = NULL;
 
 	if (!is_basic_auth_key(t, at))
 		return false;
 	while (left < USERS_MAX) {
 		size_t next = scan_skip(t, at, " \t\r\n\\\"':=[-,");
 
-		if (scan_starts_with(t, next, "#")) {
-			at = scan_line_end(t, next);
+		if (next == at)
+			break;
+		/* After a comma alone, the same string continues. */
+		if (!ends || t->s[at] != ',' || scan_skip(t, at + 1, " ") < next)
+			ends = t->s[next - 1] == '"'	? "\""
+			       : t->s[next - 1] == '\'' ? "'"
+							: unquoted_ends(t, start, at, next);
+		if ((at = list_filler_end(t, next))) {
 			left++;
 			continue;
 		}
-		if (next == at || !(from = after_user(t, next)))
+		if (!(from = after_user(t, next)))
 			break;
-		if (next > at + 1 || t->s[at] != ',')
-			quote = strchr("\"'", t->s[next - 1]) ? t->s[next - 1] : 0;
-		at = listed_password_end(t, from, quote);
+		for (at = from;
+			at < t->n && at - from < PASSWORD_MAX && !ends_password(t, at, ends);)
+			at++;
 		left += password_hash_end(t, from) || !scan_replace(t, from, at, "");
 	}
 	return t->at != start;
