@@ -44,6 +44,8 @@ void snap_proposal_finish(struct snap_proposal *p)
 	free(p->commit);
 	free(p->agent);
 	strs_finish(&p->findings);
+	strs_finish(&p->left_out);
+	free(p->left_out_of);
 }
 
 const char *proposal_status(const struct snap_proposal *p)

@@ -67,6 +67,8 @@ struct snap_proposal {
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
 	char *agent;
 	struct strs findings; /* the findings that a pending proposal is about */
+	struct strs left_out; /* the packages that an operator has left out of an update */
+	char *left_out_of;    /* the check that has offered these; or NULL */
 };
 
 /* Return a proposal's state for display, such as "failed (rolled back)", as a static string. */

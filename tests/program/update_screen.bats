@@ -50,6 +50,8 @@ approval='type why;next-field;type 2 changes;confirm'
 	review_in_cockpit "down;leave-out;wait-for you have read all"
 	sweep
 	has "$("$opsdeck" proposal review updates </dev/null)" "[ ] vim"
+	has "$("$opsdeck" get updates | grep vim)" "left out"
+	has "$("$opsdeck" get updates | grep openssl)" "waiting"
 	review_in_cockpit "wait-for [ ] vim;down;leave-out;wait-for 2 updates;wait-for you have read all;
 		approve;$approval;wait-for 2 of 2 committed"
 	is "$(installed)" "openssl vim"

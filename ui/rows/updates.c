@@ -1,6 +1,7 @@
 /*
  * The table of updates. Hosts that get the same update share a row, which opens a row for each. An
- * update is linked to its proposal by the title of its offer.
+ * update is linked to its proposal by the title of its offer, or by its check if packages are left
+ * out.
  */
 #include "config.h"
 
@@ -29,10 +30,17 @@ static const struct snap_proposal *proposal_of(const struct row *r, const struct
 		const struct snap_proposal *p = &s->proposals[i];
 
 		if (proposer_is_updates(p->proposer) && strs_has(&p->hosts, r->ref.finding->host) &&
-			strlen(p->title) == title.len && !memcmp(p->title, title.text, title.len))
+			(str_eq(p->left_out_of, r->ref.finding->check) ||
+				(strlen(p->title) == title.len &&
+					!memcmp(p->title, title.text, title.len))))
 			return p;
 	}
 	return NULL;
+}
+
+static bool is_left_out(const struct row *r, const struct snap_proposal *p)
+{
+	return p && r->ref.item && strs_has(&p->left_out, r->ref.item->name);
 }
 
 /* The server does not offer a failed update again, so say how to. Caller frees. */
@@ -51,7 +59,9 @@ void rows_describe_update(struct row *r, const struct rows_input *in)
 	struct value notes = value_of(r, "notes");
 
 	rows_describe_finding(r, in);
-	if (p) {
+	if (is_left_out(r, p)) {
+		str_set(&r->remark, "left out for now");
+	} else if (p) {
 		free(r->remark);
 		r->remark = describe_proposal(p);
 		r->subject.proposal = xstrdup(p->id);
@@ -154,6 +164,7 @@ static void join_group(struct groups *all, const char *key, size_t row)
 static const struct snap_proposal **proposals_of(const struct list *l)
 {
 	const struct snap_proposal **all = xcalloc(l->row_count + 1, sizeof *all);
+	const struct snap_proposal *p = NULL;
 	struct value last = {0};
 
 	for (size_t i = 0; i < l->row_count; i++) {
@@ -163,7 +174,8 @@ static const struct snap_proposal **proposals_of(const struct list *l)
 			       r->ref.finding == r[-1].ref.finding &&
 			       !memcmp(title.text, last.text, title.len);
 
-		all[i] = is_same ? all[i - 1] : proposal_of(r, l->input.snap);
+		p = is_same ? p : proposal_of(r, l->input.snap);
+		all[i] = is_left_out(r, p) ? NULL : p;
 		last = title;
 	}
 	return all;

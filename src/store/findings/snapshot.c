@@ -342,6 +342,29 @@ static int read_proposal(struct db *d, struct snap_proposal *p, int64_t n, struc
 }
 
 /* Read all open proposals, and at most `most` finished ones of each kind. */
+/* Read from the records of offers (server/change/state/offer_record.h) what was left out of them.
+ */
+static int read_left_out(struct db *d, struct snapshot *s, struct err *e)
+{
+	struct db_rows *q = db_query(d,
+		"SELECT json_extract(record.value, '$.id'), meta.name, package.key"
+		" FROM meta, json_each(meta.value) record, json_each(record.value, '$.without') "
+		"package"
+		" WHERE meta.name GLOB 'offers *' AND instr(meta.value, '\"without\"')",
+		DB_NONE, e);
+
+	while (db_next(q, e)) {
+		struct snap_proposal *p =
+			(struct snap_proposal *)snapshot_proposal(s, db_col_text(q, 0));
+
+		if (!p)
+			continue;
+		str_set(&p->left_out_of, strrchr(db_col_text(q, 1), ' ') + 1);
+		strs_add(&p->left_out, db_col_text(q, 2));
+	}
+	return db_end(q) != 0 ? -1 : 0;
+}
+
 static int read_proposals(struct db *d, struct snapshot *s, size_t most, struct err *e)
 {
 	struct db_rows *q;
@@ -365,7 +388,7 @@ static int read_proposals(struct db *d, struct snapshot *s, size_t most, struct 
 	if (db_end(q) != 0 || rc)
 		return -1;
 	arr_sort(s->proposals, s->proposal_count, sizeof *s->proposals, compare_proposals);
-	return 0;
+	return read_left_out(d, s, e);
 }
 
 static int reread_proposals(struct reader *r, struct snapshot *s, size_t most, struct err *e)
