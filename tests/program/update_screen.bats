@@ -147,6 +147,12 @@ approval='type why;next-field;type 2 changes;confirm'
 	is "$(proposal_state P-1) $(proposal_state P-2)" "proposed proposed"
 }
 
+@test "on a phone, a row takes two lines" {
+	offer vim
+	run_cockpit 45x24 "wait-for operator;review-updates;wait-for [x] vim  1 → 3;wait-for you have read all"
+	has "$(grep -A1 vim "$tmp/screen" | tail -n 1)" "security; a, b"
+}
+
 @test "hostile names and warnings stay text" {
 	offer vim
 	printf 'add \033[2Jevil 1\nfact edited files="\033]0;x\007"\nremove \033[31mred 1\nadd \033[31mred 2\n' >"$tmp/a/state"

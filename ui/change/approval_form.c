@@ -33,7 +33,7 @@ static void draw_confirm(struct app *a, struct approval_form *f, struct canvas *
 		canvas_fit(c, x, row.y, limit, AS_WARN, KEYBOARD_DISCARDING);
 	} else if (!str_empty(f->confirm)) {
 		snprintf(text, sizeof text, "Type \"%s\" to %s: ", f->confirm, f->action);
-		if (canvas_cells(c, text) + canvas_cells(c, f->confirm) + 3 > row.w)
+		if (canvas_cells(c, text) + canvas_cells(c, f->confirm) + 6 > row.w)
 			snprintf(text, sizeof text, "Type \"%s\":", f->confirm);
 		x = canvas_fit(c, x, row.y, limit, role, text) + 1;
 		field_draw(&f->typed, c,

@@ -11,6 +11,7 @@
 
 #define BOX 5	    /* columns of " [x] " */
 #define HOST_MAX 16 /* columns for the hosts of a member */
+#define NARROW 60   /* below this width, a member's line has no id */
 #define STAGES 3    /* applied, verified, committed */
 #define NAMES_MAX 6 /* updates that the line of a member names */
 
@@ -267,8 +268,9 @@ static void add_member(
 	t->indent = BOX + 2;
 	text_addf(t, AS_STRONG, "%s ", hosts);
 	text_to(t, BOX + host_width + 2);
-	text_addf(t, role, "%-18s ", state);
-	text_addf(t, AS_DIM, "%-5s ", m->id);
+	text_addf(t, role, "%-*s ", t->wrap < NARROW ? 9 : 18, state);
+	if (t->wrap >= NARROW)
+		text_addf(t, AS_DIM, "%-5s ", m->id);
 	text_words(t, AS_TEXT, what);
 	end_stop(p);
 	if (note && role != AS_DIM) /* the status line says what a change waits for */

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 
 #define GAP 2
+#define NARROW 56	 /* below this width, a row has no columns, and takes two lines */
 #define NAMES_MAX 32	 /* cells for a row's packages; further ones get a line of their own */
 #define HOST_COUNT_MAX 9 /* cells for "300 hosts" */
 
@@ -175,7 +176,8 @@ static size_t left_of(size_t width, size_t used)
 
 struct set_layout set_rows_layout(const struct set_rows *rows, size_t width, bool ascii)
 {
-	struct set_layout l = {.ascii = ascii, .unlimited = !width};
+	struct set_layout l = {
+		.ascii = ascii, .unlimited = !width, .narrow = width && width < NARROW};
 	size_t *w = l.widths, room;
 
 	for (size_t i = 0; i < rows->n; i++) {
@@ -209,6 +211,37 @@ static void add_cell(struct strs *out, const char *text, size_t column, size_t *
 		"");
 }
 
+/* Append "with a, b" for the packages after the first. */
+static void add_other_names(struct strs *out, const struct set_row *r)
+{
+	const struct strs others = {.v = r->names.v + 1, .n = r->names.n - 1};
+	CLEANUP_FREE char *list = strs_join(&others, ", ");
+
+	if (others.n)
+		strs_addf(out, "with %s", list);
+}
+
+static void add_narrow_cells(struct strs *out, const struct set_row *r, bool ascii)
+{
+	CLEANUP(strs_finish) struct strs rest = {};
+	CLEANUP_FREE char *hosts = strs_join(&r->hosts, ", ");
+
+	strs_addf(out, "%s%*s", set_row_name(r), GAP, "");
+	strs_take(out, change_cell(r, ascii));
+	strs_add(out, "");
+	strs_add(out, "");
+	if (*type_names[r->type])
+		strs_add(&rest, type_names[r->type]);
+	if (r->hosts.n > 2)
+		strs_addf(&rest, "%zu hosts", r->hosts.n);
+	else if (r->hosts.n)
+		strs_add(&rest, hosts);
+	add_other_names(&rest, r);
+	if (r->remark && !r->left_out)
+		strs_add(&rest, r->remark);
+	strs_take(out, strs_join(&rest, "; "));
+}
+
 void set_row_cells(struct strs *out, const struct set_row *r, const struct set_layout *layout)
 {
 	const size_t *w = layout->widths;
@@ -218,6 +251,10 @@ void set_row_cells(struct strs *out, const struct set_row *r, const struct set_l
 	const char *remark = r->left_out ? nullptr : r->remark;
 	size_t excess = 0;
 
+	if (layout->narrow) {
+		add_narrow_cells(out, r, layout->ascii);
+		return;
+	}
 	add_cell(out, names, w[SET_CELL_NAME], &excess);
 	add_cell(out, change, w[SET_CELL_CHANGE], &excess);
 	add_cell(out, type_names[r->type], w[SET_CELL_TYPE], &excess);
@@ -230,12 +267,8 @@ void set_row_cells(struct strs *out, const struct set_row *r, const struct set_l
 		strs_addf(out, "%s; %s", hosts, TAKE(remark));
 	else
 		strs_add(out, hosts);
-	if (r->names.n > 1 && str_eq(names, set_row_name(r))) {
-		const struct strs others = {.v = r->names.v + 1, .n = r->names.n - 1};
-		CLEANUP_FREE char *list = strs_join(&others, ", ");
-
-		strs_addf(out, "with %s", list);
-	}
+	if (str_eq(names, set_row_name(r)))
+		add_other_names(out, r);
 	if (remark)
 		strs_add(out, remark);
 }

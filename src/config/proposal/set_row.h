@@ -48,6 +48,7 @@ enum set_cell { SET_CELL_NAME, SET_CELL_CHANGE, SET_CELL_TYPE, SET_CELL_HOSTS, S
 struct set_layout {
 	size_t widths[SET_CELL_COUNT];
 	bool ascii;
+	bool narrow;	/* true if the type and the hosts go into the row's second line */
 	bool unlimited; /* true to name all hosts, instead of counting those that do not fit */
 };
 
