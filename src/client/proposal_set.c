@@ -13,6 +13,7 @@
 #include "model/pending_decisions.h"
 #include "store/read.h"
 
+#define STORED_AT_ONCE 40
 #define REQUESTS_AT_ONCE 12 /* below the server's limit for the open requests of a client */
 
 static void member_free(struct set_member *m)
@@ -131,7 +132,9 @@ static void read_left_out(struct set_member *m)
 
 void set_read_stored(struct proposal_set *s, struct reader *r)
 {
-	for (struct set_member *m = s->members; m; m = m->next) {
+	size_t left = STORED_AT_ONCE;
+
+	for (struct set_member *m = s->members; m && left; m = m->next) {
 		CLEANUP(proposal_row_finish) struct proposal_row row = {};
 		CLEANUP(doc_freep) struct doc *lines = nullptr;
 		struct err e;
@@ -139,6 +142,7 @@ void set_read_stored(struct proposal_set *s, struct reader *r)
 		if (m->due == SET_IDLE)
 			continue;
 		m->due = SET_IDLE;
+		left--;
 		if (r && !reader_proposal(r, m->id, &row, &e) && row.review &&
 			(lines = json_parse(row.review)) && !review_from_doc(&m->review, lines, &e))
 			read_left_out(m);

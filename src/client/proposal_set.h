@@ -58,7 +58,8 @@ void set_finish(struct proposal_set *s);
  * is open.
  */
 bool set_add_named(struct proposal_set *s, const struct strs *names, const struct snapshot *snap);
-/* Give each member its last review from the store, which cannot be approved, instead of asking. */
+/* Give some of the members that are due their last review from the store, instead of asking. Such a
+ * review cannot be approved. */
 void set_read_stored(struct proposal_set *s, struct reader *r);
 bool set_is_chosen(const struct set_member *m);
 void set_sum_up(struct proposal_set *s);

@@ -133,7 +133,7 @@ next_offer
 say "$view"
 table=$(deck max get updates)
 say "$table"
-for row in 'lab-web +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip.*skipped' 'postgresql .*major'; do
+for row in 'lab-web +web1 +1 +2 .*https://web.example/' 'lab-held .*on hold' 'lab-skip.*skipped' 'postgresql .*major'; do
 	holds "$table" "$row" "the table"
 done
 holds "$view" 'KEPT BACK.*lab-held lab-skip postgresql' "the review"
@@ -235,7 +235,7 @@ on web1 systemctl -q is-active lxcfs || fail "the service does not run after the
 say "a service that may have converted its data is downgraded only by an operator"
 list_only '[12368]'
 next_offer
-holds "$(deck max get updates)" 'lab-db +1 +8 .*minor' "the class"
+holds "$(deck max get updates)" 'lab-db +web1 +1 +8 .*minor' "the class"
 holds "$(deck max proposal review updates </dev/null)" 'rolled back only by your decision' "the review of the set"
 ends_as held "a failure in another series"
 same "$(versions lab-db)" 8 "the version"

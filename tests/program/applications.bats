@@ -204,7 +204,7 @@ break_database()
 }
 
 @test "the agent sees the versions of updates and the timeline, but no file of a backup" {
-	has "$(tool view '{"view": "updates"}')" 'shop/shop · from 2.1 · to 2.2 · class minor'
+	has "$(tool view '{"view": "updates"}')" 'shop/shop · hosts web1 · from 2.1 · to 2.2 · class minor'
 	break_database
 	has "$(tool view '{"view": "timeline", "host": "web1"}')" 'crit | web1 · services: https://shop.example/: HTTP 502'
 	refused 1 'needs a host' tool view '{"view": "snapshots"}'

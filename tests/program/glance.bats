@@ -27,9 +27,9 @@ two_hosts_wait()
 
 @test "hosts that get the same update share a row, which is not green" {
 	two_hosts_wait
-	has "$(get updates)" "warn | lib 1 2 security"
-	has "$(get updates)" "a, b waiting"
-	has "$(get updates)" "a P-1 waiting"
+	has "$(get updates)" "warn | lib a, b 1 2 security"
+	has "$(get updates)" "lib waiting"
+	has "$(get updates)" "tool P-1 waiting"
 	is "$(get updates | grep -c ' lib ')" 1
 
 	step="another version is another update"
@@ -51,7 +51,7 @@ two_hosts_wait()
 	cockpit "$opsdeck"
 	shows operator
 	enter :updates
-	shows "▲ lib   1     → 2  security  a b    waiting"
+	shows "▲ lib   a b    1     → 2  security  waiting"
 
 	step="a skip names its host"
 	terminal send-keys p

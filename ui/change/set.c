@@ -10,6 +10,7 @@
 #include "ui/app/dispatch.h"
 #include "ui/change/change.h"
 
+#define WHOLE_REVIEWS_MAX 50
 #define CHANGED "the hosts offer other updates by now: look at the rows again"
 
 /* ---- getting the reviews ---- */
@@ -66,6 +67,19 @@ static void send_requests(struct app *a, struct set_page *p)
 		app_send(a, &r);
 }
 
+/* Read the stored reviews in slices, so that keys are answered meanwhile. */
+static void read_stored(void *arg)
+{
+	struct set_page *p = arg;
+
+	set_read_stored(&p->set, p->app->reader);
+	p->timer =
+		set_count_due(&p->set) ? loop_timer_add(p->app->loop, 0, read_stored, p) : nullptr;
+	if (!p->timer)
+		sum_up(p->app, p, true);
+	app_dirty(p->app);
+}
+
 /* Add the proposals that have arrived, and get their reviews as far as this cockpit may. */
 static void follow_proposals(struct app *a, struct set_page *p)
 {
@@ -82,10 +96,12 @@ static void follow_proposals(struct app *a, struct set_page *p)
 		return;
 	p->has_changed = p->has_rows;
 	p->is_stored |= is_stored;
+	if (p->has_rows || !set_count_due(&p->set))
+		sum_up(a, p, true);
 	if (p->is_stored)
-		set_read_stored(&p->set, a->reader);
-	sum_up(a, p, true);
-	send_requests(a, p);
+		read_stored(p);
+	else
+		send_requests(a, p);
 }
 
 /* ---- following the changes ---- */
@@ -109,11 +125,10 @@ static void follow_approved(struct app *a, struct set_page *p)
 			strs_add(&ids, s->id);
 	}
 	p->follows = set_add_named(&p->set, &ids, a->snap);
-	set_read_stored(&p->set, a->reader);
 	for (struct set_member *m = p->set.members; m; m = m->next)
 		m->is_queued = !app_forbidden(a, DO_REVIEW);
 	if (p->follows)
-		sum_up(a, p, true);
+		read_stored(p);
 }
 
 static void report_failure(struct app *a, void *, const struct doc *, const struct err *error)
@@ -203,6 +218,7 @@ static void open_set(struct app *a, void *state, const struct subject *subject)
 {
 	struct set_page *p = state;
 
+	p->app = a;
 	text_init(&p->text, &a->now, 0);
 	strs_split(&p->names, subject->name, ' ');
 	if (str_eq(subject->name, PENDING_UPDATES))
@@ -214,6 +230,7 @@ static void close_set(void *state)
 {
 	struct set_page *p = state;
 
+	loop_timer_del(p->timer);
 	strs_finish(&p->names);
 	set_finish(&p->set);
 	text_finish(&p->text);
@@ -386,15 +403,22 @@ static void open_selected(const struct call *c)
 	const struct set_page *p = c->state;
 	const struct set_stop *stop = selected(c);
 	CLEANUP(review_finish) struct review all = {};
+	size_t count = 0;
 
 	if (stop && stop->member)
 		change_open_proposal(c->app, &(struct subject){.proposal = stop->member->id});
 	if (!stop || !stop->row)
 		return;
-	for (const struct set_member *m = p->set.members; m; m = m->next)
-		for (size_t i = 0, n = strs_has(&stop->row->ids, m->id) ? m->review.line_count : 0;
-			i < n; i++)
+	for (const struct set_member *m = p->set.members; m; m = m->next) {
+		if (!strs_has(&stop->row->ids, m->id) || ++count > WHOLE_REVIEWS_MAX)
+			continue;
+		for (size_t i = 0; i < m->review.line_count; i++)
 			review_copy_line(&all, &m->review.lines[i]);
+	}
+	if (all.line_count && count > WHOLE_REVIEWS_MAX)
+		review_addf(&all, REVIEW_WARN, SAFE_ASCII,
+			"%zu more are not shown: Enter on this update in :updates lists them all",
+			count - WHOLE_REVIEWS_MAX);
 	if (all.line_count && stop->row->type != SET_ROW_MAJOR)
 		change_show_reviews(c->app, set_row_name(stop->row), &all);
 	else
@@ -427,8 +451,10 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 
 	if (action == DO_LEAVE_OUT)
 		return !row ? "choose" : row->left_out ? "take" : usual;
+	if (action == DO_APPROVE || action == DO_SCHEDULE)
+		return action == DO_APPROVE ? "apply now" : "in window";
 	if (action == DO_REVIEW || action == DO_UNQUEUE)
-		return action == DO_REVIEW ? "try again" : "cancel queued";
+		return action == DO_REVIEW ? "try again" : "cancel all queued";
 	return action == DO_CLOSE || action == DO_UPDATES ? nullptr : usual;
 }
 

@@ -19,7 +19,9 @@ struct set_stop {
 };
 
 struct set_page {
-	struct strs names; /* as for set_add_named */
+	struct app *app;
+	struct loop_timer *timer; /* set while stored reviews are being read */
+	struct strs names;	  /* as for set_add_named */
 	struct proposal_set set;
 	bool is_stored;	  /* true if the reviews come from the store, and cannot be approved */
 	bool has_rows;	  /* true once all of the first reviews have arrived */

@@ -357,7 +357,7 @@ void set_text_build(struct app *a, struct set_page *p)
 	text_clear(&p->text);
 	p->text.wrap = wrap;
 	p->text.end_seen = was_read;
-	if (p->follows)
+	if (p->follows && p->has_rows)
 		add_progress(a, p);
 	else if (p->has_rows)
 		add_review(p);

@@ -136,8 +136,8 @@ static void draw_form(struct silence_page *p, struct canvas *c, struct rect at, 
 	if (p->type == SILENCE_HOSTS && in.h > 3) {
 		canvas_fit(c, x, last, limit, AS_STRONG, "From");
 		field_draw(&p->from, c, (struct rect){x + 6, last, 17, 1}, p->focus == &p->from);
-		canvas_fit(c, x + 25, last--, limit, AS_DIM,
-			"empty for now, or like 22:00 or sat 8:30");
+		canvas_fit(
+			c, x + 25, last--, limit, AS_DIM, "like 22:00 or sat 8:30; empty: at once");
 	}
 	canvas_fit(c, x, last, limit, AS_STRONG, "For");
 	field_draw(&p->lasts, c, (struct rect){x + 6, last, 8, 1}, p->focus == &p->lasts);

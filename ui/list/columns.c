@@ -33,13 +33,13 @@ void list_columns(struct list_columns *out, const struct list *l, bool used)
 		add_column(out, t->view ? "host" : "name", ROW_NAME);
 	if (t->view && !t->by_host)
 		add_column(out, "name", ROW_ITEM);
+	if (l->grouped)
+		add_column(out, "hosts", ROW_NAME);
 	for (size_t i = 0; i < t->column_count && out->n < LIST_COLUMNS_MAX - 3; i++) {
 		out->v[out->n] =
 			(struct list_column){t->columns[i]->name, ROW_VALUE, t->columns[i]};
 		out->n += !used || is_used(l, &out->v[out->n]);
 	}
-	if (l->grouped)
-		add_column(out, "hosts", ROW_NAME);
 	if (t->view) {
 		add_column(out, t->by_host ? "problem" : "status", ROW_REMARK);
 		return;

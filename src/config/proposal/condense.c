@@ -542,5 +542,5 @@ void condensed_close(struct condensed *c)
 			write_restarts(c, &all);
 	}
 	if (c->rest_goes_on)
-		review_add_key(&c->notes, "Rollback", SAFE_TEXT, REVIEW_REST_GOES_ON);
+		review_add_key(&c->notes, "Note", SAFE_TEXT, REVIEW_REST_GOES_ON);
 }
