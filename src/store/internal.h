@@ -157,7 +157,7 @@ int read_strs(struct strs *out, struct db *d, const char *sql, const struct db_a
 enum finding_state row_state(struct db_rows *q, int col);
 
 /* An SQL condition for a row of `silence` that has not begun yet. */
-#define SQL_BEGINS_LATER "(kind='hosts' AND due_ms<until_ms)"
+#define SQL_BEGINS_LATER "(kind='hosts' AND until_ms>due_ms)"
 /* SQL conditions that test whether a row of `finding j` is silenced. */
 #define SQL_SILENCED                                                                               \
 	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='finding' AND "                  \
