@@ -307,6 +307,14 @@ static void handle_lack(struct app *a, struct deploy_page *p, const char *lacks)
 				.item = path});
 }
 
+/* The host refuses to show a file whose directory is missing; see parent-missing in steps/. */
+static bool lacks_directory(const struct deploy_page *p, const struct err *error)
+{
+	CLEANUP_FREE char *missing = xasprintf("the directory %s is missing", p->project);
+
+	return strstr(error->msg, missing);
+}
+
 static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct deploy_page *p = state;
@@ -314,6 +322,8 @@ static void on_text(struct app *a, void *state, const struct doc *result, const 
 
 	if (app_top(a)->state != p) {
 		refuse(p, "You have left this page: try again.");
+	} else if (error && p->hints && lacks_directory(p, error)) {
+		begin(a, p, p->hints);
 	} else if (error) {
 		refuse(p, error->msg);
 	} else if (p->hints && doc_get_bool(result, "exists", true)) {
