@@ -10,10 +10,6 @@
 
 #define TABLE_APPLICATIONS "apps"
 
-/* The containers and units that an item belongs to, as blank-separated shell patterns. */
-#define VALUE_OWNERS "owners"
-/* The Compose project that an item belongs to. */
-#define VALUE_PROJECT "project"
 /* The container or unit through which a site is reached. */
 #define VALUE_PROXY "proxy"
 /* The file on the host from which that container reads the site. With VALUE_LEFTOVER, the site's

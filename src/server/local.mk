@@ -78,6 +78,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/image_edits.c src/server/change/run/image_edits.h \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \
+	src/server/change/run/reach.c src/server/change/run/reach.h \
 	src/server/change/run/repairs.c src/server/change/run/repairs.h \
 	src/server/change/run/resume.c \
 	src/server/change/run/late_failures.c src/server/change/run/late_failures.h \

@@ -15,6 +15,7 @@ libcore_a_SOURCES += \
 	src/store/changes/proposal.c \
 	src/store/changes/topic.c src/store/changes/topic.h \
 	src/store/findings/alert.c src/store/findings/alert.h \
+	src/store/findings/blame.c src/store/findings/blame.h \
 	src/store/findings/briefing.c src/store/findings/briefing.h \
 	src/store/findings/event.c \
 	src/store/findings/finding.c \

@@ -230,3 +230,105 @@ setup()
 	wait_for is_rolled_back
 	lacks "$("$opsdeck" proposal show "$id")" "type keep"
 }
+
+# stand_in_for_compose: a project in the directory NAME has the container NAME-1, and its steps do nothing.
+stand_in_for_compose()
+{
+	rm "$tmp/data/steps"
+	cp -rL --no-preserve=mode "$src/steps" "$src/themes" "$tmp/data"
+	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"
+	printf '%s\n' 'do_state() { echo "container web ${object##*/}-1 app:1 id"; }' 'do_show() { echo "note a project"; }' \
+		'do_apply() { true; }' 'do_undo() { true; }' >"$tmp/data/steps/compose.sh"
+}
+inside() { up "$1-1:$2/inside" "\"container\": \"$1-1\", \"project\": \"$1\""; }
+
+@test "a port that is drift may go only if its own project is brought up" {
+	stand_in_for_compose
+	memos='{compose: /srv/memos, host: a, do: up}'
+	inside memos 5230 >"$tmp/a/results"
+	git rm -q refs/a/services
+	git commit -qm 'refs: none for a'
+	step="no reference"
+	change rolled-back "$(inside memos 80)" "$memos"
+	has "$said" "memos-1:5230/inside: no longer listens"
+
+	mkdir -p refs/a
+	echo 'memos-1:80/inside ok loopback container=memos-1 project=memos' | tee "$tmp/reference" >refs/a/services
+	commit_and_accept
+	for step in '{compose: /srv/other, host: a, do: up}' '{compose: /srv/memos, host: a, do: up, services: db}' \
+		"$memos, {command: [/usr/bin/true], host: a}"; do
+		propose_results "$(inside memos 80)" "$step"
+		has "$(approve_reviewed "$id" a 2>&1 || true)" "memos-1:5230/inside: no longer listens"
+		inside memos 5230 >"$tmp/a/results"
+	done
+
+	step="the repair"
+	change committed "$(inside memos 80)" "$memos"
+	is "$(cat refs/a/services)" "$(cat "$tmp/reference")"
+
+	step="a port of the reference"
+	change rolled-back "$(inside memos 5230)" "$memos"
+	has "$said" "memos-1:80/inside: no longer listens"
+}
+
+@test "a change of one application is not blamed for the problems of another" {
+	findings() { sweep && "$src/tests/tools/mcp-call" findings '{}' "$opsdeck" agent mcp; }
+	# results BROKEN: this container's site fails.
+	results()
+	{
+		for name in memos paperless; do
+			site="\"container\": \"front-1\", \"proxy\": \"front-1\", \"backend\": \"$name-1\""
+			if [ "$1" = $name ]; then down "http://$name/" | sed "s/}/, $site}/"; else up "http://$name/" "$site"; fi
+			inside $name 80
+		done >"$tmp/a/results"
+		{ inside front 80 && echo '{"name": "db-1:5432/inside", "container": "db-1", "project": "db"}'; } >>"$tmp/a/results"
+	}
+	bring_up() { results none && sweep && id=$(propose "{title: t, reason: r, steps: [{compose: $tmp/$1, host: a, do: up}]}") && must_commit "$id" a; }
+	stand_in_for_compose
+	mkdir -p checks/projects "$tmp"/{memos,paperless}
+	cat >checks/projects/check.yml <<-END
+		title: Projects
+		about: Four projects, and files that are changed.
+		runbook: services
+		applies: everywhere
+		commands: {edited: {argv: [/usr/bin/cat, "{scratch_dir}/edited"], read: {type: lines, empty: true}}}
+		facts: '{edited: .edited.value}'
+		items: >-
+		  [(("memos", "paperless", "front", "db") | {name: ., state: "ok", text: "up", view: "containers", project: ., hidden: {whole: "$tmp/\\(.)"}},
+		  {name: "\\(.)-1", id: ., state: "ok", text: "up", view: "containers", project: .}),
+		  (.edited[] | {name: ., state: "warn", text: "edited"})]
+		ok: '"fine"'
+		columns: [{name: project, help: its project}]
+	END
+	touch "$tmp"/{a,b}/edited
+	git rm -q refs/a/services
+	git add -A && git commit -qm 'checks: projects'
+
+	bring_up paperless
+	results memos
+	echo "$tmp/memos/compose.yaml" >"$tmp/a/edited"
+	said=$(findings)
+	has "$said" "http://memos/: HTTP 500"
+	has "$said" "compose.yaml: edited"
+	lacks "$said" "soon after"
+
+	step="its own file"
+	echo "$tmp/paperless/compose.yaml" >>"$tmp/a/edited"
+	has "$(findings)" "soon after $id"
+	: >"$tmp/a/edited"
+	step="its own site"
+	results paperless
+	has "$(findings)" "soon after $id"
+
+	for step in front db; do
+		bring_up $step
+		results memos
+		has "$(findings)" "soon after $id"
+	done
+
+	step="an earlier change that may be the cause"
+	earlier=$id
+	bring_up paperless
+	results memos
+	has "$(findings)" "soon after $earlier"
+}

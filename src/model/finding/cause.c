@@ -62,6 +62,16 @@ bool cause_is_about(const struct cause *c, const struct strs *items)
 	       ((*word == '-' || *word == '+') && strs_has(items, word + 1));
 }
 
+bool causes_have_file(const char *causes, const char *path)
+{
+	struct cause c;
+
+	while (cause_next(&causes, &c))
+		if (c.state == FINDING_DRIFT && !str_eq(c.mark, CAUSE_ITEM) && str_eq(c.name, path))
+			return true;
+	return false;
+}
+
 void causes_limit(struct buf *list)
 {
 	enum finding_state worst = FINDING_UNKNOWN;
@@ -105,4 +115,24 @@ enum blame cause_blame(const struct finding *f, const struct cause *c, unsigned 
 	if (roles & CHECK_INDEPENDENT)
 		return c->state == FINDING_UNKNOWN ? BLAME_SYSTEM : BLAME_NONE;
 	return roles & CHECK_SYSTEM ? BLAME_SYSTEM : BLAME_ANY;
+}
+
+char *cause_owner(const struct finding *f, const struct cause *c)
+{
+	for (size_t i = 0; i < f->item_count; i++) {
+		struct value owners = values_find(f->items[i].values, VALUE_OWNERS);
+		struct value project = values_find(f->items[i].values, VALUE_PROJECT);
+		CLEANUP(strs_finish) struct strs name = {0};
+
+		if (!f->items[i].name)
+			continue;
+		strs_add(&name, f->items[i].name);
+		if (!cause_is_about(c, &name))
+			continue;
+		if (owners.len)
+			return xstrndup(owners.text, owners.len);
+		if (project.len)
+			return xasprintf(OWNER_PROJECT "%.*s", (int)project.len, project.text);
+	}
+	return xstrdup(c->name);
 }

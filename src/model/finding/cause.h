@@ -31,6 +31,8 @@ void causes_limit(struct buf *list);
 bool cause_next(const char **at, struct cause *out);
 /* True if the cause is one of these items, or a drifted line about one, such as "-web:80 ok". */
 bool cause_is_about(const struct cause *c, const struct strs *items);
+/* True if the drift of this file is among the causes, which may be NULL. */
+bool causes_have_file(const char *causes, const char *path);
 /* List why a finding is bad; by default its condition, such as "down". Caller frees. */
 char *causes_of(const struct finding *f);
 
@@ -42,5 +44,10 @@ enum blame {
 };
 /* `roles` are those of the finding's check. */
 enum blame cause_blame(const struct finding *f, const struct cause *c, unsigned roles);
+
+#define OWNER_PROJECT "project="
+/* Return what the cause belongs to: a container or unit, OWNER_PROJECT and a project, or else its
+ * own name, such as the path of a file. Caller frees. */
+char *cause_owner(const struct finding *f, const struct cause *c);
 
 #endif

@@ -12,6 +12,10 @@ struct buf;
 
 /* Items with the same "id" value describe the same object and share a table row. */
 #define VALUE_ID "id"
+/* The containers and units that an item belongs to, as blank-separated shell patterns. */
+#define VALUE_OWNERS "owners"
+/* The Compose project that an item belongs to. */
+#define VALUE_PROJECT "project"
 /* Marks an item that merely repeats its finding's violated rule or drifted line. */
 #define VALUE_IN_SUMMARY "in_summary"
 /* Marks a service that gives an error, as opposed to one that only differs from its reference. */

@@ -118,6 +118,7 @@ const struct field_info outcome_fields[] = {
 	{FIELD(outcome, revertible, BOOL)},
 	{FIELD(outcome, unaffected, STRS)},
 	{FIELD(outcome, only_containers, STRS)},
+	{FIELD(outcome, bystanders, STRS)},
 	{FIELD(outcome, waves_done, INT)},
 	{FIELD(outcome, hosts, STRMAP)},
 	{FIELD(outcome, undone, STRS)},

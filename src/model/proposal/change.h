@@ -114,6 +114,7 @@ struct outcome {
 	bool revertible;    /* true if a revert would undo anything on a host */
 	struct strs unaffected;	     /* the hosts on which no step can cause a problem */
 	struct strs only_containers; /* the hosts on which the steps act only on containers */
+	struct strs bystanders; /* "HOST OWNER" for what they leave alone there; see cause_owner */
 	int64_t waves_done;
 	struct strmap hosts; /* maps each host to its outcome in words, if there are several */
 	struct strs undone;  /* the hosts on which a step was undone */

@@ -6,10 +6,12 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/hash.h"
+#include "base/codec/doc.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/cause.h"
 #include "store/findings/pack.h"
+#include "store/findings/blame.h"
 #include "store/internal.h"
 
 /*
@@ -19,8 +21,7 @@
  */
 enum held { CURRENT = 0, PENDING = 1 };
 
-#define SAMPLES_MS 3600000    /* age at which an ok finding's raw output is stored again */
-#define SOON_AFTER_MS 1800000 /* for how long after a change a new problem names that change */
+#define SAMPLES_MS 3600000 /* age at which an ok finding's raw output is stored again */
 
 /* Mark an item as excepted. A suggestion becomes ok instead, because it never was a problem. */
 static void except_item(struct finding_item *item)
@@ -351,6 +352,7 @@ static int put_after_change(
 	struct store *s, const struct finding *f, const struct stored_finding *old, struct err *e)
 {
 	CLEANUP_FREE char *causes = causes_of(f), *before = NULL;
+	CLEANUP(doc_freep) struct doc *owners = doc_new_list();
 	bool all_new = direction(old->state, f->state) > 0, worse = false;
 	enum blame blame = BLAME_NONE;
 	int64_t roles;
@@ -371,23 +373,21 @@ static int put_after_change(
 		worse = true;
 		if (cause_blame(f, &c, (unsigned)roles) > blame)
 			blame = cause_blame(f, &c, (unsigned)roles);
+		if (cause_blame(f, &c, (unsigned)roles) != BLAME_NONE) {
+			CLEANUP_FREE char *owner = cause_owner(f, &c);
+			CLEANUP_FREE char *key = xasprintf("%s %s/", f->host, owner);
+
+			doc_push(owners, doc_new_str(key));
+		}
 	}
 	if (!worse && !all_new)
 		return 0;
-	return db_run(s->db,
-		"UPDATE finding SET after_change=(SELECT n FROM proposal WHERE ?3 AND state IN"
-		" ('applying', 'applied', 'wave-done', 'verified', 'uncommitted', 'committed')"
-		" AND moved_ms>?1 AND NOT question"
-		" AND instr(char(10) || hosts || char(10), char(10) || finding.host || char(10))"
-		" AND finding.host NOT IN (SELECT value FROM json_each(outcome, '$.unaffected'))"
-		" AND (?4 OR finding.host NOT IN"
-		"  (SELECT value FROM json_each(outcome, '$.only_containers')))"
-		" AND NOT EXISTS (SELECT 1 FROM finding first WHERE first.id=?5 AND first.since_ms<"
-		"  (SELECT min(started_ms) FROM step_run WHERE step_run.proposal=n))"
-		" ORDER BY moved_ms DESC) WHERE id=?2",
-		DB_ARGS(db_int(f->at_ms - SOON_AFTER_MS), db_int(old->ids[CURRENT]),
-			db_int(blame != BLAME_NONE), db_int(blame == BLAME_ANY),
-			db_int(old->pending_direction > 0 ? old->ids[PENDING] : 0)),
+	return blame_recent_change(s,
+		&(struct new_problem){.at_ms = f->at_ms,
+			.row = old->ids[CURRENT],
+			.first_row = old->pending_direction > 0 ? old->ids[PENDING] : 0,
+			.blame = blame,
+			.owners = owners},
 		e);
 }
 

@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/propose.h"
+#include "server/change/run/reach.h"
 #include "server/change/run/update_references.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/state/snapshot.h"
@@ -168,7 +169,7 @@ static bool changes_only_containers(const struct proposal *p, const char *host)
 	return true;
 }
 
-void change_note_effects(struct change *c)
+void change_note_effects(struct change *c, const struct snapshot *snap)
 {
 	c->row.outcome.revertible = revert_is_possible(c);
 	for (size_t i = 0; i < c->p.hosts.n; i++)
@@ -176,4 +177,8 @@ void change_note_effects(struct change *c)
 			strs_add_once(&c->row.outcome.unaffected, c->p.hosts.v[i]);
 		else if (changes_only_containers(&c->p, c->p.hosts.v[i]))
 			strs_add_once(&c->row.outcome.only_containers, c->p.hosts.v[i]);
+	strs_finish(&c->row.outcome.bystanders);
+	for (size_t i = 0; i < c->row.outcome.only_containers.n; i++)
+		reach_bystanders(
+			&c->row.outcome.bystanders, c, snap, c->row.outcome.only_containers.v[i]);
 }

@@ -16,6 +16,6 @@ bool plan_runs_programs_on(const struct proposal *plan, const char *host);
 int change_expect(struct server_core *core, const struct change *c, const struct plan_part *wave,
 	struct err *e) WARN_UNUSED;
 /* Note in the outcome whether later alarms may name this change, and advise a revert. */
-void change_note_effects(struct change *c);
+void change_note_effects(struct change *c, const struct snapshot *snap);
 
 #endif

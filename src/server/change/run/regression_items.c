@@ -110,3 +110,43 @@ bool item_is_down(const struct proposal *wave, const char *host, const struct ch
 	}
 	return finding_state_is_problem(item_state(item));
 }
+
+char *item_closed_by(const char *service, const struct strs *changes)
+{
+	static const char key[] = " container=";
+	CLEANUP_FREE char *start = xasprintf("%s ", service);
+	const char *name = NULL;
+
+	for (size_t i = 0; i < changes->n; i++) {
+		if (!str_starts(changes->v[i] + 1, start))
+			continue;
+		if (*changes->v[i] == '+')
+			return NULL;
+		name = strstr(changes->v[i], key);
+	}
+	if (!name || strstr(service, "://"))
+		return NULL;
+	name += strlen(key);
+	return xstrndup(name, strcspn(name, " "));
+}
+
+/* What makes two ports the same service; as `identity` in the check. */
+static const char *port_identity(const char *name)
+{
+	return str_ends(name, "/inside") || !strchr(name, ':') ? name : strchr(name, ':');
+}
+
+bool item_is_listed(const char *service, const char *reference)
+{
+	CLEANUP(strs_finish) struct strs lines = {0};
+
+	strs_split(&lines, reference, '\n');
+	for (size_t i = 0; i < lines.n; i++) {
+		const char *line = lines.v[i] + strspn(lines.v[i], " \t");
+		CLEANUP_FREE char *name = xstrndup(line, strcspn(line, " \t"));
+
+		if (str_eq(port_identity(name), port_identity(service)))
+			return true;
+	}
+	return false;
+}

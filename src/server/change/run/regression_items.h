@@ -8,6 +8,7 @@ struct buf;
 struct check;
 struct check_result;
 struct proposal;
+struct strs;
 
 #define LATENCY_COLUMN "ms" /* a service has a value in this column if it has answered a probe */
 
@@ -21,5 +22,10 @@ void item_record(struct buf *items, const struct check_result *c, const struct f
 bool item_is_worse(const char *before, const struct finding_item *item, bool after_rollback);
 bool item_is_down(const struct proposal *wave, const char *host, const struct check *c,
 	const struct finding_item *item);
+/* If the service is a container's port and is gone, return that container, or else NULL. `changes`
+ * are the lines that its check has gained and lost, as "+LINE" and "-LINE". Caller frees. */
+char *item_closed_by(const char *service, const struct strs *changes);
+/* True if the reference of services has this port, perhaps as that of another program. */
+bool item_is_listed(const char *service, const char *reference);
 
 #endif

@@ -29,6 +29,7 @@
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/run/pages.h"
+#include "server/change/run/reach.h"
 #include "server/change/run/retired.h"
 #include "server/change/run/regression_items.h"
 #include "server/change/run/run.h"
@@ -284,6 +285,18 @@ static bool note_left_stopped(const struct regression_run *run, struct tested_ho
 	return true;
 }
 
+/* True if the item is a port that was itself drift, and went when its container was brought up. */
+static bool was_stray_port(const struct regression_spec *spec, const char *host, const char *item,
+	const struct strs *changes)
+{
+	CLEANUP_FREE char *key = xasprintf("%s/" SERVICES_CHECK, host);
+	CLEANUP_FREE char *container = item_closed_by(item, changes);
+	const struct reference_file *reference = refs_find(spec->core->refs, key);
+
+	return container && reference && !item_is_listed(item, reference->data) &&
+	       reach_brings_up(spec->change, host, container);
+}
+
 static void compare_check(
 	struct regression_run *run, struct tested_host *t, const struct check_result *c)
 {
@@ -306,6 +319,9 @@ static void compare_check(
 		if (!item_is_down(run->spec.wave, host, c->check, item) ||
 			!item_is_worse(before, item, run->spec.after_rollback) ||
 			note_left_stopped(run, t, c->check, item))
+			continue;
+		if (!run->spec.after_rollback && str_eq(c->check->name, SERVICES_CHECK) &&
+			was_stray_port(&run->spec, host, item->name, &changes))
 			continue;
 		t->may_be_intended |=
 			str_eq(c->check->name, SERVICES_CHECK) && !item_is_broken(item);

@@ -12,6 +12,7 @@
 #include "config/proposal/proposal.h"
 #include "model/finding/values.h"
 #include "server/change/run/expected_changes.h"
+#include "server/change/run/reach.h"
 #include "server/state/snapshot.h"
 
 #define TEXT_MAX 200 /* maximum number of bytes that say what is still wrong */
@@ -26,20 +27,12 @@ static void list_objects(struct strs *out, const struct change *c, const char *h
 {
 	for (size_t i = 0; i < c->p.step_count; i++) {
 		const struct step *s = &c->p.steps[i];
-		CLEANUP(strs_finish) struct strs lines = {0};
 
 		if (!str_eq(s->host, host))
 			continue;
 		strs_add(out, s->object);
 		if (step_is(s, TYPE_COMPOSE))
-			strs_split(&lines, c->row.binding.targets[i].state, '\n');
-		for (size_t k = 0; k < lines.n; k++) {
-			CLEANUP(strs_finish) struct strs words = {0};
-
-			strs_split(&words, lines.v[k], ' ');
-			if (words.n > 2 && str_eq(words.v[0], "container"))
-				strs_add(out, words.v[2]);
-		}
+			reach_containers(out, c, i, NULL);
 	}
 }
 

@@ -16,6 +16,7 @@
 #include "server/change/run/progress.h"
 #include "server/change/run/repairs.h"
 #include "server/change/state/program_hashes.h"
+#include "server/state/snapshot.h"
 #include "base/codec/doc.h"
 
 /* The first number for step results after a server restart; high, to keep the earlier results. */
@@ -53,6 +54,7 @@ static void compare_services(
 		ssh_unblock(run->core->transports[TRANSPORT_SSH], run->c.p.hosts.v[i]);
 	plan_effects_set(&run->effects, &run->c.p, run->outcome);
 	start(&(struct regression_spec){.core = run->core,
+		.change = &run->c,
 		.plan = &run->effects.plan,
 		.wave = &run->wave.plan,
 		.outcome = run->outcome,
@@ -395,7 +397,7 @@ static void on_targets(void *arg, struct target *targets, const struct err *erro
 		   revert_keep(run->core, &run->c, targets, &e)) {
 		run_end_outdated(run, &e);
 	} else {
-		change_note_effects(&run->c);
+		change_note_effects(&run->c, core_snapshot(run->core, NULL));
 		repairs_find(&run->repairs, run->core, &run->c);
 		note_drift(run);
 	}

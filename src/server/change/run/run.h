@@ -18,6 +18,7 @@ typedef void regression_fn(void *arg, const char *failed);
 /* All pointers must stay valid until on_end, which is called once, from the event loop. */
 struct regression_spec {
 	struct server_core *core;
+	const struct change *change;
 	const struct proposal *plan, *wave;
 	struct outcome *outcome;
 	const struct strs *untestable; /* as in the binding */
