@@ -153,6 +153,30 @@ break_database()
 	done
 }
 
+@test "a drifted file is offered a restore, and a drifted container each step once" {
+	tree() { printf '%s\n' 'opsdeck-host 1' 'entry public 81a4 0 0 /srv/shop/compose.yaml' "sum $(echo "$1" | sha256sum | cut -c -64) /srv/shop/compose.yaml" \
+		"data $(echo "$1" | base64) /srv/shop/compose.yaml" end | sample files.tree; }
+	cp -r --no-preserve=mode "$src"/checks/{files,compose-drift} checks
+	cp "$src"/runbooks/{files,compose-drift}.md runbooks
+	sed -i 's|tags:|watch: [/srv/shop/compose.yaml], tags:|' fleet.yml
+	commit_and_accept
+	tree 'services: {}'
+	echo '{"directory": "/srv/shop", "lines": [], "name": "shop"}' | sample compose-drift.projects
+	sweep
+	adopt >/dev/null
+	sweep
+	file=('type /shop.example' 'key enter enter /' 'type compose.yaml' 'key enter end p')
+	lacks "$(screen "${file[@]}")" 'drifted files'
+
+	tree 'services: {web: {}}'
+	echo '{"directory": "/srv/shop", "lines": ["differs shop-db image"], "name": "shop", "services": {"shop-db": "db"}}' | sample compose-drift.projects
+	echo '{"Name": "shop-db", "Project": "shop", "Service": "db"}' | sample compose.members
+	sweep
+	sweep
+	has "$(screen "${file[@]}" | tr -s ' ')" 'r restore all drifted files of web1'
+	is "$(screen 'type :containers' 'key enter /' 'type shop-db' 'key enter enter p' | grep -c 'up  *compose /srv/shop')" 1
+}
+
 @test "a variable goes into the env file that the project was started with" {
 	echo '{"Name": "shop", "Project": "shop", "Env": "/srv/base.env,/srv/shop/live.env"}' | sample compose.members
 	sweep

@@ -10,6 +10,7 @@
 #include "base/codec/redact/private_files.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "model/finding/cause.h"
 #include "model/fleet/host.h"
 #include "store/read.h"
 #include "ui/app/menu.h"
@@ -320,6 +321,16 @@ static void offer_site(
 	offer(app, "w", "edit site", help, choice);
 }
 
+static void offer_restore(struct app *app, const struct finding *f)
+{
+	CLEANUP_FREE char *help = xasprintf("all drifted files of %s from the ops repo", f->host);
+	struct doc *step = doc_new_map();
+
+	doc_set_str(step, "restore", f->check);
+	doc_set_str(step, "host", f->host);
+	offer(app, "r", "restore", help, step);
+}
+
 void application_offer(const struct call *c)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
@@ -330,6 +341,8 @@ void application_offer(const struct call *c)
 
 	if (!a || a->host->down)
 		return;
+	if (call_has_drift(c) && causes_have_file(c->finding->causes, c->subject.item))
+		offer_restore(c->app, c->finding);
 	each = xasprintf("all containers of %s", a->name);
 	if (whole && whole->finding == c->finding && str_eq(whole->item->name, c->subject.item)) {
 		offer(c->app, "r", "restart", each, for_containers(a, "restart"));

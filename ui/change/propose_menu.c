@@ -285,7 +285,8 @@ static void add_verify(struct doc *proposal, const struct snapshot *s, const cha
 	doc_set_strs(entry, "hosts", &hosts);
 }
 
-static void offer_steps(const struct call *c, const struct snap_check *check)
+/* Two checks can offer the same steps for a row, so `offered` has those in the menu, as JSON. */
+static void offer_steps(const struct call *c, const struct snap_check *check, struct strs *offered)
 {
 	CLEANUP(doc_freep) struct doc *patterns = json_parse(check ? check->steps : NULL);
 
@@ -297,10 +298,13 @@ static void offer_steps(const struct call *c, const struct snap_check *check)
 		CLEANUP_FREE char *verb = xstrndup(label, strcspn(label, " "));
 		CLEANUP(doc_freep) struct doc *proposal = doc_new_map();
 		CLEANUP(buf_finish) struct buf objects = {0};
-		CLEANUP_FREE char *title = NULL;
+		CLEANUP_FREE char *title = NULL, *json = steps ? json_text(steps) : NULL;
 
-		if (!steps)
+		if (!steps || strs_has(offered, json)) {
+			doc_free(steps);
 			continue;
+		}
+		strs_add(offered, json);
 		add_objects(&objects, steps);
 		title = xasprintf("%s %.160s", verb, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
@@ -518,6 +522,7 @@ static void open_propose_menu(const struct call *c)
 {
 	const struct snapshot *s = c->app->snap;
 	const struct snap_host *h = snapshot_host(s, c->subject.host);
+	CLEANUP(strs_finish) struct strs offered = {0};
 
 	if (means_restore(c)) {
 		app_open_for_targets(c, &page_restore);
@@ -530,7 +535,7 @@ static void open_propose_menu(const struct call *c)
 	for (size_t i = 0; h && !h->down && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding ||
 			shares_row(c->app, &s->findings[h->first_finding + i], &c->subject))
-			offer_steps(c, s->check_of[h->first_finding + i]);
+			offer_steps(c, s->check_of[h->first_finding + i], &offered);
 	application_offer(c);
 	if (h && stands_for_host(c) && !app_has_marks(c->app))
 		offer_confirm(c->app, h);

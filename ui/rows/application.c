@@ -109,16 +109,6 @@ static void add_blind(struct list *l, const struct finding *f)
 
 /* ---- files ---- */
 
-static bool has_drifted(const struct finding *f, const char *path)
-{
-	struct cause c;
-
-	for (const char *at = f->causes; cause_next(&at, &c);)
-		if (str_eq(c.name, path))
-			return true;
-	return false;
-}
-
 static void add_files(struct list *l, const struct application *a, const char *directory)
 {
 	const struct finding *f = snapshot_finding(l->input.snap, a->host->name, WATCH_CHECK);
@@ -138,9 +128,9 @@ static void add_files(struct list *l, const struct application *a, const char *d
 		about.item = names.v[i] + strlen(root);
 		r = rows_add_link(l, about.item, NULL, about);
 		r->sign = true;
-		r->state = has_drifted(f, about.item) ? FINDING_DRIFT
-			   : f->expired		      ? FINDING_UNKNOWN
-						      : FINDING_OK;
+		r->state = causes_have_file(f->causes, about.item) ? FINDING_DRIFT
+			   : f->expired				   ? FINDING_UNKNOWN
+								   : FINDING_OK;
 		r->text = xasprintf("%s  %s", names.v[i] + strlen(prefix),
 			r->state == FINDING_DRIFT ? "differs from the ops repo"
 			: f->expired		  ? "not checked lately"
