@@ -221,8 +221,7 @@ static int run_commits(struct call *c, struct err *e)
 
 const struct agent_tool tool_commits = {
 	.name = "commits",
-	.help = "List the latest commits with their reasons, or show one.",
-	.args = {{.name = "match", .help = "hosts, paths, words, a day"}, {.name = "id"},
-		TOOL_ARG_FROM},
+	.help = "List commits with their reasons, or show one.",
+	.args = {{.name = "match", .help = "words or a day"}, {.name = "id"}, TOOL_ARG_FROM},
 	.run = run_commits,
 };

@@ -21,7 +21,7 @@ static int run_briefing(struct call *c, struct err *e)
 
 const struct agent_tool tool_briefing = {
 	.name = "briefing",
-	.help = "Start here. Summarize all hosts: what is wrong, what changed in the last day, and "
+	.help = "Start here. Say what is wrong, what began or ended in the last day, and "
 		"what waits for the operator.",
 	.run = run_briefing,
 };

@@ -85,7 +85,7 @@ static int run_view(struct call *c, struct err *e)
 
 const struct agent_tool tool_view = {
 	.name = "view",
-	.help = "Show a table of the operator's cockpit, or all about one application: sites, "
+	.help = "Show a table of the cockpit, or all about one application: sites, "
 		"proxy, containers, backups, updates, changes.",
 	.args =
 		{
@@ -94,7 +94,7 @@ const struct agent_tool tool_view = {
 					", services, guests, ..."},
 			{.name = "name", .help = "of an application or its site"},
 			{.name = "host"},
-			{.name = "filter", .help = "timeline: also a day or date"},
+			{.name = "filter", .help = "words or a day"},
 			{.name = "fresh", .type = TOOL_FLAG, .help = "probe again first"},
 			TOOL_ARG_FROM,
 		},
