@@ -402,7 +402,7 @@ approve_conversion()
 	cockpit "$opsdeck"
 	shows operator
 	enter :updates
-	shows "deb12u10  security  a      P-1"
+	shows "deb12u10  security  P-1"
 }
 
 @test "an update that nothing can test says so in every review, and is not called verified" {
