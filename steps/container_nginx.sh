@@ -68,6 +68,7 @@ need_valid_nginx() {
 	if [ -z "$pid" ] || ! uid=$(id_inside "$pid" Uid uid_map) || ! gid=$(id_inside "$pid" Gid gid_map) || [ -z "$uid" ] || [ -z "$gid" ]; then
 		return 0
 	fi
+	# shellcheck disable=SC2154 # containers.sh sets $engine
 	timeout 60 "$engine" exec -u "$uid:$gid" -- "$object" $(nginx_command "$pid") -t </dev/null 2>&1 | head -c 65536 >"$dir/nginx.failure"
 	# A test that cannot run proves nothing, and a restart may be what the container needs.
 	if ! grep -q 'configuration file .* test failed' "$dir/nginx.failure" || grep -q 'syntax is ok' "$dir/nginx.failure"; then

@@ -5,6 +5,7 @@
 . "$(dirname -- "$0")/maintenance.sh" "$@"
 
 more=(lab-curl lab-less lab-vim lab-zip)
+# shellcheck disable=SC2016 # the format of dpkg-query
 version_on() { on "$1" dpkg-query -W -f '${Version}' "$2"; } # HOST PACKAGE
 is_at() { screen_has "^.{1,4}\[.\] $1" && [ "$(tmux -L "$screen_of" display -p '#{cursor_y}')" = \
 	"$(($(screen_print | grep -nE "^.{1,4}\[.\] $1" | cut -d : -f 1) - 1))" ]; }

@@ -82,6 +82,7 @@ setup()
 	printf '%s\n' 'wait-for operator' timeline 'type /work' 'key enter' "wait-for $note" >"$tmp/script"
 	"$opsdeck" --script "$tmp/script" --size 80x24
 	is "$(search 'work before 2020-07-20T12:00:00Z' 2>&1 | wc -l)" 200
+	# shellcheck disable=SC2016 # backticks of the message
 	has "$(tool commits '{"match": "work 2020-01"}')" '10 older commits are omitted: add to `match`: before 2020-01-12T12:00:00Z'
 
 	step="a new commit is added, and a rewritten history replaces the old one"

@@ -237,6 +237,7 @@ stand_in_for_compose()
 	rm "$tmp/data/steps"
 	cp -rL --no-preserve=mode "$src/steps" "$src/themes" "$tmp/data"
 	sed -i '/^include:/d' "$tmp/data/steps/compose.yml"
+	# shellcheck disable=SC2016 # code of the stand-in
 	printf '%s\n' 'do_state() { echo "container web ${object##*/}-1 app:1 id"; }' 'do_show() { echo "note a project"; }' \
 		'do_apply() { true; }' 'do_undo() { true; }' >"$tmp/data/steps/compose.sh"
 }
