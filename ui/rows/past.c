@@ -134,8 +134,7 @@ static void read_slices(struct search *s)
 	}
 }
 
-/* Return the list's search, which begins anew if the filter has changed, or the day that it means.
- */
+/* Return the search of this list. Start a new one if the filter or its period has changed. */
 static struct search *search_of(struct list *l, const struct past_extent *extent)
 {
 	struct search *s = l->cache.state;
