@@ -12,7 +12,8 @@ man_MANS = \
 	man/opsdeck-silences.5 \
 	man/opsdeck-step.5 \
 	man/opsdeck-mcp.7 \
-	man/opsdeck-runner.7
+	man/opsdeck-runner.7 \
+	man/opsdeck-security.7
 CLEANFILES += $(man_MANS)
 EXTRA_DIST += $(man_MANS:=.scd)
 

@@ -366,4 +366,4 @@ _/var/lib/opsdeck-host/reserve_
 
 # SEE ALSO
 
-*opsdeck*(1), *opsdeck-proposal*(5), *opsdeck-step*(5)
+*opsdeck*(1), *opsdeck-proposal*(5), *opsdeck-step*(5), *opsdeck-security*(7)

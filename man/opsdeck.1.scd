@@ -560,7 +560,7 @@ _$XDG_STATE_HOME/opsdeck/\*.visit_
 *opsdeck-check*(5), *opsdeck-cockpit*(5), *opsdeck-fleet*(5), *opsdeck-notify*(5),
 *opsdeck-policy*(5), *opsdeck-proposal*(5), *opsdeck-repo*(5), *opsdeck-serve*(5),
 *opsdeck-silences*(5), *opsdeck-step*(5), *opsdeck-mcp*(7), *opsdeck-runner*(7),
-*git*(1), *ssh*(1), *sudoers*(5)
+*opsdeck-security*(7), *git*(1), *ssh*(1), *sudoers*(5)
 
 The tutorial, the guide, the glossary and the security model are in the directory _docs_ of the source,
 which the package installs in _/usr/share/doc/opsdeck_.
