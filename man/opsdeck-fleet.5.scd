@@ -221,8 +221,17 @@ the value instead.
 Only root and the declared account may be able to change the env_file, the password_file, a local
 borg repository, and the directories above them.
 
+# LATE AND SMALL BACKUPS
+
+For vzdump, the schedules of the jobs say when a backup is late. The warning of a small backup stays
+when the larger ones are pruned. After an exception, you still hear if the series shrinks further or
+returns. A backup whose files restic or borg has not listed in time is a suggestion, and is tried again.
+A ZFS dataset may shrink, but one that falls from a megabyte to under 512 KiB is a warning, and crit
+if it is empty and not mounted.
+
 # BACKUP TESTS
 
+For borg, a test needs the Python modules of the package borgbackup.
 A repository with test_gb is tested once a day, for at most 60 minutes (the param
 backup_test_minutes). The host restores three files of the newest backup, up to 16 MB of each, and
 then reads the next slice of the data. After a missed day, it goes on where it stopped. If a prune
@@ -281,6 +290,7 @@ database server waits a day for its dump. What cannot be known is a suggestion: 
 or was piped into a backup, or snapshots under another host name. If a backup cannot be read for a week,
 its data becomes unknown.
 
+With *--csv* or *--json*, the field backed_up is yes, partly, same disk or no.
 The Backups pane has a row for each problem, and one for each host. If a host has several series or
 repositories, its row has the ages of the one that has waited longest, and Enter opens them all. A review
 names the backup of the data that a change touches by its path, Compose project, container or database.

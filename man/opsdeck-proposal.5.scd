@@ -572,6 +572,7 @@ The check updates proposes one upgrade of all packages for each enrolled host wi
 has the param *offer*. Updates that appear after the review are not installed. If a reviewed version
 is no longer available, the proposal is outdated, and nothing is changed. A proposal that removes a
 package is destructive, and needs a permit. A rejected proposal comes back when its versions change.
+A package that you leave out of the review takes the others from its source with it.
 
 A proposed security update becomes an alarm after ten days (the param updates_days). So does any
 update from a source that does not mark security updates, such as those of Proxmox and Raspberry Pi.
