@@ -704,17 +704,24 @@ of a project can be queued, so approve the two for different nights.
 
 Images of a project move together if they have the same version, and their names differ only after the last slash. An image that was built before the
 running one is no update. opsdeck reports, but does not propose, the major version of a database, and a
-tag that is in a variable, in a git checkout, or in a file that says "Ansible managed". A new digest needs
-no edit, so it is proposed there too.
+tag that it cannot change; see below. A new digest needs no edit, so it is proposed there too.
 
 The params image_skip and image_series in _fleet.yml_ hold the versions that you have skipped, and
 the series to stay on. An update that is held back, because the new container would lose something, is
 also a suggestion.
 
 The check image-updates proposes compose steps with the verbs update and patch. The host pulls
-each image under *to* by its digest, so a tag that moves later does not matter. It then replaces the names under
-*from* where they follow "image:" in the files under *in*, which may be private. A name gets
-the digest only if it had one. The references follow.
+each image under *to* by its digest, so a tag that moves later does not matter. It then changes the tags where they are written: after
+"image:" in any file that Compose reads, in the default of a variable, or in the project's env file. *in* must name these files, which
+may be private. A name gets the digest only if it had one. Compose must then see no other change, and the references follow.
+
+A tag is not changed if its file says "Ansible managed" or the like, if its version is made of several variables, if its variable is
+used for more than images, or if another running project has it from the same line. An *env_file* may pass the variable on: containers
+that keep its old value do not count as drift.
+
+After the verification, the edited files that git tracks are committed, unless they have other changes, or the checkout is on no branch, in a
+merge or a rebase, or only behind its remote. With *push*, the commit is pushed if all that are not pushed yet are opsdeck's. A commit
+or a push that fails is reported, and leaves the update in place. The commits are not signed.
 
 After a copy of the data, it replaces the running containers of these images, and those that share their
 namespaces. A job with such an image runs if a running service waits for it. No other job runs, no stopped service is
@@ -764,6 +771,20 @@ HAProxy or Varnish names the service, or, within the project, other variables or
 
 A rollback first saves the data that the new containers have outside their mounts. It does not start a container that has the restart policy always or unless-stopped, and that you have
 stopped since the step. On a host without Perl, which the comparison needs, up needs "mounts: change".
+
+# COMMITS OF A CHECKOUT
+
+The check compose-commits fetches the remote of each checkout that has a running project. It proposes a checkout step for the new commits,
+then *compose up* for each running project whose configuration they change, and a restart of each container that has a changed file
+mounted. Commits share a proposal if they touch the same project or need the same image. Of more than ten, the oldest count as one.
+
+The review has the commits, the diff of the first 100 files, new symbolic links, and each service's new rights: all of its
+new settings that are not known to be harmless, such as capabilities, devices, ports and mounts. A diff is shown by the rules for a file step. To list the rights,
+Compose runs without rights and without a network, and sees only the commit's files and the untracked env files, without their secrets.
+
+The step changes nothing if a file that the commits change has other changes, is untracked or ignored, needs a filter of git, or is a
+submodule. A changed file keeps its mode. A rollback touches only these files, and gives one that has changed again the suffix
+_.before-rollback.JOB_. It starts no new project, takes none down, and builds no image.
 
 # THE DATA OF A COMPOSE PROJECT
 

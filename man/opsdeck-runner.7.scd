@@ -296,7 +296,7 @@ _/usr/local/lib/opsdeck_
 	declared repository. _opsdeck-jobs_ reports on cron jobs and timers, and keeps what it has read
 	of cron's log in _/var/lib/opsdeck-jobs_. _opsdeck-coverage_ finds the host's data in its backups, and
 	keeps the answers in _/var/lib/opsdeck-coverage_. _opsdeck-images_ asks registries for newer images, and keeps
-	their answers in _/var/lib/opsdeck-images_. _opsdeck-proxy_ lists the sites of a proxy in a container. The files _unprivileged-NAME.pl_ are the parts of these helpers that
+	their answers in _/var/lib/opsdeck-images_. _opsdeck-checkout_ runs git as the owner of a checkout. _opsdeck-proxy_ lists the sites of a proxy in a container. The files _unprivileged-NAME.pl_ are the parts of these helpers that
 	never run as root: a helper loads them after it has changed to the unused user ID 65533.
 
 _/etc/systemd/system/cron.service.d/zz-opsdeck.conf_

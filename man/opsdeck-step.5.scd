@@ -210,6 +210,9 @@ functions run before every phase.
 	Test the result, once the steps of this type that follow each other are done. If it reports only one note with *fact*, that goes
 	into the record, but not on the screen.
 
+*keep*
+	Runs once the change is verified and can no longer be rolled back. A failure is reported, and changes nothing else.
+
 *evidence*
 	After a failure, print what the rollback would erase, such as a log. It has ten
 	seconds, and only operators see its output.
@@ -315,6 +318,9 @@ mount_points, has_mount_point, bind_mount_of, refuse_mounts_in, free_kib
 
 need_namespace, open_view, fill_view, add_to_view, add_used, compose_in_view, try_compose
 	Run Compose where it sees only the files that root may obey.
+
+drop_root
+	Change the account.
 
 check_step, run_phase, is_sibling, is_recent, had_permit, identify
 	Run the phase of another step, and recognize jobs and processes.

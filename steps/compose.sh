@@ -446,14 +446,14 @@ do_state() {
 		refuse shared-network services="$(echo "$sharers" | xargs)"
 	fi
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
-	echo "files $(describe_files | sort | keyed_sum)"
+	is_update || echo "files $(describe_files | sort | keyed_sum)"
 	others_among "$(project_dependents)" "$(names)"
 	if [ "$verb" != down ]; then
 		size_state
 	fi
 	if is_update; then
 		update_state
-	elif [ -n "$p_from$p_to$p_in" ]; then
+	elif [ -n "$p_from$p_to$p_in$p_push" ]; then
 		refuse update-only-params
 	fi
 	for image in $(echo "$p_images" | tr , ' '); do
@@ -918,6 +918,13 @@ do_apply() {
 	fi
 	release_images
 	print_result
+}
+
+do_keep() {
+	local top
+	for top in $(old git | awk '$1 == "commit" { print $3 }' | sort -u); do
+		commit_edits "$top"
+	done
 }
 
 # Print the names of the containers that the step has made, those in trouble first.

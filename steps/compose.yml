@@ -7,7 +7,7 @@ about: >-
   step before it. Before a new image starts, the whole project is stopped and its data is copied. A
   rollback goes back to the images that ran and to that copy, and sets the newer data aside; discard
   deletes such data. Volumes are never removed. A volume may begin with ~ only while a container shows
-  whose home that is. update changes tags in the files, and replaces only the containers of these images;
+  whose home that is. update changes tags where they are written, commits that in a git checkout, and replaces only these containers;
   patch may raise only their last number.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
 verbs: [up, down, discard, update, patch]
@@ -35,8 +35,9 @@ params:
     pattern: '[a-z0-9][A-Za-z0-9._:/-]*@sha256:[0-9a-f]{64}(,[a-z0-9][A-Za-z0-9._:/-]*@sha256:[0-9a-f]{64})*'
     help: for each image under from, its new NAME:TAG@sha256:DIGEST
   in:
-    pattern: '[A-Za-z0-9_][A-Za-z0-9_.-]*(,[A-Za-z0-9_][A-Za-z0-9_.-]*)*'
-    help: the compose files in DIR that an update edits; none if only the digests behind the tags change
+    pattern: '[A-Za-z0-9_./@+-]+(,[A-Za-z0-9_./@+-]+)*'
+    help: the compose files and env files that an update edits, with a whole path if outside DIR; none if only the digests behind the tags change
+  push: {pattern: 'yes', help: 'yes, to push the commit that an update makes in a git checkout'}
   project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory'}
   files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
   env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
@@ -47,7 +48,7 @@ params:
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, image_updates]
+include: [containers, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates]
 facts:
   note:
     unused-override: the project still does not use {file}
@@ -61,6 +62,8 @@ facts:
     omitted: 'not copied: {source:fact} ({why:fact})'
     startup-files: 'a new {container} should write these again at its start: {list:fact}'
     data-path: it has {path}
+    tag-committed: after the verification, {file} is committed in {checkout}, and not pushed
+    tag-pushed: after the verification, {file} is committed in {checkout}, and pushed
   warn:
     new-override: it also uses {file} from now on
     unseen-files: 'it uses these files, which only an earlier step can show: {files}'
@@ -85,6 +88,7 @@ facts:
     unhealthy: '{container} is unhealthy: the step fails unless it recovers, or `services` leaves it out'
     may-not-go-back: 'MAY NOT GO BACK WITH THE REST: {source:fact} ({why:fact})'
     dependent-may-stop: '{container} depends on the project, and may stop working'
+    stays-uncommitted: '{file} is changed, but not committed, since {why:fact}'
     job-runs: the job {container} runs with the new image
   remove:
     container-removed: '{container}: {status}, {image}'
@@ -117,7 +121,7 @@ facts:
     directory-barred: a never line of the boundary bars this directory
     no-project: 'no container was started from this directory; if you have renamed it, move it back and recreate the containers there'
     shared-network: 'these services share a network with the named ones; add them to services: {services}'
-    update-only-params: only update and patch take the params from, to and in
+    update-only-params: only update and patch take the params from, to, in and push
     image-missing: 'the host lacks the image {image}: put the step {{image: "{image}"}} before this one'
     down-params: 'down takes no params: to drop a service, take it out of the file, and use up'
     discard-only-data: discard takes only the param data
@@ -137,13 +141,21 @@ facts:
     update-params: '{verb} does not take the params services, images, project, files and env'
     image-unused: no container of the project has the image {image}
     other-repository: 'an update keeps the name {repository}: for another image, edit the file and use up'
-    file-not-named: name the compose file that has {image} under `in`
+    file-not-named: 'a tag is written in {file}: name that file under `in`'
+    tags-unknown: 'cannot tell where its tags are written: enrol the host again'
+    tag-not-found: 'no file of the project has the name {image}; if it comes from a shell, write the variable into .env'
+    tag-in-pieces: 'the version of {image} is put together from several variables: write it in one place'
+    tag-moves-another: 'this would also change {image}, which has the same variable: update both to the same tag'
+    tag-shared: 'the project in {project} has its tag from the same line: give each its own variable, or change the line and use up for both'
+    tag-variable-reused: '{variable} is used for more than an image: give the tag its own variable, or change it and use up'
+    tag-file-unusual: 'the file with its tag has unusual characters in its path: rename it'
+    tag-file-generated: 'Ansible or another tool writes {file}: change the tag there'
+    take-commits-first: '{checkout} is behind its remote: take those commits first'
+    not-committed: 'the update has worked, but is not committed, since {why:fact}: commit it yourself'
     not-a-patch: 'patch can only raise the last number of a version, or change its digest, and keeps a database in its series: use update'
     patch-unconfirmed: 'the registry does not confirm that {image} has this digest: wait for the next offer, or use update'
     digest-gone: '{registry} does not answer, or no longer has this digest of {image}: try again later'
-    file-unused: the project was not started with {file}
-    file-gone: '{file} is gone: if you have renamed the directory, move it back'
-    file-not-plain: '{file} is a link, or not a plain file: edit the real file, and use up'
+    file-not-plain: '{file} has several names, or is not a plain file: edit it, and use up'
     image-not-running: no running container of the project has this image
     project-paused: 'a container of the project is paused: unpause or stop it first'
     tag-used-elsewhere: 'a tag is also set elsewhere, or used for more than an image: edit the files, and use up'
@@ -183,8 +195,11 @@ facts:
     old-file-missing: '{container} does not have the old {path}, which is saved for 30 days in {archive}'
     no-place: '{container} has no place for {path}, which is saved for 30 days in {archive}'
     put-back: '{path} is put back into {container}; the label opsdeck.scratch can leave it out'
-    file-changed-again: '{file} had been changed again; that version is in {dir}/found.{file}'
+    file-changed-again: '{file} had been changed again; that version is in {copy}'
     old-tags-back: the old tags are back in {file}
+    committed: 'committed {files} as {commit} in {checkout}'
+    pushed: the commit is pushed
+    not-pushed: 'the commit is NOT PUSHED, since {why:fact}'
     settings-saved: the former settings of {container} are saved for 30 days in {dir}/{container}.json
     file-saved: '{path} of {container} is saved for 30 days in {archive}'
     not-saved: 'NOT SAVED, and lost with its container: {file}'
@@ -198,6 +213,11 @@ facts:
     writes-stay: what the new containers have written to {source:fact} stays as it is
     not-gone-back: '{source:fact} has not gone back, since it was not copied'
   part:
+    git-changed: the file has other changes
+    git-behind: '{checkout} is behind its remote'
+    git-unreadable: 'git cannot read {checkout} as its owner'
+    git-other-commits: the branch has other commits that are not pushed
+    git-no-upstream: the branch follows none of a remote
     compose-failed-with: '`docker compose {command}` has failed ({reason})'
     compose-failed: '`docker compose {command}` has failed'
     without-data: '. Without `data`, the step uses the present data, which an older image may not understand'

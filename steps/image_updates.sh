@@ -1,7 +1,6 @@
 #!/bin/sh
-# The verbs update and patch, for compose.sh. They pull images by their digests, change the tags in the
-# compose files, and then replace the containers of these images.
-# For each edited file, $dir has old.NAME and new.NAME.
+# The verbs update and patch, for compose.sh. They pull images by their digests, change the tags
+# (image_tags.sh), and then replace the containers of these images.
 
 is_update() {
 	among 'update patch' "$verb"
@@ -10,10 +9,6 @@ is_update() {
 # True if no permit may stand behind the step, so that a stolen apply key could have chosen it.
 is_under_narrow_line() {
 	[ "$verb" = patch ] && has_line compose patch "$object" ''
-}
-
-edited_files() {
-	echo "$p_in" | tr , '\n' | sort -u
 }
 
 # Print "OLD NEW DIGEST" for each image, with the names as in the compose files. The new name has the
@@ -26,12 +21,6 @@ image_changes() {
 			print from[i], (from[i] ~ /@/ ? to[i] : part[1]), part[2]
 		}
 	}'
-}
-
-# Copy standard input with the new names in the place of the old.
-replace_images() {
-	# shellcheck disable=SC2046 # a list of words
-	"$lib/opsdeck-images" replace $(image_changes | cut -d ' ' -f 1,2)
 }
 
 # running_id IMAGE: print the ID of the image that the project had under this name before the step.
@@ -67,8 +56,6 @@ check_change() {
 		refuse image-unused image="$1"
 	elif [ "$(repository_of "$2")" != "$repository" ]; then
 		refuse other-repository repository="$repository"
-	elif [ "$1" != "$2" ] && [ -z "$p_in" ]; then
-		refuse file-not-named image="$1"
 	elif [ "$verb" = patch ] && ! "$lib/opsdeck-images" is-patch "$1" "$2" "$id"; then
 		refuse not-a-patch
 	fi
@@ -78,18 +65,6 @@ check_change() {
 		fi
 	elif [ -z "$(local_id "$repository" "$3")" ] && [ "$(registry_digest "$repository@$3")" != "$3" ]; then
 		refuse digest-gone registry="$(registry_of "$1")" image="${2%@*}"
-	fi
-}
-
-# need_editable NAME: no ordinary account can change a file that passes, or the way to it.
-need_editable() {
-	local file="$object/$1"
-	labelled config_files | grep -qxF -- "$file" || refuse file-unused file="$1"
-	refuse_barred "$file"
-	may_obey "$file" || refuse "$distrust"
-	[ -e "$file" ] || refuse file-gone file="$file"
-	if [ "$(stat -c '%F %h' "$file")" != 'regular file 1' ]; then
-		refuse file-not-plain file="$1"
 	fi
 }
 
@@ -123,13 +98,16 @@ check_update() {
 	check_sharers "$replaced"
 }
 
+# Print the files that Compose has read, except env files outside the project. The update of another project may change
+# its own tag there, and check_update has compared the settings that they give.
+bound_files() {
+	printf '%s\n' "$compose_files" | top="$object/" awk 'index($0, ENVIRON["top"]) == 1 || /[.]ya?ml$/' | sort
+}
+
 # The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
 update_state() {
-	local old new digest name lost
+	local old new digest edits lost
 	check_update_params
-	for name in $(edited_files); do
-		need_editable "$name"
-	done
 	while read -r old new digest; do
 		check_change "$old" "$new" "$digest" </dev/null
 		echo "pull ${new%@*} $digest"
@@ -137,6 +115,8 @@ update_state() {
 		$(image_changes)
 	END
 	check_update
+	echo "files $(bound_files | xargs -r -d '\n' sha256sum | keyed_sum)"
+	edits_state
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
 	for old in $(echo "$p_from" | tr , ' '); do
 		if ! among "$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
@@ -178,12 +158,19 @@ show_update() {
 	may_lose_files || lost=$(echo "$lost" | grep -v '^data ' || true)
 	show_losses files-replaced
 	show_data
+	show_commits
 	show_rollback images-back
-	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_stays:+ stays=$p_stays}"
+	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_push:+ push=$p_push}${p_stays:+ stays=$p_stays}"
 }
 
-# Print "held IMAGE WHY" for each image under `from` whose update would be refused, and "partial" if the data
-# has no complete copy. The check image-updates asks this before it offers an update.
+# refusal_as WORD: copy standard input, with "WORD IMAGE" in the place of "refused:". Only the first refusal counts.
+refusal_as() {
+	start="$1 $p_from" awk '/^(in|variable) / { print } sub(/^refused:/, "") && !found++ { print ENVIRON["start"] $0 }'
+}
+
+# The check image-updates asks this before it offers an update. For each image under `from`, print "held IMAGE WHY" if its update would
+# be refused, and "fixed IMAGE WHY" if its tag cannot be changed, or else the lines of foresee_edits. Print "file PATH" for what
+# Compose reads, and "partial" if the data has no complete copy.
 do_foresee() {
 	local images="$p_from"
 	list_containers_once
@@ -192,8 +179,11 @@ do_foresee() {
 		print_drift
 		return
 	fi
+	may_use "$(old_options)" || refuse "$distrust"
+	print_lines "$compose_files" | sed 's/^/file /'
 	for p_from in $(echo "$images" | tr , ' '); do
-		check_update 2>&1 | sed -n "s/^refused://p" | head -n 1 | image=$p_from awk '{ print "held " ENVIRON["image"] $0 }'
+		check_update 2>&1 | refusal_as held
+		foresee_edits "$p_from" 2>&1 | refusal_as fixed
 	done
 	state=$(size_state)
 	if data_plan "$(present_mounts)" | grep -q ^lack; then
@@ -215,74 +205,6 @@ pull_updates() {
 			expire_if undone "image.$id"
 		fi
 	done
-}
-
-# put_compose_file NAME SOURCE: replace the file by a rename, and keep its owner, mode and ACL.
-put_compose_file() (
-	may_obey "$object/$1" || refuse "$distrust"
-	staged=$object/.opsdeck-new.$1
-	umask 077
-	rm -f "$staged"
-	cp -a "$2" "$staged"
-	sync "$staged"
-	mv -T "$staged" "$object/$1"
-	sync "$object"
-)
-
-# keep_content NAME SOURCE: keep a copy as the file step does, and print its content ID.
-keep_content() {
-	local object="$object/$1" content
-	content=$(name_content <"$2")
-	keep_copy "$content" <"$2"
-	echo "$content"
-}
-
-edit_compose_file() {
-	local old new
-	need_editable "$1"
-	cp -a "$object/$1" "$dir/old.$1"
-	cp -a "$dir/old.$1" "$dir/edit"
-	replace_images <"$dir/old.$1" >"$dir/edit"
-	old=$(keep_content "$1" "$dir/old.$1")
-	new=$(keep_content "$1" "$dir/edit")
-	if is_sealed "$old"; then
-		true >"$var/sealed/$new"
-	fi
-	sync "$dir/old.$1" "$dir/edit" "$var/sealed"
-	mv "$dir/edit" "$dir/new.$1"
-	sync "$dir"
-	put_compose_file "$1" "$dir/new.$1"
-	# Only tags have changed, so the new copy has all the secrets of the old one.
-	if [ "$old" != "$new" ]; then
-		release_copy "$old"
-	fi
-	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
-}
-
-# effective_config CHANGES: print the last output of `compose config` with these changes to the images of its
-# services, and without the extensions, which have no effect. This tests replace_images, and so cannot use it.
-effective_config() {
-	changes=$1 awk '
-		BEGIN { for (i = split(ENVIRON["changes"], words); i > 0; i -= 3) new[words[i - 2]] = words[i - 1] }
-		/^[^ ]/ { section = $1 }
-		section == "services:" && /^    image: / { $2 = ($2 in new) ? new[$2] : $2 }
-		section !~ /^x-/' "$view.out"
-}
-
-# edit_compose_files 'SERVICE...': Compose must then see the new names of the images, and no other change.
-# shellcheck disable=SC2086 # a list of words
-edit_compose_files() {
-	local name expected
-	[ -n "$p_in" ] || return 0
-	compose config $1 >/dev/null
-	expected=$(effective_config "$(image_changes)" | sum)
-	for name in $(edited_files); do
-		edit_compose_file "$name"
-	done
-	# The view still has the files that were replaced.
-	need_trusted_files
-	compose config $1 >/dev/null
-	[ "$(effective_config '' | sum)" = "$expected" ] || refuse tag-used-elsewhere
 }
 
 # Give the new images their names. $dir/retagged has "ID NAME" for the names that meant another image before.
@@ -314,6 +236,9 @@ old_digests() {
 # Set $replaced and $wanted to the services that the update replaces, and those that it starts.
 # shellcheck disable=SC2086,SC2046,SC2034 # lists of words
 prepare_update() {
+	local edits
+	may_use "$(cat "$options_file")" || refuse "$distrust"
+	need_edits
 	replaced=$(replaced_services)
 	wanted=$({ updated_services && had 1 | xargs -n 1 | pick "$replaced"; } | xargs -n 1 | sort -u | xargs)
 	record "$dir/replaced" "$replaced"
@@ -324,7 +249,7 @@ prepare_update() {
 	# The update of another project may have moved the tag of an image that this step does not name.
 	lend_old_tags
 	keep_files "$replaced" "$replaced" $(names "$replaced")
-	edit_compose_files "$replaced $(had 1)"
+	edit_files "$replaced $(had 1)"
 	tag_updates
 	need_images "$replaced"
 }
@@ -337,16 +262,7 @@ need_health_checks() {
 }
 
 undo_update() {
-	local name
 	restore_tags "$dir/lent"
 	restore_tags "$dir/retagged"
-	for name in $(edited_files); do
-		if [ ! -e "$dir/new.$name" ] || cmp -s "$object/$name" "$dir/old.$name"; then
-			continue
-		elif may_obey "$object/$name" && ! cmp -s "$object/$name" "$dir/new.$name" && cp -a "$object/$name" "$dir/found.$name"; then
-			fact file-changed-again file="$name" dir="$dir"
-		fi
-		put_compose_file "$name" "$dir/old.$name"
-		fact old-tags-back file="$name"
-	done
+	undo_edits
 }

@@ -47,6 +47,9 @@ output:
   state-restored: the previous state is restored
   validator-failed-before: it is not validated, since `{validator}` failed before this step too; {how:fact}
 part:
+  git-busy: 'a merge or a rebase is under way in {checkout}'
+  git-detached: '{checkout} is on no branch'
+  git-says: 'git says "{error}"'
   mount-of-account: '{container} mounts {path}, which an ordinary account can replace by a link'
   mount-of-container: '{container} mounts {path}, which a container that writes to {shared} can replace by a link'
   mount-missing: '{container} mounts {path}, which does not exist'

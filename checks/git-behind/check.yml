@@ -47,10 +47,14 @@ commands:
     timeout: 60s
     read: fields
 facts: |
+  # True if opsdeck has made the commits that are not pushed, as far as the log shows them.
+  def has_only_updates: ((.ahead | num) // 0) as $ahead
+    | [.["commit\(range(1; [$ahead, 20] | min + 1))"] // "" | words[2]] | unique == ["opsdeck:"];
   {repos: [.["compare", "compare-owned"].each[]? | select(.value != null)
      | {name, wanted: .item.branch, dirty: .item.dirty, upstream: "\(.item.remote)/\(.item.branch)"}
        + (.value | {branch, head, tracked, latest, error, ahead: (.ahead | num), behind: (.behind | num),
-           changes: (.changes | num), shared: (.changes == "shared")})]} as $facts
+           changes: (.changes | num), shared: (.changes == "shared")}
+          + if has_only_updates then {only_updates: true} else {} end)]} as $facts
   | ($previous.repos | list | by_name(.head)) as $heads
   # A commit has the time at which it was made. If it came later, as by a pull, that is an event of its own.
   | [.["compare", "compare-owned"].each[]? | select(.value.head) | .name as $name | .value
@@ -72,8 +76,9 @@ items: |
      elif .ahead > 0 and .behind > 0 then
        warn("diverged: \(.ahead | commits) not pushed, \(.behind) behind \(.upstream)")
      elif .behind > 0 then warn("\(.behind | commits) behind \(.upstream)")
-     elif .ahead > 0 then warn("\(.ahead | commits) not pushed to \(.upstream)")
-     elif .latest != null and .latest != .head then warn("differs from \(.wanted) of the remote")
+     elif .only_updates and (.changes == 0 or .dirty) then suggestion("\(.ahead | commits) of image updates not pushed: set image_push to push such commits")
+     elif .ahead > 0 and (.only_updates | not) then warn("\(.ahead | commits) not pushed to \(.upstream)")
+     elif .latest != null and .latest != .head and .ahead == 0 then warn("differs from \(.wanted) of the remote")
      elif .changes > 0 and (.dirty | not) then
        warn("\(.changes | count_text("changed file"; "changed files")) not committed")
      elif .latest == null then unknown("cannot ask the remote: \(.error)")

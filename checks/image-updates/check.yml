@@ -13,6 +13,7 @@ params:
   image_wait_days: {type: number, unit: days, default: 3, help: how long the host must have known a new image before it is proposed}
   image_skip: {type: list, help: "versions that are not proposed, each IMAGE:TAG, or IMAGE:TAG@ and 12 digits of a digest"}
   image_series: {type: list, help: "series to stay on, such as postgres:16 or traefik:3.1"}
+  image_push: {type: bool, default: false, help: true to push the commit that an update makes in a git checkout}
 commands:
   images:
     argv: [/usr/local/lib/opsdeck/opsdeck-images, report]
@@ -21,11 +22,12 @@ commands:
     cap: 1M
     timeout: 40s
 facts: |
-  [.images.value[]? | (.obstacle | values) |= step_words($params.opsdeck_wording)
+  [.images.value[]? | (.obstacle, .fixed | values) |= step_words($params.opsdeck_wording)
    | if .answer.candidates then .answer.candidates |= map(.seen = (.seen | num)) else . end] as $images
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images
-  + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
+  | if $params.image_push then (.offers[].steps[]?, .automatic[].steps[]? | select(.in)).push = "yes" | .automatic[].push = true else . end
+  | . + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, what: .repository, from: .tag, registry, error: .answer.error, asked: (.answer.asked | num)}],
      answered: ($images | map(select(.answer and .answer.error == null)) | length),
      unasked: ($images | map(select(.unasked)) | length)}

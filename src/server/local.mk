@@ -75,6 +75,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/commit.c src/server/change/run/commit.h \
 	src/server/change/run/expected_changes.c src/server/change/run/expected_changes.h \
 	src/server/change/run/file_references.c src/server/change/run/file_references.h \
+	src/server/change/apply/file_diffs.c src/server/change/apply/file_diffs.h \
 	src/server/change/run/image_edits.c src/server/change/run/image_edits.h \
 	src/server/change/run/update_references.c src/server/change/run/update_references.h \
 	src/server/change/run/progress.c src/server/change/run/progress.h \

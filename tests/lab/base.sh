@@ -15,7 +15,7 @@ base_packages() # SUITE
 {
 	printf '%s\n' dbus openssh-server sudo cron iproute2 procps busybox-static
 	if [ $image = docker ]; then
-		printf '%s\n' docker.io docker-cli docker-compose docker-registry
+		printf '%s\n' docker.io docker-cli docker-compose docker-registry git
 		return
 	fi
 	printf '%s\n' openssh-client iputils-ping \

@@ -39,7 +39,7 @@ refuses 'only raise the last number' "$(patch 1.2.3 1.2.2)"
 refuses 'does not confirm' "$(patch 1.2.3 1.2.4 2.0.0)"
 refuses 'keeps the name' "$(patch 1.2.3 1.2.4 | sed s/app:1.2.4/other:1.2.4/)"
 refuses 'has the image' "$(patch 1.2.2 1.2.4)"
-refuses 'not started with' "$(patch 1.2.3 1.2.4 | sed s/compose.yaml/other.yaml/)"
+refuses 'written in compose.yaml: name that file' "$(patch 1.2.3 1.2.4 | sed s/compose.yaml/other.yaml/)"
 
 say "an ordinary account owns the directory"
 on docker1 chown nobody /srv/shop
@@ -51,17 +51,13 @@ on docker1 sed -i '/worker:/s/}$/, user: "1"}/' /srv/shop/compose.override.yaml
 refuses 'shop-worker-1 differs from its files in: user' "$(patch 1.2.3 1.2.4)"
 on docker1 sed -i 's/, user: "1"//' /srv/shop/compose.override.yaml
 
-say "a tag in a file that the step does not name"
-change rolled-back "$(patch 1.2.3 1.2.4 | sed 's/, compose.override.yaml//')"
-holds "$said" 'also set elsewhere' "the reason"
-review "$(propose "{title: t, reason: r, steps: [{host: docker1, $(patch 1.2.3 1.2.4)}]}")"
-lacks "$view" FAILED "the review of an image that was never tried"
-
 say "a key that is called image, but is not the image of a service"
 relabel() { on docker1 sh -ec "cd /srv/shop; sed -i '/labels/s/{$1:/{$2:/' compose.override.yaml; docker compose --progress quiet up -d"; }
 relabel base_image image
 change rolled-back "$(patch 1.2.3 1.2.4)"
 holds "$said" 'more than an image' "the reason"
+review "$(propose "{title: t, reason: r, steps: [{host: docker1, $(patch 1.2.3 1.2.4)}]}")"
+lacks "$view" FAILED "the review of an image that was never tried"
 relabel image base_image
 
 say "a private file and an open one are patched, and their references follow"

@@ -13,7 +13,7 @@ setup()
 	chmod 711 .
 	mkdir bin shop
 	cat "$src"/src/host/unprivileged/images/{common,tags,registry,candidates,settings}.pl | install -m 644 /dev/stdin unprivileged.pl
-	cat "$src"/src/host/{images/common,without_rights,images/{access,projects,services,layer,dependents}}.pl |
+	cat "$src"/src/host/{images/common,without_rights,images/{access,projects,tag_files,services,layer,dependents,commits}}.pl |
 		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#; s#^(my .UNPRIVILEGED = ).*#\1'./unprivileged.pl';#" >functions
 	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
 }
@@ -110,12 +110,6 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 		yes mariadb 10.5 10.5
 		yes postgres 16.3 16.4
 	END
-}
-
-@test "only whole names of images are replaced" {
-	text=$'x-image: &i a:N\r\n  image: "a:N" # image: a:1\n  b: {image: a:N, command: a:1}\n  image: a:10\n  image: b/a:1'
-	text+=$'\n  base_image: a:1\n  command: echo image: a:1\n  c: {init: true, image: a:N}'
-	is "$(printf %s "${text//N/1}" | perl helper replace a:1 a:2 a:2 a:3)" "${text//N/2}"
 }
 
 @test "the best of each series is found, sparingly" {
@@ -215,17 +209,18 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	lacks "$(report)" obstacle
 }
 
-@test "files of others are left alone" {
+@test "the step says where a tag is written, and a barred project has no line" {
 	start_registry '1.1 2025'
 	runs app:1.0
-	git init -q shop
-	touch shop/other
-	git -C shop add other
-	has "$(report)" '"in":'
-	git -C shop add compose.yaml
-	has "$(report)" '"fixed":"git tracks'
-	sed -i 's/:1.0/:${TAG}/' shop/compose.yaml
-	has "$(report)" '"fixed":"its name comes from a variable'
+	printf '%s\n' '[ "$1" != foresee ] || cat foreseen' >LIB/opsdeck-host
+	touch base.yml
+	printf '%s\n' "file $PWD/base.yml" "in $registry/app:1.0 .env" "variable $registry/app:1.0 TAG" >foreseen
+	has "$(report)" '"in":[".env"]'
+	has "$(report)" '"variable":"TAG"'
+	step='an included file has changed'
+	echo "fixed $registry/app:1.0 why" >foreseen
+	touch -d '-1 minute' STATE/project*
+	has "$(report)" '"fixed":"why"'
 	echo 'never shop-*' >LIB/boundary
 	is "$(report)" ''
 }

@@ -32,14 +32,14 @@ static const struct {
 
 /* The steps that the rows and lines can describe completely, with the params that they may have. */
 static const struct {
-	const char *start, *params[5];
+	const char *start, *params[6];
 } routine_steps[] = {
 	{"package upgrade all ", {"offer", "except"}},
 	{"package upgrade security ", {"offer", "except"}},
 	{"package full-upgrade all ", {"offer", "except"}},
 	{"package refresh all ", {"daily"}},
-	{"compose update /", {"from", "to", "in", "backup"}},
-	{"compose patch /", {"from", "to", "in", "backup"}},
+	{"compose update /", {"from", "to", "in", "backup", "push"}},
+	{"compose patch /", {"from", "to", "in", "backup", "push"}},
 	{"reboot host if-needed ", {NULL}},
 };
 

@@ -176,8 +176,9 @@ static int read_reference(
 	return read_content(r, d, what, s);
 }
 
-/* Convert a scalar to a string, or join a list with commas; otherwise NULL. Caller frees. */
-static char *word_of(const struct doc *v)
+/* Convert a scalar to a string, or join a list with commas; otherwise NULL. Paths are joined only
+ * if the pattern speaks of commas, since they would otherwise pass for one path. Caller frees. */
+static char *word_of(const struct doc *v, const struct step_param *type)
 {
 	CLEANUP(strs_finish) struct strs items = {0};
 
@@ -187,7 +188,8 @@ static char *word_of(const struct doc *v)
 		return xasprintf("%lld", (long long)doc_int(v));
 	if (doc_type(v) == DOC_BOOL)
 		return xstrdup(doc_bool(v) ? "true" : "false");
-	if (!doc_strs(&items, v) || !items.n || *items.v[0] == '/')
+	if (!doc_strs(&items, v) || !items.n ||
+		(*items.v[0] == '/' && !strstr(type->pattern, "(,")))
 		return NULL;
 	return strs_join(&items, ",");
 }
@@ -207,7 +209,7 @@ static int read_params(struct proposal_reader *r, const struct doc *d, const cha
 {
 	for (const struct step_param *p = k->params; p && p < k->params + k->param_count; p++) {
 		CLEANUP_FREE char *word =
-			step_encode_word(s, p->name, word_of(doc_get(d, p->name)));
+			step_encode_word(s, p->name, word_of(doc_get(d, p->name), p));
 
 		if (!doc_get(d, p->name))
 			continue;
@@ -256,7 +258,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 	if (check_keys(r, d, what, k) ||
 		(step_is(s, TYPE_COMMAND) && load_argv(&r->l, d, what, k->name, &s->argv)))
 		return -1;
-	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name));
+	s->object = s->argv.n ? xstrdup(s->argv.v[0]) : word_of(doc_get(d, k->name), &k->object);
 	s->object = step_encode_word(s, k->name, s->object);
 	if (step_is(s, "unit"))
 		step_normalize_unit(s);

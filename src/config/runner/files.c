@@ -53,6 +53,10 @@ static const char opsdeck_git[] = "#!/bin/sh\n"
 #include "checks/git-behind/compare.sh.inc"
 	;
 
+static const char opsdeck_checkout[] = "#!/bin/sh\n"
+#include "host/opsdeck-checkout.sh.inc"
+	;
+
 static const char opsdeck_as[] = "#!/bin/sh\n"
 #include "host/drop_root.sh.inc"
 #include "host/as_account.sh.inc"
@@ -143,10 +147,12 @@ static const char opsdeck_images[] =
 #include "host/without_rights.pl.inc"
 #include "host/images/access.pl.inc"
 #include "host/images/projects.pl.inc"
+#include "host/images/tag_files.pl.inc"
 #include "host/images/services.pl.inc"
 #include "host/images/layer.pl.inc"
 #include "host/images/dependents.pl.inc"
 #include "host/images/drift.pl.inc"
+#include "host/images/commits.pl.inc"
 #include "host/images/main.pl.inc"
 	;
 
@@ -156,6 +162,8 @@ static const char unprivileged_images[] =
 #include "host/unprivileged/images/registry.pl.inc"
 #include "host/unprivileged/images/candidates.pl.inc"
 #include "host/unprivileged/images/settings.pl.inc"
+#include "host/unprivileged/images/places.pl.inc"
+#include "host/unprivileged/images/rights.pl.inc"
 	;
 
 static const char opsdeck_proxy[] =
@@ -218,6 +226,7 @@ void runner_helpers(struct strmap *out)
 {
 	strmap_set(out, "opsdeck-dumps", opsdeck_dumps);
 	strmap_set(out, "opsdeck-git", opsdeck_git);
+	strmap_set(out, "opsdeck-checkout", opsdeck_checkout);
 	strmap_set(out, "opsdeck-query", opsdeck_query);
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);

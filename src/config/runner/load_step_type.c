@@ -16,8 +16,8 @@
 #define SHARED_FACTS "shared-facts.yml"
 #define WORD_WANT "a word of at most 32 lower-case letters"
 #define PHASES                                                                                     \
-	"state", "content", "show", "save", "apply", "healthy", "validate", "evidence", "undo",    \
-		"settle"
+	"state", "content", "show", "save", "apply", "healthy", "validate", "keep", "evidence",    \
+		"undo", "settle"
 
 /* Keys that already have a meaning in a proposal, and that step types cannot use as names. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",

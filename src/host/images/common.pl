@@ -114,10 +114,3 @@ sub parse_name {
 	$tag //= 'latest' unless $pin;
 	return { repository => $repository, registry => $registry, path => $path, tag => $tag, pin => $pin };
 }
-
-# Replace the names that follow the key "image", or one like "x-app-image", except in comments. The server does
-# the same to the file's reference, in src/server/change/run/image_edits.c.
-sub replace_images {
-	my ($text, %new_name) = @_;
-	return $text =~ s{(#.*)|((?:^|[\{,]) *+(?:x-[\w.-]*)?image: *+(?:&[\w.:/@-]*+ *+)?+["']?+)([\w.:/@-]*)}{$1 // $2 . ($new_name{$3} // $3)}gaemr;
-}

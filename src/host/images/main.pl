@@ -56,7 +56,9 @@ sub needs_foresight {
 	my ($project) = @_;
 	return 0 if !updatable_images($project) || project_obstacle($project);
 	my ($key, @lines) = split /\n/, read_file(foresight_file($project));
-	return ($key // '') ne foresight_key($project) || abs(-M foresight_file($project)) * 24 * 60 > (@lines ? 5 : 360);
+	my $age = -M foresight_file($project);
+	return 1 if ($key // '') ne foresight_key($project) || any { /^file (.+)/ && (-C $1 // -1) < $age } @lines;
+	return abs($age) * 24 * 60 > ((any { !/^(?:file|in|variable) / } @lines) ? 5 : 360);
 }
 
 sub foresee {
@@ -66,28 +68,29 @@ sub foresee {
 	write_state(foresight_file($project), foresight_key($project) . "\n$text");
 }
 
-# Return the fields for the check: why the update of an image is held back, and whether the data has no complete copy.
+# Return the fields for the check: why the update of an image is held back, where its tag is written or why it cannot be changed,
+# and whether the data has no complete copy.
 sub foresight_about {
 	my ($project, $written) = @_;
-	my $text = read_file(foresight_file($project)) or return (unexamined => 1);
-	my ($obstacle) = $text =~ /^(?:refused:|held \Q$written\E) (.*)/m;
-	utf8::decode($obstacle) if $obstacle;
-	return (obstacle => $obstacle, partial => $text =~ /^partial$/m ? 1 : undef);
+	my $text = read_file(foresight_file($project));
+	return (unexamined => 1) if $text !~ /\A.* \Q$written\E /;
+	utf8::decode($text);
+	my %field = map { ($_ => ($text =~ /^$_ \Q$written\E (.*)/m)[0] // undef) } qw(held fixed variable);
+	return (%field{qw(fixed variable)}, obstacle => ($text =~ /^refused: (.*)/m)[0] // $field{held},
+		in => [ $text =~ /^in \Q$written\E (.*)/mg ], partial => $text =~ /^partial$/m ? 1 : undef);
 }
 
 sub lock_state {
-	my ($flags) = @_;
+	my ($flags, $name) = (@_, 'lock');
 	mkdir $STATE, 0700;
-	open my $lock, '>', "$STATE/.lock" or die "cannot write to $STATE\n";
+	open my $lock, '>', "$STATE/.$name" or die "cannot write to $STATE\n";
 	return flock($lock, LOCK_EX | $flags) ? $lock : undef;
 }
 
-# A slow registry must not hold up a sweep, so wait only briefly. The next report has the other answers.
-sub ask_in_background {
-	my @projects = @_;
-	my @images   = grep { !$_->{unasked} && is_due($_) } images_of(@projects);
-	return if !@images && !any { needs_foresight($_) } @projects;
-	my $lock = lock_state(LOCK_NB) or return;
+# A slow server must not hold up a sweep, so wait only briefly. The next report has the other answers.
+sub in_background {
+	my ($name, $function) = @_;
+	my $lock = lock_state(LOCK_NB, $name) or return;
 	pipe my $reader, my $writer or return;
 	if ((fork // return) == 0) {
 		POSIX::setsid();
@@ -96,13 +99,22 @@ sub ask_in_background {
 		open STDERR, '>', '/dev/null';
 		# Let go of the gate's pipes.
 		POSIX::dup2(0, $_) for grep { $_ != fileno $lock && $_ != fileno $writer } 3 .. 9;
-		ask_registries(@images);
-		foresee($_) for grep { needs_foresight($_) } @projects;
+		$function->();
 		exit 0;
 	}
 	close $writer;
 	vec(my $readable = '', fileno $reader, 1) = 1;
 	select $readable, undef, undef, $WAIT_SECONDS;
+}
+
+sub ask_in_background {
+	my @projects = @_;
+	my @images   = grep { !$_->{unasked} && is_due($_) } images_of(@projects);
+	return if !@images && !any { needs_foresight($_) } @projects;
+	in_background('lock', sub {
+		ask_registries(@images);
+		foresee($_) for grep { needs_foresight($_) } @projects;
+	});
 }
 
 # Print one line of JSON for each image of a project.
@@ -115,8 +127,7 @@ sub print_project {
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
 		if ($answer && $answer =~ /"digest":/) {
 			$obstacle //= project_obstacle($project) // '';
-			%line = (%line, $obstacle ? (obstacle => $obstacle)
-				: (place_of_tag($project, $image->{written}), foresight_about($project, $image->{written})));
+			%line = (%line, $obstacle ? (obstacle => $obstacle) : foresight_about($project, $image->{written}));
 		}
 		print to_json(\%line), "\n";
 	}
@@ -133,6 +144,8 @@ sub refresh {
 	my @projects = running_projects();
 	ask_registries(grep { !$_->{unasked} } images_of(@projects));
 	foresee($_) for grep { updatable_images($_) && !project_obstacle($_) } @projects;
+	$lock = lock_state(0, 'commits');
+	find_commits($_) for checkouts_of(@projects);
 }
 
 sub print_digest {
@@ -165,13 +178,16 @@ sub print_losses {
 	}
 }
 
-# All but the first three are for the steps.
+# All but the first four are for the steps.
 my %ACTIONS = (
 	report     => \&report,
 	refresh    => \&refresh,
 	drift      => \&report_drift,
+	commits    => \&report_commits,
+	changes    => \&print_project_changes,
 	digest     => \&print_digest,
-	replace    => sub { local $/; print replace_images(<STDIN> // '', @_) },
+	edits      => \&print_tag_edits,
+	'tag-values' => \&note_tag_values,
 	'is-patch' => \&need_patch,
 	losses     => sub { print_losses(0, @_) },
 	written    => \&print_losses,
@@ -179,7 +195,7 @@ my %ACTIONS = (
 	dependents => \&print_dependents,
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-images report | refresh | drift | digest IMAGE | replace [OLD NEW]... | is-patch OLD NEW [ID]"
+	or die "usage: opsdeck-images report | refresh | drift | commits | changes OLD NEW SERVICE... | digest IMAGE | edits DIRECTORY ENV-FILES [OLD NEW]... | tag-values NAME=VALUE... | is-patch OLD NEW [ID]"
 	. " | losses CONTAINER... | written DIRECTORY CONTAINER... | compare DIRECTORY CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

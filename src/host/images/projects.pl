@@ -76,37 +76,3 @@ sub project_obstacle {
 		// (-f $file ? undef : "its compose file $file is gone: if it has moved, move it back. Or add `name: $project->{name}` to it, "
 			. 'which keeps its volumes, and run `docker compose up -d --force-recreate` there');
 }
-
-# Return the git checkout that has a file, or undef. git itself would run what the checkout's settings name.
-sub checkout_of {
-	my ($file) = @_;
-	# etckeeper only records what happens in /etc.
-	for (my $top = $file; $top =~ s{/[^/]*\z}{} && $top && $top ne '/etc';) {
-		next unless lstat "$top/.git";
-		my $index = distrust("$top/.git/index") ? '' : read_file("$top/.git/index");
-		# Other formats of the index do not have whole names.
-		return $top if $index !~ /^DIRC\0\0\0[\2\3]/ || length $index > $BYTES_MAX || index($index, substr($file, 1 + length $top) . "\0") > 0;
-	}
-	return undef;
-}
-
-# Return why the tags in a compose file must be left alone, or undef.
-sub file_obstacle {
-	my ($project, $file) = @_;
-	my $checkout = checkout_of($file);
-	return "git tracks its compose file in $checkout: change the tag there" if $checkout;
-	return 'Ansible or another tool writes its compose file: change the tag there' if substr(read_file($file), 0, 1024)
-		=~ /#.*(?:ansible.managed|(?:managed|generated) by|auto-?generated|automatically generated|will be overwritten)/i;
-	return "$file is a link, or not in the project's directory: change the tag there"
-		if -l $file || (stat $file)[3] != 1 || $file !~ m{^\Q$project->{directory}\E/\w[\w.-]*\z}a;
-	return undef;
-}
-
-# Return (in => FILES) if a step can change the tag of an image, and otherwise (fixed => WHY).
-sub place_of_tag {
-	my ($project, $written) = @_;
-	my @files = grep { my $text = read_file($_); replace_images($text, $written => '') ne $text } @{ $project->{files} };
-	return (fixed => 'its name comes from a variable or another file, or was edited since the start: change the tag there') unless @files;
-	my $obstacle = first {defined} map { file_obstacle($project, $_) } @files;
-	return $obstacle ? (fixed => $obstacle) : (in => [ map {s{.*/}{}r} @files ]);
-}

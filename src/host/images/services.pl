@@ -52,6 +52,7 @@ sub differences {
 	my ($container, $image, $service, $project) = @_;
 	my %found = (
 		has_proxies => scalar(read_file($LOGINS) =~ /"proxies"/),
+		tag_values  => { map { ($_ => 1) } split /\n/, read_file(tag_values_file()) },
 		configs     => [ differing_configs($container, $service, $project) ],
 		provider    => scalar network_provider($container, $service),
 	);

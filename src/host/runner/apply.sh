@@ -235,6 +235,9 @@ keep() {
 	if [ "$(last_event)" != "end kept" ]; then
 		schedule_expiry
 		note "end kept"
+		if grep -qx applied "$job/log" && is_recent && (set +f; grep -q '^phases=.* keep' "$job"/kinds/*); then
+			detach
+		fi
 	fi
 }
 

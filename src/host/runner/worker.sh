@@ -266,6 +266,18 @@ backward() {
 	note "end $result"
 }
 
+# Run the `keep` phases. They cannot change how the job has ended, which the last line of its log must say.
+finish_kept() {
+	local step
+	for step in $steps; do
+		select_step "$step"
+		if has_phase keep && [ ! -e "$dir/keep.out" ]; then
+			optional keep
+			note "end kept"
+		fi
+	done
+}
+
 has_run() {
 	grep -qx applied "$job/log" || [ -n "$(find "$job" -name begun)" ]
 }
@@ -307,6 +319,8 @@ work() {
 	fi
 	if [ "$(readlink "$job/verdict")" = undo ] && [ "$(last_event)" != "end undone" ]; then
 		backward
+	elif [ $turn != 1 ] && [ "$(last_event)" = "end kept" ]; then
+		finish_kept
 	fi
 	sync "$job/log"
 	[ -e "$job/paused" ] || note_pause

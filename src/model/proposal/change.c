@@ -17,6 +17,8 @@ static const struct field_info target_fields[] = {
 	{FIELD(target, changed, STR)},
 	{FIELD(target, removed, STR)},
 	{FIELD(target, text, STR)},
+	{FIELD(target, old_hashes, STRMAP)},
+	{FIELD(target, new_texts, STRMAP)},
 	{0},
 };
 

@@ -21,6 +21,7 @@
 #define TYPE_PATH "path"
 #define TYPE_BACKUP "backup"
 #define TYPE_COMPOSE "compose"
+#define TYPE_CHECKOUT "checkout"
 #define TYPE_CONTAINER "container"
 #define TYPE_PACKAGE "package"
 #define TYPE_REBOOT "reboot"

@@ -17,6 +17,8 @@ void target_finish(struct target *t)
 	free(t->text);
 	free(t->changed);
 	free(t->removed);
+	strmap_finish(&t->old_hashes);
+	strmap_finish(&t->new_texts);
 	step_facts_finish(&t->facts);
 	strs_finish(&t->needs);
 	free(t->content);

@@ -22,6 +22,9 @@ struct target {
 	char *text;	 /* salted hash of the file's old text, as reviewed; or NULL */
 	char *changed;	 /* the file's changed line ranges; NULL if the review hides no lines */
 	char *removed;	 /* the old text of the changed lines, in base64; or NULL */
+	/* For the open files of a checkout, by path: the SHA-256 of the old redacted text, and the
+	 * new one itself. Their references follow from these. */
+	struct strmap old_hashes, new_texts;
 	/* The remaining members may change without invalidating an approval. */
 	bool is_shown; /* true if the host has answered for this step */
 	struct step_facts facts;

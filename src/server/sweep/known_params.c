@@ -113,18 +113,24 @@ void known_params_outdated(struct strs *hosts, struct server_core *core)
 	}
 }
 
-/* Return the texts of the compose step's refusals and their parts, by code. */
-static struct doc *compose_wording(const struct catalogue *c)
+/* Add the texts of a step type's refusals and their parts, by code. */
+static void add_wording(struct doc *texts, const struct step_type *type)
 {
-	const struct step_type *type = catalogue_type(c, TYPE_COMPOSE);
-	struct doc *texts = doc_new_map();
-
 	for (size_t i = 0; type && i < type->facts.n; i++) {
 		const struct step_fact *f = &type->facts.v[i];
 
 		if (f->level == STEP_FACT_REFUSAL || f->level == STEP_FACT_PART)
 			doc_set_str(texts, f->code, f->text);
 	}
+}
+
+/* Checks ask these step types what they would refuse. */
+static struct doc *compose_wording(const struct catalogue *c)
+{
+	struct doc *texts = doc_new_map();
+
+	add_wording(texts, catalogue_type(c, TYPE_CHECKOUT));
+	add_wording(texts, catalogue_type(c, TYPE_COMPOSE));
 	return texts;
 }
 

@@ -134,13 +134,14 @@ sub differing_keys {
 sub variables_of { my ($object) = @_; return map { /^([^=]*)(?:=(.*))?/s } list_of($object->{Config}{Env}) }
 
 sub differing_variables {
-	my ($container, $image, $service, $has_proxies) = @_;
+	my ($container, $image, $service, $found) = @_;
 	my %given = %{ $service->{environment} // {} };
 	my %is    = variables_of($container);
 	# A variable without a value is either unset or left as the image has it, by the version of Compose.
 	my %wanted = (variables_of($image), map { ($_ => $given{$_}) } grep { defined $given{$_} || !defined $is{$_} } keys %given);
+	my $holds_tag = sub { my ($name) = @_; !any { !$found->{tag_values}{ "$name=" . ($_->{$name} // '') } } \%is, \%wanted };
 	# Compose adds the proxies of Docker's own settings.
-	return grep { !$has_proxies || exists $given{$_} || !/_proxy\z/i } differing_keys(\%is, \%wanted);
+	return grep { !$holds_tag->($_) && (!$found->{has_proxies} || exists $given{$_} || !/_proxy\z/i) } differing_keys(\%is, \%wanted);
 }
 
 sub differing_labels {
@@ -240,7 +241,7 @@ sub differing_mounts {
 sub differing_settings {
 	my ($container, $image, $service, $project, $found) = @_;
 	return (
-		map({"variable $_"} differing_variables($container, $image, $service, $found->{has_proxies})),
+		map({"variable $_"} differing_variables($container, $image, $service, $found)),
 		map({"mount $_"} differing_mounts($container, $image, $service, $project)),
 		map({"config $_"} @{ $found->{configs} }),
 		map({"port $_"} differing_ports($container, $service)),

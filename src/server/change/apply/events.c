@@ -36,6 +36,7 @@ static const struct event_type {
 	{"begin", "apply", "", false, NULL},
 	{"apply", "apply", "", false, NULL},
 	{"validate", "apply", "test after ", true, NULL},
+	{"keep", "apply", "after ", true, NULL},
 	{"evidence", "apply", "logs after ", true, NULL},
 	{"undo", "rollback", "undo ", true, NULL},
 	{"settle", "rollback", "settle after ", true, NULL},
@@ -309,8 +310,8 @@ static void read_expiry(struct apply *a, const char *event)
  */
 static char *cut_result(const struct job_step *s, char *output)
 {
-	static const char *const types[] = {
-		TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE, TYPE_BACKUP, "guest", NULL};
+	static const char *const types[] = {TYPE_FILE, TYPE_PATH, TYPE_PACKAGE, TYPE_COMPOSE,
+		TYPE_CHECKOUT, TYPE_BACKUP, "guest", NULL};
 	char *line = str_starts(output, RESULT) ? output : strstr(output, "\n" RESULT);
 	CLEANUP_FREE char *type = xstrndup(s->words, strcspn(s->words, " "));
 	char *value, *rest;

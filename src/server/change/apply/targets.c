@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/safe.h"
+#include "server/change/apply/file_diffs.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/waves.h"
 #include "base/codec/doc.h"
@@ -186,24 +187,17 @@ static int take_show(struct preview *l, struct target *t, const struct buf *text
 			return -1;
 	for (size_t i = 0; i < t->facts.n; i++)
 		redact_fact(&t->facts.v[i], l);
+	if (str_eq(type->name, TYPE_CHECKOUT))
+		file_diffs_read(t, env, l->host, &lines);
 	return 0;
 }
 
 static bool is_open(const struct preview *l, const struct target *t, const struct buf *text)
 {
-	const char *reference = l->read->references[l->step];
-	CLEANUP(buf_finish) struct buf redacted = {0};
+	const struct host_file f = {l->host, t->object, l->read->references[l->step], l->is_public};
 
-	if (!target_has(t, "content") || target_has(t, "hidden") || text->len > CONTENT_MAX ||
-		file_is_secret(&l->host->secret_files, t->object) ||
-		!file_stays_open(t->object, l->is_public, buf_str(text), text->len))
-		return false;
-	if (!reference)
-		return file_is_open(t->object, l->is_public, buf_str(text), text->len);
-	if (redact_is_whole(reference, strlen(reference)))
-		return false;
-	file_redact(&redacted, &l->read->env.redact, t->object, buf_str(text), text->len);
-	return !file_gains_secret(t->object, reference, buf_str(&redacted));
+	return target_has(t, "content") && !target_has(t, "hidden") && text->len <= CONTENT_MAX &&
+	       host_file_is_open(&f, &l->read->env.redact, text);
 }
 
 static int find_secrets(const struct preview *l, struct target *t, const struct step *s,
@@ -330,7 +324,7 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 		return 0;
 	if (base64_decode(&text, value, strlen(value), NULL))
 		return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
-	if (text.len > (is_content ? CONTENT_MAX + 1 : TEXT_MAX))
+	if (text.len > (is_content || step_is(s, TYPE_CHECKOUT) ? CONTENT_MAX + 1 : TEXT_MAX))
 		return err_set(e, ERR_LIMIT,
 			"the file or other target of the step is too large for a review");
 	if (is_content)

@@ -81,8 +81,8 @@ char *auto_boundary_line(struct server_core *core, const struct host *h, const c
 		return xstrdup(AUTO_SECURITY_LINE);
 	if (!auto_project(object) || !files || !series)
 		return NULL;
-	return xasprintf(AUTO_PATCH_LINE "%s in=%s from=%s* to=%s*", auto_project(object), files,
-		series, series);
+	return xasprintf(AUTO_PATCH_LINE "%s in=%s from=%s* to=%s*%s", auto_project(object), files,
+		series, series, doc_bool(doc_get(offer, "push")) ? " push=yes" : "");
 }
 
 char *auto_list_probed(const struct finding *services)

@@ -102,7 +102,8 @@ static bool step_touches(const struct step *s, const struct doc *piece)
 
 	if (s->argv.n)
 		return command_touches(s, piece);
-	if (!s->object || str_in(s->verb, harmless))
+	/* A checkout changes only files that its remote has. */
+	if (!s->object || str_in(s->verb, harmless) || step_is(s, TYPE_CHECKOUT))
 		return false;
 	/* A step can name several packages. */
 	if (s->object[0] != '/')

@@ -98,8 +98,8 @@ static char *command_of(const struct step *s)
 
 /*
  * Describe what a step acts on, with the step's parameters, such as the target of a link. The id of
- * a saved copy is omitted, and so are the images of an update, which its diff shows, and the number
- * of an offer. Caller frees.
+ * a saved copy is omitted, and so are the images of an update or the commits of a checkout, which
+ * its diff shows, and the number of an offer. Caller frees.
  */
 static char *object_of(const struct step *s)
 {
@@ -115,7 +115,8 @@ static char *object_of(const struct step *s)
 	buf_adds(&text, s->object);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		if (!str_eq(s->params.keys.v[i], "copy") &&
-			!(step_is(s, TYPE_COMPOSE) && str_in(s->params.keys.v[i], in_diff)))
+			!((step_is(s, TYPE_COMPOSE) || step_is(s, TYPE_CHECKOUT)) &&
+				str_in(s->params.keys.v[i], in_diff)))
 			buf_addf(&text, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
 	return buf_take(&text);
 }

@@ -29,15 +29,19 @@
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
-	const char *words, *params[5];
+	const char *words, *params[6];
+	bool deploys; /* only after the pull of a checkout */
 } update_steps[] = {
-	{"package upgrade all", {"offer", "except"}},
-	{"package upgrade security", {"offer", "except"}},
-	{"package full-upgrade all", {"offer", "except"}},
-	{"package refresh all", {"daily"}},
-	{"compose update /*", {"from", "to", "in", "backup"}},
-	{"compose patch /*", {"from", "to", "in", "backup"}},
-	{"reboot host if-needed", {NULL}},
+	{"package upgrade all", {"offer", "except"}, false},
+	{"package upgrade security", {"offer", "except"}, false},
+	{"package full-upgrade all", {"offer", "except"}, false},
+	{"package refresh all", {"daily"}, false},
+	{"compose update /*", {"from", "to", "in", "backup", "push"}, false},
+	{"compose patch /*", {"from", "to", "in", "backup", "push"}, false},
+	{"reboot host if-needed", {NULL}, false},
+	{"checkout pull /*", {"from", "to"}, false},
+	{"compose up /*", {"images"}, true},
+	{"container restart *", {"engine"}, true},
 };
 
 /* The offers of one finding. */
@@ -50,12 +54,13 @@ struct offers {
 
 CORE_PART(last_pass_ms, int64_t, NULL)
 
-static bool is_update_step(const struct step *s)
+static bool is_update_step(const struct step *s, const struct step *first)
 {
 	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->type, s->verb, s->object);
 
 	for (size_t i = 0; i < sizeof update_steps / sizeof *update_steps; i++) {
-		bool fits = !fnmatch(update_steps[i].words, words, 0);
+		bool fits = !fnmatch(update_steps[i].words, words, 0) &&
+			    (!update_steps[i].deploys || step_is(first, TYPE_CHECKOUT));
 
 		for (size_t k = 0; k < s->params.keys.n; k++)
 			fits = fits && str_in(s->params.keys.v[k], update_steps[i].params);
@@ -87,7 +92,7 @@ static int read_offer(
 	if (proposal_from_doc(p, d, "the offer", o->core->estate->catalogue, e))
 		return -1;
 	for (size_t i = 0; i < p->step_count; i++)
-		if (!is_update_step(&p->steps[i]))
+		if (!is_update_step(&p->steps[i], p->steps))
 			return err_set(e, ERR_REFUSED, "step %zu is not an update", i + 1);
 	return change_complete(o->core, p, e);
 }

@@ -8,6 +8,7 @@
 #include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "config/estate.h"
 #include "config/gate/gate.h"
@@ -298,11 +299,11 @@ static void follow_copy(
 }
 
 /* Only the edit follows, so that whatever had drifted before still shows as drift. */
-static void follow_image_edit(
-	const struct written *w, const char *name, const char *old_id, const char *new_id)
+static void follow_image_edit(const struct written *w, const struct strs *result, const char *name,
+	const char *old_id, const char *new_id)
 {
-	const struct strmap *params = &w->step->params;
-	CLEANUP_FREE char *path = path_join(w->step->object, name), *text = NULL;
+	CLEANUP_FREE char *path = *name == '/' ? xstrdup(name) : path_join(w->step->object, name);
+	CLEANUP_FREE char *text = NULL;
 	CLEANUP_FREE char *below = xasprintf(WATCH_CHECK "%s", path);
 	CLEANUP_FREE char *old_token = token_of(w, path, old_id);
 	const char *old = current_text(w, below);
@@ -312,7 +313,7 @@ static void follow_image_edit(
 	if (str_eq(old, old_token))
 		text = token_of(w, path, new_id);
 	else
-		text = image_edits_apply(old, strmap_get(params, "from"), strmap_get(params, "to"));
+		text = image_edits_apply(old, name, result, &w->step->params);
 	put_reference(w, below, text);
 	follow_copy(w, path, old_id, new_id);
 }
@@ -333,6 +334,61 @@ void follow_image_edits(struct proposal *refs, const struct server_core *core, c
 
 		strs_split(&parts, words.v[i], ':');
 		if (parts.n == 4 && str_eq(parts.v[0], "edited") && strs_has(&names, parts.v[1]))
-			follow_image_edit(&w, parts.v[1], parts.v[2], parts.v[3]);
+			follow_image_edit(&w, &words, parts.v[1], parts.v[2], parts.v[3]);
+	}
+}
+
+/* ---- the files that a move of a checkout has changed ---- */
+
+/* True if a watched file was as its reference says. Any other drift must still show. */
+static bool had_no_drift(const struct written *w, const struct target *t, const char *old_id)
+{
+	const struct redact keyed = core_redact(w->core);
+	const char *path = w->step->object;
+	CLEANUP_FREE char *below = xasprintf(WATCH_CHECK "%s", path);
+	CLEANUP_FREE char *token = token_of(w, path, old_id);
+	const char *old = current_text(w, below);
+	CLEANUP(buf_finish) struct buf text = {};
+	char hash[SHA256_HEX];
+
+	if (!old)
+		return !*old_id;
+	file_hide(&text, &keyed, path, old, strlen(old));
+	sha256_hex(hash, buf_str(&text), text.len);
+	return str_eq(old, token) || str_eq(hash, strmap_get(&t->old_hashes, path));
+}
+
+static void follow_moved_file(struct written w, const struct target *t, const struct strs *parts)
+{
+	const struct check *files = catalogue_check(w.core->estate->catalogue, WATCH_CHECK);
+	const struct strs result = {.v = parts->v + 2, .n = parts->n - 2};
+	CLEANUP(step_finish)
+	struct step s = {.type = xstrdup(TYPE_FILE),
+		.verb = xstrdup(str_eq(result.v[0], "absent") ? "remove" : "write"),
+		.object = xstrdup(parts->v[0]),
+		.content = xstrdup(strmap_get(&t->new_texts, parts->v[0]))};
+
+	s.content_len = s.content ? strlen(s.content) : 0;
+	w.step = &s;
+	if (files && path_is_within(s.object, t->object) && manifest_fits_git(s.object + 1) &&
+		refs_cover(w.core->refs, w.host, files, s.object) && read_result(&w, &result) &&
+		had_no_drift(&w, t, parts->v[1]))
+		follow_check(&w, files);
+}
+
+void follow_checkout(struct proposal *refs, const struct server_core *core, const struct target *t,
+	const char *result)
+{
+	const struct written w = {
+		.refs = refs, .core = core, .host = fleet_host(core->estate->fleet, t->host)};
+	CLEANUP(strs_finish) struct strs words = {};
+
+	strs_split(&words, result, ' ');
+	for (size_t i = 0; w.host && i < words.n; i++) {
+		CLEANUP(strs_finish) struct strs parts = {};
+
+		strs_split(&parts, words.v[i], ':');
+		if (parts.n > 2)
+			follow_moved_file(w, t, &parts);
 	}
 }

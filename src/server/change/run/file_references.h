@@ -12,5 +12,9 @@ void follow_file(struct proposal *refs, const struct server_core *core, const st
 /* The same for a compose step, whose result has "edited:NAME:OLD_ID:NEW_ID" for each file. */
 void follow_image_edits(struct proposal *refs, const struct server_core *core, const struct step *s,
 	const char *result);
+/* The same for a checkout step, whose result has "PATH:OLD_ID:RESULT" for each file. The last part
+ * is the result of a file step, with colons for its blanks. */
+void follow_checkout(struct proposal *refs, const struct server_core *core, const struct target *t,
+	const char *result);
 
 #endif

@@ -2,62 +2,94 @@
 
 #include "server/change/run/image_edits.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
-#include "base/strs.h"
 
-#define KEY_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
-#define NAME_CHARS KEY_CHARS ":/@"
+#define NAME_CHARS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-:/@$"
 
-/* True if the text starts with the key "image", or with one like "x-app-image". */
-static bool is_image_key(const char *text)
+enum { WORD_TYPE, WORD_FILE, WORD_OLD, WORD_NEW, WORD_COUNT };
+
+/* Decode the escapes \0NNN. Caller frees. */
+static char *decode(const char *word)
 {
-	const char *at = text + strspn(text, " ");
-	CLEANUP_FREE char *key = xstrndup(at, strspn(at, KEY_CHARS));
-
-	return at[strlen(key)] == ':' &&
-	       (str_eq(key, "image") || (str_starts(key, "x-") && str_ends(key, "image")));
-}
-
-/* Return the start of the next image's name outside a comment, or the end of the text. */
-static const char *find_name(const char *start, const char *at)
-{
-	while (*at && !((at == start || strchr("\n{,", at[-1])) && is_image_key(at)))
-		at += *at == '#' ? strcspn(at, "\n") : 1;
-	if (!*at)
-		return at;
-	at += strcspn(at, ":") + 1;
-	at += strspn(at, " ");
-	if (*at == '&') {
-		at += 1 + strspn(at + 1, NAME_CHARS);
-		at += strspn(at, " ");
-	}
-	return at + (*at == '"' || *at == '\'');
-}
-
-char *image_edits_apply(const char *text, const char *from, const char *to)
-{
-	CLEANUP(strs_finish) struct strs old = {0}, new = {0};
-	CLEANUP(strmap_finish) struct strmap names = {0};
 	struct buf out = {0};
 
-	strs_split(&old, from, ',');
-	strs_split(&new, to, ',');
-	for (size_t i = 0; i < old.n && i < new.n; i++) {
-		/* A file gets the digest only if it has had one. */
-		if (!strchr(old.v[i], '@'))
-			new.v[i][strcspn(new.v[i], "@")] = '\0';
-		strmap_set(&names, old.v[i], new.v[i]);
-	}
-	for (const char *start = text; *text;) {
-		const char *at = find_name(start, text);
-		CLEANUP_FREE char *name = xstrndup(at, strspn(at, NAME_CHARS));
+	while (*word) {
+		unsigned char byte = (unsigned char)*word;
+		int length = 1;
 
-		buf_add(&out, text, (size_t)(at - text));
-		buf_adds(&out, strmap_get(&names, name) ? strmap_get(&names, name) : name);
-		text = at + strlen(name);
+		sscanf(word, "\\0%3hho%n", &byte, &length);
+		buf_addc(&out, (char)byte);
+		word += length;
 	}
 	return buf_take(&out);
+}
+
+/* True if these bytes are part of `images`, apart from the braces that close a variable. */
+static bool is_part_of(const char *images, const char *text, size_t n)
+{
+	CLEANUP(buf_finish) struct buf part = {0};
+
+	for (size_t i = 0; i < n; i++)
+		buf_add(&part, text + i, text[i] != '}');
+	return images && !strchr(buf_str(&part), ',') && strstr(images, buf_str(&part));
+}
+
+static bool is_approved(const char *old, const char *new, const struct strmap *params)
+{
+	size_t was = strlen(old), is = strlen(new);
+
+	for (; was && is && *old == *new; was--, is--)
+		old++, new ++;
+	for (; was && is && old[was - 1] == new[is - 1]; was--)
+		is--;
+	return is_part_of(strmap_get(params, "from"), old, was) &&
+	       is_part_of(strmap_get(params, "to"), new, is);
+}
+
+/* Replace a setting wherever it begins a line or an entry of a map, except in comments. */
+static char *replace_setting(const char *text, const char *old, const char *new)
+{
+	struct buf out = {0};
+	size_t n = strlen(old);
+	bool may_begin = true;
+
+	while (*text) {
+		size_t length = *text == '#' ? strcspn(text, "\n") : 1;
+
+		if (may_begin && str_starts(text, old) && !strspn(text + n, NAME_CHARS)) {
+			buf_adds(&out, new);
+			text += n;
+			may_begin = false;
+			continue;
+		}
+		may_begin = strchr("\n{,", *text) || (may_begin && *text == ' ');
+		buf_add(&out, text, length);
+		text += length;
+	}
+	return buf_take(&out);
+}
+
+char *image_edits_apply(
+	const char *text, const char *name, const struct strs *result, const struct strmap *params)
+{
+	char *edited = xstrdup(text);
+
+	for (size_t i = 0; i < result->n; i++) {
+		CLEANUP(strs_finish) struct strs word = {0};
+		CLEANUP_FREE char *old = NULL, *new = NULL, *before = NULL;
+
+		strs_split(&word, result->v[i], ':');
+		if (word.n != WORD_COUNT || !str_eq(word.v[WORD_TYPE], "setting") ||
+			!str_eq(word.v[WORD_FILE], name))
+			continue;
+		old = decode(word.v[WORD_OLD]);
+		new = decode(word.v[WORD_NEW]);
+		if (*old && is_approved(old, new, params))
+			edited = replace_setting(before = edited, old, new);
+	}
+	return edited;
 }

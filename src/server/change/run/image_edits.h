@@ -2,8 +2,14 @@
 #ifndef OPSDECK_SERVER_CHANGE_RUN_IMAGE_EDITS_H
 #define OPSDECK_SERVER_CHANGE_RUN_IMAGE_EDITS_H
 
-/* Return `text` with the new names of the images. `from` and `to` are the step's params of these
- * names. This must agree with replace_images in src/host/images/common.pl. Caller frees. */
-char *image_edits_apply(const char *text, const char *from, const char *to);
+#include "base/strs.h"
+
+/*
+ * Return `text` with the edits that the words of the step's result report for the file `name`, each
+ * as "setting:NAME:OLD:NEW"; see print_edits in src/host/unprivileged/images/places.pl. An edit
+ * counts only if it changes no more than the step's params `from` and `to` do. Caller frees.
+ */
+char *image_edits_apply(
+	const char *text, const char *name, const struct strs *result, const struct strmap *params);
 
 #endif

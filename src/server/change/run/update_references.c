@@ -338,6 +338,9 @@ void follow_references(struct proposal *out, struct server_core *core, const str
 			follow_hosts(&hosts, core, s);
 		if (step_is(s, TYPE_COMPOSE) && is_done(c, s->host, waves))
 			follow_image_edits(out, core, s, outcome_result(o, s));
+		if (step_is(s, TYPE_CHECKOUT) && is_done(c, s->host, waves))
+			follow_checkout(out, core, &c->row.binding.targets[s - c->p.steps],
+				outcome_result(o, s));
 		for (size_t i = 0; i < hosts.n; i++)
 			follow_file(out, core, s, hosts.v[i], outcome_result(o, s));
 	}

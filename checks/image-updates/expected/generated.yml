@@ -6,7 +6,7 @@ items:
   text: can be updated
 - name: web/nginx (2)
   state: ok
-  text: "not proposed: git tracks its compose file in /srv: change the tag there"
+  text: "not proposed: Ansible or another tool writes compose.yaml: change the tag there"
 - name: web/site
   state: ok
   text: can be updated

@@ -1,0 +1,189 @@
+#!/bin/sh
+# Finds out what commits that nobody has approved would make of a checkout's projects; for checkout.sh.
+#
+# `include` and `env_file` can name any file, and a variable can put a secret into the name of an image. So Compose runs
+# without rights and without a network, in a root directory that has only programs, the commit's files, and copies of the
+# untracked env files without their secrets.
+
+scratch=/run/opsdeck-checkout
+root=$scratch/root
+
+# Print "DIRECTORY NAME FILES ENV_FILES" for the running projects in the checkout. An empty list is "-".
+running_projects() {
+	docker ps -f label=com.docker.compose.oneoff=False --format "$(for key in .working_dir '' .config_files .environment_file; do
+		printf '{{or (.Label "com.docker.compose.project%s") "-"}} ' "$key"
+	done)" | awk -v top="$object/" 'NF == 4 && index($1 "/", top) == 1 && $0 !~ /[^ -~]|\/[.][.]?[\/, ]/ { print length($3), $0 }' |
+		sort -k 2,2 -k 1,1nr | awk '!seen[$2]++ { print $2, $3, $4, $5 }' | while read -r directory rest; do
+		if [ "$(checkout_of "$directory/.")" = "$object" ] && ! is_barred "$directory"; then
+			echo "$directory $rest"
+		fi
+	done
+}
+
+# describe_project DIRECTORY TEMPLATE: for each of its running containers.
+describe_project() {
+	docker ps -q -f "label=com.docker.compose.project.working_dir=$1" -f label=com.docker.compose.oneoff=False |
+		xargs -r docker container inspect -f "$2"
+}
+
+# may_be_touched DIRECTORY LISTS: true if $scratch/changed has a path in the directory, or the project can reach out of it.
+may_be_touched() {
+	directory="$1/" awk 'index($0, ENVIRON["directory"]) == 1 { found = 1 } END { exit !found }' "$scratch/changed" ||
+		echo "$2" | tr ', ' '\n' | directory="$1/" awk '/^\// && index($0, ENVIRON["directory"]) != 1 { found = 1 } END { exit !found }' ||
+		find "$1" -maxdepth 3 \( -name '*.y*ml' -o -name '*.env' \) \( -type l -o -type f -size -1000k -exec grep -qF -e ../ -e "$object" {} \; \) \
+			-print 2>/dev/null | grep -q .
+}
+
+# Copy an env file. A value stays if the containers show it anyway, or Compose may need its type: a number, a switch or a relative path.
+mask_values() {
+	awk -v quotes="[\"']" 'FILENAME != "-" { shown = shown "\n" $0; next }
+		sub(/^[ \t]*(export +)?/, "") && match($0, /^[A-Za-z_][A-Za-z0-9_.]* *[=:] */) {
+			name = $0; sub(/ *[=:].*/, "", name)
+			value = substr($0, RLENGTH + 1); sub(/[ \t]+#.*|[ \t\r]+$/, "", value); gsub(quotes, "", value)
+			is_plain = value ~ /^([0-9][0-9.]?[0-9]?[0-9]?[0-9]?[a-zA-Z]?[a-zA-Z]?|[0-9]+[.][0-9]+[.][0-9]+[.][0-9]+|true|false|[.][.]?\/[A-Za-z0-9_.\/-]*)$/
+			if (value != "" && (toupper(name) ~ /PASS|SECRET|KEY|TOKEN|PIN$/ || !(is_plain || name == "COMPOSE_PROFILES" || index(shown, value))))
+				value = "/hidden-" name
+			print name "=" value
+		}' "$scratch/shown" -
+}
+
+# add_env_files DIRECTORY ENV_FILES: the commit's own files replace these later.
+add_env_files() {
+	local above="$1" file path
+	describe_project "$1" '{{.Config.Image}}{{range .Mounts}} {{.Source}} {{.Name}}{{end}}' >"$scratch/shown"
+	{
+		echo "$2" | tr , '\n' | grep ^/ || true
+		find "$1" -maxdepth 2 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
+		while [ "$above" != "$object" ] && above=${above%/*}; do
+			find "$above" -maxdepth 1 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
+		done
+	} 2>/dev/null | while IFS= read -r file; do
+		if [ -f "$file" ] && may_obey "$file"; then
+			for path in "$file" "$(readlink -f "$file")"; do
+				mkdir -p "$root${path%/*}"
+				head -c 1000000 "$file" | mask_values >"$root$path"
+			done
+		fi
+	done
+}
+
+# make_root COMMIT: for the projects in $scratch/candidates. Root writes there only before the commit's links exist.
+make_root() {
+	local directory env path
+	mkdir -p "$root"
+	mount -t tmpfs -o mode=755,size=512m,nosuid,nodev commit "$root"
+	mkdir -p "$root$object" "$root/dev"
+	while read -r directory _ _ env; do
+		add_env_files "$directory" "$env"
+	done <"$scratch/candidates"
+	chown -R "$(owner_of_checkout "$object")" "$root$object"
+	in_checkout "$object" unpack "$1" "$root$object" >/dev/null 2>&1 || refuse cannot-unpack commit="$1"
+	touch "$root/dev/null"
+	mount --bind /dev/null "$root/dev/null"
+	for path in /bin /sbin /lib /lib64 /usr/bin /usr/sbin /usr/lib /usr/lib64 /usr/libexec /usr/local/bin /usr/local/lib /usr/local/libexec; do
+		mkdir -p "$root${path%/*}"
+		if [ -h "$path" ]; then
+			cp -P "$path" "$root$path"
+		elif [ -d "$path" ] && mkdir "$root$path"; then
+			mount --bind "$path" "$root$path"
+		fi
+	done
+}
+
+# confined COMMAND...: run it in that root directory.
+confined() (
+	ulimit -d 1048576
+	drop_root anybody 65533:65533 timeout -s KILL 30 env -i PATH="$PATH" HOME=/nonexistent unshare -n chroot "$root" -- "$@" </dev/null 2>/dev/null
+)
+
+# resolve DIRECTORY NAME FILES ENV_FILES [OPTION]: print the project's JSON, with the files that a compose step would use. The
+# status is 2 if the commit has none.
+resolve() {
+	local overrides
+	overrides=$(directory="$1/" awk 'index($0, ENVIRON["directory"]) == 1 && substr($0, length(ENVIRON["directory"]) + 1) ~ /^(docker-)?compose[.]override[.]ya?ml$/' "$scratch/changed")
+	# shellcheck disable=SC2016,SC2046 # a script; a list of words
+	confined sh -fc 'cd "$0" || exit 2
+		options="--project-name=$1 $2" has_file=
+		shift 2
+		for file; do
+			case $file in
+			--*) options="$options $file" ;;
+			*) [ ! -e "$file" ] || options="$options --file=$file" has_file=yes ;;
+			esac
+		done
+		[ -n "$has_file" ] || [ -n "$(find . -maxdepth 1 -name compose.y*ml -o -name docker-compose.y*ml)" ] || exit 2
+		docker compose $options config --format json || exit 1' "$1" "$2" "${5-}" \
+		$(echo "$4" | tr , '\n' | sed -n 's|^/|--env-file=/|p') $(echo "$3,$overrides" | tr , '\n' | awk '/^\// && !seen[$0]++')
+}
+
+services_in() {
+	describe_project "$1" '{{index .Config.Labels "com.docker.compose.service"}}'
+}
+
+# resolve_all COMMIT SIDE: write $scratch/SIDE.N for candidate N, and its status into $scratch/SIDE.N.status.
+resolve_all() {
+	local number=0 directory name files env status service
+	make_root "$1"
+	while read -r directory name files env; do
+		number=$((number + 1)) status=0
+		resolve "$directory" "$name" "$files" "$env" >"$scratch/$2.$number" || status=$?
+		# Compose leaves out the services of a profile, even if they run.
+		for service in $(services_in "$directory"); do
+			if [ $status = 0 ] && ! grep -qF "    \"$service\": {" "$scratch/$2.$number"; then
+				resolve "$directory" "$name" "$files" "$env" '--profile=*' >"$scratch/$2.$number" || status=$?
+				break
+			fi
+		done
+		echo $status >"$scratch/$2.$number.status"
+	done <"$scratch/candidates"
+	umount -l "$root"
+}
+
+# Call this first in a phase that resolves commits. It starts the phase again.
+open_scratch() {
+	need_namespace
+	mkdir -p "$scratch"
+	mount -t tmpfs -o mode=711,size=64m,nosuid,nodev scratch "$scratch"
+}
+
+# Print the lines of standard input whose last field is, or has in it, a changed file that is not one of Compose.
+with_changed_file() {
+	awk 'FILENAME != "-" { if ($0 !~ /(compose[^\/]*[.]ya?ml|\/[.]env)$/) changed[$0]; next }
+		{ source = $0; sub(/^[^\/]*/, "", source) }
+		source != "" && source != "/" { for (path in changed) if (index(path "/", source "/") == 1) { print; next } }' "$scratch/changed" -
+}
+
+# compare_project DIRECTORY NUMBER
+compare_project() {
+	local found
+	# shellcheck disable=SC2046 # a list of words
+	found=$("$lib/opsdeck-images" changes "$scratch/old.$2" "$scratch/new.$2" $(services_in "$1")) || found=unresolved
+	{
+		printf '%s\n' "$found" | grep -v '^builds ' || true
+		printf '%s\n' "$found" | grep '^builds ' | with_changed_file
+	} | directory=$1 awk 'NF { $1 = $1 " " ENVIRON["directory"]; print }'
+}
+
+# compare_commits FROM TO: print "WORD DIRECTORY DETAIL" for the running projects. The words are "gone", "unresolved", "mounts"
+# for a container with a changed file, and those of print_changes in opsdeck-images. $scratch/described must be there.
+compare_commits() {
+	local number=0 directory name lists
+	sed -n 's/^changed //p' "$scratch/described" | top="$object/" awk '{ print ENVIRON["top"] $0 }' >"$scratch/changed"
+	running_projects | while read -r directory name lists; do
+		describe_project "$directory" '{{range .Mounts}}{{slice $.Name 1}} {{println .Source}}{{end}}' | with_changed_file |
+			cut -d ' ' -f 1 | sort -u | directory=$directory awk '{ print "mounts", ENVIRON["directory"], $0 }' >&3
+		! may_be_touched "$directory" "$lists" || echo "$directory $name $lists"
+	done 3>&1 >"$scratch/candidates"
+	[ -s "$scratch/candidates" ] || return 0
+	resolve_all "$1" old
+	resolve_all "$2" new
+	while read -r directory _; do
+		number=$((number + 1))
+		case $(cat "$scratch/old.$number.status" "$scratch/new.$number.status" | xargs) in
+		'2 2') ;;
+		*2) echo "gone $directory" ;;
+		*0) compare_project "$directory" "$number" ;;
+		*) echo "unresolved $directory" ;;
+		esac
+	done <"$scratch/candidates"
+}

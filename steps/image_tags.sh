@@ -1,0 +1,256 @@
+#!/bin/sh
+# Changes the tags of an update where they are written, and commits that; for image_updates.sh. A NAME is the path of a
+# file, without the project's directory if it is in there.
+#
+#   $dir/edited            the NAMEs of the files that the step has begun to edit
+#   $dir/old.N, new.N      such a file before and after; see saved_as
+#   $dir/values            "VARIABLE OLD NEW" for the variables that have changed
+
+path_named() {
+	case $1 in
+	/*) echo "$1" ;;
+	*) echo "$object/$1" ;;
+	esac
+}
+
+# saved_as old|new|found NAME
+saved_as() {
+	echo "$dir/$1.$(echo "$2" | tr / %)"
+}
+
+# find_edits OLD NEW...: set $edits to "NAME OFFSET OLD NEW [VARIABLE]" for each setting that changes, or refuse. The
+# texts are for `printf %b`. Call may_use first.
+# shellcheck disable=SC2154 # try_compose sets $compose_files
+find_edits() {
+	local word detail
+	edits=$({
+		printf '%s\n' "$compose_files" | sed 's/^/file /'
+		containers | awk '$3 == "running" { print "runs", $4 }'
+	} | "$lib/opsdeck-images" edits "$object" "$(labelled environment_file | paste -sd ,)" "$@") || refuse tags-unknown
+	read -r word word detail <<-END
+		$(printf '%s\n' "$edits" | grep '^fixed ')
+	END
+	case $word in
+	unwritten) refuse tag-not-found image="$detail" ;;
+	split) refuse tag-in-pieces image="$detail" ;;
+	sibling) refuse tag-moves-another image="$detail" ;;
+	shared) refuse tag-shared project="$detail" ;;
+	reused) refuse tag-variable-reused variable="$detail" ;;
+	esac
+	edits=$(printf '%s\n' "$edits" | top="$object/" awk 'sub(/^edit /, "") { print index($0, ENVIRON["top"]) == 1 ? substr($0, length(ENVIRON["top"]) + 1) : $0 }')
+	! printf '%s\n' "$edits" | awk 'NF && ($1 ~ /[^A-Za-z0-9_.\/@+-]/ || $2 !~ /^[0-9]+$/)' | grep -q . || refuse tag-file-unusual
+}
+
+edited_files() {
+	printf '%s\n' "$edits" | cut -d ' ' -f 1 | sort -u
+}
+
+# need_editable NAME: no ordinary account can change a file that passes, or the way to it.
+need_editable() {
+	local file
+	file=$(path_named "$1")
+	refuse_barred "$file"
+	may_obey "$file" || refuse "$distrust"
+	[ "$(stat -c '%F %h' "$file")" = 'regular file 1' ] || refuse file-not-plain file="$1"
+}
+
+# git_status NAME: print "STATUS NAME TOP" if the file is in a checkout; see print_status in opsdeck-checkout.
+git_status() {
+	local file top status=distrusted
+	file=$(path_named "$1")
+	top=$(checkout_of "$file") || return 0
+	if may_use_checkout "$top"; then
+		status=$(in_checkout "$top" status "${file#"$top"/}" 2>/dev/null) || status=unreadable
+	fi
+	among 'commit busy detached changed behind distrusted unreadable' "$status" || return 0
+	echo "$status $1 $top"
+}
+
+# Set $edits for the step, whose param `in` must name their files.
+# shellcheck disable=SC2046 # a list of words
+need_edits() {
+	local name
+	edits=''
+	[ -n "$(image_changes | awk '$1 != $2')" ] || return 0
+	find_edits $(image_changes | cut -d ' ' -f 1,2)
+	for name in $(edited_files); do
+		echo "$p_in" | tr , '\n' | grep -qxF -- "$name" || refuse file-not-named file="$name"
+		need_editable "$name"
+	done
+}
+
+edits_state() {
+	local name
+	need_edits
+	for name in $(edited_files); do
+		git_status "$name" | sed 's/^/git /'
+	done
+}
+
+show_commits() {
+	local status name top
+	old git | while read -r status name top; do
+		case $status in
+		commit) if [ -n "$p_push" ]; then fact tag-pushed file="$name" checkout="$top"; else fact tag-committed file="$name" checkout="$top"; fi ;;
+		busy) fact stays-uncommitted file="$name" why="$(fact git-busy checkout="$top")" ;;
+		detached) fact stays-uncommitted file="$name" why="$(fact git-detached checkout="$top")" ;;
+		changed) fact stays-uncommitted file="$name" why="$(fact git-changed)" ;;
+		behind) fact stays-uncommitted file="$name" why="$(fact git-behind checkout="$top")" ;;
+		distrusted) may_use_checkout "$top" || fact stays-uncommitted file="$name" why="$distrust" ;;
+		unreadable) fact stays-uncommitted file="$name" why="$(fact git-unreadable checkout="$top")" ;;
+		esac
+	done
+}
+
+# foresee_edits IMAGE: print "in IMAGE NAME" and "variable IMAGE NAME" for any update of it, or refuse.
+foresee_edits() {
+	local name file
+	find_edits "$1" -
+	for name in $(edited_files); do
+		need_editable "$name"
+		file=$(path_named "$name")
+		if head -c 1024 "$file" | grep -Eiq '#.*(ansible.managed|(managed|generated) by|auto-?generated|automatically generated|will be overwritten)'; then
+			refuse tag-file-generated file="$name"
+		fi
+		# A commit would make the branches diverge.
+		[ "$(git_status "$name" | cut -d ' ' -f 1)" != behind ] || refuse take-commits-first checkout="$(checkout_of "$file")"
+		echo "in $1 $name"
+	done
+	printf '%s\n' "$edits" | image=$1 awk '$5 { print "variable", ENVIRON["image"], $5; exit }'
+}
+
+# ---- applying
+
+# put_file NAME SOURCE: replace the file by a rename, and keep its owner, mode and ACL.
+put_file() (
+	file=$(path_named "$1")
+	may_obey "$file" || refuse "$distrust"
+	staged=${file%/*}/.opsdeck-new.${file##*/}
+	umask 077
+	rm -f "$staged"
+	cp -a "$2" "$staged"
+	sync "$staged"
+	mv -T "$staged" "$file"
+	sync "${file%/*}/"
+)
+
+# keep_content NAME SOURCE: keep a copy as the file step does, and print its content ID.
+keep_content() (
+	object=$(path_named "$1")
+	content=$(name_content <"$2")
+	keep_copy "$content" <"$2"
+	echo "$content"
+)
+
+edit_file() {
+	local saved name offset was is old new
+	saved=$(saved_as old "$1")
+	cp -a "$(path_named "$1")" "$saved"
+	cp -a "$saved" "$dir/edit"
+	printf '%s\n' "$edits" | while read -r name offset was is _; do
+		[ "$name" = "$1" ] || continue
+		cp "$dir/edit" "$dir/unedited"
+		{ head -c "$offset" "$dir/unedited" && printf %b "$is" && tail -c +$((offset + $(printf %b "$was" | wc -c) + 1)) "$dir/unedited"; } >"$dir/edit"
+		printf ' setting:%s:%s:%s' "$1" "$was" "$is" >>"$dir/result"
+	done
+	rm "$dir/unedited"
+	old=$(keep_content "$1" "$saved")
+	new=$(keep_content "$1" "$dir/edit")
+	if is_sealed "$old"; then
+		true >"$var/sealed/$new"
+	fi
+	mv "$dir/edit" "$(saved_as new "$1")"
+	echo "$1" >>"$dir/edited"
+	sync "$saved" "$(saved_as new "$1")" "$dir/edited" "$var/sealed" "$dir"
+	put_file "$1" "$(saved_as new "$1")"
+	# Only tags have changed, so the new copy has all the secrets of the old one.
+	release_copy "$old"
+	printf ' edited:%s:%s:%s' "$1" "$old" "$new" >>"$dir/result"
+}
+
+# effective_config CHANGES: print the last output of `compose config` with these changes to the images of its services.
+# The extensions have no effect, and an env_file may pass on the variable of a tag. This tests the edits, and so cannot use them.
+effective_config() {
+	changes=$1 variables=" $(cut -d ' ' -f 1 "$dir/values" | sed 's/$/:/' | xargs) " awk '
+		BEGIN { for (i = split(ENVIRON["changes"], words); i > 0; i -= 3) new[words[i - 2]] = words[i - 1] }
+		/^[^ ]/ { section = $1 }
+		/^    [^ ]/ { key = $1 }
+		section == "services:" && /^    image: / { $2 = ($2 in new) ? new[$2] : $2 }
+		section !~ /^x-/ && !(key == "environment:" && index(ENVIRON["variables"], " " $1 " "))' "$view.out"
+}
+
+# edit_files 'SERVICE...': Compose must then see the new names of the images, and no other change.
+# shellcheck disable=SC2086,SC2046 # lists of words
+edit_files() {
+	local name was is variable expected
+	[ -n "$edits" ] || return 0
+	printf '%s\n' "$edits" | while read -r _ _ was is variable; do
+		[ -z "$variable" ] || printf '%b\n' "$was" "$is" | sed -E "s/^[^=:]*[=:] *[\"']?//" | xargs echo "$variable"
+	done >"$dir/values"
+	compose config $1 >/dev/null
+	expected=$(effective_config "$(image_changes)" | sum)
+	for name in $(edited_files); do
+		edit_file "$name"
+	done
+	# The view still has the files that were replaced.
+	need_trusted_files
+	compose config $1 >/dev/null
+	[ "$(effective_config '' | sum)" = "$expected" ] || refuse tag-used-elsewhere
+	[ ! -s "$dir/values" ] || "$lib/opsdeck-images" tag-values $(awk '{ print $1 "=" $2, $1 "=" $3 }' "$dir/values")
+}
+
+undo_edits() {
+	local name file
+	[ -e "$dir/edited" ] || return 0
+	while read -r name; do
+		file=$(path_named "$name")
+		if cmp -s "$file" "$(saved_as old "$name")"; then
+			continue
+		elif may_obey "$file" && ! cmp -s "$file" "$(saved_as new "$name")" && cp -a "$file" "$(saved_as found "$name")"; then
+			fact file-changed-again file="$name" copy="$(saved_as found "$name")"
+		fi
+		put_file "$name" "$(saved_as old "$name")"
+		fact old-tags-back file="$name"
+	done <"$dir/edited"
+}
+
+# ---- committing
+
+commit_subject() {
+	image_changes | awk -v project="${object##*/}" '
+		function version(name) { return match(name, /:[^:\/@]*(@|$)/) ? substr(name, RSTART + 1, RLENGTH - 1) : "latest" }
+		$1 != $2 {
+			name = $1
+			sub(/@.*/, "", name); sub(/.*\//, "", name); sub(/:.*/, "", name)
+			text = text (text ? ", " : project ": ") name " " version($1) " to " version($2)
+		}
+		END { gsub(/@/, "", text); print text }'
+}
+
+push_commit() {
+	local said status=0
+	said=$(in_checkout "$1" push 2>&1) || status=$?
+	case $status in
+	0) fact pushed ;;
+	3) fact not-pushed why="$(fact git-other-commits)" ;;
+	4) fact not-pushed why="$(fact git-no-upstream)" ;;
+	*) fact not-pushed why="$(fact git-says error="$(git_error "$said")")" ;;
+	esac
+}
+
+# commit_edits TOP: commit the files that had no other changes at the review, and have none now.
+commit_edits() {
+	local top="$1" job="${dir%/*}" name file said
+	shift
+	for name in $(old git | awk -v top="$top" '$1 == "commit" && $3 == top { print $2 }'); do
+		file=$(path_named "$name")
+		cmp -s "$file" "$(saved_as new "$name")" || refuse not-committed why="$(fact git-changed)"
+		set -- "$@" "${file#"$top"/}"
+	done
+	may_use_checkout "$top" || refuse not-committed why="$distrust"
+	job=${job##*/}
+	said=$(in_checkout "$top" commit "$(commit_subject)" "$(echo "$job" | cut -d - -f 1,2)" "$@" 2>&1) ||
+		refuse not-committed why="$(fact git-says error="$(git_error "$said")")"
+	fact committed files="$*" commit="${said##*"$newline"}" checkout="$top"
+	[ -z "$p_push" ] || push_commit "$top"
+}

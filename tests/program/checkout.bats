@@ -1,0 +1,105 @@
+#!/usr/bin/env bats
+# What opsdeck-checkout does to a real checkout, whose hooks and filters must never run. tests/lab/test_checkout_commits.sh has the steps.
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	umask 022
+	git init -q --bare -b main remote
+	git clone -q remote laptop 2>/dev/null
+	push 'mkdir wiki; echo 1 | tee wiki/{compose.yaml,site.conf} notes; echo .env >.gitignore'
+	git clone -q remote host
+	first=$(git -C host rev-parse HEAD)
+	printf '%s\n' '#!/bin/sh' "echo \"\$0 \$*\" >>$PWD/ran" 'exit 1' | install /dev/stdin trap
+	for hook in {pre,post}-commit post-{merge,checkout,index-change} pre-push reference-transaction; do ln -s "$PWD/trap" "host/.git/hooks/$hook"; done
+	printf '[%s]\n%s\n' core "fsmonitor=$PWD/trap" 'filter "trap"' "clean=$PWD/trap" 'filter "trap"' "smudge=$PWD/trap" \
+		commit gpgSign=true gpg "program=$PWD/trap" >>host/.git/config
+	echo 'notes filter=trap' >host/.git/info/attributes
+	echo 'my work' >>host/notes
+}
+
+push() { (cd laptop && eval "$1" >/dev/null && git add -Af && git commit -qm change && git push -q origin HEAD:main); }
+checkout() { sh "$src/src/host/opsdeck-checkout.sh" "$tmp/host" "$@" 2>&1; }
+own_git() { git -C host -c core.hooksPath=/dev/null -c core.fsmonitor=false -c filter.trap.clean= -c commit.gpgSign=false "$@"; }
+changes() { own_git status --porcelain | paste -sd ,; }
+fetch() { last=$(checkout pending | sed -n '$s/^commit //p'); }
+ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
+
+@test "only the edited file is committed, and only its own commits are pushed" {
+	echo 2 >host/wiki/site.conf
+	own_git add wiki/site.conf
+	echo TAG=1 >host/.env
+	is "$(checkout status wiki/compose.yaml) $(checkout status wiki/site.conf) $(checkout status .env)" 'commit changed untracked'
+	echo 2 >host/wiki/compose.yaml
+	checkout commit 'wiki: 1 to 2' P-7 wiki/compose.yaml
+	is "$(changes)" ' M notes,M  wiki/site.conf'
+	has "$(own_git log -1)" 'Proposal: P-7'
+	checkout push
+	is "$(git -C remote log -1 --format=%s main)" 'wiki: 1 to 2'
+	own_git commit -qm mine
+	refused 3 '' checkout push
+	ran_nothing
+}
+
+@test "no commit makes the branches diverge, or joins a merge" {
+	push 'echo 2 >other'
+	fetch
+	is "$(checkout status wiki/compose.yaml)" behind
+	echo "$last" >host/.git/MERGE_HEAD
+	is "$(checkout status wiki/compose.yaml) $(checkout check "$first" "$last")" 'busy busy'
+}
+
+@test "a move and its undo keep modes and other work" {
+	chmod 600 host/wiki/site.conf
+	push 'echo 2 >wiki/site.conf; rm wiki/compose.yaml; mkdir "new one"; echo 2 >"new one/*"'
+	fetch
+	is "$(checkout check "$first" "$last")" ''
+	checkout move "$first" "$last"
+	is "$(own_git rev-parse HEAD) $(stat -c %a host/wiki/site.conf) $(changes)" "$last 600  M notes"
+	echo 'by a container' >host/wiki/site.conf
+	mkdir host/wiki/compose.yaml
+	is "$(checkout undo "$first" "$last" .aside)" wiki/site.conf
+	is "$(own_git rev-parse HEAD) $(stat -c %a host/wiki/site.conf) $(changes)" "$first 600  M notes,?? wiki/site.conf.aside"
+	is "$(cat host/wiki/site.conf.aside)" 'by a container'
+	ran_nothing
+}
+
+@test "a move that was cut short is undone" {
+	push 'echo 2 | tee wiki/{site.conf,compose.yaml,new}'
+	fetch
+	cp laptop/wiki/new host/wiki
+	rm host/wiki/site.conf
+	is "$(checkout undo "$first" "$last" .aside)$(changes)" ' M notes'
+}
+
+@test "nothing that is not committed is overwritten" {
+	mkdir host/data
+	echo mine | tee host/.env host/data/rows host/plain >/dev/null
+	push 'mkdir plain; echo 2 | tee .env data notes plain/x "a\"b" vault; echo "vault filter=crypt" >.gitattributes'
+	fetch
+	is "$(checkout check "$first" "$last" | sort | paste -sd ,)" \
+		'changed .env,changed data,changed notes,changed plain/x,filtered notes,filtered vault,unusual "a\"b"'
+	ran_nothing
+}
+
+@test "only the commits of the remote are moved between" {
+	own_git commit -qam mine
+	mine=$(own_git rev-parse HEAD)
+	push 'echo 2 >other'
+	is "$(checkout pending | tail -n +2 | paste -sd ,)" 'ahead 1,behind 1'
+	last=$(git -C laptop rev-parse HEAD)
+	is "$(checkout check "$mine" "$first") $(checkout check "$first" "$last")" 'foreign moved'
+	refused 3 '' checkout move "$first" "$last"
+	refused 3 '' checkout undo "$first" "$last" .aside
+}
+
+@test "the files of a commit are unpacked whatever its attributes say" {
+	push 'echo "wiki/* export-ignore" >.gitattributes'
+	fetch
+	checkout unpack "$last" "$PWD/tree"
+	is "$(cat tree/wiki/compose.yaml tree/notes | xargs) $(changes)" '1 1  M notes'
+	ran_nothing
+}

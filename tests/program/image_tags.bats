@@ -1,0 +1,116 @@
+#!/usr/bin/env bats
+# Where opsdeck-images finds the tag of an image, and what it would write there. tests/lab/test_checkout_tags.sh has the real Compose.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	chmod 711 .
+	mkdir bin shop
+	cat "$src"/src/host/unprivileged/images/{common,places,rights}.pl | install -m 644 /dev/stdin unprivileged.pl
+	cat "$src"/src/host/{images/common,without_rights,images/{projects,tag_files,services,commits}}.pl |
+		sed -E "s#^(my .UNPRIVILEGED = ).*#\1'./unprivileged.pl';#" >functions
+	echo 'print_tag_edits(@ARGV)' | cat functions - >edits
+	echo 'print_project_changes(@ARGV)' | cat functions - >changes
+	printf '%s\n' '#!/bin/sh' "cat $PWD/others" | install /dev/stdin bin/docker
+	touch others running
+	PATH=$PWD/bin:$PATH
+}
+
+# edits COMPOSE ENV OLD NEW...: print "FILE NEW-SETTING" for each edit, or why there is none. The old setting must be at its offset.
+edits()
+{
+	local word file at old new
+	printf '%b' "$1" >shop/compose.yaml
+	printf '%b' "$2" >shop/.env
+	find "$PWD/shop" -name '*.y*ml' | sed 's/^/file /' | cat - running | perl edits "$PWD/shop" '' "${@:3}" 2>&1 | while read -r word file at old new _; do
+		if [ "$word" != edit ]; then
+			echo "$word $file ${at#"$PWD"/}"
+			continue
+		fi
+		printf -v old %b "$old"
+		[ "$(tail -c +$((at + 1)) "$file" | head -c ${#old})" = "$old" ] || echo "the offset is wrong"
+		printf '%s %b\n' "${file#"$PWD"/shop/}" "$new"
+	done | paste -sd '|'
+}
+
+@test "a tag is changed where it is written" {
+	while IFS='|' read -r compose env old new wanted; do
+		step="$compose, $env"
+		is "$(edits "$compose" "$env" "$old" "$new")" "$wanted"
+	done <<-'END'
+		  image: a:1.0\r\n||a:1.0|a:1.1|compose.yaml image: a:1.1
+		x-image: &i "a:1"\nx-app: &j a:1||a:1|a:2|compose.yaml x-app: &j a:2|compose.yaml x-image: &i "a:2
+		b: {init: true, image: h:5000/a:1, command: a:1}||h:5000/a:1|h:5000/a:2|compose.yaml image: h:5000/a:2
+		# image: a:1\n image: a:10\n base_image: a:1\n command: echo image: a:1||a:1|a:2|fixed unwritten a:1
+		image: a:${T}|T=0\n# T=1\nT="1" # pinned\n|a:1|a:2|.env T="2
+		image: a:$T|\xef\xbb\xbfexport T = 1\r\n|a:1|a:2|.env T = 2
+		image: a:v${T:?set # it}-slim|T=1.2|a:v1.2-slim|a:v11.2-slim|.env T=11.2
+		image: a:${T:-1}||a:1|a:2|compose.yaml image: a:${T:-2}
+		image: a:${T:-1}|T=|a:1|a:2|compose.yaml image: a:${T:-2}
+		image: a:${T-0}|T=1|a:1|a:2|.env T=2
+		image: a:${T:-${U:-1}}||a:1|a:2|compose.yaml image: a:${T:-${U:-2}}
+		image: ${R:-h.io}/a:1||h.io/a:1|h.io/a:2|compose.yaml image: ${R:-h.io}/a:2
+		image: ${I}|V=1\nI=a:${V}|a:1|a:2|.env V=2
+		image: a:${T:+1}|T=yes|a:1|a:2|compose.yaml image: a:${T:+2}
+		image: a:${A}.${B}|A=1\nB=9|a:1.9|a:2.0|fixed split a:1.9
+		image: a:${T}|T=${T}|a:1|a:2|fixed unwritten a:1
+		image: a:${T}||a:1|a:2|fixed unwritten a:1
+		image: a:${T}\n command: --as $T|T=1|a:1|a:2|fixed reused T
+		image: a:${T}\n command: $$T $TT # $T|T=1|a:1|a:2|.env T=2
+		image: a:${T}|T=1|a:1|-|.env T=2
+	END
+}
+
+@test "a digest and its tag may be in two files" {
+	old=sha256:$(printf %064d 1) new=sha256:$(printf %064d 2)
+	is "$(edits "image: a:\${T}@$old" T=1 "a:1@$old" "a:2@$new")" ".env T=2|compose.yaml image: a:\${T}@$new"
+	is "$(edits "image: a:\${T:-1}@$old" '' "a:1@$old" "a:2@$new")" "compose.yaml image: a:\${T:-2}@$new"
+}
+
+@test "no other running image moves with it" {
+	both='image: a:${T}\nimage: b:${T}'
+	is "$(edits "$both" T=1 a:1 a:2)" '.env T=2'
+	echo 'runs b:1' >running
+	is "$(edits "$both" T=1 a:1 a:2)" 'fixed sibling b:1'
+	is "$(edits "$both" T=1 a:1 a:2 b:1 b:2)" '.env T=2'
+	has "$(edits "$both" T=1 a:1 a:2 b:1 b:3)" 'fixed sibling'
+
+	step='that of another project'
+	mkdir wiki
+	ln -s ../shop/.env wiki/.env
+	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/wiki/compose.yaml" >others
+	echo 'image: c:${U}' >wiki/compose.yaml
+	is "$(edits 'image: a:${T}' 'T=1\nU=1' a:1 a:2)" '.env T=2'
+	echo 'image: c:${T}' >wiki/compose.yaml
+	is "$(edits 'image: a:${T}' T=1 a:1 a:2)" 'fixed shared wiki'
+	echo 'include: [../shop/compose.yaml]' >wiki/compose.yaml
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'fixed shared wiki'
+}
+
+@test "an included file sees the variables beside it" {
+	mkdir shop/db
+	echo 'image: a:${T}' >shop/db/db.yml
+	echo T=1 >shop/db/.env
+	is "$(edits 'include: [db/db.yml]' '' a:1 a:2)" 'db/.env T=2'
+	is "$(edits 'include: [db/db.yml]' T=3 a:3 a:4)" '.env T=4'
+}
+
+@test "every new setting that is not known to be harmless is a right" {
+	echo '{"name": "p", "services": {"a": {"image": "a:1", "cap_drop": ["ALL"], "user": "7", "cap_add": ["CHOWN"]}, "old": {"image": "o"}}}' >old
+	cat >new <<-'END'
+		{"name": "p", "volumes": {"own": {"name": "p_own"}, "etc": {"name": "p_etc", "driver_opts": {"device": "/etc", "o": "password=hunter"}}},
+		 "secrets": {"s": {"file": "/root/key"}}, "networks": {"default": {"name": "p_default"}, "n": {"name": "proxy"}},
+		 "services": {"a": {"image": "a:2", "user": "7", "cap_add": ["CHOWN", "SYS_ADMIN"], "environment": {"A": "hunter"}, "privileged": true, "init": true,
+		  "networks": {"default": null, "n": null}, "secrets": [{"source": "s"}], "pid": "host", "unheard_of": {"token": "hunter"},
+		  "ports": [{"published": "80", "target": 8080}], "volumes": [{"type": "volume", "source": "own"}, {"type": "volume", "source": "etc"},
+		  {"type": "bind", "source": "/\nimage x", "read_only": true}]}, "idle": {"image": "i", "profiles": ["x"]}}}
+	END
+	is "$(perl changes old new a 2>&1 | sed 's/#.*/#/')" "$(printf '%s\n' changed 'service changed a' 'gains a '{'cap_add SYS_ADMIN','networks proxy','pid host'} \
+		'gains a '{'ports 80:8080','privileged true','secrets /root/key','unheard_of #','volumes /etc','volumes /?image x, read-only'} \
+		'loses a cap_drop ALL' 'image a:2' 'service added idle' 'service removed old')"
+	is "$(perl changes old old 2>&1)" ''
+}
