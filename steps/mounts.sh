@@ -30,18 +30,43 @@ mount_points_below() {
 		{ for (path in above) if (index($2, path) == 1 && $2 != "/") print $2 }' - /proc/mounts)"
 }
 
+# Print the paths on standard input, and the mount points that show a part of one, such as those of bind mounts.
+with_aliases() {
+	printf '%b\n' "$(grep . | sort -u | tr '\n' '\0' | xargs -0r realpath 2>/dev/null | awk '
+		function within(path, top) { return index(path "/", top "/") == 1 }
+		FILENAME != "-" { device[++n] = $3; root[n] = $4 == "/" ? "" : $4; point[n] = $5 == "/" ? "" : $5; next }
+		{
+			gsub(/ /, "\\040"); print; sub(/\/$/, "")
+			for (i = 1; i <= n; i++)
+				if (within(point[i], $0) || within($0, point[i]))
+					for (k = 1; k <= n; k++)
+						if (device[k] == device[i] && within(root[k], root[i] substr($0, length(point[i]) + 1)))
+							print point[k] "/"
+		}' /proc/self/mountinfo - | sort -u)"
+}
+
+# shallow_containers ENGINE CONTAINER...: print those in whose read-only mounts other file systems may be writable. Only Docker 25
+# on Linux 5.12 prevents that, and not for a container that an older client has made.
+shallow_containers() (
+	program=$1
+	shift
+	if [ "$program" = docker ] && [ "$(docker version -f '{{.Server.Version}}' | cut -d . -f 1)" -ge 25 ] &&
+		uname -r | awk -F . '{ exit $1 * 1000 + $2 < 5012 }' && cd "$(docker info -f '{{.DockerRootDir}}')/containers"; then
+		find . -maxdepth 2 -name config.v2.json -exec grep -lF '"ReadOnlyNonRecursive":true' {} + | cut -d / -f 2
+	else
+		echo "$@"
+	fi
+)
+
 # Print what any container can write to. A stopped one counts, since it may have left a link.
-# shellcheck disable=SC2086 # a list of words
+# shellcheck disable=SC2086,SC2046 # lists of words
 writable_sources() {
-	local program all
+	local program all writable read_only
 	for program in docker podman; do
 		if command -v $program >/dev/null; then
-			all=$($program ps -aq) && sources $program .RW $all || return
-			# Only Docker 25 and later make the file systems within a read-only mount read-only too.
-			if [ $program = podman ] || ! [ "$(docker version -f '{{.Server.Version}}' | cut -d . -f 1)" -ge 25 ]; then
-				all=$(sources $program 'not .RW' $all) || return
-				printf '%s\n' "$all" | mount_points_below
-			fi
+			all=$($program ps -aq) && writable=$(sources $program .RW $all) || return
+			read_only=$(sources $program 'not .RW' $(shallow_containers $program $all)) || return
+			{ printf '%s\n' "$writable" && printf '%s\n' "$read_only" | mount_points_below; } | with_aliases
 		fi
 	done
 }

@@ -58,6 +58,12 @@ run site -v /srv/files/site:/site:ro
 run browser -v /srv/files:/files
 on docker1 docker stop browser >/dev/null
 needs_permit site 'site mounts /srv/files/site, which a container that writes to /srv/files'
+on docker1 sh -ec 'mkdir -p /srv/files/apps/x/conf /srv/apps /srv/old/in /srv/other/conf; mount --bind /srv/files/apps /srv/apps; mount --bind /srv/other /srv/old/in'
+run alias -v /srv/apps/x/conf:/conf:ro
+needs_permit alias 'alias mounts /srv/apps/x/conf, which a container'
+on docker1 env DOCKER_API_VERSION=1.43 docker create --network none -v /srv/old:/old:ro "$registry/app:1" >/dev/null
+run below -v /srv/other/conf:/conf:ro
+needs_permit below 'below mounts /srv/other/conf, which a container'
 run self -v /srv/self:/app -v /srv/self/conf:/conf:ro
 needs_permit self 'self mounts /srv/self/conf, which a container'
 on docker1 docker run -d --stop-timeout 1 --name sharer --network container:wiki -v /srv/luna/data:/data "$registry/app:1" >/dev/null
