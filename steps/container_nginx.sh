@@ -2,11 +2,14 @@
 # Tests the configuration of an nginx in a container, for container.sh. A running nginx outlives an error in its files, and
 # the loss of an upstream's name. It finds both only at its next start, when all of its sites go down.
 
-# True if the container still has a file that was replaced on the host. A restart mounts the new one.
+# True if the container still has a file that was replaced on the host. A restart mounts the new one. Only the kernel knows
+# where a file is mounted, since the image may have a link there.
 # shellcheck disable=SC3013 # dash and BusyBox ash have -ef
 has_stale_file() {
-	property 'range .Mounts}}{{println .Source}}{{println .Destination}}{{end' | while read -r source && read -r destination; do
-		[ ! -f "$source" ] || [ "$source" -ef "/proc/$1/root$destination" ] || echo stale
+	property 'range .Mounts}}{{println .Source}}{{end' | while read -r source; do
+		[ ! -f "$source" ] || cut -d ' ' -f 5 "/proc/$1/mountinfo" | while read -r point; do
+			[ ! "$source" -ef "/proc/$1/root$(printf %b "$point")" ] || echo same
+		done | grep -q same || echo stale
 	done | grep -q stale
 }
 
@@ -70,8 +73,9 @@ need_valid_nginx() {
 	fi
 	# shellcheck disable=SC2154 # containers.sh sets $engine
 	timeout 60 "$engine" exec -u "$uid:$gid" -- "$object" $(nginx_command "$pid") -t </dev/null 2>&1 | head -c 65536 >"$dir/nginx.failure"
-	# A test that cannot run proves nothing, and a restart may be what the container needs.
-	if ! grep -q 'configuration file .* test failed' "$dir/nginx.failure" || grep -q 'syntax is ok' "$dir/nginx.failure"; then
+	# A test that cannot run, or may not open what the running nginx has open, proves nothing. A restart may be what the container needs.
+	if ! grep -q 'configuration file .* test failed' "$dir/nginx.failure" ||
+		{ grep -q 'syntax is ok' "$dir/nginx.failure" && grep -Eq '\[emerg\].*\((1|13): ' "$dir/nginx.failure"; }; then
 		rm "$dir/nginx.failure"
 		return 0
 	fi

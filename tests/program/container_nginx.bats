@@ -51,10 +51,21 @@ setup()
 
 @test "a file that was replaced on the host is not tested" {
 	process 10 1 '0 0 0 0' nginx
-	printf '%s\n' "$tmp/proc" /data "$tmp/a site" '/a site' >"$tmp/mounts"
+	printf '%s\n' "$tmp/proc" "$tmp/a site" >"$tmp/mounts"
+	printf '1 0 0:1 / %s rw\n' /data '/a\040site' >"$tmp/proc/10/mountinfo"
 	touch "$tmp/a site" "$tmp/new"
 	ln "$tmp/a site" "$tmp/proc/10/root"
 	is "$(call nginx_master)" 10
 	mv "$tmp/new" "$tmp/a site"
 	is "stale: $(call nginx_master)" 'stale: '
+}
+
+@test "an error after the syntax stops the restart, unless it is one of rights" {
+	process 10 1 '0 0 0 0' nginx
+	echo '0 0 4294967295' >"$tmp/proc/10/gid_map"
+	printf '%s\n' '#!/bin/sh' 'echo "nginx: the configuration file a syntax is ok"' 'echo "nginx: [emerg] open() a failed ($ERROR)"' \
+		'echo "nginx: configuration file a test failed"' | install /dev/stdin "$tmp/docker"
+	check='engine=./docker object=a dir=. phase=state; refuse() { echo "$1"; }; fact() { :; }; how_to_read() { :; }; need_valid_nginx'
+	is "$(ERROR='2: No such file or directory' call "$check")" nginx-rejects
+	is "rights: $(ERROR='13: Permission denied' call "$check")" 'rights: '
 }
