@@ -150,3 +150,14 @@ bool item_is_listed(const char *service, const char *reference)
 	}
 	return false;
 }
+
+bool item_lists_container(const char *reference, const char *container)
+{
+	CLEANUP(strs_finish) struct strs lines = {}, words = {};
+	CLEANUP_FREE char *wanted = xasprintf("container=%s", container);
+
+	strs_split(&lines, reference, '\n');
+	for (size_t i = 0; i < lines.n; i++)
+		strs_split(&words, lines.v[i], ' ');
+	return strs_has(&words, wanted);
+}

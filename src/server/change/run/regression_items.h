@@ -27,5 +27,7 @@ bool item_is_down(const struct proposal *wave, const char *host, const struct ch
 char *item_closed_by(const char *service, const struct strs *changes);
 /* True if the reference of services has this port, perhaps as that of another program. */
 bool item_is_listed(const char *service, const char *reference);
+/* True if the reference of the services has a port of this container. */
+bool item_lists_container(const char *reference, const char *container);
 
 #endif

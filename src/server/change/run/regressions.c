@@ -285,7 +285,8 @@ static bool note_left_stopped(const struct regression_run *run, struct tested_ho
 	return true;
 }
 
-/* True if the item is a port that was itself drift, and went when its container was brought up. */
+/* True if the item is a port that was itself drift, and went when its container was brought up. Of
+ * a container that the reference does not know, it may be the only one. */
 static bool was_stray_port(const struct regression_spec *spec, const char *host, const char *item,
 	const struct strs *changes)
 {
@@ -294,6 +295,7 @@ static bool was_stray_port(const struct regression_spec *spec, const char *host,
 	const struct reference_file *reference = refs_find(spec->core->refs, key);
 
 	return container && reference && !item_is_listed(item, reference->data) &&
+	       item_lists_container(reference->data, container) &&
 	       reach_brings_up(spec->change, host, container);
 }
 
