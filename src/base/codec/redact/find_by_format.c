@@ -257,13 +257,22 @@ static bool is_basic_auth_key(const struct scan *t, size_t end)
 	return false;
 }
 
-/* Return where the password of "USER:PASSWORD" begins, or 0. */
+/* Return where the password of "USER:PASSWORD" begins, or 0. A template can stand for a part of the
+ * name, and in quotes that can have blanks. */
 static size_t after_user(const struct scan *t, size_t at)
 {
+	const char *stops = at && strchr("\"'", t->s[at - 1]) ? "\r\n\"':=," : " \t\r\n\"':=,";
 	size_t end = at;
 
-	while (end < t->n && end - at < USER_MAX && !strchr(" \t\r\n\"':=,", t->s[end]))
-		end++;
+	while (end < t->n && end - at < USER_MAX && !strchr(stops, t->s[end])) {
+		const char *close =
+			scan_starts_with(t, end, "{{")
+				? memmem(t->s + end, t->n - end < USER_MAX ? t->n - end : USER_MAX,
+					  "}}", 2)
+				: NULL;
+
+		end = close ? (size_t)(close - t->s) + 2 : end + 1;
+	}
 	return end > at && end + 1 < t->n && t->s[end] == ':' &&
 			       !isspace((unsigned char)t->s[end + 1])
 		       ? end + 1
@@ -271,7 +280,7 @@ static size_t after_user(const struct scan *t, size_t at)
 }
 
 /* True if a password ends here: where the next user begins, before a comment, or at one of `ends`.
- * A quote or bracket within a word does not count, nor does YAML's doubled quote. */
+ * A quote or bracket counts only before a separator, and neither does does YAML's doubled quote. */
 static bool ends_password(const struct scan *t, size_t at, const char *ends)
 {
 	char c = t->s[at], next = at + 1 < t->n ? t->s[at + 1] : '\n';
@@ -281,7 +290,8 @@ static bool ends_password(const struct scan *t, size_t at, const char *ends)
 	if (scan_is_blank(c))
 		return strchr(ends, ' ') || (next == '#' && !*ends);
 	return c == '\r' || c == '\n' ||
-	       (c && strchr(ends, c) && !isalnum((unsigned char)next) && !(c == '\'' && next == c));
+	       (c && strchr(ends, c) && strchr(" \t\r\n,]}\"'\\", next) &&
+		       !(c == '\'' && next == c));
 }
 
 /* Return what ends the entry at `entry`, which has no quotes of its own. `gap` follows the key, or
@@ -289,8 +299,9 @@ static bool ends_password(const struct scan *t, size_t at, const char *ends)
 static const char *unquoted_ends(const struct scan *t, size_t key, size_t gap, size_t entry)
 {
 	if (memchr(t->s + gap, '\n', entry - gap) ||
-		(key == t->line.text + 2 && scan_follows(t, key, "- ") && t->s[gap] == '='))
-		return ""; /* an item of a YAML list */
+		(key == t->line.text + 2 && scan_follows(t, key, "- ") && t->s[gap] == '=') ||
+		(key == t->line.text && !memchr(t->s + gap, '[', entry - gap)))
+		return ""; /* an item of a YAML list, or a setting with a line of its own */
 	if (t->s[gap] != '=' || scan_starts_with(t, gap, "=["))
 		return "\"']}";
 	return scan_follows(t, key, "\"") ? "\"" : scan_follows(t, key, "'") ? "'" : " \"'";
@@ -300,10 +311,15 @@ static const char *unquoted_ends(const struct scan *t, size_t key, size_t gap, s
  * variable, or an anchor, tag or block indicator of YAML. Return 0 for anything else. */
 static size_t list_filler_end(struct scan *t, size_t at)
 {
-	if (scan_starts_with(t, at, "#") || scan_starts_with(t, at, "{{"))
-		return scan_line_end(t, at);
-	if (at == t->n || !strchr("$&*!>|", t->s[at]) || after_user(t, at))
+	size_t text = scan_skip(t, at, "# -\"'");
+	const char *close = memmem(t->s + at, scan_line_end(t, at) - at, "}}", 2);
+
+	if (scan_starts_with(t, at, "#"))
+		return after_user(t, text) ? at + 1 : scan_line_end(t, at);
+	if (at == t->n || !strchr("$&*!>|{", t->s[at]) || after_user(t, at))
 		return 0;
+	if (t->s[at] == '{')
+		return scan_starts_with(t, at, "{{") && close ? (size_t)(close - t->s) + 2 : 0;
 	return scan_run_end(t, at + 1, "${}!_+-");
 }
 
