@@ -25,6 +25,8 @@ refusal:
   start-needs-permit: 'it needs a permit, since {why:fact}: propose it again'
   dependent-fails: '{container}, which depends on {provider}, does not start again'
   directory-swapped: somebody has swapped a directory of the path during the step
+  home-misused: '"@home" is only for new paths in /home/NAME: name the owner'
+  home-missing: 'its home directory does not exist yet, or cannot be seen: name the owner'
   parent-missing: the directory {parent} is missing
   node-task-running: 'the task {task} is running on this node: try again when it has ended, or stop it in Proxmox'
   parent-differs: 'a directory above it has another owner, mode or ACL there ({parent}): give the present directory the same, and install acl if it has an ACL'

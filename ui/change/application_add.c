@@ -47,7 +47,7 @@ static void add_project(struct app *a, const char *host, const char *directory)
 		   *file = application_step(proposal, host, "file", path, NULL);
 
 	/* Only there, since a boundary line for /srv need not allow an owner. */
-	if (str_starts(directory, "/home/")) {
+	if (str_starts(directory, "/home/") && strchr(directory + strlen("/home/"), '/')) {
 		doc_set_str(made, "owner", "@home");
 		doc_set_str(file, "owner", "@home");
 	}
