@@ -392,6 +392,30 @@ lend_old_tags() {
 	done
 }
 
+# A project that was taken down has no labels. This file has "NAME FILES [ENV_FILES]" if it needs other than the usual options.
+last_options_file() {
+	echo "$(last_mounts_file).options"
+}
+
+remember_options() {
+	local name files env
+	name=$(each "$(label project)") files=$(labelled config_files | paste -sd ,) env=$(labelled environment_file | paste -sd ,)
+	rm -f "$(last_options_file)"
+	if [ "$name$env" != "${object##*/}" ] || labelled config_files | grep -qvxF "$(named_files)"; then
+		echo "$name $files $env" | grep -Ex '[!-~]+ [!-~]+ [!-~]*' >"$(last_options_file)" || true
+	fi
+}
+
+# Unless the step has options of its own, it starts such a project as it ran, while those files exist.
+recall_options() {
+	local name files env
+	[ "$verb$p_project$p_files$p_env" = up ] && [ -s "$(last_options_file)" ] && [ -z "$(container_ids)" ] || return 0
+	read -r name files env <"$(last_options_file)"
+	if echo "$files,$env" | tr , '\n' | grep . | xargs -d '\n' ls >/dev/null 2>&1; then
+		p_project=$name p_files=$files p_env=$env is_recalled=yes
+	fi
+}
+
 # ---- phases
 
 # Print "data TYPE TIME KIB" for the data set that the step names.
@@ -436,6 +460,8 @@ do_state() {
 	elif [ -n "$p_data" ]; then
 		data_state
 	fi
+	recall_options
+	[ -z "${is_recalled-}" ] || echo "recalled $p_project $p_files $p_env"
 	list_containers_once
 	check_project
 	if [ "$verb" != up ] && [ -z "$(containers)" ]; then
@@ -605,6 +631,8 @@ do_show() {
 		fact data-deleted
 		return
 	fi
+	recall_options
+	[ -z "${is_recalled-}" ] || fact started-as-before project="$p_project" files="$(echo "$p_files${p_env:+,$p_env}" | tr , '\n' | without_dir)"
 	list_containers_once
 	need_dependents_allowed
 	if [ "$verb" = down ]; then
@@ -673,6 +701,7 @@ do_show() {
 do_save() {
 	local id dependents
 	[ "$verb" != discard ] || return 0
+	recall_options
 	present_mounts >"$dir/old-mounts"
 	container_ids >"$dir/ids"
 	containers >"$dir/before"
@@ -715,6 +744,7 @@ take_down() {
 	# A later `up` compares its mounts with these. Volumes without a name are never attached again.
 	mkdir -p "$var/mounts"
 	sed -E "/${tab}[0-9a-f]{64}$tab/d" "$dir/old-mounts" >"$(last_mounts_file)"
+	remember_options
 	if [ -n "${has_namespace-}" ] || may_use "$(cat "$options_file")"; then
 		need_trusted_files
 		: >"$dir/touched"

@@ -35,7 +35,7 @@ facts:
     link-has-no-mode: 'it is a link, which has no mode: name its target'
     is-file: 'it is a file: remove it with a file step'
     absent: it does not exist
-    not-new: 'it exists already: choose another name'
+    not-new: 'it exists already: choose another name. To start a Compose project that is there, propose {{compose: DIR, do: up}}'
     name-taken-by-file: a file of another type has that name
     has-acl: 'the path has an ACL, which a rollback would not bring back: use a command step'
     has-capabilities: 'the path has capabilities, which a new owner or group would take away: use a command step'

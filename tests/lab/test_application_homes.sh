@@ -106,6 +106,18 @@ screen_wait 'bring back board' 60
 commit "$myself"
 same "$(on docker1 docker exec board-web-1 cat /rows/a /files/b | xargs)" 'one two' "its data"
 
+say "one with an older file name and a name of its own comes back as it ran"
+on docker1 sh -ec "umask 022; mkdir /srv/sales; cd /srv/sales
+	echo 'services: {db: {image: 127.0.0.1:5000/app:1.0.0, network_mode: none, volumes: [rows:/rows]}}' >docker-compose.yml
+	echo 'volumes: {rows: {}}' >>docker-compose.yml
+	docker compose --progress quiet -p crm up -d; docker exec crm-db-1 sh -c 'echo three >/rows/c'"
+id=$(propose <<<"{compose: /srv/sales, do: down, host: docker1, runbook: compose, reason: A test.}")
+approve "$id" "$myself" >/dev/null
+add /srv/sales
+screen_wait 'bring back sales' 60
+commit "$myself"
+same "$(on docker1 docker exec crm-db-1 cat /rows/c)" three "its data"
+
 say "an nginx that would not start again is not restarted"
 select_application blog
 keys p x

@@ -32,8 +32,9 @@ struct deploy_page {
 	const char *project; /* the directory, if a compose step applies the file; or NULL */
 	char *env;	     /* the env file of that project; or NULL */
 	struct draft draft;
-	const char *hints; /* the lines with which a new file begins; or NULL */
-	char *lacks;	   /* why the file's text was not shown, as the server calls it; or NULL */
+	const char *hints;  /* the lines with which a new file begins; or NULL */
+	char *lacks;	    /* why the file's text was not shown, as the server calls it; or NULL */
+	size_t names_tried; /* of the other names that a project's file can have */
 	char *refusal;
 	char *doubted; /* the last text that was no YAML to us; or NULL */
 	struct text text;
@@ -315,6 +316,24 @@ static bool lacks_directory(const struct deploy_page *p, const struct err *error
 	return strstr(error->msg, missing);
 }
 
+static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error);
+
+/* A new compose.yaml would hide a file of another name. Ask for the next, if there is one. */
+static bool try_other_name(struct app *a, struct deploy_page *p)
+{
+	static const char *const names[] = {
+		"compose.yml", "docker-compose.yaml", "docker-compose.yml"};
+	CLEANUP_FREE char *path = NULL;
+	struct doc *file;
+
+	if (p->names_tried == sizeof names / sizeof *names)
+		return false;
+	path = path_join(p->project, names[p->names_tried++]);
+	doc_set_str(file = doc_copy(p->file), "file", path);
+	app_request(a, REQUEST_READ_FILE, file, NULL, on_text);
+	return true;
+}
+
 static void on_text(struct app *a, void *state, const struct doc *result, const struct err *error)
 {
 	struct deploy_page *p = state;
@@ -329,9 +348,10 @@ static void on_text(struct app *a, void *state, const struct doc *result, const 
 	} else if (p->hints && doc_get_bool(result, "exists", true)) {
 		bring_back(a, p);
 	} else if (p->hints) {
-		if (str_eq(lacks, "read"))
+		if (!p->names_tried && str_eq(lacks, "read"))
 			require_new_directory(p);
-		begin(a, p, p->hints);
+		if (!try_other_name(a, p))
+			begin(a, p, p->hints);
 	} else if (lacks) {
 		handle_lack(a, p, lacks);
 	} else {
