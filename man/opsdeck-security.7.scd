@@ -225,7 +225,8 @@ An update sets the image's tag for the whole host. So another project with that 
 new image when its containers are next created.
 
 In a git checkout, git runs as the checkout's owner, with only the settings that say how data is stored and how the remote is
-reached. So no hook, filter or monitor runs, but the owner's ssh command and credential helper do. Whoever can push to the remote chooses
+reached. So no hook, filter or monitor runs, but the owner's ssh command and credential helper do. Git is not run if an
+ordinary account can change the repository, or a container that is not as good as root anyway. Whoever can push to the remote chooses
 what is proposed, and no auto rule covers that. Before the approval, such a commit can read no file outside the checkout, and no secret of an
 untracked env file; numbers of up to five digits, addresses and relative paths count as none, unless their names speak of a password.
 

@@ -7,7 +7,8 @@ text_budget=600000
 # Only a checkout that has a running project may be named, or a proposer could learn about any other.
 need_checkout() {
 	! is_barred "$object" || refuse checkout-barred
-	[ "$(readlink -f "$object")" = "$object" ] && [ -n "$(running_projects 2>/dev/null)" ] || refuse no-checkout
+	[ "$(readlink -f "$object")" = "$object" ] || refuse no-checkout
+	[ -n "$(running_projects 2>/dev/null)" ] || refuse no-checkout
 	may_use_checkout "$object" || refuse "$distrust"
 }
 
@@ -35,13 +36,14 @@ need_way() {
 	filtered) refuse file-filtered path="$path" ;;
 	changed) refuse file-in-the-way path="$path" ;;
 	unwritable) refuse directory-unwritable path="$path" ;;
+	owned) refuse file-of-another path="$path" ;;
 	*) refuse name-unusual path="$path" ;;
 	esac
 }
 
 # The state does not have the present commit, since earlier proposals of the same approval may still move it.
 do_state() {
-	[ -n "$p_from" ] && [ -n "$p_to" ] || refuse commits-missing
+	among '?*' "$p_from" "$p_to" || refuse commits-missing
 	need_checkout
 	need_way "$p_from" "$p_to"
 	if [ -d "$dir" ] && [ "$(ask head)" != "$p_from" ]; then
@@ -66,8 +68,8 @@ access_of() {
 }
 
 # encoded COMMIT PATH: print "=" and the file in base64, or "-" if there is none. Fail if it must stay on the host.
-encoded() (
-	checkout=$object object=$object/$2
+encoded() {
+	local checkout="$object" object="$object/$2"
 	if ! in_checkout "$checkout" text "$1" "$2" >"$scratch/text"; then
 		[ ! -s "$scratch/text" ] && echo -
 	elif [ "$(wc -c <"$scratch/text")" -lt "$text_budget" ] && ! is_sealed "$(name_content <"$scratch/text")"; then
@@ -75,7 +77,7 @@ encoded() (
 	else
 		false
 	fi
-)
+}
 
 # The server redacts the texts, and makes the diff. The files of Compose come first.
 show_texts() {
@@ -125,6 +127,7 @@ do_show() {
 		echo "revert pull $object from=$p_to to=$p_from"
 	fi
 	sed -n 's/^link //p' "$scratch/described" | facts new-link link
+	sed -En 's/^deleted ((.*\/)?[.]env[^/]*|.*[.]env)$/\1/p' "$scratch/described" | facts env-deleted file
 	compare_commits "$p_from" "$p_to" >"$scratch/compared"
 	show_projects <"$scratch/compared"
 	show_texts
@@ -133,9 +136,9 @@ do_show() {
 }
 
 # For the check compose-commits: fetch, and print the lines of print_pending in opsdeck-checkout. Each line "commit ID" is followed by
-# "subject TEXT" and by those of compare_commits, with only the images that the host lacks. The first commit that cannot be taken ends that.
+# "subject TEXT" and by those of compare_commits, with only the images that the host lacks. One that cannot be taken counts as part of the next.
 do_foresee() {
-	local pending before id word directory image
+	local pending before id refusal='' word directory image
 	open_scratch
 	need_checkout
 	pending=$(ask pending)
@@ -143,7 +146,7 @@ do_foresee() {
 	! echo "$pending" | grep -q '^error ' || echo "error $(git_error "$(echo "$pending" | sed -n 's/^error //p')")"
 	before=$(echo "$pending" | sed -n 's/^head //p')
 	for id in $(echo "$pending" | sed -n 's/^commit //p'); do
-		need_way "$before" "$id"
+		refusal=$(need_way "$before" "$id" 2>&1) || continue
 		ask describe "$before" "$id" >"$scratch/described"
 		compare_commits "$before" "$id" >"$scratch/compared"
 		echo "commit $id"
@@ -151,21 +154,23 @@ do_foresee() {
 		while read -r word directory image; do
 			case $word in
 			image) docker image inspect -- "$image" >/dev/null 2>&1 || echo "$word $directory $image" ;;
-			changed | gone | unresolved | mounts) echo "$word $directory $image" ;;
+			changed | gone | unresolved | mounts | drops) echo "$word $directory $image" ;;
 			esac
 		done <"$scratch/compared"
 		before=$id
 	done
+	[ -z "$refusal" ] || printf '%s\n' "$refusal"
 }
 
 # content_id PATH: keep a copy as the file step does, and print its ID. Print nothing for what is no file of a usual size.
-content_id() (
-	object=$1
-	[ -f "$1" ] && [ ! -h "$1" ] && [ "$(stat -c %s "$1")" -lt 1048576 ] && may_obey "$1" || exit 0
-	content=$(name_content <"$1")
-	keep_copy "$content" limited <"$1"
-	echo "$content"
-)
+content_id() {
+	local object="$1" content
+	if [ -f "$1" ] && [ ! -h "$1" ] && [ "$(stat -c %s "$1")" -lt 1048576 ] && may_obey "$1"; then
+		content=$(name_content <"$1")
+		keep_copy "$content" limited <"$1"
+		echo "$content"
+	fi
+}
 
 # $dir/watched has "PATH:ID" for the changed files that the server could watch, so that their references can follow.
 do_save() {
@@ -204,10 +209,21 @@ do_apply() {
 	echo "result$(print_result)"
 }
 
+# Docker makes directories of root where a mounted file is missing, and the owner could not remove them.
+remove_empty_directories() {
+	local path
+	sed -n 's/^changed //p' "$dir/described" | while IFS= read -r path; do
+		while [ "$(readlink -f "$object/$path")" = "$object/$path" ] && rmdir "$object/$path" 2>/dev/null && [ "${path%/*}" != "$path" ]; do
+			path=${path%/*}
+		done
+	done
+}
+
 do_undo() {
 	local job="${dir%/*}" suffix said status=0
 	[ -e "$dir/moving" ] || return 0
 	may_use_checkout "$object" || refuse "$distrust"
+	remove_empty_directories
 	suffix=.before-rollback.${job##*/}
 	said=$(in_checkout "$object" undo "$p_from" "$p_to" "$suffix" 2>&1) || status=$?
 	[ $status != 3 ] || refuse moved-since commit="$p_from"

@@ -27,6 +27,7 @@ facts:
     new-right: '{project}/{service} GETS {right}'
     lost-restraint: '{project}/{service} NO LONGER HAS {restraint}'
     new-link: 'a symbolic link: {link}'
+    env-deleted: '{file} is DELETED from the host, even if git is only to stop tracking it'
     not-built: the sources of {project}/{service} change, but its image is not built again
     project-gone: the files of {project} are removed, and its containers go on running
     project-unresolved: 'without rights, Compose rejects the files of {project}: its NEW RIGHTS ARE NOT LISTED, and no image is pulled for it'
@@ -49,6 +50,7 @@ facts:
     file-filtered: '{path} needs a filter of git, such as git-crypt or LFS, and none is run: pull these commits yourself'
     file-in-the-way: '{path} is not committed there, and would be overwritten: commit it, or move it away'
     directory-unwritable: 'the owner of the checkout cannot write in the directory of {path}: change its owner'
+    file-of-another: '{path} would lose its owner or its group: give it to the owner of the checkout, or pull these commits yourself'
     name-unusual: 'the name {path} has control characters, quotes or backslashes: rename it, or pull these commits yourself'
     cannot-unpack: 'the files of commit {commit} take more than 512 MiB, or cannot be read: pull it yourself'
     moved-since: 'the checkout has another commit by now: go back to {commit} yourself, and keep this change'

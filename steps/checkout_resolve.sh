@@ -41,41 +41,48 @@ mask_values() {
 			name = $0; sub(/ *[=:].*/, "", name)
 			value = substr($0, RLENGTH + 1); sub(/[ \t]+#.*|[ \t\r]+$/, "", value); gsub(quotes, "", value)
 			is_plain = value ~ /^([0-9][0-9.]?[0-9]?[0-9]?[0-9]?[a-zA-Z]?[a-zA-Z]?|[0-9]+[.][0-9]+[.][0-9]+[.][0-9]+|true|false|[.][.]?\/[A-Za-z0-9_.\/-]*)$/
-			if (value != "" && (toupper(name) ~ /PASS|SECRET|KEY|TOKEN|PIN$/ || !(is_plain || name == "COMPOSE_PROFILES" || index(shown, value))))
+			is_secret = toupper(name) ~ /PASS|SECRET|KEY|TOKEN|PIN$/ && toupper(name) !~ /(PORT|VERSION|TAG|IMAGE|DIR|PATH)$/
+			if (value != "" && (is_secret || !(is_plain || name == "COMPOSE_PROFILES" || index(shown, value))))
 				value = "/hidden-" name
 			print name "=" value
 		}' "$scratch/shown" -
 }
 
-# add_env_files DIRECTORY ENV_FILES: the commit's own files replace these later.
-add_env_files() {
-	local above="$1" file path
+# list_env_files DIRECTORY FILES ENV_FILES: print those that the project reads now, and others near it that a commit may start to use.
+# shellcheck disable=SC2046,SC2154 # lists of words; try_compose sets the variable
+list_env_files() {
+	local above="$1"
+	try_compose /dev/null '' "$1" $(echo "$2" | tr , '\n' | sed -n 's|^/|--file=/|p') $(echo "$3" | tr , '\n' | sed -n 's|^/|--env-file=/|p') || true
+	printf '%s\n' "$compose_files" | grep -Ev '[.]ya?ml$' || true
+	find "$1" -maxdepth 2 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
+	while [ "$above" != "$object" ] && above=${above%/*}; do
+		find "$above" -maxdepth 1 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
+	done
+}
+
+# copy_env_files DIRECTORY FILES ENV_FILES: copy those that no commit can change into $scratch/env.
+copy_env_files() {
+	local file path
 	describe_project "$1" '{{.Config.Image}}{{range .Mounts}} {{.Source}} {{.Name}}{{end}}' >"$scratch/shown"
-	{
-		echo "$2" | tr , '\n' | grep ^/ || true
-		find "$1" -maxdepth 2 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
-		while [ "$above" != "$object" ] && above=${above%/*}; do
-			find "$above" -maxdepth 1 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
-		done
-	} 2>/dev/null | while IFS= read -r file; do
+	list_env_files "$@" 2>/dev/null </dev/null | sort -u | while IFS= read -r file; do
 		if [ -f "$file" ] && may_obey "$file"; then
-			for path in "$file" "$(readlink -f "$file")"; do
-				mkdir -p "$root${path%/*}"
-				head -c 1000000 "$file" | mask_values >"$root$path"
-			done
+			printf '%s\n' "$file" "$(readlink -f "$file")"
+		fi
+	done | sort -u | while IFS= read -r path; do
+		if [ "${path#"$object"/}" = "$path" ] || [ -n "$(in_checkout "$object" uncommitted "${path#"$object"/}")" ]; then
+			mkdir -p "$scratch/env${path%/*}"
+			head -c 1000000 "$path" | mask_values >"$scratch/env$path"
 		fi
 	done
 }
 
-# make_root COMMIT: for the projects in $scratch/candidates. Root writes there only before the commit's links exist.
+# make_root COMMIT: root writes there only before the commit's links exist.
 make_root() {
-	local directory env path
+	local path
 	mkdir -p "$root"
 	mount -t tmpfs -o mode=755,size=512m,nosuid,nodev commit "$root"
 	mkdir -p "$root$object" "$root/dev"
-	while read -r directory _ _ env; do
-		add_env_files "$directory" "$env"
-	done <"$scratch/candidates"
+	cp -R "$scratch/env/." "$root"
 	chown -R "$(owner_of_checkout "$object")" "$root$object"
 	in_checkout "$object" unpack "$1" "$root$object" >/dev/null 2>&1 || refuse cannot-unpack commit="$1"
 	touch "$root/dev/null"
@@ -91,6 +98,7 @@ make_root() {
 }
 
 # confined COMMAND...: run it in that root directory.
+# shellcheck disable=SC3045 # dash and BusyBox ash have -d
 confined() (
 	ulimit -d 1048576
 	drop_root anybody 65533:65533 timeout -s KILL 30 env -i PATH="$PATH" HOME=/nonexistent unshare -n chroot "$root" -- "$@" </dev/null 2>/dev/null
@@ -165,16 +173,21 @@ compare_project() {
 }
 
 # compare_commits FROM TO: print "WORD DIRECTORY DETAIL" for the running projects. The words are "gone", "unresolved", "mounts"
-# for a container with a changed file, and those of print_changes in opsdeck-images. $scratch/described must be there.
+# for a container with a changed file and its service, and those of print_changes in opsdeck-images. $scratch/described must be there.
 compare_commits() {
-	local number=0 directory name lists
+	local number=0 directory name lists files env
 	sed -n 's/^changed //p' "$scratch/described" | top="$object/" awk '{ print ENVIRON["top"] $0 }' >"$scratch/changed"
 	running_projects | while read -r directory name lists; do
-		describe_project "$directory" '{{range .Mounts}}{{slice $.Name 1}} {{println .Source}}{{end}}' | with_changed_file |
-			cut -d ' ' -f 1 | sort -u | directory=$directory awk '{ print "mounts", ENVIRON["directory"], $0 }' >&3
+		describe_project "$directory" '{{range .Mounts}}{{slice $.Name 1}} {{index $.Config.Labels "com.docker.compose.service"}} {{println .Source}}{{end}}' |
+			with_changed_file | cut -d ' ' -f 1,2 | sort -u | directory=$directory awk '{ print "mounts", ENVIRON["directory"], $0 }' >&3
 		! may_be_touched "$directory" "$lists" || echo "$directory $name $lists"
 	done 3>&1 >"$scratch/candidates"
 	[ -s "$scratch/candidates" ] || return 0
+	mkdir -p "$scratch/env"
+	while read -r directory _ files env; do
+		grep -qsxF "$directory" "$scratch/copied" || copy_env_files "$directory" "$files" "$env"
+		echo "$directory" >>"$scratch/copied"
+	done <"$scratch/candidates"
 	resolve_all "$1" old
 	resolve_all "$2" new
 	while read -r directory _; do

@@ -952,7 +952,8 @@ do_apply() {
 
 do_keep() {
 	local top
-	for top in $(old git | awk '$1 == "commit" { print $3 }' | sort -u); do
+	[ -s "$dir/commits" ] || return 0
+	cut -d ' ' -f 2 "$dir/commits" | sort -u | while read -r top; do
 		commit_edits "$top"
 	done
 }

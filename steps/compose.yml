@@ -152,7 +152,8 @@ facts:
     tag-file-unusual: 'the file with its tag has unusual characters in its path: rename it'
     tag-file-generated: 'Ansible or another tool writes {file}: change the tag there'
     take-commits-first: '{checkout} is behind its remote: take those commits first'
-    not-committed: 'the update has worked, but is not committed, since {why:fact}: commit it yourself'
+    not-committed: 'the new tags are NOT COMMITTED in their checkout, since {why:fact}: commit them yourself'
+    not-pushed: 'the commit of the new tags is NOT PUSHED, since {why:fact}'
     not-a-patch: 'patch can only raise the last number of a version, or change its digest, and keeps a database in its series: use update'
     patch-unconfirmed: 'the registry does not confirm that {image} has this digest: wait for the next offer, or use update'
     digest-gone: '{registry} does not answer, or no longer has this digest of {image}: try again later'
@@ -200,7 +201,6 @@ facts:
     old-tags-back: the old tags are back in {file}
     committed: 'committed {files} as {commit} in {checkout}'
     pushed: the commit is pushed
-    not-pushed: 'the commit is NOT PUSHED, since {why:fact}'
     settings-saved: the former settings of {container} are saved for 30 days in {dir}/{container}.json
     file-saved: '{path} of {container} is saved for 30 days in {archive}'
     not-saved: 'NOT SAVED, and lost with its container: {file}'

@@ -4,6 +4,7 @@
 #
 #   $dir/edited            the NAMEs of the files that the step has begun to edit
 #   $dir/old.N, new.N      such a file before and after; see saved_as
+#   $dir/commits           "NAME TOP" for the files that are to be committed
 #   $dir/values            "VARIABLE OLD NEW" for the variables that have changed
 
 path_named() {
@@ -20,7 +21,6 @@ saved_as() {
 
 # find_edits OLD NEW...: set $edits to "NAME OFFSET OLD NEW [VARIABLE]" for each setting that changes, or refuse. The
 # texts are for `printf %b`. Call may_use first.
-# shellcheck disable=SC2154 # try_compose sets $compose_files
 find_edits() {
 	local word detail
 	edits=$({
@@ -135,12 +135,13 @@ put_file() (
 )
 
 # keep_content NAME SOURCE: keep a copy as the file step does, and print its content ID.
-keep_content() (
+keep_content() {
+	local object="$object" content
 	object=$(path_named "$1")
 	content=$(name_content <"$2")
 	keep_copy "$content" <"$2"
 	echo "$content"
-)
+}
 
 edit_file() {
 	local saved name offset was is old new
@@ -187,6 +188,7 @@ edit_files() {
 	printf '%s\n' "$edits" | while read -r _ _ was is variable; do
 		[ -z "$variable" ] || printf '%b\n' "$was" "$is" | sed -E "s/^[^=:]*[=:] *[\"']?//" | xargs echo "$variable"
 	done >"$dir/values"
+	old git | sed -n 's/^commit //p' >"$dir/commits"
 	compose config $1 >/dev/null
 	expected=$(effective_config "$(image_changes)" | sum)
 	for name in $(edited_files); do
@@ -232,21 +234,22 @@ push_commit() {
 	said=$(in_checkout "$1" push 2>&1) || status=$?
 	case $status in
 	0) fact pushed ;;
-	3) fact not-pushed why="$(fact git-other-commits)" ;;
-	4) fact not-pushed why="$(fact git-no-upstream)" ;;
-	*) fact not-pushed why="$(fact git-says error="$(git_error "$said")")" ;;
+	3) refuse not-pushed why="$(fact git-other-commits)" ;;
+	4) refuse not-pushed why="$(fact git-no-upstream)" ;;
+	*) refuse not-pushed why="$(fact git-says error="$(git_error "$said")")" ;;
 	esac
 }
 
 # commit_edits TOP: commit the files that had no other changes at the review, and have none now.
 commit_edits() {
-	local top="$1" job="${dir%/*}" name file said
+	local top="$1" job="${dir%/*}" name checkout file said
 	shift
-	for name in $(old git | awk -v top="$top" '$1 == "commit" && $3 == top { print $2 }'); do
+	while read -r name checkout; do
+		[ "$checkout" = "$top" ] || continue
 		file=$(path_named "$name")
 		cmp -s "$file" "$(saved_as new "$name")" || refuse not-committed why="$(fact git-changed)"
 		set -- "$@" "${file#"$top"/}"
-	done
+	done <"$dir/commits"
 	may_use_checkout "$top" || refuse not-committed why="$distrust"
 	job=${job##*/}
 	said=$(in_checkout "$top" commit "$(commit_subject)" "$(echo "$job" | cut -d - -f 1,2)" "$@" 2>&1) ||

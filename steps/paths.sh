@@ -8,7 +8,8 @@ name=./${object##*/}
 # The owner of a new path. @home stands for the owner of its directory in /home, and leaves an existing path as it is.
 new_owner=${p_owner:-0}
 if [ "$new_owner" = @home ]; then
-	among '/home/?*/?*' "$object" && [ "$verb" != mode ] || refuse home-misused
+	among '/home/?*/?*' "$object" || refuse home-misused
+	[ "$verb" != mode ] || refuse home-misused
 	new_owner=${object#/home/} p_owner=''
 	new_owner=$(as_nobody stat -Lc %u "/home/${new_owner%%/*}" 2>/dev/null) || refuse home-missing
 fi

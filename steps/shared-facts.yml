@@ -51,6 +51,7 @@ output:
 part:
   git-busy: 'a merge or a rebase is under way in {checkout}'
   git-detached: '{checkout} is on no branch'
+  git-mounted: 'the container {container} can write to {directory}; mount less, or read-only'
   git-says: 'git says "{error}"'
   mount-of-account: '{container} mounts {path}, which an ordinary account can replace by a link'
   mount-of-container: '{container} mounts {path}, which a container that writes to {shared} can replace by a link'

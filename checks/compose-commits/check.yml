@@ -35,7 +35,9 @@ facts: |
     | {compose: $directory, do: "up"} + if . == [] then {} else {images: .} end;
   def steps: . as $run | ([.[] | deployed[]] | unique - ($run[-1] | [having("gone")[][0]])) as $projects
     | [($projects[] as $directory | up($directory)),
-       ([.[] | having("mounts")[][1]] | unique[] | {container: ., do: "restart", engine: "docker"})];
+       ([.[] | having("drops")[], having("gone")[]] as $dropped
+        | [.[] | having("mounts")[] | select(any([.[0]], [.[0], .[2]]; IN($dropped[])) | not) | .[1]] | unique[]
+        | {container: ., do: "restart", engine: "docker"})];
   def offer($top; $from): .[-1].id as $to | ($top | split("/") | last) as $name
     | (.[-1] | having("subject")[0] // [] | join(" ")) as $subject
     | {name: "\($top) \($to)", title: "Update \($name): \(if length > 1 then "\(length) commits, up to " else "" end)\($subject[:100])",

@@ -1,5 +1,5 @@
 #!/bin/sh
-# shellcheck disable=SC3043 # dash and BusyBox ash have local
+# shellcheck disable=SC3043,SC3067 # dash and BusyBox ash have local and -O
 # embed: verbatim
 # opsdeck-checkout TOP COMMAND [ARGUMENT...]: work in the git checkout that has a Compose project. The steps run it as the
 # checkout's owner; see steps/checkouts.sh.
@@ -47,19 +47,43 @@ is_ancestor() {
 	git merge-base --is-ancestor "$1" "$2"
 }
 
-# Print the blobs of a file in the index and in the work tree. A filter makes them differ, since none is run.
-blobs_of() {
-	git rev-parse -q --verify ":0:$1" || true
+# Print the IDs that git could give to what the work tree has there. No filter is run, so a file that needs one has other IDs.
+ids_in_tree() {
 	if [ -h "$1" ]; then
 		readlink -n -- "$1" | git hash-object --stdin
+	elif [ -f "$1" ]; then
+		git hash-object -- "$1" 2>/dev/null && git hash-object --no-filters -- "$1"
 	elif [ -e "$1" ]; then
-		git hash-object -- "$1"
+		echo other
 	fi
 }
 
-# is_as_in COMMIT FILE: true if the index and the work tree have the file as that commit has it, or all lack it.
-is_as_in() {
-	[ "$(blobs_of "$2")" = "$(git rev-parse -q --verify "$1:$2" | sed p)" ]
+blob_in() {
+	git rev-parse -q --verify "$1:$2" | while read -r id; do [ "$(git cat-file -t "$id")" != blob ] || echo "$id"; done
+}
+
+# is_committed PATH: true if the index and the work tree have nothing there that the last commit lacks.
+is_committed() {
+	local blob
+	blob=$(blob_in HEAD "$1")
+	if [ -d "$1" ] && [ ! -h "$1" ]; then
+		[ -z "$blob$(git ls-files -o -- "$1")" ] && [ -n "$(git ls-files -- "$1")" ]
+	elif [ "$(blob_in :0 "$1")" != "$blob" ]; then
+		false
+	elif [ -z "$(ids_in_tree "$1")" ]; then
+		# A sparse checkout leaves files out.
+		[ -z "$blob" ] || git ls-files -t -- "$1" | grep -q ^S
+	else
+		[ -n "$blob" ] && ids_in_tree "$1" | grep -qx "$blob"
+	fi
+}
+
+# uncommitted PATH...: print those that are untracked, ignored or changed.
+uncommitted() {
+	local path
+	for path; do
+		is_committed "$path" || printf '%s\n' "$path"
+	done
 }
 
 # Print why the branch cannot get a new commit, or nothing.
@@ -77,7 +101,7 @@ print_status() {
 		echo untracked
 	elif find_obstacle | grep .; then
 		return
-	elif ! is_as_in HEAD "$1"; then
+	elif ! is_committed "$1"; then
 		echo changed
 	elif [ -n "$upstream" ] && ! is_ancestor "$upstream" HEAD && is_ancestor HEAD "$upstream"; then
 		echo behind
@@ -90,7 +114,8 @@ print_status() {
 commit() {
 	local subject="$1" job="$2"
 	shift 2
-	GIT_AUTHOR_NAME=opsdeck git commit -q --only -m "$subject" -m "$(printf '%s\n' "Proposal: $job" "$trailer")" -- "$@"
+	# With nothing to commit, git would ask the submodules for their status.
+	[ -z "$(uncommitted "$@")" ] || GIT_AUTHOR_NAME=opsdeck git commit -q --only -m "$subject" -m "$(printf '%s\n' "Proposal: $job" "$trailer")" -- "$@"
 	git rev-parse --short HEAD
 }
 
@@ -98,6 +123,8 @@ commit() {
 push() {
 	[ -n "$upstream" ] || exit 4
 	[ -z "$(git rev-list --invert-grep --grep "^$trailer\$" "$upstream..HEAD")" ] || exit 3
+	# One that was amended keeps its author's time.
+	git log --format='%at %ct' "$upstream..HEAD" | awk '$1 != $2 { exit 1 }' || exit 3
 	with_remote push --no-follow-tags HEAD: || exit 1
 }
 
@@ -122,15 +149,27 @@ changed_paths() {
 # is_in_the_way PATH: true if the work tree has other changes there, or git could only do a part of its work.
 is_in_the_way() {
 	local parent="./$1"
-	[ ! -d "$1" ] || [ -h "$1" ] || return 0
-	is_as_in HEAD "$1" || return 0
+	is_committed "$1" || return 0
 	until parent=${parent%/*} && { [ -e "$parent" ] || [ -h "$parent" ]; }; do :; done
-	[ -h "$parent" ] || [ ! -d "$parent" ]
+	{ [ -h "$parent" ] || [ ! -d "$parent" ]; } && ! is_committed "${parent#./}"
+}
+
+# is_foreign PATH: true if a new file of ours would take rights from its owner or its group.
+is_foreign() {
+	local mode owner group
+	if [ "$(id -u)" = 0 ] || [ -h "$1" ] || [ ! -f "$1" ]; then
+		return 1
+	fi
+	read -r mode owner group <<-END
+		$(stat -c '%A %u %g' -- "$1")
+	END
+	[ "$owner" = 0 ] || [ "$owner" = "$(id -u)" ] || return 0
+	[ "$(echo "$mode" | cut -c 5-7)" != "$(echo "$mode" | cut -c 8-)" ] && ! id -G | tr ' ' '\n' | grep -qx "$group"
 }
 
 is_writable() {
 	local parent="./$1"
-	until parent=${parent%/*} && [ -e "$parent" ]; do :; done
+	until parent=${parent%/*} && [ -d "$parent" ]; do :; done
 	[ -w "$parent" ]
 }
 
@@ -153,18 +192,21 @@ check() {
 				printf 'changed %s\n' "$path"
 			elif ! is_writable "$path"; then
 				printf 'unwritable %s\n' "$path"
+			elif is_foreign "$path"; then
+				printf 'owned %s\n' "$path"
 			fi
 		done
 	fi
 }
 
-# describe FROM TO: print "commit AUTHOR: SUBJECT", "link PATH -> TARGET" and "changed PATH".
+# describe FROM TO: print "commit AUTHOR: SUBJECT", "link PATH -> TARGET", "deleted PATH" and "changed PATH".
 describe() {
 	local path
 	git log --reverse -n 50 --format='commit %h %<(40,trunc)%an: %<(200,trunc)%s' --abbrev=7 "$1...$2" -- | sed 's/  *:/:/; s/ *$//'
 	git diff-tree -r "$1" "$2" | awk -F '\t' '$1 ~ /^:...... 120000/ { print $2 }' | while IFS= read -r path; do
 		printf 'link %s -> %s\n' "$path" "$(git cat-file blob "$2:$path" | head -c 300 | tr '\n' '?')"
 	done
+	git diff-tree -r --name-only --diff-filter=D "$1" "$2" | sed 's/^/deleted /'
 	changed_paths "$1" "$2" | sed 's/^/changed /'
 }
 
@@ -173,40 +215,57 @@ text() {
 	git cat-file blob "$1:$2" 2>/dev/null
 }
 
-# unpack COMMIT DIRECTORY: `git archive` would let the commit's attributes hide files.
+# unpack COMMIT DIRECTORY: the files that are there already stay. `git archive` would let the commit's attributes hide files.
 unpack() {
+	local path
 	export GIT_INDEX_FILE="$tmp/index"
 	git read-tree "$1"
-	git checkout-index -af --prefix="$2/"
+	git ls-files | while IFS= read -r path; do
+		[ -e "$2/$path" ] || printf '%s\n' "$path"
+	done | git checkout-index --stdin --prefix="$2/"
 }
 
-# Print "MODE OWNER PATH" for the files that a move replaces. Git would make new ones with the usual mode.
-print_modes() {
-	git diff-tree -r --name-only --diff-filter=M "$1" "$2" | sed 's|^|./|' | tr '\n' '\0' |
-		xargs -r0 sh -c 'find "$@" -prune -type f -exec stat -c "%a %u:%g %n" {} +' sh 2>/dev/null || true
+# save_modes FROM TO: write "MODE OWNER PATH" for the files that a move replaces, under their old and their new names. Git would make
+# them with the usual mode.
+save_modes() {
+	local old new
+	git diff-tree -r -M --name-status --diff-filter=MDR "$1" "$2" | while IFS=$(printf '\t') read -r _ old new; do
+		if [ -f "$old" ] && [ ! -h "$old" ]; then
+			printf '%s ./%s\n' "$(stat -c '%a %u:%g' -- "$old")" "$old" "$(stat -c '%a %u:%g' -- "$old")" "${new:-$old}"
+		fi
+	done | uniq >"$GIT_DIR/opsdeck-modes"
 }
 
+# If git has changed whether a file is a program, that holds for all who may read it.
 restore_modes() {
-	local mode owner path execute
+	local mode owner path
+	[ -e "$GIT_DIR/opsdeck-modes" ] || return 0
 	while read -r mode owner path; do
-		[ -f "$path" ] && [ ! -h "$path" ] || continue
-		execute=a-x
-		[ ! -x "$path" ] || execute=u+x
-		chown "$owner" "$path" 2>/dev/null || true
-		chmod "$mode" "$path"
-		chmod "ug-s,$execute" "$path"
-	done <"$tmp/modes"
+		if [ -h "$path" ] || [ ! -f "$path" ] || [ ! -O "$path" ]; then
+			continue
+		elif [ ! -x "$path" ]; then
+			mode=$((0$mode & 0666))
+		elif [ $((0$mode & 0100)) = 0 ]; then
+			mode=$((0$mode & 0666 | (0$mode & 0444) >> 2))
+		else
+			mode=$((0$mode & 0777))
+		fi
+		chown "$owner" "$path" 2>/dev/null || chgrp "${owner#*:}" "$path" 2>/dev/null || true
+		chmod "$(printf %o "$mode")" "$path"
+	done <"$GIT_DIR/opsdeck-modes"
 }
 
 # move FROM TO: call check first.
 move() {
 	[ "$(git rev-parse HEAD)" = "$1" ] || exit 3
-	print_modes "$1" "$2" >"$tmp/modes"
+	save_modes "$1" "$2"
 	git update-index -q --refresh >/dev/null || true
 	if is_ancestor "$1" "$2"; then
 		git merge -q --ff-only --no-overwrite-ignore "$2"
 	else
-		git reset -q --keep "$2"
+		# `git reset --keep` would drop what is staged.
+		git read-tree -m -u "$1" "$2"
+		git update-ref -m 'opsdeck: reset' HEAD "$2" "$1"
 	fi
 	restore_modes
 }
@@ -217,20 +276,20 @@ undo() {
 	local head path
 	head=$(git rev-parse HEAD)
 	[ "$head" = "$1" ] || [ "$head" = "$2" ] || exit 3
-	print_modes "$1" "$2" >"$tmp/modes"
 	changed_paths "$1" "$2" >"$tmp/paths"
+	# A link comes before the paths below its name, so none of these leads through it.
 	while IFS= read -r path; do
-		# Docker makes a directory where a mounted file is missing.
-		rmdir -- "$path" 2>/dev/null || true
-		if [ -e "$path" ] && [ ! -h "$path" ] && ! { git rev-parse -q --verify "$1:$path" || true; git rev-parse -q --verify "$2:$path"; } |
-			grep -qxF "$(git hash-object -- "$path" 2>/dev/null || echo none)"; then
+		if [ -h "$path" ] || ids_in_tree "$path" | grep -qxF -e "$(blob_in "$1" "$path")" -e "$(blob_in "$2" "$path")"; then
+			rm -- "$path"
+			[ "${path%/*}" = "$path" ] || [ -n "$(git ls-tree "$1" -- "${path%/*}/")" ] || rmdir -p -- "${path%/*}" 2>/dev/null || true
+		elif [ -f "$path" ] || { [ -d "$path" ] && [ -n "$(blob_in "$1" "$path")" ] && [ -n "$(git ls-files -o -- "$path")" ]; }; then
 			mv -T -- "$path" "$path$3"
 			printf '%s\n' "$path"
 		fi
 	done <"$tmp/paths"
 	if [ -s "$tmp/paths" ]; then
-		git reset -q "$2" --pathspec-from-file="$tmp/paths"
-		git restore --source="$1" --staged --worktree --pathspec-from-file="$tmp/paths"
+		git reset -q "$1" --pathspec-from-file="$tmp/paths"
+		git diff-tree -r --name-only --diff-filter=a "$1" "$2" | git checkout-index -fu --stdin
 	fi
 	git update-ref -m 'opsdeck: undo' HEAD "$1" "$head"
 	restore_modes
@@ -241,6 +300,6 @@ case $command in
 status | pending) "print_$command" "$@" ;;
 head) git rev-parse HEAD ;;
 direction) if is_ancestor "$1" "$2"; then echo pull; else echo reset; fi ;;
-commit | push | check | describe | text | unpack | move | undo) "$command" "$@" ;;
+commit | push | uncommitted | check | describe | text | unpack | move | undo) "$command" "$@" ;;
 *) exit 2 ;;
 esac

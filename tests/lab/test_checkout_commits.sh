@@ -74,4 +74,12 @@ push 'Add a sample' 'echo PASSWORD=sample >ignored/.env'
 find_image_updates
 holds "$(rows)" 'held back: ignored/.env is not committed there' "the updates"
 holds "$(on docker1 cat $top/ignored/.env)" hunter-in-env "the ignored file"
+push 'Take the sample out again' 'rm ignored/.env'
+find_image_updates
+lacks "$(rows)" 'held back' "the updates after a fix"
+
+say "git does not run where a container can write its settings"
+on docker1 docker create --network none -v $top:/stacks "$registry/store:1" >/dev/null
+find_image_updates
+holds "$(rows)" "held back: the container .* can write to $top/.git" "the updates"
 say "done"

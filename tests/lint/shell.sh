@@ -59,8 +59,8 @@ for file in $({
 	# shellcheck disable=SC2016 # code for shellcheck
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
-	steps/image_updates.sh | steps/losses.sh | steps/compose_*)
-		check_part "$file" "export$runner"' services="$1" options_file="$1" compose_config="$1";'" $(context_of steps/compose.sh | sed 's/[.] .*//')"
+	steps/image_*.sh | steps/losses.sh | steps/compose_*)
+		check_part "$file" "export$runner"' services="$1" options_file="$1" compose_config="$1" compose_files="$1";'" $(context_of steps/compose.sh | sed 's/[.] .*//')"
 		;;
 	steps/dependents.sh | steps/mounts.sh) check_part "$file" "export$runner"' engine="$1" phase_words="$1"' ;;
 	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;

@@ -41,6 +41,9 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	is "$(git -C remote log -1 --format=%s main)" 'wiki: 1 to 2'
 	own_git commit -qm mine
 	refused 3 '' checkout push
+	step='nor one of its own that was amended'
+	own_git commit -q --amend --date=2020-01-01 -m $'a\n\nMade-by: opsdeck'
+	refused 3 '' checkout push
 	ran_nothing
 }
 
@@ -65,6 +68,35 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	is "$(own_git rev-parse HEAD) $(stat -c %a host/wiki/site.conf) $(changes)" "$first 600  M notes,?? wiki/site.conf.aside"
 	is "$(cat host/wiki/site.conf.aside)" 'by a container'
 	ran_nothing
+}
+
+@test "modes follow a rename and outlast a deletion, and going back keeps what is staged" {
+	chmod 600 host/wiki/{site.conf,compose.yaml}
+	push 'echo 2 >run; echo file >swap; mkdir tree; echo x >tree/x; echo other text >wiki/site.conf'
+	fetch
+	checkout move "$first" "$last"
+	before=$last
+	push 'chmod +x run; mv wiki/site.conf wiki/new.conf; rm -r wiki/compose.yaml swap tree; mkdir swap; echo y >swap/y; echo z >tree'
+	fetch
+	is "$(checkout check "$before" "$last")" ''
+	checkout move "$before" "$last"
+	is "$(stat -c %a host/{run,wiki/new.conf} | xargs)" '755 600'
+	is "$(checkout undo "$before" "$last" .aside)$(changes) $(stat -c %a host/{run,wiki/{site.conf,compose.yaml}} | xargs)" ' M notes 644 600 600'
+	own_git add notes
+	echo more >>host/notes
+	checkout move "$before" "$first"
+	is "$(own_git rev-parse HEAD) $(changes)" "$first MM notes"
+	ran_nothing
+}
+
+@test "a file outside a sparse checkout, or with CRLF in git, has no changes" {
+	push 'printf "a\r\n" >dos; mkdir far; echo 1 >far/file'
+	fetch
+	checkout move "$first" "$last"
+	own_git config core.autocrlf input
+	own_git update-index --skip-worktree far/file
+	rm host/far/file
+	is "$(checkout uncommitted dos far/file notes)" notes
 }
 
 @test "a move that was cut short is undone" {

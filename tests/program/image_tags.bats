@@ -110,7 +110,14 @@ edits()
 		  {"type": "bind", "source": "/\nimage x", "read_only": true}]}, "idle": {"image": "i", "profiles": ["x"]}}}
 	END
 	is "$(perl changes old new a 2>&1 | sed 's/#.*/#/')" "$(printf '%s\n' changed 'service changed a' 'gains a '{'cap_add SYS_ADMIN','networks proxy','pid host'} \
-		'gains a '{'ports 80:8080','privileged true','secrets /root/key','unheard_of #','volumes /etc','volumes /?image x, read-only'} \
-		'loses a cap_drop ALL' 'image a:2' 'service added idle' 'service removed old')"
+		'gains a '{'ports 80:8080/tcp','privileged true','secrets /root/key','unheard_of #','volumes /etc','volumes /?image x, read-only'} \
+		'loses a cap_drop ALL' 'image a:2' 'service added idle' 'service removed old' 'drops old')"
+	step='networks and mounts count with their whole definitions'
+	echo '{"name": "p", "networks": {"n": {"name": "p_n", "internal": true}}, "services": {"a": {"image": "a", "networks": {"n": null}}, "b": {"image": "a", "network_mode": "none"}}}' >old
+	echo '{"name": "p", "networks": {"n": {"name": "p_n", "driver": "macvlan"}}, "volumes": {"v": {"name": "p_v", "external": true}}, "secrets": {"s": {"environment": "S"}},
+		"services": {"a": {"image": "a", "networks": {"n": null}}, "b": {"image": "a", "secrets": [{"source": "s"}],
+		"volumes": [{"type": "volume", "source": "v"}, {"type": "bind", "source": "/mnt", "bind": {"propagation": "rshared"}}]}}}' >new
+	is "$(perl changes old new 2>&1 | grep -E '^(gains|loses)' | paste -sd '|')" \
+		'gains a networks p_n, macvlan|loses a networks internal n|gains b secrets $S|gains b volumes p_v|gains b volumes /mnt, rshared|loses b network_mode none'
 	is "$(perl changes old old 2>&1)" ''
 }

@@ -10,27 +10,40 @@ my $HARMLESS = join '|', qw(
 );
 
 # To lose one of these is to gain rights.
-my $RESTRAINT = qr/^(?:cap_drop|read_only|user|security_opt no-new-privileges)\b/;
+my $RESTRAINT = qr/^(?:cap_drop|read_only|user|security_opt no-new-privileges|network_mode none|networks internal)\b/;
+
+# True for a volume or a network that Compose makes for this project alone, and in the usual way.
+sub is_own {
+	my ($project, $type, $key) = @_;
+	my %definition = %{ $project->{$type}{$key} // {} };
+	return !$definition{external} && !$definition{driver_opts} && ($definition{driver} // 'local') =~ /^(?:local|bridge)\z/
+		&& ($definition{name} // "$project->{name}_$key") eq "$project->{name}_$key";
+}
 
 sub mount_right {
 	my ($mount, $project) = @_;
-	my $volume = $mount->{type} eq 'volume' && $project->{volumes}{ $mount->{source} // '' } || {};
-	my $source = $mount->{type} eq 'bind' ? $mount->{source} : dig($volume, 'driver_opts.device') // $volume->{name};
-	# The project's own volumes have its name.
-	return if !defined $source || index($source, "$project->{name}_") == 0;
-	return $source . ($mount->{read_only} ? ', read-only' : '');
+	my ($source, $volume) = ($mount->{source} // return, $mount->{type} eq 'volume' && $project->{volumes}{ $mount->{source} });
+	return if $mount->{type} eq 'volume' && is_own($project, 'volumes', $source);
+	return join ', ', $volume ? dig($volume, 'driver_opts.device') // $volume->{name} : $source, dig($mount, 'bind.propagation') // (),
+		$mount->{read_only} ? 'read-only' : ();
+}
+
+sub network_rights {
+	my ($key, $project) = @_;
+	my $network = $project->{networks}{$key} // {};
+	return $network->{internal} ? "internal $key" : (), is_own($project, 'networks', $key) ? () : join ', ', $network->{name}, $network->{driver} // ();
 }
 
 # Return what a key's value gives, as texts. Of a value that is not understood, only a checksum is left, since it may have a secret.
 sub rights_of_key {
 	my ($key, $value, $project) = @_;
 	return map { mount_right($_, $project) } @$value if $key eq 'volumes';
-	return map { join ':', grep {defined} @$_{qw(host_ip published target)} } @$value if $key eq 'ports';
-	return map { $project->{$key}{ $_->{source} }{file} // () } @$value if $key eq 'secrets' || $key eq 'configs';
-	return map { $_->{source} // $_ } map { ref ? $_ : { source => $_ } } @$value if $key eq 'devices';
-	return grep { index($_, "$project->{name}_") } map { $project->{networks}{$_}{name} // $_ } keys %$value if $key eq 'networks';
+	return map { network_rights($_, $project) } sort keys %$value if $key eq 'networks';
+	return map { join(':', grep {defined} @$_{qw(host_ip published target)}) . '/' . ($_->{protocol} // 'tcp') } @$value if $key eq 'ports';
+	return map { $_->{file} // ($_->{environment} ? "\$$_->{environment}" : ()) } map { $project->{$key}{ $_->{source} } // {} } @$value
+		if $key eq 'secrets' || $key eq 'configs';
+	return map { ref ? $_->{source} : $_ } @$value if $key eq 'devices';
 	return dig($value, 'resources.reservations.devices') ? 'devices' : () if $key eq 'deploy';
-	return if $key eq 'network_mode' && $value eq 'none';
 	return map { ref ? '#' . unpack '%32N*', to_json($_) . '   ' : $_ || () } ref $value eq 'ARRAY' ? @$value : $value;
 }
 
@@ -43,7 +56,7 @@ sub rights_of {
 sub only_in { my ($these, $those) = @_; my %has = map { ($_ => 1) } @$those; return grep { !$has{$_} } @$these }
 
 # Print "changed" if the project differs, "service added|changed|removed NAME", "gains SERVICE KEY VALUE", "loses SERVICE KEY VALUE",
-# "image NAME" for all that a changed project would run, and "builds SERVICE DIRECTORY".
+# "drops SERVICE" if its container is gone afterwards, "image NAME" for all that a changed project would run, and "builds SERVICE DIRECTORY".
 sub print_changes {
 	my ($old, $new, @running) = @_;
 	delete @$_{ grep {/^x-/} keys %$_ } for $old, $new;
@@ -53,6 +66,7 @@ sub print_changes {
 		my ($was, $is) = map { $_->{services}{$name} } $old, $new;
 		my ($had, $has) = ([ rights_of($was, $old) ], [ rights_of($is, $new) ]);
 		push @lines, 'service ' . ($was ? $is ? 'changed' : 'removed' : 'added') . " $name" if to_json($was // '') ne to_json($is // '');
+		push @lines, "drops $name" if $was && (!$is || ($was->{container_name} // '') ne ($is->{container_name} // ''));
 		next if !$is;
 		push @lines, map({"gains $name $_"} grep { !/$RESTRAINT/ || /^user / } only_in($has, $had)), map {"loses $name $_"} grep {/$RESTRAINT/} only_in($had, $has);
 		next if $is->{profiles} && !any { $_ eq $name } @running;

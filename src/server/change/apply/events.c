@@ -36,7 +36,7 @@ static const struct event_type {
 	{"begin", "apply", "", false, NULL},
 	{"apply", "apply", "", false, NULL},
 	{"validate", "apply", "test after ", true, NULL},
-	{"keep", "apply", "after ", true, NULL},
+	{"keep", "keep", "after ", true, NULL},
 	{"evidence", "apply", "logs after ", true, NULL},
 	{"undo", "rollback", "undo ", true, NULL},
 	{"settle", "rollback", "settle after ", true, NULL},

@@ -230,12 +230,13 @@ bool waves_passed(enum proposal_state state)
 	return state == PROPOSAL_WAVE_DONE || state == PROPOSAL_VERIFIED;
 }
 
-/* True if the host has a step result with this phase or, if `phase` is NULL, this state. */
+/* True if the host has a step result with this phase or, if `phase` is NULL, this state. What
+ * follows the verification does not count. */
 static bool has_step(
 	const struct outcome *o, const char *host, const char *phase, const char *state)
 {
 	for (size_t i = 0; i < o->step_count; i++)
-		if (str_eq(o->steps[i].host, host) &&
+		if (str_eq(o->steps[i].host, host) && !str_eq(o->steps[i].phase, "keep") &&
 			str_eq(phase ? o->steps[i].phase : o->steps[i].state,
 				phase ? phase : state))
 			return true;

@@ -166,6 +166,25 @@ static char *make_note(const struct proposal_row *row, const char *label, const 
 	return xasprintf("%s%s%s: %s", why ? why : "", why ? "; " : "", label, left);
 }
 
+/* A `keep` phase that fails leaves the change in place, so its note must say what is missing. */
+static void note_failed_keep(struct proposal_row *row)
+{
+	const struct outcome *o = &row->outcome;
+
+	for (const struct command_result *r = o->steps; r && r < o->steps + o->step_count; r++) {
+		CLEANUP_FREE char *output = NULL, *rest = NULL;
+		const char *last;
+
+		if (!str_eq(r->phase, "keep") || !str_eq(r->state, "failed") ||
+			str_empty(r->output))
+			continue;
+		output = xstrndup(r->output, strlen(r->output) - str_ends(r->output, "\n"));
+		last = strrchr(output, '\n') ? strrchr(output, '\n') + 1 : output;
+		rest = row->p.note;
+		row->p.note = xasprintf("%s%s%s", last, rest ? "; " : "", rest ? rest : "");
+	}
+}
+
 static int store_committed(struct server_core *core, struct change *c,
 	const struct commit_written *made, struct err *e)
 {
@@ -179,6 +198,7 @@ static int store_committed(struct server_core *core, struct change *c,
 	row->p.note = make_note(row, "committed, but the work tree was not updated", left);
 	if (!row->p.note && row->p.state == PROPOSAL_COMMITTED)
 		row->p.note = explain_unverified(c);
+	note_failed_keep(row);
 	if (row->outcome.still_open) {
 		CLEANUP_FREE char *rest = row->p.note;
 
