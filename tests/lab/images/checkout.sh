@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2016,SC2154 # code for Compose and git; functions.sh comes first
 # Ten projects in a checkout of max, each with its tag in another place. For test_checkout_*.sh, on docker1.
 
-top=/home/max/stacks laptop=/home/max/laptop
+top=/home/max/stacks laptop=/var/tmp/laptop
 projects=(plain tracked ignored default included photos left right pinned extended)
 
 as_max() { setpriv --reuid max --regid max --init-groups env HOME=/home/max "$@"; }
