@@ -105,7 +105,7 @@ dist_examples_SCRIPTS = examples/apprise-channel
 DATA_DIRS = checks demo refs runbooks steps themes
 DATA_FIND = find -H $(DATA_DIRS) -type f ! -name '*~' ! -path checks/table.sh
 install-data-local:
-	@cd $(srcdir) && $(DATA_FIND) ! -path '*/samples/*' ! -path '*/expected/*' | \
+	@cd $(srcdir) && $(DATA_FIND) ! -name samples.yml ! -path '*/samples/*' ! -path '*/expected/*' | \
 	while read -r f; do \
 		$(MKDIR_P) "$(DESTDIR)$(pkgdatadir)/$$(dirname "$$f")" && \
 		$(INSTALL_DATA) "$$f" "$(DESTDIR)$(pkgdatadir)/$$f" || exit 1; done

@@ -12,7 +12,7 @@ text files in the ops repo, which *opsdeck check new* creates:
 _checks/NAME/check.yml_
 	Which commands to run, how to read them, and what counts as a problem.
 
-_checks/NAME/samples/_, _checks/NAME/expected/_
+_checks/NAME/samples.yml_
 	Recorded outputs, and the finding that each must give; see SAMPLES.
 
 _runbooks/NAME.md_
@@ -646,14 +646,20 @@ first_run, last_error, kubectl_list, condition("Ready")
 all. It also judges each sample twice, and adopts it as a reference, to see that
 neither gives a different result.
 
+_samples.yml_ has each sample below its name:
+
 ```
-# checks/open-files/samples/warn.yml
-about: a program has kept most of the handles
-origin: written
-now: 2026-11-22T01:00:00Z
-params: {files_warn: 70}
-samples:
-  handles: {exit: 0, stdout: "7500 0 10000\\n"}
+# checks/open-files/samples.yml
+warn:
+  about: a program has kept most of the handles
+  origin: written
+  now: 2026-11-22T01:00:00Z
+  params: {files_warn: 70}
+  samples:
+    handles: {exit: 0, stdout: "7500 0 10000\\n"}
+  expected:
+    state: warn
+    summary: "few file handles left: find the program that keeps them"
 ```
 
 *about*, *origin*
@@ -675,14 +681,12 @@ samples:
 *secrets*
 	A list of texts that must not appear in the finding.
 
-The file of the same name in _expected/_ must have state and summary. It may also
-have condition, items, metrics, diff, valid_until and facts.
+*expected*
+	The finding. It must have state and summary, and may also have condition, items, metrics, diff,
+	valid_until and facts.
 
-```
-# checks/open-files/expected/warn.yml
-state: warn
-summary: "few file handles left: find the program that keeps them"
-```
+A long sample can be a file of its own, _samples/NAME.yml_. Its finding may then be in
+_expected/NAME.yml_.
 
 # SEE ALSO
 

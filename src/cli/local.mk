@@ -8,6 +8,7 @@ libcore_a_SOURCES += \
 	src/cli/check/directory.c src/cli/check/directory.h \
 	src/cli/check/lint.c src/cli/check/lint.h \
 	src/cli/check/sample.c src/cli/check/sample.h \
+	src/cli/check/sample_files.c src/cli/check/sample_files.h \
 	src/cli/check/skeleton.c src/cli/check/skeleton.h \
 	src/cli/check/table.c src/cli/check/table.h \
 	src/cli/check/test.c src/cli/check/test.h \

@@ -8,6 +8,7 @@
 
 #include "base/buf.h"
 #include "base/file.h"
+#include "cli/check/sample_files.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
@@ -81,31 +82,21 @@ static void load_check(struct subjects *s, const char *dir, const char *name)
 
 static void load_samples(struct subjects *all, const char *checks, const struct check *c)
 {
-	char *dir = xasprintf("%s/%s/samples", checks, c->name);
-	struct strs names = names_in(dir);
+	struct sample_files files = sample_files_read(checks, c->name);
 	struct subject *s;
 
-	if (names.n) {
+	if (files.n) {
 		s = ARR_ADD(all->v, all->n, all->cap);
 		s->check = c;
-		for (size_t i = 0; i < names.n; i++) {
-			char *path = path_join(dir, names.v[i]);
-			struct buf text = {0};
-			struct doc *yaml = NULL;
+		for (size_t i = 0; i < files.n; i++) {
 			struct err e = {0};
 
-			if (file_read(&text, path, FILE_MAX, &e) ||
-				yaml_read(&yaml, buf_str(&text), text.len, path, &e) ||
-				check_sample_read(
-					ARR_ADD(s->samples, s->n, s->cap), c->name, yaml, path, &e))
-				die(path, &e);
-			doc_free(yaml);
-			buf_finish(&text);
-			free(path);
+			if (check_sample_read(ARR_ADD(s->samples, s->n, s->cap), c->name,
+				    files.v[i].yaml, files.v[i].path, &e))
+				die(files.v[i].path, &e);
 		}
 	}
-	strs_finish(&names);
-	free(dir);
+	sample_files_finish(&files);
 }
 
 void subjects_load(struct subjects *s, const char *dir)

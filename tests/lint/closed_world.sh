@@ -12,6 +12,7 @@ for dir in checks/*/; do
 	[ -f "${dir}check.yml" ] || bad "${dir}check.yml is missing"
 	[ -s "runbooks/$name.md" ] || bad "runbooks/$name.md is missing"
 	[ "$name" != reachable ] || continue # judged from the connection: there is no sample of it
+	[ ! -s "${dir}samples.yml" ] || continue
 	for made in samples expected; do
 		set -- "$dir$made"/*
 		[ -e "$1" ] || bad "$dir$made is empty"

@@ -1,11 +1,11 @@
 #!/bin/sh
-# The table in checks/README.md lists every check as it is. Few checks are untested, and those say so.
+# The table in checks/README.md shows its checks as they are. Few checks are untested, and those say so.
 set -eu
 opsdeck=$PWD/opsdeck
 cd "${OPSDECK_SRCDIR:-$(dirname "$0")/../..}/checks"
 sh ./table.sh "$opsdeck" --check
 
-untested=$(sed -n 's/^|[^|]*| \[\([^]]*\)\].* neither |$/\1/p' README.md | sort | xargs)
+untested=$("$opsdeck" check table --dir "$PWD" | sed -n 's/^|[^|]*| \[\([^]]*\)\].* neither |$/\1/p' | sort | xargs)
 marked=$(grep -lx 'source: none' -- */check.yml | cut -d/ -f1 | sort | xargs)
 if [ "$untested" != "$marked" ]; then
 	echo "FAIL: the untested checks are: $untested; but those with \"source: none\" are: $marked"

@@ -55,14 +55,18 @@ setup()
 	has "$said" "enough file handles"
 
 	# What the host said is a sample that holds.
-	mv checks/my-thing/samples checks/my-thing/expected "$tmp"
-	mkdir checks/my-thing/samples checks/my-thing/expected
-	"$opsdeck" check run --worktree --record "$host" my-thing >checks/my-thing/samples/here.yml
-	has "$(cat checks/my-thing/samples/here.yml)" "origin: made"
-	printf 'state: ok\nsummary: "%s"\n' "$(printf '%s\n' "$said" | sed -n 's/^== ok | //p')" >checks/my-thing/expected/here.yml
-	has "$("$opsdeck" check test my-thing)" "my-thing: 1 of 1 samples as expected"
-	rm -r checks/my-thing/samples checks/my-thing/expected
-	mv "$tmp/samples" "$tmp/expected" checks/my-thing
+	"$opsdeck" check run --worktree --record "$host" my-thing >"$tmp/here.yml"
+	has "$(cat "$tmp/here.yml")" "origin: made"
+	printf 'state: ok\nsummary: "%s"\n' "$(printf '%s\n' "$said" | sed -n 's/^== ok | //p')" >"$tmp/finding.yml"
+	{ echo here: && sed 's/^/  /' "$tmp/here.yml"; } >>checks/my-thing/samples.yml
+	refused 1 'my-thing/here: the sample has no' "$opsdeck" check test my-thing
+	{ echo '  expected:' && sed 's/^/    /' "$tmp/finding.yml"; } >>checks/my-thing/samples.yml
+	has "$("$opsdeck" check test my-thing)" "my-thing: 6 of 6 samples as expected"
+
+	# A sample and its finding can also be files of their own.
+	install -D -m 644 "$tmp/here.yml" checks/my-thing/samples/here.yml
+	install -D -m 644 "$tmp/finding.yml" checks/my-thing/expected/here.yml
+	has "$("$opsdeck" check test my-thing)" "my-thing: 7 of 7 samples as expected"
 
 	# An older schema is brought up to date with the next check.
 	echo '{}' >checks/schema.json

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/check/directory.h"
+#include "cli/check/sample_files.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -291,22 +292,16 @@ static void lint_metrics(struct lint *l)
 				doc_get_str(doc_at(metrics, i), "name", "?"));
 }
 
-/* Collect the states that a check's files in expected/ name. */
+/* Collect the states that a check's samples expect. */
 static void expected_states(struct lint *l, struct strs *states)
 {
-	CLEANUP_FREE char *directory = xasprintf("%s/%s/expected", l->spec->dir, l->check.name);
-	CLEANUP(strs_finish) struct strs names = {0};
-	bool listed = !dir_list(&names, directory, NULL);
+	CLEANUP(sample_files_finish)
+	struct sample_files files = sample_files_read(l->spec->dir, l->check.name);
 
-	for (size_t i = 0; listed && i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
-		CLEANUP(doc_freep) struct doc *d = NULL;
-		struct err e = {0};
-
-		if (str_ends(path, ".yml") && check_dir_yaml(&d, path, &e))
-			report_fault(l, "%s", e.msg);
-		if (doc_get_str(d, "state", NULL))
-			strs_add(states, doc_get_str(d, "state", NULL));
+	for (size_t i = 0; i < files.n; i++) {
+		if (files.v[i].error)
+			report_fault(l, "%s", files.v[i].error);
+		strs_add(states, doc_get_str(doc_get(files.v[i].yaml, "expected"), "state", ""));
 	}
 }
 

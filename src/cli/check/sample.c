@@ -135,7 +135,7 @@ int check_sample_read(struct check_sample *out, const char *check, const struct 
 	const char *name, struct err *e)
 {
 	static const char *const known[] = {"about", "origin", "now", "params", "previous",
-		"samples", "reference", "secrets", NULL};
+		"samples", "reference", "secrets", "expected", NULL};
 	const char *origin = doc_get_str(yaml, "origin", "made");
 	const struct doc *secrets = doc_get(yaml, "secrets");
 	const char *now = doc_get_str(yaml, "now", "2026-11-22T01:00:00Z");

@@ -1,6 +1,5 @@
 /*
- * A recorded sample of a check (checks/NAME/samples/X.yml), turned into a request to judge it.
- * Reads no file itself.
+ * A recorded sample of a check, turned into a request to judge it. Reads no file itself.
  *
  *   about: what was done to the host to get this
  *   now: 2026-11-22T01:00:00Z
@@ -13,6 +12,7 @@
  *     MANY: {each: [{name: ITEM, exit: 0, stdout: text}]}
  *   reference: {PATH BELOW refs/HOST/: text}
  *   secrets: [texts that must be redacted]
+ *   expected: {...}, the finding that test.h compares
  *
  * A sample may also have stdout_base64 (for binary output), truncated and note.
  */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/check/directory.h"
+#include "cli/check/sample_files.h"
 #include "base/buf.h"
 #include "base/file.h"
 #include "base/mem.h"
@@ -57,23 +58,14 @@ struct samples {
 
 static void count_samples(struct samples *out, const char *dir, const char *name)
 {
-	CLEANUP_FREE char *directory = xasprintf("%s/%s/samples", dir, name);
-	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP(sample_files_finish) struct sample_files files = sample_files_read(dir, name);
 
 	*out = (struct samples){0};
-	if (!file_is_dir(directory) || dir_list(&names, directory, NULL))
-		return;
-	for (size_t i = 0; i < names.n; i++) {
-		CLEANUP_FREE char *path = path_join(directory, names.v[i]);
-		CLEANUP(doc_freep) struct doc *d = NULL;
-
-		if (str_ends(path, ".yml") && !check_dir_yaml(&d, path, NULL)) {
-			if (str_eq(doc_get_str(d, "origin", "made"), "written"))
-				out->written++;
-			else
-				out->made++;
-		}
-	}
+	for (size_t i = 0; i < files.n; i++)
+		if (str_eq(doc_get_str(files.v[i].yaml, "origin", "made"), "written"))
+			out->written++;
+		else if (files.v[i].yaml)
+			out->made++;
 }
 
 /* Append text as code for a Markdown table cell: escape "|" and newlines, and shorten long text. */

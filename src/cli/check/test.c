@@ -7,8 +7,8 @@
 
 #include "cli/check/directory.h"
 #include "cli/check/sample.h"
+#include "cli/check/sample_files.h"
 #include "base/buf.h"
-#include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/diff.h"
@@ -25,7 +25,6 @@ struct tester {
 	FILE *out;
 	struct judge_worker *worker;
 	struct check check;
-	char *dir; /* the check's directory */
 	int bad, broken, good;
 };
 
@@ -116,7 +115,7 @@ static struct doc *diff_of(const struct finding *f)
 	return list;
 }
 
-/* Convert a finding to the format of the files in expected/. */
+/* Convert a finding to the format of a sample's `expected`. */
 static struct doc *result_to_doc(const struct finding *f)
 {
 	struct doc *d = doc_new_map(), *facts = NULL;
@@ -214,50 +213,43 @@ static bool is_stable(
 	return good;
 }
 
-/* Prints the finding when there is no expected/NAME, for the author to check and save there. */
-static bool check_expected(struct tester *t, const char *name, const struct doc *got)
+/* If the sample expects nothing yet, print the finding for the author to check and save. */
+static bool check_expected(struct tester *t, const struct sample_file *file, const struct doc *got)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/expected/%s", t->dir, name);
-	CLEANUP(doc_freep) struct doc *expected = NULL;
-	struct err e = {0};
+	const struct doc *expected = doc_get(file->yaml, "expected");
 	CLEANUP(buf_finish) struct buf text = {0};
-	bool good = false;
 
-	if (!file_exists(path)) {
+	if (!expected) {
 		yaml_write(&text, got);
 		fprintf(t->out,
-			"%s/%s: there is no expected/%s; the actual result is:\n"
-			"%s---\n",
-			t->check.name, name, name, buf_str(&text));
-	} else if (check_dir_yaml(&expected, path, &e)) {
-		report_failure(t, name, e.msg);
-	} else if (!doc_get(expected, "state") || !doc_get(expected, "summary")) {
-		report_failure(t, name,
-			"the sample's file in expected/ must have at least state and summary");
-	} else {
-		good = compare(t, name, expected, got);
+			"%s/%s: the sample has no `expected`; the actual result is:\n%s---\n",
+			t->check.name, file->name, buf_str(&text));
+		return false;
 	}
-	return good;
+	if (!doc_get(expected, "state") || !doc_get(expected, "summary")) {
+		report_failure(t, file->name, "the expected finding must have state and summary");
+		return false;
+	}
+	return compare(t, file->name, expected, got);
 }
 
-static void run_sample(struct tester *t, const char *name)
+static void run_sample(struct tester *t, const struct sample_file *file)
 {
-	CLEANUP_FREE char *path = xasprintf("%s/samples/%s", t->dir, name);
+	const char *name = file->name;
 	CLEANUP(judge_answer_finish) struct judge_answer answer = {0};
 	struct check_sample sample = {0};
-	CLEANUP(doc_freep) struct doc *got = NULL, *yaml = NULL;
+	CLEANUP(doc_freep) struct doc *got = NULL;
 	struct err e = {0};
 
-	if (check_dir_yaml(&yaml, path, &e) ||
-		check_sample_read(&sample, t->check.name, yaml, path, &e)) {
-		report_failure(t, name, e.msg);
+	if (file->error || check_sample_read(&sample, t->check.name, file->yaml, file->path, &e)) {
+		report_failure(t, name, file->error ? file->error : e.msg);
 		t->broken++;
 	} else {
 		bool good;
 
 		judge_worker_run(t->worker, &sample.request, &answer);
 		got = result_to_doc(&answer.finding);
-		good = check_expected(t, name, got);
+		good = check_expected(t, file, got);
 		/* Run every test even after a failure, so that all errors are reported. */
 		good = check_redaction(t, name, &sample, &answer) && good;
 		good = is_stable(t, name, &sample, got) && good;
@@ -268,24 +260,23 @@ static void run_sample(struct tester *t, const char *name)
 	check_sample_finish(&sample);
 }
 
-static void run_samples(struct tester *t)
+static void run_samples(struct tester *t, const char *dir)
 {
-	CLEANUP_FREE char *path = path_join(t->dir, "samples");
-	CLEANUP(strs_finish) struct strs names = {0};
-	struct err e = {0};
+	CLEANUP(sample_files_finish)
+	struct sample_files files = sample_files_read(dir, t->check.name);
 
-	if (dir_list(&names, path, &e) || !names.n) {
-		fprintf(t->out, "%s: no samples: %s\n", t->check.name, e.msg);
+	if (!files.n) {
+		fprintf(t->out, "%s: no samples: write them into %s/%s/samples.yml\n",
+			t->check.name, dir, t->check.name);
 		t->broken++;
 	}
-	for (size_t i = 0; i < names.n; i++)
-		if (str_ends(names.v[i], ".yml"))
-			run_sample(t, names.v[i]);
+	for (size_t i = 0; i < files.n; i++)
+		run_sample(t, &files.v[i]);
 }
 
 static int run_check(const char *dir, const char *name, FILE *out)
 {
-	struct tester t = {.out = out, .dir = path_join(dir, name)};
+	struct tester t = {.out = out};
 	struct err e = {0};
 
 	if (check_dir_read(&t.check, dir, name, &e) ||
@@ -295,13 +286,12 @@ static int run_check(const char *dir, const char *name, FILE *out)
 	} else if (t.check.builtin) {
 		fprintf(out, "%s: built in, judged by the server\n", name);
 	} else {
-		run_samples(&t);
+		run_samples(&t, dir);
 		fprintf(out, "%s: %d of %d samples as expected\n", name, t.good,
 			t.good + t.bad + t.broken);
 	}
 	judge_worker_free(t.worker);
 	check_finish(&t.check);
-	free(t.dir);
 	return t.broken ? 2 : t.bad > 0;
 }
 

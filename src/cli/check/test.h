@@ -9,9 +9,9 @@
 
 struct strs;
 
-/* Compares DIR/NAME/samples/ with DIR/NAME/expected/ for the named checks, or for all in dir when
- * `names` is NULL or empty. Prints each difference and one line a check. Returns the exit status: 0
- * for none, 1 for differences, 2 when something cannot be read. */
+/* Tests the named checks, or all in dir when `names` is NULL or empty. Prints each difference and
+ * one line a check. Returns the exit status: 0 for none, 1 for differences, 2 when something cannot
+ * be read. */
 int check_test_main(const struct strs *names, const char *dir, FILE *out);
 
 #endif

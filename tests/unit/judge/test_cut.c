@@ -13,6 +13,7 @@
 
 #include "cli/check/directory.h"
 #include "cli/check/sample.h"
+#include "cli/check/sample_files.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -153,21 +154,17 @@ static void cut_sample(
 		cut_at(c, r, file, s, len);
 }
 
-static void cut_file(struct cutter *c, const char *file)
+static void cut_file(struct cutter *c, const struct sample_file *file)
 {
-	char *path = xasprintf("%s/%s/samples/%s", c->dir, c->name, file);
 	struct check_sample sample = {0};
-	struct doc *yaml = NULL;
 	struct err e = {0};
 
-	if (check_dir_yaml(&yaml, path, &e) || check_sample_read(&sample, c->name, yaml, path, &e))
-		fail_msg("%s", e.msg);
+	if (file->error || check_sample_read(&sample, c->name, file->yaml, file->path, &e))
+		fail_msg("%s", file->error ? file->error : e.msg);
 	sample.request.adopt = false;
 	for (size_t i = 0; i < sample.request.sample_count; i++)
-		cut_sample(c, &sample.request, file, &sample.samples[i]);
-	doc_free(yaml);
+		cut_sample(c, &sample.request, file->name, &sample.samples[i]);
 	check_sample_finish(&sample);
-	free(path);
 }
 
 static void forget(struct cutter *c)
@@ -181,26 +178,22 @@ static void forget(struct cutter *c)
 
 static void cut_check(struct cutter *c)
 {
-	char *path = xasprintf("%s/%s/samples", c->dir, c->name);
+	struct sample_files files = sample_files_read(c->dir, c->name);
 	struct check check;
-	struct strs files = {0};
 	struct err e = {0};
 
 	if (check_dir_read(&check, c->dir, c->name, &e))
 		fail_msg("%s", e.msg);
 	if (!check.builtin) {
-		if (dir_list(&files, path, &e))
-			fail_msg("%s", e.msg);
 		c->check = &check;
 		open_judge(c);
 		for (size_t i = 0; i < files.n; i++)
-			cut_file(c, files.v[i]);
+			cut_file(c, &files.v[i]);
 		judge_free(c->judge);
 		forget(c);
 	}
-	strs_finish(&files);
+	sample_files_finish(&files);
 	check_finish(&check);
-	free(path);
 }
 
 static void any_cut_gives_a_finding(void **state)

@@ -12,6 +12,7 @@
 
 #include "cli/check/directory.h"
 #include "cli/check/sample.h"
+#include "cli/check/sample_files.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -63,17 +64,16 @@ static void judge_at(struct judge *j, struct judge_request *r, int64_t now_ms, c
 	judged++;
 }
 
-static void sweep_file(struct judge *j, const char *dir, const char *check, const char *file)
+static void sweep_file(struct judge *j, const char *check, const struct sample_file *file)
 {
-	char *path = xasprintf("%s/%s/samples/%s", dir, check, file), *previous = NULL;
+	char *previous = NULL;
 	struct check_sample sample = {0};
 	struct judge_answer first = {0}, next = {0};
-	struct doc *yaml = NULL;
 	struct err e = {0};
 	int64_t now;
 
-	if (check_dir_yaml(&yaml, path, &e) || check_sample_read(&sample, check, yaml, path, &e))
-		fail_msg("%s", e.msg);
+	if (file->error || check_sample_read(&sample, check, file->yaml, file->path, &e))
+		fail_msg("%s", file->error ? file->error : e.msg);
 	sample.request.adopt = false;
 	now = sample.request.now_ms;
 	judge_at(j, &sample.request, now, &previous, &next);
@@ -81,20 +81,18 @@ static void sweep_file(struct judge *j, const char *dir, const char *check, cons
 	judge_at(j, &sample.request, now + 1000, &previous, &first);
 	for (size_t i = 0; i < sizeof minutes / sizeof *minutes; i++) {
 		judge_at(j, &sample.request, now + minutes[i] * INT64_C(60000), &previous, &next);
-		compare(check, file, minutes[i], &first.finding, &next.finding);
+		compare(check, file->name, minutes[i], &first.finding, &next.finding);
 		judge_answer_finish(&next);
 	}
 	judge_answer_finish(&first);
 	free(previous);
-	doc_free(yaml);
 	check_sample_finish(&sample);
-	free(path);
 }
 
 static void sweep_check(const char *dir, const char *name)
 {
-	char *path = xasprintf("%s/%s/samples", dir, name);
-	struct strs files = {0}, bad = {0}, texts = {0};
+	struct sample_files files = sample_files_read(dir, name);
+	struct strs bad = {0}, texts = {0};
 	struct check check;
 	struct err e = {0};
 
@@ -104,17 +102,14 @@ static void sweep_check(const char *dir, const char *name)
 		struct judge_source source = {name, check.body, NULL};
 		struct judge *j = judge_new(&source, 1, "key", 3, &bad, &texts);
 
-		if (dir_list(&files, path, &e))
-			fail_msg("%s", e.msg);
 		for (size_t i = 0; i < files.n; i++)
-			sweep_file(j, dir, name, files.v[i]);
+			sweep_file(j, name, &files.v[i]);
 		judge_free(j);
 	}
 	strs_finish(&bad);
 	strs_finish(&texts);
-	strs_finish(&files);
+	sample_files_finish(&files);
 	check_finish(&check);
-	free(path);
 }
 
 static void the_same_output_is_worded_the_same(void **state)

@@ -1,7 +1,6 @@
 /* Every sample of every check goes through the store to each place that sums it up. */
 #include "config.h"
 
-#include <glob.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -13,6 +12,7 @@
 
 #include "cli/check/directory.h"
 #include "cli/check/sample.h"
+#include "cli/check/sample_files.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/codec/doc.h"
@@ -143,16 +143,14 @@ static void check_at(struct place *p, const struct finding *f, int64_t now, enum
 	snapshot_free(s);
 }
 
-static void check_sample(struct place *p, struct judge *judge)
+static void check_sample(struct place *p, struct judge *judge, const struct doc *yaml)
 {
 	struct host host = {.name = (char *)"web"};
 	const struct catalogue catalogue = {.checks = &p->check, .check_count = 1};
 	struct check_sample sample;
 	struct judge_answer answer;
 	struct finding f;
-	struct doc *yaml;
 
-	HOLDS(p, !check_dir_yaml(&yaml, p->sample, &p->e));
 	HOLDS(p, !check_sample_read(&sample, p->check.name, yaml, p->sample, &p->e));
 	HOLDS(p, !judge_run(judge, &sample.request, &answer, &p->e));
 	f = answer.finding;
@@ -170,17 +168,15 @@ static void check_sample(struct place *p, struct judge *judge)
 	check_at(p, &f, T0 + MONTH_MS, f.state == FINDING_OK ? FINDING_UNKNOWN : f.state);
 	judge_answer_finish(&answer);
 	check_sample_finish(&sample);
-	doc_free(yaml);
 }
 
 /* Return the number of samples. */
 static size_t check_samples(struct place *p, const char *dir, const char *name)
 {
-	char *pattern = xasprintf("%s/%s/samples/*.yml", dir, name);
+	struct sample_files files = sample_files_read(dir, name);
 	struct strs problems = {0};
 	struct judge *judge;
-	glob_t files = {0};
-	size_t n;
+	size_t n = files.n;
 
 	p->sample = name;
 	HOLDS(p, !check_dir_read(&p->check, dir, name, &p->e));
@@ -192,16 +188,14 @@ static size_t check_samples(struct place *p, const char *dir, const char *name)
 	}
 	judge = judge_new(&(struct judge_source){.name = name, .body = p->check.body}, 1, "key", 3,
 		&problems, &problems);
-	n = glob(pattern, 0, NULL, &files) ? 0 : files.gl_pathc;
 	for (size_t i = 0; i < n; i++) {
-		p->sample = files.gl_pathv[i];
-		check_sample(p, judge);
+		p->sample = files.v[i].path;
+		check_sample(p, judge, files.v[i].yaml);
 	}
-	globfree(&files);
+	sample_files_finish(&files);
 	judge_free(judge);
 	strs_finish(&problems);
 	check_finish(&p->check);
-	free(pattern);
 	return n;
 }
 

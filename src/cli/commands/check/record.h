@@ -1,5 +1,5 @@
 /*
- * Turns the output of a check run into a recorded sample (checks/NAME/samples/X.yml). The server
+ * Turns the output of a check run into a recorded sample (see cli/check/sample.h). The server
  * has already replaced secrets; the user has to replace names and addresses.
  */
 #ifndef OPSDECK_CLI_COMMANDS_CHECK_RECORD_H

@@ -38,7 +38,7 @@ static void begin(struct world *w)
 	w->repo = NULL;
 	if (check_skeleton(&made, w->checks, w->runbooks, "files", &e))
 		fail_msg("%s", e.msg);
-	assert_int_equal(made.n, 12);
+	assert_int_equal(made.n, 3);
 	strs_finish(&made);
 }
 
@@ -178,10 +178,13 @@ static void each_fault_is_told(void **state)
 		{"runbooks/files.md", "# T\n## How bad\n",
 			"has \"## How bad\" where \"## What it means\" should be"},
 		{"runbooks/files.md", "# T\n## What it means\n", "has no \"## How bad\""},
-		{"checks/files/expected/warn.yml", "state: ok\nsummary: x\n",
+		{"checks/files/samples.yml", "a: {expected: {state: ok}}\n",
 			"no sample has the state warn"},
-		{"checks/files/expected/ok.yml", "state: warn\nsummary: x\n",
+		{"checks/files/samples.yml", "a: {expected: {state: warn}}\n",
 			"no sample has the state ok"},
+		{"checks/files/samples.yml", "- about: a\n",
+			"samples.yml:1:1: write each sample below its name"},
+		{"checks/files/samples/a.yml", "{\n", "samples/a.yml:"},
 	};
 
 	(void)state;
