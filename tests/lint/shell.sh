@@ -11,7 +11,7 @@ inline="\\b(ba|da|a)?sh[\"']?[, ]+[\"']?-[a-z]*c\\b|^ *- +(/usr)?/bin/(ba|da|a)?
 # shellcheck disable=SC2086 # a list of words
 if {
 	find $shipped -path '*steps/*.yml' -exec grep -HnE "$phase" {} + || true
-	grep -rnE --include='*.yml' --exclude-dir=samples --exclude-dir=expected "$inline" $shipped
+	grep -rnE --include='*.yml' --exclude=samples.yml --exclude-dir=samples --exclude-dir=expected "$inline" $shipped
 } 2>/dev/null | grep .; then
 	echo "move this shell code to a .sh file"
 	exit 1
