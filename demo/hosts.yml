@@ -84,6 +84,8 @@ scenes:
     image-updates.images.out: |
       {"name": "app", "directory": "/srv/app", "image": "app:1", "repository": "app", "tag": "1", "answer": {"version": "1"}}
   containers:
+    image-updates.images.out: |
+      {"name": "app", "engine": "docker", "image": "app:1", "repository": "app", "tag": "1", "answer": {"version": "1"}}
     units.services.out: |
       cron.service loaded active running cron
       docker.service loaded active running docker

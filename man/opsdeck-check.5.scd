@@ -266,8 +266,15 @@ class, why_not, left_out and failure.
 ## plan_images
 
 Chooses the highest version of each image that can be applied, and makes one offer for each project
-and another for its major versions. Images of one project, publisher and version move together. Its
-input has:
+and another for its major versions. A tag that leaves out a major version, or that has another form
+than the present one, is only reported. So are the updates of a container that is in no project.
+
+Images of one project move together if they have one publisher and version, or one publisher and
+the same first words in their names and tags. Those whose tag is in one variable move to the same
+tag. An image without an answer from its registry holds the others back.
+
+A digest that its tag no longer has is offered only after the image has been behind that tag for
+twice wait_days, and never to an auto rule. The input has:
 
 *images*
 	The lines of *opsdeck-images report*. The key seen of a candidate must be a number; the
@@ -278,6 +285,8 @@ input has:
 
 The result has *offers*, *automatic*, *ripe* (the times at which candidates stop waiting), and
 *updates*. Each of these has the name of its *offer*, and the *series* that it would leave.
+*uncompared* lists the images that cannot be compared with newer ones, each with a state and a
+text. *current* counts those that have an answer and no update.
 
 # PARAMS
 

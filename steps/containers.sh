@@ -113,13 +113,26 @@ record_name() {
 	fi
 }
 
+# pull_patiently IMAGE REFERENCE: if the registry limits the number of pulls, try again each minute. All pulls of a
+# step wait for five minutes at most, since the rest of its time is needed for the copy of the data and the start.
+pull_patiently() {
+	local said
+	until said=$("$engine" pull -q "$2" 2>&1); do
+		if ! echo "$said" | grep -qiE 'too ?many ?requests'; then
+			refuse cannot-pull image="$1" error="$(echo "$said" | tail -n 1)"
+		fi
+		echo >>"$dir/limited"
+		[ "$(wc -l <"$dir/limited")" -le 5 ] || refuse pulls-limited registry="$(registry_of "$1")" image="$1" engine="$engine"
+		fact waiting-for-registry registry="$(registry_of "$1")"
+		sleep 60
+	done
+}
+
 # pull_digest IMAGE DIGEST: an image that Docker did not have before is recorded as opsdeck's own.
 pull_digest() {
-	local said before id
+	local before id
 	before=$("$engine" images -aq --no-trunc)
-	if ! said=$("$engine" pull -q "$(repository_of "$1")@$2" 2>&1); then
-		refuse cannot-pull image="$1" error="$(echo "$said" | tail -n 1)"
-	fi
+	pull_patiently "$1" "$(repository_of "$1")@$2"
 	id=$(image_id "$(repository_of "$1")@$2")
 	cancel_expiry "image.$id"
 	if [ "$engine" = docker ] && [ -n "$id" ] && ! among "$before" "sha256:$id"; then

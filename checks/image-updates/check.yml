@@ -1,11 +1,11 @@
 title: Image updates
-system: Docker Compose
+system: Podman, Docker
 list: 1
 about: >
-  Finds newer tags and digests for the images of the running Compose projects, and offers one update for each project,
-  and another for major versions. The host asks each image's registry once a day, with curl.
+  Finds newer tags and digests for the images of all running containers of root. It offers one update for each project of
+  Docker Compose, and another for the next major versions. The host asks each image's registry once a day, with curl.
 roles: [independent]
-applies: {tags: [compose]}
+applies: {tags: [compose, containers]}
 every: 30m
 view: updates
 fail_after: 2
@@ -26,34 +26,37 @@ facts: |
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images
   + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
-       | {project: .name, what: .repository, from: .tag, registry, error: .answer.error, asked: (.answer.asked | num)}],
-     answered: ($images | map(select(.answer and .answer.error == null)) | length),
-     unasked: ($images | map(select(.unasked)) | length)}
+       | {project: .name, directory, what: .repository, from: .tag, registry, error: .answer.error,
+          since: (.answer.asked // .answer.failing | num)}]}
 items: |
   def name: "\(.project)/\(.what | split("/") | last)";
 
-  # A registry that fails for a night is no alarm. One that has stopped answering for a week is.
+  # A registry that fails for a night is no alarm. One that has given no answer for a week is.
   def unanswered:
     if .error == null then ok("\(.registry) has not been asked yet")
-    elif .asked and $now - .asked > 7 * 86400 then unknown("\(.registry) cannot be asked since \(.asked | todate[:10]): \(.error)")
+    elif .since and $now - .since > 7 * 86400 then unknown("\(.registry) cannot be asked since \(.since | todate[:10]): \(.error)")
     else suggestion("\(.registry) cannot be asked: \(.error)") end;
+
+  # A container that is in no project stands under its own name.
+  def owner: if .directory then {project} else {owners: [.project]} end;
 
   # An image can have several rows, whose names must differ.
   def numbered: group_by(.name) | map(to_entries[] | .value + if .key > 0 then {name: "\(.value.name) (\(.key + 1))"} else {} end);
 
   [((.offers | by_name(.title)) as $titles | .updates[] | .what as $what
     | {name: name, from, to, class, notes,
-       hidden: {offer: $titles[.offer // ""], project, rule: "patch:\(.directory)",
-                version: "\(.what):\(.to)", series: ((.series | values | "\($what):\(.)") // null)}}
+       hidden: (owner + {offer: $titles[.offer // ""], rule: ((.directory | values | "patch:\(.)") // null),
+                version: "\(.what):\(.to)", series: ((.series | values | "\($what):\(.)") // null)})}
       + if .held then suggestion("held back: \(.why_not)") elif .why_not then ok("not proposed: \(.why_not)") else ok("can be updated") end),
-   (.unanswered[] | {name: name, from, hidden: {project}} + unanswered)]
+   (.unanswered[] | {name: name, from, hidden: owner} + unanswered),
+   (.uncompared[] | {name: name, from, hidden: owner, state, text: "not compared: \(.text)"})]
   | numbered
 ok: |
   [(.updates | length | select(. > 0) | count_text("update"; "updates") + " available"),
-   (select(.updates == [] and .answered > 0) | "no updates for \(.answered | count_text("image"; "images"))"),
+   (.current | select(. > 0) | "no updates for \(count_text("image"; "images"))"),
    (.unanswered | length | select(. > 0) | "no answer about \(count_text("image"; "images"))"),
-   (.unasked | select(. > 0) | "\(count_text("image has"; "images have")) no tag in a registry")]
-  | if . == [] then "no Compose project is running" else join(", ") end
+   (.uncompared | length | select(. > 0) | "\(count_text("image"; "images")) not compared")]
+  | if . == [] then "no container is running" else join(", ") end
 columns:
   - {name: from, position: 10, help: the version that is in use}
   - {name: to, position: 20, help: the version that is available}

@@ -30,6 +30,7 @@ libcore_a_SOURCES += \
 	src/judge/parse/text.c \
 	src/judge/parse/watch.c \
 	src/judge/updates/images.c src/judge/updates/packages.c src/judge/updates/plan.h \
+	src/judge/updates/family.c src/judge/updates/family.h \
 	src/judge/updates/series.c src/judge/updates/series.h \
 	src/judge/updates/update.c src/judge/updates/update.h \
 	src/judge/worker/oneshot.c src/judge/worker/oneshot.h \

@@ -13,7 +13,7 @@ setup()
 	chmod 711 .
 	mkdir bin shop
 	cat "$src"/src/host/unprivileged/images/{common,tags,registry,candidates,settings}.pl | install -m 644 /dev/stdin unprivileged.pl
-	cat "$src"/src/host/{images/common,without_rights,images/{access,projects,services,layer,dependents}}.pl |
+	cat "$src"/src/host/{images/common,without_rights,images/{access,others,projects,services,layer,dependents}}.pl |
 		sed -E "s#^(my .(LIB|STATE|LOGINS|CERTS) *= ).*#\1'$PWD/\2';#; s#^(my .UNPRIVILEGED = ).*#\1'./unprivileged.pl';#" >functions
 	sed '/^my .WAIT_SECONDS/s/10/300/' "$src/src/host/images/main.pl" | cat functions - >helper
 }
@@ -32,7 +32,9 @@ start_registry() # LINE...
 	install -D tls.crt "CERTS/$registry/ca.crt"
 	echo "{\"auths\": {\"$registry\": {\"auth\": \"bG9naW4=\"}}}" >LOGINS
 	printf '%s\n' '#!/bin/sh' 'cat "docker-$1"' | install /dev/stdin bin/docker
+	printf '%s\n' '#!/bin/sh' 'cat "podman-$1"' | install /dev/stdin bin/podman
 	PATH=$PWD/bin:$PATH
+	touch podman-ps
 	echo 1 >docker-ps
 	echo '{"RegistryConfig": {"InsecureRegistryCIDRs": ["127.0.0.0/8"]}}' >docker-info
 }
@@ -84,6 +86,11 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 		pr-12 none pr-13
 		1234567 none 2345678
 		latest none 1.0
+		RELEASE.2026-03-04T10-20-30Z minor:RELEASE.2026-11-17T01-15-00Z RELEASE.2026-11-17T01-15-00Z RELEASE.2026-12-01T01-15-00Z.fips
+		2.5.0p9 patch:2.5.0p10 2.5.0p10 2.5.0p8 2.6.0b1
+		10.10.7ubu2404-ls74 minor:10.11.0ubu2404-ls2 10.11.0ubu2404-ls2 10.11.1ubu2604-ls3
+		1.4.2 patch:1.4.3 1.4.3 1.99.0 1.4.20260101
+		1.4 minor:1.99 1.40 1.99
 	END
 	is "$(cat wrong)" ''
 }
@@ -132,6 +139,145 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	is "$(found)" 'major 2.0.0 minor 1.1.0 patch 1.0.3 patch 1.0.2'
 	has "$(report)" '"seen":"5","tag":"1.0.2"'
 	is "$(grep -c 'GET.*/manifests/' requests)" 2
+}
+
+@test "only the next major version is examined, unless the first number is a date" {
+	start_registry '29.0.10 2025' '30.0.3 2025' '30.0.4 2025' '31.0.1 2025' '2025.12.1 2025' '2026.1.0 2026'
+	runs app:29.0.9
+	is "$(found)" 'major 30.0.4 patch 29.0.10'
+	runs app:2024.1.0
+	is "$(found)" 'major 2026.1.0'
+}
+
+@test "a newer tag of another form is reported as such" {
+	start_registry
+	while read -r tag wanted tags; do
+		runs "app:$tag"
+		tr , '\n' <<<"$tag:2024,$tags" | tr : ' ' >tags
+		sed -i 's/"Os"/"RootFS": {"Layers": ["layer-2024"]}, &/' docker-image
+		perl helper refresh
+		is "$tag $(report | sed -n 's/.*"tag":"\([^"]*\)","unlike".*/\1/p' | grep . || echo -)" "$tag $wanted"
+	done <<-'END'
+		0.301.5 2026.04.1 2026.04.1:2026
+		1.1.11-1 1.1.14 1.1.14:2025
+		2.1.0-alpine3.20 2.2.0-alpine3.21 2.2.0-alpine3.21:2025,2.3.0-slim:2025
+		1.0.0-rc.1 1.0.0 1.0.0:2025
+		1.4.2 1.99.0 1.99.0:2025
+		5.0.3 - 20.04.1:2020
+		3.22 - 20260108:2026,3.22.1:2025,3.23.0-rc1:2025,3.23.0-0a1b2c3:2025
+	END
+}
+
+@test "a tag that cannot be ordered is reported as such" {
+	start_registry 'git-0a1b2c3 2025' 'stable 2025'
+	runs app:git-0a1b2c3
+	has "$(report)" '"unordered":"1"'
+	runs app:stable
+	lacks "$(report)" unordered
+}
+
+@test "a long list of tags is read to its end, if need be in several runs" {
+	start_registry '1.0 2023' '1.1 2025'
+	runs app:1.0
+	echo long >fault
+	is "$(found)" 'minor 1.1'
+	echo circle >fault
+	is "$(found)" 'minor 1.1 its list of tags has no end'
+
+	rm STATE/*
+	: >fault
+	sed -i '/^my .LIST_SECONDS/s/480/-1/' unprivileged.pl
+	printf '%s\n' '1.2 2025' '1.0 2023' '2.0 2025' >tags
+	has "$(found)" 'the host reads on'
+	is "$(found)" 'major 2.0 minor 1.2'
+}
+
+@test "the present tag is examined even if the list fails, and the first failure is remembered" {
+	start_registry '3 2025' '4 2025'
+	runs app:3
+	echo cut >fault
+	is "$(found)" 'digest 3 its answer is cut short'
+	sed -i 's/"failing":"[0-9]*"/"failing":"5"/' STATE/*
+	perl helper refresh
+	has "$(report)" '"failing":"5"'
+	: >fault
+	is "$(found)" 'major 4 digest 3'
+	lacks "$(report)" failing
+}
+
+@test "a tag that moves keeps its earlier digests, and the oldest of them" {
+	start_registry
+	runs app:3
+	for day in {10..20}; do
+		echo "3 20$((day + 15))" >tags
+		perl helper refresh
+		sed -i -E "s/\"seen\":\"[0-9]{3,}\"/\"seen\":\"$day\"/g" STATE/*app*
+	done
+	is "$(report | grep -Eo '"replaced":"1","seen":"[0-9]+","tag":"3","verb":"update"' | cut -d '"' -f 8 | xargs)" '19 18 17 16 15 14 13 10'
+	step='its makers go back to an earlier image'
+	echo '3 2028' >tags
+	perl helper refresh
+	is "$(report | grep -Eo '"seen":"[0-9]+"' | cut -d '"' -f 4 | xargs)" '13 10'
+}
+
+@test "the search leaves half of the quota to the pulls" {
+	start_registry '1.0 2023' '1.1 2025'
+	runs app:1.0
+	echo quota >fault
+	has "$(found)" 'half of its quota'
+	lacks "$(cat requests)" 'GET /v2/app/manifests'
+	: >fault
+	is "$(found)" 'minor 1.1'
+	step='what is known costs no pull'
+	echo quota >fault
+	is "$(found)" 'minor 1.1'
+}
+
+@test "a pull waits while the registry limits it" {
+	printf '%s\n' '#!/bin/sh' 'echo >>tries' '[ "$(wc -l <tries)" -gt "$failures" ] || { echo "$error" >&2; exit 1; }' | install /dev/stdin bin/docker
+	pull()
+	{
+		rm -f tries limited
+		PATH=$PWD/bin:$PATH failures=$1 error=$2 sh -ec '. "$1"; engine=docker dir=.
+			sleep() { :; }; fact() { echo "$1"; }; refuse() { echo "$1"; exit; }
+			pull_patiently a:1 a@sha256:0; echo pulled' - "$src/steps/containers.sh" | uniq -c | xargs
+	}
+	is "$(pull 2 'toomanyrequests: You have reached your pull rate limit')" '2 waiting-for-registry 1 pulled'
+	is "$(pull 99 'unexpected status: 429 Too Many Requests')" '5 waiting-for-registry 1 pulls-limited'
+	is "$(pull 1 'manifest unknown: sha256:429')" '1 cannot-pull'
+}
+
+@test "a database names its major version in a variable" {
+	start_registry 'pg16 2025 0.9.0 amd64 PG_MAJOR=16'
+	runs app:pg16 0.8.0
+	sed -i 's/"Labels"/"Env": ["PGDATA=\/data", "PG_MAJOR=16"], &/' docker-image
+	is "$(found)" 'digest pg16'
+	echo 'pg16 2025 0.8.0 amd64 PG_MAJOR=17' >tags
+	is "$(found)" 'major pg16'
+}
+
+@test "containers outside Compose are reported, unless they are barred" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	sed -i 's/com.docker.compose/other/g' docker-container
+	has "$(report)" '"tag":"1.1"'
+	has "$(report)" '"engine":"docker","image":"'"$registry"'/app:1.0","name":"shop-app-1"'
+
+	step='Podman has its own settings, and may show the same containers as Docker'
+	for file in ps container image; do cp docker-$file podman-$file; done
+	sed -i 's/"other.project"/"PODMAN_SYSTEMD_UNIT"/; s|"/shop-app|"shop-app|' podman-container
+	echo "{\"registries\": {\"search\": [], \"$registry\": {\"Insecure\": true}}}" >podman-info
+	echo '{}' >docker-info
+	is "$(found)" 'minor 1.1'
+	has "$(report)" '"engine":"podman"'
+	has "$(report)" '"unit":"shop"'
+	sed -i "s|$registry/|localhost/|" podman-container
+	has "$(report)" '"unasked":"it did not come from a registry"'
+
+	echo 'never shop-*' >LIB/boundary
+	is "$(report)" ''
+	rm podman-ps
+	has "$(report)" '"silent":"1"'
 }
 
 @test "a login goes to no other address" {

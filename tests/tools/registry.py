@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """A registry that behaves like the public ones: with tokens, pages, indexes, and blobs at another address.
 
-It works in the current directory. The file "tags" has lines "TAG YEAR [VERSION-LABEL [ARCHITECTURE]]", and "fault"
-may name a misbehaviour. It writes its port to "port", and each request to "requests". The other address has TLS,
-with the key and the certificate in "tls.crt".
+It works in the current directory. The file "tags" has lines "TAG YEAR [VERSION-LABEL [ARCHITECTURE [ENV]]]",
+and "fault" may name a misbehaviour. It writes its port to "port", and each request to "requests". The other address has
+TLS, with the key and the certificate in "tls.crt".
 """
 import hashlib
 import json
@@ -21,11 +21,12 @@ def store(document):
     return digest
 
 
-def make_image(tag, year, label="", architecture="amd64"):
+def make_image(tag, year, label="", architecture="amd64", *env):
     platform = {"os": "linux", "architecture": architecture}
     labels = {"org.opencontainers.image.version": label, "tag": tag}
     layers = {"diff_ids": ["layer-" + year]}
-    config = store({**platform, "created": year + "-01-01T00:00:00Z", "config": {"Labels": labels}, "rootfs": layers})
+    settings = {"Labels": labels, "Env": env}
+    config = store({**platform, "created": year + "-01-01T00:00:00Z", "config": settings, "rootfs": layers})
     return tag, store({"manifests": [{"platform": platform, "digest": store({"config": {"digest": config}})}]})
 
 
@@ -57,10 +58,16 @@ class Registry(BaseHTTPRequestHandler):
             return 307, {"Location": url_of(plain if fault == "plain-blob" else other) + self.path}, {}
         if name.startswith("list?n="):
             return 200, {"Link": '</v2/app/tags/list?last=1>; rel="next"'}, {"tags": list(tags)[:1]}
+        if name.startswith("list?last=") and fault in ("long", "circle") and (page := int(name.split("=")[1])) < 110:
+            link = f'</v2/app/tags/list?last={page + (fault == "long")}>; rel="next"'
+            return 200, {"Link": link}, {"tags": [f"pr-{page}"]}
         if name.startswith("list?last="):
-            return 429 if fault == "limit" else 200, {"Content-Length": 999} if fault == "cut" else {}, {"tags": list(tags)[1:]}
+            headers = {"Content-Length": 999} if fault == "cut" else {}
+            return 429 if fault == "limit" else 200, headers, {"tags": list(tags)[1:]}
         digest = tags.get(name, name)
-        return 200 if digest in documents else 404, {"Docker-Content-Digest": digest}, documents.get(digest)
+        left = 49 if fault == "quota" else 50
+        quota = {"RateLimit-Limit": "100;w=21600", "RateLimit-Remaining": f"{left};w=21600"}
+        return 200 if digest in documents else 404, {"Docker-Content-Digest": digest, **quota}, documents.get(digest)
 
     def do_GET(self):
         status, headers, body = self.answer()

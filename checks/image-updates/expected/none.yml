@@ -1,3 +1,3 @@
 state: ok
-summary: no Compose project is running
+summary: no container is running
 valid_until: "2026-11-22T07:00:00Z"

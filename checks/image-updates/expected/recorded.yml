@@ -1,5 +1,5 @@
 state: ok
-summary: "5 updates available"
+summary: "5 updates available, no updates for 1 image"
 items:
 - name: shop/app
   state: ok
@@ -12,7 +12,7 @@ items:
   text: can be updated
 - name: shop/store
   state: ok
-  text: "not proposed: a database needs a migration to another major version"
+  text: "not proposed: a database needs a migration to another major version: dump it, and load the dump into the new version"
 - name: wiki/proxy
   state: ok
   text: can be updated

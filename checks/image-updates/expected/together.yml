@@ -1,5 +1,5 @@
 state: ok
-summary: "1 update available"
+summary: "1 update available, no updates for 1 image"
 items:
 - name: photos/server
   state: ok

@@ -3,7 +3,7 @@ summary: "5 updates available"
 items:
 - name: photos/postgres
   state: ok
-  text: "not proposed: a database needs a migration to another major version"
+  text: "not proposed: a database needs a migration to another major version: dump it, and load the dump into the new version"
 - name: photos/server
   state: ok
   text: can be updated
@@ -87,7 +87,7 @@ facts:
       to: "17.2"
       class: major
       notes: null
-    why_not: a database needs a migration to another major version
+    why_not: "a database needs a migration to another major version: dump it, and load the dump into the new version"
   - name: /srv/proxy
     class: patch
     title: "Update proxy: traefik v2.11.8 to v2.11.9"

@@ -142,6 +142,7 @@ static const char opsdeck_images[] =
 #include "host/images/common.pl.inc"
 #include "host/without_rights.pl.inc"
 #include "host/images/access.pl.inc"
+#include "host/images/others.pl.inc"
 #include "host/images/projects.pl.inc"
 #include "host/images/services.pl.inc"
 #include "host/images/layer.pl.inc"

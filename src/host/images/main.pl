@@ -26,9 +26,11 @@ sub ask_registries {
 	my (%is_limited, %is_done);
 	for my $image (grep { !$is_done{ state_file($_) }++ } @_) {
 		my $registry = $image->{name}{registry};
-		my $access   = { %{ find_access($image->{name}) }, is_limited => $is_limited{$registry} };
+		my $access   = { %{ find_access($image->{name}, $image->{engine}) }, failure => $is_limited{$registry} && $RATE_LIMITED };
 		my @texts    = map { read_file($_) } state_file($image), grep { index($_, state_prefix($image)) == 0 } files_in($STATE);
-		my $text = ask_registry(300, sub { search_registry($access, $image->{running}, @texts) }) || '{"error":"it answers too slowly"}';
+		my $search   = sub { search_registry($access, $image->{running}, @texts) };
+		my $text     = ask_registry(600, $search)
+			|| do { $access->{failure} = 'it answers too slowly'; ask_registry(20, $search) } || '{"error":"the search fails"}';
 		$is_limited{$registry} = index($text, $RATE_LIMITED) >= 0;
 		write_state(state_file($image), $text);
 	}
@@ -84,8 +86,8 @@ sub lock_state {
 
 # A slow registry must not hold up a sweep, so wait only briefly. The next report has the other answers.
 sub ask_in_background {
-	my @projects = @_;
-	my @images   = grep { !$_->{unasked} && is_due($_) } images_of(@projects);
+	my ($others, @projects) = @_;
+	my @images = grep { !$_->{unasked} && is_due($_) } images_of(@projects), @$others;
 	return if !@images && !any { needs_foresight($_) } @projects;
 	my $lock = lock_state(LOCK_NB) or return;
 	pipe my $reader, my $writer or return;
@@ -122,16 +124,25 @@ sub print_project {
 	}
 }
 
+sub print_other_image {
+	my ($image) = @_;
+	my $answer = answer_about($image);
+	print to_json({ %$image{qw(engine unit unasked silent)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
+		name => $image->{container}, image => $image->{written}, answer => $answer && \$answer }), "\n";
+}
+
 sub report {
-	my @projects = running_projects();
-	ask_in_background(@projects);
-	print_project($_) for @projects;
+	my @projects = has_program('docker') ? running_projects() : ();
+	my @others   = other_images(@projects);
+	ask_in_background(\@others, @projects);
+	print_project($_)     for @projects;
+	print_other_image($_) for @others;
 }
 
 sub refresh {
 	my $lock     = lock_state(0);
-	my @projects = running_projects();
-	ask_registries(grep { !$_->{unasked} } images_of(@projects));
+	my @projects = has_program('docker') ? running_projects() : ();
+	ask_registries(grep { !$_->{unasked} } images_of(@projects), other_images(@projects));
 	foresee($_) for grep { updatable_images($_) && !project_obstacle($_) } @projects;
 }
 

@@ -8,17 +8,12 @@
 #include "base/buf.h"
 #include "base/codec/doc.h"
 #include "base/mem.h"
+#include "judge/updates/family.h"
 #include "judge/updates/series.h"
 #include "judge/updates/update.h"
 
 #define TITLE_MAX 160
-
-struct running_image {
-	const struct doc *given;
-	size_t position;	   /* in the input */
-	char *family;		   /* the images of a project that share this move together */
-	struct updates candidates; /* the highest version first */
-};
+#define MAJOR_MAX 99 /* a higher first number is a date, or counts builds */
 
 struct image_plan {
 	const struct doc *input;
@@ -26,7 +21,7 @@ struct image_plan {
 	struct doc *ripe;  /* the future times at which a candidate has waited long enough */
 };
 
-/* The images of one Compose project. */
+/* The images of one Compose project, or all that are in none. */
 struct compose_project {
 	const struct running_image *v;
 	size_t n;
@@ -43,32 +38,21 @@ static const char *keep_text(struct image_plan *p, char *text)
 	return text;
 }
 
-static const char *base_name(const char *repository)
-{
-	const char *slash = strrchr(repository, '/');
-
-	return slash ? slash + 1 : repository;
-}
-
 static const char *running_version(const struct doc *image)
 {
 	return text_of(doc_get(image, "answer"), "version");
 }
 
-static bool is_major(const struct update *u)
+/* False for `docker run` and Podman. */
+static bool is_in_project(const struct doc *image)
 {
-	return str_eq(u->class, "major");
-}
-
-static bool keeps_tag(const struct update *u)
-{
-	return str_eq(text_of(u->given, "tag"), u->from);
+	return !update_flag(image, "engine");
 }
 
 /* A new digest needs no edit, unless the file names the old one. */
 static bool needs_edit(const struct update *u)
 {
-	return !keeps_tag(u) || update_flag(u->image, "pin");
+	return !update_keeps_tag(u) || update_flag(u->image, "pin");
 }
 
 /* ---- the candidates of one image ---- */
@@ -90,29 +74,97 @@ static bool is_unwanted(const struct image_plan *p, const struct update *u)
 	return doc_has_str(doc_get(p->input, "skip"), name);
 }
 
-/* Say why no step can apply a candidate, or return NULL. */
-static const char *find_obstacle(const struct update *u)
+/* Return the first major version between two versions or tags, or 0 if there is none. */
+static long skipped_major(const char *from, const char *to)
 {
-	if (is_major(u) && update_flag(doc_get(u->image, "answer"), "database"))
-		return "a database needs a migration to another major version";
+	CLEANUP_FREE char *old = series_of_tag(from), *new = series_of_tag(to);
+	long major = strtol(old, NULL, 10);
+
+	return *old && major <= MAJOR_MAX && strtol(new, NULL, 10) > major + 1 ? major + 1 : 0;
+}
+
+/* Say how to update a container that is in no project. */
+static char *explain_other_container(const struct update *u)
+{
+	const char *unit = doc_get_str(u->image, "unit", NULL);
+
+	if (unit && needs_edit(u))
+		return xasprintf(
+			"%s starts it: change the image there, and restart that unit", unit);
+	if (unit)
+		return xasprintf("%s starts it: pull the image, and restart that unit", unit);
+	return xasprintf("it is in no project of Docker Compose: `%s pull` the new image and "
+			 "create the container again, or move it into a project",
+		text_of(u->image, "engine"));
+}
+
+/* Say why no step can apply a candidate, or return NULL. */
+static const char *find_obstacle(struct image_plan *p, const struct update *u)
+{
+	long skipped = skipped_major(u->from, text_of(u->given, "tag"));
+
+	if (update_flag(u->given, "unlike"))
+		return "its tag does not fit the present one: if it is a release of the same "
+		       "variant, change the tag yourself";
+	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database"))
+		return "a database needs a migration to another major version: dump it, and load "
+		       "the dump into the new version";
+	if (skipped)
+		return keep_text(p, xasprintf("it leaves out the major version %ld: if its release "
+					      "notes allow that, change the tag yourself",
+					    skipped));
+	if (!is_in_project(u->image))
+		return keep_text(p, explain_other_container(u));
 	if (update_flag(u->image, "unexamined"))
 		return "the host is still looking at its project; a later sweep proposes it";
 	return doc_get_str(
 		u->image, "obstacle", needs_edit(u) ? doc_get_str(u->image, "fixed", NULL) : NULL);
 }
 
+/* Return when the host has known a candidate for this multiple of wait_days. */
+static double ripe_at(const struct image_plan *p, const struct doc *candidate, int waits)
+{
+	double now = doc_real(doc_get(p->input, "now")),
+	       seen = doc_real(doc_get(candidate, "seen"));
+
+	return (seen < now ? seen : now) +
+	       waits * doc_real(doc_get(p->input, "wait_days")) * UPDATE_DAY_S;
+}
+
+/* True if a time has come. If not, the check is judged again then. */
+static bool has_come(struct image_plan *p, double at)
+{
+	if (at <= doc_real(doc_get(p->input, "now")))
+		return true;
+	doc_push(p->ripe, doc_new_real(at));
+	return false;
+}
+
+/*
+ * A digest that its tag no longer has may have been replaced for a fault, so it is no candidate.
+ * But a tag that moves every day would then never have one that has waited long enough. So an
+ * earlier digest counts once the image has been behind that tag for twice the waiting time.
+ */
+static bool is_withdrawn(struct image_plan *p, const struct doc *list, const struct doc *candidate)
+{
+	if (!update_flag(candidate, "replaced"))
+		return false;
+	if (!has_come(p, ripe_at(p, candidate, 1)))
+		return true;
+	for (size_t i = 0; i < doc_len(list); i++)
+		if (str_eq(text_of(doc_at(list, i), "tag"), text_of(candidate, "tag")) &&
+			has_come(p, ripe_at(p, doc_at(list, i), 2)))
+			return false;
+	return true;
+}
+
 /* Hold back a candidate that the host has not known for long enough. */
 static void wait_until_ripe(struct image_plan *p, struct update *u)
 {
-	double now = doc_real(doc_get(p->input, "now")), seen = doc_real(doc_get(u->given, "seen"));
-	double ripe =
-		(seen < now ? seen : now) + doc_real(doc_get(p->input, "wait_days")) * UPDATE_DAY_S;
+	double ripe = ripe_at(p, u->given, 1);
 	CLEANUP_FREE char *date = update_date(ripe);
 
-	if (ripe <= now)
-		return;
-	doc_push(p->ripe, doc_new_real(ripe));
-	if (!u->why_not)
+	if (!has_come(p, ripe) && !u->why_not)
 		u->why_not = keep_text(p, xasprintf("it is new, and waits until %s", date));
 }
 
@@ -132,40 +184,18 @@ static struct updates read_candidates(struct image_plan *p, const struct doc *im
 			.given = given,
 			.image = image};
 
-		if (keeps_tag(&u))
+		if (update_keeps_tag(&u))
 			u.to = keep_text(p, xasprintf("%s@%.12s", u.to, digits ? digits + 1 : ""));
-		if (is_unwanted(p, &u))
+		if (is_unwanted(p, &u) || is_withdrawn(p, list, given))
 			continue;
-		u.why_not = find_obstacle(&u);
+		u.why_not = find_obstacle(p, &u);
 		wait_until_ripe(p, &u);
 		updates_add(&candidates, &u);
 	}
 	return candidates;
 }
 
-/* ---- images that move together ---- */
-
-/* A family has one publisher and version. Images without a publisher, which are Docker's official
- * ones, often share a short version by chance. */
-static char *find_family(const struct doc *image)
-{
-	const char *path = text_of(image, "repository"), *version = running_version(image);
-	size_t publisher, dots = 0;
-	char *family;
-
-	path += str_starts(path, "docker.io/") ? strlen("docker.io/") : 0;
-	path += str_starts(path, "library/") ? strlen("library/") : 0;
-	publisher = (size_t)(base_name(path) - path);
-	for (const char *at = version; *at; at++)
-		dots += *at == '.';
-	if (dots < (publisher ? 1U : 2U))
-		return xasprintf("alone %s", text_of(image, "image"));
-	family = xasprintf("family %.*s\1%s", (int)publisher, path, version);
-	/* Sort publishers by the parts of their paths. */
-	for (char *slash = family; (slash = strchr(slash, '/'));)
-		*slash = '\2';
-	return family;
-}
+/* ---- the choice among the candidates of a project ---- */
 
 static const char *directory_of(const struct running_image *image)
 {
@@ -175,8 +205,10 @@ static const char *directory_of(const struct running_image *image)
 static int by_family(const void *left, const void *right)
 {
 	const struct running_image *a = left, *b = right;
-	int order = strcmp(directory_of(a), directory_of(b));
+	int order = is_in_project(b->given) - is_in_project(a->given);
 
+	if (!order)
+		order = strcmp(directory_of(a), directory_of(b));
 	if (!order)
 		order = strcmp(a->family, b->family);
 	return order ? order : (a->position > b->position) - (a->position < b->position);
@@ -196,40 +228,6 @@ static bool is_patch(const struct update *u)
 
 typedef bool candidate_filter_fn(const struct update *u);
 
-static bool can_go_to(
-	const struct running_image *image, const char *version, candidate_filter_fn *allowed)
-{
-	for (size_t i = 0; i < image->candidates.n; i++) {
-		const struct update *u = &image->candidates.v[i];
-
-		if (allowed(u) && update_is_ready(u) &&
-			str_eq(text_of(u->given, "version"), version))
-			return true;
-	}
-	return false;
-}
-
-/* Hold back a candidate of `image` unless its whole family can go to that version. */
-static void keep_together(struct image_plan *p, struct update *u,
-	const struct compose_project *project, const struct running_image *image,
-	candidate_filter_fn *allowed)
-{
-	const char *version = text_of(u->given, "version");
-
-	if (str_eq(version, running_version(u->image)))
-		return;
-	for (size_t i = 0; i < project->n && !u->why_not; i++) {
-		const struct running_image *other = &project->v[i];
-
-		if (str_eq(other->family, image->family) && !can_go_to(other, version, allowed))
-			u->why_not = keep_text(
-				p, xasprintf("it moves together with %s, "
-					     "which cannot go to that version yet; to go ahead, "
-					     "change the tag yourself",
-					   base_name(text_of(other->given, "repository"))));
-	}
-}
-
 /* Append the best candidate that can be applied, and the highest if that is another. */
 static void add_best(struct updates *out, const struct updates *candidates, bool major)
 {
@@ -238,7 +236,7 @@ static void add_best(struct updates *out, const struct updates *candidates, bool
 	for (size_t i = 0; i < candidates->n && !best; i++) {
 		const struct update *u = &candidates->v[i];
 
-		if (is_major(u) != major)
+		if (update_is_major(u) != major)
 			continue;
 		highest = highest ? highest : u;
 		best = update_is_ready(u) ? u : NULL;
@@ -253,16 +251,18 @@ static void add_best(struct updates *out, const struct updates *candidates, bool
 static struct updates choose_updates(
 	struct image_plan *p, const struct compose_project *project, candidate_filter_fn *allowed)
 {
+	CLEANUP_FREE struct running_image *images = xcalloc(project->n, sizeof *images);
 	struct updates chosen = {0};
 
 	for (size_t i = 0; i < project->n; i++) {
-		CLEANUP(updates_finish)
-		struct updates candidates = updates_select(&project->v[i].candidates, allowed);
-
-		for (size_t k = 0; k < candidates.n; k++)
-			keep_together(p, &candidates.v[k], project, &project->v[i], allowed);
-		add_best(&chosen, &candidates, false);
-		add_best(&chosen, &candidates, true);
+		images[i] = project->v[i];
+		images[i].candidates = updates_select(&project->v[i].candidates, allowed);
+	}
+	family_keep_together(images, project->n, &p->texts);
+	for (size_t i = 0; i < project->n; i++) {
+		add_best(&chosen, &images[i].candidates, false);
+		add_best(&chosen, &images[i].candidates, true);
+		updates_finish(&images[i].candidates);
 	}
 	return chosen;
 }
@@ -272,7 +272,8 @@ static struct updates choose_updates(
 /* Major versions have an offer of their own. */
 static char *offer_name(const struct update *u)
 {
-	return xasprintf("%s%s", text_of(u->image, "directory"), is_major(u) ? " major" : "");
+	return xasprintf(
+		"%s%s", text_of(u->image, "directory"), update_is_major(u) ? " major" : "");
 }
 
 static void add_files(struct strs *files, const struct doc *image)
@@ -295,7 +296,7 @@ static struct doc *compose_step(const struct updates *l)
 			   *digest = text_of(u->given, "digest");
 
 		strs_add(&from, image);
-		if (keeps_tag(u))
+		if (update_keeps_tag(u))
 			strs_addf(&to, "%.*s@%s", (int)strcspn(image, "@"), image, digest);
 		else
 			strs_addf(&to, "%s:%s@%s", u->what, u->to, digest);
@@ -321,7 +322,7 @@ static char *offer_title(const struct updates *l)
 
 	buf_addf(&title, "Update %s: ", text_of(l->v[0].image, "name"));
 	for (size_t i = 0; i < l->n; i++)
-		buf_addf(&title, "%s%s %s to %s", i ? ", " : "", base_name(l->v[i].what),
+		buf_addf(&title, "%s%s %s to %s", i ? ", " : "", update_base_name(l->v[i].what),
 			l->v[i].from, l->v[i].to);
 	if (title.len > TITLE_MAX)
 		return xasprintf("%.*s...", TITLE_MAX - 3, title.data);
@@ -336,8 +337,23 @@ static char *offer_reason(const struct updates *l)
 		if (l->v[i].notes)
 			strs_add_once(&notes, l->v[i].notes);
 	strs_sort(&notes);
-	if (is_major(&l->v[0]))
+	if (update_is_major(&l->v[0]))
 		strs_add(&lines, "This may be a new major version: read the release notes.");
+	for (const struct update *u = l->v; u < l->v + l->n; u++) {
+		long skipped =
+			skipped_major(running_version(u->image), text_of(u->given, "version"));
+
+		if (skipped && update_keeps_tag(u))
+			strs_addf(&lines,
+				"%s leaves out the major version %ld. Many applications need it "
+				"first.",
+				update_base_name(u->what), skipped);
+		if (update_flag(u->given, "replaced"))
+			strs_addf(&lines,
+				"The tag of %s moves often. This is its newest image that has "
+				"waited long enough.",
+				update_base_name(u->what));
+	}
 	for (size_t i = 0; i < notes.n; i++)
 		strs_addf(&lines, "Release notes: %s", notes.v[i]);
 	return lines.n ? strs_join(&lines, "\n") : xstrdup("The registry has newer images.");
@@ -417,13 +433,71 @@ static struct doc *describe_update(const struct update *u)
 	struct doc *d = update_row(u);
 
 	doc_set_str(d, "project", text_of(u->image, "name"));
-	doc_set_str(d, "directory", text_of(u->image, "directory"));
+	doc_set_str(d, "directory", doc_get_str(u->image, "directory", NULL));
 	doc_set_str(d, "why_not", u->why_not);
 	doc_set_bool(d, "held",
 		u->why_not && str_eq(u->why_not, doc_get_str(u->image, "obstacle", NULL)));
 	doc_set_str(d, "series", series);
 	doc_set_str(d, "offer", u->why_not ? NULL : offer);
 	return d;
+}
+
+/* ---- images without an update ---- */
+
+/* Return {state, text} if an image was not compared with newer ones for a lasting reason, or NULL.
+ * The state is suggestion if the operator can change that. */
+static struct doc *explain_uncompared(const struct running_image *running)
+{
+	const struct doc *image = running->given, *answer = doc_get(image, "answer");
+	CLEANUP_FREE char *text = NULL;
+	const char *state = "suggestion";
+	struct doc *row;
+
+	if (update_flag(image, "silent")) {
+		text = xasprintf(
+			"`%s ps` fails: run it as root to see why", text_of(image, "engine"));
+	} else if (update_flag(image, "unasked") && !update_flag(image, "tag")) {
+		text = xstrdup("it has no tag: name it as IMAGE:TAG@DIGEST");
+	} else if (update_flag(image, "unasked")) {
+		text = xasprintf("%s: keep it up to date yourself", text_of(image, "unasked"));
+		state = "ok";
+	} else if (update_flag(answer, "unordered") && !update_flag(answer, "error") &&
+		   !running->candidates.n) {
+		text = xstrdup("opsdeck cannot order such tags, and sees only a new digest behind "
+			       "this one: use a tag like 1.2.3 or latest, or look for newer ones "
+			       "yourself");
+	} else {
+		return NULL;
+	}
+	row = doc_new_map();
+	doc_set_str(row, "state", state);
+	doc_set_str(row, "text", text);
+	return row;
+}
+
+/* List the images that were not compared with newer ones, and count those that are up to date. */
+static void add_uncompared(struct doc *result, const struct running_image *images, size_t n)
+{
+	struct doc *rows = doc_new_list();
+	int64_t current = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		const struct doc *image = images[i].given, *answer = doc_get(image, "answer");
+		struct doc *row = explain_uncompared(&images[i]);
+
+		if (!row) {
+			current += doc_type(answer) == DOC_MAP && !update_flag(answer, "error") &&
+				   !images[i].candidates.n;
+			continue;
+		}
+		doc_set_str(row, "project", text_of(image, "name"));
+		doc_set_str(row, "directory", doc_get_str(image, "directory", NULL));
+		doc_set_str(row, "what", doc_get_str(image, "repository", text_of(image, "image")));
+		doc_set_str(row, "from", doc_get_str(image, "tag", NULL));
+		doc_push(rows, row);
+	}
+	doc_set(result, "uncompared", rows);
+	doc_set_int(result, "current", current);
 }
 
 struct doc *plan_images(const struct doc *input)
@@ -438,7 +512,7 @@ struct doc *plan_images(const struct doc *input)
 	for (size_t i = 0; i < n; i++)
 		images[i] = (struct running_image){.given = doc_at(given, i),
 			.position = i,
-			.family = find_family(doc_at(given, i)),
+			.family = family_name(doc_at(given, i)),
 			.candidates = read_candidates(&p, doc_at(given, i))};
 	arr_sort(images, n, sizeof *images, by_family);
 	for (size_t at = 0; at < n;) {
@@ -451,9 +525,12 @@ struct doc *plan_images(const struct doc *input)
 		chosen = choose_updates(&p, &project, is_any);
 		for (size_t i = 0; i < chosen.n; i++)
 			doc_push(rows, describe_update(&chosen.v[i]));
+		if (!is_in_project(project.v->given))
+			continue;
 		add_offers(offers, &chosen);
 		doc_set(automatic, rule, automatic_part(&p, &project));
 	}
+	add_uncompared(result, images, n);
 	doc_set(result, "offers", offers);
 	doc_set(result, "updates", rows);
 	doc_set(result, "automatic", automatic);

@@ -99,3 +99,15 @@ size_t series_patch_prefix(const char *tag)
 	}
 	return (size_t)(last_number(at) - tag);
 }
+
+char *series_of_tag(const char *tag)
+{
+	size_t word = strspn(tag, LETTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+
+	/* Words may come first, as in "RELEASE.2026-01-31" or "i2p-2.10". */
+	tag += tag[word] == '.' ? word + 1 : 0;
+	while (!strspn(tag + (*tag == 'v'), DIGITS) && strchr(tag, '-'))
+		tag = strchr(tag, '-') + 1;
+	tag += *tag == 'v';
+	return xstrndup(tag, strspn(tag, DIGITS) ? strspn(tag, DIGITS ".") : 0);
+}

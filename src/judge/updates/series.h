@@ -19,5 +19,7 @@ char *series_left(const char *from, const char *to);
 /* Return the length of an image's tag without its last number, or 0 if the tag has fewer than three
  * numbers. Patches share this prefix: "v1.2." of "v1.2.3-alpine". */
 size_t series_patch_prefix(const char *tag);
+/* Return the numbers in an image's tag, "1.2" of "lts-v1.2-alpine"; or "". The caller frees it. */
+char *series_of_tag(const char *tag);
 
 #endif

@@ -16,6 +16,23 @@ bool update_is_ready(const struct update *u)
 	return !u->why_not;
 }
 
+bool update_is_major(const struct update *u)
+{
+	return str_eq(u->class, "major");
+}
+
+bool update_keeps_tag(const struct update *u)
+{
+	return str_eq(doc_get_str(u->given, "tag", ""), u->from);
+}
+
+const char *update_base_name(const char *repository)
+{
+	const char *slash = strrchr(repository, '/');
+
+	return slash ? slash + 1 : repository;
+}
+
 struct doc *update_row(const struct update *u)
 {
 	struct doc *row = doc_new_map();

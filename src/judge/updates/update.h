@@ -32,6 +32,11 @@ struct updates {
 typedef char *update_key_fn(const struct update *u);
 
 bool update_is_ready(const struct update *u);
+bool update_is_major(const struct update *u);
+/* True for a new digest behind an image's present tag. */
+bool update_keeps_tag(const struct update *u);
+/* Return the last part of an image's repository; borrowed. */
+const char *update_base_name(const char *repository);
 /* Return {what, from, to, class, notes}, which the caller frees. */
 struct doc *update_row(const struct update *u);
 /* True if the map has the key with a value that jq takes as true. */

@@ -33,7 +33,7 @@ tool_setup() # ROOT HOST
 
 # Whoever has these tags has these on every Debian; the base image brings corosync, which is not set up.
 # Without a budget, backup-test opens no repository and only makes a suggestion.
-here_too='accounts|backup-coverage|backup-test|block-devices|clock|saved-data|compose-files|container-rights|containers|coverage|cron|disk|env-files|firewall|jobs|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|release-support|restarts|services|units|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
+here_too='accounts|backup-coverage|backup-test|block-devices|clock|saved-data|compose-files|container-rights|containers|coverage|cron|disk|env-files|firewall|image-updates|jobs|load|logins|memory|mounts|package-log|path-modes|ports|pressure|reachable|release-support|restarts|services|units|sshd|ssh-failures|sudo-failures|sudo-rights|sudoers|suid|timers|unattended-upgrades|updates'
 faults='could not be judged|the check is broken|not listed on the host|gives no reason|^unknown [a-z0-9-]+ *$'
 
 # wrong WHAT CMD...: a line that CMD prints must not be there

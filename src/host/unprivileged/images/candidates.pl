@@ -2,10 +2,12 @@
 # ---- the candidates for an update of one image ----
 #
 # The check chooses among them, since it has the minimum age and the versions to skip. So they are the
-# highest tag of each series, those found on earlier days, and a new digest behind the present tag.
+# highest tag of each series up to the next major version, a new digest behind the present tag, and those found
+# on earlier days.
 
 my $TRIES_MAX   = 3;    # tags of one series that are examined
 my $EARLIER_MAX = 8;
+my $MAJOR_MAX   = 99;    # a higher first number is a date or counts builds; as in judge/updates/images.c
 
 # Return how many numbers of its version decide the format of a database's files, or 0 for another image.
 sub database_numbers {
@@ -25,6 +27,11 @@ sub labelled_version {
 	return $label !~ /^\d\d\.(?:04|10)\z/ && $label =~ /^v?(\d{1,9}(?:\.\d{1,9}){1,4})(?!\d)/ ? $1 : undef;
 }
 
+# The images of these databases name their major version in a variable. Their label may have that of an extension.
+sub database_series {
+	return (first {defined} map { /^(?:PG|MARIADB|MYSQL|MONGO)_MAJOR=(\d{1,4}(?:\.\d{1,4})?)\z/ ? $1 : undef } @{ $_[0]{Env} // [] }) // '';
+}
+
 sub release_notes {
 	my ($labels) = @_;
 	my $url = first { defined && m{^https://[\w.-]{1,80}(?:/[\w./~-]{0,120})?\z}a }
@@ -41,20 +48,22 @@ sub content_of { return join ' ', build_time($_[0]) // '', map { substr $_, -12 
 sub describe_digest {
 	my ($search, $digest) = @_;
 	my $known = $search->{known}{$digest} // {};
-	return $search->{examined}{$digest} //= defined $known->{content} ? $known : do {
+	return $search->{examined}{$digest} //= defined $known->{ $search->{series} ? 'series' : 'content' } ? $known : do {
 		my ($id, $configuration) = get_configuration($search->{access}, $digest, $search->{running});
 		my $labels = $configuration->{config}{Labels} // {};
 		+{ id => $id, seen => $known->{seen} // $now, built => build_time($configuration->{created}),
 			content => content_of($configuration->{created}, $configuration->{rootfs}{diff_ids}),
-			label => labelled_version($labels), notes => release_notes($labels) };
+			label => labelled_version($labels), series => database_series($configuration->{config}), notes => release_notes($labels) };
 	};
 }
 
-# Return the version that a tag promises, or else the label's. In "ubuntu-22.04", the number is not the program's.
+# Return the version that a tag promises, or else that of the database or the label. In "ubuntu-22.04", the number is
+# not the program's.
 sub version_of {
-	my ($search, $tag, $label) = @_;
+	my ($search, $tag, $label, $series) = @_;
 	my $parsed = parse_tag($tag);
-	return $parsed && !$parsed->{prefix} && @{ $parsed->{numbers} } >= $search->{database} ? $parsed : parse_tag($label);
+	return $parsed if $parsed && !$parsed->{prefix} && @{ $parsed->{numbers} } >= $search->{database};
+	return parse_tag($search->{series} && $series || $label);
 }
 
 sub version_text { return $_[0] && join '.', @{ $_[0]{numbers} } }
@@ -65,14 +74,12 @@ sub class_of_update {
 	return $tag eq $search->{access}{tag} ? 'digest' : class_of_change($old, $new);
 }
 
-# Return the candidate for a tag, or nothing if its image is no update.
-sub examine_tag {
-	my ($search, $tag) = @_;
+# Return the candidate for a tag's digest, or nothing if that image is no update.
+sub examine_digest {
+	my ($search, $tag, $digest) = @_;
 	my ($running, $present_tag) = ($search->{running}, $search->{access}{tag});
 	my $is_same_tag = $tag eq $present_tag;
-	my $digest      = digest_of($search->{access}, $tag);
-	$search->{is_gone} = 1 if $is_same_tag && !$digest;
-	return if !$digest || $is_same_tag && any {/\Q$digest\E\z/} $running->{Id}, @{ $running->{RepoDigests} };
+	return if $is_same_tag && any {/\Q$digest\E\z/} $running->{Id}, @{ $running->{RepoDigests} };
 	my $image = describe_digest($search, $digest);
 	my $built = build_time($running->{Created});
 	my $layers = $running->{RootFS}{Layers};
@@ -80,52 +87,97 @@ sub examine_tag {
 	return if !$image->{id} || $is_same_tag && ($image->{id} eq $running->{Id} || $is_same_image);
 	# A build time in the future would hide every update.
 	return if $built && $built <= $now && $image->{built} && $image->{built} < $built;
-	my ($old, $new) = $is_same_tag ? ($search->{version}, version_of($search, $tag, $image->{label}))
+	my ($old, $new) = $is_same_tag ? ($search->{version}, version_of($search, $tag, @$image{qw(label series)}))
 		: map { parse_tag($_) } $present_tag, $tag;
-	return if $old && $new && compare_versions($new, $old) < 0;
-	my $class = class_of_update($search, $tag, $old, $new);
+	return if $is_same_tag && $old && $new && compare_versions($new, $old) < 0;
+	my $is_other_series = $search->{series} && $image->{series} && $search->{series} ne $image->{series};
+	my $class = $is_other_series ? 'major' : class_of_update($search, $tag, $old, $new);
 	return { tag => $tag, digest => $digest, version => version_text($new), class => $class, seen => $image->{seen},
 		notes => $image->{notes}, verb => $class ne 'major' && is_patch($present_tag, $tag, $search->{database}) ? 'patch' : 'update' };
 }
 
-# Return the candidates, the highest first.
+# Of a long list of earlier candidates, keep the newest, and the oldest, which is the first to have waited long enough.
+sub thin_out { return @_ > $EARLIER_MAX ? @_[ 0 .. $EARLIER_MAX - 2, -1 ] : @_ }
+
+# Return the candidate for a tag, followed by those that it had before and that the registry still has.
+sub examine_tag {
+	my ($search, $tag) = @_;
+	my $digest = digest_of($search->{access}, $tag);
+	$search->{is_gone} = 1 if !$digest && $tag eq $search->{access}{tag};
+	my ($present) = $digest ? examine_digest($search, $tag, $digest) : () or return;
+	my @earlier = grep { $_->{tag} eq $tag && $_->{digest} ne $digest && $_->{seen} < $present->{seen} } @{ $search->{earlier} };
+	# The runner takes a patch only with the digest that its tag has now.
+	return $present, map { +{ %$_, replaced => 1, verb => 'update' } } map { examine_digest($search, $tag, $_) }
+		grep { digest_of($search->{access}, $_) } map { $_->{digest} } thin_out(@earlier);
+}
+
+# Return the candidates for the best of some parsed tags, which begin with the highest, and for those below it that were candidates before.
+sub examine_series {
+	my ($search, @parsed) = @_;
+	my @tags = map { $_->{tag} } @parsed;
+	for (1 .. $TRIES_MAX) {
+		my @found = examine_tag($search, shift(@tags) // last) or next;
+		return @found, map { examine_tag($search, $_) } thin_out(grep { $search->{was_candidate}{$_} } @tags);
+	}
+	return;
+}
+
+# Return the candidates among the tags of a repository, the highest first.
+sub examine_newer {
+	my ($search, $old, @tags) = @_;
+	my (%majors, %others, @candidates);
+	for my $new (newer_tags($old->{tag}, @tags)) {
+		my $shared = shared_numbers($old->{numbers}, $new->{numbers});
+		my $major  = $old->{numbers}[0] > $MAJOR_MAX ? 0 : $new->{numbers}[0] + 0;
+		push @{ $others{$shared} }, $new if $shared;
+		push @{ $majors{$major} },  $new if !$shared;
+	}
+	my $tries = 0;
+	for my $major (sort { $a <=> $b } keys %majors) {
+		@candidates = examine_series($search, @{ $majors{$major} });
+		last if @candidates || ++$tries == $TRIES_MAX;
+	}
+	push @candidates, examine_series($search, @{ $others{$_} }) for sort { $a <=> $b } keys %others;
+	return @candidates if %majors || %others;
+	return map { +{ %$_, unlike => 1 } } grep {defined} (examine_series($search, unlike_tags($old->{tag}, @tags)))[0];
+}
+
+# Return the candidates, the highest first. Without the list of tags, examine those that are known, and note the error.
 sub find_candidates {
-	my ($search, %was_candidate) = @_;
+	my ($search) = @_;
 	my $tag = $search->{access}{tag};
 	my $old = parse_tag($tag);
-	my (@candidates, %tries, %found);
+	my $is_wanted = sub { my $new = parse_tag($_[0]); $new && compare_numbers($new, $old) >= 0 };
 	choose_scheme($search->{access});
-	for my $new ($old ? newer_tags($tag, list_tags($search->{access})) : ()) {
-		my $series = shared_numbers($old->{numbers}, $new->{numbers});
-		my $is_wanted = $found{$series} ? $was_candidate{ $new->{tag} } && $found{$series} <= $EARLIER_MAX : $tries{$series}++ < $TRIES_MAX;
-		for my $candidate ($is_wanted ? examine_tag($search, $new->{tag}) : ()) {
-			push @candidates, $candidate;
-			$found{$series}++;
-		}
-	}
-	push @candidates, examine_tag($search, $tag);
-	die "it does not have the tag $tag\n" if $search->{is_gone} && !@candidates;
+	my $tags = $old ? eval { [ list_tags($search->{access}, $is_wanted) ] } : [];
+	$search->{error} = $@ if !$tags;
+	my @candidates = ($old ? examine_newer($search, $old, $tags ? @$tags : sort keys %{ $search->{was_candidate} }) : (), examine_tag($search, $tag));
+	$search->{error} //= "it does not have the tag $tag\n" if $search->{is_gone} && !@candidates;
 	return \@candidates;
 }
 
-# Return the new text of an image's file in $STATE: the answer for the check, $SEPARATOR, and the examined digests.
-# The texts are those of its present file, and of all files of its repository. After a failure, the old candidates stay.
+# Return the new text of an image's file in $STATE. It has three parts with $SEPARATOR between them: the answer for the check, the
+# examined digests, and the rest of a long list of tags. The texts are those of its present file, and of all files of its repository.
+# After a failure, the old candidates stay. With $access->{failure}, nothing is asked.
 sub search_registry {
 	my ($access, $running, @texts) = @_;
-	my @files  = map { eval { from_json('[' . s/$SEPARATOR/,/r . ']') } // [] } @texts;
+	my @files  = map { eval { from_json('[' . s/$SEPARATOR/,/gr . ']') } // [] } @texts;
+	my ($before, $examined_before, $rest) = map { $_ // {} } @{ $files[0] }[ 0 .. 2 ];
 	my $search = { access => $access, running => $running, examined => {}, known => { map { %{ $_->[1] // {} } } @files },
-		database => database_numbers($access, $running) };
-	$search->{version} = version_of($search, $access->{tag}, labelled_version($running->{Config}{Labels} // {}));
-	my $candidates = eval {
-		die "$RATE_LIMITED\n" if $access->{is_limited};
-		find_candidates($search, map { ($_->{tag} => 1) } map { @{ $_->[0]{candidates} // [] } } @files);
-	};
-	if (!$candidates) {
-		my $error = $@ =~ / line \d+/ ? 'its answer is not understood' : $@ =~ s/\n//r;
-		return join $SEPARATOR, map { to_json($_) }
-			{ %{ $files[0][0] // {} }, error => $error }, { %{ $files[0][1] // {} }, %{ $search->{examined} } };
+		database => database_numbers($access, $running), earlier => $before->{candidates} // [],
+		was_candidate => { map { ($_->{tag} => 1) } map { @{ $_->[0]{candidates} // [] } } @files } };
+	$access->{unread}  = $rest->{unread};
+	$search->{series}  = $search->{database} && database_series($running->{Config});
+	$search->{version} = version_of($search, $access->{tag}, labelled_version($running->{Config}{Labels} // {}), $search->{series});
+	my $candidates = eval { $access->{failure} ? die "$access->{failure}\n" : find_candidates($search) };
+	my $error      = $candidates ? $search->{error} : $@;
+	my %answer     = (asked => $now, candidates => $candidates // $before->{candidates}, database => $search->{database} || undef,
+		version   => version_text($search->{version} // parse_tag($access->{tag})),
+		unordered => $access->{tag} =~ /\d/ && !parse_tag($access->{tag}) ? 1 : undef);
+	if ($error) {
+		%answer = (%answer, asked => $before->{asked}, failing => $before->{failing} // $now,
+			error => $error =~ / line \d+/ ? 'its answer is not understood' : $error =~ s/\n//r);
 	}
-	my $version = version_text($search->{version} // parse_tag($access->{tag}));
 	return join $SEPARATOR, map { to_json($_) }
-		{ asked => $now, candidates => $candidates, database => $search->{database} || undef, version => $version }, $search->{examined};
+		\%answer, { %{ $error ? $examined_before : {} }, %{ $search->{examined} } }, { unread => $access->{unread} };
 }

@@ -3,7 +3,8 @@
 #
 # These functions die with a sentence for the operator.
 
-my $PAGES_MAX      = 100;
+my $LIST_SECONDS   = 480;
+my $TAGS_MAX       = 100_000;
 my $MANIFEST_TYPES = join ', ', map {"application/vnd.$_+json"}
 	qw(oci.image.index.v1 oci.image.manifest.v1 docker.distribution.manifest.list.v2 docker.distribution.manifest.v2);
 
@@ -74,7 +75,7 @@ sub need_success {
 	my ($reply) = @_;
 	my $status = $reply->{':status'};
 	die "$RATE_LIMITED\n" if $status == 429;
-	die "it wants a login that root's Docker does not have in config.json\n" if $status == 401 || $status == 403;
+	die "it wants a login that root does not have: run `docker login` or `podman login`\n" if $status == 401 || $status == 403;
 	die "it answers with HTTP $status\n" if $status != 200;
 	return $reply;
 }
@@ -121,23 +122,32 @@ sub choose_scheme {
 
 sub url_of { return "$_[0]{origin}/v2/$_[0]{path}/$_[1]" }
 
+# Return the tags that $is_wanted accepts. If the list is too long for one run, leave {next, tags} in $access->{unread},
+# from which the next run goes on.
 sub list_tags {
-	my ($access) = @_;
-	my ($url, @tags) = url_of($access, 'tags/list?n=1000');
-	for (1 .. $PAGES_MAX) {
+	my ($access, $is_wanted) = @_;
+	my $unread = delete $access->{unread};
+	my ($url, @tags) = $unread ? ($unread->{next}, @{ $unread->{tags} }) : url_of($access, 'tags/list?n=1000');
+	my %is_read;
+	my $end = time + $LIST_SECONDS;
+	while (!$is_read{$url}++ && @tags <= $TAGS_MAX) {
 		my $reply = need_success(request($access, 'GET', $url));
-		push @tags, grep {/^$TAG\z/} @{ from_json($reply->{':body'})->{tags} // die "it lists no tags\n" };
+		push @tags, grep { /^$TAG\z/ && $is_wanted->($_) } @{ from_json($reply->{':body'})->{tags} // die "it lists no tags\n" };
 		my ($next) = ($reply->{link} // '') =~ /<([^<>]*)>[^,<]*rel="?next/ or return uniq @tags;
 		$url = absolute_url($reply->{':url'}, $next);
-		last if @tags > 1000 * $PAGES_MAX;
+		next if time < $end;
+		$access->{unread} = { next => $url, tags => \@tags };
+		die "its list of tags is long, and the host reads on in three hours\n";
 	}
-	die "its list of tags is too long to read to the end\n";
+	die "its list of tags has no end\n";
 }
 
 # Return the digest behind a tag or digest, or undef if there is none. HEAD does not count as a pull.
 sub digest_of {
 	my ($access, $reference) = @_;
 	my $reply = request($access, 'HEAD', url_of($access, "manifests/$reference"));
+	my ($left, $quota) = map { ($reply->{"ratelimit-$_"} // '') =~ /^(\d+)/ ? $1 : 0 } qw(remaining limit);
+	$access->{is_short_of_pulls} = $left < $quota / 2;
 	return undef if $reply->{':status'} == 404;
 	(need_success($reply)->{'docker-content-digest'} // '') =~ /^($DIGEST)\z/ or die "it names no digest\n";
 	return $1;
@@ -152,6 +162,8 @@ sub get_document {
 # Return the ID and the configuration of the image for the platform of the running one, or nothing.
 sub get_configuration {
 	my ($access, $digest, $running) = @_;
+	# Docker Hub counts this as a pull, and all hosts behind one address share a quota. Leave half of it for updates.
+	die "half of its quota of pulls is used, so the host asks again in three hours\n" if $access->{is_short_of_pulls};
 	my $fits = sub {
 		my $has_variant = $running->{Architecture} eq 'arm' && $running->{Variant} && $_[0]{variant};
 		!any { ($_[0]{ lc $_ } // '') ne $running->{$_} } qw(Os Architecture), $has_variant ? 'Variant' : ();

@@ -159,12 +159,110 @@ static void images_are_offered(void **state)
 	run_cases(images, "plan_images", cases);
 }
 
+#define WORKER ".images[1]"
+#define SHARED ".images[].variable = 'V' | " WORKER ".repository = 'y/other'"
+/* Both images follow a tag, and have a new digest behind it. */
+#define FOLLOWING(tag, version)                                                                    \
+	".images[] |= (.repository |= sub('/'; '/app-') | .tag = '" tag "'"                        \
+	"| .image = .repository + ':' + .tag | .answer = {version: '" version "', candidates: ["   \
+	"{tag, version: '" version "', class: 'digest', digest: 'sha256:new', seen: 0}]})"
+
+static void images_move_together(void **state)
+{
+	static const struct plan_case cases[] = {
+		{"no answer", "del(" WORKER ".answer)", PROPOSED, "[]"},
+		{"an error", WORKER ".answer = {error: 'no'}", ".updates[0].why_not",
+			"'it moves together with worker, about which the registry has not "
+			"answered; to go ahead, change the tag yourself'"},
+		{"a short tag", FOLLOWING("v3", "3"), PROPOSED, "['v3@new','v3@new']"},
+		{"a short tag without an answer", FOLLOWING("v3", "3") "| del(" WORKER ".answer)",
+			PROPOSED, "[]"},
+		{"a word without an answer",
+			FOLLOWING("release", "2.1.0") "| " WORKER
+						      " |= (.tag += '-cuda' | .answer = null)",
+			PROPOSED, "[]"},
+		{"a digest that waits",
+			FOLLOWING("v3", "3") "| " WORKER ".answer.candidates[0].seen = 863000",
+			PROPOSED, "[]"},
+		{"one new digest", FOLLOWING("v3", "3") "| " WORKER ".answer.candidates = []",
+			PROPOSED, "['v3@new']"},
+		{"another application",
+			FOLLOWING("v3", "3") "| " WORKER
+					     " |= (.repository = 'x/b' | .answer = null)",
+			PROPOSED, "['v3@new']"},
+		{"a variable", SHARED, PROPOSED, "['1.3.0','1.3.0','2.0.0','2.0.0']"},
+		{"a variable and no answer", SHARED "| del(" WORKER ".answer)", PROPOSED, "[]"},
+		{"a variable and a local build",
+			SHARED "| " WORKER " |= (.answer = null | .unasked = 'built')", PROPOSED,
+			"[]"},
+		{"a variable needs the same tag",
+			SHARED "| " WORKER ".answer.candidates[:2][].tag |= 'v' + .",
+			"[" PROPOSED ", (.updates[1].why_not | .[:23])]",
+			"[['1.2.4','1.2.4'],'it shares V with other,']"},
+		{"another variable", SHARED "| " WORKER " |= (.variable = 'W' | .answer = null)",
+			PROPOSED, "['1.3.0','2.0.0']"},
+		{"a relative of a relative",
+			".images += [" WORKER " | .repository = 'y/c' | .answer = null]"
+			"| .images[1:][].variable = 'V'",
+			PROPOSED, "[]"},
+		{0},
+	};
+
+	(void)state;
+	run_cases(images, "plan_images", cases);
+}
+
+#define ALONE ".images |= .[:1] | .images[0].answer.candidates"
+/* The tag has had a new digest on each of these days. Today is day 10. */
+#define MOVED_ON(days)                                                                             \
+	FOLLOWING("v3", "3")                                                                       \
+	"|" ALONE " |= [.[0] + (" days " | {seen: (. * 86400), digest: 'sha256:\\(.)'})]"          \
+	"| .images[0].answer.candidates[1:][].replaced = 1"
+
+static void risky_images_are_not_proposed(void **state)
+{
+	static const struct plan_case cases[] = {
+		{"one major version at a time",
+			ALONE " |= [.[0] + {tag: '3.0.0', version: '3.0.0'}, .[0]]",
+			"[" PROPOSED ", .updates[1].why_not[:33]]",
+			"[['2.0.0'],'it leaves out the major version 2']"},
+		{"years are no major versions",
+			ALONE " |= [.[0] + {tag: '2026.1'}] | .images[0].tag = '2024.1'", PROPOSED,
+			"['2026.1']"},
+		{"nor are months",
+			ALONE " |= [.[0] + {tag: 'RELEASE.2026-11-17T01-15-00Z'}]"
+			      "| .images[0].tag = 'RELEASE.2026-03-04T10-20-30Z'",
+			PROPOSED, "['RELEASE.2026-11-17T01-15-00Z']"},
+		{"words before the version",
+			ALONE " |= [.[0] + {tag: 'i2p-v7.0'}] | .images[0].tag = 'i2p-v5.1'",
+			".updates[0].why_not[:33]", "'it leaves out the major version 6'"},
+		{"a tag that has moved on by two",
+			FOLLOWING("latest", "29.0") "|" ALONE
+						    "[0] += {version: '31.0', class: 'major'}",
+			".offers[0].reason | contains('leaves out the major version 30')", "true"},
+		{"a tag of another form", ALONE "[].unlike = 1",
+			"[" PROPOSED ", .automatic[].steps, (.updates | length)]", "[[],null,2]"},
+		{"a tag that moves every day", MOVED_ON("10, 9, 8, 7, 6, 4"), PROPOSED, "['v3@7']"},
+		{"a digest that was replaced at once", MOVED_ON("8, 7"), "[.updates[].to]",
+			"['v3@8']"},
+		{"no project", ".images[] |= del(.directory) + {engine: 'podman'}",
+			"[.offers, .automatic, (.updates | map(.why_not != null) | unique)]",
+			"[[],{},[true]]"},
+		{0},
+	};
+
+	(void)state;
+	run_cases(images, "plan_images", cases);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(packages_are_left_out),
 		cmocka_unit_test(packages_are_offered),
 		cmocka_unit_test(images_are_offered),
+		cmocka_unit_test(images_move_together),
+		cmocka_unit_test(risky_images_are_not_proposed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
