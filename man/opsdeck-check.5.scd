@@ -274,7 +274,7 @@ the same first words in their names and tags. Those whose tag is in one variable
 tag. An image without an answer from its registry holds the others back.
 
 A digest that its tag no longer has is offered only after the image has been behind that tag for
-twice wait_days, and never to an auto rule. The input has:
+twice wait_days, while the tag has moved at least twice. An auto rule never gets it. The input has:
 
 *images*
 	The lines of *opsdeck-images report*. The key seen of a candidate must be a number; the

@@ -151,9 +151,9 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 
 @test "a newer tag of another form is reported as such" {
 	start_registry
-	while read -r tag wanted tags; do
+	while read -r tag wanted others; do
 		runs "app:$tag"
-		tr , '\n' <<<"$tag:2024,$tags" | tr : ' ' >tags
+		tr ,: '\n ' <<<"$tag:2024,$others" >tags
 		sed -i 's/"Os"/"RootFS": {"Layers": ["layer-2024"]}, &/' docker-image
 		perl helper refresh
 		is "$tag $(report | sed -n 's/.*"tag":"\([^"]*\)","unlike".*/\1/p' | grep . || echo -)" "$tag $wanted"
@@ -252,6 +252,7 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	runs app:pg16 0.8.0
 	sed -i 's/"Labels"/"Env": ["PGDATA=\/data", "PG_MAJOR=16"], &/' docker-image
 	is "$(found)" 'digest pg16'
+	rm STATE/*
 	echo 'pg16 2025 0.8.0 amd64 PG_MAJOR=17' >tags
 	is "$(found)" 'major pg16'
 }

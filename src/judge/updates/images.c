@@ -143,19 +143,25 @@ static bool has_come(struct image_plan *p, double at)
 /*
  * A digest that its tag no longer has may have been replaced for a fault, so it is no candidate.
  * But a tag that moves every day would then never have one that has waited long enough. So an
- * earlier digest counts once the image has been behind that tag for twice the waiting time.
+ * earlier digest counts once the image has been behind that tag for twice the waiting time, and
+ * the tag has moved on at least twice.
  */
 static bool is_withdrawn(struct image_plan *p, const struct doc *list, const struct doc *candidate)
 {
+	bool is_long_behind = false;
+	size_t moves = 0;
+
 	if (!update_flag(candidate, "replaced"))
 		return false;
-	if (!has_come(p, ripe_at(p, candidate, 1)))
-		return true;
-	for (size_t i = 0; i < doc_len(list); i++)
-		if (str_eq(text_of(doc_at(list, i), "tag"), text_of(candidate, "tag")) &&
-			has_come(p, ripe_at(p, doc_at(list, i), 2)))
-			return false;
-	return true;
+	for (size_t i = 0; i < doc_len(list); i++) {
+		const struct doc *other = doc_at(list, i);
+
+		if (!str_eq(text_of(other, "tag"), text_of(candidate, "tag")))
+			continue;
+		moves += update_flag(other, "replaced");
+		is_long_behind = has_come(p, ripe_at(p, other, 2)) || is_long_behind;
+	}
+	return !has_come(p, ripe_at(p, candidate, 1)) || !is_long_behind || moves < 2;
 }
 
 /* Hold back a candidate that the host has not known for long enough. */

@@ -245,6 +245,8 @@ static void risky_images_are_not_proposed(void **state)
 		{"a tag that moves every day", MOVED_ON("10, 9, 8, 7, 6, 4"), PROPOSED, "['v3@7']"},
 		{"a digest that was replaced at once", MOVED_ON("8, 7"), "[.updates[].to]",
 			"['v3@8']"},
+		{"a tag that has moved once", MOVED_ON("9, 1"), PROPOSED, "[]"},
+		{"a tag that has just begun to move", MOVED_ON("9, 7, 6"), PROPOSED, "[]"},
 		{"no project", ".images[] |= del(.directory) + {engine: 'podman'}",
 			"[.offers, .automatic, (.updates | map(.why_not != null) | unique)]",
 			"[[],{},[true]]"},
