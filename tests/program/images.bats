@@ -275,6 +275,7 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	sed -i "s|$registry/|localhost/|" podman-container
 	has "$(report)" '"unasked":"it did not come from a registry"'
 
+	step='containers are reported unless they are barred'
 	echo 'never shop-*' >LIB/boundary
 	is "$(report)" ''
 	rm podman-ps
