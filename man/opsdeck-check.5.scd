@@ -12,7 +12,7 @@ text files in the ops repo, which *opsdeck check new* creates:
 _checks/NAME/check.yml_
 	Which commands to run, how to read them, and what counts as a problem.
 
-_checks/NAME/samples/_, _checks/NAME/expected/_
+_checks/NAME/samples.yml_
 	Recorded outputs, and the finding that each must give; see SAMPLES.
 
 _runbooks/NAME.md_
@@ -266,8 +266,15 @@ class, why_not, left_out and failure.
 ## plan_images
 
 Chooses the highest version of each image that can be applied, and makes one offer for each project
-and another for its major versions. Images of one project, publisher and version move together. Its
-input has:
+and another for its major versions. A tag that leaves out a major version, or that has another form
+than the present one, is only reported. So are the updates of a container that is in no project.
+
+Images of one project move together if they have one publisher and version, or one publisher and
+the same first words in their names and tags. Those whose tag is in one variable move to the same
+tag. An image without an answer from its registry holds the others back.
+
+A digest that its tag no longer has is offered only after the image has been behind that tag for
+twice wait_days, while the tag has moved at least twice. An auto rule never gets it. The input has:
 
 *images*
 	The lines of *opsdeck-images report*. The key seen of a candidate must be a number; the
@@ -278,6 +285,8 @@ input has:
 
 The result has *offers*, *automatic*, *ripe* (the times at which candidates stop waiting), and
 *updates*. Each of these has the name of its *offer*, and the *series* that it would leave.
+*uncompared* lists the images that cannot be compared with newer ones, each with a state and a
+text. *current* counts those that have an answer and no update.
 
 # PARAMS
 
@@ -646,14 +655,20 @@ first_run, last_error, kubectl_list, condition("Ready")
 all. It also judges each sample twice, and adopts it as a reference, to see that
 neither gives a different result.
 
+_samples.yml_ has each sample below its name:
+
 ```
-# checks/open-files/samples/warn.yml
-about: a program has kept most of the handles
-origin: written
-now: 2026-11-22T01:00:00Z
-params: {files_warn: 70}
-samples:
-  handles: {exit: 0, stdout: "7500 0 10000\\n"}
+# checks/open-files/samples.yml
+warn:
+  about: a program has kept most of the handles
+  origin: written
+  now: 2026-11-22T01:00:00Z
+  params: {files_warn: 70}
+  samples:
+    handles: {exit: 0, stdout: "7500 0 10000\\n"}
+  expected:
+    state: warn
+    summary: "few file handles left: find the program that keeps them"
 ```
 
 *about*, *origin*
@@ -675,14 +690,12 @@ samples:
 *secrets*
 	A list of texts that must not appear in the finding.
 
-The file of the same name in _expected/_ must have state and summary. It may also
-have condition, items, metrics, diff, valid_until and facts.
+*expected*
+	The finding. It must have state and summary, and may also have condition, items, metrics, diff,
+	valid_until and facts.
 
-```
-# checks/open-files/expected/warn.yml
-state: warn
-summary: "few file handles left: find the program that keeps them"
-```
+A long sample can be a file of its own, _samples/NAME.yml_. Its finding may then be in
+_expected/NAME.yml_.
 
 # SEE ALSO
 

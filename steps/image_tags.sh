@@ -116,6 +116,11 @@ foresee_edits() {
 		[ "$(git_status "$name" | cut -d ' ' -f 1)" != behind ] || refuse take-commits-first checkout="$(checkout_of "$file")"
 		echo "in $1 $name"
 	done
+	print_variable "$1"
+}
+
+# print_variable IMAGE: by $edits.
+print_variable() {
 	printf '%s\n' "$edits" | image=$1 awk '$5 { print "variable", ENVIRON["image"], $5; exit }'
 }
 

@@ -185,6 +185,10 @@ do_foresee() {
 		check_update 2>&1 | refusal_as held
 		foresee_edits "$p_from" 2>&1 | refusal_as fixed
 	done
+	# An image without an update holds back those that have its variable.
+	for p_from in $(containers | awk '$3 == "running" { print $4 }' | sort -u | omit "$(echo "$images" | tr , ' ')"); do
+		(find_edits "$p_from" - && print_variable "$p_from") 2>/dev/null || true
+	done
 	state=$(size_state)
 	if data_plan "$(present_mounts)" | grep -q ^lack; then
 		echo partial

@@ -26,7 +26,7 @@ sub find_commits {
 
 # Print one line of JSON for each checkout. One that is examined for the first time may have no lines yet.
 sub report_commits {
-	my @tops = checkouts_of(running_projects()) or return;
+	my @tops = checkouts_of(has_program('docker') ? running_projects() : ()) or return;
 	in_background('commits', sub { find_commits($_) for @tops });
 	for my $top (@tops) {
 		utf8::decode(my $text = read_file(commits_file($top)));

@@ -26,9 +26,11 @@ sub ask_registries {
 	my (%is_limited, %is_done);
 	for my $image (grep { !$is_done{ state_file($_) }++ } @_) {
 		my $registry = $image->{name}{registry};
-		my $access   = { %{ find_access($image->{name}) }, is_limited => $is_limited{$registry} };
+		my $access   = { %{ find_access($image->{name}, $image->{engine}) }, failure => $is_limited{$registry} && $RATE_LIMITED };
 		my @texts    = map { read_file($_) } state_file($image), grep { index($_, state_prefix($image)) == 0 } files_in($STATE);
-		my $text = ask_registry(300, sub { search_registry($access, $image->{running}, @texts) }) || '{"error":"it answers too slowly"}';
+		my $search   = sub { search_registry($access, $image->{running}, @texts) };
+		my $text     = ask_registry(600, $search)
+			|| do { $access->{failure} = 'it answers too slowly'; ask_registry(20, $search) } || '{"error":"the search fails"}';
 		$is_limited{$registry} = index($text, $RATE_LIMITED) >= 0;
 		write_state(state_file($image), $text);
 	}
@@ -75,8 +77,8 @@ sub foresight_about {
 	my $text = read_file(foresight_file($project));
 	return (unexamined => 1) if $text !~ /\A.* \Q$written\E /;
 	utf8::decode($text);
-	my %field = map { ($_ => ($text =~ /^$_ \Q$written\E (.*)/m)[0] // undef) } qw(held fixed variable);
-	return (%field{qw(fixed variable)}, obstacle => ($text =~ /^refused: (.*)/m)[0] // $field{held},
+	my %field = map { ($_ => ($text =~ /^$_ \Q$written\E (.*)/m)[0] // undef) } qw(held fixed);
+	return (fixed => $field{fixed}, obstacle => ($text =~ /^refused: (.*)/m)[0] // $field{held},
 		in => [ $text =~ /^in \Q$written\E (.*)/mg ], partial => $text =~ /^partial$/m ? 1 : undef);
 }
 
@@ -108,8 +110,8 @@ sub in_background {
 }
 
 sub ask_in_background {
-	my @projects = @_;
-	my @images   = grep { !$_->{unasked} && is_due($_) } images_of(@projects);
+	my ($others, @projects) = @_;
+	my @images = grep { !$_->{unasked} && is_due($_) } images_of(@projects), @$others;
 	return if !@images && !any { needs_foresight($_) } @projects;
 	in_background('lock', sub {
 		ask_registries(@images);
@@ -125,6 +127,7 @@ sub print_project {
 		my $answer = answer_about($image);
 		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
+		($line{variable}) = read_file(foresight_file($project)) =~ /^variable \Q$image->{written}\E (\w+)$/ma;
 		if ($answer && $answer =~ /"digest":/) {
 			$obstacle //= project_obstacle($project) // '';
 			%line = (%line, $obstacle ? (obstacle => $obstacle) : foresight_about($project, $image->{written}));
@@ -133,16 +136,25 @@ sub print_project {
 	}
 }
 
+sub print_other_image {
+	my ($image) = @_;
+	my $answer = answer_about($image);
+	print to_json({ %$image{qw(engine unit unasked silent)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
+		name => $image->{container}, image => $image->{written}, answer => $answer && \$answer }), "\n";
+}
+
 sub report {
-	my @projects = running_projects();
-	ask_in_background(@projects);
-	print_project($_) for @projects;
+	my @projects = has_program('docker') ? running_projects() : ();
+	my @others   = other_images(@projects);
+	ask_in_background(\@others, @projects);
+	print_project($_)     for @projects;
+	print_other_image($_) for @others;
 }
 
 sub refresh {
 	my $lock     = lock_state(0);
-	my @projects = running_projects();
-	ask_registries(grep { !$_->{unasked} } images_of(@projects));
+	my @projects = has_program('docker') ? running_projects() : ();
+	ask_registries(grep { !$_->{unasked} } images_of(@projects), other_images(@projects));
 	foresee($_) for grep { updatable_images($_) && !project_obstacle($_) } @projects;
 	$lock = lock_state(0, 'commits');
 	find_commits($_) for checkouts_of(@projects);
