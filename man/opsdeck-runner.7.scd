@@ -335,6 +335,15 @@ _/var/lib/opsdeck-host/images_, _/var/lib/opsdeck-host/replaced_
 	container or an unresolved job has it, or if you have given it a tag of your own. A later revert
 	needs the registry. Images that you have pulled or built are never removed.
 
+_/var/lib/opsdeck-host/packages_
+	The .deb files of the installed packages and of their previous versions, each verified by the hash in apt's
+	lists, and for a year the record of each package step. A step fetches the files of its old and new versions. If the
+	boundary allows upgrades, a job or the check files also fetches those of all installed versions, every six hours at most.
+
+	The files take at most 2 GiB, and at most a quarter of the space that would be free without them. Those of the latest step
+	come first, then those that were replaced in the last 14 days, then the installed versions from small to large, and then one
+	previous version of each package. To keep none, add "never /var/lib/opsdeck-host/packages" to the boundary.
+
 _/var/lib/opsdeck-host/clock_
 	The time by which jobs, copies of files and images expire. If the host's clock jumps, this
 	time moves by at most a week, and then catches up gradually.

@@ -176,7 +176,7 @@ facts:
   output:
     leftover-removed: '{container} is removed'
     revert-keeps-data: a revert keeps the newer data, since services were only added
-    revert-data: a revert of this change would go back to the data {data}
+    revert-data: a revert of this change can go back to the data {data}
     log-closed: the boundary does not open the log of {container}; {how:fact}
     down-again: the project is down again
     old-images-run: the old images are back

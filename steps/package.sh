@@ -18,10 +18,9 @@ with_missing='-o Dpkg::Options::=--force-confmiss'
 daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
 stale_mark=/run/opsdeck-stale-lists # makes the check updates offer a refresh
 archives=/var/cache/apt/archives
-kernel_package='(linux-image|proxmox-kernel|pve-kernel)-(unsigned-)?[0-9]+[.][0-9]+[.][0-9]'
 
 # Run apt, and print the end of its output only if it fails. After a success, apt removes the files that
-# it has downloaded, but not those that need_files has.
+# it has downloaded, but not those that download_files has.
 run_apt() {
 	if apt -o APT::Keep-Downloaded-Packages=false "$@" >"$dir/apt" 2>&1; then
 		if [ -s "$dir/downloaded" ]; then
@@ -41,6 +40,7 @@ simulate() {
 		said=$(printf '%s\n' "$said" | grep -m 1 '^E: ') || true
 		case $said in
 		*'remove is disabled'*) refuse apt-may-not-remove error="${said%.}" ;;
+		*'were downgraded'*) refuse apt-downgrade ;;
 		*'Unable to locate'*) refuse apt-unknown-package error="$said" ;;
 		*) refuse apt-error error="$said" ;;
 		esac
@@ -51,7 +51,7 @@ simulate() {
 
 # Print the packages that an upgrade of all leaves at an old version.
 kept_back() {
-	if [ "$object" = all ]; then
+	if [ "$object" = all ] && [ "$verb" != revert ]; then
 		apt --simulate dist-upgrade 2>/dev/null | moved=$(present) awk '
 			BEGIN { split(ENVIRON["moved"], names); for (i in names) moved[names[i]] }
 			/^[^ ]/ { listed = /kept back|deferred|be upgraded/; next }
@@ -210,15 +210,19 @@ cached_files() {
 		grep -F "$(old simulation | awk '{ sub(/:.*/, "", $1); gsub(/:/, "%3a", $3); print "/" $1 "_" $3 "_" }')" || true
 }
 
-# need_files SIMULATION: refuse if the lists name a file that the archive no longer has. What has not
-# arrived within the time of this phase is left to `apply`.
-need_files() {
-	local state
-	state=$(echo "$1" | sed 's/^/simulation /')
+# Download the new versions into apt's cache. What has not arrived within a minute is left to `apply`.
+download_files() {
 	cached_files >"$dir/cached"
 	# shellcheck disable=SC2046 # a list of words
 	timeout 60 apt-get -qy --download-only install $(exact 3) >"$dir/apt" 2>&1 || true
-	cached_files | not_in "$dir/cached" >"$dir/downloaded" || true
+	cached_files | not_in "$dir/cached" >>"$dir/downloaded" || true
+}
+
+# need_files SIMULATION: refuse if the lists name a file that the archive no longer has.
+need_files() {
+	local state
+	state=$(echo "$1" | sed 's/^/simulation /')
+	download_files
 	! grep -q '^E: Failed to fetch' "$dir/apt" || refuse cannot-download
 }
 
@@ -226,12 +230,7 @@ need_files() {
 # start. An address with a password is left out, since it would show in the list of processes.
 need_current_lists() {
 	local scratch answers
-	scratch=$(mktemp -d)
-	# apt needs root for the archive's credentials, and gives it up only if its own account can write the files.
-	# As in apt's cache, that account gets a directory inside one of root's, so that it cannot replace it.
-	chmod 711 "$scratch"
-	mkdir -m 700 "$scratch/partial"
-	chown _apt "$scratch/partial" 2>/dev/null || true
+	scratch=$(apt_scratch)
 	# shellcheck disable=SC2046 # a list of words
 	answers=$(apt --print-uris install $(exact 3) 2>/dev/null |
 		awk -F "'" -v dir="$scratch/partial" '$1 == "" && $2 ~ /^(http|mirror|copy)[^@]*$/ { print $2 "\n" dir "/" NR "\nChecksum-FileSize:1" }' |
@@ -262,7 +261,12 @@ simulate_version() {
 exact() {
 	# Otherwise apt would add the packages of the same source that it has kept back, or recommended ones.
 	echo '-o APT::Get::Upgrade-By-Source-Package=false --no-install-recommends'
-	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }'
+	old simulation | awk -v c="$1" '{ print $1 ($c == "-" ? "-" : "=" $c) }' | if [ "$1" = 2 ] || [ "$verb" = revert ]; then
+		echo --allow-downgrades
+		prefer_kept
+	else
+		cat
+	fi
 }
 
 # Print the packages of the simulation that were installed before.
@@ -295,17 +299,9 @@ differences() {
 	done
 }
 
-# is_offered NAME VERSION: true if the archive has it.
-is_offered() {
-	apt-cache madison "$1" | grep -F " $2 |" | grep -q 'Packages$'
-}
-
-# Print NAME=VERSION for each old version that the archive no longer has. One call of apt can take a second.
-lost_versions() {
-	{
-		present | xargs -r apt-cache madison | grep 'Packages$' || true
-		old simulation
-	} | awk '$2 == "|" { offered[$1, $3]; next } $2 != "-" && !(($1, $2) in offered) { print $1 "=" $2 }'
+# Print NAME=VERSION for each old version.
+old_versions() {
+	old simulation | awk '$2 != "-" { print $1 "=" $2 }'
 }
 
 # Print "PATH MD5" for the configuration files of these packages.
@@ -361,7 +357,7 @@ need_boot_room() {
 	free=$(boot_places | sort -n | sed 1q)
 	[ "$need" -gt "${free%% *}" ] || return 0
 	need=$(fact boot-space place="${free#* }" free="$((${free%% *} / 1024))" needed="$((need / 1024 + 1))")
-	unneeded=$(apt --simulate autoremove | awk '$1 == "Remv" { print $2 }' | grep -E "^$kernel_package" | grep -vF "$(uname -r)" | sed 3q | paste -sd ,)
+	unneeded=$(unneeded_kernels | sed 3q | paste -sd ,)
 	[ -n "$unneeded" ] || refuse boot-full space="$need"
 	# shellcheck disable=SC2154 # the runner sets $lib
 	read -r name <"$lib/name"
@@ -392,6 +388,10 @@ check_words() {
 	full-upgrade:* | refresh:*) refuse only-all verb="$verb" ;;
 	*) [ -z "$p_offer$p_except" ] || refuse upgrade-only-params ;;
 	esac
+	case $verb:$p_update:$p_version in
+	revert:?*:) ;;
+	revert:* | *:?*:*) refuse revert-params ;;
+	esac
 	if [ "$verb:$object" = upgrade:security ] && is_node; then
 		refuse needs-full-upgrade
 	fi
@@ -402,6 +402,7 @@ check_moves() {
 	local moves="$1" name
 	name=$(printf '%s\n' "$moves" | awk '$1 ~ /^(proxmox-ve|pve-manager)$/ && $3 == "-" { print $1; exit }')
 	[ -z "$name" ] || refuse removes-proxmox package="$name"
+	keep_kernels "$moves"
 	name=$(echo "$moves" | removals | head -n 1)
 	if [ "$verb" = upgrade ] && [ -n "$name" ]; then
 		refuse removes-package package="$name"
@@ -428,7 +429,7 @@ do_state() {
 	check_words
 	case $verb in
 	refresh) return ;;
-	*upgrade) need_idle_node ;;
+	*upgrade | revert) need_idle_node ;;
 	esac
 	# apt misses a change by dpkg that leaves the size of the status file, and its time in seconds, the same.
 	find /var/cache/apt/pkgcache.bin ! -newermc /var/lib/dpkg/status -delete 2>/dev/null || true
@@ -442,6 +443,7 @@ do_state() {
 	upgrade:all:"$p_offer" | upgrade:security:"$p_offer" | full-upgrade:all:"$p_offer") moves=$(simulate_offer $(echo "$p_except" | tr , ' ')) ;;
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
+	revert:*) moves=$(simulate_revert) ;;
 	install:*:) moves=$(simulate install $names) ;;
 	install:*) moves=$(simulate_version) ;;
 	remove:*)
@@ -469,7 +471,7 @@ do_state() {
 	fi
 }
 
-# show_revert LOST: the argument lists the old versions that the archive no longer has.
+# show_revert LOST: the argument lists the old versions that neither the host nor the archive has.
 show_revert() {
 	local all
 	# A step's object has at most 1024 bytes.
@@ -486,8 +488,13 @@ show_revert() {
 		fact revert-keeps-files
 		;;
 	remove)
-		if [ -z "$1" ] && [ ${#all} -le 1024 ]; then
+		if [ -z "$(old_versions | not_offered)" ] && [ ${#all} -le 1024 ]; then
 			echo "revert install $all"
+		fi
+		;;
+	*upgrade | revert)
+		if [ "$1" != "$(old_versions)" ]; then
+			echo "revert revert all update=$(update_id)"
 		fi
 		;;
 	esac
@@ -502,11 +509,11 @@ related_services() {
 # shellcheck disable=SC2046 # lists of words
 show_services() {
 	local all scripted
-	if [ -z "$p_offer" ]; then
+	if ! restarts_services; then
 		list_fact may-need-restart units $(services $(present))
 		return
 	fi
-	fact offer-number
+	[ -z "$p_offer" ] || fact offer-number
 	all=$(remedies) scripted=$(scripted_services active $(present))
 	list_fact restarts units \
 		$(printf '%s\n' "$scripted" "$(echo "$all" | sed -n 's/^restart //p')" | sort -u)
@@ -564,6 +571,9 @@ show_extent() {
 	if is_node && [ "$verb" = upgrade ] && [ "$object" != all ]; then
 		fact partial-upgrade
 	fi
+	if [ "$verb" = revert ]; then
+		show_reverted
+	fi
 }
 
 do_show() {
@@ -594,7 +604,9 @@ do_show() {
 	if [ -n "${p_offer-}" ]; then
 		need_current_lists
 	fi
-	lost=$(lost_versions)
+	lost=$(old_versions | not_kept | not_offered)
+	# shellcheck disable=SC2046 # a list of words
+	list_fact needs-archive versions $(old_versions | not_kept | grep -sxFf "$kept/missed" | grep -vxF "$lost")
 	# shellcheck disable=SC2086 # a list of words
 	list_fact old-versions-lost versions $lost
 	if [ -n "$lost" ]; then
@@ -607,7 +619,7 @@ do_show() {
 		fact old-versions-back
 		echo undoable
 	fi
-	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade/ || $3 == "-" { print $1 }'); do
+	for name in $(old simulation | awk -v verb="$verb" 'verb !~ /upgrade|revert/ || $3 == "-" { print $1 }'); do
 		if names_access "$name"; then
 			show_access
 			break
@@ -620,6 +632,10 @@ do_show() {
 do_save() {
 	local unit
 	need_boot_room "$(old simulation)"
+	if [ -n "$state" ]; then
+		[ "$verb" = revert ] || download_files
+		keep_step
+	fi
 	# shellcheck disable=SC2046 # a list of words
 	await_jobs $(present)
 	# shellcheck disable=SC2046 # a list of words
@@ -635,6 +651,8 @@ do_save() {
 	for unit in $(services $(present)); do
 		echo "$unit $(invocation "$unit")"
 	done >"$dir/units"
+	# shellcheck disable=SC2046 # a list of words
+	module_services $(present) >"$dir/modules"
 	if [ -s "$dir/units" ]; then
 		remedies
 	fi >"$dir/remedies"
@@ -705,6 +723,9 @@ do_apply() {
 	fi
 	start_stopped_services
 	restart_services
+	report_old_modules
+	# shellcheck disable=SC2046 # a list of words
+	list_fact not-kept versions $(old_versions | not_kept)
 	if [ -e /run/reboot-required ] || [ -n "$(needs_boot)" ]; then
 		fact reboot-needed
 	fi
@@ -753,20 +774,31 @@ withdraw_reboot() {
 	fi
 }
 
+# Refuse a rollback that lacks a file. A kept file only replaces this step's own version: the apply key could
+# otherwise leave a job open, and use it to take back an update that was made since.
+need_old_versions() {
+	local name from to now unlisted
+	unlisted=$(old_versions | not_offered)
+	old simulation | while read -r name from to; do
+		now=$(installed "$name")
+		if [ "$now" = "$from" ] || ! echo "$unlisted" | grep -qxF "$name=$from"; then
+			continue
+		fi
+		[ -z "$(echo "$name=$from" | not_kept)" ] || refuse old-version-missing package="$name" version="$from"
+		among "- $from $to" "${now#* }" || refuse changed-again package="$name" version="${now#* }"
+	done
+}
+
 do_undo() {
-	local name from moves wrong
+	local name moves wrong
 	[ -n "$(differences 2)" ] || return 0
 	if [ -n "$(ls /var/lib/dpkg/updates)" ]; then
 		dpkg --force-confold --configure -a >/dev/null 2>&1 || true
 	fi
-	old simulation | while read -r name from _; do
-		if [ "$from" != - ] && [ "$(installed "$name")" != "$from" ] && ! is_offered "$name" "$from"; then
-			refuse old-version-missing package="$name" version="$from"
-		fi
-	done
+	need_old_versions
 	# A rollback may touch only the packages that were reviewed.
 	# shellcheck disable=SC2046 # a list of words
-	moves=$(simulate --allow-downgrades install $(exact 2))
+	moves=$(simulate install $(exact 2))
 	for name in $(echo "$moves" | cut -d ' ' -f 1); do
 		old simulation | cut -d ' ' -f 1 | grep -qxF "$name" || refuse rollback-changes-more package="$name"
 	done
@@ -774,11 +806,12 @@ do_undo() {
 		with_missing=
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
-	keeping_stopped run_apt $with_missing --allow-downgrades install $(exact 2)
+	keeping_stopped run_apt $with_missing install $(exact 2)
 	apt-mark -f "$dir/marks" showauto | xargs -r apt-mark auto >/dev/null
 	wrong=$(differences 2)
 	[ -z "$wrong" ] || refuse "$(echo "$wrong" | paste -sd ';')"
 	withdraw_reboot
+	forget_old_modules
 	fact versions-restored
 }
 

@@ -4,15 +4,15 @@ about: >-
   An upgrade installs new dependencies, but
   removes nothing; full-upgrade also removes what is in the way. The review shows apt's simulation, and exactly
   those versions are installed. So a refresh or a new source needs a proposal of its own. Edited
-  configuration files are kept, and a revert leaves those that the packages brought. A rollback needs the old versions in the archive.
+  configuration files are kept, and a revert leaves those that the packages brought. The host keeps the files of old versions for a rollback.
 object:
   name: NAME
   pattern: '[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?(,[a-z0-9][a-z0-9.+-]*[a-z0-9+](:[a-z0-9]+)?)*'
   help: the name of a package, or a list of them
-verbs: [upgrade, full-upgrade, install, remove, refresh]
-does: {upgrade: upgrade, full-upgrade: 'upgrade, with removals,', install: install, remove: remove, refresh: refresh the package lists for}
+verbs: [upgrade, full-upgrade, install, remove, refresh, revert]
+does: {upgrade: upgrade, full-upgrade: 'upgrade, with removals,', install: install, remove: remove, refresh: refresh the package lists for, revert: take back the update of}
 destructive: [remove, full-upgrade]
-as_root: [install]
+as_root: [install, revert]
 timer: [install, remove]
 params:
   version: {pattern: '[0-9][A-Za-z0-9.+:~-]*', help: 'in quotes; by default apt chooses'}
@@ -22,15 +22,16 @@ params:
   offer:
     pattern: '[0-9]{1,16}'
     help: a number that the server gives to an upgrade of all, which then keeps the versions of its first review, and restarts services
+  update: {pattern: '[0-9a-f]{16}', help: 'the update that a revert takes back; {revert: P-N} fills it in'}
   daily: {pattern: 'true', help: 'true, to let apt refresh the lists every day from now on'}
 timeout: 30m
 interruptible: false
-include: [node, services]
+include: [node, services, package_files, package_revert, package_kernels, package_modules]
 facts:
   note:
     restarts: 'the services that use it are restarted, at present: {units}'
     reloads: 'these services are reloaded: {units}'
-    not-restarted: 'these may be jobs, or are barred, so they keep the old files until you restart them: {units}'
+    not-restarted: 'these may be jobs, are barred, or are not safe to restart, so they keep the old files until you restart them: {units}'
     until-reboot: 'these services keep the old files until a reboot: {units}'
     related: 'services from the same source, which may use it too: {units}'
     held: 'held packages, not touched: {packages}'
@@ -46,7 +47,12 @@ facts:
     may-need-reboot: a reboot may be needed for {packages}
     removes: apt REMOVES {packages}
     kept-back: 'KEPT BACK by a hold, by dependencies or by this step (name them in a step to learn why): {packages}'
-    old-versions-lost: 'NO ROLLBACK: the package lists do not have {versions}'
+    old-versions-lost: 'NO ROLLBACK: neither the host nor the archive has the files of {versions}'
+    needs-archive: 'the host could not fetch these files, or has no room for them, so the way back may need the archive: {versions}'
+    changed-since: 'NOT REVERTED, since they have changed again; revert that change first: {packages}'
+    files-missing: 'NOT REVERTED, since old files of their sources are gone: {packages}'
+    additions-stay: 'these came with the update, but stay, since they are in use: {packages}'
+    data-converted: 'the old version may not read, or may DAMAGE, data that the new one has converted: {packages}'
     converts-data: data may be converted by {packages}
     dpkg-locked: apt waits up to 60 s for the dpkg lock, held by process {pid} {program}
     reboot-pending: the host already needs a reboot
@@ -60,6 +66,14 @@ facts:
   refusal:
     apt-may-not-remove: 'apt: {error}; to allow that, use do: full-upgrade for all, or do: install'
     apt-unknown-package: 'apt: {error}; if the package lists are old, refresh them first, in a proposal of its own'
+    apt-downgrade: 'that version is older than the installed one: to go back, revert its update, as in `opsdeck proposal revert P-12 NAME`'
+    revert-params: 'update goes only with do: revert, which takes no version: propose {{revert: P-N}} instead'
+    unknown-update: 'the host has no record of this update: install the old versions with `apt-get install NAME=VERSION`'
+    not-in-update: '{package} was not part of this update'
+    revert-changes-more: 'apt would change {package} too: name it as well, or revert the change that brought it first'
+    removes-running-kernel: '{package} is the running kernel: boot another one first'
+    removes-pinned-kernel: '{package} is pinned for the next boot: remove the pin first'
+    changed-again: '{package} has gone on to {version} since this change: revert that update first, or keep the host as it is'
     apt-error: 'apt: {error}'
     exception-needed: 'apt cannot upgrade the other packages without changing {package}: name them instead of all'
     cannot-download: 'the reviewed versions cannot be downloaded: refresh the package lists'
@@ -79,7 +93,7 @@ facts:
     dpkg-unfinished: 'dpkg has not finished {package}: run `dpkg --configure -a` there'
     other-packages: 'apt would install other packages instead: install those first'
     unreviewed-change: apt would now change {package} in a way that was not reviewed
-    old-version-missing: the archive no longer has {package} {version}, so apt needs another source for it
+    old-version-missing: the archive no longer has {package} {version}, and the host has not kept it, so apt needs another source for it
     rollback-changes-more: the rollback would change {package} too
     service-barred: the boundary bars {unit}
     service-broken: '{unit} does not start with the new packages'
@@ -95,6 +109,7 @@ facts:
     no-longer-running: '{unit} IS NO LONGER RUNNING'
     left-running: '{unit} was not restarted by the package'
     conffile-kept: '{file} was kept: compare it with its .dpkg-dist'
+    not-kept: 'the host has no files of these old versions: {versions}'
     versions-restored: the old versions are back
     unit-stays-stopped: '{unit} was stopped after the change, and stays stopped'
     runs-old-version: '{unit} runs the old version again'

@@ -4,14 +4,24 @@
 
 unit_name='[A-Za-z0-9][A-Za-z0-9_.@-]*[A-Za-z0-9][.](service|socket|timer|path)'
 
-# The services that have loaded a file of these packages. An account can name the cgroups below that of
-# its service, so only the first service in a path counts.
+# Print the services of the processes whose files "cgroup" are named on standard input. An account can name the cgroups
+# below that of its service, so only the first service in a path counts.
+services_of() {
+	xargs -r cat 2>/dev/null |
+		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
+}
+
+# The services that have loaded a program or a library of these packages.
 loading_services() {
 	[ $# != 0 ] || return 0
 	# shellcheck disable=SC2062 # the argument is a path
 	dpkg-query -L "$@" 2>/dev/null | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
-		sed 's/maps$/cgroup/' | xargs -r cat 2>/dev/null |
-		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
+		sed 's/maps$/cgroup/' | services_of
+}
+
+# True for an offer or a revert. Other proposals have steps of their own to start and restart services.
+restarts_services() {
+	[ -n "$p_offer$p_update" ]
 }
 
 # The services that these packages contain.
@@ -38,6 +48,7 @@ services() {
 	{
 		own_services "$@"
 		loading_services "$@"
+		module_services "$@"
 	} | grep -v -e '^run-' -e '@[.]service$' | sort -u | only_active
 }
 
@@ -108,12 +119,17 @@ remedy() {
 }
 
 # Print "REMEDY UNIT" for each service that an offer leaves with old files.
+# shellcheck disable=SC2046 # lists of words
 remedies() {
-	local unit
-	[ -n "$p_offer" ] || return 0
-	# shellcheck disable=SC2046 # a list of words
-	for unit in $(loading_services $(present)); do
+	local unit loading
+	restarts_services || return 0
+	loading=$(loading_services $(present))
+	for unit in $loading; do
 		echo "$(remedy "$unit") $unit"
+	done
+	# That a service has loaded a module is a guess, which is no reason for a reboot.
+	for unit in $(module_services $(present) | grep -vxF "$loading"); do
+		echo "$(remedy "$unit" | sed s/reboot/none/) $unit"
 	done
 }
 
@@ -159,10 +175,9 @@ is_replaced() {
 
 # stopped_services PACKAGE...: print the services of these packages that were stopped during an offer. Some packages,
 # such as radicale, stop their service for any new version, and never start it. One that retires a service disables it.
-# Other proposals have steps of their own to start services.
 stopped_services() {
 	local own unit
-	if [ -z "$p_offer" ] || [ ! -s "$dir/units" ]; then
+	if ! restarts_services || [ ! -s "$dir/units" ]; then
 		return 0
 	fi
 	own=$(own_services "$@" | tr '\n' ' ')

@@ -1,7 +1,7 @@
 title: Restarts needed
 about: >
   Services that still use old libraries after an update, and reboots that a new kernel or a package needs. Services are
-  only checked if needrestart is installed, and not for old modules written in Python, Perl, Ruby or Java.
+  only checked if needrestart is installed. Old modules of Python, Perl, Ruby or Java are only seen after updates by opsdeck.
   These are suggestions at first, and warnings once they have waited too long.
 system: Restarts
 list: 1
@@ -23,6 +23,11 @@ commands:
     exits: [0, 1, 2]
     timeout: 30s
     read: lines
+  old_modules:
+    script: modules.sh
+    present: /run/opsdeck-old-modules
+    optional: true
+    read: {type: lines, empty: true}
   mark:
     argv: [/usr/bin/find, /run/reboot-required, /run/reboot-required.pkgs, -maxdepth, "0"]
     exits: [0, 1, 2]
@@ -83,13 +88,14 @@ facts: |
   # The installed kernel that is chosen for the next boot, or null if that takes the newest.
   def pinned($kernels): [(.next_pin, .pin | .value[0] | values | trim | select(IN($kernels[]))),
     (grub_entry as $entry | [$kernels[] | select(inside($entry))] | max_by(length))][0];
+  def unless_ignored: select(rtrimstr(".service") | IN($params.restarts_ignore | list[] | rtrimstr(".service")) | not);
   (.kernel.value | list | first // "") as $running
+  | ((.old_modules.value | list | unique) - values("SVC") | map(unless_ignored)) as $with_modules
   # A container runs the kernel of its node, whatever it has installed.
   | (.container.value == null) as $boots
   | [select($boots) | .modules.value | list[] | split("/") | last] as $kernels
   | {answered: (.needrestart.status == "ran"), running: $running, pinned: pinned($kernels),
-     services: [values("SVC")[]
-       | select(rtrimstr(".service") | IN($params.restarts_ignore | list[] | rtrimstr(".service")) | not)],
+     services: [values("SVC")[] | unless_ignored],
      containers: (values("CONT") | length),
      kernel_status: (if $boots then status("KSTA") else null end),
      kernel_runs: values("KCUR")[0], kernel_waits: values("KEXP")[0],
@@ -109,6 +115,7 @@ facts: |
     then .kernel_waits = .newer else . end
   | if .pinned then .newer = null | .kernel_waits |= (if . == $running then . else null end) else . end
   | .needs = [(.services[] | {name: ., text: "uses old libraries: restart it"}),
+      ($with_modules[] | {name: ., text: "may still run the old version of a module: restart it"}),
       (.containers | select(. > 0) | {name: "containers", text: "\(count_text("uses"; "use")) old libraries"}),
       ([if .pinned and .pinned != .running then "the pinned kernel \(.pinned) (running: \(.running))"
         elif .kernel_status >= 2 and .kernel_waits != null then "the new kernel \(.kernel_waits) (running: \(.kernel_runs))"

@@ -19,6 +19,6 @@ commands:
 review: |
   removed: grub-common 2.06-13
   added: grub-common 2.06-13+deb12u1
-  warn old-versions-lost: NO ROLLBACK: the package lists do not have grub-common=2.06-13
+  warn old-versions-lost: NO ROLLBACK: neither the host nor the archive has the files of grub-common=2.06-13
   warn reboot-pending: the host already needs a reboot
   warn may-need-reboot: a reboot may be needed for grub-common

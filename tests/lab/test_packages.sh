@@ -144,9 +144,10 @@ done
 
 say "without the old version there is no rollback, until the archive has it again"
 publish 3.0
+on web1 rm -r /var/lib/opsdeck-host/packages
 id=$(upgrade lab-web)
 text=$(view)
-for line in 'NO ROLLBACK: the package lists do not have .*lab-web=2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
+for line in 'NO ROLLBACK: neither the host nor the archive .*lab-web=2.0' 'already needs a reboot' 'reboot may be needed for lab-web'; do
 	holds "$text" "$line" "the view"
 done
 review "$id"

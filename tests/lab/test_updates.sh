@@ -22,6 +22,7 @@ boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may pack
 
 release() { deb_source=$1 pack "$@"; } # NAME VERSION [DEPENDS [FIELD]]
 list_only() { on web1 sh -ec "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
+forget_files() { on web1 rm -r /var/lib/opsdeck-host/packages; }
 versions() { on web1 dpkg-query -W "$@" | cut -f 2 | paste -sd ' '; }
 pids() { on web1 systemctl show -p MainPID --value "$@"; }
 preview() { printf '1 preview\n%s\n' "$1" | on web1 /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true; } # STEP
@@ -207,7 +208,6 @@ review "$id"
 ends_as committed "the skip" repo
 next_offer
 ends_as committed "the rest"
-holds "$(deck max proposal revert "$id" 2>&1 || true)" 'apt-get install NAME=VERSION' "the way back"
 same "$(versions lab-late lab-web)" '4 2' "the versions"
 
 say "a removal is destructive, and outside the boundary"
@@ -321,6 +321,7 @@ say "the alarm says if the old version is gone"
 deck max proposal approve "$id" --keep -m 'The kernel stays.' >/dev/null
 on web1 sh -ec 'rm -f /usr/lib/lab-broken /run/reboot-required; systemctl start lxcfs lxc-net'
 list_only 1+really11
+forget_files
 next_offer
 ends_as held "a failure without the old version"
 holds "$view" 'data may be converted by.*lab-db' "the review"
@@ -369,6 +370,7 @@ list_only "1 index-1-14 index-20"
 next_offer
 ends_as held "a failure in another series"
 list_only "1 index-20"
+forget_files
 on web1 dpkg -i /srv/archive/lab-cal_1.deb >/dev/null 2>&1
 refused 1 "the rollback without the old version" deck max proposal reject "$id" --roll-back -m 'Try it anyway.'
 same "$(on web1 systemctl is-active lab-dav)" failed "the service after a failed rollback"

@@ -92,9 +92,24 @@ follow_clock() {
 	doubtful_days=$((time > trusted ? (time - trusted) / 86400 : 0))
 }
 
+# True if the boundary leaves this host's updates to opsdeck, and the files of its packages were last fetched hours ago.
+is_time_to_keep_packages() {
+	[ -z "$own_dir" ] && [ -x /usr/bin/apt-get ] && [ -f "$lib/steps/package" ] &&
+		[ -z "$(find "$var/last-fetch" -mmin -360 ! -newermt now 2>/dev/null)" ] &&
+		{ has_line package upgrade all '' || has_line package upgrade security ''; }
+}
+
 # No daemon runs here, so sweeps and jobs start the expiry. They do not wait for it.
 start_expiry() {
 	follow_clock 2>/dev/null
+	if is_time_to_keep_packages; then
+		(
+			exec </dev/null >/dev/null 2>&1
+			kinds=$lib/steps dir=/nonexistent state='' earlier='' words='package upgrade all'
+			touch "$var/last-fetch" || exit
+			run_phase keep 3600 &
+		)
+	fi
 	if [ -d "$data_index" ]; then
 		(
 			exec </dev/null >/dev/null 2>&1

@@ -1,0 +1,74 @@
+#!/bin/sh
+# Finds the services that may have loaded a package's modules for Python, Perl, Ruby or Java. Only Java keeps such files open.
+# To learn what another interpreter has loaded, root would have to follow the process's own settings and code. So each
+# service that runs the interpreter counts, unless its package rules the module out.
+
+old_modules=/run/opsdeck-old-modules # "UNIT INVOCATION ID" for the check restarts
+
+# running_with PATTERN: print the services that have mapped such a file. Some only run the programs of others.
+running_with() {
+	(set +f && grep -lsE " /usr/($1)( [(]deleted[)])?\$" /proc/[0-9]*/maps) | sed 's/maps$/cgroup/' | services_of |
+		grep -Ev '^(cron|anacron|atd|ssh|docker|containerd|unattended-upgrades)[.@]|getty' || true
+}
+
+# may_load UNIT PACKAGE...: false only for a unit that is as its package made it, if that needs and suggests none of these.
+may_load() {
+	local unit="$1" owner
+	shift
+	is_packaged "$unit" || return 0
+	owner=$(dpkg-query -S "*/systemd/system/$(echo "$unit" | sed 's/@.*/@.service/')" 2>/dev/null | sed 's/[:,].*//; 1q')
+	[ -n "$owner" ] || return 0
+	apt-cache depends --recurse --installed --no-conflicts --no-breaks --no-replaces --no-enhances "$owner" |
+		grep -xF "$(printf '%s\n' "$@")" >/dev/null
+}
+
+# interpreter_services SUFFIX PROGRAM LIBRARY PACKAGE...: the program and the library are patterns for files in /usr. A server that has
+# the interpreter as a library, such as Apache or uWSGI, runs any code.
+interpreter_services() {
+	local suffix="$1" program="$2" library="$3" arch name packages unit direct
+	shift 3
+	arch=$(dpkg --print-architecture)
+	packages=$(for name; do printf '/var/lib/dpkg/info/%s.list\n' "$name" "$name:$arch"; done |
+		xargs grep -lsE "^/usr/(lib|share)/.*[.]$suffix\$" | sed 's|.*/||; s/[.]list$//; s/:.*//')
+	[ -n "$packages" ] || return 0
+	direct=$(running_with "$program")
+	running_with "$library" | grep -vxF "$direct" || true
+	for unit in $direct; do
+		# shellcheck disable=SC2086 # a list of words
+		if may_load "$unit" $packages; then
+			echo "$unit"
+		fi
+	done
+}
+
+java_services() {
+	local jars
+	jars=$(dpkg-query -L "$@" 2>/dev/null | grep '[.]jar$') || return 0
+	(set +f && find /proc/[0-9]*/fd -lname '*.jar' -printf '%h %l\n' -o -lname '*.jar (deleted)' -printf '%h %l\n' 2>/dev/null) |
+		grep -F "$jars" | sed -n 's|^\(/proc/[0-9]*\)/fd .*|\1/cgroup|p' | services_of
+}
+
+# module_services PACKAGE...
+module_services() {
+	[ $# != 0 ] || return 0
+	{
+		interpreter_services py 'bin/python3[.0-9]*' 'lib/.*/libpython3[^/]*' "$@"
+		interpreter_services pm 'bin/perl[.0-9]*' 'lib/.*/libperl[.]so[^/]*' "$@"
+		interpreter_services rb 'bin/ruby[.0-9]*' 'lib/.*/libruby[^/]*' "$@"
+		java_services "$@"
+	} | sort -u
+}
+
+# Leave word of the services in $dir/modules that are still the same process.
+report_old_modules() {
+	local unit run
+	while read -r unit run; do
+		if grep -qxF "$unit" "$dir/modules" && [ "$(invocation "$unit")" = "$run" ] && ! grep -qsxF "$unit" "$dir/restarted"; then
+			echo "$unit $run $(update_id)" >>$old_modules
+		fi
+	done <"$dir/units"
+}
+
+forget_old_modules() {
+	[ ! -e $old_modules ] || sed -i "/ $(update_id)\$/d" $old_modules
+}
