@@ -12,14 +12,14 @@ every: 1h
 view: updates
 params:
   updates_days: {type: number, unit: days, default: 10, help: how long a proposed update may wait before it counts as missing}
-  updates_skip: {type: list, help: 'versions that are not proposed, each PACKAGE=VERSION'}
+  updates_skip: {type: list, help: 'versions that are not proposed, each PACKAGE=VERSION or PACKAGE/VERSION'}
   updates_security_crit: {type: integer, unit: count, default: 25,
     help: critical when this many security updates are missing}
   updates_warn: {type: integer, unit: count, default: 100, help: warn when this many other updates are missing}
   updates_lists_days: {type: number, unit: days, default: 7, help: how old the package lists may be}
 commands:
   apt:
-    script: [passphrase.sh, apt.sh]
+    script: [passphrase.sh, kernels.sh, apt.sh]
     present: /usr/bin/apt-get
     exits: [0, 100]
     timeout: 30s
@@ -150,6 +150,18 @@ facts: |
      reboot: [lines_of("Reboot")[0] | num][0], attended: [lines_of("Attended") | join(" ")][0],
      why_not: (if holds("Unenrolled") then "enrol the host to get a proposal" else null end)};
 
+  # The running kernel and the last other one that has booted, from the lines of kernels.sh. A host forgets that within two months.
+  def boots: [[lines_of("Running")[0]][0], [lines_of("Booted")[0]][0], $previous.boots[]? | strings]
+    | .[0] as $running | .[:1] + map(select(. != $running))[:1];
+  # linux-image-6.1.0-9-amd64, linux-headers-6.1.0-9-common, proxmox-kernel-6.8.12-4-pve-signed
+  def kernel_version: [match("^[a-z-]+-([0-9]+[.][0-9]+[.][0-9]+(-[0-9]+)?)").captures[0].string][0];
+  # The packages of the kernels that can go. Without a second boot to go by, any of them may be the last that has booted.
+  # GRUB can also choose a kernel by its place in the menu, which a removal could shift.
+  def old_kernels: boots as $boots | [lines_of("Pinned") | join(" ")] as $pins
+    | [($boots[], $pins[]) | match("[0-9]+[.][0-9]+[.][0-9]+(-[0-9]+)?"; "g").string] as $needed
+    | [select($boots[1] and all($pins[]; test("=[\"']?([1-9]|0>)[0-9>]*[\"']?( |$)") | not))
+       | lines_of("Unneeded") | {what: .[0], from: .[1]} | select(.what | strings | kernel_version | values | IN($needed[]) | not)];
+
   # True if the archive of this update has a suite for security, so that its other updates are known not to be urgent.
   def is_marked: .origin | split(", ") | any(.[]; (startswith("Debian:") or startswith("Ubuntu") or startswith("Devuan"))
     and (contains("unstable") or contains("testing") or contains("backports") | not));
@@ -192,6 +204,7 @@ facts: |
      | .why_not = "install it by hand"] as $by_hand
   | (($apt | apt_host)
      + {updates: (($apt | apt_updates) + $by_hand), lists: ($lists | lists_problem($apt)), skip: $params.updates_skip,
+        old_kernels: ($apt | old_kernels),
         failed: $params.opsdeck_failed, host: $params.opsdeck_host, wait_days: $params.updates_days, now: $now}
      | plan_packages) as $plan
   | $plan.updates as $all
@@ -245,6 +258,7 @@ facts: |
   # The server asks for this before it lets the node of a guest reboot unattended.
   | if .locked or any($apt[]; test("^Attended .*passphrase")) then .needs_passphrase = true else . end
   | del(.locked)
+  | ($apt | boots) as $boots | if $boots != [] then .boots = $boots else . end
   | .automatic = (if $apt == [] or $unenrolled then null
       elif any($apt[]; . == "Proxmox") then {security: {proxmox: true}}
       else {security: (if .counted then $plan.security else {} end)} end)

@@ -15,6 +15,7 @@
 #define OFFER_ROWS_MAX 100
 #define REPORT_ROWS_MAX 25
 #define TITLE_NAMES_MAX 3
+#define KERNEL_NAMES_MAX 900 /* bytes; the object of a step is limited */
 
 #define OFFER_NAME "packages"
 
@@ -121,6 +122,15 @@ static void add_strings(struct strs *out, const struct doc *d)
 		add_strings(out, doc_at(d, i));
 }
 
+/* PACKAGE/VERSION is for a package like passwd, whose version would pass for a secret after =. */
+static void add_skipped(struct strs *out, const struct doc *d)
+{
+	add_strings(out, d);
+	for (size_t i = 0; i < out->n; i++)
+		if (strchr(out->v[i], '/'))
+			*strchr(out->v[i], '/') = '=';
+}
+
 /* The host of a failure tries again when one of the versions is replaced. The others do not wait
  * for ever, since that host may have been repaired by hand. */
 static bool still_holds_back(
@@ -178,9 +188,9 @@ static void choose_updates(struct package_plan *p)
 		updates_add(&p->removed, &u);
 	}
 	leave_out_majors(&p->all);
-	add_strings(&skipped, doc_get(p->input, "skip"));
+	add_skipped(&skipped, doc_get(p->input, "skip"));
 	leave_out_skipped(&p->all, &skipped);
-	add_strings(&skipped, doc_get(failed, "skipped"));
+	add_skipped(&skipped, doc_get(failed, "skipped"));
 	for (size_t i = 0; i < doc_len(changes); i++)
 		leave_out_suspects(p, doc_at(changes, i), &skipped);
 }
@@ -403,6 +413,30 @@ static struct doc *refresh_offer(const struct package_plan *p)
 		.steps = list_of(step)});
 }
 
+/* The check has chosen the packages. If they are too many, the next offer has the rest. */
+static struct doc *kernels_offer(const struct package_plan *p)
+{
+	const struct doc *given = doc_get(p->input, "old_kernels");
+	CLEANUP(updates_finish) struct updates removed = {0};
+	CLEANUP(buf_finish) struct buf names = {0};
+
+	for (size_t i = 0; i < doc_len(given) && names.len < KERNEL_NAMES_MAX; i++) {
+		struct update u = read_update(doc_at(given, i));
+
+		u.to = "removed";
+		updates_add(&removed, &u);
+		buf_addf(&names, "%s%s", i ? "," : "", u.what);
+	}
+	return offer_to_doc(&(struct offer){.name = "old kernels",
+		.class = "patch",
+		.title = "Remove old kernels",
+		.reason = "apt no longer needs them. The running kernel stays, and so do the one "
+			  "that booted before it and any that is pinned.",
+		.why_not = doc_get_str(p->input, "why_not", NULL),
+		.rows = shortened_rows(&removed, OFFER_ROWS_MAX),
+		.steps = list_of(package_step(buf_str(&names), "remove"))});
+}
+
 static char *by_why_not(const struct update *u)
 {
 	return xstrdup(u->why_not ? u->why_not : "");
@@ -419,6 +453,8 @@ static struct doc *list_offers(const struct package_plan *p, const struct update
 		doc_push(offers, reboot_offer(p));
 	if (update_flag(p->input, "lists"))
 		doc_push(offers, refresh_offer(p));
+	if (doc_len(doc_get(p->input, "old_kernels")))
+		doc_push(offers, kernels_offer(p));
 	updates_sort(&sorted, by_why_not);
 	for (struct updates group = {0}; updates_next_group(&group, &sorted, by_why_not);) {
 		struct offer report = {.name = group.v[0].why_not,

@@ -50,6 +50,21 @@ struct offers {
 
 CORE_PART(last_pass_ms, int64_t, NULL)
 
+/* True if the step removes only packages that have a kernel's version in their names. */
+static bool removes_kernels(const struct step *s)
+{
+	CLEANUP(strs_finish) struct strs names = {0}, patterns = {0};
+
+	if (!step_is(s, TYPE_PACKAGE) || !str_eq(s->verb, "remove") || s->params.keys.n)
+		return false;
+	strs_split(&patterns, "linux-*-[0-9]*.*.* proxmox-*-[0-9]*.*.* pve-*-[0-9]*.*.*", ' ');
+	strs_split(&names, s->object, ',');
+	for (size_t i = 0; i < names.n; i++)
+		if (!strs_match(&patterns, names.v[i], 0))
+			return false;
+	return true;
+}
+
 static bool is_update_step(const struct step *s)
 {
 	CLEANUP_FREE char *words = xasprintf("%s %s %s", s->type, s->verb, s->object);
@@ -62,7 +77,7 @@ static bool is_update_step(const struct step *s)
 		if (fits)
 			return true;
 	}
-	return false;
+	return removes_kernels(s);
 }
 
 /* Nothing in an offer is trusted. The caller always finishes *p. */

@@ -1,0 +1,3 @@
+state: ok
+summary: no updates available
+facts: {offers: []}
