@@ -258,9 +258,14 @@ which needs a permit.
 	The new proposal restores the old files and references, takes back the other
 	steps, repeats the restarts and reloads, and runs the rollback steps, in the
 	order of a rollback. It has no verify entries. Its reason names later changes of the same
-	files. Some steps, such as commands and package upgrades, are not reverted. The
+	files. Some steps, such as commands, are not reverted. The
 	review of a change says so beforehand. To revert a new file without a permit, its line
 	in the boundary needs the verb \*.
+
+	*only* names a package or an application of the change, or a list of them. An application is
+	the directory of a compose step, or its last part, and includes the steps on files in it.
+	Applications keep today's data. With *data: old*, they go back to the copy from before the change,
+	and the newer data is set aside. For packages, see PACKAGE UPDATES.
 
 	A file with secrets comes from the copy on its host. An old file cannot be
 	restored if it was larger than 1 MiB, or if the review was not bound to it. If
@@ -581,6 +586,10 @@ systemd-boot or proxmox-boot-tool. It prints a command that proposes to remove t
 longer needs. The review does not show the files of a package, so a watched file that the update
 changes is drift.
 
+Kernels that apt no longer needs get a proposal of their own. It leaves out the running kernel, the last other one
+that has booted, and those that GRUB, systemd-boot or proxmox-boot-tool is set to start. There is none while
+no earlier boot is known, or if GRUB chooses its entry by number. No step removes the running or a pinned kernel.
+
 ## Package lists
 
 A host gets a proposal to refresh its lists, now and every day, in these cases:
@@ -595,7 +604,7 @@ the new lists. A refresh names the sources that fail, and keeps the lists of the
 
 ## Restarts
 
-opsdeck restarts the services that have loaded an old program or shared library. The review names
+opsdeck restarts the services that have loaded an old program, shared library or module. The review names
 them, and those that the scripts of the installed packages restart. The script of a new version may
 restart other running services; the record of the change names these. If a package stops its own
 service and does not start it again, opsdeck starts it, unless it is disabled or another service has
@@ -610,8 +619,10 @@ not start the units that they want. A unit that you have written must also liste
 a setting such as Restart=on-failure or Type=notify. Any other unit may be a job: it keeps the old
 files, and the review names it.
 
-opsdeck cannot see which services use a module written in Python, Perl, Ruby or Java, such as
-python3-flask. They keep running the old code, so the update neither protects them nor is tested by them.
+A Java service counts if it has an updated jar open. Python, Perl and Ruby do not show what they have loaded. So
+every service that runs the interpreter counts for an updated module of its language, except a unit that is as its
+package made it, if that package does not need, recommend or suggest the module. A module causes no reboot. The check restarts reports
+those that were not restarted. It does not see modules that were updated without opsdeck.
 
 ## Reboots
 
@@ -634,12 +645,22 @@ it passes to other programs; add other pages to the param urls.
 A failed update waits for an operator instead, with an alarm, in these cases. The review warns of each,
 and the host gets no further updates until the change is reviewed.
 
-- The archive no longer has the old versions. To roll back, add a source that has them, such as
+- Neither the host nor the archive has the old versions. To roll back, add a source that has them, such as
   snapshot.debian.org, run "apt-get update", and review the change again.
 - The proposal updates a kernel or a Proxmox node, and reboots; see REBOOTS.
 - A service went to another series, as from 1.2 to 1.3, and may have converted its data. Such an update
   has the class minor, unless it is a security update. The review of all updates can
   allow the rollback, for example for a service that keeps no data.
+
+## Reverts
+
+A rollback and a revert use the files that the host has kept (see FILES in *opsdeck-runner*(7)), or else the archive.
+The revert of an upgrade is the step {package: all, do: revert, update: ID}, where the ID names the host's record
+of the upgrade. With names in place of all, it takes back those packages and the others from their sources. The
+proposal also adds the versions to the host's param updates_skip.
+
+The revert removes the packages that the upgrade has added, unless they are in use. It leaves a package that has changed again,
+and a source whose old files are gone; the review names these. It is refused if apt would change any other package.
 
 ## Suspect versions
 
@@ -773,7 +794,7 @@ copied too, but not listed. If the space is lacking, the
 step fails before it stops anything. For more than about 30 GiB, give up a longer *timeout*.
 
 A rollback brings back the images and the copy together, and sets the newer data aside. So does
-a later revert, whose review names the time that the data goes back to, unless the change only
+a later revert with *data: old*, whose review names the time that the data goes back to, unless the change only
 added services that do not mount that data. *opsdeck get backups* lists copies and newer data with
 their IDs and sizes, and the runbook saved-data says how to get newer data back.
 A copy expires after 14 days. Data that was set aside stays until you

@@ -70,6 +70,9 @@ libcore_a_SOURCES += \
 	src/server/change/propose/repo_steps.c \
 	src/server/change/propose/restore.c \
 	src/server/change/propose/revert.c \
+	src/server/change/propose/revert_choice.c src/server/change/propose/revert_choice.h \
+	src/server/change/propose/later_changes.c src/server/change/propose/later_changes.h \
+	src/server/change/propose/skip_versions.c src/server/change/propose/skip_versions.h \
 	src/server/change/propose/shorthand.c \
 	src/server/change/run/backup_job.c src/server/change/run/backup_job.h \
 	src/server/change/run/commit.c src/server/change/run/commit.h \

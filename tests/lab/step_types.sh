@@ -20,10 +20,12 @@ propose_steps() # STEP...
 	steps=$(printf "{host: $host, %s}, " "$@")
 	id=$(propose "{title: t, reason: r, runbook: units, steps: [$steps], ${verify-}}")
 }
-revert()
+# shellcheck disable=SC2120 # the argument is optional
+revert() # ['data: old']
 {
-	id=$(propose "{revert: $id}")
-	said=$(approve "$id" "$host" 2>&1) || fail "revert: $said"
+	id=$(propose "{revert: $id, ${1-}}")
+	review "$id"
+	said=$(approve_reviewed "$id" "$host" 2>&1) || fail "revert: $said"
 	same "$(proposal_state "$id")" committed "the revert ($said)"
 }
 # refuses PATTERN STEP...: the review does, with this reason.

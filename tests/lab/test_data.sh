@@ -34,7 +34,7 @@ change fails "$good" "$up, services: app"
 holds "$said" 'version 2 starts' "the log"
 serves_all "after a failed verification"
 
-say "a revert goes back to the data of that day"
+say "a revert can go back to the data of that day"
 change committed "$good" "$settings" "$up"
 in_app 'echo later >>/www/volume/table; echo later >>/www/directory/table'
 upgrade=$id
@@ -42,7 +42,7 @@ change fails "$(edit ledger:2 ledger:1)" "$up, data: $(data_sets copy)"
 holds "$view" "DATA GOES BACK TO $(date -u +%Y-)" "the review"
 holds "$(in_app 'wget -qO- 127.0.0.1/volume/table')" later "the rows after a failed revert"
 id=$upgrade
-revert
+revert 'data: old'
 serves_all "after the revert"
 same "$(rows_aside) $(on docker1 cat /srv/ledger/files/settings)" 'later later old' "the newer rows, and the reverted settings"
 
@@ -58,4 +58,16 @@ same "$(data_sets aside)" "$aside" "the data that was set aside, after the expir
 refuses 'for this project' "compose: /srv/other, do: discard, data: ${aside##*$'\n'}"
 change committed "compose: /srv/ledger, do: discard, data: ${aside##*$'\n'}"
 lacks "$(on docker1 find /var/lib/opsdeck-data)" "$copy|${aside##*$'\n'}" "the directory"
+
+say "by default a revert keeps today's data, and the old data can still be chosen afterwards"
+change committed "$good" "$up"
+upgrade=$id
+in_app 'echo today >>/www/volume/table; echo today >>/www/directory/table'
+revert
+holds "$view" "keeps today's data" "the review"
+same "$(in_app 'busybox printenv VERSION; busybox tail -qn 1 /www/volume/table /www/directory/table' | xargs)" '1 today today' "the version and the newest rows"
+id=$upgrade
+revert 'only: ledger, data: old'
+serves_all "with the old data"
+same "$(rows_aside)" 'today today' "the rows that were set aside"
 say "done"

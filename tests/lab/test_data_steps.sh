@@ -29,7 +29,7 @@ id=$(propose "{title: t, reason: r, runbook: units, steps: [{host: docker1, $cho
 	{host: docker1, file: /srv/ledger/compose.override.yaml, content: 'services: {helper: {image: \"ledger:2\"}}'},
 	{host: docker1, $up, services: helper}]}")
 approve_both
-id=$(propose "{revert: $id}")
+id=$(propose "{revert: $id, data: old}")
 approve_both
 serves_all "after the revert of two jobs"
 same "$(owner)" 0 "the owner after the revert"
@@ -39,7 +39,7 @@ say "a revert gives the data back to its owner, although the new image has close
 on docker1 chmod 755 /srv/ledger/files
 change committed "$chown" "$good" "$up"
 in_app 'busybox chmod 700 /www/directory'
-revert
+revert 'data: old'
 same "$(on docker1 stat -c '%u %a' /srv/ledger/files)" '0 700' "the data after the revert"
 
 say "a new mode does not hand a restored file to another group"

@@ -79,7 +79,7 @@ holds "$(on docker1 cat /srv/wiki/compose.yaml)" "wiki:3.1@$(digest_of wiki:3.1)
 say "a revert brings back the tags, a pruned image and the data"
 on docker1 sh -c "echo new >/srv/shop/app/rows; docker rmi $registry/app:1.0.0" >/dev/null
 id=$update
-revert
+revert 'data: old'
 same "$(versions_of shop) $(on docker1 cat /srv/shop/app/rows)" 'one one sixteen old' "after the revert"
 no_drift "a revert"
 holds "$(on docker1 cat /srv/shop/compose.yaml)" anna:sunshine "the file after the revert"

@@ -2,6 +2,7 @@
  * this page, which stays only to show why the server refused. */
 #include "config.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,6 +16,7 @@
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/lend_terminal.h"
+#include "ui/app/menu.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/draft.h"
@@ -28,6 +30,7 @@ struct proposing {
 	struct draft draft;  /* the temporary file, if the proposal comes from an editor */
 	struct doc *request; /* what to send once its trial has passed */
 	bool from_menu;
+	char reverts[24]; /* see struct review_page */
 	struct text text;
 };
 
@@ -58,15 +61,19 @@ static void on_answer(struct app *a, void *state, const struct doc *result, cons
 	struct proposing *p = state;
 	/* Use the ID of the new proposal or, for a duplicate, of the existing proposal. */
 	const char *id = error ? error->existing : doc_get_str(result, "id", "");
+	CLEANUP_FREE char *reverts = xstrdup(p->reverts);
+	bool is_shown = app_top(a)->state == p;
 
 	if (error && !*id) {
 		refuse(p, error->msg);
 		return;
 	}
 	p->draft.keep = false;
-	if (p->draft.is_proposal && app_top(a)->state == p && app_top(a)[-1].class == &page_review)
+	if ((p->draft.is_proposal || *reverts) && is_shown && app_top(a)[-1].class == &page_review)
 		app_close(a, app_top(a)[-1].state);
 	change_show_proposed(a, p, id, p->from_menu && !error);
+	if (is_shown && app_top(a)->class == &page_review)
+		snprintf(review_current(a)->reverts, sizeof p->reverts, "%s", reverts);
 }
 
 /* Initialize the page and send `proposal`, if any, to the server. Takes ownership of `proposal`. */
@@ -167,22 +174,83 @@ static const char *change_to_revert(const struct call *c)
 	return p && p->state == PROPOSAL_COMMITTED ? p->id : NULL;
 }
 
+/* Return the change that the review on top would revert, if U has just proposed that; or NULL. */
+static const char *being_reverted(struct app *a)
+{
+	const struct review_page *r = app_top(a)->class == &page_review ? review_current(a) : NULL;
+
+	return r && *r->reverts && !r->changed ? r->reverts : NULL;
+}
+
+/* Propose a revert, in place of the one under review if there is one. Takes `proposal`. */
+static void send_revert(struct app *a, const struct subject *s, struct doc *proposal)
+{
+	const char *id = doc_get_str(proposal, "revert", "");
+	struct doc *args = doc_new_map();
+	struct proposing *p;
+
+	if (being_reverted(a))
+		doc_set_str(args, "replaces", review_current(a)->about.proposal);
+	p = app_open(a, &page_revert, s);
+	propose(a, p, "Revert", NULL);
+	if (str_starts(id, "P-"))
+		snprintf(p->reverts, sizeof p->reverts, "%s", id);
+	doc_set(args, "proposal", proposal);
+	app_request(a, REQUEST_PROPOSE, args, NULL, on_answer);
+}
+
+static void on_revert_choice(struct app *a, const char *value, const char *typed)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	struct doc *proposal;
+
+	if (!being_reverted(a))
+		return;
+	if (str_starts(value, "only") && !typed) {
+		menu_ask(a, "Revert", "Packages or applications:", value, on_revert_choice);
+		return;
+	}
+	doc_set_str(proposal = doc_new_map(), "revert", being_reverted(a));
+	strs_split(&names, typed, ' ');
+	if (names.n)
+		doc_set_strs(proposal, "only", &names);
+	if (str_ends(value, "data"))
+		doc_set_str(proposal, "data", "old");
+	send_revert(a, NULL, proposal);
+}
+
 static void revert(const struct call *c)
 {
-	struct doc *proposal = doc_new_map();
+	struct app *a = c->app;
+	struct doc *proposal;
 
-	doc_set_str(proposal, "revert", change_to_revert(c));
-	propose(c->app, app_open(c->app, &page_revert, &c->subject), "Revert", proposal);
+	if (being_reverted(a)) {
+		menu_begin(a, "Revert instead", on_revert_choice);
+		menu_add(a, "o", "only", "some packages or applications", "only");
+		menu_add(a, "d", "data", "all, and go back to the old data", "data");
+		menu_add(a, "b", "both", "some applications, with their old data", "only data");
+		menu_add(a, "a", "all", "the whole change, with today's data", "all");
+		return;
+	}
+	doc_set_str(proposal = doc_new_map(), "revert", change_to_revert(c));
+	send_revert(a, &c->subject, proposal);
 }
 
 static bool can_revert(const struct call *c)
 {
-	return change_to_revert(c);
+	return app_top(c->app)->class == &page_review ? being_reverted(c->app)
+						      : change_to_revert(c);
+}
+
+static const char *revert_hint(const struct call *c)
+{
+	return being_reverted(c->app) ? "choose" : "revert";
 }
 
 const struct handler do_revert = {
 	.run = revert,
 	.offered = can_revert,
+	.hint = revert_hint,
 	.refusal = "revert: select a committed change, or a problem that followed one",
 };
 

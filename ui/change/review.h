@@ -41,8 +41,9 @@ struct review_page {
 	bool changed; /* true if the proposal's state changed after the review was fetched */
 	bool fresh;   /* true if the displayed text reflects the current review */
 	char unread[120];
-	bool postponed; /* true if the review must be requested once the server is connected */
-	bool tentative; /* true if proposed from a menu: leaving withdraws the proposal */
+	bool postponed;	  /* true if the review must be requested once the server is connected */
+	bool tentative;	  /* true if proposed from a menu: leaving withdraws the proposal */
+	char reverts[24]; /* the change that the key U has just proposed to revert; may be empty */
 	struct text text;
 	struct reviewtext form;
 	bool folds;		   /* true if the displayed diff omits unchanged lines */

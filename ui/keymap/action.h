@@ -109,8 +109,8 @@ enum access {
 		"propose this change with a snapshot of its guests first")                         \
 	X(COMMIT_AGAIN, "commit-again", "c", IN_PROPOSAL, CHANGE, do_commit_again, "commit again", \
 		"retry the git commit of an applied change")                                       \
-	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT | IN_FINDING, CHANGE, do_revert,          \
-		"revert", "propose to revert a committed change")                                  \
+	X(REVERT, "revert", "U", IN_PROPOSAL | IN_COMMIT | IN_FINDING | IN_REVIEW, CHANGE,         \
+		do_revert, "revert", "propose to revert a committed change")                       \
 	X(ENROL, "enrol", "E", IN_FINDING | IN_ENROL, CHANGE, do_enrol, "enrol",                   \
 		"enrol hosts, or renew their enrolment")                                           \
 	X(EDIT, "edit", "e", IN_LIST | IN_TEXT, CHANGE, do_edit, "edit",                           \

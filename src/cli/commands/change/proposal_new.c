@@ -52,11 +52,23 @@ static int propose_step(struct cmd *c, const struct doc *step, struct err *e)
 	return cmd_request(c, REQUEST_PROPOSE, args, print_proposed, e);
 }
 
+static const struct cmd_option opt_old_data = {
+	.name = "old-data",
+	.help = "take the data of applications back too, and set today's aside",
+};
+
 static int run_revert(struct cmd *c, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *step = doc_new_map();
+	CLEANUP(strs_finish) struct strs only = {0};
 
 	doc_set_str(step, "revert", c->args[0]);
+	for (int i = 1; i < c->arg_count; i++)
+		strs_add(&only, c->args[i]);
+	if (only.n)
+		doc_set_strs(step, "only", &only);
+	if (cmd_option(c, &opt_old_data))
+		doc_set_str(step, "data", "old");
 	return propose_step(c, step, e);
 }
 
@@ -87,13 +99,14 @@ const struct cmd_row cmd_proposal_new = {
 
 const struct cmd_row cmd_proposal_revert = {
 	.name = "proposal revert",
-	.args = "ID",
+	.args = "ID [NAME...]",
 	.help = "propose to undo a committed change",
 	.description = "The result is an ordinary proposal, so nothing changes until it is "
-		       "approved. Files with secrets cannot be reverted.",
+		       "approved. With NAME, only that package or application is reverted. "
+		       "Applications keep today's data. Files with secrets cannot be reverted.",
 	.example = "opsdeck proposal revert P-4",
 	.group = GROUP_CHANGE,
-	.options = OPTIONS(&opt_json),
+	.options = OPTIONS(&opt_json, &opt_old_data),
 	.needs_paths = true,
 	.run = run_revert,
 };

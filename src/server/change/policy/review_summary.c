@@ -112,6 +112,8 @@ static char *object_of(const struct step *s)
 	if (step_is(s, TYPE_PACKAGE) && strmap_get(&s->params, "offer"))
 		return xasprintf("%s packages%s%s", s->object, except ? " except " : "",
 			except ? except : "");
+	if (step_is(s, TYPE_PACKAGE) && strmap_get(&s->params, "update"))
+		return xstrdup(str_eq(s->object, "all") ? "all packages" : s->object);
 	buf_adds(&text, s->object);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		if (!str_eq(s->params.keys.v[i], "copy") &&

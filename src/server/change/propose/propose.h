@@ -92,9 +92,10 @@ int revert_keep(const struct server_core *core, const struct change *c,
 /* True if a revert of this approved change would undo anything on a host. */
 bool revert_is_possible(const struct change *c);
 /*
- * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}. The proposal's
- * reason names later changes of the same files, and what cannot be reverted. `name` labels error
- * messages. ERR_REFUSED unless an operator asks. The caller finishes *out.
+ * Make a whole proposal from the shorthand form {revert: P-12} or {revert: COMMIT}; see also
+ * revert_choice.h. The proposal's reason names later changes of the same files, and what cannot be
+ * reverted. `name` labels error messages. ERR_REFUSED unless an operator asks. The caller finishes
+ * *out.
  */
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e) WARN_UNUSED;

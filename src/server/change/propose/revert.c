@@ -14,7 +14,10 @@
 #include "config/references.h"
 #include "server/change/apply/waves.h"
 #include "server/change/propose/kept_text.h"
+#include "server/change/propose/later_changes.h"
 #include "server/change/propose/propose.h"
+#include "server/change/propose/revert_choice.h"
+#include "server/change/propose/skip_versions.h"
 #include "base/codec/doc.h"
 #include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
@@ -38,7 +41,9 @@ struct revert {
 	struct repo_commit *log; /* history up to the accepted commit, newest first */
 	size_t log_count, at;	 /* `at` is the index in `log` of the commit to revert */
 	struct change c;	 /* the change to revert; empty if the commit is an adoption */
+	struct revert_choice choice;
 	struct doc *steps;
+	struct doc *skipped;	  /* for each host, the versions of packages that are taken back */
 	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
 	bool for_agent;
 	bool destroys;	   /* true if a step is destructive, so the revert needs a runbook */
@@ -153,6 +158,15 @@ static bool has_step(const struct doc *steps, size_t from, const struct doc *ste
 	return false;
 }
 
+static void note_versions(struct revert *u, const char *host, const struct step *s)
+{
+	CLEANUP(strs_finish) struct strs versions = {0};
+
+	doc_strs(&versions, doc_get(u->skipped, host));
+	revert_choice_versions(&versions, &u->choice, &u->c, s);
+	doc_set_strs(u->skipped, host, &versions);
+}
+
 /* Add the inverse step that the step type has printed as "VERB OBJECT [NAME=VALUE...]". */
 static void add_inverse(struct revert *u, const struct step *s, const char *inverse)
 {
@@ -164,6 +178,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 	/* Some params are known only after the step has run, such as the ID of the data's copy. */
 	if (step_is(s, TYPE_BACKUP) || (step_is(s, TYPE_COMPOSE) && !str_starts(inverse, "down ")))
 		strs_split(&words, outcome_result(&u->c.row.outcome, s), ' ');
+	revert_choice_apply(&words, &u->notes, &u->choice, &u->c, s);
 	for (size_t i = 2; type && i < words.n; i++)
 		for (const struct step_param *p = type->params;
 			p && p < type->params + type->param_count; p++)
@@ -172,6 +187,7 @@ static void add_inverse(struct revert *u, const struct step *s, const char *inve
 	doc_set_str(step, s->type, words.n > 1 ? words.v[1] : "");
 	doc_set_str(step, "do", words.v[0]);
 	set_host(step, u, s->host);
+	note_versions(u, doc_get_str(step, "host", ""), s);
 	if (type && strs_has(&type->destructive, doc_get_str(step, "do", "")))
 		u->destroys = true;
 	if (has_step(u->steps, u->job_start, step))
@@ -230,19 +246,25 @@ static struct doc *without_link(const struct revert *u, const struct doc *step)
 	return copy;
 }
 
+/* True if the step is in this job, and in the part of the change that is reverted. */
+static bool is_due(const struct revert *u, const struct step *s, size_t job)
+{
+	return job_of(&u->c.p, s, waves_keep_order(&u->c.p)) == job &&
+	       revert_choice_has(&u->choice, &u->c, s);
+}
+
 /* Revert a job in the runner's order: undo the steps, repeat restarts, run rollback steps. */
 static int add_job(struct revert *u, size_t job, const struct doc *rollback, struct err *e)
 {
 	const struct proposal *p = &u->c.p;
 	const struct target *old = u->c.row.binding.targets;
-	bool keep_order = waves_keep_order(p);
 
 	u->job_start = doc_len(u->steps);
 	for (size_t i = p->step_count; i-- > 0;) {
 		const struct step *s = &p->steps[i];
 
 		/* The host's copy of its boundary will follow the reverted file in git. */
-		if (job_of(p, s, keep_order) != job || str_eq(s->object, RUNNER_BOUNDARY))
+		if (!is_due(u, s, job) || str_eq(s->object, RUNNER_BOUNDARY))
 			continue;
 		if (became_conffile(u, s, &old[i]))
 			strs_addf(&u->notes,
@@ -258,12 +280,11 @@ static int add_job(struct revert *u, size_t job, const struct doc *rollback, str
 				doc_len(rollback) ? ", except by the rollback steps" : "");
 	}
 	for (size_t i = 0; (doc_len(u->steps) || p->rollback_count) && i < p->step_count; i++)
-		if (job_of(p, &p->steps[i], keep_order) == job &&
-			is_repeated(&p->steps[i], &old[i]))
+		if (is_due(u, &p->steps[i], job) && is_repeated(&p->steps[i], &old[i]))
 			add_inverse(u, &p->steps[i], old[i].revert);
 	/* The change ran completely, so the revert must run every rollback step. */
 	for (size_t i = 0; i < p->rollback_count; i++)
-		if (job_of(p, proposal_undone_step(p, &p->rollback[i]), keep_order) == job)
+		if (is_due(u, proposal_undone_step(p, &p->rollback[i]), job))
 			doc_push(u->steps, without_link(u, doc_at(rollback, i)));
 	return 0;
 }
@@ -272,8 +293,6 @@ static int add_host_steps(struct revert *u, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *source = proposal_to_doc(&u->c.p, false);
 
-	if (binding_check_size(&u->c, e))
-		return -1;
 	for (size_t job = u->c.p.step_count; job-- > 0;)
 		if (add_job(u, job, doc_get(source, "rollback"), e))
 			return -1;
@@ -395,39 +414,6 @@ static int add_references(struct revert *u, struct err *e)
 	return rc;
 }
 
-static void note_shared_files(struct revert *u, const struct change *later, size_t at)
-{
-	for (size_t i = 0; i < u->c.p.step_count; i++)
-		for (size_t k = 0; k < later->p.step_count; k++) {
-			const struct step *a = &u->c.p.steps[i], *b = &later->p.steps[k];
-			CLEANUP_FREE char *host = NULL;
-
-			if (!step_is(a, TYPE_FILE) || !str_eq(a->object, b->object))
-				continue;
-			host = renamed_host(a->host, u->log + at, u->at - at);
-			if (str_eq(host, b->host))
-				strs_addf(&u->notes, "%s %s %s:%.200s later; that is lost too.",
-					later->row.p.id,
-					later->row.p.state == PROPOSAL_COMMITTED
-						? "changed"
-						: "may have changed",
-					host, a->object);
-		}
-}
-
-static void note_later_changes(struct revert *u)
-{
-	for (size_t i = 0; i < u->at; i++) {
-		CLEANUP_FREE char *id = commit_trailer(u->log[i].body, "Proposal");
-		CLEANUP(change_finish) struct change later = {0};
-		struct err e;
-
-		if (id && change_load(u->core, id, &later, &e) == 0 &&
-			later.row.p.state != PROPOSAL_ROLLED_BACK)
-			note_shared_files(u, &later, i);
-	}
-}
-
 /* ---- building the proposal ---- */
 
 static int load_committed(struct revert *u, const char *id, struct err *e)
@@ -481,7 +467,10 @@ static void add_prose(struct doc *full, const struct revert *u)
 {
 	const struct repo_commit *commit = &u->log[u->at];
 	CLEANUP_FREE char *name = u->c.p.id ? xstrdup(u->c.p.id) : xstrndup(commit->id, 7);
-	CLEANUP_FREE char *title = xasprintf("Revert %s: %s", name, commit->subject), *text = NULL;
+	CLEANUP_FREE char *only = strs_join_first(&u->choice.only, 3);
+	CLEANUP_FREE char *title = xasprintf("Revert %.80s%s%s: %s", only, *only ? " of " : "",
+				  name, commit->subject),
+			  *text = NULL;
 	CLEANUP(buf_finish) struct buf why = {0};
 
 	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
@@ -497,18 +486,20 @@ static void add_prose(struct doc *full, const struct revert *u)
 		doc_set_str(full, "runbook", RUNBOOK_REVERT);
 }
 
-static int make_proposal(struct doc *full, struct revert *u, struct err *e)
+static int make_proposal(struct doc *full, struct revert *u, const struct doc *given, struct err *e)
 {
 	doc_set(full, "steps", u->steps = doc_new_list());
-	if (find_change(u, e))
+	if (find_change(u, e) || revert_choice_read(&u->choice, given, &u->c, e))
 		return -1;
-	note_later_changes(u);
-	if ((u->c.p.id && add_host_steps(u, e)) || add_references(u, e))
+	later_changes_note(&u->notes, u->core, &u->c, u->log, u->at);
+	if ((u->c.p.id && add_host_steps(u, e)) || (!u->choice.only.n && add_references(u, e)) ||
+		skip_versions(u->steps, &u->notes, u->core, u->skipped, e))
 		return -1;
 	if (!doc_len(u->steps) && u->c.p.step_count && step_is(u->c.p.steps, TYPE_PACKAGE) &&
 		str_ends(u->c.p.steps->verb, "upgrade"))
 		return err_set(e, ERR_INPUT,
-			"an upgrade may have converted data; to go back anyway, run `sudo apt-get "
+			"the host has not kept the old packages; to go back anyway, run `sudo "
+			"apt-get "
 			"install NAME=VERSION` on the host, with an old version from `opsdeck "
 			"proposal show %s`. Then run `opsdeck sweep`, and skip the bad version "
 			"with p in :updates",
@@ -531,7 +522,7 @@ static int take_given_prose(
 	CLEANUP_FREE char *ours = xstrdup(doc_get_str(full, "reason", "")), *reason = NULL;
 
 	for (size_t i = 0; i < doc_len(given); i++)
-		if (!str_eq(doc_key(given, i), "revert"))
+		if (!str_in(doc_key(given, i), (const char *[]){"revert", "only", "data", NULL}))
 			doc_set(full, doc_key(given, i), doc_copy(doc_value(given, i)));
 	if (!doc_get(given, "reason"))
 		return 0;
@@ -545,8 +536,8 @@ static int take_given_prose(
 int change_revert(struct proposal *out, const struct req *r, const struct doc *given,
 	const char *name, struct err *e)
 {
-	static const char *const keys[] = {
-		"revert", "title", "reason", "runbook", "expires", "what_changed", NULL};
+	static const char *const keys[] = {"revert", "only", "data", "title", "reason", "runbook",
+		"expires", "what_changed", NULL};
 	struct revert u = {.core = r->core, .name = doc_get_str(given, "revert", NULL)};
 	CLEANUP(doc_freep) struct doc *full = NULL;
 	int rc = 0;
@@ -566,7 +557,8 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 			"contents of "
 			"files: name a proposal, such as P-12");
 	full = doc_new_map();
-	if (make_proposal(full, &u, e) || take_given_prose(full, given, name, e) ||
+	u.skipped = doc_new_map();
+	if (make_proposal(full, &u, given, e) || take_given_prose(full, given, name, e) ||
 		proposal_from_doc(out, full, name, r->core->estate->catalogue, e))
 		rc = err_prefix(e, "cannot revert %.12s", u.name);
 	for (size_t i = 0; i < out->step_count; i++)
@@ -577,5 +569,7 @@ int change_revert(struct proposal *out, const struct req *r, const struct doc *g
 	repo_commits_free(u.log, u.log_count);
 	change_finish(&u.c);
 	strs_finish(&u.notes);
+	revert_choice_finish(&u.choice);
+	doc_free(u.skipped);
 	return rc;
 }

@@ -1,0 +1,12 @@
+/* The edit of fleet.yml by which a revert keeps its versions from being proposed again. */
+#ifndef OPSDECK_SERVER_CHANGE_PROPOSE_SKIP_VERSIONS_H
+#define OPSDECK_SERVER_CHANGE_PROPOSE_SKIP_VERSIONS_H
+
+#include "server/change/state/state.h"
+
+/* Append a step that skips `versions`, a map from hosts to lists of NAME=VERSION, and say so in
+ * `notes`. Fails as repo_step_apply does. */
+int skip_versions(struct doc *steps, struct strs *notes, struct server_core *core,
+	const struct doc *versions, struct err *e) WARN_UNUSED;
+
+#endif
