@@ -214,6 +214,9 @@ but no removal.
   It can spread one host's skip of a version to the others, and fail its update on purpose,
   which holds those versions back on the others for ten days.
 
+That line allows no downgrade: *package revert* needs a permit, and a line for it is as good as root. After a later
+update, the apply key cannot undo an older job of its own from the kept files.
+
 ## Image updates
 
 With a *may compose patch* line, the apply key can update an image to any higher patch
