@@ -114,5 +114,6 @@ libui_a_SOURCES = \
 	ui/widget/meter.c ui/widget/meter.h \
 	ui/widget/plot.c ui/widget/plot.h \
 	ui/widget/reviewtext.c ui/widget/reviewtext.h \
+	ui/widget/sieve.c ui/widget/sieve.h \
 	ui/widget/text.c ui/widget/text.h \
 	ui/widget/widget.c ui/widget/widget.h

@@ -30,18 +30,17 @@ void past_entry_finish(struct past_entry *x)
 }
 
 /* A slice has the keys from ?1 to ?2, the times from ?3 to before ?4, the host ?5, the check ?6,
- * and the hints ?7 to ?9. */
+ * and the hints ?7 to ?9. ?10 is true if the scope has a test. */
 /* clang-format off */
-#define IN_PERIOD(time) " AND " time ">=?3 AND " time "<?4"
+#define IN_PERIOD(time) " AND " time " BETWEEN ?3 AND ?4 - 1"
 #define OF_FINDING " AND (?5 ISNULL OR host=?5) AND (?6 ISNULL OR check_name=?6)"
 #define HINTED(has) " AND (?7 ISNULL OR " has("?7") " OR ?8 NOTNULL AND (" has("?8") \
 	" OR ?9 NOTNULL AND (" has("?9") ")))"
 
+#define TESTED(texts) " AND (NOT ?10 OR passes(at_ms, host, check_name, " texts "))"
+
 #define COMMIT_HAS(x) "subject LIKE " x " OR body LIKE " x " OR paths LIKE " x \
 	" OR author LIKE " x " OR id LIKE " x
-#define EVENT_HAS(x) "text LIKE " x " OR host LIKE " x
-#define TRANSITION_HAS(x) "summary LIKE " x " OR host LIKE " x " OR check_name LIKE " x \
-	" OR became LIKE " x " OR cause NOTNULL AND cause LIKE " x
 #define PROPOSAL_HAS(x) "title LIKE " x " OR hosts LIKE " x " OR proposer LIKE " x \
 	" OR ifnull(full_id, 'P-' || n) LIKE " x \
 	" OR +n IN (SELECT proposal FROM topic WHERE kind='agent' AND name LIKE " x ")"
@@ -66,11 +65,11 @@ static const struct {
 		IN_PERIOD("at_ms") HINTED(COMMIT_HAS) " ORDER BY pos"},
 	[PAST_EVENT] = {"SELECT max(id) FROM event WHERE id<=?1",
 		"SELECT " EVENT_COLS " FROM event WHERE id BETWEEN ?1 AND ?2"
-		IN_PERIOD("at_ms") OF_FINDING HINTED(EVENT_HAS) " ORDER BY id DESC"},
+		IN_PERIOD("at_ms") OF_FINDING TESTED("text") " ORDER BY id DESC"},
 	/* Old versions have stored the first result of a check, also if it was ok. */
 	[PAST_TRANSITION] = {"SELECT max(id) FROM transition WHERE id<=?1",
 		"SELECT " TRANSITION_COLS " FROM transition t WHERE id BETWEEN ?1 AND ?2"
-		IN_PERIOD("+at_ms") OF_FINDING HINTED(TRANSITION_HAS)
+		IN_PERIOD("+at_ms") OF_FINDING TESTED("summary, cause, became")
 		" AND (was<>'unknown' OR became<>'ok' OR EXISTS(SELECT 1 FROM transition"
 		"  WHERE host=t.host AND check_name=t.check_name AND id<t.id)) ORDER BY id DESC"},
 	/* A mirror has no commits. */
@@ -117,6 +116,35 @@ static void row_entry(struct db_rows *q, struct past_entry *x)
 	}
 }
 
+struct testing {
+	const struct past_scope *scope;
+	struct past_entry entry;
+	void *arg;
+};
+
+/* The entry borrows the texts of TESTED. */
+static bool test_row(void *arg, int64_t at_ms, const char *const *texts)
+{
+	struct testing *t = arg;
+	struct past_entry *x = &t->entry;
+	char *const *v = (char *const *)texts;
+
+	x->at_ms = at_ms;
+	if (x->type == PAST_EVENT) {
+		x->event = (struct host_event){
+			.at_ms = at_ms, .host = v[0], .check = v[1], .text = v[2]};
+	} else {
+		x->transition = (struct transition){.at_ms = at_ms,
+			.host = v[0],
+			.check = v[1],
+			.summary = v[2],
+			.cause = v[3]};
+		if (!finding_state_parse(v[4], &x->transition.to))
+			x->transition.to = FINDING_UNKNOWN;
+	}
+	return t->scope->test(t->arg, x);
+}
+
 /* Move the cursor to the highest key up to `most`. */
 static int seek(int64_t *cursor, int64_t most, struct db *d, enum past_type type, struct err *e)
 {
@@ -130,26 +158,41 @@ int reader_past(struct reader *r, enum past_type type, const struct past_scope *
 			  *second = like_pattern(scope->hints[1]),
 			  *third = like_pattern(scope->hints[2]);
 	struct db *d = reader_db(r, e);
+	struct testing testing = {.scope = scope, .entry.type = type, .arg = arg};
 	struct db_rows *q;
 	int64_t low;
 
+	if (!d)
+		return -1;
 	if (*cursor == PAST_FIRST && seek(cursor, PAST_FIRST, d, type, e))
 		return -1;
 	if (*cursor == PAST_END)
 		return 0;
 	low = *cursor - SLICE + 1;
-	q = db_query(d, queries[type].slice,
-		DB_ARGS(db_int(low), db_int(*cursor), db_int(scope->period.from_ms),
-			db_int(scope->period.until_ms), db_text(scope->host), db_text(scope->check),
-			db_text(first), db_text(second), db_text(third)),
-		e);
+
+	const struct db_arg args[] = {db_int(low), db_int(*cursor), db_int(scope->period.from_ms),
+		db_int(scope->period.until_ms), db_text(scope->host), db_text(scope->check),
+		db_text(first), db_text(second), db_text(third), db_int(scope->test != NULL)};
+	bool is_tested = type == PAST_EVENT || type == PAST_TRANSITION;
+
+	db_set_test(d, test_row, &testing);
+	q = db_query(d, queries[type].slice, args, sizeof args / sizeof *args - !is_tested, e);
 	while (db_next(q, e)) {
 		struct past_entry x = {.type = type};
 
 		row_entry(q, &x);
 		fn(arg, &x);
 	}
+	db_set_test(d, NULL, NULL);
 	return db_end(q) ? -1 : seek(cursor, low - 1, d, type, e);
+}
+
+void reader_map(struct reader *r)
+{
+	struct db *d = reader_db(r, NULL);
+
+	if (d)
+		db_map(d);
 }
 
 int reader_past_extent(struct reader *r, struct past_extent *out, struct err *e)

@@ -36,9 +36,12 @@ void past_entry_finish(struct past_entry *x);
 struct past_scope {
 	const char *host, *check; /* NULL for all. Commits are not limited by these. */
 	struct period period;
-	/* For speed: entries may be skipped that have none of these texts, in any case of ASCII, in
-	 * a name, a text or the name of their new state. Unused hints are NULL, and come last. */
+	/* For speed: commits and proposals may be skipped that have none of these texts, in any
+	 * case of ASCII. Unused hints are NULL, and come last. */
 	const char *hints[PAST_HINTS_MAX];
+	/* For speed: events and changes of state are skipped for which this returns false. It gets
+	 * them without their keys and old states, and must not use the reader. It may be NULL. */
+	bool (*test)(void *arg, const struct past_entry *x);
 };
 
 #define PAST_FIRST INT64_MAX
@@ -52,6 +55,9 @@ typedef void past_fn(void *arg, struct past_entry *x);
  */
 int reader_past(struct reader *r, enum past_type type, const struct past_scope *scope,
 	int64_t *cursor, past_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+
+/* Make a long search faster, in a process that ends soon; see db_map. */
+void reader_map(struct reader *r);
 
 struct past_extent {
 	char version[160];  /* differs after any change to commits, events or changes of state */

@@ -96,6 +96,15 @@ setup()
 	lacks "$(search '')" work
 }
 
+@test "times, patterns and letters find changes of state" {
+	sweep
+	store "INSERT INTO transition(at_ms, host, check_name, was, became, summary) SELECT (strftime('%s') / 86400 * 86400 - column1) * 1000,
+		'web1', 'containers', 'ok', 'warn', column2 FROM (VALUES (3000, 'größe 123456'), (2940, 'xyz'), (60, 'last'))"
+	for pair in 23:10/größe 23:11/xyz 23:59/last '[x-z]{3}/xyz' 'gr..e [0-9]+/größe' 23456/größe '-f 6g/none' '-f cg16/größe'; do
+		is "$(search "${pair%/*}" 2>/dev/null | grep -o 'größe\|xyz\|last' || echo none)" "${pair#*/}"
+	done
+}
+
 @test "a store of an older version gets the commits that it lacks" {
 	old_commits 5
 	sweep

@@ -87,6 +87,13 @@ static void on_entry(void *arg, struct past_entry *x)
 		trim(s);
 }
 
+static bool test_entry(void *arg, const struct past_entry *x)
+{
+	struct search *s = arg;
+
+	return past_query_may_match(&s->query, x) && past_query_matches(&s->query, s->list, x);
+}
+
 static uint64_t stamp_proposals(const struct snapshot *s)
 {
 	uint64_t stamp = (uint64_t)s->fleet_seq;
@@ -109,6 +116,7 @@ static void begin(struct search *s, const struct past_extent *extent)
 	s->found = (struct past_result){.period = s->query.period, .extent = *extent};
 	s->scope = (struct past_scope){
 		.host = in->about->host, .check = in->about->check, .period = s->query.period};
+	s->scope.test = s->query.term_count || s->query.is_invalid ? test_entry : NULL;
 	for (size_t i = 0; i < s->query.hints.n; i++)
 		s->scope.hints[i] = s->query.hints.v[i];
 	s->proposals = stamp_proposals(in->snap);

@@ -39,17 +39,20 @@ struct past_query {
 	struct period period;
 	struct filter terms[PAST_TERMS_MAX]; /* all must occur */
 	size_t term_count;
-	struct strs hints; /* each match has one of these in the store; empty if unknown */
+	struct strs hints;   /* each match has one of these in the store; empty if unknown */
+	struct sieve *sieve; /* finds the hints; or NULL */
 	bool invert, asks_still;
 	bool is_invalid; /* true if the words without the days are no pattern */
 	struct buf text; /* room for the text of an entry */
-	int64_t minute;	 /* the minute that `clock` shows */
+	int64_t hour_ms; /* the beginning of the hour that `clock` shows */
 	char clock[CLOCK_MAX];
 };
 
 /* Read a filter, which may be NULL. */
 void past_query_init(struct past_query *q, const char *filter, int64_t now_ms);
 void past_query_finish(struct past_query *q);
+/* False if an event or a change of state lacks the hints, which is quicker to tell. */
+bool past_query_may_match(const struct past_query *q, const struct past_entry *x);
 /* True if the entry has the query's words. Its period is left to the caller. */
 bool past_query_matches(struct past_query *q, const struct list *l, const struct past_entry *x);
 

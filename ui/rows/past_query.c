@@ -3,13 +3,16 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/mem.h"
 #include "ui/rows/past.h"
 #include "ui/rows/rows.h"
+#include "ui/widget/sieve.h"
 
 #define STILL "still"
 #define SHORT_ID 7
+#define MINUTE_MS 60000
 
 const char *past_name(const struct past_entry *x)
 {
@@ -197,7 +200,9 @@ static bool may_be_added(const char *text)
 		"Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec Mon Tue Wed Thu Fri "
 		"Sat Sun ok again why proposed waiting unknown " STILL;
 
-	return strcasestr(added, text) || !text[strspn(text, "0123456789-")];
+	return strcasestr(added, text) ||
+	       (!text[strspn(text, "0123456789-")] &&
+		       (strchr(text, '-') || strlen(text) <= strlen("2000")));
 }
 
 /* Add the longest part of a plain text that must be within one stored field. */
@@ -238,7 +243,7 @@ void past_query_init(struct past_query *q, const char *filter, int64_t now_ms)
 	CLEANUP_FREE char *rest = NULL, *padded = NULL;
 	const char *text;
 
-	*q = (struct past_query){.minute = INT64_MIN};
+	*q = (struct past_query){};
 	rest = period_take(&q->period, filter, now_ms);
 	text = rest + strspn(rest, " ");
 	q->invert = *text == '!';
@@ -252,13 +257,32 @@ void past_query_init(struct past_query *q, const char *filter, int64_t now_ms)
 	for (size_t i = 0; i < q->term_count; i++)
 		q->asks_still |= strcasestr(q->terms[i].text, STILL) != NULL;
 	find_hints(q);
+	q->sieve = q->hints.n ? sieve_new_plain(&q->hints) : NULL;
 }
 
 void past_query_finish(struct past_query *q)
 {
 	drop_terms(q);
 	strs_finish(&q->hints);
+	free(q->sieve);
 	buf_finish(&q->text);
+}
+
+static bool has_hint(const struct past_query *q, const char *text)
+{
+	return text && sieve_passes(q->sieve, text);
+}
+
+bool past_query_may_match(const struct past_query *q, const struct past_entry *x)
+{
+	const struct transition *t = &x->transition;
+
+	if (!q->sieve)
+		return true;
+	if (x->type == PAST_EVENT)
+		return has_hint(q, x->event.text) || has_hint(q, x->event.host);
+	return has_hint(q, t->summary) || has_hint(q, t->host) || has_hint(q, t->check) ||
+	       has_hint(q, t->cause) || has_hint(q, finding_state_name(t->to));
 }
 
 static bool has_tag(struct past_query *q, const struct list *l, const struct past_entry *x)
@@ -266,7 +290,9 @@ static bool has_tag(struct past_query *q, const struct list *l, const struct pas
 	bool is_of_host = x->type == PAST_TRANSITION || x->type == PAST_EVENT;
 	char *lines;
 
-	buf_adds(&q->text, is_of_host ? past_name(x) : "");
+	if (is_of_host)
+		return list_host_has_tag(l, past_name(x), q->terms[0].tag);
+	buf_adds(&q->text, "");
 	add_details(&q->text, x);
 	lines = q->text.data;
 	for (const char *line; (line = strsep(&lines, "\n"));)
@@ -282,11 +308,25 @@ static bool is_id(const struct filter *term, const struct past_entry *x)
 	       str_starts(x->commit.id, term->literal);
 }
 
+/* Formatting a time is slow, so within an hour only replace the minutes. */
+static void set_clock(struct past_query *q, int64_t at_ms, int64_t now_ms)
+{
+	time_t at = (time_t)(at_ms / 1000);
+	char *colon = strchr(q->clock, ':');
+	struct tm tm;
+
+	if (!*q->clock || at_ms < q->hour_ms || at_ms - q->hour_ms >= 60 * MINUTE_MS) {
+		draw_date_text(q->clock, at_ms, now_ms);
+		q->hour_ms = 1000 * (at - (localtime_r(&at, &tm) ? tm.tm_min * 60 + tm.tm_sec : 0));
+	} else if (colon) {
+		colon[1] = (char)('0' + (at_ms - q->hour_ms) / MINUTE_MS / 10);
+		colon[2] = (char)('0' + (at_ms - q->hour_ms) / MINUTE_MS % 10);
+	}
+}
+
 static bool has_terms(struct past_query *q, const struct list *l, const struct past_entry *x)
 {
-	if (x->at_ms / 60000 != q->minute)
-		draw_date_text(q->clock, x->at_ms, l->input.now_ms);
-	q->minute = x->at_ms / 60000;
+	set_clock(q, x->at_ms, l->input.now_ms);
 	buf_adds(&q->text, q->clock);
 	add_after(&q->text, " ", past_name(x));
 	buf_addc(&q->text, ' ');

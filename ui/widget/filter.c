@@ -8,6 +8,7 @@
 
 #include "base/mem.h"
 #include "base/regex.h"
+#include "ui/widget/sieve.h"
 
 #define PATTERN_MAX 200 /* maximum bytes in a filter pattern */
 #define OPERATORS "\\^$.[]|()*+?{}"
@@ -18,6 +19,7 @@ void filter_finish(struct filter *f)
 	free(f->text);
 	free(f->letters);
 	free(f->memo);
+	free(f->sieve);
 	strs_finish(&f->needles);
 	*f = (struct filter){0};
 }
@@ -27,62 +29,6 @@ static bool is_literal(const char *s)
 	while (*s && (unsigned char)*s < 0x80 && !strchr(OPERATORS, *s))
 		s++;
 	return !*s;
-}
-
-/* Return the last byte of the operator at s, with what it encloses. The pattern is valid. */
-static const char *end_of_operator(const char *s)
-{
-	if (*s == '\\')
-		return s + 1;
-	if (*s == '{')
-		return strchr(s, '}') ? strchr(s, '}') : s;
-	if (*s != '[')
-		return s;
-	s += s[1] == '^' ? 2 : 1;
-	for (s += *s == ']'; *s != ']'; s++)
-		if (*s == '[' && strchr(":.=", s[1]))
-			s = strstr(s + 2, (char[]){s[1], ']', '\0'}) + 1;
-	return s;
-}
-
-/*
- * Find for each alternative the longest plain text that its matches contain. Looking for those is
- * many times faster than the regular expression. Leave the list empty if one has no such text.
- */
-static void find_needles(struct strs *out, const char *s)
-{
-	const char *best = s;
-	size_t best_len = 0, run = 0;
-
-	for (int depth = 0;; s = end_of_operator(s) + 1) {
-		bool is_plain = *s && (unsigned char)*s < 0x80 && !strchr(OPERATORS, *s);
-
-		/* Before + it is optional too, as in "a+?". */
-		run = is_plain && !depth && !(s[1] && strchr("*+?{", s[1])) ? run + 1 : 0;
-		if (run > best_len) {
-			best_len = run;
-			best = s + 1 - run;
-		}
-		depth += (*s == '(') - (*s == ')' && depth);
-		if (*s && (*s != '|' || depth))
-			continue;
-		if (!best_len) {
-			strs_finish(out);
-			return;
-		}
-		strs_addn(out, best, best_len);
-		best_len = 0;
-		if (!*s)
-			return;
-	}
-}
-
-static bool may_match(const struct filter *f, const char *text)
-{
-	for (size_t i = 0; i < f->needles.n; i++)
-		if (strcasestr(text, f->needles.v[i]))
-			return true;
-	return !f->needles.n;
 }
 
 int filter_set(struct filter *f, const char *text, struct err *e)
@@ -104,7 +50,7 @@ int filter_set(struct filter *f, const char *text, struct err *e)
 		if (regex_search_new(&now.re, s, REG_ICASE | REG_NEWLINE, e))
 			return -1;
 		now.compiled = true;
-		find_needles(&now.needles, s);
+		now.sieve = sieve_new(s, &now.needles);
 	}
 	if (*s)
 		now.text = xstrdup(text);
@@ -129,18 +75,18 @@ int filter_set_word(struct filter *f, const char *word, struct err *e)
 		f->literal = f->text;
 		strs_finish(&f->needles);
 		strs_add(&f->needles, word);
+		free(f->sieve);
+		f->sieve = sieve_new_plain(&f->needles);
 	}
 	return 0;
 }
 
 static bool fuzzy(const char *letters, const char *row)
 {
-	while (*letters && *row) {
-		if (tolower((unsigned char)*letters) == tolower((unsigned char)*row))
-			letters++;
-		row++;
-	}
-	return !*letters;
+	for (const unsigned char *c = (const unsigned char *)letters; *c; c++, row++)
+		if (!(row = strpbrk(row, (char[]){(char)tolower(*c), (char)toupper(*c), '\0'})))
+			return false;
+	return true;
 }
 
 bool filter_occurs(const struct filter *f, const char *text)
@@ -149,9 +95,11 @@ bool filter_occurs(const struct filter *f, const char *text)
 		return fuzzy(f->letters, text);
 	if (f->tag) /* plain text has no tags, so search for "-t ..." literally */
 		return strcasestr(text, f->text + f->invert);
+	if (!f->re || !sieve_passes(f->sieve, text))
+		return false;
 	if (f->literal)
 		return strcasestr(text, f->literal);
-	return f->re && may_match(f, text) && regex_search_in(f->re, text, NULL, 0);
+	return regex_search_in(f->re, text, NULL, 0);
 }
 
 bool filter_matches(const struct filter *f, const char *row)

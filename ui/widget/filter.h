@@ -24,6 +24,7 @@ struct filter {
 	const char *tag;     /* the tag after "-t"; points into `text`, or is NULL */
 	const char *literal; /* the pattern if it is plain ASCII without operators; else NULL */
 	struct regex_search *re;
+	struct sieve *sieve;
 	struct strs needles;	  /* each match of `re` contains one of these; empty if unknown */
 	struct filter_memo *memo; /* cached matches; freed when the filter changes */
 	size_t memo_count;

@@ -32,6 +32,7 @@
 #define PAGE_PRAGMA "PRAGMA page_size=1024;"
 /* Let SQLite cache 16 MiB, which is enough for the findings of a thousand hosts. */
 #define CACHE_PRAGMA "PRAGMA cache_size=-16384;"
+#define MAP_PRAGMA "PRAGMA mmap_size=1073741824"
 
 /* A prepared SQL statement, which also serves as the cursor over the result rows. */
 struct db_rows {
@@ -172,6 +173,28 @@ bool db_checkpoint_if_due(struct db *d, bool idle)
 	return true;
 }
 
+static void run_test(sqlite3_context *call, int n, sqlite3_value **values)
+{
+	const struct db *d = sqlite3_user_data(call);
+	const char *texts[DB_TEST_TEXTS] = {};
+
+	for (int i = 1; i < n && i <= DB_TEST_TEXTS; i++)
+		texts[i - 1] = (const char *)sqlite3_value_text(values[i]);
+	sqlite3_result_int(call,
+		!d->test || !n || d->test(d->test_arg, sqlite3_value_int64(values[0]), texts));
+}
+
+void db_set_test(struct db *d, db_test_fn *test, void *arg)
+{
+	d->test = test;
+	d->test_arg = arg;
+}
+
+void db_map(struct db *d)
+{
+	sqlite3_exec(d->handle, MAP_PRAGMA, NULL, NULL, NULL); /* without it, reading still works */
+}
+
 static int configure_connection(struct db *d, struct err *e)
 {
 	int persist = 1, rc;
@@ -187,6 +210,10 @@ static int configure_connection(struct db *d, struct err *e)
 	rc = sqlite3_file_control(d->handle, NULL, SQLITE_FCNTL_PERSIST_WAL, &persist);
 	if (rc != SQLITE_OK)
 		return db_fail(e, d, rc, "keep the -wal file");
+	rc = sqlite3_create_function(
+		d->handle, "passes", -1, SQLITE_UTF8 | SQLITE_DIRECTONLY, d, run_test, NULL, NULL);
+	if (rc != SQLITE_OK)
+		return db_fail(e, d, rc, "set up the database");
 	if (d->mode == DB_READ)
 		return db_script(d, CACHE_PRAGMA "PRAGMA query_only=1", e);
 	sqlite3_wal_hook(d->handle, on_wal, d);

@@ -76,6 +76,17 @@ struct db_rows *db_query(struct db *d, const char *sql, const struct db_arg *arg
 bool db_next(struct db_rows *q, struct err *e);
 int db_end(struct db_rows *q) WARN_UNUSED;
 
+/*
+ * Set what the SQL function passes(NUMBER, TEXT...) calls, or with NULL let everything pass. That
+ * is much faster than reading a row only to drop it. The texts are borrowed, and may be NULL.
+ */
+#define DB_TEST_TEXTS 5
+typedef bool db_test_fn(void *arg, int64_t number, const char *const *texts);
+void db_set_test(struct db *d, db_test_fn *test, void *arg);
+/* Read the file through a memory map, which saves a system call for each page. This is only for a
+ * process that ends soon, since it dies of SIGBUS if somebody truncates the file. */
+void db_map(struct db *d);
+
 /* Columns of the current row, from 0. Text is borrowed until the next db_next or db_end. */
 int64_t db_col_int(struct db_rows *q, int col);
 double db_col_real(struct db_rows *q, int col);

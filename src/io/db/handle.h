@@ -18,6 +18,8 @@ struct db {
 	int wal_excess; /* pages by which the WAL is too large; positive if a checkpoint is due */
 	struct db_rows **cache;
 	size_t cache_count, cache_cap;
+	db_test_fn *test;
+	void *test_arg;
 };
 
 /* Put SQLite's error `rc` into words. `doing` completes "cannot ...". Returns -1. */

@@ -9,7 +9,9 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "cli/console/out.h"
-#include "store/read.h"
+#include "model/displayed_state.h"
+#include "store/findings/alert.h"
+#include "store/past.h"
 #include "ui/get.h"
 
 static const struct cmd_option opt_sort = {
@@ -72,6 +74,18 @@ static int print_json(const struct get_result *r, struct err *e)
 	return 0;
 }
 
+/* A search of the past reads much of the store, but no finding that is ok. */
+static int read_snapshot(struct snapshot **out, struct cmd *c, struct reader *r, struct err *e)
+{
+	if (!str_eq(cmd_arg(c, 0), "timeline") || cmd_option(c, &opt_sites))
+		return cmd_snapshot(c, out, e);
+	reader_map(r);
+	if (reader_problems(r, out, e))
+		return -1;
+	summary_update(*out, clock_wall(clock_system()));
+	return 0;
+}
+
 static int run_get(struct cmd *c, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *reader = NULL;
@@ -89,7 +103,7 @@ static int run_get(struct cmd *c, struct err *e)
 		return err_set(e, ERR_INPUT, "choose either --json or --csv");
 	if (cmd_option(c, &opt_csv))
 		spec.format = EXPORT_CSV;
-	if (cmd_reader(c, &reader, e) || cmd_snapshot(c, &snap, e))
+	if (cmd_reader(c, &reader, e) || read_snapshot(&snap, c, reader, e))
 		return -1;
 	spec.snap = snap;
 	spec.reader = reader;

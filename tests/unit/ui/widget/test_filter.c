@@ -1,5 +1,6 @@
 #include "config.h"
 
+#include <locale.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +11,7 @@
 #include "base/buf.h"
 #include "base/regex.h"
 #include "ui/widget/filter.h"
+#include "ui/widget/sieve.h"
 
 static void add_random(struct buf *out, const char *const *parts, size_t count, unsigned *seed)
 {
@@ -22,12 +24,14 @@ static void the_shortcut_agrees_with_the_regular_expression(void **state)
 {
 	static const char *const parts[] = {"a", "b", "AB", " ", "]", ".", "|", "(", ")", "*", "+",
 		"?", "{0,1}", "^", "$", "\\.", "\\|", "\\(", "[a|]", "[]b]", "[^](]",
-		"[[:alpha:]|]"};
-	static const char *const letters[] = {"a", "b", "A", " ", "]", ".", "|", "(", ")", "0"};
+		"[[:alpha:]|]", "{2}", "{1,}", "{0}", "[a-b]", "\\w", "\\b", "é"};
+	static const char *const letters[] = {
+		"a", "b", "A", " ", "]", ".", "|", "(", ")", "0", "é", "\n"};
 	unsigned seed = 1;
 	size_t shortcuts = 0;
 
 	(void)state;
+	setlocale(LC_ALL, "C.UTF-8");
 	for (int i = 0; i < 20000; i++) {
 		CLEANUP(buf_finish) struct buf pattern = {0};
 		CLEANUP(filter_finish) struct filter f = {0};
@@ -48,10 +52,22 @@ static void the_shortcut_agrees_with_the_regular_expression(void **state)
 	assert_true(shortcuts > 1000);
 }
 
+static void a_pattern_without_plain_text_has_a_shortcut_too(void **)
+{
+	CLEANUP(filter_finish) struct filter f = {0};
+
+	setlocale(LC_ALL, "C.UTF-8");
+	assert_int_equal(filter_set(&f, "[x-z]{3}|[0-9]\\.[0-9]+", NULL), 0);
+	assert_false(sieve_passes(f.sieve, "xy z → 1. 2"));
+	assert_true(sieve_passes(f.sieve, "a XYZ"));
+	assert_true(sieve_passes(f.sieve, "1.26"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_shortcut_agrees_with_the_regular_expression)};
+		cmocka_unit_test(the_shortcut_agrees_with_the_regular_expression),
+		cmocka_unit_test(a_pattern_without_plain_text_has_a_shortcut_too)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
