@@ -180,6 +180,25 @@ add_cron() {
 	lacks "$("$opsdeck" status)" "history may"
 }
 
+is_told() { "$opsdeck" status | grep -q "history may have passwords"; }
+
+@test "a password deep in a long history is found too" {
+	rm -r "$tmp/box/binary" "$tmp/box/.git"
+	compose_file sunshine
+	adopt >/dev/null
+	cp "$tmp/box/compose.yaml" "refs/a/files$tmp/box/compose.yaml"
+	git commit -qam old
+	git revert --no-edit HEAD >/dev/null
+	for n in $(seq 150); do git commit -q --allow-empty -m "work $n"; done
+	accept >/dev/null
+	"$opsdeck" server stop
+	step="as if a server had stopped during the search"
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' \
+		"$(find "$tmp/.local/state" -name store.db)" "INSERT INTO meta(name, value) VALUES('exposed_search', '1')"
+	sweep
+	wait_for is_told
+}
+
 @test "the audit log confirms no guess" {
 	refused 3 "looks like a secret" propose "{title: t, reason: r,
   steps: [{file: $tmp/box/password=hunter2, host: a, content: token=guess}]}"

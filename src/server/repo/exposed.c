@@ -6,6 +6,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/loop.h"
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
@@ -23,11 +24,16 @@
 
 #define FILES                                                                                      \
 	"exposed_files" /* store key: one file a line; empty once the operator has read them */
+#define SEARCHING "exposed_search" /* store key: set until a search in rounds has ended */
 #define NOTICE "exposed"
 #define ADVICE                                                                                     \
 	"values that are now hidden stay readable in git's history; replace the passwords among "  \
 	"them"
 #define COMMITS_MAX 100000
+/* The search blocks the server, so all but the newest commits are searched in small rounds. */
+#define FIRST_COMMITS 100
+#define ROUND_COMMITS 20
+#define ROUND_PAUSE_MS 5
 #define ENTRIES_MAX 1000000
 #define FILE_MAX ((size_t)4 << 20)
 
@@ -140,34 +146,80 @@ static int put_notice(struct server_core *core, const struct strs *files, struct
 	return store_set(core->store, FILES, all, e);
 }
 
-static int tell(struct server_core *core, const struct strs *files, struct err *e)
+static int tell(struct server_core *core, const struct strs *files, bool ends_search, struct err *e)
 {
 	if (store_begin(core->store, e))
 		return -1;
-	if (!put_notice(core, files, e) && !store_commit(core->store, e))
+	if (!put_notice(core, files, e) &&
+		!(ends_search && store_set(core->store, SEARCHING, NULL, e)) &&
+		!store_commit(core->store, e))
 		return 0;
 	store_rollback(core->store);
 	return -1;
 }
 
+struct search {
+	struct repo_commit *log;
+	size_t count, done;
+	struct strs files;
+	struct loop_timer *timer;
+};
+
+static void search_finish(void *state)
+{
+	struct search *s = state;
+
+	loop_timer_del(s->timer);
+	repo_commits_free(s->log, s->count);
+	strs_finish(&s->files);
+	*s = (struct search){};
+}
+
+CORE_PART(search_of, struct search, search_finish)
+
+static void on_round_due(void *arg);
+
+/* After a failure, the next start searches again. */
+static int search_round(struct server_core *core, size_t most, struct err *e)
+{
+	struct search *s = search_of(core);
+	int rc = 0;
+
+	for (; !rc && most && s->done < s->count; most--, s->done++)
+		rc = search_commit(&s->files, core, &s->log[s->done], "refs", e) ||
+		     search_commit(&s->files, core, &s->log[s->done], "changes", e);
+	if (!rc && s->done < s->count) {
+		s->timer = loop_timer_add(core->loop, ROUND_PAUSE_MS, on_round_due, core);
+		return 0;
+	}
+	strs_sort(&s->files);
+	rc = rc ? -1 : tell(core, &s->files, true, e);
+	search_finish(s);
+	return rc;
+}
+
+static void on_round_due(void *arg)
+{
+	struct server_core *core = arg;
+	struct err e;
+
+	search_of(core)->timer = NULL;
+	if (search_round(core, ROUND_COMMITS, &e))
+		log_line(core->log, LOG_LEVEL_WARN, "cannot search git's history: %s", e.msg);
+}
+
 int exposed_search(struct server_core *core, struct err *e)
 {
 	CLEANUP_FREE char *known = store_get(core->store, FILES);
-	CLEANUP(strs_finish) struct strs files = {0};
-	struct repo_commit *log;
-	size_t n;
-	int rc = 0;
+	CLEANUP_FREE char *unfinished = store_get(core->store, SEARCHING);
+	struct search *s = search_of(core);
 
-	if (known || !core->accepted)
+	if ((known && !unfinished) || !core->accepted)
 		return 0;
-	if (repo_log(core->repo, core->accepted, COMMITS_MAX, &log, &n, e))
+	if (repo_log(core->repo, core->accepted, COMMITS_MAX, &s->log, &s->count, e) ||
+		(s->count > FIRST_COMMITS && store_set(core->store, SEARCHING, "1", e)))
 		return -1;
-	for (size_t i = 0; !rc && i < n; i++)
-		rc = search_commit(&files, core, &log[i], "refs", e) ||
-		     search_commit(&files, core, &log[i], "changes", e);
-	repo_commits_free(log, n);
-	strs_sort(&files);
-	return rc ? -1 : tell(core, &files, e);
+	return search_round(core, FIRST_COMMITS, e);
 }
 
 char *exposed_hide_jobs(
@@ -196,7 +248,7 @@ char *exposed_hide_jobs(
 	for (size_t i = 0; i < places.n; i++)
 		if (!strs_has(&told, places.v[i]))
 			strs_add(&files, places.v[i]);
-	if (files.n && tell(core, &files, &e))
+	if (files.n && tell(core, &files, false, &e))
 		log_line(core->log, LOG_LEVEL_ERROR, "%s", e.msg);
 	return str_eq(buf_str(&text), old->data) ? NULL : buf_take(&text);
 }

@@ -21,7 +21,8 @@ void exposed_hide(
 	struct buf *out, const struct server_core *core, const char *path, const char *s, size_t n);
 
 /* Search the accepted commit and its history, unless that was done before with this store, and
- * leave a notice for the clients and a message for the channels. Fails if git or the store does. */
+ * leave a notice for the clients and a message for the channels. A long history is searched
+ * later, between other work. Fails if git or the store does. */
 int exposed_search(struct server_core *core, struct err *e) WARN_UNUSED;
 /* Only a host can say which of the system's crontabs are private. If `answer` is that of the check
  * cron, add such files to the notice. Return the reference with tokens for all private arguments,
