@@ -304,6 +304,12 @@ static int add_deadlines(struct briefing *b, struct err *e)
 		;
 	if (rc < 0)
 		return -1;
+	if (fillings->rising.n > BRIEFING_FORECASTS) {
+		provenance_own(&b->entry,
+			"only the %d that rise fastest; `opsdeck metrics` has all",
+			BRIEFING_FORECASTS);
+		end_entry(b, 0);
+	}
 	for (size_t i = 0; i < fillings->n; i++) {
 		const struct filling *x = &fillings->v[i];
 		const struct finding *f = snapshot_finding(b->snap, x->host, x->check);
@@ -494,19 +500,20 @@ static int add_unattended(struct briefing *b, struct err *e)
 static const struct {
 	const char *title;
 	int (*add)(struct briefing *b, struct err *e);
+	const char *command; /* it shows what the section leaves out */
 } sections[] = {
-	{"Attention", add_attention},
-	{"Open problems", add_open_problems},
-	{"Came and went", add_recovered},
-	{"Within 14 days", add_deadlines},
-	{"Exceptions that end", add_ending_exceptions},
-	{"Updates that did not run", add_returned_updates},
-	{"Proposals that wait", add_waiting},
-	{"Ran unattended", add_unattended},
+	{"Attention", add_attention, "status"},
+	{"Open problems", add_open_problems, "status"},
+	{"Came and went", add_recovered, "history"},
+	{"Within 14 days", add_deadlines, "metrics"},
+	{"Exceptions that end", add_ending_exceptions, "get silences"},
+	{"Updates that did not run", add_returned_updates, "get updates"},
+	{"Proposals that wait", add_waiting, "proposal list"},
+	{"Ran unattended", add_unattended, "proposal list --all"},
 };
 
 #define SECTION_COUNT (sizeof sections / sizeof *sections)
-#define SECTION_FRAME 60 /* bytes for a section's heading and its "and N more" line */
+#define SECTION_FRAME 90 /* bytes for a section's heading and its "and N more" line */
 
 static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 {
@@ -523,7 +530,8 @@ static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 			buf_addf(out, "%s%s (%zu)\n%s", out->len ? "\n" : "", sections[i].title,
 				b->shown + b->omitted, buf_str(&b->lines));
 		if (b->omitted)
-			provenance_own(out, "and %zu more", b->omitted);
+			provenance_own(
+				out, "and %zu more: `opsdeck %s`", b->omitted, sections[i].command);
 	}
 	if (!out->len)
 		provenance_own(out, "Nothing needs your attention.");
@@ -563,6 +571,20 @@ static void briefing_finish(struct briefing *b)
 		snapshot_free(b->snap);
 }
 
+/* A snapshot keeps only the latest proposals with a commit, and the latest without. A night can
+ * have more. */
+static bool may_lack_changes(const struct snapshot *s, int64_t since_ms)
+{
+	bool has_newer[2] = {}, has_older[2] = {};
+
+	for (const struct snap_proposal *p = s->proposals;
+		p && p < s->proposals + s->proposal_count; p++)
+		if (proposal_state_is_final(p->state))
+			(p->moved_ms > since_ms ? has_newer : has_older)[p->commit != NULL] = true;
+	return s->proposals_omitted &&
+	       ((has_newer[0] && !has_older[0]) || (has_newer[1] && !has_older[1]));
+}
+
 int briefing_make(
 	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
 {
@@ -572,6 +594,8 @@ int briefing_make(
 
 	*out = (struct message){.type = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
 	if (!b.snap && reader_snapshot(r, &b.snap, e))
+		return -1;
+	if (may_lack_changes(b.snap, spec->since_ms) && reader_all_proposals(r, b.snap, e))
 		return -1;
 	summary_update(b.snap, spec->now_ms);
 	if (write_sections(&text, &b, e))

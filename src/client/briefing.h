@@ -18,12 +18,13 @@ struct reader;
 struct snapshot;
 
 #define BRIEFING_AHEAD_MS ((int64_t)14 * 86400000)
-#define BRIEFING_MAX 4000 /* maximum bytes of a briefing, for any number of hosts */
+#define BRIEFING_FORECASTS 200 /* how many findings get a forecast: those that rise fastest */
+#define BRIEFING_MAX 4000      /* maximum bytes of a briefing, for any number of hosts */
 
 /* Forecasts of when metrics reach their limit. They are slow, and so are computed in steps. */
 struct fillings {
 	bool begun;
-	struct strs rising; /* "HOST CHECK" of each finding that needs a forecast */
+	struct strs rising; /* "HOST CHECK" of each finding that rises; one too many if cut */
 	size_t done;
 	struct filling {
 		char *host, *check, *metric;

@@ -10,7 +10,6 @@
 #include "store/findings/briefing.h"
 #include "store/read.h"
 
-#define FORECASTS_MAX 200 /* maximum number of findings to forecast */
 #define FORECASTS_A_STEP 4
 
 static int find_filling(struct fillings *f, struct reader *r, char *host_and_check, struct err *e)
@@ -34,11 +33,12 @@ static int find_filling(struct fillings *f, struct reader *r, char *host_and_che
 
 int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e)
 {
-	if (!f->begun && reader_rising(r, now_ms - BRIEFING_AHEAD_MS, FORECASTS_MAX, &f->rising, e))
+	if (!f->begun &&
+		reader_rising(r, now_ms - BRIEFING_AHEAD_MS, BRIEFING_FORECASTS + 1, &f->rising, e))
 		return -1;
 	f->begun = true;
 	for (int i = 0; i < FORECASTS_A_STEP; i++) {
-		if (f->done == f->rising.n)
+		if (f->done == f->rising.n || f->done == BRIEFING_FORECASTS)
 			return 1;
 		if (find_filling(f, r, f->rising.v[f->done++], e))
 			return -1;

@@ -200,3 +200,19 @@ setup()
 		DELETE FROM meta WHERE name = 'server_error'"
 	has "$(screen_of 'resize 120x24')" "problems at home, vps"
 }
+
+@test "a site shares an old proposal that waits, and the lists say that others are missing" {
+	at vps
+	store=$(find "$tmp/vps" -name store.db -not -path '*mirror*')
+	python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])' "$store" "
+		WITH RECURSIVE c(i) AS (SELECT 100 UNION ALL SELECT i + 1 FROM c WHERE i<1200)
+		INSERT INTO proposal(n, title, proposer, plan, state, hosts, created_ms, expires_ms, moved_ms, commit_id, question, proposer_uid)
+		SELECT i, 'wish', 'max', '', 'committed', 'web1', i * 1000, 0, i * 1000, 'abc', 0, 0 FROM c;
+		INSERT INTO proposal_text(n) SELECT n FROM proposal WHERE n>=100"
+	sweep
+	at home
+	wait_for is_listed proposals vps/P-1200
+	has "$(all_sites get proposals 2>&1)" "old proposals may be missing"
+	has "$(all_sites get timeline --filter 'vps/P-120' 2>&1)" "old proposals may be missing"
+	has "$(all_sites get proposals)" "vps/$id "
+}

@@ -48,6 +48,9 @@ bool rows_is_just_before(const struct row *r, const struct finding *f);
 /* The list of sites, which exists only in the view of all sites. */
 extern const struct rows_source rows_sites;
 #define ROWS_AT_SITE "shown only in a site's own cockpit: see :sites"
+#define ROWS_SITE_PROPOSALS "old proposals may be missing: each site's own cockpit has all"
+/* True if a site may have more proposals than it shares. */
+bool rows_lack_site_proposals(const struct snapshot *s);
 
 /* All lists, NULL-terminated. The home page's lists come first. */
 #define HOME_PANES 6

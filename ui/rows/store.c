@@ -9,6 +9,7 @@
 #include "base/strs.h"
 #include "model/pending_decisions.h"
 #include "store/read.h"
+#include "store/sites/record.h"
 #include "ui/rows/rows.h"
 
 #define ROWS_MAX 500 /* maximum number of audit rows that the cockpit shows */
@@ -244,8 +245,15 @@ static void proposal_rows(
 			if (ranks[i] == rank && (agent || l->filter.text || !fold(l, s, ranks, i)))
 				add_proposal(l, &s->proposals[i]);
 	}
-	if (s->proposals_omitted)
+	if (rows_lack_site_proposals(s))
+		list_note_cut(l, ROWS_SITE_PROPOSALS);
+	else if (s->proposals_omitted)
 		list_note_cut(l, "%zu older proposals: search the timeline", s->proposals_omitted);
+}
+
+bool rows_lack_site_proposals(const struct snapshot *s)
+{
+	return s->mirror && s->proposal_count + s->proposals_omitted >= RECORD_PROPOSALS_MAX;
 }
 
 static void proposal_summary(
@@ -441,7 +449,9 @@ static void audit_rows(
 			rows[i].subject ? rows[i].subject : "");
 		r->right = xstrdup(rows[i].allowed ? "" : "refused");
 		r->age_ms = rows[i].at_ms;
-		r->status = xasprintf("row %s  %s", key, rows[i].detail ? rows[i].detail : "");
+		r->status = xasprintf("row %s of the audit log%s%s", key,
+			str_empty(rows[i].detail) ? "" : ": ",
+			rows[i].detail ? rows[i].detail : "");
 		if (rows[i].subject && snapshot_proposal(in->snap, rows[i].subject))
 			r->subject.proposal = xstrdup(rows[i].subject);
 	}

@@ -211,6 +211,8 @@ static void explain_gaps(struct list *l, const struct past_result *r)
 		list_note_cut(l, "incomplete: the store cannot be read; run `opsdeck doctor`");
 	else if (r->cut_ms)
 		list_note_cut(l, "for older rows, add to the filter: before %s", when);
+	else if (rows_lack_site_proposals(l->input.snap))
+		list_note_cut(l, ROWS_SITE_PROPOSALS);
 	else if (r->extent.lacks_paths &&
 		 (l->filter.text || of_file || about->host || about->check))
 		list_note_cut(l, "the files of old commits are still being listed: try again");

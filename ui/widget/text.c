@@ -11,8 +11,9 @@
 #include "base/regex.h"
 #include "ui/widget/filter.h"
 
-#define LINES_MAX 400000 /* maximum number of lines in a text; the rest are dropped */
-#define SIDE_STEP 8	 /* columns per horizontal scroll */
+#define LINES_MAX 400000 /* maximum number of lines in a text */
+#define CUT_NOTE " cut: in a shell, opsdeck diff, proposal show or git show has it all "
+#define SIDE_STEP 8 /* columns per horizontal scroll */
 
 void text_init(struct text *t, const struct canvas *measure, int wrap)
 {
@@ -41,7 +42,7 @@ void text_finish(struct text *t)
 
 struct text_line *text_last(struct text *t)
 {
-	if (!t->open) {
+	if (!t->open && t->line_count < LINES_MAX) {
 		*ARR_ADD(t->lines, t->line_count, t->line_cap) = (struct text_line){0};
 		t->open = true;
 		t->column = 0;
@@ -59,10 +60,10 @@ void text_break(struct text *t)
 static void add_span(struct text *t, enum role_id role, const char *s, size_t n, int cells)
 {
 	struct text_line *line = text_last(t);
-	struct text_span *span = ARR_ADD(line->spans, line->span_count, line->span_cap);
 
-	span->role = role;
-	span->s = xstrndup(s, n);
+	if (t->line_count < LINES_MAX)
+		*ARR_ADD(line->spans, line->span_count, line->span_cap) =
+			(struct text_span){.role = role, .s = xstrndup(s, n)};
 	t->column += cells;
 }
 
@@ -285,6 +286,8 @@ void text_draw_framed(struct text *t, struct draw *d, struct rect at, struct fra
 		f->right = place;
 	inside = frame_draw(d->c, at, f);
 	text_draw(t, d->c, inside);
+	if (t->line_count >= LINES_MAX)
+		canvas_fit(d->c, at.x + 2, at.y + at.h - 1, at.x + at.w - 1, AS_WARN, CUT_NOTE);
 	if (f->focus)
 		d->text = t;
 	if (f->focus && d->search)

@@ -119,7 +119,8 @@ static int add_hosts(
 	return db_end(q);
 }
 
-/* Export the newest proposals. Proposals lack sequence numbers, so a hash detects changes. */
+/* Export the proposals that wait, and the newest. Proposals lack sequence numbers, so a hash
+ * detects changes. */
 static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, struct err *e)
 {
 	CLEANUP(buf_finish) struct buf all = {0};
@@ -129,8 +130,10 @@ static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, stru
 		    "SELECT n, created_ms, moved_ms, state, title, proposer, hosts, commit_id,"
 		    " question, (SELECT name FROM topic WHERE proposal=n AND kind='agent'),"
 		    " (SELECT group_concat(name, char(10)) FROM topic WHERE proposal=n"
-		    " AND kind='finding') FROM proposal ORDER BY n DESC LIMIT ?",
-		    1000, e) != 0)
+		    " AND kind='finding') FROM proposal WHERE n IN (SELECT n FROM proposal"
+		    " ORDER BY state IN ('proposed', 'outdated', 'approved') DESC, n DESC LIMIT ?)"
+		    " ORDER BY n DESC",
+		    RECORD_PROPOSALS_MAX, e) != 0)
 		return -1;
 	for (size_t i = 0; i < x->batch_count; i++)
 		buf_add(&all, x->batches[i].json.data, x->batches[i].json.len);

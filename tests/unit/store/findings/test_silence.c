@@ -651,6 +651,24 @@ static void the_briefing_sums_up_a_day(void **state)
 	assert_null(strstr(briefing(p), "Ran unattended"));
 }
 
+static void the_briefing_says_which_forecasts_it_lacks(void **state)
+{
+	struct place *p = *state;
+	struct metric disk = {.name = (char *)"disk /", .unit = (char *)"ratio", .full = 1};
+
+	grow_fleet(p, BRIEFING_FORECASTS);
+	for (int hour = 0; hour < 12; hour++) {
+		disk.value = 0.3 + 0.01 * hour;
+		OK(store_begin(p->s, &p->e));
+		for (size_t i = 0; i < p->fleet.host_count; i++)
+			put(p, p->fleet.hosts[i].name, "units", "", &disk);
+		OK(store_commit(p->s, &p->e));
+		pass(p, HOUR);
+	}
+	HAS(briefing(p), "Within 14 days (200)\nonly the 200 that rise fastest");
+	HAS(p->text.data, " more: `opsdeck metrics`\n");
+}
+
 static void the_briefing_is_short_and_marks_what_hosts_say(void **state)
 {
 	struct place *p = *state;
@@ -712,6 +730,7 @@ int main(void)
 		TEST(a_silence_covers_reaching_the_hosts_behind),
 		TEST(summer_time_opens_a_window_once),
 		TEST(the_briefing_sums_up_a_day),
+		TEST(the_briefing_says_which_forecasts_it_lacks),
 		TEST(the_briefing_is_short_and_marks_what_hosts_say),
 	};
 

@@ -217,6 +217,25 @@ static void a_picture_shows_markup_as_text(void **state)
 	canvas_finish(&c);
 }
 
+static void a_text_that_is_cut_says_so(void **)
+{
+	CLEANUP(buf_finish) struct buf screen = {};
+	struct canvas c;
+	struct text t;
+
+	canvas_init(&c, 80, 10, false);
+	text_init(&t, &c, 70);
+	for (int i = 0; i < 400100; i++)
+		text_column(&t, 1, AS_TEXT, "x");
+	text_draw_framed(&t, &(struct draw){.c = &c}, (struct rect){0, 0, 80, 10},
+		&(struct frame){.title = ""});
+	canvas_dump(&c, &screen);
+	assert_int_equal(t.line_count, 400000);
+	assert_non_null(strstr(screen.data, "cut: in a shell"));
+	text_finish(&t);
+	canvas_finish(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -227,6 +246,7 @@ int main(void)
 		cmocka_unit_test(ascii_has_plain_forms_of_our_signs_only),
 		cmocka_unit_test(wrapped_lines_leave_the_frame_whole),
 		cmocka_unit_test(a_picture_shows_markup_as_text),
+		cmocka_unit_test(a_text_that_is_cut_says_so),
 		cmocka_unit_test(long_text_ends_in_an_ellipsis),
 	};
 
