@@ -17,9 +17,13 @@ screen()
 	LC_ALL=C.UTF-8 "$opsdeck" --script "$tmp/script" --size 120x30 && tr -s ' ' <"$tmp/screen"
 }
 
+is_withdrawn() { [ "$(proposal_state "$1")" = withdrawn ]; }
+
 two_hosts_wait()
 {
 	make_updates_estate
+	echo 'groups: {web: [a, b]}' >>fleet.yml
+	git commit -qam "a group"
 	publish a lib tool
 	publish b lib
 	sweep
@@ -53,10 +57,33 @@ two_hosts_wait()
 	enter :updates
 	shows "▲ lib   a b    1     → 2  security  waiting"
 
-	step="a skip names its host"
+	step="a silence is for all of its hosts"
+	terminal send-keys m
+	shows "Why?"
+	has "$(terminal capture-pane -p | grep -A 2 Targets | xargs)" "│ a │ │ b │"
+	terminal send-keys Escape
+	shows "> sort"
+
+	step="a rule asks for which hosts, and the server judges it"
+	terminal send-keys T
+	shows "w  web  the group: a, b"
+	shows "b  b    only this host"
+	terminal send-keys w
+	shows "security cannot be automatically changed"
+
+	step="a skip is for all of its hosts"
 	terminal send-keys p
-	shows "lib=2 on a"
-	terminal send-keys C-g
+	shows "lib=2 on a, b"
+	terminal send-keys s
+	shows "updates_skip"
+	is "$("$opsdeck" proposal show P-3 | grep -c '+.*updates_skip')" 2
+
+	step="the answer to its withdrawal does not cover the status line of a later key"
+	terminal send-keys q j
+	wait_for is_withdrawn P-3
+	shows "> sort"
+	lacks "$(terminal capture-pane -p)" "is withdrawn"
+	terminal send-keys g
 
 	step="the marked hosts skip it together"
 	terminal send-keys Enter

@@ -130,10 +130,8 @@ static void add_targets(struct app *a, struct targets *t, const struct subject *
 		t->check = f->check;
 	if (f && s->drift_group)
 		rows_same_drift(&t->hosts, a->snap, f);
-	else if (s->list && s->hosts)
-		strs_split(&t->hosts, s->hosts, ' ');
-	else if (s->host)
-		strs_add(&t->hosts, s->host);
+	else
+		subject_list_hosts(&t->hosts, s);
 }
 
 bool app_targets(struct app *a, const struct subject *s, struct targets *out)

@@ -6,7 +6,6 @@
 
 #include <math.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/buf.h"
 #include "base/file.h"
@@ -20,6 +19,7 @@
 #include "ui/app/selection.h"
 #include "ui/change/application.h"
 #include "ui/change/change.h"
+#include "ui/change/row_steps.h"
 #include "store/read.h"
 
 #define NAMED_MAX 3 /* maximum number of objects named in a proposal's title */
@@ -37,174 +37,15 @@ static void add_entry(struct app *a, const char *keys, const char *label, const 
 
 /* ---- steps ---- */
 
-/* Append the value of the placeholder {name}; false if the row has none. */
-static bool add_field(
-	struct buf *out, const char *name, struct app *a, const struct finding *f, const char *item)
+/* Caller frees. */
+static char *name_hosts(const struct doc *step)
 {
-	time_t now = (time_t)(app_now(a) / 1000);
-	char stamp[32];
-	struct value v;
-	struct tm tm;
+	CLEANUP(strs_finish) struct strs hosts = {0};
 
-	if (str_eq(name, "time") &&
-		strftime(stamp, sizeof stamp, "%Y%m%d-%H%M", localtime_r(&now, &tm))) {
-		buf_adds(out, stamp);
-		return true;
-	}
-	if (str_eq(name, "item") && item) {
-		buf_adds(out, item);
-		return true;
-	}
-	if (str_starts(name, CHECK_HIDDEN_PREFIX))
-		name += strlen(CHECK_HIDDEN_PREFIX);
-	values_get(f->values, name, &v);
-	for (size_t i = 0; i < f->item_count && value_is_empty(&v); i++)
-		if (str_eq(f->items[i].name, item))
-			values_get(f->items[i].values, name, &v);
-	table_format(out, UNIT_TEXT, &v, 0);
-	return !value_is_empty(&v);
-}
-
-/* Add the text `at` with its placeholders filled in; false if one of them has no value. */
-static bool add_filled(
-	struct strs *out, const char *at, struct app *a, const struct finding *f, const char *item)
-{
-	CLEANUP(buf_finish) struct buf text = {0};
-
-	if (!at)
-		return false;
-	for (const char *open; (open = strchr(at, '{')) && strchr(open, '}');
-		at = strchr(open, '}') + 1) {
-		CLEANUP_FREE char *name = xstrndup(open + 1, strcspn(open + 1, "}"));
-
-		buf_add(&text, at, (size_t)(open - at));
-		if (!add_field(&text, name, a, f, item))
-			return false;
-	}
-	strs_addf(out, "%s%s", buf_str(&text), at);
-	return true;
-}
-
-static bool fits_state(const struct doc *pattern, const struct finding *f, const char *item)
-{
-	for (size_t i = 0; i < f->item_count; i++)
-		if (str_eq(f->items[i].name, item))
-			return !value_has_word(values_find(f->items[i].values, VALUE_UNFIT),
-				doc_get_str(pattern, "do", NULL));
-	return true;
-}
-
-/* Fill in a step template for a finding; NULL if a placeholder has no value, or if the step does
- * not fit the item's state. Caller frees. */
-static struct doc *fill_template(
-	struct app *a, const struct doc *pattern, const struct finding *f, const char *item)
-{
-	CLEANUP(doc_freep) struct doc *step = doc_new_map();
-	const char *guest = doc_get_str(pattern, "guest", NULL);
-	const struct guest *g = guest ? guest_of_item(a->snap, f, item) : NULL;
-
-	if (!fits_state(pattern, f, item))
-		return NULL;
-	for (size_t i = 0; i < doc_len(pattern); i++) {
-		const struct doc *value = doc_value(pattern, i);
-		bool is_list = doc_type(value) == DOC_LIST;
-		CLEANUP(strs_finish) struct strs texts = {0};
-
-		for (size_t k = 0; k < (is_list ? doc_len(value) : 1); k++)
-			if (!add_filled(&texts, doc_str(is_list ? doc_at(value, k) : value), a, f,
-				    item))
-				return NULL;
-		if (is_list)
-			doc_set_strs(step, doc_key(pattern, i), &texts);
-		else
-			doc_set_str(step, doc_key(pattern, i), texts.v[0]);
-	}
-	doc_set_str(step, "host", f->host);
-	if (g && (str_eq(guest, "{item}") || str_eq(doc_get_str(step, "guest", ""), g->vmid)))
-		guest_aim_step(step, g);
-	return g || !str_eq(guest, "{item}") ? TAKE(step) : NULL;
-}
-
-/* The name of the finding's only item that is not ok; NULL if there are none or several. */
-static const char *only_problem(const struct finding *f)
-{
-	const char *name = NULL;
-
-	for (size_t i = 0; f && i < f->item_count; i++) {
-		if (f->items[i].state == FINDING_OK)
-			continue;
-		if (name)
-			return NULL;
-		name = f->items[i].name;
-	}
-	return name;
-}
-
-/* Return the step on which all failing items agree, such as a site and its backend, or NULL. */
-static struct doc *common_step(struct app *a, const struct doc *pattern, const struct finding *f)
-{
-	CLEANUP(doc_freep) struct doc *common = NULL;
-
-	for (size_t i = 0; i < f->item_count; i++) {
-		CLEANUP(doc_freep) struct doc *step = NULL;
-
-		if (!finding_state_is_problem(f->items[i].state))
-			continue;
-		step = fill_template(a, pattern, f, f->items[i].name);
-		if (!step || (common && !doc_equal(common, step)))
-			return NULL;
-		if (!common)
-			common = TAKE(step);
-	}
-	return TAKE(common);
-}
-
-/* True if the finding has the row's item too, as the checks compose and containers have. */
-static bool shares_row(struct app *a, const struct finding *f, const struct subject *s)
-{
-	const struct finding *both[] = {f, app_finding(a, s)};
-	struct value ids[2] = {0};
-
-	for (size_t k = 0; k < 2; k++)
-		for (size_t i = 0; both[k] && s->item && i < both[k]->item_count; i++)
-			if (str_eq(both[k]->items[i].name, s->item))
-				ids[k] = values_find(both[k]->items[i].values, VALUE_ID);
-	return ids[0].len && ids[0].len == ids[1].len &&
-	       !memcmp(ids[0].text, ids[1].text, ids[0].len);
-}
-
-/* Fill in a check's step template for a row; NULL if the step does not apply. Caller frees. */
-static struct doc *step_for(
-	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
-{
-	const struct finding *f = snapshot_finding(a->snap, s->host, check);
-	struct doc *step;
-
-	if (!f || (s->item && !str_eq(s->check, check) && !shares_row(a, f, s)))
-		return NULL;
-	if (s->item || f != app_finding(a, s))
-		return fill_template(a, pattern, f, s->item);
-	step = fill_template(a, pattern, f, only_problem(f));
-	return step ? step : common_step(a, pattern, f);
-}
-
-/* Build a step per marked (or selected) row; NULL unless all rows allow the step. Caller frees. */
-static struct doc *steps_for(const struct call *c, const struct doc *pattern, const char *check)
-{
-	struct list *l = app_has_marks(c->app) ? app_list(c->app) : NULL;
-	CLEANUP(doc_freep) struct doc *steps = doc_new_list();
-
-	for (size_t i = 0; i < (l ? l->row_count : 1); i++) {
-		struct doc *step;
-
-		if (l && !list_is_marked(l, i))
-			continue;
-		step = step_for(c->app, pattern, check, l ? &list_at(l, i)->subject : &c->subject);
-		if (!step)
-			return NULL;
-		doc_push(steps, step);
-	}
-	return doc_len(steps) ? TAKE(steps) : NULL;
+	if (!doc_get(step, "hosts"))
+		return xstrdup(doc_get_str(step, "host", ""));
+	doc_strs(&hosts, doc_get(step, "hosts"));
+	return strs_join_first(&hosts, NAMED_MAX);
 }
 
 /* Append the targets of steps: "container web on web1", "packages on db1", or only the hosts. */
@@ -215,6 +56,7 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		const char *object = doc_str(doc_value(step, 0));
 		const char *title_rest = strchr(doc_get_str(step, "title", ""), ' ');
 		CLEANUP(strs_finish) struct strs words = {0};
+		CLEANUP_FREE char *where = name_hosts(step);
 
 		buf_adds(out, i ? ", " : "");
 		if (title_rest)
@@ -225,18 +67,17 @@ static void add_objects(struct buf *out, const struct doc *steps)
 			buf_adds(out, "on ");
 		}
 		if (!object || !doc_get(step, "do"))
-			buf_adds(out, doc_get_str(step, "host", ""));
+			buf_adds(out, where);
 		else if (doc_get(step, "data"))
 			buf_addf(out,
 				str_eq(doc_get_str(step, "do", ""), "replace")
 					? "%s on %s with its saved data"
 					: "the saved data of %s on %s",
-				object, doc_get_str(step, "host", ""));
+				object, where);
 		else if (str_eq(object, "all"))
-			buf_addf(out, "%ss on %s", doc_key(step, 0), doc_get_str(step, "host", ""));
+			buf_addf(out, "%ss on %s", doc_key(step, 0), where);
 		else
-			buf_addf(out, "%s %.32s on %s", doc_key(step, 0), object,
-				doc_get_str(step, "host", ""));
+			buf_addf(out, "%s %.32s on %s", doc_key(step, 0), object, where);
 	}
 	if (doc_len(steps) > NAMED_MAX)
 		buf_addf(out, " and %zu more", doc_len(steps) - NAMED_MAX);
@@ -292,7 +133,7 @@ static void offer_steps(const struct call *c, const struct snap_check *check, st
 
 	for (size_t i = 0; i < doc_len(patterns); i++) {
 		const struct doc *pattern = doc_at(patterns, i);
-		struct doc *steps = steps_for(c, pattern, check->name);
+		struct doc *steps = row_steps_fill(c, pattern, check->name);
 		const char *label = doc_get_str(
 			doc_at(steps, 0), "title", doc_get_str(pattern, "do", doc_key(pattern, 0)));
 		CLEANUP_FREE char *verb = xstrndup(label, strcspn(label, " "));
@@ -305,14 +146,16 @@ static void offer_steps(const struct call *c, const struct snap_check *check, st
 			continue;
 		}
 		strs_add(offered, json);
-		add_objects(&objects, steps);
+		doc_set(proposal, "steps", steps);
+		add_verify(proposal, c->app->snap, check->name);
+		if (subject_is_shared(&c->subject) && doc_len(steps) > 1)
+			doc_set(proposal, "steps", row_steps_merge(steps));
+		add_objects(&objects, doc_get(proposal, "steps"));
 		title = xasprintf("%s %.160s", verb, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
 		doc_set_str(proposal, "reason", "(no reason yet)");
 		if (check->runbook) /* a destructive step cannot be approved without one */
 			doc_set_str(proposal, "runbook", check->runbook);
-		doc_set(proposal, "steps", steps);
-		add_verify(proposal, c->app->snap, check->name);
 		if (doc_len(doc_get(pattern, "accept")) > 1)
 			add_entry(c->app, "a", "accept",
 				"the same, even if accounts gain rights by it", proposal);
@@ -383,7 +226,11 @@ static void offer_limits(const struct call *c)
 {
 	const char *host = c->narrowed.host;
 	CLEANUP(check_limits_finish) struct check_limits limits = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE char *names = NULL;
 
+	subject_list_hosts(&hosts, &c->narrowed);
+	names = strs_join_first(&hosts, NAMED_MAX);
 	app_limits(c->app, &limits, host, c->narrowed.check);
 	for (const struct check_limit *l = limits.v; l && l < limits.v + limits.n; l++) {
 		CLEANUP(doc_freep) struct doc *step = doc_new_map();
@@ -393,10 +240,14 @@ static void offer_limits(const struct call *c)
 					: xasprintf("now %g%s%s%s", l->value, *unit ? " " : "",
 						  unit, l->is_default ? ", the default" : "");
 		CLEANUP_FREE char *help = xasprintf("%s: %s", now, l->help);
-		CLEANUP_FREE char *question = xasprintf("%s for %s (%s):", l->name, host, now);
+		CLEANUP_FREE char *question = xasprintf("%s for %s (%s%s%s):", l->name, names,
+			hosts.n > 1 ? host : "", hosts.n > 1 ? ": " : "", now);
 
 		doc_set_str(step, "param", l->name);
-		doc_set_str(step, "host", host);
+		if (hosts.n > 1)
+			doc_set_strs(step, "hosts", &hosts);
+		else
+			doc_set_str(step, "host", host);
 		doc_set_str(step, "value", question); /* the user's input replaces this prompt */
 		add_entry(c->app, "123456789", l->name, help, step);
 	}
@@ -522,6 +373,7 @@ static void open_propose_menu(const struct call *c)
 {
 	const struct snapshot *s = c->app->snap;
 	const struct snap_host *h = snapshot_host(s, c->subject.host);
+	bool is_one = !app_has_marks(c->app) && !subject_is_shared(&c->subject);
 	CLEANUP(strs_finish) struct strs offered = {0};
 
 	if (means_restore(c)) {
@@ -529,22 +381,24 @@ static void open_propose_menu(const struct call *c)
 		return;
 	}
 	menu_begin(c->app, "Propose", on_choice);
-	if (guest_confirmed(h) && !h->guest->node->error && !app_has_marks(c->app))
+	if (guest_confirmed(h) && !h->guest->node->error && is_one)
 		offer_guest_steps(c->app, h->guest,
 			stands_for_host(c) || str_eq(c->subject.check, COVERAGE_CHECK));
 	for (size_t i = 0; h && !h->down && i < h->finding_count; i++)
 		if (stands_for_host(c) || &s->findings[h->first_finding + i] == c->finding ||
-			shares_row(c->app, &s->findings[h->first_finding + i], &c->subject))
+			row_steps_share_item(
+				c->app, &s->findings[h->first_finding + i], &c->subject))
 			offer_steps(c, s->check_of[h->first_finding + i], &offered);
-	application_offer(c);
-	if (h && stands_for_host(c) && !app_has_marks(c->app))
+	if (!subject_is_shared(&c->subject))
+		application_offer(c);
+	if (h && stands_for_host(c) && is_one)
 		offer_confirm(c->app, h);
 	if (can_restore_backup(c))
 		offer_backups(c);
-	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && !app_has_marks(c->app) &&
+	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && is_one &&
 		compares_lines(c->app, c->finding))
 		offer_adopt(c);
-	if (c->finding && !app_has_marks(c->app) && !stands_for_host(c) && !application_is_shown(c))
+	if (c->finding && is_one && !stands_for_host(c) && !application_is_shown(c))
 		offer_edit(c);
 	if (c->finding && !app_has_marks(c->app) && application_has_limits(c) &&
 		(c->subject.check || c->finding->state != FINDING_OK))

@@ -491,14 +491,17 @@ static bool is_unwanted(const struct review_page *r)
 	       r->action != ACTION_TWO_PERSON;
 }
 
-static void on_withdrawn(
-	struct app *a, void *state, const struct doc *result, const struct err *error)
+#define WITHDRAWING "withdrawing %s ..."
+
+static void on_withdrawn(struct app *a, void *, const struct doc *result, const struct err *error)
 {
-	(void)state;
+	const char *id = doc_get_str(result, "id", "");
+	CLEANUP_FREE char *begun = xasprintf(WITHDRAWING, id);
+
 	if (error)
 		app_error(a, "withdraw: %s", error->msg);
-	else
-		app_info(a, "%s is withdrawn; nothing was done", doc_get_str(result, "id", ""));
+	else if (str_eq(a->message, begun)) /* after a key, the line belongs to a later action */
+		app_info(a, "%s is withdrawn; nothing was done", id);
 }
 
 static void leave_review(const struct call *c)
@@ -511,8 +514,10 @@ static void leave_review(const struct call *c)
 	if (is_unwanted(r))
 		doc_set_str(args = doc_new_map(), "id", r->about.proposal);
 	app_back(c->app);
-	if (args)
-		app_request(c->app, REQUEST_WITHDRAW, args, NULL, on_withdrawn);
+	if (!args)
+		return;
+	app_info(c->app, WITHDRAWING, doc_get_str(args, "id", ""));
+	app_request(c->app, REQUEST_WITHDRAW, args, NULL, on_withdrawn);
 }
 
 static const char *hint(void *state, enum action_id action, const char *usual)

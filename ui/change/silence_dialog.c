@@ -314,6 +314,33 @@ static void add_subject(struct selection *s, const struct subject *about)
 	}
 }
 
+static void add_item(struct selection *s, const struct subject *about, const struct finding *f,
+	const struct finding_item *item)
+{
+	if (item && item->state == FINDING_SUGGESTION)
+		strs_take(&s->targets, silence_target(f));
+	else if (!item || finding_state_is_problem(item->state))
+		add_subject(s, about);
+}
+
+/* Add each host of a shared row as its own row would. `item` is NULL for the whole finding. */
+static void add_shared(struct selection *s, const struct subject *about, const char *item)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	subject_list_hosts(&hosts, about);
+	for (size_t i = 0; i < hosts.n; i++) {
+		const struct subject own = {.host = hosts.v[i], .check = about->check};
+		const struct finding *f = snapshot_finding(s->snap, own.host, own.check);
+
+		if (!item)
+			add_subject(s, &own);
+		for (size_t k = 0; item && f && k < f->item_count; k++)
+			if (str_eq(f->items[k].name, item))
+				add_item(s, &own, f, &f->items[k]);
+	}
+}
+
 /* Add a host or finding to the targets of a silence. `row` is NULL outside a list. */
 static void add_row(struct selection *s, const struct subject *about, const struct row *row)
 {
@@ -322,10 +349,10 @@ static void add_row(struct selection *s, const struct subject *about, const stru
 	const char *name = item ? item->name : NULL;
 	size_t before = s->targets.n;
 
-	if (item && item->state == FINDING_SUGGESTION)
-		strs_take(&s->targets, silence_target(row->ref.finding));
-	else if (!item || finding_state_is_problem(item->state))
-		add_subject(s, about);
+	if (subject_is_shared(about))
+		add_shared(s, about, name);
+	else
+		add_item(s, about, item ? row->ref.finding : NULL, item);
 	if (s->targets.n == before)
 		return;
 	s->mixed |= before && name != s->item && !str_eq(name, s->item);

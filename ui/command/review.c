@@ -2,14 +2,18 @@
 #include "config.h"
 
 #include "base/codec/doc.h"
+#include "base/groups.h"
 #include "base/mem.h"
 #include "model/finding/values.h"
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
+#include "ui/app/menu.h"
 #include "ui/app/pty.h"
 #include "ui/app/selection.h"
 #include "ui/change/change.h"
 #include "ui/change/review.h"
+
+#define MEMBERS_NAMED 6
 
 static void on_rule_proposed(
 	struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -46,13 +50,54 @@ static bool has_rule(const struct call *c)
 	return rule_of(c).len;
 }
 
+static void on_rule_chosen(struct app *a, const char *name, const char *)
+{
+	review_auto_rule(a, name);
+}
+
+/* Offer each group that has several of these hosts, with all of its members. */
+static void offer_groups(struct app *a, struct value rule, const struct strs *hosts)
+{
+	CLEANUP(groups_finish) struct groups all = {};
+
+	for (size_t i = 0; i < a->snap->host_count; i++)
+		for (size_t k = 0; k < a->snap->hosts[i].groups.n; k++)
+			groups_add(&all, a->snap->hosts[i].groups.v[k], a->snap->hosts[i].name);
+	for (size_t i = 0; i < all.n; i++) {
+		CLEANUP_FREE char *members = strs_join_first(&all.names[i], MEMBERS_NAMED);
+		CLEANUP_FREE char *help = xasprintf("the group: %s", members);
+		CLEANUP_FREE char *name =
+			xasprintf("%.*s@%s", (int)rule.len, rule.text, all.texts.v[i]);
+		size_t shared = 0;
+
+		for (size_t k = 0; k < hosts->n; k++)
+			shared += strs_has(&all.names[i], hosts->v[k]);
+		if (shared > 1)
+			menu_add(a, "", all.texts.v[i], help, name);
+	}
+}
+
+/* A rule is for one host or one group, so ask which if several hosts share the row. */
 static void automate(const struct call *c)
 {
+	CLEANUP(strs_finish) struct strs hosts = {};
 	struct value rule = rule_of(c);
-	CLEANUP_FREE char *name =
-		xasprintf("%.*s@host:%s", (int)rule.len, rule.text, c->finding->host);
 
-	review_auto_rule(c->app, name);
+	subject_list_hosts(&hosts, &c->subject);
+	if (hosts.n > 1) {
+		menu_begin(
+			c->app, "Automate for a group of fleet.yml, or one host", on_rule_chosen);
+		offer_groups(c->app, rule, &hosts);
+	}
+	for (size_t i = 0; i < hosts.n; i++) {
+		CLEANUP_FREE char *name =
+			xasprintf("%.*s@host:%s", (int)rule.len, rule.text, hosts.v[i]);
+
+		if (hosts.n > 1)
+			menu_add(c->app, "", hosts.v[i], "only this host", name);
+		else
+			review_auto_rule(c->app, name);
+	}
 }
 
 const struct handler do_automate = {

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "base/strs.h"
 #include "ui/keymap/action.h"
 
 const struct subject_row subject_table[SUBJECT_TYPE_COUNT] = {
@@ -53,4 +54,17 @@ void subject_finish(struct subject *s)
 	free((char *)s->proposal);
 	free((char *)s->name);
 	*s = (struct subject){0};
+}
+
+bool subject_is_shared(const struct subject *s)
+{
+	return s->list && s->hosts;
+}
+
+void subject_list_hosts(struct strs *out, const struct subject *s)
+{
+	if (subject_is_shared(s))
+		strs_split(out, s->hosts, ' ');
+	else if (s->host)
+		strs_add(out, s->host);
 }

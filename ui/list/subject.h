@@ -3,6 +3,7 @@
 #define OPSDECK_UI_LIST_SUBJECT_H
 
 struct rows_source;
+struct strs;
 
 enum subject_type {
 	SUBJECT_PLAIN,	   /* the row is about a proposal, a finding, a host, or nothing */
@@ -52,5 +53,9 @@ struct subject {
 /* Make a deep copy, which the caller frees with subject_finish. */
 void subject_copy(struct subject *to, const struct subject *from);
 void subject_finish(struct subject *s);
+/* True for a row that several hosts share, such as that of one update. `host` is one of them. */
+bool subject_is_shared(const struct subject *s);
+/* Append the hosts that share the row, or else its host, if it has one. */
+void subject_list_hosts(struct strs *out, const struct subject *s);
 
 #endif
