@@ -294,6 +294,17 @@ const struct application_part *application_lead(const struct application *a)
 	return a->parts;
 }
 
+/* Return its first piece of data that is not safely in a backup, or NULL. */
+static const struct application_part *find_unsaved(const struct application *a)
+{
+	for (const struct application_part *p = a->parts; p < a->parts + a->part_count; p++)
+		if (p->type == PART_DATA && p->item->state == FINDING_SUGGESTION &&
+			part_value(p, "backed_up").len &&
+			!value_has_word(part_value(p, "backed_up"), "yes"))
+			return p;
+	return NULL;
+}
+
 enum finding_state application_state(const struct application *a)
 {
 	enum finding_state state = application_lead(a)->item->state;
@@ -302,12 +313,15 @@ enum finding_state application_state(const struct application *a)
 		return a->host->state;
 	if (a->blind && !finding_state_is_problem(state))
 		return FINDING_UNKNOWN;
-	return state == FINDING_SUGGESTION ? FINDING_OK : state;
+	if (state != FINDING_OK && state != FINDING_SUGGESTION)
+		return state;
+	return find_unsaved(a) ? FINDING_SUGGESTION : FINDING_OK;
 }
 
 char *application_summary(const struct application *a)
 {
 	const struct application_part *lead = application_lead(a);
+	const struct application_part *unsaved = find_unsaved(a);
 	const char *age = lead->finding->expired ? "last seen: " : "";
 
 	if (a->host->down)
@@ -323,6 +337,8 @@ char *application_summary(const struct application *a)
 	if (lead->item->state != FINDING_OK && lead->item->state != FINDING_SUGGESTION)
 		return xasprintf("%s%s%s%s", age, lead->type == PART_SITE ? "" : lead->item->name,
 			lead->type == PART_SITE ? "" : ": ", lead->item->text);
+	if (unsaved)
+		return xasprintf("%s%s: %s", age, unsaved->item->name, unsaved->item->text);
 	for (size_t i = 0; i < a->part_count && a->parts[i].type <= PART_PORT; i++)
 		if (values_get(a->parts[i].item->values, "ms", &(struct value){0}) ||
 			a->parts[i].item->state == FINDING_EXCEPTED)

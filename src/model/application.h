@@ -78,8 +78,10 @@ const struct application *application_with(
 const struct application_part *application_part(const struct application *a, enum part_type type);
 /* Its worst problem. If it has none, the part that stands for all of its processes. */
 const struct application_part *application_lead(const struct application *a);
+/* It is a suggestion if the application works, but not all of its data is saved. */
 enum finding_state application_state(const struct application *a);
-/* Name its worst problem, or else what shows that it works. Caller frees. */
+/* Name its worst problem, or else its unsaved data, or else what shows that it works. Caller frees.
+ */
 char *application_summary(const struct application *a);
 /* The directory of a project, or NULL if there is none or it is unknown. Caller frees. */
 char *application_directory(const struct application *a);

@@ -28,7 +28,7 @@ sweep
 
 say "each application has its parts"
 rows=$(deck max get apps)
-holds "$rows" '^ok +docker1 +\| shop +shop.example ' "the table"
+holds "$rows" '^(ok|suggestion) +docker1 +\| shop +shop.example ' "the table"
 lacks "$rows" 'tasks-db|ssh.service' "the table"
 holds "$(deck max get apps tasks.example)" 'Container +tasks-db ' "a project that no param names"
 page=$(deck max get apps shop)

@@ -75,8 +75,9 @@ break_database()
 }
 
 @test "a project, a single container and a unit are applications" {
-	is "$("$opsdeck" get apps --csv | cut -d , -f 3 | tr -d '"' | xargs)" 'name front lonely postfix.service shop'
-	has "$("$opsdeck" get apps --filter shop.example | xargs)" 'ok web1 | shop shop.example none 2.2 HTTP 200'
+	is "$("$opsdeck" get apps --csv | cut -d , -f 3 | tr -d '"' | xargs)" 'name shop front lonely postfix.service'
+	has "$("$opsdeck" get apps --filter shop.example | xargs)" 'suggestion web1 | shop shop.example none 2.2 volume shop_rows: in no backup'
+	has "$(screen 'type /shop.example' 'key enter' 'key enter')" 'not all of its data is saved'
 	has "$("$opsdeck" get apps --filter lonely)" 'running; not probed'
 }
 
@@ -96,6 +97,7 @@ break_database()
 	break_database
 	has "$("$opsdeck" get apps | xargs)" 'crit web1 | shop shop.example none 2.2 HTTP 502; its container shop is up, and its database shop-db has stopped'
 	has "$("$opsdeck" get apps --filter front | xargs)" 'ok web1 | front'
+	has "$(screen redraw | tr -s ' ')" 'web1 shop HTTP 502; its container shop is up, and its d'
 	has "$(screen 'key enter' 'wait-for Application  shop')" '↳ its container shop is up, and its database shop-db has stopped'
 	has "$(screen 'key p' | tr -s ' ')" 't start container shop-db on web1'
 	has "$(tool view '{"name": "shop.example"}')" 'has stopped (host: web1, check: services, item: https://shop.example/)'

@@ -17,6 +17,7 @@
 #define MEASURED_MAX 100 /* above this many rows, only visible rows set column widths */
 #define CELL_MAX 32
 #define REMARK_MIN 14
+#define PROBLEM_MIN 26
 #define NAME_MIN 12
 #define GAP 2
 #define PERCENT 4 /* the width of "100%" */
@@ -131,6 +132,12 @@ static bool must_stay(const struct list *l, const struct list_column *c)
 	       is_of_updates(l, c, "to") || is_of_updates(l, c, "class");
 }
 
+/* True if a row's trouble matters more than its figures, and may take their place. */
+static bool covers_cells(const struct list *l)
+{
+	return str_eq(l->table.view, TABLE_APPLICATIONS) || str_eq(l->table.view, "certs");
+}
+
 /* The room that the other columns leave for the status. */
 static int status_width(const struct layout *t, int room)
 {
@@ -195,12 +202,14 @@ static void fit_columns(struct layout *t, const struct list *l, int room)
 	size_t last = t->columns.n - 1;
 	const struct layout full = *t;
 
-	/* The cause of a broken application matters more than figures. */
-	if (str_eq(l->table.view, TABLE_APPLICATIONS))
-		drop_columns(t, l, room, l->cells.problem);
-	move_sparse_columns(t, l, room);
+	if (!covers_cells(l))
+		move_sparse_columns(t, l, room);
 	shorten_texts(t, l, room, l->grouped ? room / 5 : room / 4);
 	drop_columns(t, l, room, REMARK_MIN);
+	/* In the table of hosts, their problems matter more than the last figures. */
+	if (l->table.by_host)
+		drop_columns(t, l, room,
+			l->cells.problem < PROBLEM_MIN ? l->cells.problem : PROBLEM_MIN);
 	shorten_texts(t, l, room, NAME_MIN);
 	/* Give the room that is left back to the columns that were shortened. */
 	for (size_t i = 0; i < last; i++)
@@ -331,16 +340,42 @@ static void format_status(
 	}
 }
 
+/* Return how many columns of a row are drawn before a status that needs this many cells. */
+static size_t count_uncovered(
+	const struct layout *t, const struct list *l, const struct row *r, int room, int needed)
+{
+	size_t n = t->columns.n - 1;
+
+	room = status_width(t, room);
+	for (; covers_cells(l) && r->state != FINDING_OK && room < needed &&
+		!must_stay(l, &t->columns.v[n - 1]);
+		n--)
+		room += t->widths[n - 1] ? t->widths[n - 1] + GAP : 0;
+	return n;
+}
+
+/* A host's problem begins with the name of its check, which goes first if there is no room. */
+static const char *fitting_part(const struct list *l, const char *status, bool fits)
+{
+	const char *gap = l->table.by_host && !fits ? strstr(status, "  ") : NULL;
+
+	return gap ? gap + strlen("  ") : status;
+}
+
 void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
 	struct rect at)
 {
 	enum role_id role = r->dim ? AS_DIM : r->state != FINDING_OK ? AS_STRONG : AS_TEXT;
 	int limit = at.x + at.w, tail = tail_width(d->c, r), needed;
 	int first_empty = 0; /* where the empty cells just before the status begin */
-	CLEANUP(buf_finish) struct buf text = {0};
-	size_t empty_count = 0;
+	CLEANUP(buf_finish) struct buf text = {0}, status = {0};
+	size_t empty_count = 0, count;
+	int width;
 
-	for (size_t i = 0; i + 1 < t->columns.n; i++) {
+	format_status(&status, t, l, r);
+	width = canvas_cells(d->c, buf_str(&status));
+	count = count_uncovered(t, l, r, at.w, width + tail);
+	for (size_t i = 0; i < count; i++) {
 		const struct list_column *c = &t->columns.v[i];
 		struct rect cell;
 
@@ -355,14 +390,13 @@ void layout_draw(const struct layout *t, const struct list *l, const struct row 
 		else
 			draw_cell(d->c, cell, false, role, buf_str(&text));
 	}
-	format_status(&text, t, l, r);
 	/* Problems with several empty cells move together, so that they line up. */
 	needed = empty_count > 1 && r->state != FINDING_OK ? l->cells.v[t->columns.n - 1] : 0;
-	if (empty_count &&
-		(at.x + needed > limit || at.x + canvas_cells(d->c, buf_str(&text)) + tail > limit))
+	if (empty_count && (at.x + needed > limit || at.x + width + tail > limit))
 		at.x = first_empty;
 	at.w = limit - at.x;
 	if (tail && at.w - tail >= REMARK_MIN - 6)
 		draw_cell(d->c, rect_cut_right(&at, tail), true, AS_DIM, r->right);
-	draw_cell(d->c, at, false, role == AS_STRONG ? AS_TEXT : AS_DIM, buf_str(&text));
+	draw_cell(d->c, at, false, role == AS_STRONG ? AS_TEXT : AS_DIM,
+		fitting_part(l, buf_str(&status), width <= at.w));
 }

@@ -78,15 +78,21 @@ static void add_part(struct list *l, const struct application_part *p, bool is_f
 	CLEANUP_FREE char *name = name_of(p), *text = NULL;
 	CLEANUP(strs_finish) struct strs words = {0};
 	struct row *r = list_add(l, key);
+	bool is_saved = p->type == PART_DATA && p->item->state == FINDING_OK;
 	const char *cause;
 
 	r->ref = (struct row_ref){.finding = p->finding, .item = p->item};
-	r->state = p->item->state;
+	r->state = rows_item_state(p->item);
 	(p->type == PART_UPDATE ? rows_describe_update : rows_describe_finding)(r, &l->input);
 	/* A screen would cut off the cause of a failure, so that gets a line of its own. */
-	cause = finding_state_is_problem(r->state) && !l->wide ? strstr(r->remark, "; ") : NULL;
+	cause = finding_state_is_problem(p->item->state) && !l->wide ? strstr(r->remark, "; ")
+								     : NULL;
+	/* When data was saved matters more than how. */
+	if (is_saved)
+		add_figures(&words, p, l->input.now_ms);
 	strs_addn(&words, r->remark, cause ? (size_t)(cause - r->remark) : strlen(r->remark));
-	add_figures(&words, p, l->input.now_ms);
+	if (!is_saved)
+		add_figures(&words, p, l->input.now_ms);
 	text = strs_join(&words, " · ");
 	free(r->text);
 	r->text = xasprintf("%s  %s", name, text);
@@ -240,6 +246,15 @@ static void add_evidence(struct list *l, const struct application *a)
 	}
 }
 
+static const char *describe_state(const struct application *a)
+{
+	if (a->host->down)
+		return "its host is down";
+	if (application_state(a) == FINDING_SUGGESTION)
+		return "not all of its data is saved";
+	return finding_state_name(application_state(a));
+}
+
 static void page_rows(struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
@@ -261,8 +276,7 @@ static void page_rows(struct list *l, const struct rows_source *source, const st
 		add_files(l, a, directory);
 	add_evidence(l, a);
 	add_changes(l, a, directory);
-	snprintf(l->summary, sizeof l->summary, "%s",
-		a->host->down ? "its host is down" : finding_state_name(application_state(a)));
+	snprintf(l->summary, sizeof l->summary, "%s", describe_state(a));
 }
 
 const struct rows_source rows_application = {

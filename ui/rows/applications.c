@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "model/application.h"
@@ -36,17 +37,21 @@ static void add_row(struct list *l, const struct table_part *p, const struct row
 static void table_rows(
 	struct list *l, const struct rows_source *source, const struct rows_input *in)
 {
-	size_t wrong = 0;
+	size_t wrong = 0, unsaved = 0;
 
 	(void)source;
 	applications_table(&l->table, in->snap, in->about ? in->about->host : NULL);
 	for (size_t i = 0; i < l->table.row_count; i++) {
 		add_row(l, l->table.rows[i], in);
 		wrong += finding_state_is_problem(l->rows[i].state);
+		unsaved += l->rows[i].state == FINDING_SUGGESTION;
 	}
 	list_sort_worst(l);
 	if (wrong)
 		snprintf(l->summary, sizeof l->summary, "%zu of %zu not ok", wrong, l->row_count);
+	if (unsaved)
+		snprintf(l->summary + strlen(l->summary), sizeof l->summary - strlen(l->summary),
+			"%s%zu with unsaved data", wrong ? ", " : "", unsaved);
 }
 
 const struct rows_source rows_applications = {
