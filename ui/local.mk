@@ -116,5 +116,6 @@ libui_a_SOURCES = \
 	ui/widget/plot.c ui/widget/plot.h \
 	ui/widget/reviewtext.c ui/widget/reviewtext.h \
 	ui/widget/sieve.c ui/widget/sieve.h \
+	ui/widget/step_heading.c ui/widget/step_heading.h \
 	ui/widget/text.c ui/widget/text.h \
 	ui/widget/widget.c ui/widget/widget.h

@@ -149,7 +149,7 @@ approval='type why;next-field;type 2 changes;confirm'
 
 @test "on a phone, a row takes two lines" {
 	offer vim
-	run_cockpit 45x24 "wait-for operator;review-updates;wait-for [x] vim  1 → 3;wait-for you have read all"
+	run_cockpit 45x24 "wait-for operator;review-updates;wait-for [x] vim  1 → 3;wait-for A applies"
 	has "$(grep -A1 vim "$tmp/screen" | tail -n 1)" "security; a, b"
 }
 

@@ -99,6 +99,7 @@ UNIT_TESTS = \
 	tests/unit/ui/term/test_canvas \
 	tests/unit/ui/term/test_theme \
 	tests/unit/ui/widget/test_filter \
+	tests/unit/ui/widget/test_step_heading \
 	tests/unit/ui/test_settings \
 	tests/unit/ui/test_watch
 check_PROGRAMS += $(UNIT_TESTS)

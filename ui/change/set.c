@@ -504,6 +504,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	else if (!p->text.end_seen && text_unseen(&p->text, &first, &last))
 		buf_addf(out, "read all of it first: press %s",
 			first <= p->text.top ? "page-up" : "page-down");
+	else if (p->set.window && a->now.w < SET_WIDE)
+		buf_adds(out, "all is read: A applies now, W in window");
 	else
 		buf_addf(out, "you have read all of it; A applies it now%s",
 			p->set.window ? ", W in the window" : "");

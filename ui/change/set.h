@@ -10,6 +10,8 @@
 #include "ui/app/app.h"
 #include "ui/widget/text.h"
 
+#define SET_WIDE 76 /* columns from which the frame has room for the next window */
+
 /* A place where the cursor stops. With neither a row nor a member, it is the choice of a rollback.
  */
 struct set_stop {

@@ -164,8 +164,11 @@ static void add_review(struct set_page *p)
 {
 	const struct condensed *c = &p->set.text;
 	CLEANUP_FREE char *rollback = set_explain_rollback(&p->set);
+	CLEANUP_FREE char *when = review_window_text(p->set.window);
 	struct text *t = &p->text;
 
+	if (when && t->measure->w < SET_WIDE)
+		text_addf(t, AS_DIM, " next window %s\n", when);
 	if (p->queued)
 		text_addf(t, AS_STRONG, " %zu other%s approved already, and queued\n", p->queued,
 			p->queued == 1 ? " is" : "s are");
@@ -413,7 +416,7 @@ void set_text_draw(struct app *a, struct set_page *p, struct draw *d, struct rec
 	if (p->has_rows && p->set.members)
 		set_text_count(&title, p);
 	f.title = title.len ? buf_str(&title) : "Updates";
-	f.right = at.w >= 76 ? right : nullptr;
+	f.right = at.w >= SET_WIDE ? right : nullptr;
 	d->c->cursor_x = -1;
 	text_draw_framed(t, d, at, &f);
 	if (!focus || !p->stop_count)

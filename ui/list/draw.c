@@ -15,7 +15,7 @@ struct widths {
 
 static void measure(struct list *l, const struct canvas *c, int w, struct widths *out)
 {
-	int most = l->clock ? w / 5 : w * 2 / 5;
+	int most = l->clock ? w / 4 : w * 2 / 5;
 
 	for (size_t i = 0; !l->measured && i < l->row_count; i++) {
 		const struct row *r = &l->rows[i];
@@ -29,6 +29,14 @@ static void measure(struct list *l, const struct canvas *c, int w, struct widths
 	*out = (struct widths){.name = l->name_cells, .age = l->has_age && !l->clock ? 4 : 0};
 	if (l->has_text && out->name > most) /* limit the name column only if text follows it */
 		out->name = most;
+}
+
+/* True if a row without an age can leave the place of that empty, and so line up with others. */
+static bool has_room(const struct row *r, const struct canvas *c, int room)
+{
+	return (r->text ? canvas_cells(c, r->text) : 0) +
+		       (str_empty(r->right) ? 0 : canvas_cells(c, r->right) + 1) <=
+	       room;
 }
 
 static void draw_row(
@@ -47,7 +55,7 @@ static void draw_row(
 		draw_age_text(d, age, sizeof age, r->age_ms);
 		canvas_right(c, x, y, limit, r->stale ? AS_STALE : AS_AGE, age);
 	}
-	if (w->age && r->key && !(r->meters && str_empty(r->right)))
+	if (w->age && r->key && (r->age_ms || has_room(r, c, limit - w->age - x - w->name - 3)))
 		limit -= w->age + 1;
 	if (r->right && r->right[0])
 		limit = canvas_right(c, x, y, limit, AS_DIM, r->right) - 1;

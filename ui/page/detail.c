@@ -161,8 +161,31 @@ static void add_values(
 			continue;
 		strs_add(&shown, c->name);
 		table_format(&text, c->unit, &v, d->now_ms);
+		if (c->unit == UNIT_TIME && !v.len && v.number * 1000 <= (double)d->now_ms)
+			buf_adds(&text, " ago");
+		if (c->unit == UNIT_DAYS)
+			buf_adds(&text, "  up to today: ■ saved, · not");
+		if (str_eq(c->name, "24h"))
+			buf_adds(&text, "  ■ up, x down, · not watched");
 		detail_pair(t, c->name, AS_TEXT, buf_str(&text));
 	}
+}
+
+/* For an item that is kept in a repository, say which, and what the test of that has shown. */
+static void add_repository(struct text *t, struct draw *d, const struct snapshot *s,
+	const struct finding *f, const struct finding_item *item)
+{
+	const struct finding *test = snapshot_finding(s, f->host, "backup-test");
+	struct value v = values_find(item->values, "repository");
+	CLEANUP_FREE char *name = v.len ? xstrndup(v.text, v.len) : NULL, *result = NULL;
+
+	if (!name || str_eq(f->check, "backup-test"))
+		return;
+	for (size_t i = 0; test && i < test->item_count; i++)
+		if (!result && str_eq(test->items[i].name, name))
+			result = localize_times(test->items[i].text, d->now_ms);
+	detail_pair(t, "where", AS_TEXT, name);
+	detail_pair(t, "test", AS_TEXT, result ? result : "no restore from there is known");
 }
 
 /* Add an item's text and values; false if the finding has no such item. */
@@ -184,6 +207,8 @@ static bool add_item(
 		add_localized(t, d, 3, AS_STRONG, text);
 		if (c)
 			add_values(t, d, &c->columns, it);
+		if (c && c->pane == PANE_BACKUPS)
+			add_repository(t, d, a->snap, f, it);
 		return true;
 	}
 	return false;
@@ -331,6 +356,8 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 {
 	const struct snap_check *c = snapshot_check(a->snap, f->check);
 	const struct snap_proposal *change = snapshot_change_before(a->snap, f);
+	CLEANUP_FREE char *check =
+		c && c->title ? xasprintf("%s (%s)", f->check, c->title) : xstrdup(f->check);
 	char text[64];
 	bool stale = f->at_ms && finding_is_stale(f, d->now_ms);
 
@@ -338,9 +365,7 @@ void detail_finding(struct app *a, struct text *t, struct draw *d, const struct 
 	add_silences(a, t, f->host, f->check);
 	detail_notes(a, t, f->host, f->check);
 	detail_pair(t, "host", AS_TEXT, f->host);
-	detail_pair(t, "check", AS_TEXT, f->check);
-	if (c && c->title)
-		detail_pair(t, "", AS_DIM, c->title);
+	detail_pair(t, "check", AS_TEXT, check);
 	detail_age(t, d, "since", f->since_ms, "");
 	snprintf(text, sizeof text, "%s", stale ? " (stale)" : "");
 	detail_age(t, d, "checked", f->at_ms, text);
@@ -452,7 +477,7 @@ static void add_pane_items(struct text *t, struct draw *d, const struct snapshot
 
 static void add_subject(struct app *a, struct text *t, struct draw *d, const struct subject *about)
 {
-	if (about->list && about->hosts) {
+	if (subject_is_shared(about)) {
 		const struct finding *f = snapshot_finding(a->snap, about->host, about->check);
 
 		if (f)
@@ -501,7 +526,7 @@ static void add_row(struct text *t, struct draw *d, const struct row *r)
 
 void detail_title(const struct subject *about, char *out, size_t size)
 {
-	bool is_shared = about->list && about->hosts;
+	bool is_shared = subject_is_shared(about);
 	const char *name = is_shared	     ? about->name
 			   : about->proposal ? about->proposal
 			   : about->host     ? about->host

@@ -163,11 +163,10 @@ static void finding_crumb(void *state, struct buf *out)
 static void finding_status(struct app *a, void *state, struct buf *out)
 {
 	const struct finding_page *p = state;
+	CLEANUP_FREE char *summary = localize_times(p->finding.summary, app_now(a));
 
-	(void)a;
 	if (p->found && p->finding.summary)
-		buf_addf(
-			out, "%s on %s: %s", p->finding.check, p->finding.host, p->finding.summary);
+		buf_addf(out, "%s on %s: %s", p->finding.check, p->finding.host, summary);
 }
 
 const struct page_class page_finding = {

@@ -171,6 +171,10 @@ static const char *brief_of(const struct row *r, const struct finding_item *test
 		return NULL;
 	if (values_find(r->ref.item->values, "late").number > 0)
 		return "too old";
+	/* Data that a backup covers names its place, as WHERE does. */
+	if (r->state == FINDING_OK && is_text(value_of(r, "backed_up"), "yes") && is_saved(r) &&
+		!value_of(r, "days").len && is_text(value_of(r, "by"), "dump"))
+		return "as a dump";
 	/* An unread dump is ok, and says so. */
 	if (r->state != FINDING_OK || !value_of(r, "days").len ||
 		(str_eq(r->ref.finding->check, "dumps") && !value_of(r, "verified").len))

@@ -64,8 +64,11 @@ static void add_section(
 		for (size_t i = shown; i < n; i++) {
 			const struct row *r = list_at(from, i);
 
-			strs_addf(&names, "%s %s", finding_state_sign(r->state, false),
-				r->subject.item ? r->subject.item : r->text);
+			if (r->subject.item)
+				strs_addf(&names, "%s %s", finding_state_sign(r->state, false),
+					r->subject.item);
+			else
+				strs_add(&names, r->text);
 			show_state(rest, r->state);
 		}
 		*rest->name = '\0';
@@ -352,7 +355,10 @@ static void add_updates(struct list *l, const struct snap_host *h, size_t most)
 		const struct finding *f = &s->findings[i];
 
 		if (s->check_of[i] && str_eq(s->check_of[i]->view, rows_updates.name) && f->summary)
-			show_state(rows_add_link(&summaries, f->check, xstrdup(f->summary), all),
+			show_state(rows_add_link(&summaries, f->check,
+					   xasprintf("%s%s%s", f->expired ? f->check : "",
+						   f->expired ? ": " : "", f->summary),
+					   all),
 				f->state);
 	}
 	add_section(l, rows_updates.title, open.row_count ? &open : &summaries, most, all);

@@ -8,6 +8,7 @@
 #include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 #include "ui/widget/difftext.h"
+#include "ui/widget/step_heading.h"
 
 #define VALUE_COLUMN 10
 
@@ -61,15 +62,16 @@ static void add_counts(struct text *t, const struct review_line *l, const struct
 }
 
 /* Add the review's heading at line i, with a note if there is room. Return the lines consumed. */
-static size_t add_head(struct text *t, const struct review *v, size_t i)
+static size_t add_head(struct text *t, const struct review *v, size_t i, bool is_exact)
 {
 	const struct review_line *l = &v->lines[i];
+	CLEANUP_FREE char *words = is_exact ? NULL : step_heading(l->text);
 	bool joins;
 
 	text_last(t)->mark = true;
 	text_add(t, AS_HEAD, "── ");
 	t->indent = t->column;
-	text_words(t, AS_HEAD, l->text);
+	text_words(t, AS_HEAD, words ? words : l->text);
 	add_counts(t, l, v->lines + v->line_count);
 	joins = i + 1 < v->line_count && l[1].type == REVIEW_NOTE &&
 		t->column + 2 + canvas_cells(t->measure, l[1].text) <= t->wrap;
@@ -131,7 +133,8 @@ static bool add_folded(
 		else if (review_value(l))
 			used = add_pair(t, &v, i, how->now_ms);
 		else
-			used = l->type == REVIEW_HEAD ? add_head(t, &v, i) : add_line(t, l);
+			used = l->type == REVIEW_HEAD ? add_head(t, &v, i, how->details)
+						      : add_line(t, l);
 	}
 	return folds;
 }

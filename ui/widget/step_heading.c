@@ -1,0 +1,85 @@
+#include "config.h"
+
+#include "ui/widget/step_heading.h"
+
+#include <string.h>
+
+#include "base/buf.h"
+#include "base/mem.h"
+#include "base/strs.h"
+
+enum { TYPE, VERB, OBJECT, FIRST_PARAM };
+
+static const char *const phrases[][2] = {
+	{"package upgrade all", "upgrade all packages"},
+	{"package upgrade security", "install the security updates"},
+	{"package full-upgrade all", "fully upgrade all packages"},
+	{"package refresh all", "refresh the package lists"},
+	{"reboot host if-needed", "reboot if that is needed"},
+};
+
+/* Append what the first three words say. False if there is no better way to say it. */
+static bool add_action(struct buf *out, char *const *w)
+{
+	static const char *const nouns[] = {"file", "unit", "container", "package", nullptr};
+	CLEANUP_FREE char *start = xasprintf("%s %s %s", w[TYPE], w[VERB], w[OBJECT]);
+
+	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+		if (str_eq(start, phrases[i][0])) {
+			buf_adds(out, phrases[i][1]);
+			return true;
+		}
+	if (str_in(w[TYPE], nouns))
+		buf_addf(out, "%s %s %s", w[VERB], w[TYPE], w[OBJECT]);
+	else if (str_starts(start, "compose update ") || str_starts(start, "compose patch "))
+		buf_addf(out, "%s %s", w[VERB], w[OBJECT]);
+	else
+		return false;
+	return true;
+}
+
+/* Append a list of images with commas between them, without their digests. */
+static void add_images(struct buf *out, const char *list)
+{
+	for (; *list; list += strcspn(list, ","), list += *list == ',') {
+		buf_add(out, list, strcspn(list, "@,"));
+		buf_adds(out, strchr(list, ',') ? ", " : "");
+	}
+}
+
+static bool add_params(struct buf *out, const struct strs *words)
+{
+	CLEANUP(buf_finish) struct buf rest = {};
+
+	for (size_t i = FIRST_PARAM; i < words->n; i++) {
+		char *name = words->v[i], *value = strchr(name, '=');
+
+		if (!value)
+			return false;
+		*value++ = '\0';
+		if (str_eq(words->v[TYPE], "compose") &&
+			(str_eq(name, "from") || str_eq(name, "to"))) {
+			buf_addf(out, " %s ", name);
+			add_images(out, value);
+		} else if (!str_eq(words->v[TYPE], "package") || !str_eq(name, "offer")) {
+			buf_addf(&rest, "%s%s %s", rest.len ? ", " : " (", name, value);
+		}
+	}
+	buf_addf(out, "%s%s", buf_str(&rest), rest.len ? ")" : "");
+	return true;
+}
+
+char *step_heading(const char *heading)
+{
+	const char *number_end = strstr(heading, ". "), *colon = strstr(heading, ": ");
+	CLEANUP(strs_finish) struct strs words = {};
+	CLEANUP(buf_finish) struct buf out = {};
+
+	if (!colon || !number_end || number_end > colon)
+		return xstrdup(heading);
+	buf_add(&out, heading, (size_t)(colon + 2 - heading));
+	strs_split(&words, colon + 2, ' ');
+	return words.n >= FIRST_PARAM && add_action(&out, words.v) && add_params(&out, &words)
+		       ? buf_take(&out)
+		       : xstrdup(heading);
+}
