@@ -248,8 +248,8 @@ scenes:
       Id=ssh.service\nActiveState=active\nSubState=running\nUnitFileState=enabled\n"
     restic.snapshots@%2Fmnt%2Frestic.out: |
       [
-      ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]},
-       {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"]}]
+      ${repeat 13} {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"], "summary": {"total_files_processed": 7, "total_bytes_processed": 337477021}},
+       {"time": "${daily 2h}Z", "hostname": "${host}", "paths": ["/var/backups"], "summary": {"total_files_processed": 7, "total_bytes_processed": 337477021}}]
   dns1:
     backup-coverage.data.out: "type=host\nsystem=Debian 13\nmacs=bc:24:11:5e:01:01\n"
   dns2:
@@ -259,16 +259,22 @@ scenes:
   docs:
     compose.projects.out: |
       [{"Name": "paperless", "Status": "running(3)", "ConfigFiles": "/srv/paperless/compose.yml"},
+       {"Name": "wiki", "Status": "running(2)", "ConfigFiles": "/srv/wiki/compose.yml"},
        {"Name": "proxy", "Status": "running(1)", "ConfigFiles": "/srv/proxy/compose.yml"}]
     compose.members.out: |
       {"Name": "paperless", "State": "running", "Image": "paperless-ngx:2.19", "Project": "paperless", "Service": "web"}
       {"Name": "postgres", "State": "running", "Image": "postgres:15", "Project": "paperless", "Service": "db"}
       {"Name": "redis", "State": "running", "Image": "redis:8", "Project": "paperless", "Service": "redis"}
+      {"Name": "wiki", "State": "running", "Image": "requarks/wiki:2.5", "Project": "wiki", "Service": "web"}
+      {"Name": "wiki-db", "State": "running", "Image": "postgres:17", "Project": "wiki", "Service": "db"}
       {"Name": "caddy", "State": "running", "Image": "caddy:2.10", "Project": "proxy", "Service": "caddy"}
     services.host.out: >
       {"name": "https://docs.example.org/", "container": "caddy", "project": "proxy", "proxy": "caddy", "backend": "paperless",
       "upstream": "paperless:8000", "result": "answered", "text": "HTTP 200", "ms": "38",
       "starts": "Nov  3 06:00:00 2026 GMT", "ends": "Feb  1 06:00:00 2027 GMT", "issuer": "Example CA"}
+
+      {"name": "https://wiki.example.org/", "container": "caddy", "project": "proxy", "proxy": "caddy", "backend": "wiki",
+      "upstream": "wiki:3000", "result": "answered", "text": "HTTP 200", "ms": "21"}
     backup-coverage.data.out: |
       type=data
       searched=1
@@ -293,9 +299,28 @@ scenes:
       bytes=210000000
       oldest=1760000000
 
+      type=data
+      searched=1
+      name=volume wiki_db
+      paths=/var/lib/docker/volumes/wiki_db/_data
+      containers=wiki-db
+      engine=postgresql
+      names=wiki
+      databases=1
+      disks=sda
+      files=1100
+      bytes=90000000
+      oldest=1760000000
+
       type=host
       system=Debian 13
     backup-coverage.dumps@%2Fmnt%2Fdumps.out: |
+      type=dump
+      name=wiki-*.sql.gz
+      engine=postgresql
+      extent=all
+      at=${midnight}
+
       type=dump
       name=paperless-*.sql.gz
       engine=postgresql
@@ -307,6 +332,8 @@ scenes:
     dumps.files@%2Fmnt%2Fdumps.out: |
       ${repeat 6} complete ${midnight} 19340211 ./paperless-${daily 0h}.sql.gz
       complete ${midnight} 19340211 ./paperless-${daily 0h}.sql.gz
+      ${repeat 6} complete ${midnight} 7120455 ./wiki-${daily 0h}.sql.gz
+      complete ${midnight} 7120455 ./wiki-${daily 0h}.sql.gz
       end
     disk.df.out: |
       Filesystem Type 1024-blocks Used Available Capacity Mounted on
@@ -316,12 +343,16 @@ scenes:
       598a97b123d6   paperless-ngx:2.19            Up 3 weeks (healthy)            paperless
       c41f0d7e92ab   postgres:15                   Up 3 weeks (healthy)            postgres
       86a1b907d54b   redis:8                       Up 3 weeks                      redis
+      3b7f5a0c81de   requarks/wiki:2.5             Up 3 weeks                      wiki
+      e06d94c2b7a1   postgres:17                   Up 3 weeks (healthy)            wiki-db
       aeafa7587164   caddy:2.10                    Up 3 weeks                      caddy
     containers.usage.out: |
       uptime ${uptime}
       598a97b123d6 ${usage 1130}
       c41f0d7e92ab ${usage 90}
       86a1b907d54b ${usage 14}
+      3b7f5a0c81de ${usage 160}
+      e06d94c2b7a1 ${usage 60}
       aeafa7587164 ${usage 52}
   git:
     compose.projects.out: |
