@@ -288,9 +288,7 @@ static int by_deadline(const void *a, const void *b)
 {
 	const struct deadline *x = a, *y = b;
 
-	if (x->in_ms == y->in_ms)
-		return strcmp(x->line, y->line);
-	return x->in_ms < y->in_ms ? -1 : 1;
+	return x->in_ms == y->in_ms ? strcmp(x->line, y->line) : x->in_ms < y->in_ms ? -1 : 1;
 }
 
 static int add_deadlines(struct briefing *b, struct err *e)
@@ -305,9 +303,7 @@ static int add_deadlines(struct briefing *b, struct err *e)
 	if (rc < 0)
 		return -1;
 	if (fillings->rising.n > BRIEFING_FORECASTS) {
-		provenance_own(&b->entry,
-			"only the %d that rise fastest; `opsdeck metrics` has all",
-			BRIEFING_FORECASTS);
+		provenance_own(&b->entry, FORECASTS_CUT, BRIEFING_FORECASTS);
 		end_entry(b, 0);
 	}
 	for (size_t i = 0; i < fillings->n; i++) {
@@ -571,20 +567,6 @@ static void briefing_finish(struct briefing *b)
 		snapshot_free(b->snap);
 }
 
-/* A snapshot keeps only the latest proposals with a commit, and the latest without. A night can
- * have more. */
-static bool may_lack_changes(const struct snapshot *s, int64_t since_ms)
-{
-	bool has_newer[2] = {}, has_older[2] = {};
-
-	for (const struct snap_proposal *p = s->proposals;
-		p && p < s->proposals + s->proposal_count; p++)
-		if (proposal_state_is_final(p->state))
-			(p->moved_ms > since_ms ? has_newer : has_older)[p->commit != NULL] = true;
-	return s->proposals_omitted &&
-	       ((has_newer[0] && !has_older[0]) || (has_newer[1] && !has_older[1]));
-}
-
 int briefing_make(
 	struct message *out, struct reader *r, const struct briefing_spec *spec, struct err *e)
 {
@@ -593,9 +575,8 @@ int briefing_make(
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	*out = (struct message){.type = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
-	if (!b.snap && reader_snapshot(r, &b.snap, e))
-		return -1;
-	if (may_lack_changes(b.snap, spec->since_ms) && reader_all_proposals(r, b.snap, e))
+	if ((!b.snap && reader_snapshot(r, &b.snap, e)) ||
+		reader_proposals_since(r, b.snap, spec->since_ms, e))
 		return -1;
 	summary_update(b.snap, spec->now_ms);
 	if (write_sections(&text, &b, e))

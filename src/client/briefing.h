@@ -19,7 +19,8 @@ struct snapshot;
 
 #define BRIEFING_AHEAD_MS ((int64_t)14 * 86400000)
 #define BRIEFING_FORECASTS 200 /* how many findings get a forecast: those that rise fastest */
-#define BRIEFING_MAX 4000      /* maximum bytes of a briefing, for any number of hosts */
+#define FORECASTS_CUT "only the %d that rise fastest; `opsdeck metrics` has all"
+#define BRIEFING_MAX 4000 /* maximum bytes of a briefing, for any number of hosts */
 
 /* Forecasts of when metrics reach their limit. They are slow, and so are computed in steps. */
 struct fillings {

@@ -32,6 +32,7 @@ struct past_entry {
 void past_entry_finish(struct past_entry *x);
 
 #define PAST_HINTS_MAX 3
+#define PAST_SITE_PROPOSALS 1000 /* how many proposals a site shares with others */
 
 struct past_scope {
 	const char *host, *check; /* NULL for all. Commits are not limited by these. */

@@ -8,8 +8,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/pending_decisions.h"
-#include "store/read.h"
-#include "store/sites/record.h"
+#include "store/past.h"
 #include "ui/rows/rows.h"
 
 #define ROWS_MAX 500 /* maximum number of audit rows that the cockpit shows */
@@ -253,7 +252,7 @@ static void proposal_rows(
 
 bool rows_lack_site_proposals(const struct snapshot *s)
 {
-	return s->mirror && s->proposal_count + s->proposals_omitted >= RECORD_PROPOSALS_MAX;
+	return s->mirror && s->proposal_count + s->proposals_omitted >= PAST_SITE_PROPOSALS;
 }
 
 static void proposal_summary(

@@ -48,3 +48,22 @@ int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs 
 		" GROUP BY host, check_name ORDER BY rise DESC LIMIT ?",
 		DB_ARGS(db_int(since_ms / 1000), db_int((int64_t)limit)), e);
 }
+
+/* A snapshot keeps only the latest proposals with a commit, and the latest without. A night can
+ * have more. */
+static bool may_lack_changes(const struct snapshot *s, int64_t since_ms)
+{
+	bool has_newer[2] = {}, has_older[2] = {};
+
+	for (const struct snap_proposal *p = s->proposals;
+		p && p < s->proposals + s->proposal_count; p++)
+		if (proposal_state_is_final(p->state))
+			(p->moved_ms > since_ms ? has_newer : has_older)[p->commit != NULL] = true;
+	return s->proposals_omitted &&
+	       ((has_newer[0] && !has_older[0]) || (has_newer[1] && !has_older[1]));
+}
+
+int reader_proposals_since(struct reader *r, struct snapshot *s, int64_t since_ms, struct err *e)
+{
+	return may_lack_changes(s, since_ms) ? reader_all_proposals(r, s, e) : 0;
+}

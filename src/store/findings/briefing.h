@@ -14,6 +14,7 @@
 #include "model/finding/finding.h"
 
 struct reader;
+struct snapshot;
 
 /*
  * The findings that recovered after since_ms and are ok now, with their last bad state and summary.
@@ -29,5 +30,8 @@ int reader_recovered(struct reader *r, int64_t since_ms, struct finding **out, s
  */
 int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs *out,
 	struct err *e) WARN_UNUSED;
+/* Make sure that the snapshot has every proposal that has moved since this time. */
+int reader_proposals_since(
+	struct reader *r, struct snapshot *s, int64_t since_ms, struct err *e) WARN_UNUSED;
 
 #endif

@@ -14,6 +14,7 @@
 #include "base/codec/json.h"
 #include "store/findings/pack.h"
 #include "store/internal.h"
+#include "store/past.h"
 
 #define BATCH_BYTES ((size_t)1 << 20)
 #define POINT_HOSTS 200 /* maximum hosts per call of export_points */
@@ -133,7 +134,7 @@ static int add_proposals(struct export_set *x, struct db *d, int64_t *hash, stru
 		    " AND kind='finding') FROM proposal WHERE n IN (SELECT n FROM proposal"
 		    " ORDER BY state IN ('proposed', 'outdated', 'approved') DESC, n DESC LIMIT ?)"
 		    " ORDER BY n DESC",
-		    RECORD_PROPOSALS_MAX, e) != 0)
+		    PAST_SITE_PROPOSALS, e) != 0)
 		return -1;
 	for (size_t i = 0; i < x->batch_count; i++)
 		buf_add(&all, x->batches[i].json.data, x->batches[i].json.len);

@@ -28,8 +28,7 @@ enum record_field_type {
 };
 
 #define RECORD_FIELDS_MAX 20
-#define RECORD_PROPOSALS_MAX 1000 /* how many proposals a site shares, those that wait first */
-#define RECORD_TEXT_MAX 250000	  /* maximum characters of a field; exports cut at as many bytes */
+#define RECORD_TEXT_MAX 250000 /* maximum characters of a field; exports cut at as many bytes */
 
 struct record_row {
 	const char *name;
