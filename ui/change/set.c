@@ -492,6 +492,8 @@ static void status(struct app *a, void *state, struct buf *out)
 
 	if (p->follows)
 		sum_up_progress(a, p, out);
+	else if (p->is_stored && due)
+		buf_addf(out, "reading the last reviews: %zu to go", due);
 	else if (p->is_stored)
 		buf_addf(out, "the last reviews; %s",
 			app_forbidden(a, DO_REVIEW) ? app_forbidden(a, DO_REVIEW) : "");
