@@ -288,9 +288,7 @@ static int by_deadline(const void *a, const void *b)
 {
 	const struct deadline *x = a, *y = b;
 
-	if (x->in_ms == y->in_ms)
-		return strcmp(x->line, y->line);
-	return x->in_ms < y->in_ms ? -1 : 1;
+	return x->in_ms == y->in_ms ? strcmp(x->line, y->line) : x->in_ms < y->in_ms ? -1 : 1;
 }
 
 static int add_deadlines(struct briefing *b, struct err *e)
@@ -304,6 +302,10 @@ static int add_deadlines(struct briefing *b, struct err *e)
 		;
 	if (rc < 0)
 		return -1;
+	if (fillings->rising.n > BRIEFING_FORECASTS) {
+		provenance_own(&b->entry, FORECASTS_CUT, BRIEFING_FORECASTS);
+		end_entry(b, 0);
+	}
 	for (size_t i = 0; i < fillings->n; i++) {
 		const struct filling *x = &fillings->v[i];
 		const struct finding *f = snapshot_finding(b->snap, x->host, x->check);
@@ -494,19 +496,20 @@ static int add_unattended(struct briefing *b, struct err *e)
 static const struct {
 	const char *title;
 	int (*add)(struct briefing *b, struct err *e);
+	const char *command; /* it shows what the section leaves out */
 } sections[] = {
-	{"Attention", add_attention},
-	{"Open problems", add_open_problems},
-	{"Came and went", add_recovered},
-	{"Within 14 days", add_deadlines},
-	{"Exceptions that end", add_ending_exceptions},
-	{"Updates that did not run", add_returned_updates},
-	{"Proposals that wait", add_waiting},
-	{"Ran unattended", add_unattended},
+	{"Attention", add_attention, "status"},
+	{"Open problems", add_open_problems, "status"},
+	{"Came and went", add_recovered, "history"},
+	{"Within 14 days", add_deadlines, "metrics"},
+	{"Exceptions that end", add_ending_exceptions, "get silences"},
+	{"Updates that did not run", add_returned_updates, "get updates"},
+	{"Proposals that wait", add_waiting, "proposal list"},
+	{"Ran unattended", add_unattended, "proposal list --all"},
 };
 
 #define SECTION_COUNT (sizeof sections / sizeof *sections)
-#define SECTION_FRAME 60 /* bytes for a section's heading and its "and N more" line */
+#define SECTION_FRAME 90 /* bytes for a section's heading and its "and N more" line */
 
 static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 {
@@ -523,7 +526,8 @@ static int write_sections(struct buf *out, struct briefing *b, struct err *e)
 			buf_addf(out, "%s%s (%zu)\n%s", out->len ? "\n" : "", sections[i].title,
 				b->shown + b->omitted, buf_str(&b->lines));
 		if (b->omitted)
-			provenance_own(out, "and %zu more", b->omitted);
+			provenance_own(
+				out, "and %zu more: `opsdeck %s`", b->omitted, sections[i].command);
 	}
 	if (!out->len)
 		provenance_own(out, "Nothing needs your attention.");
@@ -571,7 +575,8 @@ int briefing_make(
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	*out = (struct message){.type = MESSAGE_BRIEFING, .at_ms = spec->now_ms};
-	if (!b.snap && reader_snapshot(r, &b.snap, e))
+	if ((!b.snap && reader_snapshot(r, &b.snap, e)) ||
+		reader_proposals_since(r, b.snap, spec->since_ms, e))
 		return -1;
 	summary_update(b.snap, spec->now_ms);
 	if (write_sections(&text, &b, e))

@@ -492,6 +492,8 @@ static void status(struct app *a, void *state, struct buf *out)
 
 	if (p->follows)
 		sum_up_progress(a, p, out);
+	else if (p->is_stored && due)
+		buf_addf(out, "reading the last reviews: %zu to go", due);
 	else if (p->is_stored)
 		buf_addf(out, "the last reviews; %s",
 			app_forbidden(a, DO_REVIEW) ? app_forbidden(a, DO_REVIEW) : "");
@@ -504,6 +506,8 @@ static void status(struct app *a, void *state, struct buf *out)
 	else if (!p->text.end_seen && text_unseen(&p->text, &first, &last))
 		buf_addf(out, "read all of it first: press %s",
 			first <= p->text.top ? "page-up" : "page-down");
+	else if (p->set.window && a->now.w < SET_WIDE)
+		buf_adds(out, "all is read: A applies now, W in window");
 	else
 		buf_addf(out, "you have read all of it; A applies it now%s",
 			p->set.window ? ", W in the window" : "");
