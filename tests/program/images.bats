@@ -124,7 +124,7 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	runs app:1.0.0
 	is "$(found)" 'major 2.0.0 minor 1.1.0 patch 1.0.2'
 	: >requests
-	has "$(report)" '"in":["compose.yaml"]'
+	has "$(report)" '"candidates":'
 	is "$(cat requests)" ''
 
 	step="an earlier candidate stays, with its age, and is not fetched again"

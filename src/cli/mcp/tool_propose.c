@@ -167,8 +167,8 @@ static void add_types(struct buf *out)
 
 const struct agent_tool tool_propose = {
 	.name = "propose",
-	.help = "Propose a change. If the operator approves it, opsdeck applies it, "
-		"verifies it and commits it, or rolls it back if that fails. Prefer the steps that "
+	.help = "Propose a change. Once approved, it is applied, verified and committed, or rolled "
+		"back. Prefer the steps that "
 		"finding and boundary offer.",
 	.args =
 		{
@@ -194,7 +194,7 @@ const struct agent_tool tool_propose = {
 				.help = "steps to run on failure, each only if the step that it "
 					"undoes has begun on the same host. With several steps, "
 					"add undoes: WORDS that only that step has"},
-			{.name = "runbook", .help = "name of the runbook that you follow"},
+			{.name = "runbook", .help = "the runbook that you follow"},
 			{.name = "what_changed", .help = "after a rejection: what has changed"},
 			{.name = "expires", .help = "such as 12h"},
 			{.name = "try",
