@@ -19,12 +19,12 @@
 
 #define KNOWN_HOSTS_MAX ((size_t)4 << 20)
 
-/* Copy the targets of a plan's steps, keeping only the fields that an approval depends on. */
+/* Copy the targets of a plan's steps, keeping only what an approval and its commit depend on. */
 static struct target *copy_targets(const struct target *targets, size_t n)
 {
 	struct target *copy = xcalloc(n + 1, sizeof *copy);
 
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n; i++) {
 		copy[i] = (struct target){.host = xstrdup(targets[i].host),
 			.object = xstrdup(targets[i].object),
 			.state = xstrdup(targets[i].state),
@@ -37,6 +37,9 @@ static struct target *copy_targets(const struct target *targets, size_t n)
 			.access = targets[i].access,
 			.revertible = targets[i].revertible,
 			.revert = xstrdup(targets[i].revert)};
+		strmap_copy(&copy[i].old_hashes, &targets[i].old_hashes);
+		strmap_copy(&copy[i].new_texts, &targets[i].new_texts);
+	}
 	return copy;
 }
 
