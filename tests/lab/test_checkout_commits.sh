@@ -37,17 +37,17 @@ broken=$(image_proposal 'stacks: Update plain')
 approve_updates 3
 same "$(proposal_state "$broken") $(subject)" 'rolled-back Let default manage the network' "the last change, and the checkout"
 same "$(on_docker versions)" '8 1.0.0 3 1.0.1 1 store' "the versions"
-same "$(on docker1 cat $top/plain/data/rows) $(greeting)" 'first greeting hello' "the data and the mounted file"
+same "$(on docker1 cat "$top"/plain/data/rows) $(greeting)" 'first greeting hello' "the data and the mounted file"
 is_left_alone "three commits"
 find_image_updates
 lacks "$(deck max proposal list)" 'waiting.*stacks' "the proposals after a failure"
 
 say "its fix comes with it, and a private file stays so"
-on docker1 chmod 640 $top/plain/site.conf
+on docker1 chmod 640 "$top"/plain/site.conf
 push 'Take the patch instead' 'sed -i 2s/2.0.0/1.0.1/ plain/compose.yaml'
 take '2 commits, up to Take the patch'
-same "$(on_docker 'version_of plain-app-1') $(greeting) $(on docker1 stat -c %a $top/plain/site.conf)" '1.0.1 greeting hi 640' "the project"
-on docker1 chmod 644 $top/plain/site.conf
+same "$(on_docker 'version_of plain-app-1') $(greeting) $(on docker1 stat -c %a "$top"/plain/site.conf)" '1.0.1 greeting hi 640' "the project"
+on docker1 chmod 644 "$top"/plain/site.conf
 
 say "a mounted file takes effect, and a revert takes it back"
 push 'Be polite' 'echo greeting welcome >plain/site.conf'
@@ -73,13 +73,13 @@ say "a commit overwrites no ignored file"
 push 'Add a sample' 'echo PASSWORD=sample >ignored/.env'
 find_image_updates
 holds "$(rows)" 'held back: ignored/.env is not committed there' "the updates"
-holds "$(on docker1 cat $top/ignored/.env)" hunter-in-env "the ignored file"
+holds "$(on docker1 cat "$top"/ignored/.env)" hunter-in-env "the ignored file"
 push 'Take the sample out again' 'rm ignored/.env'
 find_image_updates
 lacks "$(rows)" 'held back' "the updates after a fix"
 
 say "git does not run where a container can write its settings"
-on docker1 docker create --network none -v $top:/stacks "$registry/store:1" >/dev/null
+on docker1 docker create --network none -v "$top":/stacks "$registry/store:1" >/dev/null
 find_image_updates
 holds "$(rows)" "held back: the container .* can write to $top/.git" "the updates"
 say "done"

@@ -19,7 +19,7 @@ log=$(on_docker "git_there log --format='%an, %cn: %s' origin/main..")
 same "$(wc -l <<<"$log")" 9 "the commits that are not pushed ($log)"
 holds "$log" 'opsdeck, Max: photos: server 1.0.0 to 1.0.1, worker 1.0.0 to 1.0.1' "the commits"
 same "$(on_docker "git_there diff --shortstat origin/main HEAD")" ' 9 files changed, 10 insertions(+), 10 deletions(-)' "the edits"
-same "$(on docker1 stat -c '%U %a' $top/ignored/.env)" 'max 600' "the ignored file"
+same "$(on docker1 stat -c '%U %a' "$top"/ignored/.env)" 'max 600' "the ignored file"
 lacks "$(ops_git log -p main; on_docker 'git_there log -p')" hunter-in-env "the histories"
 
 say "a revert is committed too"
@@ -36,15 +36,15 @@ update() { echo "compose: $top/$1, do: update, in: $2, stays: 1s, from: '$regist
 say "a failed update is not committed"
 on_docker 'publish left:1.0.2 two'
 before=$(on_docker 'git_there rev-parse HEAD')
-verify="verify: [{command: [/bin/false], host: docker1}]" propose_steps "$(update left $top/.env 1.0.1 1.0.2)"
+verify="verify: [{command: [/bin/false], host: docker1}]" propose_steps "$(update left "$top"/.env 1.0.1 1.0.2)"
 approve "$id" 'docker1 as myself' >/dev/null 2>&1 || true
 same "$(proposal_state "$id") $(on_docker 'git_there rev-parse HEAD')" "rolled-back $before" "the state and the last commit"
 
 say "only its own commits are pushed"
-with_permit "$(update left $top/.env 1.0.1 1.0.2), push: 'yes'"
+with_permit "$(update left "$top"/.env 1.0.1 1.0.2), push: 'yes'"
 same "$(on_docker 'git_there rev-list --count origin/main..')" 0 "the commits that are not pushed ($said)"
 on_docker 'git_there commit -q --allow-empty --only -m "Not for others yet"'
-with_permit "$(update left $top/.env 1.0.2 1.0.1), push: 'yes'"
+with_permit "$(update left "$top"/.env 1.0.2 1.0.1), push: 'yes'"
 holds "$(deck max proposal list --all)" 'NOT PUSHED, since the branch has other commits' "the outcome"
 same "$(on_docker 'git_there rev-list --count origin/main..')" 2 "the commits that are not pushed"
 is_left_alone "a revert, a rollback and a push"

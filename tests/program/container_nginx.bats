@@ -60,6 +60,7 @@ setup()
 	is "stale: $(call nginx_master)" 'stale: '
 }
 
+# shellcheck disable=SC2016 # code for sh
 @test "an error after the syntax stops the restart, unless it is one of rights" {
 	process 10 1 '0 0 0 0' nginx
 	echo '0 0 4294967295' >"$tmp/proc/10/gid_map"
