@@ -45,7 +45,7 @@ with_permit "$(update left "$top"/.env 1.0.1 1.0.2), push: 'yes'"
 same "$(on_docker 'git_there rev-list --count origin/main..')" 0 "the commits that are not pushed ($said)"
 on_docker 'git_there commit -q --allow-empty --only -m "Not for others yet"'
 with_permit "$(update left "$top"/.env 1.0.2 1.0.1), push: 'yes'"
-holds "$(deck max proposal list --all)" 'NOT PUSHED, since the branch has other commits' "the outcome"
+holds "$(deck max proposal show "$id")" 'NOT PUSHED, since the branch has other commits' "the outcome"
 same "$(on_docker 'git_there rev-list --count origin/main..')" 2 "the commits that are not pushed"
 is_left_alone "a revert, a rollback and a push"
 
