@@ -46,7 +46,7 @@ until_true 60 "the end of the review" read_on
 say "$(screen_print)"
 
 say "the approval"
-screen_lacks Reboots
+screen_lacks 'Reboots: [^n]'
 keys A
 screen_wait 'Type "10 changes as myself"'
 type_text 'The weekly updates.'

@@ -88,7 +88,7 @@ static void preview_packages(struct buf *out, const struct host *h, const struct
 	CLEANUP(sample_finish) struct sample s = {0};
 	CLEANUP(buf_finish) struct buf state = {0}, show = {0};
 	CLEANUP(strs_finish) struct strs except = {0};
-	char name[64], from[64], to[64];
+	char name[64], from[64], to[64], update[SHA256_HEX];
 
 	for (size_t i = 0; i < words->n; i++)
 		if (str_starts(words->v[i], "except="))
@@ -103,6 +103,8 @@ static void preview_packages(struct buf *out, const struct host *h, const struct
 	if (!strstr(buf_str(&state), "linux-") && !strstr(buf_str(&state), "pve-"))
 		buf_adds(&state, "kernel unchanged\n");
 	add_facts(&show, h, "package", NULL);
+	sha256_hex(update, buf_str(&state), state.len);
+	buf_addf(&show, "revert revert all update=%.16s\n", update);
 	buf_adds(&show, "fact scripts-restart\nfact old-versions-back\nundoable");
 	add_encoded(out, "state", buf_str(&state), state.len);
 	add_encoded(out, "show", show.data, show.len);

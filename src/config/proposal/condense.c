@@ -525,6 +525,20 @@ static void write_restarts(struct condensed *c, const struct groups *all)
 			buf_str(&text));
 }
 
+/* Say that no host reboots. A proposal that is shown in full may do anything, so it forbids that.
+ */
+static void deny_reboots(struct condensed *c)
+{
+	for (size_t i = 0; i < c->part_count; i++)
+		if (!c->parts[i].host)
+			return;
+	for (size_t i = 0; i < c->lines.n; i++)
+		if (*c->lines.texts.v[i] == '0' + REBOOT)
+			return;
+	if (c->part_count)
+		review_add_key(&c->notes, topics[REBOOT].name, SAFE_TEXT, "none");
+}
+
 void condensed_close(struct condensed *c)
 {
 	CLEANUP(groups_finish) struct groups all = {0};
@@ -538,8 +552,10 @@ void condensed_close(struct condensed *c)
 	set_rows_close(&c->rows);
 	for (enum topic topic = 0; topic < TOPIC_COUNT; topic++) {
 		write_topic(c, &all, topic);
-		if (topic == REBOOT)
+		if (topic == REBOOT) {
+			deny_reboots(c);
 			write_restarts(c, &all);
+		}
 	}
 	if (c->rest_goes_on)
 		review_add_key(&c->notes, "Note", SAFE_TEXT, REVIEW_REST_GOES_ON);

@@ -39,7 +39,8 @@ enum review_type {
 #define REVIEW_CODE_COPY_SIZE "copy-size"
 /* The review of an update says this, since the approval also covers that part. */
 #define REVIEW_REST_GOES_ON                                                                        \
-	"if a package fails in the window, the others go on, unless they need you"
+	"if a package fails in the window, the others go on without it, or wait for a new "        \
+	"approval if that changes what they do"
 
 struct review_line {
 	enum review_type type;

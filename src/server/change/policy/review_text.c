@@ -251,7 +251,8 @@ void decide_review(struct review *v, const struct decide_review *in)
 		review_add_key(v, "Since", SAFE_TEXT, "%s says:", in->proposer);
 		add_prose(v, in->p->what_changed);
 	}
-	review_add_key(v, "Reason", SAFE_TEXT, "%s says:", in->proposer);
+	review_add_key(v, "Reason", SAFE_TEXT,
+		"%s says:", proposer_is_updates(in->proposer) ? "the update check" : in->proposer);
 	if (str_eq(in->proposer, PROPOSER_UPDATES))
 		review_set_code(v, REVIEW_CODE_OFFER, NULL);
 	add_prose(v, in->p->reason);

@@ -217,7 +217,10 @@ static const char *demands_typed(
 	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 
 	if (type && strs_has(&type->as_root, s->verb))
-		return "such a step can give root access";
+		return step_is(s, TYPE_COMPOSE) &&
+				       (str_eq(s->verb, "update") || str_eq(s->verb, "patch"))
+			       ? "you trust the maker: any new image could gain root on its host"
+			       : "such a step can give root access";
 	if (s->harmless)
 		return "it has something that looks like a secret";
 	if (step_is(s, TYPE_FILE) && !is_reference && s->content &&

@@ -122,6 +122,7 @@ static void three_hundred_hosts_share_their_lines(void **state)
 			"REMOVES\th7: vim 1\n"
 			"Risks\tall hosts but h7: slow\n"
 			"Risks\th7: no way back\n"
+			"Reboots\tnone\n"
 			"Adds\th7: vi 1\n");
 }
 
@@ -149,6 +150,7 @@ static void a_warning_names_the_updates_that_it_is_about(void **state)
 			"[x] y  a new build of latest  image  a\n"
 			"Risks\tall images: root\n"
 			"Risks\tx on a: big\n"
+			"Reboots\tnone\n"
 			"Adds\tx on a: db:9\n");
 }
 
@@ -161,7 +163,8 @@ static void a_row_is_ticked_if_the_review_upgrades_it(void **state)
 	add(&c, UPGRADE "-curl 1\n+curl 2\nLcurl\nLvim");
 	expect_text(&c, "[ ] curl          a\n"
 			"[x] curl  1 -> 2  a\n"
-			"[ ] vim           a\n");
+			"[ ] vim           a\n"
+			"Reboots\tnone\n");
 }
 
 static void only_routine_updates_are_condensed(void **state)
