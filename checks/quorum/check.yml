@@ -88,8 +88,8 @@ rules:
     state: warn
     say: >
       "\(.votes) of \(.expected) votes" + (if .missing == [] then "" else ", missing \(.absent | join(", "))" end)
-      + if .survives == 0 then "; it survives no further loss: without \(.fatal | join(" or ")) it stops"
-        else "" end
+      + if .survives == 0 then "; it has quorum, but survives no further loss: without \(.fatal | join(" or ")) it stops"
+        else "; it has quorum" end
   - when: .quorate == "Yes" and .votes >= .expected and .missing != []
     state: warn
     say: >

@@ -1,5 +1,5 @@
 state: warn
-summary: "2 of 3 votes, missing pve3; it survives no further loss: without pve1 or pve2 it stops"
+summary: "2 of 3 votes, missing pve3; it has quorum, but survives no further loss: without pve1 or pve2 it stops"
 items:
   - name: pve1
     state: ok

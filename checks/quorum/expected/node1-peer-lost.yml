@@ -1,5 +1,5 @@
 state: warn
-summary: "2 of 3 votes, missing node2; it survives no further loss: without node1 or the quorum device it stops"
+summary: "2 of 3 votes, missing node2; it has quorum, but survives no further loss: without node1 or the quorum device it stops"
 items:
   - name: node1
     state: ok

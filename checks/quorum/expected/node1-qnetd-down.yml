@@ -1,5 +1,5 @@
 state: warn
-summary: "2 of 3 votes; it survives no further loss: without node1 or node2 it stops; the quorum device gives no vote to node1 (no vote cast), node2 (no vote cast); the quorum device has no vote"
+summary: "2 of 3 votes; it has quorum, but survives no further loss: without node1 or node2 it stops; the quorum device gives no vote to node1 (no vote cast), node2 (no vote cast); the quorum device has no vote"
 items:
   - name: node1
     state: warn

@@ -1,5 +1,5 @@
 state: warn
-summary: "2 of 3 votes; it survives no further loss: without pve1 or pve2 it stops; the quorum device gives no vote to pve1 (daemon hangs), pve2 (daemon hangs); the quorum device has no vote"
+summary: "2 of 3 votes; it has quorum, but survives no further loss: without pve1 or pve2 it stops; the quorum device gives no vote to pve1 (daemon hangs), pve2 (daemon hangs); the quorum device has no vote"
 items:
   - name: pve1
     state: warn
