@@ -87,7 +87,7 @@ replay()
 	git add -A && git commit -qm "an estate"
 	sweep
 	row="wait-for operator;command;type containers /shop-db;key enter;wait-for shop-db-1"
-	run_cockpit 80x24 "$row;propose;wait-for container shop-db-1 on a;wait-for compose /srv/shop on a"
+	run_cockpit 80x24 "$row;propose;wait-for container shop-db-1 on a;wait-for the project /srv/shop on a"
 	run_cockpit 80x24 "$row;logs;wait-for inspect container-log shop-db-1"
 	has "$("$opsdeck" logs a compose shop)" "container-log shop-db-1"
 }

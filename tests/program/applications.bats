@@ -150,7 +150,7 @@ break_database()
 
 @test "the menu of a project acts on all of it" {
 	said=$(screen 'type /shop.example' 'key enter p' | tr -s ' ')
-	for entry in 'u up compose /srv/shop' 'r restart all containers of shop' 'e edit /srv/shop/compose.yaml' 'v variable' 'x retire shop'; do
+	for entry in 'u bring up the project /srv/shop' 'r restart all containers of shop' 'e edit /srv/shop/compose.yaml' 'v variable' 'x retire shop'; do
 		has "$said" "$entry"
 	done
 }
@@ -176,7 +176,7 @@ break_database()
 	sweep
 	sweep
 	has "$(screen "${file[@]}" | tr -s ' ')" 'r restore all drifted files of web1'
-	is "$(screen 'type :containers' 'key enter /' 'type shop-db' 'key enter enter p' | grep -c 'up  *compose /srv/shop')" 1
+	is "$(screen 'type :containers' 'key enter /' 'type shop-db' 'key enter enter p' | grep -c 'bring up  *the project /srv/shop')" 1
 }
 
 @test "a variable goes into the env file that the project was started with" {

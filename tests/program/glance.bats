@@ -73,7 +73,7 @@ two_hosts_wait()
 
 	step="a skip is for all of its hosts"
 	terminal send-keys p
-	shows "lib=2 on a, b"
+	shows "lib 2 on a, b"
 	terminal send-keys s
 	shows "updates_skip"
 	is "$("$opsdeck" proposal show P-3 | grep -c '+.*updates_skip')" 2
@@ -89,7 +89,7 @@ two_hosts_wait()
 	terminal send-keys Enter
 	shows "▲ b     lib   1     → 2  security  P-2 waiting"
 	terminal send-keys Space Space p
-	shows "lib=2 on a, lib=2 on b"
+	shows "lib 2 on a, lib 2 on b"
 	terminal send-keys s
 	shows updates_skip
 }

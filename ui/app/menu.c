@@ -106,18 +106,54 @@ void menu_key(struct app *a, int32_t key)
 		choose_entry(a, (size_t)(chosen - m->keys));
 }
 
-static void draw_entries(const struct menu *m, struct canvas *c, struct rect at)
+/* Return the column in which the explanations begin, counted from the inside of the frame. */
+static int help_column(const struct menu *m, const struct canvas *c)
 {
-	int limit = at.x + at.w - 1, widest = 0;
+	int widest = 0;
 
 	for (size_t i = 0; i < m->labels.n; i++)
 		if (canvas_cells(c, m->labels.v[i]) > widest)
 			widest = canvas_cells(c, m->labels.v[i]);
-	for (int y = 0; y < at.h; y++) {
-		canvas_textn(c, at.x + 1, at.y + y, limit, AS_KEY, m->keys + y, 1);
-		canvas_fit(c, at.x + 4, at.y + y, limit, AS_TEXT, m->labels.v[y]);
-		if (at.x + widest + 7 < limit)
-			canvas_fit(c, at.x + widest + 6, at.y + y, limit, AS_DIM, m->helps.v[y]);
+	return widest + 6;
+}
+
+/* Return the blank at which a text goes on in a second line; NULL if it fits, or has no blank. */
+static const char *find_break(const struct canvas *c, const char *text, int room)
+{
+	int used;
+
+	if (room < 1 || canvas_cells(c, text) <= room)
+		return NULL;
+	return memrchr(text, ' ', canvas_take(c, text, strlen(text), room + 1, &used));
+}
+
+/* Count the lines of the entries in a box of this width, with its frame. */
+static int count_lines(const struct menu *m, const struct canvas *c, int width)
+{
+	int room = width - 3 - help_column(m, c), lines = (int)m->labels.n;
+
+	for (size_t i = 0; i < m->labels.n; i++)
+		lines += find_break(c, m->helps.v[i], room) != NULL;
+	return lines;
+}
+
+/* An explanation gets a second line only if that pushes no entry out. */
+static void draw_entries(const struct menu *m, struct canvas *c, struct rect at)
+{
+	int limit = at.x + at.w - 1, x = at.x + help_column(m, c), spare = at.h - (int)m->labels.n;
+
+	for (int i = 0, y = at.y; i < (int)m->labels.n && y < at.y + at.h; i++, y++) {
+		const char *help = m->helps.v[i];
+		const char *rest = spare > 0 ? find_break(c, help, limit - x) : NULL;
+
+		canvas_textn(c, at.x + 1, y, limit, AS_KEY, m->keys + i, 1);
+		canvas_fit(c, at.x + 4, y, limit, AS_TEXT, m->labels.v[i]);
+		if (rest) {
+			canvas_textn(c, x, y++, limit, AS_DIM, help, (size_t)(rest - help));
+			spare--;
+		}
+		if (x + 1 < limit)
+			canvas_fit(c, x, y, limit, AS_DIM, rest ? rest + 1 : help);
 	}
 }
 
@@ -130,7 +166,7 @@ void menu_draw(struct app *a, struct rect at)
 
 	canvas_fit(c, 1, at.y + at.h, c->w - 1, AS_HINT,
 		m->asks ? "⏎ go on   esc cancel" : "a key chooses   esc cancel");
-	at = rect_cut_bottom(&at, (int)m->labels.n + 2);
+	at = rect_cut_bottom(&at, count_lines(m, c, at.w) + 2);
 	for (int y = 0; y < at.h; y++) {
 		canvas_repeat(c, at.x, at.y + y, at.w, AS_TEXT, " ");
 		canvas_background(c, at.x, at.y + y, at.w, AS_TEXT);

@@ -59,8 +59,11 @@ static void add_objects(struct buf *out, const struct doc *steps)
 		CLEANUP_FREE char *where = name_hosts(step);
 
 		buf_adds(out, i ? ", " : "");
-		if (title_rest)
-			buf_addf(out, "%s on ", title_rest + 1);
+		if (title_rest) { /* a package's version is written NAME=VERSION */
+			for (const char *s = title_rest + 1; *s; s++)
+				buf_addc(out, *s == '=' ? ' ' : *s);
+			buf_adds(out, " on ");
+		}
 		if (!object && doc_strs(&words, doc_value(step, 0))) {
 			for (size_t k = 0; k < words.n; k++)
 				buf_addf(out, "%s ", k ? words.v[k] : path_base(words.v[k]));
@@ -74,6 +77,8 @@ static void add_objects(struct buf *out, const struct doc *steps)
 					? "%s on %s with its saved data"
 					: "the saved data of %s on %s",
 				object, where);
+		else if (str_eq(doc_key(step, 0), TYPE_COMPOSE))
+			buf_addf(out, "the project %.32s on %s", object, where);
 		else if (str_eq(object, "all"))
 			buf_addf(out, "%ss on %s", doc_key(step, 0), where);
 		else
@@ -151,7 +156,8 @@ static void offer_steps(const struct call *c, const struct snap_check *check, st
 		if (subject_is_shared(&c->subject) && doc_len(steps) > 1)
 			doc_set(proposal, "steps", row_steps_merge(steps));
 		add_objects(&objects, doc_get(proposal, "steps"));
-		title = xasprintf("%s %.160s", verb, buf_str(&objects));
+		label = str_eq(verb, "up") ? "bring up" : verb;
+		title = xasprintf("%s %.160s", label, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
 		doc_set_str(proposal, "reason", "(no reason yet)");
 		if (check->runbook) /* a destructive step cannot be approved without one */
@@ -160,7 +166,7 @@ static void offer_steps(const struct call *c, const struct snap_check *check, st
 			add_entry(c->app, "a", "accept",
 				"the same, even if accounts gain rights by it", proposal);
 		else
-			add_entry(c->app, key_of(verb), verb, buf_str(&objects), proposal);
+			add_entry(c->app, key_of(verb), label, buf_str(&objects), proposal);
 	}
 }
 
@@ -239,7 +245,7 @@ static void offer_limits(const struct call *c)
 			isnan(l->value) ? xstrdup("not set")
 					: xasprintf("now %g%s%s%s", l->value, *unit ? " " : "",
 						  unit, l->is_default ? ", the default" : "");
-		CLEANUP_FREE char *help = xasprintf("%s: %s", now, l->help);
+		CLEANUP_FREE char *help = xasprintf("%s (%s)", l->help, now);
 		CLEANUP_FREE char *question = xasprintf("%s for %s (%s%s%s):", l->name, names,
 			hosts.n > 1 ? host : "", hosts.n > 1 ? ": " : "", now);
 
@@ -249,7 +255,7 @@ static void offer_limits(const struct call *c)
 		else
 			doc_set_str(step, "host", host);
 		doc_set_str(step, "value", question); /* the user's input replaces this prompt */
-		add_entry(c->app, "123456789", l->name, help, step);
+		add_entry(c->app, "123456789", "limit", help, step);
 	}
 }
 

@@ -15,6 +15,7 @@ static const char *const phrases[][2] = {
 	{"package upgrade security", "install the security updates"},
 	{"package full-upgrade all", "fully upgrade all packages"},
 	{"package refresh all", "refresh the package lists"},
+	{"package revert all", "take back an update of packages"},
 	{"reboot host if-needed", "reboot if that is needed"},
 };
 
@@ -33,6 +34,12 @@ static bool add_action(struct buf *out, char *const *w)
 		buf_addf(out, "%s %s %s", w[VERB], w[TYPE], w[OBJECT]);
 	else if (str_starts(start, "compose update ") || str_starts(start, "compose patch "))
 		buf_addf(out, "%s %s", w[VERB], w[OBJECT]);
+	else if (str_starts(start, "compose up "))
+		buf_addf(out, "bring up the project %s", w[OBJECT]);
+	else if (str_starts(start, "checkout pull "))
+		buf_addf(out, "take new commits into %s", w[OBJECT]);
+	else if (str_starts(start, "checkout reset "))
+		buf_addf(out, "take %s back", w[OBJECT]);
 	else
 		return false;
 	return true;
@@ -53,14 +60,17 @@ static bool add_params(struct buf *out, const struct strs *words)
 
 	for (size_t i = FIRST_PARAM; i < words->n; i++) {
 		char *name = words->v[i], *value = strchr(name, '=');
+		bool is_end;
 
 		if (!value)
 			return false;
 		*value++ = '\0';
-		if (str_eq(words->v[TYPE], "compose") &&
-			(str_eq(name, "from") || str_eq(name, "to"))) {
+		is_end = str_eq(name, "from") || str_eq(name, "to");
+		if (is_end && str_eq(words->v[TYPE], "compose")) {
 			buf_addf(out, " %s ", name);
 			add_images(out, value);
+		} else if (is_end && str_eq(words->v[TYPE], "checkout")) {
+			buf_addf(out, " %s commit %.12s", name, value);
 		} else if (!str_eq(words->v[TYPE], "package") || !str_eq(name, "offer")) {
 			buf_addf(&rest, "%s%s %s", rest.len ? ", " : " (", name, value);
 		}

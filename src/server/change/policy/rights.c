@@ -52,23 +52,48 @@ static enum action judge_line(const struct rights *r, const struct step *s, cons
 /* Return "unit web.service", "any package" or "all packages". Caller frees. */
 static char *describe_object(const struct step *s)
 {
+	if (step_is(s, TYPE_COMPOSE))
+		return str_eq(s->object, "*")
+			       ? xstrdup("any Compose project")
+			       : xasprintf("the Compose project%s %s",
+					 strchr(s->object, '*') ? "s" : "", s->object);
 	if (str_eq(s->object, "all"))
 		return xasprintf("all %ss", s->type);
 	return str_eq(s->object, "*") ? xasprintf("any %s", s->type)
 				      : xasprintf("%s %s", s->type, s->object);
 }
 
-/* Return " (it may set: owner, mode=0644)", or "". Caller frees. */
+/* Say what a param of a boundary line allows: "any owner", or "mode 0644". Caller frees. */
+static char *describe_option(const char *type, const char *option)
+{
+	static const char *const phrases[][3] = {
+		{TYPE_COMPOSE, "from=*", "any old image"},
+		{TYPE_COMPOSE, "to=*", "any new image"},
+		{TYPE_COMPOSE, "in=*", "any of its files"},
+		{"package", "offer=*", "any offered versions"},
+		{"package", "except=*", "any left out"},
+	};
+	int name = (int)strcspn(option, "=");
+
+	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+		if (str_eq(type, phrases[i][0]) && str_eq(option, phrases[i][1]))
+			return xstrdup(phrases[i][2]);
+	if (!option[name])
+		return xstrdup(option);
+	return str_eq(option + name, "=*") ? xasprintf("any %.*s", name, option)
+					   : xasprintf("%.*s %s", name, option, option + name + 1);
+}
+
+/* Return ", with any owner, mode 0644", or "". Caller frees. */
 static char *describe_options(const struct strs *words)
 {
 	CLEANUP(strs_finish) struct strs options = {0};
 	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 4; i < words->n; i++)
-		strs_addn(&options, words->v[i],
-			strlen(words->v[i]) - 2 * str_ends(words->v[i], "=*"));
+		strs_take(&options, describe_option(words->v[1], words->v[i]));
 	list = strs_join(&options, ", ");
-	return options.n ? xasprintf(" (it may set: %s)", list) : xstrdup("");
+	return options.n ? xasprintf(", with %s", list) : xstrdup("");
 }
 
 /* List the verbs of the boundary line "may TYPE VERB OBJECT [PARAM...]", grouped by verdict. */
