@@ -103,6 +103,38 @@ static void add_part(struct list *l, const struct application_part *p, bool is_f
 		list_add(l, NULL)->text = xasprintf("↳ %s", cause + strlen("; "));
 }
 
+/* True for a process that has failed, while a site that depends on it fails too, and no sooner. */
+static bool explains_site(const struct application *a, const struct application_part *p)
+{
+	if ((p->type != PART_CONTAINER && p->type != PART_UNIT && p->type != PART_PROXY) ||
+		p->item->state != FINDING_CRIT || p->finding->expired)
+		return false;
+	for (const struct application_part *s = a->parts; s < a->parts + a->part_count; s++)
+		if (s->type == PART_SITE && s->item->state == FINDING_CRIT &&
+			!s->finding->expired &&
+			p->finding->since_ms <= s->finding->since_ms + p->finding->every_ms)
+			return true;
+	return false;
+}
+
+static void add_parts(struct list *l, const struct application *a)
+{
+	size_t causes = 0;
+
+	for (size_t i = 0; i < a->part_count; i++)
+		causes += explains_site(a, &a->parts[i]);
+	for (size_t i = 0; i < a->part_count; i++) {
+		if (a->parts[i].type == PART_PROJECT)
+			continue;
+		add_part(l, &a->parts[i], !i || a->parts[i - 1].type != a->parts[i].type);
+		if (!l->wide && explains_site(a, &a->parts[i]))
+			list_add(l, NULL)->text =
+				xstrdup(causes == 1 ? "↳ the likely cause: the first broken link "
+						      "behind the site"
+						    : "↳ a possible cause of the site's failure");
+	}
+}
+
 static void add_blind(struct list *l, const struct finding *f)
 {
 	struct row *r = rows_add_link(l, "Check",
@@ -267,9 +299,7 @@ static void page_rows(struct list *l, const struct rows_source *source, const st
 		return;
 	if ((directory = application_directory(a)))
 		add_part(l, application_part(a, PART_PROJECT), true);
-	for (size_t i = 0; i < a->part_count; i++)
-		if (a->parts[i].type != PART_PROJECT)
-			add_part(l, &a->parts[i], !i || a->parts[i - 1].type != a->parts[i].type);
+	add_parts(l, a);
 	if (a->blind)
 		add_blind(l, a->blind);
 	if (directory)
