@@ -124,7 +124,7 @@ sign_commits()
 	upgrade luks
 	run_cockpit 120x50 "wait-for operator;wait-for 2 waiting;pane-6;top;mark;mark;review;wait-for my reason;
 		wait-for Only now: P-4: it needs a passphrase;schedule;type weekly;next-field;type 4 changes;confirm;
-		wait-for not approved;wait-for c  waiting"
+		wait-for not approved;wait-for c  queued"
 	is "$(states 1 2 3 4)" "approved approved approved proposed"
 	run_cockpit 120x40 "wait-for operator;wait-for 3 queued;pane-6;top;down;mark;mark;unqueue;wait-for are cancelled"
 	is "$(states 1 2 3 | tr ' ' '\n' | sort | xargs)" "approved outdated outdated"

@@ -134,7 +134,7 @@ approval='type why;next-field;type 2 changes;confirm'
 	git add -A && git commit -qm "a window"
 	offer vim
 	review_in_cockpit "schedule;$approval;wait-for scheduled for"
-	run_cockpit 80x24 "wait-for operator;review-updates;wait-for a  waiting;wait-for vim  1 → 3;unqueue;wait-for are cancelled"
+	run_cockpit 80x24 "wait-for operator;review-updates;wait-for a  queued;wait-for vim  1 → 3;unqueue;wait-for are cancelled"
 	is "$(proposal_state P-1) $(proposal_state P-2) $(installed)" "outdated outdated "
 }
 

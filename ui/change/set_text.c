@@ -225,7 +225,7 @@ static char *describe_state(
 			       : m->is_sent	 ? "approving"
 						 : "not approved yet");
 	if (s->state == PROPOSAL_APPROVED || s->cancelled)
-		return xstrdup(s->state == PROPOSAL_APPROVED ? "waiting" : "cancelled");
+		return xstrdup(s->state == PROPOSAL_APPROVED ? "queued" : "cancelled");
 	*role = severity == FINDING_CRIT || severity == FINDING_WARN ? state_role(severity)
 		: is_running(s->state)				     ? AS_DRIFT
 								     : AS_TEXT;

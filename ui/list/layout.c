@@ -18,6 +18,7 @@
 #define CELL_MAX 32
 #define REMARK_MIN 14
 #define PROBLEM_MIN 26
+#define PROBLEM_ENOUGH 60 /* with this much room for problems, a mostly empty column may stay */
 #define NAME_MIN 12
 #define GAP 2
 #define PERCENT 4 /* the width of "100%" */
@@ -196,6 +197,21 @@ static void add_meters(struct layout *t, const struct list *l, int room)
 		*t = with;
 }
 
+/* While problems of hosts are cut, drop the columns that few hosts fill, and then the last figures.
+ */
+static void widen_problems(struct layout *t, const struct list *l, int room)
+{
+	for (size_t i = t->columns.n - 1; i-- > 0;)
+		if (status_width(t, room) < l->cells.problem &&
+			status_width(t, room) < PROBLEM_ENOUGH && !must_stay(l, &t->columns.v[i]) &&
+			unit_of(&t->columns.v[i]) != UNIT_RATIO &&
+			l->cells.filled[i] * 3 < l->cells.rows)
+			t->widths[i] = 0;
+	if (t->meters)
+		drop_columns(t, l, room,
+			l->cells.problem < room * 2 / 5 ? l->cells.problem : room * 2 / 5);
+}
+
 /* Shorten long texts, drop columns from the right, and then shorten texts further. */
 static void fit_columns(struct layout *t, const struct list *l, int room)
 {
@@ -217,6 +233,8 @@ static void fit_columns(struct layout *t, const struct list *l, int room)
 			status_width(t, room) > REMARK_MIN)
 			t->widths[i]++;
 	add_meters(t, l, room);
+	if (l->table.by_host)
+		widen_problems(t, l, room);
 	t->widths[last] = room;
 }
 
@@ -362,6 +380,20 @@ static const char *fitting_part(const struct list *l, const char *status, bool f
 	return gap ? gap + strlen("  ") : status;
 }
 
+/* The state of an update is followed by its reason, which the status line has too. Leave that out
+ * if there is no room for its first words. */
+static void drop_reason(struct buf *status, const struct list *l, int width, int room)
+{
+	char *colon = str_eq(l->table.view, "updates") && width > room && room < PROBLEM_MIN
+			      ? strstr(buf_str(status), ": ")
+			      : NULL;
+
+	if (colon && colon - status->data <= room) {
+		*colon = '\0';
+		status->len = (size_t)(colon - status->data);
+	}
+}
+
 void layout_draw(const struct layout *t, const struct list *l, const struct row *r, struct draw *d,
 	struct rect at)
 {
@@ -397,6 +429,8 @@ void layout_draw(const struct layout *t, const struct list *l, const struct row 
 	at.w = limit - at.x;
 	if (tail && at.w - tail >= REMARK_MIN - 6)
 		draw_cell(d->c, rect_cut_right(&at, tail), true, AS_DIM, r->right);
+	if (r->ref.item)
+		drop_reason(&status, l, width, at.w);
 	draw_cell(d->c, at, false, role == AS_STRONG ? AS_TEXT : AS_DIM,
 		fitting_part(l, buf_str(&status), width <= at.w));
 }

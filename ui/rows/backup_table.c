@@ -15,7 +15,7 @@
 #define TEST_CHECK "backup-test"
 
 static char saved[] = "saved", where[] = "where", restored[] = "restored",
-	    restored_help[] = "RESTORED: some files from there, by a test";
+	    restored_help[] = "RESTORED: when a test last got files back from there";
 enum { SAVED, WHERE, RESTORED, DERIVED_COUNT };
 static const struct column derived[DERIVED_COUNT] = {
 	[SAVED] = {.name = saved, .unit = UNIT_TIME},

@@ -73,7 +73,7 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->dim = r->state == FINDING_OK;
 	r->name = xstrdup(p->id);
 	r->text = p->state == PROPOSAL_APPROVED && p->note
-			  ? xasprintf("%s: %s · %s", hosts, p->note, p->title)
+			  ? xasprintf("%s: %s · %s", hosts, p->title, p->note)
 			  : xasprintf("%s: %s", hosts, p->title);
 	if (p->state != PROPOSAL_PROPOSED)
 		r->right = xstrndup(status, strcspn(status, " "));

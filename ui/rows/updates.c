@@ -60,7 +60,7 @@ void rows_describe_update(struct row *r, const struct rows_input *in)
 
 	rows_describe_finding(r, in);
 	if (is_left_out(r, p)) {
-		str_set(&r->remark, "left out for now");
+		str_set(&r->remark, "left out");
 	} else if (p) {
 		free(r->remark);
 		r->remark = describe_proposal(p);
