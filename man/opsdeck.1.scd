@@ -70,7 +70,9 @@ The timeline
 	u lists changes of state, proposals, commits and the events of hosts by their local
 	time, with a line where you last looked. Events are logins, package upgrades, boots, new
 	images of containers, and the commits of watched checkouts. h limits the list to a host, a
-	finding or a file. Who changed a file outside opsdeck is not known.
+	finding or a file. Who changed a file outside opsdeck is not known. A new image or a
+	package upgrade is marked "not by opsdeck" if no proposal can have run on that host, or
+	on its node, in the 24 hours before. Without the mark, it may be either.
 
 	Its filter searches all of git and the store, also times, whole reasons and the files of
 	commits: "/03:" or "/sudoers.d/backup". Words may come in any order, and a phrase goes

@@ -70,4 +70,7 @@ int reader_past_extent(struct reader *r, struct past_extent *out, struct err *e)
 /* Return the time of the same finding's next change of state; 0 if there is none, or on error. */
 int64_t reader_transition_end(struct reader *r, const struct transition *t);
 
+/* True unless the snapshot is known to have every proposal that has moved since this time. */
+bool snapshot_may_lack_proposals(const struct snapshot *s, int64_t since_ms);
+
 #endif

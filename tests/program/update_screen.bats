@@ -108,7 +108,7 @@ approval='type why;next-field;type 2 changes;confirm'
 	mkdir runbooks && echo "# Updates" >runbooks/updates.md && git add -A && git commit -qm "a runbook"
 	offer linux-image-amd64 vim
 	review_in_cockpit "wait-for Reboots: a, b;leave-out;wait-for [ ] linux;wait-for you have read all"
-	lacks "$(cat "$tmp/screen")" eboot
+	is "$(grep -o '.eboot[^ ]* [^ ]*' "$tmp/screen")" "Reboots: none"
 }
 
 @test "with all updates left out, nothing can be approved" {

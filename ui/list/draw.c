@@ -49,7 +49,7 @@ static void draw_row(
 
 	if (w->clock) {
 		draw_date_text(clock, r->age_ms, d->now_ms);
-		canvas_right(c, x, y, x + w->clock, AS_AGE, clock);
+		canvas_right(c, x, y, x + w->clock, AS_AGE, r->continues ? "" : clock);
 		x += w->clock + 2;
 	} else if (r->age_ms) {
 		draw_age_text(d, age, sizeof age, r->age_ms);
@@ -140,7 +140,7 @@ void list_draw(struct list *l, struct draw *d, struct rect at, bool focus)
 	if (l->top + (size_t)at.h > l->row_count)
 		l->top = l->row_count > (size_t)at.h ? l->row_count - (size_t)at.h : 0;
 	measure(l, d->c, at.w, &w);
-	w.clock = l->clock ? (int)sizeof "Nov 24 03:10" - 1 : 0;
+	w.clock = l->clock ? (int)sizeof "Tue Nov 24 03:10" - 1 : 0;
 	if (is_table)
 		layout_begin(&layout, l, d, cells);
 	for (int y = 0; y < at.h && l->top + (size_t)y < l->row_count; y++) {

@@ -52,7 +52,8 @@ struct row {
 	enum finding_state state;
 	bool sign; /* true to show the symbol for the row's state */
 	bool dim;
-	bool meters; /* true if the text has meters (ui/widget/meter.h) */
+	bool continues; /* true for a line that belongs to the row above, and shares its time */
+	bool meters;	/* true if the text has meters (ui/widget/meter.h) */
 	char *name, *text, *right;
 	char *remark;	   /* the row's text when the list is drawn as a table, or NULL */
 	char *label;	   /* what a table calls the row, or NULL for the name of its item */

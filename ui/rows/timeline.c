@@ -8,6 +8,8 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
+#include "model/guests.h"
+#include "store/past.h"
 #include "ui/rows/past.h"
 #include "ui/rows/rows.h"
 #include "ui/rows/visit.h"
@@ -105,6 +107,49 @@ static void add_event(struct list *l, const struct past_entry *x)
 	subject_copy(&r->subject, &(struct subject){.host = v->host, .check = v->check});
 }
 
+static bool may_have_run(const struct snap_proposal *p, int64_t from_ms, int64_t to_ms)
+{
+	return p->created_ms <= to_ms && p->state != PROPOSAL_PROPOSED &&
+	       p->state != PROPOSAL_REJECTED && p->state != PROPOSAL_WITHDRAWN &&
+	       p->state != PROPOSAL_EXPIRED &&
+	       (p->moved_ms >= from_ms || !proposal_state_is_final(p->state));
+}
+
+/* True for a change of images or packages, if no proposal can have run on that host or its node in
+ * the day before. The log of packages may be older than the store, which then knows nothing. */
+static bool is_foreign_change(const struct snapshot *s, const struct host_event *v)
+{
+	const struct snap_host *h = snapshot_host(s, v->host);
+	const char *node = h && h->guest ? h->guest->node->name : v->host;
+	bool is_known = str_eq(v->check, "containers");
+	int64_t from_ms = v->at_ms - 24 * HOUR_MS;
+
+	if ((!is_known && !str_eq(v->check, "package-log")) || rows_lack_site_proposals(s) ||
+		snapshot_may_lack_proposals(s, from_ms))
+		return false;
+	for (size_t i = 0; i < s->proposal_count; i++) {
+		const struct snap_proposal *p = &s->proposals[i];
+
+		is_known |= p->created_ms < from_ms;
+		if (may_have_run(p, from_ms, v->at_ms) &&
+			(strs_has(&p->hosts, v->host) || strs_has(&p->hosts, node)))
+			return false;
+	}
+	return is_known;
+}
+
+static void explain_event(struct list *l, const struct host_event *v)
+{
+	struct row *r;
+
+	if (*l->order.column || l->order.reverse || !is_foreign_change(l->input.snap, v))
+		return;
+	r = list_add(l, NULL);
+	r->age_ms = v->at_ms;
+	r->continues = true;
+	r->text = xstrdup("↳ not by opsdeck: it had changed nothing there for a day");
+}
+
 static struct row *add_proposal(struct list *l, const struct past_entry *x)
 {
 	const struct snap_proposal *p = &x->proposal;
@@ -139,14 +184,16 @@ static void add_hits(struct list *l, const struct past_hit *v, size_t n)
 	CLEANUP_FREE bool *taken = xcalloc(n + 1, sizeof *taken);
 
 	for (size_t i = 0; i < n; i++)
-		if (v[i].entry.type == PAST_COMMIT)
+		if (v[i].entry.type == PAST_COMMIT) {
 			add_commit(l, &v[i].entry);
-		else if (v[i].entry.type == PAST_EVENT)
+		} else if (v[i].entry.type == PAST_EVENT) {
 			add_event(l, &v[i].entry);
-		else if (v[i].entry.type != PAST_TRANSITION)
+			explain_event(l, &v[i].entry.event);
+		} else if (v[i].entry.type != PAST_TRANSITION) {
 			add_proposal(l, &v[i].entry);
-		else if (!taken[i])
+		} else if (!taken[i]) {
 			add_transition(l, v + i, taken + i, n - i);
+		}
 }
 
 /* ---- the list ---- */
@@ -223,10 +270,13 @@ static void explain_gaps(struct list *l, const struct past_result *r)
 static void summarize(struct list *l, const struct past_result *r)
 {
 	CLEANUP(buf_finish) struct buf days = {0};
+	size_t count = 0;
 
+	for (size_t i = 0; i < l->row_count; i++)
+		count += !l->rows[i].continues;
 	period_describe(&days, r->period, l->input.now_ms);
 	snprintf(l->summary, sizeof l->summary, "%s%s%zu%s%s", buf_str(&days), days.len ? ": " : "",
-		l->row_count, r->cut_ms ? "+" : "",
+		count, r->cut_ms ? "+" : "",
 		!r->is_whole	 ? " so far"
 		: l->filter.text ? " found"
 				 : "");

@@ -83,7 +83,7 @@ void draw_date_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms)
 	struct tm tm;
 
 	if (!localtime_r(&at, &tm) ||
-		!strftime(out, CLOCK_MAX, near ? "%b %d %H:%M" : "%b %d  %Y", &tm))
+		!strftime(out, CLOCK_MAX, near ? "%a %b %d %H:%M" : "%a %b %d  %Y", &tm))
 		out[0] = '\0';
 }
 

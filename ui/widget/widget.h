@@ -39,7 +39,7 @@ void draw_until_text(struct draw *d, char *out, size_t size, int64_t at_ms);
 void draw_time_text(char *out, size_t size, int64_t at_ms, int64_t now_ms);
 /* "Tue 03:10" in local time within six days of now, else "2026-11-24 03:10". */
 void draw_clock_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
-/* "Nov 24 03:10" in local time, for lists of events. After 300 days, the year replaces the time. */
+/* "Tue Nov 24 03:10" in local time, for events. After 300 days, the year replaces the time. */
 void draw_date_text(char out[CLOCK_MAX], int64_t at_ms, int64_t now_ms);
 /* Copy a text, converting each 2026-11-24T03:10:00Z as draw_clock_text does. Caller frees. */
 char *localize_times(const char *text, int64_t now_ms);

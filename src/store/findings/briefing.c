@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "store/internal.h"
+#include "store/past.h"
 
 int reader_recovered(
 	struct reader *r, int64_t since_ms, struct finding **out, size_t *n, struct err *e)
@@ -51,7 +52,7 @@ int reader_rising(struct reader *r, int64_t since_ms, size_t limit, struct strs 
 
 /* A snapshot keeps only the latest proposals with a commit, and the latest without. A night can
  * have more. */
-static bool may_lack_changes(const struct snapshot *s, int64_t since_ms)
+bool snapshot_may_lack_proposals(const struct snapshot *s, int64_t since_ms)
 {
 	bool has_newer[2] = {}, has_older[2] = {};
 
@@ -65,5 +66,5 @@ static bool may_lack_changes(const struct snapshot *s, int64_t since_ms)
 
 int reader_proposals_since(struct reader *r, struct snapshot *s, int64_t since_ms, struct err *e)
 {
-	return may_lack_changes(s, since_ms) ? reader_all_proposals(r, s, e) : 0;
+	return snapshot_may_lack_proposals(s, since_ms) ? reader_all_proposals(r, s, e) : 0;
 }
