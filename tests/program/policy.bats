@@ -221,6 +221,10 @@ data_is()
 	must_commit "$first" repo
 	refused 5 "has changed since this was proposed" "$opsdeck" proposal review "$second"
 
+	step="rights names only the params that say something"
+	must_commit "$(propose "{boundary: 'may compose update /srv/* from=* to=* in=* stays=5s', host: here}")" repo
+	has "$("$opsdeck" host rights here)" "update the Compose projects /srv/*, with stays 5s"
+
 	step="rights knows that a boundary's * goes deeper than the policy's"
 	is "$(needs "/var/www/flat/*, /var/www/flat/*/*")" "If you approve, it may:"
 	is "$(needs "/var/www/flat/*")" "If you approve and type the host's name, it may:"

@@ -63,21 +63,21 @@ static char *describe_object(const struct step *s)
 				      : xasprintf("%s %s", s->type, s->object);
 }
 
-/* Say what a param of a boundary line allows: "any owner", or "mode 0644". Caller frees. */
-static char *describe_option(const char *type, const char *option)
+/* True for a param that every update has, if it is not restricted. The verb then says it all. */
+static bool goes_without_saying(const char *type, const char *option)
 {
-	static const char *const phrases[][3] = {
-		{TYPE_COMPOSE, "from=*", "any old image"},
-		{TYPE_COMPOSE, "to=*", "any new image"},
-		{TYPE_COMPOSE, "in=*", "any of its files"},
-		{"package", "offer=*", "any offered versions"},
-		{"package", "except=*", "any left out"},
-	};
+	static const char *const of_images[] = {"from=*", "to=*", "in=*", NULL};
+	static const char *const of_packages[] = {"offer=*", "except=*", NULL};
+
+	return (str_eq(type, TYPE_COMPOSE) && str_in(option, of_images)) ||
+	       (str_eq(type, TYPE_PACKAGE) && str_in(option, of_packages));
+}
+
+/* Say what a param of a boundary line allows: "any owner", or "mode 0644". Caller frees. */
+static char *describe_option(const char *option)
+{
 	int name = (int)strcspn(option, "=");
 
-	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
-		if (str_eq(type, phrases[i][0]) && str_eq(option, phrases[i][1]))
-			return xstrdup(phrases[i][2]);
 	if (!option[name])
 		return xstrdup(option);
 	return str_eq(option + name, "=*") ? xasprintf("any %.*s", name, option)
@@ -91,7 +91,8 @@ static char *describe_options(const struct strs *words)
 	CLEANUP_FREE char *list = NULL;
 
 	for (size_t i = 4; i < words->n; i++)
-		strs_take(&options, describe_option(words->v[1], words->v[i]));
+		if (!goes_without_saying(words->v[1], words->v[i]))
+			strs_take(&options, describe_option(words->v[i]));
 	list = strs_join(&options, ", ");
 	return options.n ? xasprintf(", with %s", list) : xstrdup("");
 }
