@@ -166,7 +166,7 @@ reboot_after()
 @test "an upgrade that removes sudo can lock people out" {
 	said=$(
 		with_step package <<-'END'
-			for name in list_fact show_extent show_revert show_side_effects lost_versions; do eval "$name() { true; }"; done
+			for name in list_fact show_extent show_revert show_side_effects not_kept not_offered; do eval "$name() { true; }"; done
 			old() { echo "$state"; }
 			names_access() { [ "$1" = sudo ]; }
 			show_access() { echo "access $state"; }
@@ -209,7 +209,7 @@ reboot_after()
 
 @test "a kernel needs room on each EFI partition that gets a copy" {
 	program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$tmp/$1"; }
-	sed "s#/boot#$tmp&#g; s# /efi # #; s#/etc/kernel#$tmp#" "$src/steps/package.sh" >"$tmp/package.sh"
+	sed "s#/boot#$tmp&#g; s# /efi # #; s#/etc/kernel#$tmp#" "$src"/steps/package{_kernels,}.sh >"$tmp/package.sh"
 	room()
 	{
 		PATH=$tmp:$PATH object=all sh -efuc "fact() { echo \"\$*\"; }; refuse() { fact \"\$@\"; exit 3; }; . $tmp/package.sh; apt() { true; }

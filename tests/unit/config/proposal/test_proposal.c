@@ -117,7 +117,8 @@ static void names_every_error(void **state)
 		{HEAD "runbook: ../x\n", "p:3:10: runbook in the proposal must be"},
 		{HEAD "expires: 1s\n", "p:3:10: expires in the proposal must be a time from 60s"},
 		{STEP("host: a"),
-			"p:4:5: step 1 must have exactly one of these step types: backup, command, "
+			"p:4:5: step 1 must have exactly one of these step types: backup, "
+			"checkout, command, "
 			"compose, container, dns, file, group, guest, image, package, path, "
 			"reboot, secret, unit, "
 			"user, reference"},
