@@ -253,7 +253,13 @@ inside() { up "$1-1:$2/inside" "\"container\": \"$1-1\", \"project\": \"$1\""; }
 	change rolled-back "$(inside memos 80)" "$memos"
 	has "$said" "memos-1:5230/inside: no longer listens"
 
+	step="a reference that does not know the container"
 	mkdir -p refs/a
+	echo 'other-1:80/inside ok loopback container=other-1 project=other' >refs/a/services
+	commit_and_accept
+	change rolled-back "$(inside memos 80)" "$memos"
+	has "$said" "memos-1:5230/inside: no longer listens"
+
 	echo 'memos-1:80/inside ok loopback container=memos-1 project=memos' | tee "$tmp/reference" >refs/a/services
 	commit_and_accept
 	for step in '{compose: /srv/other, host: a, do: up}' '{compose: /srv/memos, host: a, do: up, services: db}' \

@@ -30,7 +30,7 @@ bool reach_brings_up(const struct change *c, const char *host, const char *conta
 	for (size_t i = 0; i < c->p.step_count; i++) {
 		const struct step *s = &c->p.steps[i];
 
-		if (!str_eq(s->host, host))
+		if (!str_eq(s->host, host) || step_changes_path(s) || step_is(s, "secret"))
 			continue;
 		if (!step_is(s, TYPE_COMPOSE) && !step_is(s, TYPE_CONTAINER))
 			return false;

@@ -7,7 +7,7 @@
 /* Add the containers that the Compose step with this index had at its review. If `services` is not
  * NULL, add only those of these services, which have commas between them. */
 void reach_containers(struct strs *out, const struct change *c, size_t step, const char *services);
-/* True if the change brings this container up as its files say, and does nothing else on the host.
+/* True if the change brings this container up as its files say, and updates nothing on the host.
  */
 bool reach_brings_up(const struct change *c, const char *host, const char *container);
 /*
