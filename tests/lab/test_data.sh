@@ -65,7 +65,8 @@ upgrade=$id
 in_app 'echo today >>/www/volume/table; echo today >>/www/directory/table'
 revert
 holds "$view" "keeps today's data" "the review"
-same "$(in_app 'busybox printenv VERSION; busybox tail -qn 1 /www/volume/table /www/directory/table' | xargs)" '1 today today' "the version and the newest rows"
+# shellcheck disable=SC2016 # code for the container
+same "$(in_app 'echo "$VERSION"; busybox tail -qn 1 /www/volume/table /www/directory/table' | xargs)" '1 today today' "the version and the newest rows"
 id=$upgrade
 revert 'only: ledger, data: old'
 serves_all "with the old data"
