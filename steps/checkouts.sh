@@ -28,43 +28,60 @@ owner_of_checkout() {
 	{ echo "$1" && git_directories "$1"; } | xargs -d '\n' stat -Lc %u | sort -n | tail -n 1
 }
 
-# Print "CONTAINER PATH" for the writable mounts, except those of containers that are as good as root anyway.
-writable_mounts() {
-	docker ps -aq | xargs -r docker container inspect \
-		-f '{{if not .HostConfig.Privileged}}{{range .Mounts}}{{println (slice $.Name 1) .RW .Source}}{{end}}{{end}}' 2>/dev/null |
-		awk '/docker[.]sock$/ { is_root[$1] } $2 == "true" { name[NR] = $1; sub(/ true/, ""); line[NR] = $0 }
-			END { for (i in line) if (!(name[i] in is_root)) print line[i] }' | sort
+# confined_containers ENGINE: leave out those that are as good as root anyway, as Dockge is: they run as root, with the engine's socket.
+# shellcheck disable=SC3013,SC2086 # dash and BusyBox ash have -ef; a list of words
+confined_containers() {
+	local all mounts id source
+	all=$(all_containers "$1") || return
+	[ -n "$all" ] || return 0
+	mounts=$("$1" container inspect -f '{{if eq .Config.User "" "0" "root" "0:0"}}{{range .Mounts}}{{println $.ID .Source}}{{end}}{{end}}' $all) || return
+	printf '%s\n' "$all" | grep -vxF -e "$(printf '%s\n' "$mounts" | while read -r id source; do
+		[ ! "$source" -ef /run/docker.sock ] || echo "$id"
+	done)" || true
 }
 
-# container_writing DIRECTORY: print a container that can write in there.
+# lies_in PATH OTHER: true if the path is the other one, or lies in it.
 # shellcheck disable=SC3013 # dash and BusyBox ash have -ef
-container_writing() {
-	local container source above
-	writable_mounts | while read -r container source; do
-		above=$1/
-		[ "${source#"$above"}" = "$source" ] || echo "$container"
-		while [ -n "$above" ]; do
-			above=${above%/*}
-			[ ! "$above/" -ef "$source" ] || echo "$container"
+lies_in() {
+	local above="${1%/}/"
+	while [ -n "$above" ]; do
+		above=${above%/*}
+		[ ! "${above:-/}" -ef "${2%/}" ] && [ "$2" != / ] || return 0
+	done
+	return 1
+}
+
+# overlapping 'PATH...' 'SOURCE...': print a source that has one of the paths, or a part of it.
+overlapping() {
+	local path source IFS="$newline"
+	for source in $2; do
+		for path in $1; do
+			if lies_in "$path" "$source" || lies_in "$source" "$path"; then
+				echo "$source"
+				return
+			fi
 		done
-	done | head -n 1
+	done
 }
 
 # may_use_checkout TOP: true if no ordinary account and no container can choose what git reads, writes and runs there. Otherwise
 # $distrust says why.
 may_use_checkout() {
-	local directory part container
+	local directories directory part writable shared
 	may_obey "$1/.git" || return
+	directories=$(git_directories "$1")
 	while IFS= read -r directory; do
 		for part in config objects refs logs commondir; do
 			may_obey "$directory/$part" || return
 		done
-		container=$(container_writing "$directory")
-		distrust=$(fact git-mounted container="$container" directory="$directory")
-		[ -z "$container" ] || return
 	done <<-END
-		$(git_directories "$1")
+		$directories
 	END
+	distrust=$(fact git-mounts-unlisted)
+	writable=$(writable_sources confined_containers 2>/dev/null) || return
+	shared=$(overlapping "$(printf '%s\n' "$1/.git" "$directories" | with_aliases)" "$writable")
+	distrust=$(fact git-mounted shared="$shared" checkout="$1")
+	[ -z "$shared" ]
 }
 
 # in_checkout TOP COMMAND [ARGUMENT...]: call may_use_checkout first.

@@ -48,7 +48,7 @@ params:
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates]
+include: [containers, writable_mounts, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates]
 facts:
   note:
     unused-override: the project still does not use {file}

@@ -9,7 +9,7 @@ params:
   stays: {pattern: '[1-9][0-9]{0,2}s', help: 'for how long it must stay up, like 30s; 10s by default'}
   engine: {pattern: 'docker|podman', help: 'docker or podman, if the host has both'}
 timeout: 5m
-include: [containers, mounts, dependents, container_nginx]
+include: [containers, writable_mounts, mounts, dependents, container_nginx]
 facts:
   note:
     now: now {status}, with the image {image}

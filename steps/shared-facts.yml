@@ -53,7 +53,8 @@ output:
 part:
   git-busy: 'a merge or a rebase is under way in {checkout}'
   git-detached: '{checkout} is on no branch'
-  git-mounted: 'the container {container} can write to {directory}; mount less, or read-only'
+  git-mounted: 'a container that mounts {shared} can change the repository of {checkout}; mount less, or read-only'
+  git-mounts-unlisted: 'Docker or Podman does not say which files its containers can change; start or remove it'
   git-says: 'git says "{error}"'
   mount-of-account: '{container} mounts {path}, which an ordinary account can replace by a link'
   mount-of-container: '{container} mounts {path}, which a container that writes to {shared} can replace by a link'

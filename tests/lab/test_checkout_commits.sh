@@ -81,5 +81,5 @@ lacks "$(rows)" 'held back' "the updates after a fix"
 say "git does not run where a container can write its settings"
 on docker1 docker create --network none -v "$top":/stacks "$registry/store:1" >/dev/null
 find_image_updates
-holds "$(rows)" "held back: the container .* can write to $top/.git" "the updates"
+holds "$(rows)" "held back: a container that mounts $top can change the repository" "the updates"
 say "done"
