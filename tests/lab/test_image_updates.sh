@@ -84,6 +84,9 @@ same "$(versions_of shop) $(on docker1 cat /srv/shop/app/rows)" 'one one sixteen
 no_drift "a revert"
 holds "$(on docker1 cat /srv/shop/compose.yaml)" anna:sunshine "the file after the revert"
 lacks "$(ops_git log -p main)" sunshine "git's history"
+sweep
+lacks "$(rows)" 'shop/app.*1[.]1[.]0' "the table after the revert"
+approve "$(propose '{param: image_skip, value: [], host: docker1}')" repo >/dev/null
 
 say "an unhealthy image is rolled back"
 publish app:1.2.0 sick

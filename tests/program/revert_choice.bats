@@ -78,6 +78,19 @@ review_revert()
 	refused 2 "only must be" propose '{revert: P-1, only: []}'
 }
 
+@test "the images that a revert takes back are skipped" {
+	local digest=sha256:0123456789ab$(printf '0%.0s' {1..52})
+	mkdir checks/image-updates
+	sed 's/^applies:.*/applies: everywhere/; s/argv: .*/argv: [\/bin\/true]/; /sudo: true/d' "$src/checks/image-updates/check.yml" >checks/image-updates/check.yml
+	commit_and_accept
+	approve "$(propose "{compose: /srv/shop, do: update, host: a, reason: r, from: 'web:1.0,lab:5000/proxy,db:16@$digest',
+		to: 'web:1.1@$digest,lab:5000/proxy@$digest,db:16@$digest'}")" a
+	review_revert P-1
+	has "$view" "The new versions are skipped"
+	approve_reviewed "$id" a
+	is "$(git show HEAD:fleet.yml | grep -o 'image_skip: [^]]*' | tr -d "\"'")" 'image_skip: [web:1.1, lab:5000/proxy:latest@0123456789ab, db:16@0123456789ab'
+}
+
 @test "a host can offer to remove kernels, but nothing else" {
 	printf '%s\n' 'Running 6.1.0-3-amd64' 'Booted 6.1.0-2-amd64' '0 upgraded, 0 newly installed' 'Unneeded linux-image-6.1.0-1-amd64 1' |
 		tee "$tmp/a/apt" | sed 's/1-amd64 1/1-amd64,openssh-server 1/' >"$tmp/b/apt"

@@ -43,7 +43,7 @@ struct revert {
 	struct change c;	 /* the change to revert; empty if the commit is an adoption */
 	struct revert_choice choice;
 	struct doc *steps;
-	struct doc *skipped;	  /* for each host, the versions of packages that are taken back */
+	struct doc *skipped;	  /* for each host, the versions that are taken back */
 	struct strmap copy_texts; /* texts of the hosts' saved copies, by copy id */
 	bool for_agent;
 	bool destroys;	   /* true if a step is destructive, so the revert needs a runbook */
@@ -161,10 +161,13 @@ static bool has_step(const struct doc *steps, size_t from, const struct doc *ste
 static void note_versions(struct revert *u, const char *host, const struct step *s)
 {
 	CLEANUP(strs_finish) struct strs versions = {0};
+	const struct doc *before = doc_get(u->skipped, host);
+	struct doc *by_type = before ? doc_copy(before) : doc_new_map();
 
-	doc_strs(&versions, doc_get(u->skipped, host));
+	doc_strs(&versions, doc_get(by_type, s->type));
 	revert_choice_versions(&versions, &u->choice, &u->c, s);
-	doc_set_strs(u->skipped, host, &versions);
+	doc_set_strs(by_type, s->type, &versions);
+	doc_set(u->skipped, host, by_type);
 }
 
 /* Add the inverse step that the step type has printed as "VERB OBJECT [NAME=VALUE...]". */

@@ -160,11 +160,36 @@ void revert_choice_apply(struct strs *words, struct strs *notes, const struct re
 				s->object, c->p.id, path_base(s->object));
 }
 
+/* Append the new images of a step as image_skip names them. One that keeps its tag has its digest.
+ */
+static void add_images(struct strs *out, const struct step *s)
+{
+	CLEANUP(strs_finish) struct strs from = {}, to = {};
+
+	if (!strmap_get(&s->params, "from") || !strmap_get(&s->params, "to"))
+		return;
+	strs_split(&from, strmap_get(&s->params, "from"), ',');
+	strs_split(&to, strmap_get(&s->params, "to"), ',');
+	for (size_t i = 0; i < from.n && i < to.n; i++) {
+		CLEANUP_FREE char *old = xstrndup(from.v[i], strcspn(from.v[i], "@"));
+		CLEANUP_FREE char *new = xstrndup(to.v[i], strcspn(to.v[i], "@"));
+		const char *digits = strchr(to.v[i] + strlen(new), ':');
+		const char *tag = strchr(path_base(new), ':') ? "" : ":latest";
+
+		if (!str_eq(old, new))
+			strs_addf(out, "%s%s", new, tag);
+		else if (digits)
+			strs_addf(out, "%s%s@%.12s", new, tag, digits + 1);
+	}
+}
+
 void revert_choice_versions(struct strs *out, const struct revert_choice *choice,
 	const struct change *c, const struct step *s)
 {
 	CLEANUP(strmap_finish) struct strmap packages = {};
 
+	if (step_is(s, TYPE_COMPOSE))
+		add_images(out, s);
 	if (str_ends(s->verb, "upgrade"))
 		read_packages(&packages, c, s);
 	for (size_t i = 0; i < packages.keys.n; i++)

@@ -21,7 +21,7 @@ bool revert_choice_has(
  * else could be chosen. */
 void revert_choice_apply(struct strs *words, struct strs *notes, const struct revert_choice *choice,
 	const struct change *c, const struct step *s);
-/* Append NAME=VERSION for each chosen package that the step has upgraded. */
+/* Append the version of each chosen package or image that the step has updated. */
 void revert_choice_versions(struct strs *out, const struct revert_choice *choice,
 	const struct change *c, const struct step *s);
 

@@ -12,32 +12,41 @@
 #include "config/load.h"
 #include "server/change/propose/propose.h"
 
-#define SKIP_PARAM "updates_skip"
+/* For each type of step that updates, the check that proposes it and that check's param. */
+static const struct skip_list {
+	const char *type, *check, *param;
+} skip_lists[] = {
+	{TYPE_PACKAGE, "updates", "updates_skip"},
+	{TYPE_COMPOSE, "image-updates", "image_skip"},
+};
 
 /* An entry like passwd=1:4.13 could not be committed, so it gets its other spelling. */
-static void respell(char *entry)
+static void respell(char *entry, const char *param)
 {
 	struct err ignored;
 
-	if (secret_scan(SKIP_PARAM, entry, strlen(entry), &ignored))
+	if (strchr(entry, '=') && secret_scan(param, entry, strlen(entry), &ignored))
 		*strchr(entry, '=') = '/';
 }
 
 static int skip_on_host(struct strmap *texts, struct server_core *core, const struct host *h,
-	const struct doc *versions, struct err *e)
+	const struct skip_list *list, const struct doc *versions, struct err *e)
 {
+	const struct check *check = catalogue_check(core->estate->catalogue, list->check);
 	CLEANUP(doc_freep) struct doc *params = json_parse(h->params), *step = doc_new_map();
 	CLEANUP(doc_freep) struct doc *prose = nullptr;
 	CLEANUP(strs_finish) struct strs all = {}, added = {};
 
-	if (doc_get_str(params, SKIP_PARAM, nullptr))
-		strs_add(&all, doc_get_str(params, SKIP_PARAM, ""));
-	doc_strs(&all, doc_get(params, SKIP_PARAM));
+	if (!check || !check_applies(check, h) || !doc_len(versions))
+		return 0;
+	if (doc_get_str(params, list->param, nullptr))
+		strs_add(&all, doc_get_str(params, list->param, ""));
+	doc_strs(&all, doc_get(params, list->param));
 	doc_strs(&added, versions);
 	for (size_t i = 0; i < added.n; i++)
-		respell(added.v[i]);
+		respell(added.v[i], list->param);
 	strs_merge(&all, &added);
-	doc_set_str(step, "param", SKIP_PARAM);
+	doc_set_str(step, "param", list->param);
 	doc_set_strs(step, "value", &all);
 	doc_set_str(step, "host", h->name);
 	return repo_step_apply(
@@ -55,15 +64,15 @@ static bool writes_fleet(const struct doc *steps)
 int skip_versions(struct doc *steps, struct strs *notes, struct server_core *core,
 	const struct doc *versions, struct err *e)
 {
-	const struct check *updates = catalogue_check(core->estate->catalogue, "updates");
 	CLEANUP(strmap_finish) struct strmap texts = {};
 
-	for (size_t i = 0; updates && i < doc_len(versions); i++) {
+	for (size_t i = 0; i < doc_len(versions); i++) {
 		const struct host *h = fleet_host(core->estate->fleet, doc_key(versions, i));
 
-		if (h && check_applies(updates, h) && doc_len(doc_value(versions, i)) &&
-			skip_on_host(&texts, core, h, doc_value(versions, i), e))
-			return -1;
+		for (size_t k = 0; h && k < sizeof skip_lists / sizeof *skip_lists; k++)
+			if (skip_on_host(&texts, core, h, &skip_lists[k],
+				    doc_get(doc_value(versions, i), skip_lists[k].type), e))
+				return -1;
 	}
 	if (!texts.keys.n)
 		return 0;

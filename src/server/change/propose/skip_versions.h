@@ -4,7 +4,7 @@
 
 #include "server/change/state/state.h"
 
-/* Append a step that skips `versions`, a map from hosts to lists of NAME=VERSION, and say so in
+/* Append a step that skips `versions`, {HOST: {STEP_TYPE: [VERSION...]}}, and say so in
  * `notes`. Fails as repo_step_apply does. */
 int skip_versions(struct doc *steps, struct strs *notes, struct server_core *core,
 	const struct doc *versions, struct err *e) WARN_UNUSED;
