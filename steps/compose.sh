@@ -999,7 +999,7 @@ do_undo() {
 	fi
 	if [ ! -e "$dir/touched" ]; then
 		# The server then does not blame the new images.
-		echo "result untried"
+		if [ -e "$dir/limited" ]; then echo "result limited"; else echo "result untried"; fi
 		return
 	fi
 	report_uncopied

@@ -18,7 +18,7 @@ refusal:
   unknown-registry: 'no image here is from {registry}, so that registry is not asked before an approval: name {image}@sha256:DIGEST, or add `may image pull {registry}/*` to the boundary'
   no-skopeo: 'with Podman, it takes skopeo to ask the registry: install that package, or name {image}@sha256:DIGEST'
   not-in-registry: '{registry} does not offer {image}: check the name; if it needs a login, the host also needs skopeo'
-  pulls-limited: '{registry} still limits the number of pulls (HTTP 429), so {image} was not tried: retry this change in a few hours, or raise the limit with `{engine} login`'
+  pulls-limited: '{registry} still limits the number of pulls (HTTP 429), so {image} was not tried. An update is proposed again: approve it in a few hours, or raise the limit with `{engine} login`'
   cannot-pull: 'cannot pull {image}: {error}'
   container-fails: '{container} {trouble:fact}; for its log, {how:fact}'
   store-not-private: '{store} must be a directory of root with the mode 0700: check its content, and move it away'

@@ -92,6 +92,14 @@ states() { for id; do proposal_state "P-$id" 2>/dev/null | grep . || echo none; 
 	is "$(states 1 2)" "rolled-back none"
 }
 
+@test "an update that a registry's limit has stopped is proposed again" {
+	echo 'do_undo() { echo result limited; }' >>"$tmp/data/steps/package.sh"
+	report "$(offer x 1)"
+	approve P-1 a || true
+	report "$(offer x 1)"
+	is "$(states 1 2)" "rolled-back proposed"
+}
+
 @test "only updates are proposed, and only for the host that offers them" {
 	n=0
 	report "$(for bad in '{command: [/usr/bin/id]}' '{package: all, do: remove}' '{reboot: now}' 7 '{reference: x, content: x}' \

@@ -209,11 +209,12 @@ static int withdraw(
 	return core_audit(core, "withdrawn", p->id, NULL, e);
 }
 
-/* True if the recorded proposal `p` still stands for the offer, which is NULL if it has vanished.
+/* True if the recorded proposal still stands for the offer, which is NULL if it has vanished.
  */
-static bool still_stands(const struct offers *o, const struct snap_proposal *p,
+static bool still_stands(const struct offers *o, const struct proposal_row *row,
 	const struct doc *record, const struct doc *offer)
 {
+	const struct snap_proposal *p = &row->p;
 	CLEANUP(doc_freep) struct doc *now = offer ? new_record(offer) : NULL;
 	/* True if its last move was under a clock that was ahead. */
 	bool is_future = p->moved_ms > clock_wall(o->core->clock) + CLOCK_STEP_MS;
@@ -225,7 +226,7 @@ static bool still_stands(const struct offers *o, const struct snap_proposal *p,
 	/* What a host reported before the end of a change may be half of that change. */
 	if (!proposal_state_is_final(p->state) || o->finding->at_ms < p->moved_ms)
 		return true;
-	if (p->state == PROPOSAL_EXPIRED ||
+	if (p->state == PROPOSAL_EXPIRED || change_was_limited(row) ||
 		(p->state == PROPOSAL_COMMITTED && doc_get(record, "without")))
 		return false;
 	/* A rejection or a failure is remembered even if the offer is missing for a while. */
@@ -255,7 +256,7 @@ static int follow_offers(
 		}
 		if (row.p.state != PROPOSAL_COMMITTED && doc_get(record, "without"))
 			doc_set(choices, doc_key(records, i), doc_copy(doc_get(record, "without")));
-		if (still_stands(o, &row.p, record, offer))
+		if (still_stands(o, &row, record, offer))
 			doc_set(o->records, doc_key(records, i), doc_copy(record));
 		else if (is_undecided(&row.p) && withdraw(o->core, &row.p, why, e))
 			return -1;

@@ -121,12 +121,18 @@ static bool has_host_failed(const struct outcome *o)
 	return o->unverified || o->interrupted;
 }
 
+bool change_was_limited(const struct proposal_row *row)
+{
+	return strs_has(&row->outcome.results.values, "limited");
+}
+
 /* True if the change has failed before any container had its new image. */
 static bool is_untried(const struct proposal_row *failed)
 {
 	const struct strs *results = &failed->outcome.results.values;
 
-	return failed->binding.target_count == 1 && strs_has(results, "untried");
+	return failed->binding.target_count == 1 &&
+	       (strs_has(results, "untried") || change_was_limited(failed));
 }
 
 /* List the suspects of a failed change, or else all of its versions. Leave out those that have

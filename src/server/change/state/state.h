@@ -171,6 +171,8 @@ void change_versions(struct strs *out, const struct binding *b);
  * the update may then be at fault.
  */
 void change_find_suspects(struct strs *out, const struct target *t, const struct strs *broken);
+/* True if the change has ended because a registry limits the number of pulls. */
+bool change_was_limited(const struct proposal_row *row);
 /* Append the ids of the recent changes that have failed. */
 void change_list_failed(struct strs *out, struct server_core *core);
 /* List {id, host, at, versions} for each update of packages that was rolled back. Caller frees. */
