@@ -215,8 +215,8 @@ SSH keys. Without either, a server that runs on demand runs the program as you.
 
 opsdeck.service runs the server permanently as the user opsdeck. *opsdeck setup*
 creates all that it needs. To change or remove a role, edit _serve.yml_ and run
-setup again: it updates the sudoers files and SSH keys. A login without a role can read the
-store until you take it out of the group opsdeck-viewers.
+setup again: it updates the sudoers files, the SSH keys and the group opsdeck-viewers, which can read
+the store. A process keeps its groups until it ends.
 
 Roles
 	Without *--operator*, the user who runs sudo becomes the operator. An agent's

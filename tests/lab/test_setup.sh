@@ -75,6 +75,12 @@ all_shown() { [[ $(deck vera silence list) == *"new fan"* && $(deck vera briefin
 until_true 60 "the silences" all_shown
 holds "$(ops_git show main:exceptions.yml)" 'adopted later' exceptions.yml
 
+say "a login that has lost its role cannot read the store"
+on bastion sed -i 's/vera//' /etc/opsdeck/serve.yml
+as max sudo opsdeck setup --yes >"$tmp/setup" 2>&1 || fail "setup: $(cat "$tmp/setup")"
+same "$(on bastion getent group opsdeck-viewers | cut -d : -f 4 | tr , '\n' | sort | xargs)" 'luna max' "the group"
+as vera ls /var/lib/opsdeck >/dev/null 2>&1 && fail "vera can read the store's directory"
+
 say "a repo that others could write to is replaced, without what they left there"
 on bastion sh -ec 'cd /srv/ops.git; chown -R max:luna .; chmod -R g+rwX .'
 as luna sh -ec 'printf "#!/bin/sh\nid >/tmp/hooked\n" >/srv/ops.git/hooks/post-receive; chmod 0755 /srv/ops.git/hooks/post-receive'

@@ -193,21 +193,15 @@ static void plan_account(struct setup_steps *s, const char *name, const char *ho
 		add_command(s, "usermod", "--shell", "/bin/sh", name, NULL);
 }
 
-static bool is_member(const char *login, const char *group)
-{
-	const struct group *gr = getgrnam(group);
-
-	for (char **m = gr ? gr->gr_mem : NULL; m && *m; m++)
-		if (str_eq(*m, login))
-			return true;
-	return false;
-}
-
+/* The group can read the store, so it has exactly the logins that have a role. */
 static int plan_role_members(struct setup_steps *s, const struct setup *w, struct err *e)
 {
 	const struct strs *roles = w->roles->file.config.roles;
-	CLEANUP(strs_finish) struct strs logins = {0};
+	const struct group *gr = getgrnam(SETUP_VIEWERS);
+	CLEANUP(strs_finish) struct strs logins = {0}, members = {0};
 
+	for (char **m = gr ? gr->gr_mem : NULL; m && *m; m++)
+		strs_add(&members, *m);
 	for (int role = 0; role < ROLE_COUNT; role++)
 		for (size_t i = 0; i < roles[role].n; i++)
 			role_logins(&logins, roles[role].v[i]);
@@ -219,9 +213,12 @@ static int plan_role_members(struct setup_steps *s, const struct setup *w, struc
 				"/bin/bash", login, NULL);
 		else if (!getpwnam(login))
 			return err_set(e, ERR_MISSING, "there is no account %s here", login);
-		if (!is_member(login, SETUP_VIEWERS))
+		if (!strs_has(&members, login))
 			add_command(s, "gpasswd", "--add", login, SETUP_VIEWERS, NULL);
 	}
+	for (size_t i = 0; i < members.n; i++)
+		if (!strs_has(&logins, members.v[i]))
+			add_command(s, "gpasswd", "--delete", members.v[i], SETUP_VIEWERS, NULL);
 	return 0;
 }
 
