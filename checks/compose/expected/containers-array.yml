@@ -3,7 +3,7 @@ summary: "home-db-1: running, unhealthy; home-worker-1: exited (4)"
 items:
   - name: home
     state: ok
-    text: "exited(2), running(1)"
+    text: "2 exited, 1 running"
   - name: home-db-1
     state: crit
     text: "running, unhealthy"

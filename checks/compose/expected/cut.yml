@@ -3,4 +3,4 @@ summary: "containers web: cannot be read: line 2: containers:1:46: premature end
 items:
   - name: web
     state: ok
-    text: "exited(1), running(1)"
+    text: "1 exited, 1 running"

@@ -1,4 +1,4 @@
 state: crit
 summary: 'not running: shop'
 items:
-  - {name: wiki, state: ok, text: running(1)}
+  - {name: wiki, state: ok, text: 1 running}

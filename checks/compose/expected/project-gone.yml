@@ -3,7 +3,7 @@ summary: "not running: shop"
 items:
   - name: home
     state: ok
-    text: running(3)
+    text: 3 running
 metrics:
   projects: 1.0
   running: 3.0

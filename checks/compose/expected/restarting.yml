@@ -1,12 +1,12 @@
 state: crit
-summary: "home: exited(1), restarting(1), running(2); media: exited(2)"
+summary: "home: 1 exited, 1 restarting, 2 running; media: 2 exited"
 items:
   - name: home
     state: crit
-    text: "exited(1), restarting(1), running(2)"
+    text: "1 exited, 1 restarting, 2 running"
   - name: media
     state: warn
-    text: exited(2)
+    text: 2 exited
 metrics:
   projects: 2.0
   running: 2.0

@@ -3,10 +3,10 @@ summary: "2 projects running"
 items:
   - name: home
     state: ok
-    text: running(3)
+    text: 3 running
   - name: media
     state: ok
-    text: "exited(1), running(2)"
+    text: "1 exited, 2 running"
 metrics:
   projects: 2.0
   running: 5.0

@@ -1,5 +1,5 @@
 state: ok
 summary: 1 project running
 items:
-  - {name: wiki, state: ok, text: running(1)}
+  - {name: wiki, state: ok, text: 1 running}
   - {name: wiki-app-1, state: ok, text: running}

@@ -1,9 +1,9 @@
 state: crit
-summary: "home: restarting(1), running(1); home-app-1: restarting; home-db-1: running, unhealthy"
+summary: "home: 1 restarting, 1 running; home-app-1: restarting; home-db-1: running, unhealthy"
 items:
   - name: home
     state: crit
-    text: "restarting(1), running(1)"
+    text: "1 restarting, 1 running"
   - name: home-app-1
     state: crit
     text: restarting

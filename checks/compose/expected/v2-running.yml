@@ -3,7 +3,7 @@ summary: "1 project running"
 items:
   - name: home
     state: ok
-    text: running(2)
+    text: 2 running
   - name: home-app-1
     state: ok
     text: running
