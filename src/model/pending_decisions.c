@@ -41,17 +41,16 @@ char *pending_updates_title(const struct snapshot *s)
 {
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct buf title = {0};
-	size_t n = 0, reboots = 0;
+	size_t reboots = 0;
 
 	for (size_t i = 0; i < s->proposal_count; i++)
 		if (pending_is_update(&s->proposals[i])) {
 			strs_merge(&hosts, &s->proposals[i].hosts);
 			reboots += str_starts(s->proposals[i].title, REBOOT_TITLE);
-			n++;
 		}
-	if (!n)
+	if (!hosts.n)
 		return NULL;
-	buf_addf(&title, "%zu routine update%s on ", n, n == 1 ? "" : "s");
+	buf_adds(&title, "routine updates on ");
 	if (hosts.n == 1)
 		buf_adds(&title, hosts.v[0]);
 	else

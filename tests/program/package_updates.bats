@@ -254,9 +254,9 @@ approve_conversion()
 
 @test "the briefing says that an installed update still needs a reboot" {
 	publish a lib
-	has "$(briefing)" "1 routine update on a: "
+	has "$(briefing)" "routine updates on a: "
 	printf '%s\n' '0 upgraded, 0 newly installed' 'Reboot 1790000000' >"$tmp/b/apt"
-	has "$(briefing)" "2 routine updates on 2 hosts (1 pending reboot): "
+	has "$(briefing)" "routine updates on 2 hosts (1 pending reboot): "
 }
 
 @test "after a failure, the review says how to get the updates that are held back" {

@@ -65,7 +65,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 
 @test "the routine updates are one decision, and can be scheduled and cancelled" {
 	is "$("$opsdeck" proposal list | wc -l)" 1
-	has "$("$opsdeck" briefing)" "3 routine updates on 3 hosts: opsdeck proposal review updates"
+	has "$("$opsdeck" briefing)" "routine updates on 3 hosts: opsdeck proposal review updates"
 	upgrade luks
 	review_set updates P-4
 	has "$(grep -F '[x] curl' <<<"$view" | tr -s " ")" "curl 1 -> 2 a, b, c"
