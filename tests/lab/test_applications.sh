@@ -53,7 +53,7 @@ keys Enter
 screen_wait 'Application +shop on docker1'
 screen_print
 keys l
-screen_wait 'container-log shop-db' 30
+screen_wait '── shop-db' 30
 keys Escape p
 screen_wait 't +start +container shop-db'
 screen_print

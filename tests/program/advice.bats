@@ -88,7 +88,7 @@ replay()
 	sweep
 	row="wait-for operator;command;type containers /shop-db;key enter;wait-for shop-db-1"
 	run_cockpit 80x24 "$row;propose;wait-for container shop-db-1 on a;wait-for the project /srv/shop on a"
-	run_cockpit 80x24 "$row;logs;wait-for inspect container-log shop-db-1"
+	run_cockpit 80x24 "$row;logs;wait-for ── shop-db-1"
 	has "$("$opsdeck" logs a compose shop)" "container-log shop-db-1"
 }
 

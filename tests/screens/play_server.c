@@ -218,7 +218,7 @@ static int answer(
 		*out = one_file(true);
 	else if (str_eq(name, "logs"))
 		*out = parsed(
-			"{\"parts\": [{\"command\": \"journalctl -n 200\", \"omitted\": 198, "
+			"{\"parts\": [{\"name\": \"nginx.service\", \"omitted\": 198, "
 			"\"lines\": [\"jellyfin: starting\", \"jellyfin: out of memory\"]}]}");
 	else if (str_eq(name, "patch"))
 		*out = patch();

@@ -106,8 +106,8 @@ static void add_part(struct text *t, const struct doc *part)
 	long long omitted = doc_get_int(part, "omitted", 0);
 
 	text_last(t)->mark = true;
-	text_add(t, AS_DIM, " $");
-	text_column(t, 3, AS_DIM, doc_get_str(part, "command", ""));
+	text_add(t, AS_HEAD, "──");
+	text_column(t, 3, AS_HEAD, doc_get_str(part, "name", ""));
 	if (omitted)
 		text_addf(t, AS_DIM, " earlier lines left out: %lld\n", omitted);
 	for (size_t i = 0; i < doc_len(lines); i++)

@@ -127,6 +127,7 @@ static void start_part(struct log_request *l, const struct strs *hosts, const ch
 
 	*part = (struct log_part){.of = l, .doc = doc_new_map()};
 	doc_set_str(part->doc, "command", command);
+	doc_set_str(part->doc, "name", spec.object);
 	doc_push(l->parts, part->doc);
 	if (doc_len(l->parts) > PARTS_MAX) {
 		err_set(&e, ERR_LIMIT,
