@@ -257,3 +257,9 @@ setup()
 	shows first
 	has "$(terminal capture-pane -p -J)" "      \`opsdeck proposal review P-1\`"
 }
+
+@test "a host that is too slow for the review is named as the cause" {
+	echo 'do_show() { exit 124; }' >>"$tmp/data/steps/file.sh"
+	"$opsdeck" server stop
+	refused 1 'took too long' "$opsdeck" proposal review "$(propose "{file: $conf, host: web1, content: x, reason: r}")"
+}

@@ -10,14 +10,18 @@ show_phase() {
 	# Descriptor 4 is our own output. The phase gets neither.
 	{
 		failed=$({
-			if ! run_phase "$1" 120 3>&- 4>&-; then
-				echo yes >&3
-			fi | encode >&4
+			{ run_phase "$1" 120 3>&- 4>&- || echo $? >&3; } | encode >&4
 		} 3>&1)
 	} 4>&1
-	if [ -n "$failed" ]; then
-		exit 3
-	fi
+	[ -z "$failed" ] || end_preview "$failed"
+}
+
+# end_preview STATUS: a phase has failed. Tell the server only whether its time was up.
+end_preview() {
+	case $1 in
+	124 | 137 | 143) exit 124 ;;
+	*) exit 3 ;;
+	esac
 }
 
 # Print the current state and the review text for each step on standard input, one step per line.
@@ -36,7 +40,7 @@ preview() {
 		set -- $words
 		echo "kind $(sum <"$kinds/$1")"
 		state=
-		state=$(run_phase state 120) || exit 3
+		state=$(run_phase state 120) || end_preview $?
 		printf 'state %s\n' "$(printf %s "$state" | encode)"
 		if [ "$occasion $1" = 'again package' ]; then
 			echo 'show '

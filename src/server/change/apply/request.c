@@ -11,6 +11,7 @@
 #define OUT_MAX ((size_t)16 << 20)
 #define ERR_MAX ((size_t)64 << 10)
 #define REFUSED_STATUS 3
+#define TOO_SLOW_STATUS 124
 #define OWN_RUNNER "/bin/sh \"$copy/opsdeck-host\" -C \"$copy\" "
 #define GREETING "opsdeck-host " RUNNER_VERSION "\n"
 
@@ -83,6 +84,9 @@ static int judge_exit(
 				r->exit_status == TRANSPORT_REFUSED_STATUS))
 		return err_set(e, ERR_MISSING, "%.*s: run `opsdeck host enrol %s`",
 			width > 300 ? 300 : width, message, h->name);
+	if (greeted && r->exit_status == TOO_SLOW_STATUS)
+		return err_set(e, ERR_FAIL,
+			"the host took too long to look at this: try again when it is less busy");
 	if (r->exit_status || !greeted)
 		return err_set(e, ERR_FAIL,
 			"opsdeck's runner on the host failed with exit status %d%s%.*s",
