@@ -350,7 +350,7 @@ static void status(struct app *a, void *state, struct buf *out)
 	const struct pty *p = ((const struct pty_page *)state)->pty;
 
 	if (!p->pid)
-		buf_addf(out, "%s; press Enter to go back", p->status ? "it has failed" : "done");
+		buf_addf(out, "%s; press Enter to go back", p->status ? "it has stopped" : "done");
 	else if (keyboard_is_discarding(a->keyboard))
 		buf_adds(out, KEYBOARD_DISCARDING);
 	else if (p->output.len && p->output.data[p->output.len - 1] != '\n')

@@ -200,7 +200,8 @@ static void send_text(struct app *a, struct deploy_page *p, const char *content)
 
 	if (check_syntax(p, content, &e)) {
 		why = xasprintf(
-			"%s\nIf that is no error, leave the editor without a change.", e.msg);
+			"%s\nIf that is no error, press e and leave the editor without a change.",
+			e.msg);
 		refuse(p, why);
 		return;
 	}
