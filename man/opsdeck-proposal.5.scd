@@ -170,8 +170,7 @@ step. Everybody can then read that text in the review.
 Any single step is a proposal too, if it has a *reason*. For those below, the server fills
 in the rest. Each takes *title*, *reason*, *runbook* and *expires*, and can also be a
 step of a full proposal; *revert* must then be the only one. A
-file that cannot be restored because of its secrets is skipped, and named in the
-reason.
+file that cannot be restored or adopted is skipped, and named in the reason.
 
 A proposal can have several steps *boundary*, *param*, *check* and *append* for one file.
 Propose it again if another change of that file is approved first. If a change of
@@ -183,8 +182,8 @@ which needs a permit.
 	differed at the last sweep gets the content, owner and mode of the reference.
 	A private file, and one that has lost a secret, comes from the copy on its host.
 	A file that could lock you out comes with its reload; other services are not reloaded.
-	Files that the reference does not have are removed. The check verifies the
-	change.
+	Links and directories are restored too, and what the reference does not have is removed. The check verifies the
+	change, unless it leaves something out, such as a file whose directory is missing and has no reference.
 
 	```
 	# proposal.yml

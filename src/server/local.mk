@@ -69,6 +69,7 @@ libcore_a_SOURCES += \
 	src/server/change/propose/propose.c src/server/change/propose/propose.h \
 	src/server/change/propose/repo_steps.c \
 	src/server/change/propose/restore.c \
+	src/server/change/propose/restore_step.c \
 	src/server/change/propose/revert.c \
 	src/server/change/propose/revert_choice.c src/server/change/propose/revert_choice.h \
 	src/server/change/propose/later_changes.c src/server/change/propose/later_changes.h \

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The short proposal {restore: CHECK, host: HOST}: the server fills in the steps, or says all that is missing.
+# The short proposal {restore: CHECK, host: HOST}: the server fills in the steps, and names what it leaves out.
 
 load ../tools/case.sh
 
@@ -53,9 +53,50 @@ setup()
 	is "$(cd "$tmp/box" && stat -c '%n %a' -- * | paste -sd,)" "edited 644,fine 644,lost 644,open 600"
 	is "$(sort -u "$tmp"/box/*)" right
 
-	step="one message says all that is missing"
-	refused 2 "a, b: fix $tmp/etc/link by hand" propose '{restore: config, hosts: [a, b]}'
-	has "$said" 'a b" by hand'
+	step="what cannot be restored does not block the rest"
+	review "$(propose '{restore: config, host: a}')"
+	has "$(tr -s ' \n|' ' ' <<<"$view")" "NOT RESTORED: a:$tmp/etc/a b (its name"
+	has "$(approve_reviewed P-2 a)" committed
+	is "$(cd "$tmp/etc" && echo * && cat link)" $'a b conf link\nright'
+	"$opsdeck" sweep >/dev/null
+	refused 2 "cannot restore a:$tmp/etc/a b: its name" propose '{restore: config, host: a}'
+}
+
+@test "links and directories come back on a reinstalled host, and the new ones go" {
+	mkdir -m 750 "$tmp/etc/sites"
+	echo right >"$tmp/etc/sites/shop"
+	ln -s "$tmp/etc/conf" "$tmp/etc/sites/moved"
+	"$opsdeck" sweep >/dev/null
+	adopt >/dev/null
+	listing() { (cd "$tmp/etc" && find . -printf '%p %y %m %l\n' | sort); }
+	before=$(listing)
+	rm -r "$tmp/etc/sites"
+	ln -sf elsewhere "$tmp/etc/link"
+	mkdir -p "$tmp/etc/new/deep"
+	touch "$tmp/etc/new/deep/file"
+	ln -s conf "$tmp/etc/default"
+	"$opsdeck" sweep >/dev/null
+	has "$(approve "$(propose '{restore: config, host: a}')" a)" committed
+	is "$(listing)" "$before"
+}
+
+@test "more files than one proposal can have are restored in parts" {
+	adopt >/dev/null
+	touch "$tmp"/etc/stray{100..169}
+	"$opsdeck" sweep >/dev/null
+	has "$("$opsdeck" proposal show "$(propose '{restore: config, host: a}')" | tr -s ' \n|' ' ')" "NOT RESTORED: a:$tmp/etc/stray164 (there are too many"
+}
+
+@test "a file that its host refuses is left out, with the reason" {
+	adopt >/dev/null
+	echo wrong | tee "$tmp/box/edited" "$tmp/box/fine" >"$tmp/box/open"
+	ln "$tmp/box/edited" "$tmp/second-name"
+	ln "$tmp/box/open" "$tmp/third-name"
+	"$opsdeck" sweep >/dev/null
+	review "$(propose '{restore: files, host: a}')"
+	has "$(tr -s ' \n|' ' ' <<<"$view")" "$tmp/box/open (it has more than one name"
+	has "$(approve_reviewed P-1 a)" committed
+	is "$(cat "$tmp"/box/{edited,fine,open} | xargs)" 'wrong right wrong'
 }
 
 @test "a placeholder never overwrites the secret that it stands for" {

@@ -201,6 +201,7 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 	CLEANUP_FREE char *why = xasprintf("The check %s found that %s %s.", c->name, object,
 		file ? "differs from its reference" : "does not run");
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
+	CLEANUP(strmap_finish) struct strmap left_out = {};
 	int rc;
 
 	doc_set_str(d, "title", title);
@@ -210,13 +211,14 @@ static int make_proposal(struct proposal *p, const struct auto_job *j, struct er
 	if (file) {
 		doc_set_str(d, "restore", c->name);
 		doc_set_str(d, "host", host);
-		rc = change_restore(p, NULL, j->a->core, d, "the proposal", e);
+		rc = change_restore(p, &left_out, j->a->core, d, "the proposal", e);
 	} else {
 		doc_set_str(set_entry(d, "steps", "unit", object, host), "do", "restart");
 		set_entry(d, "verify", "check", c->name, host);
 		rc = proposal_from_doc(p, d, "the proposal", j->a->core->estate->catalogue, e);
 	}
-	if (rc == 0 && (p->step_count != 1 || step_removes(&p->steps[0])))
+	if (rc == 0 && (p->step_count != 1 || left_out.keys.n || step_is(p->steps, TYPE_PATH) ||
+			       step_removes(p->steps)))
 		rc = refuse(e, "the fix needs more than restoring one file from its reference");
 	return rc || check_policy(j, p, e) || change_check_own(j->a->core, p, PROPOSER_SERVER, e)
 		       ? -1

@@ -117,10 +117,11 @@ static void add_host(struct options *o)
 static void add_restore(struct options *o)
 {
 	struct doc *step = new_step(o, "restore", o->check->name);
+	CLEANUP(strmap_finish) struct strmap left_out = {};
 	struct proposal p;
 	struct err e = {0};
 
-	if (change_restore(&p, NULL, o->core, step, "the step", &e) == 0)
+	if (change_restore(&p, &left_out, o->core, step, "the step", &e) == 0)
 		e.code = ERR_NONE;
 	add_option(o, step, &p, &e);
 }

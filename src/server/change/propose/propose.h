@@ -71,12 +71,16 @@ void edit_as_proposal(struct server_core *core, const struct doc *step, const ch
 
 /*
  * Expand {restore: CHECK, host: HOST} into a proposal with one step for each drifted file, verified
- * by that check. ERR_INPUT lists what cannot be restored; `name` labels errors. The caller always
- * finishes *out. Files whose secrets cannot be recovered are skipped, and listed in `left_out`
- * unless that is NULL.
+ * by that check. ERR_INPUT if nothing can be restored on a host; `name` labels errors. The caller
+ * always finishes *out. `left_out` maps HOST:PATH to the reason why it is skipped. It gets the
+ * paths that no step can restore, and those that it already has are skipped too.
  */
-int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
+int change_restore(struct proposal *out, struct strmap *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e) WARN_UNUSED;
+/* The same as a step, without what the hosts refuse and with the reloads that they need. The
+ * proposal for `fn` has the key `not_restored`. In restore_step.c. */
+void change_expand_restore(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
 
 /* After a change is committed, show the changed files' drift findings as awaiting a new check. */
 void change_expect_fixed(struct server_core *core, const struct proposal *p);

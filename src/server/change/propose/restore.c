@@ -18,7 +18,7 @@
 #include "config/sudo/sudoers.h"
 #include "server/sweep/sweep.h"
 
-/* A reason why a file cannot be restored, and the affected hosts. */
+/* A reason why nothing can be restored on these hosts. */
 struct obstacle {
 	char *text;
 	struct strs hosts;
@@ -28,7 +28,10 @@ struct restore {
 	struct server_core *core;
 	const struct check *check;
 	struct doc *steps, *verify; /* the steps and verify entries of the new proposal */
-	struct strs left_out;	    /* HOST:PATH of each file that cannot be restored */
+	struct strmap *left_out;    /* see change_restore */
+	struct strs
+		stray_directories; /* those of the present host, which go after their contents */
+	bool is_partial;	   /* true if the present host will still differ afterwards */
 	struct obstacle *obstacles;
 	size_t obstacle_count, obstacle_cap;
 };
@@ -49,11 +52,21 @@ static void add_obstacle(struct restore *b, const char *host, char *text)
 	free(text);
 }
 
-static struct doc *add_step(struct restore *b, const struct host *h, const char *path)
+static void leave_out(struct restore *b, const struct host *h, const char *path, const char *why)
+{
+	CLEANUP_FREE char *key = xasprintf("%s:%s", h->name, path);
+
+	strmap_set(b->left_out, key, why);
+	b->is_partial = true;
+}
+
+static struct doc *add_step(struct restore *b, const struct host *h, const char *type,
+	const char *verb, const char *path)
 {
 	struct doc *step = doc_new_map();
 
-	doc_set_str(step, "file", path);
+	doc_set_str(step, type, path);
+	doc_set_str(step, "do", verb);
 	doc_set_str(step, "host", h->name);
 	doc_push(b->steps, step);
 	return step;
@@ -64,9 +77,21 @@ static char *id_text(int64_t id)
 	return id ? xasprintf("%lld", (long long)id) : xstrdup("root");
 }
 
+static void set_owner(struct doc *step, const struct manifest_entry *ref)
+{
+	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
+	CLEANUP_FREE char *mode = xasprintf("%04o", ref->mode);
+
+	doc_set_str(step, "owner", owner);
+	doc_set_str(step, "group", group);
+	doc_set_str(step, "mode", mode);
+}
+
 struct drift {
-	bool sets_owner;  /* true if the file is missing, or its owner or mode differs */
-	bool lost_secret; /* true if the file lacks a secret that its reference has */
+	bool sets_owner;       /* true if the file is missing, or its owner or mode differs */
+	bool lost_secret;      /* true if the file lacks a secret that its reference has */
+	bool is_retyped;       /* true if the host has, for example, a link in place of a file */
+	const char *only_type; /* the type of what only the host or the reference has; or NULL */
 };
 
 /*
@@ -76,8 +101,6 @@ struct drift {
 static void add_old_file(struct restore *b, const struct host *h, const char *path,
 	const struct manifest_entry *ref, struct drift how)
 {
-	CLEANUP_FREE char *owner = id_text(ref->uid), *group = id_text(ref->gid);
-	CLEANUP_FREE char *mode = xasprintf("%04o", ref->mode);
 	CLEANUP_FREE char *copy = xasprintf("refs/%s/%s%s", h->name, b->check->name, path);
 	const struct reference_file *f = refs_find(b->core->refs, copy + strlen("refs/"));
 	bool needs_copy = f && secret_has_placeholder(f->data, f->len) &&
@@ -85,15 +108,44 @@ static void add_old_file(struct restore *b, const struct host *h, const char *pa
 	struct doc *step;
 
 	if (needs_copy && !*ref->copy) {
-		strs_take(&b->left_out, xasprintf("%s:%s", h->name, path));
+		leave_out(b, h, path, "a secret in it has changed, and the host keeps no copy");
 		return;
 	}
-	step = add_step(b, h, path);
+	step = add_step(b, h, TYPE_FILE, "write", path);
 	doc_set_str(step, needs_copy ? "copy" : "from_reference", needs_copy ? ref->copy : copy);
-	if (how.sets_owner) {
-		doc_set_str(step, "owner", owner);
-		doc_set_str(step, "group", group);
-		doc_set_str(step, "mode", mode);
+	if (how.sets_owner)
+		set_owner(step, ref);
+}
+
+static void add_old_link(
+	struct restore *b, const struct host *h, const char *path, const struct manifest_entry *ref)
+{
+	CLEANUP_FREE char *absolute =
+		xasprintf("%s%s", str_starts(ref->link, "/") ? "" : "/", ref->link);
+
+	if (!proposal_path_ok(absolute) || *ref->link == '-') {
+		leave_out(b, h, path, "no step makes a link whose target has .. or a blank");
+		return;
+	}
+	doc_set_str(add_step(b, h, TYPE_PATH, "link", path), "to", ref->link);
+	/* A new link belongs to root. */
+	b->is_partial |= ref->uid || ref->gid;
+}
+
+/* A note about a type is "TYPE -> TYPE", or "TYPE MODE OWNER"; see drift_in_files.c. */
+static void read_type(struct drift *how, const char *note)
+{
+	static const char *const types[] = {"file", "dir", "symlink", "hardlink", "device", "fifo"};
+
+	for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+		size_t length = strlen(types[i]);
+
+		if (!str_starts(note, types[i]) || note[length] != ' ')
+			continue;
+		if (str_starts(note + length, " -> "))
+			how->is_retyped = true;
+		else
+			how->only_type = types[i];
 	}
 }
 
@@ -107,34 +159,54 @@ static struct drift read_drift(const struct diff *d, size_t at)
 		const struct diff_line *l = &d->lines[at];
 
 		how.sets_owner = how.sets_owner || (l->type == DIFF_NOTE && !l->gap);
+		if (l->type == DIFF_NOTE)
+			read_type(&how, l->text);
 		buf_adds(l->type == DIFF_REMOVED ? &removed : &added, l->text);
 	}
 	how.lost_secret = file_loses_secret(buf_str(&removed), buf_str(&added));
 	return how;
 }
 
-/* Add a step that restores a file, or record the obstacle. `name` lacks the leading slash. */
-static void add_file(struct restore *b, const struct host *h, const struct manifest *m,
+/* Watched files need room for their reloads. */
+static bool is_full(const struct restore *b)
+{
+	size_t reloads = str_eq(b->check->name, WATCH_CHECK) ? 4 : 0;
+
+	return doc_len(b->steps) + b->stray_directories.n + reloads >= PROPOSAL_STEPS_MAX;
+}
+
+/* Add the step that restores a path, or leave it out. `name` lacks the leading slash. */
+static void add_path(struct restore *b, const struct host *h, const struct manifest *m,
 	const char *name, struct drift how)
 {
 	const struct manifest_entry *ref = manifest_get(m, name);
-	CLEANUP_FREE char *path = xasprintf("/%s", name);
+	const char *type = ref ? ref->type : how.only_type;
+	CLEANUP_FREE char *path = xasprintf("/%s", name), *key = xasprintf("%s:%s", h->name, path);
 
-	if (!proposal_path_ok(path))
-		add_obstacle(b, h->name,
-			xasprintf("fix \"%.200s\" by hand, because its name is not plain ASCII "
-				  "without blanks",
-				path));
+	if (strmap_get(b->left_out, key))
+		b->is_partial = true;
+	else if (is_full(b))
+		leave_out(b, h, path,
+			"there are too many for one proposal: restore again afterwards");
+	else if (!proposal_path_ok(path))
+		leave_out(b, h, path, "its name is not plain ASCII without blanks");
 	else if (str_eq(path, SUDOERS_FILE))
-		add_obstacle(
-			b, h->name, xstrdup("restore " SUDOERS_FILE " with `opsdeck host enrol`"));
+		leave_out(b, h, path, "`opsdeck host enrol` restores it");
+	else if (how.is_retyped)
+		leave_out(b, h, path, "something of another type has its name: remove that first");
+	else if (!ref && str_eq(type, "dir"))
+		strs_add(&b->stray_directories, path);
 	else if (!ref)
-		doc_set_str(add_step(b, h, path), "do", "remove");
-	else if (str_eq(ref->type, "file"))
+		add_step(b, h, str_eq(type, "symlink") ? TYPE_PATH : TYPE_FILE, "remove", path);
+	else if (str_eq(type, "file"))
 		add_old_file(b, h, path, ref, how);
+	else if (str_eq(type, "symlink") && ref->link)
+		add_old_link(b, h, path, ref);
+	else if (str_eq(type, "dir") && ref->mode < 04000)
+		set_owner(
+			add_step(b, h, TYPE_PATH, how.only_type ? "directory" : "mode", path), ref);
 	else
-		add_obstacle(b, h->name,
-			xasprintf("fix %.200s by hand, because it is not a plain file", path));
+		leave_out(b, h, path, "it is a special file");
 }
 
 static void add_host(struct restore *b, const char *host)
@@ -142,8 +214,8 @@ static void add_host(struct restore *b, const char *host)
 	const struct host *h = fleet_host(b->core->estate->fleet, host);
 	CLEANUP(diff_freep) struct diff *diff = change_read_drift(b->core, host, b->check->name);
 	CLEANUP(manifest_finish) struct manifest m = {0};
-	size_t files = 0, left_out = b->left_out.n;
 
+	b->is_partial = false;
 	if (!h)
 		add_obstacle(b, host, xstrdup("not in fleet.yml"));
 	else if (!refs_manifest(&m, b->core->refs, host, b->check->name))
@@ -151,13 +223,14 @@ static void add_host(struct restore *b, const char *host)
 	else if (!diff)
 		add_obstacle(b, host, xstrdup("the last sweep found no drift (`opsdeck sweep`)"));
 	else
-		for (size_t i = 0; i < diff->line_count && files <= PROPOSAL_STEPS_MAX; i++)
-			if (diff->lines[i].type == DIFF_FILE) {
-				add_file(b, h, &m, diff->lines[i].text, read_drift(diff, i));
-				files++;
-			}
-	/* Verify with the drift check only if no file was skipped: a skipped file still differs. */
-	if (b->left_out.n == left_out) {
+		for (size_t i = 0; i < diff->line_count; i++)
+			if (diff->lines[i].type == DIFF_FILE)
+				add_path(b, h, &m, diff->lines[i].text, read_drift(diff, i));
+	for (size_t i = b->stray_directories.n; i-- > 0;)
+		add_step(b, h, TYPE_PATH, "remove", b->stray_directories.v[i]);
+	strs_finish(&b->stray_directories);
+	b->stray_directories = (struct strs){};
+	if (!b->is_partial) {
 		struct doc *verify = doc_new_map();
 
 		doc_set_str(verify, "check", b->check->name);
@@ -227,10 +300,10 @@ static int read_short(
 	return 0;
 }
 
-int change_restore(struct proposal *out, struct strs *left_out, struct server_core *core,
+int change_restore(struct proposal *out, struct strmap *left_out, struct server_core *core,
 	const struct doc *given, const char *name, struct err *e)
 {
-	struct restore b = {.core = core};
+	struct restore b = {.core = core, .left_out = left_out};
 	CLEANUP(strs_finish) struct strs hosts = {0};
 	int rc = read_short(&b, &hosts, &(struct load){.name = name, .e = e}, given);
 	CLEANUP(doc_freep) struct doc *full = rc ? NULL : new_proposal(&b, given);
@@ -238,15 +311,10 @@ int change_restore(struct proposal *out, struct strs *left_out, struct server_co
 	*out = (struct proposal){0};
 	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
 		add_host(&b, hosts.v[i]);
-	if (b.left_out.n && !doc_len(b.steps) && !b.obstacle_count)
+	if (left_out->keys.n && !doc_len(b.steps) && !b.obstacle_count)
 		rc = err_set(e, ERR_INPUT,
-			"cannot restore %.300s, because a secret in it has changed, and the host "
-			"keeps no copy: "
-			"edit the file there, or adopt it",
-			b.left_out.v[0]);
-	for (size_t i = 0; left_out && i < b.left_out.n; i++)
-		strs_add(left_out, b.left_out.v[i]);
-	strs_finish(&b.left_out);
+			"cannot restore %.200s: %.300s. Fix it there, or adopt it",
+			left_out->keys.v[0], left_out->values.v[0]);
 	if (rc == 0 && (doc_len(b.steps) || !b.obstacle_count) &&
 		proposal_from_doc(out, full, name, core->estate->catalogue, e))
 		rc = -1;

@@ -15,7 +15,6 @@
 #include "config/load.h"
 #include "base/codec/redact/refuse_secrets.h"
 #include "config/estate.h"
-#include "config/manifest.h"
 #include "config/note.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/loose_form.h"
@@ -23,8 +22,8 @@
 #include "server/repo/adopt.h"
 #include "server/state/snapshot.h"
 
-#define LEFT_OUT_NAMED 5
-#define LEFT_OUT_BYTES 200
+#define LEFT_OUT_NAMED 10
+#define LEFT_OUT_BYTES 300
 /* Limits the total bytes of fleet.yml that are parsed while one proposal is expanded. */
 #define REREAD_MAX (1 << 20)
 
@@ -40,81 +39,9 @@ struct expansion {
 };
 
 /* Expand an abbreviated step into a proposal, and pass that to `fn`, now or later. The proposal's
- * key `left_out` lists any files that were skipped. */
+ * keys `left_out` and `not_restored` list any files that were skipped. */
 typedef void expand_fn(struct server_core *core, const struct doc *step, const char *name,
 	adopt_fn *fn, void *arg);
-
-struct restoring {
-	struct server_core *core;
-	struct change c;
-	struct strs left_out;
-	adopt_fn *fn;
-	void *arg;
-};
-
-static void push_once(struct doc *list, struct doc *step)
-{
-	for (size_t i = 0; step && i < doc_len(list); i++)
-		if (doc_equal(doc_at(list, i), step))
-			doc_free(TAKE(step));
-	if (step)
-		doc_push(list, step);
-}
-
-/* Finish a proposal that restores files: after each host's files, add the service reloads that the
- * files need. Errors in reading the hosts are ignored here, because the review reports such
- * errors. */
-static void end_restoring(void *arg, struct target *targets, const struct err *ignored)
-{
-	CLEANUP_FREE struct restoring *x = arg;
-	const struct proposal *p = &x->c.p;
-	CLEANUP(doc_freep) struct doc *d = proposal_to_doc(p, false);
-	struct doc *steps = doc_new_list();
-
-	(void)ignored;
-	for (size_t i = 0, first = 0; i < p->step_count; i++) {
-		struct doc *step = doc_copy(doc_at(doc_get(d, "steps"), i));
-		CLEANUP_FREE char *id = targets ? target_value(&targets[i], "content") : NULL;
-
-		/* Tie the step to the file's current content, so as not to undo a later edit. */
-		if (id && step_copy(&p->steps[i]))
-			doc_set(step, "edited", doc_new_strn(id, strnlen(id, MANIFEST_COPY_LEN)));
-		doc_push(steps, step);
-		if (i + 1 < p->step_count && str_eq(p->steps[i + 1].host, p->steps[i].host))
-			continue;
-		for (; targets && first <= i; first++)
-			push_once(steps, targets_missing_step(p, targets, first));
-	}
-	doc_set(d, "steps", steps);
-	doc_set_strs(d, "left_out", &x->left_out);
-	targets_free(targets, p->step_count);
-	x->fn(x->arg, d, NULL);
-	change_finish(&x->c);
-	strs_finish(&x->left_out);
-	core_return(x->core);
-}
-
-static void expand_restore(
-	struct server_core *core, const struct doc *step, const char *name, adopt_fn *fn, void *arg)
-{
-	struct restoring x = {.core = core, .fn = fn, .arg = arg}, *kept;
-	struct apply_env env;
-	struct err e = {0};
-
-	if (change_restore(&x.c.p, &x.left_out, core, step, name, &e)) {
-		change_finish(&x.c);
-		strs_finish(&x.left_out);
-		fn(arg, NULL, &e);
-		return;
-	}
-	kept = xmemdup(&x, sizeof x);
-	env = change_env(core, &kept->c);
-	core_borrow(core);
-	if (str_eq(doc_get_str(step, "restore", NULL), WATCH_CHECK))
-		targets_read_start(&env, end_restoring, kept);
-	else
-		end_restoring(kept, NULL, NULL);
-}
 
 static struct doc *note_proposal(const struct doc *step, const char *note, const char *text)
 {
@@ -159,7 +86,7 @@ static const struct {
 	const char *key;
 	expand_fn *expand;
 } short_steps[] = {
-	{"restore", expand_restore},
+	{"restore", change_expand_restore},
 	{"adopt", adopt_as_proposal},
 	{"edit", edit_as_proposal},
 	{"note", expand_note},
@@ -204,8 +131,8 @@ static void append_copies(struct doc *list, const struct doc *more)
 		doc_push(list, doc_copy(doc_at(more, i)));
 }
 
-/* Add to the proposal's reason the files that were skipped because they contain secrets. */
-static void add_left_out(struct doc *full, const struct doc *paths)
+/* Add to the proposal's reason the files that were skipped. */
+static void add_left_out(struct doc *full, const char *heading, const struct doc *paths)
 {
 	CLEANUP(buf_finish) struct buf names = {0}, text = {0};
 
@@ -214,7 +141,7 @@ static void add_left_out(struct doc *full, const struct doc *paths)
 	for (size_t i = 0; i < doc_len(paths) && i < LEFT_OUT_NAMED; i++) {
 		const char *path = doc_str(doc_at(paths, i));
 
-		buf_adds(&names, i ? ", " : "Left out because of secrets: ");
+		buf_adds(&names, i ? ", " : heading);
 		safe_text(&names, path, strnlen(path, LEFT_OUT_BYTES), SAFE_ASCII);
 	}
 	buf_addf(&text, "%s\n\n", doc_get_str(full, "reason", ""));
@@ -267,7 +194,8 @@ static void on_expanded(void *arg, const struct doc *part, const struct err *e)
 	append_copies(x->steps, doc_get(part, "steps"));
 	append_copies(x->verify, doc_get(part, "verify"));
 	take_prose(x, part);
-	add_left_out(x->full, doc_get(part, "left_out"));
+	add_left_out(x->full, "Left out because of secrets: ", doc_get(part, "left_out"));
+	add_left_out(x->full, "NOT RESTORED: ", doc_get(part, "not_restored"));
 	expand_next(x);
 }
 
