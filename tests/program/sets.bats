@@ -74,7 +74,7 @@ approve_set() { "$opsdeck" proposal approve --review-hash "$shown" -m "one reaso
 	is "$(states 1 2 3 4)" "approved approved approved proposed"
 	has "$("$opsdeck" proposal list | grep P-1)" "${hours%-*}"
 	refused 5 "P-4 is not queued" "$opsdeck" proposal cancel updates P-4
-	has "$("$opsdeck" proposal list)" "3 routine updates"
+	has "$("$opsdeck" proposal list)" "routine updates on 3 hosts"
 	has "$("$opsdeck" briefing | grep cancelled)" "not run on a, b, c"
 	step="one proposal"
 	review P-4
