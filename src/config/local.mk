@@ -40,6 +40,7 @@ libcore_a_SOURCES += \
 	src/config/proposal/proposal.c src/config/proposal/proposal.h \
 	src/config/proposal/review.c src/config/proposal/review.h \
 	src/config/proposal/rollback.c \
+	src/config/proposal/step_subject.c src/config/proposal/step_subject.h \
 	src/config/proposal/validate.c \
 	src/config/proposal/write.c \
 	src/config/runner/boundary.c src/config/runner/boundary.h \

@@ -17,6 +17,7 @@ static const char *const phrases[][2] = {
 	{"package refresh all", "refresh the package lists"},
 	{"package revert all", "take back an update of packages"},
 	{"reboot host if-needed", "reboot if that is needed"},
+	{"reboot host now", "reboot now"},
 };
 
 /* Append what the first three words say. False if there is no better way to say it. */
@@ -56,6 +57,8 @@ static void add_images(struct buf *out, const char *list)
 
 static bool add_params(struct buf *out, const struct strs *words)
 {
+	/* These only identify the versions that the step's lines show. */
+	static const char *const serial_numbers[] = {"offer", "update", nullptr};
 	CLEANUP(buf_finish) struct buf rest = {};
 
 	for (size_t i = FIRST_PARAM; i < words->n; i++) {
@@ -71,7 +74,7 @@ static bool add_params(struct buf *out, const struct strs *words)
 			add_images(out, value);
 		} else if (is_end && str_eq(words->v[TYPE], "checkout")) {
 			buf_addf(out, " %s commit %.12s", name, value);
-		} else if (!str_eq(words->v[TYPE], "package") || !str_eq(name, "offer")) {
+		} else if (!str_eq(words->v[TYPE], "package") || !str_in(name, serial_numbers)) {
 			buf_addf(&rest, "%s%s %s", rest.len ? ", " : " (", name, value);
 		}
 	}

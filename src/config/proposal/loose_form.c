@@ -5,6 +5,8 @@
 #include <stdint.h>
 
 #include "base/mem.h"
+#include "config/proposal/step_subject.h"
+#include "model/proposal/proposal.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "model/fleet/check.h"
@@ -88,8 +90,16 @@ static void add_title(struct doc *given, const struct doc *step, const char *typ
 	const struct doc *object = doc_get(step, type);
 	const char *name = doc_str(object) ? doc_str(object) : doc_str(doc_at(object, 0));
 	const char *verb = doc_get_str(step, "do", NULL), *host = doc_get_str(step, "host", NULL);
-	CLEANUP_FREE char *title = xasprintf("%.20s%s%s %.80s%s%.64s", verb ? verb : "",
-		verb ? " " : "", type, name ? name : "", host ? " on " : "", host ? host : "");
+	CLEANUP(step_finish)
+	struct step s = {
+		.type = xstrdup(type), .verb = xstrdup(verb), .object = xstrdup(name ? name : "")};
+	CLEANUP_FREE char *what =
+		step_is(&s, TYPE_REBOOT)
+			? xstrdup(str_eq(name, "now") ? "reboot" : "reboot if needed")
+		: step_subject(&s) != s.object ? xstrdup(step_subject(&s))
+					       : xasprintf("%s %.80s", type, s.object);
+	CLEANUP_FREE char *title = xasprintf("%.20s%s%s%s%.64s", verb ? verb : "", verb ? " " : "",
+		what, host ? " on " : "", host ? host : "");
 
 	doc_set_str(given, "title", title);
 }

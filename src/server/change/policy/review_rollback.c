@@ -9,6 +9,7 @@
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
+#include "config/proposal/step_subject.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/policy/internal.h"
 
@@ -59,19 +60,19 @@ static void group_ways_back(
 static void name_steps(struct buf *out, const struct proposal *p, const struct strs *indices)
 {
 	CLEANUP_FREE size_t *numbers = xcalloc(indices->n, sizeof *numbers);
-	const char *object = p->steps[strtoul(indices->v[0], NULL, 10)].object;
+	const char *subject = step_subject(&p->steps[strtoul(indices->v[0], NULL, 10)]);
 	size_t inside = 0, all = 0;
 
 	for (size_t i = 0; i < indices->n; i++) {
 		numbers[i] = strtoul(indices->v[i], NULL, 10) + 1;
-		inside += str_eq(p->steps[numbers[i] - 1].object, object);
+		inside += str_eq(step_subject(&p->steps[numbers[i] - 1]), subject);
 	}
 	for (size_t i = 0; i < p->step_count; i++)
-		all += str_eq(p->steps[i].object, object);
+		all += str_eq(step_subject(&p->steps[i]), subject);
 	if (indices->n == p->step_count)
 		return;
 	if (inside == indices->n && all == inside) {
-		buf_adds(out, object);
+		buf_adds(out, subject);
 	} else {
 		buf_adds(out, indices->n > 1 ? "steps " : "step ");
 		fold_numbers(out, numbers, indices->n);

@@ -20,6 +20,7 @@
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
+#include "config/proposal/step_subject.h"
 #include "config/runner/boundary.h"
 #include "model/fleet/as_root.h"
 
@@ -110,11 +111,13 @@ static char *object_of(const struct step *s)
 	if (s->argv.n)
 		return command_of(s);
 	if (step_is(s, TYPE_PACKAGE) && strmap_get(&s->params, "offer"))
-		return xasprintf("%s packages%s%s", s->object, except ? " except " : "",
-			except ? except : "");
+		return xasprintf(
+			"%s%s%s", step_subject(s), except ? " except " : "", except ? except : "");
 	if (step_is(s, TYPE_PACKAGE) && strmap_get(&s->params, "update"))
-		return xstrdup(str_eq(s->object, "all") ? "all packages" : s->object);
-	buf_adds(&text, s->object);
+		return xstrdup(step_subject(s));
+	if (step_is(s, TYPE_REBOOT))
+		return xstrdup(str_eq(s->object, "now") ? "now" : "if that is needed");
+	buf_adds(&text, step_subject(s));
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		if (!str_eq(s->params.keys.v[i], "copy") &&
 			!((step_is(s, TYPE_COMPOSE) || step_is(s, TYPE_CHECKOUT)) &&
@@ -309,7 +312,8 @@ static char *lockout_text(
 			continue;
 		if (!step_has_timer(in->p, &in->p->steps[i], in->catalogue)) {
 			strs_add(unprotected, h->name);
-			return xasprintf("NOTHING ROLLS BACK %s: %s", in->p->steps[i].object,
+			return xasprintf("NOTHING ROLLS BACK %s: %s",
+				step_subject(&in->p->steps[i]),
 				proposal_lacks_backup(in->p) ? "propose it separately"
 							     : "add a rollback step");
 		}

@@ -10,6 +10,7 @@
 #include "base/codec/redact/refuse_secrets.h"
 #include "config/exceptions.h"
 #include "config/runbook.h"
+#include "config/proposal/step_subject.h"
 #include "model/fleet/as_root.h"
 #include "model/fleet/hours.h"
 #include "model/guests.h"
@@ -282,11 +283,11 @@ static const struct policy_rule *find_rule(
 void apply_builtin_rule(struct verdict *v, enum action to, const struct step *s, const char *reason)
 {
 	CLEANUP_FREE char *named =
-		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", s->object, reason) : NULL;
+		s && to == ACTION_FORBID ? xasprintf("%.200s: %s", step_subject(s), reason) : NULL;
 
 	strs_addf(&v->explain, "  built in: %s, %s", action_name(to), reason);
 	if (s && to == ACTION_TYPED)
-		strs_addf(&v->risks, "%s\t%s", reason, s->object);
+		strs_addf(&v->risks, "%s\t%s", reason, step_subject(s));
 	v->is_final = v->is_final || to == ACTION_FORBID;
 	raise_action(v, to, "built in", named ? named : reason);
 }
@@ -327,7 +328,9 @@ static void judge_step(
 			"BLOCK] with a shell block of a runbook");
 	if (step_is_destructive(s, in->catalogue))
 		apply_builtin_rule(v, ACTION_TYPED, s,
-			step_script(s) ? "a script can do anything" : "it is destructive");
+			step_script(s)		  ? "a script can do anything"
+			: step_is(s, TYPE_REBOOT) ? "it interrupts all that runs on the host"
+						  : "it is destructive");
 	if (step_is_destructive(s, in->catalogue) && lacks_runbook(in))
 		apply_builtin_rule(v, ACTION_FORBID, s, "a destructive step " NEEDS_RUNBOOK);
 }
