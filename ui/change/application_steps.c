@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/codec/doc.h"
+#include "config/proposal/loose_form.h"
 #include "ui/change/application.h"
 
 struct doc *application_proposal(char *title, const char *runbook)
@@ -11,7 +12,7 @@ struct doc *application_proposal(char *title, const char *runbook)
 	struct doc *proposal = doc_new_map();
 
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "reason", "(no reason yet)");
+	doc_set_str(proposal, "reason", PROPOSAL_NO_REASON);
 	doc_set_str(proposal, "runbook", runbook);
 	doc_set(proposal, "steps", doc_new_list());
 	free(title);

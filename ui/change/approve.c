@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
+#include "config/proposal/loose_form.h"
 #include "model/pending_decisions.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
@@ -203,7 +204,7 @@ static void take_reason(const struct call *c)
 	struct approve *p = c->state;
 	const struct review_page *r = review_current(c->app);
 
-	if (!r || str_empty(r->reason)) {
+	if (!r || str_empty(r->reason) || str_eq(r->reason, PROPOSAL_NO_REASON)) {
 		app_error(c->app, "the proposer gave no reason");
 		return;
 	}

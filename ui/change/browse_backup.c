@@ -11,6 +11,7 @@
 #include "base/codec/json.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "config/proposal/loose_form.h"
 #include "ui/app/connection.h"
 #include "ui/app/menu.h"
 #include "ui/change/change.h"
@@ -250,7 +251,7 @@ static void propose_restore(const struct call *c)
 	doc_set_str(step, "snapshot", place_of(b, "snapshot"));
 	doc_push(steps, step);
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "reason", "(no reason yet)");
+	doc_set_str(proposal, "reason", PROPOSAL_NO_REASON);
 	doc_set(proposal, "steps", steps);
 
 	/* The restored data will be a row of the list that the operator came from. */

@@ -13,6 +13,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "config/check/limits.h"
+#include "config/proposal/loose_form.h"
 #include "model/guests.h"
 #include "ui/app/dispatch.h"
 #include "ui/app/menu.h"
@@ -159,7 +160,7 @@ static void offer_steps(const struct call *c, const struct snap_check *check, st
 		label = str_eq(verb, "up") ? "bring up" : verb;
 		title = xasprintf("%s %.160s", label, buf_str(&objects));
 		doc_set_str(proposal, "title", title);
-		doc_set_str(proposal, "reason", "(no reason yet)");
+		doc_set_str(proposal, "reason", PROPOSAL_NO_REASON);
 		if (check->runbook) /* a destructive step cannot be approved without one */
 			doc_set_str(proposal, "runbook", check->runbook);
 		if (doc_len(doc_get(pattern, "accept")) > 1)
@@ -188,7 +189,7 @@ static void offer_guest_step(
 		doc_set_str(step, "name", snapshot);
 	doc_push(steps, step);
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "reason", "(no reason yet)");
+	doc_set_str(proposal, "reason", PROPOSAL_NO_REASON);
 	doc_set_str(proposal, "runbook", GUESTS_CHECK);
 	doc_set(proposal, "steps", steps);
 	add_entry(a, key_of(verb), verb, title + strlen(verb) + 1, proposal);
@@ -275,7 +276,7 @@ static void offer_adopt(const struct call *c)
 
 	doc_set_str(step, "adopt", c->finding->check);
 	doc_set_str(step, "host", c->finding->host);
-	doc_set_str(step, "reason", "(no reason yet)");
+	doc_set_str(step, "reason", PROPOSAL_NO_REASON);
 	add_entry(c->app, "a", "adopt", help, step);
 }
 

@@ -10,6 +10,9 @@
 struct catalogue;
 struct doc;
 
+/* The reason of a proposal that the cockpit has written. Only its approver gives one. */
+#define PROPOSAL_NO_REASON "(no reason yet)"
+
 /*
  * Make a lone step a proposal, and a lone `revert` among the steps a revert. Give a single step a
  * title, and a step without a host that of the other steps, if they all have the same. Steps for

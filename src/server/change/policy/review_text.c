@@ -13,6 +13,7 @@
 #include "base/codec/redact/refuse_secrets.h"
 #include "judge/compare/compare.h"
 #include "config/proposal/job.h"
+#include "config/proposal/loose_form.h"
 #include "config/proposal/proposal.h"
 #include "config/proposal/review.h"
 #include "model/fleet/agent_files.h"
@@ -237,6 +238,15 @@ static void add_quotes(struct review *v, const char *name, const struct strs *te
 	}
 }
 
+static void add_reason(struct review *v, const struct decide_review *in)
+{
+	review_add_key(v, "Reason", SAFE_TEXT,
+		"%s says:", proposer_is_updates(in->proposer) ? "the update check" : in->proposer);
+	if (str_eq(in->proposer, PROPOSER_UPDATES))
+		review_set_code(v, REVIEW_CODE_OFFER, NULL);
+	add_prose(v, in->p->reason);
+}
+
 void decide_review(struct review *v, const struct decide_review *in)
 {
 	CLEANUP(review_finish) struct review steps = {0};
@@ -251,11 +261,8 @@ void decide_review(struct review *v, const struct decide_review *in)
 		review_add_key(v, "Since", SAFE_TEXT, "%s says:", in->proposer);
 		add_prose(v, in->p->what_changed);
 	}
-	review_add_key(v, "Reason", SAFE_TEXT,
-		"%s says:", proposer_is_updates(in->proposer) ? "the update check" : in->proposer);
-	if (str_eq(in->proposer, PROPOSER_UPDATES))
-		review_set_code(v, REVIEW_CODE_OFFER, NULL);
-	add_prose(v, in->p->reason);
+	if (!str_eq(in->p->reason, PROPOSAL_NO_REASON))
+		add_reason(v, in);
 	for (size_t i = 0; in->warnings && i < in->warnings->n; i++)
 		review_addf(v, REVIEW_WARN, SAFE_TEXT, "%s", in->warnings->v[i]);
 	for (size_t i = 0; i < steps.line_count; i++)
