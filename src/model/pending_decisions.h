@@ -7,7 +7,8 @@
 
 #include "model/snapshot.h"
 
-#define PENDING_UPDATES "updates" /* all routine updates, which are one decision */
+#define PENDING_SCHEDULED "scheduled for " /* in a note, before the period of a window */
+#define PENDING_UPDATES "updates"	   /* all routine updates, which are one decision */
 /* This ends the note of an approved change that has become outdated. */
 #define NOTE_REVIEW_AGAIN ": review it again"
 /* This begins the note of an approved update that was stopped, and then withdrawn. */

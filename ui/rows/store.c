@@ -64,6 +64,10 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 {
 	struct row *r = list_add(l, p->id);
 	const char *status = proposal_status(p);
+	const char *wait = p->state == PROPOSAL_APPROVED ? p->note : NULL;
+	const char *window = wait && str_starts(wait, PENDING_SCHEDULED)
+				     ? wait + strlen(PENDING_SCHEDULED)
+				     : NULL;
 	CLEANUP_FREE char *hosts = p->hosts.n == 1 ? xstrdup(p->hosts.v[0])
 				   : p->hosts.n	   ? xasprintf("%zu hosts", p->hosts.n)
 						   : xstrdup("ops repo");
@@ -72,10 +76,14 @@ static void add_proposal(struct list *l, const struct snap_proposal *p)
 	r->sign = r->state == FINDING_CRIT || r->state == FINDING_WARN;
 	r->dim = r->state == FINDING_OK;
 	r->name = xstrdup(p->id);
-	r->text = p->state == PROPOSAL_APPROVED && p->note
-			  ? xasprintf("%s: %s · %s", hosts, p->title, p->note)
-			  : xasprintf("%s: %s", hosts, p->title);
-	if (p->state != PROPOSAL_PROPOSED)
+	r->text = wait && !window ? xasprintf("%s: %s · %s", hosts, p->title, wait)
+				  : xasprintf("%s: %s", hosts, p->title);
+	/* A long title is cut, so the start of the window stands beside it. A filter must
+	 * still find the state. */
+	if (window)
+		r->right = xasprintf("%s%.*s", l->filter.text ? "queued " : "",
+			(int)strcspn(window, "-"), window);
+	else if (p->state != PROPOSAL_PROPOSED)
 		r->right = xstrndup(status, strcspn(status, " "));
 	r->age_ms = p->moved_ms ? p->moved_ms : p->created_ms;
 	r->subject.proposal = xstrdup(p->id);

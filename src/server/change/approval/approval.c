@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "config/proposal/loose_form.h"
 #include "config/roles.h"
 #include "base/buf.h"
 #include "base/fields.h"
@@ -15,6 +16,7 @@
 #include "base/codec/doc.h"
 #include "config/estate.h"
 #include "config/proposal/proposal.h"
+#include "model/pending_decisions.h"
 #include "server/repo/accepted.h"
 #include "server/repo/commit.h"
 
@@ -29,7 +31,8 @@ static int read_approval(
 	/* The plan's hash is optional, because the hashed review already contains it. */
 	d->plan = xstrdup(doc_get_str(r->args, "plan", c->row.p.plan));
 	d->typed = xstrdup(doc_get_str(r->args, "typed", NULL));
-	if (!d->reason && doc_get_bool(r->args, "taken", false))
+	if (!d->reason && doc_get_bool(r->args, "taken", false) &&
+		!str_eq(c->p.reason, PROPOSAL_NO_REASON))
 		d->reason = xstrdup(c->p.reason);
 	if (str_blank(d->reason))
 		return err_set(
@@ -240,7 +243,7 @@ int change_store_approval(
 	}
 	change_note_approvals(c);
 	if (!d->waits && d->from_ms)
-		p->note = xasprintf("scheduled for %s", window);
+		p->note = xasprintf(PENDING_SCHEDULED "%s", window);
 	/* All or nothing: the audit log must name the approver of every approved change. */
 	if (store_begin(core->store, e))
 		return -1;
