@@ -330,8 +330,10 @@ static const char *without_host(const char *why, const char *host)
 {
 	const char *rest = *host && str_starts(why, host) ? why + strlen(host) : "";
 
-	rest += str_starts(rest, ":all: ") ? strlen(":all") : 0;
-	return str_starts(rest, ": ") ? rest + strlen(": ") : why;
+	/* The host may be followed by the object of a step. Of those, only a path says anything. */
+	if (str_starts(rest, ":all: ") || str_starts(rest, ":if-needed: "))
+		rest = strchr(rest + 1, ':');
+	return *rest == ':' ? rest + 1 + (rest[1] == ' ') : why;
 }
 
 /* Add a line for each reason why members are not approved, or why packages could not be left out.

@@ -103,9 +103,35 @@ approval='type why;next-field;type 2 changes;confirm'
 	leave
 }
 
-@test "a kernel that is left out takes its reboot with it" {
-	printf '%s\n' 'do_state() { :; }' 'do_show() { :; }' >>"$tmp/data/steps/reboot.sh"
+allow_reboots()
+{
+	printf '%s\n' 'do_state() { :; }' 'do_show() { :; }' 'do_apply() { :; }' >>"$tmp/data/steps/reboot.sh"
 	mkdir runbooks && echo "# Updates" >runbooks/updates.md && git add -A && git commit -qm "a runbook"
+}
+
+@test "a reboot alone has a row, and reviews call it by its name" {
+	allow_reboots
+	publish a linux-image-amd64
+	printf '%s\n' '0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.' 'Reboot 1700000000' >"$tmp/b/apt"
+	sweep
+	review_in_cockpit "wait-for [x] reboot;wait-for Reboots: a, b: if"
+	review_in_cockpit "down;leave-out;wait-for [ ] reboot;wait-for 1 update on 1 host;up;open;wait-for then reboot if that is needed"
+	has "$(cat "$tmp/screen")" "the reboot: it interrupts"
+	lacks "$(cat "$tmp/screen")" if-needed
+	lacks "$(cat "$tmp/screen")" " all: "
+}
+
+@test "a refusal names its host once" {
+	echo 'do_state() { refuse no-apt; }' >>"$tmp/data/steps/package.sh"
+	offer vim
+	id=$(propose '{package: curl, do: upgrade, host: a, reason: r}')
+	said=$("$opsdeck" proposal review updates "$id" </dev/null 2>&1 || true)
+	has "$said" "P-1 a, P-2 b: this host has no apt"
+	has "$said" "$id a: curl: this host has no apt"
+}
+
+@test "a kernel that is left out takes its reboot with it" {
+	allow_reboots
 	offer linux-image-amd64 vim
 	review_in_cockpit "wait-for Reboots: a, b;leave-out;wait-for [ ] linux;wait-for you have read all"
 	is "$(grep -o '.eboot[^ ]* [^ ]*' "$tmp/screen")" "Reboots: none"
@@ -134,6 +160,8 @@ approval='type why;next-field;type 2 changes;confirm'
 	git add -A && git commit -qm "a window"
 	offer vim
 	review_in_cockpit "schedule;$approval;wait-for scheduled for"
+	run_cockpit 80x24 "wait-for operator;wait-for 2 queued"
+	has "$(grep 'P-1  a: Upgrade' "$tmp/screen")" "$(grep -o '[0-9][0-9]:..' policy.yml | head -n 1)"
 	run_cockpit 80x24 "wait-for operator;review-updates;wait-for a  queued;wait-for vim  1 → 3;unqueue;wait-for are cancelled"
 	is "$(proposal_state P-1) $(proposal_state P-2) $(installed)" "outdated outdated "
 }

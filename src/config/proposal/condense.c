@@ -10,9 +10,11 @@
 #include "base/mem.h"
 #include "config/proposal/job.h"
 #include "config/proposal/review.h"
+#include "config/proposal/step_subject.h"
 #include "model/proposal/proposal.h"
 
 #define PACKAGES "packages"
+#define ONLY_REBOOT "reboot"
 
 /* The types of lines, in the order in which they are shown. A line is stored as "DIGIT TEXT". */
 enum topic { REMOVAL, DANGER, WARNING, ONLY_NOW, REBOOT, ADDITION, REMARK, TOPIC_COUNT };
@@ -46,7 +48,8 @@ static const struct {
 /* A proposal that is not left out. */
 struct condensed_part {
 	char *host;    /* NULL if its review is shown in full */
-	char *subject; /* "packages", its images, or else its id */
+	char *subject; /* PACKAGES, ONLY_REBOOT, its images, or else its id */
+	bool has_images;
 };
 
 /* A routine update, while its review is read. */
@@ -234,6 +237,11 @@ static void add_images(struct reading *r, const char *words)
 		add_line(r, WARNING, "it goes on without a complete copy of the data");
 }
 
+static bool only_reboots(const struct reading *r)
+{
+	return r->steps.n == 1 && str_starts(r->steps.v[0], TYPE_REBOOT);
+}
+
 static void add_step(struct reading *r, const char *words)
 {
 	if (str_starts(words, TYPE_COMPOSE))
@@ -245,15 +253,23 @@ static void add_step(struct reading *r, const char *words)
 	if (str_starts(words, "package refresh "))
 		add_row(r, SET_ROW_LISTS, "package lists", NULL,
 			strstr(words, " daily=") ? "refresh, and then every day" : "refresh");
+	if (only_reboots(r)) {
+		add_row(r, SET_ROW_REBOOT, ONLY_REBOOT, NULL, "to finish earlier updates");
+		strs_add(&r->subjects, ONLY_REBOOT);
+	}
 }
 
+/* True if a step acts on this subject, and the rows show it already. */
 static bool names_object(const struct reading *r, const char *subject)
 {
-	CLEANUP_FREE char *object = xasprintf(" %s ", subject);
+	for (size_t i = 0; i < r->steps.n; i++) {
+		CLEANUP(strs_finish) struct strs w = {0};
 
-	for (size_t i = 0; i < r->steps.n; i++)
-		if (strstr(r->steps.v[i], object))
+		strs_split(&w, r->steps.v[i], ' ');
+		const struct step s = {.type = w.v[0], .verb = w.v[1], .object = w.v[2]};
+		if (!step_is(&s, TYPE_REBOOT) && str_eq(step_subject(&s), subject))
 			return true;
+	}
 	return false;
 }
 
@@ -271,8 +287,12 @@ static void add_key(const struct reading *r, const struct review_line *l)
 	if (str_starts(value + strlen(subject), ": ") &&
 		(str_eq(subject, r->host) || names_object(r, subject)))
 		value += strlen(subject) + strlen(": ");
-	if (str_eq(subject, "if-needed"))
-		text = xasprintf("the reboot: %s", value);
+	else if (str_starts(l->text, "Already\t") && str_starts(value, r->host) &&
+		 value[strlen(r->host)] == ' ')
+		value += strlen(r->host) + 1;
+	/* A review does not name the step that a line is about if there is no other. */
+	if (only_reboots(r) && str_starts(l->text, "Rollback\t"))
+		text = xasprintf(SUBJECT_OF_REBOOT ": %s", value);
 	else
 		text = xstrndup(
 			value, strlen(value) - (str_ends(value, place) ? strlen(place) : 0));
@@ -362,6 +382,9 @@ static void add_update(struct reading *r)
 			l->text + strlen(name) + 1, l[1].text + strlen(name) + 1);
 		i++;
 	}
+	/* Without a row, a proposal would be approved unseen, and could not be left out. */
+	if (!set_rows_have(&r->c->rows, r->in->id))
+		add_row(r, SET_ROW_PROPOSAL, r->in->id, NULL, r->in->title);
 }
 
 static void add_proposal(struct reading *r)
@@ -388,8 +411,10 @@ void condensed_add(struct condensed *c, const struct condense_input *in)
 	if (in->only_now)
 		add_line(&r, ONLY_NOW, in->only_now);
 	if (!in->left_out)
-		*ARR_ADD(c->parts, c->part_count, c->part_cap) = (struct condensed_part){
-			.host = xstrdup(r.host), .subject = strs_join(&r.subjects, ", ")};
+		*ARR_ADD(c->parts, c->part_count, c->part_cap) =
+			(struct condensed_part){.host = xstrdup(r.host),
+				.subject = strs_join(&r.subjects, ", "),
+				.has_images = r.images.n};
 }
 
 /* ---- writing the lines ---- */
@@ -425,7 +450,7 @@ static char *name_images(
 	size_t all = 0;
 
 	for (size_t i = 0; i < c->part_count; i++)
-		all += c->parts[i].host && !str_eq(c->parts[i].subject, PACKAGES);
+		all += c->parts[i].has_images;
 	if (numbers->n == all && all > 1)
 		return xstrdup("all images");
 	for (size_t i = 0; i < numbers->n; i++) {
@@ -442,8 +467,8 @@ static char *name_images(
 static char *name_updates(
 	const struct condensed *c, const struct groups *all, const struct strs *numbers)
 {
-	CLEANUP(strs_finish) struct strs hosts = {0}, packages = {0}, images = {0}, names = {0};
-	CLEANUP_FREE char *where = NULL;
+	CLEANUP(strs_finish) struct strs hosts = {0}, images = {0}, names = {0};
+	CLEANUP(groups_finish) struct groups others = {0};
 	size_t on_hosts = 0;
 
 	for (size_t i = 0; i < numbers->n; i++) {
@@ -451,25 +476,38 @@ static char *name_updates(
 
 		if (!p->host)
 			strs_add(&names, p->subject);
-		else if (str_eq(p->subject, PACKAGES))
-			strs_add_once(&packages, p->host);
-		else
+		else if (p->has_images)
 			strs_add(&images, numbers->v[i]);
+		else
+			groups_add(&others, p->subject, p->host);
 		if (p->host)
 			strs_add_once(&hosts, p->host);
 	}
 	for (size_t i = 0; i < all->n; i++)
 		on_hosts += strs_has(&hosts, all->texts.v[i]) ? all->names[i].n : 0;
-	if (hosts.n && on_hosts + names.n == numbers->n && (packages.n || images.n == 1)) {
+	if (hosts.n && on_hosts + names.n == numbers->n && (others.n || images.n == 1)) {
 		strs_take(&names, name_hosts(&hosts, &all->texts));
 		return strs_join(&names, ", ");
 	}
 	if (images.n)
 		strs_take(&names, name_images(c, &all->texts, &images));
-	where = name_hosts(&packages, &all->texts);
-	if (packages.n)
-		strs_addf(&names, PACKAGES " on %s", where);
+	for (size_t i = 0; i < others.n; i++) {
+		CLEANUP_FREE char *where = name_hosts(&others.names[i], &all->texts);
+
+		strs_addf(&names, "%s on %s", others.texts.v[i], where);
+	}
 	return strs_join(&names, ", and ");
+}
+
+/* For reboots and restarts, which concern a host whichever update brings them. Caller frees. */
+static char *name_hosts_of(
+	const struct condensed *c, const struct groups *all, const struct strs *numbers)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	for (size_t i = 0; i < numbers->n; i++)
+		strs_add_once(&hosts, part_at(c, numbers, i)->host);
+	return name_hosts(&hosts, &all->texts);
 }
 
 static void write_topic(struct condensed *c, const struct groups *all, enum topic topic)
@@ -488,7 +526,11 @@ static void write_topic(struct condensed *c, const struct groups *all, enum topi
 			review_last(&c->common)->state = topics[topic].state;
 			continue;
 		}
-		who = name_updates(c, all, &c->lines.names[i]);
+		if (topic == REBOOT ||
+			(topic != ONLY_NOW && str_starts(text, SUBJECT_OF_REBOOT ": ")))
+			who = name_hosts_of(c, all, &c->lines.names[i]);
+		else
+			who = name_updates(c, all, &c->lines.names[i]);
 		groups_add(&merged, who, text);
 	}
 	for (size_t i = 0; i < merged.n; i++)
@@ -507,12 +549,8 @@ static void write_restarts(struct condensed *c, const struct groups *all)
 	CLEANUP(groups_finish) struct groups merged = {0};
 
 	for (size_t i = 0; i < c->restarts.n; i++) {
-		CLEANUP(strs_finish) struct strs hosts = {0};
-		CLEANUP_FREE char *where = NULL;
+		CLEANUP_FREE char *where = name_hosts_of(c, all, &c->restarts.names[i]);
 
-		for (size_t k = 0; k < c->restarts.names[i].n; k++)
-			strs_add_once(&hosts, part_at(c, &c->restarts.names[i], k)->host);
-		where = name_hosts(&hosts, &all->texts);
 		groups_add(&merged, where, c->restarts.texts.v[i]);
 	}
 	for (size_t i = 0; i < merged.n; i++) {
@@ -525,8 +563,7 @@ static void write_restarts(struct condensed *c, const struct groups *all)
 			buf_str(&text));
 }
 
-/* Say that no host reboots. A proposal that is shown in full may do anything, so it forbids that.
- */
+/* Say that no host reboots, unless a proposal is shown in full: that may do anything. */
 static void deny_reboots(struct condensed *c)
 {
 	for (size_t i = 0; i < c->part_count; i++)

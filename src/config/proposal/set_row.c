@@ -17,6 +17,7 @@ static const char *const type_names[] = {
 	[SET_ROW_PACKAGE] = "",
 	[SET_ROW_LISTS] = "",
 	[SET_ROW_IMAGE] = "image",
+	[SET_ROW_REBOOT] = "",
 	[SET_ROW_PROPOSAL] = "",
 	[SET_ROW_MAJOR] = "major",
 };
@@ -78,6 +79,14 @@ struct set_row *set_rows_add(struct set_rows *rows, const struct set_row *like, 
 	if (host)
 		strs_add(&r->hosts, host);
 	return r;
+}
+
+bool set_rows_have(const struct set_rows *rows, const char *id)
+{
+	for (size_t i = 0; i < rows->n; i++)
+		if (str_eq(rows->v[i].ids.v[rows->v[i].ids.n - 1], id))
+			return true;
+	return false;
 }
 
 /* The shortest name is usually the one that people know: curl before libcurl4. */

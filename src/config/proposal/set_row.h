@@ -11,6 +11,7 @@ enum set_row_type {
 	SET_ROW_PACKAGE,
 	SET_ROW_LISTS,
 	SET_ROW_IMAGE,
+	SET_ROW_REBOOT,
 	SET_ROW_PROPOSAL,
 	SET_ROW_MAJOR,
 };
@@ -36,6 +37,8 @@ void set_rows_finish(struct set_rows *rows);
  * The pointer is valid until the next call. */
 struct set_row *set_rows_add(struct set_rows *rows, const struct set_row *like, const char *name,
 	const char *from, const char *id, const char *host);
+/* True if the proposal that was added last, `id`, is in any row. */
+bool set_rows_have(const struct set_rows *rows, const char *id);
 /* Merge the packages that have the same versions on the same hosts, and sort the rows. */
 void set_rows_close(struct set_rows *rows);
 bool set_row_has_packages(const struct set_row *r);

@@ -133,7 +133,9 @@ static void restarts_share_one_line(void **state)
 	(void)state;
 	add(&c, UPGRADE RESTARTS "cron db");
 	add(&c, OFFER "=1. b: package upgrade all\n" RESTARTS "cron\n=2. b: reboot host if-needed");
-	expect_text(&c, "Reboots\tb: if the updates ask for it\n"
+	expect_text(&c, "[x] P-1  a title  a\n"
+			"[x] P-2  a title  b\n"
+			"Reboots\tb: if the updates ask for it\n"
 			"Restarts\tcron on a, b; db on a; packages may restart more\n");
 }
 
@@ -146,12 +148,38 @@ static void a_warning_names_the_updates_that_it_is_about(void **state)
 	add(&c, UPDATE("/y", "y", "y:latest") "!load\n!root");
 	add(&c, UPGRADE "!load");
 	expect_text(&c, "Risks\tload\n"
-			"[x] x  1 -> 2                 image  a\n"
-			"[x] y  a new build of latest  image  a\n"
+			"[x] x    1 -> 2                 image  a\n"
+			"[x] y    a new build of latest  image  a\n"
+			"[x] P-3  a title                       a\n"
 			"Risks\tall images: root\n"
 			"Risks\tx on a: big\n"
 			"Reboots\tnone\n"
 			"Adds\tx on a: db:9\n");
+}
+
+#define STOPS "rRisks\tthe reboot: it interrupts\n"
+
+static void a_reboot_alone_has_a_row(void **state)
+{
+	CLEANUP(condensed_finish) struct condensed c = {0};
+
+	(void)state;
+	add(&c, OFFER STOPS "rRollback\tNO WAY BACK\n=1. a: reboot host if-needed\n!guests\n!root");
+	add(&c, OFFER STOPS "rRollback\tNO WAY BACK\n=1. b: reboot host if-needed");
+	add(&c, OFFER STOPS
+		"rRollback\tthe reboot: NO WAY BACK\nrRollback\tall packages: lost\n"
+		"=1. d: package upgrade all\n-vim 1\n+vim 2\n=2. d: reboot host if-needed");
+	add(&c, UPDATE("/x", "x:1", "x:2") "rAlready\ta compose: down\n!root");
+	expect_text(&c, "[x] vim     1 -> 2                            d\n"
+			"[x] x       1 -> 2                     image  a\n"
+			"[x] reboot  to finish earlier updates         a, b\n"
+			"Risks\ta, b, d: the reboot: it interrupts\n"
+			"Risks\ta, b, d: the reboot: NO WAY BACK\n"
+			"Risks\treboot on a: guests\n"
+			"Risks\ta: root\n"
+			"Risks\td: lost\n"
+			"Risks\tx on a: compose: down\n"
+			"Reboots\ta, b, d: if the updates ask for it\n");
 }
 
 /* A host that ignores the exception must not look as if it had obeyed. */
@@ -193,6 +221,7 @@ int main(void)
 		cmocka_unit_test(three_hundred_hosts_share_their_lines),
 		cmocka_unit_test(restarts_share_one_line),
 		cmocka_unit_test(a_warning_names_the_updates_that_it_is_about),
+		cmocka_unit_test(a_reboot_alone_has_a_row),
 		cmocka_unit_test(a_row_is_ticked_if_the_review_upgrades_it),
 		cmocka_unit_test(only_routine_updates_are_condensed),
 	};
