@@ -317,6 +317,24 @@ approve_conversion()
 	lacks "$view" "other=2"
 }
 
+@test "going back from a later update is no downgrade by somebody else" {
+	local versions
+	echo "do_state() { echo \"simulation lib \$(cat $tmp/versions)\"; }" >>"$tmp/data/steps/package.sh"
+	for versions in '1 2' '2 3' '3 2'; do
+		echo "$versions" >"$tmp/versions"
+		id=$(propose '{package: all, do: upgrade, host: a, reason: r}')
+		review "$id"
+		has "$view" "upgrade all packages on a"
+		lacks "$view" DOWNGRADED
+		approve_reviewed "$id" a
+	done
+	step="after a downgrade by hand"
+	echo '1 2' >"$tmp/versions"
+	review "$(propose '{title: t, reason: (no reason yet), steps: [{package: all, do: upgrade, host: a}]}')"
+	has "$view" "DOWNGRADED lib=2 on a after $id;"
+	lacks "$view" "no reason yet"
+}
+
 @test "only the host of a failure can clear its versions" {
 	fail_on_a
 	echo b >"$tmp/host"

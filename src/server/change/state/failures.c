@@ -206,13 +206,38 @@ static void list_upgrades(struct strs *out, const struct target *t)
 	}
 }
 
-/* List the target's new versions that a recent change has already installed on its host. */
+/* The last change that has replaced a package. */
+struct last_upgrade {
+	const struct snap_proposal *by;
+	bool is_same; /* true if it installed the version that is wanted now */
+};
+
+/* Note what change `p` has installed of the packages in `ours`, at the same index of `last`. */
+static void note_upgrades(struct last_upgrade *last, const struct strs *ours,
+	const struct snap_proposal *p, const struct strs *theirs)
+{
+	for (size_t k = 0; k < ours->n; k++) {
+		size_t name = strcspn(ours->v[k], "=") + 1;
+
+		if (last[k].by && last[k].by->moved_ms > p->moved_ms)
+			continue;
+		for (size_t i = 0; i < theirs->n; i++)
+			if (!strncmp(theirs->v[i], ours->v[k], name))
+				last[k] =
+					(struct last_upgrade){p, str_eq(theirs->v[i], ours->v[k])};
+	}
+}
+
+/* List the target's new versions that its host should have already: the last change of their
+ * package has installed them. What came before that change says nothing. */
 static void list_downgraded(struct strs *out, struct server_core *core, const struct target *t)
 {
-	CLEANUP(strs_finish) struct strs ours = {0}, found = {0};
+	CLEANUP(strs_finish) struct strs ours = {0};
+	CLEANUP_FREE struct last_upgrade *last = NULL;
 	const struct snapshot *snap;
 
 	list_upgrades(&ours, t);
+	last = xcalloc(ours.n + 1, sizeof *last);
 	snap = ours.n ? core_snapshot(core, NULL) : NULL;
 	for (size_t i = 0; snap && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
@@ -226,12 +251,11 @@ static void list_downgraded(struct strs *out, struct server_core *core, const st
 		for (size_t k = 0; k < row.binding.target_count; k++)
 			if (str_eq(row.binding.targets[k].host, t->host))
 				list_upgrades(&theirs, &row.binding.targets[k]);
-		for (size_t k = 0; k < ours.n; k++)
-			if (strs_has(&theirs, ours.v[k]) && !strs_has(&found, ours.v[k])) {
-				strs_add(&found, ours.v[k]);
-				strs_addf(out, "%.60s on %s after %s", ours.v[k], t->host, p->id);
-			}
+		note_upgrades(last, &ours, p, &theirs);
 	}
+	for (size_t k = 0; k < ours.n; k++)
+		if (last[k].is_same)
+			strs_addf(out, "%.60s on %s after %s", ours.v[k], t->host, last[k].by->id);
 }
 
 /*
