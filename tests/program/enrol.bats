@@ -94,6 +94,28 @@ setup()
 	lacks "$("$opsdeck" diff h000 logins || true)" 127.0.0.1
 }
 
+@test "Ctrl-C during the checks says that the host is enrolled" {
+	local pid
+	mkfifo ../hold
+	cd ..
+	check slow <<-END
+		title: Slow
+		about: It waits.
+		applies: {tags: [here]}
+		commands: {a: {argv: [/bin/cat, $tmp/hold], read: lines}}
+		facts: '{}'
+		rules: [{when: 'false', state: warn, say: '""'}]
+		ok: '"fine"'
+	END
+	cd ops
+	env --default-signal=INT "$opsdeck" enrol --no-sudo --from-ssh-config="$tmp/sshd/ssh_config" h000 --yes </dev/null >../said 3>&- &
+	pid=$!
+	wait_for grep -q 'Checking the hosts' ../said
+	kill -INT $pid
+	wait $pid && fail "the enrolment has not been interrupted"
+	is "$(tail -n 1 ../said)" "h000 is enrolled. To adopt missing references, enrol again."
+}
+
 @test "a site that is not probed comes first among what is not watched" {
 	cd ..
 	check services <<-'END'

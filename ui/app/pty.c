@@ -349,7 +349,10 @@ static void status(struct app *a, void *state, struct buf *out)
 {
 	const struct pty *p = ((const struct pty_page *)state)->pty;
 
-	if (!p->pid)
+	/* After Esc, only the command knows how far it has come. */
+	if (!p->pid && WIFSIGNALED(p->status) && WTERMSIG(p->status) == SIGINT)
+		buf_adds(out, "press Enter to go back");
+	else if (!p->pid)
 		buf_addf(out, "%s; press Enter to go back", p->status ? "it has stopped" : "done");
 	else if (keyboard_is_discarding(a->keyboard))
 		buf_adds(out, KEYBOARD_DISCARDING);

@@ -2,8 +2,10 @@
 
 #include "cli/enrol/enrol.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/mem.h"
 #include "client/client.h"
@@ -46,6 +48,33 @@ static int confirm_plan(struct enrol *en, struct err *e)
 	enrol_summarize_plan(&summary, en);
 	return console_agree(buf_str(&summary), buf_str(&details), "yes", "make the changes",
 		en->options->assume_yes || !(edits || installs), e);
+}
+
+static char last_words[512];
+
+static void on_interrupt(int number)
+{
+	[[maybe_unused]] ssize_t written = write(STDOUT_FILENO, last_words, strlen(last_words));
+
+	signal(number, SIG_DFL);
+	raise(number);
+}
+
+/* From now on, Ctrl-C says which hosts are enrolled, and `rest`. With NULL it is silent again. */
+static void explain_interrupt(const struct enrol *en, const char *rest)
+{
+	CLEANUP(strs_finish) struct strs names = {0};
+	CLEANUP_FREE char *list = NULL;
+	const struct enrol_host *h;
+
+	if (signal(SIGINT, SIG_IGN) == SIG_IGN)
+		return;
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		strs_add(&names, h->name);
+	list = strs_join_first(&names, 3);
+	snprintf(last_words, sizeof last_words, "\n%.300s %s enrolled. %s\n", list,
+		names.n == 1 ? "is" : "are", rest ? rest : "");
+	signal(SIGINT, rest && names.n ? on_interrupt : SIG_DFL);
 }
 
 static int sweep_hosts(const struct enrol *en, struct err *e)
@@ -150,9 +179,10 @@ static int adopt_references(struct enrol *en, struct err *e)
 		"Written by `opsdeck host enrol`: the state in which the hosts were found.");
 	if (sign_call(
 		    en->clone.client, REQUEST_ADOPT, args, en->clone.dir, NULL, NULL, &result, e) ||
-		sweep_hosts(en, e))
+		clone_pull(&en->clone, e))
 		return -1;
-	return clone_pull(&en->clone, e);
+	explain_interrupt(en, "You need not wait for the checks.");
+	return sweep_hosts(en, e);
 }
 
 static int apply_plan(struct enrol *en, struct err *e)
@@ -171,6 +201,7 @@ static int apply_plan(struct enrol *en, struct err *e)
 	if (enrol_make_fleet(en, e) || enrol_give_keys(en, true, e) || enrol_commit(en, e) ||
 		enrol_give_keys(en, false, e))
 		return -1;
+	explain_interrupt(en, "To adopt missing references, enrol again.");
 	out_printf("fleet.yml is accepted at %.12s. Checking the hosts ...\n", en->clone.head.tip);
 	fflush(stdout);
 	if (enrol_settle_logins(en, e))
@@ -184,6 +215,7 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 	struct err *e)
 {
 	CLEANUP(enrol_finish) struct enrol en = {0};
+	bool failed;
 
 	*report = NULL;
 	if (enrol_init(&en, client, options, e))
@@ -192,7 +224,7 @@ int enrol_run(struct doc **report, struct client *client, const struct enrol_opt
 		out_note(
 			"sites and other services are not watched yet, because the ops repo has an "
 			"older format: run `opsdeck repo upgrade`, and then enrol the hosts again");
-	if (survey_hosts(&en, e) || (any_left(&en) && apply_plan(&en, e)))
-		return -1;
-	return enrol_report(report, &en, e);
+	failed = survey_hosts(&en, e) || (any_left(&en) && apply_plan(&en, e));
+	explain_interrupt(&en, NULL);
+	return failed ? -1 : enrol_report(report, &en, e);
 }
