@@ -45,7 +45,7 @@ facts: |
        updates: [{what: $name, from: $from[:7], to: $to[:7], class: "commit"}],
        steps: ([{checkout: $top, do: "pull", $from, $to}] + steps)};
   [.checkouts.value[]? | .directory as $top | field("head") as $head | (commits | runs) as $runs
-   | {name: $top, is_examined: (.lines != null), $head, ahead: (field("ahead") | num), behind: (field("behind") | num), error: field("error"),
+   | {name: $top, is_examined: (.lines != null), fetching, $head, ahead: (field("ahead") | num), behind: (field("behind") | num), error: field("error"),
       obstacle: ((field("refused:") | values | step_words($params.opsdeck_wording))
         // (field("status") | values | "the host could not examine all its commits in four minutes: pull them yourself") // null),
       offers: [range($runs | length) as $i | $runs[$i] | offer($top; if $i == 0 then $head else $runs[$i - 1][-1].id end)]}]
@@ -66,7 +66,8 @@ ok: |
   | if .checkouts == [] then "no project is in a git checkout"
     elif any(.checkouts[]; .is_examined | not) then "the host is still looking at its checkouts"
     elif all(.checkouts[]; .head == null) then "no checkout follows a remote"
-    else [(if $behind > 0 then $behind | count_text("new commit"; "new commits") else "no new commits" end),
+    else [(if $behind > 0 then $behind | count_text("new commit"; "new commits")
+           elif any(.checkouts[]; .fetching) then "still fetching: sweep again soon" else "no new commits" end),
           ($ahead | select(. > 0) | "\(count_text("commit"; "commits")) not pushed")] | join(", ") end
 columns:
   - {name: from, position: 10, help: the version that is in use}

@@ -373,6 +373,14 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	is "$(report)" ''
 }
 
+@test "the lines of a checkout are marked while a fetch is still running" {
+	start_registry 'app 1.0'
+	runs app:1.0
+	mkdir shop/.git
+	lacks "$(perl helper commits)" fetching
+	has "$(flock STATE/.commits perl helper commits)" '"fetching":"1"'
+}
+
 @test "root does not read the answers of a registry" {
 	[ "$(id -u)" = 0 ] || skip "this needs root"
 	is "$(echo 'print without_rights(60, sub { print "$< $> $( $)" })' | cat functions - | perl | tr ' ' '\n' | uniq)" 65533

@@ -189,7 +189,8 @@ static void add_review(struct set_page *p)
 	}
 	if (!p->set.members)
 		text_column(t, 1, AS_DIM,
-			"No routine updates are waiting. S looks for new ones now, and :updates "
+			"No routine updates are waiting. S checks the hosts now, and fetches new "
+			"commits. Hosts look for new packages and images once a day. :updates "
 			"shows those that are held back.");
 	t->lines[t->line_count - 1].end = true;
 }

@@ -24,13 +24,14 @@ sub find_commits {
 	return write_state(commits_file($top), $text);
 }
 
-# Print one line of JSON for each checkout. One that is examined for the first time may have no lines yet.
+# Print one line of JSON for each checkout. One that is examined for the first time may have no lines yet,
+# and after a slow fetch they are those of the one before.
 sub report_commits {
 	my @tops = checkouts_of(has_program('docker') ? running_projects() : ()) or return;
-	in_background('commits', sub { find_commits($_) for @tops });
+	my $has_ended = in_background('commits', sub { find_commits($_) for @tops });
 	for my $top (@tops) {
 		utf8::decode(my $text = read_file(commits_file($top)));
-		print to_json({ directory => $top, lines => -e commits_file($top) ? [ split /\n/, $text ] : undef }), "\n";
+		print to_json({ directory => $top, fetching => $has_ended ? undef : 1, lines => -e commits_file($top) ? [ split /\n/, $text ] : undef }), "\n";
 	}
 	return;
 }

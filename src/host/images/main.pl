@@ -90,6 +90,7 @@ sub lock_state {
 }
 
 # A slow server must not hold up a sweep, so wait only briefly. The next report has the other answers.
+# True if the function has ended.
 sub in_background {
 	my ($name, $function) = @_;
 	my $lock = lock_state(LOCK_NB, $name) or return;

@@ -442,7 +442,8 @@ int set_review(struct cmd *c, struct err *e)
 		return -1;
 	if (!count_members(&s.all)) {
 		out_printf("no routine updates are waiting\n"
-			   "`opsdeck sweep` looks for new ones now, instead of within the hour.\n"
+			   "`opsdeck sweep` checks the hosts now, and fetches new commits.\n"
+			   "Hosts look for new packages and images once a day.\n"
 			   "`opsdeck get updates` shows those that are held back.\n"
 			   "After a failure, skip the bad version with p in :updates.\n");
 		return 0;

@@ -1,0 +1,3 @@
+state: ok
+summary: "still fetching: sweep again soon"
+facts: {offers: []}
