@@ -29,14 +29,16 @@ owner_of_checkout() {
 }
 
 # confined_containers ENGINE: leave out those that are as good as root anyway, as Dockge is: they run as root, with the engine's socket.
-# shellcheck disable=SC3013,SC2086 # dash and BusyBox ash have -ef; a list of words
+# An image chooses the name of its user, so that is encoded as one word. For Podman, $ is the list of all containers.
+# shellcheck disable=SC3013,SC2086,SC2016 # dash and BusyBox ash have -ef; a list of words; a template
 confined_containers() {
-	local all mounts id source
+	local all mounts id user source
 	all=$(all_containers "$1") || return
-	[ -n "$all" ] || return 0
-	mounts=$("$1" container inspect -f '{{if eq .Config.User "" "0" "root" "0:0"}}{{range .Mounts}}{{println $.ID .Source}}{{end}}{{end}}' $all) || return
-	printf '%s\n' "$all" | grep -vxF -e "$(printf '%s\n' "$mounts" | while read -r id source; do
-		[ ! "$source" -ef /run/docker.sock ] || echo "$id"
+	mounts=$(inspect_all "$1" container '{{$it := .}}{{range .Mounts}}{{println $it.ID (urlquery (or $it.Config.User "root")) .Source}}{{end}}' $all) || return
+	printf '%s\n' "$all" | grep -vxF -e "$(printf '%s\n' "$mounts" | while read -r id user source; do
+		case $user in
+		0 | 0%3A* | root | root%3A*) [ ! "$source" -ef /run/docker.sock ] || echo "$id" ;;
+		esac
 	done)" || true
 }
 

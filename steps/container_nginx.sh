@@ -7,7 +7,7 @@
 # shellcheck disable=SC3013 # dash and BusyBox ash have -ef
 has_stale_file() {
 	property 'range .Mounts}}{{println .Source}}{{end' | while read -r source; do
-		[ ! -f "$source" ] || cut -d ' ' -f 5 "/proc/$1/mountinfo" | while read -r point; do
+		[ ! -f "$source" ] || cut -d ' ' -f 5 "/proc/$1/mountinfo" | sed 's/\\/\\0/g' | while read -r point; do
 			[ ! "$source" -ef "/proc/$1/root$(printf %b "$point")" ] || echo same
 		done | grep -q same || echo stale
 	done | grep -q stale

@@ -121,7 +121,7 @@ saved() {
 is_mounted() {
 	local inode table target
 	inode=$(stat -Lc %d:%i "$held")
-	(set +f && grep -sHF "/${object##*/} " /proc/[0-9]*/mountinfo) |
+	(set +f && grep -sHF "/${object##*/} " /proc/[0-9]*/mountinfo) | sed 's/\\/\\0/g' |
 		while read -r table _ _ _ target _; do
 			if [ "$(stat -Lc %d:%i "${table%/*}/root$(printf %b "$target")" 2>/dev/null)" = "$inode" ]; then
 				echo yes

@@ -51,12 +51,12 @@ setup()
 
 @test "a file that was replaced on the host is not tested" {
 	process 10 1 '0 0 0 0' nginx
-	printf '%s\n' "$tmp/proc" "$tmp/a site" >"$tmp/mounts"
-	printf '1 0 0:1 / %s rw\n' /data '/a\040site' >"$tmp/proc/10/mountinfo"
-	touch "$tmp/a site" "$tmp/new"
-	ln "$tmp/a site" "$tmp/proc/10/root"
+	printf '%s\n' "$tmp/proc" "$tmp/site 2" >"$tmp/mounts"
+	printf '1 0 0:1 / %s rw\n' /data '/site\0402' >"$tmp/proc/10/mountinfo"
+	touch "$tmp/site 2" "$tmp/new"
+	ln "$tmp/site 2" "$tmp/proc/10/root"
 	is "$(call nginx_master)" 10
-	mv "$tmp/new" "$tmp/a site"
+	mv "$tmp/new" "$tmp/site 2"
 	is "stale: $(call nginx_master)" 'stale: '
 }
 
