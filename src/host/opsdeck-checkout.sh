@@ -221,7 +221,7 @@ unpack() {
 	export GIT_INDEX_FILE="$tmp/index"
 	git read-tree "$1"
 	git ls-files | while IFS= read -r path; do
-		[ -e "$2/$path" ] || printf '%s\n' "$path"
+		[ -e "$2/$path" ] || [ -h "$2/$path" ] || printf '%s\n' "$path"
 	done | git checkout-index --stdin --prefix="$2/"
 }
 
@@ -277,9 +277,11 @@ undo() {
 	head=$(git rev-parse HEAD)
 	[ "$head" = "$1" ] || [ "$head" = "$2" ] || exit 3
 	changed_paths "$1" "$2" >"$tmp/paths"
-	# A link comes before the paths below its name, so none of these leads through it.
 	while IFS= read -r path; do
-		if [ -h "$path" ] || ids_in_tree "$path" | grep -qxF -e "$(blob_in "$1" "$path")" -e "$(blob_in "$2" "$path")"; then
+		# A container may have put a link in place of a directory.
+		if [ "${path%/*}" != "$path" ] && [ "$(readlink -f -- "${path%/*}")" != "$(pwd -P)/${path%/*}" ]; then
+			continue
+		elif [ -h "$path" ] || ids_in_tree "$path" | grep -qxF -e "$(blob_in "$1" "$path")" -e "$(blob_in "$2" "$path")"; then
 			rm -- "$path"
 			[ "${path%/*}" = "$path" ] || [ -n "$(git ls-tree "$1" -- "${path%/*}/")" ] || rmdir -p -- "${path%/*}" 2>/dev/null || true
 		elif [ -f "$path" ] || { [ -d "$path" ] && [ -n "$(blob_in "$1" "$path")" ] && [ -n "$(git ls-files -o -- "$path")" ]; }; then

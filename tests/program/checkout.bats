@@ -135,3 +135,15 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	is "$(cat tree/wiki/compose.yaml tree/notes | xargs) $(changes)" '1 1  M notes'
 	ran_nothing
 }
+
+@test "an undo follows no link that a container has left" {
+	push 'echo 2 >wiki/site.conf'
+	fetch
+	checkout move "$first" "$last"
+	mkdir outside
+	echo theirs >outside/site.conf
+	rm -r host/wiki
+	ln -s ../outside host/wiki
+	checkout undo "$first" "$last" .aside
+	is "$(ls outside) $(cat outside/site.conf host/wiki/site.conf | xargs)" 'site.conf theirs 1'
+}
