@@ -121,3 +121,20 @@ edits()
 		'gains a networks p_n, macvlan|loses a networks internal n|gains b secrets $S|gains b volumes p_v|gains b volumes /mnt, rshared|loses b network_mode none'
 	is "$(perl changes old old 2>&1)" ''
 }
+
+@test "the files of another project cannot use up the memory" {
+	mkdir wiki
+	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/wiki/compose.yaml" >others
+	printf '%s\n' {1..200}.yml >wiki/compose.yaml
+	truncate -s 7M wiki/{1..200}.yml
+	is "$(ulimit -d 500000 && edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+}
+
+@test "root opens nothing but plain files for another project" {
+	mkfifo device
+	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/device" >others
+	# The writer waits for the first reader, and its text is lost if that is not the test.
+	echo untouched >device 3>&- &
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+	is "$(timeout 20 cat device)" untouched
+}

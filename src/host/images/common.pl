@@ -17,6 +17,7 @@ my $STATE  = '/var/lib/opsdeck-images';
 my $LOGINS = '/root/.docker/config.json';
 my $CERTS  = '/etc/docker/certs.d';
 my $HOUR   = 3600;
+my $O_PATH = oct '10000000';
 
 my $UNPRIVILEGED = "$LIB/unprivileged-images.pl";
 
@@ -32,9 +33,12 @@ sub read_all {
 	return $text // '';
 }
 
+# To open a device can have an effect, as with a watchdog. So look at the file first, through a descriptor that opens nothing.
 sub read_file {
-	sysopen my $file, $_[0], O_RDONLY | O_NONBLOCK or return '';
-	return -f $file ? read_all($file) : '';
+	sysopen my $place, $_[0], $O_PATH or return '';
+	return '' if !-f $place;
+	sysopen my $file, '/proc/self/fd/' . fileno $place, O_RDONLY | O_NONBLOCK or return '';
+	return read_all($file);
 }
 
 sub files_in {

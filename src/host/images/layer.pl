@@ -8,7 +8,6 @@ my $FEW_FILES       = 20;
 my $FEW_BYTES       = 65536;
 my $KEY_BYTES       = 4096;
 my $TAR_BLOCK       = 512;
-my $O_PATH          = oct '10000000';
 
 sub one_of { my @patterns = @_; return join '|', @patterns }
 

@@ -16,7 +16,8 @@ sub with_real_paths {
 		env_beside => { map { ($_ => (real_paths(s{[^/]*\z}{.env}r))[0]) } grep { index($_, "$directory/") || m{^\Q$directory\E/.*/} } @real } };
 }
 
-# Return the other projects, with the files that they were started with, and those that these name.
+# Return the other projects, with the files that they were started with, and those that these name. Any account may have
+# written them, so only a limited amount is read.
 sub other_projects {
 	my ($own) = @_;
 	my $format = join "\t", map {qq({{.Label "com.docker.compose.project.$_"}})} qw(working_dir environment_file config_files);
@@ -24,8 +25,10 @@ sub other_projects {
 	for my $line (uniq split /\n/, ask_docker(qw(ps -f label=com.docker.compose.oneoff=False --format), $format)) {
 		my ($directory, $env_files, $files) = split /\t/, $line;
 		next if !$files || $directory eq $own;
-		my @named = map { m{^/} ? $_ : "$directory/$_" } map { read_file($_) =~ m{([\w./-]+[.]ya?ml)\b}ga } split /,/, $files;
-		push @projects, with_real_paths($directory, $env_files, split(/,/, $files), @named);
+		my @started = split /,/, $files;
+		my @named   = grep {/[.]ya?ml\z/} map { substr(read_file($_), 0, 1e6) =~ m{([\w./-]+)}ga } @started;
+		my $room    = $BYTES_MAX;
+		push @projects, with_real_paths($directory, $env_files, grep { ($room -= (-s $_) || 0) > 0 } @started, map { m{^/} ? $_ : "$directory/$_" } uniq @named);
 	}
 	return @projects;
 }
