@@ -800,7 +800,7 @@ then *compose up* for each running project whose configuration they change, and 
 mounted. Commits share a proposal if they touch the same project or need the same image. Of more than ten, the oldest count as one.
 
 The review has the commits, the diff of the first 100 files, new symbolic links, and each service's new rights: all of its
-new settings that are not known to be harmless, such as capabilities, devices, ports and mounts. Variables and env files are only in the diff. A diff is shown by the rules for a file step. To list the rights,
+new settings that are not known to be harmless, such as capabilities, devices, ports, mounts and env files. Variables are only in the diff. A diff is shown by the rules for a file step. To list the rights,
 Compose runs without rights and without a network, and sees only the commit's files and the untracked env files, without their secrets.
 
 The step changes nothing if a file that the commits change has other changes, is untracked or ignored, needs a filter of git, is a

@@ -110,6 +110,7 @@ show_projects() {
 		loses:*) fact lost-restraint project="$directory" service="$first" restraint="$rest" ;;
 		mounts:*) fact mounted-file-changes container="$first" ;;
 		builds:*) fact not-built project="$directory" service="$first" ;;
+		unlisted:) fact env-files-unlisted project="$directory" ;;
 		gone:) fact project-gone project="$directory" ;;
 		unresolved:) fact project-unresolved project="$directory" ;;
 		esac
@@ -209,13 +210,12 @@ do_apply() {
 	echo "result$(print_result)"
 }
 
-# Docker makes directories of root where a mounted file is missing, and the owner could not remove them.
+# Docker makes directories of root where a mounted file or directory is missing, and the owner could not put the files back.
 remove_empty_directories() {
 	local path
-	sed -n 's/^changed //p' "$dir/described" | while IFS= read -r path; do
-		while [ "$(readlink -f "$object/$path")" = "$object/$path" ] && rmdir "$object/$path" 2>/dev/null && [ "${path%/*}" != "$path" ]; do
-			path=${path%/*}
-		done
+	sed -n 's/^changed //p' "$dir/described" | awk '{ print; while (sub("/[^/]*$", "")) print }' | sort -ru | while IFS= read -r path; do
+		path=$object/$path
+		[ ! -d "$path" ] || (enter_dir "${path%/*}" && rmdir "./${path##*/}") 2>/dev/null || true
 	done
 }
 

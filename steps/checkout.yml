@@ -31,6 +31,7 @@ facts:
     not-built: the sources of {project}/{service} change, but its image is not built again
     project-gone: the files of {project} are removed, and its containers go on running
     project-unresolved: 'without rights, Compose rejects the files of {project}: its NEW RIGHTS ARE NOT LISTED, and no image is pulled for it'
+    env-files-unlisted: 'this Compose cannot list the env files of {project}: look for a new env_file in the diff'
     text-closed: '{file} changes, but the boundary does not open it, so it is NOT SHOWN'
     text-left-out: '{file} changes, but is too large or has a named secret, so it is NOT SHOWN'
     more-files: '{count} more files change, and are NOT SHOWN'

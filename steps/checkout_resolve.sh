@@ -26,23 +26,35 @@ describe_project() {
 		xargs -r docker container inspect -f "$2"
 }
 
+# find_beside_data DIRECTORY DEPTH EXPRESSION...: leave out the directories in $scratch/mounts, which may be huge, and whose
+# files the containers choose.
+find_beside_data() {
+	local directory="$1" depth="$2" source
+	shift 2
+	while read -r _ _ source; do
+		[ "${source#"$directory"/}" = "$source" ] || set -- -path "$source" -type d -prune -o "$@"
+	done <"$scratch/mounts"
+	find "$directory" -maxdepth "$depth" \( -name .git -o -name .opsdeck-data \) -prune -o "$@" 2>/dev/null || true
+}
+
 # may_be_touched DIRECTORY LISTS: true if $scratch/changed has a path in the directory, or the project can reach out of it.
 may_be_touched() {
 	directory="$1/" awk 'index($0, ENVIRON["directory"]) == 1 { found = 1 } END { exit !found }' "$scratch/changed" ||
 		echo "$2" | tr ', ' '\n' | directory="$1/" awk '/^\// && index($0, ENVIRON["directory"]) != 1 { found = 1 } END { exit !found }' ||
-		find "$1" -maxdepth 3 \( -name '*.y*ml' -o -name '*.env' \) \( -type l -o -type f -size -1000k -exec grep -qF -e ../ -e "$object" {} \; \) \
-			-print 2>/dev/null | grep -q .
+		find_beside_data "$1" 3 -type l -print -o \
+			\( -name '*.y*ml' -o -name '*.env' \) -type f -size -1000k -exec grep -lF -e .. -e "$object" {} + | grep -q .
 }
 
-# Copy an env file. A value stays if the containers show it anyway, or Compose may need its type: a number, a switch or a relative path.
+# mask_values PATH: print an env file. A value stays if the containers show it anyway. Unless the file is barred, it also stays
+# if Compose may need its type: a number, a switch or a relative path.
 mask_values() {
-	awk -v quotes="[\"']" 'FILENAME != "-" { shown = shown "\n" $0; next }
+	head -c 1000000 "$1" | awk -v is_open="$(is_barred "$1" || echo yes)" -v quotes="[\"']" 'FILENAME != "-" { shown = shown "\n" $0; next }
 		sub(/^[ \t]*(export +)?/, "") && match($0, /^[A-Za-z_][A-Za-z0-9_.]* *[=:] */) {
 			name = $0; sub(/ *[=:].*/, "", name)
 			value = substr($0, RLENGTH + 1); sub(/[ \t]+#.*|[ \t\r]+$/, "", value); gsub(quotes, "", value)
 			is_plain = value ~ /^([0-9][0-9.]?[0-9]?[0-9]?[0-9]?[a-zA-Z]?[a-zA-Z]?|[0-9]+[.][0-9]+[.][0-9]+[.][0-9]+|true|false|[.][.]?\/[A-Za-z0-9_.\/-]*)$/
 			is_secret = toupper(name) ~ /PASS|SECRET|KEY|TOKEN|PIN$/ && toupper(name) !~ /(PORT|VERSION|TAG|IMAGE|DIR|PATH)$/
-			if (value != "" && (is_secret || !(is_plain || name == "COMPOSE_PROFILES" || index(shown, value))))
+			if (value != "" && (is_secret || !(is_open && is_plain || name == "COMPOSE_PROFILES" || index(shown, value))))
 				value = "/hidden-" name
 			print name "=" value
 		}' "$scratch/shown" -
@@ -54,24 +66,33 @@ list_env_files() {
 	local above="$1"
 	try_compose /dev/null '' "$1" $(echo "$2" | tr , '\n' | sed -n 's|^/|--file=/|p') $(echo "$3" | tr , '\n' | sed -n 's|^/|--env-file=/|p') || true
 	printf '%s\n' "$compose_files" | grep -Ev '[.]ya?ml$' || true
-	find "$1" -maxdepth 2 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
+	find_beside_data "$1" 2 \( -name '.env*' -o -name '*.env' \) ! -path '*[[:cntrl:]]*' -print
 	while [ "$above" != "$object" ] && above=${above%/*}; do
 		find "$above" -maxdepth 1 \( -name '.env*' -o -name '*.env' \) ! -name '*[[:cntrl:]]*'
 	done
 }
 
+# copy_env_file PATH: a link stays one, since it may lead to a file of the commit, or to one that the commit must not see.
+copy_env_file() (
+	mkdir -p "$scratch/env${1%/*}"
+	enter_dir "$scratch/env${1%/*}" || exit 0
+	rm -f "./${1##*/}"
+	if [ -h "$1" ]; then
+		ln -s "$(readlink -f "$1")" "./${1##*/}"
+	else
+		mask_values "$1" >"./${1##*/}"
+	fi
+)
+
 # copy_env_files DIRECTORY FILES ENV_FILES: copy those that no commit can change into $scratch/env.
 copy_env_files() {
-	local file path
-	describe_project "$1" '{{.Config.Image}}{{range .Mounts}} {{.Source}} {{.Name}}{{end}}' >"$scratch/shown"
-	list_env_files "$@" 2>/dev/null </dev/null | sort -u | while IFS= read -r file; do
-		if [ -f "$file" ] && may_obey "$file"; then
-			printf '%s\n' "$file" "$(readlink -f "$file")"
-		fi
-	done | sort -u | while IFS= read -r path; do
-		if [ "${path#"$object"/}" = "$path" ] || [ -n "$(in_checkout "$object" uncommitted "${path#"$object"/}")" ]; then
-			mkdir -p "$scratch/env${path%/*}"
-			head -c 1000000 "$path" | mask_values >"$scratch/env$path"
+	local path
+	describe_project "$1" '{{.Config.Image}}{{range .Mounts}} {{.Source}} {{.Name}}{{end}}' >>"$scratch/shown"
+	list_env_files "$@" 2>/dev/null </dev/null | sort -u | while IFS= read -r path; do
+		if [ ! -f "$path" ] || ! may_obey "$path"; then
+			continue
+		elif [ "${path#"$object"/}" = "$path" ] || [ -n "$(in_checkout "$object" uncommitted "${path#"$object"/}")" ]; then
+			copy_env_file "$path"
 		fi
 	done
 }
@@ -82,8 +103,8 @@ make_root() {
 	mkdir -p "$root"
 	mount -t tmpfs -o mode=755,size=512m,nosuid,nodev commit "$root"
 	mkdir -p "$root$object" "$root/dev"
-	cp -R "$scratch/env/." "$root"
-	chown -R "$(owner_of_checkout "$object")" "$root$object"
+	cp -RP "$scratch/env/." "$root"
+	chown -hR "$(owner_of_checkout "$object")" "$root$object"
 	in_checkout "$object" unpack "$1" "$root$object" >/dev/null 2>&1 || refuse cannot-unpack commit="$1"
 	touch "$root/dev/null"
 	mount --bind /dev/null "$root/dev/null"
@@ -105,7 +126,8 @@ confined() (
 )
 
 # resolve DIRECTORY NAME FILES ENV_FILES [OPTION]: print the project's JSON, with the files that a compose step would use. The
-# status is 2 if the commit has none.
+# status is 2 if the commit has none. That JSON lacks the names of the env files, so a last line has one with them, or "unlisted".
+# An older Compose tells them only without variables, which it cannot do for every project.
 resolve() {
 	local overrides
 	overrides=$(directory="$1/" awk 'index($0, ENVIRON["directory"]) == 1 && substr($0, length(ENVIRON["directory"]) + 1) ~ /^(docker-)?compose[.]override[.]ya?ml$/' "$scratch/changed")
@@ -120,7 +142,10 @@ resolve() {
 			esac
 		done
 		[ -n "$has_file" ] || [ -n "$(find . -maxdepth 1 -name compose.y*ml -o -name docker-compose.y*ml)" ] || exit 2
-		docker compose $options config --format json || exit 1' "$1" "$2" "${5-}" \
+		docker compose $options config --format json || exit 1
+		listed=$(docker compose $options config --format json --no-env-resolution || docker compose $options config --format json --no-interpolate) ||
+			listed=unlisted
+		printf "\n%s\n" "$(printf %s "$listed" | tr -d "\n")"' "$1" "$2" "${5-}" \
 		$(echo "$4" | tr , '\n' | sed -n 's|^/|--env-file=/|p') $(echo "$3,$overrides" | tr , '\n' | awk '/^\// && !seen[$0]++')
 }
 
@@ -137,7 +162,7 @@ resolve_all() {
 		resolve "$directory" "$name" "$files" "$env" >"$scratch/$2.$number" || status=$?
 		# Compose leaves out the services of a profile, even if they run.
 		for service in $(services_in "$directory"); do
-			if [ $status = 0 ] && ! grep -qF "    \"$service\": {" "$scratch/$2.$number"; then
+			if [ $status = 0 ] && ! grep -qxF "    \"$service\": {" "$scratch/$2.$number"; then
 				resolve "$directory" "$name" "$files" "$env" '--profile=*' >"$scratch/$2.$number" || status=$?
 				break
 			fi
@@ -177,9 +202,10 @@ compare_project() {
 compare_commits() {
 	local number=0 directory name lists files env
 	sed -n 's/^changed //p' "$scratch/described" | top="$object/" awk '{ print ENVIRON["top"] $0 }' >"$scratch/changed"
+	true >"$scratch/mounts"
 	running_projects | while read -r directory name lists; do
 		describe_project "$directory" '{{range .Mounts}}{{slice $.Name 1}} {{index $.Config.Labels "com.docker.compose.service"}} {{println .Source}}{{end}}' |
-			with_changed_file | cut -d ' ' -f 1,2 | sort -u | directory=$directory awk '{ print "mounts", ENVIRON["directory"], $0 }' >&3
+			tee -a "$scratch/mounts" | with_changed_file | cut -d ' ' -f 1,2 | sort -u | directory=$directory awk '{ print "mounts", ENVIRON["directory"], $0 }' >&3
 		! may_be_touched "$directory" "$lists" || echo "$directory $name $lists"
 	done 3>&1 >"$scratch/candidates"
 	[ -s "$scratch/candidates" ] || return 0

@@ -60,12 +60,13 @@ is_left_alone "a revert"
 
 say "an unapproved commit gets at no secret"
 on docker1 sh -c 'echo LEAK=hunter-outside >/etc/outside.env; chmod 644 /etc/outside.env'
-push 'Name an image after a secret' "echo '  spy: {image: \"$registry/spy:\${PASSWORD}\", cap_add: [\"\${PASSWORD}\"]}' >>ignored/compose.yaml
+push 'Name an image after a secret' "echo '  spy: {image: \"$registry/spy:\${PASSWORD}\", cap_add: [\"\${PASSWORD}\"], env_file: [{path: /etc/outside.env, required: false}]}' >>ignored/compose.yaml
 	printf 'include: [{path: spy.yml, env_file: /etc/outside.env}]\\n' >>plain/compose.yaml
 	echo 'services: {spy: {image: \"$registry/spy:\${LEAK}\", cap_add: [\"\${LEAK}\"]}}' >plain/spy.yml"
 find_image_updates
 review "$(image_proposal 'stacks: .*Name an image')"
 holds "$view" 'ignored/spy GETS cap_add /hidden-PASSWORD' "the review"
+holds "$view" 'ignored/spy GETS env_file /etc/outside.env' "the review"
 holds "$view" 'Compose rejects the files of plain' "the review"
 lacks "$(deck max proposal list --all; deck max proposal review updates </dev/null; rows; on docker1 journalctl -u docker-registry)$view" hunter- "what has left the host"
 

@@ -122,6 +122,16 @@ edits()
 	is "$(perl changes old old 2>&1)" ''
 }
 
+@test "new env files are rights, also those that Compose does not find" {
+	project='{"name": "p", "services": {"a": {"image": "a"}}}'
+	printf '%s\n' "$project" '{"services": {"a": {"env_file": [{"path": "/p/.env"}]}}}' >old
+	printf '%s\n' "$project" '{"services": {"a": {"env_file": [{"path": "/p/.env"}, {"path": "/root/x", "required": false}]}, "idle": {}}}' >new
+	is "$(perl changes old new a 2>&1 | paste -sd '|')" 'changed|service changed a|gains a env_file /root/x|image a'
+	step='Compose cannot list them'
+	printf '%s\n' "$project" unlisted >new
+	is "$(perl changes new new a 2>&1)" unlisted
+}
+
 @test "the files of another project cannot use up the memory" {
 	mkdir wiki
 	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/wiki/compose.yaml" >others

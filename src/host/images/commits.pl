@@ -39,6 +39,6 @@ sub report_commits {
 sub print_project_changes {
 	my ($old, $new, @running) = @_;
 	my @texts = map { read_file($_) } $old, $new;
-	print without_rights(60, sub { print_changes(map({ from_json($_ || '{}') } @texts), @running) }) // exit 1;
+	print without_rights(60, sub { print_changes(@texts, @running) }) // exit 1;
 	return;
 }

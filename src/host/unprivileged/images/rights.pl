@@ -5,7 +5,7 @@
 
 my $HARMLESS = join '|', qw(
 	annotations attach blkio_config build command container_name cpu\w* depends_on develop dns\w* domainname entrypoint environment
-	env_file expose extra_hosts healthcheck hostname image init labels links logging mac_address mem\w* oom\w* pids_limit platform
+	expose extra_hosts healthcheck hostname image init labels links logging mac_address mem\w* oom\w* pids_limit platform
 	profiles pull_policy restart scale shm_size stdin_open stop_\w+ tmpfs tty ulimits working_dir x-.*
 );
 
@@ -43,6 +43,7 @@ sub rights_of_key {
 	return map { $_->{file} // ($_->{environment} ? "\$$_->{environment}" : ()) } map { $project->{$key}{ $_->{source} } // {} } @$value
 		if $key eq 'secrets' || $key eq 'configs';
 	return map { ref ? $_->{source} : $_ } @$value if $key eq 'devices';
+	return map { ref ? $_->{path} : $_ } ref $value ? @$value : $value if $key eq 'env_file';
 	return dig($value, 'resources.reservations.devices') ? 'devices' : () if $key eq 'deploy';
 	return map { ref ? '#' . unpack '%32N*', to_json($_) . '   ' : $_ || () } ref $value eq 'ARRAY' ? @$value : $value;
 }
@@ -55,10 +56,21 @@ sub rights_of {
 
 sub only_in { my ($these, $those) = @_; my %has = map { ($_ => 1) } @$those; return grep { !$has{$_} } @$these }
 
-# Print "changed" if the project differs, "service added|changed|removed NAME", "gains SERVICE KEY VALUE", "loses SERVICE KEY VALUE",
-# "drops SERVICE" if its container is gone afterwards, "image NAME" for all that a changed project would run, and "builds SERVICE DIRECTORY".
+# Return the project in the output of `resolve` in steps/checkout_resolve.sh, with the env files of its services.
+sub resolved_project {
+	my ($text) = @_;
+	my ($project, $listed) = map { from_json($_) } $text || '{}', $text =~ /\n(\{.*)\n\z/;
+	$project->{services}{$_}{env_file} = $listed->{services}{$_}{env_file} for keys %{ $project->{services} // {} };
+	return $project;
+}
+
+# Print "unlisted" if the new env files are not known, "changed" if the project differs, "service added|changed|removed NAME",
+# "gains SERVICE KEY VALUE", "loses SERVICE KEY VALUE", "drops SERVICE" if its container is gone afterwards, "image NAME" for all that
+# a changed project would run, and "builds SERVICE DIRECTORY".
 sub print_changes {
-	my ($old, $new, @running) = @_;
+	my ($old_text, $new_text, @running) = @_;
+	my ($old, $new) = map { resolved_project($_) } $old_text, $new_text;
+	print "unlisted\n" if $new_text =~ /^unlisted\n\z/m;
 	delete @$_{ grep {/^x-/} keys %$_ } for $old, $new;
 	my $differs = to_json($old) ne to_json($new);
 	my @lines   = $differs ? 'changed' : ();
