@@ -406,14 +406,19 @@ remember_options() {
 	fi
 }
 
-# Unless the step has options of its own, it starts such a project as it ran, while those files exist.
+# all_exist PATH,...
+all_exist() {
+	echo "$1" | tr , '\n' | grep . | xargs -r -d '\n' ls >/dev/null 2>&1
+}
+
+# Unless the step has options of its own, it starts such a project under its last name, which its volumes have. It also gets
+# its last files, while those exist.
 recall_options() {
-	local name files env
 	[ "$verb$p_project$p_files$p_env" = up ] && [ -s "$(last_options_file)" ] && [ -z "$(container_ids)" ] || return 0
-	read -r name files env <"$(last_options_file)"
-	if echo "$files,$env" | tr , '\n' | grep . | xargs -d '\n' ls >/dev/null 2>&1; then
-		p_project=$name p_files=$files p_env=$env is_recalled=yes
-	fi
+	read -r p_project p_files p_env <"$(last_options_file)"
+	all_exist "$p_files" || p_files=''
+	all_exist "$p_env" || p_env=''
+	is_recalled=yes
 }
 
 # ---- phases
@@ -632,7 +637,10 @@ do_show() {
 		return
 	fi
 	recall_options
-	[ -z "${is_recalled-}" ] || fact started-as-before project="$p_project" files="$(echo "$p_files${p_env:+,$p_env}" | tr , '\n' | without_dir)"
+	case ${is_recalled-}:$p_files in
+	yes:) fact named-as-before project="$p_project" ;;
+	yes:*) fact started-as-before project="$p_project" files="$(echo "$p_files${p_env:+,$p_env}" | tr , '\n' | without_dir)" ;;
+	esac
 	list_containers_once
 	need_dependents_allowed
 	if [ "$verb" = down ]; then

@@ -57,6 +57,7 @@ facts:
     container-started: '{container} is {status}, and is started'
     new-project: a new project
     new-project-data: any data in its writable mounts is copied first, or the step fails; name large shares under `media`
+    named-as-before: it starts under its last name, {project}, but no longer has all the files that it ran with
     started-as-before: it starts as it last ran, as the project {project} with {files}
     started-with: started with {files}
     copied: 'copied before a new image starts: {source:fact}'
