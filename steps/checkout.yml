@@ -1,5 +1,6 @@
 about: >-
-  Fast-forward the git checkout that has a running Compose project to a commit that it has fetched from its remote, or
+  Fast-forward the git checkout that has a running Compose project to a commit that it has fetched from its remote, or to
+  the merge of that with its own commits; or
   reset it to an earlier one. Git runs as the checkout's owner, without hooks and filters, and other uncommitted work
   stays. Containers change only by the compose and container steps that follow. The check compose-commits proposes all of these.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the top directory of the checkout}

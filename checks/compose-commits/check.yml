@@ -46,20 +46,20 @@ facts: |
        steps: ([{checkout: $top, do: "pull", $from, $to}] + steps)};
   [.checkouts.value[]? | .directory as $top | field("head") as $head | (commits | runs) as $runs
    | {name: $top, is_examined: (.lines != null), $head, ahead: (field("ahead") | num), behind: (field("behind") | num), error: field("error"),
+      conflicts: ((field("ahead") | num) > 0 and (field("behind") | num) > 0 and $runs == []),
       obstacle: ((field("refused:") | values | step_words($params.opsdeck_wording))
         // (field("status") | values | "the host could not examine all its commits in four minutes: pull them yourself") // null),
       offers: [range($runs | length) as $i | $runs[$i] | offer($top; if $i == 0 then $head else $runs[$i - 1][-1].id end)]}]
   | {offers: [.[].offers[]], checkouts: map(del(.offers))}
 items: |
-  def commits: count_text("commit"; "commits");
   [(.offers[] | .updates[0] as $update
     | {name: "\($update.what)@\($update.to)", from: $update.from, to: $update.to, class: "commit", hidden: {offer: .title}}
       + ok(if .projects == [] then "touches no running project" else "touches \(.projects | join(", "))" end)),
    (.checkouts[] | {name}
     + if .obstacle then suggestion("held back: \(.obstacle)")
       elif .error then suggestion("its owner cannot fetch from its remote: \(.error)")
-      elif .ahead > 0 and .behind > 0 then
-        suggestion("held back: it has \(.ahead | commits) that its remote lacks, and lacks \(.behind): merge and push them there")
+      elif .conflicts then
+        suggestion("held back: its own commits conflict with the remote's: merge and push them there, then deploy what shows as drift")
       else empty end)]
 ok: |
   ([.checkouts[] | .behind // 0] | add // 0) as $behind | ([.checkouts[] | .ahead // 0] | add // 0) as $ahead

@@ -130,7 +130,26 @@ push() {
 
 # ---- the commits of the remote
 
+# merge_of OURS THEIRS: print the commit that merges them, or fail if they conflict. It has the same ID each time, and is on no branch.
+merge_of() {
+	local tree date
+	tree=$(git merge-tree --write-tree "$1" "$2" 2>/dev/null) && date=$(git log -1 --format='%ct +0000' "$2") &&
+		GIT_AUTHOR_NAME=opsdeck GIT_AUTHOR_DATE=$date GIT_COMMITTER_DATE=$date \
+			git commit-tree -p "$1" -p "$2" -m "Merge: $(git log -1 --format=%s "$2")" -m "$trailer" "$tree"
+}
+
+# adds_remote OURS MERGE: true if the merge has nothing but our commit and one of the remote.
+adds_remote() {
+	is_ancestor "$2^2" "$upstream" && [ "$(merge_of "$1" "$2^2")" = "$2" ]
+}
+
+# is_known_way FROM TO: true if only commits of the remote lie between them, so that going back loses nothing.
+is_known_way() {
+	{ is_ancestor "$1" "$upstream" && is_ancestor "$2" "$upstream"; } || adds_remote "$1" "$2" || adds_remote "$2" "$1"
+}
+
 # Print "FIELD VALUE" about the branch, and "commit ID" for the last commits that it can be fast-forwarded to, the oldest first.
+# If it has commits of its own, as after an update that was not pushed, that is their merge with the remote's.
 print_pending() {
 	local said id
 	[ -n "$upstream" ] || return 0
@@ -140,6 +159,9 @@ print_pending() {
 	for id in $(git rev-list --first-parent --reverse -n 10 "HEAD..$upstream"); do
 		! is_ancestor HEAD "$id" || echo "commit $id"
 	done
+	if ! is_ancestor HEAD "$upstream" && ! is_ancestor "$upstream" HEAD && id=$(merge_of HEAD "$upstream"); then
+		echo "commit $id"
+	fi
 }
 
 changed_paths() {
@@ -174,12 +196,11 @@ is_writable() {
 }
 
 # check FROM TO: print "WORD [PATH]" if the branch cannot go from the one commit to the other. It may still be before the first.
-# Both must be the remote's, so that going back loses nothing.
 check() {
 	local path
 	if find_obstacle | grep .; then
 		return
-	elif [ -z "$upstream" ] || ! is_ancestor "$1" "$upstream" 2>/dev/null || ! is_ancestor "$2" "$upstream" 2>/dev/null; then
+	elif [ -z "$upstream" ] || ! is_known_way "$1" "$2" 2>/dev/null; then
 		echo foreign
 	elif ! is_ancestor HEAD "$1" || { ! is_ancestor "$1" "$2" && ! is_ancestor "$2" "$1"; }; then
 		echo moved

@@ -58,6 +58,13 @@ said=$(approve "$id" 'docker1 as myself' 2>&1) || fail "$said"
 same "$(subject), $(greeting)" 'Take the patch instead, greeting hi' "after the revert"
 is_left_alone "a revert"
 
+say "a commit that was not pushed does not hold back the remote's"
+on_docker "git_there commit -q --allow-empty --only -m 'Only here'"
+push 'Be formal' 'echo greeting sir >plain/site.conf'
+take 'Merge: Be formal'
+same "$(subject), $(greeting)" 'Merge: Be formal, greeting sir' "after the merge"
+is_left_alone "a merge"
+
 say "an unapproved commit gets at no secret"
 on docker1 sh -c 'echo LEAK=hunter-outside >/etc/outside.env; chmod 644 /etc/outside.env'
 push 'Name an image after a secret' "echo '  spy: {image: \"$registry/spy:\${PASSWORD}\", cap_add: [\"\${PASSWORD}\"], env_file: [{path: /etc/outside.env, required: false}]}' >>ignored/compose.yaml

@@ -117,10 +117,31 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	ran_nothing
 }
 
+@test "a commit that was not pushed is merged with those of the remote" {
+	echo 2 >host/wiki/compose.yaml
+	checkout commit 'wiki: 1 to 2' P-7 wiki/compose.yaml
+	for step in 2 3; do
+		before=$(own_git rev-parse HEAD)
+		push "echo $step >wiki/site.conf"
+		fetch
+		is "$(checkout pending | tail -n 1) $(own_git rev-parse HEAD)" "commit $last $before"
+		is "$(checkout check "$before" "$last")" ''
+		checkout move "$before" "$last"
+		is "$(cat host/wiki/{compose.yaml,site.conf} | xargs) $(changes)" "2 $step  M notes"
+	done
+	step='the way back'
+	is "$(checkout check "$last" "$before")" ''
+	checkout move "$last" "$before"
+	is "$(cat host/wiki/{compose.yaml,site.conf} | xargs)" '2 2'
+	step='a merge that has anything else'
+	is "$(checkout check "$before" "$(own_git commit-tree -p "$before" -p origin/main -m other "$first^{tree}")")" foreign
+	ran_nothing
+}
+
 @test "only the commits of the remote are moved between" {
 	own_git commit -qam mine
 	mine=$(own_git rev-parse HEAD)
-	push 'echo 2 >other'
+	push 'echo conflict >notes'
 	is "$(checkout pending | tail -n +2 | paste -sd ,)" 'ahead 1,behind 1'
 	last=$(git -C laptop rev-parse HEAD)
 	is "$(checkout check "$mine" "$first") $(checkout check "$first" "$last")" 'foreign moved'
