@@ -2,6 +2,7 @@
 
 #include "server/change/apply/file_diffs.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/codec/diff.h"
@@ -12,18 +13,22 @@
 #include "config/references.h"
 
 constexpr int CONTEXT_LINES = 2;
+constexpr size_t NAMES_MAX = 10;
+constexpr size_t SETTINGS_MAX = 1000; /* each is compared with all of the other version */
 
 enum { WORD_TYPE, WORD_ACCESS, WORD_OLD, WORD_NEW, WORD_PATH };
 
 /* A file in one of two commits. */
 struct version {
 	bool is_private;
-	char *text; /* redacted; NULL if the file is absent or private */
+	char *text;	      /* redacted; NULL if the file is absent or private */
+	struct strs settings; /* the lines of a private env file, which must not be shown */
 };
 
 static void version_finish(struct version *v)
 {
 	free(v->text);
+	strs_finish(&v->settings);
 }
 
 bool host_file_is_open(const struct host_file *f, const struct redact *r, const struct buf *text)
@@ -46,12 +51,16 @@ static struct version read_version(
 {
 	CLEANUP(buf_finish) struct buf text = {};
 	struct buf redacted = {};
+	struct version closed = {.is_private = true};
 
 	if (*word != '=')
 		return (struct version){};
 	if (base64_decode(&text, word + 1, strlen(word + 1), nullptr) ||
-		!host_file_is_open(f, r, &text))
-		return (struct version){.is_private = true};
+		!host_file_is_open(f, r, &text)) {
+		if (str_ends(f->path, ".env"))
+			strs_split(&closed.settings, buf_str(&text), '\n');
+		return closed;
+	}
 	file_redact(&redacted, r, f->path, buf_str(&text), text.len);
 	return (struct version){.text = buf_take(&redacted)};
 }
@@ -75,13 +84,42 @@ static void add_diff(struct step_facts *facts, const char *path, const char *old
 	}
 }
 
+/* Add the names of the variables that only one version sets so. The end of a key in base64 has no
+ * value after its "=", so it is not taken for a name. */
+static void add_names(struct strs *names, const struct version *one, const struct version *other)
+{
+	for (size_t i = 0; i < one->settings.n && names->n <= NAMES_MAX; i++) {
+		const char *line = one->settings.v[i];
+		size_t length = strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+		CLEANUP_FREE char *name = xstrndup(line, length);
+
+		if (i < SETTINGS_MAX && length && line[length] == '=' &&
+			isalnum((unsigned char)
+					line[length + 1 + strspn(line + length + 1, "\"'/$.")]) &&
+			!strs_has(&other->settings, line))
+			strs_add_once(names, name);
+	}
+}
+
+static char *private_warning(const char *file, const struct version *old, const struct version *new)
+{
+	CLEANUP(strs_finish) struct strs names = {};
+	CLEANUP_FREE char *list = nullptr;
+
+	add_names(&names, new, old);
+	add_names(&names, old, new);
+	list = strs_join_first(&names, NAMES_MAX);
+	return xasprintf("%s changes, but is private and NOT SHOWN%s%s", file,
+		names.n ? "; among the changed variables: " : "", list);
+}
+
 static void add_file(struct target *t, const struct redact *r, const struct host_file *f,
 	const struct strs *words)
 {
 	CLEANUP(version_finish) struct version old = read_version(f, r, words->v[WORD_OLD]);
 	CLEANUP(version_finish) struct version new = read_version(f, r, words->v[WORD_NEW]);
 	CLEANUP_FREE char *name = redact_str(r, f->path + strlen(t->object) + 1);
-	CLEANUP_FREE char *warning = xasprintf("%s changes, but is private and NOT SHOWN", name);
+	CLEANUP_FREE char *warning = private_warning(name, &old, &new);
 	char hash[SHA256_HEX];
 
 	if (old.text) {

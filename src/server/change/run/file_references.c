@@ -278,6 +278,18 @@ static char *token_of(const struct written *w, const char *path, const char *id)
 	return buf_take(&token);
 }
 
+/* True if the MANIFEST says that the file has the content with this ID. A token cannot tell, since
+ * that of a file that everybody may read is made from its text. */
+static bool has_content_id(const struct written *w, const char *path, const char *id)
+{
+	const char *name = WATCH_CHECK "/MANIFEST", *text = current_text(w, name);
+	CLEANUP(manifest_finish) struct manifest m = {};
+	const struct manifest_entry *entry;
+
+	return *id && text && !manifest_read(&m, text, strlen(text), name, nullptr) &&
+	       (entry = manifest_get(&m, path + 1)) && str_eq(entry->copy, id);
+}
+
 /* If the MANIFEST names the host's copy of the old content, let it name that of the new one. */
 static void follow_copy(
 	const struct written *w, const char *path, const char *old_id, const char *new_id)
@@ -305,12 +317,11 @@ static void follow_image_edit(const struct written *w, const struct strs *result
 	CLEANUP_FREE char *path = *name == '/' ? xstrdup(name) : path_join(w->step->object, name);
 	CLEANUP_FREE char *text = NULL;
 	CLEANUP_FREE char *below = xasprintf(WATCH_CHECK "%s", path);
-	CLEANUP_FREE char *old_token = token_of(w, path, old_id);
 	const char *old = current_text(w, below);
 
 	if (!old)
 		return;
-	if (str_eq(old, old_token))
+	if (redact_is_whole(old, strlen(old)) && has_content_id(w, path, old_id))
 		text = token_of(w, path, new_id);
 	else
 		text = image_edits_apply(old, name, result, &w->step->params);
@@ -346,7 +357,6 @@ static bool had_no_drift(const struct written *w, const struct target *t, const 
 	const struct redact keyed = core_redact(w->core);
 	const char *path = w->step->object;
 	CLEANUP_FREE char *below = xasprintf(WATCH_CHECK "%s", path);
-	CLEANUP_FREE char *token = token_of(w, path, old_id);
 	const char *old = current_text(w, below);
 	CLEANUP(buf_finish) struct buf text = {};
 	char hash[SHA256_HEX];
@@ -355,7 +365,7 @@ static bool had_no_drift(const struct written *w, const struct target *t, const 
 		return !*old_id;
 	file_hide(&text, &keyed, path, old, strlen(old));
 	sha256_hex(hash, buf_str(&text), text.len);
-	return str_eq(old, token) || str_eq(hash, strmap_get(&t->old_hashes, path));
+	return has_content_id(w, path, old_id) || str_eq(hash, strmap_get(&t->old_hashes, path));
 }
 
 static void follow_moved_file(struct written w, const struct target *t, const struct strs *parts)

@@ -1,4 +1,4 @@
-/* The edit that a compose step makes when it updates images, repeated for a file's reference. */
+/* When an update changes a tag in a file, this makes the same edit in the file's reference. */
 #ifndef OPSDECK_SERVER_CHANGE_RUN_IMAGE_EDITS_H
 #define OPSDECK_SERVER_CHANGE_RUN_IMAGE_EDITS_H
 
