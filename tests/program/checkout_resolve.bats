@@ -22,7 +22,7 @@ call()
 	sh -efuc 'need_root() { :; }; '"$(cat "$src"/src/host/no_links.sh "$src"/steps/checkout{,_resolve}.sh)"'
 		object=$PWD/stacks scratch=$PWD/scratch dir=$PWD
 		may_obey() { :; }
-		is_barred() { grep -qxF "$1" barred; }
+		is_barred() { grep -qxF "$1" "$dir/barred"; }
 		try_compose() { compose_files=$(cat read-now); }
 		describe_project() { echo "app:1.0-${1##*/}"; }
 		in_checkout() { grep -qxF "$3" tracked || echo "$3"; }
