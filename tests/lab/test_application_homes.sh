@@ -32,7 +32,7 @@ in_estate "$(cat <<-END
 	docker rm -f nginx
 	mv /srv/nginx $home
 	up $home/nginx
-	install -Dm 644 /dev/stdin $home/taken/compose.yaml <<<'# mine'
+	mkdir $home/taken
 	install -Dm 644 /dev/stdin $home/old/compose.yaml <<<'services: {web: {image: "127.0.0.1:5000/app:1.0.0"}}'
 	chown -R max: $home
 	chmod 700 $home
@@ -76,11 +76,24 @@ id=$(propose <<<"{compose: $home/board, do: up, stays: 6s, host: docker1, title:
 review "$id"
 holds "$view" 'may have changed' "the review after a rollback"
 
-say "it replaces nothing that the review could not see"
+say "what is in the way there is told before the approval"
 add $home/taken
+screen_wait 'taken exists, and opsdeck may not look' 60
+add $home/apps/notes
+screen_wait 'apps does not exist' 60
+on docker1 install -o max -m 644 /dev/stdin $home/taken/compose.yml <<<'services: {web: {image: "127.0.0.1:5000/app:1.0.0"}}'
+add $home/taken
+screen_wait 'bring back taken' 60
+commit "$myself"
+same "$(on_docker 'fact taken-web-1 .State.Status')" running "the project that was there"
+
+say "it replaces nothing that the review could not see"
+add $home/late
+screen_wait 'press (space|A)' 60
+on docker1 install -Dm 644 /dev/stdin $home/late/compose.yaml <<<'# mine'
 screen_approve "$myself" 'A test.'
 screen_wait 'it exists already' 120
-same "$(on docker1 cat $home/taken/compose.yaml)" '# mine' "the file that was there"
+same "$(on docker1 cat $home/late/compose.yaml)" '# mine' "the file that was there"
 
 say "an ordinary account gets no project, and other new paths belong to root"
 add /home/bob/board2

@@ -6,6 +6,7 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,6 +23,7 @@
 #include "ui/change/application.h"
 #include "ui/change/change.h"
 #include "ui/change/draft.h"
+#include "ui/command/command.h"
 #include "ui/widget/text.h"
 
 #define SECRET_BEGIN "[secret:"
@@ -256,10 +258,43 @@ static void bring_back(struct app *a, const struct deploy_page *p)
 	change_propose(a, proposal);
 }
 
-/* The host does not tell what a closed directory has, so the project must not replace anything. */
-static void require_new_directory(const struct deploy_page *p)
+/* The exit statuses of look_at_project.sh. */
+enum place { PLACE_PROJECT = 10, PLACE_TAKEN, PLACE_NO_PARENT };
+
+/*
+ * The host does not tell the server what a closed directory has, so look with the operator's own
+ * login. Return true if the project is new. The review cannot bind that, so its directory must be.
+ */
+static bool is_new_project(struct app *a, struct deploy_page *p)
 {
-	doc_set_str((struct doc *)doc_at(doc_get(p->proposal, "steps"), 0), "new", "yes");
+	static const char script[] =
+#include "client/look_at_project.sh.inc"
+		;
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP_FREE char *why = NULL, *parent = path_dir(p->project);
+	int place;
+
+	strs_split(&argv, "sh -c", ' ');
+	strs_add(&argv, script);
+	strs_add(&argv, "sh");
+	strs_add(&argv, p->project);
+	place = command_run_on_host(a, "add", doc_get_str(p->file, "host", ""), &argv, INT_MAX);
+	if (place == PLACE_PROJECT) {
+		bring_back(a, p);
+		return false;
+	}
+	if (place == PLACE_TAKEN)
+		why = xasprintf(
+			"%s exists, and opsdeck may not look into it.\n\n"
+			"Choose another name, or put a compose.yaml there and add it again.",
+			p->project);
+	else if (place == PLACE_NO_PARENT)
+		why = xasprintf("%s does not exist. Make it, or choose another directory.", parent);
+	if (why)
+		refuse(p, why);
+	else
+		doc_set_str((struct doc *)doc_at(doc_get(p->proposal, "steps"), 0), "new", "yes");
+	return !why;
 }
 
 static void explain_lack(struct deploy_page *p)
@@ -348,8 +383,8 @@ static void on_text(struct app *a, void *state, const struct doc *result, const 
 	} else if (p->hints && doc_get_bool(result, "exists", true)) {
 		bring_back(a, p);
 	} else if (p->hints) {
-		if (!p->names_tried && str_eq(lacks, "read"))
-			require_new_directory(p);
+		if (!p->names_tried && str_eq(lacks, "read") && !is_new_project(a, p))
+			return;
 		if (!try_other_name(a, p))
 			begin(a, p, p->hints);
 	} else if (lacks) {

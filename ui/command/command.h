@@ -29,6 +29,11 @@ const struct command_row *command_row_at(size_t i);
 void command_save(struct app *a, const char *format);
 extern const char *const command_formats[]; /* names of the export formats; NULL-terminated */
 
+/* Run a command on a host with the user's own login, or a shell if it is empty. The other arguments
+ * and the result are those of app_run. The cockpit must have a store. */
+int command_run_on_host(struct app *a, const char *what, const char *host,
+	const struct strs *inside, int pause_from);
+
 /* Run a user-defined command from keys.yml for the selected hosts, and wait until it exits. */
 void command_run_own(struct app *a, const struct own_command *c);
 

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/event/child.h"
+#include "base/mem.h"
 #include "base/safe.h"
 #include "base/codec/ssh_config.h"
 #include "config/fleet/fleet.h"
@@ -103,30 +104,45 @@ static void container_argv(struct strs *out, const struct call *c)
 	}
 }
 
-static void run_shell(const struct call *c, const struct fleet *fleet, const struct host *h)
+/* Build the command that runs `inside` on the host, or else a shell. */
+static void login_argv(struct strs *out, const struct fleet *fleet, const struct host *h,
+	const struct strs *inside)
 {
-	CLEANUP(strs_finish) struct strs argv = {0}, inside = {0};
-	struct app *a = c->app;
 	struct buf command = {0};
-	int status;
 
-	container_argv(&inside, c);
 	if (h->transport == TRANSPORT_SSH) {
-		strs_split(&argv, inside.n ? "ssh -t" : "ssh", ' ');
-		ssh_argv(&argv, fleet, h);
-		shell_quote_argv(&command, &inside);
-		if (inside.n)
-			strs_take(&argv, buf_take(&command));
-	} else if (inside.n) {
-		strs_copy(&argv, &inside);
+		strs_split(out, inside->n ? "ssh -t" : "ssh", ' ');
+		ssh_argv(out, fleet, h);
+		shell_quote_argv(&command, inside);
+		if (inside->n)
+			strs_take(out, buf_take(&command));
+	} else if (inside->n) {
+		strs_copy(out, inside);
 	} else {
-		strs_add(&argv, str_empty(getenv("SHELL")) ? "/bin/sh" : getenv("SHELL"));
+		strs_add(out, str_empty(getenv("SHELL")) ? "/bin/sh" : getenv("SHELL"));
 	}
-	status = app_run(a, "shell", &argv, inside.n ? 1 : SSH_FAILED);
-	if (status > 0)
-		app_info(a, "back from %s: %s exited with %d", h->name, argv.v[0], status);
-	else if (status == 0)
-		app_info(a, "back from %s", h->name);
+}
+
+int command_run_on_host(struct app *a, const char *what, const char *host,
+	const struct strs *inside, int pause_from)
+{
+	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
+	CLEANUP(strs_finish) struct strs argv = {0};
+	CLEANUP_FREE char *text = NULL;
+	const struct host *h;
+	struct err e;
+
+	if (reader_doc(a->reader, "fleet", "fleet.yml", &text, &e) ||
+		fleet_read(&fleet, text, strlen(text), "fleet.yml", &e))
+		app_error(a, "%s: %s", what, e.msg);
+	else if (!(h = fleet_host(fleet, host)))
+		app_error(a, "%s: fleet.yml has no host %s", what, host);
+	else if (h->transport == TRANSPORT_REPLAY)
+		app_error(a, "%s: %s is a recording (`transport: replay`), not a real host", what,
+			host);
+	else
+		login_argv(&argv, fleet, h, inside);
+	return argv.n ? app_run(a, what, &argv, pause_from) : -1;
 }
 
 static bool is_one_host(const struct call *c)
@@ -137,24 +153,21 @@ static bool is_one_host(const struct call *c)
 static void shell(const struct call *c)
 {
 	struct app *a = c->app;
-	const struct subject *s = &c->subject;
-	CLEANUP(fleet_freep) struct fleet *fleet = NULL;
-	const struct host *h;
-	CLEANUP_FREE char *text = NULL;
-	struct err e;
+	CLEANUP(strs_finish) struct strs inside = {0};
+	CLEANUP_FREE char *host = NULL;
+	int status;
 
-	if (!is_one_host(c) || !a->reader)
+	if (!is_one_host(c) || !a->reader) {
 		app_error(a, "shell: select one host");
-	else if (reader_doc(a->reader, "fleet", "fleet.yml", &text, &e) ||
-		 fleet_read(&fleet, text, strlen(text), "fleet.yml", &e))
-		app_error(a, "shell: %s", e.msg);
-	else if (!(h = fleet_host(fleet, s->host)))
-		app_error(a, "shell: fleet.yml has no host %s", s->host);
-	else if (h->transport == TRANSPORT_REPLAY)
-		app_error(a, "shell: %s is a recording (`transport: replay`), not a real host",
-			s->host);
-	else
-		run_shell(c, fleet, h);
+		return;
+	}
+	host = xstrdup(c->subject.host);
+	container_argv(&inside, c);
+	status = command_run_on_host(a, "shell", host, &inside, inside.n ? 1 : SSH_FAILED);
+	if (status > 0)
+		app_info(a, "back from %s: the shell exited with %d", host, status);
+	else if (status == 0)
+		app_info(a, "back from %s", host);
 }
 
 const struct handler do_shell = {.run = shell, .offered = is_one_host};
