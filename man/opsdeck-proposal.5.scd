@@ -622,7 +622,8 @@ files, and the review names it.
 
 A Java service counts if it has an updated jar open. Python, Perl and Ruby do not show what they have loaded. So
 every service that runs the interpreter counts for an updated module of its language, except a unit that is as its
-package made it, if that package does not need, recommend or suggest the module. A module causes no reboot. The check restarts reports
+package made it, if that package does not need, recommend or suggest the module. What such a unit starts in turn, as supervisor
+does, always counts. So does a virtualenv of the system's Python, but no container. A module causes no reboot. The check restarts reports
 those that were not restarted. It does not see modules that were updated without opsdeck.
 
 ## Reboots

@@ -89,7 +89,7 @@ migrating() {
 			return numbers[1] "." numbers[2]
 		}
 		$2 != "-" && series($2) != series($3) { print $1 }' | while read -r name; do
-		if dpkg-query -L "$name" | grep -E '[.]service$|/init[.]d/' >/dev/null; then
+		if files_of "$name" | grep -E '[.]service$|/init[.]d/' >/dev/null; then
 			echo "$name"
 		fi
 	done
@@ -249,10 +249,8 @@ simulate_version() {
 	# Not local: the trap runs after this function has returned.
 	pins=$(mktemp)
 	trap 'rm -f "$pins"' EXIT
-	if ! source=$(dpkg-query -W -f '${source:Package}' "$object" 2>/dev/null); then
-		source=$object
-	fi
-	printf 'Package: src:%s\nPin: version %s\nPin-Priority: 999\n\n' "$source" "$p_version" >"$pins"
+	source=$(dpkg-query -W -f '${source:Package}\n' "$object" 2>/dev/null | sed 1q)
+	printf 'Package: src:%s:any\nPin: version %s\nPin-Priority: 999\n\n' "${source:-$object}" "$p_version" >"$pins"
 	cat /etc/apt/preferences >>"$pins" 2>/dev/null || true
 	simulate -o "Dir::Etc::Preferences=$pins" "$@" install "$object=$p_version"
 }

@@ -11,11 +11,23 @@ services_of() {
 		sed -nE 's,^[^:]*:[^:]*:/system[.]slice(/[^/]*[.]slice)*/([A-Za-z0-9_.@:\\-]*[.]service)(/.*)?$,\2,p' | sort -u
 }
 
+# Print dpkg's lists of the files of these packages. `dpkg-query -L` gives up at a package that is installed for two architectures.
+file_lists() {
+	local name
+	[ $# != 0 ] || return 0
+	find /var/lib/dpkg/info -name '*.list' 2>/dev/null |
+		grep -F "$(for name; do printf '/%s.list\n/%s:\n' "${name%:*}" "${name%:*}"; done)" || true
+}
+
+files_of() {
+	file_lists "$@" | xargs -r cat
+}
+
 # The services that have loaded a program or a library of these packages.
 loading_services() {
 	[ $# != 0 ] || return 0
 	# shellcheck disable=SC2062 # the argument is a path
-	dpkg-query -L "$@" 2>/dev/null | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
+	files_of "$@" | grep -E '[.]so\b|bin/|libexec/' | (set +f && grep -lsFf - /proc/[0-9]*/maps) |
 		sed 's/maps$/cgroup/' | services_of
 }
 
@@ -26,8 +38,7 @@ restarts_services() {
 
 # The services that these packages contain.
 own_services() {
-	[ $# != 0 ] || return 0
-	dpkg-query -L "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
+	files_of "$@" | sed -n 's|.*/systemd/system/\([^/]*[.]service\)$|\1|p'
 }
 
 # Copy the names of the active units from standard input.
@@ -239,7 +250,7 @@ await_jobs() {
 startable_units() {
 	[ $# != 0 ] || return 0
 	{
-		dpkg-query -L "$@" 2>/dev/null | sed -n -e 's|.*/systemd/system/||p' -e 's|^/etc/init[.]d/\(.*\)|\1.service|p'
+		files_of "$@" | sed -n -e 's|.*/systemd/system/||p' -e 's|^/etc/init[.]d/\(.*\)|\1.service|p'
 		scripted_words start "$@"
 	} | grep -Ex "$unit_name" || true
 }

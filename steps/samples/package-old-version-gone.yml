@@ -13,8 +13,6 @@ commands:
   'apt-cache madison *': |
     grub-common | 2.06-13+deb12u1 | http://deb.debian.org/debian bookworm/main amd64 Packages
   'apt-mark showhold': ''
-  'dpkg-query -L *': |
-    /usr/sbin/grub-probe
   'dpkg-query -W -f ${Conffiles}*': ''
 review: |
   removed: grub-common 2.06-13

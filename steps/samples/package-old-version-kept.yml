@@ -14,7 +14,6 @@ commands:
   'apt-cache madison wamerican': |
     wamerican | 2020-1 | http://archive.example/debian bookworm/main amd64 Packages
   'apt-mark showhold': ''
-  'dpkg-query -L *': ''
   'dpkg-query -W -f ${Conffiles}*': ''
 review: |
   key old-versions-back: Rollback: the old versions are installed, and new packages removed

@@ -19,6 +19,7 @@ files:
   /var/lib/opsdeck-host/packages/app-data_2.0_all.deb: ''
   /var/lib/opsdeck-host/packages/tool_1-2_all.deb: ''
   /etc/kernel/proxmox-boot-pin: 6.1.0-2-lab
+  /var/lib/dpkg/info/app.list: /usr/lib/systemd/system/app.service
 commands:
   'dpkg-query -W -f ${Package} ${db:Status-Status}*': |
     tzdata installed
@@ -35,10 +36,7 @@ commands:
     Inst app-data [2.0] (1.0 local-deb [all])
     Inst app [2.0] (1.0 local-deb [all])
     Inst tool [1-2] (1-1 local-deb [all])
-  'dpkg-query -L app': |
-    /usr/lib/systemd/system/app.service
   'apt-mark showhold': ''
-  'dpkg-query -L *': ''
   'dpkg-query -W -f ${Conffiles}*': ''
   'systemctl list-units *': ''
   'dpkg-query -W -f source *': ''

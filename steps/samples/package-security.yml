@@ -2,6 +2,12 @@ about: a library that a web server has loaded gets a fix, and a database goes to
 origin: written
 step: {package: all, do: upgrade, offer: '1'}
 files:
+  /var/lib/dpkg/info/grafana.list: |
+    /usr/lib/systemd/system/grafana-server.service
+  /var/lib/dpkg/info/libssl3:amd64.list: |
+    /usr/lib/x86_64-linux-gnu/libssl.so.3
+  /var/lib/dpkg/info/libssl3:i386.list: |
+    /usr/lib/i386-linux-gnu/libssl.so.3
   /proc/812/maps: |
     7f2c1a400000-7f2c1a41f000 r--p 00000000 08:01 1311 /usr/lib/x86_64-linux-gnu/libssl.so.3
   /proc/812/cgroup: |
@@ -30,11 +36,6 @@ commands:
        libssl3 | 3.0.15-1~deb12u1 | http://deb.debian.org/debian bookworm/main amd64 Packages
   'apt-mark showhold': |
     php8.2
-  'dpkg-query -L grafana': |
-    /usr/lib/systemd/system/grafana-server.service
-  'dpkg-query -L *': |
-    /usr/lib/systemd/system/grafana-server.service
-    /usr/lib/x86_64-linux-gnu/libssl.so.3
   'dpkg-query -W -f source *': |
     source grafana grafana
     source libssl3 openssl

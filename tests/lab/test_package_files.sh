@@ -53,7 +53,8 @@ for version in 2-1 2-2 2-3; do
 	add_file 644 usr/share/perl5/LabGreeting.pm <<<"sub greeting { '$version' } 1;"
 	deb_source=greeting pack liblab-perl $version
 done
-add_file 644 lib/systemd/system/lab-other.service <<<$'[Service]\nExecStart=perl -e sleep\nRestart=on-failure\n[Install]\nWantedBy=multi-user.target'
+add_file 644 lib/systemd/system/lab-other.service <<<$'[Service]\nExecStart=perl -e "fork; sleep"\nRestart=on-failure\n[Install]\nWantedBy=multi-user.target'
+add_file 644 lib/systemd/system/lab-starter.service <<<$'[Service]\nExecStart=perl -e "system qw(perl -e sleep)"\n[Install]\nWantedBy=multi-user.target'
 pack lab-other 2-1 perl-base
 for number in 1 2 3 4 5 6; do
 	add_file 644 boot/vmlinuz-6.1.0-$number-lab </dev/null
@@ -128,7 +129,7 @@ keep_now
 same "$(files 'lab-.*')" lab-tool_1-3 "the files on a small disk"
 there "umount $kept"
 
-say "a service that runs Perl is restarted for a module, unless its package rules that out"
+say "a service that runs Perl is restarted for a module, unless its package rules that out and it starts no other programs"
 there 'apt-mark hold lab-app lab-data lab-tool' >/dev/null
 publish 2-1
 there 'apt-get -qqy install liblab-perl lab-other' >/dev/null
@@ -141,11 +142,11 @@ for unit in site import; do
 		WantedBy=multi-user.target
 	END
 done
-there 'systemctl -q enable --now site import lab-other'
+there 'systemctl -q enable --now site import lab-other lab-starter'
 other=$(run_of lab-other)
 publish 2-2
 offer Upgrade
-holds "$view" 'are restarted, at present: site.service$' "the review"
+holds "$view" 'are restarted, at present: lab-starter.service site.service$' "the review"
 holds "$view" 'may be jobs.*: import.service$' "the review"
 ends_as committed
 until_true 30 "the new module" there 'grep -qx 2-2 /run/site'
