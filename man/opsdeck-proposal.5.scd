@@ -967,6 +967,10 @@ After the boot, the node starts the guests that ran before, also those without o
 of them stays off, or a service of a confirmed guest does not come back, the change stops and
 names it. Guests are not migrated first.
 
+On any host, a reboot waits up to 55 minutes for restic, borg, borgmatic, and the dump and backup programs of
+PostgreSQL, MariaDB, MySQL and MongoDB. If one of root's is still running then, the step fails. One of another
+account is cut short, since any account can give a program such a name.
+
 A change may reboot the bastion or its node. If the server is stopped while it waits for that
 reboot, the next server verifies that host and goes on with the others. The rest becomes a new
 proposal instead if two hours have passed, if anything that the approval binds has changed, if

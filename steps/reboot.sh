@@ -98,13 +98,29 @@ has_lost_vote() {
 	[ "$votes" -lt "${before:-0}" ] || { [ -n "$(old voters)" ] && [ "$(device_voters)" != "$(old voters)" ]; }
 }
 
-# Set $obstacle to the reason why the host cannot reboot now. If there is none, set $guests.
+backup_programs='restic|borg|borg2|borgbackup|borgmatic|pg_dump|pg_dumpall|pg_basebackup|mysqldump|mariadb-dump|mariabackup|mariadb-backup|xtrabackup|mongodump'
+
+# Print "UID PROGRAM" for a backup or a dump that is running, if possible one of root's. A mounted repository never ends by itself,
+# and a zombie has no arguments. Any account can start a set-uid program under such a name.
+running_backup() {
+	local process
+	for process in $( (set +f && grep -lsxE "Name:\s($backup_programs)" /proc/[0-9]*/status) | sed 's,/status$,,'); do
+		if grep -qs . "$process/cmdline" && ! grep -qszx mount "$process/cmdline" && [ ! -u "$process/exe" ]; then
+			awk '$1 == "Name:" { name = $2 } $1 == "Uid:" { print $2, name }' "$process/status" 2>/dev/null || true
+		fi
+	done | sort -n | sed 1q
+}
+
+# find_obstacle END: set $obstacle to the reason why the host cannot reboot now. If there is none, set $guests.
+# The backup of another account counts only until END, or that account could prevent every reboot.
 find_obstacle() {
-	local task
+	local task backup
 	task=$(copying_task "$locking_tasks") obstacle='' guests=''
-	task=${task:-$(backup_server_task)}
+	task=${task:-$(backup_server_task)} backup=$(running_backup)
 	if [ -n "$task" ]; then
 		obstacle=$(fact task-still-running task="$task")
+	elif [ -n "$backup" ] && { [ "${backup% *}" = 0 ] || [ "$now" -lt "$1" ]; }; then
+		obstacle=$(fact backup-still-running program="${backup#* }")
 	elif has_lost_vote; then
 		obstacle=$(fact vote-missing)
 	elif is_node && ! guests=$(running_guests 2>/dev/null); then
@@ -118,7 +134,7 @@ await_safe_moment() {
 	local end obstacle
 	read_clock
 	end=$((now + 3300 * 100))
-	while find_obstacle && [ -n "$obstacle" ]; do
+	while find_obstacle $end && [ -n "$obstacle" ]; do
 		[ "$now" -lt $end ] || refuse "$obstacle"
 		sleep 2
 		[ ! -h "$dir/../verdict" ] || refuse stopped-before-reboot
@@ -182,6 +198,7 @@ do_show() {
 	if [ -d /var/log/proxmox-backup/tasks ]; then
 		fact waits-for-tasks
 	fi
+	running_backup | cut -d ' ' -f 2 | facts waits-for-backup program
 	if systemctl -q is-active opsdeck.service; then
 		fact bastion
 	fi

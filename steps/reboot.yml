@@ -18,6 +18,7 @@ facts:
     not-needed: nothing asks for a reboot now
     not-needed-yet: nothing asks for a reboot now, but the earlier steps may
     waits-for-tasks: the reboot waits up to 55 minutes for the tasks of the backup server
+    waits-for-backup: '{program} is running, and the reboot waits up to 55 minutes for it'
     guests-restart: the guests that run are shut down and started again, also those without onboot
     other-guests-restart: the other guests that run are shut down and started again, also those without onboot
     needed: '{why:fact}'
@@ -30,6 +31,7 @@ facts:
     attended: '{why:fact}'
   refusal:
     task-still-running: 'the task {task} is still running on this node: try again when it has ended'
+    backup-still-running: '{program} is still running after 55 minutes: try again when it has ended'
     vote-missing: 'the cluster has lost a vote since this change began: bring it back first'
     guests-unknown: 'Proxmox does not say which guests run: see ''pct list'' and ''qm list'''
     stopped-before-reboot: the change was stopped before the reboot

@@ -34,11 +34,15 @@ host=bastion refuses 'enable opsdeck.service first' 'reboot: now'
 refused 2 "a step after the reboot" propose_steps 'reboot: now' 'file: /etc/motd, content: x'
 holds "$said" 'step 2 would run while node1 reboots' "the reason"
 
-say "both nodes, one of them with a file that must survive it"
+say "both nodes, one of them with a file that must survive it, and with a backup that must end first"
+on node1 sh -ec 'cp /bin/sleep /srv/restic; systemd-run -q -u backup -p Type=exec /srv/restic infinity'
 on node2 touch /run/reboot-required
 since=$(date +%s)
 start_change '2 hosts' <<<'steps: [{file: /etc/motd, content: new, host: node1}, {reboot: now, host: node1}, {reboot: if-needed, host: node2}]'
 holds "$view" 'On node1.*: quorum must be ok' "the checks that the server adds"
+holds "$view" 'restic is running, and the reboot waits' "the review"
+until_true 60 "the reboot step waits" on node1 pgrep -fx 'sleep 2'
+on node1 sh -ec 'test ! -e /run/opsdeck-reboot; systemctl stop backup' || fail "the reboot has not waited"
 boot node1
 same "$(lost_quorum node2 "$since")" 0 "node2 while node1 was away"
 since=$(date +%s)
