@@ -68,16 +68,19 @@ static bool is_listed(const struct update *u, const struct strs *versions)
 	return version && strs_has(versions, version);
 }
 
-/* Packages from one source that have one version are left out together. They take the why_not of
- * `reason`, and its class and failure if it has them. */
+/* Packages from one source are left out together, even if their versions differ, as after a rebuild
+ * for one architecture. Only a major version leaves out no others than those of that version, so
+ * that postgresql-common is updated without postgresql. They take the why_not of `reason`, and its
+ * class and failure if it has them. */
 static void leave_out(struct updates *all, const struct updates *named, const struct update *reason)
 {
 	for (size_t i = 0; i < all->n; i++) {
 		struct update *u = &all->v[i];
 
 		for (size_t k = 0; k < named->n; k++) {
-			if (!str_eq(u->from, named->v[k].from) ||
-				!str_eq(source_of(u), source_of(&named->v[k])))
+			if (!str_eq(source_of(u), source_of(&named->v[k])) ||
+				(str_eq(reason->class, "major") &&
+					!str_eq(u->from, named->v[k].from)))
 				continue;
 			u->left_out = true;
 			u->why_not = reason->why_not;
