@@ -54,7 +54,7 @@ facts: |
      | latest) as $last
   | {system: $os.ID,
      releases: [(select($name and $version != "") | {name: $name, $version, ends: $last}),
-       (.proxmox.value[]? | words | select(.[0] | IN("ii", "hi"))
+       (.proxmox.value[]? | words | select(.[0] // "" | .[1:2] | IN("n", "c") | not)
         | {name: {"pve-manager": "Proxmox VE", "proxmox-backup-server": "Proxmox Backup Server"}[.[1] // ""], version: (.[2] // "" | split(".")[0] // "")}
         | select(.name) | ([$known[.name][.version]] | latest) as $announced
         # Proxmox names a date only late. It supports a release at least as long as Debian's regular support.

@@ -134,3 +134,14 @@ garbage:
   expected:
     state: unknown
     summary: "/etc/os-release does not name the system"
+proxmox-updating:
+  about: dpkg is busy with the package of Proxmox
+  origin: written
+  samples:
+    system: {stdout: "ID=debian\nVERSION_ID=\"12\"\nVERSION_CODENAME=bookworm\n"}
+    dates: {exit: 1}
+    proxmox: {exit: 1, stdout: "||/ Name Version Architecture Description\n+++-====\nit  pve-manager 8.4.1 amd64 Proxmox\n"}
+    extended: {stdout: ""}
+  expected:
+    state: warn
+    summary: "Proxmox VE: its support ended on 2026-08-31, so it gets no security updates: upgrade to the next release"
