@@ -340,7 +340,8 @@ _/var/lib/opsdeck-host/packages_
 	lists, and for a year the record of each package step. A step fetches the files of its old and new versions. If the
 	boundary allows upgrades, a job or the check files also fetches those of all installed versions, every six hours at most.
 
-	The files take at most 2 GiB, and at most a quarter of the space that would be free without them. Those of the latest step
+	The files take at most 2 GiB, and do not grow beyond a quarter of the space that would be free without them. They stay if the disk
+	fills up later; you may delete them then. Those of the latest step
 	come first, then those that were replaced in the last 14 days, then the installed versions from small to large, and then one
 	previous version of each package. To keep none, add "never /var/lib/opsdeck-host/packages" to the boundary.
 

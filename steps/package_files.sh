@@ -2,14 +2,15 @@
 # Keeps the .deb files of the installed and the previous versions, since archives drop a version when they get the next.
 # Below, a version is written NAME=VERSION, with the name as apt prints it.
 #
-#   $kept/*.deb        named as in apt's cache. Its time says when the version was last seen installed.
+#   $kept/*.deb        named as in apt's cache. Its time says when the version was last seen installed, if ever.
 #   $kept/updates/ID   the simulation of a step that has begun
-#   $kept/missed       the versions that the last try could not keep
+#   $kept/missed       the installed versions that the last fetch could not keep
 #
-# There is no lock. Files arrive by a rename, and the next try corrects what two at once have kept in excess.
+# A step does not wait for a fetch. Files arrive by a rename, and the next try corrects what both have kept in excess.
 
 kept=$var/packages
 kept_max_kib=2097152
+no_archives='-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache='
 
 # Put the version before each line of standard input, which begins with the name of its file.
 with_versions() {
@@ -45,19 +46,19 @@ not_offered() {
 	} | awk '$2 == "|" { offered[$1 "=" $3]; next } NF && !($1 in offered)'
 }
 
-# Copy apt's arguments from standard input, with the kept files in place of the versions that are not installed. If no file
-# is missing, hide the archives from apt, which could wait for one that does not answer, and its cache, whose files it does not verify.
+# prefer_kept [again]: copy apt's arguments from standard input, with the kept files in place of the versions that are not
+# installed, or of all. If no file is missing, hide the archives from apt, which could wait for one that does not answer,
+# and its cache, whose files it does not verify.
 prefer_kept() {
 	{
 		kept_files | sed 's/^/kept /'
-		installed_versions | sed 's/^/installed /'
+		[ $# != 0 ] || installed_versions | sed 's/^/installed /'
 		cat
-	} | awk -v kept="$kept" '$1 == "kept" { argument[$2] = kept "/" $3; next }
+	} | awk -v kept="$kept" -v hide="$no_archives" '$1 == "kept" { argument[$2] = kept "/" $3; next }
 		$1 == "installed" { argument[$2] = $2; next }
 		$1 in argument { print argument[$1]; next }
 		{ print; missing += /=/ }
-		END { if (!missing) print "-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null",
-			"-o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o Dir::Cache::Archives=" kept "/cache" }'
+		END { if (!missing) print hide, "-o Dir::Cache::Archives=" kept "/cache" }'
 }
 
 update_id() {
@@ -78,18 +79,21 @@ listed_files() {
 		awk '$4 ~ /^SHA(256|512):[0-9a-f]+$/ && $2 ~ /^[a-z0-9][^\/]*[.]deb$/ { print $2, $3, $4 }' | with_versions
 }
 
-# Print how much the files may take: the limit, or a quarter of the space that would be free without them.
+# Print how much the files may take: the limit, or a quarter of the space that would be free without them. A disk that
+# fills up takes no room away, since the files may exist nowhere else, and a review may have promised a rollback with them.
 room_kib() {
-	local room
-	room=$((($(free_kib "$kept") + $(du -sk "$kept" | cut -f 1)) / 4))
+	local used room
+	used=$(kept_files | awk '{ kib += int($3 / 4096) * 4 + 4 } END { print kib + 0 }')
+	room=$((($(free_kib "$kept") + used) / 4))
+	room=$((room > used ? room : used))
 	if listed never "$kept"; then
 		room=0
 	fi
 	echo $((room < kept_max_kib ? room : kept_max_kib))
 }
 
-# Print the lines of kept_files and $scratch/listed that fit. The latest step comes first, then what was replaced in the last
-# days, then the installed versions from small to large, and last the one previous version of each package.
+# Print the lines of kept_files and $scratch/listed that fit. The latest step comes first, beginning with what is here. Then what was
+# replaced in the last days, then the installed versions from small to large, and last the one previous version of each package.
 choose_files() {
 	{
 		latest_versions | sed 's/^/latest /'
@@ -100,8 +104,8 @@ choose_files() {
 		$1 == "latest" { place[$2] = NR; next }
 		$1 == "installed" { installed[$2]; has_package[name]; next }
 		seen[$1]++ { next }
-		{ is_previous = !($1 in installed) && name in has_package && !replaced[name]++ }
-		$1 in place { print 1, place[$1], $0; next }
+		{ is_previous = !($1 in installed) && $4 > 0 && name in has_package && !replaced[name]++ }
+		$1 in place { print $4 ~ /^SHA/ ? 1 : 0, place[$1], $0; next }
 		$1 in installed { print 3, $3, $0; next }
 		$4 > recent { print 2, NR, $0; next }
 		is_previous { print 4, NR, $0 }' | sort -k 1,1n -k 2,2n | cut -d ' ' -f 3- |
@@ -122,7 +126,7 @@ take_file() {
 		rm -f "$copy"
 		return 1
 	fi
-	sync "$copy" && mv "$copy" "$kept/${1##*/}"
+	sync "$copy" && mv "$copy" "$kept/${1##*/}" && touch -c -d @0 "$kept/${1##*/}"
 }
 
 # Get the files in $scratch/chosen that are not kept yet, from apt's cache or else from the archive.
@@ -154,19 +158,19 @@ apt_scratch() {
 keep_files() {
 	local scratch
 	mkdir -p "$kept/updates" "$kept/cache" || return
-	find "$kept" /var/cache/apt -maxdepth 1 \( -path "$kept/new.*" -o -name 'opsdeck.*' \) -mtime +0 -exec rm -rf {} +
+	find "$kept" "${var%/*}" -maxdepth 1 \( -path "$kept/new.*" -o -path "$var.fetch.*" \) -mtime +0 -exec rm -rf {} +
 	find "$kept/updates" -type f -mtime +"$history_days" -delete
-	scratch=$(apt_scratch /var/cache/apt/opsdeck.XXXXXX) || return
+	# This is on the disk whose room is known.
+	scratch=$(apt_scratch "$var.fetch.XXXXXX") || return
 	installed_versions | cut -d ' ' -f 1 >"$scratch/installed"
-	kept_files | awk -v kept="$kept" 'NR == FNR { installed[$1]; next } $1 in installed { print kept "/" $2 }' "$scratch/installed" - |
-		xargs -r -d '\n' touch -c
 	"$1" | cut -d ' ' -f 1 | not_kept | listed_files >"$scratch/listed"
 	# On a full disk, the lists above may be cut short.
 	if [ -s "$scratch/installed" ] && choose_files >"$scratch/chosen"; then
 		kept_files | cut -d ' ' -f 2 | grep -vxF "$(cut -d ' ' -f 2 "$scratch/chosen")" | (cd "$kept" && xargs -r rm -f --)
 		fetch_files
 	fi
-	cut -d ' ' -f 1 "$scratch/listed" | not_kept >"$kept/missed"
+	kept_files | awk -v kept="$kept" 'NR == FNR { installed[$1]; next } $1 in installed { print kept "/" $2 }' "$scratch/installed" - |
+		xargs -r -d '\n' touch -c
 	rm -rf "$scratch"
 }
 
@@ -177,7 +181,11 @@ keep_step() {
 	keep_files latest_versions || true
 }
 
-# The runner starts this phase a few times a day.
+# The runner starts this phase a few times a day. Requests that arrive together can each start one.
 do_fetch() {
+	mkdir -p "$kept"
+	exec 9<"$kept"
+	flock 9
 	keep_files installed_versions
+	installed_versions | cut -d ' ' -f 1 | not_kept >"$kept/missed"
 }

@@ -1,23 +1,16 @@
 #!/usr/bin/env bash
 # Which files of packages a host keeps, and who can use them. Also the services that an update leaves with old modules, and
 # the removal of old kernels. The host's only archive is built here.
-# shellcheck source=tests/lab/step_types.sh
-. "$(dirname -- "$0")/step_types.sh" "$@"
-# shellcheck source=tests/lab/debs.sh
-. "$lab_dir/debs.sh"
+# shellcheck source=tests/lab/packages.sh
+. "$(dirname -- "$0")/packages.sh" "$@"
 
 all_hosts=(bastion web1) checks=(units updates restarts)
-host_keys() { [ "$1" = bastion ] || echo 'tags: [linux]'; }
 boundary_of() { printf '%s\n' 'inspect command' 'may package upgrade * offer=* except=* version=*'; }
 estate_adopt() { :; }
 
-kept=/var/lib/opsdeck-host/packages runner=/usr/local/lib/opsdeck/opsdeck-host
-there() { on web1 sh -ec "$1" </dev/null; }
 publish() { there "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
 versions() { on web1 dpkg-query -W "$@" | cut -f 2 | xargs; }
 files() { there "ls $kept" | sed -n "s/^\($1_.*\)_all.deb/\1/p" | xargs; } # NAME
-keep_now() { there "kinds=/usr/local/lib/opsdeck/steps dir=/nonexistent state= earlier= $runner phase fetch package upgrade all"; }
-run_of() { on web1 systemctl show --value -p InvocationID "$1"; }
 ends_as() # STATE [TYPED]
 {
 	said=$(approve_reviewed "$id" "${2:-web1}" 2>&1) || true
@@ -33,7 +26,7 @@ offer() # TITLE
 by_apply_key()
 {
 	local job="job $1 web1"$'\n'"step $2"
-	printf '1 start %s 0 %.64s\n%s\n' "$1" "$(sha256sum <<<"$job")" "$job" | on web1 $runner apply 2>&1 || true
+	printf '1 start %s 0 %.64s\n%s\n' "$1" "$(sha256sum <<<"$job")" "$job" | on web1 "$runner" apply 2>&1 || true
 }
 has_event() { there "grep -q '^$2' /var/lib/opsdeck-host/jobs/$1/log"; }
 
@@ -51,6 +44,7 @@ for version in 1-1 1-2 1-3 1-4 1-5; do
 done
 for version in 2-1 2-2 2-3; do
 	add_file 644 usr/share/perl5/LabGreeting.pm <<<"sub greeting { '$version' } 1;"
+	add_file 644 usr/share/java/greeting.jar <<<$version
 	deb_source=greeting pack liblab-perl $version
 done
 add_file 644 lib/systemd/system/lab-other.service <<<$'[Service]\nExecStart=perl -e "fork; sleep"\nRestart=on-failure\n[Install]\nWantedBy=multi-user.target'
@@ -107,7 +101,7 @@ by_apply_key d 'package upgrade lab-tool' >/dev/null
 until_true 60 "the job" has_event d applied
 publish 1-4
 change committed 'package: lab-tool, do: upgrade'
-on web1 $runner apply <<<'1 undo d 0' >/dev/null
+on web1 "$runner" apply <<<'1 undo d 0' >/dev/null
 until_true 60 "the end of the job" has_event d end
 same "$(versions lab-tool)" 1-4 "the version after the old job was undone"
 
@@ -123,7 +117,8 @@ keep_now
 same "$(files lab-tool)" 'lab-tool_1-3 lab-tool_1-4' "the files"
 
 say "the files take a quarter of the free space at most, and those of the latest update come first"
-there "cp -a $kept /srv/kept; mount -t tmpfs -o size=128k,mode=700 kept $kept; cd /srv/kept; cp -a lab-app_1-1* lab-tool_1-3* lab-tool_1-4* $kept
+publish '1-[134]'
+there "cp -a $kept /srv/kept; mount -t tmpfs -o size=128k,mode=700 kept $kept; cd /srv/kept; cp -a lab-tool_1-3* $kept
 	mkdir $kept/updates; cp -p updates/\$(ls -t updates | sed -n 1p) $kept/updates"
 keep_now
 same "$(files 'lab-.*')" lab-tool_1-3 "the files on a small disk"
@@ -142,11 +137,12 @@ for unit in site import; do
 		WantedBy=multi-user.target
 	END
 done
-there 'systemctl -q enable --now site import lab-other lab-starter'
+on web1 sh -c 'cat >/etc/systemd/system/jar.service' <<<$'[Service]\nExecStart=sleep infinity\nStandardInput=file:/usr/share/java/greeting.jar\nRestart=always\n[Install]\nWantedBy=multi-user.target'
+there 'systemctl -q enable --now site import jar lab-other lab-starter'
 other=$(run_of lab-other)
 publish 2-2
 offer Upgrade
-holds "$view" 'are restarted, at present: lab-starter.service site.service$' "the review"
+holds "$view" 'are restarted, at present: jar.service lab-starter.service site.service$' "the review"
 holds "$view" 'may be jobs.*: import.service$' "the review"
 ends_as committed
 until_true 30 "the new module" there 'grep -qx 2-2 /run/site'

@@ -1,31 +1,18 @@
 #!/usr/bin/env bash
 # At least fifty of Debian's own packages go from their versions in the main suite to the newest. With the archive cut off
 # and the server restarted, one key and one approval bring them back. The host's only archive is built here.
-# shellcheck source=tests/lab/common.sh
-. "$(dirname -- "$0")/common.sh" "$@"
-# shellcheck source=tests/lab/debs.sh
-. "$lab_dir/debs.sh"
+# shellcheck source=tests/lab/packages.sh
+. "$(dirname -- "$0")/packages.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
 . "$lab_dir/screen.sh"
 
-fleet_yml()
-{
-	cat <<-END
-		estate: lab
-		sweep: {every: 10m, deadline: 2m}
-		hosts:
-		  bastion: {address: $("$lab" addr bastion)}
-		  web1: {address: $("$lab" addr web1), tags: [linux], watch: [/etc/hostname]}
-	END
-}
 boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may reboot * *' 'read /etc/hostname'; }
 
-there() { on web1 sh -ec "$1" </dev/null; }
 packages() { there 'dpkg-query -W; apt-mark showauto'; }
 edits() { there 'tail -qn 1 /etc/nginx/nginx.conf /etc/login.defs /etc/security/limits.conf' | uniq -c | xargs; }
 publish() { on bastion ln -sfn "$1" /srv/archive/now && there 'rm -rf /var/lib/apt/lists/*; apt-get -qq update'; } # old|new
 start_archive() { on bastion systemd-run -q -u archive busybox httpd -f -p 8080 -h /srv/archive; }
-has_kept() { [ "$(there 'ls /var/lib/opsdeck-host/packages' | grep -c '[.]deb$')" -ge "$1" ]; }
+has_kept() { [ "$(there "ls $kept" | grep -c '[.]deb$')" -ge "$1" ]; }
 
 # Fill $tmp/archive/old and new with the host's packages that have a newer version than that of the main suite.
 build_archive()
@@ -77,7 +64,7 @@ update()
 	ends committed
 }
 
-all_hosts=(bastion web1) checks=(files units updates)
+all_hosts=(bastion web1) checks=(files units updates) watch=/etc/hostname
 estate_make
 keep_logins
 give_max_his_key
@@ -85,7 +72,7 @@ old=$(packages)
 
 say "a sweep fetches the files of the $count installed versions, before the archive drops them"
 until_true 120 "the kept files" has_kept "$count"
-same "$(there 'find /var/lib/opsdeck-host/packages ! -user root -o -perm /022')" '' "what others can write"
+same "$(there "find $kept ! -user root -o -perm /022")" '' "what others can write"
 publish new
 
 say "they are updated"
