@@ -661,8 +661,12 @@ The revert of an upgrade is the step {package: all, do: revert, update: ID}, whe
 of the upgrade. With names in place of all, it takes back those packages and the others from their sources. The
 proposal also adds the versions to the host's param updates_skip.
 
-The revert removes the packages that the upgrade has added, unless they are in use. It leaves a package that has changed again,
-and a source whose old files are gone; the review names these. It is refused if apt would change any other package.
+The revert removes the packages that the upgrade has added, unless they are in use. It leaves a whole source as it is if one of its
+packages has changed again or is on hold, or if an old file is gone; the review names these. It is refused if apt would change any other
+package. The packages that it brings back count as installed by hand.
+
+_/etc/apt/apt.conf.d/51opsdeck-reverted_ bars unattended-upgrades from the reverted packages. A package leaves that list with
+the first package step that finds it at another version.
 
 ## Suspect versions
 

@@ -35,8 +35,10 @@ run_apt() {
 
 # Print "NAME OLD NEW" for each package that apt would change, with - for none.
 simulate() {
-	local said
+	local said unmet
 	if ! said=$(apt --simulate "$@" 2>&1); then
+		unmet=$(printf '%s\n' "$said" | sed -nE 's/^ (\S+) : (\S+: )/\1 \2/p' | sed 1q)
+		[ -z "$p_update" ] || [ -z "$unmet" ] || refuse revert-does-not-fit problem="$unmet"
 		said=$(printf '%s\n' "$said" | grep -m 1 '^E: ') || true
 		case $said in
 		*'remove is disabled'*) refuse apt-may-not-remove error="${said%.}" ;;
@@ -445,8 +447,7 @@ do_state() {
 	install:*:) moves=$(simulate install $names) ;;
 	install:*) moves=$(simulate_version) ;;
 	remove:*)
-		# shellcheck disable=SC2086 # a list of words
-		moves=$(simulate remove $names)
+		moves=$(simulate $(removal_options) remove $names)
 		! echo "$moves" | grep -q ' [^-]\S*$' || refuse other-packages
 		;;
 	esac
@@ -715,10 +716,15 @@ do_apply() {
 		return 1
 	fi
 	protect_migrated_data
-	if [ "$verb" = install ]; then
-		# shellcheck disable=SC2086 # a list of words
-		apt-mark manual $names >/dev/null
-	fi
+	# shellcheck disable=SC2086 # a list of words
+	case $verb in
+	install) apt-mark manual $names >/dev/null ;;
+	revert)
+		regain_files
+		# What the update had removed must not go again with the next autoremove.
+		old simulation | awk '$2 == "-" { print $1 }' | xargs -r apt-mark manual >/dev/null
+		;;
+	esac
 	start_stopped_services
 	restart_services
 	report_old_modules
@@ -757,6 +763,10 @@ do_healthy() {
 	local wrong
 	wrong=$(differences 3)
 	[ -z "$wrong" ] || refuse "$(echo "$wrong" | paste -sd ';')"
+}
+
+do_keep() {
+	bar_reverted
 }
 
 booted_since_save() {
@@ -805,6 +815,7 @@ do_undo() {
 	fi
 	# shellcheck disable=SC2046,SC2086 # a list of words
 	keeping_stopped run_apt $with_missing install $(exact 2)
+	regain_files
 	apt-mark -f "$dir/marks" showauto | xargs -r apt-mark auto >/dev/null
 	wrong=$(differences 2)
 	[ -z "$wrong" ] || refuse "$(echo "$wrong" | paste -sd ';')"

@@ -19,8 +19,11 @@ previous_kernel() {
 
 # of_kernels TEXT: copy the lines from standard input that begin with a package of a kernel that the text names.
 of_kernels() {
-	text=$1 awk '{ release = $1; sub(/(-(un)?signed)?(:.*)?$/, "", release) }
-		sub(/^(linux|proxmox|pve)-[a-z-]*/, "", release) && release ~ /^[0-9]+[.][0-9]+[.][0-9]/ && index(ENVIRON["text"], release)'
+	text=$1 awk '/^(linux|proxmox|pve)-/ && match($1, /[0-9]+[.][0-9]+[.][0-9][^:]*/) {
+		release = substr($1, RSTART, RLENGTH)
+		sub(/-((un)?signed|common(-rt)?)$/, "", release)
+		if (index(ENVIRON["text"], release))
+			print }'
 }
 
 # Print the kernels that can go.
@@ -28,6 +31,13 @@ unneeded_kernels() {
 	local all
 	all=$(apt --simulate autoremove | awk '$1 == "Remv" { print $2 }' | grep -E "^$kernel_package") || return 0
 	echo "$all" | grep -vxF "$(echo "$all" | of_kernels "$(uname -r && pinned_kernels && previous_kernel)")" || true
+}
+
+# On Proxmox and Ubuntu, apt would replace a signed kernel by the unsigned one, instead of removing what depends on it.
+removal_options() {
+	if echo "$object" | grep -Eq "(^|,)$kernel_package"; then
+		echo "$no_archives"
+	fi
 }
 
 # keep_kernels SIMULATION: refuse if it removes the running or a pinned kernel.

@@ -6,6 +6,7 @@ files:
     tool 1-1 1-2
   /var/lib/opsdeck-host/packages/tool_1-1_all.deb: ''
 commands:
+  'apt-mark showhold': ''
   'dpkg-query -W -f ${Package} ${db:Status-Status}*': |
     tzdata installed
   'dpkg-query -W -f ${Package}_*': |

@@ -7,7 +7,9 @@ files:
     app-data 1.0 2.0
     gone 1 2
     gone-doc 1 2
+    linux-headers-6.1.0-2-common - 6.1.2
     linux-image-6.1.0-2-lab - 6.1.2
+    linux-modules-nvidia-535-6.1.0-2-lab - 6.1.2
     moved-on 1 2
     tool 1-1 1-2
   /var/lib/opsdeck-host/packages/app_1.0_all.deb: ''
@@ -28,7 +30,9 @@ commands:
     app-data_2.0_all.deb installed app
     gone_2_all.deb installed gone
     gone-doc_2_all.deb installed gone
+    linux-headers-6.1.0-2-common_6.1.2_all.deb installed linux
     linux-image-6.1.0-2-lab_6.1.2_all.deb installed linux
+    linux-modules-nvidia-535-6.1.0-2-lab_6.1.2_all.deb installed nvidia
     moved-on_3_all.deb installed moved-on
     tool_1-2_all.deb installed tool
   'apt-cache madison gone': ''
@@ -51,6 +55,6 @@ review: |
   added: tool 1-1
   warn changed-since: NOT REVERTED, since they have changed again; revert that change first: moved-on
   warn files-missing: NOT REVERTED, since old files of their sources are gone: gone gone-doc
-  warn additions-stay: these came with the update, but stay, since they are in use: linux-image-6.1.0-2-lab
+  warn additions-stay: these came with the update, but stay, since they are in use: linux-headers-6.1.0-2-common linux-image-6.1.0-2-lab linux-modules-nvidia-535-6.1.0-2-lab
   warn data-converted: the old version may not read, or may DAMAGE, data that the new one has converted: app
   note scripts-restart: the scripts of the new packages may restart other services

@@ -10,7 +10,7 @@ pack() # NAME VERSION [DEPENDS [FIELD]]: of the files added since the last call
 		Package: $1
 		Source: ${deb_source:-lab}
 		Version: $2
-		Architecture: all
+		Architecture: ${deb_arch:-all}
 		Maintainer: Max <max@lab.example>
 		Description: for the lab
 	END
@@ -20,7 +20,7 @@ pack() # NAME VERSION [DEPENDS [FIELD]]: of the files added since the last call
 
 pack_root() # NAME VERSION
 {
-	local deb=$tmp/archive/$1_$2.deb
+	local deb=$tmp/archive/$1_$2${deb_arch:+_$deb_arch}.deb
 	dpkg-deb -Znone --root-owner-group -b "$tmp/root" "$deb" >/dev/null
 	rm -r "$tmp/root"
 	index_entry "$deb" >>"$tmp/archive/index-$2"

@@ -28,6 +28,7 @@
 		     " /run/opsdeck-listeners* /run/opsdeck-pvesh /run/opsdeck-reboot "            \
 		     "/run/opsdeck-stale-lists"                                                    \
 		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
+		     " /etc/apt/apt.conf.d/51opsdeck-reverted /run/opsdeck-old-modules"            \
 		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
 
 static const char remove_script[] =
