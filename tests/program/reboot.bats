@@ -47,7 +47,7 @@ come_back_at()
 }
 
 # with_step TYPE: run the standard input with the functions of a real step.
-with_step() { sh -efc "is_node() { true; }; fact() { echo \"\$*\"; }; . $src/steps/$1.sh; $(cat)"; }
+with_step() { sh -efc "is_node() { true; }; fact() { echo \"\$*\"; }; . $src/steps/$1.sh; running_backup() { :; }; $(cat)"; }
 
 @test "a check with the role resolver must be ok after a reboot" {
 	mkdir -p checks/adguard
