@@ -60,7 +60,10 @@ update()
 	id=$(deck max proposal list --all | grep 'waiting.*Upgrade' | grep -o '^P-[0-9]*') || fail "no update is proposed"
 	review "$id"
 	start_approval web1
-	[[ $view != *'reboot host'* ]] || boot web1
+	if [[ $view = *'reboot host'* ]]; then
+		until_true 900 "the end of the upgrade" is_down web1
+		boot web1
+	fi
 	ends committed
 }
 
