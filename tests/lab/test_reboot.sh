@@ -42,7 +42,7 @@ start_change '2 hosts' <<<'steps: [{file: /etc/motd, content: new, host: node1},
 holds "$view" 'On node1.*: quorum must be ok' "the checks that the server adds"
 holds "$view" 'restic is running, and the reboot waits' "the review"
 until_true 60 "the reboot step waits" on node1 pgrep -fx 'sleep 2'
-on node1 sh -ec 'test ! -e /run/opsdeck-reboot; systemctl stop backup' || fail "the reboot has not waited"
+on node1 sh -ec 'test /run/opsdeck-reboot -ot /srv/restic; systemctl stop backup' || fail "the reboot has not waited"
 boot node1
 same "$(lost_quorum node2 "$since")" 0 "node2 while node1 was away"
 since=$(date +%s)
