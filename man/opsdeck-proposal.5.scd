@@ -621,7 +621,8 @@ files, and the review names it.
 
 A Java service counts if it has an updated jar open. Python, Perl and Ruby do not show what they have loaded. So
 every service that runs the interpreter counts for an updated module of its language, except a unit that is as its
-package made it, if that package does not need, recommend or suggest the module. A module causes no reboot. The check restarts reports
+package made it, if that package does not need, recommend or suggest the module. What such a unit starts in turn, as supervisor
+does, always counts. So does a virtualenv of the system's Python, but no container. A module causes no reboot. The check restarts reports
 those that were not restarted. It does not see modules that were updated without opsdeck.
 
 ## Reboots
@@ -659,8 +660,12 @@ The revert of an upgrade is the step {package: all, do: revert, update: ID}, whe
 of the upgrade. With names in place of all, it takes back those packages and the others from their sources. The
 proposal also adds the versions to the host's param updates_skip.
 
-The revert removes the packages that the upgrade has added, unless they are in use. It leaves a package that has changed again,
-and a source whose old files are gone; the review names these. It is refused if apt would change any other package.
+The revert removes the packages that the upgrade has added, unless they are in use. It leaves a whole source as it is if one of its
+packages has changed again or is on hold, or if an old file is gone; the review names these. It is refused if apt would change any other
+package. The packages that it brings back count as installed by hand.
+
+_/etc/apt/apt.conf.d/51opsdeck-reverted_ bars unattended-upgrades from the reverted packages. A package leaves that list with
+the first package step that finds it at another version.
 
 ## Suspect versions
 
@@ -964,6 +969,10 @@ and for any vote that the cluster loses meanwhile.
 After the boot, the node starts the guests that ran before, also those without onboot. If one
 of them stays off, or a service of a confirmed guest does not come back, the change stops and
 names it. Guests are not migrated first.
+
+On any host, a reboot waits up to 55 minutes for restic, borg, borgmatic, and the dump and backup programs of
+PostgreSQL, MariaDB, MySQL and MongoDB. If one of root's is still running then, the step fails. One of another
+account is cut short, since any account can give a program such a name.
 
 A change may reboot the bastion or its node. If the server is stopped while it waits for that
 reboot, the next server verifies that host and goes on with the others. The rest becomes a new
