@@ -19,14 +19,17 @@ saved_as() {
 	echo "$dir/$1.$(echo "$2" | tr / %)"
 }
 
-# find_edits OLD NEW...: set $edits to "NAME OFFSET OLD NEW [VARIABLE]" for each setting that changes, or refuse. The
-# texts are for `printf %b`. Call may_use first.
-find_edits() {
-	local word detail
-	edits=$({
+# ask_for_edits OLD NEW...: print the lines of print_tag_edits in opsdeck-images. Call may_use first.
+ask_for_edits() {
+	{
 		printf '%s\n' "$compose_files" | sed 's/^/file /'
 		containers | awk '$3 == "running" { print "runs", $4 }'
-	} | "$lib/opsdeck-images" edits "$object" "$(labelled environment_file | paste -sd ,)" "$@") || refuse tags-unknown
+	} | "$lib/opsdeck-images" edits "$object" "$(labelled environment_file | paste -sd ,)" "$@" || refuse tags-unknown
+}
+
+# Turn these lines in $edits into "NAME OFFSET OLD NEW [VARIABLE]" for each setting that changes, or refuse. The texts are for `printf %b`.
+parse_edits() {
+	local word detail
 	read -r word word detail <<-END
 		$(printf '%s\n' "$edits" | grep '^fixed ')
 	END
@@ -72,7 +75,8 @@ need_edits() {
 	local name
 	edits=''
 	[ -n "$(image_changes | awk '$1 != $2')" ] || return 0
-	find_edits $(image_changes | cut -d ' ' -f 1,2)
+	edits=$(ask_for_edits $(image_changes | cut -d ' ' -f 1,2)) || exit
+	parse_edits
 	for name in $(edited_files); do
 		echo "$p_in" | tr , '\n' | grep -qxF -- "$name" || refuse file-not-named file="$name"
 		need_editable "$name"
@@ -102,26 +106,31 @@ show_commits() {
 	done
 }
 
-# foresee_edits IMAGE: print "in IMAGE NAME" and "variable IMAGE NAME" for any update of it, or refuse.
+# foresee_edits IMAGE 'NAME...': print "in IMAGE NAME" for the files in which $edits change its tag, or refuse. Print
+# "current TOP" for a checkout that is not behind. The named files and checkouts have passed for another image.
 foresee_edits() {
-	local name file
-	find_edits "$1" -
+	local name file top
+	[ -n "$edits" ] || return 0
+	parse_edits
 	for name in $(edited_files); do
+		if among "$2" "$name"; then
+			echo "in $1 $name"
+			continue
+		fi
 		need_editable "$name"
 		file=$(path_named "$name")
 		if head -c 1024 "$file" | grep -Eiq '#.*(ansible.managed|(managed|generated) by|auto-?generated|automatically generated|will be overwritten)'; then
 			refuse tag-file-generated file="$name"
 		fi
 		# A commit would make the branches diverge.
-		[ "$(git_status "$name" | cut -d ' ' -f 1)" != behind ] || refuse take-commits-first checkout="$(checkout_of "$file")"
+		if top=$(checkout_of "$file") && ! among "$2" "$top"; then
+			case $(git_status "$name") in
+			behind*) refuse take-commits-first checkout="$top" ;;
+			commit*) echo "current $top" ;;
+			esac
+		fi
 		echo "in $1 $name"
 	done
-	print_variable "$1"
-}
-
-# print_variable IMAGE: by $edits.
-print_variable() {
-	printf '%s\n' "$edits" | image=$1 awk '$5 { print "variable", ENVIRON["image"], $5; exit }'
 }
 
 # ---- applying

@@ -68,10 +68,14 @@ check_change() {
 	fi
 }
 
+list_needs() {
+	each "$(label service) {{.State.Running}} {{.Config.Image}} $(label depends_on)"
+}
+
 # Print the services that have a running container with an image under `from`, and the jobs with such an image
 # that a running service waits for. A service that somebody has stopped stays as it is.
 updated_services() {
-	each "$(label service) {{.State.Running}} {{.Config.Image}} $(label depends_on)" | awk -v images=",$p_from," '
+	echo "${listed_needs:-$(list_needs)}" | awk -v images=",$p_from," '
 		$2 == "true" { runs[$1]; needs = needs "," $4 }
 		index(images, "," $3 ",") { has[$1] }
 		END { for (service in has) if (service in runs || index(needs, "," service ":service_completed_successfully")) print service }' |
@@ -86,15 +90,24 @@ replaced_services() {
 	{ echo "$updated" && sharers "$updated"; } | xargs
 }
 
-# Refuse if the update would change more than the images. In `state`, that is no failure of the new ones.
+# Set $lost for the containers that the update replaces.
 # shellcheck disable=SC2046 # a list of words
-check_update() {
+find_update_losses() {
 	local options replaced
 	options=$(old_options) replaced=$(replaced_services)
 	! containers | grep -q '^\S* \S* paused' || refuse project-paused
 	may_use "$options" || refuse "$distrust"
 	find_losses "$options" $(names "$replaced")
-	refuse_first "$(explain_losses)"
+}
+
+# Refuse if the update would change more than the images. In `state`, that is no failure of the new ones. $lost may
+# describe other containers too.
+check_update() {
+	local replaced lost="$lost"
+	[ -n "$lost" ] || project_dependents | grep -q '^namespace ' || return 0
+	replaced=$(replaced_services)
+	lost=$(echo "$lost" | awk -v names=" $(names "$replaced") " 'index(names, " " $2 " ")')
+	[ -z "$lost" ] || refuse_first "$(explain_losses)"
 	check_sharers "$replaced"
 }
 
@@ -114,6 +127,7 @@ update_state() {
 	done <<-END
 		$(image_changes)
 	END
+	find_update_losses
 	check_update
 	echo "files $(bound_files | xargs -r -d '\n' sha256sum | keyed_sum)"
 	edits_state
@@ -165,29 +179,34 @@ show_update() {
 
 # refusal_as WORD: copy standard input, with "WORD IMAGE" in the place of "refused:". Only the first refusal counts.
 refusal_as() {
-	start="$1 $p_from" awk '/^(in|variable) / { print } sub(/^refused:/, "") && !found++ { print ENVIRON["start"] $0 }'
+	start="$1 $p_from" awk '/^(in|current) / { print } sub(/^refused:/, "") && !found++ { print ENVIRON["start"] $0 }'
 }
 
 # The check image-updates asks this before it offers an update. For each image under `from`, print "held IMAGE WHY" if its update would
 # be refused, and "fixed IMAGE WHY" if its tag cannot be changed, or else the lines of foresee_edits. Print "file PATH" for what
-# Compose reads, and "partial" if the data has no complete copy.
+# Compose reads, "variable IMAGE NAME" for tags in variables, and "partial" if the data has no complete copy. A project can
+# have a hundred images, so Docker, Compose and git are asked once for all of them.
 do_foresee() {
-	local images="$p_from"
+	local images="$p_from" lost trials edits said passed=''
 	list_containers_once
 	check_project
 	if [ "$verb" = up ]; then
 		print_drift
 		return
 	fi
-	may_use "$(old_options)" || refuse "$distrust"
+	listed_needs=$(list_needs)
+	find_update_losses
 	print_lines "$compose_files" | sed 's/^/file /'
+	# An image without an update holds back those that have its variable.
+	# shellcheck disable=SC2046 # a list of words
+	trials=$(ask_for_edits $(containers | awk '!seen[$4]++ { print $4, "-" }')) || exit
+	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7 }'
 	for p_from in $(echo "$images" | tr , ' '); do
 		check_update 2>&1 | refusal_as held
-		foresee_edits "$p_from" 2>&1 | refusal_as fixed
-	done
-	# An image without an update holds back those that have its variable.
-	for p_from in $(containers | awk '$3 == "running" { print $4 }' | sort -u | omit "$(echo "$images" | tr , ' ')"); do
-		(find_edits "$p_from" - && print_variable "$p_from") 2>/dev/null || true
+		edits=$(printf '%s\n' "$trials" | awk -v image="$p_from" '$1 == image { print substr($0, length(image) + 2) }')
+		said=$(foresee_edits "$p_from" "$passed" 2>&1 | refusal_as fixed)
+		print_lines "$said" | sed '/^current /d'
+		passed="$passed $(printf '%s\n' "$said" | sed -nE 's/^(in [^ ]*|current) //p')"
 	done
 	state=$(size_state)
 	if data_plan "$(present_mounts)" | grep -q ^lack; then

@@ -61,8 +61,14 @@ edits()
 		image: a:${T}||a:1|a:2|fixed unwritten a:1
 		image: a:${T}\n command: --as $T|T=1|a:1|a:2|fixed reused T
 		image: a:${T}\n command: $$T $TT # $T|T=1|a:1|a:2|.env T=2
-		image: a:${T}|T=1|a:1|-|.env T=2
 	END
+}
+
+@test "all images of a project are tried in one run, each alone" {
+	printf '%s\n' 'image: a:${T}' 'image: b:${T}' 'image: c:7' 'image: d:latest' >shop/compose.yaml
+	echo T=1 >shop/.env
+	is "$(echo "file $PWD/shop/compose.yaml" | perl edits "$PWD/shop" '' a:1 - b:1 - c:7 - d:latest - e:1 - 2>&1 |
+		awk '{ sub(/.*\//, "", $3); print $1, $2, $3, $7 }' | xargs)" 'a:1 edit .env T b:1 edit .env T c:7 edit compose.yaml e:1 fixed unwritten'
 }
 
 @test "a digest and its tag may be in two files" {

@@ -355,6 +355,10 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	touch -d '-6 minutes' STATE/project*
 	has "$(report)" '"partial":"1"'
 	lacks "$(report)" obstacle
+	step='it is stopped half way'
+	echo '[ "$1" != foresee ]' >>LIB/opsdeck-host
+	perl helper refresh
+	has "$(report)" '"obstacle":"the host could not examine'
 }
 
 @test "the step says where a tag is written, and a barred project has no line" {

@@ -67,6 +67,8 @@ sub foresee {
 	my ($project) = @_;
 	my $images = join ',', map { $_->{written} } updatable_images($project);
 	my $text   = output_within(300, '/bin/sh', "$LIB/opsdeck-host", 'foresee', 'compose', 'update', $project->{directory}, "from=$images");
+	# The images that it has not reached would seem to need no edit.
+	$text .= "\nrefused: the host could not examine its project, and tries again\n" if $? && $text !~ /^refused: /m;
 	write_state(foresight_file($project), foresight_key($project) . "\n$text");
 }
 
@@ -122,14 +124,13 @@ sub ask_in_background {
 # Print one line of JSON for each image of a project.
 sub print_project {
 	my ($project) = @_;
-	my $obstacle;
 	for my $image (images_of($project)) {
 		my $answer = answer_about($image);
 		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
 		($line{variable}) = read_file(foresight_file($project)) =~ /^variable \Q$image->{written}\E (\w+)$/ma;
 		if ($answer && $answer =~ /"digest":/) {
-			$obstacle //= project_obstacle($project) // '';
+			my $obstacle = project_obstacle($project);
 			%line = (%line, $obstacle ? (obstacle => $obstacle) : foresight_about($project, $image->{written}));
 		}
 		print to_json(\%line), "\n";

@@ -66,8 +66,10 @@ sub distrust {
 	return $? ? $reason || 'the host has no runner' : undef;
 }
 
-# Return why no step can update the project, or undef. Root reads its files only in that case.
-sub project_obstacle {
+# Return why no step can update the project, or ''. Root reads its files only in that case.
+sub project_obstacle { my ($project) = @_; return $project->{obstacle} //= find_obstacle($project) // '' }
+
+sub find_obstacle {
 	my ($project) = @_;
 	my @paths = ($project->{directory}, @{ $project->{files} });
 	return 'its path has unusual characters' if any { !m{^/[!-\[\]-~]+\z} } @paths;

@@ -30,8 +30,8 @@ sub other_projects {
 	return @projects;
 }
 
-# Print the lines of print_edits. Standard input has "file PATH" for what Compose reads, and "runs IMAGE". The new name "-"
-# stands for any update.
+# Print the lines of edits_for. Standard input has "file PATH" for what Compose reads, and "runs IMAGE". The new name "-"
+# stands for any update: each image is then tried alone, and its lines begin with its name.
 sub print_tag_edits {
 	my ($directory, $env_files, %wanted) = @_;
 	my $input   = read_all(\*STDIN);
@@ -41,8 +41,10 @@ sub print_tag_edits {
 	my @projects = ($project, other_projects($directory));
 	my %texts    = map { ($_ => read_file($_)) } uniq grep {defined} map { (@{ $_->{files} }, @{ $_->{env_files} }, values %{ $_->{env_beside} }) } @projects;
 	print without_rights(60, sub {
-		$_ eq '-' and $_ = next_name(keys %wanted) for values %wanted;
-		print_edits(\%wanted, \@projects, \%texts);
+		return print map {"$_\n"} edits_for(\%wanted, \@projects, \%texts) if !$project->{is_trial};
+		for my $old (sort keys %wanted) {
+			print "$old $_\n" for edits_for({ $old => next_name($old) }, \@projects, \%texts);
+		}
 	}) // die "cannot read the compose files\n";
 	return;
 }

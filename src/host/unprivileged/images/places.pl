@@ -47,14 +47,18 @@ sub expand_template {
 	return @parts;
 }
 
+# The results of images_in, by the texts of the env files and of the compose file. Each trial of an edit changes few of them.
+my %expanded;
+
 # Return the expanded templates of a project, each a list of parts. The files that it includes also see the .env beside them.
 sub images_in {
 	my ($project, $texts) = @_;
 	my @images;
 	for my $file (@{ $project->{files} }) {
-		my @env    = grep {defined} $project->{env_beside}{$file}, @{ $project->{env_files} };
-		my %values = map { assignments_in($_, $texts->{$_}) } @env;
-		push @images, map { [ expand_template($_, \%values, 0) ] } image_templates($file, $texts->{$file});
+		my @env = grep {defined} $project->{env_beside}{$file}, @{ $project->{env_files} };
+		my $key = pack '(N/a)*', map { ($_, $texts->{$_}) } @env;
+		my $in  = $expanded{$key} //= { values => { map { assignments_in($_, $texts->{$_}) } @env } };
+		push @images, @{ $in->{images}{$file}{ $texts->{$file} } //= [ map { [ expand_template($_, $in->{values}, 0) ] } image_templates($file, $texts->{$file}) ] };
 	}
 	return @images;
 }
@@ -133,21 +137,18 @@ sub side_effect {
 	return $reused ? "reused $reused->{variable}" : ();
 }
 
-# Print "edit FILE AT OLD NEW [VARIABLE]" for each setting, the last in a file first, and with octal escapes for printf. Or print
+# Return "edit FILE AT OLD NEW [VARIABLE]" for each setting, the last in a file first, and with octal escapes for printf. Or return
 # "fixed WORD DETAIL". The first project is the one to update.
-sub print_edits {
+sub edits_for {
 	my ($wanted, $projects, $texts) = @_;
 	my @images = images_in($projects->[0], $texts);
 	my @changes;
 	for my $old (grep { $_ ne $wanted->{$_} } sort keys %$wanted) {
-		my @found = grep { text_of(@$_) eq $old } @images or return print "fixed unwritten $old\n";
+		my @found = grep { text_of(@$_) eq $old } @images or return "fixed unwritten $old";
 		push @changes, map { changes_of($_, $old, $wanted->{$old}) } @found;
-		return print "fixed split $old\n" if any { !$_ } @changes;
+		return "fixed split $old" if any { !$_ } @changes;
 	}
-	my @edits = edited_settings(@changes);
-	print("fixed $_\n") and return for side_effect($wanted, $projects, $texts, @edits);
-	for my $edit (@edits) {
-		print join(' ', 'edit', @$edit{qw(file at)}, map({ s{([^\w./-])}{sprintf '\0%03o', ord $1}gaer } @$edit{qw(old new)}), $edit->{variable} // ()), "\n";
-	}
-	return;
+	my @edits = edited_settings(@changes) or return;
+	return "fixed $_" for side_effect($wanted, $projects, $texts, @edits);
+	return map { join ' ', 'edit', @$_{qw(file at)}, map({ s{([^\w./-])}{sprintf '\0%03o', ord $1}gaer } @$_{qw(old new)}), $_->{variable} // () } @edits;
 }

@@ -6,7 +6,7 @@
 
 /*
  * Return `text` with the edits that the words of the step's result report for the file `name`, each
- * as "setting:NAME:OLD:NEW"; see print_edits in src/host/unprivileged/images/places.pl. An edit
+ * as "setting:NAME:OLD:NEW"; see edits_for in src/host/unprivileged/images/places.pl. An edit
  * counts only if it changes no more than the step's params `from` and `to` do. Caller frees.
  */
 char *image_edits_apply(
