@@ -251,6 +251,21 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	is "$(found)" 'major pg16'
 }
 
+@test "Redis names its version in a variable, which counts only in its own image" {
+	start_registry
+	while read -r name version wanted; do
+		echo "alpine 2025 - amd64 REDIS_VERSION=$version" >tags
+		rm -rf STATE
+		runs "$name:alpine"
+		sed -i 's/"Labels"/"Env": ["REDIS_VERSION=8.2.1"], "ExposedPorts": {"6379\/tcp": {}}, &/' docker-image
+		is "$name $version $(found)" "$name $version $wanted alpine"
+	done <<-'END'
+		redis 8.4.0 digest
+		redis 9.0.0 major
+		app 8.4.0 major
+	END
+}
+
 @test "containers outside Compose are reported, unless they are barred" {
 	start_registry '1.1 2025'
 	runs app:1.0

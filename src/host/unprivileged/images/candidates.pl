@@ -28,8 +28,11 @@ sub labelled_version {
 }
 
 # The images of these databases name their major version in a variable. Their label may have that of an extension.
+# Redis is also built into applications, where its version says nothing about their other data.
 sub database_series {
-	return (first {defined} map { /^(?:PG|MARIADB|MYSQL|MONGO)_MAJOR=(\d{1,4}(?:\.\d{1,4})?)\z/ ? $1 : undef } @{ $_[0]{Env} // [] }) // '';
+	my ($name, $config) = @_;
+	my $own = $name->{path} =~ m{(?:^|/)(redis|valkey)\z} ? uc $1 : '(?!)';
+	return (map { /^(?|(?:PG|MARIADB|MYSQL|MONGO)_MAJOR=(\d{1,4}(?:\.\d{1,4})?)\z|${own}_VERSION=(\d{1,4})\.)/ } @{ $config->{Env} // [] })[0] // '';
 }
 
 sub release_notes {
@@ -53,7 +56,7 @@ sub describe_digest {
 		my $labels = $configuration->{config}{Labels} // {};
 		+{ id => $id, seen => $known->{seen} // $now, built => build_time($configuration->{created}),
 			content => content_of($configuration->{created}, $configuration->{rootfs}{diff_ids}),
-			label => labelled_version($labels), series => database_series($configuration->{config}), notes => release_notes($labels) };
+			label => labelled_version($labels), series => database_series($search->{access}, $configuration->{config}), notes => release_notes($labels) };
 	};
 }
 
@@ -167,7 +170,7 @@ sub search_registry {
 		database => database_numbers($access, $running), earlier => $before->{candidates} // [],
 		was_candidate => { map { ($_->{tag} => 1) } map { @{ $_->[0]{candidates} // [] } } @files } };
 	$access->{unread}  = $rest->{unread};
-	$search->{series}  = $search->{database} && database_series($running->{Config});
+	$search->{series}  = $search->{database} && database_series($access, $running->{Config});
 	$search->{version} = version_of($search, $access->{tag}, labelled_version($running->{Config}{Labels} // {}), $search->{series});
 	my $candidates = eval { $access->{failure} ? die "$access->{failure}\n" : find_candidates($search) };
 	my $error      = $candidates ? $search->{error} : $@;
