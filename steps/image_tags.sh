@@ -234,13 +234,14 @@ undo_edits() {
 
 commit_subject() {
 	image_changes | awk -v project="${object##*/}" '
-		function version(name) { return match(name, /:[^:\/@]*(@|$)/) ? substr(name, RSTART + 1, RLENGTH - 1) : "latest" }
+		function tag(name) { sub(/@.*/, "", name); return match(name, /:[^:\/]*$/) ? substr(name, RSTART + 1) : "latest" }
+		function version(name) { return tag(name) (tag($1) == tag($2) ? "@" substr(name, length(name) - 63, 12) : "") }
 		$1 != $2 {
 			name = $1
 			sub(/@.*/, "", name); sub(/.*\//, "", name); sub(/:.*/, "", name)
 			text = text (text ? ", " : project ": ") name " " version($1) " to " version($2)
 		}
-		END { gsub(/@/, "", text); print text }'
+		END { print text }'
 }
 
 push_commit() {

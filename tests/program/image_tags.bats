@@ -75,6 +75,13 @@ edits()
 	old=sha256:$(printf %064d 1) new=sha256:$(printf %064d 2)
 	is "$(edits "image: a:\${T}@$old" T=1 "a:1@$old" "a:2@$new")" ".env T=2|compose.yaml image: a:\${T}@$new"
 	is "$(edits "image: a:\${T:-1}@$old" '' "a:1@$old" "a:2@$new")" "compose.yaml image: a:\${T:-2}@$new"
+	is "$(edits "image: a@$old" '' "a@$old" "a@$new")" "compose.yaml image: a@$new"
+}
+
+@test "the subject of a commit has the digests if the tag stays" {
+	subject() { p_from=$1 p_to=$2 object=/srv/shop sh -c '. "$0/image_tags.sh"; . "$0/image_updates.sh"; commit_subject' "$src/steps"; }
+	old=sha256:$(printf 1%063d 0) new=sha256:$(printf 2%063d 0)
+	is "$(subject "h:5000/a@$old,b:1@$old,c:3" "h:5000/a@$new,b:2@$new,c:3@$new")" 'shop: a latest@100000000000 to latest@200000000000, b 1 to 2'
 }
 
 @test "no other running image moves with it" {

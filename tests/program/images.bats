@@ -351,6 +351,21 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	END
 }
 
+@test "an image that is named by a digest alone follows latest, as a major version" {
+	start_registry 'latest 2025 1.3'
+	runs "app@sha256:$(printf %064d 0)" 1.2
+	sed -i 's/@sha256@/@/' docker-image
+	is "$(found)" 'major latest'
+	has "$(report)" '"same_series":"1"'
+	has "$(report)" '"untagged":"1"'
+	step='latest is older, or is missing'
+	for line in 'latest 2023 1.1' '1.3 2025'; do
+		echo "$line" >tags
+		is "$(found)" ''
+		has "$(report)" '"unordered":"1"'
+	done
+}
+
 @test "a new index is no update if this platform's image is the same" {
 	start_registry '1.0 2024'
 	runs app:1.0

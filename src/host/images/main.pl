@@ -5,7 +5,7 @@ my $WAIT_SECONDS = 10;
 
 sub state_prefix { return "$STATE/" . substr("$_[0]{name}{registry}/$_[0]{name}{path}" =~ tr{/}{+}r, -100) . '@' }
 
-sub state_file { return state_prefix($_[0]) . "$_[0]{name}{tag}\@" . substr $_[0]{running}{Id}, -12 }
+sub state_file { return state_prefix($_[0]) . ($_[0]{name}{untagged} ? '' : $_[0]{name}{tag}) . '@' . substr $_[0]{running}{Id}, -12 }
 
 # A registry is asked about an image once a day, and every three hours after a failure. Without curl it was never
 # asked, so another try costs it nothing.
@@ -126,7 +126,7 @@ sub print_project {
 	my ($project) = @_;
 	for my $image (images_of($project)) {
 		my $answer = answer_about($image);
-		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin)},
+		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin untagged)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
 		($line{variable}) = read_file(foresight_file($project)) =~ /^variable \Q$image->{written}\E (\w+)$/ma;
 		if ($answer && $answer =~ /"digest":/) {

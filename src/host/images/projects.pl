@@ -52,6 +52,7 @@ sub running_projects {
 		$project->{is_barred} ||= is_barred($directory, name_of($container), @{ $project->{files} });
 		my $written = $container->{Config}{Image};
 		my $name    = parse_name($written);
+		@$name{qw(tag untagged)} = ('latest', 1) if $name && !defined $name->{tag};
 		$project->{images}{$written} //= { written => $written, name => $name, running => $running,
 			unasked => compose_label($running, 'project') eq $project->{name} ? 'the project builds it' : why_unasked($written, $name, $running) };
 	}

@@ -106,7 +106,8 @@ static const char *find_obstacle(struct image_plan *p, const struct update *u)
 	if (update_flag(u->given, "unlike"))
 		return "its tag does not fit the present one: if it is a release of the same "
 		       "variant, change the tag yourself";
-	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database"))
+	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database") &&
+		!update_flag(u->given, "same_series"))
 		return "a database needs a migration to another major version: dump it, and load "
 		       "the dump into the new version";
 	if (skipped)
@@ -354,6 +355,11 @@ static char *offer_reason(const struct updates *l)
 				"%s leaves out the major version %ld. Many applications need it "
 				"first.",
 				update_base_name(u->what), skipped);
+		if (update_flag(u->image, "untagged"))
+			strs_addf(&lines,
+				"%s has no tag, so this is its latest. If you run another variant, "
+				"name it as IMAGE:TAG@DIGEST.",
+				update_base_name(u->what));
 		if (update_flag(u->given, "replaced"))
 			strs_addf(&lines,
 				"The tag of %s moves often. This is its newest image that has "
@@ -457,18 +463,20 @@ static struct doc *explain_uncompared(const struct running_image *running)
 	const struct doc *image = running->given, *answer = doc_get(image, "answer");
 	CLEANUP_FREE char *text = NULL;
 	const char *state = "suggestion";
+	bool is_unordered = update_flag(answer, "unordered") && !update_flag(answer, "error") &&
+			    !running->candidates.n;
 	struct doc *row;
 
 	if (update_flag(image, "silent")) {
 		text = xasprintf(
 			"`%s ps` fails: run it as root to see why", text_of(image, "engine"));
-	} else if (update_flag(image, "unasked") && !update_flag(image, "tag")) {
+	} else if ((update_flag(image, "unasked") && !update_flag(image, "tag")) ||
+		   (is_unordered && update_flag(image, "untagged"))) {
 		text = xstrdup("it has no tag: name it as IMAGE:TAG@DIGEST");
 	} else if (update_flag(image, "unasked")) {
 		text = xasprintf("%s: keep it up to date yourself", text_of(image, "unasked"));
 		state = "ok";
-	} else if (update_flag(answer, "unordered") && !update_flag(answer, "error") &&
-		   !running->candidates.n) {
+	} else if (is_unordered) {
 		text = xstrdup("opsdeck cannot order such tags, and sees only a new digest behind "
 			       "this one: use a tag like 1.2.3 or latest, or look for newer ones "
 			       "yourself");

@@ -95,6 +95,9 @@ sub examine_digest {
 	return if $is_same_tag && $old && $new && compare_versions($new, $old) < 0;
 	my $is_other_series = $search->{series} && $image->{series} && $search->{series} ne $image->{series};
 	my $class = $is_other_series ? 'major' : class_of_update($search, $tag, $old, $new);
+	# A digest without a tag may be that of another variant than "latest", so the operator must choose the update.
+	return { tag => $tag, digest => $digest, version => version_text($new), class => 'major', seen => $image->{seen},
+		notes => $image->{notes}, verb => 'update', same_series => $class ne 'major' || undef } if $search->{access}{untagged};
 	return { tag => $tag, digest => $digest, version => version_text($new), class => $class, seen => $image->{seen},
 		notes => $image->{notes}, verb => $class ne 'major' && is_patch($present_tag, $tag, $search->{database}) ? 'patch' : 'update' };
 }
@@ -106,7 +109,7 @@ sub thin_out { return @_ > $EARLIER_MAX ? @_[ 0 .. $EARLIER_MAX - 2, -1 ] : @_ }
 sub examine_tag {
 	my ($search, $tag) = @_;
 	my $digest = digest_of($search->{access}, $tag);
-	$search->{is_gone} = 1 if !$digest && $tag eq $search->{access}{tag};
+	$search->{present} = $digest if $tag eq $search->{access}{tag};
 	my ($present) = $digest ? examine_digest($search, $tag, $digest) : () or return;
 	my @earlier = grep { $_->{tag} eq $tag && $_->{digest} ne $digest && $_->{seen} < $present->{seen} } @{ $search->{earlier} };
 	# The runner takes a patch only with the digest that its tag has now.
@@ -155,7 +158,7 @@ sub find_candidates {
 	my $tags = $old ? eval { [ list_tags($search->{access}, $is_wanted) ] } : [];
 	$search->{error} = $@ if !$tags;
 	my @candidates = ($old ? examine_newer($search, $old, $tags ? @$tags : sort keys %{ $search->{was_candidate} }) : (), examine_tag($search, $tag));
-	$search->{error} //= "it does not have the tag $tag\n" if $search->{is_gone} && !@candidates;
+	$search->{error} //= "it does not have the tag $tag\n" if !$search->{present} && !@candidates && !$search->{access}{untagged};
 	return \@candidates;
 }
 
@@ -174,9 +177,10 @@ sub search_registry {
 	$search->{version} = version_of($search, $access->{tag}, labelled_version($running->{Config}{Labels} // {}), $search->{series});
 	my $candidates = eval { $access->{failure} ? die "$access->{failure}\n" : find_candidates($search) };
 	my $error      = $candidates ? $search->{error} : $@;
+	my $is_ordered = $access->{untagged} ? ($search->{present} // '') eq $access->{pin} : $access->{tag} !~ /\d/ || parse_tag($access->{tag});
 	my %answer     = (asked => $now, candidates => $candidates // $before->{candidates}, database => $search->{database} || undef,
 		version   => version_text($search->{version} // parse_tag($access->{tag})),
-		unordered => $access->{tag} =~ /\d/ && !parse_tag($access->{tag}) ? 1 : undef);
+		unordered => $is_ordered ? undef : 1);
 	if ($error) {
 		%answer = (%answer, asked => $before->{asked}, failing => $before->{failing} // $now,
 			error => $error =~ / line \d+/ ? 'its answer is not understood' : $error =~ s/\n//r);

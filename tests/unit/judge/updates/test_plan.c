@@ -127,6 +127,12 @@ static const char images[] =
 
 #define PROPOSED "[.offers[] | select(.steps) | .updates[].to]"
 
+#define UNTAGGED                                                                                   \
+	".images |= [.[0] + {repository: 'x/db', image: 'x/db@sha256:a', tag: 'latest', "          \
+	"untagged: 1,"                                                                             \
+	"pin: 'sha256:a', answer: {database: 1, candidates: [{tag: 'latest', digest: 'sha256:b',"  \
+	"class: 'major', same_series: 1}]}}]"
+
 static void images_are_offered(void **state)
 {
 	static const struct plan_case cases[] = {
@@ -150,6 +156,14 @@ static void images_are_offered(void **state)
 			"['patch',['x/server:1.2.','x/worker:1.2.']]"},
 		{"a partial backup", ".images[].partial = 1",
 			"[.offers[0].steps[0].backup, .automatic[].steps]", "['partial',null]"},
+		{"a digest without a tag", UNTAGGED,
+			".offers[0] | [.steps[0].to, .steps[0].in, (.reason | test('has no tag'))]",
+			"[['x/db@sha256:b'],['.env'],true]"},
+		{"it leaves the series of a database",
+			UNTAGGED "| del(.images[0].answer.candidates[0].same_series)", PROPOSED,
+			"[]"},
+		{"it is not that of latest", UNTAGGED "| .images[0].answer = {unordered: 1}",
+			".uncompared[0].text[:13]", "'it has no tag'"},
 		{"nonsense", "{images: [1, {answer: {candidates: [null]}}], series: [2]}",
 			".offers | length", "1"},
 		{0},
