@@ -266,6 +266,29 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	END
 }
 
+# also NAME STATUS LABEL=VALUE...: add a container with the tag NAME to the directory of the project.
+also()
+{
+	python3 - "$@" <<-'END'
+		import copy, json, sys
+		containers = json.load(open("docker-container"))
+		new = copy.deepcopy(containers[0])
+		new.update(Id=sys.argv[1], Name="/" + sys.argv[1], State={"Status": sys.argv[2]})
+		new["Config"]["Image"] = new["Config"]["Image"].replace(":1.0", ":" + sys.argv[1])
+		new["Config"]["Labels"].update(("com.docker.compose." + label).split("=") for label in sys.argv[3:])
+		json.dump(containers + [new], open("docker-container", "w"))
+	END
+}
+
+@test "a stopped container counts only if a running one waits for it" {
+	start_registry
+	runs app:1.0
+	also web running depends_on=db:service_started:false,init:service_completed_successfully:false
+	also init exited service=init
+	also db exited service=db
+	is "$(report | grep -F '"directory"' | grep -Eo '"tag":"[^"]+' | cut -d '"' -f 4 | xargs)" '1.0 init web'
+}
+
 @test "containers outside Compose are reported, unless they are barred" {
 	start_registry '1.1 2025'
 	runs app:1.0

@@ -37,9 +37,21 @@ sub why_unasked {
 		? undef : 'it did not come from a registry';
 }
 
+sub has_stopped { my ($container) = @_; return ($container->{State}{Status} // '') =~ /^(?:created|exited|dead|removing)\z/ }
+
+# Return those that run, and the jobs that these wait for, which the step updates too.
+sub containers_in_use {
+	my @containers = @_;
+	my %is_awaited;
+	for my $container (grep { !has_stopped($_) } @containers) {
+		$is_awaited{ compose_label($container, 'project') }{$_} = 1 for compose_label($container, 'depends_on') =~ /([^,:]+):service_completed_successfully/g;
+	}
+	return grep { !has_stopped($_) || $is_awaited{ compose_label($_, 'project') }{ compose_label($_, 'service') } } @containers;
+}
+
 # Return a list of {directory, name, files, containers, images}, where the images are a map by their names in the compose files.
 sub running_projects {
-	my @containers = inspect('container', split ' ', ask_docker(qw(ps -q -f label=com.docker.compose.oneoff=False)));
+	my @containers = containers_in_use(inspect('container', split ' ', ask_docker(qw(ps -aq -f label=com.docker.compose.oneoff=False))));
 	my %image_of   = map { ($_->{Id} => $_) } inspect('image', uniq map { $_->{Image} } @containers);
 	my %projects;
 	for my $container (sort { $a->{Created} cmp $b->{Created} } @containers) {
