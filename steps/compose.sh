@@ -16,6 +16,8 @@ label() {
 container_ids() {
 	if [ -n "${listed_ids-}" ]; then
 		echo "$listed_ids"
+	elif is_update && [ -n "$p_project" ]; then
+		docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False -f "label=com.docker.compose.project=$p_project"
 	else
 		docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False
 	fi
@@ -242,10 +244,11 @@ may_use() {
 }
 
 # refuse_shared_name NAME: Compose identifies a project by its name, and would replace or remove the
-# containers of another directory, which no review has shown.
+# containers of another directory, which no review has shown. An update touches only the services that it names.
 refuse_shared_name() {
 	set -- -aq -f "label=com.docker.compose.project=$1"
-	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ]; then
+	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ] &&
+		{ ! is_update || shares_a_service "$2" "$3"; }; then
 		refuse name-taken
 	fi
 }

@@ -38,7 +38,7 @@ params:
     pattern: '[A-Za-z0-9_./@+-]+(,[A-Za-z0-9_./@+-]+)*'
     help: the compose files and env files that an update edits, with a whole path if outside DIR; none if only the digests behind the tags change
   push: {pattern: 'yes', help: 'yes, to push the commit that an update makes in a git checkout'}
-  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory'}
+  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: 'the name of a new project, if not that of its directory; for an update, one of several projects in the directory'}
   files: {pattern: '.+', help: 'the compose files, with commas between them, if not the usual ones'}
   env: {pattern: '.+', help: 'the env files in the same way, if not .env'}
   backup:
@@ -139,7 +139,7 @@ facts:
     change-not-in-image: '{path} was changed in {container}, and the new image does not make that change. Mount your version of the file, or list it in the service''s label opsdeck.scratch'
     cannot-put-back: 'cannot put {path} back into {container}: it is saved in {archive}'
     unpaired-images: '{verb} needs each image once under `from`, and as many under `to`'
-    update-params: '{verb} does not take the params services, images, project, files and env'
+    update-params: '{verb} does not take the params services, images, files and env'
     image-unused: no container of the project has the image {image}
     other-repository: 'an update keeps the name {repository}: for another image, edit the file and use up'
     file-not-named: 'a tag is written in {file}: name that file under `in`'

@@ -24,6 +24,7 @@ ask_for_edits() {
 	{
 		printf '%s\n' "$compose_files" | sed 's/^/file /'
 		containers | awk '$3 == "running" { print "runs", $4 }'
+		echo "project $p_project"
 	} | "$lib/opsdeck-images" edits "$object" "$(labelled environment_file | paste -sd ,)" "$@" || refuse tags-unknown
 }
 

@@ -42,7 +42,7 @@ check_update_params() {
 	if [ -z "$p_from" ] || [ -z "$p_to" ] || [ "$(echo "$p_from" | tr -cd ,)" != "$(echo "$p_to" | tr -cd ,)" ] ||
 		[ -n "$(echo "$p_from" | tr , '\n' | sort | uniq -d)" ]; then
 		refuse unpaired-images verb="$verb"
-	elif [ -n "$p_services$p_images$p_project$p_files$p_env" ]; then
+	elif [ -n "$p_services$p_images$p_files$p_env" ]; then
 		refuse update-params verb="$verb"
 	fi
 }
@@ -66,6 +66,15 @@ check_change() {
 	elif [ -z "$(local_id "$repository" "$3")" ] && [ "$(registry_digest "$repository@$3")" != "$3" ]; then
 		refuse digest-gone registry="$(registry_of "$1")" image="${2%@*}"
 	fi
+}
+
+# shares_a_service OPTION...: true if `docker ps` finds a container from another directory that has one of the project's services.
+shares_a_service() {
+	local found
+	found=$(docker ps -a "$@" --format '{{.Label "com.docker.compose.service"}} {{.Label "com.docker.compose.project.working_dir"}}') || return 0
+	printf '%s\n' "$found" | top=$object awk '
+		{ if (substr($0, length($1) + 2) == ENVIRON["top"]) own[$1]; else other[$1] }
+		END { for (service in own) if (service in other) exit 0; exit 1 }'
 }
 
 list_needs() {
@@ -174,7 +183,7 @@ show_update() {
 	show_data
 	show_commits
 	show_rollback images-back
-	echo "revert update $object from=${from#,} to=${to#,}${p_in:+ in=$p_in}${p_push:+ push=$p_push}${p_stays:+ stays=$p_stays}"
+	echo "revert update $object from=${from#,} to=${to#,}${p_project:+ project=$p_project}${p_in:+ in=$p_in}${p_push:+ push=$p_push}${p_stays:+ stays=$p_stays}"
 }
 
 # refusal_as WORD: copy standard input, with "WORD IMAGE" in the place of "refused:". Only the first refusal counts.

@@ -569,10 +569,12 @@ running_ids() {
 	each '{{if .State.Running}}{{.State.StartedAt}} {{.Id}}{{end}}' | awk 'NF { print $2 }'
 }
 
-# Compose stops a service before those that it depends on. Without files, it goes by the labels.
+# Compose stops a service before those that it depends on. Without files, it goes by the labels. Another
+# directory may have further services under the project's name.
+# shellcheck disable=SC2046 # a list of words
 stop_project() {
 	[ -n "$(running_ids)" ] || return 0
-	docker compose --env-file /dev/null "$(each "--project-name=$(label project)")" stop >/dev/null 2>&1 || true
+	docker compose --env-file /dev/null "$(each "--project-name=$(label project)")" stop $(each "$(label service)") >/dev/null 2>&1 || true
 	running_ids | xargs -r docker stop >/dev/null 2>&1 || true
 	[ -z "$(running_ids)" ] || refuse containers-do-not-stop
 }

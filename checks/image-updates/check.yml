@@ -47,7 +47,7 @@ items: |
 
   [((.offers | by_name(.title)) as $titles | .updates[] | .what as $what
     | {name: name, from, to, class, notes,
-       hidden: (owner + {offer: $titles[.offer // ""], rule: ((.directory | values | "patch:\(.)") // null),
+       hidden: (owner + {offer: $titles[.offer // ""], rule: ((select(.shares_directory | not) | .directory | values | "patch:\(.)") // null),
                 version: "\(.what):\(.to)", series: ((.series | values | "\($what):\(.)") // null)})}
       + if .held then suggestion("held back: \(.why_not)") elif .why_not then ok("not proposed: \(.why_not)") else ok("can be updated") end),
    (.unanswered[] | {name: name, from, hidden: owner} + unanswered),

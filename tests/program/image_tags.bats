@@ -102,6 +102,13 @@ edits()
 	is "$(edits 'image: a:${T}' T=1 a:1 a:2)" 'fixed shared wiki'
 	echo 'include: [../shop/compose.yaml]' >wiki/compose.yaml
 	is "$(edits 'image: a:1' '' a:1 a:2)" 'fixed shared wiki'
+
+	step='that of another project in the same directory'
+	printf '%s\t\t%s\t%s\n' "$PWD/shop" "$PWD/shop/compose.yaml" second >others
+	echo 'project second' >running
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+	echo 'project first' >running
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'fixed shared shop'
 }
 
 @test "an included file sees the variables beside it" {
@@ -133,4 +140,10 @@ edits()
 	is "$(perl changes old new 2>&1 | grep -E '^(gains|loses)' | paste -sd '|')" \
 		'gains a networks p_n, macvlan|loses a networks internal n|gains b secrets $S|gains b volumes p_v|gains b volumes /mnt, rshared|loses b network_mode none'
 	is "$(perl changes old old 2>&1)" ''
+}
+
+@test "another directory of the same name matters only if it has one of the services" {
+	shares() { printf '%s\n' 'web /srv/shop' "$1" >others && object=/srv/shop sh -c '. "$0/image_updates.sh"; shares_a_service && echo yes' "$src/steps"; }
+	is "$(shares 'db /srv/shop two')" ''
+	is "$(shares 'web /srv/shop two')" yes
 }

@@ -289,6 +289,17 @@ also()
 	is "$(report | grep -F '"directory"' | grep -Eo '"tag":"[^"]+' | cut -d '"' -f 4 | xargs)" '1.0 init web'
 }
 
+@test "the projects of one directory are examined apart" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	printf '%s\n' '[ "$1" != foresee ] || echo "$6" >>foreseen' >LIB/opsdeck-host
+	lacks "$(report)" shares_directory
+	also other exited project=other
+	perl helper refresh
+	has "$(report)" '"shares_directory":"1"'
+	is "$(cat foreseen)" $'\nproject=shop'
+}
+
 @test "containers outside Compose are reported, unless they are barred" {
 	start_registry '1.1 2025'
 	runs app:1.0

@@ -45,7 +45,7 @@ sub updatable_images { return grep { (answer_about($_) // '') =~ /"digest":/ } i
 #
 # That takes seconds, so it is saved. The first line says what it was about, and the others are those of do_foresee.
 
-sub foresight_file { return "$STATE/project" . substr $_[0]{directory} =~ tr{/}{+}r, -200 }
+sub foresight_file { return "$STATE/project" . substr $_[0]{key} =~ tr{/}{+}r, -200 }
 
 sub foresight_key {
 	my ($project) = @_;
@@ -66,7 +66,8 @@ sub needs_foresight {
 sub foresee {
 	my ($project) = @_;
 	my $images = join ',', map { $_->{written} } updatable_images($project);
-	my $text   = output_within(300, '/bin/sh', "$LIB/opsdeck-host", 'foresee', 'compose', 'update', $project->{directory}, "from=$images");
+	my $text   = output_within(300, '/bin/sh', "$LIB/opsdeck-host", 'foresee', 'compose', 'update', $project->{directory}, "from=$images",
+		$project->{shares_directory} ? "project=$project->{name}" : ());
 	# The images that it has not reached would seem to need no edit.
 	$text .= "\nrefused: the host could not examine its project, and tries again\n" if $? && $text !~ /^refused: /m;
 	write_state(foresight_file($project), foresight_key($project) . "\n$text");
@@ -126,7 +127,7 @@ sub print_project {
 	my ($project) = @_;
 	for my $image (images_of($project)) {
 		my $answer = answer_about($image);
-		my %line = (%$project{qw(directory name)}, %{ $image->{name} // {} }{qw(repository registry tag pin untagged)},
+		my %line = (%$project{qw(directory name shares_directory)}, %{ $image->{name} // {} }{qw(repository registry tag pin untagged)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
 		($line{variable}) = read_file(foresight_file($project)) =~ /^variable \Q$image->{written}\E (\w+)$/ma;
 		if ($answer && $answer =~ /"digest":/) {
@@ -145,7 +146,7 @@ sub print_other_image {
 }
 
 sub report {
-	my @projects = has_program('docker') ? running_projects() : ();
+	my @projects = has_program('docker') ? running_projects('apart') : ();
 	my @others   = other_images(@projects);
 	ask_in_background(\@others, @projects);
 	print_project($_)     for @projects;
@@ -154,7 +155,7 @@ sub report {
 
 sub refresh {
 	my $lock     = lock_state(0);
-	my @projects = has_program('docker') ? running_projects() : ();
+	my @projects = has_program('docker') ? running_projects('apart') : ();
 	ask_registries(grep { !$_->{unasked} } images_of(@projects), other_images(@projects));
 	foresee($_) for grep { updatable_images($_) && !project_obstacle($_) } @projects;
 	$lock = lock_state(0, 'commits');

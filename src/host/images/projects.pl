@@ -50,15 +50,22 @@ sub containers_in_use {
 }
 
 # Return a list of {directory, name, files, containers, images}, where the images are a map by their names in the compose files.
+# The projects of one directory count as one. With $apart they do not, and have `shares_directory`.
 sub running_projects {
-	my @containers = containers_in_use(inspect('container', split ' ', ask_docker(qw(ps -aq -f label=com.docker.compose.oneoff=False))));
+	my ($apart) = @_;
+	my @all = inspect('container', split ' ', ask_docker(qw(ps -aq -f label=com.docker.compose.oneoff=False)));
+	my %names_in;
+	$names_in{ compose_label($_, 'project.working_dir') }{ compose_label($_, 'project') } = 1 for @all;
+	my @containers = containers_in_use(@all);
 	my %image_of   = map { ($_->{Id} => $_) } inspect('image', uniq map { $_->{Image} } @containers);
 	my %projects;
 	for my $container (sort { $a->{Created} cmp $b->{Created} } @containers) {
 		my ($directory, $running) = (compose_label($container, 'project.working_dir'), $image_of{ $container->{Image} });
 		# A container inherits the labels of its image, which must not choose the files that root reads.
 		next if !$directory || !$running || any { compose_label($running, "project.$_") } qw(working_dir config_files);
-		my $project = $projects{$directory} //= { directory => $directory, name => compose_label($container, 'project'), files => [] };
+		my $shares  = $apart && keys %{ $names_in{$directory} } > 1 || undef;
+		my $key     = join ' ', $directory, $shares ? compose_label($container, 'project') : ();
+		my $project = $projects{$key} //= { key => $key, directory => $directory, name => compose_label($container, 'project'), files => [], shares_directory => $shares };
 		$project->{files} = [ uniq @{ $project->{files} }, split /,/, compose_label($container, 'project.config_files') ];
 		push @{ $project->{containers} }, $container->{Id};
 		$project->{is_barred} ||= is_barred($directory, name_of($container), @{ $project->{files} });

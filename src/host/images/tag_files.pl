@@ -18,27 +18,27 @@ sub with_real_paths {
 
 # Return the other projects, with the files that they were started with, and those that these name.
 sub other_projects {
-	my ($own) = @_;
-	my $format = join "\t", map {qq({{.Label "com.docker.compose.project.$_"}})} qw(working_dir environment_file config_files);
+	my ($own, $own_name) = @_;
+	my $format = join "\t", map {qq({{.Label "com.docker.compose.project$_"}})} qw(.working_dir .environment_file .config_files), '';
 	my @projects;
 	for my $line (uniq split /\n/, ask_docker(qw(ps -f label=com.docker.compose.oneoff=False --format), $format)) {
-		my ($directory, $env_files, $files) = split /\t/, $line;
-		next if !$files || $directory eq $own;
+		my ($directory, $env_files, $files, $name) = split /\t/, $line;
+		next if !$files || $directory eq $own && (!$own_name || $name eq $own_name);
 		my @named = map { m{^/} ? $_ : "$directory/$_" } map { read_file($_) =~ m{([\w./-]+[.]ya?ml)\b}ga } split /,/, $files;
 		push @projects, with_real_paths($directory, $env_files, split(/,/, $files), @named);
 	}
 	return @projects;
 }
 
-# Print the lines of edits_for. Standard input has "file PATH" for what Compose reads, and "runs IMAGE". The new name "-"
-# stands for any update: each image is then tried alone, and its lines begin with its name.
+# Print the lines of edits_for. Standard input has "file PATH" for what Compose reads, "runs IMAGE", and "project NAME" if
+# the directory has several. The new name "-" stands for any update: each image is then tried alone, and its lines begin with its name.
 sub print_tag_edits {
 	my ($directory, $env_files, %wanted) = @_;
 	my $input   = read_all(\*STDIN);
 	my $project = with_real_paths($directory, $env_files, $input =~ /^file (.+)/mg);
 	$project->{runs}     = { map { ($_ => 1) } $input =~ /^runs (.+)/mg };
 	$project->{is_trial} = any { $_ eq '-' } values %wanted;
-	my @projects = ($project, other_projects($directory));
+	my @projects = ($project, other_projects($directory, $input =~ /^project (.+)/m));
 	my %texts    = map { ($_ => read_file($_)) } uniq grep {defined} map { (@{ $_->{files} }, @{ $_->{env_files} }, values %{ $_->{env_beside} }) } @projects;
 	print without_rights(60, sub {
 		return print map {"$_\n"} edits_for(\%wanted, \@projects, \%texts) if !$project->{is_trial};

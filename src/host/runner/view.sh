@@ -86,9 +86,9 @@ add_used() {
 }
 
 # run_in_view COMMAND...: its output goes to $view.out and $view.err. Compose prefers the environment
-# to .env, so it gets next to none.
+# to .env, so it gets next to none. Only a step decides whether orphans are removed.
 run_in_view() {
-	env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" chroot "$view" "$@" >"$view.out" 2>"$view.err"
+	env -i PATH="$PATH" HOME="${home:-$HOME}" DOCKER_CONFIG="$HOME/.docker" COMPOSE_REMOVE_ORPHANS=false chroot "$view" "$@" >"$view.out" 2>"$view.err"
 }
 
 # compose_in_view DIRECTORY ARGUMENT...

@@ -49,6 +49,12 @@ static bool is_in_project(const struct doc *image)
 	return !update_flag(image, "engine");
 }
 
+/* Return the project's name if its directory has other projects too, or else "". */
+static const char *name_within_directory(const struct doc *image)
+{
+	return update_flag(image, "shares_directory") ? text_of(image, "name") : "";
+}
+
 /* A new digest needs no edit, unless the file names the old one. */
 static bool needs_edit(const struct update *u)
 {
@@ -209,13 +215,21 @@ static const char *directory_of(const struct running_image *image)
 	return text_of(image->given, "directory");
 }
 
+static int by_project(const struct running_image *a, const struct running_image *b)
+{
+	int order = strcmp(directory_of(a), directory_of(b));
+
+	return order ? order
+		     : strcmp(name_within_directory(a->given), name_within_directory(b->given));
+}
+
 static int by_family(const void *left, const void *right)
 {
 	const struct running_image *a = left, *b = right;
 	int order = is_in_project(b->given) - is_in_project(a->given);
 
 	if (!order)
-		order = strcmp(directory_of(a), directory_of(b));
+		order = by_project(a, b);
 	if (!order)
 		order = strcmp(a->family, b->family);
 	return order ? order : (a->position > b->position) - (a->position < b->position);
@@ -279,8 +293,10 @@ static struct updates choose_updates(
 /* Major versions have an offer of their own. */
 static char *offer_name(const struct update *u)
 {
-	return xasprintf(
-		"%s%s", text_of(u->image, "directory"), update_is_major(u) ? " major" : "");
+	const char *name = name_within_directory(u->image);
+
+	return xasprintf("%s%s%s%s", text_of(u->image, "directory"), *name ? " project=" : "", name,
+		update_is_major(u) ? " major" : "");
 }
 
 static void add_files(struct strs *files, const struct doc *image)
@@ -314,6 +330,8 @@ static struct doc *compose_step(const struct updates *l)
 	}
 	doc_set_str(step, "compose", text_of(l->v[0].image, "directory"));
 	doc_set_str(step, "do", only_patches ? "patch" : "update");
+	if (*name_within_directory(l->v[0].image))
+		doc_set_str(step, "project", name_within_directory(l->v[0].image));
 	doc_set_strs(step, "from", &from);
 	doc_set_strs(step, "to", &to);
 	if (files.n)
@@ -446,6 +464,8 @@ static struct doc *describe_update(const struct update *u)
 
 	doc_set_str(d, "project", text_of(u->image, "name"));
 	doc_set_str(d, "directory", doc_get_str(u->image, "directory", NULL));
+	if (*name_within_directory(u->image))
+		doc_set_bool(d, "shares_directory", true);
 	doc_set_str(d, "why_not", u->why_not);
 	doc_set_bool(d, "held",
 		u->why_not && str_eq(u->why_not, doc_get_str(u->image, "obstacle", NULL)));
@@ -534,7 +554,7 @@ struct doc *plan_images(const struct doc *input)
 		CLEANUP_FREE char *rule = xasprintf("patch:%s", directory_of(project.v));
 		CLEANUP(updates_finish) struct updates chosen = {0};
 
-		for (; at < n && str_eq(directory_of(&images[at]), directory_of(project.v)); at++)
+		for (; at < n && !by_project(&images[at], project.v); at++)
 			project.n++;
 		chosen = choose_updates(&p, &project, is_any);
 		for (size_t i = 0; i < chosen.n; i++)
@@ -542,7 +562,9 @@ struct doc *plan_images(const struct doc *input)
 		if (!is_in_project(project.v->given))
 			continue;
 		add_offers(offers, &chosen);
-		doc_set(automatic, rule, automatic_part(&p, &project));
+		/* A rule names a project by its directory. */
+		if (!*name_within_directory(project.v->given))
+			doc_set(automatic, rule, automatic_part(&p, &project));
 	}
 	add_uncompared(result, images, n);
 	doc_set(result, "offers", offers);

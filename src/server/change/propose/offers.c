@@ -29,15 +29,15 @@
 
 /* The only steps that an offer may have: a pattern for "TYPE VERB OBJECT", and their params. */
 static const struct {
-	const char *words, *params[6];
+	const char *words, *params[7];
 	bool deploys; /* only after the pull of a checkout */
 } update_steps[] = {
 	{"package upgrade all", {"offer", "except"}, false},
 	{"package upgrade security", {"offer", "except"}, false},
 	{"package full-upgrade all", {"offer", "except"}, false},
 	{"package refresh all", {"daily"}, false},
-	{"compose update /*", {"from", "to", "in", "backup", "push"}, false},
-	{"compose patch /*", {"from", "to", "in", "backup", "push"}, false},
+	{"compose update /*", {"project", "from", "to", "in", "backup", "push"}, false},
+	{"compose patch /*", {"project", "from", "to", "in", "backup", "push"}, false},
 	{"reboot host if-needed", {NULL}, false},
 	{"checkout pull /*", {"from", "to"}, false},
 	{"compose up /*", {"images"}, true},

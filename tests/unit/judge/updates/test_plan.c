@@ -156,6 +156,11 @@ static void images_are_offered(void **state)
 			"['patch',['x/server:1.2.','x/worker:1.2.']]"},
 		{"a partial backup", ".images[].partial = 1",
 			"[.offers[0].steps[0].backup, .automatic[].steps]", "['partial',null]"},
+		{"two projects in one directory",
+			".images[].shares_directory = 1 | .images[1].name = 'q'",
+			"[.offers[].steps[0].project, (.offers | unique_by(.name) | length), "
+			".automatic]",
+			"['p','p','q','q',4,{}]"},
 		{"a digest without a tag", UNTAGGED,
 			".offers[0] | [.steps[0].to, .steps[0].in, (.reason | test('has no tag'))]",
 			"[['x/db@sha256:b'],['.env'],true]"},
