@@ -721,7 +721,11 @@ account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
 
 Each project gets one proposal for its routine updates, and another for major versions. A new digest
 behind a tag like latest counts as major, unless the version labels show a smaller step. Only one change
-of a project can be queued, so approve the two for different nights.
+of a project can be queued, so approve the two for different nights. An image that is named by a digest alone follows latest, always as a
+major version.
+
+If several projects were started in one directory, the step names one with *project*, and no auto rule covers them. A project
+whose name is also used in another directory can be updated, unless both have a service of the same name.
 
 Images of a project move together if they have the same version, and their names differ only after the last slash. An image that was built before the
 running one is no update. opsdeck reports, but does not propose, the major version of a database, and a
