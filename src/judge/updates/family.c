@@ -9,6 +9,8 @@
 #include "base/strs.h"
 #include "judge/updates/series.h"
 
+#define BATCH_MAX 16 /* images in one step, whose params, output and time are limited */
+
 static const char *text_of(const struct doc *map, const char *key)
 {
 	return doc_get_str(map, key, "");
@@ -88,6 +90,15 @@ static bool share_application(const struct doc *a, const struct doc *b)
 static bool share_variable(const struct doc *a, const struct doc *b)
 {
 	return *text_of(a, "variable") && str_eq(text_of(a, "variable"), text_of(b, "variable"));
+}
+
+/* True if an update of one image may have to go together with that of the other. */
+static bool are_related(const struct doc *a, const struct doc *b)
+{
+	CLEANUP_FREE char *one = family_name(a), *other = family_name(b);
+
+	return str_eq(one, other) || share_variable(a, b) || share_application(a, b) ||
+	       share_application(b, a);
 }
 
 /* True if an image has a ready candidate for the same offer as `u`, with its tag or version. */
@@ -179,4 +190,56 @@ void family_keep_together(struct running_image *images, size_t n, struct strs *t
 		for (size_t i = 0; i < n; i++)
 			has_held = hold_back(images, n, i, texts) || has_held;
 	}
+}
+
+/* Divide the ready updates, either the major or the routine ones, into batches. Relatives stay in
+ * one. */
+static void assign_batches(struct updates *l, bool major)
+{
+	CLEANUP_FREE size_t *queue = xcalloc(l->n + 1, sizeof *queue);
+	CLEANUP_FREE bool *is_left = xcalloc(l->n + 1, sizeof *is_left);
+	size_t batch = 0, size = 0;
+
+	for (size_t i = 0; i < l->n; i++)
+		is_left[i] = update_is_ready(&l->v[i]) && update_is_major(&l->v[i]) == major;
+	for (size_t first = 0; first < l->n; first++) {
+		size_t n = 0;
+
+		if (!is_left[first])
+			continue;
+		is_left[queue[n++] = first] = false;
+		for (size_t at = 0; at < n; at++)
+			for (size_t i = first; i < l->n; i++)
+				if (is_left[i] && are_related(l->v[queue[at]].image, l->v[i].image))
+					is_left[queue[n++] = i] = false;
+		if (size && size + n > BATCH_MAX) {
+			batch++;
+			size = 0;
+		}
+		size += n;
+		for (size_t at = 0; at < n; at++)
+			l->v[queue[at]].batch = batch;
+	}
+}
+
+void family_assign_batches(struct updates *chosen)
+{
+	assign_batches(chosen, false);
+	assign_batches(chosen, true);
+}
+
+void family_keep_first_batch(struct updates *patches, const struct updates *chosen)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < patches->n; i++) {
+		bool is_later = false;
+
+		for (const struct update *u = chosen->v; u < chosen->v + chosen->n; u++)
+			is_later = is_later || (u->image == patches->v[i].image && u->batch &&
+						       !update_is_major(u));
+		if (!is_later)
+			patches->v[kept++] = patches->v[i];
+	}
+	patches->n = kept;
 }

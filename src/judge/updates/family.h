@@ -22,5 +22,9 @@ struct running_image {
 char *family_name(const struct doc *image);
 /* Give a why_not to each candidate that another of the images cannot follow. `texts` owns it. */
 void family_keep_together(struct running_image *images, size_t n, struct strs *texts);
+/* Set `batch` in a project's ready updates, so that each batch fits into one step. */
+void family_assign_batches(struct updates *chosen);
+/* Drop the patches of those images whose chosen routine update is in a later batch. */
+void family_keep_first_batch(struct updates *patches, const struct updates *chosen);
 
 #endif

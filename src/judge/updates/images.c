@@ -290,13 +290,14 @@ static struct updates choose_updates(
 
 /* ---- offers ---- */
 
-/* Major versions have an offer of their own. */
+/* Major versions have an offer of their own, and so has each batch. */
 static char *offer_name(const struct update *u)
 {
 	const char *name = name_within_directory(u->image);
+	CLEANUP_FREE char *batch = u->batch ? xasprintf(" batch %zu", u->batch + 1) : xstrdup("");
 
-	return xasprintf("%s%s%s%s", text_of(u->image, "directory"), *name ? " project=" : "", name,
-		update_is_major(u) ? " major" : "");
+	return xasprintf("%s%s%s%s%s", text_of(u->image, "directory"), *name ? " project=" : "",
+		name, update_is_major(u) ? " major" : "", batch);
 }
 
 static void add_files(struct strs *files, const struct doc *image)
@@ -364,6 +365,9 @@ static char *offer_reason(const struct updates *l)
 	strs_sort(&notes);
 	if (update_is_major(&l->v[0]))
 		strs_add(&lines, "This may be a new major version: read the release notes.");
+	if (l->v[0].batch)
+		strs_add(&lines, "The project has more updates than one change takes. Approve its "
+				 "proposals one after the other.");
 	for (const struct update *u = l->v; u < l->v + l->n; u++) {
 		long skipped =
 			skipped_major(running_version(u->image), text_of(u->given, "version"));
@@ -431,13 +435,17 @@ static bool may_run_unattended(const struct update *u)
 
 /* What an auto rule may install: the patches that wait, even behind a minor version. The lists
  * `files` and `series` are the words of the project's line in the boundary. */
-static struct doc *automatic_part(struct image_plan *p, const struct compose_project *project)
+static struct doc *automatic_part(
+	struct image_plan *p, const struct compose_project *project, const struct updates *chosen)
 {
 	CLEANUP(updates_finish) struct updates patches = choose_updates(p, project, is_patch);
 	CLEANUP(updates_finish) struct updates ready = updates_select(&patches, may_run_unattended);
 	CLEANUP(strs_finish) struct strs files = {0}, series = {0};
-	struct doc *part = ready.n ? new_offer(&ready, true) : doc_new_map();
+	struct doc *part;
 
+	/* A rule acts only while the first routine offer waits. */
+	family_keep_first_batch(&ready, chosen);
+	part = ready.n ? new_offer(&ready, true) : doc_new_map();
 	for (size_t i = 0; i < project->n; i++) {
 		const struct doc *image = project->v[i].given;
 		const char *tag = text_of(image, "tag");
@@ -557,6 +565,7 @@ struct doc *plan_images(const struct doc *input)
 		for (; at < n && !by_project(&images[at], project.v); at++)
 			project.n++;
 		chosen = choose_updates(&p, &project, is_any);
+		family_assign_batches(&chosen);
 		for (size_t i = 0; i < chosen.n; i++)
 			doc_push(rows, describe_update(&chosen.v[i]));
 		if (!is_in_project(project.v->given))
@@ -564,7 +573,7 @@ struct doc *plan_images(const struct doc *input)
 		add_offers(offers, &chosen);
 		/* A rule names a project by its directory. */
 		if (!*name_within_directory(project.v->given))
-			doc_set(automatic, rule, automatic_part(&p, &project));
+			doc_set(automatic, rule, automatic_part(&p, &project, &chosen));
 	}
 	add_uncompared(result, images, n);
 	doc_set(result, "offers", offers);

@@ -21,6 +21,7 @@ struct update {
 	const struct doc *image; /* the check's entry for the running image; NULL for a package */
 	bool left_out;		 /* true if the step must be told not to install this package */
 	const char *failure;	 /* the failed change that makes it a suspect; or NULL */
+	size_t batch;		 /* which of the offers of a large Compose project has it, from 0 */
 };
 
 struct updates {

@@ -127,6 +127,9 @@ static const char images[] =
 
 #define PROPOSED "[.offers[] | select(.steps) | .updates[].to]"
 
+#define MANY                                                                                       \
+	".images |= [.[0] + (range(10; 50) | 'x' + tostring + '/a' | {repository: ., image: (. + " \
+	"':1.2.3')})]"
 #define UNTAGGED                                                                                   \
 	".images |= [.[0] + {repository: 'x/db', image: 'x/db@sha256:a', tag: 'latest', "          \
 	"untagged: 1,"                                                                             \
@@ -161,6 +164,11 @@ static void images_are_offered(void **state)
 			"[.offers[].steps[0].project, (.offers | unique_by(.name) | length), "
 			".automatic]",
 			"['p','p','q','q',4,{}]"},
+		{"a large project", MANY, "[.offers[], .automatic[] | .steps[0].from | length]",
+			"[16,16,8,16,16,8,16]"},
+		{"relatives stay in one batch", MANY "| .images[0, 39].variable = 'V'",
+			"[.offers[0].steps[0].from | length, .[0], last]",
+			"[16,'x10/a:1.2.3','x49/a:1.2.3']"},
 		{"a digest without a tag", UNTAGGED,
 			".offers[0] | [.steps[0].to, .steps[0].in, (.reason | test('has no tag'))]",
 			"[['x/db@sha256:b'],['.env'],true]"},
