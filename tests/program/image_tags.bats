@@ -147,3 +147,12 @@ edits()
 	is "$(shares 'db /srv/shop two')" ''
 	is "$(shares 'web /srv/shop two')" yes
 }
+
+@test "the view gets the included files of a project without a run of Compose for each" {
+	printf '%s\n' 'x: [a.yml]' include: "  - path: 'db/db.yml' # why" '# - old.yml' '- ../up.yaml' '  - /srv/x.yml' '  - ${D}/v.yml' services: '  - no.yml' >shop/compose.yaml
+	is "$(sh -c '. "$0/src/host/runner/view.sh"; newline="
+" on_file=: request_max_bytes=999 included="" wanted=shop/compose.yaml
+		among() { :; }; is_kernel() { false; }; bind_file() { :; }; run_in_view() { echo "$@"; }
+		add_used() { [ -n "$wanted" ] && add_file "$wanted" && wanted=""; }
+		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/../up.yaml /srv/x.yml|compose'
+}

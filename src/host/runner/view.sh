@@ -31,6 +31,12 @@ add_directory() {
 	esac
 }
 
+# includes_of FILE: print the paths of the plain entries under its key `include`.
+includes_of() {
+	sed -nE '/^include:/,/^[^ #-]/s/^ *- +(path: +)?["'\'']?([A-Za-z0-9_.\/-]+[.]ya?ml)["'\'']?[[:space:]]*(#.*)?$/\2/p' "$1" |
+		top=${1%/*}/ awk '{ print (/^\// ? "" : ENVIRON["top"]) $0 }'
+}
+
 # add_file PATH: $on_file is empty while Docker's own files are added.
 add_file() {
 	if [ ! -f "$1" ] && [ ! -S "$1" ] || is_kernel "$1"; then
@@ -42,6 +48,7 @@ add_file() {
 		if ! [ "$(stat -c %s "$1")" -lt $request_max_bytes ]; then
 			refuse view-too-large path="$1"
 		fi
+		! among '*.yml *.yaml' "$1" || included=$included$(includes_of "$1")$newline
 	fi
 	bind_file "$1"
 }
@@ -96,6 +103,21 @@ compose_in_view() {
 	run_in_view sh -c 'cd "$0" && unset OLDPWD && exec docker compose "$@"' "$@"
 }
 
+list_in_view() {
+	local IFS="$newline"
+	# shellcheck disable=SC2086 # a list of lines
+	run_in_view ls -dL -- $1
+}
+
+# Compose stops at the first file that it misses, so each included file would cost two runs. ls wants them all at once.
+add_included() {
+	local paths="$included"
+	included=''
+	case $paths in
+	*/*) fill_view list_in_view "$paths" || true ;;
+	esac
+}
+
 # fill_view COMMAND...: run it in a loop, adding the files that it tries to open to the view, until
 # it needs no more. Return its last status.
 fill_view() {
@@ -104,13 +126,14 @@ fill_view() {
 		status=0
 		"$@" || status=$?
 		add_used add_to_view || return $status
+		add_included
 	done
 }
 
 # Make a view in which Compose can start. The caller must have a mount namespace of its own. Afterwards
 # it sets $on_file to a function that gets each further file, and may set $viewer.
 open_view() {
-	view=$var/view/root viewer='' on_file=''
+	view=$var/view/root viewer='' on_file='' included=''
 	read_admin_groups
 	mkdir -p "$var/view" || exit
 	mount -t tmpfs -o mode=700,strictatime,nr_inodes=200k view "$var/view" || exit
