@@ -11,7 +11,7 @@
 
 all_hosts=(bastion docker1) checks=(files image-updates) host=docker1
 host_keys() { [ "$1" != docker1 ] || echo 'tags: [compose], watch: [/etc/hostname], params: {image_wait_days: 0}'; }
-boundary_of() { printf 'may %s\n' 'compose * /srv/* from=* to=* in=* backup=* data=* mounts=* stays=*' 'container * * stays=*' 'file * /srv/*'; }
+boundary_of() { printf 'may %s\n' 'compose * /srv/* project=* from=* to=* in=* backup=* data=* mounts=* stays=*' 'container * * stays=*' 'file * /srv/*'; }
 
 # on_docker SCRIPT: with the functions of the cases.
 on_docker() { on docker1 bash -ec "umask 022; $(cat "$lab_dir/images/functions.sh"); $1"; }
