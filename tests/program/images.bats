@@ -251,6 +251,55 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	is "$(found)" 'major pg16'
 }
 
+@test "Redis names its version in a variable, which counts only in its own image" {
+	start_registry
+	while read -r name version wanted; do
+		echo "alpine 2025 - amd64 REDIS_VERSION=$version" >tags
+		rm -rf STATE
+		runs "$name:alpine"
+		sed -i 's/"Labels"/"Env": ["REDIS_VERSION=8.2.1"], "ExposedPorts": {"6379\/tcp": {}}, &/' docker-image
+		is "$name $version $(found)" "$name $version $wanted alpine"
+	done <<-'END'
+		redis 8.4.0 digest
+		redis 9.0.0 major
+		app 8.4.0 major
+	END
+}
+
+# also NAME STATUS LABEL=VALUE...: add a container with the tag NAME to the directory of the project.
+also()
+{
+	python3 - "$@" <<-'END'
+		import copy, json, sys
+		containers = json.load(open("docker-container"))
+		new = copy.deepcopy(containers[0])
+		new.update(Id=sys.argv[1], Name="/" + sys.argv[1], State={"Status": sys.argv[2]})
+		new["Config"]["Image"] = new["Config"]["Image"].replace(":1.0", ":" + sys.argv[1])
+		new["Config"]["Labels"].update(("com.docker.compose." + label).split("=") for label in sys.argv[3:])
+		json.dump(containers + [new], open("docker-container", "w"))
+	END
+}
+
+@test "a stopped container counts only if a running one waits for it" {
+	start_registry
+	runs app:1.0
+	also web running depends_on=db:service_started:false,init:service_completed_successfully:false
+	also init exited service=init
+	also db exited service=db
+	is "$(report | grep -F '"directory"' | grep -Eo '"tag":"[^"]+' | cut -d '"' -f 4 | xargs)" '1.0 init web'
+}
+
+@test "the projects of one directory are examined apart" {
+	start_registry '1.1 2025'
+	runs app:1.0
+	printf '%s\n' '[ "$1" != foresee ] || echo "$6" >>foreseen' >LIB/opsdeck-host
+	lacks "$(report)" shares_directory
+	also other exited project=other
+	perl helper refresh
+	has "$(report)" '"shares_directory":"1"'
+	is "$(cat foreseen)" $'\nproject=shop'
+}
+
 @test "containers outside Compose are reported, unless they are barred" {
 	start_registry '1.1 2025'
 	runs app:1.0
@@ -336,6 +385,21 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	END
 }
 
+@test "an image that is named by a digest alone follows latest, as a major version" {
+	start_registry 'latest 2025 1.3'
+	runs "app@sha256:$(printf %064d 0)" 1.2
+	sed -i 's/@sha256@/@/' docker-image
+	is "$(found)" 'major latest'
+	has "$(report)" '"same_series":"1"'
+	has "$(report)" '"untagged":"1"'
+	step='latest is older, or is missing'
+	for line in 'latest 2023 1.1' '1.3 2025'; do
+		echo "$line" >tags
+		is "$(found)" ''
+		has "$(report)" '"unordered":"1"'
+	done
+}
+
 @test "a new index is no update if this platform's image is the same" {
 	start_registry '1.0 2024'
 	runs app:1.0
@@ -355,6 +419,10 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	touch -d '-6 minutes' STATE/project*
 	has "$(report)" '"partial":"1"'
 	lacks "$(report)" obstacle
+	step='it is stopped half way'
+	echo '[ "$1" != foresee ]' >>LIB/opsdeck-host
+	perl helper refresh
+	has "$(report)" '"obstacle":"the host could not examine'
 }
 
 @test "the step says where a tag is written, and a barred project has no line" {

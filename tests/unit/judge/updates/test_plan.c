@@ -133,6 +133,15 @@ static const char images[] =
 
 #define PROPOSED "[.offers[] | select(.steps) | .updates[].to]"
 
+#define MANY                                                                                       \
+	".images |= [.[0] + (range(10; 50) | 'x' + tostring + '/a' | {repository: ., image: (. + " \
+	"':1.2.3')})]"
+#define UNTAGGED                                                                                   \
+	".images |= [.[0] + {repository: 'x/db', image: 'x/db@sha256:a', tag: 'latest', "          \
+	"untagged: 1,"                                                                             \
+	"pin: 'sha256:a', answer: {database: 1, candidates: [{tag: 'latest', digest: 'sha256:b',"  \
+	"class: 'major', same_series: 1}]}}]"
+
 static void images_are_offered(void **state)
 {
 	static const struct plan_case cases[] = {
@@ -156,6 +165,24 @@ static void images_are_offered(void **state)
 			"['patch',['x/server:1.2.','x/worker:1.2.']]"},
 		{"a partial backup", ".images[].partial = 1",
 			"[.offers[0].steps[0].backup, .automatic[].steps]", "['partial',null]"},
+		{"two projects in one directory",
+			".images[].shares_directory = 1 | .images[1].name = 'q'",
+			"[.offers[].steps[0].project, (.offers | unique_by(.name) | length), "
+			".automatic]",
+			"['p','p','q','q',4,{}]"},
+		{"a large project", MANY, "[.offers[], .automatic[] | .steps[0].from | length]",
+			"[16,16,8,16,16,8,16]"},
+		{"relatives stay in one batch", MANY "| .images[0, 39].variable = 'V'",
+			"[.offers[0].steps[0].from | length, .[0], last]",
+			"[16,'x10/a:1.2.3','x49/a:1.2.3']"},
+		{"a digest without a tag", UNTAGGED,
+			".offers[0] | [.steps[0].to, .steps[0].in, (.reason | test('has no tag'))]",
+			"[['x/db@sha256:b'],['.env'],true]"},
+		{"it leaves the series of a database",
+			UNTAGGED "| del(.images[0].answer.candidates[0].same_series)", PROPOSED,
+			"[]"},
+		{"it is not that of latest", UNTAGGED "| .images[0].answer = {unordered: 1}",
+			".uncompared[0].text[:13]", "'it has no tag'"},
 		{"nonsense", "{images: [1, {answer: {candidates: [null]}}], series: [2]}",
 			".offers | length", "1"},
 		{0},
