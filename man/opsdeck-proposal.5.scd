@@ -621,7 +621,8 @@ files, and the review names it.
 
 A Java service counts if it has an updated jar open. Python, Perl and Ruby do not show what they have loaded. So
 every service that runs the interpreter counts for an updated module of its language, except a unit that is as its
-package made it, if that package does not need, recommend or suggest the module. A module causes no reboot. The check restarts reports
+package made it, if that package does not need, recommend or suggest the module. What such a unit starts in turn, as supervisor
+does, always counts. So does a virtualenv of the system's Python, but no container. A module causes no reboot. The check restarts reports
 those that were not restarted. It does not see modules that were updated without opsdeck.
 
 ## Reboots
@@ -659,8 +660,12 @@ The revert of an upgrade is the step {package: all, do: revert, update: ID}, whe
 of the upgrade. With names in place of all, it takes back those packages and the others from their sources. The
 proposal also adds the versions to the host's param updates_skip.
 
-The revert removes the packages that the upgrade has added, unless they are in use. It leaves a package that has changed again,
-and a source whose old files are gone; the review names these. It is refused if apt would change any other package.
+The revert removes the packages that the upgrade has added, unless they are in use. It leaves a whole source as it is if one of its
+packages has changed again or is on hold, or if an old file is gone; the review names these. It is refused if apt would change any other
+package. The packages that it brings back count as installed by hand.
+
+_/etc/apt/apt.conf.d/51opsdeck-reverted_ bars unattended-upgrades from the reverted packages. A package leaves that list with
+the first package step that finds it at another version.
 
 ## Suspect versions
 
@@ -720,7 +725,11 @@ account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
 
 Each project gets one proposal for its routine updates, and another for major versions. A new digest
 behind a tag like latest counts as major, unless the version labels show a smaller step. Only one change
-of a project can be queued, so approve the two for different nights.
+of a project can be queued, so approve the two for different nights. An image that is named by a digest alone follows latest, always as a
+major version.
+
+If several projects were started in one directory, the step names one with *project*, and no auto rule covers them. A project
+whose name is also used in another directory can be updated, unless both have a service of the same name.
 
 Images of a project move together if they have the same version, and their names differ only after the last slash. An image that was built before the
 running one is no update. opsdeck reports, but does not propose, the major version of a database, and a
@@ -799,7 +808,7 @@ then *compose up* for each running project whose configuration they change, and 
 mounted. Commits share a proposal if they touch the same project or need the same image. Of more than ten, the oldest count as one.
 
 The review has the commits, the diff of the first 100 files, new symbolic links, and each service's new rights: all of its
-new settings that are not known to be harmless, such as capabilities, devices, ports and mounts. Variables and env files are only in the diff. A diff is shown by the rules for a file step. To list the rights,
+new settings that are not known to be harmless, such as capabilities, devices, ports, mounts and env files. Variables are only in the diff. A diff is shown by the rules for a file step. To list the rights,
 Compose runs without rights and without a network, and sees only the commit's files and the untracked env files, without their secrets.
 
 The step changes nothing if a file that the commits change has other changes, is untracked or ignored, needs a filter of git, is a
@@ -964,6 +973,10 @@ and for any vote that the cluster loses meanwhile.
 After the boot, the node starts the guests that ran before, also those without onboot. If one
 of them stays off, or a service of a confirmed guest does not come back, the change stops and
 names it. Guests are not migrated first.
+
+On any host, a reboot waits up to 55 minutes for restic, borg, borgmatic, and the dump and backup programs of
+PostgreSQL, MariaDB, MySQL and MongoDB. If one of root's is still running then, the step fails. One of another
+account is cut short, since any account can give a program such a name.
 
 A change may reboot the bastion or its node. If the server is stopped while it waits for that
 reboot, the next server verifies that host and goes on with the others. The rest becomes a new

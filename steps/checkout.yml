@@ -1,5 +1,6 @@
 about: >-
-  Fast-forward the git checkout that has a running Compose project to a commit that it has fetched from its remote, or
+  Fast-forward the git checkout that has a running Compose project to a commit that it has fetched from its remote, or to
+  the merge of that with its own commits; or
   reset it to an earlier one. Git runs as the checkout's owner, without hooks and filters, and other uncommitted work
   stays. Containers change only by the compose and container steps that follow. The check compose-commits proposes all of these.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the top directory of the checkout}
@@ -31,6 +32,7 @@ facts:
     not-built: the sources of {project}/{service} change, but its image is not built again
     project-gone: the files of {project} are removed, and its containers go on running
     project-unresolved: 'without rights, Compose rejects the files of {project}: its NEW RIGHTS ARE NOT LISTED, and no image is pulled for it'
+    env-files-unlisted: 'this Compose cannot list the env files of {project}: look for a new env_file in the diff'
     text-closed: '{file} changes, but the boundary does not open it, so it is NOT SHOWN'
     text-left-out: '{file} changes, but is too large or has a named secret, so it is NOT SHOWN'
     more-files: '{count} more files change, and are NOT SHOWN'

@@ -61,14 +61,27 @@ edits()
 		image: a:${T}||a:1|a:2|fixed unwritten a:1
 		image: a:${T}\n command: --as $T|T=1|a:1|a:2|fixed reused T
 		image: a:${T}\n command: $$T $TT # $T|T=1|a:1|a:2|.env T=2
-		image: a:${T}|T=1|a:1|-|.env T=2
 	END
+}
+
+@test "all images of a project are tried in one run, each alone" {
+	printf '%s\n' 'image: a:${T}' 'image: b:${T}' 'image: c:7' 'image: d:latest' >shop/compose.yaml
+	echo T=1 >shop/.env
+	is "$(echo "file $PWD/shop/compose.yaml" | perl edits "$PWD/shop" '' a:1 - b:1 - c:7 - d:latest - e:1 - 2>&1 |
+		awk '{ sub(/.*\//, "", $3); print $1, $2, $3, $7 }' | xargs)" 'a:1 edit .env T b:1 edit .env T c:7 edit compose.yaml e:1 fixed unwritten'
 }
 
 @test "a digest and its tag may be in two files" {
 	old=sha256:$(printf %064d 1) new=sha256:$(printf %064d 2)
 	is "$(edits "image: a:\${T}@$old" T=1 "a:1@$old" "a:2@$new")" ".env T=2|compose.yaml image: a:\${T}@$new"
 	is "$(edits "image: a:\${T:-1}@$old" '' "a:1@$old" "a:2@$new")" "compose.yaml image: a:\${T:-2}@$new"
+	is "$(edits "image: a@$old" '' "a@$old" "a@$new")" "compose.yaml image: a@$new"
+}
+
+@test "the subject of a commit has the digests if the tag stays" {
+	subject() { p_from=$1 p_to=$2 object=/srv/shop sh -c '. "$0/image_tags.sh"; . "$0/image_updates.sh"; commit_subject' "$src/steps"; }
+	old=sha256:$(printf 1%063d 0) new=sha256:$(printf 2%063d 0)
+	is "$(subject "h:5000/a@$old,b:1@$old,c:3" "h:5000/a@$new,b:2@$new,c:3@$new")" 'shop: a latest@100000000000 to latest@200000000000, b 1 to 2'
 }
 
 @test "no other running image moves with it" {
@@ -89,6 +102,13 @@ edits()
 	is "$(edits 'image: a:${T}' T=1 a:1 a:2)" 'fixed shared wiki'
 	echo 'include: [../shop/compose.yaml]' >wiki/compose.yaml
 	is "$(edits 'image: a:1' '' a:1 a:2)" 'fixed shared wiki'
+
+	step='that of another project in the same directory'
+	printf '%s\t\t%s\t%s\n' "$PWD/shop" "$PWD/shop/compose.yaml" second >others
+	echo 'project second' >running
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+	echo 'project first' >running
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'fixed shared shop'
 }
 
 @test "an included file sees the variables beside it" {
@@ -120,4 +140,46 @@ edits()
 	is "$(perl changes old new 2>&1 | grep -E '^(gains|loses)' | paste -sd '|')" \
 		'gains a networks p_n, macvlan|loses a networks internal n|gains b secrets $S|gains b volumes p_v|gains b volumes /mnt, rshared|loses b network_mode none'
 	is "$(perl changes old old 2>&1)" ''
+}
+
+@test "new env files are rights, also those that Compose does not find" {
+	project='{"name": "p", "services": {"a": {"image": "a"}}}'
+	printf '%s\n' "$project" '{"services": {"a": {"env_file": [{"path": "/p/.env"}]}}}' >old
+	printf '%s\n' "$project" '{"services": {"a": {"env_file": [{"path": "/p/.env"}, {"path": "/root/x", "required": false}]}, "idle": {}}}' >new
+	is "$(perl changes old new a 2>&1 | paste -sd '|')" 'changed|service changed a|gains a env_file /root/x|image a'
+	step='Compose cannot list them'
+	printf '%s\n' "$project" unlisted >new
+	is "$(perl changes new new a 2>&1)" unlisted
+}
+
+@test "the files of another project cannot use up the memory" {
+	mkdir wiki
+	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/wiki/compose.yaml" >others
+	printf '%s\n' {1..200}.yml >wiki/compose.yaml
+	truncate -s 7M wiki/{1..200}.yml
+	is "$(ulimit -d 500000 && edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+}
+
+@test "root opens nothing but plain files for another project" {
+	mkfifo device
+	printf '%s\t\t%s\n' "$PWD/wiki" "$PWD/device" >others
+	# The writer waits for the first reader, and its text is lost if that is not the test.
+	echo untouched >device 3>&- &
+	is "$(edits 'image: a:1' '' a:1 a:2)" 'compose.yaml image: a:2'
+	is "$(timeout 20 cat device)" untouched
+}
+
+@test "another directory of the same name matters only if it has one of the services" {
+	shares() { printf '%s\n' 'web /srv/shop' "$1" >others && object=/srv/shop sh -c '. "$0/image_updates.sh"; shares_a_service && echo yes' "$src/steps"; }
+	is "$(shares 'db /srv/shop two')" ''
+	is "$(shares 'web /srv/shop two')" yes
+}
+
+@test "the view gets the included files of a project without a run of Compose for each" {
+	printf '%s\n' 'x: [a.yml]' include: "  - path: 'db/db.yml' # why" '# - old.yml' '- ../up.yaml' '  - /srv/x.yml' '  - ${D}/v.yml' services: '  - no.yml' >shop/compose.yaml
+	is "$(sh -c '. "$0/src/host/runner/view.sh"; newline="
+" on_file=: request_max_bytes=999 included="" wanted=shop/compose.yaml
+		among() { :; }; is_kernel() { false; }; bind_file() { :; }; run_in_view() { echo "$@"; }
+		add_used() { [ -n "$wanted" ] && add_file "$wanted" && wanted=""; }
+		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/../up.yaml /srv/x.yml|compose'
 }

@@ -16,33 +16,38 @@ sub with_real_paths {
 		env_beside => { map { ($_ => (real_paths(s{[^/]*\z}{.env}r))[0]) } grep { index($_, "$directory/") || m{^\Q$directory\E/.*/} } @real } };
 }
 
-# Return the other projects, with the files that they were started with, and those that these name.
+# Return the other projects, with the files that they were started with, and those that these name. Any account may have
+# written them, so only a limited amount is read.
 sub other_projects {
-	my ($own) = @_;
-	my $format = join "\t", map {qq({{.Label "com.docker.compose.project.$_"}})} qw(working_dir environment_file config_files);
+	my ($own, $own_name) = @_;
+	my $format = join "\t", map {qq({{.Label "com.docker.compose.project$_"}})} qw(.working_dir .environment_file .config_files), '';
 	my @projects;
 	for my $line (uniq split /\n/, ask_docker(qw(ps -f label=com.docker.compose.oneoff=False --format), $format)) {
-		my ($directory, $env_files, $files) = split /\t/, $line;
-		next if !$files || $directory eq $own;
-		my @named = map { m{^/} ? $_ : "$directory/$_" } map { read_file($_) =~ m{([\w./-]+[.]ya?ml)\b}ga } split /,/, $files;
-		push @projects, with_real_paths($directory, $env_files, split(/,/, $files), @named);
+		my ($directory, $env_files, $files, $name) = split /\t/, $line;
+		next if !$files || $directory eq $own && (!$own_name || $name eq $own_name);
+		my @started = split /,/, $files;
+		my @named   = grep {/[.]ya?ml\z/} map { substr(read_file($_), 0, 1e6) =~ m{([\w./-]+)}ga } @started;
+		my $room    = $BYTES_MAX;
+		push @projects, with_real_paths($directory, $env_files, grep { ($room -= (-s $_) || 0) > 0 } @started, map { m{^/} ? $_ : "$directory/$_" } uniq @named);
 	}
 	return @projects;
 }
 
-# Print the lines of print_edits. Standard input has "file PATH" for what Compose reads, and "runs IMAGE". The new name "-"
-# stands for any update.
+# Print the lines of edits_for. Standard input has "file PATH" for what Compose reads, "runs IMAGE", and "project NAME" if
+# the directory has several. The new name "-" stands for any update: each image is then tried alone, and its lines begin with its name.
 sub print_tag_edits {
 	my ($directory, $env_files, %wanted) = @_;
 	my $input   = read_all(\*STDIN);
 	my $project = with_real_paths($directory, $env_files, $input =~ /^file (.+)/mg);
 	$project->{runs}     = { map { ($_ => 1) } $input =~ /^runs (.+)/mg };
 	$project->{is_trial} = any { $_ eq '-' } values %wanted;
-	my @projects = ($project, other_projects($directory));
+	my @projects = ($project, other_projects($directory, $input =~ /^project (.+)/m));
 	my %texts    = map { ($_ => read_file($_)) } uniq grep {defined} map { (@{ $_->{files} }, @{ $_->{env_files} }, values %{ $_->{env_beside} }) } @projects;
 	print without_rights(60, sub {
-		$_ eq '-' and $_ = next_name(keys %wanted) for values %wanted;
-		print_edits(\%wanted, \@projects, \%texts);
+		return print map {"$_\n"} edits_for(\%wanted, \@projects, \%texts) if !$project->{is_trial};
+		for my $old (sort keys %wanted) {
+			print "$old $_\n" for edits_for({ $old => next_name($old) }, \@projects, \%texts);
+		}
 	}) // die "cannot read the compose files\n";
 	return;
 }

@@ -49,6 +49,12 @@ static bool is_in_project(const struct doc *image)
 	return !update_flag(image, "engine");
 }
 
+/* Return the project's name if its directory has other projects too, or else "". */
+static const char *name_within_directory(const struct doc *image)
+{
+	return update_flag(image, "shares_directory") ? text_of(image, "name") : "";
+}
+
 /* A new digest needs no edit, unless the file names the old one. */
 static bool needs_edit(const struct update *u)
 {
@@ -106,7 +112,8 @@ static const char *find_obstacle(struct image_plan *p, const struct update *u)
 	if (update_flag(u->given, "unlike"))
 		return "its tag does not fit the present one: if it is a release of the same "
 		       "variant, change the tag yourself";
-	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database"))
+	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database") &&
+		!update_flag(u->given, "same_series"))
 		return "a database needs a migration to another major version: dump it, and load "
 		       "the dump into the new version";
 	if (skipped)
@@ -208,13 +215,21 @@ static const char *directory_of(const struct running_image *image)
 	return text_of(image->given, "directory");
 }
 
+static int by_project(const struct running_image *a, const struct running_image *b)
+{
+	int order = strcmp(directory_of(a), directory_of(b));
+
+	return order ? order
+		     : strcmp(name_within_directory(a->given), name_within_directory(b->given));
+}
+
 static int by_family(const void *left, const void *right)
 {
 	const struct running_image *a = left, *b = right;
 	int order = is_in_project(b->given) - is_in_project(a->given);
 
 	if (!order)
-		order = strcmp(directory_of(a), directory_of(b));
+		order = by_project(a, b);
 	if (!order)
 		order = strcmp(a->family, b->family);
 	return order ? order : (a->position > b->position) - (a->position < b->position);
@@ -275,11 +290,14 @@ static struct updates choose_updates(
 
 /* ---- offers ---- */
 
-/* Major versions have an offer of their own. */
+/* Major versions have an offer of their own, and so has each batch. */
 static char *offer_name(const struct update *u)
 {
-	return xasprintf(
-		"%s%s", text_of(u->image, "directory"), update_is_major(u) ? " major" : "");
+	const char *name = name_within_directory(u->image);
+	CLEANUP_FREE char *batch = u->batch ? xasprintf(" batch %zu", u->batch + 1) : xstrdup("");
+
+	return xasprintf("%s%s%s%s%s", text_of(u->image, "directory"), *name ? " project=" : "",
+		name, update_is_major(u) ? " major" : "", batch);
 }
 
 static void add_files(struct strs *files, const struct doc *image)
@@ -313,6 +331,8 @@ static struct doc *compose_step(const struct updates *l)
 	}
 	doc_set_str(step, "compose", text_of(l->v[0].image, "directory"));
 	doc_set_str(step, "do", only_patches ? "patch" : "update");
+	if (*name_within_directory(l->v[0].image))
+		doc_set_str(step, "project", name_within_directory(l->v[0].image));
 	doc_set_strs(step, "from", &from);
 	doc_set_strs(step, "to", &to);
 	if (files.n)
@@ -345,6 +365,9 @@ static char *offer_reason(const struct updates *l)
 	strs_sort(&notes);
 	if (update_is_major(&l->v[0]))
 		strs_add(&lines, "This may be a new major version: read the release notes.");
+	if (l->v[0].batch)
+		strs_add(&lines, "The project has more updates than one change takes. Approve its "
+				 "proposals one after the other.");
 	for (const struct update *u = l->v; u < l->v + l->n; u++) {
 		long skipped =
 			skipped_major(running_version(u->image), text_of(u->given, "version"));
@@ -354,6 +377,11 @@ static char *offer_reason(const struct updates *l)
 				"%s leaves out the major version %ld. Many applications need it "
 				"first.",
 				update_base_name(u->what), skipped);
+		if (update_flag(u->image, "untagged"))
+			strs_addf(&lines,
+				"%s has no tag, so this is its latest. If you run another variant, "
+				"name it as IMAGE:TAG@DIGEST.",
+				update_base_name(u->what));
 		if (update_flag(u->given, "replaced"))
 			strs_addf(&lines,
 				"The tag of %s moves often. This is its newest image that has "
@@ -407,13 +435,17 @@ static bool may_run_unattended(const struct update *u)
 
 /* What an auto rule may install: the patches that wait, even behind a minor version. The lists
  * `files` and `series` are the words of the project's line in the boundary. */
-static struct doc *automatic_part(struct image_plan *p, const struct compose_project *project)
+static struct doc *automatic_part(
+	struct image_plan *p, const struct compose_project *project, const struct updates *chosen)
 {
 	CLEANUP(updates_finish) struct updates patches = choose_updates(p, project, is_patch);
 	CLEANUP(updates_finish) struct updates ready = updates_select(&patches, may_run_unattended);
 	CLEANUP(strs_finish) struct strs files = {0}, series = {0};
-	struct doc *part = ready.n ? new_offer(&ready, true) : doc_new_map();
+	struct doc *part;
 
+	/* A rule acts only while the first routine offer waits. */
+	family_keep_first_batch(&ready, chosen);
+	part = ready.n ? new_offer(&ready, true) : doc_new_map();
 	for (size_t i = 0; i < project->n; i++) {
 		const struct doc *image = project->v[i].given;
 		const char *tag = text_of(image, "tag");
@@ -440,6 +472,8 @@ static struct doc *describe_update(const struct update *u)
 
 	doc_set_str(d, "project", text_of(u->image, "name"));
 	doc_set_str(d, "directory", doc_get_str(u->image, "directory", NULL));
+	if (*name_within_directory(u->image))
+		doc_set_bool(d, "shares_directory", true);
 	doc_set_str(d, "why_not", u->why_not);
 	doc_set_bool(d, "held",
 		u->why_not && str_eq(u->why_not, doc_get_str(u->image, "obstacle", NULL)));
@@ -457,18 +491,20 @@ static struct doc *explain_uncompared(const struct running_image *running)
 	const struct doc *image = running->given, *answer = doc_get(image, "answer");
 	CLEANUP_FREE char *text = NULL;
 	const char *state = "suggestion";
+	bool is_unordered = update_flag(answer, "unordered") && !update_flag(answer, "error") &&
+			    !running->candidates.n;
 	struct doc *row;
 
 	if (update_flag(image, "silent")) {
 		text = xasprintf(
 			"`%s ps` fails: run it as root to see why", text_of(image, "engine"));
-	} else if (update_flag(image, "unasked") && !update_flag(image, "tag")) {
+	} else if ((update_flag(image, "unasked") && !update_flag(image, "tag")) ||
+		   (is_unordered && update_flag(image, "untagged"))) {
 		text = xstrdup("it has no tag: name it as IMAGE:TAG@DIGEST");
 	} else if (update_flag(image, "unasked")) {
 		text = xasprintf("%s: keep it up to date yourself", text_of(image, "unasked"));
 		state = "ok";
-	} else if (update_flag(answer, "unordered") && !update_flag(answer, "error") &&
-		   !running->candidates.n) {
+	} else if (is_unordered) {
 		text = xstrdup("opsdeck cannot order such tags, and sees only a new digest behind "
 			       "this one: use a tag like 1.2.3 or latest, or look for newer ones "
 			       "yourself");
@@ -526,15 +562,18 @@ struct doc *plan_images(const struct doc *input)
 		CLEANUP_FREE char *rule = xasprintf("patch:%s", directory_of(project.v));
 		CLEANUP(updates_finish) struct updates chosen = {0};
 
-		for (; at < n && str_eq(directory_of(&images[at]), directory_of(project.v)); at++)
+		for (; at < n && !by_project(&images[at], project.v); at++)
 			project.n++;
 		chosen = choose_updates(&p, &project, is_any);
+		family_assign_batches(&chosen);
 		for (size_t i = 0; i < chosen.n; i++)
 			doc_push(rows, describe_update(&chosen.v[i]));
 		if (!is_in_project(project.v->given))
 			continue;
 		add_offers(offers, &chosen);
-		doc_set(automatic, rule, automatic_part(&p, &project));
+		/* A rule names a project by its directory. */
+		if (!*name_within_directory(project.v->given))
+			doc_set(automatic, rule, automatic_part(&p, &project, &chosen));
 	}
 	add_uncompared(result, images, n);
 	doc_set(result, "offers", offers);
