@@ -987,6 +987,12 @@ do_evidence() {
 	done
 }
 
+# For the server, print the containers that the step has added, and that its rollback removes.
+print_undone() {
+	containers | awk 'FILENAME != "-" { had[$2]; next } !($2 in had) { list = list " undone=" $2 }
+		END { if (list) print "result" list }' "$dir/before" -
+}
+
 do_undo() {
 	local container
 	rm -f "$(last_up_file)"
@@ -1003,6 +1009,7 @@ do_undo() {
 		return
 	fi
 	report_uncopied
+	print_undone
 	if [ ! -s "$dir/before" ]; then
 		need_trusted_files
 		compose --profile '*' down >/dev/null

@@ -25,14 +25,15 @@ facts: |
           differing: [having("differs") | group_by(.[0])[] | {name: .[0][0], service: $services[.[0][0] // ""], settings: map(.[1:] | join(" "))}],
           obstacle: [.lines[] | select(startswith("refused: ")) | ltrimstr("refused: ") | step_words($params.opsdeck_wording)][0]} end]}
 items: |
-  def drift($text): {state: "drift", $text};
+  # Only a change that touches the project is blamed for its drift.
+  def drift($directory; $hidden; $text): {state: "drift", $text, hidden: ($hidden + {drifts_from: $directory})};
   def short: (.[:4] | join(", ")) + if length > 4 then " and \(length - 4) more" else "" end;
   # The check `containers` gives the same id, so that a container has one row.
   def row($project): {name: ., id: "\($params.name // "")/\(.)", $project};
   [.projects[] | . as {name: $project, $directory}
-   | (.differing[]? | (.name | row($project)) + {hidden: {$directory, service}} + drift("differs from its files in: \(.settings | short)")),
-     (.orphans[]? | row($project) + {hidden: {project_directory: $directory}} + drift("its files no longer have this service")),
-     (.missing[]? | {name: "\($project)/\(.)", $project, hidden: {$directory, service: .}} + drift("is in the files, but has no container")),
+   | (.differing[]? | (.name | row($project)) + drift($directory; {$directory, service}; "differs from its files in: \(.settings | short)")),
+     (.orphans[]? | row($project) + drift($directory; {project_directory: $directory}; "its files no longer have this service")),
+     (.missing[]? | {name: "\($project)/\(.)", $project} + drift($directory; {$directory, service: .}; "is in the files, but has no container")),
      (select(.obstacle) | {name: $directory, $project, view: "none"} + suggestion("its containers are not compared with its files: \(.obstacle)"))]
   # Without an item, the check itself would be a row among the containers.
   | if . == [] then [{name: "containers", view: "none"} + ok("none differs from its files")] else . end

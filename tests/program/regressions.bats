@@ -338,4 +338,74 @@ inside() { up "$1-1:$2/inside" "\"container\": \"$1-1\", \"project\": \"$1\""; }
 	bring_up paperless
 	results memos
 	has "$(findings)" "soon after $earlier"
+
+	step="an earlier change, after a rollback"
+	results none && sweep
+	propose_results "$(down app:80)"
+	approve_reviewed "$id" a >/dev/null 2>&1 || true
+	is "$(proposal_state "$id")" rolled-back
+	results memos
+	lacks "$(findings)" "soon after"
+}
+
+# shipped CHECK COMMAND READ: use the shipped check without podman, and with this command, whose output is in the file of that name.
+shipped()
+{
+	local check=$1
+	mkdir "checks/$check"
+	{
+		sed '/^commands:/,/^facts:/{/^facts:/!d}; /^verify:/d; s/^applies:.*/applies: everywhere/' "$src/checks/$check/check.yml"
+		printf 'commands:\n  podman: {argv: [/absent], present: /absent, read: lines}\n'
+		echo "  $2: {argv: [/usr/bin/cat, \"{scratch_dir}/$2\"], read: $3}"
+	} >"checks/$check/check.yml"
+	touch "$tmp"/{a,b}/"$2"
+	git add -A && git commit -qm "checks: $check"
+}
+
+@test "what a rollback removes is not missed" {
+	stand_in_for_compose
+	shipped containers docker '{type: table, separator: columns}'
+	row() { printf '%-15s%-8s%-14s%-9s%s\n' "$@"; }
+	{ row 'CONTAINER ID' IMAGE STATUS PORTS NAMES && row a1 app 'Up 3 days' 80/tcp wiki; } | tee "$tmp/old" "$tmp/b/docker" >"$tmp/a/docker"
+	{
+		sed -n '/^print_undone()/,/^}/p' "$src/steps/compose.sh"
+		echo "containers() { echo 'wiki wiki running'; echo 'paste paste running'; }"
+		echo "do_undo() { echo 'wiki wiki running' >\"\$dir/before\"; print_undone; cp $tmp/old $tmp/a/docker; }"
+	} >>"$tmp/data/steps/compose.sh"
+	sweep
+	# A sweep has seen the new container while the change was tested.
+	row a2 app 'Up 2 minutes' 80/tcp paste >>"$tmp/a/docker"
+	sweep
+	change rolled-back "$(down app:80)" '{compose: /srv/paste, host: a, do: up}'
+	sweep
+	has "$("$opsdeck" status --all a containers)" "1 container, none unhealthy"
+
+	step="a container that was there before"
+	head -n 1 "$tmp/old" >"$tmp/a/docker"
+	sweep
+	has "$("$opsdeck" status a containers || true)" "wiki: was running, and has been removed"
+}
+
+@test "drift from the files of a project is blamed only on a change that can touch them" {
+	findings() { sweep && "$src/tests/tools/mcp-call" findings '{}' "$opsdeck" agent mcp; }
+	differs() { echo "{\"directory\": \"/srv/shop\", \"name\": \"shop\", \"lines\": [\"differs $1 variable GREETING\"]}" >"$tmp/a/projects"; }
+	shipped compose-drift projects '{type: json-lines, empty: true}'
+	mkdir checks/projects
+	cat >checks/projects/check.yml <<-END
+		{title: t, about: a, runbook: services, applies: everywhere, commands: {a: {argv: [/usr/bin/echo, a], read: lines}}, facts: '{}',
+		 items: '[{name: "shop", state: "ok", text: "up", view: "containers", project: "shop", hidden: {whole: "/srv/shop"}}]',
+		 ok: '"fine"', columns: [{name: project, help: its project}]}
+	END
+	git add -A && git commit -qm 'checks: projects'
+	sweep
+	change committed "$(up app:80 '"ms": "2"')"
+	differs web
+	said=$(findings)
+	has "$said" "differs from its files"
+	lacks "$said" "soon after"
+
+	step="a command"
+	change committed "$(up app:80)" '{command: [/usr/bin/true], host: a}'
+	differs db
+	has "$(findings)" "soon after $id"
 }

@@ -14,6 +14,8 @@
 #include "model/fleet/check.h"
 
 #define NAME_KEPT 200
+/* The directory of the project from whose files a container differs. */
+#define VALUE_DRIFTS_FROM "drifts_from"
 
 void cause_add(struct buf *list, enum finding_state state, const char *mark, const char *name)
 {
@@ -122,6 +124,7 @@ char *cause_owner(const struct finding *f, const struct cause *c)
 	for (size_t i = 0; i < f->item_count; i++) {
 		struct value owners = values_find(f->items[i].values, VALUE_OWNERS);
 		struct value project = values_find(f->items[i].values, VALUE_PROJECT);
+		struct value files = values_find(f->items[i].values, VALUE_DRIFTS_FROM);
 		CLEANUP(strs_finish) struct strs name = {0};
 
 		if (!f->items[i].name)
@@ -129,6 +132,8 @@ char *cause_owner(const struct finding *f, const struct cause *c)
 		strs_add(&name, f->items[i].name);
 		if (!cause_is_about(c, &name))
 			continue;
+		if (files.len)
+			return xstrndup(files.text, files.len);
 		if (owners.len)
 			return xstrndup(owners.text, owners.len);
 		if (project.len)

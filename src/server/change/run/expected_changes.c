@@ -178,7 +178,6 @@ void change_note_effects(struct change *c, const struct snapshot *snap)
 		else if (changes_only_containers(&c->p, c->p.hosts.v[i]))
 			strs_add_once(&c->row.outcome.only_containers, c->p.hosts.v[i]);
 	strs_finish(&c->row.outcome.bystanders);
-	for (size_t i = 0; i < c->row.outcome.only_containers.n; i++)
-		reach_bystanders(
-			&c->row.outcome.bystanders, c, snap, c->row.outcome.only_containers.v[i]);
+	for (size_t i = 0; i < c->p.hosts.n; i++)
+		reach_bystanders(&c->row.outcome.bystanders, c, snap, c->p.hosts.v[i]);
 }

@@ -120,11 +120,25 @@ static bool touches_directory(const struct change *c, const struct applications 
 	return false;
 }
 
+/* True if each step that can edit a project or its containers says which. A command does not. */
+static bool names_its_projects(const struct change *c, const char *host)
+{
+	static const char *const types[] = {
+		TYPE_COMPOSE, TYPE_CONTAINER, TYPE_PACKAGE, TYPE_REBOOT, "image", NULL};
+
+	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++)
+		if (str_eq(s->host, host) && !str_in(s->type, types) && !step_changes_path(s))
+			return false;
+	return true;
+}
+
 void reach_bystanders(
 	struct strs *out, const struct change *c, const struct snapshot *snap, const char *host)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
 
+	if (!names_its_projects(c, host))
+		return;
 	applications_of(&all, snap, snap ? snapshot_host(snap, host) : NULL);
 	for (size_t i = 0; i < all.n; i++) {
 		const struct application *a = &all.v[i];
@@ -134,7 +148,7 @@ void reach_bystanders(
 			continue;
 		if (directory)
 			strs_addf(out, "%s %s", host, directory);
-		if (may_disturb(c, &all, a))
+		if (!strs_has(&c->row.outcome.only_containers, host) || may_disturb(c, &all, a))
 			continue;
 		if (a->type == APPLICATION_PROJECT)
 			strs_addf(out, "%s " OWNER_PROJECT "%s", host, a->name);

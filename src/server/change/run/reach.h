@@ -11,8 +11,8 @@ void reach_containers(struct strs *out, const struct change *c, size_t step, con
  */
 bool reach_brings_up(const struct change *c, const char *host, const char *container);
 /*
- * For a host on which the change acts only on containers, add "HOST OWNER" for all that it is known
- * to leave alone. OWNER is as in cause_owner.
+ * Add "HOST OWNER" for all that the change is known to leave alone on the host. OWNER is as in
+ * cause_owner. The outcome must have `only_containers`.
  */
 void reach_bystanders(
 	struct strs *out, const struct change *c, const struct snapshot *snap, const char *host);

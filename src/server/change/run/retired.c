@@ -13,6 +13,7 @@
 #include "server/sweep/known_params.h"
 
 #define REMOVED "removed=" /* in the result of a compose step, before each container's name */
+#define UNDONE "undone="   /* the same for those that its rollback removes */
 #define REMOVED_MAX 200
 #define CHANGES_KEPT 10 /* for each host; a check remembers what it has once been told */
 
@@ -121,6 +122,25 @@ int retired_record(struct server_core *core, const struct change *c, const struc
 				str_eq(s->host, wave->hosts.v[i]) &&
 				!follow_is_started_again(&x.plan, s))
 				strs_add_once(&names, s->object);
+		if (names.n && add_change(core, wave->hosts.v[i], c->row.p.id, &names, e))
+			return -1;
+	}
+	return 0;
+}
+
+int retired_record_rollback(struct server_core *core, const struct change *c,
+	const struct proposal *wave, struct err *e)
+{
+	for (size_t i = 0; i < wave->hosts.n; i++) {
+		CLEANUP(strs_finish) struct strs words = {0}, names = {0};
+
+		for (const struct step *s = wave->steps; s && s < wave->steps + wave->step_count;
+			s++)
+			if (step_is(s, TYPE_COMPOSE) && str_eq(s->host, wave->hosts.v[i]))
+				strs_split(&words, outcome_result(&c->row.outcome, s), ' ');
+		for (size_t k = 0; k < words.n && names.n < REMOVED_MAX; k++)
+			if (str_starts(words.v[k], UNDONE))
+				strs_add_once(&names, words.v[k] + strlen(UNDONE));
 		if (names.n && add_change(core, wave->hosts.v[i], c->row.p.id, &names, e))
 			return -1;
 	}

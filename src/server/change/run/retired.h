@@ -21,5 +21,8 @@ bool plan_effects_retire(const struct proposal *effects, const char *host, const
 /* Tell the checks of a wave's hosts what it has retired. Fails only if the store does. */
 int retired_record(struct server_core *core, const struct change *c, const struct proposal *wave,
 	struct err *e) WARN_UNUSED;
+/* The same for the containers that the wave had added, once its steps are undone. */
+int retired_record_rollback(struct server_core *core, const struct change *c,
+	const struct proposal *wave, struct err *e) WARN_UNUSED;
 
 #endif

@@ -147,8 +147,11 @@ static void start_own_login(struct change_run *run, own_login_fn *fn)
 static void on_rolled_back(void *arg, enum apply_end end, const char *why)
 {
 	struct change_run *run = arg;
+	struct err e = {0};
 
-	if (end == APPLY_DONE && run->lost_own_login && !run->lost_login)
+	if (retired_record_rollback(run->core, &run->c, &run->wave.plan, &e))
+		run_abort(run, &e);
+	else if (end == APPLY_DONE && run->lost_own_login && !run->lost_login)
 		start_own_login(run, on_rollback_verified);
 	else if (end == APPLY_DONE &&
 		 (run->lost_login ||
@@ -575,6 +578,8 @@ static void on_resolved(void *arg, enum apply_end end, const char *why)
 			end == APPLY_FAILED && run->wave.plan.rollback_count
 				? "no rollback step runs twice: finish by hand, then"
 				: "fix that and try again, or repair the host yourself and");
+		run_abort(run, &e);
+	} else if (retired_record_rollback(run->core, &run->c, &run->wave.plan, &e)) {
 		run_abort(run, &e);
 	} else if (run->rollback_to == PROPOSAL_ROLLED_BACK) {
 		compare_services(run, regressions_find, end_resolved);
