@@ -86,6 +86,11 @@ Items
 	While a finding stays bad, an item gets three alarms, and then one an hour. All its
 	items together get ten, and then two an hour.
 
+Applications
+	Of the checks services, containers and compose, the first that finds an application broken
+	reports it. That alarm covers what the others say about the same application, and the drift of its
+	containers, until it is resolved or silenced, and for at most a day.
+
 Recoveries
 	They are confirmed in the same way. The message is silent, and goes only to the
 	channels that got the alarm. Becoming unknown is no recovery: it is an alarm if

@@ -67,13 +67,15 @@ rules:
     say: '"not running: \(.missing | join(", "))"'
 items: |
   def status: .counts | to_entries | map("\(.value) \(.key)") | join(", ");
-  . as {$containers, $retired, $resting} | (.projects | by_name(.directory)) as $directories
+  . as {$containers, $retired, $resting, $missing} | (.projects | by_name(.directory)) as $directories
   | [(.projects[] | .name as $name | {name: (if .name | IN($containers[].name) then "\(.name) (project)" else .name end),
        image: "(whole project)", project: .name,
        hidden: {whole: .directory, files, env_file, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
-     if .counts.restarting > 0 or .counts.dead > 0 then crit(status)
+     if $name | one_of($missing) then crit(status) + {in_summary: true}
+     elif .counts.restarting > 0 or .counts.dead > 0 then crit(status)
      elif .counts.paused > 0 or (.counts.running == null and ($name | one_of($resting) | not)) then warn(status)
      else ok(status) end),
+   (($missing - [.projects[].name])[] | {name: ., image: "(whole project)", project: ., in_summary: true} + crit("has no containers")),
    # The check `containers` gives the same id, so that a container has one row.
    (.containers[] | {name, id: "\($params.name // "")/\(.name)", image, project,
        hidden: {containers: .name, service, directory: $directories[.project // ""]}} +

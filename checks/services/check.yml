@@ -101,17 +101,20 @@ facts: |
   # Follow a service from its proxy to its container, and on to what that needs. Return {at, why} for the first broken link.
   def first_broken($inner; $containers):
     (.backend // .container) as $name | $containers[$name // ""] as $own
-    | [$own.needs // "" | words[] | $containers[.] | select(trouble)][0] as $needed
+    # What it needs may fail for the lack of something else.
+    | ([limit(5; $own | recurse([.needs // "" | words[] | $containers[.] | select(trouble)][0]; . != null))][1:]
+       | map(select(.container_name != $name)) | last) as $needed
+    | ($needed | "\(if .database then "its database \(.container_name)" else "\(.container_name), which it needs," end) \(trouble)") as $lack
     | if $containers[.proxy // ""] | trouble then {at: .proxy, why: "its proxy \(.proxy) \($containers[.proxy] | trouble)"}
+      elif $needed and ($own.state | IN("exited", "restarting")) then
+        {at: $needed.container_name, is_needed: true, why: "\($lack), and its container \($name) \($own | trouble)"}
       elif $own | trouble then {at: $name, why: "its container \($name) \($own | trouble)"}
       elif .has_left and $own then {at: $name, why: "its container \($name) has left the proxy's network"}
       elif .has_left then {at: .proxy, why: "its container \($name) is gone", is_orphan: true}
       elif .is_stopped then {at: $name, why: (if .fault then null else "\($name) does not listen" end)}
       elif $own and .proxy and $inner.state == "ok" and (.answer | IN("HTTP 502", "HTTP 504") or startswith("no answer")) then
         {at: .proxy, why: "its container \($name) answers, but \(.proxy) does not reach it, and may have its old address"}
-      elif $needed and $inner.state != "ok" then {at: $needed.container_name, why: ("its container \($name) is up, and "
-        + (if $needed.database then "its database \($needed.container_name)" else "\($needed.container_name), which it needs," end)
-        + " \($needed | trouble)")}
+      elif $needed and $inner.state != "ok" then {at: $needed.container_name, is_needed: true, why: "its container \($name) is up, and \($lack)"}
       elif $inner.state == "crit" then {at: $name, why: "\(if $own then "its container " else "" end)\($name): \($inner.text)"}
       else {at: $name} end;
 
@@ -131,7 +134,7 @@ facts: |
     | (.upstream != null and .state == "ok" and .indirect != null) as $is_unproven
     | if $is_unproven and .indirect == "login" and ($link.why != null and ($inner.state != null or .has_left or $link.at == .backend))
       then .broken = true | . + crit("only its login answers") else . end
-    | if .state == "crit" then .at = $link.at | .is_orphan = $link.is_orphan | .text = ([.text, $link.why] | join_nonempty("; "))
+    | if .state == "crit" then .at = $link.at | . + ($link | {is_orphan, is_needed}) | .text = ([.text, $link.why] | join_nonempty("; "))
         | .is_stopped = (.is_stopped or $containers[.at // ""].state == "exited")
       elif $is_unproven | not then .
       elif .indirect == "tls" then .ms = null
@@ -141,7 +144,7 @@ facts: |
 
   # A proxy may keep the site of a retired application. nginx then fails at its next start.
   def excuse($retired): (.backend // .was_for) as $name
-    | if .state == "crit" and $retired[$name // ""] then del(.broken, .at) + {is_orphan: true}
+    | if .state == "crit" and $retired[$name // ""] then del(.broken, .at, .is_needed) + {is_orphan: true}
         + suggestion("\($name) was stopped by \($retired[$name])\(if .is_gone then "" else "; remove this site before its proxy restarts" end)")
       else . end;
 
@@ -207,7 +210,7 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last; $period - ($previous.period // 0)),
-          backend, was_for, is_orphan, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, suggested: $suggestions[.name].suggested,
+          backend, was_for, is_orphan, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, is_needed, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
 items: |
@@ -228,7 +231,8 @@ items: |
     | if . // "" | test("^(sshd?|systemd-.*|rpc[a-z-]*|chronyd?|ntp[a-z]*|avahi-daemon|NetworkManager|networking|ifup@.*|dhcpcd|docker|containerd)[.]service$")
       then null else . end;
   def site_file: if .site_file then {site_file} + if .is_orphan and .is_alone then {leftover: "yes"} else {} end else {} end;
-  def links: {owners: application} + if .backend or .was_for then {proxy: (.proxy // .container // .unit)} else {project} end;
+  def links: {owners: application, needed: (if .is_needed then .at else null end)}
+    + if .backend or .was_for then {proxy: (.proxy // .container // .unit)} else {project} end;
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
   | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner

@@ -318,6 +318,12 @@ enum finding_state application_state(const struct application *a)
 	return find_unsaved(a) ? FINDING_SUGGESTION : FINDING_OK;
 }
 
+bool part_only_suffers(const struct application_part *site, const struct application_part *p)
+{
+	return part_value(site, VALUE_NEEDED).len &&
+	       !value_has_word(part_value(site, VALUE_NEEDED), p->item->name);
+}
+
 char *application_summary(const struct application *a)
 {
 	const struct application_part *lead = application_lead(a);
@@ -331,7 +337,7 @@ char *application_summary(const struct application *a)
 	/* A container knows more than a probe does, such as that it ran out of memory. */
 	for (size_t i = 0; lead->type == PART_SITE && i < a->part_count; i++)
 		if (a->parts[i].type == PART_CONTAINER && !is_worse(lead, &a->parts[i]) &&
-			lead->item->state == FINDING_CRIT)
+			lead->item->state == FINDING_CRIT && !part_only_suffers(lead, &a->parts[i]))
 			return xasprintf("%s%s; %s: %s", age, lead->item->text,
 				a->parts[i].item->name, a->parts[i].item->text);
 	if (lead->item->state != FINDING_OK && lead->item->state != FINDING_SUGGESTION)

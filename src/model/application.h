@@ -12,6 +12,8 @@
 
 /* The container or unit through which a site is reached. */
 #define VALUE_PROXY "proxy"
+/* The container that a failing service needs, and that is down. */
+#define VALUE_NEEDED "needed"
 /* The file on the host from which that container reads the site. With VALUE_LEFTOVER, the site's
  * application is gone, and the file has nothing else. */
 #define VALUE_SITE_FILE "site_file"
@@ -80,6 +82,8 @@ const struct application_part *application_part(const struct application *a, enu
 const struct application_part *application_lead(const struct application *a);
 /* It is a suggestion if the application works, but not all of its data is saved. */
 enum finding_state application_state(const struct application *a);
+/* True if the site fails for the lack of a container that it needs, and `p` is another one. */
+bool part_only_suffers(const struct application_part *site, const struct application_part *p);
 /* Name its worst problem, or else its unsaved data, or else what shows that it works. Caller frees.
  */
 char *application_summary(const struct application *a);

@@ -111,7 +111,7 @@ static bool explains_site(const struct application *a, const struct application_
 		return false;
 	for (const struct application_part *s = a->parts; s < a->parts + a->part_count; s++)
 		if (s->type == PART_SITE && s->item->state == FINDING_CRIT &&
-			!s->finding->expired &&
+			!s->finding->expired && !part_only_suffers(s, p) &&
 			p->finding->since_ms <= s->finding->since_ms + p->finding->every_ms)
 			return true;
 	return false;

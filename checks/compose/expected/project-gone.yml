@@ -4,6 +4,9 @@ items:
   - name: home
     state: ok
     text: 3 running
+  - name: shop
+    state: crit
+    text: has no containers
 metrics:
   projects: 1.0
   running: 3.0

@@ -1,5 +1,5 @@
 state: crit
-summary: "dnsmasq:53: from the bastion: no answer to a DNS query; https://wiki.example/: from the bastion: connection timed out; 2 not in the reference, 2 missing: +dnsmasq:53 ok network unit=dnsmasq.service; -dnsmasq:53 ok reachable unit=dnsmasq.service; +https://wiki.example/ untrusted network unit=caddy.service upstream=localhost:7000"
+summary: "dnsmasq:53: from the bastion: no answer to a DNS query; https://wiki.example/: from the bastion: connection timed out"
 diff:
   - "--- refs: services"
   - "+dnsmasq:53 ok network unit=dnsmasq.service"

@@ -1,5 +1,5 @@
 state: crit
-summary: "dnsmasq:53: answers DNS queries, but it does not resolve example.com; http://blog.example:8080/: HTTP 302, but it redirects in a loop or to a port without this site; https://shop.example:8443/: HTTP 200, but the certificate is for another name, and the certificate is not trusted; unbound:53: no longer listens; and 1 more"
+summary: "dnsmasq:53: answers DNS queries, but it does not resolve example.com; http://blog.example:8080/: HTTP 302, but it redirects in a loop or to a port without this site; https://shop.example:8443/: HTTP 200, but the certificate is for another name, and the certificate is not trusted; unbound:53: no longer listens"
 items:
   - {name: "dnsmasq:53", state: "crit", text: "answers DNS queries, but it does not resolve example.com"}
   - {name: "http://blog.example:8080/", state: "crit", text: "HTTP 302, but it redirects in a loop or to a port without this site"}

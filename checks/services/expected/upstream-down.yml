@@ -1,5 +1,5 @@
 state: crit
-summary: "https://shop.example:8443/api/: HTTP 503; nothing listens on localhost:7000; https://wiki.example/: HTTP 502; nothing listens on localhost:7000; http://localhost:7000/: connection refused; app:7000: no longer listens; and 1 more"
+summary: "https://shop.example:8443/api/: HTTP 503; nothing listens on localhost:7000; https://wiki.example/: HTTP 502; nothing listens on localhost:7000; http://localhost:7000/: connection refused; app:7000: no longer listens"
 columns:
   "https://shop.example:8443/api/": {24h: "···········x", unit: "apache2.service"}
   "https://wiki.example/": {24h: "·······■x■■x", unit: "app.service"}

@@ -15,6 +15,7 @@
 #include "base/codec/redact/refuse_secrets.h"
 #include "base/codec/redact/hide_values.h"
 #include "judge/compare/compare.h"
+#include "model/fleet/check.h"
 
 /* A line reference has one entry per line. A line that starts with "#" is a comment. " # except:
  * why" after an entry makes the entry a pattern (fnmatch(3)) for lines that may or may not be
@@ -219,24 +220,40 @@ static void add_diff(struct diff *d, const struct ref_lines *ref, const struct s
 	}
 }
 
-static void add_drift_verdict(struct verdict_list *l, const struct diff *d)
+/* True if the line begins with the name of a crit item. */
+static bool is_told_by_item(const struct verdict_list *l, const char *line)
 {
-	CLEANUP(buf_finish) struct buf text = {0};
-	int named = 0;
+	CLEANUP_FREE char *id = xasprintf("item:%.*s", (int)strcspn(line, " "), line);
 
-	if (d->added)
-		buf_addf(&text, "%d not in the reference", d->added);
-	if (d->removed)
-		buf_addf(&text, "%s%d missing", d->added ? ", " : "", d->removed);
-	for (size_t i = 0; i < d->line_count && named < 3; i++) {
+	for (size_t i = 0; i < l->n; i++)
+		if (l->v[i].state == FINDING_CRIT && str_eq(l->v[i].id, id))
+			return true;
+	return false;
+}
+
+/* The text of a service that fails says all that its lines do, so the summary leaves them out. */
+static void add_drift_verdict(struct verdict_list *l, const struct diff *d, bool of_services)
+{
+	CLEANUP(buf_finish) struct buf text = {0}, lines = {0};
+	int added = 0, removed = 0;
+
+	for (size_t i = 0; i < d->line_count; i++) {
 		enum diff_type type = d->lines[i].type;
 
-		if (type != DIFF_ADDED && type != DIFF_REMOVED)
+		if ((type != DIFF_ADDED && type != DIFF_REMOVED) ||
+			(of_services && is_told_by_item(l, d->lines[i].text)))
 			continue;
-		buf_addf(&text, "%s%c%s", named++ ? "; " : ": ", type == DIFF_ADDED ? '+' : '-',
-			d->lines[i].text);
+		if (added + removed < 3)
+			buf_addf(&lines, "%s%c%s", lines.len ? "; " : ": ",
+				type == DIFF_ADDED ? '+' : '-', d->lines[i].text);
+		added += type == DIFF_ADDED;
+		removed += type == DIFF_REMOVED;
 	}
-	verdict_add(l, FINDING_DRIFT, "diff", "%s", buf_str(&text));
+	if (added)
+		buf_addf(&text, "%d not in the reference", added);
+	if (removed)
+		buf_addf(&text, "%s%d missing", added ? ", " : "", removed);
+	verdict_add(l, FINDING_DRIFT, "diff", "%s%s", buf_str(&text), buf_str(&lines));
 }
 
 void compare_lines(struct verdict_list *l, const struct compare_input *in, const struct doc *live)
@@ -260,7 +277,7 @@ void compare_lines(struct verdict_list *l, const struct compare_input *in, const
 		diff_add(d, DIFF_FILE, 0, 0, title, strlen(title));
 		add_diff(d, &ref, &now);
 		if (d->added || d->removed) {
-			add_drift_verdict(l, d);
+			add_drift_verdict(l, d, str_eq(in->name, SERVICES_CHECK));
 			l->diff = d;
 		} else {
 			diff_free(d);

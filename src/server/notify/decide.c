@@ -448,9 +448,9 @@ static void send_group(struct round *r, struct group *g)
 			.state = p->state,
 			.outage = p->outage,
 			.note = p->rule ? p->alert->note : NULL,
-			.items = items_report(p, r->in->rules->confirm_ms, r->now),
+			.items = items_report(p, r->in),
 			.partly_resolved = is_partly_resolved(p),
-			.change = p->change,
+			.change = problem_change_to_name(p),
 			.after = g->message.silent
 					 ? NULL
 					 : snapshot_change_before(r->in->snap, p->finding),
@@ -546,7 +546,8 @@ static void conclude_alert(struct round *r, const struct problem *p)
 void alerts_decide(
 	struct alert_output *out, struct alert_list *alerts, const struct alert_input *in)
 {
-	struct round r = {.in = in,
+	struct alert_input with_alerts = *in;
+	struct round r = {.in = &with_alerts,
 		.out = out,
 		.now = in->now_ms,
 		.quiet = notify_is_quiet(in->rules, in->minute),
@@ -556,6 +557,7 @@ void alerts_decide(
 	size_t n = 0;
 
 	*out = (struct alert_output){.next_ms = INT64_MAX};
+	with_alerts.alerts = alerts;
 	add_new_alerts(&r, alerts);
 	problems = xcalloc(alerts->n + 1, sizeof *problems);
 	for (size_t i = 0; i < alerts->n; i++) {

@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/mem.h"
+#include "config/notify_rules.h"
 #include "model/finding/cause.h"
 
 #define ITEMS_MAX 100	/* maximum failing items of a finding that are followed */
@@ -54,11 +55,11 @@ static void list_failing(struct strs *names, const struct finding *f, const stru
 		const struct finding_item *item = &f->items[i];
 		const struct alert_item *known =
 			item->state == FINDING_OK ? NULL : find_item(a, item->name);
-		bool drifts = item->state == FINDING_DRIFT && !f->differs &&
-			      !strs_has(&covered, item->name);
+		bool fails = item->state == FINDING_CRIT ||
+			     (item->state == FINDING_DRIFT && !f->differs);
 
 		/* An item that becomes unknown, or only less bad, has not recovered. */
-		if (item->state == FINDING_CRIT || drifts || (known && known->reported))
+		if ((fails && !strs_has(&covered, item->name)) || (known && known->reported))
 			strs_add(names, item->name);
 	}
 	while (names->n < ITEMS_MAX && cause_next(&at, &c))
@@ -129,18 +130,22 @@ static void add_name(struct buf *list, const char *label, const char *name)
 }
 
 /* A summary has room for only a few items. List the other crit items, or return NULL. */
-static char *list_unnamed(const struct finding *f)
+static char *list_unnamed(const struct finding *f, const struct alert_input *in)
 {
+	CLEANUP(strs_finish) struct strs covered = {0};
 	struct buf list = {0};
 
+	problem_list_covered(&covered, in, f);
 	for (size_t i = 0; f->summary && i < f->item_count; i++)
-		if (f->items[i].state == FINDING_CRIT && !strstr(f->summary, f->items[i].name))
+		if (f->items[i].state == FINDING_CRIT && !strstr(f->summary, f->items[i].name) &&
+			!strs_has(&covered, f->items[i].name))
 			add_name(&list, "crit: ", f->items[i].name);
 	return list.data;
 }
 
-char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms)
+char *items_report(const struct problem *p, const struct alert_input *in)
 {
+	int64_t confirm_ms = in->rules->confirm_ms, now_ms = in->now_ms;
 	CLEANUP(buf_finish) struct buf failed = {0}, recovered = {0};
 	struct alert *a = p->alert;
 	bool same_state = p->state == a->reported;
@@ -162,7 +167,7 @@ char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms)
 	if (failed.len)
 		spend(&per_finding, &a->budget_ms, now_ms);
 	if (a->reported == FINDING_OK)
-		return list_unnamed(p->finding);
+		return list_unnamed(p->finding, in);
 	if (!failed.len && !recovered.len)
 		return NULL;
 	return xasprintf("%s%s%s", buf_str(&failed), failed.len && recovered.len ? "; " : "",

@@ -11,6 +11,6 @@
 /* Update the alert's items from the finding, and set p->items to what can be reported. */
 void items_follow(struct problem *p, const struct alert_input *in);
 /* Note that a message reports the problem. Return a remark on its items, or NULL. Caller frees. */
-char *items_report(const struct problem *p, int64_t confirm_ms, int64_t now_ms);
+char *items_report(const struct problem *p, const struct alert_input *in);
 
 #endif

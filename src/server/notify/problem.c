@@ -12,7 +12,8 @@
 #include "model/guests.h"
 #include "model/outage.h"
 
-#define COVER_MS (24 * 3600000) /* for how long an alarm covers drift */
+#define VALUE_LINK "container"	/* of a service that fails: its first broken link */
+#define COVER_MS (24 * 3600000) /* for how long an alarm covers other problems */
 
 bool problem_is_emergency(const struct problem *p)
 {
@@ -114,43 +115,139 @@ static const struct notify_rule *find_rule(
 	return rule;
 }
 
-/* True if the application is broken, and that has been an alarm for less than a day. */
-static bool has_alarm(const struct alert_input *in, const struct application *a)
+/* ---- one alarm for an application ---- */
+
+static bool has_value(const struct finding_item *item, const char *name)
+{
+	return values_get(item->values, name, &(struct value){0});
+}
+
+/* True if the item's alarm has gone out, and its recovery has not. */
+static bool is_reported(
+	const struct alert_input *in, const struct finding *f, const struct finding_item *item)
+{
+	for (const struct alert *a = in->alerts->v; a && a < in->alerts->v + in->alerts->n; a++) {
+		if (a->reported != FINDING_CRIT || !str_eq(a->host, f->host) ||
+			!str_eq(a->check, f->check))
+			continue;
+		for (size_t i = 0; i < a->item_count; i++)
+			if (a->items[i].reported && str_eq(a->items[i].name, item->name))
+				return true;
+	}
+	return false;
+}
+
+/* True if the item has been an alarm for less than a day, and is at least as bad as `state`. It
+ * still counts while its recovery is being confirmed, because other checks notice that later. */
+static bool has_alarm(const struct alert_input *in, const struct finding *f,
+	const struct finding_item *item, enum finding_state state)
+{
+	bool counts = !f->expired && !f->silenced && in->now_ms - f->since_ms < COVER_MS;
+
+	if (item->state == FINDING_OK)
+		return counts && is_reported(in, f, item);
+	return counts && (item->state == FINDING_CRIT || item->state == state) &&
+	       find_rule(in, snapshot_host(in->snap, f->host), f)->urgency > URGENCY_BRIEFING;
+}
+
+/* True if the item is a part of the application that can be broken. */
+static bool is_process_of(const struct application *a, const struct finding_item *item)
 {
 	for (size_t i = 0; i < a->part_count && a->parts[i].type <= PART_UNIT; i++) {
-		const struct finding *f = a->parts[i].finding;
-
-		if (a->parts[i].item->state == FINDING_CRIT && f->state == FINDING_CRIT &&
-			!f->expired && !f->silenced && in->now_ms - f->since_ms < COVER_MS &&
-			find_rule(in, a->host, f)->urgency > URGENCY_BRIEFING)
+		if (a->parts[i].item == item)
 			return true;
+		for (size_t k = 0; k < a->parts[i].twin_count; k++)
+			if (a->parts[i].twins[k] == item)
+				return true;
 	}
+	return false;
+}
+
+/* The checks that judge an application. The first that fails reports it: a probe names the first
+ * broken link, and a container knows more than its project. */
+static const char *const speakers[] = {SERVICES_CHECK, "containers", "compose", NULL};
+
+static size_t rank_of(const struct finding *f)
+{
+	size_t rank = 0;
+
+	while (speakers[rank] && !str_eq(speakers[rank], f->check))
+		rank++;
+	return rank;
+}
+
+/* True if the alarm of `other`, an item of the finding g, makes that of the item of f needless. */
+static bool may_cover(const struct finding *g, const struct finding_item *other,
+	const struct finding *f, const struct finding_item *item)
+{
+	if (item->state == FINDING_DRIFT)
+		return other->state != FINDING_DRIFT;
+	if (g == f) /* several services with the same broken link */
+		return !rank_of(f) && has_value(item, VALUE_IN_SUMMARY) &&
+		       !has_value(other, VALUE_IN_SUMMARY) && other->state == FINDING_CRIT;
+	return rank_of(g) < rank_of(f) && item->state != FINDING_UNKNOWN;
+}
+
+/* A container that is gone is no part of its application, but its sites still name it. */
+static const struct application *application_of_item(
+	const struct applications *all, const struct finding *f, const struct finding_item *item)
+{
+	const struct application *a = application_with(all, f->check, item->name);
+
+	for (size_t i = 0; !a && i < all->n; i++)
+		if (strs_has(&all->v[i].members, item->name))
+			a = &all->v[i];
+	return a;
+}
+
+static bool is_covered(const struct alert_input *in, const struct applications *all,
+	const struct finding *f, const struct finding_item *item)
+{
+	const struct application *a = application_of_item(all, f, item);
+	const struct finding *first = a ? &in->snap->findings[a->host->first_finding] : NULL;
+
+	for (const struct finding *g = first; a && g < first + a->host->finding_count; g++)
+		for (size_t i = 0; i < g->item_count; i++) {
+			const struct finding_item *other = &g->items[i];
+
+			if ((is_process_of(a, other) ||
+				    value_has_word(
+					    values_find(other->values, VALUE_LINK), item->name)) &&
+				may_cover(g, other, f, item) &&
+				has_alarm(in, g, other, item->state))
+				return true;
+		}
 	return false;
 }
 
 bool problem_list_covered(struct strs *out, const struct alert_input *in, const struct finding *f)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
-	bool is_whole = !f->rules_fired;
+	bool is_whole = true, covers_rule = false;
 	struct cause c;
 
-	if (f->state != FINDING_DRIFT || !f->item_count)
+	if (!finding_state_is_problem(f->state) || !f->item_count ||
+		(f->state != FINDING_DRIFT && !speakers[rank_of(f)]))
 		return false;
 	applications_of(&all, in->snap, snapshot_host(in->snap, f->host));
 	for (const struct finding_item *item = f->items; item < f->items + f->item_count; item++) {
-		const struct application *a = item->state == FINDING_DRIFT
-						      ? application_with(&all, f->check, item->name)
-						      : NULL;
-
-		if (a && has_alarm(in, a))
+		if (!finding_state_is_problem(item->state))
+			continue;
+		if (is_covered(in, &all, f, item)) {
 			strs_add(out, item->name);
-		else if (finding_state_is_problem(item->state))
+			covers_rule |=
+				item->state != FINDING_DRIFT && has_value(item, VALUE_IN_SUMMARY);
+		} else {
 			is_whole = false;
+		}
 	}
 	for (const char *at = f->causes; cause_next(&at, &c);)
-		is_whole &= cause_is_about(&c, out);
-	return is_whole && out->n;
+		if (!str_eq(c.mark, CAUSE_RULE))
+			is_whole &= cause_is_about(&c, out);
+	return is_whole && out->n && f->rules_fired <= covers_rule;
 }
+
+/* ---- the problem as a whole ---- */
 
 static bool is_explained(const struct alert_input *in, const struct finding *f)
 {
@@ -251,4 +348,13 @@ const struct expected_change *problem_expected_change(
 			newest = c;
 	}
 	return newest;
+}
+
+const struct expected_change *problem_change_to_name(const struct problem *p)
+{
+	const struct expected_change *c = p->change;
+
+	if (c && c->approver && !c->check && p->state == FINDING_DRIFT && !p->finding->after_change)
+		return NULL;
+	return c;
 }

@@ -16,6 +16,7 @@ struct alert_input {
 	const struct snapshot *snap;
 	const struct notify_rules *rules;
 	const struct strs *channels;
+	const struct alert_list *alerts;	/* alerts_decide sets this */
 	const struct expected_change *expected; /* expected changes, sorted by host and end time */
 	size_t expected_count;
 	int64_t now_ms;
@@ -43,9 +44,9 @@ struct problem {
 /* Gather the facts for alerting on a finding. Set `reaches_nothing` if all hosts are down. */
 struct problem problem_describe(const struct alert_input *in, bool reaches_nothing, struct alert *a,
 	const struct snap_host *h, const struct finding *f);
-/* The alarm of a broken application covers the drift of its containers, for at most a day, and not
- * while it is silenced. List those items of the finding, and return true if it has no other
- * problem. */
+/* The alarm of a broken application covers what other checks say about its containers, and their
+ * drift: for at most a day, and not while it is silenced. List those items of the finding, and
+ * return true if it has no other problem. */
 bool problem_list_covered(struct strs *out, const struct alert_input *in, const struct finding *f);
 bool problem_is_emergency(const struct problem *p);
 bool problem_may_alarm(const struct problem *p);
@@ -53,5 +54,8 @@ enum trend problem_trend(const struct problem *p);
 /* Return the newest change that was in progress when the finding got worse, or NULL. */
 const struct expected_change *problem_expected_change(
 	const struct alert_input *in, const struct alert *a);
+/* Return p->change if a message may name it, or NULL. A proposal that runs programs delays all
+ * alarms of its host, but is named for drift only if the store blames it too. */
+const struct expected_change *problem_change_to_name(const struct problem *p);
 
 #endif

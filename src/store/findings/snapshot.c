@@ -163,13 +163,15 @@ static int read_details(struct db *d, struct snapshot *s, size_t count, struct e
 #define HOST_FINDINGS "SELECT " FINDING_COLS " FROM finding j WHERE host=?1 AND held=0"
 
 static const char all_findings[] = HOST_FINDINGS " ORDER BY check_name";
-/* Select a host's findings that are not ok, have an alert, or tell which guest or node it is.
- * instr() is faster than a subquery. */
+/* Select a host's findings that are not ok, have an alert, or tell which guest or node it is, or
+ * which project a failing container belongs to. instr() is faster than a subquery. */
 static const char problems[] = HOST_FINDINGS
 	" AND (state<>'ok' OR instr((SELECT ','||group_concat(check_name)||','"
 	" FROM alert WHERE host=?1), ','||check_name||',')"
 	" OR check_name IN ('quorum', '" GUESTS_CHECK "') OR (check_name='" COVERAGE_CHECK "'"
-	" AND (SELECT guest FROM host WHERE name=?1) IS NOT NULL)) ORDER BY check_name";
+	" AND (SELECT guest FROM host WHERE name=?1) IS NOT NULL)"
+	" OR (check_name='compose' AND EXISTS (SELECT 1 FROM finding"
+	"  WHERE host=?1 AND check_name='containers' AND state<>'ok'))) ORDER BY check_name";
 
 static struct finding *add_finding(struct snapshot *s, const struct snap_check *check)
 {

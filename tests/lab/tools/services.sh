@@ -146,7 +146,7 @@ turns services 'systemctl stop app' 'systemctl start app; until_true 30 listens 
 	crit 'shop.example:8443/api/: HTTP 503; nothing listens on localhost:7000.*wiki.example/: HTTP 502'
 turns services 'certificate shop.example -1' 'certificate shop.example 30' crit 'the certificate has expired'
 turns services 'certificate other.example 30' 'certificate shop.example 30' crit 'the certificate is for another name'
-turns services 'edit_caddy s/#admin/admin/' 'edit_caddy s/^admin/#admin/' crit '^crit caddy:2019: no longer listens; 1 missing'
+turns services 'edit_caddy s/#admin/admin/' 'edit_caddy s/^admin/#admin/' crit '^crit caddy:2019: no longer listens'
 turns services 'edit_nginx s/#return/return/' 'edit_nginx s/^return/#return/' crit '8080/: HTTP 302, but it redirects in a loop.*index.php: HTTP 302, but it redirects in a loop'
 turns services 'systemctl stop "php*-fpm.service"' 'systemctl start --all "php*-fpm.service"' crit 'blog.example:8080/: HTTP 502'
 turns services 'echo bye >/srv/www/index.html' 'echo hello >/srv/www/index.html' crit 'without the expected text'
