@@ -100,8 +100,9 @@ ok: '"enough file handles left"'  # 4. the summary if no rule fired
 
 *detect*
 	How *opsdeck host enrol* finds out that a host needs the check. If one of the
-	*paths* exists, it proposes the first tag of *applies*. For *script*, see FINDING
-	PARAMS.
+	*paths* exists, it proposes the first tag of *applies*. *units* names the services and
+	sockets of the program. If the host has some of them, and none is enabled or running, the
+	paths do not count. For *script*, see FINDING PARAMS.
 
 *params*, *commands*, *logs*
 	See the sections below.
@@ -536,8 +537,10 @@ reason}.
 $params
 	The host's params, with their defaults. $params.opsdeck_logins lists the logins
 	that opsdeck uses on the host, and $params.opsdeck_hosts the names and addresses of
-	all hosts. $params.opsdeck_unchosen has {name, tag, paths} for each check that the host
-	could have; in a check that uses it, all such paths are appended to the first command.
+	all hosts. $params.opsdeck_unchosen has {name, tag, paths, units} for each check that the host
+	could have; in a check that uses it, all such paths are appended to the first command,
+	and the units to the command named units.
+	$params.opsdeck_checkouts has the checkouts in the facts of the check compose-commits.
 	$params.opsdeck_wording has the texts of the compose step's refusals, by code.
 	$params.opsdeck_retired has {id, at, containers} for the last changes that stopped or removed containers.
 	$params.opsdeck_excepted names the items that have an exception without an end, and

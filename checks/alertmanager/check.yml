@@ -55,4 +55,5 @@ metrics:
   - {name: active, unit: count, value: '.alerts | map(select(.suppressed | not)) | length'}
   - {name: suppressed, unit: count, value: '.alerts | map(select(.suppressed)) | length'}
   - {name: peers, unit: count, value: '.cluster.peers | arrays | length'}
-detect: {paths: [/usr/bin/prometheus-alertmanager, /usr/local/bin/alertmanager, /opt/alertmanager/alertmanager]}
+detect: {paths: [/usr/bin/prometheus-alertmanager, /usr/local/bin/alertmanager, /opt/alertmanager/alertmanager],
+  units: [prometheus-alertmanager.service, alertmanager.service]}

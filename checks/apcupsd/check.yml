@@ -7,7 +7,7 @@ list: 2
 roles: [independent]
 applies: {tags: [apcupsd]}
 every: 60s
-detect: {paths: [/usr/sbin/apcaccess, /sbin/apcaccess]}
+detect: {paths: [/usr/sbin/apcaccess, /sbin/apcaccess], units: [apcupsd.service]}
 params:
   ups_charge: {type: number, unit: percent, default: 30, help: the lowest acceptable charge of the battery}
   ups_load: {type: number, unit: percent, default: 80, help: the highest acceptable load}

@@ -128,4 +128,4 @@ ok: >
 metrics:
   - {name: channels, unit: count, value: .channels}
   - {name: calls, unit: count, value: .calls}
-detect: {paths: [/usr/sbin/asterisk]}
+detect: {paths: [/usr/sbin/asterisk], units: [asterisk.service]}

@@ -84,3 +84,4 @@ metrics:
   - {name: events, unit: count, value: '.report["Number of events"] | num'}
 detect:
   paths: [/usr/sbin/auditctl]
+  units: [auditd.service]

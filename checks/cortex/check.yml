@@ -48,4 +48,4 @@ items: |
    ObsoleteResponders: "some enabled responders are no longer in the catalogue"} as $texts
   | [.alerts[] | {name: .} + warn($texts[.] // "Cortex raises this alert")]
 ok: '"Cortex \(.version) answers"'
-detect: {paths: [/opt/cortex/bin/cortex]}
+detect: {paths: [/opt/cortex/bin/cortex], units: [cortex.service]}

@@ -17,13 +17,22 @@ commands:
     optional: true
     exits: [0, 1, 2]
     read: {type: lines, empty: true}
+  # Here it appends their units.
+  units:
+    argv: [/usr/bin/systemctl, show, -p, "Id,LoadState,ActiveState,UnitFileState", --]
+    optional: true
+    exits: any
+    read: {type: fields, separator: "=", blocks: true, empty: true}
 facts: |
+  ([.units.value[]? | select(.Id and .LoadState != "not-found")
+    | {key: .Id, value: ((.UnitFileState | IN("disabled", "masked")) and (.ActiveState | IN("inactive", "failed")))}] | from_entries) as $is_off
+  | def is_off: [$is_off[.units[]?] | values] | unique == [true];
   (.paths.value | list) as $found
   # "/etc/cron.d/backup:restic"
   | ([.jobs.value[]? | split(":") | select(length == 2) | {key: .[1], value: .[0]}] | from_entries) as $jobs
   # Like the enrolment, take a tag if at least half of its checks find something.
   | {read: ($found | holds("/")),
-     tags: [$params.opsdeck_unchosen | list | group_by(.tag)[] | map(.found = [.paths[] | select(IN($found[]))][0])
+     tags: [$params.opsdeck_unchosen | list | group_by(.tag)[] | map(.found = [select(is_off | not).paths[] | select(IN($found[]))][0])
        | select((map(select(.found)) | length) * 2 >= length) | map(select(.found))[0] | {check: .name, path: ($jobs[.name] // .found)}]}
 rules:
   - {when: .read | not, state: unknown, say: '"ls did not list the paths"'}

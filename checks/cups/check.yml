@@ -56,4 +56,4 @@ metrics:
   - {name: printers, unit: count, value: .printers | length}
   - {name: jobs, unit: count, value: .jobs | length}
 valid_until: '.limit as $limit | [.jobs[].since + $limit + 1] | next_time($now; 86400)'
-detect: {paths: [/usr/sbin/cupsd]}
+detect: {paths: [/usr/sbin/cupsd], units: [cups.service, cups.socket]}

@@ -77,4 +77,5 @@ ok: >
   [(.zones[] | (.servers | length | count_text("name server"; "name servers")) as $servers
     | "\(.name): serial \(.serials | map(tostring) | join(", ")) on \($servers)"),
    (.records | select(. != []) | "\(length | count_text("record"; "records")) as expected")] | join("; ")
-detect: {paths: [/usr/sbin/named, /usr/sbin/nsd, /usr/sbin/knotd, /usr/sbin/pdns_server]}
+detect: {paths: [/usr/sbin/named, /usr/sbin/nsd, /usr/sbin/knotd, /usr/sbin/pdns_server],
+  units: [named.service, nsd.service, knot.service, pdns.service]}

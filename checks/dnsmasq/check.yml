@@ -81,4 +81,4 @@ metrics:
   - {name: leases, unit: count, value: .leases | arrays | length}
   - {name: failed, unit: count, value: .servers | by_name(.failed)}
 # Not the program, which libvirt and LXC install too.
-detect: {paths: [/usr/lib/systemd/system/dnsmasq.service, /etc/init.d/dnsmasq], script: detect.sh}
+detect: {paths: [/usr/lib/systemd/system/dnsmasq.service, /etc/init.d/dnsmasq], script: detect.sh, units: [dnsmasq.service]}

@@ -95,4 +95,5 @@ metrics:
   - {name: nodes, unit: count, value: .cluster.number_of_nodes}
   - {name: pending_tasks, unit: count, value: .cluster.number_of_pending_tasks}
   - {name: disk, unit: ratio, full: 1, value: .disks | by_name(.used)}
-detect: {paths: [/usr/share/elasticsearch/bin/elasticsearch, /usr/share/opensearch/bin/opensearch]}
+detect: {paths: [/usr/share/elasticsearch/bin/elasticsearch, /usr/share/opensearch/bin/opensearch],
+  units: [elasticsearch.service, opensearch.service]}

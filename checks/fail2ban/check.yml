@@ -71,3 +71,4 @@ metrics:
   - {name: failed, unit: count, value: .failed}
 detect:
   paths: [/usr/bin/fail2ban-client]
+  units: [fail2ban.service]

@@ -50,11 +50,15 @@ facts: |
   # True if opsdeck has made the commits that are not pushed, as far as the log shows them.
   def has_only_updates: ((.ahead | num) // 0) as $ahead
     | [.["commit\(range(1; [$ahead, 20] | min + 1))"] // "" | words[2]] | unique == ["opsdeck:"];
+  # The check compose-commits proposes the new commits of these checkouts, so to be behind is no problem.
+  [$params.opsdeck_checkouts[]? | select((.head or (.is_examined | not)) and (.obstacle // .error) == null).name] as $proposed
+  | def is_behind: .behind > 0 or (.latest != null and .latest != .head and .latest != .tracked);
   {repos: [.["compare", "compare-owned"].each[]? | select(.value != null)
      | {name, wanted: .item.branch, dirty: .item.dirty, upstream: "\(.item.remote)/\(.item.branch)"}
        + (.value | {branch, head, tracked, latest, error, ahead: (.ahead | num), behind: (.behind | num),
            changes: (.changes | num), shared: (.changes == "shared")}
-          + if has_only_updates then {only_updates: true} else {} end)]} as $facts
+          + if has_only_updates then {only_updates: true} else {} end)
+     | if (.name | one_of($proposed)) and .ahead == 0 and .latest != "none" and is_behind then .is_proposed = true else . end]} as $facts
   | ($previous.repos | list | by_name(.head)) as $heads
   # A commit has the time at which it was made. If it came later, as by a pull, that is an event of its own.
   | [.["compare", "compare-owned"].each[]? | select(.value.head) | .name as $name | .value
@@ -67,7 +71,8 @@ facts: |
   | $facts + {hidden: ($events | events(100))}
 items: |
   def commits: count_text("commit"; "commits");
-  [.repos[] | {name} + if (.changes == null and (.shared | not)) or (.latest // .error) == null then unknown("the output is incomplete")
+  [.repos[] | if .is_proposed then .behind = 0 | .head = (.latest // .head) else . end
+   | {name} + if (.changes == null and (.shared | not)) or (.latest // .error) == null then unknown("the output is incomplete")
      elif .head == "none" and .tracked == "none" then warn("has no commits yet")
      elif .latest == "none" then warn("the remote has no branch \(.wanted)")
      elif .latest != null and .latest != .head and .latest != .tracked then
@@ -82,8 +87,11 @@ items: |
      elif .changes > 0 and (.dirty | not) then
        warn("\(.changes | count_text("changed file"; "changed files")) not committed")
      elif .latest == null then unknown("cannot ask the remote: \(.error)")
+     elif .is_proposed then ok("\(.wanted) has new commits, which come as a proposal")
      elif .shared then ok("up to date with \(.wanted); files are not compared, since other accounts can write to it")
      else ok("up to date with \(.wanted)") end]
-ok: '"\(.repos | length | count_text("repository"; "repositories")) up to date"'
+ok: >
+  "\(.repos | length | count_text("repository"; "repositories")) up to date"
+  + if any(.repos[]; .is_proposed) then ", except for commits that come as a proposal" else "" end
 metrics:
   - {name: changes, unit: count, value: .repos | by_name(.changes)}

@@ -64,4 +64,5 @@ ok: >
   "healthy: \([.checks[].name] | join(", "))" +
   if .search.works then ", repository search"
   else "; reading the database is not checked: that needs a token in gitea_curl" end
-detect: {paths: [/usr/local/bin/gitea, /usr/bin/gitea, /usr/local/bin/forgejo, /usr/bin/forgejo]}
+detect: {paths: [/usr/local/bin/gitea, /usr/bin/gitea, /usr/local/bin/forgejo, /usr/bin/forgejo],
+  units: [gitea.service, forgejo.service]}

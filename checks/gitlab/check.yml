@@ -55,4 +55,4 @@ items: |
   [(.failure | named("gitlab")),
    (.parts[] | {name, in_summary: true} + if .status == "ok" then ok("ok") else crit(.status) end)]
 ok: '"ready: \([.parts[].check | rtrimstr("_check")] | unique | join(", "))"'
-detect: {paths: [/opt/gitlab/bin/gitlab-ctl]}
+detect: {paths: [/opt/gitlab/bin/gitlab-ctl], units: [gitlab-runsvdir.service]}

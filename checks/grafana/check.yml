@@ -59,4 +59,4 @@ ok: >
    (.rules | values | "no critical or warning alerts from \(length | count_text("rule"; "rules"))")] | join(", ")
 metrics:
   - {name: firing, unit: count, value: '.rules | map(select(.state == "firing")) | length'}
-detect: {paths: [/usr/sbin/grafana-server, /usr/share/grafana/bin/grafana]}
+detect: {paths: [/usr/sbin/grafana-server, /usr/share/grafana/bin/grafana], units: [grafana-server.service]}

@@ -82,4 +82,4 @@ metrics:
   - {name: hosts_down, unit: count, value: .counts.num_hosts_down}
   - {name: services_problem, unit: count, value: .counts.num_services_problem}
   - {name: services_ok, unit: count, value: .counts.num_services_ok}
-detect: {paths: [/usr/sbin/icinga2]}
+detect: {paths: [/usr/sbin/icinga2], units: [icinga2.service]}

@@ -51,4 +51,4 @@ rules:
     say: '"the startup wizard is unfinished: anybody who opens it becomes administrator"'
 items: '[.failure | named("jellyfin")]'
 ok: '"healthy, version \(.version // "unknown")"'
-detect: {paths: [/usr/lib/jellyfin/bin/jellyfin, /usr/bin/jellyfin]}
+detect: {paths: [/usr/lib/jellyfin/bin/jellyfin, /usr/bin/jellyfin], units: [jellyfin.service]}

@@ -81,4 +81,4 @@ ok: >
 metrics:
   - {name: used, unit: ratio, full: 1, value: .used}
   - {name: free, unit: bytes, value: .free}
-detect: {paths: [/usr/local/bin/minio, /usr/bin/minio]}
+detect: {paths: [/usr/local/bin/minio, /usr/bin/minio], units: [minio.service]}

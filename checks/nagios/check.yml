@@ -57,4 +57,4 @@ metrics:
   - {name: services_problem, unit: count, value: '.services | map(select(.level != "ok")) | length'}
   - {name: services_ok, unit: count, value: '.services | map(select(.level == "ok")) | length'}
 valid_until: '[.created + 301] | next_time($now; 300)'
-detect: {paths: [/usr/sbin/nagios4, /usr/local/nagios/bin/nagios]}
+detect: {paths: [/usr/sbin/nagios4, /usr/local/nagios/bin/nagios], units: [nagios4.service, nagios.service]}

@@ -50,4 +50,4 @@ ok: '"no alarms raised\(if .normal then " (\(.normal) are normal)" else "" end)"
 metrics:
   - {name: critical, unit: count, value: '.raised | map(select(.status == "CRITICAL")) | length'}
   - {name: warning, unit: count, value: '.raised | map(select(.status == "WARNING")) | length'}
-detect: {paths: [/usr/sbin/netdata, /opt/netdata/bin/netdata]}
+detect: {paths: [/usr/sbin/netdata, /opt/netdata/bin/netdata], units: [netdata.service]}

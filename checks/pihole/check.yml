@@ -141,4 +141,4 @@ metrics:
   - {name: domains, unit: count, value: 'if .domains < 0 then null else .domains end'}
   - {name: gravity, unit: seconds, value: $now - .updated}
 valid_until: '[.updated + $params.pihole_gravity_days * 86400 + 1, .messages[].ends] | next_time($now; 86400)'
-detect: {paths: [/usr/local/bin/pihole]}
+detect: {paths: [/usr/local/bin/pihole], units: [pihole-FTL.service]}

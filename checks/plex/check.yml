@@ -56,4 +56,4 @@ items: '[.failure | named("plex")]'
 ok: >
   "running, version \(.version)" +
   if .libraries == null then "" else ", \(.libraries | length | count_text("library"; "libraries"))" end
-detect: {paths: ["/usr/lib/plexmediaserver/Plex Media Server"]}
+detect: {paths: ["/usr/lib/plexmediaserver/Plex Media Server"], units: [plexmediaserver.service]}

@@ -78,4 +78,4 @@ metrics:
   - {name: pending, unit: count, value: '.alerts | map(select(.state == "pending")) | length'}
   - {name: targets, unit: count, value: '.targets | arrays | length'}
   - {name: targets_down, unit: count, value: '.targets | map(select(.health == "down")) | length'}
-detect: {paths: [/usr/bin/prometheus, /usr/local/bin/prometheus, /opt/prometheus/prometheus]}
+detect: {paths: [/usr/bin/prometheus, /usr/local/bin/prometheus, /opt/prometheus/prometheus], units: [prometheus.service]}

@@ -66,4 +66,4 @@ ok: >
   ["answers" + if .api.code == 401 then ", login required" else "" end,
    if .debug == null then null else "its own health check passes" end,
    if .harbor == null then null else "Harbor is healthy" end] | join_nonempty("; ")
-detect: {paths: [/usr/bin/docker-registry]}
+detect: {paths: [/usr/bin/docker-registry], units: [docker-registry.service]}

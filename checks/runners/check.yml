@@ -92,4 +92,5 @@ ok: >
    (.servers[] | "\(.name): \(.runners | length | count_text("runner"; "runners"))")] | join_nonempty("; ")
 metrics:
   - {name: online, unit: count, value: '.servers | by_name([.runners[] | select(.state == "online")] | length)'}
-detect: {paths: [/usr/bin/gitlab-runner, /usr/local/bin/act_runner, /usr/bin/forgejo-runner]}
+detect: {paths: [/usr/bin/gitlab-runner, /usr/local/bin/act_runner, /usr/bin/forgejo-runner],
+  units: [gitlab-runner.service, act_runner.service, forgejo-runner.service]}

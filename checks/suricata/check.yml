@@ -81,4 +81,4 @@ metrics:
   - {name: packets, unit: count, value: .packets}
   - {name: alerts, unit: count, value: .alerts | length}
 valid_until: '[.newest + .silence + 1, .alerts[].at + .minutes * 60 + 1 | select(. > $now)] | min // ($now + 300)'
-detect: {paths: [/usr/bin/suricata]}
+detect: {paths: [/usr/bin/suricata], units: [suricata.service]}

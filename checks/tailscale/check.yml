@@ -110,4 +110,4 @@ metrics:
 valid_until: >
   (.days * 86400) as $soon
   | [.self, .wanted[].node | .expires | values | ., . - $soon + 1] | next_time($now; 86400)
-detect: {paths: [/usr/bin/tailscale]}
+detect: {paths: [/usr/bin/tailscale], units: [tailscaled.service]}

@@ -58,4 +58,4 @@ items: |
      else {state: ({ok: "ok", checking: "ok", warning: "warn"}[$status] // "crit"), text: $status} end]
   + [.schema[] | {name: "schema \(.name)"} + warn(.error)]
 ok: '"TheHive \(.version) is \(.health)"'
-detect: {paths: [/opt/thehive/bin/thehive]}
+detect: {paths: [/opt/thehive/bin/thehive], units: [thehive.service]}

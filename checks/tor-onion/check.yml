@@ -73,4 +73,4 @@ items: |
 ok: '"\([.services, .fetched | length] | max | count_text("service"; "services")) reachable"'
 metrics:
   - {name: introductions, unit: count, value: '[.services[].circuits] | add'}
-detect: {paths: [/usr/bin/tor, /usr/sbin/tor]}
+detect: {paths: [/usr/bin/tor, /usr/sbin/tor], units: [tor.service, tor@default.service]}

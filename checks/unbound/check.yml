@@ -58,4 +58,4 @@ metrics:
   - {name: hits, unit: ratio, value: .hits / .queries}
   - {name: recursion, unit: seconds, value: .recursion}
   - {name: dropped, unit: count, value: .dropped}
-detect: {paths: [/usr/sbin/unbound]}
+detect: {paths: [/usr/sbin/unbound], units: [unbound.service]}

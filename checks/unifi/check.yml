@@ -53,4 +53,4 @@ items: '[.failure | named("Network application")]'
 ok: >
   [(.device | select(. != null) | "\(.Model) connected, firmware \(.Version)"),
    (.application | select(. != null) | "Network application up, \(.server_version)")] | join("; ")
-detect: {paths: [/usr/bin/mca-cli-op, /usr/lib/unifi]}
+detect: {paths: [/usr/bin/mca-cli-op, /usr/lib/unifi], units: [unifi.service]}

@@ -57,4 +57,4 @@ ok: >
 metrics:
   - {name: agents, unit: count, value: .agents | length}
   - {name: active, unit: count, value: '[.agents[]? | select(.status == "active")] | length'}
-detect: {paths: [/var/ossec/bin/agent_control]}
+detect: {paths: [/var/ossec/bin/agent_control], units: [wazuh-manager.service]}

@@ -51,4 +51,4 @@ metrics:
   - {name: alerts, unit: count, value: .alerts | length}
   - {name: max_level, unit: count, value: '.alerts | map(.level) | max // 0'}
 valid_until: '[.alerts[].at + .minutes * 60 + 1] | next_time($now; 3600)'
-detect: {paths: [/var/ossec/bin/agent_control]}
+detect: {paths: [/var/ossec/bin/agent_control], units: [wazuh-manager.service]}

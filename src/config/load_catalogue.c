@@ -150,6 +150,17 @@ static void add_detect_paths(struct strs *argv, const struct catalogue *all)
 				strs_add(argv, c->detect_paths.v[i]);
 }
 
+static void add_detect_units(struct check *to, const struct catalogue *all)
+{
+	for (size_t i = 0; i < to->command_count; i++) {
+		struct check_command *cmd = &to->commands[i];
+
+		for (size_t k = 0; str_eq(cmd->name, "units") && !cmd->sudo && k < all->check_count;
+			k++)
+			strs_merge(&cmd->argv, &all->checks[k].detect_units);
+	}
+}
+
 int loading_checks(struct loading *l, struct err *e)
 {
 	const struct estate_source shipped = {.read = estate_dir_read,
@@ -165,8 +176,10 @@ int loading_checks(struct loading *l, struct err *e)
 	arr_sort(c->checks, c->check_count, sizeof *c->checks, by_name);
 	for (size_t i = 0; i < c->check_count; i++)
 		if (c->checks[i].uses_unchosen && c->checks[i].command_count &&
-			!c->checks[i].commands->sudo)
+			!c->checks[i].commands->sudo) {
 			add_detect_paths(&c->checks[i].commands->argv, c);
+			add_detect_units(&c->checks[i], c);
+		}
 	return 0;
 }
 

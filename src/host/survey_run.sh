@@ -19,6 +19,15 @@ find_paths() {
 	done
 }
 
+# find_units UNIT...: report each one that systemd knows. It is off if it is neither enabled nor running.
+find_units() {
+	systemctl show -p Id,LoadState,ActiveState,UnitFileState -- "$@" 2>/dev/null | awk -v RS= '
+		!/LoadState=not-found/ && match($0, /Id=[^\n]+/) {
+			is_off = /UnitFileState=(disabled|masked)/ && /ActiveState=(inactive|failed)/
+			print "opsdeck:unit " (is_off ? "off " : "on ") substr($0, RSTART + 3, RLENGTH - 3)
+		}'
+}
+
 # Report the address from which this login comes.
 tell_origin() {
 	if [ -n "${SSH_CONNECTION-}" ]; then

@@ -20,6 +20,9 @@ prepare_hosts()
 {
 	printf '%s\n' services: "$(web app 8081 'environment: [TZ=UTC]')" "$(web admin 8082 'env_file: admin.env')" |
 		on docker1 sh -ec 'umask 022; mkdir /srv/shop; cd /srv/shop; cat >compose.yaml; echo A=1 >admin.env; docker compose --progress quiet up -d'
+	# A program that is installed, but whose service is off.
+	on docker1 install /dev/null /usr/bin/prometheus
+	on docker1 install -m 644 /dev/stdin /etc/systemd/system/prometheus.service <<<$'[Service]\nExecStart=/usr/bin/prometheus\n[Install]\nWantedBy=multi-user.target'
 }
 
 problems()
@@ -37,6 +40,15 @@ all_is_normal()
 
 enrol_as_offered
 all_is_normal "the enrolment"
+lacks "$(ops_git show main:fleet.yml)" prometheus "the checks of the host"
+
+say "what a rollback removes is not missed"
+id=$(propose "{title: t, reason: r, steps: [{host: $host, path: /srv/paste, do: directory}, {host: $host, $(project /srv/paste "$(web app 8085)")},
+	{host: $host, $(up /srv/paste)}], verify: [{check: containers, host: $host, stays: 1s}, {command: [/usr/bin/false], host: $host, within: 1s}]}")
+review "$id"
+said=$(approve_reviewed "$id" "$host as myself" 2>&1) || true
+same "$(proposal_state "$id")" rolled-back "the new project ($said)"
+all_is_normal "a rollback"
 
 say "an edit that is not deployed is drift"
 with_permit 'file: /srv/shop/compose.yaml, edit: [{old: "TZ=UTC", new: "TZ=Asia/Tokyo"}]'

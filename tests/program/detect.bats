@@ -25,6 +25,16 @@ setup()
 	is "$(finds btrfs '/dev/sda2[/@home] /home' '/dev/sda2[/@] /' '/dev/sdb /srv')" 'btrfs /,btrfs /srv'
 }
 
+@test "a unit is off only if it is neither enabled nor running" {
+	unit() { printf 'Id=%s\nLoadState=%s\nActiveState=%s\nUnitFileState=%s\n\n' "$@"; }
+	{
+		unit a loaded inactive disabled && unit b masked inactive masked && unit c loaded active disabled
+		unit d loaded failed enabled && unit e not-found inactive ''
+	} >"$tmp/output"
+	said=$({ cat "$src/src/host/survey_run.sh" && echo "systemctl() { cat $tmp/output; }; find_units a"; } | sh)
+	is "$(sed 's/^opsdeck:unit //' <<<"$said" | paste -sd ,)" 'off a,off b,on c,on d'
+}
+
 @test "mdraid finds the arrays" {
 	is "$(finds mdraid 'Personalities : [raid1]' 'md0 : active raid1 sda1[0]' 'unused devices: <none>')" 'md_arrays md0'
 }

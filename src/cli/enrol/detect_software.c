@@ -188,6 +188,37 @@ static void list_wanted_paths(struct strs *out, const struct catalogue *all)
 	}
 }
 
+static void ask_for_units(struct buf *script, const struct catalogue *all)
+{
+	CLEANUP(strs_finish) struct strs units = {0};
+
+	for (size_t i = 0; i < all->check_count; i++)
+		strs_merge(&units, &all->checks[i].detect_units);
+	if (!units.n)
+		return;
+	buf_adds(script, "\nfind_units ");
+	shell_quote_argv(script, &units);
+}
+
+static bool has_any(const struct strs *list, const struct strs *wanted)
+{
+	for (size_t i = 0; i < wanted->n; i++)
+		if (strs_has(list, wanted->v[i]))
+			return true;
+	return false;
+}
+
+static void take_units(struct enrol_host *h, const struct catalogue *all, const struct buf *output)
+{
+	CLEANUP(strs_finish) struct strs on = {0}, off = {0};
+
+	enrol_take_lines(&on, output, PREFIX "unit on ");
+	enrol_take_lines(&off, output, PREFIX "unit off ");
+	for (const struct check *c = all->checks; c && c < all->checks + all->check_count; c++)
+		if (has_any(&off, &c->detect_units) && !has_any(&on, &c->detect_units))
+			strs_add(&h->found_off, c->name);
+}
+
 static void find_paths(struct enrol *en, struct enrol_host *h)
 {
 	CLEANUP(strs_finish) struct strs wanted = {0}, reported = {0}, origin = {0};
@@ -196,8 +227,10 @@ static void find_paths(struct enrol *en, struct enrol_host *h)
 	list_wanted_paths(&wanted, en->clone.accepted->catalogue);
 	buf_addf(&script, "%stell_origin\nfind_paths ", runner);
 	shell_quote_argv(&script, &wanted);
+	ask_for_units(&script, en->clone.accepted->catalogue);
 	if (enrol_run_script(en, h, buf_str(&script), false, &output))
 		return;
+	take_units(h, en->clone.accepted->catalogue, &output);
 	enrol_take_lines(&origin, &output, PREFIX "origin ");
 	str_set(&h->origin, origin.n && h->machine ? origin.v[0] : NULL);
 	/* The host's answer is untrusted, so take only the paths that were asked for. */

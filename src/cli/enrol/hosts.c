@@ -44,6 +44,7 @@ void enrol_finish(struct enrol *en)
 
 		free(h->name);
 		strs_finish(&h->found_paths);
+		strs_finish(&h->found_off);
 		free(h->origin);
 		doc_free(h->found_params);
 		doc_free(h->route);

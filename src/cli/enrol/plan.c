@@ -112,6 +112,7 @@ static void plan_checks(const struct enrol *en, struct enrol_host *h)
 	struct scan_plan p;
 
 	doc_set_strs(answer, "paths", &h->found_paths);
+	doc_set_strs(answer, "off", &h->found_off);
 	doc_set(answer, "checks", doc_copy(h->found_params));
 	scan_plan_make(&p, en->clone.accepted->catalogue, h->host, answer, &h->former_tags);
 	host_check_tags(&tags, h->host);

@@ -36,6 +36,7 @@ struct enrol_host {
 	struct strs found_lines;  /* boundary lines that the host suggested */
 	char *boundary;		  /* the planned boundary; NULL if the host gets no runner */
 	struct strs found_paths;  /* paths that checks look for and that exist on the host */
+	struct strs found_off;	  /* checks whose service is neither enabled nor running */
 	struct doc *found_params; /* detected, untrusted params: {CHECK: {PARAM: VALUE}} */
 	/* The paths of configuration that proxies mount, each "open", "closed" or "writable". */
 	struct strmap found_mounted;

@@ -106,10 +106,13 @@ static bool was_surveyed(const struct planner *t, const struct check *c)
 }
 
 /* Return the first of the check's detection paths that exists on the host (borrowed), or "" if only
- * the detection script found something, or else NULL. */
+ * the detection script found something, or else NULL. Paths do not count if the service is off. */
 static const char *existing_path(const struct planner *t, const struct check *c)
 {
-	for (size_t i = 0; i < c->detect_paths.n; i++)
+	CLEANUP(strs_finish) struct strs off = {0};
+
+	doc_strs(&off, doc_get(t->answer, "off"));
+	for (size_t i = 0; !strs_has(&off, c->name) && i < c->detect_paths.n; i++)
 		if (strs_has(&t->paths, c->detect_paths.v[i]))
 			return c->detect_paths.v[i];
 	return was_surveyed(t, c) ? "" : NULL;

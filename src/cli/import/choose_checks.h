@@ -51,9 +51,9 @@ struct scan_plan {
 /* Return the program that a check's command requires, or NULL. The result is borrowed. */
 const char *detect_program(const struct check_command *cmd);
 
-/* Choose a host's tags and params from what was detected: `answer` is {paths: [PATH], checks:
- * {CHECK: {PARAM: VALUE}}}. Tags that the host once had (`former`) are not added again. The caller
- * finishes *out. */
+/* Choose a host's tags and params from what was detected: `answer` is {paths: [PATH], off: [CHECK],
+ * checks: {CHECK: {PARAM: VALUE}}}. Tags that the host once had (`former`) are not added again. The
+ * caller finishes *out. */
 void scan_plan_make(struct scan_plan *out, const struct catalogue *c, const struct host *h,
 	const struct doc *answer, const struct strs *former);
 void scan_plan_finish(struct scan_plan *p);

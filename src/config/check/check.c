@@ -29,7 +29,7 @@ const char *const check_keys_applies[] = {"tags", "groups", NULL};
 const char *const check_keys_rule[] = {"when", "state", "say", NULL};
 const char *const check_keys_metric[] = {"name", "unit", "value", "full", NULL};
 const char *const check_keys_baseline[] = {"type", "from", "root", "follows", NULL};
-const char *const check_keys_detect[] = {"paths", "script", NULL};
+const char *const check_keys_detect[] = {"paths", "units", "script", NULL};
 
 int check_read_roles(const struct load *l, const struct doc *top, unsigned *roles)
 {
@@ -230,6 +230,14 @@ static int read_judgement(struct check_reader *r, const struct doc *top)
 
 #define PATHS_MAX 16
 
+static bool is_unit_name(const char *s)
+{
+	return *s != '-' &&
+	       !s[strspn(
+		       s, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.@-")] &&
+	       (str_ends(s, ".service") || str_ends(s, ".socket"));
+}
+
 static int read_detect(struct check_reader *r, const struct doc *top)
 {
 	const struct doc *d = doc_get(top, "detect");
@@ -238,6 +246,10 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 		.max = 1024,
 		.ok = path_is_clean_absolute,
 		.want = "a clean absolute path"};
+	struct load_text unit = {.key = "units",
+		.max = 128,
+		.ok = is_unit_name,
+		.want = "the full name of a service or socket"};
 	struct buf text = {0};
 
 	if (!d)
@@ -245,6 +257,7 @@ static int read_detect(struct check_reader *r, const struct doc *top)
 	if (doc_only_keys(d, r->l.name, "detect", check_keys_detect, r->l.e))
 		return -1;
 	if (load_texts(&r->l, d, "detect", &path, true, &r->c->detect_paths) ||
+		load_texts(&r->l, d, "detect", &unit, true, &r->c->detect_units) ||
 		(doc_get(d, "script") && check_read_script(r, d, "detect", &r->c->detect_script)))
 		return -1;
 	if (r->c->detect_script && r->c->command_count && r->c->commands[0].script) {
@@ -389,6 +402,7 @@ int check_read(struct check *out, const char *check_name, const char *text, size
 	out->uses_retired = strstr(out->body, "$params.opsdeck_retired");
 	out->uses_excepted = strstr(out->body, "$params.opsdeck_excepted");
 	out->uses_wording = strstr(out->body, "$params.opsdeck_wording");
+	out->uses_checkouts = strstr(out->body, "$params.opsdeck_checkouts");
 	out->uses_unchosen = strstr(out->body, "$params.opsdeck_unchosen");
 	sha256_hex(digest, buf_str(&r.hashed), r.hashed.len);
 	out->digest = xstrdup(digest);

@@ -72,6 +72,7 @@ void check_finish(struct check *c)
 	free(c->body);
 	free(c->params);
 	strs_finish(&c->detect_paths);
+	strs_finish(&c->detect_units);
 	free(c->detect_script);
 	free(c->source);
 	free(c->digest);

@@ -127,7 +127,9 @@ struct check {
 	bool uses_retired;	  /* true if the check asks which containers changes have stopped */
 	bool uses_wording;	  /* true if the check words refusals of the compose step */
 	bool uses_unchosen;	  /* true if the check looks for checks that the host lacks */
+	bool uses_checkouts;	  /* true if the check asks whose new commits are proposed */
 	struct strs detect_paths; /* a host with one of these paths needs this check */
+	struct strs detect_units; /* but not if its service, under one of these names, is off */
 	char *detect_script; /* a script that detects the check's parameters on a host; or NULL */
 	bool shipped;	     /* true if the check comes with opsdeck, not from the ops repo */
 	char *source;	     /* path for messages: "checks/sudoers/check.yml" */

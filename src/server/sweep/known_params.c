@@ -17,6 +17,7 @@
 #include "config/check/argv.h"
 #include "config/estate.h"
 #include "server/state/snapshot.h"
+#include "store/read.h"
 #include "store/write.h"
 
 char *known_params(const struct server_core *core, const struct host *host, const char *release)
@@ -53,6 +54,7 @@ static struct doc *unchosen_checks(const struct catalogue *all, const struct hos
 		doc_set_str(d, "name", c->name);
 		doc_set_str(d, "tag", c->tags.v[0]);
 		doc_set_strs(d, "paths", &c->detect_paths);
+		doc_set_strs(d, "units", &c->detect_units);
 	}
 	return list;
 }
@@ -134,6 +136,18 @@ static struct doc *compose_wording(const struct catalogue *c)
 	return texts;
 }
 
+/* The checkouts that the check compose-commits has found on the host; none without a result. */
+static struct doc *compose_checkouts(struct server_core *core, const char *host)
+{
+	CLEANUP(finding_finish) struct finding f = {0};
+	CLEANUP(doc_freep) struct doc *facts = NULL;
+
+	if (!reader_finding(core->reader, host, "compose-commits", &f, NULL) &&
+		f.state == FINDING_OK)
+		facts = json_parse(f.facts);
+	return doc_get(facts, "checkouts") ? doc_copy(doc_get(facts, "checkouts")) : doc_new_list();
+}
+
 char *known_params_for(
 	struct server_core *core, const struct host *host, const struct check *c, const char *usual)
 {
@@ -146,7 +160,8 @@ char *known_params_for(
 
 	if (!in ||
 		!(failed || retired || uses_guest || c->uses_hosts || c->uses_unchosen ||
-			c->uses_excepted || c->uses_wording || c->baseline == BASELINE_TREE) ||
+			c->uses_excepted || c->uses_wording || c->uses_checkouts ||
+			c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
 		return NULL;
 	if (c->baseline == BASELINE_TREE)
@@ -161,6 +176,8 @@ char *known_params_for(
 	}
 	if (retired)
 		doc_set(params, "opsdeck_retired", json_parse(retired));
+	if (c->uses_checkouts)
+		doc_set(params, "opsdeck_checkouts", compose_checkouts(core, host->name));
 	if (c->uses_hosts)
 		doc_set(params, "opsdeck_hosts", host_names(in->fleet));
 	if (uses_guest) {

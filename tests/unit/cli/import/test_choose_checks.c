@@ -121,6 +121,7 @@ static void proposes_what_a_path_speaks_for(void **state)
 	expect(f, "{\"paths\": [\"/c\", \"/d\"]}", "linux", "{}", "");
 	expect(f, "{\"paths\": [\"/c\"]}", "linux", "{}", ""); /* a small system */
 	assert_int_equal(f->p.add_without.n, 2);
+	expect(f, "{\"paths\": [\"/c\", \"/d\"], \"off\": [\"cron\", \"disk\"]}", "", "{}", "");
 	expect(f, "{\"paths\": [\"/nothing\", 5, null]}", "", "{}", "");
 	expect(f, SMART("[\"/dev/sda\"]"), "smart", "{\"disks\":[\"/dev/sda\"]}", "");
 	strs_add(&f->h.tags, "smart");

@@ -683,16 +683,21 @@ static void show_shop(struct night *n, const char *result, const char *const *di
 #define SHOP(n, result, ...)                                                                       \
 	show_shop(n, result, (const char *const[]){__VA_ARGS__ __VA_OPT__(, ) NULL})
 
-static void start_shop(struct night *n)
+static void show_services(struct night *n)
 {
 	static const char *const scripts[] = {"probe", "sockets", "sites", "flat_settings",
 		"traefik", "containers", "trials", "greetings", "pages", "links", "host", "bastion",
 		NULL};
 
 	show(n, "web", "services", "site-retired");
-	show(n, "web", "compose-drift", "fine");
 	for (const char *const *name = scripts; *name; name++)
 		scratch_write(n->dir, text(n, "checks/services/%s.pl", *name), "1;\n");
+}
+
+static void start_shop(struct night *n)
+{
+	show_services(n);
+	show(n, "web", "compose-drift", "fine");
 	scratch_write(n->dir, "ops/refs/web/services",
 		"http://shop.example/ ok loopback container=shop\n");
 	SHOP(n, "answered");
@@ -791,6 +796,164 @@ static void an_alarm_covers_no_line_about_another_item(void **state)
 	assert_string_equal(sent(n, "title"), "crit: services on web\ndrift: units on web\n");
 }
 
+/* ---- a project behind a proxy, whose web server and worker exit without their database ---- */
+
+static void show_containers(struct night *n, const char *db, const char *app, const char *other)
+{
+	scratch_write(n->dir, "web/containers.docker.out",
+		text(n,
+			"CONTAINER ID   IMAGE   STATUS                          PORTS    NAMES\n"
+			"a1             app     %-32s80/tcp   shop\n"
+			"a2             app     %-32s80/tcp   worker\n"
+			"a3             redis   %-32s81/tcp   db\n"
+			"a4             app     %-32s80/tcp   other\n",
+			app, app, db, other));
+}
+
+static void show_project(struct night *n, const char *status, const char *db, const char *app)
+{
+	const char *member = "{\"Project\": \"shop\", \"ExitCode\": 0, \"Name\"";
+
+	scratch_write(n->dir, "web/compose.projects.out",
+		text(n, "[{\"Name\": \"shop\", \"Status\": \"%s\", \"ConfigFiles\": \"/s/c.yml\"}]",
+			status));
+	scratch_write(n->dir, "web/compose.containers@shop.rc", "0");
+	scratch_write(n->dir, "web/compose.containers@shop.out",
+		text(n,
+			"%s: \"shop\", \"State\": \"%s\"}\n%s: \"worker\", \"State\": \"%s\"}\n"
+			"%s: \"db\", \"State\": \"%s\"}\n",
+			member, app, member, app, member, db));
+}
+
+static void show_site(struct night *n, const char *db, const char *app, bool listens)
+{
+	bool works = str_eq(db, "running");
+	const char *result = works ? "\"result\": \"answered\", \"text\": \"HTTP 200\""
+				   : "\"result\": \"error\", \"text\": \"HTTP 502\"";
+	const char *port =
+		"{\"name\": \"shop:80/inside\", \"container\": \"shop\", \"project\": \"shop\", "
+		"\"result\": \"answered\", \"text\": \"HTTP 200\"}\n";
+
+	scratch_write(n->dir, "web/services.host.out",
+		text(n,
+			"{\"name\": \"http://shop.example/\", \"container\": \"caddy\", "
+			"\"proxy\": \"caddy\", \"backend\": \"shop\", %s}\n%s"
+			"{\"container_name\": \"shop\", \"state\": \"%s\", \"needs\": \"db\"}\n"
+			"{\"container_name\": \"db\", \"state\": \"%s\", \"database\": \"1\"}\n",
+			result, listens ? port : "", app, db));
+}
+
+#define UP "Up 3 days"
+#define LOOPS "Restarting (1) 5 seconds ago"
+#define STOPPED "Exited (0) 1 minute ago"
+
+static void stop_database(struct night *n)
+{
+	show(n, "web", "containers", "service-stopped");
+	scratch_write(n->dir, "checks/containers/usage.sh", "true\n");
+	show(n, "web", "compose", "down-by-hand");
+	show_services(n);
+	scratch_write(n->dir, "ops/refs/web/services",
+		"http://shop.example/ ok loopback container=caddy\n"
+		"shop:80/inside ok loopback container=shop project=shop\n");
+	show_containers(n, UP, UP, UP);
+	show_project(n, "running(3)", "running", "running");
+	show_site(n, "running", "running", true);
+	START(n, "web: tags: [linux, compose, containers], params: {compose_projects: [shop]}");
+	run_until(n, AT(1, 1));
+	show_containers(n, STOPPED, LOOPS, UP);
+	show_project(n, "exited(1), restarting(2)", "exited", "restarting");
+	show_site(n, "exited", "restarting", false);
+}
+
+static void a_stopped_database_is_one_alarm(void **state)
+{
+	struct night *n = *state;
+
+	stop_database(n);
+	run_until(n, AT(1, 12));
+	assert_string_equal(sent(n, "text"),
+		"services on web: crit for 2m: http://shop.example/: HTTP 502; its database db has "
+		"stopped, and its container shop keeps restarting\n\n");
+	/* In a restart loop, the port comes and goes. */
+	show_site(n, "exited", "restarting", true);
+	run_until(n, AT(1, 16));
+	show_site(n, "exited", "restarting", false);
+	run_until(n, AT(1, 20));
+	/* The other checks notice the recovery later. */
+	show_site(n, "running", "running", true);
+	show_project(n, "running(3)", "running", "running");
+	run_until(n, AT(1, 24));
+	show_containers(n, UP, UP, UP);
+	run_until(n, AT(1, 32));
+	assert_string_equal(sent(n, "title"), "crit: services on web\nresolved: services on web\n");
+}
+
+static void an_alarm_covers_no_other_application(void **state)
+{
+	struct night *n = *state;
+
+	stop_database(n);
+	run_until(n, AT(1, 6));
+	show_containers(n, STOPPED, LOOPS, LOOPS);
+	run_until(n, AT(1, 12));
+	assert_string_equal(sent(n, "title"), "crit: services on web\ncrit: containers on web\n");
+}
+
+static void containers_that_fail_after_their_site_is_back_are_an_alarm(void **state)
+{
+	struct night *n = *state;
+
+	stop_database(n);
+	run_until(n, AT(1, 6));
+	show_site(n, "running", "running", true);
+	run_until(n, AT(1, 18));
+	assert_string_equal(sent(n, "title"),
+		"crit: services on web\nresolved: services on web\ncrit: containers on web\n");
+}
+
+static void drift_names_no_change_that_is_not_blamed(void **state)
+{
+	struct night *n = *state;
+	char host[] = "web", cause[] = "P-1, upgrade all", approver[] = "max";
+	struct expected_change window = {.host = host,
+		.cause = cause,
+		.approver = approver,
+		.from_ms = AT(1, 0),
+		.until_ms = AT(1, 8)};
+
+	start_shop(n);
+	OK(n, store_expect(n->core->store, &window, &n->e));
+	SHOP(n, "answered", "shop");
+	run_until(n, AT(1, 12));
+	assert_said(n, "shop: differs from its files");
+	assert_null(strstr(sent(n, "text"), "P-1"));
+}
+
+static void a_push_that_becomes_a_proposal_is_no_alarm(void **state)
+{
+	struct night *n = *state;
+
+	scratch_write(n->dir, "checks/git-behind/compare.sh", "true\n");
+	show(n, "web", "compose-commits", "up-to-date");
+	scratch_write(n->dir, "web/compose-commits.checkouts.out",
+		"{\"directory\": \"/srv/app\", \"lines\": [\"head a67d611\", \"behind 0\"]}\n");
+	for (const char *const *host = (const char *const[]){"web", "web2", NULL}; *host; host++) {
+		const char *stem = text(n, "%s/git-behind.compare@%%2Fsrv%%2Fapp", *host);
+
+		show(n, *host, "git-behind", NULL);
+		scratch_write(n->dir, text(n, "%s.rc", stem), "0");
+		scratch_write(n->dir, text(n, "%s.out", stem),
+			"branch: main\nhead: a\ntracked: a\nahead: 0\nbehind: 0\nchanges: "
+			"0\nlatest: b\n");
+	}
+	START(n, "web: tags: [git, compose], params: {git_repos: [/srv/app]}",
+		"web2: tags: [git], params: {git_repos: [/srv/app]}");
+	run_until(n, AT(1, 8));
+	assert_string_equal(sent(n, "title"), "warn: git-behind on web2\n");
+	assert_said(n, "the remote has commits");
+}
+
 static int setup(void **state)
 {
 	struct night *n = *state = xcalloc(1, sizeof *n);
@@ -845,6 +1008,11 @@ int main(int argc, char **argv)
 		T(a_silenced_alarm_covers_no_drift),
 		T(an_alarm_covers_drift_for_a_day),
 		T(an_alarm_covers_no_line_about_another_item),
+		T(a_stopped_database_is_one_alarm),
+		T(an_alarm_covers_no_other_application),
+		T(containers_that_fail_after_their_site_is_back_are_an_alarm),
+		T(drift_names_no_change_that_is_not_blamed),
+		T(a_push_that_becomes_a_proposal_is_no_alarm),
 	};
 
 	if (argc > 1 && !strcmp(argv[1], "worker"))
