@@ -5,7 +5,7 @@
 . "$(dirname -- "$0")/offered.sh" "$@"
 
 all_hosts+=(web1)
-checks=(files ports services units containers container-rights compose compose-drift compose-files)
+checks=(files ports services units containers container-rights compose compose-drift compose-files prometheus)
 
 # web SERVICE PORT [MORE]: a line of a compose file.
 web()
@@ -48,6 +48,7 @@ id=$(propose "{title: t, reason: r, steps: [{host: $host, path: /srv/paste, do: 
 review "$id"
 said=$(approve_reviewed "$id" "$host as myself" 2>&1) || true
 same "$(proposal_state "$id")" rolled-back "the new project ($said)"
+lacks "$said" undone= "the outcome"
 all_is_normal "a rollback"
 
 say "an edit that is not deployed is drift"

@@ -370,13 +370,14 @@ shipped()
 	{
 		sed -n '/^print_undone()/,/^}/p' "$src/steps/compose.sh"
 		echo "containers() { echo 'wiki wiki running'; echo 'paste paste running'; }"
-		echo "do_undo() { echo 'wiki wiki running' >\"\$dir/before\"; print_undone; cp $tmp/old $tmp/a/docker; }"
+		echo "do_undo() { echo 'wiki wiki running' >\"\$dir/before\"; echo result uncopied=/data; print_undone; cp $tmp/old $tmp/a/docker; }"
 	} >>"$tmp/data/steps/compose.sh"
 	sweep
 	# A sweep has seen the new container while the change was tested.
 	row a2 app 'Up 2 minutes' 80/tcp paste >>"$tmp/a/docker"
 	sweep
 	change rolled-back "$(down app:80)" '{compose: /srv/paste, host: a, do: up}'
+	lacks "$said" undone=
 	sweep
 	has "$("$opsdeck" status --all a containers)" "1 container, none unhealthy"
 

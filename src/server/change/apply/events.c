@@ -403,10 +403,17 @@ static void end_with_output(struct apply *a, const struct event_type *event,
 	 * one. */
 	if (!str_eq(event->name, "evidence")) {
 		CLEANUP_FREE char *uncut = output_text(a, raw, HELD_OUTPUT_MAX);
-		CLEANUP_FREE char *result = cut_result(s, uncut);
+		/* The undo of a Compose step has several results, which add up. */
+		bool has_more =
+			str_eq(event->name, "undo") && str_starts(s->words, TYPE_COMPOSE " ");
 
-		free(cut_result(s, output));
-		store_result(a, s, result);
+		do {
+			CLEANUP_FREE char *result = cut_result(s, uncut);
+
+			free(cut_result(s, output));
+			store_result(a, s, result);
+			has_more &= result != NULL;
+		} while (has_more);
 	}
 	end_step(a, failed ? "failed" : "ok", output, is_held, status_line);
 }
