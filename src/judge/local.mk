@@ -4,6 +4,7 @@ libcore_a_SOURCES += \
 	src/judge/compare/apply_exceptions.c src/judge/compare/apply_exceptions.h \
 	src/judge/compare/explain.c \
 	src/judge/compare/drift_in_lines.c \
+	src/judge/compare/pages.c src/judge/compare/pages.h \
 	src/judge/compare/parts.c src/judge/compare/parts.h \
 	src/judge/compare/program.c \
 	src/judge/compare/command_status.c \

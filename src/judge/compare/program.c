@@ -9,6 +9,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
+#include "judge/compare/pages.h"
 #include "judge/jq/program.h"
 #include "judge/updates/plan.h"
 
@@ -18,8 +19,8 @@ const char compare_prelude[] =
 
 struct program_vars compare_vars(const struct compare_input *in)
 {
-	static const struct program_function functions[] = {
-		{"plan_packages", plan_packages}, {"plan_images", plan_images}, {0}};
+	static const struct program_function functions[] = {{"plan_packages", plan_packages},
+		{"plan_images", plan_images}, {"compare_pages", pages_damage}, {0}};
 
 	return (struct program_vars){.now_s = in->now_ms / 1000,
 		.params = in->params,

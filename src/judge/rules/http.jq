@@ -24,3 +24,6 @@ def curl_failure: .exit as $e
     elif $e == 6 then unknown("its host name cannot be resolved")
     elif $e == 60 then unknown("its certificate is not trusted: add cacert to the curl config file")
     else unknown(.value.error // "curl ended with \($e)" | .[:160]) end;
+
+# The comparison of pages is C: see judge/compare/pages.h.
+def compare_pages: ["compare_pages", .] | debug | input;

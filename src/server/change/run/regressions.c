@@ -21,6 +21,7 @@
 #include "config/proposal/proposal.h"
 #include "config/references.h"
 #include "io/ssh/ssh.h"
+#include "judge/compare/pages.h"
 #include "model/finding/cause.h"
 #include "model/finding/values.h"
 #include "model/guests.h"
