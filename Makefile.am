@@ -49,7 +49,7 @@ include $(top_srcdir)/tests/bench/local.mk
 EMBEDDED := $(shell cd $(srcdir) && find src -name '*.sh' -o -name '*.sql' -o -name '*.txt' -o -name '*.py' -o -name '*.pl')
 # These scripts of checks are also installed on hosts, as parts of helpers.
 EMBEDDED += checks/git-behind/compare.sh checks/services/probe.pl checks/services/sockets.pl checks/services/sites.pl \
-	checks/services/flat_settings.pl checks/services/traefik.pl
+	checks/services/flat_settings.pl checks/services/traefik.pl checks/services/containers.pl checks/services/pages.pl
 %.sh.inc: %.sh
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && sed -e '/^[[:blank:]]*# shellcheck /d' \
 		-e '/^# embed: verbatim$$/,$$!{s/^[[:blank:]]*//;/^#/d;/^$$/d;}' -e '/^# embed: /d' \
@@ -86,7 +86,7 @@ EXTRA_DIST += debian
 nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/limits.md docs/measurements.md \
 	docs/security.md docs/tutorial.md \
 	docs/guide/agent.md docs/guide/applications.md docs/guide/agent-alarms.md docs/guide/auto-repairs.md docs/guide/auto-updates.md \
-	docs/guide/backup-tests.md docs/guide/change.md docs/guide/checks.md docs/guide/cluster-settings.md \
+	docs/guide/backup-tests.md docs/guide/drills.md docs/guide/change.md docs/guide/checks.md docs/guide/cluster-settings.md \
 	docs/guide/cluster-upgrade.md docs/guide/cockpit.md docs/guide/coverage.md docs/guide/dns.md \
 	docs/guide/drift.md docs/guide/dumps.md docs/guide/guest-backups.md docs/guide/guests.md \
 	docs/guide/hardening.md docs/guide/hosts.md docs/guide/images.md docs/guide/checkouts.md docs/guide/jobs.md docs/guide/keys.md \

@@ -625,6 +625,10 @@ keep_failure(SERVICE; FAILURES), known_failures(UNSEEN)
 plan_packages, plan_images
 	Turn available versions into offers; see OFFERS.
 
+compare_pages, is_drill
+	The first takes {before, after}, two lists of the page records of the check services, and gives {damaged}, a
+	text for each damaged service. The second is true for the name of a container that a drill has started.
+
 step_words($params.opsdeck_wording)
 	The sentence for a fact of the compose step. Any other text stays as it is.
 

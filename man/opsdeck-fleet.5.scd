@@ -295,6 +295,40 @@ The Backups pane has a row for each problem, and one for each host. If a host ha
 repositories, its row has the ages of the one that has waited longest, and Enter opens them all. A review
 names the backup of the data that a change touches by its path, Compose project, container or database.
 
+# DRILLS
+
+The tag drills turns on the check of that name. Within drill_hours, the host starts the drill of a running
+Compose project whose last one is 30 days old. A drill that was interrupted, or has restored no data, is repeated
+after 20 hours. The step *drill* asks for one at any time. The host needs systemd, iptables, mkfs.ext4 and loop devices.
+
+The copy of a container has the image, command, variables and health check that the live one runs with. It has no
+ports, devices, added rights, labels or restart policy, and no path of the host. A service is left out if it is
+privileged, shares the host's processes, or has a socket, a system directory or a device other than a GPU.
+
+Each mount comes from the newest snapshot that has it; see BACKUP COVERAGE. A read-only mount that no backup has is
+copied from the live container if it is smaller than 100 MB. Logs, caches and the data of Redis may be missing.
+A mount within another is restored apart from it. If the repository's account is not root, all files of a mount get the
+owner of its top.
+
+A dump is a file that is named like one, was piped into the backup, or is in a declared directory of dumps. It is at most
+35 days old. It belongs to the project whose name is in its path, or whose directory has it. If the server's files are in no
+backup either, other dumps are tried, but cannot make the drill fail. SQLite's files are found by the endings .db, .db3, .sqlite
+and .sqlite3. Other databases count only as files.
+
+The drill counts up to a million rows of each table on the live server, with the login in its container's variables.
+It requests the front page of each port that may speak HTTP, with what a browser would load. It fails if:
+
+- a writable mount with files from before the backup is in no backup, or a tenth of its files or bytes is missing;
+- a dump is empty, or lacks its last line;
+- pg_amcheck, CHECK TABLE or SQLite's quick_check finds damage;
+- a table that has not changed since the backup is missing, or has less than half of at least ten rows;
+- most tables that have rows are empty in the copy;
+- a container ends, or does not open its ports or become healthy within five minutes;
+- a page is damaged; see WHAT WORKED BEFORE in *opsdeck-proposal*(5).
+
+In the last two cases it is "not testable" instead, if the copy lacks a service, a right or a mount of the live project,
+or if a variable names a container of another project.
+
 # GUESTS
 
 opsdeck matches a host with a Proxmox guest by its MAC address, or by its configured IP address if the

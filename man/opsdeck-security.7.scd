@@ -490,6 +490,19 @@ The check reports the names of databases and their tables, of three files that t
 a volume lacks, of a _.pxarexclude_, and of a directory in a snapshot that seems to be a
 copy of the data. The names of other files stay on the host.
 
+## Drills
+
+No key chooses what a drill restores or runs, or its limits. The read key lets a drill begin that is due. The apply key
+can ask for one only with a permit, or a line of the boundary.
+
+The copy runs the live image with data from the backup, so whoever can forge a backup may get code to run in it, with the
+project's secrets. Its network has no address of the host, and firewall rules drop what is sent there. The drill ends if
+they are removed. Its mounts are on a file system of their own, without devices and set-ID programs, and none is
+reached through a link. It shares the host's kernel, as the live container does.
+
+A drill reports counts, the names of mounts, dumps and tables, and of each front page the title and the paths that it
+loads. Its log stays on the host.
+
 ## Restores
 
 A restore runs in namespaces where only its new directory is writable. No link in that

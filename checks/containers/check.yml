@@ -129,7 +129,7 @@ facts: |
        (.podman.value[]? | list[] | {id: .Id, name: .Names[0], state: .State, status: .Status, code: .ExitCode,
          engine: "podman", restarts: .Restarts, kept: (.AutoRemove == false), listens: ((.Ports | length) > 0),
          up: .StartedAt, image: .Image, project: (.Labels | project)}),
-       (.docker.value[]? | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
+       (.docker.value[]? | select(.NAMES | is_drill | not) | {id: .["CONTAINER ID"], name: .NAMES, state: (.STATUS | docker_state), status: .STATUS,
          code: (.STATUS | split("(")[1] // "" | split(")")[0] | num), listens: ((.PORTS | length) > 0),
          image: .IMAGE})
        | .id as $id | $inspected[.name] as $details | $before[$id] as $before

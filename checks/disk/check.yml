@@ -34,7 +34,7 @@ facts: |
   def ignored: .type as $type | (["devtmpfs", "ramfs", "efivarfs", "squashfs", "erofs", "iso9660", "udf",
       "fuse.squashfuse", "fuse.squashfuse_ll", "fuse.snapfuse"] | . - [$type] != .)
     or (($type == "overlay" or $type == "fuse.fuse-overlayfs") and .mount != "/")
-    or (.mount | startswith("/run/host/") or startswith("/run/credentials/") or startswith("/proc/") or startswith("/sys/")
+    or (.mount | startswith("/run/host/") or . == "/run/opsdeck-drill" or startswith("/run/credentials/") or startswith("/proc/") or startswith("/sys/")
       or startswith("/snap/") or startswith("/tmp/.mount_") or contains("/.zfs/snapshot/")
       or ((startswith("/var/lib/docker/") or startswith("/var/lib/containers/")) and test("/[0-9a-f]{12}")));
   # A tmpfs in these places was put there to hold data, as a disk is.

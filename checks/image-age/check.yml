@@ -77,7 +77,7 @@ facts: |
      containers: [
        (.podman_ps.value[]? | list[] | {name: .Names[0], image: (.Image | short), id: .ImageID}),
        # Docker shows the image's ID instead of its tag when the tag now names another image.
-       (.docker_ps.value[]? | {name: .NAMES, image: (.IMAGE | short),
+       (.docker_ps.value[]? | select(.NAMES | is_drill | not) | {name: .NAMES, image: (.IMAGE | short),
          id: (.IMAGE | if startswith("sha256:") then . else null end)})
        | .id as $id | .image as $name | ($images | named($name)) as $tagged
        | (if $id == null and $tagged != null then $tagged else $images | with_id($id // $name) end) as $image

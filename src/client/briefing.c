@@ -488,6 +488,7 @@ static int add_unattended(struct briefing *b, struct err *e)
 			b->failed +=
 				p->state == PROPOSAL_ROLLED_BACK || p->state == PROPOSAL_PARTIAL;
 		}
+	briefing_find_drills(&titles, b->snap, b->spec);
 	add_successes(b, &titles, false);
 	add_successes(b, &notes, true);
 	return 0;

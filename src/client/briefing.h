@@ -14,6 +14,7 @@
 #include "model/finding/message.h"
 
 struct buf;
+struct groups;
 struct reader;
 struct snapshot;
 
@@ -52,6 +53,11 @@ struct briefing_spec {
 	struct fillings *fillings;
 	struct snapshot *snap; /* the findings to report on; building the briefing modifies them */
 };
+
+/* Add the text and the host of each drill that has restored its application since the last
+ * briefing. A failed drill is an open problem. */
+void briefing_find_drills(
+	struct groups *out, const struct snapshot *s, const struct briefing_spec *spec);
 
 /* Build the briefing as a message without channels or subjects. Free it with message_finish. */
 int briefing_make(struct message *out, struct reader *r, const struct briefing_spec *spec,

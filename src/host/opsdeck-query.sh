@@ -247,6 +247,7 @@ describe_containers() {
 	[ -n "$ids" ] || return
 	# shellcheck disable=SC2016,SC2086 # a Go template, and a word for each container
 	"$1" container inspect --format '{{$start := printf "\ncontainer %.12s" .ID}}
+		{{if ne (printf "%.15s" .Name) "/opsdeck-drill-"}}
 		{{$start}} name {{.Name}}{{$start}} pid {{.State.Pid}}{{$start}} state {{.State.Status}}
 		{{$start}} image {{.Config.Image}}{{$start}} image_id {{printf "%.19s" .Image}}
 		{{with .HostConfig}}{{$start}} mode {{.NetworkMode}}{{$start}} restart {{.RestartPolicy.Name}}
@@ -260,7 +261,7 @@ describe_containers() {
 		{{range .Mounts}}{{$start}} mount {{printf "%q %q" .Destination .Source}}
 		{{end}}
 		{{range $key, $value := .Config.Labels}}{{$start}} label {{printf "%q %q" $key $value}}
-		{{end}}' $ids |
+		{{end}}{{end}}' $ids |
 		grep -iE "^container [0-9a-f]+ ([^l]|label \"($labels))" |
 		sed -E '/ label /s/(Header|Query)[a-z]*[(].*/\1()"/I' | add_proxies
 }

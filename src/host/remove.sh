@@ -54,11 +54,21 @@ remove_caches() {
 	done
 }
 
+remove_drill() {
+	if [ -e /var/lib/opsdeck-drill/current ]; then
+		systemctl stop opsdeck-drill 2>/dev/null
+		"$lib/opsdeck-drill" clean || note 'the containers opsdeck-drill-* and their network'
+	fi
+}
+
 remove_installation() {
 	local login had_drop_in='' drop_in=/etc/systemd/system/cron.service.d/zz-opsdeck.conf
 	[ ! -e $drop_in ] || had_drop_in=yes
 	case " $paths " in
-	*" $lib "*) remove_caches ;;
+	*" $lib "*)
+		remove_caches
+		remove_drill
+		;;
 	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths

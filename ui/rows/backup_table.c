@@ -13,6 +13,7 @@
 #include "ui/rows/rows.h"
 
 #define TEST_CHECK "backup-test"
+#define DRILLS_CHECK "drills"
 
 static char saved[] = "saved", where[] = "where", restored[] = "restored",
 	    restored_help[] = "RESTORED: when a test last got files back from there";
@@ -102,7 +103,7 @@ static struct table_part when_restored(struct value *out, const struct list *l, 
 
 	if (test.item && values_get(test.item->values, "tested", out) && !isnan(out->number))
 		return test;
-	if (!is_saved(r))
+	if (!is_saved(r) || str_eq(r->ref.finding->check, DRILLS_CHECK))
 		return is_job(r) ? (struct table_part){0} : find(out, r, "tested");
 	*out = word("untested");
 	return *r->ref.parts;

@@ -27,7 +27,7 @@
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
 		     " /run/opsdeck-listeners* /run/opsdeck-pvesh /run/opsdeck-reboot "            \
 		     "/run/opsdeck-stale-lists"                                                    \
-		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images"                          \
+		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images /var/lib/opsdeck-drill"   \
 		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
 
 static const char remove_script[] =

@@ -182,7 +182,7 @@ const struct agent_tool tool_propose = {
 			{.name = "reason",
 				.help = "why, for the operator and the commit",
 				.required = true},
-			{.name = "title", .help = "one line; optional for a single step"},
+			{.name = "title", .help = "one line; optional for one step"},
 			{.name = "verify",
 				.type = TOOL_MAPS,
 				.help = "{check or command: [ARGV], host, within?, stays?, "
@@ -191,15 +191,13 @@ const struct agent_tool tool_propose = {
 					"appear or go, and become the reference"},
 			{.name = "rollback",
 				.type = TOOL_MAPS,
-				.help = "steps to run on failure, each only if the step that it "
-					"undoes has begun on the same host. With several steps, "
+				.help = "steps to run on failure, each only if the step it "
+					"undoes has begun on its host. With several steps, "
 					"add undoes: WORDS that only that step has"},
-			{.name = "runbook", .help = "the runbook that you follow"},
+			{.name = "runbook", .help = "the runbook you follow"},
 			{.name = "what_changed", .help = "after a rejection: what has changed"},
 			{.name = "expires", .help = "such as 12h"},
-			{.name = "try",
-				.type = TOOL_FLAG,
-				.help = "only show the review and the verdict"},
+			{.name = "try", .type = TOOL_FLAG, .help = "only show review and verdict"},
 			TOOL_ARG_FROM,
 		},
 	.writes = true,

@@ -139,6 +139,7 @@ static const char opsdeck_coverage[] =
 #include "host/coverage/databases.pl.inc"
 #include "host/coverage/snapshots.pl.inc"
 #include "host/coverage/contents.pl.inc"
+#include "host/coverage/places.pl.inc"
 #include "host/coverage/main.pl.inc"
 	;
 
@@ -165,6 +166,33 @@ static const char unprivileged_images[] =
 #include "host/unprivileged/images/settings.pl.inc"
 #include "host/unprivileged/images/places.pl.inc"
 #include "host/unprivileged/images/rights.pl.inc"
+	;
+
+static const char opsdeck_drill[] =
+#include "host/images/common.pl.inc"
+#include "host/without_rights.pl.inc"
+#include "host/images/projects.pl.inc"
+#include "host/drill/common.pl.inc"
+#include "host/drill/definition.pl.inc"
+#include "host/drill/isolation.pl.inc"
+#include "host/drill/sources.pl.inc"
+#include "host/drill/restore.pl.inc"
+#include "host/drill/containers.pl.inc"
+#include "host/drill/tables.pl.inc"
+#include "host/drill/dumps.pl.inc"
+#include "host/drill/sqlite.pl.inc"
+#include "host/drill/drill.pl.inc"
+#include "host/drill/schedule.pl.inc"
+#include "host/drill/main.pl.inc"
+	;
+
+static const char unprivileged_drill[] =
+#include "checks/services/probe.pl.inc"
+#include "checks/services/sockets.pl.inc"
+#include "checks/services/sites.pl.inc"
+#include "checks/services/containers.pl.inc"
+#include "checks/services/pages.pl.inc"
+#include "host/unprivileged/drill.pl.inc"
 	;
 
 static const char opsdeck_proxy[] =
@@ -245,6 +273,8 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-coverage", opsdeck_coverage);
 	strmap_set(out, "opsdeck-images", opsdeck_images);
 	strmap_set(out, "unprivileged-images.pl", unprivileged_images);
+	strmap_set(out, "opsdeck-drill", opsdeck_drill);
+	strmap_set(out, "unprivileged-drill.pl", unprivileged_drill);
 	strmap_set(out, "opsdeck-proxy", opsdeck_proxy);
 	strmap_set(out, "unprivileged-proxy.pl", unprivileged_proxy);
 }

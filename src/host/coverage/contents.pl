@@ -122,6 +122,9 @@ sub note_namesake {
 	}
 }
 
+# If set, this function gets the arguments of note_namesake for each file of a snapshot.
+my $on_file;
+
 sub is_known_data {
 	my ($path) = @_;
 	return any { is_within($path, $_) } @container_paths;
@@ -133,6 +136,7 @@ sub count_entry {
 	my ($index, $path, $size, $details) = @_;
 	my $is_noted;
 	note_namesake($path, $size, $details) if $details;
+	$on_file->($path, $size, $details) if $details && $on_file;
 	for (my $end = length $path; $end >= 0; $end = $end ? rindex $path, '/', $end - 1 : -1) {
 		my $above = substr($path, 0, $end) || '/';
 		for my $search (@{ $index->{$above} // next }) {
@@ -140,6 +144,7 @@ sub count_entry {
 			$place->{exists} = 1;
 			next unless $details;
 			$place->{files}++;
+			$place->{bytes} += $size || 0;
 			vec($listed, $_, 1) = 1 for $is_noted++ ? () : (bits_of($path), bits_of("$path\0$size"));
 			my $name = substr($path, $end) =~ s{^/}{}r;
 			my $live = $search->{piece}{sample}{$name};
@@ -285,7 +290,7 @@ sub other_path {
 # Return the result of a search, with these keys:
 #   held      the percentage of the piece that the snapshot has
 #   lacking   the percentage that it lacks, not counting files that may have come later
-#   files     how many files it has there
+#   files     how many files it has there, with their `bytes`; `place` is that path
 #   missing   how many files it lacks, with a few `examples`; `unfinished` if not all were looked up
 #   skipped   the names of a few logs and caches that it lacks
 #   series    "MODIFIED NAME" for each series of dumps that it has there
@@ -302,7 +307,7 @@ sub result_of {
 	my ($best) = sort { $b->{held} <=> $a->{held} || $b->{files} <=> $a->{files} } grep { $_->{is_exact} } @places;
 	my %result = (expected => $search->{expected}, elsewhere => is_absent($search) ? scalar other_path($search, @taken) : undef);
 	return (%result, unsure => $search->{expected} && any { $_->{held} >= 50 } @places) unless $best;
-	return (%result, %$best{qw(held files exists)},
+	return (%result, %$best{qw(held files exists bytes)}, place => $best->{path},
 		$piece->{type} eq 'data' && $best->{held} >= 50 ? compare_files($piece, $best, $snapshot) : (),
 		lacking => share_of($piece, sub { !$best->{found}{ $_->{name} } && $_->{since} < $snapshot->{at} }),
 		series  => [ map {"$best->{dumps}{$_} $_"} sort keys %{ $best->{dumps} } ]);
@@ -410,15 +415,19 @@ sub run_in_background {
 	select $readable, undef, undef, max(2, min(12, (stat "$STATE/data")[9] + 12 - time));
 }
 
-sub report_repository {
+sub new_repository {
 	my ($program, $account, $location, @files) = @_;
+	my @command = ("$LIB/opsdeck-as", $account, "$LIB/opsdeck-backup", $location, @files, $program,
+		$program eq 'restic' ? () : '--bypass-lock');
+	return { program => $program, location => $location, account => $account, command => \@command };
+}
+
+sub report_repository {
+	my $repository = new_repository(@_);
 	my @pieces = load_records("$STATE/data") or return;
 	@container_paths = map { @{ $_->{paths} } } grep { @{ $_->{containers} } } @pieces;
 	push @pieces, grep { $_->{used} > $now - 7 * $DAY } map { load_records($_) } glob "$STATE/dumps-*";
-	my @command = ("$LIB/opsdeck-as", $account, "$LIB/opsdeck-backup", $location, @files, $program,
-		$program eq 'restic' ? () : '--bypass-lock');
-	my $repository = { program => $program, location => $location, account => $account, command => \@command };
-	my $file = state_file($program, $account, $location);
+	my $file = state_file(@$repository{qw(program account location)});
 	run_in_background("$file+lock", sub { update_answers($repository, $file, @pieces) });
 
 	# Claim nothing of a repository that has not been read for two days.
@@ -431,7 +440,7 @@ sub report_repository {
 		@own = grep { $_->{files} || $_->{expected} || $_->{elsewhere} || $_->{unread} } @own;
 		my %is_series = map { $_ => 1 } @{ $piece->{series} };
 		$_->{series} = [ grep { $is_series{s/^\S+ //r} } @{ $_->{series} } ] for @own;
-		print format_records(map { +{ %$_, id => undef, path => undef, piped => undef } } @own[ 0 .. min(7, $#own) ]);
+		print format_records(map { +{ %$_, map { ($_ => undef) } qw(id path piped place bytes) } } @own[ 0 .. min(7, $#own) ]);
 	}
 	print format_records($place);
 }

@@ -192,6 +192,7 @@ sub add_container_data {
 	for (sort @lines) {
 		my ($about, @mounted) = split /\t/ or next;
 		my $container = json_string($about, 'name') =~ s{^/|\.[a-z0-9]{25}\z}{}gr;
+		next if $container =~ /^opsdeck-drill-/;
 		my %path_of = data_of_container($container, $about, @mounted);
 		for my $name (keys %path_of) {
 			if ($about !~ /,"runs":true/ && !$known->{$name}) {

@@ -3,6 +3,7 @@
 my %ACTIONS = (
 	data   => \&report_data,
 	dumps  => \&report_dumps,
+	places => \&report_places,
 	restic => sub { report_repository('restic', @_) },
 	borg   => sub { report_repository('borg',   @_) },
 );

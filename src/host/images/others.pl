@@ -19,7 +19,7 @@ sub running_containers {
 	my ($engine) = @_;
 	my @ids = split ' ', output_of($engine, qw(ps -q));
 	die "$engine does not answer\n" if $?;
-	my @containers = grep { !$_->{IsInfra} } inspect_with($engine, 'container', @ids);
+	my @containers = grep { !$_->{IsInfra} && $_->{Name} !~ m{^/opsdeck-drill-} } inspect_with($engine, 'container', @ids);
 	my %image_of   = map { ($_->{Id} => $_) } inspect_with($engine, 'image', uniq map { $_->{Image} } @containers);
 	return map { +{ engine => $engine, container => $_, running => $image_of{ $_->{Image} } // { Id => '', RepoTags => [], RepoDigests => [] } } }
 		sort { $a->{Name} cmp $b->{Name} } @containers;

@@ -130,6 +130,7 @@ case $#:${1-} in
 4:permit) permit "$2" "$3" "$4" ;;
 1:boot) boot ;;
 1:list) serve_watch ;;
+1:repositories) list_repositories ;;
 1:inspect)
 	. "$lib/inspect.sh"
 	"$1"

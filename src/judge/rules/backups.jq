@@ -240,3 +240,6 @@ def backup_next_due($now): [.series[] | .limit + 1 + .newest] | next_time($now; 
 
 # The maximum backup age, in seconds, for an entry of `each`.
 def backup_limit($hours): ((.item | objects | .hours) // $hours) * 3600;
+
+# True for the name of a container in the copy that a drill has started.
+def is_drill: . // "" | startswith("opsdeck-drill-");

@@ -119,7 +119,7 @@ static void names_every_error(void **state)
 		{STEP("host: a"),
 			"p:4:5: step 1 must have exactly one of these step types: backup, "
 			"checkout, command, "
-			"compose, container, dns, file, group, guest, image, package, path, "
+			"compose, container, dns, drill, file, group, guest, image, package, path, "
 			"reboot, secret, unit, "
 			"user, reference"},
 		{STEP("file: /x, command: [/y], host: a"),

@@ -1,0 +1,172 @@
+title: Drills
+system: Docker Compose with restic or BorgBackup
+list: 1
+about: >
+  Whether each Compose project comes back from its backups. Once a month, the host restores a copy, starts it without any
+  network, and removes it again. The check compares the copy's files, tables and front pages with the live ones. No enrolment
+  turns this check on by itself.
+roles: [independent]
+applies: {tags: [drills]}
+every: 5m
+fail_after: 1
+view: backups
+params:
+  drill_hours: {type: text, default: "02:00-05:00", pattern: 'never|([01][0-9]|2[0-3]):[0-5][0-9]-([01][0-9]|2[0-4]):[0-5][0-9]',
+    help: "when drills start by themselves, by the host's clock, like 02:00-05:00; or never"}
+  drill_gb: {type: number, unit: count, default: 20, help: how many gigabytes of disk a drill may take}
+  drill_minutes: {type: number, unit: minutes, default: 60, help: how long a drill may take}
+  drill_without: {type: list, default: [], help: "the volumes and mounted paths that a drill leaves empty, such as a media library"}
+commands:
+  projects:
+    argv: [/usr/local/lib/opsdeck/opsdeck-drill, report, "{drill_hours}", "{drill_gb}", "{drill_minutes}", "{drill_without}"]
+    sudo: true
+    read: {type: json-lines, empty: true}
+    cap: 2M
+    timeout: 50s
+facts: |
+  # Each function takes a project, whose facts are explained in src/host/drill/.
+  def having($type): .facts[]? | select(.type == $type)
+    | reduce ("at", "since", "newest", "files", "lacking", "missing", "needed", "allowed", "seconds", "tables", "found", "filled", "emptied")
+        as $key (.; .[$key] = (.[$key] | num // .));
+  def few: (.[:3] | join(", ")) + if length > 3 then " and \(length - 3) more" else "" end;
+  def base_name: split("/")[-1];
+  def see_log: "see \(.log)";
+
+  # Each observation is {failed}, {untestable}, {note}, {symptom} or {limit}. A symptom is a failure that an incomplete copy
+  # would explain, and a limit explains any failure.
+
+  def in_obstacles: see_log as $log | having("obstacle") | select(.why != "absent")
+    | "it needs \(.needed // 0 | bytes_text)" as $needs | "add \(.name) to drill_without" as $omit
+    | if .why == "unrestorable" then {failed: "\(.name) cannot be restored from \(.by): \($log)"}
+      else {untestable: ({
+        "no-backup": "no declared restic or borg repository has a backup of this host",
+        "left-out": "all its data belongs to services that need the host",
+        stopped: "it was not running",
+        size: "\($needs) of disk: raise drill_gb, or \($omit)",
+        space: "\($needs) of disk, but half of the free space in /var/lib is \(.allowed // 0 | bytes_text): make room, or \($omit)",
+        memory: "\($needs) of memory, but half of what is available is \(.allowed // 0 | bytes_text)",
+        full: "its data has outgrown the drill's disk",
+        layers: "the copy was filling Docker's own disk",
+        busy: "\(.by) was in use",
+        login: "the database server of \(.name) does not accept the login in its container's variables",
+        program: "the host lacks the program \(.program): install it",
+        disk: "the host cannot mount a loop device with ext4: \($log)",
+        firewall: "the firewall rules that isolate the copy could not be added, or were removed: \($log)",
+        links: "a safe restore needs Linux 5.10 and util-linux 2.37"}[.why] // "it has ended early: \($log)")} end;
+
+  def in_ending: see_log as $log | (having("done") | (select(.out_of_memory) | {limit: "the copy ran out of memory"}),
+      (select(.full) | {limit: "the copy filled its disk"})),
+    (select([having("done"), having("obstacle")] == []) | [having("end")][0].outcome
+     | (if . == "timeout" then "it needs more than \($params.drill_minutes) minutes: raise drill_minutes"
+         elif IN("signal", "lost") then "it was interrupted" else "it has ended early: \($log)" end)
+     | {limit: ., untestable: .}),
+    (having("container") | select(.shortfall == "ended" and .exit_code == "137") | {limit: "\(.name) was killed, probably for its memory"});
+
+  def in_data: [having("backups")][0].newest as $newest | [having("unread").by] as $unread
+    | [having("dump") | select(.named == "1" and .content == "empty")][0] as $empty
+    | having("data")
+    | if .way == "absent" then
+        if .unlisted then {untestable: "the files of \(.name) cannot be listed, or are behind a link that others can change"}
+        elif $unread != [] then {untestable: "\($unread[0]) cannot be read"}
+        elif .since >= $newest then {untestable: "\(.name) is newer than the last backup"}
+        elif .engine and $empty then {failed: "the dump \($empty.file) is empty"}
+        elif .engine then {failed: "no backup has the database in \(.name), or a dump that is named after the project"}
+        else {failed: "no backup has \(.name): back it up, or add it to drill_without"} end
+      # A database renames and removes its files all the time, and its tables tell more.
+      elif .way != "restored" or .engine then empty
+      elif .lacking >= 10 then {failed: "the backup lacks about \(.lacking)% of \(.name)"}
+      elif .missing == null then empty
+      else "the backup lacks \(.missing | count_text("file"; "files")) of \(.name)" as $text
+        | if .missing * 9 >= .files then {failed: $text} else {note: $text} end end;
+
+  # A dump that is named after no project may be another server's, so it can only prove that all is well.
+  def blame($text): if .named == "0" then {untestable: "no dump is named after the project, and the likeliest does not fit: \($text)"}
+    else {failed: $text} end;
+
+  def in_dumps: having("dump") | select(.content == "cut") | blame("the dump \(.file) is cut off or damaged");
+
+  # A table is settled if it has not changed since its backup began. Making a dump takes about as long as loading it.
+  # Any other table may rightly have been empty, but not most of them.
+  def in_databases: [having("backups")][0].newest as $newest | having("database") | ((.at // 0) - 2 * (.seconds // 0)) as $began
+    | [.fewer[]? | {name: (.name | ltrimstr("public.")), rows: (.rows | num), copy: (.copy | num), settled: ((.changed | num) < $began)}] as $fewer
+    | [$fewer[] | select(.settled and .copy == null).name] as $absent
+    | [$fewer[] | select(.settled and .rows >= 10 and .copy != null and .copy * 2 < .rows)][0] as $short
+    | [$fewer[] | select(.rows >= 1000 and (.copy // 0) == 0).name] as $empty
+    | if .absent == "dump" then {untestable: "the database \(.name) has no dump, unlike the others of its server"}
+      elif .absent and all(.fewer[]; (.changed | num) >= $newest) then {untestable: "the database \(.name) may be newer than the last backup"}
+      elif .absent then {failed: "no backup has the database \(.name)"}
+      elif .files == "damaged" then {failed: "the files of the database \(.name) are damaged"}
+      elif $absent != [] then blame("the database \(.name) lacks the \(if $absent[1] then "tables" else "table" end) \($absent | few)")
+      elif $short then blame("the table \($short.name) of \(.name) has \($short.copy) of its \($short.rows) rows")
+      elif .emptied * 2 > .filled and (.emptied > 1 or $empty != []) then
+        blame("\(.emptied) of the \(.filled) tables with rows are empty or missing in the database \(.name)")
+      else (select($empty != []) | {note: "these tables of \(.name) were empty: \($empty | few)"}),
+        (select(.files == "unchecked") | {note: "the files of \(.name) were not verified, for lack of pg_amcheck"}) end;
+
+  def records: [. // "" | lines[] | (try fromjson catch null) | objects];
+  def front_pages: [records[] | select(.part == null)];
+
+  # The comparison of pages takes any answer that is no error for the application's choice.
+  def in_pages: (.pages | front_pages) as $copies
+    | ({before: (.live_pages | records), after: (.pages | records)} | compare_pages | .damaged | to_entries[] | {symptom: "at \(.key), \(.value)"}),
+      (.live_pages | front_pages[] | . as $live | ([$copies[] | select(.of == $live.of)][0].status // "") as $status
+       | select(.status // "" | test("^[1-4]"))
+       | select(($status | test("^[1-4]") | not) or (.status == "200" and $status != "200"))
+       | {symptom: "at \(.of), the page / gets \(if $status == "" then "no answer" else "HTTP \($status)" end)"});
+
+  def in_containers: having("container")
+    | if .shortfall == "" then in_pages
+      else {symptom: "\(.name) \({ended: "ends with the status \(.exit_code)", deaf: "does not open its ports",
+        unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
+
+  def in_definition: (having("backups").lacks + [having("data") | select(.way == "lent").name] | select(. != [])
+      | {note: "the backup lacks \(unique | map(base_name) | few)"}),
+    ([having("service") | select(.left_out).name] | select(. != []) | {note: "\(few) was left out, since it needs the host"});
+
+  # Say why the copy may not work although the backup is good.
+  def excuses: (having("service") | select(.left_out) | "\(.name) needs the host, and was left out"),
+    (having("outside") | "the container \(.name) is in another project"),
+    (having("data") | select(.way == "skipped") | "\(.name) was left empty"),
+    (having("service") | select(.reduced) | "\(.name) ran without its devices and added rights");
+
+  def duration: if . < 120 then count_text("second"; "seconds") else . / 60 | round | count_text("minute"; "minutes") end;
+
+  def success($saved): ([having("end").at][0] - [having("begin").at][0]) as $seconds
+    | [([having("database").found] | add | values | count_text("table"; "tables")),
+       ([having("data") | select(.engine | not) | .files | values] | add | values | count_text("file"; "files")),
+       ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
+    | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)";
+
+  def verdict: [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] as $seen
+    | def first_of(f): [$seen[] | f | values][0];
+    [excuses][0] as $excuse | ([having("data"), having("database") | .at | values] | min) as $saved
+    | {at: [having("end").at][0], $saved, by: ([having("data"), having("dump") | .by | values][0] // "" | words[0])}
+    + if first_of(.limit) and (first_of(.failed) or first_of(.symptom)) then {verdict: "not testable", text: first_of(.limit)}
+      elif first_of(.failed) then {verdict: "failed", text: first_of(.failed)}
+      elif first_of(.untestable) then {verdict: "not testable", text: first_of(.untestable)}
+      elif first_of(.symptom) and $excuse then {verdict: "not testable", text: "\(first_of(.symptom)), but \($excuse)"}
+      elif first_of(.symptom) then {verdict: "failed", text: "in the copy, \(first_of(.symptom)): \(see_log)"}
+      else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3]} end;
+
+  # A failure stands until a drill has restored the project.
+  ($previous.projects // [] | INDEX(.directory)) as $before
+  | {projects: [.projects.value[]? | select(any(having("obstacle"); .why == "no-data") | not)
+      | {name, directory, stage} + (if any(having("end"); true) then verdict else {} end)
+      | .failure = if .verdict == "failed" then {at, text} elif .verdict == "restored" then null else $before[.directory].failure end]}
+items: |
+  def judge: if .failure then crit("failed on \(.failure.at | todate[:10]): \(.failure.text)"
+      + if .verdict == "not testable" then "; since then not testable: \(.text)" else "" end)
+    elif .verdict == "not testable" then suggestion("not testable: \(.text)")
+    elif .verdict == null then ok("not drilled yet")
+    elif .notes == [] then ok(.text)
+    else suggestion("\(.text), but \(.notes | join("; "))") end;
+  [.projects[] | {name: "drill of \(.name)", hidden: {project: .name, directory}}
+   + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
+   + (({running: "a drill is running; ", wanted: "a drill is waiting; "}[.stage // ""] // "") as $stage | judge | .text = $stage + .text)]
+columns:
+  - {name: by, position: 35, help: what makes the backups}
+  - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}
+  - {name: tested, unit: time, position: 25, help: when the backups were last tested}
+steps:
+  - {drill: "{hidden.directory}", do: run}
+ok: '"\([.projects[] | select(.verdict == "restored")] | length) of \(.projects | length | count_text("project"; "projects")) restored"'

@@ -1,0 +1,2 @@
+state: ok
+summary: "0 of 0 projects restored"

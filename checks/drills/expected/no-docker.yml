@@ -1,0 +1,2 @@
+state: unknown
+summary: "projects: exit status 2: Docker does not run"

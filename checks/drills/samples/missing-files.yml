@@ -1,0 +1,14 @@
+about: a job leaves out a quarter of the uploads
+origin: written
+now: '2027-01-01T03:00:00Z'
+samples:
+  projects:
+    exit: 0
+    stdout: >
+      {"name": "wiki", "directory": "/srv/wiki", "log": "/var/lib/opsdeck-drill/log+srv+wiki", "facts": [
+      {"at": "1798768800", "type": "begin"},
+      {"newest": "1798761600", "lacks": [], "type": "backups"},
+      {"name": "wiki_images", "way": "restored", "at": "1798761600", "files": "200", "lacking": "0", "by": "restic /srv/restic", "type": "data", "missing": "60"},
+      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"200\",\"type\":\"image/png\"}\n", "type": "container"},
+      {"type": "done"},
+      {"at": "1798769040", "outcome": "success", "type": "end"}]}

@@ -1,0 +1,125 @@
+
+# ---- one drill, from the live project to the facts ----
+
+# What a database server needs beyond its data. PostgreSQL keeps up to 1 GB of its log.
+my $SERVER_BYTES = 1200 * $MB;
+my $SPARE_BYTES  = 300 * $MB;
+
+# Return the containers that can be copied, and report the others.
+sub choose_containers {
+	my ($pieces, @all) = @_;
+	my %is_of_host = map { ($_->{source} => 1) } grep { is_of_host($_) } @$pieces;
+	$_->{left_out} = why_left_out($_) // ((any { $is_of_host{ $_->{Source} } } mounts_of($_)) ? 'mount' : undef) for @all;
+	for my $container (@all) {
+		my $owner = network_owner($container, @all);
+		$container->{left_out} //= 'network' if !$owner || $owner->{left_out};
+		fact('service', name => service_of($container), left_out => $container->{left_out}, reduced => is_reduced($container) ? 1 : undef);
+	}
+	fact('outside', name => $_) for outside_names(@all);
+	return grep { !$_->{left_out} } @all;
+}
+
+# Another container, such as one that makes backups, may have the files of a database server too.
+sub find_server {
+	my ($piece, $project, $dumps, @containers) = @_;
+	for my $container (grep { is_running($_) && any { $_->{RW} && $_->{Source} eq $piece->{source} } mounts_of($_) } @containers) {
+		$piece->{databases} = live_databases($piece->{engine}, $container) or next;
+		$piece->{container} = $container;
+		$piece->{dumps} = [ dumps_for($project, [ keys %{ $piece->{databases} } ], $dumps // [], @{ $project->{others} }) ];
+		# Only a dump that is surely this project's is preferred to its files.
+		@{ $piece->{dumps} } = grep { $_->{named} } @{ $piece->{dumps} } if $piece->{saved};
+		return;
+	}
+	give_up('login', name => $piece->{name});
+}
+
+# Return the containers and the pieces of the copy. Nothing is made yet.
+sub plan {
+	my ($project, @without) = @_;
+	my @members = members_of($project);
+	my @found   = pieces_of(@members);
+	my @files   = map { +{ source => $_, mount => { Type => 'bind', Source => $_, Destination => '/file' } } } definition_files($project, @members);
+	my $records = find_places(@found, @files);
+	give_up('no-data') unless any { $_->{is_written} && ($_->{files} || $_->{unlisted}) && !$_->{disposable} } @found;
+	fact('unread', by => repository_name($_)) for @{ $records->{unread} // [] };
+	give_up('no-backup') unless $records->{snapshot};
+	fact('backups', newest => max(map { $_->{at} } @{ $records->{snapshot} }), lacks => [ map { $_->{source} } grep { !$_->{saved} } @files ]);
+
+	my @containers = choose_containers(\@found, @members);
+	my %found      = map { ($_->{source} => $_) } @found;
+	my @pieces     = map { +{ %{ $found{ $_->{source} } }, %$_ } } pieces_of(@containers);
+	give_up('left-out') unless any { $_->{is_written} && ($_->{files} || $_->{unlisted}) } @pieces;
+	$_->{way} = way_of($_, @without) for @pieces;
+	find_server($_, $project, $records->{dump}, @containers) for grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
+	return (\@containers, \@pieces);
+}
+
+sub bytes_needed {
+	my ($piece) = @_;
+	my $saved = $piece->{way} eq 'restored' ? $piece->{saved}{bytes} + 8192 * $piece->{saved}{files} : 0;
+	return max($saved, live_bytes($piece)) + $SERVER_BYTES + max(0, map { $_->{bytes} } @{ $piece->{dumps} }) if $piece->{databases};
+	return $piece->{way} eq 'lent' ? live_bytes($piece) : $saved && $saved + sqlite_bytes($piece);
+}
+
+sub disk_size {
+	my ($gigabytes, @pieces) = @_;
+	my $needed = int $SPARE_BYTES + 1.15 * sum0 map { bytes_needed($_) } @pieces;
+	my ($largest) = sort { bytes_needed($b) <=> bytes_needed($a) } @pieces;
+	give_up('size', needed => $needed, name => $largest->{name}) if $needed > $gigabytes * 1e9;
+	my $allowed = int free_bytes($STATE) / 2;
+	give_up('space', needed => $needed, allowed => $allowed, name => $largest->{name}) if $needed > $allowed;
+	return $needed;
+}
+
+# Report the pieces, and end the drill if one of them is in no backup.
+sub report_pieces {
+	my @pieces = @_;
+	for my $piece (grep { !$_->{system} } @pieces) {
+		my $saved = $piece->{way} eq 'restored' && $piece->{saved};
+		fact('data', %$piece{qw(name way engine since unlisted)},
+			$saved ? (%$saved{qw(at files lacking missing)}, by => repository_name($saved)) : ());
+	}
+	give_up('absent') if any { $_->{way} eq 'absent' } @pieces;
+}
+
+# Restore the data, and start the containers. The database servers come first and alone, or the application would make tables.
+sub bring_up {
+	my ($containers, $pieces) = @_;
+	my @servers = grep { $_->{databases} } @$pieces;
+	for my $server (@servers) {
+		$server->{way} = 'dump' if $server->{dump} = next_dump($server, keys %{ $server->{databases} });
+	}
+	report_pieces(@$pieces);
+	fact('restoring');
+	provide($_) for @$pieces;
+	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @$pieces;
+
+	my %data = map { ($_->{source} => $_) } @$pieces;
+	make_network();
+	start_guard();
+	for my $server (@servers) {
+		start_copy($server->{container}, \%data, @$containers);
+		await_copy($server->{container}) or return $server->{container};
+		report_server($server);
+	}
+	start_copy($_, \%data, @$containers) for @$containers;
+	return @$containers;
+}
+
+sub drill {
+	my ($directory, $gigabytes, @without) = @_;
+	my @projects = running_projects();
+	my $project  = (first { $_->{directory} eq $directory } @projects) // give_up('stopped');
+	$project->{others} = [ grep { $_ != $project } @projects ];
+	my ($containers, $pieces) = plan($project, @without);
+	my $bytes = disk_size($gigabytes, @$pieces);
+	share_memory(@$containers);
+	for my $container (@$containers) {
+		$container->{ports} = [ live_ports($container) ];
+		$container->{pages} = pages_of($container, $container) unless any { $_->{databases} && $_->{container} == $container } @$pieces;
+	}
+	make_disk($bytes);
+	report_container($_) for bring_up($containers, $pieces);
+	my $kills = run(qw(docker events --until 0s --since), $now, qw(-f event=oom -f), "label=$DRILL");
+	fact('done', out_of_memory => $kills ? 1 : undef, full => free_bytes($DISK) < 8 * $MB ? 1 : undef);
+}

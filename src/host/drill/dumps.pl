@@ -1,0 +1,113 @@
+
+# ---- loading dumps into the copy of a database server ----
+
+my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
+
+# Return a pipe with the content of a restored dump. It is unpacked without rights.
+sub open_dump {
+	my ($path) = @_;
+	open my $file, '<', $path or die "cannot read a dump: $!\n";
+	sysread($file, my $start, 4);
+	my $magic = first { index($start // '', $_) == 0 } keys %UNPACKERS;
+	give_up('program', program => $UNPACKERS{$magic}) if $magic && !any { -x "$_/$UNPACKERS{$magic}" } split /:/, $ENV{PATH};
+	return start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat');
+}
+
+# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump.
+sub dump_header {
+	my ($start) = @_;
+	return { engine => 'postgresql', is_archive => 1 } if $start =~ /\A(?:PGDMP|toc\.dat)/;
+	my $top = substr $start, 0, 400;
+	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;
+	return undef if $top !~ /^-- (?:MySQL|MariaDB) dump/m;
+	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (\S+)/m)[0] };
+}
+
+# Return the databases among the live ones that a dump is for.
+sub targets_of {
+	my ($dump, $header, @databases) = @_;
+	return grep { $_ eq $header->{database} } @databases if $header->{database} && !$header->{has_all};
+	return @databases if $header->{has_all} || @databases == 1;
+	return (sort { length $b <=> length $a } grep { mentions($dump->{place} =~ s{.*/}{}sr, $_) } @databases)[0] // ();
+}
+
+# The scripts that initialise a new server may have made tables, which would keep those of the dump out.
+sub clear_database {
+	my ($engine, $copy, $database) = @_;
+	my $sql = qq{DROP DATABASE IF EXISTS "$database";\nCREATE DATABASE "$database";\n};
+	$sql = "SET sql_mode = 'ANSI_QUOTES';\n$sql" if $engine eq 'mysql';
+	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
+}
+
+# Pass a dump to the client, and return true if it is whole. The client's status proves nothing: it is 0 for a cut dump, and
+# not 0 for a role that exists. So a dump must end as its program ends it.
+sub pipe_dump {
+	my ($dump, $start, $header, $copy, $database) = @_;
+	my @program = $header->{is_archive} ? (qw(pg_restore -d), $database) : ();
+	my $errors  = "$DISK/data/errors";
+	local $SIG{PIPE} = 'IGNORE';
+	open my $client, '|-', qw(sh -c), '"$@" 2>&1 >/dev/null | tail -c 4000 >"$0"', $errors, client_command($header->{engine}, $copy, $database, @program)
+		or die "cannot start the client: $!\n";
+	my ($block, $end) = ($start, '');
+	while (length $block) {
+		print {$client} $block;
+		$end = substr $end . $block, -1000;
+		read $dump, $block, $MB or last;
+	}
+	close $client;
+	my $is_unpacked = close $dump;
+	print STDERR my $said = read_file($errors);
+	return $is_unpacked && $said !~ /could not read from input file|could not find (?:header|block)|could not uncompress/ if $header->{is_archive};
+	return $is_unpacked && $end =~ /^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
+}
+
+# Restore the first of the server's dumps that fits a database which has none yet, and return it with its `header` and `targets`.
+sub next_dump {
+	my ($server, @wanted) = @_;
+	while (my $dump = shift @{ $server->{dumps} }) {
+		my $path = restore($dump, $dump->{place});
+		my $pipe = open_dump($path);
+		read($pipe, my $start, $MB);
+		unlink $path;
+		my $header = dump_header($start // '');
+		fact('dump', file => $dump->{place}, %$dump{qw(named at)}, content => 'empty') if !length $start;
+		next if !$header || $header->{engine} ne $server->{engine};
+		my @targets = grep { my $name = $_; any { $_ eq $name } @wanted } targets_of($dump, $header, sort keys %{ $server->{databases} }) or next;
+		return { %$dump, pipe => $pipe, start => $start, header => $header, targets => \@targets };
+	}
+	return undef;
+}
+
+# Load dumps until each database has one, beginning with that in $server->{dump}. Return the dump of each database.
+sub load_dumps {
+	my ($server) = @_;
+	my ($copy, %dump_of) = (copy_name($server->{container}));
+	my @wanted = sort keys %{ $server->{databases} };
+	for (my $dump = delete $server->{dump}; $dump; $dump = @wanted ? next_dump($server, @wanted) : undef) {
+		my ($header, $began) = ($dump->{header}, time);
+		clear_database($server->{engine}, $copy, $_) for @{ $dump->{targets} };
+		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0]);
+		$dump->{seconds} = time - $began;
+		fact('dump', file => $dump->{place}, %$dump{qw(named at)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
+		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
+		# A dump of several databases may lack some, which can have dumps of their own.
+		$dump_of{$_} = $dump for grep { !$header->{has_all} || $query->($_)->($SQL{ $server->{engine} }{tables}) } @{ $dump->{targets} };
+		@wanted = grep { !$dump_of{$_} } @wanted;
+	}
+	return \%dump_of;
+}
+
+# Load or verify the databases of a server whose copy has started, and report their tables.
+sub report_server {
+	my ($server) = @_;
+	my ($engine, $copy) = ($server->{engine}, copy_name($server->{container}));
+	my $dump_of = $server->{way} eq 'dump' ? load_dumps($server) : undef;
+	my %is_there = map { ($_ => 1) } $dump_of ? keys %$dump_of : database_names($engine, $copy);
+	for my $name (sort keys %{ $server->{databases} }) {
+		my $tables = $server->{databases}{$name};
+		my %about = !$is_there{$name} ? (absent => $dump_of && $server->{saved} ? 'dump' : 'all')
+			: $dump_of ? %{ $dump_of->{$name} }{qw(at seconds named)}
+			: (at => $server->{saved}{at}, files => verify_files($engine, $copy, $name, keys %$tables));
+		report_tables(server_query($engine, $copy, $name), $tables, name => $name, %about);
+	}
+}

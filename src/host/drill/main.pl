@@ -1,0 +1,14 @@
+
+my %ACTIONS = (
+	report  => \&report,
+	request => \&request,
+	run     => \&drill,
+	clean   => sub { clean_up($ENV{SERVICE_RESULT} // 'lost') },
+	look    => sub { my @arguments = @_; print without_rights(120, sub { look(@arguments) }) // '' },
+);
+my $action = $ACTIONS{ shift // '' }
+	or die "usage: opsdeck-drill report HOURS GIGABYTES MINUTES [WITHOUT...] | request DIRECTORY | clean\n";
+$ENV{PATH} = '/usr/sbin:/usr/bin:/sbin:/bin';
+umask 077;
+$action->(@ARGV);
+exit 0;

@@ -1,0 +1,86 @@
+
+# ---- which drill runs when, and what the check is told ----
+#
+# The settings are in root's list of commands, and the times are kept here. So no key can cause a drill by asking more often.
+
+my $MONTH = 30 * 24 * $HOUR;
+my $RETRY = 20 * $HOUR;
+
+sub state_file {
+	my ($type, $directory) = @_;
+	return "$STATE/$type" . substr $directory =~ s/([+%])/sprintf '%%%02X', ord $1/ger =~ tr{/}{+}r, -200;
+}
+
+# Remove the copy, and keep the facts as the project's result. $outcome is systemd's word for how the unit has ended.
+sub clean_up {
+	my ($outcome) = @_;
+	return unless -e $FACTS;
+	remove_copy();
+	my $begin = eval { from_json(read_file($FACTS)) };
+	return unlink $FACTS unless $begin;
+	eval { fact('end', at => time, outcome => $outcome); 1 } or print STDERR $@;
+	my $directory = $begin->{directory};
+	rename "$STATE/log", state_file('log', $directory);
+	rename $FACTS, state_file('result', $directory) or die "cannot keep the result: $!\n";
+}
+
+# True if the host's clock is within hours such as 22:00-05:00.
+sub is_within_hours {
+	my ($from, $to) = $_[0] =~ /^(\d\d:\d\d)-(\d\d:\d\d)\z/ or return 0;
+	my $time = POSIX::strftime('%H:%M', localtime $now);
+	return $from le $to ? $from le $time && $time lt $to : $from le $time || $time lt $to;
+}
+
+# A drill that has restored nothing was cheap, and is repeated on the next day. So is one that was killed.
+sub is_due {
+	my $file  = state_file('result', $_[0]{directory});
+	my $ended = (stat $file)[9] // return 1;
+	my $facts = read_file($file);
+	my $pause = $facts =~ /"type":"restoring"/ && $facts !~ /"why":"busy"|"outcome":"(?:signal|lost)"/ ? $MONTH : $RETRY;
+	return abs($now - $ended) >= $pause;
+}
+
+sub is_drilling { return run(qw(systemctl show -P ActiveState), $DRILL) !~ /^(?:inactive|failed)$/ }
+
+# The unit limits the time, and cleans up however the drill ends.
+sub start_drill {
+	my ($project, $gigabytes, $minutes, @without) = @_;
+	unlink state_file('wanted', $project->{directory}), "$STATE/log";
+	fact('begin', directory => $project->{directory}, at => $now);
+	must_run(qw(systemd-run --quiet --collect --unit), $DRILL,
+		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service',
+			"StandardOutput=append:$STATE/log", 'UMask=077', 'Nice=10', 'IOSchedulingPriority=7', 'OOMScoreAdjust=1000', 'Environment=HOME=/root'),
+		$0, 'run', map {s/\$/\$\$/gr} $project->{directory}, $gigabytes, @without);
+}
+
+sub lock_state {
+	mkdir $STATE, 0700;
+	open my $lock, '>', "$STATE/lock" or die "cannot write to $STATE: $!\n";
+	flock $lock, LOCK_EX or die "cannot lock $STATE: $!\n";
+	return $lock;
+}
+
+# Print one line of JSON for each project, and start the next drill: one that was asked for, or within the hours one that is due.
+sub report {
+	my ($hours, @settings) = @_;
+	# A question to a Docker that was stopped would start it.
+	die "Docker does not run\n" unless -e '/run/docker.pid';
+	my $lock = lock_state();
+	clean_up('lost') unless is_drilling();
+	my @projects = running_projects();
+	my $next     = (first { -e state_file('wanted', $_->{directory}) } @projects) // first { is_within_hours($hours) && is_due($_) } @projects;
+	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling();
+	my $running = eval { from_json(read_file($FACTS))->{directory} } // '';
+	for my $project (@projects) {
+		my $directory = $project->{directory};
+		my @facts     = map { \"$_" } read_file(state_file('result', $directory)) =~ /^(\{.*"\})$/mg;
+		print to_json({ %$project{qw(name directory)}, facts => \@facts, log => state_file('log', $directory),
+			stage => $directory eq $running ? 'running' : -e state_file('wanted', $directory) ? 'wanted' : undef }), "\n";
+	}
+}
+
+sub request {
+	my ($directory) = @_;
+	my $lock = lock_state();
+	write_file('>', state_file('wanted', $directory), '');
+}

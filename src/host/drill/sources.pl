@@ -1,0 +1,99 @@
+
+# ---- where the data of the copy comes from ----
+#
+# A piece is the source of one or more live mounts: {source, name, mount, container, is_written}, what opsdeck-coverage
+# has found out about it, and `saved`, its best place in a snapshot.
+
+my $LENT_BYTES_MAX = 100 * $MB;
+my $DUMPS_TRIED    = 12;
+
+# Return "PROGRAM ACCOUNT REPOSITORY ENV-FILE PASSWORD-FILE" for each declared repository.
+sub repositories {
+	return map { join ' ', (split)[ 4, 1, 0, 2, 3 ] } split /\n/, must_run('/bin/sh', "$LIB/opsdeck-host", 'repositories');
+}
+
+sub repository_name { return join ' ', (split ' ', $_[0]{repository})[ 0, 2 ] }
+
+sub pieces_of {
+	my @containers = @_;
+	my %pieces;
+	for my $container (@containers) {
+		for my $mount (mounts_of($container)) {
+			my $name = $mount->{Type} eq 'bind' ? $mount->{Source} : $mount->{Name};
+			$name = service_of($container) . ":$mount->{Destination}" if $name =~ /^[0-9a-f]{64}\z/;
+			my $piece = $pieces{ $mount->{Source} } //= { source => $mount->{Source}, name => $name };
+			@$piece{qw(mount container)} = ($mount, $container) if !$piece->{mount} || $mount->{RW} && !$piece->{is_written};
+			$piece->{is_written} ||= $mount->{RW};
+		}
+	}
+	return @pieces{ sort keys %pieces };
+}
+
+# Return the paths of the project's Compose and environment files. Only Compose knows them all, and the check compose-drift
+# has saved which it reads.
+sub definition_files {
+	my ($project, @containers) = @_;
+	my @read = read_file('/var/lib/opsdeck-images/drift' . substr $project->{directory} =~ tr{/}{+}r, -200) =~ /^file (.+)/mg;
+	return grep { -f && -s _ } uniq @{ $project->{files} }, "$project->{directory}/.env", @read,
+		map { split /,/, compose_label($_, 'project.environment_file') } @containers;
+}
+
+# Ask opsdeck-coverage about the pieces, and add its answers to them. Return its records by their types.
+sub find_places {
+	my @pieces = @_;
+	my @mounts = map { as_json({ %{ $_->{mount} }{qw(Type Name Source Destination)}, RW => \'true' }) } @pieces;
+	my %records;
+	for my $block (split /\n\n/, must_run("$LIB/opsdeck-coverage", 'places', @mounts, repositories())) {
+		my %record = map {s/%([0-9A-F]{2})/chr hex $1/ger} $block =~ /^(\w+)=(.*)/mg;
+		push @{ $records{ $record{type} } }, \%record;
+	}
+	for my $piece (@pieces) {
+		my $live = first { $_->{name} eq $piece->{source} } @{ $records{data} };
+		%$piece = (%$live, %$piece);
+		($piece->{saved}) = sort { ($b->{held} >= 50) <=> ($a->{held} >= 50) || $b->{at} <=> $a->{at} }
+			grep { $_->{name} eq $piece->{source} } @{ $records{copy} };
+	}
+	return \%records;
+}
+
+sub live_bytes { return $_[0]{bytes} //= (run(qw(du -sxb --), $_[0]{source}) =~ /^(\d+)/)[0] // 0 }
+
+# A device, a socket or a system directory has no copy. A plain file such as /etc/localtime is lent.
+sub is_of_host {
+	my ($piece) = @_;
+	return 0 if $piece->{mount}{Type} eq 'volume' || $piece->{source} eq '/etc/ssl/certs';
+	return $piece->{source} =~ m{^/(?:proc|sys|dev)/} || !(-f $piece->{source} || -d _ && !$piece->{system});
+}
+
+# Say how the copy gets a piece that is no database: restored, lent by the live container, empty, skipped, or absent.
+sub way_of {
+	my ($piece, @without) = @_;
+	return 'skipped' if is_barred($piece->{source}) || any { $_ eq $piece->{name} } @without;
+	return $piece->{mount}{Type} eq 'volume' ? 'empty' : 'lent' if $piece->{system};
+	return 'restored' if $piece->{saved};
+	return 'empty'    if !$piece->{files} && !$piece->{unlisted};
+	return live_bytes($piece) < $LENT_BYTES_MAX ? 'lent' : 'skipped' if !$piece->{is_written};
+	return $piece->{disposable} || $piece->{container}{Config}{Image} =~ m{(?:^|/)(?:redis|valkey)[^/]*\z} ? 'empty' : 'absent';
+}
+
+sub mentions {
+	my ($text, $name) = map { lc " $_ " =~ s/[^[:alnum:]]+/ /gr } @_;
+	return index($text, $name) >= 0;
+}
+
+# Return the dumps that may be of this database server, the likeliest first. A dump does not say which server it is from, so
+# it belongs to the project with the longest name that its path has. If none is `named` so, those of no project are left.
+sub dumps_for {
+	my ($project, $databases, $dumps, @others) = @_;
+	my (@own, @loose);
+	for my $dump (@$dumps) {
+		my @holders = grep { index($dump->{place}, "$_->{directory}/") == 0 } $project, @others;
+		my ($owner) = sort { length $b->{name} <=> length $a->{name} } grep { mentions($dump->{place}, $_->{name}) } $project, @others;
+		$owner //= $holders[0];
+		next if $owner && $owner != $project;
+		my $is_named = $owner || any { $_ ne 'postgres' && mentions($dump->{place} =~ s{.*/}{}sr, $_) } @$databases;
+		push @{ $is_named ? \@own : \@loose }, { %$dump, named => $owner ? 1 : 0 };
+	}
+	my @all = @own ? sort { $b->{named} <=> $a->{named} || $b->{at} <=> $a->{at} } @own : @loose;
+	return splice @all, 0, $DUMPS_TRIED + @$databases;
+}

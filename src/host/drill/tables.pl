@@ -1,0 +1,116 @@
+
+# ---- counting the rows of live and restored databases ----
+#
+# A query is a function that runs SQL and returns lines with tabs. The same code counts on both sides.
+
+# The live server must not be kept busy, and this many rows tell a hollow table from a full one.
+my $ROWS_MAX      = 1_000_000;
+my $DIFFERING_MAX = 100;
+
+# These scripts run in the server's container, with its own client and the login that its variables name. Their arguments
+# are a database, and a program with its arguments.
+my %CLIENTS = (
+	postgresql => <<~'END',
+		export PGUSER="${POSTGRES_USER:-$(cat "${POSTGRES_USER_FILE:-/dev/null}")}" PGDATABASE="${1:-postgres}"
+		export PGPASSWORD="${POSTGRES_PASSWORD:-$(cat "${POSTGRES_PASSWORD_FILE:-/dev/null}")}" PGAPPNAME=opsdeck
+		PGUSER=${PGUSER:-postgres}
+		for directory in /usr/lib/postgresql/*/bin; do PATH=$PATH:$directory; done
+		shift
+		[ $# -gt 0 ] || set -- psql -XqAt -F "$(printf '\t')"
+		exec "$@"
+		END
+	mysql => <<~'END',
+		client=$(command -v mariadb || command -v mysql)
+		logs_in() { user=$1; export MYSQL_PWD="${2:-$(cat "${3:-/dev/null}")}"; "$client" -u "$user" -e 'DO 0' </dev/null 2>/dev/null; }
+		logs_in root "${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD}" "${MARIADB_ROOT_PASSWORD_FILE:-$MYSQL_ROOT_PASSWORD_FILE}" ||
+			logs_in "${MARIADB_USER:-${MYSQL_USER:-root}}" "${MARIADB_PASSWORD:-$MYSQL_PASSWORD}" "${MARIADB_PASSWORD_FILE:-$MYSQL_PASSWORD_FILE}" ||
+			exit
+		exec "$client" -u "$user" --batch --skip-column-names --force --binary-mode --max-allowed-packet=1G ${1:+"$1"}
+		END
+);
+
+# `tables` lists the tables that outlast a crash, each with the time of its last change, or 0 if that was before the server's start.
+# PostgreSQL's files show a change only after a checkpoint, so later rows of the live server are not `counted`.
+my %SQL = (
+	postgresql => {
+		setup     => q{SET default_transaction_read_only = on; SET lock_timeout = '2s';},
+		databases => 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate;',
+		tables    => q{SELECT nspname || '.' || relname, floor(extract(epoch FROM (pg_stat_file(pg_relation_filepath(c.oid))).modification))
+			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND relpersistence = 'p' AND c.oid >= 16384
+			AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e');},
+		counted => q{WHERE age(xmin) > (SELECT age(split_part(next_xid, ':', 2)::xid) FROM pg_control_checkpoint())},
+	},
+	mysql => {
+		setup     => q{SET sql_mode = 'ANSI_QUOTES', lock_wait_timeout = 2 /*!80000 , information_schema_stats_expiry = 0 */;},
+		databases => q{SELECT schema_name FROM information_schema.schemata
+			WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema');},
+		tables => q{SELECT table_name, IFNULL(UNIX_TIMESTAMP(GREATEST(create_time, update_time)), 0), UNIX_TIMESTAMP(create_time)
+			FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' AND engine <> 'MEMORY';},
+	},
+	sqlite => { tables => q{SELECT name, 0 FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND sql NOT LIKE 'CREATE VIRTUAL%';} },
+);
+
+sub client_command {
+	my ($engine, $container, $database, @program) = @_;
+	return (qw(docker exec -i), $container, qw(sh -c), $CLIENTS{$engine}, 'sh', $database, @program);
+}
+
+sub server_query {
+	my ($engine, $container, $database) = @_;
+	return sub { output_after(with_input("$SQL{$engine}{setup}\n$_[0]\n"), client_command($engine, $container, $database)) };
+}
+
+sub quoted_table { return join '.', map {qq("$_")} split /\./, $_[0] }
+
+# Return the number of rows by table. A table that is missing or unreadable has none.
+sub count_rows {
+	my ($query, $condition, @tables) = @_;
+	my $sql = join "\n", map { "SELECT '$_', count(*) FROM (SELECT 1 FROM " . quoted_table($_) . " $condition LIMIT $ROWS_MAX) AS few;" } @tables;
+	return { $query->($sql) =~ /^(\S+)\t(\d+)$/mg };
+}
+
+# Return {rows, changed} by table. Names end up in SQL, so only plain ones count.
+sub live_tables {
+	my ($engine, $query, $started) = @_;
+	my %changed;
+	for (split /\n/, $query->($SQL{$engine}{tables})) {
+		my ($name, $time, $created) = /^([\w\$-]+(?:\.[\w\$-]+)?)\t(\d+)(?:\t(\d+))?/a or next;
+		$changed{$name} = $time || max($started, $created // 0);
+	}
+	my $rows = count_rows($query, $SQL{$engine}{counted} // '', keys %changed);
+	return { map { ($_ => { rows => $rows->{$_}, changed => $changed{$_} }) } grep { $changed{$_} } keys %$rows };
+}
+
+sub database_names { return server_query(@_, '')->($SQL{ $_[0] }{databases}) =~ /^(\w[\w.-]*)$/mga }
+
+# Return the tables of each database of a live server that has some, or undef if it lets nobody in.
+sub live_databases {
+	my ($engine, $container) = @_;
+	my @names = database_names($engine, $container->{Id});
+	return undef if $?;
+	my $started = int(build_time($container->{State}{StartedAt}) // time);
+	my %tables  = map { ($_ => live_tables($engine, server_query($engine, $container->{Id}, $_), $started)) } @names;
+	return { %tables{ grep { %{ $tables{$_} } } @names } };
+}
+
+# Count the live tables in the copy. Report the totals, and the tables that have fewer rows there, the oldest first.
+sub report_tables {
+	my ($query, $live, %about) = @_;
+	my $copy   = count_rows($query, '', keys %$live);
+	my @filled = grep { $live->{$_}{rows} } keys %$live;
+	my @fewer  = sort { $live->{$a}{changed} <=> $live->{$b}{changed} || $a cmp $b } grep { ($copy->{$_} // -1) < $live->{$_}{rows} } keys %$live;
+	fact('database', %about, tables => scalar keys %$live, found => scalar keys %$copy,
+		filled => scalar @filled, emptied => scalar(grep { !$copy->{$_} } @filled),
+		fewer => [ map { +{ %{ $live->{$_} }, name => substr($_, 0, 80), copy => $copy->{$_} } } splice @fewer, 0, $DIFFERING_MAX ]);
+}
+
+# Return "sound" or "damaged" for the files of a restored database, or "unchecked" if its image has no program for that.
+sub verify_files {
+	my ($engine, $container, $database, @tables) = @_;
+	if ($engine eq 'mysql') {
+		my $sql = join "\n", map { 'CHECK TABLE ' . quoted_table($_) . ';' } @tables;
+		return server_query($engine, $container, $database)->($sql) =~ /\terror\t/i || $? ? 'damaged' : 'sound';
+	}
+	print STDERR substr run(client_command($engine, $container, $database, qw(pg_amcheck --install-missing --heapallindexed))), 0, 4000;
+	return $? == 0 ? 'sound' : $? >> 8 == 2 ? 'damaged' : 'unchecked';
+}

@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# With real Docker, restic, borg and three databases: six applications come back by themselves, also while clients write, and
+# hollow backups of ten kinds fail.
+# shellcheck source=tests/lab/drills.sh
+. "$(dirname -- "$0")/drills.sh" "$@"
+
+prepare()
+{
+	start_lab
+	make_images
+	make_repositories
+	on_docker <<<'make_applications; make_dumps; save_restic; save_borg' >"$tmp/log" 2>&1 || fail "$(tail "$tmp/log")"
+	watch_hosts
+}
+
+all_are_drilled() { has_ended && sweep_docker && ! row_of '' | grep -E 'not drilled|running' >/dev/null; }
+
+healthy()
+{
+	say "once the hours allow it, each application is drilled"
+	holds "$(row_of wiki)" 'not drilled yet' "before the hours"
+	on docker1 systemd-run -q --unit clients sh -c '. /opt/drills/functions; while sleep 3; do visit shop POST; visit forum POST; done'
+	change committed committed '{param: drill_hours, host: docker1, value: "00:00-24:00"}'
+	until_true 1500 "all drills" all_are_drilled
+	on docker1 systemctl stop clients
+	ends_as wiki 'restored in .* tables, .* files, 1 page'
+	ends_as blog 'restored in .* 12 tables, .* 1 page.*, but the backup lacks compose.yaml, config.php'
+	ends_as handbook 'restored in .* tables, .* files, 1 page'
+	ends_as shop 'restored in .* 2 tables, .* 1 page'
+	ends_as forum 'restored in .* 2 tables, .* 1 page'
+	ends_as notes 'restored in .* 1 table'
+	has_ended || fail "a drill was repeated within the month"
+	holds "$(deck max briefing)" 'done on docker1.*drill of wiki: restored' "the briefing"
+	! was_sent . || fail "a false alarm"
+}
+
+# hollow PROJECT PATTERN COMMANDS
+hollow() { on_docker <<<"$3" && drill "$1" "failed on .*$2"; }
+
+hollow_dumps()
+{
+	local dumps=/var/backups/dumps
+	hollow wiki 'wiki.sql.gz is empty' "gzip </dev/null >$dumps/wiki.sql.gz; save_restic"
+	until_true 120 "the alarm" was_sent 'drill of wiki.*is empty'
+	hollow wiki 'wiki.sql.gz is cut off' "dump_wiki | sed -n 1,2500p | gzip >$dumps/wiki.sql.gz; save_restic"
+	hollow blog 'has 0 of its|tables with rows are empty' "dump_blog --no-data >$dumps/blog.sql; save_restic"
+	hollow blog 'lacks the table wp_comments' "dump_blog --ignore-table app.wp_comments >$dumps/blog.sql; save_restic"
+}
+
+# shellcheck disable=SC2016 # for the shell of the host
+hollow_files()
+{
+	hollow wiki 'no backup has wiki_images' 'make_dumps; save_restic --exclude wiki_images --exclude "notes.db-*"'
+	drill notes 'failed on .*(the backup lacks|has 0 of its 50 rows)'
+	hollow wiki 'the backup lacks .* of wiki_images' 'save_restic --exclude Photo.png'
+	hollow shop 'the files of the database app are damaged' \
+		'with_damage shop "/srv/shop/db/$(echo "SELECT pg_relation_filepath(\$\$items_pkey\$\$)" | psql_in shop | grep -o "base/.*")" save_borg'
+	hollow forum 'the files of the database app are damaged|db ends with' 'with_damage forum /srv/forum/db/app/items.ibd save_restic'
+	hollow handbook 'my_wiki.sqlite are damaged' 'with_damage handbook /srv/handbook/data/my_wiki.sqlite save_borg'
+}
+
+repaired()
+{
+	say "a drill that an operator asks for ends the alarm, also with an archive of pg_dump"
+	on_docker <<<'make_dumps; rm /var/backups/dumps/wiki.sql.gz; dump_wiki -Fc >/var/backups/dumps/wiki.dump; save_restic'
+	change committed 'the drill is waiting' '{drill: /srv/wiki, host: docker1}'
+	sweep_docker
+	ends_as wiki 'restored in'
+}
+
+prepare
+healthy
+hollow_dumps
+hollow_files
+repaired

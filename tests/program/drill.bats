@@ -1,0 +1,112 @@
+#!/usr/bin/env bats
+# The functions of opsdeck-drill that need no Docker. tests/lab/test_drills.sh and test_drill_isolation.sh run whole drills.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	mkdir -p bin state disk/data
+	cat "$src"/src/host/{images/common,without_rights,images/projects}.pl \
+		"$src"/src/host/drill/{common,definition,isolation,sources,restore,containers,tables,dumps,sqlite,drill,schedule}.pl |
+		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
+	PATH=$PWD/bin:$PATH
+	cat >live.json <<-'END'
+		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11",
+		 "Config": {"Image": "wiki:1", "Cmd": ["serve"], "Env": ["PASSWORD=ä$b", "VIRTUAL_HOST=wiki.example"], "MacAddress": "02:00:00:00:00:01",
+		  "Labels": {"traefik.enable": "true", "caddy": "wiki.example", "com.docker.compose.service": "app"}},
+		 "HostConfig": {"NetworkMode": "host", "Binds": ["/srv/wiki:/data"], "PortBindings": {"80/tcp": [{"HostPort": "80"}]},
+		  "RestartPolicy": {"Name": "always"}, "CapAdd": ["CAP_NET_ADMIN", "chown"], "SecurityOpt": ["seccomp=unconfined", "no-new-privileges:true"],
+		  "Devices": [{"PathOnHost": "/dev/dri"}], "Sysctls": {"net.ipv6.conf.all.disable_ipv6": "0"}, "VolumesFrom": ["other"], "Dns": ["192.0.2.1"]},
+		 "Mounts": [{"Type": "bind", "Source": "/srv/wiki", "Destination": "/data", "RW": true},
+		  {"Type": "volume", "Name": "wiki_db", "Source": "/var/lib/docker/volumes/wiki_db/_data", "Destination": "/db", "RW": true}]}
+	END
+}
+
+# call CODE: run it after the program's functions. $live is the container in live.json.
+call() { { cat functions && printf '%s\n' 'my $live = from_json(read_file("live.json"));' "$1"; } >program && perl program 3>&-; }
+stand_in() { printf '%s\n' '#!/bin/sh' "$2" | install /dev/stdin "bin/$1"; }
+
+# copy_has EXPRESSION: print this part of the copy's definition d.
+copy_has()
+{
+	call 'print copy_definition($live, $live, { "/srv/wiki" => { path => "$DISK/data/1" },
+		"/var/lib/docker/volumes/wiki_db/_data" => { path => "$DISK/data/2", is_empty => 1 } }, 5e8)' |
+		/usr/bin/python3 -c "import json, sys; d = json.load(sys.stdin.buffer); host = d['HostConfig']; print($1)"
+}
+
+@test "a copy has nothing of the host" {
+	is "$(copy_has '[k for k in ("Binds", "PortBindings", "Devices", "Sysctls", "VolumesFrom") if k in host], "MacAddress" in d')" '[] False'
+	is "$(copy_has 'host["NetworkMode"], host["Dns"], host["RestartPolicy"]["Name"]')" "opsdeck-drill ['127.0.0.1'] no"
+	is "$(copy_has 'host["CapAdd"], host["SecurityOpt"], host["Memory"]')" "['CHOWN'] ['no-new-privileges:true'] 500000000"
+	is "$(copy_has '[m.get("Source") or m["VolumeOptions"]["DriverConfig"]["Options"]["device"] for m in host["Mounts"]]')" \
+		"['$PWD/disk/data/1', '$PWD/disk/data/2']"
+}
+
+@test "a copy has the live image and variables, but nothing that a proxy obeys" {
+	is "$(copy_has 'd["Image"], d["Cmd"], ascii(d["Env"])')" "sha256:11 ['serve'] ['PASSWORD=\\xe4\$b', 'VIRTUAL_HOST=']"
+	is "$(copy_has 'd["Labels"]["traefik.enable"], [d["Labels"].get(k) for k in ("caddy", "com.docker.compose.service")]')" "false ['', '']"
+}
+
+@test "a mount that is not on the drill's disk is refused" {
+	is "$(call 'print eval { copy_mount($live->{Mounts}[0], { "/srv/wiki" => { path => "/srv/wiki" } }) } // $@')" "a mount is not on the drill's disk"
+}
+
+@test "a restored link is never a mount" {
+	mkdir -p files/srv/real live
+	ln -s "$PWD/live" files/srv/link
+	ln -s "$PWD" files/above
+	mkfifo files/srv/pipe
+	is "$(call 'print join " ", map { plain_entry("files", $_) // "-" } qw(/srv/real /srv/link /above/live /srv/pipe /../live)')" 'files/srv/real - - - -'
+}
+
+@test "only the drill's own containers are removed, and the rules stay until they are gone" {
+	stand_in docker 'echo "$*" >>calls; [ "$1" != ps ] || printf "%s\n" opsdeck-drill-wiki-app-1 labelled-by-its-image'
+	stand_in iptables 'echo "iptables $*" >>calls; exit 1'
+	cp bin/iptables bin/ip6tables
+	is "$(call 'eval { remove_copy() }; print $@')" 'a container of the drill cannot be removed'
+	is "$(grep -v '^ps' calls)" 'rm -fv opsdeck-drill-wiki-app-1'
+}
+
+@test "no network is made without the firewall's rules" {
+	stand_in docker 'echo "$*" >>calls'
+	stand_in iptables 'exit 1'
+	cp bin/iptables bin/ip6tables
+	call 'make_network()'
+	is "$(cat state/current calls 2>/dev/null)" '{"type":"obstacle","why":"firewall"}'
+}
+
+@test "a dump belongs to the project with the longest name in its path" {
+	is "$(call 'my ($blog, @others) = map { +{ name => $_, directory => "/srv/$_" } } qw(blog blog-old);
+		my @dumps = map { +{ place => $_, at => 1 } } qw(/b/blog-old.sql /b/all.sql /b/blog_2027.sql /b/weblog.sql);
+		print join(" ", map {"$_->{place}=$_->{named}"} dumps_for($blog, ["app"], $_, @others)), ";" for \@dumps, [ @dumps[ 0, 1 ] ]')" \
+		'/b/blog_2027.sql=1;/b/all.sql=0;'
+}
+
+@test "a dump is whole only with its last line" {
+	stand_in docker 'cat >loaded'
+	printf '%s\n' '-- PostgreSQL database dump' 'COPY t FROM stdin;' >cut
+	{ cat cut && echo '-- PostgreSQL database dump complete'; } | gzip >whole
+	head -c -4 whole >torn
+	is "$(call 'for my $file (qw(cut torn whole)) { my $pipe = open_dump($file); read($pipe, my $start, 40);
+		print pipe_dump($pipe, $start, dump_header($start), "copy", "app") ? "whole " : "cut " }' 2>/dev/null)" 'cut cut whole '
+	is "$(cat loaded)" "$(gzip -dc whole)"
+}
+
+@test "a project is due after a month, or after a day if nothing was restored" {
+	echo '{"type":"restoring"}' | tee state/result+new >state/result+old
+	echo '{"type":"obstacle","why":"space"}' | tee state/result+small >state/result+today
+	touch -d '29 days ago' state/result+new
+	touch -d '31 days ago' state/result+old
+	touch -d '1 day ago' state/result+small
+	is "$(call 'print join " ", grep { is_due({ directory => $_ }) } qw(/never /new /old /small /today)')" '/never /old /small'
+	is "$(TZ=UTC call '$now = 3600; print join " ", grep { is_within_hours($_) } qw(never 00:00-24:00 02:00-05:00 22:00-02:00 00:00-01:00)')" \
+		'00:00-24:00 22:00-02:00'
+}
+
+@test "a drill that does not fit is not started" {
+	call 'disk_size(1, { name => "media", way => "restored", sqlite_bytes => 0, saved => { bytes => 1e9, files => 1 } }); print "started"' >said
+	is "$(cat said; grep -o '"why":"[a-z]*"' state/current)" '"why":"size"'
+}
