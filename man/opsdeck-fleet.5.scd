@@ -327,7 +327,7 @@ It requests the front page of each port that may speak HTTP, with what a browser
 - a page is damaged; see WHAT WORKED BEFORE in *opsdeck-proposal*(5).
 
 In the last two cases it is "not testable" instead, if the copy lacks a service, a right or a mount of the live project,
-or if a variable names a container of another project.
+or if a variable names a database or container outside the project.
 
 # GUESTS
 

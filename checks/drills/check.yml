@@ -35,11 +35,11 @@ facts: |
   # Each observation is {failed}, {untestable}, {note}, {symptom} or {limit}. A symptom is a failure that an incomplete copy
   # would explain, and a limit explains any failure.
 
-  def in_obstacles: see_log as $log | having("obstacle") | select(.why != "absent")
+  def in_obstacles: see_log as $log | [having("unread").by][0] as $unread | having("obstacle") | select(.why != "absent")
     | "it needs \(.needed // 0 | bytes_text)" as $needs | "add \(.name) to drill_without" as $omit
     | if .why == "unrestorable" then {failed: "\(.name) cannot be restored from \(.by): \($log)"}
       else {untestable: ({
-        "no-backup": "no declared restic or borg repository has a backup of this host",
+        "no-backup": (if $unread then "\($unread) cannot be read" else "no declared restic or borg repository has a backup of this host" end),
         "left-out": "all its data belongs to services that need the host",
         stopped: "it was not running",
         size: "\($needs) of disk: raise drill_gb, or \($omit)",
@@ -117,7 +117,7 @@ facts: |
   def in_containers: having("container")
     | if .shortfall == "" then in_pages
       else {symptom: "\(.name) \({ended: "ends with the status \(.exit_code)", deaf: "does not open its ports",
-        unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
+        closed: "lets no client in", unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
 
   def in_definition: (having("backups").lacks + [having("data") | select(.way == "lent").name] | select(. != [])
       | {note: "the backup lacks \(unique | map(base_name) | few)"}),
@@ -125,9 +125,9 @@ facts: |
 
   # Say why the copy may not work although the backup is good.
   def excuses: (having("service") | select(.left_out) | "\(.name) needs the host, and was left out"),
-    (having("outside") | "the container \(.name) is in another project"),
+    (having("outside") | "\(.name) names a server outside the project"),
     (having("data") | select(.way == "skipped") | "\(.name) was left empty"),
-    (having("service") | select(.reduced) | "\(.name) ran without its devices and added rights");
+    (having("service") | select(.reduced) | "\(.name) ran without its added rights, devices or access to the host");
 
   def duration: if . < 120 then count_text("second"; "seconds") else . / 60 | round | count_text("minute"; "minutes") end;
 

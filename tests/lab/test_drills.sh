@@ -19,7 +19,7 @@ healthy()
 {
 	say "once the hours allow it, each application is drilled"
 	holds "$(row_of wiki)" 'not drilled yet' "before the hours"
-	on docker1 systemd-run -q --unit clients sh -c '. /opt/drills/functions; while sleep 3; do visit shop POST; visit forum POST; done'
+	on docker1 systemd-run -q --unit clients sh -c '. /opt/drills/functions; while sleep 15; do visit shop POST; visit forum POST; done'
 	change committed committed '{param: drill_hours, host: docker1, value: "00:00-24:00"}'
 	until_true 1500 "all drills" all_are_drilled
 	on docker1 systemctl stop clients

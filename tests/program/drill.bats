@@ -110,3 +110,9 @@ copy_has()
 	call 'disk_size(1, { name => "media", way => "restored", sqlite_bytes => 0, saved => { bytes => 1e9, files => 1 } }); print "started"' >said
 	is "$(cat said; grep -o '"why":"[a-z]*"' state/current)" '"why":"size"'
 }
+
+@test "variables that lead out of the project are named, without their values" {
+	is "$(call '$live->{Config}{Env} = [qw(DB_HOST=192.0.2.7 REDIS_HOST=app:6379 URL=postgres://u:p@pg.example/x SITE=https://wiki.example
+			TIKA=http://tika:9998 SMTP_HOST=mail.example PGHOST=localhost DB_NAME=tika)];
+		print join " ", outside_variables(["tika"], $live)')" 'DB_HOST URL TIKA'
+}

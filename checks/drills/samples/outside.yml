@@ -8,7 +8,7 @@ samples:
       {"name": "wiki", "directory": "/srv/wiki", "log": "/var/lib/opsdeck-drill/log+srv+wiki", "facts": [
       {"at": "1798768800", "type": "begin"},
       {"newest": "1798761600", "lacks": [], "type": "backups"},
-      {"name": "postgres", "type": "outside"},
+      {"name": "DB_HOST", "type": "outside"},
       {"name": "wiki_images", "way": "restored", "at": "1798761600", "files": "200", "lacking": "0", "by": "restic /srv/restic", "type": "data"},
       {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"500\"}\n", "type": "container"},
       {"type": "done"},

@@ -25,12 +25,20 @@ sub members_of {
 	return grep { is_running($_) || $is_awaited{ service_of($_) } } @all;
 }
 
-# Return the containers of other projects that these name in their variables, as in DB_HOST=postgres. The copy cannot reach them.
-sub outside_names {
-	my @containers = @_;
-	my %is_own     = map { ($_ => 1) } map { (name_of($_), service_of($_)) } @containers;
-	my %is_named   = map { ($_ => 1) } map { /(?:(?:HOST|SERVER|HOSTNAME)=|\/\/|@)([\w.-]+)/g } map { @{ $_->{Config}{Env} // [] } } @containers;
-	return grep { $is_named{$_} && !$is_own{$_} } uniq split ' ', ask_docker(qw(ps --format), '{{.Names}} {{.Label "com.docker.compose.service"}}');
+my $DATABASE = qr/DB|DATABASE|POSTGRES(?:QL)?|PG|MYSQL|MARIADB|MONGO(?:DB)?|REDIS/i;
+
+# Return the names of the variables that lead to a database outside the project, or to another project's container.
+sub outside_variables {
+	my ($others, @containers) = @_;
+	my %is_other = map { ($_ => 1) } @$others;
+	my %is_own   = map { ($_ => 1) } qw(localhost 127.0.0.1), map { (names_of($_), $_->{Config}{Hostname} // ()) } @containers;
+	my @names;
+	for (map { @{ $_->{Config}{Env} // [] } } @containers) {
+		my ($name, $scheme, $server) = m{^(\w+)=(?:([\w+:]+)://(?:[^/]*@)?)?([\w.-]+)}a or next;
+		next if $is_own{$server} || !$scheme && $name !~ /(?:HOST|HOSTNAME|SERVER)\z/i;
+		push @names, $name if $is_other{$server} || ($scheme // $name) =~ $DATABASE;
+	}
+	return uniq @names;
 }
 
 sub memory_in_use {
@@ -85,6 +93,8 @@ sub shortfall {
 	return 'ended' if !is_running($copy);
 	my %is_open = map { ($_ => 1) } look_inside($copy, 'ports') =~ /\d+/g;
 	return 'deaf' if any { !$is_open{$_} } @{ $live->{ports} };
+	# PostgreSQL opens its port before it has replayed its log.
+	return 'closed' if $live->{engine} && !lets_in($live->{engine}, copy_name($live));
 	return is_healthy($live) && !is_healthy($copy) ? 'unhealthy' : '';
 }
 

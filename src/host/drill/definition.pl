@@ -32,11 +32,11 @@ sub why_left_out {
 	return undef;
 }
 
-# True if the copy lacks a right or a device that the live container has.
+# True if the copy lacks a right, a device or a way to the host that the live container has.
 sub is_reduced {
 	my $host = $_[0]{HostConfig};
 	return (any { !$DEFAULT_CAPABILITIES{$_} } capabilities($host->{CapAdd}))
-		|| (any { @{ $_ // [] } } @$host{qw(Devices DeviceRequests)})
+		|| (any { @{ $_ // [] } } @$host{qw(Devices DeviceRequests ExtraHosts)}) || $host->{NetworkMode} eq 'host'
 		|| any { !/^no-new-privileges/ } @{ $host->{SecurityOpt} // [] };
 }
 
@@ -57,12 +57,18 @@ sub copy_mount {
 		VolumeOptions => { DriverConfig => { Name => 'local', Options => { type => 'none', o => 'bind', device => $own->{path} } } } };
 }
 
+# Return the names under which others reach a container.
+sub names_of {
+	my ($container) = @_;
+	return uniq service_of($container), name_of($container),
+		map { @{ $_->{Aliases} // [] } } values %{ $container->{NetworkSettings}{Networks} // {} };
+}
+
 sub copy_network {
 	my ($container, $owner) = @_;
 	return ('container:' . copy_name($owner)) if $owner != $container;
 	return ('none') if $container->{HostConfig}{NetworkMode} eq 'none';
-	my @aliases = map { @{ $_->{Aliases} // [] } } values %{ $container->{NetworkSettings}{Networks} // {} };
-	return ($DRILL, { EndpointsConfig => { $DRILL => { Aliases => [ sort { $a cmp $b } uniq service_of($container), name_of($container), @aliases ] } } });
+	return ($DRILL, { EndpointsConfig => { $DRILL => { Aliases => [ names_of($container) ] } } });
 }
 
 # The drill decides how long to wait, so the check runs often and its failures do not count.

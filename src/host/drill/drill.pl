@@ -15,7 +15,8 @@ sub choose_containers {
 		$container->{left_out} //= 'network' if !$owner || $owner->{left_out};
 		fact('service', name => service_of($container), left_out => $container->{left_out}, reduced => is_reduced($container) ? 1 : undef);
 	}
-	fact('outside', name => $_) for outside_names(@all);
+	my @others = split ' ', ask_docker(qw(ps --format), '{{.Names}} {{.Label "com.docker.compose.service"}}');
+	fact('outside', name => $_) for outside_variables(\@others, @all);
 	return grep { !$_->{left_out} } @all;
 }
 
@@ -24,7 +25,8 @@ sub find_server {
 	my ($piece, $project, $dumps, @containers) = @_;
 	for my $container (grep { is_running($_) && any { $_->{RW} && $_->{Source} eq $piece->{source} } mounts_of($_) } @containers) {
 		$piece->{databases} = live_databases($piece->{engine}, $container) or next;
-		$piece->{container} = $container;
+		$piece->{container}  = $container;
+		$container->{engine} = $piece->{engine};
 		$piece->{dumps} = [ dumps_for($project, [ keys %{ $piece->{databases} } ], $dumps // [], @{ $project->{others} }) ];
 		# Only a dump that is surely this project's is preferred to its files.
 		@{ $piece->{dumps} } = grep { $_->{named} } @{ $piece->{dumps} } if $piece->{saved};
@@ -116,7 +118,7 @@ sub drill {
 	share_memory(@$containers);
 	for my $container (@$containers) {
 		$container->{ports} = [ live_ports($container) ];
-		$container->{pages} = pages_of($container, $container) unless any { $_->{databases} && $_->{container} == $container } @$pieces;
+		$container->{pages} = pages_of($container, $container) unless $container->{engine};
 	}
 	make_disk($bytes);
 	report_container($_) for bring_up($containers, $pieces);

@@ -60,6 +60,8 @@ sub server_query {
 	return sub { output_after(with_input("$SQL{$engine}{setup}\n$_[0]\n"), client_command($engine, $container, $database)) };
 }
 
+sub lets_in { return server_query(@_, '')->('SELECT 1;') eq "1\n" }
+
 sub quoted_table { return join '.', map {qq("$_")} split /\./, $_[0] }
 
 # Return the number of rows by table. A table that is missing or unreadable has none.
