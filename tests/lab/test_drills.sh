@@ -3,6 +3,8 @@
 # hollow backups of ten kinds fail.
 # shellcheck source=tests/lab/drills.sh
 . "$(dirname -- "$0")/drills.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
 
 prepare()
 {
@@ -15,6 +17,20 @@ prepare()
 
 all_are_drilled() { has_ended && sweep_docker && ! row_of '' | grep -E 'not drilled|running' >/dev/null; }
 
+is_on_page()
+{
+	screen_open max max
+	screen_wait operator 60
+	keys : && type_text apps && keys Enter
+	screen_wait Applications
+	keys / && type_text "docker1 $1 " && keys Enter
+	screen_wait " $1 on docker1: " 30
+	keys Enter
+	screen_wait "drill of $1 .*restored"
+	screen_print
+	screen_close
+}
+
 healthy()
 {
 	say "once the hours allow it, each application is drilled"
@@ -23,15 +39,18 @@ healthy()
 	change committed committed '{param: drill_hours, host: docker1, value: "00:00-24:00"}'
 	until_true 1500 "all drills" all_are_drilled
 	on docker1 systemctl stop clients
-	ends_as wiki 'restored in .* tables, .* files, 1 page'
-	ends_as blog 'restored in .* 12 tables, .* 1 page.*, but the backup lacks compose.yaml, config.php'
-	ends_as handbook 'restored in .* tables, .* files, 1 page'
-	ends_as shop 'restored in .* 2 tables, .* 1 page'
-	ends_as forum 'restored in .* 2 tables, .* 1 page'
-	ends_as notes 'restored in .* 1 table'
+	holds "$(row_of wiki)" 'restored in .* tables, .* files, 1 page' wiki
+	holds "$(row_of blog)" 'restored in .* 12 tables, .* 1 page.*, but the backup lacks compose.yaml, config.php' blog
+	holds "$(row_of handbook)" 'restored in .* tables, .* files, 1 page' handbook
+	holds "$(row_of shop)" 'restored in .* 2 tables, .* 1 page' shop
+	holds "$(row_of forum)" 'restored in .* 2 tables, .* 1 page' forum
+	holds "$(row_of notes)" 'restored in .* 1 table' notes
+	same "$(on_docker <<<leftovers)" '' "what is left"
+	sweep_docker
 	has_ended || fail "a drill was repeated within the month"
 	holds "$(deck max briefing)" 'done on docker1.*drill of wiki: restored' "the briefing"
-	! was_sent . || fail "a false alarm"
+	is_on_page shop
+	! was_sent drill || fail "a false alarm"
 }
 
 # hollow PROJECT PATTERN COMMANDS
