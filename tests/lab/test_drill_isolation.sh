@@ -4,7 +4,7 @@
 # shellcheck source=tests/lab/drills.sh
 . "$(dirname -- "$0")/drills.sh" "$@"
 
-copy=opsdeck-drill-caller-app-1
+copy='opsdeck-drill-caller-app-1'
 proxies=${OPSDECK_LAB_DIR:-/var/tmp/opsdeck-lab}/proxies
 (
 	flock 9

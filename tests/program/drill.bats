@@ -87,10 +87,10 @@ copy_has()
 
 @test "a dump is whole only with its last line" {
 	stand_in docker 'cat >loaded'
-	printf '%s\n' '-- PostgreSQL database dump' 'COPY t FROM stdin;' >cut
-	{ cat cut && echo '-- PostgreSQL database dump complete'; } | gzip >whole
+	printf '%s\n' '-- PostgreSQL database dump' 'COPY t FROM stdin;' >short
+	{ cat short && echo '-- PostgreSQL database dump complete'; } | gzip >whole
 	head -c -4 whole >torn
-	is "$(call 'for my $file (qw(cut torn whole)) { my $pipe = open_dump($file); read($pipe, my $start, 40);
+	is "$(call 'for my $file (qw(short torn whole)) { my $pipe = open_dump($file); read($pipe, my $start, 40);
 		print pipe_dump($pipe, $start, dump_header($start), "copy", "app") ? "whole " : "cut " }' 2>/dev/null)" 'cut cut whole '
 	is "$(cat loaded)" "$(gzip -dc whole)"
 }

@@ -59,7 +59,7 @@ setup()
 
 	# Only the checks that the documents name: some others search the whole machine.
 	mkdir "$tmp/data/checks"
-	for check in dns-resolvers restic reachable disk files load quorum restarts services units; do
+	for check in dns-resolvers drills restic reachable disk files load quorum restarts services units; do
 		cp -R "$src/checks/$check" "$tmp/data/checks"
 	done
 	cp -R "$src/checks/schema.json" "$tmp/data/checks"

@@ -85,6 +85,7 @@ sub report_pieces {
 }
 
 # Restore the data, and start the containers. The database servers come first and alone, or the application would make tables.
+# Return the containers that are worth a look: none, once a database has turned out to be broken.
 sub bring_up {
 	my ($containers, $pieces) = @_;
 	my @servers = grep { $_->{databases} } @$pieces;
@@ -95,6 +96,7 @@ sub bring_up {
 	fact('restoring');
 	provide($_) for @$pieces;
 	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @$pieces;
+	return if any { $_->{is_broken} } @$pieces;
 
 	my %data = map { ($_->{source} => $_) } @$pieces;
 	make_network();
@@ -103,6 +105,7 @@ sub bring_up {
 		start_copy($server->{container}, \%data, @$containers);
 		await_copy($server->{container}) or return $server->{container};
 		report_server($server);
+		return if $server->{is_broken};
 	}
 	start_copy($_, \%data, @$containers) for @$containers;
 	return @$containers;

@@ -89,6 +89,7 @@ sub load_dumps {
 		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0]);
 		$dump->{seconds} = time - $began;
 		fact('dump', file => $dump->{place}, %$dump{qw(named at)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
+		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.
 		$dump_of{$_} = $dump for grep { !$header->{has_all} || $query->($_)->($SQL{ $server->{engine} }{tables}) } @{ $dump->{targets} };
@@ -109,5 +110,6 @@ sub report_server {
 			: $dump_of ? %{ $dump_of->{$name} }{qw(at seconds named)}
 			: (at => $server->{saved}{at}, files => verify_files($engine, $copy, $name, keys %$tables));
 		report_tables(server_query($engine, $copy, $name), $tables, name => $name, %about);
+		$server->{is_broken} ||= ($about{files} // '') eq 'damaged';
 	}
 }

@@ -64,6 +64,7 @@ sub report_sqlite {
 		my $live  = live_tables('sqlite', \&sqlite_query, $changed);
 		my $files = copy_sqlite("$DISK/data", $piece->{path} =~ s{.*/}{/}r . $name) && sqlite_query('PRAGMA quick_check;') eq "ok\n" ? 'sound' : 'damaged';
 		report_tables(\&sqlite_query, $live, name => ($name || $piece->{source}) =~ s{.*/}{}sr, at => $piece->{saved}{at}, files => $files);
+		$piece->{is_broken} ||= $files eq 'damaged';
 	}
 	must_run(qw(rm -rf), $SQLITE_SCRATCH);
 }
