@@ -67,6 +67,7 @@ facts: |
     | having("data")
     | if .way == "absent" then
         if .unlisted then {untestable: "the files of \(.name) cannot be listed, or are behind a link that others can change"}
+        elif .unsure then {untestable: "cannot tell which directory of the backup is \(.name): give the job its absolute path"}
         elif $unread != [] then {untestable: "\($unread[0]) cannot be read"}
         elif .since >= $newest then {untestable: "\(.name) is newer than the last backup"}
         elif .engine and $empty then {failed: "the dump \($empty.file) is empty"}

@@ -40,7 +40,8 @@ sub print_places_in {
 		my @answers = search_snapshot($repository, $snapshot, @pieces);
 		return 0 if !@answers || any { $_->{unread} } @answers;
 		return 0 if $on_file && $repository->{program} eq 'restic' && list_restic($repository, $snapshot, {}) != 0;
-		print format_records({ type => 'snapshot', at => $snapshot->{at} }, map { +{ %$_, %origin } } grep { $_->{files} } @answers);
+		print format_records({ type => 'snapshot', at => $snapshot->{at} }, map { +{ %$_, %origin } }
+			grep { $_->{files} || $_->{unsure} || $_->{elsewhere} } @answers);
 	}
 	return 1;
 }

@@ -78,7 +78,7 @@ sub report_pieces {
 	my @pieces = @_;
 	for my $piece (grep { !$_->{system} } @pieces) {
 		my $saved = $piece->{way} eq 'restored' && $piece->{saved};
-		fact('data', %$piece{qw(name way engine since unlisted)},
+		fact('data', %$piece{qw(name way engine since unlisted unsure)},
 			$saved ? (%$saved{qw(at files lacking missing)}, by => repository_name($saved)) : ());
 	}
 	give_up('absent') if any { $_->{way} eq 'absent' } @pieces;

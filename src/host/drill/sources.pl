@@ -50,8 +50,10 @@ sub find_places {
 	for my $piece (@pieces) {
 		my $live = first { $_->{name} eq $piece->{source} } @{ $records{data} };
 		%$piece = (%$live, %$piece);
-		($piece->{saved}) = sort { ($b->{held} >= 50) <=> ($a->{held} >= 50) || $b->{at} <=> $a->{at} }
-			grep { $_->{name} eq $piece->{source} } @{ $records{copy} };
+		my @copies = grep { $_->{name} eq $piece->{source} } @{ $records{copy} };
+		($piece->{saved}) = sort { ($b->{held} >= 50) <=> ($a->{held} >= 50) || $b->{at} <=> $a->{at} } grep { $_->{files} } @copies;
+		# A snapshot has such files under a path that may or may not be this piece.
+		$piece->{unsure} = 1 if @copies && !$piece->{saved};
 	}
 	return \%records;
 }

@@ -1,0 +1,13 @@
+about: borg has a directory of the same name, but each file has changed its owner since
+origin: written
+now: '2027-01-01T03:00:00Z'
+samples:
+  projects:
+    exit: 0
+    stdout: >
+      {"name": "wiki", "directory": "/srv/wiki", "log": "/var/lib/opsdeck-drill/log+srv+wiki", "facts": [
+      {"at": "1798768800", "type": "begin"},
+      {"newest": "1798761600", "lacks": [], "type": "backups"},
+      {"name": "wiki_images", "way": "absent", "since": "1798752600", "unsure": "1", "type": "data"},
+      {"why": "absent", "type": "obstacle"},
+      {"at": "1798769040", "outcome": "success", "type": "end"}]}
