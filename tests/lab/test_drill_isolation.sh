@@ -16,6 +16,7 @@ prepare()
 	start_lab
 	make_images
 	make_repositories
+	on_docker <<<'save_restic; borg create ::first /root/pw'
 	watch_hosts
 }
 
