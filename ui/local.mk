@@ -48,6 +48,7 @@ libui_a_SOURCES = \
 	ui/command/open.c \
 	ui/command/prompt.c ui/command/prompt.h \
 	ui/command/review.c \
+	ui/command/run_on_host.c \
 	ui/command/shell.c \
 	ui/command/sweep.c \
 	ui/keymap/action.c ui/keymap/action.h \
