@@ -93,13 +93,10 @@ setup()
 	does_not_act "sudoers, SSH or PAM refer to it"
 }
 
-@test "a link in the place of the file stops the rule" {
+@test "a link in the place of the file is left alone" {
 	start_rule
 	echo mine >"$tmp/victim" && ln -sf "$tmp/victim" "$file"
-	sweep
-	id=$(last_by_policy)
-	while "$opsdeck" proposal list --all | grep "^$id .*waiting" >/dev/null; do sleep 0.1; done
-	does_not_act "stopped: failed: $id could not be applied"
+	does_not_act "something of another type has its name"
 	is "$(cat "$tmp/victim")" mine
 }
 

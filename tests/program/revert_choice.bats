@@ -79,7 +79,7 @@ review_revert()
 }
 
 @test "the images that a revert takes back are skipped" {
-	local digest=sha256:0123456789ab$(printf '0%.0s' {1..52})
+	digest=sha256:0123456789ab$(printf '0%.0s' {1..52})
 	mkdir checks/image-updates
 	sed 's/^applies:.*/applies: everywhere/; s/argv: .*/argv: [\/bin\/true]/; /sudo: true/d' "$src/checks/image-updates/check.yml" >checks/image-updates/check.yml
 	commit_and_accept
