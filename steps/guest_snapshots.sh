@@ -121,9 +121,9 @@ show_rollback() {
 	fi
 	fact data-lost time="$(date -d "@$(old taken)" '+%F %R %Z')"
 	is_own_snapshot "$p_name" || fact foreign-snapshot
-	# The values can be secret, so only the keys are shown.
+	# The values can be secret, so only the keys are shown. Proxmox keeps the identity in `meta`.
 	changed=$({ section && section "$p_name"; } | sort | uniq -u |
-		sed -En '/^(parent|snaptime|vmgenid|vmstate|running[a-z-]*|unused[0-9]+):/d; s/^([a-z0-9_.-]+):.*/\1/p' | uniq | paste -sd ' ')
+		sed -En '/^(meta|parent|snaptime|vmgenid|vmstate|running[a-z-]*|unused[0-9]+):/d; s/^([a-z0-9_.-]+):.*/\1/p' | uniq | paste -sd ' ')
 	if [ -n "$changed" ]; then
 		fact settings-go-back settings="$changed"
 	fi

@@ -579,6 +579,14 @@ expire() # NAME
 	review_says "first remove $failed" '{guest: web, do: rollback, name: before}'
 }
 
+@test "a rollback names the settings that go back, but not the identity that Proxmox VE 9 has added" {
+	prepare_snapshots
+	sed -i '1i meta: rtime=1799433600000,uid=abcdefghijklmnopqrst' "$config"
+	review "$(steps '{guest: web, do: rollback, name: before}')"
+	has "$(tr -s ' \n' ' ' <<<"$view")" "hostname memory"
+	lacks "$view" meta
+}
+
 @test "a review refuses a snapshot or a rollback that cannot work" {
 	prepare_snapshots
 	review_says "remove it in Proxmox" '{guest: web, do: discard, name: before}'
