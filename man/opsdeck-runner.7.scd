@@ -348,6 +348,10 @@ _/var/lib/opsdeck-host/clock_
 	The time by which jobs, copies of files and images expire. If the host's clock jumps, this
 	time moves by at most a week, and then catches up gradually.
 
+_/etc/pve/priv/opsdeck-first-ca.pem_
+	The certificate that the cluster's authority had at the first enrolment. opsdeck tells clusters
+	apart by it, so that hosts keep their guests when Proxmox renews the certificate.
+
 _/etc/pve/priv/opsdeck-snapshots_
 	A record of each snapshot that a guest step has taken. At most once an hour, a job or
 	the check files starts the removal of those that have expired. To keep a snapshot for

@@ -129,6 +129,17 @@ put_boot_unit() {
 	sync -d $units/$unit $units $units/multi-user.target.wants
 }
 
+# ---- Proxmox VE
+
+# opsdeck-guests knows a cluster by the certificate of its authority, which Proxmox renews. So keep
+# the first one for all nodes. Without a quorum that fails, and is left to the next enrolment.
+remember_cluster() {
+	local first=/etc/pve/priv/opsdeck-first-ca.pem
+	if [ -s /etc/pve/pve-root-ca.pem ] && [ ! -s $first ]; then
+		cat /etc/pve/pve-root-ca.pem 2>/dev/null >$first || true
+	fi
+}
+
 # ---- sudo
 
 # put_sudoers TEXT: if visudo finds an error, the old file stays.

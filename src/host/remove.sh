@@ -6,6 +6,7 @@
 # shellcheck disable=SC2154,SC2016,SC3043 # dash and BusyBox ash have local
 
 data_dir=/var/lib/opsdeck-data
+first_ca=/etc/pve/priv/opsdeck-first-ca.pem
 
 remove_keys() {
 	if ! has_account "$1" || is_own_account "$1"; then
@@ -58,7 +59,10 @@ remove_installation() {
 	local login had_drop_in='' drop_in=/etc/systemd/system/cron.service.d/zz-opsdeck.conf
 	[ ! -e $drop_in ] || had_drop_in=yes
 	case " $paths " in
-	*" $lib "*) remove_caches ;;
+	*" $lib "*)
+		remove_caches
+		[ -e /etc/pve/corosync.conf ] || rm -f $first_ca
+		;;
 	esac
 	# shellcheck disable=SC2086 # one word for each path
 	rm -rf $paths
@@ -125,6 +129,9 @@ for path in $paths; do
 done
 if [ -e $data_dir ]; then
 	echo "opsdeck:kept $data_dir, with copies of your data from updates and restores"
+fi
+if [ -e $first_ca ]; then
+	echo "opsdeck:kept $first_ca, by which opsdeck knows the cluster on its other nodes"
 fi
 for path in "$(new_home opsdeck-)"*.old-*; do
 	if [ -e "$path" ] || [ -h "$path" ]; then

@@ -46,6 +46,12 @@ confirm_guests
 lacks "$(table tree)" 'not confirmed' "the tree"
 holds "$(table fleet)" 'web1 (now|[0-9]+[sm]) ' "the backup after it"
 
+say "the match outlasts a new certificate of the cluster's authority"
+echo renewed >"$pve/etc/pve-root-ca.pem"
+sweep
+lacks "$(table tree)" 'not confirmed' "the tree"
+holds "$(table fleet)" 'web1 (now|[0-9]+[sm]) ' "the backup"
+
 say "reviews say what goes down, and the bastion is not stopped"
 look_at '{reboot: now, host: node2}'
 holds "$view" 'going down on node2: (web1, VM 200|VM 200 .pbx., web1)' "the review"

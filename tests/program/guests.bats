@@ -884,6 +884,17 @@ add_corosync()
 	has "$(read_configs pve1)" partial=1
 }
 
+@test "a cluster stays the same when Proxmox renews the certificate of its authority" {
+	enrol() { sed "s#/etc/pve#$tmp/pve1&#g; \$a remember_cluster" "$src/src/host/install.sh" | sh; }
+	before=$(read_configs pve1 | field cluster=)
+	mkdir -p "$tmp/pve1/etc/pve/priv"
+	enrol
+	echo renewed >"$tmp/pve1/etc/pve/pve-root-ca.pem"
+	is "$(read_configs pve1 | field cluster=)" "$before"
+	enrol
+	is "$(read_configs pve1 | field cluster=)" "$before"
+}
+
 @test "opsdeck-guests reads no link, pipe or endless log" {
 	log=$tmp/pve1/var/log/vzdump/lxc-101.log
 	last=$(tail -n 1 "$log")

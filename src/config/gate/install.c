@@ -99,7 +99,8 @@ void gate_installer(struct buf *out, const struct catalogue *c, const struct hos
 	if (gate_is_in_home(h))
 		buf_adds(out, "make_home_directory\n");
 	else
-		buf_adds(out, "make_root_directory \"$lib\"\nmake_check_account\n");
+		buf_adds(out,
+			"make_root_directory \"$lib\"\nmake_check_account\nremember_cluster\n");
 	if (gate_has_runner(h))
 		buf_adds(out, "prepare_runner " RUNNER_TOOLS "\n");
 	gate_files(&files, c, h);

@@ -7,11 +7,13 @@ our (%files, @configs);
 
 sub text_of { return $files{ $_[0] }{text} // '' }
 
-# Clusters often have the same name, but each has a certificate authority of its own.
+# Clusters often have the same name, but each has a certificate authority of its own. Proxmox renews its
+# certificate, so install.sh keeps the first.
+my $authority = text_of('/etc/pve/priv/opsdeck-first-ca.pem') || text_of('/etc/pve/pve-root-ca.pem');
 my $members = text_of('/etc/pve/.members');
 my ($this_node) = $members =~ /"nodename":\s*"([\w.-]+)"/ or die "/etc/pve is not mounted\n";
 my ($cluster) = $members =~ /"cluster":\s*\{\s*"name":\s*"([\w.-]+)"/;
-$cluster = ($cluster // $this_node) . '-' . substr sha256_hex(text_of('/etc/pve/pve-root-ca.pem')), 0, 6;
+$cluster = ($cluster // $this_node) . '-' . substr sha256_hex($authority), 0, 6;
 
 # A link is not read, so it may hide such a setting.
 my $has_excluded_paths = grep { $files{$_}{is_link} || text_of($_) =~ /^[^#\n]*exclude-path/m }
