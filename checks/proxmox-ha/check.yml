@@ -4,7 +4,7 @@ about: >
   resources that are in error, being fenced or recovered, or not in the requested state. A node in maintenance mode is a
   warning, so that it is not forgotten.
 system: Proxmox VE
-source: "pve-ha-manager 5.2.0: src/PVE/API2/HA/Status.pm, src/PVE/HA/Tools.pm"
+source: "pve-ha-manager 5.2.8: src/PVE/API2/HA/Status.pm, src/PVE/HA/Tools.pm"
 list: 2
 roles: [cluster]
 applies: {tags: [proxmox-ha]}
@@ -48,10 +48,13 @@ rules:
 items: |
   def expected: . as $state | ["started", "ignored", "stopped", "disabled", "starting", "stopping", "queued", "migrate",
     "relocate", "deleting", "request_start", "request_start_balance", "request_stop"] | holds($state);
-  [.resources[].node] as $used | [.resources[] | select(.requested == "started") | .node] as $needed
+  # A rule reports that HA is disarmed, so the rows do not repeat it.
+  (.fencing | one_of(["disarming", "disarmed"])) as $disarmed
+  | [.resources[].node] as $used | [.resources[] | select(.requested == "started") | .node] as $needed
   | [.lrm[] | .node as $node | {name: "lrm \(.node)"} + if .mode == "active" or .mode == "idle" then ok(.mode)
        elif .mode == "wait_for_agent_lock" and ($needed | holds($node)) then warn("has resources, but not its lock")
        elif .mode == "wait_for_agent_lock" then ok("idle")
+       elif .mode == "disarm mode" and $disarmed then ok("disarmed")
        elif .mode == "restart mode" then ok("restarting")
        elif .mode == "maintenance mode" then warn("in maintenance mode")
        elif .mode == "detected time drift!" then warn("its clock is off")
@@ -66,6 +69,7 @@ items: |
        elif .state == "fence" then crit("its node is being fenced\($where)")
        elif .state == "recovery" then crit("waiting for a node to run on (recovery)\($where)")
        elif .state == "not found" then crit("its guest does not exist")
+       elif $disarmed and (.state | one_of(["freeze", "ignore"])) then ok("not managed while HA is disarmed\($where)")
        elif .state == "freeze" then warn("frozen while its node restarts\($where)")
        elif .state == "stopped" and .requested == "started" then warn("stopped, but should run\($where)")
        elif .state | expected then ok("\(.state)\($where)")

@@ -1,6 +1,9 @@
 state: warn
-summary: "HA is disarmed: the guests of a failed node will not be recovered; lrm pve1: disarm mode"
+summary: "HA is disarmed: the guests of a failed node will not be recovered"
 items:
   - name: lrm pve1
-    state: warn
-    text: disarm mode
+    state: ok
+    text: disarmed
+  - name: vm:101
+    state: ok
+    text: not managed while HA is disarmed, on pve1

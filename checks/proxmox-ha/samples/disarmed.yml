@@ -1,4 +1,4 @@
-about: HA was disarmed
+about: HA was disarmed, and ignores its resources
 origin: written
 now: '2026-11-22T07:00:00Z'
 samples:
@@ -8,4 +8,5 @@ samples:
       [{"type": "quorum", "status": "OK"},
        {"type": "master", "node": "pve1", "status": "pve1 (active, Sun Nov 22 06:59:58 2026)"},
        {"type": "fencing", "armed-state": "disarmed"},
-       {"type": "lrm", "node": "pve1", "status": "pve1 (disarm mode, watchdog released, Sun Nov 22 06:59:58 2026)"}]
+       {"type": "lrm", "node": "pve1", "status": "pve1 (disarm mode, watchdog released, Sun Nov 22 06:59:58 2026)"},
+       {"type": "service", "sid": "vm:101", "node": "pve1", "request_state": "started", "state": "ignore"}]
