@@ -207,7 +207,7 @@ show_resize() {
 	fact cannot-shrink
 }
 
-# pct exits with 0 even if its task fails, or if only the volume has grown.
+# pct exits with 0 if only the volume has grown, and before version 9.3 even if its task fails.
 resize_disk() {
 	local said
 	if ! said=$("$tool" resize "$object" "$(old disk)" "$(new_gib)G" 2>&1) ||

@@ -134,7 +134,8 @@ add_guest() # NUMBER NAME NODE TYPE ONBOOT: a running guest.
 	else
 		printf '%s\n' 'memory: 512' "name: $2" "net0: virtio=${mac^^},bridge=vmbr0" "onboot: $5" \
 			"scsi0: local:$1/vm-$1-disk-0.qcow2,size=8G"
-	fi >"$pve/etc/nodes/$3/$4/$1.conf"
+	fi | sed "/^memory:/a meta: ctime=1700000000,rtime=1700000000000,uid=abcdefghijklmnopq$(tr 0-9 q-z <<<"$1")" \
+		>"$pve/etc/nodes/$3/$4/$1.conf"
 	echo "1$1" >"$pve/running/$1"
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# opsdeck-pvesh asks Proxmox again only if the answer may have changed. The status files are as Proxmox VE 8.4 writes them.
+# opsdeck-pvesh asks Proxmox again only if the answer may have changed. The status files are as Proxmox VE 8.4 and 9 write them.
 
 load ../tools/case.sh
 
@@ -69,4 +69,17 @@ setup()
 	answers /cluster/ha/status/current 3
 	echo '{"timestamp": 1, "master_node": "node1"}' >etc/pve/ha/manager_status
 	answers /cluster/ha/status/current 4
+}
+
+@test "the statistics of Proxmox VE 9 are understood too" {
+	nine() # STATE
+	{
+		echo "pve-vm-9.0/100:904:web1:$1:0:$(date +%s):2:0:536870912:0:12884901888:251162624:266:516:0:0:U:42.33:39.94:0.22:0.05:0.36:0.00"
+		echo "pve-node-9.0/node1:13812::$(date +%s):43.82:2:1:0:25272467456:4395872256:0:0:270553174016:35657089024:0:0:20876595200:0:99.07:5.05:0.00:2.44:0.00"
+	} >etc/pve/.rrd
+	nine running
+	answers "$guests" 1
+	answers "$guests" 1
+	nine stopped
+	answers "$guests" 2
 }

@@ -44,11 +44,11 @@ sub update_guest_lists {
 	my @guests = all_guests();
 	my $now = time;
 	my $ids = join ",\n", map {qq("$_->{vmid}": { "node": "$_->{node}", "type": "$_->{type}", "version": 1 })} @guests;
-	my @lines = map {"pve2.3-vm/$_->{vmid}:$_->{uptime}:$_->{name}:$_->{status}:0:$now:2:0:$_->{maxmem}:$_->{mem}:$_->{maxdisk}:0:0:0:0:0\n"}
+	my @lines = map {"pve-vm-9.0/$_->{vmid}:$_->{uptime}:$_->{name}:$_->{status}:0:$now:2:0:$_->{maxmem}:$_->{mem}:$_->{maxdisk}:0:0:0:0:0:U:0:0:0:0:0:0\n"}
 		map { summary($_) } @guests;
 	for my $node (grep { is_online($_) } qw(node1 node2)) {
-		push @lines, "pve2-node/$node:1000::$now:0.5:2:0.1:0:25273536512:4135649280:0:0:270553174016:27078004736:0:0\n",
-			map {"pve2-storage/$node/$_:$now:270553174016:27078021120\n"} qw(local tank);
+		push @lines, "pve-node-9.0/$node:1000::$now:0.5:2:0.1:0:25273536512:4135649280:0:0:270553174016:27078004736:0:0:20872028160:0:0:0:0:0:0\n",
+			map {"pve-storage-9.0/$node/$_:$now:270553174016:27078021120\n"} qw(local tank);
 	}
 	write_file("$SHARED/etc/.vmlist", qq({\n"version": 1,\n"ids": {\n$ids}\n\n}\n));
 	write_file("$SHARED/etc/.rrd", join '', @lines);
@@ -78,6 +78,6 @@ $PROGRAM{pvecm} = sub {
 	exec 'corosync-quorumtool', '-siH';
 };
 
-$PROGRAM{pveversion} = sub { print "proxmox-ve: 8.4.0\npve-manager: 8.4.1 (running version: 8.4.1)\n" };
+$PROGRAM{pveversion} = sub { print "pve-manager/9.3.1/0123456789abcdef (running kernel: 7.0.14-9-pve)\n" };
 
 1;

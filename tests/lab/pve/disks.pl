@@ -63,7 +63,7 @@ $VERB{rollback} = sub {
 	$VERB{start}->($guest) if $OPTION{start};
 };
 
-# This exits with 0 even if its task fails, which a story causes with the file NUMBER.broken.
+# As before version 9.3, this exits with 0 even if its task fails, which a story causes with the file NUMBER.broken.
 $VERB{resize} = sub {
 	my ($guest, $disk, $size) = @_;
 	need_unlocked($guest);
@@ -78,7 +78,7 @@ $PROGRAM{pvesm} = sub {
 		printf "local:backup/%s tar.zst backup %d %d\n", s{.*/}{}r, -s, $OPTION{vmid} for glob "/var/lib/vz/dump/vzdump-*-$OPTION{vmid}-*";
 		return;
 	}
-	print "Name Type Status Total Used Available %\n";
+	print "Name Type Status Total (KiB) Used (KiB) Available (KiB) %\n";
 	for my $storage (sections('storage.cfg')) {
 		next if $OPTION{storage} && $storage->{id} ne $OPTION{storage};
 		next if $OPTION{content} && $storage->{content} !~ /$OPTION{content}/;

@@ -121,7 +121,7 @@ sub list_guests {
 		printf "%-10s %-10s %-12s %-20s\n", @$_
 			for [qw(VMID Status Lock Name)], map { [@$_{qw(vmid status)}, $_->{lock} // '', $_->{name}] } @rows;
 	} else {
-		printf "%10s %-20s %-10s %-10s %12s %-10s\n", @$_ for [qw[VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID]],
+		printf "%10s %-20s %-10s %-10s %12s %-10s\n", @$_ for [qw[VMID NAME STATUS MEM(MiB) BOOTDISK(GiB) PID]],
 			map { [@$_{qw(vmid name status)}, $_->{maxmem} >> 20, '8.00', $_->{pid} // 0] } @rows;
 	}
 }
