@@ -6,6 +6,7 @@
 # shellcheck disable=SC2154,SC2016,SC3043 # dash and BusyBox ash have local
 
 data_dir=/var/lib/opsdeck-data
+first_ca=/etc/pve/priv/opsdeck-first-ca.pem
 
 remove_keys() {
 	if ! has_account "$1" || is_own_account "$1"; then
@@ -68,6 +69,7 @@ remove_installation() {
 	*" $lib "*)
 		remove_caches
 		remove_drill
+		[ -e /etc/pve/corosync.conf ] || rm -f $first_ca
 		;;
 	esac
 	# shellcheck disable=SC2086 # one word for each path
@@ -135,6 +137,9 @@ for path in $paths; do
 done
 if [ -e $data_dir ]; then
 	echo "opsdeck:kept $data_dir, with copies of your data from updates and restores"
+fi
+if [ -e $first_ca ]; then
+	echo "opsdeck:kept $first_ca, by which opsdeck knows the cluster on its other nodes"
 fi
 for path in "$(new_home opsdeck-)"*.old-*; do
 	if [ -e "$path" ] || [ -h "$path" ]; then

@@ -579,6 +579,14 @@ expire() # NAME
 	review_says "first remove $failed" '{guest: web, do: rollback, name: before}'
 }
 
+@test "a rollback names the settings that go back, but not the identity that Proxmox VE 9 has added" {
+	prepare_snapshots
+	sed -i '1i meta: rtime=1799433600000,uid=abcdefghijklmnopqrst' "$config"
+	review "$(steps '{guest: web, do: rollback, name: before}')"
+	has "$(tr -s ' \n' ' ' <<<"$view")" "hostname memory"
+	lacks "$view" meta
+}
+
 @test "a review refuses a snapshot or a rollback that cannot work" {
 	prepare_snapshots
 	review_says "remove it in Proxmox" '{guest: web, do: discard, name: before}'
@@ -874,6 +882,17 @@ add_corosync()
 	step="a disk that is newer than the backup"
 	sed -i '1a scsi1: local:200/vm-200-disk-1.qcow2,size=1G' "$config"
 	has "$(read_configs pve1)" partial=1
+}
+
+@test "a cluster stays the same when Proxmox renews the certificate of its authority" {
+	enrol() { sed "s#/etc/pve#$tmp/pve1&#g; \$a remember_cluster" "$src/src/host/install.sh" | sh; }
+	before=$(read_configs pve1 | field cluster=)
+	mkdir -p "$tmp/pve1/etc/pve/priv"
+	enrol
+	echo renewed >"$tmp/pve1/etc/pve/pve-root-ca.pem"
+	is "$(read_configs pve1 | field cluster=)" "$before"
+	enrol
+	is "$(read_configs pve1 | field cluster=)" "$before"
 }
 
 @test "opsdeck-guests reads no link, pipe or endless log" {
