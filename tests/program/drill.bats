@@ -14,7 +14,7 @@ setup()
 		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
 	PATH=$PWD/bin:$PATH
 	cat >live.json <<-'END'
-		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11",
+		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11", "image": {"Config": {"Labels": {"route": "wiki.example"}}},
 		 "Config": {"Image": "wiki:1", "Cmd": ["serve"], "Env": ["PASSWORD=ä$b", "VIRTUAL_HOST=wiki.example"], "MacAddress": "02:00:00:00:00:01",
 		  "Labels": {"traefik.enable": "true", "caddy": "wiki.example", "com.docker.compose.service": "app"}},
 		 "HostConfig": {"NetworkMode": "host", "Binds": ["/srv/wiki:/data"], "PortBindings": {"80/tcp": [{"HostPort": "80"}]},
@@ -47,7 +47,7 @@ copy_has()
 
 @test "a copy has the live image and variables, but nothing that a proxy obeys" {
 	is "$(copy_has 'd["Image"], d["Cmd"], ascii(d["Env"])')" "sha256:11 ['serve'] ['PASSWORD=\\xe4\$b', 'VIRTUAL_HOST=']"
-	is "$(copy_has 'd["Labels"]["traefik.enable"], [d["Labels"].get(k) for k in ("caddy", "com.docker.compose.service")]')" "false ['', '']"
+	is "$(copy_has 'd["Labels"]["traefik.enable"], [d["Labels"].get(k) for k in ("route", "caddy", "com.docker.compose.service")]')" "false ['', None, None]"
 }
 
 @test "a mount that is not on the drill's disk is refused" {
@@ -115,4 +115,11 @@ copy_has()
 	is "$(call '$live->{Config}{Env} = [qw(DB_HOST=192.0.2.7 REDIS_HOST=app:6379 URL=postgres://u:p@pg.example/x SITE=https://wiki.example
 			TIKA=http://tika:9998 SMTP_HOST=mail.example PGHOST=localhost DB_NAME=tika)];
 		print join " ", outside_variables(["tika"], $live)')" 'DB_HOST URL TIKA'
+}
+
+@test "an image cannot put its container into another project's copy" {
+	echo '[{"Name": "/app", "Image": "1", "State": {"Status": "running"}}, {"Name": "/guest", "Image": "2", "State": {"Status": "running"}}]' >container
+	echo '[{"Id": "1"}, {"Id": "2", "Config": {"Labels": {"com.docker.compose.project.working_dir": "/srv/wiki"}}}]' >image
+	stand_in docker 'if [ "$1" = ps ]; then echo aa bb; else cat "$1"; fi'
+	is "$(call 'print map { name_of($_) } members_of({ directory => "/srv/wiki" })')" app
 }

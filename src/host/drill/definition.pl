@@ -41,8 +41,9 @@ sub is_reduced {
 }
 
 # A container inherits the labels of its image, and proxies and updaters obey them. So each is made empty.
+# The container's other labels are left out, since even an empty one has a meaning to some proxies.
 sub copy_labels {
-	return { (map { ($_ => '') } keys %{ $_[0]{Config}{Labels} // {} }),
+	return { (map { ($_ => '') } keys %{ $_[0]{image}{Config}{Labels} // {} }),
 		$DRILL => 'copy', 'traefik.enable' => 'false', 'com.centurylinklabs.watchtower.enable' => 'false' };
 }
 
