@@ -123,3 +123,15 @@ copy_has()
 	stand_in docker 'if [ "$1" = ps ]; then echo aa bb; else cat "$1"; fi'
 	is "$(call 'print map { name_of($_) } members_of({ directory => "/srv/wiki" })')" app
 }
+
+@test "root opens only plain files of a live container" {
+	[ "$(id -u)" = 0 ] || skip "chroot needs root"
+	mkfifo app.db
+	# The writer sleeps until somebody opens the other end.
+	is "$(call 'my $pid = fork || exit !open my $pipe, ">", "app.db";
+		my $sleeps = sub { read_file("/proc/$pid/stat") =~ /\) S / };
+		pause(0.01) until $sleeps->();
+		copy_sqlite($ENV{PWD}, "/app.db");
+		print $sleeps->() ? "closed" : "opened";
+		kill KILL => $pid')" closed
+}

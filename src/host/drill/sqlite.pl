@@ -3,6 +3,9 @@
 #
 # Even a reader locks such a file and writes beside it. So sqlite3, without rights, gets a copy of the live and of the restored file.
 
+# Such a handle only marks a file. To open a device that a container has made could even restart the host.
+my $O_PATH = 010000000;
+
 my $SQLITE_FILES_MAX = 20;
 my $SQLITE_SCRATCH   = "$DISK/sqlite";
 my @SQLITE_SEARCH    = qw{-xdev -type f ( -name *.db -o -name *.db3 -o -name *.sqlite -o -name *.sqlite3 ) -printf};
@@ -16,13 +19,16 @@ sub copy_sqlite {
 	my $pid = open(my $pipe, '-|') // die "cannot start a process: $!\n";
 	if (!$pid) {
 		my $changed = 0;
-		chdir $SQLITE_SCRATCH and chroot $root or POSIX::_exit(1);
+		sysopen my $scratch, $SQLITE_SCRATCH, $O_PATH or POSIX::_exit(1);
+		chdir '/proc/self/fd' and chroot $root or POSIX::_exit(1);
 		for my $suffix ('', '-wal', '-journal') {
 			last if $suffix && !$changed;
-			sysopen my $from, "$path$suffix", O_RDONLY | O_NONBLOCK or next;
-			next if !-f $from || !sysread($from, my $block, $MB);
+			sysopen my $mark, "$path$suffix", $O_PATH or next;
+			next if !-f $mark;
+			sysopen my $from, fileno $mark, O_RDONLY | O_NONBLOCK or next;
+			sysread($from, my $block, $MB) or next;
 			next if !$suffix && $block !~ /\ASQLite format 3\0/;
-			open my $to, '>', "db$suffix" or POSIX::_exit(1);
+			open my $to, '>', fileno($scratch) . "/db$suffix" or POSIX::_exit(1);
 			do { syswrite($to, $block) == length $block or POSIX::_exit(1) } while sysread $from, $block, $MB;
 			$changed = max($changed, (stat $from)[9]);
 		}
