@@ -135,3 +135,15 @@ copy_has()
 		print $sleeps->() ? "closed" : "opened";
 		kill KILL => $pid')" closed
 }
+
+@test "an SQLite database that the backup lacks is reported, however small" {
+	[ "$(id -u)" = 0 ] || skip "chroot needs root"
+	mkdir live disk/data/1
+	sqlite3 live/saved.db 'CREATE TABLE t AS SELECT 1'
+	cp live/saved.db live/lost.db
+	cp live/saved.db disk/data/1
+	call 'no warnings; *drop_rights = sub { };
+		report_sqlite({ source => "live", path => "$DISK/data/1", saved => { missing => 1 },
+			mount => { Destination => "$ENV{PWD}/live" }, container => { State => { Pid => $$ } } })'
+	is "$(grep -oE '"(absent|files)":"[a-z]*"|[a-z]*\.db' state/current | xargs)" 'absent:all lost.db files:sound saved.db'
+}

@@ -52,11 +52,15 @@ sub sqlite_bytes {
 	return $piece->{sqlite_bytes} //= 2 * max(0, split ' ', run(qw(find -H), $piece->{source}, @SQLITE_SEARCH, '%s\n'));
 }
 
-# Return the names of the files in a restored piece that may be databases. The name of a piece that is a file is empty.
+sub sqlite_files_in { return map { split /\0/ } run(qw(find -H), $_[0], @SQLITE_SEARCH, '/%P\0') }
+
+# Return the names of the files of a restored piece that may be databases, first those that the backup may have left out.
+# The name of a piece that is a file is empty.
 sub sqlite_names {
 	my ($piece) = @_;
 	return sqlite_bytes($piece) ? '' : () if -f $piece->{path};
-	my @names = sort split /\0/, run('find', $piece->{path}, @SQLITE_SEARCH, '/%P\0');
+	my @lacking = $piece->{saved}{missing} ? grep { !plain_entry($piece->{path}, $_) } sqlite_files_in($piece->{source}) : ();
+	my @names   = (sort(@lacking), sort { $a cmp $b } sqlite_files_in($piece->{path}));
 	return splice @names, 0, $SQLITE_FILES_MAX;
 }
 
@@ -68,8 +72,13 @@ sub report_sqlite {
 		my $changed = copy_sqlite("/proc/$pid/root", $piece->{mount}{Destination} . $name) or next;
 		give_up('program', program => 'sqlite3') unless any { -x "$_/sqlite3" } split /:/, $ENV{PATH};
 		my $live  = live_tables('sqlite', \&sqlite_query, $changed);
+		my $title = ($name || $piece->{source}) =~ s{.*/}{}sr;
+		if (!plain_entry($piece->{path}, $name)) {
+			report_tables(sub {''}, $live, name => $title, absent => 'all') if %$live;
+			next;
+		}
 		my $files = copy_sqlite("$DISK/data", $piece->{path} =~ s{.*/}{/}r . $name) && sqlite_query('PRAGMA quick_check;') eq "ok\n" ? 'sound' : 'damaged';
-		report_tables(\&sqlite_query, $live, name => ($name || $piece->{source}) =~ s{.*/}{}sr, at => $piece->{saved}{at}, files => $files);
+		report_tables(\&sqlite_query, $live, name => $title, at => $piece->{saved}{at}, files => $files);
 		$piece->{is_broken} ||= $files eq 'damaged';
 	}
 	must_run(qw(rm -rf), $SQLITE_SCRATCH);
