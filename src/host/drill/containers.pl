@@ -22,7 +22,7 @@ sub members_of {
 	my @all = sort { $a->{Name} cmp $b->{Name} } inspect('container', split ' ',
 		ask_docker(qw(ps -aq -f label=com.docker.compose.oneoff=False -f), "label=com.docker.compose.project.working_dir=$project->{directory}"));
 	my %image_of = map { ($_->{Id} => $_) } inspect('image', uniq map { $_->{Image} } @all);
-	$_->{image} = $image_of{ $_->{Image} } // die "Docker does not describe an image\n" for @all;
+	$_->{image} = $image_of{ $_->{Image} } // {} for @all;
 	# A container inherits the labels of its image, which must not make it a member.
 	@all = grep { !compose_label($_->{image}, 'project.working_dir') } @all;
 	my %is_awaited = map { /^([^:]+):service_completed/ ? ($1 => 1) : () } map { split /,/, compose_label($_, 'depends_on') } @all;
