@@ -40,7 +40,7 @@ facts: |
     | if .why == "unrestorable" then {failed: "\(.name) cannot be restored from \(.by): \($log)"}
       else {untestable: ({
         "no-backup": (if $unread then "\($unread) cannot be read" else "no declared restic or borg repository has a backup of this host" end),
-        "left-out": "all its data belongs to services that need the host",
+        "left-out": "its data belongs to a service that needs the host",
         stopped: "it was not running",
         size: "\($needs) of disk: raise drill_gb, or \($omit)",
         space: "\($needs) of disk, but half of the free space in /var/lib is \(.allowed // 0 | bytes_text): make room, or \($omit)",
@@ -147,6 +147,7 @@ facts: |
       elif first_of(.untestable) then {verdict: "not testable", text: first_of(.untestable)}
       elif first_of(.symptom) and $excuse then {verdict: "not testable", text: "\(first_of(.symptom)), but \($excuse)"}
       elif first_of(.symptom) then {verdict: "failed", text: "in the copy, \(first_of(.symptom)): \(see_log)"}
+      elif $saved == null then {verdict: "not testable", text: "none of its data came from a backup"}
       else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3]} end;
 
   # A failure stands until a drill has restored the project.

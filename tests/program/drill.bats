@@ -147,3 +147,13 @@ copy_has()
 			mount => { Destination => "$ENV{PWD}/live" }, container => { State => { Pid => $$ } } })'
 	is "$(grep -oE '"(absent|files)":"[a-z]*"|[a-z]*\.db' state/current | xargs)" 'absent:all lost.db files:sound saved.db'
 }
+
+@test "a project is not drilled without its database" {
+	call 'no warnings;
+		*members_of = sub { map { +{ Name => "/$_", HostConfig => { NetworkMode => "own", Privileged => $_ eq "db" },
+			Mounts => [ { Type => "volume", Name => $_, Source => "/$_", RW => 1 } ] } } qw(app db) };
+		*find_places = sub { @$_{qw(files saved engine)} = (1, {}, $_->{name} eq "db" && "mysql") for @_; +{ snapshot => [ { at => 1 } ] } };
+		*definition_files = *ask_docker = sub { };
+		plan({})'
+	is "$(grep -o '"why":"[a-z-]*"' state/current)" '"why":"left-out"'
+}

@@ -51,6 +51,8 @@ sub plan {
 	my %found      = map { ($_->{source} => $_) } @found;
 	my @pieces     = map { +{ %{ $found{ $_->{source} } }, %$_ } } pieces_of(@containers);
 	give_up('left-out') unless any { $_->{is_written} && ($_->{files} || $_->{unlisted}) } @pieces;
+	my %is_kept = map { ($_->{source} => 1) } @pieces;
+	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_, @without) ne 'skipped' } @found;
 	$_->{way} = way_of($_, @without) for @pieces;
 	find_server($_, $project, $records->{dump}, @containers) for grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
 	return (\@containers, \@pieces);
