@@ -14,7 +14,7 @@ setup()
 		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
 	PATH=$PWD/bin:$PATH
 	cat >live.json <<-'END'
-		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11",
+		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11", "image": {"Config": {"Labels": {"route": "wiki.example"}}},
 		 "Config": {"Image": "wiki:1", "Cmd": ["serve"], "Env": ["PASSWORD=ä$b", "VIRTUAL_HOST=wiki.example"], "MacAddress": "02:00:00:00:00:01",
 		  "Labels": {"traefik.enable": "true", "caddy": "wiki.example", "com.docker.compose.service": "app"}},
 		 "HostConfig": {"NetworkMode": "host", "Binds": ["/srv/wiki:/data"], "PortBindings": {"80/tcp": [{"HostPort": "80"}]},
@@ -47,7 +47,7 @@ copy_has()
 
 @test "a copy has the live image and variables, but nothing that a proxy obeys" {
 	is "$(copy_has 'd["Image"], d["Cmd"], ascii(d["Env"])')" "sha256:11 ['serve'] ['PASSWORD=\\xe4\$b', 'VIRTUAL_HOST=']"
-	is "$(copy_has 'd["Labels"]["traefik.enable"], [d["Labels"].get(k) for k in ("caddy", "com.docker.compose.service")]')" "false ['', '']"
+	is "$(copy_has 'd["Labels"]["traefik.enable"], [d["Labels"].get(k) for k in ("route", "caddy", "com.docker.compose.service")]')" "false ['', None, None]"
 }
 
 @test "a mount that is not on the drill's disk is refused" {
@@ -115,4 +115,45 @@ copy_has()
 	is "$(call '$live->{Config}{Env} = [qw(DB_HOST=192.0.2.7 REDIS_HOST=app:6379 URL=postgres://u:p@pg.example/x SITE=https://wiki.example
 			TIKA=http://tika:9998 SMTP_HOST=mail.example PGHOST=localhost DB_NAME=tika)];
 		print join " ", outside_variables(["tika"], $live)')" 'DB_HOST URL TIKA'
+}
+
+@test "an image cannot put its container into another project's copy" {
+	echo '[{"Name": "/app", "Image": "1", "State": {"Status": "running"}}, {"Name": "/guest", "Image": "2", "State": {"Status": "running"}}]' >container
+	echo '[{"Id": "1"}, {"Id": "2", "Config": {"Labels": {"com.docker.compose.project.working_dir": "/srv/wiki"}}}]' >image
+	stand_in docker 'if [ "$1" = ps ]; then echo aa bb; else cat "$1"; fi'
+	is "$(call 'print map { name_of($_) } members_of({ directory => "/srv/wiki" })')" app
+}
+
+@test "root opens only plain files of a live container" {
+	[ "$(id -u)" = 0 ] || skip "chroot needs root"
+	mkfifo app.db
+	# The writer sleeps until somebody opens the other end.
+	is "$(call 'my $pid = fork || exit !open my $pipe, ">", "app.db";
+		my $sleeps = sub { read_file("/proc/$pid/stat") =~ /\) S / };
+		pause(0.01) until $sleeps->();
+		copy_sqlite($ENV{PWD}, "/app.db");
+		print $sleeps->() ? "closed" : "opened";
+		kill KILL => $pid')" closed
+}
+
+@test "an SQLite database that the backup lacks is reported, however small" {
+	[ "$(id -u)" = 0 ] || skip "chroot needs root"
+	mkdir live disk/data/1
+	sqlite3 live/saved.db 'CREATE TABLE t AS SELECT 1'
+	cp live/saved.db live/lost.db
+	cp live/saved.db disk/data/1
+	call 'no warnings; *drop_rights = sub { };
+		report_sqlite({ source => "live", path => "$DISK/data/1", saved => { missing => 1 },
+			mount => { Destination => "$ENV{PWD}/live" }, container => { State => { Pid => $$ } } })'
+	is "$(grep -oE '"(absent|files)":"[a-z]*"|[a-z]*\.db' state/current | xargs)" 'absent:all lost.db files:sound saved.db'
+}
+
+@test "a project is not drilled without its database" {
+	call 'no warnings;
+		*members_of = sub { map { +{ Name => "/$_", HostConfig => { NetworkMode => "own", Privileged => $_ eq "db" },
+			Mounts => [ { Type => "volume", Name => $_, Source => "/$_", RW => 1 } ] } } qw(app db) };
+		*find_places = sub { @$_{qw(files saved engine)} = (1, {}, $_->{name} eq "db" && "mysql") for @_; +{ snapshot => [ { at => 1 } ] } };
+		*definition_files = *ask_docker = sub { };
+		plan({})'
+	is "$(grep -o '"why":"[a-z-]*"' state/current)" '"why":"left-out"'
 }

@@ -3,6 +3,9 @@
 #
 # Even a reader locks such a file and writes beside it. So sqlite3, without rights, gets a copy of the live and of the restored file.
 
+# Such a handle only marks a file. To open a device that a container has made could even restart the host.
+my $O_PATH = 010000000;
+
 my $SQLITE_FILES_MAX = 20;
 my $SQLITE_SCRATCH   = "$DISK/sqlite";
 my @SQLITE_SEARCH    = qw{-xdev -type f ( -name *.db -o -name *.db3 -o -name *.sqlite -o -name *.sqlite3 ) -printf};
@@ -16,13 +19,16 @@ sub copy_sqlite {
 	my $pid = open(my $pipe, '-|') // die "cannot start a process: $!\n";
 	if (!$pid) {
 		my $changed = 0;
-		chdir $SQLITE_SCRATCH and chroot $root or POSIX::_exit(1);
+		sysopen my $scratch, $SQLITE_SCRATCH, $O_PATH or POSIX::_exit(1);
+		chdir '/proc/self/fd' and chroot $root or POSIX::_exit(1);
 		for my $suffix ('', '-wal', '-journal') {
 			last if $suffix && !$changed;
-			sysopen my $from, "$path$suffix", O_RDONLY | O_NONBLOCK or next;
-			next if !-f $from || !sysread($from, my $block, $MB);
+			sysopen my $mark, "$path$suffix", $O_PATH or next;
+			next if !-f $mark;
+			sysopen my $from, fileno $mark, O_RDONLY | O_NONBLOCK or next;
+			sysread($from, my $block, $MB) or next;
 			next if !$suffix && $block !~ /\ASQLite format 3\0/;
-			open my $to, '>', "db$suffix" or POSIX::_exit(1);
+			open my $to, '>', fileno($scratch) . "/db$suffix" or POSIX::_exit(1);
 			do { syswrite($to, $block) == length $block or POSIX::_exit(1) } while sysread $from, $block, $MB;
 			$changed = max($changed, (stat $from)[9]);
 		}
@@ -46,11 +52,15 @@ sub sqlite_bytes {
 	return $piece->{sqlite_bytes} //= 2 * max(0, split ' ', run(qw(find -H), $piece->{source}, @SQLITE_SEARCH, '%s\n'));
 }
 
-# Return the names of the files in a restored piece that may be databases. The name of a piece that is a file is empty.
+sub sqlite_files_in { return map { split /\0/ } run(qw(find -H), $_[0], @SQLITE_SEARCH, '/%P\0') }
+
+# Return the names of the files of a restored piece that may be databases, first those that the backup may have left out.
+# The name of a piece that is a file is empty.
 sub sqlite_names {
 	my ($piece) = @_;
 	return sqlite_bytes($piece) ? '' : () if -f $piece->{path};
-	my @names = sort split /\0/, run('find', $piece->{path}, @SQLITE_SEARCH, '/%P\0');
+	my @lacking = $piece->{saved}{missing} ? grep { !plain_entry($piece->{path}, $_) } sqlite_files_in($piece->{source}) : ();
+	my @names   = (sort(@lacking), sort { $a cmp $b } sqlite_files_in($piece->{path}));
 	return splice @names, 0, $SQLITE_FILES_MAX;
 }
 
@@ -62,8 +72,13 @@ sub report_sqlite {
 		my $changed = copy_sqlite("/proc/$pid/root", $piece->{mount}{Destination} . $name) or next;
 		give_up('program', program => 'sqlite3') unless any { -x "$_/sqlite3" } split /:/, $ENV{PATH};
 		my $live  = live_tables('sqlite', \&sqlite_query, $changed);
+		my $title = ($name || $piece->{source}) =~ s{.*/}{}sr;
+		if (!plain_entry($piece->{path}, $name)) {
+			report_tables(sub {''}, $live, name => $title, absent => 'all') if %$live;
+			next;
+		}
 		my $files = copy_sqlite("$DISK/data", $piece->{path} =~ s{.*/}{/}r . $name) && sqlite_query('PRAGMA quick_check;') eq "ok\n" ? 'sound' : 'damaged';
-		report_tables(\&sqlite_query, $live, name => ($name || $piece->{source}) =~ s{.*/}{}sr, at => $piece->{saved}{at}, files => $files);
+		report_tables(\&sqlite_query, $live, name => $title, at => $piece->{saved}{at}, files => $files);
 		$piece->{is_broken} ||= $files eq 'damaged';
 	}
 	must_run(qw(rm -rf), $SQLITE_SCRATCH);
