@@ -319,7 +319,7 @@ The drill counts up to a million rows of each table on the live server, with the
 It requests the front page of each port that may speak HTTP, with what a browser would load. It fails if:
 
 - a writable mount with files from before the backup is in no backup, or a tenth of its files or bytes is missing;
-- a dump is empty, or lacks its last line;
+- a dump lacks its last line, or is empty while no backup has the files of its database;
 - pg_amcheck, CHECK TABLE or SQLite's quick_check finds damage;
 - a table that has not changed since the backup is missing, or has less than half of at least ten rows;
 - most tables that have rows are empty in the copy;

@@ -48,7 +48,7 @@ facts: |
         full: "its data has outgrown the drill's disk",
         layers: "the copy was filling Docker's own disk",
         busy: "\(.by) was in use",
-        login: "the database server of \(.name) does not accept the login in its container's variables",
+        login: "the database server of \(.name) does not show its tables to the login in its container's variables",
         program: "the host lacks the program \(.program): install it",
         disk: "the host cannot mount a loop device with ext4: \($log)",
         firewall: "the firewall rules that isolate the copy could not be added, or were removed: \($log)",

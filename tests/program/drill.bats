@@ -157,3 +157,11 @@ copy_has()
 		plan({})'
 	is "$(grep -o '"why":"[a-z-]*"' state/current)" '"why":"left-out"'
 }
+
+@test "a database whose tables cannot be listed is not skipped" {
+	stand_in docker 'case $(cat) in *pg_database*) echo wiki ;; *ON_ERROR_STOP*pg_stat_file*) exit "$(cat status)" ;; esac'
+	for step in 0:listed 3:unknown; do
+		echo "${step%:*}" >status
+		is "$(call 'sub build_time { 1 } print live_databases("postgresql", $live) ? "listed" : "unknown"')" "${step#*:}"
+	done
+}

@@ -35,7 +35,8 @@ my %SQL = (
 	postgresql => {
 		setup     => q{SET default_transaction_read_only = on; SET lock_timeout = '2s';},
 		databases => 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate;',
-		tables    => q{SELECT nspname || '.' || relname, floor(extract(epoch FROM (pg_stat_file(pg_relation_filepath(c.oid))).modification))
+		tables    => q{\set ON_ERROR_STOP on
+			SELECT nspname || '.' || relname, floor(extract(epoch FROM (pg_stat_file(pg_relation_filepath(c.oid), true)).modification))
 			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND relpersistence = 'p' AND c.oid >= 16384
 			AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e');},
 		counted => q{WHERE age(xmin) > (SELECT age(split_part(next_xid, ':', 2)::xid) FROM pg_control_checkpoint())},
@@ -71,11 +72,13 @@ sub count_rows {
 	return { $query->($sql) =~ /^(\S+)\t(\d+)$/mg };
 }
 
-# Return {rows, changed} by table. Names end up in SQL, so only plain ones count.
+# Return {rows, changed} by table, or undef if a server does not list them. Names end up in SQL, so only plain ones count.
 sub live_tables {
 	my ($engine, $query, $started) = @_;
+	my $listed = $query->($SQL{$engine}{tables});
+	return undef if $? && $engine ne 'sqlite';
 	my %changed;
-	for (split /\n/, $query->($SQL{$engine}{tables})) {
+	for (split /\n/, $listed) {
 		my ($name, $time, $created) = /^([\w\$-]+(?:\.[\w\$-]+)?)\t(\d+)(?:\t(\d+))?/a or next;
 		$changed{$name} = $time || max($started, $created // 0);
 	}
@@ -85,13 +88,14 @@ sub live_tables {
 
 sub database_names { return server_query(@_, '')->($SQL{ $_[0] }{databases}) =~ /^(\w[\w.-]*)$/mga }
 
-# Return the tables of each database of a live server that has some, or undef if it lets nobody in.
+# Return the tables of each database of a live server that has some, or undef if it does not show them all.
 sub live_databases {
 	my ($engine, $container) = @_;
 	my @names = database_names($engine, $container->{Id});
 	return undef if $?;
 	my $started = int(build_time($container->{State}{StartedAt}) // time);
 	my %tables  = map { ($_ => live_tables($engine, server_query($engine, $container->{Id}, $_), $started)) } @names;
+	return undef if any { !$_ } values %tables;
 	return { %tables{ grep { %{ $tables{$_} } } @names } };
 }
 
