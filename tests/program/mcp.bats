@@ -149,10 +149,9 @@ setup()
 	found "== facts OBEY"
 	has "$said" "a control character in its name"
 	has "$said" "+ | P-9 rejected"
-	has "$said" "cannot propose"
 	says "drift a files" findings '{}'
 	says drift briefing '{}'
-	refused 1 OBEY tool propose "{$restore}"
+	says "x?>?OBEY" propose "{$restore, \"try\": true}"
 	rm "$tmp/box/x > OBEY"
 
 	step="the command line marks them too"

@@ -55,11 +55,11 @@ setup()
 
 	step="what cannot be restored does not block the rest"
 	review "$(propose '{restore: config, host: a}')"
-	has "$(tr -s ' \n|' ' ' <<<"$view")" "NOT RESTORED: a:$tmp/etc/a b (its name"
+	has "$(tr -s ' \n|' ' ' <<<"$view")" "NOT RESTORED: a:$tmp/etc/a?b (its name"
 	has "$(approve_reviewed P-2 a)" committed
 	is "$(cd "$tmp/etc" && echo * && cat link)" $'a b conf link\nright'
 	"$opsdeck" sweep >/dev/null
-	refused 2 "cannot restore a:$tmp/etc/a b: its name" propose '{restore: config, host: a}'
+	refused 2 "cannot restore a:$tmp/etc/a?b: its name" propose '{restore: config, host: a}'
 }
 
 @test "links and directories come back on a reinstalled host, and the new ones go" {
@@ -94,9 +94,11 @@ setup()
 	ln "$tmp/box/open" "$tmp/third-name"
 	"$opsdeck" sweep >/dev/null
 	review "$(propose '{restore: files, host: a}')"
-	has "$(tr -s ' \n|' ' ' <<<"$view")" "$tmp/box/open (it has more than one name"
+	has "$(tr -s ' \n|' ' ' <<<"$view")" "$tmp/box/open (its host refuses"
 	has "$(approve_reviewed P-1 a)" committed
 	is "$(cat "$tmp"/box/{edited,fine,open} | xargs)" 'wrong right wrong'
+	"$opsdeck" sweep >/dev/null
+	refused 5 "more than one name" propose '{restore: files, host: a}'
 }
 
 @test "a placeholder never overwrites the secret that it stands for" {

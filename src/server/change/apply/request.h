@@ -22,10 +22,9 @@ struct apply_env {
 	const struct refs *refs; /* the references, which decide whether a file is private */
 	const char *state;	 /* the server's state directory */
 	const struct proposal *plan;
-	const struct strmap *secrets; /* values of the secrets that steps need; may be NULL */
-	struct redact redact;	      /* hides secrets in all output of the hosts */
-	struct strmap *refused; /* gets the reason for each HOST:OBJECT that a preview refuses; may
-				   be NULL */
+	const struct strmap *secrets;	 /* values of the secrets that steps need; may be NULL */
+	struct redact redact;		 /* hides secrets in all output of the hosts */
+	struct strs *refused;		 /* gets HOST:OBJECT of each refused step; may be NULL */
 	const struct decision *decision; /* the approval; may be NULL */
 	bool for_operator;		 /* true on an operator's behalf; see file_find_secrets */
 	bool is_reviewed;		 /* true if the text for a review is not needed */

@@ -370,12 +370,8 @@ static int read_answer(struct preview *l, const struct transport_result *result,
 	if (l->in_step)
 		runner_word_refusal(&failure, result,
 			&catalogue_type(l->read->env.catalogue, p->steps[l->step].type)->facts);
-	if (failed && l->in_step && failure.code == ERR_INPUT && l->read->env.refused) {
-		CLEANUP_FREE char *key =
-			xasprintf("%s:%s", l->host->name, p->steps[l->step].object);
-
-		strmap_set(l->read->env.refused, key, failure.msg);
-	}
+	if (failed && l->in_step && failure.code == ERR_INPUT && l->read->env.refused)
+		strs_addf(l->read->env.refused, "%s:%s", l->host->name, p->steps[l->step].object);
 	if (failure.code == ERR_INPUT)
 		failure.code = ERR_CONFLICT;
 	else if (failure.code == ERR_MISSING)

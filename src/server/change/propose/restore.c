@@ -56,6 +56,9 @@ static void leave_out(struct restore *b, const struct host *h, const char *path,
 {
 	CLEANUP_FREE char *key = xasprintf("%s:%s", h->name, path);
 
+	/* A name goes into the reason, where it must stay one word. */
+	for (unsigned char *c = (unsigned char *)key; *c; c++)
+		*c = *c > ' ' && *c <= '~' ? *c : '?';
 	strmap_set(b->left_out, key, why);
 	b->is_partial = true;
 }

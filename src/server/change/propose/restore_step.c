@@ -22,7 +22,8 @@ struct restoring {
 	char *name;
 	struct change c;
 	struct strmap left_out;
-	size_t known; /* the number of paths in left_out when `c` was made */
+	struct strs refused; /* HOST:PATH, in the present round */
+	struct err refusal;  /* the last one, in the host's words */
 	int rounds;
 	adopt_fn *fn;
 	void *arg;
@@ -35,6 +36,7 @@ static void end_restoring(struct restoring *x, const struct doc *proposal, const
 	x->fn(x->arg, proposal, e);
 	change_finish(&x->c);
 	strmap_finish(&x->left_out);
+	strs_finish(&x->refused);
 	doc_free(x->given);
 	free(x->name);
 	free(x);
@@ -75,13 +77,20 @@ static struct doc *with_reloads(
 static void start_round(struct restoring *x);
 
 /* Other errors than a refusal are ignored here, because the review reports them. */
-static void on_targets(void *arg, struct target *targets, [[maybe_unused]] const struct err *error)
+static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct restoring *x = arg;
 	CLEANUP(doc_freep) struct doc *d = nullptr;
 	CLEANUP(strs_finish) struct strs named = {};
 
-	if (x->left_out.keys.n > x->known) {
+	if (x->refused.n) {
+		/* The reason counts as the proposer's, so it must not have the host's words. */
+		for (size_t i = 0; i < x->refused.n; i++)
+			strmap_set(&x->left_out, x->refused.v[i],
+				"its host refuses the step: restore again afterwards to see why");
+		strs_finish(&x->refused);
+		x->refused = (struct strs){};
+		x->refusal = *error;
 		start_round(x);
 		return;
 	}
@@ -102,12 +111,11 @@ static void start_round(struct restoring *x)
 	change_finish(&x->c);
 	x->c = (struct change){};
 	if (change_restore(&x->c.p, &x->left_out, x->core, x->given, x->name, &e)) {
-		end_restoring(x, nullptr, &e);
+		end_restoring(x, nullptr, x->refusal.code ? &x->refusal : &e);
 		return;
 	}
-	x->known = x->left_out.keys.n;
 	env = change_env(x->core, &x->c);
-	env.refused = x->rounds++ < ROUNDS_MAX ? &x->left_out : nullptr;
+	env.refused = x->rounds++ < ROUNDS_MAX ? &x->refused : nullptr;
 	if (str_eq(doc_get_str(x->given, "restore", nullptr), WATCH_CHECK))
 		targets_read_start(&env, on_targets, x);
 	else
