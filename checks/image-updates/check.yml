@@ -27,7 +27,6 @@ facts: |
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images
   | if $params.image_push then (.offers[].steps[]?, .automatic[].steps[]? | select(.in)).push = "yes" | .automatic[].push = true else . end
-  | .asked = ([$images[] | .answer | select(.error == null) | .asked | num | values] | min)
   | . + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, directory, what: .repository, from: .tag, registry, error: .answer.error,
           since: (.answer.asked // .answer.failing | num)}]}
@@ -55,11 +54,8 @@ items: |
    (.uncompared[] | {name: name, from, hidden: owner, state, text: "not compared: \(.text)"})]
   | numbered
 ok: |
-  # The host asks again after 23 hours.
-  def when: [($now - .) / 3600 | floor, 0] | max
-    | " (asked \(if . == 0 then "<1" else . end)h ago, next in \([23 - ., 1] | max)h)";
   [(.updates | length | select(. > 0) | count_text("update"; "updates") + " available"),
-   (select(.current > 0) | "no updates for \(.current | count_text("image"; "images"))\((.asked | values | when) // "")"),
+   (.current | select(. > 0) | "no updates for \(count_text("image"; "images"))"),
    (.unanswered | length | select(. > 0) | "no answer about \(count_text("image"; "images"))"),
    (.uncompared | length | select(. > 0) | "\(count_text("image"; "images")) not compared")]
   | if . == [] then "no container is running" else join(", ") end
@@ -71,5 +67,5 @@ columns:
 steps:
   - {param: image_skip, add: "{hidden.version}", title: "skip {hidden.version}"}
   - {param: image_series, add: "{hidden.series}", title: "stay on the series {hidden.series}"}
-valid_until: '(if .asked and .current > 0 then 3600 else 21600 end) as $within | .ripe | next_time($now; $within)'
+valid_until: .ripe | next_time($now; 21600)
 detect: {paths: [/usr/libexec/docker/cli-plugins/docker-compose, /usr/lib/docker/cli-plugins/docker-compose]}

@@ -46,13 +46,3 @@ never-answered:
   expected:
     state: unknown
     summary: "a/app: docker.io cannot be asked since 2026-11-14: it does not answer"
-asked-earlier:
-  about: the registry had nothing new three hours ago
-  origin: written
-  samples:
-    images:
-      stdout: |
-        {"directory":"/srv/a","name":"a","image":"x/app:1","repository":"x/app","tag":"1","answer":{"asked":"1795298000","version":"1","candidates":[]}}
-  expected:
-    state: ok
-    summary: no updates for 1 image (asked 3h ago, next in 20h)

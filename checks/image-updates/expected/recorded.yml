@@ -1,5 +1,5 @@
 state: ok
-summary: "5 updates available, no updates for 1 image (asked 91h ago, next in 1h)"
+summary: "5 updates available, no updates for 1 image"
 items:
 - name: shop/app
   state: ok
@@ -48,4 +48,4 @@ columns:
     class: digest
     version: "127.0.0.1:5000/proxy:latest@4dc52fb7a9ad"
     series: "127.0.0.1:5000/proxy:2.0"
-valid_until: "2027-01-05T13:00:00Z"
+valid_until: "2027-01-05T18:00:00Z"

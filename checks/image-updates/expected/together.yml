@@ -1,5 +1,5 @@
 state: ok
-summary: "1 update available, no updates for 1 image (asked 1h ago, next in 22h)"
+summary: "1 update available, no updates for 1 image"
 items:
 - name: photos/server
   state: ok
@@ -11,4 +11,4 @@ columns:
     class: minor
     version: "ghcr.io/example/server:v2.4.0"
     series: "ghcr.io/example/server:2.3"
-valid_until: "2026-11-22T02:00:00Z"
+valid_until: "2026-11-22T07:00:00Z"
