@@ -4,7 +4,7 @@ files:
   /srv/fetch/compose.yaml: |
     services:
       fetch:
-        image: 127.0.0.1:5000/fetch:1.0.0
+        image: 127.0.0.1:5000/fetch:2.0.0
         container_name: fetch
         volumes: ['./data:/data', '/srv/tank/my downloads/tv:/downloads']
         depends_on: {import: {condition: service_completed_successfully}}
@@ -14,12 +14,12 @@ files:
     services:
       seeder: {image: '127.0.0.1:5000/app:1.0.0', container_name: seeder, network_mode: 'container:fetch', environment: [PORT=8090]}
 then: |
-  publish fetch:1.0.0 old
+  publish fetch:2.0.0 old
   install -D /dev/null '/srv/tank/my downloads/tv/a'
   up /srv/fetch
   up /srv/seeder
 later: |
-  publish fetch:1.1.0 new
+  publish fetch:2.1.0 new
 review: NOT COPIED.* /srv/tank/my downloads/tv
 ends: rolled-back
 says: NOT UNDONE. writes to /srv/tank/my downloads/tv on docker1
