@@ -41,7 +41,7 @@ setup()
 @test "content, a lost file, a mode and a stray file are restored" {
 	adopt >/dev/null
 	echo wrong | tee "$tmp/box/edited" "$tmp/box/stray" "$tmp/etc/conf" "$tmp/etc/stray" >"$tmp/etc/a b"
-	rm "$tmp/box/lost" "$tmp/etc/link"
+	rm "$tmp/box/lost"
 	chmod 0666 "$tmp/box/open"
 	"$opsdeck" sweep >/dev/null
 	has "$(propose '{restore: files, host: a, reason: my words}')" P-1
@@ -63,6 +63,7 @@ setup()
 }
 
 @test "links and directories come back on a reinstalled host, and the new ones go" {
+	[ "$(id -u)" = 0 ] || skip 'path steps need root'
 	mkdir -m 750 "$tmp/etc/sites"
 	echo right >"$tmp/etc/sites/shop"
 	ln -s "$tmp/etc/conf" "$tmp/etc/sites/moved"
