@@ -3,9 +3,6 @@
 #
 # Even a reader locks such a file and writes beside it. So sqlite3, without rights, gets a copy of the live and of the restored file.
 
-# Such a handle only marks a file. To open a device that a container has made could even restart the host.
-my $O_PATH = 010000000;
-
 my $SQLITE_FILES_MAX = 20;
 my $SQLITE_SCRATCH   = "$DISK/sqlite";
 my @SQLITE_SEARCH    = qw{-xdev -type f ( -name *.db -o -name *.db3 -o -name *.sqlite -o -name *.sqlite3 ) -printf};
