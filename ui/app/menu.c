@@ -183,5 +183,5 @@ void menu_draw(struct app *a, struct rect at)
 		return;
 	}
 	x = canvas_fit(c, at.x + 1, at.y, at.x + at.w - 14, AS_TEXT, m->labels.v[0]) + 1;
-	field_draw(&m->input, c, (struct rect){x, at.y, 12, 1}, true);
+	field_draw(&m->input, c, (struct rect){x, at.y, at.x + at.w - 1 - x, 1}, true);
 }
