@@ -134,7 +134,7 @@ static void set_silenced(struct alert *a, bool silenced)
 	a->note = NULL;
 }
 
-static void follow_trend(struct problem *p)
+static void follow_trend(const struct round *r, struct problem *p)
 {
 	struct alert *a = p->alert;
 	enum trend trend;
@@ -152,6 +152,9 @@ static void follow_trend(struct problem *p)
 		a->began_ms = p->finding->since_ms;
 	a->trend = trend;
 	a->trend_ms = p->finding->at_ms;
+	/* Another alarm has covered an old result, and the next may be about something else. */
+	if (trend == TREND_WORSE && !a->silenced && a->trend_ms < r->now - r->in->rules->confirm_ms)
+		a->trend_ms = r->now;
 	a->confirmed_ms = a->asked_ms = 0;
 	a->changed = true;
 }
@@ -499,7 +502,7 @@ static bool examine_alert(struct round *r, struct problem *p, struct alert *a)
 	if (awaits_answer(r, p))
 		return true;
 	items_follow(p, r->in);
-	follow_trend(p);
+	follow_trend(r, p);
 	limit_times(a, r->now);
 	if (!a->emergency) {
 		recent->last_ms = later_time(recent->last_ms, a->alarm_ms[0]);

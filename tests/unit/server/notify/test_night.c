@@ -912,6 +912,24 @@ static void containers_that_fail_after_their_site_is_back_are_an_alarm(void **st
 		"crit: services on web\nresolved: services on web\ncrit: containers on web\n");
 }
 
+static void a_result_from_under_the_cover_confirms_nothing(void **state)
+{
+	struct night *n = *state;
+
+	stop_database(n);
+	/* The check compose has just seen that, and its next turn is after the site's recovery. */
+	run_until(n, AT(1, 10) + 30000);
+	show_containers(n, UP, UP, UP);
+	show_site(n, "running", "running", true);
+	while (!strstr(sent(n, "title"), "resolved"))
+		run_until(n, n->now + (int64_t)2 * TICK_MS);
+	/* The project is still bad for a minute, or is bad again. */
+	run_until(n, n->now + 60000);
+	show_project(n, "running(3)", "running", "running");
+	run_until(n, AT(1, 22));
+	assert_string_equal(sent(n, "title"), "crit: services on web\nresolved: services on web\n");
+}
+
 static void drift_names_no_change_that_is_not_blamed(void **state)
 {
 	struct night *n = *state;
@@ -1011,6 +1029,7 @@ int main(int argc, char **argv)
 		T(a_stopped_database_is_one_alarm),
 		T(an_alarm_covers_no_other_application),
 		T(containers_that_fail_after_their_site_is_back_are_an_alarm),
+		T(a_result_from_under_the_cover_confirms_nothing),
 		T(drift_names_no_change_that_is_not_blamed),
 		T(a_push_that_becomes_a_proposal_is_no_alarm),
 	};
@@ -1019,5 +1038,7 @@ int main(int argc, char **argv)
 		return worker_main();
 	setenv("TZ", "UTC", 1);
 	tzset();
+	if (argc > 1)
+		cmocka_set_test_filter(argv[1]);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
