@@ -910,6 +910,10 @@ its place, and starts everything again. A rollback or a revert renames it back. 
 saved data. Missing directories above the path get the owner and mode that they have in the snapshot. If it
 does not have them, or if they had an ACL, only their owner can enter them, and the review warns of that.
 
+If an ordinary account can write to the top of the path's file system, as on many media disks, saved data
+would not be safe there. It is then kept in _/var/lib/opsdeck-data_, and copied in both directions. That needs
+room there, and a file system that keeps owners and modes.
+
 The review names what is stopped: the services that have a file open there, work there or mount it,
 the units that depend on these or start them, and the containers that mount it. Name any other under
 *stop*, such as a service that opens its files only briefly, or one that has crashed and whose unit
@@ -922,7 +926,7 @@ The replacement is refused in these cases:
 - The path is or contains a mount point. Restore and replace its entries one by one, or copy the files by
   hand. The same goes for a directory that a rollback needs, such as all of _/etc_.
 - The path is or contains the source of a bind mount. Unmount that until the data is replaced.
-- The data is on another file system, because an ordinary account can write to the top of the path's.
+- The data has to be copied, and a directory above the path is missing. Restore that directory as a whole.
 - The path has a symbolic link, or a container's mount would lead through one in the restored data.
 - An account other than root has restored it, and does not own the path, or the directory in which it is
   missing. Such data has lost its owners, and the account's group has only the rights of everybody.

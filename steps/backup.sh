@@ -1,6 +1,7 @@
 #!/bin/sh
 # The phases of backup.yml; see RESTORING FROM A BACKUP in opsdeck-proposal(5). The runner reads this
-# file before each phase, with `set -efu`, after containers.sh, datasets.sh, consumers.sh and gains.sh.
+# file before each phase, with `set -efu`, after containers.sh, datasets.sh, consumers.sh, gains.sh
+# and cross_move.sh.
 #
 # The data sets of this step have one part, and one of these types:
 #
@@ -128,7 +129,12 @@ choose_store() {
 	echo "$store"
 }
 
-# rename_obstacle STORE: print why data from there cannot be renamed to the path, or nothing.
+# is_apart STORE: true if a rename cannot bring data from there to the path.
+is_apart() {
+	[ "$(store_of "$(nearest_directory "${path%/*}")/.")" != "$1" ]
+}
+
+# rename_obstacle STORE: print why data from there cannot be moved to the path, or nothing.
 rename_obstacle() {
 	local base vital mount
 	mount=$(bind_mount_of "$path" self)
@@ -145,8 +151,8 @@ rename_obstacle() {
 		fact has-mount-point
 	elif [ -n "$mount" ]; then
 		fact bind-mounted mount="${mount%% *}"
-	elif [ "$(store_of "$base/.")" != "$1" ]; then
-		fact other-file-system top="$(top_of "$base")"
+	elif [ "$base" != "${path%/*}" ] && is_apart "$1"; then
+		fact parent-not-copied parent="$base/$(echo "${path#"$base"/}" | cut -d / -f 1)"
 	fi
 }
 
@@ -716,6 +722,9 @@ replace_state() {
 	fi
 	echo "data $type $time $kib"
 	echo "identity $identity"
+	if is_apart "${place%/*}"; then
+		echo "copied ${place%/*}"
+	fi
 	parents=$(parents_state)
 	[ -z "$parents" ] || printf '%s\n' "$parents"
 	if [ "$type" != absent ]; then
@@ -793,6 +802,7 @@ replace_show() {
 	absent) fact stays-missing time="$time" ;;
 	esac
 	show_present_size
+	old copied | facts copied store
 	old risk | facts accepted-risk risk
 	if [ -n "$(old risk)" ] && [ -s "$index/risks" ]; then
 		fact risk-list index="$index"
@@ -821,9 +831,16 @@ replace_show() {
 # enter_known DIRECTORY IDENTITIES: one of these lines must match. From inside, nobody can swap the
 # directory for another. An account can forge an identity with FUSE, but not the device.
 enter_known() {
-	if ! enter_dir "$1" || ! echo "$2" | grep -qxF -e "$(identity_of .)" -e "$(birth_of .)" ||
-		[ "$(stat -c %d .)" != "$(stat -c %d "$direct${place%/*}")" ]; then
+	if ! enter_dir "$1" || ! echo "$2" | grep -qxF -e "$(identity_of .)" -e "$(birth_of .)" || ! is_on_known_device; then
 		refuse directory-moved directory="$1"
+	fi
+}
+
+is_on_known_device() {
+	if [ -n "$(old copied)" ]; then
+		is_mounted_by_root
+	else
+		[ "$(stat -c %d .)" = "$(stat -c %d "$direct${place%/*}")" ]
 	fi
 }
 
@@ -842,6 +859,25 @@ move() {
 		refuse cannot-rename from="${1#"$direct"}" to="${2#"$direct"}"
 	fi
 	sync . "$direct${place%/*}/."
+}
+
+# to_store NAME PLACE, from_store PLACE NAME: move data between the current directory and a data set.
+to_store() {
+	if [ -n "$(old copied)" ]; then
+		copy_to_store "$1" "$2"
+		clear_transit "$1"
+	else
+		move "$1" "$direct$2"
+	fi
+}
+
+from_store() {
+	if [ -n "$(old copied)" ]; then
+		copy_from_store "$1" "$2"
+		clear_transit "$2"
+	else
+		move "$direct$1" "$2"
+	fi
 }
 
 is_here() {
@@ -881,6 +917,9 @@ replace_apply() {
 		[ "$(find_risks "$(parents_state)" | cut -d ' ' -f 2-)" = "$(old risk)" ] || refuse risks-changed
 	fi
 	open_store "${place%/*}"
+	if [ -n "$(old copied)" ] && exists "$path" && [ "$(size_kib "$path")" -gt "$(spare_kib "${place%/*}")" ]; then
+		refuse no-space store="${place%/*}"
+	fi
 	new_set "$dir/aside" replaced "$path" "$p_data"
 	read -r aside <"$dir/aside"
 	record "$data_index/$aside/parents" "$(old above)"
@@ -897,11 +936,11 @@ replace_apply() {
 	fi
 	record "$dir/parent" "$(identity_of .)$newline$(birth_of .)"
 	if is_here "$name"; then
-		move "$name" "$direct$(places "$aside")"
+		to_store "$name" "$(places "$aside")"
 	fi
 	if [ "$type" != absent ]; then
 		record "$dir/placed" "$(birth_of "$direct$place")"
-		move "$direct$place" "$name"
+		from_store "$place" "$name"
 	fi
 	cd /
 	describe_set "$p_data" used
@@ -922,23 +961,27 @@ replace_apply() {
 
 # rename_back ASIDE_PLACE: this can be repeated after a crash at any point.
 rename_back() {
-	local name="./${path##*/}"
+	local name="./${path##*/}" found
 	# Nothing is stopped for a rollback that cannot work. The stop may take long, so look again after it.
 	enter_known "${path%/*}/" "$(cat "$dir/parent")"
 	cd /
 	control stop "$dir/consumers"
 	enter_known "${path%/*}/" "$(cat "$dir/parent")"
+	clear_transit "$name"
 	if [ ! -e "$dir/returned" ]; then
 		if [ -z "$(old 'data absent')" ] && ! exists "$place" && is_here "$name"; then
 			rm -f "$index/examined"
 			record "$index/was-live" "$(cat "$dir/placed" 2>/dev/null)"
-			move "$name" "$direct$place"
+			found=$(birth_of "$name")
+			to_store "$name" "$place"
+			# A copy has another identity.
+			[ "$found" != "$(cat "$index/was-live")" ] || record "$index/was-live" "$(birth_of "$direct$place")"
 		fi
 		record "$index/about" "$(cat "$dir/about")"
 		record "$dir/returned" yes
 	fi
 	if exists "$1"; then
-		move "$direct$1" "$name"
+		from_store "$1" "$name"
 	fi
 	cd /
 }

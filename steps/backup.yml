@@ -22,7 +22,7 @@ params:
     help: 'the risks that replace may take: origin (needed for all restored data), rights (which accounts gain) and setuid'
 timeout: 15m
 interruptible: false
-include: [containers, datasets, consumers, gains]
+include: [containers, datasets, consumers, gains, cross_move]
 facts:
   note:
     private-store: into {store}, which only root can enter; the present data is not touched
@@ -33,6 +33,7 @@ facts:
     risk-list: 'for the names of these files, run there: sudo cat {index}/risks'
     source: from {snapshot}, read as {account}
     place: it is in {path}
+    copied: the data is copied to and from {store}, which is on another file system; that takes longer than a rename
     decoded: the path reads "{path}"
   warn:
     may-not-fit: it does not fit unless its files are sparse or compressed, and is stopped if space runs out
@@ -104,6 +105,8 @@ facts:
     directory-moved: 'somebody has moved or changed the directory {directory}: put it back, and try again'
     parent-changed: 'a directory above it has changed since the review: propose the step again'
     cannot-rename: 'cannot rename {from} to {to}: move away what is there, and try again'
+    cannot-copy: 'cannot copy the data; for the reason, {how:fact}'
+    no-transit: '{directory} is not the directory that only root could enter: put that back, or if its file system keeps no owners, copy the files by hand'
     not-reviewed: 'replace needs a review of the data: propose it as a step of its own'
     risks-changed: 'its risks have changed since they were last examined: propose the step again'
     still-in-use: 'it is still in use by {users:fact}: wait for that or end it, or name its unit under `stop`'
@@ -132,7 +135,7 @@ facts:
     link-in-path: 'its path has a symbolic link, or a file for a directory: remove that'
     has-mount-point: 'it is or contains a mount point: restore and replace its entries one by one'
     bind-mounted: 'the bind mount {mount} would keep the present data: unmount that until it is replaced'
-    other-file-system: 'the saved data is on another file system: let only root write to {top}/ and restore it again'
+    parent-not-copied: '{parent} is missing, and the saved data is on another file system: restore that directory as a whole'
     linked-mount: '{container} mounts {source}, which has a link in the {type} data, {link}'
     risk-parent-missing: '{parent} is missing, and would be made for {account:fact} with the mode {mode}'
     risk-parent-acl: '{parent} may have an ACL, or have had one, and ACLs are not compared'

@@ -65,6 +65,10 @@ prepare_hosts()
 		mount -t tmpfs -o size=32m,mode=755 small /mnt/small
 		head -c 10M /dev/zero | tr '\0' y >/mnt/small/big
 		echo text >/mnt/small/little
+		mkdir /mnt/open
+		mount -t tmpfs -o size=8m,mode=777 open /mnt/open
+		cp -a "$1/in" /mnt/open/album
+		echo old >/mnt/open/note
 
 		mkdir -p /srv/t/acl/app /srv/t/parent/app/data /srv/part/saved /mnt/bound
 		setfacl -m u:bin:rwx,g::-,o::- /srv/t/acl
@@ -78,7 +82,7 @@ prepare_hosts()
 		BORG_PASSPHRASE=word borg create /opt/keyed::odd /mnt/small/odd /srv/t/acl/app
 		rm -r /mnt/small/odd
 		restic init
-		restic backup /srv/t /srv/part/saved /home/eve/closed /mnt/small
+		restic backup /srv/t /srv/part/saved /home/eve/closed /mnt/small /mnt/open
 		borg init -e none
 		borg create '::all {{now}}' /srv/t /mnt/small
 		runuser -u eve -- sh -ec 'cd; echo text >notes/file; borg init -e none borg; borg create borg::own ~/notes /etc/cron.d'
