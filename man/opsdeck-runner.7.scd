@@ -337,7 +337,8 @@ _/var/lib/opsdeck-host/images_, _/var/lib/opsdeck-host/replaced_
 
 _/var/lib/opsdeck-host/packages_
 	The .deb files of the installed packages and of their previous versions, each verified by the hash in apt's
-	lists, and for a year the record of each package step. A step fetches the files of its old and new versions. If the
+	lists, and for a year the record of each package step. An installed version that the lists no longer have is taken from apt's cache,
+	if the file has not changed since before its installation, and has the checksums and scripts that dpkg has recorded. A step fetches the files of its old and new versions. If the
 	boundary allows upgrades, a job or the check files also fetches those of all installed versions, every six hours at most.
 
 	The files take at most 2 GiB, and do not grow beyond a quarter of the space that would be free without them. They stay if the disk

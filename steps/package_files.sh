@@ -10,6 +10,7 @@
 
 kept=$var/packages
 kept_max_kib=2097152
+dpkg_info=/var/lib/dpkg/info
 no_archives='-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache='
 
 # Put the version before each line of standard input, which begins with the name of its file.
@@ -79,17 +80,56 @@ listed_files() {
 		awk '$4 ~ /^SHA(256|512):[0-9a-f]+$/ && $2 ~ /^[a-z0-9][^\/]*[.]deb$/ { print $2, $3, $4 }' | with_versions
 }
 
+# was_installed FILE: true if dpkg has installed its package from this file in apt's cache. Nobody can set the time of
+# a file's last change, and that must lie before the installation. Its checksums and scripts must be those that dpkg has.
+was_installed() {
+	local info="$dpkg_info/${1%%_*}" architecture="${1##*_}" parts='md5sums preinst postinst prerm postrm' part
+	[ -e "$info.list" ] || info=$info:${architecture%.deb}
+	[ -O "$archives/$1" ] && [ -n "$(find "$archives/$1" ! -perm /022 ! -cnewer "$info.list" 2>/dev/null)" ] || return
+	# shellcheck disable=SC2086 # a list of words
+	[ "$(dpkg-deb --info "$archives/$1" $parts 2>/dev/null | sum)" = "$(for part in $parts; do cat "$info.$part" 2>/dev/null || true; done | sum)" ]
+}
+
+# Print "VERSION FILE BYTES TYPE:HASH cached" for those installed versions on standard input whose file is still in apt's cache.
+# The hash is taken first, so that it belongs to the file that was tested.
+cached_versions() {
+	local versions version file bytes hash
+	versions=" $(xargs) "
+	find "$archives/" -maxdepth 1 -type f -name '[a-z0-9]*.deb' ! -name '*[![:graph:]]*' -printf '%f %s\n' 2>/dev/null | with_versions | sort |
+		while read -r version file bytes; do
+			if [ -z "${versions##* "$version" *}" ] && hash=$(sum <"$archives/$file") && was_installed "$file"; then
+				echo "$version $file $bytes SHA256:$hash cached"
+			fi
+		done
+}
+
 # Print how much the files may take: the limit, or a quarter of the space that would be free without them. A disk that
 # fills up takes no room away, since the files may exist nowhere else, and a review may have promised a rollback with them.
 room_kib() {
 	local used room
 	used=$(kept_files | awk '{ kib += int($3 / 4096) * 4 + 4 } END { print kib + 0 }')
-	room=$((($(free_kib "$kept") + used) / 4))
+	room=$((($(free_kib "$([ ! -d "$kept" ] || echo "$kept")") + used) / 4))
 	room=$((room > used ? room : used))
 	if listed never "$kept"; then
 		room=0
 	fi
 	echo $((room < kept_max_kib ? room : kept_max_kib))
+}
+
+# Copy the lines "VERSION FILE BYTES ..." from standard input while there is room for them.
+fitting() {
+	awk -v room="$(room_kib)" '(kib = int($3 / 4096) * 4 + 4) <= room { room -= kib; print }'
+}
+
+# Copy the step's old versions from standard input, except those that it will keep from apt's cache.
+not_cached() {
+	local versions cached
+	versions=$(cat)
+	cached=$(echo "$versions" | cached_versions)
+	if [ -n "$cached" ]; then
+		cached=$({ kept_files | grep -F "$(old simulation | awk '{ print $1 "=" $2 " \n" $1 "=" $3 " " }')" || true; echo "$cached"; } | fitting)
+	fi
+	echo "$versions" | grep -vxF "$(echo "$cached" | cut -d ' ' -f 1)" || true
 }
 
 # Print the lines of kept_files and $scratch/listed that fit. The latest step comes first, beginning with what is here. Then what was
@@ -105,11 +145,10 @@ choose_files() {
 		$1 == "installed" { installed[$2]; has_package[name]; next }
 		seen[$1]++ { next }
 		{ is_previous = !($1 in installed) && $4 > 0 && name in has_package && !replaced[name]++ }
-		$1 in place { print $4 ~ /^SHA/ ? 1 : 0, place[$1], $0; next }
-		$1 in installed { print 3, $3, $0; next }
-		$4 > recent { print 2, NR, $0; next }
-		is_previous { print 4, NR, $0 }' | sort -k 1,1n -k 2,2n | cut -d ' ' -f 3- |
-		awk -v room="$(room_kib)" '(kib = int($3 / 4096) * 4 + 4) <= room { room -= kib; print }'
+		$1 in place { print $5 ? 1 : $4 ~ /^SHA/ ? 2 : 0, place[$1], $0; next }
+		$1 in installed { print 4, $3, $0; next }
+		$4 > recent { print 3, NR, $0; next }
+		is_previous { print 5, NR, $0 }' | sort -k 1,1n -k 2,2n | cut -d ' ' -f 3- | fitting
 }
 
 # take_file PATH BYTES TYPE:HASH: keep the file if it is the one in the lists. apt's account may have written
@@ -132,7 +171,7 @@ take_file() {
 # Get the files in $scratch/chosen that are not kept yet, from apt's cache or else from the archive.
 fetch_files() {
 	local version file bytes hash
-	grep ' SHA' "$scratch/chosen" | while read -r version file bytes hash; do
+	grep ' SHA' "$scratch/chosen" | while read -r version file bytes hash _; do
 		take_file "$archives/$file" "$bytes" "$hash" || echo "$version $file $bytes $hash"
 	done >"$scratch/absent"
 	cut -d ' ' -f 1 "$scratch/absent" | (cd "$scratch/partial" && xargs -r timeout 1200 apt-get -q download) >/dev/null 2>&1 || true
@@ -156,14 +195,19 @@ apt_scratch() {
 
 # keep_files COMMAND: keep the files of the versions that it prints, and remove those that are no longer needed or do not fit.
 keep_files() {
-	local scratch
+	local scratch wanted listed
 	mkdir -p "$kept/updates" "$kept/cache" || return
 	find "$kept" "${var%/*}" -maxdepth 1 \( -path "$kept/new.*" -o -path "$var.fetch.*" \) -mtime +0 -exec rm -rf {} +
 	find "$kept/updates" -type f -mtime +"$history_days" -delete
 	# This is on the disk whose room is known.
 	scratch=$(apt_scratch "$var.fetch.XXXXXX") || return
 	installed_versions | cut -d ' ' -f 1 >"$scratch/installed"
-	"$1" | cut -d ' ' -f 1 | not_kept | listed_files >"$scratch/listed"
+	wanted=$("$1" | cut -d ' ' -f 1 | not_kept)
+	listed=$(echo "$wanted" | listed_files)
+	{
+		echo "$listed"
+		echo "$wanted" | grep -xFf "$scratch/installed" | grep -vxF "$(echo "$listed" | cut -d ' ' -f 1)" | cached_versions
+	} | awk NF >"$scratch/listed"
 	# On a full disk, the lists above may be cut short.
 	if [ -s "$scratch/installed" ] && choose_files >"$scratch/chosen"; then
 		kept_files | cut -d ' ' -f 2 | grep -vxF "$(cut -d ' ' -f 2 "$scratch/chosen")" | (cd "$kept" && xargs -r rm -f --)

@@ -124,6 +124,13 @@ keep_now
 same "$(files 'lab-.*')" lab-tool_1-3 "the files on a small disk"
 there "umount $kept"
 
+say "a version that the lists have dropped is taken from apt's cache"
+there "apt-get -qqy -o APT::Keep-Downloaded-Packages=true --allow-downgrades install lab-tool=1-3; rm -r $kept" >/dev/null
+publish 1-5
+change fails 'package: lab-tool, do: upgrade'
+lacks "$view" 'NO ROLLBACK|may need the archive' "the review"
+same "$(versions lab-tool)" 1-3 "the version"
+
 say "a service that runs Perl is restarted for a module, unless its package rules that out and it starts no other programs"
 there 'apt-mark hold lab-app lab-data lab-tool' >/dev/null
 publish 2-1

@@ -22,7 +22,7 @@ boundary_of() { printf '%s\n' 'may package upgrade * offer=* except=*' 'may pack
 
 release() { deb_source=$1 pack "$@"; } # NAME VERSION [DEPENDS [FIELD]]
 list_only() { on web1 sh -ec "cd /srv/archive; cat index-$1 >Packages; rm -rf /var/lib/apt/lists/*; apt-get -qq update"; } # PATTERN
-forget_files() { on web1 rm -r /var/lib/opsdeck-host/packages; }
+forget_files() { on web1 sh -ec 'rm -r /var/lib/opsdeck-host/packages; apt-get clean'; }
 versions() { on web1 dpkg-query -W "$@" | cut -f 2 | paste -sd ' '; }
 pids() { on web1 systemctl show -p MainPID --value "$@"; }
 preview() { printf '1 preview\n%s\n' "$1" | on web1 /usr/local/lib/opsdeck/opsdeck-host look 2>&1 || true; } # STEP
