@@ -103,7 +103,7 @@ print_status() {
 		return
 	elif ! is_committed "$1"; then
 		echo changed
-	elif [ -n "$upstream" ] && ! is_ancestor "$upstream" HEAD && is_ancestor HEAD "$upstream"; then
+	elif [ -n "$upstream" ] && ! is_ancestor "$upstream" HEAD && { is_ancestor HEAD "$upstream" || pending_merge >/dev/null; }; then
 		echo behind
 	else
 		echo commit
@@ -122,7 +122,7 @@ commit() {
 # The owner's own commits may not be meant for others yet. The status is 3 if one is in the way, and 4 without an upstream.
 push() {
 	[ -n "$upstream" ] || exit 4
-	[ -z "$(git rev-list --invert-grep --grep "^$trailer\$" "$upstream..HEAD")" ] || exit 3
+	[ -z "$(git rev-list --invert-grep --grep "^$trailer\$" "$upstream..HEAD")" ] && [ "$(count_dropped)" = 0 ] || exit 3
 	# One that was amended keeps its author's time.
 	git log --format='%at %ct' "$upstream..HEAD" | awk '$1 != $2 { exit 1 }' || exit 3
 	with_remote push --no-follow-tags HEAD: || exit 1
@@ -130,12 +130,36 @@ push() {
 
 # ---- the commits of the remote
 
+# Print how many commits of the branch the remote once had, and has lost by a forced push. The oldest tip is no entry of the log.
+# shellcheck disable=SC2086 # a list of words
+count_dropped() {
+	local ref tips
+	ref=$(git rev-parse --symbolic-full-name '@{upstream}')
+	tips=$(git rev-list -g "$ref" --)
+	tips="$tips $(git rev-parse -q --verify "$ref@{$(echo $tips | wc -w)}" 2>/dev/null || true)"
+	echo $(($(git rev-list --count "$upstream..HEAD") - $(git rev-list --count --ignore-missing HEAD --not "$upstream" $tips --)))
+}
+
+# merged_tree OURS THEIRS: git before 2.38 lacks this command, and can only merge changes of different files.
+merged_tree() {
+	local status=0 index="$tmp/merged"
+	git -c merge.renames=true merge-tree --write-tree "$1" "$2" || status=$?
+	[ $status -gt 1 ] || return $status
+	rm -f "$index"
+	GIT_INDEX_FILE=$index git read-tree -im --aggressive "$(git merge-base "$1" "$2")" "$1" "$2" && GIT_INDEX_FILE=$index git write-tree
+}
+
 # merge_of OURS THEIRS: print the commit that merges them, or fail if they conflict. It has the same ID each time, and is on no branch.
 merge_of() {
 	local tree date
-	tree=$(git merge-tree --write-tree "$1" "$2" 2>/dev/null) && date=$(git log -1 --format='%ct +0000' "$2") &&
+	tree=$(merged_tree "$1" "$2" 2>/dev/null) && date=$(git log -1 --format='%ct +0000' "$2") &&
 		GIT_AUTHOR_NAME=opsdeck GIT_AUTHOR_DATE=$date GIT_COMMITTER_DATE=$date \
 			git commit-tree -p "$1" -p "$2" -m "Merge: $(git log -1 --format=%s "$2")" -m "$trailer" "$tree"
+}
+
+# Print the merge of the branch and its remote, if both have new commits. It must not keep what the remote has dropped.
+pending_merge() {
+	! is_ancestor HEAD "$upstream" && ! is_ancestor "$upstream" HEAD && [ "$(count_dropped)" = 0 ] && merge_of HEAD "$upstream"
 }
 
 # adds_remote OURS MERGE: true if the merge has nothing but our commit and one of the remote.
@@ -156,10 +180,11 @@ print_pending() {
 	said=$(with_remote fetch --no-tags '' 2>&1) || printf '%s\n' "${said:-timeout}" | sed 's/^/error /'
 	upstream=$(git rev-parse '@{upstream}')
 	printf '%s\n' "head $(git rev-parse HEAD)" "ahead $(git rev-list --count "$upstream..HEAD")" "behind $(git rev-list --count "HEAD..$upstream")"
+	count_dropped | sed -n 's/^[1-9]/dropped &/p'
 	for id in $(git rev-list --first-parent --reverse -n 10 "HEAD..$upstream"); do
 		! is_ancestor HEAD "$id" || echo "commit $id"
 	done
-	if ! is_ancestor HEAD "$upstream" && ! is_ancestor "$upstream" HEAD && id=$(merge_of HEAD "$upstream"); then
+	if id=$(pending_merge); then
 		echo "commit $id"
 	fi
 }

@@ -138,6 +138,59 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	ran_nothing
 }
 
+@test "new commits also come first after one that was not pushed, unless they conflict" {
+	echo 2 >host/wiki/compose.yaml
+	checkout commit 'wiki: 1 to 2' P-7 wiki/compose.yaml
+	push 'echo 2 >wiki/site.conf'
+	fetch
+	is "$(checkout status wiki/site.conf)" behind
+	push 'echo 3 >wiki/compose.yaml'
+	fetch
+	is "$last$(checkout status wiki/site.conf)" commit
+}
+
+@test "what a forced push has dropped is neither merged nor pushed again" {
+	push 'echo 2 >wiki/site.conf'
+	push 'echo 2 >other'
+	fetch
+	checkout move "$first" "$(git -C laptop rev-parse HEAD^)"
+	git -C laptop reset -q --hard "$first"
+	git -C laptop push -qf origin HEAD:main
+	push 'echo 2 >third'
+	is "$(checkout pending | tail -n +2 | paste -sd ,)" 'ahead 1,behind 1,dropped 1'
+	step='the commit that was cloned'
+	rm -rf host
+	git clone -q remote host
+	git -C laptop push -qf origin "$first:main"
+	is "$(checkout pending | tail -n +2 | paste -sd ,)" 'ahead 1,behind 0,dropped 1'
+	step='one of its own'
+	own_git reset -q --keep "$first"
+	echo 2 >host/wiki/compose.yaml
+	checkout commit 'wiki: 1 to 2' P-7 wiki/compose.yaml
+	checkout push
+	git -C laptop push -qf origin "$first:main"
+	fetch
+	refused 3 '' checkout push
+}
+
+@test "a merge follows a renamed file, and needs no new git for different files" {
+	push 'seq 20 >wiki/compose.yaml'
+	fetch
+	checkout move "$first" "$last"
+	echo 21 >>host/wiki/compose.yaml
+	checkout commit 'wiki: 20 to 21' P-7 wiki/compose.yaml
+	push 'echo 2 >other'
+	fetch
+	mkdir bin
+	printf '%s\n' '#!/bin/sh' 'case $* in *merge-tree*) exit 129 ;; esac' "exec $(command -v git) \"\$@\"" | install /dev/stdin bin/git
+	is "$(PATH=$PWD/bin:$PATH checkout pending | tail -n 1)" "commit $last"
+	push 'mv wiki/compose.yaml wiki/new.yaml'
+	is "$(PATH=$PWD/bin:$PATH checkout pending | tail -n 1)" 'behind 2'
+	fetch
+	is "$(checkout text "$last" wiki/new.yaml | tail -n 1)" 21
+	ran_nothing
+}
+
 @test "only the commits of the remote are moved between" {
 	own_git commit -qam mine
 	mine=$(own_git rev-parse HEAD)
