@@ -91,6 +91,7 @@ facts:
     may-not-go-back: 'MAY NOT GO BACK WITH THE REST: {source:fact} ({why:fact})'
     dependent-may-stop: '{container} depends on the project, and may stop working'
     stays-uncommitted: '{file} is changed, but not committed, since {why:fact}'
+    names-merge: 'services that had different versions then all have {image}: to go back later, change their tags yourself, and apply that with `do: up`'
     job-runs: the job {container} runs with the new image
   remove:
     container-removed: '{container}: {status}, {image}'

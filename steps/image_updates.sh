@@ -160,6 +160,12 @@ warn_unconfirmed() {
 	fi
 }
 
+# Print the new names that several of the project's images would have. A revert goes by names, and would take them all back.
+merged_names() {
+	{ image_changes && containers; } |
+		awk 'NF == 3 { new[$1] = $2; next } !seen[$4]++ { name = $4 in new ? new[$4] : $4; if (++count[name] == 2) print name }'
+}
+
 show_update() {
 	local old new digest from='' to='' deadline lost
 	deadline=$(($(date +%s) + 20))
@@ -183,6 +189,9 @@ show_update() {
 	show_data
 	show_commits
 	show_rollback images-back
+	if merged_names | facts names-merge image | grep .; then
+		return
+	fi
 	echo "revert update $object from=${from#,} to=${to#,}${p_project:+ project=$p_project}${p_in:+ in=$p_in}${p_push:+ push=$p_push}${p_stays:+ stays=$p_stays}"
 }
 

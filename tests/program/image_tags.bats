@@ -84,6 +84,22 @@ edits()
 	is "$(subject "h:5000/a@$old,b:1@$old,c:3" "h:5000/a@$new,b:2@$new,c:3@$new")" 'shop: a latest@100000000000 to latest@200000000000, b 1 to 2'
 }
 
+@test "no revert is promised that would move another service" {
+	# revert FROM TO: the services run a:1, a:1, a:2 and a:3.
+	revert()
+	{
+		p_from=$1 p_to=${2//,/@d,}@d object=/p sh -c '. "$0/image_updates.sh"
+			containers() { printf "s c running %s id\n" a:1 a:1 a:2 a:3; }; facts() { sed "s/^/$1 /"; }; pick() { cat; }
+			warn_unconfirmed() { :; }; old() { :; }; updated_services() { :; }; replaced_services() { :; }; names() { :; }; losses() { :; }
+			may_lose_files() { :; }; show_losses() { :; }; show_data() { :; }; show_commits() { :; }; show_rollback() { :; }
+			show_update' "$src/steps" 2>&1 | grep -Ev '^(add|remove) '
+	}
+	is "$(revert a:1 a:4)" 'revert update /p from=a:4 to=a:1@'
+	is "$(revert a:2,a:3 a:3,a:4)" 'revert update /p from=a:3,a:4 to=a:2@,a:3@'
+	is "$(revert a:1 a:2)" 'names-merge a:2'
+	is "$(revert a:2,a:3 a:4,a:4)" 'names-merge a:4'
+}
+
 @test "no other running image moves with it" {
 	both='image: a:${T}\nimage: b:${T}'
 	is "$(edits "$both" T=1 a:1 a:2)" '.env T=2'
