@@ -202,7 +202,7 @@ refusal_as() {
 
 # The check image-updates asks this before it offers an update. For each image under `from`, print "held IMAGE WHY" if its update would
 # be refused, and "fixed IMAGE WHY" if its tag cannot be changed, or else the lines of foresee_edits. Print "file PATH" for what
-# Compose reads, "variable IMAGE NAME" for tags in variables, and "partial" if the data has no complete copy. A project can
+# Compose reads, "variable IMAGE NAME PATH" for tags in variables, and "partial" if the data has no complete copy. A project can
 # have a hundred images, so Docker, Compose and git are asked once for all of them.
 do_foresee() {
 	local images="$p_from" lost trials edits said passed=''
@@ -218,7 +218,7 @@ do_foresee() {
 	# An image without an update holds back those that have its variable.
 	# shellcheck disable=SC2046 # a list of words
 	trials=$(ask_for_edits $(containers | awk '!seen[$4]++ { print $4, "-" }')) || exit
-	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7 }'
+	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7, $3 }'
 	for p_from in $(echo "$images" | tr , ' '); do
 		check_update 2>&1 | refusal_as held
 		edits=$(printf '%s\n' "$trials" | awk -v image="$p_from" '$1 == image { print substr($0, length(image) + 2) }')

@@ -430,9 +430,9 @@ also()
 	runs app:1.0
 	printf '%s\n' '[ "$1" != foresee ] || cat foreseen' >LIB/opsdeck-host
 	touch base.yml
-	printf '%s\n' "file $PWD/base.yml" "in $registry/app:1.0 .env" "variable $registry/app:1.0 TAG" >foreseen
+	printf '%s\n' "file $PWD/base.yml" "in $registry/app:1.0 .env" "variable $registry/app:1.0 TAG /p/.env" >foreseen
 	has "$(report)" '"in":[".env"]'
-	has "$(report)" '"variable":"TAG"'
+	has "$(report)" '"variable":"TAG","variable_in":"/p/.env"'
 	step='an included file has changed'
 	echo "fixed $registry/app:1.0 why" >foreseen
 	touch -d '-1 minute' STATE/project*

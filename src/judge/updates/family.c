@@ -87,9 +87,11 @@ static bool share_application(const struct doc *a, const struct doc *b)
 	       share_first_word(text_of(a, "tag"), text_of(b, "tag")) && !update_flag(b, "unasked");
 }
 
+/* Each included file may have an env file of its own, with the same names. */
 static bool share_variable(const struct doc *a, const struct doc *b)
 {
-	return *text_of(a, "variable") && str_eq(text_of(a, "variable"), text_of(b, "variable"));
+	return *text_of(a, "variable") && str_eq(text_of(a, "variable"), text_of(b, "variable")) &&
+	       str_eq(text_of(a, "variable_in"), text_of(b, "variable_in"));
 }
 
 /* True if an update of one image may have to go together with that of the other. */

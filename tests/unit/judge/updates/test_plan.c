@@ -234,6 +234,9 @@ static void images_move_together(void **state)
 			"[['1.2.4','1.2.4'],'it shares V with other,']"},
 		{"another variable", SHARED "| " WORKER " |= (.variable = 'W' | .answer = null)",
 			PROPOSED, "['1.3.0','2.0.0']"},
+		{"a variable in another file",
+			SHARED "| " WORKER " |= (.variable_in = '/p/b/.env' | .answer = null)",
+			PROPOSED, "['1.3.0','2.0.0']"},
 		{"a relative of a relative",
 			".images += [" WORKER " | .repository = 'y/c' | .answer = null]"
 			"| .images[1:][].variable = 'V'",
