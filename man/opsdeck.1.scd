@@ -395,7 +395,7 @@ object.
 *proposal review*
 	id, title, state, status, plan, review_hash, review [kind, old, new,
 	text, state, live, foldable], verdict {action, rule, reason, confirm, outside}, reason,
-	runbook, hosts, expires_ms
+	runbook, hosts, expires_ms, projects
 
 *drift restore*, and the other *proposal* commands
 	id, plan, state, status, commit, note

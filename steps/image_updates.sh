@@ -120,15 +120,15 @@ check_update() {
 	check_sharers "$replaced"
 }
 
-# Print the files that Compose has read, except env files outside the project. The update of another project may change
-# its own tag there, and check_update has compared the settings that they give.
+# Print the files that Compose has read, except env files outside the project or in a shared directory. The update of another
+# project may change its own tag there, and check_update has compared the settings that they give.
 bound_files() {
-	printf '%s\n' "$compose_files" | top="$object/" awk 'index($0, ENVIRON["top"]) == 1 || /[.]ya?ml$/' | sort
+	printf '%s\n' "$compose_files" | top="$object/" awk -v shared="$p_project" 'index($0, ENVIRON["top"]) == 1 && shared == "" || /[.]ya?ml$/' | sort
 }
 
 # The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
 update_state() {
-	local old new digest edits lost
+	local old new digest edits lost tested
 	check_update_params
 	while read -r old new digest; do
 		check_change "$old" "$new" "$digest" </dev/null

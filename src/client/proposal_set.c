@@ -220,6 +220,7 @@ static void take_review(struct set_member *m, const struct doc *answer, const st
 	m->answer = error ? doc_new_map() : doc_copy(answer);
 	review_finish(&m->review);
 	free(TAKE(m->obstacle));
+	m->collides = false;
 	if (needs_own_review(m))
 		m->obstacle =
 			xasprintf("review it alone, with `opsdeck proposal review %s`", m->id);
@@ -359,6 +360,32 @@ static void add_problems(struct proposal_set *s, bool obstacles)
 	}
 }
 
+static bool share_project(const struct set_member *a, const struct set_member *b)
+{
+	const struct doc *projects = doc_get(a->answer, "projects");
+
+	for (size_t i = 0; i < doc_len(projects); i++)
+		if (doc_has_str(doc_get(b->answer, "projects"), doc_str(doc_at(projects, i))))
+			return true;
+	return false;
+}
+
+/* A change of a Compose project makes the reviews of its other changes outdated. */
+static void find_collision(struct set_member *m)
+{
+	if (m->collides)
+		free(TAKE(m->obstacle));
+	m->collides = false;
+	for (const struct set_member *first = m->set->members; first != m; first = first->next) {
+		if (set_is_chosen(m) && set_is_chosen(first) && share_project(first, m)) {
+			m->obstacle = xasprintf(
+				"%s changes the same project: approve the rest once it has run",
+				first->id);
+			m->collides = true;
+		}
+	}
+}
+
 void set_sum_up(struct proposal_set *s)
 {
 	CLEANUP(buf_finish) struct buf hashes = {};
@@ -368,9 +395,10 @@ void set_sum_up(struct proposal_set *s)
 	s->window = nullptr;
 	strs_finish(&s->permit_hosts);
 	condensed_finish(&s->text);
-	for (const struct set_member *m = s->members; m; m = m->next) {
+	for (struct set_member *m = s->members; m; m = m->next) {
 		const char *confirm = verdict_of(m, "confirm");
 
+		find_collision(m);
 		if (!m->obstacle)
 			add_to_text(&s->text, m);
 		if (!set_is_chosen(m))

@@ -24,6 +24,7 @@ struct set_member {
 	struct strs updates; /* see set_name_updates */
 	struct doc *answer;  /* the server's answer with that review; NULL for a stored review */
 	char *obstacle;	     /* why it cannot be approved with the others; or NULL */
+	bool collides;	     /* true if that is an earlier member with the same Compose project */
 	char *refusal;	     /* why the last packages could not be left out; or NULL */
 	enum { SET_IDLE, SET_TO_REPLACE, SET_TO_REVIEW } due;
 	bool asked;	/* true while the request that is due has no answer */

@@ -273,3 +273,14 @@ detach() { for each; do has "$(request approve "$(approval "$each" '"detach":tru
 	"$opsdeck" proposal cancel P-1
 	schedule P-4
 }
+
+@test "a set has only one change of a project, but those of all projects in a directory" {
+	for more in 'project: wiki' 'project: blog' 'project: wiki, stays: 5s'; do
+		propose "{title: t, reason: r, steps: [{do: update, compose: /srv, host: a, $more}]}"
+	done
+	view=$("$opsdeck" proposal review P-1 P-2 P-3 </dev/null)
+	has "$view" 'P-3 a: P-1 changes the same project'
+	is "$(field proposals <<<"$view")" 'P-1 P-2'
+	schedule P-1
+	schedule P-2
+}

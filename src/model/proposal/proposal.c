@@ -290,6 +290,21 @@ bool proposal_has_step_on(const struct proposal *p, const char *host)
 	return false;
 }
 
+void proposal_list_projects(struct strs *out, const struct proposal *p)
+{
+	for (size_t i = 0; i < p->step_count; i++) {
+		const struct step *s = &p->steps[i];
+		const char *name = strmap_get(&s->params, "project");
+
+		if (!step_is(s, TYPE_COMPOSE) || str_eq(s->verb, "discard"))
+			continue;
+		if (name && !str_eq(s->verb, "up"))
+			strs_addf(out, "%s:%s (%s)", s->host, s->object, name);
+		else
+			strs_addf(out, "%s:%s", s->host, s->object);
+	}
+}
+
 bool proposal_verifies(const struct proposal *p, const char *host)
 {
 	for (size_t i = 0; i < p->verify_count; i++)

@@ -250,6 +250,9 @@ bool proposal_state_waits(enum proposal_state s);
 bool proposal_state_is_final(enum proposal_state s);
 /* True if the proposal has a step on the host, not counting rollback steps. */
 bool proposal_has_step_on(const struct proposal *p, const char *host);
+/* Add "HOST:DIRECTORY" for each Compose project whose containers the proposal changes. An update of
+ * one of several projects in a directory has its name too. */
+void proposal_list_projects(struct strs *out, const struct proposal *p);
 bool proposal_verifies_with(const struct proposal *p, const char *host, const char *check);
 /* True if a verification runs on this host, or on a host that the proposal does not change. */
 bool proposal_verifies(const struct proposal *p, const char *host);

@@ -506,6 +506,7 @@ void change_review_start(
 
 static void on_reviewed(void *arg, struct change *c, const struct err *e)
 {
+	CLEANUP(strs_finish) struct strs projects = {};
 	struct req *r = arg;
 	struct doc *result;
 
@@ -527,6 +528,9 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "runbook", c->row.p.runbook);
 	doc_set_strs(result, "hosts", &c->row.p.hosts);
 	doc_set_int(result, "expires_ms", c->row.p.expires_ms);
+	proposal_list_projects(&projects, &c->p);
+	if (projects.n)
+		doc_set_strs(result, "projects", &projects);
 	if (binding_offers_rollback(r->core, c))
 		doc_set_bool(result, "may_convert", true);
 	change_offer_window(result, r->core, c);

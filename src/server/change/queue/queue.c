@@ -91,27 +91,24 @@ int queue_check_free(struct server_core *core, const struct change *c, struct er
 	return 0;
 }
 
-static bool changes_project(const struct proposal *p, const struct step *other)
-{
-	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++)
-		if (step_is(s, TYPE_COMPOSE) && str_eq(s->host, other->host) &&
-			str_eq(s->object, other->object))
-			return true;
-	return false;
-}
-
 int queue_check_collision(struct server_core *core, const struct change *c, struct err *e)
 {
 	const struct queue *q = queue_of(core);
+	CLEANUP(strs_finish) struct strs ours = {};
 
-	for (size_t i = 0; i < q->count; i++)
-		for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++)
-			if (step_is(s, TYPE_COMPOSE) && changes_project(&q->entries[i].c.p, s))
+	proposal_list_projects(&ours, &c->p);
+	for (size_t i = 0; i < q->count; i++) {
+		CLEANUP(strs_finish) struct strs theirs = {};
+
+		proposal_list_projects(&theirs, &q->entries[i].c.p);
+		for (size_t k = 0; k < ours.n; k++)
+			if (strs_has(&theirs, ours.v[k]))
 				return err_set(e, ERR_CONFLICT,
-					"a queued change of %s:%.200s and this one would make each "
+					"a queued change of %.260s and this one would make each "
 					"other outdated: wait until it has run, or run `opsdeck "
 					"proposal cancel %s`",
-					s->host, s->object, q->entries[i].c.row.p.id);
+					ours.v[k], q->entries[i].c.row.p.id);
+	}
 	return 0;
 }
 
