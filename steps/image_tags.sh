@@ -58,16 +58,19 @@ need_editable() {
 	[ "$(stat -c '%F %h' "$file")" = 'regular file 1' ] || refuse file-not-plain file="$1"
 }
 
-# git_status NAME: print "STATUS NAME TOP" if the file is in a checkout; see print_status in opsdeck-checkout.
+# git_status NAME...: print "STATUS NAME TOP" for the files that are in a checkout; see print_status in opsdeck-checkout.
+# Among many containers it takes seconds to test a checkout, so that is not repeated for each file.
 git_status() {
-	local file top status=distrusted
-	file=$(path_named "$1")
-	top=$(checkout_of "$file") || return 0
-	if may_use_checkout "$top"; then
-		status=$(in_checkout "$top" status "${file#"$top"/}" 2>/dev/null) || status=unreadable
-	fi
-	among 'commit busy detached changed behind distrusted unreadable' "$status" || return 0
-	echo "$status $1 $top"
+	local name file top status usable=''
+	for name; do
+		file=$(path_named "$name") status=distrusted
+		top=$(checkout_of "$file") || continue
+		if [ "$top" = "$usable" ] || may_use_checkout "$top"; then
+			usable=$top
+			status=$(in_checkout "$top" status "${file#"$top"/}" 2>/dev/null) || status=unreadable
+		fi
+		! among 'commit busy detached changed behind distrusted unreadable' "$status" || echo "$status $name $top"
+	done
 }
 
 # Set $edits for the step, whose param `in` must name their files.
@@ -85,11 +88,9 @@ need_edits() {
 }
 
 edits_state() {
-	local name
 	need_edits
-	for name in $(edited_files); do
-		git_status "$name" | sed 's/^/git /'
-	done
+	# shellcheck disable=SC2046 # a list of words
+	git_status $(edited_files) | sed 's/^/git /'
 }
 
 show_commits() {

@@ -141,8 +141,9 @@ update_state() {
 	echo "files $(bound_files | xargs -r -d '\n' sha256sum | keyed_sum)"
 	edits_state
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
+	tested=$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')
 	for old in $(echo "$p_from" | tr , ' '); do
-		if ! among "$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
+		if ! among "$tested" "$old"; then
 			echo "unchecked$(containers | awk -v image="$old" '$4 == image { printf " %s", $2 }')"
 		fi
 	done

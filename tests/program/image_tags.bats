@@ -100,6 +100,13 @@ edits()
 	is "$(revert a:2,a:3 a:4,a:4)" 'names-merge a:4'
 }
 
+@test "a checkout is tested once for all its files, and git runs in no other" {
+	mkdir -p {shop,wiki}/.git
+	is "$(object=$PWD/shop sh -c '. "$0/checkouts.sh"; . "$0/image_tags.sh"; among() { :; }; in_checkout() { echo commit; }
+		may_use_checkout() { echo tested; [ "$1" = "$object" ]; }; git_status a b "$PWD"/wiki/c "$PWD"/wiki/d' "$src/steps" | cut -d ' ' -f 1 | xargs)" \
+		'tested commit commit tested distrusted tested distrusted'
+}
+
 @test "no other running image moves with it" {
 	both='image: a:${T}\nimage: b:${T}'
 	is "$(edits "$both" T=1 a:1 a:2)" '.env T=2'
