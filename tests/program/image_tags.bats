@@ -204,5 +204,14 @@ edits()
 " on_file=: request_max_bytes=999 included="" wanted=shop/compose.yaml
 		among() { :; }; is_kernel() { false; }; bind_file() { :; }; run_in_view() { echo "$@"; }
 		add_used() { [ -n "$wanted" ] && add_file "$wanted" && wanted=""; }
-		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/../up.yaml /srv/x.yml|compose'
+		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/db/.env shop/../up.yaml shop/../.env /srv/x.yml /srv/.env|compose'
+	while IFS='|' read -r step wanted; do
+		printf '%b' "$step" >shop/compose.yaml
+		is "$(sh -c '. "$0/src/host/runner/view.sh"; includes_of shop/compose.yaml' "$src" | xargs)" "$wanted"
+	done <<-'END'
+		include: [a/a.yml, "b.yml", my c.yml] # d.yml|shop/b.yml shop/.env shop/a/a.yml shop/a/.env
+		include:\r\n\r\n- a.yml\r\nx:\r\n- b.yml|shop/a.yml shop/.env
+		include:\n- path: a/a.yml\n  env_file: e|shop/a/a.yml
+		include:\n- path:\n  - a/a.yml\n  - b/b.yml|shop/a/a.yml shop/b/b.yml
+	END
 }

@@ -31,10 +31,28 @@ add_directory() {
 	esac
 }
 
-# includes_of FILE: print the paths of the plain entries under its key `include`.
+# includes_of FILE: print the paths of the plain entries under its key `include`, and of the .env beside each, unless an
+# entry may have another.
 includes_of() {
-	sed -nE '/^include:/,/^[^ #-]/s/^ *- +(path: +)?["'\'']?([A-Za-z0-9_.\/-]+[.]ya?ml)["'\'']?[[:space:]]*(#.*)?$/\2/p' "$1" |
-		top=${1%/*}/ awk '{ print (/^\// ? "" : ENVIRON["top"]) $0 }'
+	top=${1%/*}/ awk '
+		/^[^ #\r-]/ { inside = sub(/^include:/, "") }
+		inside {
+			sub(/(^|[ \t])#.*|\r$/, "")
+			has_other_env += /env_file|project_directory|path: *(\[|$)/
+			for (i = split($0, entry, /\[|\]|,/); i > 0; i--) {
+				sub(/^ *(- +)?(path: +)?["\047]?/, "", entry[i])
+				sub(/["\047]?[ \t]*$/, "", entry[i])
+				if (entry[i] ~ "^[A-Za-z0-9_./-]+[.]ya?ml$")
+					path[++n] = (entry[i] ~ /^\// ? "" : ENVIRON["top"]) entry[i]
+			}
+		}
+		END {
+			for (i = 1; i <= n; i++) {
+				print path[i]
+				if (!has_other_env && sub("[^/]*$", ".env", path[i]))
+					print path[i]
+			}
+		}' <"$1"
 }
 
 # add_file PATH: $on_file is empty while Docker's own files are added.
