@@ -12,11 +12,16 @@ label() {
 	echo "{{index .Config.Labels \"com.docker.compose.$1\"}}"
 }
 
+# True if the phase touches only the services that it names. Then other projects may have the same directory or name.
+is_selective() {
+	is_update || among 'examine reconnect' "${phase-}"
+}
+
 # Print the project's containers, but not those of `compose run`.
 container_ids() {
 	if [ -n "${listed_ids-}" ]; then
 		echo "$listed_ids"
-	elif is_update && [ -n "$p_project" ]; then
+	elif [ -n "$p_project" ] && is_selective; then
 		docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False -f "label=com.docker.compose.project=$p_project"
 	else
 		docker ps -aq -f "label=com.docker.compose.project.working_dir=$object" -f label=com.docker.compose.oneoff=False
@@ -244,11 +249,11 @@ may_use() {
 }
 
 # refuse_shared_name NAME: Compose identifies a project by its name, and would replace or remove the
-# containers of another directory, which no review has shown. An update touches only the services that it names.
+# containers of another directory, which no review has shown.
 refuse_shared_name() {
 	set -- -aq -f "label=com.docker.compose.project=$1"
 	if [ "$(docker ps "$@" | sort)" != "$(docker ps "$@" -f "label=com.docker.compose.project.working_dir=$object" | sort)" ] &&
-		{ ! is_update || shares_a_service "$2" "$3"; }; then
+		{ ! is_selective || shares_a_service "$2" "$3"; }; then
 		refuse name-taken
 	fi
 }

@@ -41,15 +41,16 @@ project_dependents() {
 # in_project_of CONTAINER PHASE: run this phase for the container's service, in its own project.
 # shellcheck disable=SC2034 # run_phase reads these variables
 in_project_of() {
-	local dir="$dir" state='' earlier='' words directory service
+	local dir="$dir" state='' earlier='' words directory service project
 	directory=$(fact_of "$1" "$(label project.working_dir)") service=$(fact_of "$1" "$(label service)")
+	project=$(fact_of "$1" "$(label project)")
 	# Any container inherits the labels of its image.
-	if [ -z "$directory" ] || ! among "$(object=$directory listed_ids='' is_listed='' names "$service")" "$1"; then
+	if [ -z "$directory" ] || ! among "$(object=$directory p_project='' listed_ids='' is_listed='' names "$service")" "$1"; then
 		refuse sharer-outside-compose container="$1"
 	fi
 	# Labels are not to be trusted.
-	check_step compose up "$directory" "services=$service" || exit
-	words="compose up $directory services=$service"
+	check_step compose up "$directory" "services=$service" "project=$project" || exit
+	words="compose up $directory services=$service project=$project"
 	if [ -d "$dir" ]; then
 		dir=$(mktemp -d "$dir/other.XXXXXX")
 	fi
