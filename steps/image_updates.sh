@@ -120,15 +120,15 @@ check_update() {
 	check_sharers "$replaced"
 }
 
-# Print the files that Compose has read, except env files outside the project. The update of another project may change
-# its own tag there, and check_update has compared the settings that they give.
+# Print the files that Compose has read, except env files outside the project or in a shared directory. The update of another
+# project may change its own tag there, and check_update has compared the settings that they give.
 bound_files() {
-	printf '%s\n' "$compose_files" | top="$object/" awk 'index($0, ENVIRON["top"]) == 1 || /[.]ya?ml$/' | sort
+	printf '%s\n' "$compose_files" | top="$object/" awk -v shared="$p_project" 'index($0, ENVIRON["top"]) == 1 && shared == "" || /[.]ya?ml$/' | sort
 }
 
 # The state has the digests of the step, and so stays the same if a tag moves or the image is pulled.
 update_state() {
-	local old new digest edits lost
+	local old new digest edits lost tested
 	check_update_params
 	while read -r old new digest; do
 		check_change "$old" "$new" "$digest" </dev/null
@@ -141,8 +141,9 @@ update_state() {
 	echo "files $(bound_files | xargs -r -d '\n' sha256sum | keyed_sum)"
 	edits_state
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
+	tested=$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')
 	for old in $(echo "$p_from" | tr , ' '); do
-		if ! among "$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')" "$old"; then
+		if ! among "$tested" "$old"; then
 			echo "unchecked$(containers | awk -v image="$old" '$4 == image { printf " %s", $2 }')"
 		fi
 	done
@@ -158,6 +159,12 @@ warn_unconfirmed() {
 	else
 		fact digest-unconfirmed image="$1"
 	fi
+}
+
+# Print the new names that several of the project's images would have. A revert goes by names, and would take them all back.
+merged_names() {
+	{ image_changes && containers; } |
+		awk 'NF == 3 { new[$1] = $2; next } !seen[$4]++ { name = $4 in new ? new[$4] : $4; if (++count[name] == 2) print name }'
 }
 
 show_update() {
@@ -183,6 +190,9 @@ show_update() {
 	show_data
 	show_commits
 	show_rollback images-back
+	if merged_names | facts names-merge image | grep .; then
+		return
+	fi
 	echo "revert update $object from=${from#,} to=${to#,}${p_project:+ project=$p_project}${p_in:+ in=$p_in}${p_push:+ push=$p_push}${p_stays:+ stays=$p_stays}"
 }
 
@@ -193,7 +203,7 @@ refusal_as() {
 
 # The check image-updates asks this before it offers an update. For each image under `from`, print "held IMAGE WHY" if its update would
 # be refused, and "fixed IMAGE WHY" if its tag cannot be changed, or else the lines of foresee_edits. Print "file PATH" for what
-# Compose reads, "variable IMAGE NAME" for tags in variables, and "partial" if the data has no complete copy. A project can
+# Compose reads, "variable IMAGE NAME PATH" for tags in variables, and "partial" if the data has no complete copy. A project can
 # have a hundred images, so Docker, Compose and git are asked once for all of them.
 do_foresee() {
 	local images="$p_from" lost trials edits said passed=''
@@ -209,7 +219,7 @@ do_foresee() {
 	# An image without an update holds back those that have its variable.
 	# shellcheck disable=SC2046 # a list of words
 	trials=$(ask_for_edits $(containers | awk '!seen[$4]++ { print $4, "-" }')) || exit
-	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7 }'
+	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7, $3 }'
 	for p_from in $(echo "$images" | tr , ' '); do
 		check_update 2>&1 | refusal_as held
 		edits=$(printf '%s\n' "$trials" | awk -v image="$p_from" '$1 == image { print substr($0, length(image) + 2) }')

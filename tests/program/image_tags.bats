@@ -84,6 +84,29 @@ edits()
 	is "$(subject "h:5000/a@$old,b:1@$old,c:3" "h:5000/a@$new,b:2@$new,c:3@$new")" 'shop: a latest@100000000000 to latest@200000000000, b 1 to 2'
 }
 
+@test "no revert is promised that would move another service" {
+	# revert FROM TO: the services run a:1, a:1, a:2 and a:3.
+	revert()
+	{
+		p_from=$1 p_to=${2//,/@d,}@d object=/p sh -c '. "$0/image_updates.sh"
+			containers() { printf "s c running %s id\n" a:1 a:1 a:2 a:3; }; facts() { sed "s/^/$1 /"; }; pick() { cat; }
+			warn_unconfirmed() { :; }; old() { :; }; updated_services() { :; }; replaced_services() { :; }; names() { :; }; losses() { :; }
+			may_lose_files() { :; }; show_losses() { :; }; show_data() { :; }; show_commits() { :; }; show_rollback() { :; }
+			show_update' "$src/steps" 2>&1 | grep -Ev '^(add|remove) '
+	}
+	is "$(revert a:1 a:4)" 'revert update /p from=a:4 to=a:1@'
+	is "$(revert a:2,a:3 a:3,a:4)" 'revert update /p from=a:3,a:4 to=a:2@,a:3@'
+	is "$(revert a:1 a:2)" 'names-merge a:2'
+	is "$(revert a:2,a:3 a:4,a:4)" 'names-merge a:4'
+}
+
+@test "a checkout is tested once for all its files, and git runs in no other" {
+	mkdir -p {shop,wiki}/.git
+	is "$(object=$PWD/shop sh -c '. "$0/checkouts.sh"; . "$0/image_tags.sh"; among() { :; }; in_checkout() { echo commit; }
+		may_use_checkout() { echo tested; [ "$1" = "$object" ]; }; git_status a b "$PWD"/wiki/c "$PWD"/wiki/d' "$src/steps" | cut -d ' ' -f 1 | xargs)" \
+		'tested commit commit tested distrusted tested distrusted'
+}
+
 @test "no other running image moves with it" {
 	both='image: a:${T}\nimage: b:${T}'
 	is "$(edits "$both" T=1 a:1 a:2)" '.env T=2'
@@ -181,5 +204,14 @@ edits()
 " on_file=: request_max_bytes=999 included="" wanted=shop/compose.yaml
 		among() { :; }; is_kernel() { false; }; bind_file() { :; }; run_in_view() { echo "$@"; }
 		add_used() { [ -n "$wanted" ] && add_file "$wanted" && wanted=""; }
-		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/../up.yaml /srv/x.yml|compose'
+		fill_view echo compose' "$src" | paste -sd '|')" 'compose|ls -dL -- shop/db/db.yml shop/db/.env shop/../up.yaml shop/../.env /srv/x.yml /srv/.env|compose'
+	while IFS='|' read -r step wanted; do
+		printf '%b' "$step" >shop/compose.yaml
+		is "$(sh -c '. "$0/src/host/runner/view.sh"; includes_of shop/compose.yaml' "$src" | xargs)" "$wanted"
+	done <<-'END'
+		include: [a/a.yml, "b.yml", my c.yml] # d.yml|shop/b.yml shop/.env shop/a/a.yml shop/a/.env
+		include:\r\n\r\n- a.yml\r\nx:\r\n- b.yml|shop/a.yml shop/.env
+		include:\n- path: a/a.yml\n  env_file: e|shop/a/a.yml
+		include:\n- path:\n  - a/a.yml\n  - b/b.yml|shop/a/a.yml shop/b/b.yml
+	END
 }
