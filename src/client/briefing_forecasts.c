@@ -18,7 +18,7 @@ static int find_filling(struct fillings *f, struct reader *r, char *host_and_che
 	struct series *list;
 	size_t n;
 
-	if (reader_series(r, host, check, &list, &n, e))
+	if (reader_trends(r, host, check, &list, &n, e))
 		return -1;
 	for (size_t i = 0; i < n; i++) {
 		struct forecast full = forecast_of(&list[i]);

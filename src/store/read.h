@@ -54,6 +54,9 @@ int reader_samples(struct reader *r, const char *host, const char *check, struct
 /* Read the history of metrics. A NULL `host` or `check` means all hosts or all checks. */
 int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
+/* The same, but each only as far back as forecast_needs_from says. */
+int reader_trends(struct reader *r, const char *host, const char *check, struct series **out,
+	size_t *n, struct err *e) WARN_UNUSED;
 /* Read the history of state changes, newest first. A NULL `host` or `check` matches all. */
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;

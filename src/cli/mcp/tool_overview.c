@@ -51,7 +51,7 @@ static int run_metrics(struct call *c, struct err *e)
 	size_t n;
 
 	if (call_read_snapshot(c, e) ||
-		reader_series(c->reader, host, call_text(c, "check"), &list, &n, e))
+		reader_trends(c->reader, host, call_text(c, "check"), &list, &n, e))
 		return -1;
 	provenance_own(&c->out, "%zu metrics of %s", n, host);
 	for (size_t i = 0; i < n; i++)

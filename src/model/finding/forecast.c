@@ -95,6 +95,11 @@ struct forecast forecast_of(const struct series *s)
 	return f;
 }
 
+int64_t forecast_needs_from(const struct series *s)
+{
+	return s->seen_s - (s->full > 0 ? LOOK_BACK_S : SPARK_MAX_S);
+}
+
 /* Choose minutes, hours or days to display a duration; return the unit in seconds. */
 static double unit_of(double seconds)
 {

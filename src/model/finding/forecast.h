@@ -26,6 +26,9 @@ struct forecast {
 /* Forecast when a metric reaches its limit, from at least an hour and at most 14 days of data. */
 struct forecast forecast_of(const struct series *s);
 
+/* Return the earliest time whose value its forecast and its sparkline use: at least a day ago. */
+int64_t forecast_needs_from(const struct series *s);
+
 /* Format as "full in 12 days (9 to 20)", "not rising", or "" for FORECAST_NONE. */
 void forecast_text(char *out, size_t size, const struct forecast *f);
 

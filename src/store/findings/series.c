@@ -19,6 +19,7 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "model/finding/finding.h"
+#include "model/finding/forecast.h"
 #include "store/findings/pack.h"
 #include "store/internal.h"
 
@@ -28,6 +29,7 @@ static const struct tier {
 	int64_t seconds, keep_s;
 } tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
+#define HOST_BITS INT64_C(0xffffff) /* of the id of a reading */
 #define SERIES_MAX 4000 /* maximum time series per host, since metric names may keep changing */
 #define FOLDS_MAX 4	/* maximum hosts downsampled per transaction; after downtime all are due */
 #define STEP 0.01	/* share of a metric's limit by which a change forces a new point */
@@ -50,6 +52,8 @@ struct stored_series {
 struct series_list {
 	struct stored_series *v; /* the series, sorted by id */
 	size_t n, cap;
+	const char *host;
+	int64_t number, from; /* for read_minutes: the host's number, and its first minute */
 };
 
 static void series_list_finish(struct series_list *l)
@@ -122,27 +126,70 @@ static void add_reading(struct series_list *l, int64_t minute, const char *data,
 	}
 }
 
-/* Add the per-minute points to a host's series, starting at minute `from`. */
-static int read_minutes(
-	struct series_list *l, struct db *d, const char *host, int64_t from, struct err *e)
+static int by_number(const void *a, const void *b)
 {
-	struct db_rows *q;
+	const struct series_list *x = a, *y = b;
 
-	if (l->n == 0)
-		return 0;
-	q = db_query(d,
-		"WITH RECURSIVE m(at) AS (SELECT ?2 - 1 UNION ALL"
-		" SELECT (SELECT min(id) FROM reading WHERE id >= (at + 1) << 24) >> 24 FROM m"
-		" WHERE at IS NOT NULL) SELECT at, data FROM m CROSS JOIN reading"
-		" ON id=at << 24 | (SELECT number FROM host WHERE name=?1) WHERE at>=?2",
-		DB_ARGS(db_text(host), db_int(from)), e);
-	while (db_next(q, e)) {
-		const char *data = db_col_text(q, 1);
-
-		add_reading(l, db_col_int(q, 0), data, db_col_len(q, 1));
-	}
-	return db_end(q);
+	return (x->number > y->number) - (x->number < y->number);
 }
+
+/* Return the least id from this one on that a reading of one of the hosts can have. */
+static int64_t next_wanted(const struct series_list *hosts, size_t n, int64_t id)
+{
+	for (size_t i = 0; i < n; i++)
+		if (hosts[i].number >= (id & HOST_BITS))
+			return (id & ~HOST_BITS) | hosts[i].number;
+	return ((id | HOST_BITS) + 1) | hosts[0].number;
+}
+
+/* Add the per-minute points to the series of these hosts, which it sorts. The rows of other hosts
+ * are skipped by a new search, so that one host is as quick to read as all of them. */
+static int read_minutes(struct series_list *hosts, size_t n, struct db *d, struct err *e)
+{
+	int64_t id = INT64_MAX;
+
+	arr_sort(hosts, n, sizeof *hosts, by_number);
+	for (size_t i = 0; i < n; i++)
+		if (hosts[i].n && hosts[i].from << 24 < id)
+			id = hosts[i].from << 24;
+	while (id != INT64_MAX) {
+		struct db_rows *q =
+			db_query(d, "SELECT id, data FROM reading WHERE id>=? ORDER BY id",
+				DB_ARGS(db_int(next_wanted(hosts, n, id))), e);
+
+		for (id = INT64_MAX; id == INT64_MAX && db_next(q, e);) {
+			int64_t row = db_col_int(q, 0);
+			struct series_list key = {.number = row & HOST_BITS};
+			struct series_list *l = bsearch(&key, hosts, n, sizeof key, by_number);
+			const char *data = l ? db_col_text(q, 1) : nullptr;
+
+			if (!l)
+				id = row;
+			else if (row >> 24 >= l->from)
+				add_reading(l, row >> 24, data, db_col_len(q, 1));
+		}
+		if (db_end(q) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Load a host's series for read_minutes. `sql` is FROM_FOLDED or FROM_KEPT; nothing before
+ * `minute` will be read. */
+static int load_host(struct series_list *l, struct db *d, const char *host, const char *check,
+	const char *sql, int64_t minute, struct err *e)
+{
+	struct db_rows *q = db_query(d, sql, DB_ARGS(db_text(host), db_int(minute)), e);
+
+	*l = (struct series_list){.host = host, .number = HOST_BITS};
+	if (db_next(q, e)) {
+		l->number = db_col_int(q, 0);
+		l->from = db_col_int(q, 1);
+	}
+	return db_end(q) ? -1 : load_series(l, d, host, check, e);
+}
+#define FROM_FOLDED "SELECT number, max(?2, folded) FROM host WHERE name=?1"
+#define FROM_KEPT "SELECT number, max(?2, " SQL_KEPT_FROM("folded") ") FROM host WHERE name=?1"
 
 /* ---- downsampling ---- */
 
@@ -199,12 +246,9 @@ static int fold_points(
 static int fold_host(struct store *s, const char *host, int64_t minute, struct err *e)
 {
 	CLEANUP(series_list_finish) struct series_list l = {0};
-	int64_t from;
 
-	if (db_one_int(&from, 0, s->db, "SELECT folded FROM host WHERE name=?",
-		    DB_ARGS(db_text(host)), e) != 0 ||
-		load_series(&l, s->db, host, NULL, e) != 0 ||
-		read_minutes(&l, s->db, host, from, e) != 0)
+	if (load_host(&l, s->db, host, NULL, FROM_FOLDED, 0, e) != 0 ||
+		read_minutes(&l, 1, s->db, e) != 0)
 		return -1;
 	for (size_t i = 0; i < l.n; i++)
 		if (fold_points(s, l.v[i].id, l.v[i].s.points, l.v[i].s.point_count, e) != 0)
@@ -346,42 +390,36 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
 }
 
-/* Prepend to a series the older points of one resolution (`tier`), from `from_s` on. */
+/* Prepend to a series the older points of one resolution, until it has a value for `from_s`. */
 static int prepend_tier(
 	struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s, struct err *e)
 {
 	int64_t before = s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
-	struct series_point *points = NULL;
-	size_t n = 0, cap = 0;
-	struct db_rows *q = db_query(d,
+	CLEANUP(series_finish) struct series older = {};
+	size_t n;
+	struct db_rows *q;
+
+	if (s->point_count && s->points[0].at_s <= from_s)
+		return 0;
+	q = db_query(d,
 		"SELECT at, low, high, last FROM point WHERE series=? AND tier=? AND at<?"
-		" AND at>=? ORDER BY at",
-		DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before), db_int(from_s)), e);
-
-	while (db_next(q, e))
-		*ARR_ADD(points, n, cap) = (struct series_point){
-			db_col_int(q, 0), real_or_nan(q, 1), real_or_nan(q, 2), real_or_nan(q, 3)};
-	for (size_t i = 0; i < s->point_count; i++)
-		*ARR_ADD(points, n, cap) = s->points[i];
-	free(s->points);
-	s->points = points;
-	s->point_count = n;
-	s->point_cap = cap;
+		" ORDER BY at DESC",
+		DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before)), e);
+	for (int64_t at = INT64_MAX; at > from_s && db_next(q, e);) {
+		at = db_col_int(q, 0);
+		*ARR_ADD(older.points, older.point_count, older.point_cap) = (struct series_point){
+			at, real_or_nan(q, 1), real_or_nan(q, 2), real_or_nan(q, 3)};
+	}
+	n = older.point_count;
+	if (n) {
+		s->point_cap = s->point_count + n;
+		s->points = xreallocarray(s->points, s->point_cap, sizeof *s->points);
+		memmove(s->points + n, s->points, s->point_count * sizeof *s->points);
+		s->point_count += n;
+	}
+	for (size_t i = 0; i < n; i++)
+		s->points[i] = older.points[n - 1 - i];
 	return db_end(q);
-}
-
-/* Load a host's series with their per-minute points from `from_s` on. */
-static int load_minutes(struct series_list *l, struct db *d, const char *host, const char *check,
-	int64_t from_s, struct err *e)
-{
-	int64_t from;
-
-	if (db_one_int(&from, 0, d,
-		    "SELECT max(?, " SQL_KEPT_FROM("folded") ") FROM host WHERE name=?",
-		    DB_ARGS(db_int(from_s / 60), db_text(host)), e) != 0 ||
-		load_series(l, d, host, check, e) != 0)
-		return -1;
-	return read_minutes(l, d, host, from, e);
 }
 
 int read_hours(struct db *d, const char *host, int64_t from_s, struct series **out, size_t *n,
@@ -392,7 +430,8 @@ int read_hours(struct db *d, const char *host, int64_t from_s, struct series **o
 
 	*out = NULL;
 	*n = 0;
-	if (load_minutes(&l, d, host, NULL, from_s, e) != 0)
+	if (load_host(&l, d, host, NULL, FROM_KEPT, from_s / 60, e) != 0 ||
+		read_minutes(&l, 1, d, e) != 0)
 		return -1;
 	for (size_t i = 0; i < l.n; i++) {
 		struct series *all = &l.v[i].s, *hours = ARR_ADD(*out, *n, cap);
@@ -403,7 +442,8 @@ int read_hours(struct db *d, const char *host, int64_t from_s, struct series **o
 			.name = TAKE(all->name),
 			.unit = TAKE(all->unit)};
 		for (size_t k = 0; k < all->point_count; k++)
-			add_point(hours, all->points[k], HOURS);
+			if (all->points[k].at_s >= from_s - from_s % 60)
+				add_point(hours, all->points[k], HOURS);
 	}
 	return 0;
 }
@@ -413,40 +453,46 @@ static int by_name(const void *a, const void *b)
 	const struct series *x = a, *y = b;
 	int order = strcmp(x->check, y->check);
 
-	return order ? order : strcmp(x->name, y->name);
+	order = order ? order : strcmp(x->name, y->name);
+	return order ? order : strcmp(x->host, y->host);
 }
 
-static int append_host_series(struct db *d, const char *host, const char *check,
-	struct series **out, size_t *n, struct err *e)
+/* The series that are read, and how much of each. */
+struct wanted_series {
+	const char *check;
+	bool only_trends;
+	struct series *v;
+	size_t n, cap;
+};
+
+static int append_host_series(
+	struct wanted_series *r, struct db *d, struct series_list *l, struct err *e)
 {
-	CLEANUP(series_list_finish) struct series_list l = {0};
-	size_t cap = *n;
+	for (size_t i = 0; i < l->n; i++) {
+		struct series *s = ARR_ADD(r->v, r->n, r->cap);
+		int64_t from_s;
 
-	if (load_minutes(&l, d, host, check, 0, e) != 0)
-		return -1;
-	for (size_t i = 0; i < l.n; i++) {
-		struct series *s = ARR_ADD(*out, *n, cap);
-
-		*s = l.v[i].s;
-		l.v[i].s = (struct series){0};
-		s->host = xstrdup(host);
-		if (prepend_tier(d, s, l.v[i].id, HOURS, 0, e) != 0 ||
-			prepend_tier(d, s, l.v[i].id, DAYS, 0, e) != 0 ||
-			db_one_int(&s->seen_s, 0, d,
-				"SELECT at_ms / 1000 FROM finding"
-				" WHERE host=? AND held=0 AND check_name=?",
-				DB_ARGS(db_text(host), db_text(s->check)), e) != 0)
+		*s = l->v[i].s;
+		l->v[i].s = (struct series){0};
+		s->host = xstrdup(l->host);
+		if (db_one_int(&s->seen_s, 0, d,
+			    "SELECT at_ms / 1000 FROM finding"
+			    " WHERE host=? AND held=0 AND check_name=?",
+			    DB_ARGS(db_text(l->host), db_text(s->check)), e) != 0)
+			return -1;
+		from_s = r->only_trends ? forecast_needs_from(s) : INT64_MIN;
+		if (prepend_tier(d, s, l->v[i].id, HOURS, from_s, e) != 0 ||
+			prepend_tier(d, s, l->v[i].id, DAYS, from_s, e) != 0)
 			return -1;
 	}
-	arr_sort(*out, *n, sizeof **out, by_name);
 	return 0;
 }
 
-int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
-	size_t *n, struct err *e)
+static int read_series(struct wanted_series all, struct db *d, const char *host,
+	struct series **out, size_t *n, struct err *e)
 {
-	struct db *d = reader_db(r, e);
 	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP_FREE struct series_list *lists = nullptr;
 	int rc = 0;
 
 	*out = NULL;
@@ -456,15 +502,36 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 	if (host)
 		strs_add(&hosts, host);
 	else
-		rc = read_strs(
-			&hosts, d, "SELECT DISTINCT host FROM series ORDER BY host", NULL, 0, e);
+		rc = read_strs(&hosts, d, "SELECT DISTINCT host FROM series", NULL, 0, e);
+	lists = xcalloc(hosts.n + 1, sizeof *lists);
 	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
-		rc = append_host_series(d, hosts.v[i], check, out, n, e);
+		rc = load_host(&lists[i], d, hosts.v[i], all.check, FROM_KEPT, 0, e);
+	rc = rc ? rc : read_minutes(lists, hosts.n, d, e);
+	for (size_t i = 0; i < hosts.n; i++) {
+		rc = rc ? rc : append_host_series(&all, d, &lists[i], e);
+		series_list_finish(&lists[i]);
+	}
 	db_rollback(d);
 	if (rc != 0) {
-		series_list_free(*out, *n);
-		*out = NULL;
-		*n = 0;
+		series_list_free(all.v, all.n);
+		return rc;
 	}
-	return rc;
+	arr_sort(all.v, all.n, sizeof *all.v, by_name);
+	*out = all.v;
+	*n = all.n;
+	return 0;
+}
+
+int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
+	size_t *n, struct err *e)
+{
+	return read_series(
+		(struct wanted_series){.check = check}, reader_db(r, e), host, out, n, e);
+}
+
+int reader_trends(struct reader *r, const char *host, const char *check, struct series **out,
+	size_t *n, struct err *e)
+{
+	return read_series((struct wanted_series){.check = check, .only_trends = true},
+		reader_db(r, e), host, out, n, e);
 }

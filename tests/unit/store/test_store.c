@@ -22,6 +22,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "io/db/db.h"
+#include "model/finding/forecast.h"
 #include "store/findings/alert.h"
 #include "store/read.h"
 #include "store/write.h"
@@ -1130,15 +1131,21 @@ static void a_full_or_read_only_disk_is_told(void **state)
 	assert_int_equal(WEXITSTATUS(status), DISK_OK);
 }
 
-static void measure(struct place *p, double value)
+static void measure_on(struct place *p, char *host, double value)
 {
 	struct metric m = {(char *)"used /", (char *)"ratio", value, 1};
 	struct finding f = judge(p, FINDING_OK, "fine");
 
+	f.host = host;
 	f.metrics = &m;
 	f.metric_count = 1;
-	OK(p, store_put_host(p->s, "web1", p->now, NULL, &p->e));
+	OK(p, store_put_host(p->s, host, p->now, NULL, &p->e));
 	OK(p, store_put_finding(p->s, &f, 1, 1, NULL, NULL, 0, &p->e));
+}
+
+static void measure(struct place *p, double value)
+{
+	measure_on(p, (char[]){"web1"}, value);
 }
 
 static int64_t rows_of(struct place *p, const char *sql)
@@ -1259,6 +1266,45 @@ static void a_large_store_has_fewer_checkpoints(void **state)
 	assert_false(store_checkpoint_due(p->s));
 	OK(p, store_set(p->s, "second", text, &p->e));
 	assert_true(store_checkpoint_due(p->s));
+}
+
+static void assert_same_trend(const struct series *a, const struct series *whole)
+{
+	assert_string_equal(a->host, whole->host);
+	for (int64_t at = forecast_needs_from(whole); at <= whole->seen_s; at += 60)
+		assert_true(series_at(a, at) == series_at(whole, at));
+}
+
+/* The hosts' readings lie between each other, and each host has gaps. */
+static void the_trends_of_all_hosts_agree_with_the_history_of_each(void **state)
+{
+	enum { HOSTS = 5, MINUTES = 300 };
+	struct place *p = *state;
+	struct series *all, *one;
+	size_t n, m;
+
+	for (size_t i = p->fleet.host_count; i < HOSTS; i++)
+		ARR_ADD(p->fleet.hosts, p->fleet.host_count, p->fleet.host_cap)->name =
+			xasprintf("h%zu", i);
+	OK(p, store_put_fleet(p->s, &p->fleet, &p->catalogue, NULL, &p->e));
+	OK(p, store_begin(p->s, &p->e));
+	for (int i = 0; i < 2 * MINUTES; i++) {
+		p->now += i < MINUTES ? 2 * 3600000 : 60000;
+		for (int k = 1; k < HOSTS; k++)
+			if (i % (k + 1))
+				measure_on(p, p->fleet.hosts[k].name, i / 1e5 + k / 10.0);
+	}
+	OK(p, store_commit(p->s, &p->e));
+	OK(p, reader_trends(p->r, NULL, NULL, &all, &n, &p->e));
+	assert_int_equal(n, HOSTS - 1);
+	for (size_t i = 0; i < n; i++) {
+		OK(p, reader_series(p->r, all[i].host, NULL, &one, &m, &p->e));
+		assert_true(all[i].point_count < one->point_count);
+		assert_true(all[i].point_count > MINUTES / 2);
+		assert_same_trend(&all[i], one);
+		series_list_free(one, m);
+	}
+	series_list_free(all, n);
 }
 
 static void assert_range(struct place *p, double low, double high, double last)
@@ -1460,6 +1506,7 @@ int main(void)
 		STORE_TEST(a_large_store_has_fewer_checkpoints),
 		STORE_TEST(a_short_lived_server_prunes_what_is_not_needed),
 		STORE_TEST(after_a_pause_hosts_are_folded_a_few_at_a_time),
+		STORE_TEST(the_trends_of_all_hosts_agree_with_the_history_of_each),
 		STORE_TEST(no_minute_is_lost_on_its_way_into_the_hours),
 		STORE_TEST(a_check_that_comes_back_has_no_past),
 		STORE_TEST(only_the_samples_of_ok_findings_may_be_old),

@@ -7,6 +7,7 @@
 #include "cli/console/out.h"
 #include "model/finding/forecast.h"
 #include "model/finding/series.h"
+#include "store/past.h"
 #include "store/read.h"
 
 #define DAY_S 86400
@@ -88,7 +89,10 @@ static int show_metrics(struct cmd *c, struct err *e)
 	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
 
-	if (cmd_reader(c, &r, e) || reader_series(r, host, check, &list, &n, e) ||
+	if (cmd_reader(c, &r, e))
+		return -1;
+	reader_map(r);
+	if ((cmd_json(c) ? reader_series : reader_trends)(r, host, check, &list, &n, e) ||
 		(!n && cmd_check_names(c, host, check, e)))
 		return -1;
 	if (cmd_json(c)) {
