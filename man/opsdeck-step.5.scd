@@ -269,6 +269,9 @@ may_obey PATH [as_anybody]
 	may also stand in a sentence. Call it before root runs or obeys a file. In *show*, add as_anybody, which keeps it out of
 	closed directories.
 
+checkout_of PATH
+	Print the top of the git checkout above the path, or fail. _/etc_ does not count.
+
 refuse CODE NAME=VALUE..., refuse TEXT
 	Fail with this reason. The text can also be the output of *fact*.
 

@@ -2,18 +2,6 @@
 # The git checkouts that have Compose projects. Only opsdeck-checkout runs git in them, and never with root's rights
 # unless the checkout is root's.
 
-# checkout_of PATH: print the top of the checkout above it, or fail. etckeeper only records what happens in /etc.
-checkout_of() {
-	local top="$1"
-	while top=${top%/*} && [ -n "$top" ] && [ "$top" != /etc ]; do
-		if [ -e "$top/.git" ]; then
-			echo "$top"
-			return
-		fi
-	done
-	return 1
-}
-
 # git_directories TOP: print the directories of its repository. A worktree or a submodule has a file that names them.
 git_directories() {
 	local directory="$1/.git"

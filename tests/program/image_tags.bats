@@ -102,7 +102,7 @@ edits()
 
 @test "a checkout is tested once for all its files, and git runs in no other" {
 	mkdir -p {shop,wiki}/.git
-	is "$(object=$PWD/shop sh -c '. "$0/checkouts.sh"; . "$0/image_tags.sh"; among() { :; }; in_checkout() { echo commit; }
+	is "$(object=$PWD/shop sh -c '. "$0/../src/host/runner/preview.sh"; . "$0/image_tags.sh"; among() { :; }; in_checkout() { echo commit; }
 		may_use_checkout() { echo tested; [ "$1" = "$object" ]; }; git_status a b "$PWD"/wiki/c "$PWD"/wiki/d' "$src/steps" | cut -d ' ' -f 1 | xargs)" \
 		'tested commit commit tested distrusted tested distrusted'
 }

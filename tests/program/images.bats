@@ -444,7 +444,7 @@ also()
 @test "the lines of a checkout are marked while a fetch is still running" {
 	start_registry 'app 1.0'
 	runs app:1.0
-	mkdir shop/.git
+	echo "[ \$1 != checkouts ] || echo $PWD/shop" >LIB/opsdeck-host
 	lacks "$(perl helper commits)" fetching
 	has "$(flock STATE/.commits perl helper commits)" '"fetching":"1"'
 }
@@ -497,6 +497,16 @@ differences()
 	menu='wait-for operator;command;type updates;key enter;wait-for v3.2.0;filter;type v3.2.0;key enter;bottom;propose;wait-for traefik:v3.2.0 on a'
 	run_cockpit 120x30 "$menu;key t;wait-for image_series"
 	has "$(cat "$tmp/screen")" 'stay on the series traefik:2 on a'
+}
+
+@test "the check finds the same checkouts as the steps" {
+	mkdir -p LIB stacks/{.git,wiki,blog,own/.git} 'my stacks/.git'
+	"$src/tests/tools/runner-source" >LIB/opsdeck-host
+	echo 'print join(" ", checkouts_of(map { { directory => $_ } } @ARGV))' | cat functions - >tops
+	is "$(perl tops "$PWD"/{stacks/{wiki,blog,own},'my stacks'} /nonexistent)" "$PWD/stacks $PWD/stacks/own"
+	step='a failure is not taken for none'
+	echo 'exit 1' >LIB/opsdeck-host
+	has "$(perl tops "$PWD/stacks" 2>&1 || true)" 'does not list the checkouts'
 }
 
 @test "the names that a proxy looks up only once" {

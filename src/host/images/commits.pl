@@ -5,16 +5,13 @@
 
 sub commits_file { my ($top) = @_; return "$STATE/commits" . substr $top =~ tr{/}{+}r, -200 }
 
-# etckeeper only records what happens in /etc.
+# The runner prints a line for each directory, so a name must not have a line break.
 sub checkouts_of {
-	my @projects = @_;
-	my @tops;
-	for my $top (map { $_->{directory} } @projects) {
-		my $path = $top;
-		$path =~ s{/[^/]*\z}{} while $path =~ m{^/} && !lstat "$path/.git";
-		push @tops, $path if $path =~ m{^/[!-\[\]-~]+\z} && $path ne '/etc';
-	}
-	return uniq @tops;
+	my @projects    = @_;
+	my @directories = grep {m{^/[^\n]+\z}} map { $_->{directory} } @projects or return;
+	my $tops        = output_of('/bin/sh', "$LIB/opsdeck-host", 'checkouts', @directories);
+	die "the runner does not list the checkouts\n" if $?;
+	return uniq $tops =~ m{^(/[!-\[\]-~]+)$}mg;
 }
 
 sub find_commits {

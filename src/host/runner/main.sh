@@ -139,7 +139,7 @@ case $#:${1-} in
 	select_job "$2"
 	"$1"
 	;;
-*:phase | *:obeys | *:foresee) "$@" ;;
+*:phase | *:obeys | *:foresee | *:checkouts) "$@" ;;
 *:view)
 	shift
 	serve_view "$@"

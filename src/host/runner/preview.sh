@@ -59,3 +59,23 @@ foresee() {
 	kinds=$lib/steps dir=/nonexistent state='' earlier='' words=$*
 	check_step "$@" 2>&1 && run_phase foresee 240 2>&1
 }
+
+# checkout_of PATH: print the top of the checkout above it, or fail. etckeeper only records what happens in /etc.
+checkout_of() {
+	local top="$1"
+	while top=${top%/*} && [ -n "$top" ] && [ "$top" != /etc ]; do
+		if [ -e "$top/.git" ]; then
+			echo "$top"
+			return
+		fi
+	done
+	return 1
+}
+
+# checkouts DIRECTORY...: checkout_of for the helper of a check.
+checkouts() {
+	local directory
+	for directory; do
+		checkout_of "$directory/." || true
+	done
+}

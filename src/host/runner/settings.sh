@@ -11,6 +11,7 @@
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #   opsdeck-host obeys PATH...             fail, and say why, if an ordinary account can change a path
 #   opsdeck-host foresee STEP              say what would hold an update back
+#   opsdeck-host checkouts DIRECTORY...    print the git checkouts that have these directories
 #
 # The gate runs the first two for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
