@@ -414,6 +414,10 @@ is_trusted FILE
 	is not listed, runs out of time, or prints more than *cap* or 50000 lines. Do not use it
 	if an account can make the command fail and so remove an alarm.
 
+*in_window*
+	If true, the command runs only in the maintenance window of _policy.yml_, and not to review or
+	verify a change. At other times it counts as failed, so make it *optional*.
+
 *exits*
 	The exit statuses that are valid results: a list, or any. The default is [0], and
 	for nagios [0, 1, 2, 3].

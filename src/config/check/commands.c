@@ -11,7 +11,7 @@
 #include "config/check/argv.h"
 
 const char *const check_keys_command[] = {"argv", "script", "sudo", "present", "each", "read",
-	"exits", "optional", "timeout", "cap", "from", "input", NULL};
+	"exits", "optional", "timeout", "cap", "from", "input", "in_window", NULL};
 
 #define KEYS(...) ((const char *const[]){"type", __VA_ARGS__, NULL})
 
@@ -203,6 +203,7 @@ static int read_command(struct check_reader *r, const char *name, const struct d
 	cmd->cap = CAP_DEFAULT;
 	if (load_bool(l, d, what, "sudo", &cmd->sudo) ||
 		load_bool(l, d, what, "optional", &cmd->optional) ||
+		load_bool(l, d, what, "in_window", &cmd->in_window) ||
 		load_name(l, d, what, "each", false, &cmd->each) ||
 		load_text(l, d, what, &present, &cmd->present) ||
 		load_duration(l, d, what, "timeout", 1, 600, &cmd->timeout_ms) ||

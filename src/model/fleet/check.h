@@ -61,6 +61,7 @@ struct check_command {
 	bool on_bastion;    /* true if the command runs on the bastion instead of the host */
 	struct strs input;  /* its standard input: CHECK_INPUT_*, and names of commands */
 	bool optional;	    /* true if the command may fail without making the finding unknown */
+	bool in_window;	    /* true if the command runs only in the maintenance window */
 	int64_t timeout_ms;
 	size_t cap; /* maximum number of bytes to keep of the command's stdout */
 	enum read_type read;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/log.h"
@@ -18,6 +19,8 @@
 #include "config/fleet/validate.h"
 #include "judge/compare/types.h"
 #include "judge/worker/pool.h"
+#include "model/fleet/hours.h"
+#include "model/proposal/proposal.h"
 #include "store/read.h"
 #include "store/write.h"
 #include "server/sweep/batch_store.h"
@@ -417,6 +420,16 @@ struct batch_item *batch_one(const struct host *host, const struct check *check)
 	return item;
 }
 
+/* The review and the verification of a change start no work that could wait. */
+static bool is_in_window(const struct batch_spec *spec)
+{
+	const struct estate *estate = spec->core->estate;
+
+	return estate && !spec->proposed &&
+	       hours_any_contain(
+		       &estate->policy->maintenance, week_minute(clock_wall(spec->core->clock)));
+}
+
 struct check_batch *batch_start(const struct batch_spec *spec)
 {
 	struct server_core *core = spec->core;
@@ -427,6 +440,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		.parallel = core->estate ? core->estate->fleet->parallel : 1,
 		.items = spec->items,
 		.item_count = spec->item_count,
+		.is_in_window = is_in_window(spec),
 		.watch = on_watch,
 		.reference = on_reference,
 		.peers = on_peers,

@@ -339,7 +339,9 @@ static void add_tasks(
 	CLEANUP(strs_finish) struct strs items = {0};
 	struct err e = {0};
 
-	if (!cmd->each)
+	if (cmd->in_window && !j->collect->spec.is_in_window)
+		add_task(j, check, cmd)->why = xstrdup("it runs only in the maintenance window");
+	else if (!cmd->each)
 		add_task(j, check, cmd);
 	else if (check_command_items(&items, cmd, j->result.host, &e))
 		add_task(j, check, cmd)->why = xstrdup(e.msg);

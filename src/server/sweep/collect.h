@@ -70,6 +70,7 @@ struct collect_spec {
 	int parallel; /* maximum hosts to check in parallel, not counting unresponsive hosts */
 	const struct batch_item *items; /* what to check; borrowed until the collection ends */
 	size_t item_count;
+	bool is_in_window; /* true if the commands with `in_window` are to run */
 	/* Remembers which hosts have no gate, to save a round trip. If NULL, no gate is used. */
 	struct doc *without_gate;
 	collect_watch_fn *watch;     /* builds the request for watched files, if a check has any */

@@ -225,6 +225,24 @@ static void width_is_kept_and_hosts_come_as_they_end(void **state)
 	end(&w);
 }
 
+static void a_command_waits_for_the_window(void **state)
+{
+	(void)state;
+	for (int is_open = 0; is_open < 2; is_open++) {
+		struct world w;
+		struct collect_spec spec = begin(&w, 1, 2);
+
+		w.check.commands[0].in_window = true;
+		spec.is_in_window = is_open;
+		collect_start(&spec);
+		assert_int_equal(strstr(w.fake.runs[0].script, " hello\n") != NULL, is_open);
+		answer(&w.fake, 0, is_open ? ALL_FINE : "", true, ERR_NONE);
+		assert_int_equal(
+			w.seen.last.samples[0].status, is_open ? SAMPLE_RAN : SAMPLE_NOT_MADE);
+		end(&w);
+	}
+}
+
 static void what_came_before_a_cut_counts(void **state)
 {
 	static const struct {
@@ -710,6 +728,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(width_is_kept_and_hosts_come_as_they_end),
+		cmocka_unit_test(a_command_waits_for_the_window),
 		cmocka_unit_test(what_came_before_a_cut_counts),
 		cmocka_unit_test(missing_parameters_are_told),
 		cmocka_unit_test(each_item_is_a_command),
