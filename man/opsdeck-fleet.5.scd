@@ -297,13 +297,14 @@ names the backup of the data that a change touches by its path, Compose project,
 
 # DRILLS
 
-The tag drills turns on the check of that name. Within drill_hours, the host starts the drill of a running
-Compose project whose last one is 30 days old. A drill that was interrupted, or has restored no data, is repeated
-after 20 hours. The step *drill* asks for one at any time. The host needs systemd, iptables, mkfs.ext4 and loop devices.
+The tag drills turns on the check of that name. In the maintenance window, the host starts the drill of a running
+Compose project whose last one is 30 days old. A drill is repeated after 20 hours if it was disturbed, if some data was in
+no backup, or if it was stopped and the params have changed since. The step *drill* asks for one at any time. The host
+needs systemd, iptables, mkfs.ext4 and loop devices.
 
-The copy of a container has the image, command, variables and health check that the live one runs with. It has no
-ports, devices, added rights, labels or restart policy, and no path of the host. A service is left out if it is
-privileged, shares the host's processes, or has a socket, a system directory or a device other than a GPU.
+The copy of a container has the image, command, variables, health check, security profiles and runtime that the live one
+runs with. It has no ports, devices, added rights, labels or restart policy, and no path of the host. A service is left out
+if it is privileged, shares the host's processes, or has a socket, a system directory or a device other than a GPU.
 
 Each mount comes from the newest snapshot that has it; see BACKUP COVERAGE. A read-only mount that no backup has is
 copied from the live container if it is smaller than 100 MB. Logs, caches and the data of Redis may be missing.
@@ -312,7 +313,11 @@ owner of its top.
 
 A dump is a file that is named like one, was piped into the backup, or is in a declared directory of dumps. It is at most
 35 days old. It belongs to the project whose name is in its path, or whose directory has it. If the server's files are in no
-backup either, other dumps are tried, but cannot make the drill fail. SQLite's files are found by the endings .db, .db3, .sqlite
+backup either, other dumps are tried, but cannot make the drill fail. That includes each dump in a mount that a container
+can write to, since a visitor may have uploaded it, unless the directory is in dump_dirs or the image is named like a database
+or backup tool.
+
+SQLite's files are found by the endings .db, .db3, .sqlite
 and .sqlite3. Other databases count only as files.
 
 The drill counts up to a million rows of each table on the live server, with the login in its container's variables.
@@ -322,12 +327,15 @@ It requests the front page of each port that may speak HTTP, with what a browser
 - a dump lacks its last line, or is empty while no backup has the files of its database;
 - pg_amcheck, CHECK TABLE or SQLite's quick_check finds damage;
 - a table that has not changed since the backup is missing, or has less than half of at least ten rows;
+- a dump lacks a table of MariaDB or MySQL that is older than it;
+- a table is empty in a dump, although ten live rows have IDs that its counter had given out by then;
 - most tables that have rows are empty in the copy;
 - a container ends, or does not open its ports or become healthy within five minutes;
 - a page is damaged; see WHAT WORKED BEFORE in *opsdeck-proposal*(5).
 
-In the last two cases it is "not testable" instead, if the copy lacks a service, a right or a mount of the live project,
-or if a variable names a database or container outside the project.
+In the last two cases, the drill starts the copy again with the live data in place of the backup's. If that does not work
+either, as for an application that needs the internet, the verdict is "not testable". So it is if a dump has no rows for a table
+that has ten now, and no counter shows whether that is right. A table in drill_without is not compared.
 
 # GUESTS
 

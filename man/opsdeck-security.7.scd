@@ -492,16 +492,16 @@ copy of the data. The names of other files stay on the host.
 
 ## Drills
 
-No key chooses what a drill restores or runs, or its limits. The read key lets a drill begin that is due. The apply key
-can ask for one only with a permit, or a line of the boundary.
+No key chooses what a drill restores or runs, or its limits. The read key lets a drill begin that is due, even outside
+the maintenance window. The apply key can ask for one only with a permit, or a line of the boundary.
 
 The copy runs the live image with data from the backup, so whoever can forge a backup may get code to run in it, with the
 project's secrets. Its network has no address of the host, and firewall rules drop what is sent there. The drill ends if
 they are removed. Its mounts are on a file system of their own, without devices and set-ID programs, and none is
-reached through a link. It shares the host's kernel, as the live container does.
+reached through a link. It keeps the live container's seccomp, AppArmor and SELinux options, and its runtime.
 
-A drill reports counts, the names of mounts, dumps and tables, and of each front page the title and the paths that it
-loads. Its log stays on the host.
+A drill reports counts, the names of services, mounts and dumps, and the status, type and size of each front page and of what
+it loads. The names of databases and tables, and the titles and paths of pages, are only in its log, which stays on the host.
 
 ## Restores
 

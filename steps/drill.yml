@@ -6,7 +6,7 @@ default: run
 does: {run: drill}
 facts:
   note:
-    drill-waits: the check drills starts it at its next run, also outside drill_hours; the live project is only read
+    drill-waits: the check drills starts it at its next run, also outside the maintenance window; the live project is only read
   refusal:
     drills-off: 'drills are off on this host: propose `check: drills` with `do: enable` first'
     no-project: no Compose project is running in this directory

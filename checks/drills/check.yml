@@ -11,17 +11,22 @@ every: 5m
 fail_after: 1
 view: backups
 params:
-  drill_hours: {type: text, default: "02:00-05:00", pattern: 'never|([01][0-9]|2[0-3]):[0-5][0-9]-([01][0-9]|2[0-4]):[0-5][0-9]',
-    help: "when drills start by themselves, by the host's clock, like 02:00-05:00; or never"}
   drill_gb: {type: number, unit: count, default: 20, help: how many gigabytes of disk a drill may take}
   drill_minutes: {type: number, unit: minutes, default: 60, help: how long a drill may take}
-  drill_without: {type: list, default: [], help: "the volumes and mounted paths that a drill leaves empty, such as a media library"}
+  drill_without: {type: list, default: [], help: "the volumes and mounted paths that a drill leaves empty, such as a media library, and the tables that it does not compare"}
 commands:
   projects:
-    argv: [/usr/local/lib/opsdeck/opsdeck-drill, report, "{drill_hours}", "{drill_gb}", "{drill_minutes}", "{drill_without}"]
+    argv: [/usr/local/lib/opsdeck/opsdeck-drill, report, "{drill_gb}", "{drill_minutes}", "{drill_without}"]
     sudo: true
     read: {type: json-lines, empty: true}
     cap: 2M
+    timeout: 50s
+  start:
+    argv: [/usr/local/lib/opsdeck/opsdeck-drill, start, "{drill_gb}", "{drill_minutes}", "{drill_without}"]
+    sudo: true
+    in_window: true
+    optional: true
+    read: {type: lines, empty: true}
     timeout: 50s
 facts: |
   # Each function takes a project, whose facts are explained in src/host/drill/.
@@ -32,8 +37,8 @@ facts: |
   def base_name: split("/")[-1];
   def see_log: "see \(.log)";
 
-  # Each observation is {failed}, {untestable}, {note}, {symptom} or {limit}. A symptom is a failure that an incomplete copy
-  # would explain, and a limit explains any failure.
+  # Each observation is {failed}, {untestable}, {note}, {symptom} or {limit}. A symptom is a copy that does not work,
+  # which need not be the backup's fault. A limit explains any failure.
 
   def in_obstacles: see_log as $log | [having("unread").by][0] as $unread | having("obstacle") | select(.why != "absent")
     | "it needs \(.needed // 0 | bytes_text)" as $needs | "add \(.name) to drill_without" as $omit
@@ -57,7 +62,7 @@ facts: |
   def in_ending: see_log as $log | (having("done") | (select(.out_of_memory) | {limit: "the copy ran out of memory"}),
       (select(.full) | {limit: "the copy filled its disk"})),
     (select([having("done"), having("obstacle")] == []) | [having("end")][0].outcome
-     | (if . == "timeout" then "it needs more than \($params.drill_minutes) minutes: raise drill_minutes"
+     | (if . == "timeout" then "it needs more than \($params.drill_minutes | count_text("minute"; "minutes")): raise drill_minutes"
          elif IN("signal", "lost") then "it was interrupted" else "it has ended early: \($log)" end)
      | {limit: ., untestable: .}),
     (having("container") | select(.shortfall == "ended" and .exit_code == "137") | {limit: "\(.name) was killed, probably for its memory"});
@@ -81,28 +86,38 @@ facts: |
         | if .missing * 9 >= .files then {failed: $text} else {note: $text} end end;
 
   # A dump that is named after no project may be another server's, so it can only prove that all is well.
-  def blame($text): if .named == "0" then {untestable: "no dump is named after the project, and the likeliest does not fit: \($text)"}
+  def blame($text): if .named == "0" then {untestable: "no dump outside the applications' data is named after the project, and the likeliest does not fit: \($text)"}
     else {failed: $text} end;
 
-  def in_dumps: having("dump") | select(.content == "cut") | blame("the dump \(.file) is cut off or damaged");
+  def in_dumps: see_log as $log | having("dump")
+    | (select(.content == "cut") | blame("the dump \(.file) is cut off or damaged")),
+      (select(.content == "empty" and .named == "1") | {note: "the dump \(.file) is empty"}),
+      (select(.exposed == "1") | {note: "its dump lies in an application's data, where a visitor could have put it: \($log)"});
 
   # A table is settled if it has not changed since its backup began. Making a dump takes about as long as loading it.
-  # Any other table may rightly have been empty, but not most of them.
-  def in_databases: [having("backups")][0].newest as $newest | having("database") | ((.at // 0) - 2 * (.seconds // 0)) as $began
-    | [.fewer[]? | {name: (.name | ltrimstr("public.")), rows: (.rows | num), copy: (.copy | num), settled: ((.changed | num) < $began)}] as $fewer
-    | [$fewer[] | select(.settled and .copy == null).name] as $absent
-    | [$fewer[] | select(.settled and .rows >= 10 and .copy != null and .copy * 2 < .rows)][0] as $short
-    | [$fewer[] | select(.rows >= 1000 and (.copy // 0) == 0).name] as $empty
-    | if .absent == "dump" then {untestable: "the database \(.name) has no dump, unlike the others of its server"}
-      elif .absent and all(.fewer[]; (.changed | num) >= $newest) then {untestable: "the database \(.name) may be newer than the last backup"}
-      elif .absent then {failed: "no backup has the database \(.name)"}
-      elif .files == "damaged" then {failed: "the files of the database \(.name) are damaged"}
-      elif $absent != [] then blame("the database \(.name) lacks the \(if $absent[1] then "tables" else "table" end) \($absent | few)")
-      elif $short then blame("the table \($short.name) of \(.name) has \($short.copy) of its \($short.rows) rows")
-      elif .emptied * 2 > .filled and (.emptied > 1 or $empty != []) then
-        blame("\(.emptied) of the \(.filled) tables with rows are empty or missing in the database \(.name)")
-      else (select($empty != []) | {note: "these tables of \(.name) were empty: \($empty | few)"}),
-        (select(.files == "unchecked") | {note: "the files of \(.name) were not verified, for lack of pg_amcheck"}) end;
+  # Any other table may rightly have been empty, but not most of them, and not one that still has rows which are `old`.
+  # If a dump has no rows of a table, and nothing shows whether that is right, the drill has proved nothing.
+  def in_databases: [having("backups")][0].newest as $newest | see_log as $log | having("database")
+    | ((.at // 0) - 2 * (.seconds // 0)) as $began | "a database in \(.name)" as $database
+    | [.fewer[]? | {rows: (.rows | num), copy: (.copy | num), old: (.old | num), created: (.created | num), changed: (.changed | num)}
+       | . + {settled: (.changed < $began)}] as $fewer
+    | def tables(f): [$fewer[] | select(f)] | length;
+      def tables_text(f): tables(f) | count_text("table"; "tables");
+      def is_lost: .copy == null and (.settled or (.created // $began) < $began);
+      def is_doubtful: .rows >= 10 and (.copy // 0) == 0 and .old == null;
+    [$fewer[] | select(.copy != null) | (if .settled then .rows else .old // 0 end) as $rows
+     | select($rows >= 10 and .copy * 2 < $rows) | {copy, $rows}][0] as $short
+    | if .absent == "dump" then {untestable: "\($database) has no dump, unlike the others of its server: \($log)"}
+      elif .absent and tables(.changed < $newest) == 0 then {untestable: "\($database) may be newer than the last backup: \($log)"}
+      elif .absent then {failed: "no backup has \($database): \($log)"}
+      elif .files == "damaged" then {failed: "the files of \($database) are damaged: \($log)"}
+      elif tables(is_lost) > 0 then blame("\($database) lacks \(tables_text(is_lost)): \($log)")
+      elif $short then blame("a table in \(.name) has \($short.copy) of its \($short.rows) rows: \($log)")
+      elif .emptied * 2 > .filled and (.emptied > 1 or tables(.rows >= 1000 and (.copy // 0) == 0 and .old == null) > 0) then
+        blame("\(.emptied) of the \(.filled) tables with rows are empty or missing in \($database): \($log)")
+      elif .seconds and tables(is_doubtful) > 0 then
+        {untestable: "the dump has no rows for \(tables_text(is_doubtful)) in \(.name) that may have had some: \($log)"}
+      else select(.files == "unchecked") | {note: "the files of \(.name) were not verified, for lack of pg_amcheck"} end;
 
   def records: [. // "" | lines[] | (try fromjson catch null) | objects];
   def front_pages: [records[] | select(.part == null)];
@@ -115,38 +130,43 @@ facts: |
        | select(($status | test("^[1-4]") | not) or (.status == "200" and $status != "200"))
        | {symptom: "at \(.of), the page / gets \(if $status == "" then "no answer" else "HTTP \($status)" end)"});
 
-  def in_containers: having("container")
-    | if .shortfall == "" then in_pages
-      else {symptom: "\(.name) \({ended: "ends with the status \(.exit_code)", deaf: "does not open its ports",
-        closed: "lets no client in", unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
+  def symptoms: if .shortfall == "" then in_pages
+    else {symptom: "\(.name) \({ended: "ends with the status \(.exit_code)", deaf: "does not open its ports",
+      closed: "lets no client in", unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
+
+  # The host repeats a copy that looks worse as a control, with the live data. The backup is at fault only if that works.
+  def in_containers: [having("control")] as $controls | having("container") | .name as $name
+    | [$controls[] | select(.name == $name)][0] as $control
+    | symptoms + {doubt: (if $controls == [] then null elif $control == null then "a second try with the live data has not finished"
+        elif [$control | symptoms] != [] then "it does not work with the live data either" else null end)};
 
   def in_definition: (having("backups").lacks + [having("data") | select(.way == "lent").name] | select(. != [])
       | {note: "the backup lacks \(unique | map(base_name) | few)"}),
     ([having("service") | select(.left_out).name] | select(. != []) | {note: "\(few) was left out, since it needs the host"});
 
-  # Say why the copy may not work although the backup is good.
-  def excuses: (having("service") | select(.left_out) | "\(.name) needs the host, and was left out"),
-    (having("outside") | "\(.name) names a server outside the project"),
-    (having("data") | select(.way == "skipped") | "\(.name) was left empty"),
-    (having("service") | select(.reduced) | "\(.name) ran without its added rights, devices or access to the host");
+  def skipped: [having("data") | select(.way == "skipped").name];
+
+  def likely_cause: [(having("service") | select(.left_out) | "\(.name) needs the host, and was left out"),
+    (skipped[] | "\(.) was left empty")][0] // "it may need the internet, another server or a right that a copy lacks";
 
   def duration: if . < 120 then count_text("second"; "seconds") else . / 60 | round | count_text("minute"; "minutes") end;
 
   def success($saved): ([having("end").at][0] - [having("begin").at][0]) as $seconds
+    | (skipped + [having("omitted").name] | unique | if . == [] then "" else ", and without \(few)" end) as $omitted
     | [([having("database").found] | add | values | count_text("table"; "tables")),
        ([having("data") | select(.engine | not) | .files | values] | add | values | count_text("file"; "files")),
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
-    | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)";
+    | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)" + $omitted;
 
   def verdict: [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] as $seen
     | def first_of(f): [$seen[] | f | values][0];
-    [excuses][0] as $excuse | ([having("data"), having("database") | .at | values] | min) as $saved
+    ([having("data"), having("database") | .at | values] | min) as $saved
     | {at: [having("end").at][0], $saved, by: ([having("data"), having("dump") | .by | values][0] // "" | words[0])}
     + if first_of(.limit) and (first_of(.failed) or first_of(.symptom)) then {verdict: "not testable", text: first_of(.limit)}
       elif first_of(.failed) then {verdict: "failed", text: first_of(.failed)}
       elif first_of(.untestable) then {verdict: "not testable", text: first_of(.untestable)}
-      elif first_of(.symptom) and $excuse then {verdict: "not testable", text: "\(first_of(.symptom)), but \($excuse)"}
-      elif first_of(.symptom) then {verdict: "failed", text: "in the copy, \(first_of(.symptom)): \(see_log)"}
+      elif first_of(select(.doubt | not).symptom) then {verdict: "failed", text: "in the copy, \(first_of(select(.doubt | not).symptom)): \(see_log)"}
+      elif first_of(.symptom) then {verdict: "not testable", text: "\(first_of(.symptom)), but \(first_of(.doubt)): \(likely_cause)"}
       elif $saved == null then {verdict: "not testable", text: "none of its data came from a backup"}
       else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3]} end;
 

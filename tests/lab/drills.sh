@@ -29,14 +29,29 @@ make_images()
 	on_docker <<<make_images >"$tmp/log" 2>&1 || fail "$(tail "$tmp/log")"
 }
 
+set_window()
+{
+	id=$(propose "title: Move the window
+reason: r
+steps:
+  - reference: policy.yml
+    content: |
+      maintenance: [$1]
+$(ops_git show main:policy.yml | sed '/^maintenance:/d; s/^/      /')")
+	approve "$id" repo >/dev/null
+}
+close_window() { set_window "$(LC_ALL=C date -d '3 days' +%a | tr '[:upper:]' '[:lower:]') 02:00-05:00"; }
+
 # Declare the repositories, enrol the hosts, and turn the drills on by a proposal. They start only when they are asked for.
 watch_hosts()
 {
 	enrol_hosts
+	close_window
+	approve "$(propose '{title: Be quick, reason: r, steps: [{reference: notify.yml, content: "{confirm_after: 1s, group_wait: 0s}"}]}')" repo >/dev/null
 	change committed committed '{param: restic_repos, host: docker1, value: [{name: /mnt/restic, password_file: /root/pw}]},
 		{param: borg_repos, host: docker1, value: [{name: /mnt/borg, password_file: /root/pw}]},
 		{check: restic, do: enable, host: docker1}, {check: borg, do: enable, host: docker1},
-		{check: drills, do: enable, host: docker1}, {param: drill_hours, host: docker1, value: never}'
+		{check: drills, do: enable, host: docker1}'
 	sweep_docker
 }
 

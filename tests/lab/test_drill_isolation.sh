@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A drill's copy sends no packet, writes to no live file, and gets no request from Traefik. Links and set-ID files in its backup do
-# no harm, and nothing is left after a full disk, kill -9 or a crash of the host.
+# no harm, and nothing is left after a full disk, kill -9, the time limit or a crash of the host.
 # shellcheck source=tests/lab/drills.sh
 . "$(dirname -- "$0")/drills.sh" "$@"
 
@@ -62,6 +62,7 @@ isolated()
 	holds "$(in_copy 'cat /data/written /inner/written')" copy "what the copy has written"
 	same "$(for _ in $(seq 10); do ask_proxy; done | sort | uniq -c | xargs)" '10 live' "Traefik's answers"
 	same "$(in_copy -u www-data '/data/id -u')" 33 "the account of a set-ID program"
+	! in_copy 'ln -s a /tmp/b' || fail "the copy has lost its seccomp profile"
 	! in_copy 'head -c 1 /data/zero' || fail "a restored device works"
 	! on docker1 runuser -u max -- ls /run/opsdeck-drill/data || fail "an account can see the restored files"
 	sweep_docker
@@ -105,6 +106,11 @@ interrupted()
 	hold_copy
 	on docker1 iptables -D INPUT -i opsdeck-drill -j DROP
 	ends_as caller 'not testable: the firewall rules'
+
+	say "the time limit"
+	change committed committed '{param: drill_minutes, host: docker1, value: 1}'
+	drill caller 'not testable: it needs more than 1 minute'
+	change committed committed '{param: drill_minutes, host: docker1, value: 60}'
 }
 
 crashed()

@@ -95,15 +95,33 @@ copy_has()
 	is "$(cat loaded)" "$(gzip -dc whole)"
 }
 
-@test "a project is due after a month, or after a day if nothing was restored" {
-	echo '{"type":"restoring"}' | tee state/result+new >state/result+old
-	echo '{"type":"obstacle","why":"space"}' | tee state/result+small >state/result+today
-	touch -d '29 days ago' state/result+new
-	touch -d '31 days ago' state/result+old
-	touch -d '1 day ago' state/result+small
-	is "$(call 'print join " ", grep { is_due({ directory => $_ }) } qw(/never /new /old /small /today)')" '/never /old /small'
-	is "$(TZ=UTC call '$now = 3600; print join " ", grep { is_within_hours($_) } qw(never 00:00-24:00 02:00-05:00 22:00-02:00 00:00-01:00)')" \
-		'00:00-24:00 22:00-02:00'
+@test "a project is due after a month, or after a day if that may help" {
+	result() { printf '{"settings":"%s","type":"begin"}\n%s\n' "${4:-20 60}" "$3" >"state/result+$1" && touch -d "$2 days ago" "state/result+$1"; }
+	result new 29 '{"outcome":"success"}' '5 5'
+	result old 31 '{"outcome":"success"}'
+	result killed 1 '{"outcome":"signal"}'
+	result today 0 '{"outcome":"signal"}'
+	result busy 1 '{"why":"busy"} {"outcome":"success"}'
+	result large 1 '{"why":"size"} {"outcome":"success"}'
+	result layers 1 '{"why":"layers"} {"outcome":"signal"}'
+	result slow 1 '{"outcome":"timeout"}'
+	result raised 1 '{"why":"size"} {"outcome":"success"}' '5 60'
+	is "$(call 'print join " ", grep { is_due({ directory => "/$_" }, 20, 60) } qw(never new old killed today busy large layers slow raised)')" \
+		'never old killed busy raised'
+}
+
+@test "a drill's unit has the time limit, and cleans up" {
+	stand_in systemd-run 'printf "%s\n" "$@" >arguments'
+	call 'start_drill({ directory => "/srv/wiki" }, 20, 45)'
+	is "$(grep -E '^(RuntimeMaxSec|ExecStopPost)' arguments | xargs)" 'RuntimeMaxSec=2700 ExecStopPost=program clean'
+}
+
+@test "a copy that fills Docker's disk ends the drill" {
+	stand_in docker 'echo /var/lib/docker'
+	stand_in stat 'if [ -e asked ]; then echo 700 4096; else touch asked; echo 1000 4096; fi'
+	stand_in iptables '[ -e checked ] && exit 1; [ "$*" != "-w -C OUTPUT -o opsdeck-drill -j DROP" ] || touch checked'
+	stand_in ip6tables 'exit 0'
+	is "$(call 'start_guard(); wait; print "alive"' 2>/dev/null || cat state/current)" '{"type":"obstacle","why":"layers"}'
 }
 
 @test "a drill that does not fit is not started" {
@@ -111,10 +129,33 @@ copy_has()
 	is "$(cat said; grep -o '"why":"[a-z]*"' state/current)" '"why":"size"'
 }
 
-@test "variables that lead out of the project are named, without their values" {
-	is "$(call '$live->{Config}{Env} = [qw(DB_HOST=192.0.2.7 REDIS_HOST=app:6379 URL=postgres://u:p@pg.example/x SITE=https://wiki.example
-			TIKA=http://tika:9998 SMTP_HOST=mail.example PGHOST=localhost DB_NAME=tika)];
-		print join " ", outside_variables(["tika"], $live)')" 'DB_HOST URL TIKA'
+@test "a copy is as confined as the live container" {
+	sed -i 's|"seccomp=unconfined"|"seccomp={\\"a\\":1}", "apparmor=strict", "label=disable", "systempaths=unconfined"|; s|"Dns":|"Runtime": "runsc", &|' live.json
+	is "$(copy_has 'host["Runtime"], *host["SecurityOpt"]')" 'runsc seccomp={"a":1} apparmor=strict no-new-privileges:true'
+	sed -i s/runsc/nvidia/ live.json
+	is "$(copy_has 'host["Runtime"]')" runc
+}
+
+@test "a dump that a visitor may have uploaded never outranks another" {
+	cat >choose <<-'END'
+		my $tool = { Config => { Image => 'tools/postgres-backup:17' }, Mounts => [ { Type => 'bind', Source => '/b', RW => 1 } ] };
+		for my $places ([qw(/b/wiki.sql /srv/wiki/wiki.sql)], [qw(/srv/wiki/a.sql /volumes/wiki_db/_data/b.sql /moved/wiki.sql)], ['/srv/wiki/declared']) {
+			my $at;
+			my $dumps = [ map { +{ place => $_, at => ++$at, declared => scalar /declared/ } } @$places ];
+			mark_exposed({ dump => $dumps, copy => [ { name => '/srv/wiki', place => '/moved' } ] }, $live, $tool);
+			print join(' ', map {"$_->{place}=$_->{named}"} dumps_for({ name => 'wiki', directory => '/srv/wiki' }, ['app'], $dumps)), ';';
+		}
+	END
+	is "$(call "$(cat choose)")" '/b/wiki.sql=1;/srv/wiki/a.sql=0 /volumes/wiki_db/_data/b.sql=0 /moved/wiki.sql=0;/srv/wiki/declared=1;'
+}
+
+@test "titles, paths and the names of tables stay on the host" {
+	stand_in nsenter 'echo "{\"title\":\"Secret TypeError\"}{\"part\":\"/secret.png\"}{\"title\":\"Secret terrors\"}{\"part\":\"/secret.png\"}"'
+	is "$(call '$live->{ports} = [80]; $live->{State}{Pid} = 1; print pages_of($live, $live)' 2>log)" \
+		'{"title":"#1 Error"}{"part":"#2"}{"title":"#3"}{"part":"#2"}'
+	call 'report_tables("secret_db", sub {"secret_table\t1\n"}, { secret_table => { rows => 7, changed => 1 } }, name => "wiki_db")' 2>>log
+	is "$(grep -oE 'secret|"rows":"7"' state/current)" '"rows":"7"'
+	is "$(grep -cE '^#2 is the part /secret.png$|secret_table has 7 rows' log)" 2
 }
 
 @test "an image cannot put its container into another project's copy" {
@@ -143,9 +184,10 @@ copy_has()
 	cp live/saved.db live/lost.db
 	cp live/saved.db disk/data/1
 	call 'no warnings; *drop_rights = sub { };
-		report_sqlite({ source => "live", path => "$DISK/data/1", saved => { missing => 1 },
-			mount => { Destination => "$ENV{PWD}/live" }, container => { State => { Pid => $$ } } })'
-	is "$(grep -oE '"(absent|files)":"[a-z]*"|[a-z]*\.db' state/current | xargs)" 'absent:all lost.db files:sound saved.db'
+		report_sqlite({ name => "data", source => "live", path => "$DISK/data/1", saved => { missing => 1 },
+			mount => { Destination => "$ENV{PWD}/live" }, container => { State => { Pid => $$ } } })' 2>log
+	is "$(grep -oE '"(absent|files)":"[a-z]*"|[a-z]*\.db' state/current | xargs)" 'absent:all files:sound'
+	is "$(grep database log | xargs)" 'the database data/lost.db: missing the database data/saved.db: sound'
 }
 
 @test "a project is not drilled without its database" {

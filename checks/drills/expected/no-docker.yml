@@ -1,2 +1,2 @@
 state: unknown
-summary: "projects: exit status 2: Docker does not run"
+summary: "projects, start: exit status 2: Docker does not run"

@@ -3,4 +3,4 @@ summary: "0 of 1 project restored; 1 suggestion"
 items:
 - name: drill of wiki
   state: suggestion
-  text: "not testable: at app:80, the page / gets HTTP 500, but DB_HOST names a server outside the project"
+  text: "not testable: at app:80, the page / gets HTTP 500, but it does not work with the live data either: it may need the internet, another server or a right that a copy lacks"

@@ -1,6 +1,6 @@
 state: crit
-summary: "drill of wiki: failed on 2027-01-01: the table page of app has 0 of its 50 rows"
+summary: "drill of wiki: failed on 2027-01-01: a table in wiki_db has 0 of its 50 rows: see /var/lib/opsdeck-drill/log+srv+wiki"
 items:
 - name: drill of wiki
   state: crit
-  text: "failed on 2027-01-01: the table page of app has 0 of its 50 rows"
+  text: "failed on 2027-01-01: a table in wiki_db has 0 of its 50 rows: see /var/lib/opsdeck-drill/log+srv+wiki"

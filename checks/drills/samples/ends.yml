@@ -11,4 +11,6 @@ samples:
       {"name": "wiki_images", "way": "restored", "at": "1798761600", "files": "200", "lacking": "0", "by": "restic /srv/restic", "type": "data"},
       {"name": "app", "shortfall": "ended", "exit_code": "1", "type": "container"},
       {"type": "done"},
+      {"type": "control"},
+      {"name": "app", "shortfall": "", "type": "control"},
       {"at": "1798769040", "outcome": "success", "type": "end"}]}

@@ -9,6 +9,6 @@ samples:
       {"at": "1798768800", "type": "begin"},
       {"newest": "1798761600", "lacks": [], "type": "backups"},
       {"name": "wiki_images", "way": "restored", "at": "1798761600", "files": "200", "lacking": "0", "by": "restic /srv/restic", "type": "data"},
-      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"404\",\"type\":\"image/png\"}\n", "type": "container"},
+      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"#1\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"#2\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"#1\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"#2\",\"status\":\"404\",\"type\":\"image/png\"}\n", "type": "container"},
       {"type": "done"},
       {"at": "1798769040", "outcome": "success", "type": "end"}]}

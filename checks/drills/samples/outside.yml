@@ -8,8 +8,9 @@ samples:
       {"name": "wiki", "directory": "/srv/wiki", "log": "/var/lib/opsdeck-drill/log+srv+wiki", "facts": [
       {"at": "1798768800", "type": "begin"},
       {"newest": "1798761600", "lacks": [], "type": "backups"},
-      {"name": "DB_HOST", "type": "outside"},
       {"name": "wiki_images", "way": "restored", "at": "1798761600", "files": "200", "lacking": "0", "by": "restic /srv/restic", "type": "data"},
-      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"Wiki\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"/photo.png\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"500\"}\n", "type": "container"},
+      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"#1\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"#2\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"500\"}\n", "type": "container"},
       {"type": "done"},
+      {"type": "control"},
+      {"name": "app", "shortfall": "", "live_pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"200\",\"type\":\"text/html\",\"size\":\"9000\",\"title\":\"#1\"}\n{\"of\":\"app:80\",\"page\":\"/\",\"kind\":\"image\",\"part\":\"#2\",\"status\":\"200\",\"type\":\"image/png\"}\n", "pages": "{\"of\":\"app:80\",\"page\":\"/\",\"status\":\"500\"}\n", "type": "control"},
       {"at": "1798769040", "outcome": "success", "type": "end"}]}

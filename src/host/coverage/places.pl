@@ -22,10 +22,11 @@ sub dump_collector {
 	my @directories = map { @{ $_->{paths} } } map { load_records($_) } glob "$STATE/dumps-*";
 	return sub {
 		my ($path, $size, $details) = @_;
-		return if $path !~ $DUMP_NAME && $path !~ $PIPED_DUMP && !any { is_within($path, $_) } @directories;
+		my $is_declared = any { is_within($path, $_) } @directories;
+		return if $path !~ $DUMP_NAME && $path !~ $PIPED_DUMP && !$is_declared;
 		my ($series, $made) = (series_of_dump($path), int min(($details->())[1], $now));
 		return if $made < $now - $LONGEST_PAUSE || $dumps->{$series} && $dumps->{$series}{at} >= $made;
-		$dumps->{$series} = { %origin, type => 'dump', place => $path, bytes => $size || 0, at => $made };
+		$dumps->{$series} = { %origin, type => 'dump', place => $path, bytes => $size || 0, at => $made, declared => $is_declared ? 1 : 0 };
 	};
 }
 

@@ -18,6 +18,8 @@ my $DISK = "/run/$DRILL";
 # The facts of the present drill. While this file exists, there may be something to clean up.
 my $FACTS = "$STATE/current";
 my $MB    = 1 << 20;
+# The mounts and tables that the operator has left out.
+my @without;
 
 # Like to_json, for texts that are UTF-8 already.
 sub as_json { return to_json($_[0]) =~ s/\\u00([89a-f][0-9a-f])/chr hex $1/ger }
@@ -33,6 +35,9 @@ sub fact {
 	my ($type, %fields) = @_;
 	write_file('>>', $FACTS, to_json({ %fields, type => $type }) . "\n");
 }
+
+# Write a line to the log, which stays on the host. It is the place for names from the application's data.
+sub detail { print STDERR $_[0] =~ s/[^ -~]/?/gr, "\n" }
 
 # End the drill, because it cannot go on. The unit cleans up.
 sub give_up {

@@ -29,22 +29,6 @@ sub members_of {
 	return grep { is_running($_) || $is_awaited{ service_of($_) } } @all;
 }
 
-my $DATABASE = qr/DB|DATABASE|POSTGRES(?:QL)?|PG|MYSQL|MARIADB|MONGO(?:DB)?|REDIS/i;
-
-# Return the names of the variables that lead to a database outside the project, or to another project's container.
-sub outside_variables {
-	my ($others, @containers) = @_;
-	my %is_other = map { ($_ => 1) } @$others;
-	my %is_own   = map { ($_ => 1) } qw(localhost 127.0.0.1), map { (names_of($_), $_->{Config}{Hostname} // ()) } @containers;
-	my @names;
-	for (map { @{ $_->{Config}{Env} // [] } } @containers) {
-		my ($name, $scheme, $server) = m{^(\w+)=(?:([\w+:]+)://(?:[^/]*@)?)?([\w.-]+)}a or next;
-		next if $is_own{$server} || !$scheme && $name !~ /(?:HOST|HOSTNAME|SERVER)\z/i;
-		push @names, $name if $is_other{$server} || ($scheme // $name) =~ $DATABASE;
-	}
-	return uniq @names;
-}
-
 sub memory_in_use {
 	my ($container) = @_;
 	return 0 unless is_running($container);
@@ -80,10 +64,26 @@ sub live_ports {
 	return grep { $container->{HostConfig}{NetworkMode} !~ /^(?:host\z|container:)/ || $container->{Config}{ExposedPorts}{"$_/tcp"} } @ports;
 }
 
+# The titles and paths of pages stay on the host, so each gets a number, which the log explains. A title keeps a word that
+# tells of an error; has_error_title in src/judge/compare/pages.c looks for the same.
+my $ERROR_WORD = qr/(?:(?<![a-zA-Z])|(?=[A-Z]))((?i)error|fatal|exception|not found|unavailable|maintenance|installation|upgrade required)(?![a-zA-Z])/;
+my %number_of;
+
+sub disguise {
+	my ($key, $text) = @_;
+	if (!$number_of{$text}) {
+		my $number = 1 + keys %number_of;
+		$number_of{$text} = "#$number";
+		detail("#$number is the $key $text");
+	}
+	return join ' ', $number_of{$text}, $key eq 'title' ? $text =~ $ERROR_WORD : ();
+}
+
 sub pages_of {
 	my ($live, $container) = @_;
 	my ($name) = map {/(?:Host\(`|^VIRTUAL_HOST=)([\w.-]+)/} sort(values %{ $live->{Config}{Labels} }), @{ $live->{Config}{Env} // [] };
-	return look_inside($container, 'pages', service_of($live), $live->{Config}{Image}, address_of($container), $name // 'localhost', @{ $live->{ports} });
+	my $pages = look_inside($container, 'pages', service_of($live), $live->{Config}{Image}, address_of($container), $name // 'localhost', @{ $live->{ports} });
+	return $pages =~ s/"(title|part|query)":"\K([^"]*)/disguise($1, $2)/ger;
 }
 
 sub copy_of { return call_docker('GET', '/containers/' . copy_name($_[0]) . '/json') }
@@ -139,9 +139,13 @@ sub await_pages {
 	return $pages;
 }
 
+sub page_outline { return join ' ', sort map {/"(?:status|failed|type|title|flaw|ending|styles)":"[^"]*"/g} $_[0] // '' }
+
+# Report the copy of a container as a fact of this type. Return true if it seems to be as good as the live one.
 sub report_container {
-	my ($live) = @_;
+	my ($type, $live) = @_;
 	my $pages = await_copy($live) && $live->{pages} ? await_pages($live) : undef;
-	fact('container', name => service_of($live), %$live{qw(shortfall exit_code)}, live_pages => $live->{pages} || undef, pages => $pages);
+	fact($type, name => service_of($live), %$live{qw(shortfall exit_code)}, live_pages => $live->{pages} || undef, pages => $pages);
 	print STDERR "---- the log of ", copy_name($live), "\n", run(qw(sh -c), 'docker logs -n 30 "$0" 2>&1', copy_name($live));
+	return !$live->{shortfall} && page_outline($pages) eq page_outline($live->{pages});
 }

@@ -8,6 +8,8 @@ my %DEFAULT_CAPABILITIES = map { ($_ => 1) } qw(AUDIT_WRITE CHOWN DAC_OVERRIDE F
 	SETPCAP SETUID SYS_CHROOT);
 # These variables ask nginx-proxy and its companion for a site and a certificate.
 my $PROXY_VARIABLE = qr/^(?:VIRTUAL_HOST|VIRTUAL_HOST_MULTIPORTS|LETSENCRYPT_HOST)=/;
+# These options confine a container, unless they turn a profile off.
+my $CONFINEMENT = qr/^(?:no-new-privileges|(?:seccomp|apparmor|label)[=:](?!unconfined|disable))/;
 
 sub json_number { return \(($_[0] // '') =~ /^(-?\d+)\z/ ? "$1" : '0') }
 sub json_bool   { return \($_[0] ? 'true' : 'false') }
@@ -30,14 +32,6 @@ sub why_left_out {
 	return 'devices'    if any { $_->{PathOnHost} !~ m{^/dev/(?:dri|nvidia|kfd)} } @{ $host->{Devices} // [] };
 	return 'namespace'  if any { ($_ // '') eq 'host' } @$host{qw(PidMode IpcMode UsernsMode)};
 	return undef;
-}
-
-# True if the copy lacks a right, a device or a way to the host that the live container has.
-sub is_reduced {
-	my $host = $_[0]{HostConfig};
-	return (any { !$DEFAULT_CAPABILITIES{$_} } capabilities($host->{CapAdd}))
-		|| (any { @{ $_ // [] } } @$host{qw(Devices DeviceRequests ExtraHosts)}) || $host->{NetworkMode} eq 'host'
-		|| any { !/^no-new-privileges/ } @{ $host->{SecurityOpt} // [] };
 }
 
 # A container inherits the labels of its image, and proxies and updaters obey them. So each is made empty.
@@ -106,7 +100,9 @@ sub copy_definition {
 			Tmpfs          => copy_tmpfs($container),
 			CapAdd         => [ grep { $DEFAULT_CAPABILITIES{$_} } capabilities($host->{CapAdd}) ],
 			CapDrop        => [ uniq capabilities($host->{CapDrop}), qw(NET_RAW MKNOD) ],
-			SecurityOpt    => [ grep {/^no-new-privileges/} @{ $host->{SecurityOpt} // [] } ],
+			SecurityOpt    => [ grep {/$CONFINEMENT/} @{ $host->{SecurityOpt} // [] } ],
+			# A runtime such as gVisor confines too, but NVIDIA's adds devices.
+			Runtime        => ($host->{Runtime} // '') =~ /nvidia/ ? 'runc' : $host->{Runtime},
 			GroupAdd       => $host->{GroupAdd},
 			Init           => json_bool($host->{Init}),
 			ReadonlyRootfs => json_bool($host->{ReadonlyRootfs}),

@@ -13,10 +13,8 @@ sub choose_containers {
 	for my $container (@all) {
 		my $owner = network_owner($container, @all);
 		$container->{left_out} //= 'network' if !$owner || $owner->{left_out};
-		fact('service', name => service_of($container), left_out => $container->{left_out}, reduced => is_reduced($container) ? 1 : undef);
+		fact('service', name => service_of($container), left_out => $container->{left_out});
 	}
-	my @others = split ' ', ask_docker(qw(ps --format), '{{.Names}} {{.Label "com.docker.compose.service"}}');
-	fact('outside', name => $_) for outside_variables(\@others, @all);
 	return grep { !$_->{left_out} } @all;
 }
 
@@ -37,7 +35,7 @@ sub find_server {
 
 # Return the containers and the pieces of the copy. Nothing is made yet.
 sub plan {
-	my ($project, @without) = @_;
+	my ($project) = @_;
 	my @members = members_of($project);
 	my @found   = pieces_of(@members);
 	my @files   = map { +{ source => $_, mount => { Type => 'bind', Source => $_, Destination => '/file' } } } definition_files($project, @members);
@@ -52,8 +50,9 @@ sub plan {
 	my @pieces     = map { +{ %{ $found{ $_->{source} } }, %$_ } } pieces_of(@containers);
 	give_up('left-out') unless any { $_->{is_written} && ($_->{files} || $_->{unlisted}) } @pieces;
 	my %is_kept = map { ($_->{source} => 1) } @pieces;
-	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_, @without) ne 'skipped' } @found;
-	$_->{way} = way_of($_, @without) for @pieces;
+	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_) ne 'skipped' } @found;
+	$_->{way} = way_of($_) for @pieces;
+	mark_exposed($records, inspect('container', split ' ', ask_docker(qw(ps -aq)))) if $records->{dump};
 	find_server($_, $project, $records->{dump}, @containers) for grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
 	return (\@containers, \@pieces);
 }
@@ -113,12 +112,35 @@ sub bring_up {
 	return @$containers;
 }
 
+# A copy can also fail because it has no internet, or lacks a right. So start it again with the live data in place of the
+# backup's. Only if that works is the backup at fault.
+sub run_control {
+	my ($containers, $pieces) = @_;
+	fact('control');
+	detail('---- the same with the live data');
+	remove_containers();
+	must_run(qw(rm -rf), "$DISK/data");
+	mkdir "$DISK/data", 0700 or die "cannot make a directory: $!\n";
+	for my $piece (@$pieces) {
+		$piece->{way} = 'lent' if $piece->{way} eq 'restored' || $piece->{way} eq 'dump';
+		provide($piece);
+	}
+	delete @$_{qw(starts deadline)} for @$containers;
+	my %data = map { ($_->{source} => $_) } @$pieces;
+	for my $server (grep { $_->{engine} } @$containers) {
+		start_copy($server, \%data, @$containers);
+		await_copy($server);
+	}
+	start_copy($_, \%data, @$containers) for @$containers;
+	report_container('control', $_) for @$containers;
+}
+
 sub drill {
-	my ($directory, $gigabytes, @without) = @_;
+	(my ($directory, $gigabytes), @without) = @_;
 	my @projects = running_projects();
 	my $project  = (first { $_->{directory} eq $directory } @projects) // give_up('stopped');
 	$project->{others} = [ grep { $_ != $project } @projects ];
-	my ($containers, $pieces) = plan($project, @without);
+	my ($containers, $pieces) = plan($project);
 	my $bytes = disk_size($gigabytes, @$pieces);
 	share_memory(@$containers);
 	for my $container (@$containers) {
@@ -126,7 +148,8 @@ sub drill {
 		$container->{pages} = pages_of($container, $container) unless $container->{engine};
 	}
 	make_disk($bytes);
-	report_container($_) for bring_up($containers, $pieces);
+	my @worse = grep { !report_container('container', $_) } bring_up($containers, $pieces);
 	my $kills = run(qw(docker events --until 0s --since), $now, qw(-f event=oom -f), "label=$DRILL");
 	fact('done', out_of_memory => $kills ? 1 : undef, full => free_bytes($DISK) < 8 * $MB ? 1 : undef);
+	run_control($containers, $pieces) if @worse;
 }

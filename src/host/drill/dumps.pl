@@ -61,16 +61,19 @@ sub pipe_dump {
 	return $is_unpacked && $end =~ /^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
 }
 
+# The name of an exposed dump is the application's data.
+sub dump_name { return $_[0]{exposed} ? "in an application's data" : $_[0]{place} }
+
 # Restore the first of the server's dumps that fits a database which has none yet, and return it with its `header` and `targets`.
 sub next_dump {
 	my ($server, @wanted) = @_;
 	while (my $dump = shift @{ $server->{dumps} }) {
-		my $path = restore($dump, $dump->{place});
+		my $path = restore($dump, $dump->{exposed} ? 'a dump' : $dump->{place});
 		my $pipe = open_dump($path);
 		read($pipe, my $start, $MB);
 		unlink $path;
 		my $header = dump_header($start // '');
-		fact('dump', file => $dump->{place}, %$dump{qw(named at)}, content => 'empty') if !length $start;
+		fact('dump', file => dump_name($dump), %$dump{qw(named at)}, content => 'empty') if !length $start;
 		next if !$header || $header->{engine} ne $server->{engine};
 		my @targets = grep { my $name = $_; any { $_ eq $name } @wanted } targets_of($dump, $header, sort keys %{ $server->{databases} }) or next;
 		return { %$dump, pipe => $pipe, start => $start, header => $header, targets => \@targets };
@@ -88,7 +91,8 @@ sub load_dumps {
 		clear_database($server->{engine}, $copy, $_) for @{ $dump->{targets} };
 		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0]);
 		$dump->{seconds} = time - $began;
-		fact('dump', file => $dump->{place}, %$dump{qw(named at)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
+		detail("loaded the dump $dump->{place}");
+		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.
@@ -109,7 +113,9 @@ sub report_server {
 		my %about = !$is_there{$name} ? (absent => $dump_of && $server->{saved} ? 'dump' : 'all')
 			: $dump_of ? %{ $dump_of->{$name} }{qw(at seconds named)}
 			: (at => $server->{saved}{at}, files => verify_files($engine, $copy, $name, keys %$tables));
-		report_tables(server_query($engine, $copy, $name), $tables, name => $name, %about);
+		my $query = server_query($engine, $copy, $name);
+		count_old_rows($engine, server_query($engine, $server->{container}{Id}, $name), $query, $tables) if $dump_of && $is_there{$name};
+		report_tables($name, $query, $tables, name => $server->{name}, %about);
 		$server->{is_broken} ||= ($about{files} // '') eq 'damaged';
 	}
 }

@@ -62,11 +62,15 @@ sub copy_containers {
 	return grep {/^\Q$DRILL\E-/} split ' ', ask_docker(qw(ps -a --format {{.Names}} -f), "label=$DRILL");
 }
 
-# Remove the copy, or die. The rules stay as long as a container does.
-sub remove_copy {
+sub remove_containers {
 	my @names = copy_containers();
 	run(qw(docker rm -fv), @names) if @names;
 	die "a container of the drill cannot be removed\n" if copy_containers();
+}
+
+# Remove the copy, or die. The rules stay as long as a container does.
+sub remove_copy {
+	remove_containers();
 	must_run(qw(docker network rm), $DRILL) if ask_docker(qw(network ls -q -f), "name=^$DRILL\$", '-f', "label=$DRILL");
 	for my $firewall (firewalls()) {
 		for my $rule (@RULES) {

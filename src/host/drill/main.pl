@@ -1,5 +1,6 @@
 
 my %ACTIONS = (
+	start   => \&start_due,
 	report  => \&report,
 	request => \&request,
 	run     => \&drill,
@@ -7,7 +8,7 @@ my %ACTIONS = (
 	look    => sub { my @arguments = @_; print without_rights(120, sub { look(@arguments) }) // '' },
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-drill report HOURS GIGABYTES MINUTES [WITHOUT...] | request DIRECTORY | clean\n";
+	or die "usage: opsdeck-drill start|report GIGABYTES MINUTES [WITHOUT...] | request DIRECTORY | clean\n";
 $ENV{PATH} = '/usr/sbin:/usr/bin:/sbin:/bin';
 umask 077;
 $action->(@ARGV);

@@ -2,6 +2,7 @@
 # ---- which drill runs when, and what the check is told ----
 #
 # The settings are in root's list of commands, and the times are kept here. So no key can cause a drill by asking more often.
+# The server knows the maintenance window, and calls start_due only then.
 
 my $MONTH = 30 * 24 * $HOUR;
 my $RETRY = 20 * $HOUR;
@@ -24,19 +25,18 @@ sub clean_up {
 	rename $FACTS, state_file('result', $directory) or die "cannot keep the result: $!\n";
 }
 
-# True if the host's clock is within hours such as 22:00-05:00.
-sub is_within_hours {
-	my ($from, $to) = $_[0] =~ /^(\d\d:\d\d)-(\d\d:\d\d)\z/ or return 0;
-	my $time = POSIX::strftime('%H:%M', localtime $now);
-	return $from le $to ? $from le $time && $time lt $to : $from le $time || $time lt $to;
-}
-
-# A drill that has restored nothing was cheap, and is repeated on the next day. So is one that was killed.
+# A drill is repeated on the next day if it was disturbed, if the next backup may help, or if it was stopped and has other
+# settings now. One that did not fit would not fit tomorrow either.
 sub is_due {
-	my $file  = state_file('result', $_[0]{directory});
+	my ($project, @settings) = @_;
+	my $file  = state_file('result', $project->{directory});
 	my $ended = (stat $file)[9] // return 1;
 	my $facts = read_file($file);
-	my $pause = $facts =~ /"type":"restoring"/ && $facts !~ /"why":"busy"|"outcome":"(?:signal|lost)"/ ? $MONTH : $RETRY;
+	my ($why) = $facts =~ /"why":"([\w-]+)"/;
+	($why) = $facts =~ /"outcome":"([\w-]+)"/ unless $why;
+	my $may_differ = ($why // 'lost') =~ /^(?:busy|firewall|signal|lost|stopped|absent|no-backup)\z/
+		|| $why ne 'success' && index($facts, '"settings":' . to_json("@settings")) < 0;
+	my $pause = $may_differ ? $RETRY : $MONTH;
 	return abs($now - $ended) >= $pause;
 }
 
@@ -44,13 +44,13 @@ sub is_drilling { return run(qw(systemctl show -P ActiveState), $DRILL) !~ /^(?:
 
 # The unit limits the time, and cleans up however the drill ends.
 sub start_drill {
-	my ($project, $gigabytes, $minutes, @without) = @_;
+	my ($project, $gigabytes, $minutes, @names) = @_;
 	unlink state_file('wanted', $project->{directory}), "$STATE/log";
-	fact('begin', directory => $project->{directory}, at => $now);
+	fact('begin', directory => $project->{directory}, at => $now, settings => join ' ', $gigabytes, $minutes, @names);
 	must_run(qw(systemd-run --quiet --collect --unit), $DRILL,
 		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service',
 			"StandardOutput=append:$STATE/log", 'UMask=077', 'Nice=10', 'IOSchedulingPriority=7', 'OOMScoreAdjust=1000', 'Environment=HOME=/root'),
-		$0, 'run', map {s/\$/\$\$/gr} $project->{directory}, $gigabytes, @without);
+		$0, 'run', map {s/\$/\$\$/gr} $project->{directory}, $gigabytes, @names);
 }
 
 sub lock_state {
@@ -60,17 +60,25 @@ sub lock_state {
 	return $lock;
 }
 
-# Print one line of JSON for each project, and start the next drill: one that was asked for, or within the hours one that is due.
-sub report {
-	my ($hours, @settings) = @_;
+# Start a drill that was asked for, or that of the first project that passes the test, unless one is running. Return all projects.
+sub start_first {
+	my ($test, @settings) = @_;
 	# A question to a Docker that was stopped would start it.
 	die "Docker does not run\n" unless -e '/run/docker.pid';
 	my $lock = lock_state();
 	clean_up('lost') unless is_drilling();
 	my @projects = running_projects();
-	my $next     = (first { -e state_file('wanted', $_->{directory}) } @projects) // first { is_within_hours($hours) && is_due($_) } @projects;
+	my $next     = (first { -e state_file('wanted', $_->{directory}) } @projects) // first { $test->($_, @settings) } @projects;
 	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling();
-	my $running = eval { from_json(read_file($FACTS))->{directory} } // '';
+	return @projects;
+}
+
+sub start_due { return start_first(\&is_due, @_) }
+
+# Print one line of JSON for each project, and start a drill that was asked for.
+sub report {
+	my @projects = start_first(sub {0}, @_);
+	my $running  = eval { from_json(read_file($FACTS))->{directory} } // '';
 	for my $project (@projects) {
 		my $directory = $project->{directory};
 		my @facts     = map { \"$_" } read_file(state_file('result', $directory)) =~ /^(\{.*"\})$/mg;

@@ -69,7 +69,7 @@ sub is_of_host {
 
 # Say how the copy gets a piece that is no database: restored, lent by the live container, empty, skipped, or absent.
 sub way_of {
-	my ($piece, @without) = @_;
+	my ($piece) = @_;
 	return 'skipped' if is_barred($piece->{source}) || any { $_ eq $piece->{name} } @without;
 	return $piece->{mount}{Type} eq 'volume' ? 'empty' : 'lent' if $piece->{system};
 	return 'restored' if $piece->{saved};
@@ -83,8 +83,24 @@ sub mentions {
 	return index($text, $name) >= 0;
 }
 
+# The containers of databases and of backup tools write dumps. Any other may store what a visitor sends.
+sub takes_uploads { return $_[0]{Config}{Image} =~ s{.*/|[:@].*}{}gr !~ /postg|pgvecto|timescale|mariadb|mysql|backup|restic|borg/ }
+
+# Mark the dumps that are `exposed`: they lie where such a container can write, so anybody may have put them there.
+# A snapshot of a relative path has only the end of a directory's name.
+sub mark_exposed {
+	my ($records, @containers) = @_;
+	my %is_open = map { ($_->{Source} => 1) } grep { $_->{RW} } map { mounts_of($_) } grep { takes_uploads($_) } @containers;
+	my @places  = (keys %is_open, (map {m{(?=((?:/[^/]+){2,})\z)}g} keys %is_open),
+		map { $_->{place} // () } grep { $is_open{ $_->{name} } } @{ $records->{copy} // [] });
+	for my $dump (grep { !$_->{declared} } @{ $records->{dump} // [] }) {
+		$dump->{exposed} = any { index($dump->{place}, s{/?\z}{/}r) == 0 } @places;
+	}
+}
+
 # Return the dumps that may be of this database server, the likeliest first. A dump does not say which server it is from, so
 # it belongs to the project with the longest name that its path has. If none is `named` so, those of no project are left.
+# An exposed dump never counts as named, and never stands in for one that is.
 sub dumps_for {
 	my ($project, $databases, $dumps, @others) = @_;
 	my (@own, @loose);
@@ -94,7 +110,8 @@ sub dumps_for {
 		$owner //= $holders[0];
 		next if $owner && $owner != $project;
 		my $is_named = $owner || any { $_ ne 'postgres' && mentions($dump->{place} =~ s{.*/}{}sr, $_) } @$databases;
-		push @{ $is_named ? \@own : \@loose }, { %$dump, named => $owner ? 1 : 0 };
+		next if $dump->{exposed} && !$owner;
+		push @{ $is_named && !$dump->{exposed} ? \@own : \@loose }, { %$dump, named => $owner && !$dump->{exposed} ? 1 : 0 };
 	}
 	my @all = @own ? sort { $b->{named} <=> $a->{named} || $b->{at} <=> $a->{at} } @own : @loose;
 	return splice @all, 0, $DUMPS_TRIED + @$databases;

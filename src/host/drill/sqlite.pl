@@ -69,13 +69,13 @@ sub report_sqlite {
 		my $changed = copy_sqlite("/proc/$pid/root", $piece->{mount}{Destination} . $name) or next;
 		give_up('program', program => 'sqlite3') unless any { -x "$_/sqlite3" } split /:/, $ENV{PATH};
 		my $live  = live_tables('sqlite', \&sqlite_query, $changed);
-		my $title = ($name || $piece->{source}) =~ s{.*/}{}sr;
+		my $title = $piece->{name} . $name;
 		if (!plain_entry($piece->{path}, $name)) {
-			report_tables(sub {''}, $live, name => $title, absent => 'all') if %$live;
+			report_tables($title, sub {''}, $live, name => $piece->{name}, absent => 'all') if %$live;
 			next;
 		}
 		my $files = copy_sqlite("$DISK/data", $piece->{path} =~ s{.*/}{/}r . $name) && sqlite_query('PRAGMA quick_check;') eq "ok\n" ? 'sound' : 'damaged';
-		report_tables(\&sqlite_query, $live, name => $title, at => $piece->{saved}{at}, files => $files);
+		report_tables($title, \&sqlite_query, $live, name => $piece->{name}, at => $piece->{saved}{at}, files => $files);
 		$piece->{is_broken} ||= $files eq 'damaged';
 	}
 	must_run(qw(rm -rf), $SQLITE_SCRATCH);

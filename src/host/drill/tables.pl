@@ -31,6 +31,7 @@ my %CLIENTS = (
 
 # `tables` lists the tables that outlast a crash, each with the time of its last change, or 0 if that was before the server's start.
 # PostgreSQL's files show a change only after a checkpoint, so later rows of the live server are not `counted`.
+# `counters` lists the tables that number their rows, each with that column and the last number that it has given out.
 my %SQL = (
 	postgresql => {
 		setup     => q{SET default_transaction_read_only = on; SET lock_timeout = '2s';},
@@ -40,6 +41,9 @@ my %SQL = (
 			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND relpersistence = 'p' AND c.oid >= 16384
 			AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e');},
 		counted => q{WHERE age(xmin) > (SELECT age(split_part(next_xid, ':', 2)::xid) FROM pg_control_checkpoint())},
+		counters => q{SELECT nspname || '.' || relname, attname, pg_sequence_last_value(s::regclass)
+			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped,
+			pg_get_serial_sequence(c.oid::regclass::text, attname) s WHERE relkind = 'r' AND c.oid >= 16384 AND s IS NOT NULL;},
 	},
 	mysql => {
 		setup     => q{SET sql_mode = 'ANSI_QUOTES', lock_wait_timeout = 2 /*!80000 , information_schema_stats_expiry = 0 */;},
@@ -47,6 +51,8 @@ my %SQL = (
 			WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema');},
 		tables => q{SELECT table_name, IFNULL(UNIX_TIMESTAMP(GREATEST(create_time, update_time)), 0), UNIX_TIMESTAMP(create_time)
 			FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' AND engine <> 'MEMORY';},
+		counters => q{SELECT table_name, column_name, auto_increment - 1 FROM information_schema.tables
+			JOIN information_schema.columns USING (table_schema, table_name) WHERE table_schema = DATABASE() AND extra LIKE '%auto_increment%';},
 	},
 	sqlite => { tables => q{SELECT name, 0 FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND sql NOT LIKE 'CREATE VIRTUAL%';} },
 );
@@ -72,18 +78,22 @@ sub count_rows {
 	return { $query->($sql) =~ /^(\S+)\t(\d+)$/mg };
 }
 
-# Return {rows, changed} by table, or undef if a server does not list them. Names end up in SQL, so only plain ones count.
+# Return {rows, changed, created} by table, or undef if a server does not list them. Names end up in SQL, so only plain ones count.
 sub live_tables {
 	my ($engine, $query, $started) = @_;
 	my $listed = $query->($SQL{$engine}{tables});
 	return undef if $? && $engine ne 'sqlite';
-	my %changed;
+	my (%changed, %created);
 	for (split /\n/, $listed) {
 		my ($name, $time, $created) = /^([\w\$-]+(?:\.[\w\$-]+)?)\t(\d+)(?:\t(\d+))?/a or next;
-		$changed{$name} = $time || max($started, $created // 0);
+		if (my $entry = first { $_ eq $name || "public.$_" eq $name } @without) {
+			fact('omitted', name => $entry);
+			next;
+		}
+		($changed{$name}, $created{$name}) = ($time || max($started, $created // 0), $created);
 	}
 	my $rows = count_rows($query, $SQL{$engine}{counted} // '', keys %changed);
-	return { map { ($_ => { rows => $rows->{$_}, changed => $changed{$_} }) } grep { $changed{$_} } keys %$rows };
+	return { map { ($_ => { rows => $rows->{$_}, changed => $changed{$_}, created => $created{$_} }) } grep { $changed{$_} } keys %$rows };
 }
 
 sub database_names { return server_query(@_, '')->($SQL{ $_[0] }{databases}) =~ /^(\w[\w.-]*)$/mga }
@@ -99,15 +109,32 @@ sub live_databases {
 	return { %tables{ grep { %{ $tables{$_} } } @names } };
 }
 
-# Count the live tables in the copy. Report the totals, and the tables that have fewer rows there, the oldest first.
+# A busy table may rightly have been empty in a dump, as a queue is. But the dump has the table's counter, and live rows with
+# a number up to that were there already. Store how many there are as `old`.
+sub count_old_rows {
+	my ($engine, $live_query, $query, $live) = @_;
+	for (split /\n/, $query->($SQL{$engine}{counters})) {
+		my ($table, $column, $last) = /^(\S+)\t(\w+)\t([1-9]\d*)\z/a or next;
+		next if !$live->{$table} || $live->{$table}{rows} < 10;
+		$live->{$table}{condition} = qq{WHERE "$column" <= $last};
+	}
+	my $copy = count_rows($query, '', grep { $live->{$_}{condition} } keys %$live);
+	$live->{$_}{old} = count_rows($live_query, $live->{$_}{condition}, $_)->{$_} for grep { !$copy->{$_} } keys %$copy;
+}
+
+# Count the live tables in the copy. Report the totals, and the tables that have fewer rows there: the empty ones first, and
+# then the oldest. Only the log has their names.
 sub report_tables {
-	my ($query, $live, %about) = @_;
+	my ($title, $query, $live, %about) = @_;
 	my $copy   = count_rows($query, '', keys %$live);
 	my @filled = grep { $live->{$_}{rows} } keys %$live;
-	my @fewer  = sort { $live->{$a}{changed} <=> $live->{$b}{changed} || $a cmp $b } grep { ($copy->{$_} // -1) < $live->{$_}{rows} } keys %$live;
+	my @fewer  = sort { !$copy->{$b} <=> !$copy->{$a} || $live->{$a}{changed} <=> $live->{$b}{changed} || $a cmp $b }
+		grep { ($copy->{$_} // -1) < $live->{$_}{rows} } keys %$live;
+	detail("the database $title: " . ($about{absent} ? 'missing' : $about{files} // 'loaded'));
+	detail("the table $_ has $live->{$_}{rows} rows, and in the copy " . ($copy->{$_} // 'it is missing')) for @fewer;
 	fact('database', %about, tables => scalar keys %$live, found => scalar keys %$copy,
 		filled => scalar @filled, emptied => scalar(grep { !$copy->{$_} } @filled),
-		fewer => [ map { +{ %{ $live->{$_} }, name => substr($_, 0, 80), copy => $copy->{$_} } } splice @fewer, 0, $DIFFERING_MAX ]);
+		fewer => [ map { +{ %{ $live->{$_} }{qw(rows changed created old)}, copy => $copy->{$_} } } splice @fewer, 0, $DIFFERING_MAX ]);
 }
 
 # Return "sound" or "damaged" for the files of a restored database, or "unchecked" if its image has no program for that.

@@ -1,0 +1,6 @@
+state: crit
+summary: "drill of wiki: failed on 2027-01-01: a database in wiki_db lacks 1 table: see /var/lib/opsdeck-drill/log+srv+wiki"
+items:
+- name: drill of wiki
+  state: crit
+  text: "failed on 2027-01-01: a database in wiki_db lacks 1 table: see /var/lib/opsdeck-drill/log+srv+wiki"
