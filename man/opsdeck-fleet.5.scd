@@ -330,7 +330,7 @@ It requests the front page of each port that may speak HTTP, with what a browser
 - a dump lacks a table of MariaDB or MySQL that is older than it;
 - a table is empty in a dump, although ten live rows have IDs that its counter had given out by then;
 - most tables that have rows are empty in the copy;
-- a container ends, or does not open its ports or become healthy within five minutes;
+- a container ends, or does not open its ports or become healthy within five minutes; one with neither must run for ten seconds;
 - a page is damaged; see WHAT WORKED BEFORE in *opsdeck-proposal*(5).
 
 In the last two cases, the drill starts the copy again with the live data in place of the backup's. If that does not work

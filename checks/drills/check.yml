@@ -132,7 +132,7 @@ facts: |
 
   def symptoms: if .shortfall == "" then in_pages
     else {symptom: "\(.name) \({ended: "ends with the status \(.exit_code)", deaf: "does not open its ports",
-      closed: "lets no client in", unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
+      young: "keeps ending", closed: "lets no client in", unhealthy: "does not become healthy"}[.shortfall] // "does not finish")"} end;
 
   # The host repeats a copy that looks worse as a control, with the live data. The backup is at fault only if that works.
   def in_containers: [having("control")] as $controls | having("container") | .name as $name

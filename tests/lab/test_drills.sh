@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # With real Docker, restic, borg and three databases: six applications come back by themselves, also while clients write, and
-# hollow backups of thirteen kinds fail.
+# hollow backups of many kinds fail.
 # shellcheck source=tests/lab/drills.sh
 . "$(dirname -- "$0")/drills.sh" "$@"
 # shellcheck source=tests/lab/screen.sh
@@ -84,8 +84,8 @@ hollow_files()
 		'with_damage shop "/srv/shop/db/$(echo "SELECT pg_relation_filepath(\$\$items_pkey\$\$)" | psql_in shop | grep -o "base/.*")" save_borg'
 	hollow forum 'the files of a database in /srv/forum/db are damaged|db ends with' 'with_damage forum /srv/forum/db/app/items.ibd save_restic'
 	hollow handbook 'in /srv/handbook/data are damaged' 'with_damage handbook /srv/handbook/data/my_wiki.sqlite save_borg'
-	hollow shop 'in the copy, at app:80, the page / now has the title' \
-		'cp /srv/shop/www/index.php /root; echo "<title>Error</title>" >/srv/shop/www/index.php; save_borg; cat /root/index.php >/srv/shop/www/index.php'
+	hollow forum 'in the copy, at app:80, the page / now has the title' \
+		'cp /srv/forum/www/index.php /root; echo "<title>Error</title>" >/srv/forum/www/index.php; save_restic; cat /root/index.php >/srv/forum/www/index.php'
 }
 
 repaired()

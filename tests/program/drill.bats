@@ -158,6 +158,14 @@ copy_has()
 	is "$(grep -cE '^#2 is the part /secret.png$|secret_table has 7 rows' log)" 2
 }
 
+@test "a copy without ports must stay up for a while" {
+	is "$(call 'no warnings; @$live{qw(State ports)} = ({ Status => "running" }, []);
+		for my $age (1, 60) {
+			*copy_of = sub { +{ State => { Status => "running", StartedAt => POSIX::strftime("%Y-%m-%dT%H:%M:%SZ", gmtime time - $age) } } };
+			print shortfall($live) || "ready", ";";
+		}')" 'young;ready;'
+}
+
 @test "an image cannot put its container into another project's copy" {
 	echo '[{"Name": "/app", "Image": "1", "State": {"Status": "running"}}, {"Name": "/guest", "Image": "2", "State": {"Status": "running"}}]' >container
 	echo '[{"Id": "1"}, {"Id": "2", "Config": {"Labels": {"com.docker.compose.project.working_dir": "/srv/wiki"}}}]' >image

@@ -3,6 +3,7 @@
 
 my $START_SECONDS = 300;
 my $PAGE_SECONDS  = 120;
+my $STAY_SECONDS  = 10;
 my $STARTS_MAX    = 4;
 
 sub is_running { return $_[0]{State}{Status} eq 'running' }
@@ -99,7 +100,9 @@ sub shortfall {
 	return 'deaf' if any { !$is_open{$_} } @{ $live->{ports} };
 	# PostgreSQL opens its port before it has replayed its log.
 	return 'closed' if $live->{engine} && !lets_in($live->{engine}, copy_name($live));
-	return is_healthy($live) && !is_healthy($copy) ? 'unhealthy' : '';
+	return is_healthy($copy) ? '' : 'unhealthy' if is_healthy($live);
+	# Without a port or a health check, only time shows that it does not end at once.
+	return !@{ $live->{ports} } && time < build_time($copy->{State}{StartedAt}) + $STAY_SECONDS ? 'young' : '';
 }
 
 # Wait until the copy of a container is as far as the live one, and return true if it is. Many end while others are not ready.
