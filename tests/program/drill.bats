@@ -166,6 +166,13 @@ copy_has()
 		}')" 'young;ready;'
 }
 
+@test "the drill ends if the restore beside it gives up or dies" {
+	for step in '1:sound' '0:broken' 'give_up("busy"):' 'die "lost":died'; do
+		is "$(call "no warnings; *provide_and_check = sub { ${step%:*} }; my \$await = provide_meanwhile();
+			print eval { \$await->() ? 'sound' : 'broken' } // 'died'" 2>/dev/null)" "${step#*:}"
+	done
+}
+
 @test "an image cannot put its container into another project's copy" {
 	echo '[{"Name": "/app", "Image": "1", "State": {"Status": "running"}}, {"Name": "/guest", "Image": "2", "State": {"Status": "running"}}]' >container
 	echo '[{"Id": "1"}, {"Id": "2", "Config": {"Labels": {"com.docker.compose.project.working_dir": "/srv/wiki"}}}]' >image

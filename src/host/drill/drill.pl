@@ -85,6 +85,37 @@ sub report_pieces {
 	give_up('absent') if any { $_->{way} eq 'absent' } @pieces;
 }
 
+# Return false if a database among the pieces is broken.
+sub provide_and_check {
+	my @pieces = @_;
+	provide($_) for @pieces;
+	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @pieces;
+	return !any { $_->{is_broken} } @pieces;
+}
+
+# Do that in another process. Return a function that waits for its result, and ends the drill if that process has given up.
+sub provide_meanwhile {
+	my @pieces = @_;
+	my $pid    = open(my $pipe, '-|') // die "cannot start a process: $!\n";
+	if (!$pid) {
+		syswrite STDOUT, provide_and_check(@pieces) ? 'sound' : 'broken';
+		POSIX::_exit(0);
+	}
+	return sub {
+		my $result = read_all($pipe);
+		close $pipe or die "the restore has failed\n";
+		return $result ? $result eq 'sound' : exit 0;
+	};
+}
+
+sub bring_up_server {
+	my ($server, $data, @containers) = @_;
+	start_copy($server->{container}, $data, @containers);
+	await_copy($server->{container}) or return 0;
+	report_server($server);
+	return !$server->{is_broken};
+}
+
 # Restore the data, and start the containers. The database servers come first and alone, or the application would make tables.
 # Return the containers that are worth a look: none, once a database has turned out to be broken.
 sub bring_up {
@@ -95,19 +126,17 @@ sub bring_up {
 	}
 	report_pieces(@$pieces);
 	fact('restoring');
-	provide($_) for @$pieces;
-	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @$pieces;
-	return if any { $_->{is_broken} } @$pieces;
-
-	my %data = map { ($_->{source} => $_) } @$pieces;
 	make_network();
 	start_guard();
-	for my $server (@servers) {
-		start_copy($server->{container}, \%data, @$containers);
-		await_copy($server->{container}) or return $server->{container};
-		report_server($server);
-		return if $server->{is_broken};
-	}
+	my %data = map { ($_->{source} => $_) } give_paths(@$pieces);
+	# The servers load their dumps while the other data is restored, unless they need other containers.
+	my @first    = map { $_->{container} } @servers;
+	my %is_early = map { ($_->{Source} => 1) } map { mounts_of($_) } (any { dependencies($_, @$containers) } @first) ? @$containers : @first;
+	provide_and_check(grep { $is_early{ $_->{source} } } @$pieces) or return;
+	my $await_rest = provide_meanwhile(grep { !$is_early{ $_->{source} } } @$pieces);
+	my $failed     = first { !bring_up_server($_, \%data, @$containers) } @servers;
+	$await_rest->() or return;
+	return $failed->{is_broken} ? () : $failed->{container} if $failed;
 	start_copy($_, \%data, @$containers) for @$containers;
 	return @$containers;
 }
@@ -121,10 +150,8 @@ sub run_control {
 	remove_containers();
 	must_run(qw(rm -rf), "$DISK/data");
 	mkdir "$DISK/data", 0700 or die "cannot make a directory: $!\n";
-	for my $piece (@$pieces) {
-		$piece->{way} = 'lent' if $piece->{way} eq 'restored' || $piece->{way} eq 'dump';
-		provide($piece);
-	}
+	$_->{way} = 'lent' for grep { $_->{way} eq 'restored' || $_->{way} eq 'dump' } @$pieces;
+	provide($_) for give_paths(@$pieces);
 	delete @$_{qw(starts deadline)} for @$containers;
 	my %data = map { ($_->{source} => $_) } @$pieces;
 	for my $server (grep { $_->{engine} } @$containers) {

@@ -2,6 +2,8 @@
 # ---- loading dumps into the copy of a database server ----
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
+# A copy need not outlast a crash.
+my $QUICK_POSTGRESQL = "ALTER SYSTEM SET fsync = off; ALTER SYSTEM SET full_page_writes = off; SELECT pg_reload_conf();\n";
 
 # Return a pipe with the content of a restored dump. It is unpacked without rights.
 sub open_dump {
@@ -35,7 +37,7 @@ sub targets_of {
 sub clear_database {
 	my ($engine, $copy, $database) = @_;
 	my $sql = qq{DROP DATABASE IF EXISTS "$database";\nCREATE DATABASE "$database";\n};
-	$sql = "SET sql_mode = 'ANSI_QUOTES';\n$sql" if $engine eq 'mysql';
+	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $QUICK_POSTGRESQL) . $sql;
 	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
 }
 
@@ -68,7 +70,7 @@ sub dump_name { return $_[0]{exposed} ? "in an application's data" : $_[0]{place
 sub next_dump {
 	my ($server, @wanted) = @_;
 	while (my $dump = shift @{ $server->{dumps} }) {
-		my $path = restore($dump, $dump->{exposed} ? 'a dump' : $dump->{place});
+		my $path = restore($dump, $dump->{exposed} ? 'a dump' : $dump->{place}, new_data_path());
 		my $pipe = open_dump($path);
 		read($pipe, my $start, $MB);
 		unlink $path;

@@ -28,6 +28,7 @@ sub make_network {
 }
 
 # Make a file system of this size. Its file loses its name at once, so no backup job finds it, and even a crash frees its space.
+# Nothing on it has to outlast a crash, so nothing waits for the real disk.
 sub make_disk {
 	my ($bytes) = @_;
 	my $image = "$STATE/disk";
@@ -35,7 +36,7 @@ sub make_disk {
 	eval {
 		must_run(qw(fallocate -l), $bytes, $image);
 		must_run(qw(mkfs.ext4 -q -m 0 -i 8192 -O ^has_journal -E nodiscard), $image);
-		must_run(qw(mount -o), 'loop,nodev,nosuid,noinit_itable', $image, $DISK);
+		must_run(qw(mount -o), 'loop,nodev,nosuid,noinit_itable,nobarrier', $image, $DISK);
 	} // give_up('disk');
 	unlink $image;
 	chmod 0711, $DISK;

@@ -37,10 +37,10 @@ sub run_restore {
 	return $? >> 8;
 }
 
-# Restore a place in a snapshot, and return its path on the disk. A second attempt outlasts a lost connection or a prune.
+# Restore a place in a snapshot to $path, and return that. A second attempt outlasts a lost connection or a prune.
 sub restore {
-	my ($saved, $name) = @_;
-	my ($path, $stage) = (new_data_path(), "$DISK/data/stage");
+	my ($saved, $name, $path) = @_;
+	my $stage = "$path.stage";
 	for my $is_last (0, 1) {
 		my $status = run_restore($saved, $stage);
 		give_up('busy', by => repository_name($saved)) if $status == 75;
@@ -55,33 +55,35 @@ sub restore {
 
 sub make_empty {
 	my ($piece) = @_;
-	my $path = new_data_path();
+	my $path = $piece->{path};
 	-f $piece->{source} ? write_file('>', $path, '') : mkdir $path;
 	give_live_owner($piece, $path);
-	return $path;
 }
 
 # Copy a piece from the live container. Docker reads it within that container, where no link leads to a file of the host.
 sub lend {
 	my ($piece) = @_;
-	my ($path, $stage, $target) = (new_data_path(), "$DISK/data/stage", $piece->{mount}{Destination});
+	my ($path, $stage, $target) = ($piece->{path}, "$piece->{path}.stage", $piece->{mount}{Destination});
 	mkdir $stage;
 	run(qw(sh -c), 'docker cp -L "$0" - | tar -xpf - --numeric-owner -C "$1"', "$piece->{container}{Id}:$target", $stage);
 	my ($entry) = map { plain_entry($stage, s{.*/}{}sr) } glob "$stage/* $stage/.[!.]*";
-	$path = make_empty($piece) unless $entry && rename $entry, $path;
+	make_empty($piece) unless $entry && rename $entry, $path;
 	must_run(qw(rm -rf), $stage);
-	return $path;
 }
 
-# Give a piece its `path`, in the `way` that was chosen for it.
+# Give each piece its `path`, and return them.
+sub give_paths {
+	my @pieces = @_;
+	@$_{qw(path is_empty)} = (new_data_path(), scalar $_->{way} !~ /^(?:restored|lent)\z/) for @pieces;
+	return @pieces;
+}
+
+# Fill the path of a piece, in the `way` that was chosen for it.
 sub provide {
 	my ($piece) = @_;
-	if ($piece->{way} eq 'restored') {
-		$piece->{path} = restore($piece->{saved}, $piece->{name});
-		# Only root can give files their owners. The top of a snapshot has none.
-		give_live_owner($piece, $piece->{path}) if $piece->{saved}{repository} !~ /^\S+ root / || $piece->{saved}{place} eq '/';
-	} else {
-		$piece->{is_empty} = $piece->{way} ne 'lent';
-		$piece->{path}     = $piece->{is_empty} ? make_empty($piece) : lend($piece);
-	}
+	return make_empty($piece) if $piece->{is_empty};
+	return lend($piece)       if $piece->{way} eq 'lent';
+	restore(@$piece{qw(saved name path)});
+	# Only root can give files their owners. The top of a snapshot has none.
+	give_live_owner($piece, $piece->{path}) if $piece->{saved}{repository} !~ /^\S+ root / || $piece->{saved}{place} eq '/';
 }
