@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Real applications in containers on docker1, with their backups. Sourced in place of common.sh.
 # shellcheck source=tests/lab/services.sh
-. "$(dirname -- "$0")/services.sh" "$@"
+. "$(dirname -- "${BASH_SOURCE[0]}")/services.sh" "$@"
 
 all_hosts=(bastion docker1) checks=(restic borg backup-coverage drills containers disk services)
 
