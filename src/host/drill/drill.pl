@@ -13,10 +13,8 @@ sub choose_containers {
 	for my $container (@all) {
 		my $owner = network_owner($container, @all);
 		$container->{left_out} //= 'network' if !$owner || $owner->{left_out};
-		fact('service', name => service_of($container), left_out => $container->{left_out}, reduced => is_reduced($container) ? 1 : undef);
+		fact('service', name => service_of($container), left_out => $container->{left_out});
 	}
-	my @others = split ' ', ask_docker(qw(ps --format), '{{.Names}} {{.Label "com.docker.compose.service"}}');
-	fact('outside', name => $_) for outside_variables(\@others, @all);
 	return grep { !$_->{left_out} } @all;
 }
 
@@ -37,7 +35,7 @@ sub find_server {
 
 # Return the containers and the pieces of the copy. Nothing is made yet.
 sub plan {
-	my ($project, @without) = @_;
+	my ($project) = @_;
 	my @members = members_of($project);
 	my @found   = pieces_of(@members);
 	my @files   = map { +{ source => $_, mount => { Type => 'bind', Source => $_, Destination => '/file' } } } definition_files($project, @members);
@@ -52,8 +50,9 @@ sub plan {
 	my @pieces     = map { +{ %{ $found{ $_->{source} } }, %$_ } } pieces_of(@containers);
 	give_up('left-out') unless any { $_->{is_written} && ($_->{files} || $_->{unlisted}) } @pieces;
 	my %is_kept = map { ($_->{source} => 1) } @pieces;
-	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_, @without) ne 'skipped' } @found;
-	$_->{way} = way_of($_, @without) for @pieces;
+	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_) ne 'skipped' } @found;
+	$_->{way} = way_of($_) for @pieces;
+	mark_exposed($records, inspect('container', split ' ', ask_docker(qw(ps -aq)))) if $records->{dump};
 	find_server($_, $project, $records->{dump}, @containers) for grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
 	return (\@containers, \@pieces);
 }
@@ -86,6 +85,37 @@ sub report_pieces {
 	give_up('absent') if any { $_->{way} eq 'absent' } @pieces;
 }
 
+# Return false if a database among the pieces is broken.
+sub provide_and_check {
+	my @pieces = @_;
+	provide($_) for @pieces;
+	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @pieces;
+	return !any { $_->{is_broken} } @pieces;
+}
+
+# Do that in another process. Return a function that waits for its result, and ends the drill if that process has given up.
+sub provide_meanwhile {
+	my @pieces = @_;
+	my $pid    = open(my $pipe, '-|') // die "cannot start a process: $!\n";
+	if (!$pid) {
+		syswrite STDOUT, provide_and_check(@pieces) ? 'sound' : 'broken';
+		POSIX::_exit(0);
+	}
+	return sub {
+		my $result = read_all($pipe);
+		close $pipe or die "the restore has failed\n";
+		return $result ? $result eq 'sound' : exit 0;
+	};
+}
+
+sub bring_up_server {
+	my ($server, $data, @containers) = @_;
+	start_copy($server->{container}, $data, @containers);
+	await_copy($server->{container}) or return 0;
+	report_server($server);
+	return !$server->{is_broken};
+}
+
 # Restore the data, and start the containers. The database servers come first and alone, or the application would make tables.
 # Return the containers that are worth a look: none, once a database has turned out to be broken.
 sub bring_up {
@@ -96,29 +126,48 @@ sub bring_up {
 	}
 	report_pieces(@$pieces);
 	fact('restoring');
-	provide($_) for @$pieces;
-	report_sqlite($_) for grep { $_->{way} eq 'restored' && !$_->{engine} } @$pieces;
-	return if any { $_->{is_broken} } @$pieces;
-
-	my %data = map { ($_->{source} => $_) } @$pieces;
 	make_network();
 	start_guard();
-	for my $server (@servers) {
-		start_copy($server->{container}, \%data, @$containers);
-		await_copy($server->{container}) or return $server->{container};
-		report_server($server);
-		return if $server->{is_broken};
-	}
+	my %data = map { ($_->{source} => $_) } give_paths(@$pieces);
+	# The servers load their dumps while the other data is restored, unless they need other containers.
+	my @first    = map { $_->{container} } @servers;
+	my %is_early = map { ($_->{Source} => 1) } map { mounts_of($_) } (any { dependencies($_, @$containers) } @first) ? @$containers : @first;
+	provide_and_check(grep { $is_early{ $_->{source} } } @$pieces) or return;
+	my $await_rest = provide_meanwhile(grep { !$is_early{ $_->{source} } } @$pieces);
+	my $failed     = first { !bring_up_server($_, \%data, @$containers) } @servers;
+	$await_rest->() or return;
+	return $failed->{is_broken} ? () : $failed->{container} if $failed;
 	start_copy($_, \%data, @$containers) for @$containers;
 	return @$containers;
 }
 
+# A copy can also fail because it has no internet, or lacks a right. So start it again with the live data in place of the
+# backup's. Only if that works is the backup at fault.
+sub run_control {
+	my ($containers, $pieces) = @_;
+	fact('control');
+	detail('---- the same with the live data');
+	remove_containers();
+	must_run(qw(rm -rf), "$DISK/data");
+	mkdir "$DISK/data", 0700 or die "cannot make a directory: $!\n";
+	$_->{way} = 'lent' for grep { $_->{way} eq 'restored' || $_->{way} eq 'dump' } @$pieces;
+	provide($_) for give_paths(@$pieces);
+	delete @$_{qw(starts deadline)} for @$containers;
+	my %data = map { ($_->{source} => $_) } @$pieces;
+	for my $server (grep { $_->{engine} } @$containers) {
+		start_copy($server, \%data, @$containers);
+		await_copy($server);
+	}
+	start_copy($_, \%data, @$containers) for @$containers;
+	report_container('control', $_) for @$containers;
+}
+
 sub drill {
-	my ($directory, $gigabytes, @without) = @_;
+	(my ($directory, $gigabytes), @without) = @_;
 	my @projects = running_projects();
 	my $project  = (first { $_->{directory} eq $directory } @projects) // give_up('stopped');
 	$project->{others} = [ grep { $_ != $project } @projects ];
-	my ($containers, $pieces) = plan($project, @without);
+	my ($containers, $pieces) = plan($project);
 	my $bytes = disk_size($gigabytes, @$pieces);
 	share_memory(@$containers);
 	for my $container (@$containers) {
@@ -126,7 +175,8 @@ sub drill {
 		$container->{pages} = pages_of($container, $container) unless $container->{engine};
 	}
 	make_disk($bytes);
-	report_container($_) for bring_up($containers, $pieces);
+	my @worse = grep { !report_container('container', $_) } bring_up($containers, $pieces);
 	my $kills = run(qw(docker events --until 0s --since), $now, qw(-f event=oom -f), "label=$DRILL");
 	fact('done', out_of_memory => $kills ? 1 : undef, full => free_bytes($DISK) < 8 * $MB ? 1 : undef);
+	run_control($containers, $pieces) if @worse;
 }
