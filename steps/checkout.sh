@@ -143,7 +143,7 @@ do_foresee() {
 	open_scratch
 	need_checkout
 	pending=$(ask pending)
-	printf '%s\n' "$pending" | grep -E '^(head|ahead|behind|dropped) ' || return 0
+	printf '%s\n' "$pending" | grep -E '^(head|ahead|behind|history|dropped) ' || return 0
 	! echo "$pending" | grep -q '^error ' || echo "error $(git_error "$(echo "$pending" | sed -n 's/^error //p')")"
 	before=$(echo "$pending" | sed -n 's/^head //p')
 	for id in $(echo "$pending" | sed -n 's/^commit //p'); do

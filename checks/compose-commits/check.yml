@@ -46,7 +46,7 @@ facts: |
        steps: ([{checkout: $top, do: "pull", $from, $to}] + steps)};
   [.checkouts.value[]? | .directory as $top | field("head") as $head | (commits | runs) as $runs
    | {name: $top, is_examined: (.lines != null), fetching, $head, ahead: (field("ahead") | num), behind: (field("behind") | num), error: field("error"),
-      dropped: (field("dropped") | num), conflicts: ((field("ahead") | num) > 0 and (field("behind") | num) > 0 and $runs == []),
+      history: field("history"), dropped: (field("dropped") | num), conflicts: ((field("ahead") | num) > 0 and (field("behind") | num) > 0 and $runs == []),
       obstacle: ((field("refused:") | values | step_words($params.opsdeck_wording))
         // (field("status") | values | "the host could not examine all its commits in four minutes: pull them yourself") // null),
       offers: [range($runs | length) as $i | $runs[$i] | offer($top; if $i == 0 then $head else $runs[$i - 1][-1].id end)]}]
@@ -58,6 +58,8 @@ items: |
    (.checkouts[] | {name}
     + if .obstacle then suggestion("held back: \(.obstacle)")
       elif .error then suggestion("its owner cannot fetch from its remote: \(.error)")
+      elif .history == "cut" then
+        suggestion("held back: it is shallow, and lacks the commits that join it to its remote: run `git fetch --unshallow` there")
       elif .dropped then
         suggestion("held back: a forced push has dropped \(.dropped | count_text("commit"; "commits")) that it has: do the same there with `git rebase -i`, then deploy what shows as drift")
       elif .conflicts then

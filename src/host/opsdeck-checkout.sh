@@ -130,14 +130,26 @@ push() {
 
 # ---- the commits of the remote
 
+# count_unshared COMMIT...: print how many commits of the branch none of these has. With wrong dates in the history,
+# rev-list alone also counts shared ones.
+count_unshared() {
+	# shellcheck disable=SC2046 # a list of words
+	git rev-list --count HEAD --not "$@" $(git merge-base --all HEAD "$@") --
+}
+
+# True if a fetch with --depth has cut the history between the branch and its remote.
+is_cut() {
+	[ -s "$tmp/shallow" ] && ! git merge-base HEAD "$upstream" >/dev/null
+}
+
 # Print how many commits of the branch the remote once had, and has lost by a forced push. The oldest tip is no entry of the log.
 # shellcheck disable=SC2086 # a list of words
 count_dropped() {
 	local ref tips
 	ref=$(git rev-parse --symbolic-full-name '@{upstream}')
 	tips=$(git rev-list -g "$ref" --)
-	tips="$tips $(git rev-parse -q --verify "$ref@{$(echo $tips | wc -w)}" 2>/dev/null || true)"
-	echo $(($(git rev-list --count "$upstream..HEAD") - $(git rev-list --count --ignore-missing HEAD --not "$upstream" $tips --)))
+	tips="$tips $(git rev-parse -q --verify "$ref@{$(echo $tips | wc -w)}^{commit}" 2>/dev/null || true)"
+	echo $(($(count_unshared "$upstream") - $(count_unshared "$upstream" $tips)))
 }
 
 # merged_tree OURS THEIRS: git before 2.38 lacks this command, and can only merge changes of different files.
@@ -179,7 +191,12 @@ print_pending() {
 	[ -n "$upstream" ] || return 0
 	said=$(with_remote fetch --no-tags '' 2>&1) || printf '%s\n' "${said:-timeout}" | sed 's/^/error /'
 	upstream=$(git rev-parse '@{upstream}')
-	printf '%s\n' "head $(git rev-parse HEAD)" "ahead $(git rev-list --count "$upstream..HEAD")" "behind $(git rev-list --count "HEAD..$upstream")"
+	echo "head $(git rev-parse HEAD)"
+	if is_cut; then
+		printf '%s\n' "behind $(git rev-list --count "$upstream")" 'history cut'
+		return
+	fi
+	printf '%s\n' "ahead $(count_unshared "$upstream")" "behind $(git rev-list --count "HEAD..$upstream")"
 	count_dropped | sed -n 's/^[1-9]/dropped &/p'
 	for id in $(git rev-list --first-parent --reverse -n 10 "HEAD..$upstream"); do
 		! is_ancestor HEAD "$id" || echo "commit $id"

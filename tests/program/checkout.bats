@@ -173,6 +173,26 @@ ran_nothing() { [ ! -e ran ] || fail "git has run $(cat ran)"; }
 	refused 3 '' checkout push
 }
 
+@test "neither wrong dates nor a shallow fetch are taken for a forced push" {
+	push 'echo 2 >other'
+	fetch
+	checkout move "$first" "$last"
+	echo 2 >host/wiki/compose.yaml
+	checkout commit 'wiki: 1 to 2' P-7 wiki/compose.yaml
+	for day in {1..8}; do GIT_COMMITTER_DATE="2001-01-0$day 00:00" push "echo day $day >other"; done
+	fetch
+	is "$(checkout pending | tail -n +2 | paste -sd ,)" "ahead 1,behind 8,commit $last"
+	step='a shallow fetch'
+	rm -rf host
+	git clone -q --depth 1 "file://$PWD/remote" host
+	push 'echo 3 >other'
+	git -C host fetch -q --depth 1
+	is "$(checkout pending | tail -n +2 | paste -sd ,)" 'behind 1,history cut'
+	git -C host fetch -q --unshallow
+	fetch
+	is "$last" "$(git -C laptop rev-parse HEAD)"
+}
+
 @test "a merge follows a renamed file, and needs no new git for different files" {
 	push 'seq 20 >wiki/compose.yaml'
 	fetch
