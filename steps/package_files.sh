@@ -93,11 +93,13 @@ was_installed() {
 # Print "VERSION FILE BYTES TYPE:HASH cached" for those installed versions on standard input whose file is still in apt's cache.
 # The hash is taken first, so that it belongs to the file that was tested.
 cached_versions() {
-	local versions version file bytes hash
-	versions=" $(xargs) "
-	find "$archives/" -maxdepth 1 -type f -name '[a-z0-9]*.deb' ! -name '*[![:graph:]]*' -printf '%f %s\n' 2>/dev/null | with_versions | sort |
+	local version file bytes hash
+	{
+		cat
+		find "$archives/" -maxdepth 1 -type f -name '[a-z0-9]*.deb' ! -name '*[![:graph:]]*' -printf '%f %s\n' 2>/dev/null | with_versions | sort
+	} | awk 'NF == 1 { wanted[$1]; next } $1 in wanted' |
 		while read -r version file bytes; do
-			if [ -z "${versions##* "$version" *}" ] && hash=$(sum <"$archives/$file") && was_installed "$file"; then
+			if hash=$(sum <"$archives/$file") && was_installed "$file"; then
 				echo "$version $file $bytes SHA256:$hash cached"
 			fi
 		done
