@@ -912,7 +912,7 @@ does not have them, or if they had an ACL, only their owner can enter them, and 
 
 If an ordinary account can write to the top of the path's file system, as on many media disks, saved data
 would not be safe there. It is then kept in _/var/lib/opsdeck-data_, and copied in both directions. That needs
-room there, and a file system that keeps owners and modes.
+room there, room beside the path for a second copy of the present data, and a file system that keeps owners and modes.
 
 The review names what is stopped: the services that have a file open there, work there or mount it,
 the units that depend on these or start them, and the containers that mount it. Name any other under

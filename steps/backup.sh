@@ -917,8 +917,8 @@ replace_apply() {
 		[ "$(find_risks "$(parents_state)" | cut -d ' ' -f 2-)" = "$(old risk)" ] || refuse risks-changed
 	fi
 	open_store "${place%/*}"
-	if [ -n "$(old copied)" ] && exists "$path" && [ "$(size_kib "$path")" -gt "$(spare_kib "${place%/*}")" ]; then
-		refuse no-space store="${place%/*}"
+	if [ -n "$(old copied)" ] && exists "$path"; then
+		need_room_to_copy
 	fi
 	new_set "$dir/aside" replaced "$path" "$p_data"
 	read -r aside <"$dir/aside"

@@ -106,6 +106,7 @@ facts:
     parent-changed: 'a directory above it has changed since the review: propose the step again'
     cannot-rename: 'cannot rename {from} to {to}: move away what is there, and try again'
     cannot-copy: 'cannot copy the data; for the reason, {how:fact}'
+    no-room-back: 'a rollback may need {size} free in {directory}: make room, or copy the files by hand'
     no-transit: '{directory} is not the directory that only root could enter: put that back, or if its file system keeps no owners, copy the files by hand'
     not-reviewed: 'replace needs a review of the data: propose it as a step of its own'
     risks-changed: 'its risks have changed since they were last examined: propose the step again'
@@ -128,6 +129,7 @@ facts:
     restored-deleted: the restored files are deleted
     former-set-aside: the former data is set aside as {place}
     former-next: to get it back or discard it, press p on its row in the Backups pane, which appears shortly
+    transit-stays: 'some files in {directory} cannot be deleted, and are no longer needed: remove that directory by hand'
     path-back: the path is as it was before
   part:
     used-by-mount: the mount {mount}
