@@ -269,6 +269,8 @@ class, why_not, left_out and failure.
 Chooses the highest version of each image that can be applied, and makes one offer for each project
 and another for its major versions. A tag that leaves out a major version, or that has another form
 than the present one, is only reported. So are the updates of a container that is in no project.
+The major version of a database is offered, apart from the others, only up to the number under the
+image's key loads; beyond says why it goes no further.
 
 Images of one project move together if they have one publisher and version, or one publisher and
 the same first words in their names and tags. Those whose tag is in one variable move to the same

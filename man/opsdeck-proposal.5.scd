@@ -732,7 +732,7 @@ If several projects were started in one directory, the step names one with *proj
 whose name is also used in another directory can be updated, unless both have a service of the same name.
 
 Images of a project move together if they have the same version, and their names differ only after the last slash. An image that was built before the
-running one is no update. opsdeck reports, but does not propose, the major version of a database, and a
+running one is no update. opsdeck reports, but does not propose, the major version of a database other than PostgreSQL, and a
 tag that it cannot change; see below. A new digest needs no edit, so it is proposed there too.
 
 The params image_skip and image_series in _fleet.yml_ hold the versions that you have skipped, and
@@ -766,6 +766,24 @@ may compose patch /srv/wiki in=compose.yaml from=example/wiki:2.4.* to=example/w
 ```
 
 If the project has such a line, the registry must also confirm that the tag still has the digest.
+
+# A MAJOR VERSION OF POSTGRESQL
+
+update dumps and loads the data of a container whose tag and variable PG_MAJOR name the same version, 12 or later, if the new tag names
+another. With *data*, it does not. That happens after the copy, and before any container starts, in two containers that have no network and
+run as the owner of the files. The new cluster is made beside the old files, and replaces them only if both servers have the same
+roles, passwords, databases, encodings, locales, extensions, relations, rows, sequences and large objects. Materialized views and generated
+columns are computed anew. The files with the settings stay, so a setting that the new version has dropped makes the step fail.
+
+The review refuses a server that does not start like the official image, that replicates or archives its log, or that has tablespaces,
+TimescaleDB or Citus. It also refuses if the data cannot be copied, if the disk has no room for the copy and the new cluster, or if the new image
+would look for the data outside its mount. With a mount on _/var/lib/postgresql_, the data moves from _18/docker_ to the directory of the new version.
+
+A prepared transaction, or a database that allows no connections, is refused there too. An extension that the new image lacks is found after the
+pull, before anything stops. For these, the host logs in as POSTGRES_USER; if it cannot, they make the load fail. The messages of PostgreSQL may
+quote rows, and so stay on the host.
+
+The proposal has a *timeout* of one hour, and a revert the usual 15 minutes. No auto rule covers it.
 
 # WHAT A NEW CONTAINER KEEPS
 

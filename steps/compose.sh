@@ -786,10 +786,19 @@ prepare_data() {
 	fi
 	if [ -n "$p_data" ]; then
 		restore_data
+	elif is_converting; then
+		# Nothing runs again before convert_databases has ended, not even after a boot.
+		disable_restarts
+		copy_data
+		return
 	elif [ -n "$upgraded" ]; then
 		copy_data
 	fi
 	start_again "$1"
+	hold_if_uncopied
+}
+
+hold_if_uncopied() {
 	if [ -n "$p_backup" ]; then
 		hold_on_failure
 	fi
@@ -949,6 +958,7 @@ do_apply() {
 	record "$dir/touched" yes
 	create_services "$replaced" "$@"
 	[ -z "$altered" ] || create_services "$altered" --force-recreate
+	convert_databases
 	start_services "$wanted" $scale
 	start_again
 	record "$dir/started" yes
@@ -1015,7 +1025,9 @@ do_undo() {
 	note_stopped_by_hand
 	# shellcheck disable=SC2046 # a list of words
 	save_newer_files $(container_ids | not_in "$dir/ids")
+	undo_conversions
 	undo_data
+	report_later_rows
 	if is_update; then
 		undo_update
 	fi

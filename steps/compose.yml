@@ -48,7 +48,7 @@ params:
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
 timeout: 15m
-include: [containers, writable_mounts, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates]
+include: [containers, writable_mounts, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates, compose_postgres]
 facts:
   note:
     unused-override: the project still does not use {file}
@@ -64,6 +64,7 @@ facts:
     omitted: 'not copied: {source:fact} ({why:fact})'
     startup-files: 'a new {container} should write these again at its start: {list:fact}'
     data-path: it has {path}
+    postgres-converted: '{container} goes from PostgreSQL {from} to {to}: its data is dumped, loaded and compared, while no client can reach it'
     tag-committed: after the verification, {file} is committed in {checkout}, and not pushed
     tag-pushed: after the verification, {file} is committed in {checkout}, and pushed
   warn:
@@ -92,6 +93,8 @@ facts:
     dependent-may-stop: '{container} depends on the project, and may stop working'
     stays-uncommitted: '{file} is changed, but not committed, since {why:fact}'
     names-merge: 'services that had different versions then all have {image}: to go back later, change their tags yourself, and apply that with `do: up`'
+    postgres-goes-down: 'PostgreSQL {to} may not accept a dump of {from}; the change is then rolled back'
+    postgres-later-rows: 'if the change fails after the new {container} has started, a rollback SETS ASIDE the rows that clients have written to it'
     job-runs: the job {container} runs with the new image
   remove:
     container-removed: '{container}: {status}, {image}'
@@ -100,6 +103,7 @@ facts:
     orphan: '{container}, whose service the files no longer have'
   estimate:
     data-back-size: going back to the data of {time} takes {size}, and restarts the whole project
+    postgres-downtime: the project also stays down while {size} are dumped, loaded and compared
     copy-unmeasured: too many files to measure now; a copy may stop the project for minutes
     copy-size: a copy takes {size} of {free} free, and adds about {seconds} s of downtime to a restart of the whole project
   rollback:
@@ -188,9 +192,24 @@ facts:
     started-during-copy: 'something has started a container while the data was copied: turn that off, and try again'
     changed-during-copy: 'something outside the project has changed its data during the copy: stop that program{advice:fact}'
     cannot-change-restored: 'cannot change {file} in the restored data: remove that difference, or propose the other steps with `data: {data}`, and change that path afterwards'
+    postgres-too-old: 'opsdeck dumps and loads only PostgreSQL {major} and later: do that by hand'
+    postgres-unusual-start: '{container} does not start PostgreSQL as the official image does: dump and load its data by hand'
+    postgres-scattered: '{container} does not have all of its data and its write-ahead log in one mount, or has tablespaces: move them there, or dump and load by hand'
+    postgres-replicates: '{container} is or has a standby, or has a replication slot or a subscription, which a dump does not carry on: remove that first, or dump and load by hand'
+    postgres-archives: '{container} archives its write-ahead log, and a new cluster would reuse the names of those files: turn archive_mode off, and begin a new archive after the update'
+    postgres-own-procedure: '{extension} has its own way to another major version of PostgreSQL: follow its manual'
+    postgres-path-moves: 'the image of PostgreSQL {major} looks for its data in another place: add `PGDATA: {path}` to the environment of the service, and apply that with `do: up`'
+    postgres-not-copied: 'the way back needs a copy of the data of {container}: keep it in a plain volume or directory that only this project writes to, and leave out `backup: none`. With more than 30 GiB, dump and load by hand'
+    postgres-needs-space: 'a copy of the data of {container} and its new cluster need {size}, but only {free} are free: make room'
+    postgres-other-version: '{image} does not have PostgreSQL {major}: name another image'
+    postgres-lacks-extension: 'the image of PostgreSQL {major} lacks the extension {extension}: drop it, or stay on this series'
+    postgres-prepared: '{container} has prepared transactions, which a dump leaves out: commit them or roll them back, and try again'
+    postgres-closed-database: '{container} has a database that allows no connections, which a dump leaves out: allow them or drop it, and try again'
     copy-discarded: 'the copy {data} was discarded: restore the data from a backup'
   output:
     leftover-removed: '{container} is removed'
+    postgres-same: '{container} has the same {rows} rows in {tables} tables on PostgreSQL {major}'
+    postgres-rows-aside: 'ROWS THAT CLIENTS HAVE WRITTEN to the new {container} are not in the old one: they are in the data {data}'
     revert-keeps-data: a revert keeps the newer data, since services were only added
     revert-data: a revert of this change can go back to the data {data}
     log-closed: the boundary does not open the log of {container}; {how:fact}
@@ -248,4 +267,10 @@ facts:
     anonymous-volume: the volume without a name {id}
     copy-failed: 'cannot copy {path} ({error}): fix that{advice:fact}'
     back-up-yourself: ', or back the data up yourself and add `backup: none` to the step'
+    postgres-unread: cannot read the data of {container} with its old image
+    postgres-not-made: cannot make a cluster of PostgreSQL {major}
+    postgres-not-started: PostgreSQL {major} does not start with the old settings
+    postgres-not-loaded: the dump does not load into PostgreSQL {major}
+    postgres-differs: PostgreSQL {major} does not have the same data after the load
+    postgres-disk-full: 'the new cluster has filled the disk: make room'
     outside-database: the database in {variable}

@@ -140,6 +140,7 @@ update_state() {
 	check_update
 	echo "files $(bound_files | xargs -r -d '\n' sha256sum | keyed_sum)"
 	edits_state
+	conversion_state
 	# If no health check tests an image, an auto rule needs a probe of one of its containers.
 	tested=$(each '{{if and .State.Running .State.Health}}{{.Config.Image}}{{end}}')
 	for old in $(echo "$p_from" | tr , ' '); do
@@ -188,6 +189,7 @@ show_update() {
 	may_lose_files || lost=$(echo "$lost" | grep -v '^data ' || true)
 	show_losses files-replaced
 	show_data
+	each_conversion show_conversion
 	show_commits
 	show_rollback images-back
 	if merged_names | facts names-merge image | grep .; then
@@ -203,8 +205,8 @@ refusal_as() {
 
 # The check image-updates asks this before it offers an update. For each image under `from`, print "held IMAGE WHY" if its update would
 # be refused, and "fixed IMAGE WHY" if its tag cannot be changed, or else the lines of foresee_edits. Print "file PATH" for what
-# Compose reads, "variable IMAGE NAME PATH" for tags in variables, and "partial" if the data has no complete copy. A project can
-# have a hundred images, so Docker, Compose and git are asked once for all of them.
+# Compose reads, "variable IMAGE NAME PATH" for tags in variables, "partial" if the data has no complete copy, and the line of
+# foresee_conversion. A project can have a hundred images, so Docker, Compose and git are asked once for all of them.
 do_foresee() {
 	local images="$p_from" lost trials edits said passed=''
 	list_containers_once
@@ -222,6 +224,7 @@ do_foresee() {
 	printf '%s\n' "$trials" | awk '$2 == "edit" && $7 && !seen[$1]++ { print "variable", $1, $7, $3 }'
 	for p_from in $(echo "$images" | tr , ' '); do
 		check_update 2>&1 | refusal_as held
+		foresee_conversion "$p_from"
 		edits=$(printf '%s\n' "$trials" | awk -v image="$p_from" '$1 == image { print substr($0, length(image) + 2) }')
 		said=$(foresee_edits "$p_from" "$passed" 2>&1 | refusal_as fixed)
 		print_lines "$said" | sed '/^current /d'
@@ -291,6 +294,7 @@ prepare_update() {
 	# The update of another project may have moved the tag of an image that this step does not name.
 	lend_old_tags
 	keep_files "$replaced" "$replaced" $(names "$replaced")
+	each_conversion plan_conversion >"$dir/conversions"
 	edit_files "$replaced $(had 1)"
 	tag_updates
 	need_images "$replaced"

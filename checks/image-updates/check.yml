@@ -22,7 +22,7 @@ commands:
     cap: 1M
     timeout: 40s
 facts: |
-  [.images.value[]? | (.obstacle, .fixed | values) |= step_words($params.opsdeck_wording)
+  [.images.value[]? | (.obstacle, .fixed, .beyond | values) |= step_words($params.opsdeck_wording) | .loads = (.loads | num)
    | if .answer.candidates then .answer.candidates |= map(.seen = (.seen | num)) else . end] as $images
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images

@@ -143,6 +143,13 @@ found() { perl helper refresh && report | sed 's/"image":.*//' | { grep -Eo '"(c
 	is "$(found)" 'major 2026.1.0'
 }
 
+@test "each major version of PostgreSQL is examined" {
+	start_registry '15 2024' '16 2025' '17 2025' '18 2025'
+	runs app:15
+	sed -i 's/"Config": {/&"Env": ["PG_MAJOR=15"], /' docker-image
+	has "$(found)" 'major 18 major 17 major 16'
+}
+
 @test "a newer tag of another form is reported as such" {
 	start_registry
 	while read -r tag wanted others; do

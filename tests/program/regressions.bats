@@ -370,7 +370,7 @@ shipped()
 	{
 		sed -n '/^print_undone()/,/^}/p' "$src/steps/compose.sh"
 		echo "containers() { echo 'wiki wiki running'; echo 'paste paste running'; }"
-		echo "do_undo() { echo 'wiki wiki running' >\"\$dir/before\"; echo result uncopied=/data; print_undone; cp $tmp/old $tmp/a/docker; }"
+		echo "do_undo() { echo 'wiki wiki running' >\"\$dir/before\"; echo result uncopied=/data rows-aside=db; print_undone; cp $tmp/old $tmp/a/docker; }"
 	} >>"$tmp/data/steps/compose.sh"
 	sweep
 	# A sweep has seen the new container while the change was tested.
@@ -378,6 +378,7 @@ shipped()
 	sweep
 	change rolled-back "$(down app:80)" '{compose: /srv/paste, host: a, do: up}'
 	lacks "$said" undone=
+	has "$said" 'SET ASIDE: the rows written to the new db on a'
 	sweep
 	has "$("$opsdeck" status --all a containers)" "1 container, none unhealthy"
 

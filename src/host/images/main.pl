@@ -60,7 +60,7 @@ sub needs_foresight {
 	my ($key, @lines) = split /\n/, read_file(foresight_file($project));
 	my $age = -M foresight_file($project);
 	return 1 if ($key // '') ne foresight_key($project) || any { /^file (.+)/ && (-C $1 // -1) < $age } @lines;
-	return abs($age) * 24 * 60 > ((any { !/^(?:file|in|variable) / } @lines) ? 5 : 360);
+	return abs($age) * 24 * 60 > ((any { !/^(?:file|in|variable) |^loads \S+ [1-9]/ } @lines) ? 5 : 360);
 }
 
 sub foresee {
@@ -80,8 +80,9 @@ sub foresight_about {
 	my $text = read_file(foresight_file($project));
 	return (unexamined => 1) if $text !~ /\A.* \Q$written\E /;
 	utf8::decode($text);
-	my %field = map { ($_ => ($text =~ /^$_ \Q$written\E (.*)/m)[0] // undef) } qw(held fixed);
-	return (fixed => $field{fixed}, obstacle => ($text =~ /^refused: (.*)/m)[0] // $field{held},
+	my %field = map { ($_ => ($text =~ /^$_ \Q$written\E (.*)/m)[0] // undef) } qw(held fixed loads);
+	my ($loads, $beyond) = split ' ', $field{loads} // '', 2;
+	return (loads => $loads, beyond => $beyond, fixed => $field{fixed}, obstacle => ($text =~ /^refused: (.*)/m)[0] // $field{held},
 		in => [ $text =~ /^in \Q$written\E (.*)/mg ], partial => $text =~ /^partial$/m ? 1 : undef);
 }
 

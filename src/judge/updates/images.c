@@ -112,11 +112,9 @@ static const char *find_obstacle(struct image_plan *p, const struct update *u)
 	if (update_flag(u->given, "unlike"))
 		return "its tag does not fit the present one: if it is a release of the same "
 		       "variant, change the tag yourself";
-	if (update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database") &&
-		!update_flag(u->given, "same_series"))
-		return "a database needs a migration to another major version: dump it, and load "
-		       "the dump into the new version";
-	if (skipped)
+	if (update_migrates(u) && update_migration_obstacle(u))
+		return update_migration_obstacle(u);
+	if (skipped && !update_migrates(u))
 		return keep_text(p, xasprintf("it leaves out the major version %ld: if its release "
 					      "notes allow that, change the tag yourself",
 					    skipped));
@@ -290,14 +288,15 @@ static struct updates choose_updates(
 
 /* ---- offers ---- */
 
-/* Major versions have an offer of their own, and so has each batch. */
+/* Major versions have an offer of their own, and so have those of databases, and each batch. */
 static char *offer_name(const struct update *u)
 {
 	const char *name = name_within_directory(u->image);
 	CLEANUP_FREE char *batch = u->batch ? xasprintf(" batch %zu", u->batch + 1) : xstrdup("");
+	const char *kind = update_loads_dump(u) ? " database" : " major";
 
 	return xasprintf("%s%s%s%s%s", text_of(u->image, "directory"), *name ? " project=" : "",
-		name, update_is_major(u) ? " major" : "", batch);
+		name, update_is_major(u) ? kind : "", batch);
 }
 
 static void add_files(struct strs *files, const struct doc *image)
@@ -339,6 +338,8 @@ static struct doc *compose_step(const struct updates *l)
 		doc_set_strs(step, "in", &files);
 	if (partial)
 		doc_set_str(step, "backup", "partial");
+	if (update_loads_dump(&l->v[0]))
+		doc_set_str(step, "timeout", "1h");
 	return step;
 }
 
@@ -363,7 +364,10 @@ static char *offer_reason(const struct updates *l)
 		if (l->v[i].notes)
 			strs_add_once(&notes, l->v[i].notes);
 	strs_sort(&notes);
-	if (update_is_major(&l->v[0]))
+	if (update_loads_dump(&l->v[0]))
+		strs_add(&lines, "This is a new major version of PostgreSQL: check that the "
+				 "application supports it.");
+	else if (update_is_major(&l->v[0]))
 		strs_add(&lines, "This may be a new major version: read the release notes.");
 	if (l->v[0].batch)
 		strs_add(&lines, "The project has more updates than one change takes. Approve its "

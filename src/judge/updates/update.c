@@ -26,6 +26,30 @@ bool update_keeps_tag(const struct update *u)
 	return str_eq(doc_get_str(u->given, "tag", ""), u->from);
 }
 
+bool update_migrates(const struct update *u)
+{
+	return update_is_major(u) && update_flag(doc_get(u->image, "answer"), "database") &&
+	       !update_flag(u->given, "same_series");
+}
+
+bool update_loads_dump(const struct update *u)
+{
+	return update_migrates(u) && update_is_ready(u);
+}
+
+const char *update_migration_obstacle(const struct update *u)
+{
+	static const char by_hand[] = "a database needs a migration to another major version: dump "
+				      "it, and load the dump into the new version";
+	long to = strtol(doc_get_str(u->given, "tag", ""), NULL, 10);
+
+	if (!update_flag(u->image, "loads") || to <= strtol(u->from, NULL, 10))
+		return by_hand;
+	if ((double)to > doc_real(doc_get(u->image, "loads")))
+		return doc_get_str(u->image, "beyond", by_hand);
+	return NULL;
+}
+
 const char *update_base_name(const char *repository)
 {
 	const char *slash = strrchr(repository, '/');

@@ -36,6 +36,12 @@ bool update_is_ready(const struct update *u);
 bool update_is_major(const struct update *u);
 /* True for a new digest behind an image's present tag. */
 bool update_keeps_tag(const struct update *u);
+/* True if the image is that of a database, whose files the new version cannot read. */
+bool update_migrates(const struct update *u);
+/* True if such an update can be proposed, which means that the database is PostgreSQL. */
+bool update_loads_dump(const struct update *u);
+/* Say why the host cannot dump and load the data for such an update, or return NULL; borrowed. */
+const char *update_migration_obstacle(const struct update *u);
 /* Return the last part of an image's repository; borrowed. */
 const char *update_base_name(const char *repository);
 /* Return {what, from, to, class, notes}, which the caller frees. */

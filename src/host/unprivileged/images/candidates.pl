@@ -138,10 +138,12 @@ sub examine_newer {
 		push @{ $others{$shared} }, $new if $shared;
 		push @{ $majors{$major} },  $new if !$shared;
 	}
-	my $tries = 0;
+	# A dump of PostgreSQL can leave out major versions. Other programs go to the next one.
+	my $is_postgres = any {/^PG_MAJOR=/} @{ $search->{running}{Config}{Env} // [] };
+	my $tries       = 0;
 	for my $major (sort { $a <=> $b } keys %majors) {
-		@candidates = examine_series($search, @{ $majors{$major} });
-		last if @candidates || ++$tries == $TRIES_MAX;
+		unshift @candidates, examine_series($search, @{ $majors{$major} });
+		last if ++$tries == ($is_postgres ? $EARLIER_MAX : $TRIES_MAX) || @candidates && !$is_postgres;
 	}
 	push @candidates, examine_series($search, @{ $others{$_} }) for sort { $a <=> $b } keys %others;
 	return @candidates if %majors || %others;

@@ -47,7 +47,8 @@ void apply_assume_started(struct apply *a, size_t wave);
  * job's start until the job is kept or undone, also between phases.
  */
 bool apply_has_timer(const struct apply *a, size_t wave);
-/* Append to *note (reallocated) the wave's successful commands that no rollback step undoes. */
+/* Append to *note (reallocated) the wave's successful commands that no rollback step undoes, and
+ * the writes that its rollback has left in place or set aside. */
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o);
 /* Add the units that a rollback has left stopped on a host, since somebody stopped them after the
  * change. */

@@ -15,6 +15,7 @@
 #define HELD_OUTPUT_MAX 16384
 #define RESULT "result "
 #define UNCOPIED "uncopied="
+#define ROWS_ASIDE "rows-aside="
 #define LEFT "left " /* the event for a unit that the rollback leaves stopped */
 #define LEFT_KEY LEFT "%s"
 
@@ -518,11 +519,25 @@ static void add_uncopied(struct strs *out, const struct step_type *type, const s
 	}
 }
 
+/* Add the database containers whose newer rows a step's rollback has set aside. */
+static void add_rows_aside(
+	struct strs *out, const struct outcome *o, const char *host, const struct job_step *s)
+{
+	CLEANUP_FREE char *key = result_key(host, s);
+	CLEANUP(strs_finish) struct strs words = {0};
+
+	strs_split(&words, strmap_get(&o->results, key), ' ');
+	for (size_t i = 0; i < words.n; i++)
+		if (str_starts(words.v[i], ROWS_ASIDE))
+			strs_addf(out, "the rows written to the new %.200s on %s",
+				words.v[i] + strlen(ROWS_ASIDE), host);
+}
+
 void apply_note_remains(char **note, const struct apply *a, size_t wave, const struct outcome *o)
 {
 	const struct job_list *jobs = a->spec.jobs;
-	CLEANUP(strs_finish) struct strs remains = {0};
-	CLEANUP_FREE char *old = *note, *list = NULL;
+	CLEANUP(strs_finish) struct strs remains = {0}, aside = {0};
+	CLEANUP_FREE char *old = *note, *list = NULL, *rows = NULL;
 
 	for (const struct planned_job *j = jobs->v; j && j < jobs->v + jobs->n; j++)
 		for (size_t i = 0; j->wave == wave && i < j->job.step_count; i++) {
@@ -532,7 +547,10 @@ void apply_note_remains(char **note, const struct apply *a, size_t wave, const s
 				strs_addf(&remains, "%s on %s", title, j->job.host);
 			add_uncopied(&remains, type_of(a, &j->job.steps[i]), o, j->job.host,
 				&j->job.steps[i]);
+			add_rows_aside(&aside, o, j->job.host, &j->job.steps[i]);
 		}
+	rows = strs_join(&aside, ", ");
 	list = strs_join(&remains, ", ");
-	*note = xasprintf("%s%s%s", old, remains.n ? "; NOT UNDONE: " : "", list);
+	*note = xasprintf("%s%s%s%s%s", old, remains.n ? "; NOT UNDONE: " : "", list,
+		aside.n ? "; SET ASIDE: " : "", rows);
 }

@@ -141,6 +141,10 @@ static const char images[] =
 	"untagged: 1,"                                                                             \
 	"pin: 'sha256:a', answer: {database: 1, candidates: [{tag: 'latest', digest: 'sha256:b',"  \
 	"class: 'major', same_series: 1}]}}]"
+#define POSTGRES                                                                                   \
+	".images[0] += {repository: 'db', image: 'db:15', tag: '15', loads: 17, beyond: 'no',"     \
+	"answer: {database: 1, version: '15', candidates: ['18', '17', '16' | {tag: .,"            \
+	"version: ., class: 'major', verb: 'update', digest: 'sha256:b', seen: 0}]}}"
 
 static void images_are_offered(void **state)
 {
@@ -155,6 +159,15 @@ static void images_are_offered(void **state)
 			PROPOSED, "['1.3.0','1.2.4','2.0.0']"},
 		{"the image of a database", ".images[].answer.database = 1", PROPOSED,
 			"['1.3.0','1.3.0']"},
+		{"the host can load a dump", POSTGRES, "[.offers[] | [.name, .steps[0].timeout]]",
+			"[['/p',null],['/p database','1h'],['/p major',null]]"},
+		{"a dump leaves out versions", POSTGRES, "[.updates[:2][] | [.to, .why_not]]",
+			"[['17',null],['18','no']]"},
+		{"no auto rule loads a dump", POSTGRES, ".automatic[].steps[0].from",
+			"['x/worker:1.2.3']"},
+		{"a tag that names no version",
+			POSTGRES "| .images[0].answer.candidates[].tag = '15'", "[.offers[].name]",
+			"['/p','/p major']"},
 		{"a new image waits", ".images[0].answer.candidates[].seen = 863000",
 			"[" PROPOSED ", .ripe[0]]", "[[],1122200]"},
 		{"an obstacle", ".images[].obstacle = 'no'", "[.updates[].held] | unique",
