@@ -787,7 +787,7 @@ prepare_data() {
 	if [ -n "$p_data" ]; then
 		restore_data
 	elif is_converting; then
-		# Nothing runs again before convert_databases has ended, not even after a boot.
+		# The old server must take no row after the copy, not even after a boot.
 		disable_restarts
 		copy_data
 		return

@@ -139,7 +139,7 @@ check_server() {
 	if [ "${found##*"$newline"}" = failed ]; then
 		refuse postgres-unusual-start container="$1"
 	elif echo "$found" | grep -Eq '^./pg_(tblspc|wal)' || [ -z "$(mount_with "$1" "$pgdata")" ] ||
-		mounts_of "$1" | cut -f 3 | grep -Eq "^$pgdata/(base|global|pg_[a-z]+)(/|\$)"; then
+		mounts_of "$1" | cut -f 3 | grep -Eq "^$pgdata/(base|global|pg_[a-z_]+)(/|\$)"; then
 		refuse postgres-scattered container="$1"
 	elif [ -n "$found" ]; then
 		refuse postgres-replicates container="$1"
@@ -374,7 +374,9 @@ load_dump() {
 	role=$(echo 'SELECT quote_ident(current_user)' | ask old template1) || return
 	rm -f "$dir/dumped"
 	{ run_in "$tools" pg_dumpall -p "$(port_of old)" --clean --if-exists </dev/null && : >"$dir/dumped"; } |
-		without_first_role "$role" | for_version | ask new postgres >/dev/null && [ -e "$dir/dumped" ]
+		without_first_role "$role" | for_version | ask new postgres >/dev/null && [ -e "$dir/dumped" ] || return
+	# initdb has made this database, but the old cluster may be without it.
+	echo "SELECT 'DROP DATABASE postgres' WHERE 'postgres' NOT IN (SELECT datname FROM pg_database)" | ask old template1 | ask new template1
 }
 
 # describe_database old|new DATABASE: print a line for each relation, with the number and a hash of its rows. A load computes
@@ -497,12 +499,13 @@ convert_databases() {
 	hold_if_uncopied
 }
 
-# Call this before undo_data. Half a cluster is of no use, and may have filled the disk.
+# Call this before undo_data. Half a cluster is of no use, and may have filled the disk. Once the switch has begun,
+# it may have files that the old cluster has lost, and is set aside with the rest.
 undo_conversions() {
 	local path
 	[ -s "$dir/conversions" ] || return 0
 	remove_helpers "$dir"
-	[ -e "$dir/touched" ] && [ ! -e "$dir/restored" ] && [ ! -e "$dir/aside" ] || return 0
+	[ -e "$dir/touched" ] && [ ! -e "$dir/converted" ] && [ ! -e "$dir/restored" ] && [ ! -e "$dir/aside" ] || return 0
 	cut -f 8 "$dir/conversions" | while IFS= read -r path; do
 		rm -rf "$direct$path/${new_cluster:?}"
 	done

@@ -70,6 +70,12 @@ in_shop() { as_client "$1" shop <<<"$2"; } # old|new SQL
 		first_role() { echo postgres; }; refuse_quietly() { refuse "$2"; }; pgdata=/; load_cluster')" 'refused: fact postgres-differs'
 }
 
+@test "a cluster without the database postgres is loaded" {
+	start_servers
+	in_shop old 'DROP DATABASE postgres'
+	is "$(call 'load_dump 2>notices && compare_clusters && echo same')" same
+}
+
 @test "a dump that is cut, or has an error, does not count as loaded" {
 	start_servers
 	mkdir bin
@@ -120,6 +126,7 @@ in_shop() { as_client "$1" shop <<<"$2"; } # old|new SQL
 		unusual-start data_directory=/elsewhere
 		scattered found=./pg_tblspc/16400
 		scattered more=/data/pg_wal
+		scattered more=/data/pg_stat_tmp
 		replicates found=./standby.signal
 		archives archive_mode=on
 		prepared answer=prepared
