@@ -6,7 +6,7 @@
 # push SUBJECT SCRIPT: commit what the script does on max's laptop.
 push() { on_docker "cd \$laptop; $2; chown -hR max: .; as_max git add -Af; as_max git commit -qm '$1'; as_max git push -q"; }
 subject() { on_docker 'git_there log -1 --format=%s'; }
-greeting() { on docker1 docker exec plain-app-1 cat /site.conf; }
+greeting() { on_docker 'page 8101 site.conf'; }
 rows() { deck max get updates --csv; }
 take() # TITLE
 {
@@ -22,7 +22,7 @@ on_docker "for name in tracked included default plain; do publish \$name:1.0.1 1
 
 say "three commits, of which the last is broken"
 push 'Update tracked and included' 'sed -i s/1.0.0/1.0.1/ tracked/.env common/compose.yaml'
-push 'Let default manage the network' "sed -i 's/1.0.0/1.0.1/; s/none,/none, cap_add: [NET_ADMIN], volumes: [.\\/etc:\\/host:ro],/' default/compose.yaml; ln -s /etc default/etc"
+push 'Let default manage the network' "sed -i 's/1.0.0/1.0.1/; s/bridge,/bridge, cap_add: [NET_ADMIN], volumes: [.\\/etc:\\/host:ro],/' default/compose.yaml; ln -s /etc default/etc"
 push 'Update plain' 'sed -i 2s/1.0.0/2.0.0/ plain/compose.yaml; echo greeting hi >plain/site.conf'
 find_image_updates
 rows
@@ -46,7 +46,7 @@ say "its fix comes with it, and a private file stays so"
 on docker1 chmod 640 "$top"/plain/site.conf
 push 'Take the patch instead' 'sed -i 2s/2.0.0/1.0.1/ plain/compose.yaml'
 take '2 commits, up to Take the patch'
-same "$(on_docker 'version_of plain-app-1') $(greeting) $(on docker1 stat -c %a "$top"/plain/site.conf)" '1.0.1 greeting hi 640' "the project"
+same "$(on_docker 'page 8101') $(greeting) $(on docker1 stat -c %a "$top"/plain/site.conf)" '1.0.1 greeting hi 640' "the project"
 on docker1 chmod 644 "$top"/plain/site.conf
 
 say "a mounted file takes effect, and a revert takes it back"

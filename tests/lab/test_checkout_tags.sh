@@ -30,6 +30,7 @@ holds "$view" "after the verification, .env is committed in $top, and not pushed
 said=$(approve_reviewed "$id" 'docker1 as myself' 2>&1) || fail "$said"
 holds "$said" "committed tracked/.env as [0-9a-f]+ in $top" "the outcome"
 same "$(on_docker 'git_there show HEAD:tracked/.env')" 'TAG="1.0.0" # the version' "the file"
+same "$(on_docker 'page 8102')" 1.0.0 "the reverted application"
 
 update() { echo "compose: $top/$1, do: update, in: $2, stays: 1s, from: '$registry/$1:$3', to: '$registry/$1:$4@$(digest_of "$1:$4")'"; }
 
@@ -39,6 +40,7 @@ before=$(on_docker 'git_there rev-parse HEAD')
 verify="verify: [{command: [/bin/false], host: docker1}]" propose_steps "$(update left "$top"/.env 1.0.1 1.0.2)"
 approve "$id" 'docker1 as myself' >/dev/null 2>&1 || true
 same "$(proposal_state "$id") $(on_docker 'git_there rev-parse HEAD')" "rolled-back $before" "the state and the last commit"
+same "$(on_docker 'page 8109')" 1.0.1 "the application that was rolled back"
 
 say "only its own commits are pushed"
 with_permit "$(update left "$top"/.env 1.0.1 1.0.2), push: 'yes'"

@@ -7,18 +7,19 @@ projects=(plain tracked ignored default included photos left right pinned extend
 as_max() { setpriv --reuid max --regid max --init-groups env HOME=/home/max "$@"; }
 digest_of() { cat "/var/lib/docker-registry/docker/registry/v2/repositories/${1%:*}/_manifests/tags/${1#*:}/current/link"; }
 
-# project NAME LINE...: each line is a service, as "NAME: KEYS".
+# project NAME LINE...: each line is a service, as "NAME: KEYS". Each service gets the next port.
 project() {
 	local line
 	mkdir -p "$1"
 	{
 		echo services:
-		for line in "${@:2}"; do echo "  ${line%%:*}: {network_mode: none,${line#*:}}"; done
+		for line in "${@:2}"; do echo "  ${line%%:*}: {network_mode: bridge, ports: ['127.0.0.1:$((++port)):8080'],${line#*:}}"; done
 	} >"$1/compose.yaml"
 }
 
 write_projects() {
-	project plain "app: image: $registry/plain:1.0.0, volumes: [./data:/data, ./site.conf:/site.conf:ro]"
+	local port=8100
+	project plain "app: image: $registry/plain:1.0.0, volumes: [./data:/data, ./site.conf:/www/site.conf:ro]"
 	echo "  # image: $registry/plain:1.0.0" >>plain/compose.yaml
 	echo 'greeting hello' >plain/site.conf
 	project tracked "app: image: '$registry/tracked:\${TAG}'"
@@ -102,5 +103,7 @@ start_all() {
 	set_traps
 }
 
-versions() { docker ps --format '{{.Names}}' | sort | xargs -I @ docker exec @ cat /version | sort | uniq -c | xargs; }
+# page PORT [PATH]: what a client gets. The project plain has 8101.
+page() { curl -fsS -m 10 "http://127.0.0.1:$1/${2-}" 2>&1; }
+versions() { for port in {8101..8112}; do page "$port"; done | sort | uniq -c | xargs; }
 uncommitted() { git_there status --porcelain | paste -sd ,; }
