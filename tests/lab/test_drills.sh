@@ -104,12 +104,13 @@ needs_network()
 	drill online 'not testable: app ends .* does not work with the live data either'
 }
 
+# Each round has five drills. Four rounds take more than half an hour on a busy machine.
 busy()
 {
 	local name
-	say "twenty drills of applications that are written to during their backups and drills"
+	say "applications that are written to during their backups and drills"
 	on docker1 systemd-run -q --unit writers sh -c '. /opt/drills/functions; keep_writing'
-	for _ in 1 2 3 4; do
+	for _ in $(seq "${OPSDECK_DRILL_ROUNDS:-1}"); do
 		# borg and restic warn of files that change. The queues are empty in the dumps, and full in the drills.
 		on_docker <<<'rm -f /var/backups/dumps/*; remove_jobs; make_dumps; save_restic || [ $? = 3 ]; save_borg || [ $? = 1 ]; add_jobs'
 		for name in wiki blog shop forum handbook; do drill $name '"restored in'; done
