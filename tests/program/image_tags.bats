@@ -91,7 +91,7 @@ edits()
 		p_from=$1 p_to=${2//,/@d,}@d object=/p sh -c '. "$0/image_updates.sh"
 			containers() { printf "s c running %s id\n" a:1 a:1 a:2 a:3; }; facts() { sed "s/^/$1 /"; }; pick() { cat; }
 			warn_unconfirmed() { :; }; old() { :; }; updated_services() { :; }; replaced_services() { :; }; names() { :; }; losses() { :; }
-			may_lose_files() { :; }; show_losses() { :; }; show_data() { :; }; show_commits() { :; }; show_rollback() { :; }
+			may_lose_files() { :; }; show_losses() { :; }; show_data() { :; }; show_commits() { :; }; show_rollback() { :; }; each_conversion() { :; }
 			show_update' "$src/steps" 2>&1 | grep -Ev '^(add|remove) '
 	}
 	is "$(revert a:1 a:4)" 'revert update /p from=a:4 to=a:1@'

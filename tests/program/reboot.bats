@@ -166,7 +166,7 @@ reboot_after()
 @test "an upgrade that removes sudo can lock people out" {
 	said=$(
 		with_step package <<-'END'
-			for name in list_fact show_extent show_revert show_side_effects not_kept not_offered; do eval "$name() { true; }"; done
+			for name in list_fact show_extent show_revert show_side_effects not_kept not_offered not_cached; do eval "$name() { true; }"; done
 			old() { echo "$state"; }
 			names_access() { [ "$1" = sudo ]; }
 			show_access() { echo "access $state"; }
