@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154
+#!/bin/sh
 # For backup.sh: moves between a store and the current directory, where these are on different file systems. That is so
 # where other accounts can write to the top of the path's, since a store would not be safe there.
 #

@@ -67,7 +67,7 @@ for file in $({
 	steps/package_*) check_part "$file" "export$runner"' names="$1" kept="$1" archives="$1" no_archives="$1" history_days="$1" p_update="$1"' ;;
 	steps/services.sh) check_part "$file" "export$runner"' p_offer="$1" p_update="$1"' ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
-	steps/gains.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;
+	steps/gains.sh | steps/cross_move.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;
 	steps/*) check_part "$file" "export$runner; $(context_of "$file")" ;;
 	checks/*/detect.sh) check_part "$file" 'export command_script="$1" dump_name="$1" other_name="$1" line_break="$1"' ;;
 	src/host/runner/settings.sh) tests/tools/runner-source | shellcheck -x -s sh - || { echo "in what tests/tools/runner-source prints"; status=1; } ;;
