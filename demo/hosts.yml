@@ -885,6 +885,7 @@ scenes:
       "digest": "sha256:5d1c7be0a3f94c2688e1b07f4a9d63c5e2087b1fd94a6c30b8e5f7129ac4d06e"}]}}
 
       {"name": "paperless", "directory": "/srv/paperless", "image": "postgres:15", "repository": "postgres", "tag": "15", "in": ["compose.yml"],
+      "loads": "0", "beyond": "fact postgres-replicates container=\"postgres\"",
       "answer": {"version": "15", "database": "1", "candidates": [{"tag": "17", "version": "17", "seen": "1794900000", "verb": "update", "class": "major",
       "digest": "sha256:ba2e779006c7b4376373ec88a5501d369d53cf47ed11c604428c63057b2a2117"}]}}
 
