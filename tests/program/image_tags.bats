@@ -135,7 +135,8 @@ edits()
 }
 
 @test "an included file sees the variables beside it" {
-	mkdir shop/db
+	mkdir shop/db shop/bare
+	echo 'image: b:1' >shop/bare/bare.yml
 	echo 'image: a:${T}' >shop/db/db.yml
 	echo T=1 >shop/db/.env
 	is "$(edits 'include: [db/db.yml]' '' a:1 a:2)" 'db/.env T=2'

@@ -22,7 +22,7 @@ sub dump_header {
 	my $top = substr $start, 0, 400;
 	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;
 	return undef if $top !~ /^-- (?:MySQL|MariaDB) dump/m;
-	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (\S+)/m)[0] };
+	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (\S+)/m)[0] // undef };
 }
 
 # Return the databases among the live ones that a dump is for.

@@ -13,7 +13,7 @@ sub with_real_paths {
 	my ($directory, $env_files, @files) = @_;
 	my @real = real_paths(@files);
 	return { directory => $directory, files => \@real, env_files => [ real_paths($env_files ? split /,/, $env_files : "$directory/.env") ],
-		env_beside => { map { ($_ => (real_paths(s{[^/]*\z}{.env}r))[0]) } grep { index($_, "$directory/") || m{^\Q$directory\E/.*/} } @real } };
+		env_beside => { map { ($_ => [ real_paths(s{[^/]*\z}{.env}r) ]->[0]) } grep { index($_, "$directory/") || m{^\Q$directory\E/.*/} } @real } };
 }
 
 # Return the other projects, with the files that they were started with, and those that these name. Any account may have
