@@ -47,18 +47,17 @@ commands:
     timeout: 60s
     read: fields
 facts: |
-  # True if opsdeck has made the commits that are not pushed, as far as the log shows them.
-  def has_only_updates: ((.ahead | num) // 0) as $ahead
-    | [.["commit\(range(1; [$ahead, 20] | min + 1))"] // "" | words[2]] | unique == ["opsdeck:"];
+  # True if opsdeck has made the commits that are not pushed.
+  def has_only_updates: (.ahead | num) > 0 and .by_opsdeck == .ahead;
   # The check compose-commits proposes the new commits of these checkouts, so to be behind is no problem.
-  [$params.opsdeck_checkouts[]? | select((.head or (.is_examined | not)) and (.obstacle // .error) == null).name] as $proposed
+  [$params.opsdeck_checkouts[]? | select((.head or (.is_examined | not)) and (.obstacle // .error // .conflicts // .dropped // .history | not)).name] as $proposed
   | def is_behind: .behind > 0 or (.latest != null and .latest != .head and .latest != .tracked);
   {repos: [.["compare", "compare-owned"].each[]? | select(.value != null)
      | {name, wanted: .item.branch, dirty: .item.dirty, upstream: "\(.item.remote)/\(.item.branch)"}
        + (.value | {branch, head, tracked, latest, error, ahead: (.ahead | num), behind: (.behind | num),
            changes: (.changes | num), shared: (.changes == "shared")}
           + if has_only_updates then {only_updates: true} else {} end)
-     | if (.name | one_of($proposed)) and .ahead == 0 and .latest != "none" and is_behind then .is_proposed = true else . end]} as $facts
+     | if (.name | one_of($proposed)) and (.ahead == 0 or .only_updates) and .latest != "none" and is_behind then .is_proposed = true else . end]} as $facts
   | ($previous.repos | list | by_name(.head)) as $heads
   # A commit has the time at which it was made. If it came later, as by a pull, that is an event of its own.
   | [.["compare", "compare-owned"].each[]? | select(.value.head) | .name as $name | .value

@@ -182,6 +182,7 @@ print_commits() {
 	if may_use_git && [ -n "$head" ] && [ -n "$tracked" ]; then
 		counts=$(plain_git rev-list --count --left-right "$head...$tracked") || die 'cannot read the history'
 		printf '%s\n' "ahead: ${counts%%[!0-9]*}" "behind: ${counts##*[!0-9]}"
+		echo "by_opsdeck: $(plain_git rev-list --count --basic-regexp --author='^opsdeck <' "$tracked..$head")"
 	fi
 }
 

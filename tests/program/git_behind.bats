@@ -68,6 +68,13 @@ setup()
 	up_to_date
 }
 
+@test "the commits that opsdeck has made, and that are not pushed, are counted" {
+	fresh commits
+	for author in opsdeck Max 'opsdeck fan' opsdeck; do git -C app commit -q --allow-empty -m m --author "$author <a@example.net>"; done
+	compare
+	has "$said" $'ahead: 4\nbehind: 0\nby_opsdeck: 2\n'
+}
+
 @test "no program runs that the configuration of a checkout names" {
 	for key in core.fsmonitor filter.evil.clean core.sshCommand remote.origin.uploadpack; do
 		fresh "$key"
