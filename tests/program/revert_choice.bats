@@ -80,6 +80,7 @@ review_revert()
 
 @test "the images that a revert takes back are skipped" {
 	digest=sha256:0123456789ab$(printf '0%.0s' {1..52})
+	echo "do_show() { echo \"revert update \$object from=x\${#p_from}:2 to=x:1@$digest\"; }" >>"$tmp/data/steps/compose.sh"
 	mkdir checks/image-updates
 	sed 's/^applies:.*/applies: everywhere/; s/argv: .*/argv: [\/bin\/true]/; /sudo: true/d' "$src/checks/image-updates/check.yml" >checks/image-updates/check.yml
 	commit_and_accept
@@ -89,6 +90,16 @@ review_revert()
 	has "$view" "The new versions are skipped"
 	approve_reviewed "$id" a
 	is "$(git show HEAD:fleet.yml | grep -o 'image_skip: [^]]*' | tr -d "\"'")" 'image_skip: [web:1.1, lab:5000/proxy:latest@0123456789ab, db:16@0123456789ab'
+
+	step="to undo that revert leaves the skips alone, also a later one"
+	reverted=$id
+	approve "$(propose "{compose: /srv/other, do: update, host: a, reason: r, from: 'dash:1', to: 'dash:2@$digest'}")" a
+	review_revert "$("$opsdeck" proposal list --all | grep -o '^P-[0-9]*' | sort -V | tail -n 1)"
+	approve_reviewed "$id" a
+	review_revert "$reverted"
+	lacks "$view" fleet.yml
+	approve_reviewed "$id" a
+	has "$(git show HEAD:fleet.yml)" dash:2
 }
 
 @test "a host can offer to remove kernels, but nothing else" {

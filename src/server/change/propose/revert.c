@@ -405,6 +405,12 @@ static int add_references(struct revert *u, struct err *e)
 		if (str_starts(v[i].path, "changes/") || revert_services(u, v[i].path) ||
 			is_updated_automatically(u, v[i].path))
 			continue;
+		/* This undoes a revert. Its skips can stay, and later ones must. */
+		if (doc_len(u->skipped) && skip_versions_is_all_of(&v[i])) {
+			doc_free(u->skipped);
+			u->skipped = doc_new_map();
+			continue;
+		}
 		if ((rc = add_old_reference(u, &v[i], e)))
 			break;
 		rc = v[i].old_left_out || doc_len(u->steps) > PROPOSAL_STEPS_MAX

@@ -7,9 +7,11 @@
 #include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "base/codec/yaml.h"
 #include "base/mem.h"
 #include "config/estate.h"
 #include "config/load.h"
+#include "io/git/repo.h"
 #include "server/change/propose/propose.h"
 
 /* For each type of step that updates, the check that proposes it and that check's param. */
@@ -59,6 +61,38 @@ static bool writes_fleet(const struct doc *steps)
 		if (str_eq(doc_get_str(doc_at(steps, i), "reference", nullptr), "fleet.yml"))
 			return true;
 	return false;
+}
+
+static bool is_skip_list(const char *key)
+{
+	for (size_t i = 0; i < sizeof skip_lists / sizeof *skip_lists; i++)
+		if (str_eq(key, skip_lists[i].param))
+			return true;
+	return false;
+}
+
+/* True if all that `b` has, other than lists of skipped versions, is the same in `a`. */
+/* NOLINTNEXTLINE(misc-no-recursion): yaml_read bounds the depth */
+static bool has_all_but_skips(const struct doc *a, const struct doc *b)
+{
+	if (doc_type(b) != DOC_MAP)
+		return doc_equal(a, b);
+	for (size_t i = 0; i < doc_len(b); i++)
+		if (!is_skip_list(doc_key(b, i)) &&
+			!has_all_but_skips(doc_get(a, doc_key(b, i)), doc_value(b, i)))
+			return false;
+	return true;
+}
+
+bool skip_versions_is_all_of(const struct repo_delta *d)
+{
+	CLEANUP(doc_freep) struct doc *old = nullptr, *new = nullptr;
+	struct err ignored;
+
+	return str_eq(d->path, "fleet.yml") && d->old && d->new &&
+	       !yaml_read(&old, d->old, d->old_len, d->path, &ignored) &&
+	       !yaml_read(&new, d->new, d->new_len, d->path, &ignored) &&
+	       has_all_but_skips(old, new) && has_all_but_skips(new, old);
 }
 
 int skip_versions(struct doc *steps, struct strs *notes, struct server_core *core,

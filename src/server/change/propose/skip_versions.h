@@ -9,4 +9,9 @@
 int skip_versions(struct doc *steps, struct strs *notes, struct server_core *core,
 	const struct doc *versions, struct err *e) WARN_UNUSED;
 
+struct repo_delta;
+
+/* True if the file is fleet.yml, and only its skipped versions have changed. */
+bool skip_versions_is_all_of(const struct repo_delta *d);
+
 #endif
