@@ -78,6 +78,21 @@ states() { for id; do proposal_state "P-$id" 2>/dev/null | grep . || echo none; 
 	is "$(states 2 3)" "committed proposed"
 }
 
+@test "a commit that was deployed and taken back comes again only on request" {
+	echo 'do_state() { :; }; do_show() { :; }; do_apply() { :; }' >"$tmp/data/steps/checkout.sh"
+	sed -i "s/^items: .*/items: '[.offers[] | {name, class, hidden: {offer: .title}} + ok(\"new\")]'/" checks/offers/check.yml
+	echo 'columns: [{name: class, help: its class}]' >>checks/offers/check.yml
+	commit_and_accept
+	pull=$(offer x 1 commit "{checkout: /srv/x, do: pull, from: a$(printf %039d 1), to: a$(printf %039d 2)}")
+	report "$pull"
+	approve P-1 a
+	report
+	report "$pull"
+	is "$(states 1 2)" "committed none"
+	has "$("$opsdeck" get updates --csv)" 'taken back'
+	is "$(propose '{retry: P-1}')" P-2
+}
+
 @test "nothing is proposed beside a running update, or again after its failure" {
 	mkfifo "$tmp/result"
 	report "$(offer x 1)"

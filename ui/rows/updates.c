@@ -43,11 +43,16 @@ static bool is_left_out(const struct row *r, const struct snap_proposal *p)
 	return p && r->ref.item && strs_has(&p->left_out, r->ref.item->name);
 }
 
-/* The server does not offer a failed update again, so say how to. Caller frees. */
-static char *describe_proposal(const struct snap_proposal *p)
+/* The server does not offer a failed update or a reverted commit again, so say how to. Caller
+ * frees. */
+static char *describe_proposal(const struct snap_proposal *p, const struct row *r)
 {
 	CLEANUP_FREE char *brief = rows_proposal_brief(p);
 
+	if (p->state == PROPOSAL_COMMITTED && r->ref.finding->at_ms > p->moved_ms &&
+		value_has_word(value_of(r, "class"), "commit"))
+		return xasprintf(
+			"deployed before · if it was taken back, {retry: %s} repeats it", p->id);
 	if (p->state != PROPOSAL_ROLLED_BACK)
 		return TAKE(brief);
 	return xasprintf("%s · once that is fixed, propose {retry: %s}", brief, p->id);
@@ -63,7 +68,7 @@ void rows_describe_update(struct row *r, const struct rows_input *in)
 		str_set(&r->remark, "left out");
 	} else if (p) {
 		free(r->remark);
-		r->remark = describe_proposal(p);
+		r->remark = describe_proposal(p, r);
 		r->subject.proposal = xstrdup(p->id);
 	}
 	/* The table has no room for the link, and may cut the remark. */

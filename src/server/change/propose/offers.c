@@ -129,6 +129,8 @@ static struct doc *new_record(const struct doc *offer)
 	json_write(&text, doc_get(offer, "steps"));
 	sha256_hex(hash, buf_str(&text), text.len);
 	doc_set_str(record, "content", hash);
+	if (doc_get(doc_at(doc_get(offer, "steps"), 0), TYPE_CHECKOUT))
+		doc_set_bool(record, "once", true);
 	return record;
 }
 
@@ -229,9 +231,10 @@ static bool still_stands(const struct offers *o, const struct proposal_row *row,
 	if (p->state == PROPOSAL_EXPIRED || change_was_limited(row) ||
 		(p->state == PROPOSAL_COMMITTED && doc_get(record, "without")))
 		return false;
-	/* A rejection or a failure is remembered even if the offer is missing for a while. */
+	/* A rejection or a failure is remembered even if the offer is missing for a while. So is a
+	 * deployed commit, which comes again only if somebody has taken it back. */
 	if (!offer)
-		return p->state != PROPOSAL_COMMITTED;
+		return p->state != PROPOSAL_COMMITTED || doc_get(record, "once");
 	return doc_equal(doc_get(record, "versions"), doc_get(now, "versions"));
 }
 

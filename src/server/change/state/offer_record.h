@@ -2,8 +2,9 @@
  * The link between an offer of a check and its proposal (server/change/propose/offers.h).
  *
  * For each finding, the store maps the names of its offers to records {id, versions, content,
- * without?}: the last proposal, hashes of the versions and of the title and steps that were
- * offered, and the packages that an operator has left out of it (propose/leave_out.h).
+ * without?, once?}: the last proposal, hashes of the versions and of the title and steps that were
+ * offered, the packages that an operator has left out of it (propose/leave_out.h), and whether
+ * the record outlasts the proposal's success.
  */
 #ifndef OPSDECK_SERVER_CHANGE_STATE_OFFER_RECORD_H
 #define OPSDECK_SERVER_CHANGE_STATE_OFFER_RECORD_H
