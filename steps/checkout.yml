@@ -21,7 +21,7 @@ facts:
     dropped-commit: without commit {commit}, which the remote keeps
     service-added: '{project} gets the service {service}'
     service-changed: '{project}: the service {service} changes'
-    whole-diff: in a clone, `git diff {from} {to}` hides nothing
+    whole-diff: in the checkout, `git diff {from} {to}` hides nothing
     mounted-file-changes: a file that {container} has mounted changes
   warn:
     service-removed: '{project} loses the service {service}'
@@ -45,7 +45,7 @@ facts:
     git-failed: '{why:fact}'
     not-ready: '{why:fact}: finish that first'
     foreign-commit: 'the branch of its remote does not have these commits: wait for the next offer'
-    branch-moved: 'the checkout has other commits by now: wait for the next offer'
+    branch-moved: 'the checkout has other commits by now: wait for the next offer, or for a revert, first revert the later changes'
     earlier-commits-missing: 'the checkout is not at the commit under `from`: approve the commits before these first, or push a fix for them'
     wrong-direction: use pull for later commits, and reset for earlier ones
     submodule-changes: 'the submodule {path} changes: pull these commits yourself'
