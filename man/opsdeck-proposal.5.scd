@@ -748,8 +748,8 @@ A tag is not changed if its file says "Ansible managed" or the like, if its vers
 used for more than images, or if another running project has it from the same line. An *env_file* may pass the variable on: containers
 that keep its old value do not count as drift.
 
-After the verification, the edited files that git tracks are committed, unless they have other changes, or the checkout is on no branch, in a
-merge or a rebase, or can take new commits of its remote. With *push*, the commit is pushed if all that are not pushed yet are opsdeck's. A commit
+After the verification, the edited files that git tracks are committed, unless they have other changes, or the checkout is on no branch, or in a
+merge or a rebase. With *push*, the commit is pushed if all that are not pushed yet are opsdeck's. A commit
 or a push that fails is reported, and leaves the update in place. The commits are not signed.
 
 After a copy of the data, it replaces the running containers of these images, and those that share their

@@ -236,7 +236,6 @@ facts:
     not-gone-back: '{source:fact} has not gone back, since it was not copied'
   part:
     git-changed: the file has other changes
-    git-behind: '{checkout} is behind its remote'
     git-unreadable: 'git cannot read {checkout} as its owner'
     git-other-commits: the branch has other commits that are not pushed
     git-no-upstream: the branch follows none of a remote

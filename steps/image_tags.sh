@@ -89,8 +89,9 @@ need_edits() {
 
 edits_state() {
 	need_edits
+	# A checkout that is behind gets no offer, but a revert cannot wait. Its edit would be in the way of the remote's commits.
 	# shellcheck disable=SC2046 # a list of words
-	git_status $(edited_files) | sed 's/^/git /'
+	git_status $(edited_files) | sed 's/^behind /commit /; s/^/git /'
 }
 
 show_commits() {
@@ -101,7 +102,6 @@ show_commits() {
 		busy) fact stays-uncommitted file="$name" why="$(fact git-busy checkout="$top")" ;;
 		detached) fact stays-uncommitted file="$name" why="$(fact git-detached checkout="$top")" ;;
 		changed) fact stays-uncommitted file="$name" why="$(fact git-changed)" ;;
-		behind) fact stays-uncommitted file="$name" why="$(fact git-behind checkout="$top")" ;;
 		distrusted) may_use_checkout "$top" || fact stays-uncommitted file="$name" why="$distrust" ;;
 		unreadable) fact stays-uncommitted file="$name" why="$(fact git-unreadable checkout="$top")" ;;
 		esac

@@ -84,6 +84,11 @@ edits()
 	is "$(subject "h:5000/a@$old,b:1@$old,c:3" "h:5000/a@$new,b:2@$new,c:3@$new")" 'shop: a latest@100000000000 to latest@200000000000, b 1 to 2'
 }
 
+@test "an edit is committed even if the checkout is behind its remote" {
+	is "$(sh -c '. "$0/image_tags.sh"; need_edits() { :; }; edited_files() { :; }
+		git_status() { printf "%s .env /p\n" behind changed; }; edits_state' "$src/steps" | paste -sd ,)" 'git commit .env /p,git changed .env /p'
+}
+
 @test "no revert is promised that would move another service" {
 	# revert FROM TO: the services run a:1, a:1, a:2 and a:3.
 	revert()
