@@ -840,7 +840,10 @@ settle_after_boot() {
 
 # Print the packages that have their old version. The services of the others would start with the new one.
 rolled_back() {
-	present | grep -vxF "$(differences 2 | cut -d ' ' -f 1)" || true
+	local name from
+	old simulation | while read -r name from _; do
+		[ "$from" = - ] || [ "$(installed "$name")" != "$from" ] || echo "$name"
+	done
 }
 
 do_settle() {

@@ -177,6 +177,17 @@ reboot_after()
 	is "$(grep ^access <<<"$said")" "access sudo 1 -"
 }
 
+@test "only a package with its old version counts as rolled back" {
+	said=$(
+		with_step package <<-'END'
+			old() { printf '%s\n' 'back 1 2' 'stuck 1 2' 'added - 2'; }
+			installed() { case $1 in back) echo 1 ;; stuck) echo 2 ;; *) echo - ;; esac; }
+			rolled_back
+		END
+	)
+	is "$said" back
+}
+
 @test "a disk that needs a passphrase is recognized, by the step and the check alike" {
 	function_of() { sed -n "s|/etc/|$tmp/|g; s|/sys/module/zfs|$tmp|; s|/sys/block|$tmp|; s|/dev/mapper|$tmp|; /^boot_passphrase/,/^}/p" "$src/$1"; }
 	without_wording() { function_of "$1" | sed -E 's/^(\s*)(echo "|fact ).*/\1report/'; }
