@@ -102,6 +102,17 @@ review_revert()
 	has "$(git show HEAD:fleet.yml)" dash:2
 }
 
+@test "a skip that an update has lifted comes back with its revert" {
+	publish a app
+	approve "$(propose '{param: updates_skip, add: app=2, host: a}')" repo
+	id=$(propose '{title: t, reason: r, steps: [{param: updates_skip, value: [], host: a}, {package: all, do: upgrade, host: a}]}')
+	approve "$id" a
+	lacks "$(git show HEAD:fleet.yml)" app=2
+	review_revert "$id"
+	approve_reviewed "$id" a
+	has "$(git show HEAD:fleet.yml)" app=2
+}
+
 @test "a host can offer to remove kernels, but nothing else" {
 	printf '%s\n' 'Running 6.1.0-3-amd64' 'Booted 6.1.0-2-amd64' '0 upgraded, 0 newly installed' 'Unneeded linux-image-6.1.0-1-amd64 1' |
 		tee "$tmp/a/apt" | sed 's/1-amd64 1/1-amd64,openssh-server 1/' >"$tmp/b/apt"

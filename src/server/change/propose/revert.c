@@ -32,6 +32,7 @@
 
 #define HISTORY 1000 /* number of commits to search for the change to revert */
 #define NOTES_MAX 30 /* maximum number of remarks in a revert's reason */
+#define REASON_START "Restore what commit " /* in the reason of each revert */
 
 /* ---- the steps of the revert ---- */
 
@@ -390,6 +391,11 @@ static int add_old_reference(struct revert *u, const struct repo_delta *d, struc
 	return 0;
 }
 
+static bool is_revert(const struct proposal *p)
+{
+	return p->reason && strstr(p->reason, REASON_START);
+}
+
 static int add_references(struct revert *u, struct err *e)
 {
 	struct repo_commit *two;
@@ -405,8 +411,8 @@ static int add_references(struct revert *u, struct err *e)
 		if (str_starts(v[i].path, "changes/") || revert_services(u, v[i].path) ||
 			is_updated_automatically(u, v[i].path))
 			continue;
-		/* This undoes a revert. Its skips can stay, and later ones must. */
-		if (doc_len(u->skipped) && skip_versions_is_all_of(&v[i])) {
+		/* If a revert is undone, its skips can stay, and later ones must. */
+		if (is_revert(&u->c.p) && doc_len(u->skipped) && skip_versions_is_all_of(&v[i])) {
 			doc_free(u->skipped);
 			u->skipped = doc_new_map();
 			continue;
@@ -482,7 +488,7 @@ static void add_prose(struct doc *full, const struct revert *u)
 			  *text = NULL;
 	CLEANUP(buf_finish) struct buf why = {0};
 
-	buf_addf(&why, "Restore what commit %.7s changed.", commit->id);
+	buf_addf(&why, REASON_START "%.7s changed.", commit->id);
 	for (size_t i = 0; i < u->notes.n && i < NOTES_MAX; i++)
 		buf_addf(&why, "\n%s", u->notes.v[i]);
 	if (u->notes.n > NOTES_MAX)
