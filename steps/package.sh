@@ -847,7 +847,8 @@ rolled_back() {
 }
 
 do_settle() {
-	local unit how status=0
+	local unit how wrong status=0
+	wrong=$(differences 2)
 	touch "$dir/restarted"
 	if ! booted_since_save; then
 		# shellcheck disable=SC2046 # a list of words
@@ -865,10 +866,12 @@ do_settle() {
 			how=reload-or-restart
 		fi
 		systemctl reset-failed -- "$unit" 2>/dev/null || true
-		if control_alone $how "$unit"; then
+		if ! control_alone $how "$unit"; then
+			status=1
+		elif [ -z "$wrong" ]; then
 			fact runs-old-version unit="$unit"
 		else
-			status=1
+			fact service-restarted unit="$unit"
 		fi
 	done
 	return $status

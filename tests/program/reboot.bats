@@ -188,6 +188,23 @@ reboot_after()
 	is "$said" back
 }
 
+@test "after a failed rollback, no service is said to run the old version" {
+	echo app.service >"$tmp/restarted"
+	settle() # INSTALLED_VERSION
+	{
+		with_step package <<-END
+			dir=$tmp
+			old() { echo 'app 1 2'; }
+			installed() { echo $1; }
+			for name in systemctl control_alone stopped_services; do eval "\$name() { :; }"; done
+			for name in booted_since_save stays_stopped grep; do eval "\$name() { false; }"; done
+			do_settle
+		END
+	}
+	is "$(settle 1)" 'runs-old-version unit=app.service'
+	is "$(settle 2)" 'service-restarted unit=app.service'
+}
+
 @test "a disk that needs a passphrase is recognized, by the step and the check alike" {
 	function_of() { sed -n "s|/etc/|$tmp/|g; s|/sys/module/zfs|$tmp|; s|/sys/block|$tmp|; s|/dev/mapper|$tmp|; /^boot_passphrase/,/^}/p" "$src/$1"; }
 	without_wording() { function_of "$1" | sed -E 's/^(\s*)(echo "|fact ).*/\1report/'; }
