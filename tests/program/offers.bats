@@ -90,6 +90,9 @@ states() { for id; do proposal_state "P-$id" 2>/dev/null | grep . || echo none; 
 	report "$pull"
 	is "$(states 1 2)" "committed none"
 	has "$("$opsdeck" get updates --csv)" 'taken back'
+	step="an earlier commit is taken back too, so that the offer has another title"
+	report "${pull/x-to-1/two-commits}"
+	has "$("$opsdeck" get updates --csv)" 'taken back'
 	is "$(propose '{retry: P-1}')" P-2
 }
 

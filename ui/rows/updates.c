@@ -43,14 +43,18 @@ static bool is_left_out(const struct row *r, const struct snap_proposal *p)
 	return p && r->ref.item && strs_has(&p->left_out, r->ref.item->name);
 }
 
+static bool is_commit(const struct row *r)
+{
+	return value_has_word(value_of(r, "class"), "commit");
+}
+
 /* The server does not offer a failed update or a reverted commit again, so say how to. Caller
  * frees. */
 static char *describe_proposal(const struct snap_proposal *p, const struct row *r)
 {
 	CLEANUP_FREE char *brief = rows_proposal_brief(p);
 
-	if (p->state == PROPOSAL_COMMITTED && r->ref.finding->at_ms > p->moved_ms &&
-		value_has_word(value_of(r, "class"), "commit"))
+	if (p->state == PROPOSAL_COMMITTED && r->ref.finding->at_ms > p->moved_ms && is_commit(r))
 		return xasprintf(
 			"deployed before · if it was taken back, {retry: %s} repeats it", p->id);
 	if (p->state != PROPOSAL_ROLLED_BACK)
@@ -70,9 +74,14 @@ void rows_describe_update(struct row *r, const struct rows_input *in)
 		free(r->remark);
 		r->remark = describe_proposal(p, r);
 		r->subject.proposal = xstrdup(p->id);
+	} else if (is_commit(r)) {
+		/* The commits of several proposals, once taken back, are one offer with a new
+		 * title. */
+		str_set(&r->remark,
+			"no proposal · if it was taken back, {retry: ID} repeats each old one");
 	}
 	/* The table has no room for the link, and may cut the remark. */
-	if (p || notes.len) {
+	if (p || notes.len || is_commit(r)) {
 		free(r->status);
 		r->status = xasprintf("%s%s%.*s", r->remark, notes.len ? " · " : "", (int)notes.len,
 			notes.len ? notes.text : "");
