@@ -45,7 +45,7 @@ facts:
     git-failed: '{why:fact}'
     not-ready: '{why:fact}: finish that first'
     foreign-commit: 'the branch of its remote does not have these commits: wait for the next offer'
-    branch-moved: 'the checkout has other commits by now: wait for the next offer, or for a revert, first revert the later changes'
+    branch-moved: 'the checkout has other commits by now: wait for the next offer. To go back, first revert the later pulls; after a commit of new tags, push a `git revert` instead'
     earlier-commits-missing: 'the checkout is not at the commit under `from`: approve the commits before these first, or push a fix for them'
     wrong-direction: use pull for later commits, and reset for earlier ones
     submodule-changes: 'the submodule {path} changes: pull these commits yourself'
