@@ -605,7 +605,7 @@ do_show() {
 	fi
 	lost=$(old_versions | not_kept | not_offered)
 	# shellcheck disable=SC2046 # a list of words
-	list_fact needs-archive versions $(old_versions | not_kept | grep -sxFf "$kept/missed" | grep -vxF "$lost")
+	list_fact needs-archive versions $(old_versions | not_kept | grep -xFf "$kept/missed" 2>/dev/null | grep -vxF "$lost")
 	lost=$(echo "$lost" | not_cached)
 	# shellcheck disable=SC2086 # a list of words
 	list_fact old-versions-lost versions $lost
