@@ -85,7 +85,7 @@ static void on_child(void *arg, struct child_result *c)
 static void shell_argv(struct strs *argv, struct buf *input, const char *account,
 	const struct transport_spec *spec)
 {
-	bool piped = !spec->input_len;
+	bool piped = !spec->input_len && !spec->in_socket;
 
 	if (piped) /* the braces keep a truncated script from running */
 		buf_addf(input, "{\n%s\n}", spec->script);
@@ -121,6 +121,8 @@ static struct transport_run *local_start(
 	const struct child_spec child = {.argv = (const char *const *)argv.v,
 		.input = input.data,
 		.input_len = input.len,
+		.in_fd = spec->in_socket,
+		.out_fd = spec->out_socket,
 		.out_max = spec->out_max,
 		.err_max = spec->err_max,
 		.flood_max = 2 * (spec->out_max + spec->err_max),

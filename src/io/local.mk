@@ -23,6 +23,7 @@ libcore_a_SOURCES += \
 	src/io/ssh/run.c src/io/ssh/run.h \
 	src/io/ssh/session.c src/io/ssh/session.h \
 	src/io/ssh/ssh.c src/io/ssh/ssh.h \
+	src/io/ssh/stream.c src/io/ssh/stream.h \
 	src/io/ssh/common/agent.c src/io/ssh/common/agent.h \
 	src/io/ssh/common/bytes.c src/io/ssh/common/bytes.h \
 	src/io/ssh/common/keys.c src/io/ssh/common/keys.h \

@@ -33,6 +33,9 @@ struct transport_spec {
 	const char *script; /* POSIX shell text for /bin/sh -c on the host; copied */
 	const void *input;  /* the script's stdin; copied; NULL = /dev/null */
 	size_t input_len;
+	/* At most one of these is set, to a blocking socket that takes the place of `input`, or
+	 * gets the stdout without any limit. The transport uses a duplicate of it. */
+	const int *in_socket, *out_socket;
 	/* Bytes to keep of stdout and stderr. Output over 2 * (out_max + err_max) aborts. */
 	size_t out_max, err_max;
 	int64_t deadline_ms; /* timeout for connecting and running the script */

@@ -359,9 +359,14 @@ static int start_piped(struct child *c, const struct child_spec *spec, struct er
 	int theirs[END_COUNT] = {-1, -1, -1}, rc = 0;
 
 	for (int i = 0; i < END_COUNT; i++) {
+		const int *given = i == END_IN ? spec->in_fd : i == END_OUT ? spec->out_fd : NULL;
 		int pair[2];
 
-		if (i == END_ERR && spec->terminal)
+		if (given && (theirs[i] = fcntl(*given, F_DUPFD_CLOEXEC, END_COUNT)) < 0) {
+			rc = err_sys(e, errno, "cannot run %s", spec->argv[0]);
+			break;
+		}
+		if (given || (i == END_ERR && spec->terminal))
 			continue;
 		rc = open_pipe(pair, e);
 		if (rc)
@@ -405,7 +410,8 @@ int child_start(struct child **out, struct loop *l, const struct child_spec *spe
 		return -1;
 	}
 	c->exit_io = loop_io_add(l, c->pidfd, POLLIN, on_exited, c);
-	c->io[END_OUT] = loop_io_add(l, c->fd[END_OUT], POLLIN, on_readable, c);
+	if (!spec->out_fd)
+		c->io[END_OUT] = loop_io_add(l, c->fd[END_OUT], POLLIN, on_readable, c);
 	if (!spec->terminal)
 		c->io[END_ERR] = loop_io_add(l, c->fd[END_ERR], POLLIN, on_readable, c);
 	if (spec->input_len) {

@@ -22,9 +22,10 @@ struct child_spec {
 	const char *dir;	/* the child's working directory; NULL to inherit ours */
 	const void *input;	/* data for stdin; copied */
 	size_t input_len;
-	size_t out_max, err_max; /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
-	size_t flood_max;	 /* bytes of output after which the child is killed; 0 = no limit */
-	int64_t deadline_ms;	 /* timeout before SIGTERM (SIGKILL follows in 2 s); 0 = none */
+	const int *in_fd, *out_fd; /* if set, the child gets this as its stdin or stdout */
+	size_t out_max, err_max;   /* bytes to keep of stdout and stderr; 0 = BUF_MAX_DEFAULT */
+	size_t flood_max;    /* bytes of output after which the child is killed; 0 = no limit */
+	int64_t deadline_ms; /* timeout before SIGTERM (SIGKILL follows in 2 s); 0 = none */
 	bool terminal; /* true to share our process group and stderr, so the child can prompt */
 	/*
 	 * Tie the child to us: it gets SIGTERM if we die, has no terminal, and its process group is

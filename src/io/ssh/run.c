@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/event/loop.h"
+#include "io/ssh/stream.h"
 
 void run_append(struct transport_run **list, struct transport_run *r)
 {
@@ -24,6 +25,7 @@ void run_take_out(struct transport_run **list, struct transport_run *r)
 void run_free(struct transport_run *r)
 {
 	loop_timer_del(r->deadline);
+	stream_close(r);
 	buf_finish(&r->command);
 	buf_finish(&r->input);
 	buf_finish(&r->result.out);

@@ -24,7 +24,6 @@
 #define CHANNEL_RETRY_MS 50
 #define LOGIN_BYTES_MAX ((uint64_t)256 << 10) /* maximum bytes to receive during a login */
 
-static void advance_session(void *arg);
 static void on_deadline(void *arg);
 
 static void log_login(const struct session *s, const char *event)
@@ -56,7 +55,7 @@ static void on_connect_next(void *arg)
 		s->dial = dial_new(ssh, s->route,
 			&(struct dial_spec){.key = ssh->key[s->identity],
 				.use_openssh = s->use_openssh,
-				.fn = advance_session,
+				.fn = session_advance,
 				.arg = s});
 	}
 }
@@ -279,7 +278,7 @@ static void on_soon(void *arg)
 	struct session *s = arg;
 
 	s->soon = NULL;
-	advance_session(s);
+	session_advance(s);
 }
 
 static void advance_soon(struct session *s, int64_t ms)
@@ -311,7 +310,7 @@ static enum step_result wait_connected(struct session *s, struct err *e)
 	if (r != STEP_DONE)
 		return r;
 	if (s->dial->master) {
-		s->muxrun = muxrun_new(s->dial->master, advance_session, s);
+		s->muxrun = muxrun_new(s->dial->master, session_advance, s);
 		return logged_in(s);
 	}
 	log_login(s, "connected, waiting for sshd");
@@ -466,7 +465,7 @@ static enum step_result run_state(struct session *s, struct err *e)
 	return r;
 }
 
-static void advance_session(void *arg)
+void session_advance(void *arg)
 {
 	struct session *s = arg;
 	struct err e = {0};

@@ -19,6 +19,8 @@ void session_free(struct session *s, const struct err *why);
 
 /* Queue a script. The script's callback runs later from the event loop, never during this call. */
 void session_add(struct session *s, struct transport_run *r, int64_t deadline_ms);
+/* Go on with the session, after something that it waits for has happened. */
+void session_advance(void *arg);
 /* Stop and free a queued or running script, without calling its callback. */
 void session_cancel(struct transport_run *r);
 /* True while the run's host has not answered the connection attempt. */

@@ -14,6 +14,7 @@
 #include "io/ssh/keyscan.h"
 #include "io/ssh/mux/jump.h"
 #include "io/ssh/session.h"
+#include "io/ssh/stream.h"
 
 #define COMMAND_MAX 8900 /* dropbear disconnects at a command of more than 9,000 bytes */
 #define DEADLINE_DEFAULT_MS 30000
@@ -52,7 +53,7 @@ static void write_command(struct transport_run *r, const struct transport_spec *
 		buf_addf(&r->input, "{\n%s\n}", spec->script);
 		buf_reset(&r->command);
 		buf_adds(&r->command, shell);
-		if (spec->input_len)
+		if (spec->input_len || spec->in_socket)
 			buf_addf(&r->command, "'eval \"$(dd bs=1 count=%zu 2>/dev/null)\"'",
 				r->input.len);
 		else
@@ -60,7 +61,7 @@ static void write_command(struct transport_run *r, const struct transport_spec *
 	}
 	if (spec->input_len)
 		buf_add(&r->input, spec->input, spec->input_len);
-	if (!r->input.len)
+	if (!r->input.len && !spec->in_socket)
 		buf_adds(&r->command, " </dev/null");
 }
 
@@ -78,6 +79,7 @@ static struct transport_run *ssh_start(
 	r->may_block = spec->to_gate && spec->identity == IDENTITY_READ;
 	r->turn_ms = spec->waits_its_turn ? spec->deadline_ms : 0;
 	write_command(r, spec);
+	stream_open(r, spec, session_advance);
 	session_add(session_for(ssh, spec), r,
 		spec->deadline_ms > 0 ? spec->deadline_ms : DEADLINE_DEFAULT_MS);
 	return r;

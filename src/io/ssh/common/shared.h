@@ -52,6 +52,7 @@ struct transport_run {
 	struct buf command;
 	struct buf input;
 	size_t input_sent;
+	struct stream *stream; /* see stream.h; or NULL */
 	bool eof_sent;
 	bool may_block; /* true to pause logins to the host if sudo refuses this script */
 	uint64_t received, received_max; /* the script's output so far, and the limit, in bytes */

@@ -6,6 +6,7 @@
 
 #include "base/strs.h"
 #include "io/ssh/libssh2/conn.h"
+#include "io/ssh/stream.h"
 
 #define CHUNK 32768
 
@@ -52,20 +53,23 @@ static enum step_result channel_send_command(struct session *s, struct err *e)
 	return fail_step(s, e, "cannot send the script");
 }
 
-/* Read the available stdout or stderr data. Returns 0, LIBSSH2_ERROR_EAGAIN or an error. */
-static int read_stream(struct session *s, int stream, struct buf *into)
+/* Read the available stdout or stderr data, while *passed says that it can be passed on. Returns 0,
+ * LIBSSH2_ERROR_EAGAIN or an error. */
+static int read_stream(
+	struct session *s, int stream, struct buf *into, enum step_result *passed, struct err *e)
 {
 	struct transport_run *r = s->runs;
 	char chunk[CHUNK];
-	ssize_t n;
 
-	while ((n = libssh2_channel_read_ex(s->channel, stream, chunk, sizeof chunk)) > 0) {
-		buf_add(into, chunk, (size_t)n);
-		r->received += (size_t)n;
-		if (r->received > r->received_max)
-			return 0;
+	while (*passed == STEP_DONE && r->received <= r->received_max) {
+		ssize_t n = libssh2_channel_read_ex(s->channel, stream, chunk, sizeof chunk);
+
+		if (n <= 0)
+			return (int)n;
+		stream_take(r, into, chunk, (size_t)n);
+		*passed = stream_flush(r, e);
 	}
-	return (int)n;
+	return 0;
 }
 
 /* Send the script's input, then EOF. Input that the script does not read is dropped without an
@@ -73,9 +77,10 @@ static int read_stream(struct session *s, int stream, struct buf *into)
 static int write_input(struct session *s)
 {
 	struct transport_run *r = s->runs;
+	bool has_more;
 	int rc;
 
-	while (r->input_sent < r->input.len) {
+	while (has_more = stream_fill(r), r->input_sent < r->input.len) {
 		ssize_t n = libssh2_channel_write(
 			s->channel, r->input.data + r->input_sent, r->input.len - r->input_sent);
 
@@ -83,13 +88,15 @@ static int write_input(struct session *s)
 			return LIBSSH2_ERROR_EAGAIN;
 		if (n < 0 && s->conn->ended)
 			return (int)n;
-		if (n < 0)
+		if (n < 0) {
 			r->input_sent = r->input.len;
-		else
+			stream_close(r);
+		} else {
 			r->input_sent += (size_t)n;
+		}
 	}
 	/* Send EOF even without input: a forced command may be waiting for it. */
-	if (!r->eof_sent) {
+	if (!r->eof_sent && !has_more) {
 		rc = libssh2_channel_send_eof(s->channel);
 		if (rc == LIBSSH2_ERROR_EAGAIN || (rc && s->conn->ended))
 			return rc;
@@ -106,6 +113,7 @@ static bool is_failure(int rc)
 static enum step_result channel_transfer(struct session *s, struct err *e)
 {
 	struct transport_run *r = s->runs;
+	enum step_result passed = stream_flush(r, e);
 	uint64_t before;
 	bool failed;
 
@@ -116,9 +124,14 @@ static enum step_result channel_transfer(struct session *s, struct err *e)
 	do {
 		before = s->conn->received;
 		failed = is_failure(write_input(s));
-		failed |= is_failure(read_stream(s, 0, &r->result.out));
-		failed |= is_failure(read_stream(s, SSH_EXTENDED_DATA_STDERR, &r->result.err));
+		failed |= is_failure(read_stream(s, 0, &r->result.out, &passed, e));
+		failed |= is_failure(
+			read_stream(s, SSH_EXTENDED_DATA_STDERR, &r->result.err, &passed, e));
 	} while (s->conn->received != before && !failed && r->received <= r->received_max);
+	if (passed != STEP_DONE) {
+		conn_pause(s->conn);
+		return passed;
+	}
 	if (r->received > r->received_max) {
 		err_set(e, ERR_LIMIT, "the command was stopped: too much output");
 		return STEP_FAILED;

@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "io/ssh/mux/master.h"
 #include "io/ssh/mux/mux.h"
+#include "io/ssh/stream.h"
 
 #define CHUNK 65536
 #define REFUSALS_MAX 5
@@ -138,13 +139,16 @@ static bool must_wait(ssize_t n)
 /* Send the script's input. Unread input is no error, since the exit status reports any failure. */
 static void write_input(struct muxrun *x, struct transport_run *r)
 {
+	bool has_more = stream_fill(r), is_idle = r->input_sent == r->input.len;
 	ssize_t n = send(x->fd[IN], buf_str(&r->input) + r->input_sent,
 		r->input.len - r->input_sent, MSG_NOSIGNAL);
 
 	if (n > 0)
 		r->input_sent += (size_t)n;
-	if (r->input_sent == r->input.len || (n < 0 && !must_wait(n)))
+	if ((r->input_sent == r->input.len && !has_more) || (n < 0 && !must_wait(n)))
 		close_stream(x, IN);
+	else
+		loop_io_events(x->io[IN], is_idle ? 0 : POLLOUT);
 }
 
 static void read_stream(struct muxrun *x, struct transport_run *r, int stream)
@@ -152,24 +156,28 @@ static void read_stream(struct muxrun *x, struct transport_run *r, int stream)
 	char chunk[CHUNK];
 	ssize_t n = read(x->fd[stream], chunk, sizeof chunk);
 
-	if (n > 0) {
-		buf_add(stream == OUT ? &r->result.out : &r->result.err, chunk, (size_t)n);
-		r->received += (size_t)n;
-	} else if (!must_wait(n)) {
+	if (n > 0)
+		stream_take(r, stream == OUT ? &r->result.out : &r->result.err, chunk, (size_t)n);
+	else if (!must_wait(n))
 		close_stream(x, stream);
-	}
 }
 
 static enum step_result transfer(struct session *s, struct err *e)
 {
 	struct muxrun *x = s->muxrun;
 	struct transport_run *r = s->runs;
+	enum step_result passed = stream_flush(r, e);
 
 	if (x->io[IN])
 		write_input(x, r);
-	for (int i = OUT; i <= ERR; i++)
+	for (int i = passed == STEP_DONE ? OUT : ERR; i <= ERR; i++)
 		if (x->io[i])
 			read_stream(x, r, i);
+	passed = stream_flush(r, e);
+	if (x->io[OUT])
+		loop_io_events(x->io[OUT], passed == STEP_DONE ? POLLIN : 0);
+	if (passed == STEP_FAILED)
+		return passed;
 	if (r->received_max < r->received) {
 		err_set(e, ERR_LIMIT, "the command was stopped: too much output");
 		return STEP_FAILED;

@@ -1547,9 +1547,58 @@ static void auto_reaches_a_host_with_only_an_rsa_key(void **state)
 	sshd_stop(&rsa);
 }
 
+static void stream(struct setup *s, struct outcome o[2], const char *from, const char *to)
+{
+	struct transport_spec spec = {.host = &s->host,
+		.new_login = true,
+		.out_max = 4096,
+		.err_max = 4096,
+		.deadline_ms = DEADLINE_MS};
+	int pair[2];
+
+	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair), 0);
+	spec.script = from;
+	spec.out_socket = &pair[0];
+	s->t->ops->start(s->t, &spec, on_done, &o[0]);
+	spec.script = to;
+	spec.out_socket = NULL;
+	spec.in_socket = &pair[1];
+	s->t->ops->start(s->t, &spec, on_done, &o[1]);
+	close(pair[0]);
+	close(pair[1]);
+	await(s, &o[0]);
+	await(s, &o[1]);
+}
+
+static void one_script_streams_into_another(void **state)
+{
+	struct setup s;
+	struct outcome o[2] = {0};
+
+	(void)state;
+	begin(&s, "");
+	/* Far more than all buffers and windows hold. The sender prints its own sum to stderr. */
+	stream(&s, o, "seq 4000000 | cksum >&2; seq 4000000", "cksum");
+	assert_ran(&o[0]);
+	assert_ran(&o[1]);
+	assert_int_equal(o[0].r.out.len, 0);
+	assert_non_null(strstr(buf_str(&o[1].r.out), " 30888896\n"));
+	assert_string_equal(buf_str(&o[0].r.err), buf_str(&o[1].r.out));
+	finish(&o[0]);
+	finish(&o[1]);
+
+	stream(&s, o, "yes", "head -c 100000 >/dev/null; exit 3");
+	assert_failed(&o[0], ERR_FAIL, "has stopped reading");
+	assert_int_equal(o[1].r.exit_status, 3);
+	finish(&o[0]);
+	finish(&o[1]);
+	end(&s);
+}
+
 static const struct CMUnitTest both[] = {
 	cmocka_unit_test(runs_scripts_on_one_held_session),
 	cmocka_unit_test(takes_input_and_long_scripts),
+	cmocka_unit_test(one_script_streams_into_another),
 	cmocka_unit_test(max_sessions_1_is_enough),
 	cmocka_unit_test(an_agent_signs),
 	cmocka_unit_test(only_known_keys_are_logged_in_to),
