@@ -91,7 +91,7 @@ nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/limits.md docs/measur
 	docs/guide/drift.md docs/guide/dumps.md docs/guide/guest-backups.md docs/guide/guests.md \
 	docs/guide/hardening.md docs/guide/hosts.md docs/guide/images.md docs/guide/checkouts.md docs/guide/jobs.md docs/guide/keys.md \
 	docs/guide/late-backups.md docs/guide/notifications.md docs/guide/ops-repo.md docs/guide/packages.md \
-	docs/guide/recovery.md docs/guide/rename.md docs/guide/repositories.md docs/guide/restore.md \
+	docs/guide/moving.md docs/guide/recover.md docs/guide/recovery.md docs/guide/rename.md docs/guide/repositories.md docs/guide/restore.md \
 	docs/guide/retire.md docs/guide/revert.md docs/guide/review.md docs/guide/second-bastion.md \
 	docs/guide/services.md docs/guide/settings.md docs/guide/setup.md docs/guide/silences.md \
 	docs/guide/sites.md docs/guide/size.md docs/guide/snapshots.md docs/guide/troubleshooting.md \

@@ -245,6 +245,10 @@ which needs a permit.
 	{append: runbooks/moving.md, text: Announce it in /etc/motd.}
 	```
 
+*move*, *recover*
+	Take this Compose project of *host* to the host under *to*, or bring it back from its backups; see MOVING A PROJECT
+	and RECOVERING A PROJECT. Give its name or its directory.
+
 *revert*
 	Revert a committed proposal, or the adoption with this commit id. Only
 	operators can name a commit.
@@ -719,7 +723,7 @@ Before a rollback replaces the containers of a project, the host saves their log
 the boundary has "inspect container-log", operators see the last lines with the change, and the
 agent can inspect the container-log _NAME_.failed. The containers of other users than
 root, and Compose with Podman, are not supported. A project is not started if an ordinary
-account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7).
+account can change its files; see WHAT ROOT OBEYS in *opsdeck-runner*(7). A volume may begin with ~ only while a container shows whose home that is.
 
 # IMAGE UPDATES
 
@@ -968,6 +972,46 @@ cockpit, the menu entry "replace" accepts the first, and "accept" the first two.
 
 *setuid*
 	The data has set-ID files, file capabilities or devices, or could not be examined, as on a host without getcap.
+
+# MOVING A PROJECT
+
+{move: wiki, host: web1, to: web2} becomes four compose steps. send and receive copy the project while it runs. leave stops it, and what has
+changed is copied again. start runs only if that copy was made while nothing wrote, and each file has its name, owner, mode, size and time.
+The old containers are removed once the change is verified. Both hosts need GNU tar, Perl and the mount option nosymfollow. Each copy may take 12 hours.
+
+The project's directory, the files that Compose reads, and its volumes and mounts go to the same paths and names. Owners keep their numbers, but
+the directory and those files go to root if an ordinary account could change them there. Images are pulled by their digests, or
+copied if no registry offers them without a login. The new host's tags stay as they are. A missing external network is made.
+
+System paths, shares of file servers, and what you list under *media* are not copied. The review refuses if the new host lacks one of them, and if:
+
+- a container differs from its files, or has data outside its mounts. "mounts: change" gives that data up; see WHAT A NEW CONTAINER KEEPS;
+- another container can write to the data, or it has a mount point or *media* in it, or a symbolic link in its path;
+- the new host has the project already, or uses one of its ports;
+- a path on the new host is used by another project, has a mount point, or is in a directory that an ordinary account can change. Anything else there is set aside.
+
+A rollback starts the old containers with the old data, unless the new ones may still run; then the change waits for an operator. What the new ones have written is set aside on their host. A site that another host passes on to the project's old port
+may fail without a rollback. A move has no revert.
+
+# RECOVERING A PROJECT
+
+{recover: wiki, host: web1, to: web2} takes a name, a list, or "all" for the projects that last ran. It installs restic or borg unless the new host has declared a
+repository of that program, fetches a secret for each repository that it has not declared, and restores each project with a backup step.
+Repositories on the old host's own disks are left out; *restic* or *borg* names the only one to use. The server then proposes the compose steps that start the projects.
+
+The backup is the newest snapshot of each series that has the old host's name, or the only name in the repository. With *snapshot*, it is that one's host, and nothing later.
+
+The host's own Compose and env files count if it has them all, unless the project can write to its whole directory. Otherwise the directory comes from the backup.
+Compose then reads it without rights. The second review shows its YAML files with their secrets hidden, and the rights that they give; the start fails if they would give others.
+The images are those that the check image-updates last saw, while the registry has them.
+
+Volumes and writable paths in the project's directory are restored. Other paths are restored if the host lacks them. In place, writable ones are too, unless they are
+mount points or have a name like _movies_. *media* lists what to leave out.
+
+A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
+data is never chosen, and one that is cut off is passed over. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.
+
+Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 
 # REBOOTS
 

@@ -27,6 +27,8 @@ Either key can ask the gate for the checksums of the installed files that every 
 The apply key can list the snapshots of the declared backup repositories, and those of their directories
 that the boundary allows to be restored. The server shows these lists only to operators.
 
+For a move, the apply key can also send or receive the data that a job names, while that job waits for its verdict. It must know the job's secret.
+
 The read key cannot send a command. It names those that the enrolment has listed on the host,
 with their params filled in. What a change of a check needs depends on what it changes:
 
@@ -296,7 +298,7 @@ _/usr/local/lib/opsdeck_
 	declared repository. _opsdeck-jobs_ reports on cron jobs and timers, and keeps what it has read
 	of cron's log in _/var/lib/opsdeck-jobs_. _opsdeck-coverage_ finds the host's data in its backups, and
 	keeps the answers in _/var/lib/opsdeck-coverage_. _opsdeck-images_ asks registries for newer images, and keeps
-	their answers in _/var/lib/opsdeck-images_. _opsdeck-checkout_ runs git as the owner of a checkout. _opsdeck-proxy_ lists the sites of a proxy in a container. The files _unprivileged-NAME.pl_ are the parts of these helpers that
+	their answers in _/var/lib/opsdeck-images_. _opsdeck-checkout_ runs git as the owner of a checkout. _opsdeck-recover_ finds a project in a backup, and loads its dumps. _opsdeck-proxy_ lists the sites of a proxy in a container. The files _unprivileged-NAME.pl_ are the parts of these helpers that
 	never run as root: a helper loads them after it has changed to the unused user ID 65533.
 
 _/etc/systemd/system/cron.service.d/zz-opsdeck.conf_

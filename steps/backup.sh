@@ -1,7 +1,6 @@
 #!/bin/sh
 # The phases of backup.yml; see RESTORING FROM A BACKUP in opsdeck-proposal(5). The runner reads this
-# file before each phase, with `set -efu`, after containers.sh, datasets.sh, consumers.sh, gains.sh
-# and cross_move.sh.
+# file before each phase, with `set -efu`, after the libraries that backup.yml includes.
 #
 # The data sets of this step have one part, and one of these types:
 #
@@ -29,19 +28,6 @@
 restore_seconds=43200
 estimate_seconds=10
 
-# The server writes %XX for the bytes that the words of a step cannot have.
-decode_path() {
-	printf '%s\n' "$1" | awk '
-		function digit(at) { return index("0123456789ABCDEF", substr($0, at, 1)) - 1 }
-		{
-			while (match($0, /%(20|25|5C|[89A-F][0-9A-F])/)) {
-				printf "%s%c", substr($0, 1, RSTART - 1), 16 * digit(RSTART + 1) + digit(RSTART + 2)
-				$0 = substr($0, RSTART + 3)
-			}
-			print
-		}'
-}
-
 need_root
 check_link_limit
 path=$(decode_path "$object")
@@ -54,15 +40,6 @@ index=$data_index/$p_data
 # since the state of a step must be ASCII.
 parents() {
 	echo "$object" | awk -F / '{ for (i = 2; i < NF; i++) print (above = above "/" $i) }'
-}
-
-# nearest_directory PATH: print the longest part of it that is a directory, or nothing for /.
-nearest_directory() {
-	local above="$1"
-	until [ -z "$above" ] || [ -d "$direct$above" ]; do
-		above=${above%/*}
-	done
-	echo "$above"
 }
 
 # True if a link or a file stands where a directory above the path should be.
@@ -296,7 +273,7 @@ watch_restore() {
 	return $status
 }
 
-# extract STAGE UID: make this directory, and restore the path below STAGE/files. If the program
+# extract STAGE UID SNAPSHOT PATH: make this directory, and restore the path below STAGE/files. If the program
 # fails, the file $dir/failure says so.
 extract() (
 	mkdir -m 755 "$direct$1"
@@ -310,7 +287,7 @@ extract() (
 	tail -c 65536 <"$dir/pipe" >"$dir/messages" &
 	unshare --mount --pid --kill-child --mount-proc "$lib/opsdeck-restore" "$backup_user" $restore_seconds \
 		"$lib/opsdeck-backup" "$repository" "$backup_env_file" "$backup_password_file" "$backup_program" \
-		restore-path "$(snapshot_id)" "$path" /dev/restore/files >"$dir/pipe" 2>&1 &
+		restore-path "$3" "$4" /dev/restore/files >"$dir/pipe" 2>&1 &
 	status=0
 	watch_restore $! . || status=$?
 	wait
@@ -455,7 +432,7 @@ restore_apply() {
 	new_set "$dir/restored" incomplete "$path$newline$path"
 	read -r id <"$dir/restored"
 	index=$data_index/$id place=$(places "$id" | sed -n 1p) stage=$(places "$id" | sed -n 2p)
-	extract "$stage" "$uid"
+	extract "$stage" "$uid" "$(snapshot_id)" "$path"
 	if [ "$uid" = 0 ]; then
 		restored_parents "$stage" 2>/dev/null
 	fi >"$index/parents"
@@ -1068,9 +1045,15 @@ do_undo() {
 			record "$dir/ran" "$(without_stopped_by_hand <"$dir/ran")"
 		fi
 		replace_undo
+	elif [ "$verb" = recover ]; then
+		recover_undo
 	elif [ -e "$dir/restored" ]; then
 		restore_undo
 	fi
+}
+
+do_keep() {
+	[ "$verb" != recover ] || forget_repositories
 }
 
 # Nothing may start on the wrong data, so this waits for a successful `undo`.

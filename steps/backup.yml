@@ -3,12 +3,13 @@ about: >-
   private directory on the host, and changes nothing else. The check saved-data then lists it with an
   ID. In a later proposal, replace stops the units and containers that use the path, sets the present
   data aside, renames the restored data into its place, and starts them again. discard deletes data
-  that was restored or set aside.
+  that was restored or set aside. The server writes recover, for the short proposal of that name.
 object: {name: PATH, pattern: '/.+', help: the absolute path of a file or directory}
-verbs: [restore, replace, discard]
-does: {restore: restore a private copy of, replace: put saved data in the place of, discard: delete saved data of}
+verbs: [restore, replace, discard, recover]
+does: {restore: restore a private copy of, replace: put saved data in the place of, discard: delete saved data of,
+  recover: restore a private copy of the project}
 destructive: [replace, discard]
-as_root: [replace, discard]
+as_root: [replace, discard, recover]
 timer: [replace]
 params:
   repository: {pattern: '[A-Za-z0-9_./:@+%-]+', help: 'the name of a repository in fleet.yml, for restore'}
@@ -20,11 +21,25 @@ params:
   accept:
     pattern: '(origin|rights|setuid)(,(origin|rights|setuid))*'
     help: 'the risks that replace may take: origin (needed for all restored data), rights (which accounts gain) and setuid'
+  from: {pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*', help: 'for recover: the host that has made the backups, if not this one'}
+  restic: {pattern: '[A-Za-z0-9_./:@+%,-]+', help: 'for recover: its restic repositories'}
+  borg: {pattern: '[A-Za-z0-9_./:@+%,-]+', help: 'for recover: its borg repositories'}
+  secrets: {pattern: '[a-z][a-z0-9_,-]*', help: 'for recover: the secrets that open those which this host has not declared'}
+  project: {pattern: '[a-z0-9][a-z0-9_-]*', help: "for recover: the project's name"}
+  files: {pattern: '/.+', help: 'for recover: its compose files'}
+  env: {pattern: '/.+', help: 'for recover: its env files'}
+  services: {pattern: '[A-Za-z0-9][A-Za-z0-9_.,-]*', help: 'for recover: the services that it had'}
+  images: {pattern: '[a-z0-9][A-Za-z0-9._:/@,-]*', help: 'for recover: the images that ran, each with its digest'}
+  volumes: {pattern: '.+', help: 'for recover: the directory that had its volumes, and SERVICE:TARGET=ID for those without a name'}
+  media: {pattern: '.+', help: 'for recover: paths and volumes to leave out'}
+  dumps: {pattern: '.+', help: 'for recover: the paths of the dumps to load, or none'}
 timeout: 15m
 interruptible: false
-include: [containers, datasets, consumers, gains, cross_move]
+include: [containers, datasets, parts, consumers, gains, cross_move, sandbox, backup_recover]
 facts:
   note:
+    files-then-shown: until the project is started, the server can read the Compose files from the backup, and shows them without their secrets
+    password-forgotten: the host deletes the passwords when this change ends
     private-store: into {store}, which only root can enter; the present data is not touched
     owners: its {count} files and directories belong to {owners}
     group-writable: 'files and directories that their group can write to: {count}'
@@ -61,6 +76,7 @@ facts:
     discard-copy: the copy of {time} ({size})
     set-aside: the present data ({rights}) is set aside as a whole, and not deleted
   estimate:
+    recovered-privately: 'its files, data, dumps and images are fetched, and nothing is started: a second proposal shows them; {free} are free for volumes'
     in-use: the step fails if it is still in use by {users:fact}
     log-in-again: '{users} must log in again afterwards, or would go on working in the data that is set aside'
     newer-files: 'files that are newer than the snapshot, and are set aside too: at least {count}'
@@ -75,6 +91,15 @@ facts:
   no-rollback:
     data-deleted: the data is deleted
   refusal:
+    recover-params: 'the server writes this step: propose {{recover: NAME, host: OLD, to: NEW}}'
+    recover-needs-perl: 'a recovery needs Perl: install perl-base'
+    repository-closed: 'cannot open {repository}: check the password, and that root can reach it from this host; for the reason, {how:fact}'
+    no-saved-host: 'no snapshot is from {host}: if its backups have another host name, give the ID of its newest one as `snapshot`'
+    not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'
+    nothing-saved: the backup has none of its data
+    saved-link: 'in the backup, {source} is behind a symbolic link: write the project''s files on this host first, with the real path'
+    saved-file-unusable: 'in the backup, {file} is no plain file, or too large: write the files of the project on this host first'
+    saved-files-rejected: 'Compose rejects the files in the backup; for the reason, {how:fact}'
     inherits-acl: 'the files would inherit an ACL from the top of their file system: install the package acl'
     undeclared-repository: '{repository} is not a declared repository of this host: declare it with `opsdeck host enrol`'
     repository-busy: 'a job is writing to {repository}: try again when it has ended, or if none runs, use `borg break-lock`'
@@ -120,6 +145,9 @@ facts:
     cannot-control: cannot {verb} {names}; for the reason, {how:fact}
     consumer-fails: '{unit} does not keep running with this data: see its journal'
   output:
+    recovered: '{size} are restored as {data}'
+    not-recovered: 'NOT RESTORED: {why:fact}'
+    image-unavailable: 'its data is restored, but the image {image} cannot be pulled: get or build it on this host, and press p on the row in the Backups pane'
     copy-by-hand: copy what is intact from {place} by hand, or restore another snapshot or a smaller part
     not-examined: 'it was not examined: beware of links and set-user-ID files'
     restored: it is restored as {place}

@@ -14,7 +14,7 @@ params:
   from: {pattern: '[0-9a-f]{40}|[0-9a-f]{64}', help: 'the whole ID of the commit that it must be at, in quotes'}
   to: {pattern: '[0-9a-f]{40}|[0-9a-f]{64}', help: 'the whole ID of the commit to go to, in quotes'}
 timeout: 5m
-include: [writable_mounts, checkouts, checkout_resolve]
+include: [writable_mounts, checkouts, sandbox, checkout_resolve]
 facts:
   note:
     new-commit: commit {commit}

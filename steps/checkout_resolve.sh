@@ -5,9 +5,6 @@
 # without rights and without a network, in a root directory that has only programs, the commit's files, and copies of the
 # untracked env files without their secrets.
 
-scratch=/run/opsdeck-checkout
-root=$scratch/root
-
 # Print "DIRECTORY NAME FILES ENV_FILES" for the running projects in the checkout. An empty list is "-".
 running_projects() {
 	docker ps -f label=com.docker.compose.oneoff=False --format "$(for key in .working_dir '' .config_files .environment_file; do
@@ -99,31 +96,12 @@ copy_env_files() {
 
 # make_root COMMIT: root writes there only before the commit's links exist.
 make_root() {
-	local path
-	mkdir -p "$root"
-	mount -t tmpfs -o mode=755,size=512m,nosuid,nodev commit "$root"
-	mkdir -p "$root$object" "$root/dev"
+	mount_root
 	cp -RP "$scratch/env/." "$root"
 	chown -hR "$(owner_of_checkout "$object")" "$root$object"
 	in_checkout "$object" unpack "$1" "$root$object" >/dev/null 2>&1 || refuse cannot-unpack commit="$1"
-	touch "$root/dev/null"
-	mount --bind /dev/null "$root/dev/null"
-	for path in /bin /sbin /lib /lib64 /usr/bin /usr/sbin /usr/lib /usr/lib64 /usr/libexec /usr/local/bin /usr/local/lib /usr/local/libexec; do
-		mkdir -p "$root${path%/*}"
-		if [ -h "$path" ]; then
-			cp -P "$path" "$root$path"
-		elif [ -d "$path" ] && mkdir "$root$path"; then
-			mount --bind "$path" "$root$path"
-		fi
-	done
+	add_programs
 }
-
-# confined COMMAND...: run it in that root directory.
-# shellcheck disable=SC3045 # dash and BusyBox ash have -d
-confined() (
-	ulimit -d 1048576
-	drop_root anybody 65533:65533 timeout -s KILL 30 env -i PATH="$PATH" HOME=/nonexistent unshare -n chroot "$root" -- "$@" </dev/null 2>/dev/null
-)
 
 # resolve DIRECTORY NAME FILES ENV_FILES [OPTION]: print the project's JSON, with the files that a compose step would use. The
 # status is 2 if the commit has none. That JSON lacks the names of the env files, so a last line has one with them, or "unlisted".
@@ -146,7 +124,7 @@ resolve() {
 		listed=$(docker compose $options config --format json --no-env-resolution || docker compose $options config --format json --no-interpolate) ||
 			listed=unlisted
 		printf "\n%s\n" "$(printf %s "$listed" | tr -d "\n")"' "$1" "$2" "${5-}" \
-		$(echo "$4" | tr , '\n' | sed -n 's|^/|--env-file=/|p') $(echo "$3,$overrides" | tr , '\n' | awk '/^\// && !seen[$0]++')
+		$(echo "$4" | tr , '\n' | sed -n 's|^/|--env-file=/|p') $(echo "$3,$overrides" | tr , '\n' | awk '/^\// && !seen[$0]++') 2>/dev/null
 }
 
 services_in() {
@@ -170,13 +148,6 @@ resolve_all() {
 		echo $status >"$scratch/$2.$number.status"
 	done <"$scratch/candidates"
 	umount -l "$root"
-}
-
-# Call this first in a phase that resolves commits. It starts the phase again.
-open_scratch() {
-	need_namespace
-	mkdir -p "$scratch"
-	mount -t tmpfs -o mode=711,size=64m,nosuid,nodev scratch "$scratch"
 }
 
 # Print the lines of standard input whose last field is, or has in it, a changed file that is not one of Compose.

@@ -431,6 +431,11 @@ recall_options() {
 
 # ---- phases
 
+# True for the verbs that take a project from one host to another. Each has functions such as send_state.
+is_relocating() {
+	among 'send receive leave start' "$verb"
+}
+
 # Print "data TYPE TIME KIB" for the data set that the step names.
 data_state() {
 	local type time kib project='' advice=''
@@ -467,7 +472,10 @@ do_state() {
 	local image sharers
 	docker compose version >/dev/null 2>&1 || refuse no-compose
 	! is_barred "$object" || refuse directory-barred
-	if [ "$verb" = discard ]; then
+	if is_relocating; then
+		"${verb}_state"
+		return
+	elif [ "$verb" = discard ]; then
 		data_state
 		return
 	elif [ -n "$p_data" ]; then
@@ -634,6 +642,10 @@ show_rollback() {
 
 do_show() {
 	local files env given lost accepted=none viewer=as_nobody
+	if is_relocating; then
+		"${verb}_show"
+		return
+	fi
 	given=$p_services$p_stays$p_images$p_project$p_files$p_env$p_backup$p_media$p_mounts
 	if [ "$verb" = down ] && [ -n "$given$p_data" ]; then
 		refuse down-params
@@ -716,7 +728,7 @@ do_show() {
 
 do_save() {
 	local id dependents
-	[ "$verb" != discard ] || return 0
+	! among 'discard send receive' "$verb" || return 0
 	recall_options
 	present_mounts >"$dir/old-mounts"
 	container_ids >"$dir/ids"
@@ -756,11 +768,15 @@ future_containers() {
 		/^name: / { for (i = split(services, list); i > 0; i--) print $2 "-" list[i] "-1" }' "$view.out" | tr -d '"'
 }
 
-take_down() {
-	# A later `up` compares its mounts with these. Volumes without a name are never attached again.
+# A later `up` compares its mounts with these. Volumes without a name are never attached again.
+remember_mounts() {
 	mkdir -p "$var/mounts"
 	sed -E "/${tab}[0-9a-f]{64}$tab/d" "$dir/old-mounts" >"$(last_mounts_file)"
 	remember_options
+}
+
+take_down() {
+	remember_mounts
 	if [ -n "${has_namespace-}" ] || may_use "$(cat "$options_file")"; then
 		need_trusted_files
 		: >"$dir/touched"
@@ -934,7 +950,10 @@ prepare_up() {
 # shellcheck disable=SC2086,SC2046 # lists of words
 do_apply() {
 	local replaced wanted scale='' altered='' leaving='' unsaved='' compose_config
-	if [ "$verb" = down ]; then
+	if is_relocating; then
+		"${verb}_apply"
+		return
+	elif [ "$verb" = down ]; then
 		take_down
 		echo "result$(print_removed)"
 		return
@@ -976,8 +995,15 @@ do_apply() {
 	print_result
 }
 
+do_stream() {
+	"${verb}_stream"
+}
+
 do_keep() {
 	local top
+	if is_relocating; then
+		"${verb}_keep"
+	fi
 	[ -s "$dir/commits" ] || return 0
 	cut -d ' ' -f 2 "$dir/commits" | sort -u | while read -r top; do
 		commit_edits "$top"
@@ -1021,6 +1047,10 @@ print_undone() {
 
 do_undo() {
 	local container
+	if is_relocating; then
+		"${verb}_undo"
+		return
+	fi
 	rm -f "$(last_up_file)"
 	note_stopped_by_hand
 	# shellcheck disable=SC2046 # a list of words
@@ -1069,6 +1099,7 @@ need_old_images() {
 # Bring the old containers back.
 do_settle() {
 	local stopped running lost container volume
+	! among 'send receive' "$verb" || return 0
 	if [ "$(steps_with previous)" != "$(steps_with restored)" ]; then
 		refuse data-not-back
 	elif [ ! -s "$dir/before" ] || [ "$(steps_with touched | sed -n 1p)" != "$dir" ]; then

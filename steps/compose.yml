@@ -6,20 +6,24 @@ about: >-
   compose file or .env, by the digest in the review. For a newer image of the same name, put an image
   step before it. Before a new image starts, the whole project is stopped and its data is copied. A
   rollback goes back to the images that ran and to that copy, and sets the newer data aside; discard
-  deletes such data. Volumes are never removed. A volume may begin with ~ only while a container shows
-  whose home that is. update changes tags where they are written, commits that in a git checkout, and replaces only these containers;
-  patch may raise only their last number.
+  deletes such data. Volumes are never removed.
+  update changes tags where they are written, commits that in a git checkout, and replaces only these containers;
+  patch may raise only their last number. The other verbs come from `move` and `recover`.
 object: {name: DIR, pattern: '/.+', help: the absolute path of the directory with the compose file}
-verbs: [up, down, discard, update, patch]
+verbs: [up, down, discard, update, patch, send, receive, leave, start]
 does:
   up: bring up the containers of
   down: take down the containers of
   discard: delete saved data of
   update: update the images of
   patch: update the images of
-destructive: [down, discard]
-timer: [up, down, update, patch]
-as_root: [up, down, discard, update]
+  send: send the files and data of
+  receive: receive the files and data of
+  leave: stop and remove the containers of
+  start: put in place and start
+destructive: [down, discard, leave]
+timer: [up, down, update, patch, start]
+as_root: [up, down, discard, update, send, receive, leave, start]
 params:
   services:
     pattern: '[A-Za-z0-9][A-Za-z0-9_.-]*(,[A-Za-z0-9][A-Za-z0-9_.-]*)*'
@@ -46,11 +50,25 @@ params:
     help: partial or none, to go on without a complete copy of the data; the change is then never rolled back automatically
   media: {pattern: '.+', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
-  data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, or to discard'}
+  data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, to start, or to discard'}
+  parts: {pattern: '.+', help: 'for receive: the paths and volumes that the old host sends'}
+  needs: {pattern: '.+', help: 'for receive: those that this host must have already'}
+  ports: {pattern: '[0-9]+/(tcp|udp|sctp)(,[0-9]+/(tcp|udp|sctp))*', help: 'for receive: the ports that must be free'}
 timeout: 15m
-include: [containers, writable_mounts, mounts, dependents, datasets, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates, compose_postgres]
+include: [containers, writable_mounts, mounts, dependents, datasets, parts, volumes, losses, compose_put_back, compose_services, compose_dependents, compose_drift, checkouts, image_tags, image_updates, compose_postgres, compose_send, compose_receive, compose_start]
 facts:
   note:
+    closed-path: 'if this host has something in {source}, that is set aside'
+    sent-twice: 'these are copied while the project runs, and their changes again once it has stopped:'
+    part-not-sent: '{source} is not copied: the new host must have it'
+    left-behind: once the move is verified, the containers are removed, and the data is set aside until you discard it
+    started-here: its containers get the images and the data that they had, and must stay up
+    part-restored: '{source} ({size}) is from the backup of {host} at {time}, in {repository}'
+    dump-loaded: '{service} starts empty, and gets the database {database} from {file} of {time}'
+    database-from-files: '{service} starts on its saved files, since the backup has no whole, recent dump of it with its roles'
+    part-stays: '{source} is not restored, and stays as it is on this host'
+    saved-env-file: '{file} is from the backup too, and is not shown'
+    stopped-meanwhile: the project is stopped while its data is exchanged
     unused-override: the project still does not use {file}
     pending-image: if such an edit names a new image that fails, that service stays down until you put the old name back
     container-runs: '{container} runs {image}'
@@ -68,6 +86,20 @@ facts:
     tag-committed: after the verification, {file} is committed in {checkout}, and not pushed
     tag-pushed: after the verification, {file} is committed in {checkout}, and pushed
   warn:
+    port-on-address: 'it publishes {port} on the address {address}, which the new host may not have'
+    outside-database-stays: the database in {variable} is outside the project, and is not moved
+    saved-elsewhere: 'the backup has {source} under the name {saved}'
+    containers-stay: 'the containers keep their present images and settings: to apply the restored files, bring the project up afterwards'
+    dump-lacks-role: 'the dump''s tables belong to the role {role}, which it does not make: the application may be unable to log in'
+    dump-cut: '{file} is empty or cut off, and is not loaded'
+    dump-unused: '{file} is not loaded: if it is of another database, recover again with both under `dumps`'
+    part-absent: 'NOT IN THE BACKUP: {source} starts empty'
+    repository-unread: '{repository} could not be read, and may have more or newer data'
+    owners-lost: 'the files have lost their owners, since {account} has restored them: they all get that of the present data'
+    other-image: 'the registry no longer has the image {image} that ran, so the project gets another of that name'
+    has-setuid: 'the data has set-ID files, file capabilities or devices ({count} in all), which can give away the rights of root'
+    saved-right: '{service} gets {right}'
+    served-before: the project has run on this data until a rollback, and may have changed it
     new-override: it also uses {file} from now on
     unseen-files: 'it uses these files, which only an earlier step can show: {files}'
     closed-directory: 'NOT BOUND: files in a closed directory, which can change after this review'
@@ -96,17 +128,25 @@ facts:
     postgres-goes-down: 'PostgreSQL {to} may not accept a dump of {from}; the change is then rolled back'
     postgres-later-rows: 'if the change fails after the new {container} has started, a rollback SETS ASIDE the rows that clients have written to it'
     job-runs: the job {container} runs with the new image
+  add:
+    part-sent: '{source}'
   remove:
+    present-set-aside: 'what this host has in {source} is set aside, and not deleted'
     container-removed: '{container}: {status}, {image}'
     discard-former: the data that was set aside on {time} ({size}); there is no other copy
     discard-copy: the copy of {time} ({size}); its change can no longer be reverted with the data
     orphan: '{container}, whose service the files no longer have'
   estimate:
+    sent-size: at least {size} go through the bastion
+    received-privately: the copy waits where only root can read it; {free} are free for volumes
     data-back-size: going back to the data of {time} takes {size}, and restarts the whole project
     postgres-downtime: the project also stays down while {size} are dumped, loaded and compared
     copy-unmeasured: too many files to measure now; a copy may stop the project for minutes
     copy-size: a copy takes {size} of {free} free, and adds about {seconds} s of downtime to a restart of the whole project
   rollback:
+    started-here-again: the same containers are started again, with the data that they had
+    taken-away: the containers are removed again; if they have run, their data is set aside
+    present-data-back: the present data is put back, and what runs now is started again
     taken-down: it is taken down; its volumes stay
     containers-back: the containers that run now come back with their images, and with any data that was copied; newer data is set aside
     images-back: the old tags and images come back, with any data that was copied; newer data is set aside
@@ -115,6 +155,27 @@ facts:
     data-deleted: the data is deleted
     not-started-again: it is not started again, since {why:fact}
   refusal:
+    no-gnu-tar: 'a move needs GNU tar and Perl on both hosts: install them'
+    needs-nosymfollow: 'a safe copy needs the mount option nosymfollow: upgrade to Linux 5.10 and util-linux 2.38'
+    source-has-link: '{source} has a symbolic link or an unusual character in its path: write the real path into the Compose file'
+    source-has-mount: '{mount} is to be left out or is a mount point, but lies in {source}, which is copied: give it a path outside that first'
+    source-shared: '{containers} can write to {source} too: list it under `media` to leave it out, or stop that'
+    cannot-send: 'cannot read the data; for the reason, {how:fact}'
+    written-while-stopped: 'something has started the project or written to its data during the last copy: stop that, and move it again'
+    receive-params: 'the server writes this step: propose {{move: DIR, host: OLD, to: NEW}}'
+    runs-here-already: 'this host has containers of a project in that directory: retire that first'
+    needed-here: 'the project mounts {source}, which is not copied, and which is missing or empty on this host: make or mount it first'
+    port-taken: 'the port {port} is in use on this host: free it, or publish another one first'
+    cannot-place: 'this host cannot take {source}, since {why:fact}: change that, or list it under `media` to use what is here'
+    no-room-to-receive: '{size} do not fit into {store}: make room'
+    cannot-receive: 'cannot write the data; for the reason, {how:fact}'
+    cannot-load-image: 'cannot load the image {image}: {error}'
+    copy-differs: 'the copy of {source} differs from the original in a name, owner, mode, size or time: use a file system that keeps them'
+    stream-unexpected: 'the old host does not send what the review has shown: propose the move again'
+    not-received: 'no complete copy has arrived from a host on which the project was stopped: propose {{move: DIR, host: OLD, to: NEW}}'
+    not-as-reviewed: 'with the other files of this host, the project would get rights that the review has not shown'
+    mount-differs: '{service} would not get {source} as {target} here: write the whole path into the Compose file'
+    cannot-load-dump: 'the dump does not load into {service}; for the reason, {how:fact}. To take another, recover again with `dumps` or `snapshot`'
     no-compose-file: 'the directory has no compose file of a usual name: name it with files'
     name-barred: 'a never line of the boundary bars {name}: remove the `may compose` line for this project, so that the step asks for a permit'
     name-taken: 'a project of the same name was started from another directory: use that path, or give each a name of its own'
@@ -124,7 +185,6 @@ facts:
     forged-labels: '{container} or its image has labels that Compose has not made: remove it, or use a command step'
     several-projects: 'several projects were started in this directory ({projects}): give each its own'
     other-project: 'it runs as the project {project}: bring that down first'
-    no-compose: 'this host has no `docker compose`: install version 2 of Docker Compose'
     directory-barred: a never line of the boundary bars this directory
     no-project: 'no container was started from this directory; if you have renamed it, move it back and recreate the containers there'
     shared-network: 'these services share a network with the named ones; add them to services: {services}'
@@ -207,6 +267,13 @@ facts:
     postgres-closed-database: '{container} has a database that allows no connections, which a dump leaves out: allow them or drop it, and try again'
     copy-discarded: 'the copy {data} was discarded: restore the data from a backup'
   output:
+    old-data-aside: 'the old data is set aside as {data}: to discard it, press p on its row in the Backups pane'
+    former-data-aside: 'the former data is set aside as {data}: to discard it, press p on its row in the Backups pane'
+    received-deleted: the copy is deleted
+    given-to-root: '{path} now belongs to root, since an ordinary account could have changed it'
+    network-made: 'the network {network} was missing, and is made: no other container is on it'
+    tables-loaded: '{service} has loaded its dump: {count} tables'
+    fetched-stays: the restored data stays as {data}
     leftover-removed: '{container} is removed'
     postgres-same: '{container} has the same {rows} rows in {tables} tables on PostgreSQL {major}'
     postgres-rows-aside: 'ROWS THAT CLIENTS HAVE WRITTEN to the new {container} are not in the old one: they are in the data {data}'
@@ -235,6 +302,8 @@ facts:
     writes-stay: what the new containers have written to {source:fact} stays as it is
     not-gone-back: '{source:fact} has not gone back, since it was not copied'
   part:
+    used-here: '{containers} mounts it'
+    other-project-there: another project is in it
     git-changed: the file has other changes
     git-unreadable: 'git cannot read {checkout} as its owner'
     git-other-commits: the branch has other commits that are not pushed

@@ -13,6 +13,7 @@ warn:
 refusal:
   behind-link: 'it is reached through a link: use the real path'
   no-such-engine: this host has no {engine}
+  no-compose: 'this host has no `docker compose`: install version 2 of Docker Compose'
   no-engine: this host has no Docker or Podman
   engine-silent: '{engine} does not answer: is its service running?'
   unknown-registry: 'no image here is from {registry}, so that registry is not asked before an approval: name {image}@sha256:DIGEST, or add `may image pull {registry}/*` to the boundary'

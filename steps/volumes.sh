@@ -160,21 +160,6 @@ has_content() {
 	fi
 }
 
-is_system_path() {
-	if is_within "$1" "$object"; then
-		return 1
-	elif among '/etc/?* /usr/share/?*' "$1" && [ -d "$1" ]; then
-		# Other directories here may be an application's data, as /etc/pihole is; see `obstacle`.
-		among '/etc/pki/* /etc/pve/* /etc/ssh/* /etc/ssl/* /etc/sudoers.d/* /etc/systemd/*
-			/usr/share/ca-certificates/* /usr/share/fonts/* /usr/share/zoneinfo/*' "$1/"
-	else
-		among '// /bin/* /boot/* /dev/* /etc/* /lib/* /proc/* /run/* /sbin/* /sys/* /tmp/* /usr/ /usr/bin/*
-			/usr/sbin/* /usr/local/bin/* /usr/local/sbin/* /usr/lib*/* /usr/share/* /var/ /var/lib/
-			/var/lib/docker/ /var/lib/docker/containers/ /var/lib/docker/volumes/ /var/lib/opsdeck*
-			/var/log/* /var/run/* /var/tmp/' "$1/"
-	fi
-}
-
 # check_mounts 'SERVICE...': a service that has lost its data usually starts as a new installation,
 # and passes every test. The new source is not named, since a variable could put a secret into it.
 check_mounts() {
@@ -219,15 +204,6 @@ is_own() {
 	/*) is_within "$1" "$object" ;;
 	*) docker volume inspect -f '{{.Driver}} {{len .Options}} {{json .Labels}}' -- "$1" | grep -q '^local 0 .*"com[.]docker[.]' ;;
 	esac
-}
-
-is_declared_media() {
-	echo "$p_media" | tr , '\n' | grep -qxF -- "$1"
-}
-
-# True if a line of standard input ends with the usual name of a directory of media.
-has_media_name() {
-	grep -Eiq '(^|[/_])(media|movies|films|tv|shows|series|videos?|music|(audio)?books|podcasts|photos|pictures|downloads|torrents)$'
 }
 
 # has_database PATH: true if it has the files of one near its top.
@@ -546,7 +522,7 @@ exchange() {
 	places "$1" | paste - "$data_index/$2/parts" | while IFS=$tab read -r from to path; do
 		exists "${from%/*}" || refuse store-missing store="${from%/*}"
 		open_store "${from%/*}"
-		if ! exists "$from"; then
+		if ! exists "$from" || [ "$path" = - ]; then
 			continue
 		fi
 		# Between two file systems, mv would copy the data, perhaps to one that an account has mounted.

@@ -24,6 +24,7 @@ libui_a_SOURCES = \
 	ui/app/view.c ui/app/view.h \
 	ui/app/watch_store.c ui/app/watch_store.h \
 	ui/change/application.h ui/change/application_add.c ui/change/application_menu.c \
+	ui/change/application_move.c \
 	ui/change/row_steps.c ui/change/row_steps.h \
 	ui/change/application_steps.c ui/change/deploy.c \
 	ui/change/approval_form.c ui/change/approval_form.h ui/change/approve.c \

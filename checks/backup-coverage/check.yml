@@ -357,9 +357,14 @@ facts: |
     elif .why == "rootless" then suggestion("not checked: the volumes of rootless containers are not examined")
     else suggestion("makes backups (\(.tool)) that are not checked: if they are of restic or borg, enrol the host to declare the repository") end;
 
+  # Another host could not open these.
+  [$repositories[] | select(.about.disks | list | . != [] and all(.[]; startswith("server ") or . == "unknown" | not)) | .name] as $own_disks
+  | def stranded: select($own_disks != [] and ($own_disks | length) == ($repositories | length) and any($pieces[] | select(.projects) | judged; .backed_up == "yes"))
+    | {name: "recovery"} + suggestion("every repository is on a disk of this host: if it dies, no other host can open its backups");
+
   if $host == null then $previous + {unlisted: (.data.status == "ran")}
-  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted,
-    left_out: ([(select($host.blind) | {name: "containers"} + suggestion("not checked: the containers cannot be listed at present")),
+  else {data: (($pieces | map(judged)) + absent), omitted: $host.omitted, $own_disks,
+    left_out: ([stranded, (select($host.blind) | {name: "containers"} + suggestion("not checked: the containers cannot be listed at present")),
         ($omissions[] | omission)] | sort_by(.state == "ok")
       | if length > 40 then .[:39] + [{name: "\(length - 39) more"} + ok("not checked, for the same reasons")] else . end),
     unchecked: ($omissions | map(select(.tool | not)) | length),

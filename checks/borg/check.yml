@@ -101,7 +101,8 @@ facts: |
   (.sizes.each | list | by_name(.)) as $sizes | (.info.each | list | by_name(recorded_sizes)) as $recorded
   | [.list.each[]? | select(.status == "ran")
      | if .exit == 75 then locked_repository else repository($sizes[.name]; $recorded[.name]) end] as $repos
-  | {repos: ($repos | map({name, problem, archives, locked_since})), series: [$repos[].series[]],
+  | [.info.each[]? | select(.value.encryption.mode? // "" | tostring | startswith("keyfile")).name] as $keyfiles
+  | {repos: ($repos | map({name, problem, archives, locked_since} + if .name | IN($keyfiles[]) then {keyfile: true} else {} end)), series: [$repos[].series[]],
      listed: ($repos != [] and all($repos[]; .listed)),
      archives: ([$repos[].archives] | add // 0)}
   | .missing = (if .listed and .archives > 0 then ($params.borg_series | list) - [$repos[].has[]] else [] end)
@@ -110,7 +111,9 @@ facts: |
 items: |
   def long_lock: select($now - (.locked_since // $now) > 86400)
     | warn("locked at every check since \(.locked_since | todate): a job hangs, or has left its lock behind");
-  [(.repos[] | {name} + (.problem // long_lock)), backup_items($now),
+  def own_key: select(.keyfile)
+    | suggestion("only this host has its key, unless you keep what `borg key export` prints; then add an exception");
+  [(.repos[] | {name} + (.problem // long_lock // own_key)), backup_items($now),
      (.missing[] | {name: tostring, last: "never"} + crit("no archive")) | .by = "borg"]
 columns:
   - {name: by, position: 35, help: what makes the backups}

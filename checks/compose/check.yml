@@ -2,7 +2,8 @@ title: Compose projects
 system: Docker Compose
 list: 1
 about: >
-  Finds projects of docker compose with containers that keep restarting, are dead or paused, and projects that are down.
+  Finds projects of docker compose with containers that keep restarting, are dead or paused, projects that are down, and those
+  that run although they were moved or recovered elsewhere.
   A single container that has exited may have finished its work; the check `containers` judges it.
 applies: {tags: [compose]}
 every: 5m
@@ -54,9 +55,14 @@ facts: |
   # The projects of which a change has stopped or removed all that ran.
   | ([$previous.containers[]?, .containers[] | select($retired[.name // ""]).project]
      - [$previous.containers[]? | select(.state == "running" and $retired[.name // ""] == null).project] - ($previous.lost // [])) as $ended
-  | .resting = ([$previous.resting[]?] + $ended - $running | unique)
+  # A change has moved or recovered these elsewhere.
+  | [$params.opsdeck_moved[]? | select(.from == $params.opsdeck_host)] as $moved
+  | .resting = ([$previous.resting[]?, ($moved[].name | values)] + $ended - $running | unique)
   | .lost = ([$previous.lost[]?, ($previous.containers[]? | select(.state == "running").project)] - $running - .resting | unique
      | if . == [] then null else . end)
+  | (.projects | map(select(.counts | .running > 0 or .restarting > 0))) as $up
+  | .twice = ([$moved[] | . as $move
+     | $up[] | select(.directory == $move.directory) | {name} + ($move | {to, id})] | if . == [] then null else . end)
   | .missing = (if .read then ($params.compose_projects | list) - $running - .resting else [] end)
 rules:
   - when: .read and .projects == [] and .resting == []
@@ -67,11 +73,12 @@ rules:
     say: '"not running: \(.missing | join(", "))"'
 items: |
   def status: .counts | to_entries | map("\(.value) \(.key)") | join(", ");
-  . as {$containers, $retired, $resting, $missing} | (.projects | by_name(.directory)) as $directories
+  . as {$containers, $retired, $resting, $missing} | (.twice // [] | by_name(.)) as $twice | (.projects | by_name(.directory)) as $directories
   | [(.projects[] | .name as $name | {name: (if .name | IN($containers[].name) then "\(.name) (project)" else .name end),
        image: "(whole project)", project: .name,
        hidden: {whole: .directory, files, env_file, containers: ([$containers[] | select(.project == $name).name] | join(" "))}} +
      if $name | one_of($missing) then crit(status) + {in_summary: true}
+     elif $twice[$name] then crit("runs here and on \($twice[$name].to), where \($twice[$name].id) has started it: retire one of them")
      elif .counts.restarting > 0 or .counts.dead > 0 then crit(status)
      elif .counts.paused > 0 or (.counts.running == null and ($name | one_of($resting) | not)) then warn(status)
      else ok(status) end),

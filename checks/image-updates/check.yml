@@ -27,6 +27,9 @@ facts: |
   | {$images, skip: ($params.image_skip | list), series: ($params.image_series | list), wait_days: $params.image_wait_days, now: $now}
   | plan_images
   | if $params.image_push then (.offers[].steps[]?, .automatic[].steps[]? | select(.in)).push = "yes" | .automatic[].push = true else . end
+  # A recovery starts these, and not what the tags stand for by then.
+  | .running = ([$images[] | select(.directory and .digest) | {name: .directory, image: "\(.image | split("@")[0])@\(.digest)"}] | group_by(.name)
+     | map({name: .[0].name, images: map(.image)}) | by_name(.images))
   | . + {unanswered: [$images[] | select(.unasked == null and (.answer == null or .answer.error))
        | {project: .name, directory, what: .repository, from: .tag, registry, error: .answer.error,
           since: (.answer.asked // .answer.failing | num)}]}

@@ -34,17 +34,19 @@ items: |
   def places: [.parts[].place] | join(", ");
   def can_replace: .type == "restored" or .type == "replaced";
   # The path of a backup step has %XX for unusual bytes, unlike that of its part.
-  def title: {restored: "restored ", replaced: "former ", aside: "former "}[.type]
+  def title: {restored: "restored ", fetched: "restored ", replaced: "former ", aside: "former "}[.type]
     + "\((select(can_replace) | .parts[0].original) // .path) \(.id)";
   def verdict:
     if .type == "restored" then suggestion("restored by \(.change) to \(places): p puts it in place or discards it")
+    elif .type == "fetched" then suggestion("restored by \(.change): p starts the project with it or discards it")
     elif .type == "partial" then suggestion("partly restored by \(.change) to \(places): copy what is intact, and p discards it")
     elif .type == "replaced" then suggestion("set aside by \(.change) in \(places): p puts it back or discards it")
     elif .type == "aside" then suggestion("set aside by \(.change) in \(places): the runbook says how to get it back, and p discards it")
     elif .type == "copy" then ok("copy from before \(.change), expires on \(.at + 14 * 86400 | todate[:10])")
     else ok("incomplete copy for \(.change)") end;
   [select(.failed | not) | .sets | sort_by(.id)[]
-   | {name: title, size: (.kib * 1024), path, data: .id, replaces: (if can_replace then .path else null end)} + verdict]
+   | {name: title, size: (.kib * 1024), path, data: .id, replaces: (if can_replace then .path else null end)}
+     + if .type == "fetched" then {hidden: {starts: .path}} else {} end + verdict]
 ok: >
   if .sets == [] then "no saved data"
   else "\(.sets | length | count_text("copy"; "copies")), \([.sets[].kib] | add * 1024 | bytes_text) in all" end
@@ -56,4 +58,5 @@ columns:
 steps:
   - {backup: "{replaces}", do: replace, data: "{data}", accept: origin}
   - {backup: "{replaces}", do: replace, data: "{data}", accept: [origin, rights]}
+  - {compose: "{hidden.starts}", do: start, data: "{data}", timeout: 1h}
   - {backup: "{path}", do: discard, data: "{data}"}

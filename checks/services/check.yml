@@ -231,7 +231,7 @@ items: |
     | if . // "" | test("^(sshd?|systemd-.*|rpc[a-z-]*|chronyd?|ntp[a-z]*|avahi-daemon|NetworkManager|networking|ifup@.*|dhcpcd|docker|containerd)[.]service$")
       then null else . end;
   def site_file: if .site_file then {site_file} + if .is_orphan and .is_alone then {leftover: "yes"} else {} end else {} end;
-  def links: {owners: application, needed: (if .is_needed then .at else null end)}
+  def links: {owners: application, upstream, needed: (if .is_needed then .at else null end)}
     + if .backend or .was_for then {proxy: (.proxy // .container // .unit)} else {project} end;
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
@@ -268,6 +268,7 @@ baseline:
     "package remove *": "-unit={name}*"
     "container stop *": "-container={name}"
     "compose down *": "-project={name}"
+    "compose leave *": "-project={name}"
     "* remove /etc/nginx/sites-enabled/*": "-unit=nginx.service"
     "* remove /etc/apache2/sites-enabled/*": "-unit=apache2.service"
 detect: {paths: [/usr/bin/ss, /usr/sbin/ss]}

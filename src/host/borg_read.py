@@ -168,7 +168,8 @@ def print_info():
         if "nfiles" in header:
             stats = {"nfiles": header.nfiles, "original_size": header.size}
             archives.append({"name": entry.name, "stats": stats})
-    print(json.dumps({"archives": archives}), flush=True)
+    mode = getattr(key, "STORAGE", "")
+    print(json.dumps({"archives": archives, "encryption": {"mode": mode}}), flush=True)
     leave(0)
 
 

@@ -183,7 +183,16 @@ if [ "${1-}" = batch ]; then
 	exit 0
 fi
 # A shell drops NUL bytes silently, which would make an invalid request valid.
-head -c $request_max_bytes | tr '\000' '\001' | serve "${1-}"
+start=.
+if [ "${1-}" = apply ]; then
+	start=$(dd bs=1 count=9 2>/dev/null | tr '\000' '\001' && echo .)
+fi
+# Only a stream has no limit, and it needs a job.
+if [ "$start" = '1 stream .' ] && [ -e "$lib/boundary" ]; then
+	setsid "$lib/./opsdeck-host" stream
+else
+	{ printf %s "${start%.}" && exec head -c $request_max_bytes; } | tr '\000' '\001' | serve "${1-}"
+fi
 status=$?
 # Never exit with 1: gate-read takes that status as a refusal by sudo.
 if [ $status = 1 ]; then

@@ -28,6 +28,7 @@ libcore_a_SOURCES += \
 	src/model/fleet/step_fact.c src/model/fleet/step_fact.h \
 	src/model/fleet/step_type.c src/model/fleet/step_type.h \
 	src/model/proposal/change.c src/model/proposal/change.h \
+	src/model/proposal/move.c src/model/proposal/move.h \
 	src/model/proposal/proposal.c src/model/proposal/proposal.h \
 	src/model/proposal/review.c src/model/proposal/review.h \
 	src/model/proposal/target.c src/model/proposal/target.h

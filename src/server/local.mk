@@ -16,6 +16,7 @@ libcore_a_SOURCES += \
 	src/server/change/apply/apply.c src/server/change/apply/apply.h \
 	src/server/change/apply/events.c \
 	src/server/change/apply/internal.h \
+	src/server/change/apply/copy.c src/server/change/apply/copy.h \
 	src/server/change/apply/jobs.c src/server/change/apply/jobs.h \
 	src/server/change/apply/rollback_timer.c src/server/change/apply/rollback_timer.h \
 	src/server/change/apply/reboots.c src/server/change/apply/reboots.h \
@@ -49,6 +50,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/boundary.c \
 	src/server/change/policy/internal.h \
 	src/server/change/policy/downtime.c \
+	src/server/change/policy/left_behind.c \
 	src/server/change/policy/limits.c \
 	src/server/change/policy/policy.c src/server/change/policy/policy.h \
 	src/server/change/policy/review_rollback.c \
@@ -70,6 +72,9 @@ libcore_a_SOURCES += \
 	src/server/change/propose/repo_steps.c \
 	src/server/change/propose/restore.c \
 	src/server/change/propose/restore_step.c \
+	src/server/change/propose/move_step.c \
+	src/server/change/propose/projects.c src/server/change/propose/projects.h \
+	src/server/change/propose/recover_step.c \
 	src/server/change/propose/revert.c \
 	src/server/change/propose/revert_choice.c src/server/change/propose/revert_choice.h \
 	src/server/change/propose/later_changes.c src/server/change/propose/later_changes.h \
@@ -89,6 +94,7 @@ libcore_a_SOURCES += \
 	src/server/change/run/late_failures.c src/server/change/run/late_failures.h \
 	src/server/change/run/pages.c src/server/change/run/pages.h \
 	src/server/change/run/regression_items.c src/server/change/run/regression_items.h \
+	src/server/change/run/moved.c src/server/change/run/moved.h \
 	src/server/change/run/retired.c src/server/change/run/retired.h \
 	src/server/change/run/regressions.c \
 	src/server/change/run/verify_login.c \

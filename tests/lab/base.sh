@@ -2,13 +2,13 @@
 # The base image that every lab host is an overlay over. Sourced by ./lab.
 # The image's name carries a hash of its recipe: edit that and a new image is made.
 
-# The image of most hosts is "base". That of docker1 is "docker", and always Debian 13, which has Compose 2.
+# The image of most hosts is "base". That of docker1 and docker2 is "docker", and always Debian 13, which has Compose 2.
 image=base
 
 # for_host HOST COMMAND...: run it with that host's image and suite.
 for_host()
 {
-	if [ "$1" = docker1 ]; then image=docker suite=trixie "${@:2}"; else "${@:2}"; fi
+	if [[ $1 = docker* ]]; then image=docker suite=trixie "${@:2}"; else "${@:2}"; fi
 }
 
 base_packages() # SUITE

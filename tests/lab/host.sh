@@ -97,7 +97,7 @@ host_start() # HOST
 {
 	local h=$1 d groups options=("${nspawn_options[@]}")
 	host_pid "$h" >/dev/null && return 0
-	[ "$h" != docker1 ] || options+=("${docker_options[@]}")
+	[[ $h != docker* ]] || options+=("${docker_options[@]}")
 	[ ! -f "$lab/$h.options" ] || mapfile -t -O ${#options[@]} options <"$lab/$h.options"
 	host_prepare "$h"
 	d=$(host_dir "$h")

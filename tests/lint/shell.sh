@@ -60,8 +60,11 @@ for file in $({
 	case $file in
 	steps/volumes.sh) check_part "$file" "export$runner; $(context_of steps/compose.sh | sed 's/[.] .*//') . steps/datasets.sh" ;;
 	steps/image_*.sh | steps/losses.sh | steps/compose_*)
-		check_part "$file" "export$runner"' services="$1" options_file="$1" compose_config="$1" compose_files="$1";'" $(context_of steps/compose.sh | sed 's/[.] .*//')"
+		check_part "$file" "export$runner"' services="$1" options_file="$1" compose_config="$1" compose_files="$1" direct="$1" data_reserve_kib="$1";'" $(context_of steps/compose.sh | sed 's/[.] .*//')"
 		;;
+	steps/backup_*) check_part "$file" "export$runner"' path="$1" repository="$1" direct="$1" scratch="$1" root="$1";'" $(context_of steps/backup.sh | sed 's/[.] .*//')" ;;
+	steps/checkout_resolve.sh) check_part "$file" "export$runner"' scratch="$1" root="$1"' ;;
+	steps/parts.sh) check_part "$file" "export$runner"' direct="$1" p_media="$1"' ;;
 	steps/dependents.sh | steps/mounts.sh) check_part "$file" "export$runner"' engine="$1" phase_words="$1"' ;;
 	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;
 	steps/package_*) check_part "$file" "export$runner"' names="$1" kept="$1" archives="$1" no_archives="$1" history_days="$1" p_update="$1"' ;;

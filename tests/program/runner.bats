@@ -119,6 +119,17 @@ setup()
 	rm "$tmp/other/true"
 }
 
+@test "only the sender of a job that waits reaches its stream" {
+	stream() { printf '%-200s' "$*" | runner stream; }
+	job copying 'salt abc' 'step command run /bin/true' "$(data /bin/true)"
+	permit
+	start >/dev/null
+	has "$(stream copying guess)" 'has another sender'
+	has "$(stream copying abc)" 'do_stream'
+	echo '1 keep copying 0 abc' | runner apply >/dev/null
+	has "$(stream copying abc)" 'does not wait for data'
+}
+
 @test "only the sender of a job gets its output" {
 	job salted 'salt abc' 'step command run /bin/echo' "$(data '/bin/echo hidden')"
 	permit

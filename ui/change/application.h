@@ -26,6 +26,15 @@ bool application_has_limits(const struct call *c);
 /* True if the edit key deploys the selected file, or else the application's Compose file. */
 bool application_can_edit(const struct call *c);
 
+/* ---- application_move.c ---- */
+
+void application_offer_move(struct app *app, const struct application *a, const char *directory);
+/* True if the host (may be NULL) is down, and had Compose projects. */
+bool application_can_recover_all(const struct snapshot *s, const struct snap_host *h);
+void application_offer_recover_all(struct app *a, const struct snap_host *h);
+/* If the choice still lacks its new host, open a menu of hosts and return true. */
+bool application_choose_host(struct app *a, const struct doc *choice);
+
 /* A proposal without steps. Takes `title`. Caller frees. */
 struct doc *application_proposal(char *title, const char *runbook);
 /* Append {TYPE: OBJECT, do: VERB, host: HOST} to its steps, and return that step. */

@@ -339,6 +339,8 @@ void application_offer(const struct call *c)
 	CLEANUP_FREE char *directory = a ? application_directory(a) : NULL;
 	CLEANUP_FREE char *each = NULL, *retire = NULL;
 
+	if (directory && a->host->down)
+		application_offer_move(c->app, a, directory);
 	if (!a || a->host->down)
 		return;
 	if (call_has_drift(c) && causes_have_file(c->finding->causes, c->subject.item))
@@ -352,6 +354,8 @@ void application_offer(const struct call *c)
 		offer_edits(c->app, a, directory);
 	if (site_with_file(a, c))
 		offer_site(c->app, a, site_with_file(a, c));
+	if (directory)
+		application_offer_move(c->app, a, directory);
 	retire = xasprintf("%s: stop it for good; its files and data stay", a->name);
 	offer(c->app, "x", "retire", retire, retirement(a, directory));
 }
@@ -370,7 +374,7 @@ bool application_choose(struct app *a, const char *value, const char *typed)
 	if (doc_get(choice, "deploy"))
 		deploy_open(a, doc_copy(doc_get(choice, "deploy")), NULL);
 	else if (!doc_get(choice, "variable"))
-		return false;
+		return application_choose_host(a, choice);
 	else if (typed)
 		set_variable(a, choice, typed);
 	else

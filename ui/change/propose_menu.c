@@ -398,8 +398,11 @@ static void open_propose_menu(const struct call *c)
 			offer_steps(c, s->check_of[h->first_finding + i], &offered);
 	if (!subject_is_shared(&c->subject))
 		application_offer(c);
-	if (h && stands_for_host(c) && is_one)
+	if (h && stands_for_host(c) && is_one) {
 		offer_confirm(c->app, h);
+		if (c->subject.type != SUBJECT_APPLICATION)
+			application_offer_recover_all(c->app, h);
+	}
 	if (can_restore_backup(c))
 		offer_backups(c);
 	if (call_has_drift(c) && c->finding->state == FINDING_DRIFT && is_one &&
@@ -436,7 +439,8 @@ static bool has_offers(const struct call *c)
 
 	if (guest_confirmed(h) ||
 		(h && stands_for_host(c) &&
-			(guest_is_unconfirmed(h) || guests_to_confirm(c->app->snap))))
+			(application_can_recover_all(c->app->snap, h) || guest_is_unconfirmed(h) ||
+				guests_to_confirm(c->app->snap))))
 		return true;
 	return app_has_marks(c->app) || application_can_edit(c) || call_has_drift(c) ||
 	       can_restore_backup(c) ||

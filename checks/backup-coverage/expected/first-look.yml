@@ -1,5 +1,5 @@
 state: ok
-summary: 1 of 3 pieces of data backed up on another disk or host; 2 suggestions
+summary: 1 of 3 pieces of data backed up on another disk or host; 3 suggestions
 items:
 - name: volume shop_db
   state: ok
@@ -10,3 +10,6 @@ items:
 - name: postgresql 15/main
   state: suggestion
   text: 'its only known backup is on the same disk: dump /srv/dumps/shop-*.sql'
+- name: recovery
+  state: suggestion
+  text: 'every repository is on a disk of this host: if it dies, no other host can open its backups'

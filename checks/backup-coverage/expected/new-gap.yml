@@ -7,3 +7,6 @@ items:
 - name: /srv/media
   state: warn
   text: in no backup
+- name: recovery
+  state: suggestion
+  text: 'every repository is on a disk of this host: if it dies, no other host can open its backups'

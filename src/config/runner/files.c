@@ -140,6 +140,7 @@ static const char opsdeck_coverage[] =
 #include "host/coverage/snapshots.pl.inc"
 #include "host/coverage/contents.pl.inc"
 #include "host/coverage/places.pl.inc"
+#include "host/coverage/files.pl.inc"
 #include "host/coverage/main.pl.inc"
 	;
 
@@ -184,6 +185,20 @@ static const char opsdeck_drill[] =
 #include "host/drill/drill.pl.inc"
 #include "host/drill/schedule.pl.inc"
 #include "host/drill/main.pl.inc"
+	;
+
+static const char opsdeck_recover[] =
+#include "host/images/common.pl.inc"
+#include "host/without_rights.pl.inc"
+#include "host/drill/common.pl.inc"
+#include "host/drill/sources.pl.inc"
+#include "host/drill/tables.pl.inc"
+#include "host/drill/dumps.pl.inc"
+#include "host/recover/project.pl.inc"
+#include "host/recover/places.pl.inc"
+#include "host/recover/databases.pl.inc"
+#include "host/recover/frames.pl.inc"
+#include "host/recover/main.pl.inc"
 	;
 
 static const char unprivileged_drill[] =
@@ -275,6 +290,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "unprivileged-images.pl", unprivileged_images);
 	strmap_set(out, "opsdeck-drill", opsdeck_drill);
 	strmap_set(out, "unprivileged-drill.pl", unprivileged_drill);
+	strmap_set(out, "opsdeck-recover", opsdeck_recover);
 	strmap_set(out, "opsdeck-proxy", opsdeck_proxy);
 	strmap_set(out, "unprivileged-proxy.pl", unprivileged_proxy);
 }

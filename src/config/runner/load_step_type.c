@@ -22,7 +22,7 @@
 /* Keys that already have a meaning in a proposal, and that step types cannot use as names. */
 static const char *const reserved[] = {"do", "host", "hosts", "timeout", "content", "edit",
 	"reference", "restore", "adopt", "note", "revert", "boundary", "check", "param", "append",
-	"confirm", "undoes", NULL};
+	"confirm", "undoes", "move", "recover", NULL};
 
 static bool is_word(const char *s)
 {

@@ -3,6 +3,7 @@
 my %ACTIONS = (
 	data   => \&report_data,
 	dumps  => \&report_dumps,
+	files  => \&report_files,
 	places => \&report_places,
 	restic => sub { report_repository('restic', @_) },
 	borg   => sub { report_repository('borg',   @_) },

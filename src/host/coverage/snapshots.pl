@@ -39,9 +39,11 @@ sub host_names { return map { lc(read_file($_)) =~ /(\S+)/ } "$ROOT/proc/sys/ker
 
 # Select the snapshots that have the name of this host, with or without its domain, or else its
 # name in fleet.yml.
-sub own_snapshots {
-	my @snapshots = @_;
-	for my $name (host_names()) {
+sub own_snapshots { return snapshots_of([ host_names() ], @_) }
+
+sub snapshots_of {
+	my ($names, @snapshots) = @_;
+	for my $name (@$names) {
 		my @own = grep { index(lc "$_->{host}.", "$name.") == 0 || index("$name.", lc "$_->{host}.") == 0 } @snapshots;
 		return @own if @own;
 	}

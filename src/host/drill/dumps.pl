@@ -2,6 +2,7 @@
 # ---- loading dumps into the copy of a database server ----
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
+my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
 # A copy need not outlast a crash.
 my $QUICK_POSTGRESQL = "ALTER SYSTEM SET fsync = off; ALTER SYSTEM SET full_page_writes = off; SELECT pg_reload_conf();\n";
 
@@ -35,20 +36,19 @@ sub targets_of {
 
 # The scripts that initialise a new server may have made tables, which would keep those of the dump out.
 sub clear_database {
-	my ($engine, $copy, $database) = @_;
+	my ($engine, $copy, $database, $tuning) = @_;
 	my $sql = qq{DROP DATABASE IF EXISTS "$database";\nCREATE DATABASE "$database";\n};
-	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $QUICK_POSTGRESQL) . $sql;
+	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $tuning // '') . $sql;
 	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
 }
 
 # Pass a dump to the client, and return true if it is whole. The client's status proves nothing: it is 0 for a cut dump, and
 # not 0 for a role that exists. So a dump must end as its program ends it.
 sub pipe_dump {
-	my ($dump, $start, $header, $copy, $database) = @_;
+	my ($dump, $start, $header, $copy, $database, $errors) = @_;
 	my @program = $header->{is_archive} ? (qw(pg_restore -d), $database) : ();
-	my $errors  = "$DISK/data/errors";
 	local $SIG{PIPE} = 'IGNORE';
-	open my $client, '|-', qw(sh -c), '"$@" 2>&1 >/dev/null | tail -c 4000 >"$0"', $errors, client_command($header->{engine}, $copy, $database, @program)
+	open my $client, '|-', qw(sh -c), '"$@" 2>&1 >/dev/null | tail -c 4000000 >"$0"', $errors, client_command($header->{engine}, $copy, $database, @program)
 		or die "cannot start the client: $!\n";
 	my ($block, $end) = ($start, '');
 	while (length $block) {
@@ -58,9 +58,9 @@ sub pipe_dump {
 	}
 	close $client;
 	my $is_unpacked = close $dump;
-	print STDERR my $said = read_file($errors);
+	print STDERR my $said = read_file($errors) =~ s/.*(?=.{4000})//sr;
 	return $is_unpacked && $said !~ /could not read from input file|could not find (?:header|block)|could not uncompress/ if $header->{is_archive};
-	return $is_unpacked && $end =~ /^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
+	return $is_unpacked && $end =~ $DUMP_END;
 }
 
 # The name of an exposed dump is the application's data.
@@ -90,8 +90,8 @@ sub load_dumps {
 	my @wanted = sort keys %{ $server->{databases} };
 	for (my $dump = delete $server->{dump}; $dump; $dump = @wanted ? next_dump($server, @wanted) : undef) {
 		my ($header, $began) = ($dump->{header}, time);
-		clear_database($server->{engine}, $copy, $_) for @{ $dump->{targets} };
-		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0]);
+		clear_database($server->{engine}, $copy, $_, $QUICK_POSTGRESQL) for @{ $dump->{targets} };
+		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0], "$DISK/data/errors");
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
 		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');

@@ -131,6 +131,7 @@ sub print_project {
 		my $answer = answer_about($image);
 		my %line = (%$project{qw(directory name shares_directory)}, %{ $image->{name} // {} }{qw(repository registry tag pin untagged)},
 			image => $image->{written}, unasked => $image->{unasked}, answer => $answer && \$answer);
+		($line{digest}) = map {/(?:^|\/)\Q$line{repository}\E@($DIGEST)\z/} $line{repository} ? @{ $image->{running}{RepoDigests} // [] } : ();
 		@line{qw(variable variable_in)} = read_file(foresight_file($project)) =~ /^variable \Q$image->{written}\E (\w+) ?(.*)/ma;
 		if ($answer && $answer =~ /"digest":/) {
 			my $obstacle = project_obstacle($project);

@@ -10,6 +10,7 @@
 #   closed    exists if the rollback has failed, and the job was then left as it is
 #   hold      exists if a failed step must not start a rollback
 #   snapshots the records of the snapshots that expire if the job is kept
+#   stream    names the process that last sent or received data for the job
 #   worker.N  a link that names a process. Workers run one at a time, in this order.
 #   N/        a step: its words, time limit, bound state and text, data, output, and saved files
 #

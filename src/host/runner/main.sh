@@ -99,6 +99,27 @@ serve() {
 	report "$seen"
 }
 
+# Run the phase `stream` of a job's first step, which passes data between the server's connection and this host. The first 200 bytes
+# have the job's name and salt. The gate has started a session, which a rollback ends.
+stream() {
+	local name
+	read -r name hash <<-END
+		$(dd bs=1 count=200 2>/dev/null)
+	END
+	select_job "$name"
+	if [ ! -e "$job/salt" ] || ! is_sender; then
+		refuse "the job $id has another sender"
+	fi
+	identify $$
+	echo "$identity" >"$job/stream" || exit
+	if [ -h "$job/verdict" ] || [ "$(last_event)" != applied ] || ! is_recent; then
+		refuse "the job $id does not wait for data"
+	fi
+	self=$job/opsdeck-host kinds=$job/kinds
+	select_step 1
+	run_phase stream 0 3<&0
+}
+
 # permit HASH SECONDS HOST: an operator runs this with their own sudo. The gate never does.
 permit() {
 	local name line
@@ -129,6 +150,7 @@ case $#:${1-} in
 1:look | 1:apply) head -c $request_max_bytes | serve "$1" ;;
 4:permit) permit "$2" "$3" "$4" ;;
 1:boot) boot ;;
+1:stream) stream ;;
 1:list) serve_watch ;;
 1:repositories) list_repositories ;;
 1:inspect)

@@ -4,7 +4,7 @@
 #
 # The compose and backup steps make data sets. Each has a directory in $data_index, with two files:
 #
-#   about   "ID TYPE TIME KIB JOB OBJECT", where the type is incomplete, copy, aside, or one of backup.sh
+#   about   "ID TYPE TIME KIB JOB OBJECT", where the type is incomplete, copy, aside, fetched, or one of backup.sh
 #   parts   for each volume or mount, the path of the saved data, a tab, and the path of the original
 
 mount_points() {
@@ -63,7 +63,7 @@ remove_data() {
 		sync "$data_index/$1"
 	fi
 	while IFS=$tab read -r place _; do
-		rm -rf "$no_links/root${place:?}" || return
+		rm -rf "$no_links/root${place:?}" "$no_links/root$place.stage" || return
 	done <"$data_index/$1/parts"
 	rm -rf "${data_index:?}/$1"
 }

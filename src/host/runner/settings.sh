@@ -7,13 +7,14 @@
 #                                          or answer an agent
 #   opsdeck-host apply                     start, follow, keep or undo a job, or run a script
 #                                          without rights
+#   opsdeck-host stream                    send or receive the data of a job that moves a project
 #   opsdeck-host permit HASH SECONDS HOST  let the job with this SHA-256 leave the boundary, once
 #   opsdeck-host boot                      after a boot, start the timers of unconfirmed jobs again
 #   opsdeck-host obeys PATH...             fail, and say why, if an ordinary account can change a path
 #   opsdeck-host foresee STEP              say what would hold an update back
 #   opsdeck-host checkouts DIRECTORY...    print the git checkouts that have these directories
 #
-# The gate runs the first two for the server's keys. They read a request from standard input, and
+# The gate runs the first three for the server's keys. They read a request from standard input, and
 # trust nothing in it. The runner starts itself as `work`, `timer`, `phase`, `view`, `list` and
 # `inspect`, which no key can do. With -C DIRECTORY, it keeps all its files there.
 # The installed file has is_trusted.sh, no_links.sh, this file, drop_root.sh, and then the others in

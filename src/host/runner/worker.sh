@@ -238,10 +238,18 @@ note_stopped_units() {
 	done >>"$job/stopped"
 }
 
+end_stream() {
+	local wanted identity
+	if read -r wanted 2>/dev/null <"$job/stream" && identify "${wanted%%:*}" && [ "$identity" = "$wanted" ]; then
+		await_session "${wanted%%:*}" KILL
+	fi
+}
+
 # Undo the steps, the last one first. Only then run their `settle` phases, in the written order, so
 # that a service restarts after its files are back.
 backward() {
 	local result=undone begun='' reversed='' step
+	end_stream
 	use_reserve
 	note_stopped_units
 	collect_evidence

@@ -175,6 +175,8 @@ char *outcome_note(const struct outcome *o, enum proposal_state state)
 {
 	if (state == PROPOSAL_PARTIAL && o->failed && o->rest)
 		return xasprintf("%s; %s proposes the rest", o->failed, o->rest);
+	if (state == PROPOSAL_COMMITTED && o->rest)
+		return xasprintf("nothing is started yet: %s proposes that", o->rest);
 	if (state == PROPOSAL_PARTIAL || state == PROPOSAL_ROLLED_BACK)
 		return xstrdup(o->failed);
 	return state == PROPOSAL_RESOLVED ? xstrdup(o->resolved) : NULL;

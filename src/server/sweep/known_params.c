@@ -157,9 +157,11 @@ char *known_params_for(
 	CLEANUP_FREE char *failed = c->uses_failed ? store_get(core->store, FAILED_PARAM) : NULL;
 	CLEANUP_FREE char *key = c->uses_retired ? xasprintf(RETIRED_KEY, host->name) : NULL;
 	CLEANUP_FREE char *retired = key ? store_get(core->store, key) : NULL;
+	CLEANUP_FREE char *moved =
+		str_eq(c->name, "compose") ? store_get(core->store, MOVED_PARAM) : NULL;
 
 	if (!in ||
-		!(failed || retired || uses_guest || c->uses_hosts || c->uses_unchosen ||
+		!(failed || retired || moved || uses_guest || c->uses_hosts || c->uses_unchosen ||
 			c->uses_excepted || c->uses_wording || c->uses_checkouts ||
 			c->baseline == BASELINE_TREE) ||
 		json_read(&params, usual, strlen(usual), "params", NULL))
@@ -170,10 +172,12 @@ char *known_params_for(
 	if (c->uses_excepted)
 		doc_set(params, "opsdeck_excepted",
 			exceptions_lasting_items(&in->exceptions, host, c->name));
-	if (failed) {
+	if (failed)
 		doc_set(params, FAILED_PARAM, json_parse(failed));
+	if (moved)
+		doc_set(params, MOVED_PARAM, json_parse(moved));
+	if (failed || moved)
 		doc_set_str(params, "opsdeck_host", host->name);
-	}
 	if (retired)
 		doc_set(params, "opsdeck_retired", json_parse(retired));
 	if (c->uses_checkouts)

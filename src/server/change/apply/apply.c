@@ -7,6 +7,7 @@
 #include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/mem.h"
+#include "server/change/apply/copy.h"
 #include "server/change/apply/internal.h"
 #include "server/change/apply/rollback_timer.h"
 
@@ -117,6 +118,8 @@ static void judge_job(struct apply *a, const char *last)
 	bool leaves_open = a->phase == APPLY_START || a->phase == APPLY_DISARM;
 
 	p->undone = undone || str_eq(last, "end held");
+	if (a->phase == APPLY_UNDO)
+		p->may_stay = !undone;
 	if (undone)
 		str_set(&p->not_undone, NULL);
 	else if (p->undone && !p->not_undone)
@@ -285,6 +288,22 @@ static void send_request(void *arg)
 
 /* ---- running all jobs of a phase ---- */
 
+/* True for the job that stops a project which moves. Keeping it removes the containers. */
+static bool is_leaving(const struct planned_job *j)
+{
+	return j->sender && str_starts(j->job.steps[0].words, TYPE_COMPOSE " leave ");
+}
+
+/* True if the project that the current job has stopped may still run on its new host. One that is
+ * merely out of reach has rolled back by its timer. */
+static bool may_run_elsewhere(const struct apply *a)
+{
+	for (size_t i = a->at + 1; is_leaving(current_job(a)) && i < a->spec.jobs->n; i++)
+		if (a->spec.jobs->v[i].sender == current_job(a)->sender && a->progress[i].may_stay)
+			return !a->spec.is_resolving;
+	return false;
+}
+
 /* Return the first request to send to the runner for the current job, or NULL to skip the job. */
 static const char *first_request(const struct apply *a)
 {
@@ -297,6 +316,9 @@ static const char *first_request(const struct apply *a)
 			return NULL;
 		return p->started ? "status" : "start";
 	case APPLY_KEEP:
+		/* The jobs are visited twice, so that an old host is given up last. */
+		if (is_leaving(current_job(a)) != (a->visited > a->spec.jobs->n))
+			return NULL;
 		return in_wave && !current_job(a)->is_precaution ? "keep" : NULL;
 	case APPLY_RELEASE:
 		return current_job(a)->is_precaution ? "keep" : NULL;
@@ -310,10 +332,36 @@ static const char *first_request(const struct apply *a)
 	return !p->started && current_job(a)->permit == PERMIT_APPROVER ? "undo" : NULL;
 }
 
+static void on_copied(void *arg, const char *why)
+{
+	struct apply *a = arg;
+
+	a->copy = NULL;
+	events_end_copy(a, why);
+	a->began_ms = a->answered_ms = clock_mono(a->spec.env.clock);
+	if (why)
+		end_job(a, APPLY_FAILED, xasprintf("the copy failed on %s", why));
+	else
+		send_request(a);
+}
+
+static void begin_copy(struct apply *a)
+{
+	const struct job *from = &a->spec.jobs->v[current_job(a)->sender - 1].job;
+	const struct job *to = &a->spec.jobs->v[current_job(a)->receiver - 1].job;
+	struct err e = {0};
+
+	if ((a->copy = copy_start(&a->spec.env, from, to, on_copied, a, &e)))
+		events_begin_copy(a, from->host, to->host);
+	else
+		fail_job(a, APPLY_FAILED, e.msg);
+}
+
 static void begin_job(struct apply *a)
 {
-	const struct progress *p = &a->progress[a->at];
+	struct progress *p = &a->progress[a->at];
 
+	p->may_stay |= a->phase == APPLY_KEEP;
 	a->began_ms = a->answered_ms = clock_mono(a->spec.env.clock);
 	a->failures = a->refusals = 0;
 	a->warned = false;
@@ -323,6 +371,10 @@ static void begin_job(struct apply *a)
 		fail_job(a, APPLY_INTERRUPTED, "the host is no longer in fleet.yml");
 	else if (p->undone)
 		end_job(a, p->not_undone ? APPLY_FAILED : APPLY_DONE, xstrdup(p->not_undone));
+	else if (a->phase == APPLY_UNDO && may_run_elsewhere(a))
+		fail_job(a, APPLY_FAILED, "the project stays stopped: it may run on its new host");
+	else if (current_job(a)->sender && str_eq(a->request, "start"))
+		begin_copy(a);
 	else
 		send_request(a);
 }
@@ -343,8 +395,9 @@ static void next_job(void *arg)
 	CLEANUP_FREE char *why = NULL;
 
 	a->timer = NULL;
-	while (a->visited < n && (a->end == APPLY_DONE || !stops_at_failure(a))) {
-		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited;
+	while (a->visited < (a->phase == APPLY_KEEP ? 2 * n : n) &&
+		(a->end == APPLY_DONE || !stops_at_failure(a))) {
+		a->at = a->phase == APPLY_UNDO ? n - 1 - a->visited : a->visited % n;
 		a->visited++;
 		a->request = first_request(a);
 		if (a->request) {
@@ -381,6 +434,9 @@ void apply_stop(struct apply *a, const char *why)
 		return;
 	if (a->run)
 		a->spec.env.transports[current_host(a)->transport]->ops->cancel(TAKE(a->run));
+	if (a->copy)
+		events_end_copy(a, why);
+	copy_cancel(TAKE(a->copy));
 	loop_timer_del(a->timer);
 	end_job(a, APPLY_FAILED, xstrdup(why));
 }

@@ -278,6 +278,25 @@ void events_report_timer(struct apply *a, const char *state, char *title, const 
 	step_run_finish(&r);
 }
 
+void events_begin_copy(struct apply *a, const char *from, const char *to)
+{
+	const struct job_step *s = current_job(a)->job.steps;
+
+	begin_step(a, &(struct event_type){.phase = "apply", .prefix = ""}, s);
+	free(a->running.title);
+	a->running.title = xasprintf("copy %s from %s",
+		str_starts(s->words, TYPE_COMPOSE " leave ") ? "the data" : "what has changed",
+		from);
+	str_set(&a->running.host, to);
+	a->spec.on_step(a->spec.arg, &a->running);
+}
+
+void events_end_copy(struct apply *a, const char *why)
+{
+	a->running.ended_ms = clock_wall(a->spec.env.clock);
+	end_step(a, why ? "failed" : "ok", xstrdup(why ? why : ""), false, "");
+}
+
 void events_abandon_step(struct apply *a)
 {
 	if (!a->running.title)

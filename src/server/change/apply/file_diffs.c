@@ -38,6 +38,8 @@ bool host_file_is_open(const struct host_file *f, const struct redact *r, const 
 	if (file_is_secret(&f->host->secret_files, f->path) ||
 		!file_stays_open(f->path, f->is_public, buf_str(text), text->len))
 		return false;
+	if (f->is_released)
+		return true;
 	if (!f->reference)
 		return file_is_open(f->path, f->is_public, buf_str(text), text->len);
 	if (redact_is_whole(f->reference, strlen(f->reference)))
@@ -118,7 +120,8 @@ static void add_file(struct target *t, const struct redact *r, const struct host
 {
 	CLEANUP(version_finish) struct version old = read_version(f, r, words->v[WORD_OLD]);
 	CLEANUP(version_finish) struct version new = read_version(f, r, words->v[WORD_NEW]);
-	CLEANUP_FREE char *name = redact_str(r, f->path + strlen(t->object) + 1);
+	CLEANUP_FREE char *name = redact_str(
+		r, f->path + (path_is_within(f->path, t->object) ? strlen(t->object) + 1 : 0));
 	CLEANUP_FREE char *warning = private_warning(name, &old, &new);
 	char hash[SHA256_HEX];
 
@@ -147,12 +150,13 @@ void file_diffs_read(struct target *t, const struct apply_env *env, const struct
 			continue;
 		name = strs_join(
 			&(struct strs){.v = words.v + WORD_PATH, .n = words.n - WORD_PATH}, " ");
-		path = xasprintf("%s/%s", t->object, name);
+		path = *name == '/' ? xstrdup(name) : xasprintf("%s/%s", t->object, name);
 		known = refs_of_file(env->refs, env->catalogue, h->name, path);
 		reference = known ? xstrndup(known->data, known->len) : nullptr;
 		add_file(t, &env->redact,
-			&(struct host_file){
-				h, path, reference, str_eq(words.v[WORD_ACCESS], "public")},
+			&(struct host_file){h, path, reference,
+				str_eq(words.v[WORD_ACCESS], "public"),
+				str_eq(words.v[WORD_ACCESS], "released")},
 			&words);
 	}
 }

@@ -10,6 +10,7 @@ struct progress {
 	char *failure;	  /* description of the first step that failed; or NULL */
 	bool outdated;	  /* true if the job failed because the host changed after the review */
 	char *not_undone; /* why the rollback failed; or NULL */
+	bool may_stay;	  /* true if the job may have been kept, or has refused to be undone */
 	struct lease *lease;
 };
 
@@ -32,6 +33,7 @@ struct apply {
 	size_t at;
 	const char *request;
 	struct transport_run *run;
+	struct copy *copy; /* set while the job waits for a copy between two hosts */
 	struct loop_timer *timer;
 	int64_t began_ms, answered_ms; /* monotonic times of the first request and last answer */
 	int failures, refusals;	       /* counts of failed and refused requests in a row */
@@ -51,6 +53,9 @@ long long events_seen(const struct apply *a);
 const char *events_read(struct apply *a, const struct strs *lines);
 /* If a step is running, report it as ended with an unknown result. */
 void events_abandon_step(struct apply *a);
+/* Report the start of a copy for the current job, and its end. `why` is NULL after a success. */
+void events_begin_copy(struct apply *a, const char *from, const char *to);
+void events_end_copy(struct apply *a, const char *why);
 /* Report a progress line about the job's rollback timer. Takes ownership of `title`. */
 void events_report_timer(struct apply *a, const char *state, char *title, const char *output);
 

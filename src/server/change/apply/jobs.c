@@ -9,9 +9,12 @@
 #include "server/change/apply/waves.h"
 #include "config/proposal/proposal.h"
 #include "config/runner/boundary.h"
+#include "model/proposal/move.h"
 
 #define CONFIRM_MIN_S 30
 #define CONFIRM_MAX_S 180
+#define RESTORE_MS                                                                                 \
+	(6 * 3600 * 1000) /* a job gets twice its total, and a restore may take 12 hours */
 
 /* Only the host knows whether a line for all containers covers this one. */
 static bool is_inside(const struct host *h, const struct step *s, const struct target *t)
@@ -166,7 +169,7 @@ static struct job_step *add_step(
 		j->permit = permit;
 	if (s->timeout_ms > j->longest_ms)
 		j->longest_ms = s->timeout_ms;
-	j->total_ms += s->timeout_ms;
+	j->total_ms += step_is(s, TYPE_BACKUP) ? RESTORE_MS : s->timeout_ms;
 	return out;
 }
 
@@ -200,7 +203,9 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 			continue;
 		if (j && keep_order)
 			j = &m->jobs->v[m->jobs->n - 1];
-		if (!j || !str_eq(j->job.host, s->host))
+		/* A copy is made between jobs, and by their first steps. */
+		if (!j || !str_eq(j->job.host, s->host) ||
+			s == move_step(&part->plan, "send", s->object))
 			j = add_job(m, s->host);
 		j->is_precaution = step_is_precaution(s);
 		if (j->is_precaution)
@@ -223,6 +228,26 @@ static void add_steps(const struct maker *m, const struct plan_part *part, struc
 	}
 }
 
+/* A project is copied while it runs, and again once it has been stopped. */
+static void add_copies(
+	const struct maker *m, const struct proposal *p, const struct job_place *places)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->step_count; s++) {
+		const struct step *send = move_step(p, "send", s->object);
+		const struct step *receive = move_step(p, "receive", s->object);
+		struct planned_job *j;
+
+		if (!send || !receive || s < send || s < receive ||
+			(s != move_step(p, "leave", s->object) &&
+				s != move_step(p, "start", s->object)))
+			continue;
+		j = &m->jobs->v[places[s - p->steps].job];
+		j->sender = places[send - p->steps].job + 1;
+		j->receiver = places[receive - p->steps].job + 1;
+		j->total_ms += RESTORE_MS; /* the permits must outlast the copy */
+	}
+}
+
 /* Add the jobs of a wave. A rollback step is appended to the job of the step to be undone. */
 static void add_wave(const struct maker *m, const struct plan_part *part)
 {
@@ -230,6 +255,7 @@ static void add_wave(const struct maker *m, const struct plan_part *part)
 	CLEANUP_FREE struct job_place *places = xcalloc(p->step_count + 1, sizeof *places);
 
 	add_steps(m, part, places);
+	add_copies(m, p, places);
 	for (const struct step *s = p->rollback; s && s < p->rollback + p->rollback_count; s++) {
 		const struct step *undone = proposal_undone_step(p, s);
 		struct job_step *added;

@@ -41,6 +41,9 @@ struct planned_job {
 	enum permit permit;
 	int64_t longest_ms, total_ms; /* the maximum and the sum of the steps' timeouts */
 	bool reboots;
+	/* The jobs between which a project is copied before this one starts, counted from 1; or 0.
+	 */
+	size_t sender, receiver;
 	bool is_precaution; /* it only takes snapshots, which expire once it is kept */
 	bool lacks_backup;  /* true if a step goes on without a complete copy of its data */
 	bool access;	    /* true if a step of the job could break logins to the host */

@@ -37,7 +37,10 @@ struct runner_request {
 	const char *permit;    /* hash of a job to permit before the request is sent; or NULL */
 	bool new_login, aside; /* connection options; see struct transport_spec */
 	int64_t wait_ms;       /* how long the runner may take */
-	bool waits_its_turn;   /* see struct transport_spec */
+	/* See struct transport_spec. With `in_socket`, the request must be the first thing in it.
+	 */
+	const int *in_socket, *out_socket;
+	bool waits_its_turn; /* see struct transport_spec */
 };
 
 /* Send a request to the runner. `fn` is called with the result, as for any transport run. */

@@ -166,6 +166,11 @@ static void take_revert(const struct preview *l, struct target *t, const struct 
 	}
 }
 
+static bool shows_files(const struct step *s)
+{
+	return step_is(s, TYPE_CHECKOUT) || (step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "start"));
+}
+
 static int take_show(struct preview *l, struct target *t, const struct buf *text, struct err *e)
 {
 	const struct apply_env *env = &l->read->env;
@@ -187,14 +192,15 @@ static int take_show(struct preview *l, struct target *t, const struct buf *text
 			return -1;
 	for (size_t i = 0; i < t->facts.n; i++)
 		redact_fact(&t->facts.v[i], l);
-	if (str_eq(type->name, TYPE_CHECKOUT))
+	if (shows_files(&env->plan->steps[l->step]))
 		file_diffs_read(t, env, l->host, &lines);
 	return 0;
 }
 
 static bool is_open(const struct preview *l, const struct target *t, const struct buf *text)
 {
-	const struct host_file f = {l->host, t->object, l->read->references[l->step], l->is_public};
+	const struct host_file f = {
+		l->host, t->object, l->read->references[l->step], l->is_public, false};
 
 	return target_has(t, "content") && !target_has(t, "hidden") && text->len <= CONTENT_MAX &&
 	       host_file_is_open(&f, &l->read->env.redact, text);
@@ -324,7 +330,7 @@ static int read_step_line(struct preview *l, const char *key, const char *value,
 		return 0;
 	if (base64_decode(&text, value, strlen(value), NULL))
 		return err_set(e, ERR_FAIL, "the host runner's answer is damaged");
-	if (text.len > (is_content || step_is(s, TYPE_CHECKOUT) ? CONTENT_MAX + 1 : TEXT_MAX))
+	if (text.len > (is_content || shows_files(s) ? CONTENT_MAX + 1 : TEXT_MAX))
 		return err_set(e, ERR_LIMIT,
 			"the file or other target of the step is too large for a review");
 	if (is_content)

@@ -95,15 +95,16 @@ static bool command_touches(const struct step *s, const struct doc *piece)
 
 static bool step_touches(const struct step *s, const struct doc *piece)
 {
-	/* These verbs lose no live data. "replace" sets it aside. */
-	static const char *const harmless[] = {
-		"reload", "enable", "discard", "restore", "replace", "directory", "mode", NULL};
+	/* These verbs lose no live data. "replace" and "leave" set it aside. */
+	static const char *const harmless[] = {"reload", "enable", "discard", "restore", "replace",
+		"directory", "mode", "recover", "send", "receive", "leave", NULL};
 	CLEANUP(strs_finish) struct strs objects = {0};
 
 	if (s->argv.n)
 		return command_touches(s, piece);
 	/* A checkout changes only files that its remote has. */
-	if (!s->object || str_in(s->verb, harmless) || step_is(s, TYPE_CHECKOUT))
+	if (!s->object || str_in(s->verb, harmless) || step_is(s, TYPE_CHECKOUT) ||
+		(step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "start")))
 		return false;
 	/* A step can name several packages. */
 	if (s->object[0] != '/')

@@ -39,6 +39,10 @@ char *refuse_unsaved_data(
  */
 void add_backup_risks(struct review *out, const struct decide_input *in);
 
+/* ---- left_behind.c ---- */
+
+void add_left_behind(struct review *out, const struct decide_input *in);
+
 /* ---- downtime.c ---- */
 
 /* Forbid a change that would stop the guest in which the server runs. */

@@ -328,6 +328,7 @@ void decide_risks(struct review *out, const struct decide_input *in)
 	add_margin(out, in, &hosts);
 	add_downtime_risks(out, in);
 	add_backup_risks(out, in);
+	add_left_behind(out, in);
 	for (size_t i = 0; in->snap && in->snap->guest_count && i < in->p->step_count; i++)
 		add_matches(out, in->snap, &in->p->steps[i]);
 }

@@ -85,6 +85,14 @@ void change_expand_restore(struct server_core *core, const struct doc *step, con
 /* After a change is committed, show the changed files' drift findings as awaiting a new check. */
 void change_expect_fixed(struct server_core *core, const struct proposal *p);
 
+/* ---- move_step.c and recover_step.c ---- */
+
+/* Expand {move: PROJECT, host, to} and {recover: PROJECT, host, to}, as edit_as_proposal does. */
+void change_expand_move(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+void change_expand_recover(struct server_core *core, const struct doc *step, const char *name,
+	adopt_fn *fn, void *arg);
+
 /* ---- revert.c ---- */
 
 /*

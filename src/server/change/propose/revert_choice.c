@@ -151,7 +151,7 @@ void revert_choice_apply(struct strs *words, struct strs *notes, const struct re
 		if (i == 1 && choice->only.n && step_is(s, TYPE_PACKAGE))
 			strs_take(words, chosen_packages(choice, c, s));
 		else if (!step_is(s, TYPE_COMPOSE) || !str_starts(given.v[i], DATA_PARAM) ||
-			 choice->old_data)
+			 choice->old_data || str_eq(s->verb, "start"))
 			strs_add(words, given.v[i]);
 		else
 			strs_addf(notes,

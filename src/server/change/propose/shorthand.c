@@ -90,6 +90,8 @@ static const struct {
 	{"adopt", adopt_as_proposal},
 	{"edit", edit_as_proposal},
 	{"note", expand_note},
+	{"move", change_expand_move},
+	{"recover", change_expand_recover},
 };
 
 /* Keys whose default values a proposal takes from a shorthand step. */

@@ -21,6 +21,7 @@
 #include "server/change/run/commit.h"
 #include "server/change/run/expected_changes.h"
 #include "server/change/run/late_failures.h"
+#include "server/change/run/moved.h"
 #include "server/change/run/repairs.h"
 #include "server/change/state/old_values.h"
 #include "server/change/run/update_references.h"
@@ -216,6 +217,11 @@ static int store_run(struct change_run *run, struct err *e)
 
 	if (row->p.state == PROPOSAL_PARTIAL && propose_rest(run, e))
 		return -1;
+	if (row->p.state == PROPOSAL_VERIFIED) {
+		moved_propose_start(run->core, &run->c);
+		if (moved_record(run->core, &run->c, e))
+			return -1;
+	}
 	if (waves_passed(row->p.state) || proposal_state_is_final(row->p.state))
 		late_failures_trim(row);
 	if (((row->p.state == PROPOSAL_HELD && !run->outcome->resolved) || run->is_still_down) &&

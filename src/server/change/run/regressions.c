@@ -25,6 +25,7 @@
 #include "model/finding/cause.h"
 #include "model/finding/values.h"
 #include "model/guests.h"
+#include "model/proposal/move.h"
 #include "server/change/apply/apply.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/approval/review.h"
@@ -329,7 +330,9 @@ static void compare_check(
 		t->may_be_intended |=
 			str_eq(c->check->name, SERVICES_CHECK) && !item_is_broken(item);
 		if (!run->spec.after_rollback && item_is_broken(item) &&
-			plan_effects_retire(run->spec.plan, host, item->values))
+			(plan_effects_retire(run->spec.plan, host, item->values) ||
+				move_breaks_route(run->spec.plan, run->spec.core->estate->fleet,
+					item->values)))
 			continue;
 		if (run->spec.after_rollback || item_is_broken(item) ||
 			!follow_intends(run->spec.core->refs, run->spec.plan, host, c->check,

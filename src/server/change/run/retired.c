@@ -71,6 +71,7 @@ void plan_effects_finish(struct plan_effects *x)
 
 bool plan_effects_retire(const struct proposal *effects, const char *host, const char *values)
 {
+	static const char *const only_stop[] = {"down", "send", "leave", NULL};
 	struct value owners = values_find(values, VALUE_OWNERS);
 	bool is_stopped = false;
 
@@ -79,7 +80,7 @@ bool plan_effects_retire(const struct proposal *effects, const char *host, const
 		if (!str_eq(s->host, host))
 			continue;
 		/* That may have given the container another name, which its proxy must follow. */
-		if (step_is(s, TYPE_COMPOSE) && !str_eq(s->verb, "down"))
+		if (step_is(s, TYPE_COMPOSE) && !str_in(s->verb, only_stop))
 			return false;
 		is_stopped |= step_is(s, TYPE_CONTAINER) && str_eq(s->verb, "stop") &&
 			      value_has_word(owners, s->object) &&

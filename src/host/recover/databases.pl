@@ -1,0 +1,94 @@
+
+# ---- choosing and loading dumps ----
+
+my $START_SECONDS = 300;
+# A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
+my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
+
+# Return the database that the server's image makes at its first start, or nothing.
+sub first_database {
+	my ($engine, $variables) = @_;
+	my ($name) = grep {length} $engine eq 'mysql' ? @$variables{qw(MARIADB_DATABASE MYSQL_DATABASE)} : (@$variables{qw(POSTGRES_DB POSTGRES_USER)}, 'postgres');
+	return grep {/^\w[\w.-]*\z/a} $name // ();
+}
+
+# A visitor may have uploaded any file in a volume or in another project, and in what this project's application can write to.
+sub is_exposed {
+	my ($dump, $project, @directories) = @_;
+	my $place       = $dump->{place};
+	my $is_relative = @{ $dump->{roots} } && !any { lies_in($place, $_) } @{ $dump->{roots} };
+	my $is_shown    = sub {
+		my ($path) = @_;
+		any { lies_in($place, $_) } $path, $is_relative ? spellings_of($dump, $path, '') : grep { tr{/}{} > 1 } ends_of($path);
+	};
+	my $is_in    = sub { my ($mount) = @_; ($mount->{source} // return) =~ m{^/} ? $is_shown->($mount->{source}) : index($place, "/$mount->{source}/_data/") >= 0 };
+	my @writers  = grep { any { $_->{is_written} && $is_in->($_) } @{ $_->{mounts} } } services_in($project);
+	return any { takes_uploads({ Config => { Image => $_->{image} // '' } }) } @writers if @writers;
+	return $place =~ m{/_data/} || any { lies_in($place, $_) } @directories;
+}
+
+# Print "server SERVICE ENGINE PART DATABASE USER LOGIN" for each database server, and then "dump SERVICE NAMED REPOSITORY ID TIME HOST PLACE KIB"
+# for those that may be its own, the likeliest first. $chosen has the paths that the operator has named, one on each line.
+sub list_dumps {
+	my ($listing, $directory, $chosen, $file, @images) = @_;
+	my $project = read_with_images($file, @images);
+	my ($dumps, $directories) = saved_dumps($listing);
+	my @others  = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
+	my @servers = grep { @$_{qw(engine data)} = server_of($_) } services_in($project);
+	my @safe    = grep { !is_exposed($_, $project, map { $_->{directory} } @others) } @$dumps;
+	for my $server (@servers) {
+		my @databases = first_database($server->{engine}, $server->{environment});
+		my @own       = dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@safe, @others);
+		@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } split /\n/, $chosen if length $chosen;
+		# A dump does not say which of two such servers it is from.
+		@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $server->{name}, @databases } @own
+			if 1 < grep { $_->{engine} eq $server->{engine} } @servers;
+		print_fields('server', @$server{qw(name engine)}, part_name($server, $server->{data}), $databases[0], $server->{user}, $server->{environment}{POSTGRES_USER});
+		print_fields('dump', $server->{name}, @$_{qw(named repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
+	}
+	return;
+}
+
+# Print "cut", or "whole DATABASE" with "*" for a dump of the whole server. Print nothing if it is no dump of this engine. One
+# that does not name its database is taken for this one. A third word is a role that owns its tables, and that a new server lacks.
+sub examine_dump {
+	my ($path, $engine, $database, $login) = @_;
+	my $pipe = open_dump($path);
+	read($pipe, my $block, $MB);
+	my $header = dump_header($block //= '');
+	return print "cut\n" if !length $block;
+	return if !$header || $header->{engine} ne $engine;
+	my ($role) = $header->{has_all} ? () : grep { $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } $block =~ /^ALTER TABLE .* OWNER TO "?(\w{1,63})/mga;
+	my $end = '';
+	do { $end = substr $end . $block, -1000 } while read $pipe, $block, $MB;
+	return print "cut\n" if !close $pipe || !$header->{is_archive} && $end !~ $DUMP_END;
+	($database) = $header->{has_all} ? () : grep {/^\w[\w.-]*\z/a} $header->{database} // (), $database;
+	return print join(' ', 'whole', $database // '*', $role // ()), "\n";
+}
+
+# While an image makes a new database, its server has only a socket, and is soon stopped again.
+sub is_listening {
+	my ($container) = @_;
+	my $state = call_docker('GET', "/containers/$container/json")->{State};
+	die "the server has ended\n" if $state->{Status} eq 'exited';
+	return any { read_file("/proc/$state->{Pid}/net/$_") =~ /^ *\d+: (?!0B00007F)[0-9A-F]+:\w+ \S+ 0A /m } qw(tcp tcp6);
+}
+
+# Load a dump into a server that has just been started, and print how many tables it has then. $errors gets the client's messages.
+sub load_dump {
+	my ($path, $engine, $database, $container, $errors) = @_;
+	my $deadline = time + $START_SECONDS;
+	until (is_listening($container) && lets_in($engine, $container)) {
+		die "the server does not let its own client in\n" if time > $deadline;
+		pause(0.3);
+	}
+	my $pipe = open_dump($path);
+	read($pipe, my $start, $MB);
+	clear_database($engine, $container, $database) if $database ne '*';
+	pipe_dump($pipe, $start, dump_header($start), $container, $database eq '*' ? '' : $database, $errors) or die "the dump is cut off\n";
+	die "$_\n" for grep { !/$HARMLESS_ERROR/ } read_file($errors) =~ /^.*\bERROR\b.*/mg;
+	my @databases = $database eq '*' ? database_names($engine, $container) : $database;
+	my $tables    = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } @databases;
+	$tables or die "the database has no table\n";
+	return print "$tables\n";
+}

@@ -1,0 +1,474 @@
+#!/bin/sh
+# Restores all that a Compose project needs into a data set, for backup.sh; see RECOVERING A PROJECT in opsdeck-proposal(5).
+# parts.sh describes the data set, and the verb start of compose puts it in place. Its file "notes" has these lines, with tabs:
+#
+#   part NAME SAVED TIME HOST REPOSITORY KIB       where a part is from
+#   dump SERVICE ENGINE DATABASE NUMBER SAVED TIME the part with this number is loaded
+#   initial NAME                                   the part is empty, and a server makes its files there
+#   spare NAME                                     the part is used only if the host lacks it
+#   WORD TEXT                                      anything else that the review says; see show_origins in compose_start.sh
+
+listing=${dir%/*}/listing
+stale_dump_seconds=172800
+
+# Print "PROGRAM ACCOUNT NAME ENV-FILE PASSWORD-FILE" for each repository. One that is not declared here takes the next secret,
+# which is a password, or an env file.
+repository_words() {
+	local secrets="$p_secrets," program name file
+	for name in $(list_param "$p_restic" | sed 's/^/restic:/') $(list_param "$p_borg" | sed 's/^/borg:/'); do
+		program=${name%%:*} name=$(echo "${name#*:}" | sed 's|%2F|/|g')
+		if find_repository "$name"; then
+			echo "$backup_program $backup_user $name $backup_env_file $backup_password_file"
+			continue
+		fi
+		file=$var/secrets/${secrets%%,*} secrets=${secrets#*,}
+		if [ ! -f "$file" ]; then
+			echo "$program root $name - -"
+		elif grep -Eq '(^|[[:blank:]])(RESTIC_PASSWORD|BORG_PASSPHRASE)=' "$file"; then
+			echo "$program root $name $file -"
+		else
+			echo "$program root $name - $file"
+		fi
+	done
+}
+
+# The host needs the passwords no longer than the job does.
+forget_repositories() {
+	local name step
+	rm -f "$listing" "$listing.taken"
+	for name in $(list_param "$p_secrets"); do
+		rm -f "$var/secrets/$name"
+		for step in $(set +f && grep -lx "secret fetch $name" "${dir%/*}"/*/words); do
+			rm -f "${step%/*}/data" "${step%/*}/new"
+		done
+	done
+}
+
+recover_state() {
+	p_engine=docker choose_engine
+	docker compose version >/dev/null 2>&1 || refuse no-compose
+	if [ -z "$p_restic$p_borg" ] || [ -n "$repository$p_data$p_stop$p_accept" ] || [ "$path" != "$object" ]; then
+		refuse recover-params
+	fi
+	command -v perl >/dev/null || refuse recover-needs-perl
+}
+
+recover_show() {
+	fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
+	fact files-then-shown
+	[ -z "$p_secrets" ] || fact password-forgotten
+	fact delete-restored
+}
+
+add_note() {
+	(IFS=$tab && printf '%s\n' "$*") >>"$index/notes"
+}
+
+# All projects of the job share one list of the saved files.
+list_saved_files() {
+	local words IFS="$newline"
+	[ ! -e "$listing" ] || return 0
+	words=$(IFS=" $newline" repository_words)
+	# shellcheck disable=SC2086 # a list of lines
+	"$lib/opsdeck-coverage" files "${p_from:--}" "${p_snapshot:--}" $words >"$listing"
+	unset IFS
+	! grep -q ^snapshot "$listing" || return 0
+	# shellcheck disable=SC2046 # a list of words
+	set -- $(sed -n 's/^unread.//p' "$listing")
+	rm "$listing"
+	[ $# != 0 ] || refuse no-saved-host host="${p_from:-$(cat "$lib/name")}"
+	"$lib/opsdeck-as" "$2" "$lib/opsdeck-backup" "$3" "$4" "$5" "$1" describe-snapshot 00000000 >"$dir/messages" 2>&1 || true
+	refuse repository-closed repository="$3" how="$(how_to_read messages)"
+}
+
+# find_saved_part NAME: set $found to the answer of find_copy in opsdeck-recover.
+find_saved_part() {
+	local volume="$1"
+	case $1 in
+	"$object" | "$object"/*) set -- "$1" "/${object##*/}${1#"$object"}" ;;
+	/*) set -- "$1" "$(printf '%s\n' "$1" | grep -Eo '(/[^/]+){1,2}$')" ;;
+	*)
+		! among '*:*' "$1" || volume=$(list_param "$p_volumes" | mount=$1= awk 'index($0, ENVIRON["mount"]) == 1 { sub(/.*=/, ""); print }')
+		set -- "$(list_param "$p_volumes" | grep -m 1 '^/' || volumes_directory)/$volume/_data" "/${volume:--}/_data"
+		;;
+	esac
+	found=$("$lib/opsdeck-recover" find "$listing" "$1" "$2") || exit
+}
+
+# inner_place PATH: print where a part has it or would have it, or nothing. A link there would give a container what it leads to.
+inner_place() {
+	local place original
+	while IFS=$tab read -r place original; do
+		if [ "$original" != - ] && is_within "$1" "$original"; then
+			place=$place${1#"$original"}
+			[ "$(readlink -m "$place")" = "$place" ] || refuse saved-link source="$1"
+			echo "$place"
+			return
+		fi
+	done <"$index/parts"
+}
+
+# drop_parts_in PATH: a file that Compose reads may have come before its directory. Parts must not overlap, or a rollback would mix them.
+drop_parts_in() {
+	local file
+	among '/*' "$1" || return 0
+	for file in parts names; do
+		record "$index/$file.new" "$(path=$1/ awk -F '\t' -v OFS='\t' 'index($NF, ENVIRON["path"]) == 1 { $NF = "-" } 1' "$index/$file")"
+		[ ! -s "$index/$file" ] || mv "$index/$file.new" "$index/$file"
+	done
+}
+
+# choose_place NAME: set $place, in a part or as a new one, and $stage.
+choose_place() {
+	place=$(inner_place "$1")
+	if [ -z "$place" ]; then
+		drop_parts_in "$1"
+		add_part "$1"
+	fi
+	mkdir -p "${place%/*}"
+	stage=$(echo "$place" | sed "s|\(/${id}[.][0-9]*\).*|\1|").stage
+}
+
+# restore_found NAME: restore what $found describes, and set $place, $saved and $time.
+restore_found() {
+	local words snapshot host kib stage repository uid
+	IFS=$tab read -r words snapshot time host saved kib <<-END
+		$found
+	END
+	read -r backup_program backup_user repository backup_env_file backup_password_file <<-END
+		$words
+	END
+	uid=$(id -u -- "${backup_user%%:*}")
+	choose_place "$1"
+	need_room "$stage"
+	extract "$stage" "$uid" "$snapshot" "$saved"
+	[ ! -e "$dir/failure" ] || refuse restore-failed program="$backup_program" how="$(how_to_read messages)"
+	[ "$saved" != / ] || chmod 755 "$stage/files"
+	rmdir "$direct$place" 2>/dev/null || true
+	if [ ! -e "$direct$stage/files${saved%/}" ] || ! mv -T "$direct$stage/files${saved%/}" "$direct$place" 2>/dev/null; then
+		refuse nothing-restored program="$backup_program" path="$saved"
+	fi
+	rm -rf "$direct${stage:?}"
+	[ "$1" != - ] || return 0
+	add_note part "$1" "$saved" "$time" "$host" "$repository" "$kib"
+	if [ "$uid" != 0 ]; then
+		chown -hR "$(stat -c %u:%g "$(source_path "$1")" 2>/dev/null || echo 0:0)" "$direct$place"
+		add_note owners "$backup_user"
+	fi
+}
+
+source_path() {
+	case $1 in
+	/*) echo "$1" ;;
+	*) echo "$(volumes_directory)/$1/_data" ;;
+	esac
+}
+
+has_data() {
+	[ -n "$(find "$1" -maxdepth 0 ! -empty 2>/dev/null)" ]
+}
+
+# ---- the project's files
+
+# add_saved_file PATH: put it into the sandbox, and restore it first unless a part has it. Leave $place empty if no backup does.
+add_saved_file() {
+	local found saved time
+	place=$(inner_place "$1")
+	if [ -z "$place" ] || [ ! -e "$place" ]; then
+		find_saved_part "$1"
+		place=''
+		[ -n "$found" ] && ! is_system_path "$1" || return 0
+		restore_found "$1"
+		is_within "$1" "$object" || add_note spare "$1"
+	fi
+	[ -n "$(find "$place" -maxdepth 0 -type f -size -200k)" ] || refuse saved-file-unusable file="$1"
+	install -D -m 644 "$place" "$root$1"
+	echo "$1" >>"$index/files"
+}
+
+print_options() {
+	echo "--project-name=${p_project:-$(echo "${object##*/}" | tr '[:upper:]' '[:lower:]' | tr -cd 'a-z0-9_-')}"
+	list_param "$p_env" | sed 's/^/--env-file=/'
+	list_param "$p_files" | sed 's/^/--file=/'
+}
+
+# resolve_saved [OPTION]: write the project's JSON. Compose names one missing file at a time.
+# shellcheck disable=SC2034,SC2120 # confined reads $home; find_definition calls this by a variable
+resolve_saved() {
+	local missing home
+	home=$(usual_home)
+	for _ in $(seq 50); do
+		# shellcheck disable=SC2016,SC2046 # a script; a list of words
+		! confined sh -c 'cd "$0" && exec docker compose "$@" config --format json' "$object" $(cat "$index/options") "$@" \
+			>"$scratch/config" 2>"$dir/messages" || return 0
+		missing=$(grep -E 'no such file|not found' "$dir/messages" | grep -Eo '(/[A-Za-z0-9_@+-][A-Za-z0-9_.@+-]*|/[.][A-Za-z0-9_@+-][A-Za-z0-9_.@+-]*)+' | tail -n 1)
+		[ ! -e "$root$missing" ] || break
+		add_saved_file "$missing"
+		[ -n "$place" ] || refuse not-saved file="$missing"
+		! among '*.yml *.yaml' "$missing" || [ -e "$root${missing%/*}/.env" ] || add_saved_file "${missing%/*}/.env"
+	done
+	refuse saved-files-rejected how="$(how_to_read messages)"
+}
+
+restore_definition() {
+	local found place saved time file
+	find_saved_part "$object"
+	if [ -n "$found" ]; then
+		restore_found "$object"
+	else
+		choose_place "$object"
+		mkdir -m 755 "$place"
+	fi
+	mount_root
+	add_programs
+	for file in $(list_param "$p_files") $(list_param "$p_env"); do
+		add_saved_file "$file"
+		[ -n "$place" ] || refuse not-saved file="$file"
+	done
+	[ -n "$p_env" ] || add_saved_file "$object/.env"
+	[ -n "$p_files" ] || for file in compose docker-compose compose.override docker-compose.override; do
+		add_saved_file "$object/$file.yaml"
+		[ -n "$place" ] || add_saved_file "$object/$file.yml"
+	done
+	grep -qs 'ya\{0,1\}ml$' "$index/files" || refuse not-saved file="$object/compose.yaml"
+}
+
+# resolve_own [OPTION]: the same for the files of this host. Fail if they are incomplete.
+# shellcheck disable=SC2046,SC2120,SC2154 # a list of words; try_compose sets the variables
+resolve_own() {
+	local status=0
+	[ -n "$(find "$object" -maxdepth 1 -name '*.y*ml' 2>/dev/null)$p_files" ] && [ -d "$object" ] || return 1
+	home=$(usual_home) try_compose /dev/null '' "$object" $(cat "$index/options") "$@" || status=$?
+	[ $status != 1 ] || refuse "$distrust"
+	printf '%s\n' "$compose_config" >"$scratch/config"
+	[ $status = 0 ] && [ -z "$compose_lacks_variable" ]
+}
+
+# described WORD: print these lines of `describe` in opsdeck-recover, for the services that are started.
+# shellcheck disable=SC2086 # a list of words
+described() {
+	"$lib/opsdeck-recover" describe "$scratch/config" $service_images >"$scratch/described"
+	awk -F '\t' -v word="$1" 'FILENAME ~ /services$/ { wanted[$0]; next } $1 == word && $2 in wanted' "$index/services" "$scratch/described" | cut -f 2-
+}
+
+all_services() {
+	"$lib/opsdeck-recover" describe "$scratch/config" | awk -F '\t' '$1 == "image" { print $2 }'
+}
+
+# The host's own files count, unless it lacks some, or the project keeps its data among them. Compose leaves out the services of a profile.
+# shellcheck disable=SC2046,SC2119 # a list of words
+find_definition() {
+	local resolve=resolve_own
+	print_options >"$index/options"
+	: >"$index/files"
+	if ! resolve_own || "$lib/opsdeck-recover" describe "$scratch/config" | cut -f 1,3,4 | grep -qxF "mount$tab$object${tab}true"; then
+		resolve=resolve_saved
+		restore_definition
+		resolve_saved
+	fi
+	all_services >"$index/services"
+	if ! among "$(cat "$index/services")" $(list_param "$p_services"); then
+		$resolve '--profile=*'
+		list_param "$p_services" | grep -xF "$(all_services)" | sort -u - "$index/services" -o "$index/services"
+	fi
+	[ $resolve = resolve_own ] || cp "$scratch/config" "$index/config"
+}
+
+# Pull the images that ran, or else what their names stand for. Set $service_images to "SERVICE=ID ...".
+find_images() {
+	local service name pinned image
+	: >"$index/images"
+	described image >"$scratch/images"
+	while IFS=$tab read -r service name; do
+		pinned=$(list_param "$p_images" | name=$name@ awk 'index($0, ENVIRON["name"]) == 1 { sub(/.*@/, ""); print; exit }') image=''
+		if [ -n "$pinned" ]; then
+			[ -n "$(image_id "$(repository_of "$name")@$pinned")" ] || (pull_digest "$name" "$pinned") 2>>"$dir/messages" || add_note other-image "$name"
+			image=$(image_id "$(repository_of "$name")@$pinned")
+		fi
+		[ -n "$image" ] || [ -n "$(image_id "$name")" ] || (pull_patiently "$name" "$name") 2>>"$dir/messages" || true
+		image=${image:-$(image_id "$name")}
+		if [ -z "$image" ]; then
+			add_note no-image "$name"
+		else
+			echo "$image $name" >>"$index/images"
+			service_images="$service_images $service=$image"
+		fi
+	done <"$scratch/images"
+}
+
+# ---- its data
+
+# is_wanted NAME WRITTEN: false for what belongs to the system or to others, and for what the project only reads and still has.
+is_wanted() {
+	local place
+	place=$(inner_place "$1") || exit
+	if [ -n "$place" ]; then
+		! has_data "$place"
+	elif is_of_host "$1" || grep -qxF -- "$1" "$index/names"; then
+		false
+	elif is_declared_media "$1" || grep -qsxF -- "$1" "$listing.taken" || { has_data "$(source_path "$1")" && ! may_replace "$1" "$2"; }; then
+		[ "$2" = false ] || add_note own "$1"
+		false
+	fi
+}
+
+# A path such as /etc/pihole is the project's if this host lacks it.
+is_of_host() {
+	is_system_path "$1" && { [ -e "$1" ] || among '/dev/* /proc/* /run/* /sys/* /tmp/* /var/log/* /var/run/* /etc/timezone' "$1"; }
+}
+
+may_replace() {
+	if [ "$2" = false ]; then
+		false
+	elif among '/*' "$1" && ! is_within "$1" "$object"; then
+		[ ! -e "$index/config" ] && ! has_mount_point "$1" && ! echo "$1" | has_media_name
+	fi
+}
+
+# try_dump SERVICE ENGINE DATABASE NAMED: restore the dump in $found, and keep it if it is whole and its database has none yet.
+try_dump() {
+	local place saved time verdict role database="$3" stem
+	restore_found -
+	stem=$(echo "${saved##*/}" | sed 's/[.].*//')
+	# The operator has named further dumps, so they are of further databases.
+	! among "$loaded" "$3" || [ "$4" != 2 ] || database=$stem
+	read -r verdict database role <<-END
+		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" "$login" 2>>"$dir/messages")
+	END
+	# The application may log in with a role that only the server's files have.
+	if [ -n "$role" ] && [ "$files_time" != 0 ] && [ "$4" != 2 ]; then
+		verdict=incomplete
+	fi
+	if [ "$verdict" = whole ] && ! echo " $loaded " | grep -qF -e " $database " -e ' * '; then
+		add_note dump "$1" "$2" "$database" "$(wc -l <"$index/parts")" "$saved" "$time"
+		[ -z "$role" ] || add_note role "$role"
+		loaded="$loaded $database"
+		return
+	fi
+	rm -f "$direct$place"
+	[ "$verdict" != cut ] || add_note cut "$saved"
+	[ "$verdict" != whole ] || add_note unused "$saved"
+}
+
+# restore_dumps SERVICE ENGINE PART DATABASE USER: as in a drill, a dump that is surely the project's is preferred to the server's
+# files. But not if it is much older.
+restore_dumps() {
+	local loaded='' found files_time=0 named time
+	find_saved_part "$3"
+	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
+	while IFS=$tab read -r named found; do
+		time=$(echo "$found" | cut -f 3)
+		if [ -z "$found" ]; then
+			continue
+		elif [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
+			try_dump "$1" "$2" "$4" "$named"
+		fi
+	done <<-END
+		$(service=$1 awk -F '\t' '$1 == "dump" && $2 == ENVIRON["service"]' "$scratch/dumps" | cut -f 3-)
+	END
+	if [ -z "$loaded" ]; then
+		[ "$files_time" = 0 ] || add_note files-only "$1"
+		return
+	fi
+	add_note initial "$3"
+	printf '%s\t%s\n' "$3" "$5" >>"$scratch/initial"
+}
+
+# make_initial NAME USER
+make_initial() {
+	local place stage
+	choose_place "$1"
+	rm -rf "$direct${place:?}"
+	mkdir -m 755 "$direct$place"
+	! among '[0-9]*' "$2" || chown -- "$2" "$direct$place"
+}
+
+# shellcheck disable=SC2086 # a list of words
+restore_data() {
+	local word service engine name database user login written found place saved time
+	"$lib/opsdeck-recover" dumps "$listing" "$object" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	: >"$scratch/initial"
+	while IFS=$tab read -r word service engine name database user login <&4; do
+		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then
+			restore_dumps "$service" "$engine" "$name" "$database" "$user"
+		fi
+	done 4<"$scratch/dumps"
+	# A directory comes before what is in it.
+	described mount | awk -F '\t' '{ written[$2 "/"] += $3 == "true" } END { for (name in written) print name "\t" (written[name] ? "true" : "false") }' |
+		sort >"$scratch/mounts"
+	while IFS=$tab read -r name written <&4; do
+		name=${name%/}
+		user=$(name=$name awk -F '\t' '$1 == ENVIRON["name"] { print $2; exit }' "$scratch/initial")
+		[ -z "$user" ] || make_initial "$name" "$user"
+		if [ -n "$user" ] || ! is_wanted "$name" "$written"; then
+			continue
+		fi
+		find_saved_part "$name"
+		if [ -n "$found" ]; then
+			restore_found "$name"
+			[ "$written" = true ] || is_within "$name" "$object" || add_note spare "$name"
+		elif has_data "$(source_path "$name")" && [ -z "$(inner_place "$name")" ]; then
+			add_note own "$name"
+		else
+			add_note absent "$name"
+		fi
+	done 4<"$scratch/mounts"
+}
+
+fetch_project() {
+	local service_images='' place count=0 engine=docker
+	[ -z "$p_from" ] || add_note from "$p_from"
+	sed -n 's/^unread.[^ ]* [^ ]* \([^ ]*\).*/unread\t\1/p' "$listing" >>"$index/notes"
+	find_definition
+	find_images
+	restore_data
+	[ -s "$index/names" ] || refuse nothing-saved
+	for place in $(places "$id"); do
+		! exists "$place" || count=$((count + $(list_privileged 2>/dev/null | wc -l)))
+		sync -f "${place%/*}"
+	done
+	[ $count = 0 ] || add_note setuid $count
+	sync -f "$index"
+	describe_set "$id" fetched
+	grep -v '^-$' "$index/names" >>"$listing.taken"
+}
+
+# True if another project of the job has been restored, or still may be.
+has_other_project() {
+	local job="${dir%/*}"
+	[ -e "$listing.taken" ] || grep -qs '^backup recover ' "$job/$((${dir##*/} + 1))/words"
+}
+
+# One project that is in no backup must not keep the others away. Only in the background does a failure end just the function.
+recover_apply() {
+	local id index why status=0
+	open_scratch
+	list_saved_files
+	new_fetched_set
+	fetch_project 2>"$dir/why" &
+	wait $! || status=$?
+	if [ $status != 0 ]; then
+		why=$(sed -n 's/^refused: \(fact \)\{0,1\}/fact /p' "$dir/why" | tail -n 1)
+		if [ -z "$why" ] || ! has_other_project; then
+			cat "$dir/why" >&2
+			exit $status
+		fi
+		remove_data "$id"
+		fact not-recovered why="$why"
+		echo 'result missing'
+	elif grep -q ^no-image "$index/notes"; then
+		sed -n 's/^no-image.//p' "$index/notes" | facts image-unavailable image
+		echo 'result missing'
+	else
+		fact recovered size="$(size_text "$(cut -d ' ' -f 4 "$index/about")")" data="$id"
+		echo "result data=$id"
+	fi
+}
+
+recover_undo() {
+	forget_repositories
+	if [ -e "$dir/fetched" ] && [ ! -e "$data_index/$(cat "$dir/fetched")/in-use" ]; then
+		remove_data "$(cat "$dir/fetched")"
+		fact restored-deleted
+	fi
+}

@@ -1,0 +1,70 @@
+#!/usr/bin/env bash
+# A Docker host is destroyed, and its applications come back on another from restic and borg. Then the old host returns.
+# shellcheck source=tests/lab/two_dockers.sh
+. "$(dirname -- "$0")/two_dockers.sh" "$@"
+
+# approve_start PATTERN: review the proposal that the last one has made, and approve it. Its review is in $view.
+approve_start()
+{
+	id=$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1) || fail "no second proposal: $said"
+	review "$id"
+	decide committed "$1"
+}
+
+in_place()
+{
+	say "the forum has lost its rows, and is recovered in place"
+	in_docker docker1 <<<"echo 'DELETE FROM items' | mariadb_in forum"
+	id=$(propose '{recover: forum, host: docker1}')
+	decide committed 'nothing is started yet'
+	lacks "$(page docker1 8082)" '<p>' "the forum before the second approval"
+	approve_start 'forum-app-1: running'
+	holds "$view" 'gets the database app from /var/backups/dumps/forum.sql' "the review"
+	holds "$(page docker1 8082)" '<p>[0-9a-f]{32}' "the forum"
+	holds "$(saved_rows docker1)" 'former /srv/forum' "the replaced data"
+}
+
+give_password() { as max sh -ec "mkdir -p ~/.config/opsdeck; printf '%s: [echo, $1]\\n' backup-docker1 backup-docker1-2 >~/.config/opsdeck/secrets.yml"; }
+
+dead_host()
+{
+	say "docker1 is destroyed"
+	"$lab" down --now docker1
+	deck max sweep docker1 >/dev/null || true
+	give_password wrong
+	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
+	decide rolled-back 'cannot open sftp:store@web1:restic: check the password'
+	give_password word
+	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
+	decide committed 'NOT RESTORED: the backup lacks /srv/scratch/compose.yaml'
+	same "$(on docker2 docker ps -q)" '' "what runs before the second approval"
+	approve_start 'wiki-app-1: running'
+	holds "$view" 'image: docker2:5000/postgres:17' "the Compose file in the review"
+	lacks "$view" 'PASSWORD: (secret|other)' "the review"
+	holds "$(page docker2 8081)" '<p>[0-9a-f]{32}' "the shop"
+	holds "$(page docker2 8082)" '<p>[0-9a-f]{32}' "the forum"
+	for name in wiki handbook; do
+		holds "$(on docker2 docker exec -w /usr/share/mediawiki $name-app-1 php maintenance/run.php getText 'Main Page')" 'File:Photo.png' $name
+		on docker2 docker exec $name-app-1 sh -c 'ls /var/lib/mediawiki/images/*/*/Photo.png' >/dev/null
+	done
+	same "$(on docker2 docker exec shop-app-1 cat /sessions/max /uploads/first.txt | xargs)" 'basket first' "the shop's files"
+	same "$(on docker2 sh -c 'grep -rlx word /var/lib/opsdeck-host' || true)" '' "copies of the password"
+	lacks "$(ops_git log -p)" '\bword\b' "the ops repo"
+}
+
+comes_back()
+{
+	say "docker1 returns"
+	"$lab" up docker1
+	until_true 120 "the shop on the old host" page docker1 8081
+	sweep
+	sweep
+	holds "$(finding docker1 compose)" '^crit .*runs here and on docker2' "the old host"
+	until_true 120 "the alarm" was_sent 'runs here and on docker2'
+}
+
+[ "${BASH_SOURCE[0]}" = "$0" ] || return 0
+prepare_estate
+in_place
+dead_host
+comes_back

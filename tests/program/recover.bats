@@ -1,0 +1,102 @@
+#!/usr/bin/env bats
+# What opsdeck-recover finds in a backup, and which dumps it takes. tests/lab/test_recover.sh recovers whole projects.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps}.pl \
+		"$src"/src/host/recover/{project,places,databases,frames,main}.pl >program
+	cat >config <<-'END'
+		{"name": "wiki", "volumes": {"db": {"name": "wiki_db"}, "files": {"name": "wiki_files"}, "share": {"name": "s", "driver_opts": {"type": "nfs"}},
+		  "bound": {"name": "b", "driver_opts": {"o": "bind", "device": "/mnt/b/"}}}, "networks": {"proxy": {"name": "proxy", "external": true}},
+		 "services": {
+		  "db": {"image": "postgres:17", "environment": {"POSTGRES_USER": "app"}, "volumes": [{"type": "volume", "source": "db", "target": "/var/lib/postgresql/data"},
+		    {"type": "bind", "source": "/srv/wiki/dumps", "target": "/dumps"}]},
+		  "app": {"image": "wiki:1", "volumes": [{"type": "volume", "source": "files", "target": "/files"}, {"type": "volume", "source": "share", "target": "/share"},
+		    {"type": "volume", "source": "bound", "target": "/b", "read_only": true}, {"type": "bind", "source": "/srv/wiki/x/../uploads", "target": "/up"}]}}}
+	END
+}
+
+recover() { perl program "$@" 3>&-; }
+# snapshot ID TIME [ROOT...], saved PATH..., dump PATH TIME: add to the list of a backup.
+snapshot() { (IFS=$'\t' && echo "snapshot	repo	$1	$2	web1${3:+	${*:3}}") >>listing; }
+saved() { printf 'file\t10\t%s\n' "$@" >>listing; }
+dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "$1" >>listing; }
+place_of() { recover find listing "$@" | cut -f 2,5 | xargs; }
+dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "dump" { print $8 }' | xargs; }
+
+@test "a project's mounts are paths and volumes of this host" {
+	is "$(recover describe config | grep -v ^image | tr '\t' ' ')" "mount app wiki_files true /files
+mount app /mnt/b false /b
+mount app /srv/wiki/uploads true /up
+mount db wiki_db true /var/lib/postgresql/data
+mount db /srv/wiki/dumps true /dumps
+network proxy"
+}
+
+@test "the newest series counts that has the path, unless it has only a small part" {
+	snapshot old 1 /srv && saved /srv/wiki/{a,b,c,d,e}
+	snapshot new 2 /srv/wiki && saved /srv/wiki/{a,b,c,d,e}
+	snapshot part 3 /srv/wiki/a && saved /srv/wiki/a
+	is "$(place_of /srv/wiki /wiki)" 'new /srv/wiki'
+}
+
+@test "a relative path is found, but no other directory of its name" {
+	snapshot dot 1 /srv/wiki && saved /compose.yaml /data/a
+	snapshot borg 1 && saved /shop/compose.yaml /data/other
+	snapshot whole 1 /srv/blog /data && saved /srv/blog/compose.yaml /data/other /var/www/blog/index
+	is "$(place_of /srv/wiki /wiki) $(place_of /srv/wiki/data /wiki/data)" 'dot / dot /data'
+	is "$(place_of /srv/shop /shop)" 'borg /shop'
+	is "$(place_of /srv/shop/data /shop/data)$(place_of /srv/blog/data /blog/data)" ''
+}
+
+@test "an upload with the name of a volume is not taken for it" {
+	snapshot s 1 /var && saved /var/lib/docker/volumes/cloud/_data/volumes/{wiki_db,unsaved}/_data/{a,b,c,d,e} /var/lib/docker/volumes/wiki_db/_data/file
+	is "$(place_of /var/lib/docker/volumes/wiki_db/_data /wiki_db/_data)" 's /var/lib/docker/volumes/wiki_db/_data'
+	is "$(place_of /var/lib/docker/volumes/unsaved/_data /unsaved/_data)" ''
+}
+
+@test "a dump that a visitor may have uploaded is loaded only if the operator names it" {
+	snapshot s 1 /srv /var && saved /srv/{wiki,wiki-test,cloud}/compose.yaml
+	dump /srv/wiki/uploads/wiki.sql 9
+	dump /var/lib/docker/volumes/wiki_files/_data/wiki.sql 9
+	dump /var/lib/docker/volumes/other/_data/wiki.sql 9
+	dump /srv/cloud/files/wiki.sql 9
+	dump /var/backups/wiki-test.sql 8
+	dump /var/backups/wiki.sql 5
+	dump /srv/wiki/dumps/all.sql 6
+	is "$(dumps)" '/srv/wiki/dumps/all.sql /var/backups/wiki.sql'
+	is "$(dumps /srv/wiki/uploads/wiki.sql)" /srv/wiki/uploads/wiki.sql
+	is "$(dumps none)" ''
+}
+
+@test "a dump that is cut off or empty is not whole" {
+	chmod 755 .
+	{ echo '-- PostgreSQL database dump' && seq 300000; } >cut.sql
+	{ cat cut.sql && echo '-- PostgreSQL database dump complete'; } | gzip >whole.gz
+	head -c 50000 whole.gz >cut.gz
+	: >empty.sql
+	is "$(for file in whole.gz cut.sql cut.gz empty.sql; do recover examine $file postgresql app 2>/dev/null; done | xargs)" 'whole app cut cut cut'
+	is "$(recover examine whole.gz mysql app)" ''
+	printf '%s\n' '-- PostgreSQL database dump' 'ALTER TABLE public.files OWNER TO oc_admin;' '-- PostgreSQL database dump complete' >owned.sql
+	is "$(recover examine owned.sql postgresql cloud app), $(recover examine owned.sql postgresql cloud oc_admin)" 'whole cloud oc_admin, whole cloud'
+}
+
+@test "frames keep their streams apart, and a frame that is cut short fails" {
+	for size in 0 1 11 12 65536 $((1048576 + 1)); do
+		head -c "$size" /dev/urandom >sent
+		{ recover write 0 cat sent && recover write 0 echo next; } >stream
+		{ recover read sh -c 'cat >copy' && recover read sh -c 'cat >rest'; } < <(cat stream)
+		cmp sent copy
+		is "$(cat rest)" next
+	done
+	head -c 100000 stream >short
+	recover write 0 sh -c 'echo half; exit 1' >failed || true
+	for file in short failed; do
+		! recover read cat <$file >/dev/null 2>&1 || fail "$file passes"
+	done
+}
