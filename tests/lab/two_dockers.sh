@@ -63,4 +63,8 @@ prepare_estate()
 page() { curl -fsS --noproxy '*' -m 10 -X "${3-GET}" "http://$("$lab" addr "$1"):$2/"; }
 running_on() { on "$1" docker ps -f "label=com.docker.compose.project=$2" --format '{{.Names}}' | sort | xargs; }
 containers_on() { on "$1" docker ps -a -f "label=com.docker.compose.project=$2" --format '{{.Names}}' | sort | xargs; }
-saved_rows() { sweep && deck max get backups --csv | grep -E ",\"$1\",\"(former|restored) " || true; }
+saved_rows()
+{
+	sweep
+	deck max get backups --csv | grep -E ",\"$1\",\"(former|restored) " || true
+}

@@ -13,7 +13,7 @@ setup()
 	{
 		echo 'need_root() { :; }; object=$PWD/w/open/album p_repository= p_data=new dir=$PWD/w/job data_index=$PWD/w/index top=$PWD newline="
 "'
-		cat "$src/src/host/no_links.sh" "$src"/steps/{datasets,cross_move,backup}.sh
+		cat "$src/src/host/no_links.sh" "$src"/steps/{datasets,parts,cross_move,backup}.sh
 		cat <<-'END'
 			for name in fact how_to_read control await_consumers other_users bind_mount_of facts check_entered_parents \
 				open_store describe_set examine_aside remove_acl sync; do eval "$name() { :; }"; done

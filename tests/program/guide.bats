@@ -151,7 +151,10 @@ verify: [{check: files, host: web2}]"
 		name=$(sed -n '1s/^# //p' "$block")
 		case $name in
 		"") ! grep -qE '^([a-z_]+:( |$)|- |\{)' "$block" || fail "begin a YAML example with a comment that names its file" ;;
-		proposal.yml) said=$(example "$block" | "$opsdeck" proposal new - 2>&1) || fail "$said" ;;
+		proposal.yml)
+			# No host here has a Compose project, so of a move or a recovery only the keys are read.
+			said=$(example "$block" | "$opsdeck" proposal new - 2>&1) || [[ $said =~ 'the step '(move|recover)': web2 is only watched' ]] || fail "$said"
+			;;
 		serve.yml)
 			(umask 077 && example "$block" >"$tmp/serve.yml")
 			validate --config "$tmp/serve.yml"

@@ -262,7 +262,7 @@ sub report_data {
 	$pieces{ $_->{name} } = $_ for host_databases();
 
 	# Data stays for a day after its last use, since its container may be about to come back. A move leaves it empty.
-	my $has_files = sub { my ($path) = @_; unless_stuck(sub { glance_at($path) })->{files} // 1 };
+	my $has_files = sub { my ($path) = @_; my $seen = unless_stuck(sub { glance_at($path) }); $seen->{only_logs} || ($seen->{files} // 1) };
 	$pieces{ $_->{name} } //= $_ for grep { is_present($_->{paths}[0]) && ($is_blind || $_->{used} > $now - $DAY && $has_files->($_->{paths}[0])) }
 		grep { !$pieces{ $_->{name} } } values %known;
 	my @pieces = @pieces{ sort { !$known{$a} <=> !$known{$b} || $a cmp $b } keys %pieces };
