@@ -114,6 +114,11 @@ void strs_sort(struct strs *s)
 	arr_sort(s->v, s->n, sizeof *s->v, by_bytes);
 }
 
+bool strs_has_sorted(const struct strs *s, const char *text)
+{
+	return s->n && bsearch(&text, s->v, s->n, sizeof *s->v, by_bytes);
+}
+
 void strs_split(struct strs *s, const char *text, char sep)
 {
 	const char *end;

@@ -29,6 +29,8 @@ bool strs_has(const struct strs *s, const char *text);
 bool strs_overlap(const struct strs *a, const struct strs *b);
 bool strs_equal(const struct strs *a, const struct strs *b); /* the order of strings matters */
 void strs_sort(struct strs *s);				     /* sorts the strings in byte order */
+/* Like strs_has, but quicker; the list must be sorted. */
+bool strs_has_sorted(const struct strs *s, const char *text);
 /* True if `text` is not NULL and matches one of the patterns. The flags are for fnmatch(3). */
 bool strs_match(const struct strs *patterns, const char *text, int flags);
 /* Append "NAME=VALUE" if the variable is set in our own environment. */

@@ -334,17 +334,40 @@ static void add_adopted(void *arg, const char *path, const char *data, size_t n)
 	*f = (struct reference_file){xstrdup(path), xmemdup(data, n), n};
 }
 
-static void adopt(struct judge_answer *out, const struct compare_input *in)
+static void forget_adopted(struct judge_answer *out)
+{
+	reference_files_free(out->adopted, out->adopted_count);
+	out->adopted = NULL;
+	out->adopted_count = out->adopted_cap = 0;
+	strs_finish(&out->drop);
+}
+
+static bool changes_reference(const struct judge_answer *a, const struct judge_request *r)
+{
+	for (size_t i = 0; i < a->adopted_count; i++) {
+		const struct reference_file *new = &a->adopted[i];
+		const struct reference_file *old =
+			reference_files_find(r->refs, r->ref_count, new->path);
+
+		if (!old || old->len != new->len || memcmp(old->data, new->data, new->len))
+			return true;
+	}
+	return a->drop.n;
+}
+
+/* Make the new reference. If it was not requested, only find out whether it equals the old one,
+ * which spares a later adoption of the same input its judgement. */
+static void adopt(struct judge_answer *out, const struct judge_request *r,
+	const struct compare_input *in, const struct doc *result)
 {
 	struct err e = {0};
+	int rc = compare_adopt(in, result, add_adopted, out, &e);
 
-	if (compare_adopt(in, add_adopted, out, &e)) {
-		reference_files_free(out->adopted, out->adopted_count);
-		out->adopted = NULL;
-		out->adopted_count = out->adopted_cap = 0;
-		strs_finish(&out->drop);
+	out->is_adopted = !rc && result && !changes_reference(out, r);
+	if (rc || !r->adopt)
+		forget_adopted(out);
+	if (rc && r->adopt)
 		out->adopt_error = xstrdup(e.msg);
-	}
 }
 
 static struct judge_check *find_check(struct judge *j, const char *name)
@@ -412,6 +435,7 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 	struct redact redact;
 	struct judge_reading g;
 	CLEANUP(strs_finish) struct strs tables = {0};
+	CLEANUP(doc_freep) struct doc *result = NULL;
 
 	redact_within(&redact, &estate, in->name, strlen(in->name));
 	redact.public_tables = public_tables(&tables, c->body, r);
@@ -421,12 +445,12 @@ static void judge_samples(struct judge *j, const struct judge_check *c,
 	in->read_count = g.n;
 	in->refs = r->refs;
 	in->ref_count = r->ref_count;
-	compare_run(&out->finding, in);
+	result = compare_run(&out->finding, in);
 	copy_samples(out, &g);
 	if (r->explain)
 		out->explained = explain(in);
-	if (r->adopt)
-		adopt(out, in);
+	if (r->adopt || (result && r->ref_count && !out->finding.diff))
+		adopt(out, r, in, result);
 	judge_reading_finish(&g);
 }
 
@@ -453,6 +477,7 @@ int judge_run(
 		.check = c->body,
 		.problem = c->problem,
 		.program = c->program,
+		.release = r->release,
 		.now_ms = r->now_ms,
 		.params = params,
 		.previous = previous};

@@ -36,6 +36,10 @@ struct judge_request {
 	size_t sample_count;
 	const struct reference_file *refs; /* reference files; may include other checks' files */
 	size_t ref_count;
+	const char *release; /* for an adoption; see struct batch_spec */
+	/* For an adoption: true if an answer may be `unchanged` instead of having the same files as
+	 * the reference. */
+	bool only_changes;
 	bool adopt;   /* true to also return the files of a new reference */
 	bool explain; /* true to also return an explanation of the finding */
 	bool fresh;   /* true to bypass the cache and judge even unchanged input */
@@ -43,8 +47,10 @@ struct judge_request {
 
 struct judge_answer {
 	/* True if the stored finding was made from the same input and has not expired. Only the
-	 * finding's timestamp must be renewed, and the rest of this answer is empty. */
+	 * finding's timestamp must be renewed, and the rest of this answer is empty. For an
+	 * adoption, true if the reference is known to be up to date. */
 	bool unchanged;
+	bool is_adopted; /* true if an adoption of this input would change no reference file */
 	struct finding finding; /* the result; since_ms and every_ms are not set */
 	struct sample *samples; /* redacted command output; tar archives become readable text */
 	size_t sample_count;

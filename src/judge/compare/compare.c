@@ -363,10 +363,10 @@ static bool identifies_node(const struct doc *facts)
 	return doc_get(hidden, "cluster") || doc_get(hidden, "node_id");
 }
 
-void compare_run(struct finding *out, const struct compare_input *in)
+struct doc *compare_run(struct finding *out, const struct compare_input *in)
 {
 	struct verdict_list verdicts = {0};
-	CLEANUP(doc_freep) struct doc *result = NULL;
+	struct doc *result = NULL;
 
 	if (in->problem) {
 		verdict_add(&verdicts, FINDING_UNKNOWN, "problem", "the check is broken: %s",
@@ -387,6 +387,7 @@ void compare_run(struct finding *out, const struct compare_input *in)
 	if (out->state == FINDING_UNKNOWN)
 		drop_zeros(out);
 	verdict_list_finish(&verdicts);
+	return result;
 }
 
 void compare_reference_hide(
@@ -406,22 +407,25 @@ void compare_reference_hide(
 
 /* ---- adopt ---- */
 
-static int adopt_lines(
-	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
+static int adopt_lines(const struct compare_input *in, const struct doc *result,
+	compare_file_fn *fn, void *arg, struct err *e)
 {
 	const struct program_vars vars = compare_vars(in);
-	CLEANUP(doc_freep) struct doc *input = compare_program_input(in), *result = NULL;
+	CLEANUP(doc_freep)
+	struct doc *input = result ? NULL : compare_program_input(in),
+		   *own = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 
-	if (program_run(in->program, input, &vars, &result, e))
+	if (!result && program_run(in->program, input, &vars, &own, e))
 		return -1;
-	if (compare_lines_adopt(&text, in, doc_get(result, "lines"), e))
+	if (compare_lines_adopt(&text, in, doc_get(result ? result : own, "lines"), e))
 		return -1;
 	fn(arg, in->name, buf_str(&text), text.len);
 	return 0;
 }
 
-int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e)
+int compare_adopt(const struct compare_input *in, const struct doc *result, compare_file_fn *fn,
+	void *arg, struct err *e)
 {
 	const char *type = doc_get_str(doc_get(in->check, "baseline"), "type", NULL);
 
@@ -435,5 +439,5 @@ int compare_adopt(const struct compare_input *in, compare_file_fn *fn, void *arg
 			return err_set(e, ERR_FAIL, "%s: %s", in->reads[i].command,
 				in->reads[i].why ? in->reads[i].why : "not read");
 	return str_eq(type, "tree") ? compare_tree_adopt(in, fn, arg, e)
-				    : adopt_lines(in, fn, arg, e);
+				    : adopt_lines(in, result, fn, arg, e);
 }

@@ -31,9 +31,10 @@ struct program_vars compare_vars(const struct compare_input *in);
 /*
  * Judge the check. Set state, condition, summary, items, metrics, facts, diff, fingerprint and
  * valid_until; the caller sets host, check and times, and finishes *out. Never fails: if the check
- * cannot be judged, the state is unknown and the summary says why.
+ * cannot be judged, the state is unknown and the summary says why. Return the result of the jq
+ * program for compare_adopt(), or NULL; the caller frees it.
  */
-void compare_run(struct finding *out, const struct compare_input *in);
+struct doc *compare_run(struct finding *out, const struct compare_input *in);
 
 /*
  * Explain the result to a person: {read: input of the programs, facts, rules: [{when, state, value,
@@ -47,9 +48,9 @@ char *compare_read_label(const struct compare_read *r);
 
 /* Make a reference from the live state and pass each file to fn: "CHECK" for a baseline of lines,
  * "CHECK/MANIFEST" and the files for a tree. Fails with ERR_MISSING if the check has no baseline
- * and with ERR_FAIL if a required command could not be read. */
-int compare_adopt(
-	const struct compare_input *in, compare_file_fn *fn, void *arg, struct err *e) WARN_UNUSED;
+ * and with ERR_FAIL if a required command could not be read. `result` is from compare_run(). */
+int compare_adopt(const struct compare_input *in, const struct doc *result, compare_file_fn *fn,
+	void *arg, struct err *e) WARN_UNUSED;
 /* Append the text of a file of the ops repo. If it is a reference, the values of hide_values.h get
  * the tokens that the live state has for them. */
 void compare_reference_hide(

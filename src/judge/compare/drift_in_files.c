@@ -449,7 +449,7 @@ static void emit_file(const struct tree *t, const char *below, const char *data,
  */
 static bool is_released(const struct tree *t, const struct side *ref, const struct side *live)
 {
-	const char *named = doc_get_str(t->in->params, "opsdeck_release", NULL);
+	const char *named = t->in->release;
 
 	return named &&
 	       (str_eq(named, live->entry->path) || (!ref->data && (live->entry->mode & S_IROTH)));

@@ -375,7 +375,7 @@ static void keep_old(struct buf *out, const struct redact *redact,
 		bool entry = read_ref_line(&line, redact, lines.v[i], 0);
 
 		if ((!entry && (lines.v[i][0] || i + 1 < lines.n)) ||
-			(entry && (line.except || strs_has(live, line.text))))
+			(entry && (line.except || strs_has_sorted(live, line.text))))
 			buf_addf(out, "%s\n", lines.v[i]);
 		ref_line_finish(&line);
 	}

@@ -52,6 +52,7 @@ struct compare_input {
 	size_t read_count;
 	const struct reference_file *refs; /* reference files, with paths relative to refs/HOST/ */
 	size_t ref_count;
+	const char *release; /* as in struct judge_request */
 	int64_t now_ms;
 	const struct doc *params, *previous; /* $params and $previous for jq; maps, or NULL */
 	const struct redact *redact;

@@ -337,6 +337,7 @@ int packet_put_request(struct buf *out, int64_t id, const struct judge_request *
 	packet_put_int(&w, r->now_ms);
 	packet_put_int(&w, r->adopt);
 	packet_put_int(&w, r->explain);
+	packet_put_str(&w, r->release);
 	packet_put_str(&w, r->params);
 	packet_put_str(&w, r->previous);
 	put_samples(&w, r->samples, r->sample_count, r->check);
@@ -354,6 +355,7 @@ int packet_get_request(struct packet_request *out, struct packet_in *in, struct 
 	r->now_ms = packet_get_int(in);
 	r->adopt = packet_get_bool(in);
 	r->explain = packet_get_bool(in);
+	r->release = packet_get_str(in);
 	r->params = packet_get_str(in);
 	r->previous = packet_get_str(in);
 	r->samples = out->samples = get_samples(in, &r->sample_count);
@@ -416,6 +418,7 @@ int packet_put_answer(struct buf *out, int64_t id, const struct judge_answer *a,
 	packet_put_strs(&w, &a->drop);
 	packet_put_str(&w, a->explained);
 	packet_put_str(&w, a->adopt_error);
+	packet_put_int(&w, a->is_adopted);
 	return packet_end(&w, e);
 }
 
@@ -516,6 +519,7 @@ int packet_get_answer(struct judge_answer *out, int64_t *id, struct packet_in *i
 	packet_get_strs(in, &out->drop);
 	out->explained = take_str(in);
 	out->adopt_error = take_str(in);
+	out->is_adopted = packet_get_bool(in);
 	if (!packet_done(in, e))
 		return 0;
 	judge_answer_finish(out);

@@ -49,7 +49,8 @@ struct worker_pool {
 	struct job_list deferred; /* jobs that wait for the new catalogue to load */
 	struct loop_timer *settle_timer;
 	struct pool_cache *cache;
-	struct strmap good; /* for each check, the last definition that compiled */
+	struct pool_cache *adopted; /* inputs whose adoption would change no reference */
+	struct strmap good;	    /* for each check, the last definition that compiled */
 	struct pool_stats stats;
 	int64_t next_id;
 	bool cannot_start; /* true if a failure to start a worker has been logged */
@@ -262,6 +263,9 @@ static void on_judged(struct slot *s, struct packet_in *in)
 	/* Allow caching only if the worker used the check version that the cache key covers. */
 	if (str_eq(generation_hash(s->gen, j->check), j->body_hash))
 		memcpy(j->answer.key, j->key, sizeof j->key);
+	if (j->answer.is_adopted)
+		pool_cache_put(p->adopted, j->host, j->check, j->answer.key,
+			j->answer.finding.valid_until_ms);
 	finish_job(p, j);
 	process_deadline(s->process, s->jobs.n ? p->spec.deadline_ms : 0);
 	s->retiring |= ++s->judged >= JUDGED_MAX;
@@ -395,6 +399,7 @@ struct worker_pool *pool_new(const struct pool_spec *spec)
 	p->self = xstrdup(spec->self);
 	p->key = xmemdup(spec->key ? spec->key : "", spec->key_len);
 	p->cache = pool_cache_new();
+	p->adopted = pool_cache_new();
 	if (!p->spec.deadline_ms)
 		p->spec.deadline_ms = DEADLINE_DEFAULT_MS;
 	if (!p->spec.load_ms)
@@ -421,6 +426,7 @@ void pool_free(struct worker_pool *p)
 	generation_drop(p->active);
 	generation_drop(p->loading);
 	pool_cache_free(p->cache);
+	pool_cache_free(p->adopted);
 	strmap_finish(&p->good);
 	free(p->key);
 	free(p->self);
@@ -474,8 +480,9 @@ void pool_judge(struct worker_pool *p, const struct judge_request *r, pool_judge
 		.arg = arg};
 	snprintf(j->body_hash, sizeof j->body_hash, "%s", g ? generation_hash(g, r->check) : "");
 	pool_cache_key(j->key, r, j->body_hash);
-	if (!r->fresh && !r->adopt &&
-		pool_cache_is_valid(p->cache, r->host, r->check, j->key, r->now_ms)) {
+	if (!r->fresh && (!r->adopt || r->only_changes) &&
+		pool_cache_is_valid(
+			r->adopt ? p->adopted : p->cache, r->host, r->check, j->key, r->now_ms)) {
 		p->stats.unchanged++;
 		j->answer.unchanged = true;
 		finish_job(p, j);
@@ -506,6 +513,7 @@ void pool_stored(struct worker_pool *p, const struct judge_answer *a, int64_t un
 void pool_forget(struct worker_pool *p, const char *host, const char *check)
 {
 	pool_cache_forget(p->cache, host, check);
+	pool_cache_forget(p->adopted, host, check);
 }
 
 struct pool_stats pool_stats(const struct worker_pool *p)

@@ -86,6 +86,7 @@ void pool_cache_key(char out[SHA256_HEX], const struct judge_request *r, const c
 	CLEANUP(buf_finish) struct buf b = {.max = SIZE_MAX / 2};
 
 	add_str(&b, body_hash);
+	add_str(&b, r->release);
 	add_str(&b, r->params);
 	add_str(&b, r->previous);
 	for (size_t i = 0; i < r->ref_count; i++) {

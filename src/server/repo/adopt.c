@@ -254,6 +254,28 @@ static void add_own_changes(struct adopt *a, const char *host, const struct chec
 			files.values.v[i] ? strlen(files.values.v[i]) : 0);
 }
 
+static void add_check(struct adopt *a, const struct host *h, const struct check_result *c)
+{
+	const struct judge_answer *answer = &c->answer;
+	const char *host = h->name;
+	CLEANUP_FREE char *logins = own_changes_add_login(a->core, host, answer,
+		a->is_of_enrolment ? doc_get_str(doc_get(a->r->args, "logins"), host, NULL) : NULL);
+	CLEANUP_FREE char *jobs = exposed_hide_jobs(a->core, host, answer);
+	const char *own = logins ? logins : jobs;
+
+	if (own && a->is_of_enrolment)
+		add_file(a, host, c->check->name, own, strlen(own));
+	else if (a->is_of_enrolment && answer->finding.condition != CONDITION_NO_REFERENCE &&
+		 refs_has(a->core->refs, host, c->check))
+		add_own_changes(a, host, c);
+	else if (!answer->adopted_count && !answer->drop.n)
+		add_problem(a, host, c->check->name, answer->finding.summary);
+	else if (a->only)
+		add_only(a, h, c);
+	else
+		add_answer(a, host, answer, NULL);
+}
+
 static void on_host(void *arg, struct host_result *g)
 {
 	struct adopt *a = arg;
@@ -263,29 +285,9 @@ static void on_host(void *arg, struct host_result *g)
 		add_problem(a, g->host->name, NULL, unsettled ? unsettled : g->error.msg);
 		return;
 	}
-	for (size_t i = 0; i < g->check_count; i++) {
-		const struct check_result *c = &g->checks[i];
-		const struct judge_answer *answer = &c->answer;
-		const char *host = g->host->name;
-		CLEANUP_FREE char *logins = own_changes_add_login(a->core, host, answer,
-			a->is_of_enrolment ? doc_get_str(doc_get(a->r->args, "logins"), host, NULL)
-					   : NULL);
-		CLEANUP_FREE char *jobs = exposed_hide_jobs(a->core, host, answer);
-		const char *own = logins ? logins : jobs;
-
-		if (own && a->is_of_enrolment)
-			add_file(a, host, c->check->name, own, strlen(own));
-		else if (a->is_of_enrolment &&
-			 answer->finding.condition != CONDITION_NO_REFERENCE &&
-			 refs_has(a->core->refs, host, c->check))
-			add_own_changes(a, host, c);
-		else if (!answer->adopted_count && !answer->drop.n)
-			add_problem(a, host, c->check->name, answer->finding.summary);
-		else if (a->only)
-			add_only(a, g->host, c);
-		else
-			add_answer(a, host, answer, NULL);
-	}
+	for (size_t i = 0; i < g->check_count; i++)
+		if (!g->checks[i].answer.unchanged)
+			add_check(a, g->host, &g->checks[i]);
 }
 
 /*
@@ -444,8 +446,8 @@ static int start_reading(
 	batch_start(&(struct batch_spec){.core = core,
 		.items = items,
 		.item_count = n,
-		.fresh = true,
 		.adopt = true,
+		.only_changes = !a->only && !a->is_of_enrolment,
 		.release = a->r ? named : NULL, /* proposals must not show private files */
 		.also_watch = a->only_path,
 		.on_host = on_host,

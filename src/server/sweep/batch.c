@@ -238,6 +238,8 @@ static void judge_check(struct host_run *h, size_t index)
 		.sample_count = h->g.sample_count,
 		.refs = refs,
 		.ref_count = ref_count,
+		.release = spec->release,
+		.only_changes = spec->only_changes,
 		.adopt = spec->adopt,
 		.explain = spec->explain,
 		.fresh = spec->fresh};
@@ -320,7 +322,7 @@ static void on_host(void *arg, struct collect_result *r)
 			.check_count = item->check_count}};
 	r->samples = NULL;
 	r->sample_count = 0;
-	h->params = known_params(g->spec.core, r->host, g->spec.release);
+	h->params = known_params(g->spec.core, r->host);
 	h->g.checks = xcalloc(item->check_count + 1, sizeof *h->g.checks);
 	h->tickets = xcalloc(item->check_count + 1, sizeof *h->tickets);
 	*ARR_ADD(g->runs, g->run_count, g->run_cap) = h;

@@ -51,10 +51,11 @@ struct batch_spec {
 	 * was named, NULL if no operator asked), and an extra path to watch, or NULL. Both are
 	 * borrowed. */
 	const char *release, *also_watch;
-	bool fresh;	 /* true to evaluate a check's rules even if the output is unchanged */
-	bool explain;	 /* true to also return how the finding came about */
-	bool adopt;	 /* true to also return the host's current state as new reference files */
-	bool with_pages; /* true to also have the check services describe the pages of sites */
+	bool fresh;	   /* true to evaluate a check's rules even if the output is unchanged */
+	bool explain;	   /* true to also return how the finding came about */
+	bool adopt;	   /* true to also return the host's current state as new reference files */
+	bool only_changes; /* true if files that equal their references need not be returned */
+	bool with_pages;   /* true to also have the check services describe the pages of sites */
 	bool store;
 	const char *cause; /* cause to record with state changes; copied; may be NULL */
 	/* Both callbacks are optional. */

@@ -20,7 +20,7 @@
 #include "store/read.h"
 #include "store/write.h"
 
-char *known_params(const struct server_core *core, const struct host *host, const char *release)
+char *known_params(const struct server_core *core, const struct host *host)
 {
 	CLEANUP(doc_freep) struct doc *params = check_host_params(host);
 	CLEANUP(strs_finish) struct strs logins = {0};
@@ -36,7 +36,6 @@ char *known_params(const struct server_core *core, const struct host *host, cons
 	doc_set_strs(params, "opsdeck_watch", &host->watch);
 	if (lost)
 		doc_set_str(params, "opsdeck_lost", lost);
-	doc_set_str(params, "opsdeck_release", release);
 	return json_text(params);
 }
 

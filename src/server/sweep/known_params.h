@@ -14,10 +14,9 @@ struct strs;
 
 /*
  * Return the parameters for a host's checks as JSON, extended with what the server knows, such as
- * opsdeck's own logins and the secret and watched files. `release` may be NULL; see struct
- * batch_spec. The caller frees the result.
+ * opsdeck's own logins and the secret and watched files. The caller frees the result.
  */
-char *known_params(const struct server_core *core, const struct host *host, const char *release);
+char *known_params(const struct server_core *core, const struct host *host);
 /*
  * Extend a host's usual check parameters with the long lists that only some checks need. Return
  * NULL if this check needs none. The caller frees the result.

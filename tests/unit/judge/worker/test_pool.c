@@ -247,6 +247,54 @@ static void what_looks_at_the_clock_turns_by_itself(void **state)
 	assert_int_equal(w->last.finding.state, FINDING_WARN);
 }
 
+/* Judge the check "set" against a reference. Return true if a worker was spared. */
+static bool is_spared(
+	struct world *w, struct judge_request r, const char *out, const char *reference)
+{
+	struct sample sample = {.check = (char *)"set",
+		.command = (char *)"c",
+		.out = (char *)out,
+		.out_len = strlen(out),
+		.err = (char *)""};
+	struct reference_file file = {(char *)"set", (char *)reference, strlen(reference)};
+
+	r.host = "web1";
+	r.check = "set";
+	r.samples = &sample;
+	r.refs = &file;
+	r.sample_count = r.ref_count = 1;
+	pool_judge(w->pool, &r, on_judged, w);
+	await(w, w->answers + 1);
+	return w->last.unchanged;
+}
+
+static void an_adoption_skips_only_what_a_sweep_found_adopted(void **state)
+{
+	const struct judge_request sweep = {}, changes = {.adopt = true, .only_changes = true};
+	struct judge_request late = changes, named = changes;
+	struct world *w = *state;
+
+	put_check(w, "set",
+		HEAD "facts: .c.value\nvalid_until: '10'\nbaseline: {type: lines, from: .}\n");
+	load(w);
+	assert_false(is_spared(w, sweep, "a\n", "a\n"));
+	assert_int_equal(w->last.adopted_count, 0);
+	assert_true(is_spared(w, changes, "a\n", "a\n"));
+	assert_false(is_spared(w, (struct judge_request){.adopt = true}, "a\n", "a\n"));
+	assert_string_equal(w->last.adopted[0].data, "a\n");
+	assert_false(is_spared(w, changes, "b\n", "a\n"));
+	assert_false(is_spared(w, changes, "b\n", "a\n"));
+	assert_false(is_spared(w, changes, "a\n", "b\n"));
+	late.now_ms = 11000;
+	named.release = "etc/hosts";
+	assert_false(is_spared(w, late, "a\n", "a\n"));
+	assert_false(is_spared(w, named, "a\n", "a\n"));
+	/* There is no drift, but an adoption would end the last line. */
+	assert_false(is_spared(w, sweep, "a\n", "a"));
+	assert_int_equal(w->last.finding.state, FINDING_OK);
+	assert_false(is_spared(w, changes, "a\n", "a"));
+}
+
 /* As the server asks: with the facts that stand. */
 static void judge_on(
 	struct world *w, const char *check, const char *out, char **facts, int64_t now_ms)
@@ -710,6 +758,7 @@ int main(int argc, char **argv)
 		T(judges_and_remembers),
 		T(remembers_only_what_was_stored),
 		T(what_looks_at_the_clock_turns_by_itself),
+		T(an_adoption_skips_only_what_a_sweep_found_adopted),
 		T(a_rise_is_gone_when_nothing_more_happens),
 		T(a_broken_check_is_named_and_the_others_go_on),
 		T(the_last_good_program_stays_in_force),
