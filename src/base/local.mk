@@ -42,6 +42,7 @@ libcore_a_SOURCES += \
 	src/base/codec/redact/redact.c src/base/codec/redact/redact.h \
 	src/base/codec/redact/scan.c src/base/codec/redact/scan.h \
 	src/base/codec/redact/refuse_secrets.c src/base/codec/redact/refuse_secrets.h \
+	src/base/event/aside.c src/base/event/aside.h \
 	src/base/event/child.c src/base/event/child.h \
 	src/base/event/loop.c src/base/event/loop.h \
 	src/base/event/sock.c src/base/event/sock.h

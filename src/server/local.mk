@@ -16,6 +16,7 @@ libcore_a_SOURCES += \
 	src/server/change/apply/apply.c src/server/change/apply/apply.h \
 	src/server/change/apply/events.c \
 	src/server/change/apply/internal.h \
+	src/server/change/apply/file_text.c src/server/change/apply/file_text.h \
 	src/server/change/apply/jobs.c src/server/change/apply/jobs.h \
 	src/server/change/apply/rollback_timer.c src/server/change/apply/rollback_timer.h \
 	src/server/change/apply/reboots.c src/server/change/apply/reboots.h \
@@ -27,6 +28,7 @@ libcore_a_SOURCES += \
 	src/server/change/approval/drift_warnings.c \
 	src/server/change/approval/permits.c \
 	src/server/change/approval/rejections.c src/server/change/approval/rejections.h \
+	src/server/change/approval/unprobed.c src/server/change/approval/unprobed.h \
 	src/server/change/approval/untestable.c src/server/change/approval/untestable.h \
 	src/server/change/approval/review.c src/server/change/approval/review.h \
 	src/server/change/approval/schedule.c \

@@ -17,6 +17,7 @@
 #include "base/buf.h"
 #include "base/clock.h"
 #include "base/event/child.h"
+#include "base/event/aside.h"
 #include "base/event/loop.h"
 #include "base/event/sock.h"
 #include "base/file.h"
@@ -276,6 +277,7 @@ static int open_subsystems(struct server *s, struct err *e)
 	struct server_core *core = &s->core;
 
 	core->loop = loop_new(core->clock);
+	core->aside = aside_new(core->loop);
 	loop_signal(core->loop, SIGTERM, on_signal, s);
 	loop_signal(core->loop, SIGINT, on_signal, s);
 	loop_signal(core->loop, SIGHUP, on_signal, s);
@@ -390,6 +392,7 @@ static void stop_server(struct server *s)
 		unlink(core->paths.socket);
 	socket_server_close(core->socket);
 	ask_stop(core);
+	aside_free(core->aside);
 	pool_free(core->pool);
 	batch_cancel_all(core);
 	sweep_free(core->sweep);

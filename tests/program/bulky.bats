@@ -9,6 +9,8 @@ large() # NAME
 	seq -f "    %g $(seq -s ' ' 100)" 1500
 }
 
+is_listed() { "$opsdeck" proposal list --json | grep -qF "$1"; }
+
 setup()
 {
 	start_case
@@ -26,8 +28,7 @@ setup()
 	"$src/tests/tools/mcp-call" propose '{"title": "t", "reason": "r", "steps": [
 		{"reference": "runbooks/a.md", "content": "a"}, {"reference": "runbooks/b.md", "content": "b"}]}' \
 		"$opsdeck" mcp >"$tmp/mcp.log"
-	"$opsdeck" sweep >/dev/null
-	has "$("$opsdeck" proposal list --json)" "may take up 8 MiB"
+	wait_for is_listed "may take up 8 MiB"
 }
 
 @test "withdrawing makes no room at once, nor does another name" {

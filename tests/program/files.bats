@@ -116,6 +116,22 @@ one"
 	cmp "$box/plain" "$box/stray" || fail "the rollback has removed the file"
 }
 
+@test "a long file is scanned, reviewed and changed like a short one" {
+	seq -f 'line %g of a text that is long enough' 600 >"$box/long"
+	chmod 644 "$box/long"
+	new=$(seq -f 'line %g of a text that is long enough' 600 | sed 's/^line 300 .*/the middle/; s/$/\\n/' | tr -d '\n')
+	said=$(propose_file a "$box/long" "${new}password=Zx81kq0PaaTr5\\n" 2>&1) && fail "a secret was taken: $said"
+	has "$said" "harmless: true"
+
+	id=$(propose_file a "$box/long" "$new")
+	review "$id"
+	has "$view" "-line 300 "
+	has "$view" "+the middle"
+	lacks "$view" "line 100 "
+	approve_reviewed "$id" a >/dev/null
+	is "$(sed -n '300p; $=' "$box/long" | xargs)" "the middle 600"
+}
+
 @test "a written file is watched from then on, and no longer once it is removed" {
 	change "{file: $tmp/new, host: a, content: one, mode: \"0640\"}" 'verify: [{check: files, host: a}]'
 	has "$(cat refs/a/files.watch)" "$tmp/new"

@@ -9,6 +9,7 @@ UNIT_TESTS = \
 	tests/unit/base/codec/test_markdown \
 	tests/unit/base/codec/test_tar \
 	tests/unit/base/codec/test_yaml \
+	tests/unit/base/event/test_aside \
 	tests/unit/base/event/test_child \
 	tests/unit/base/event/test_loop \
 	tests/unit/base/test_buf \

@@ -27,6 +27,7 @@ struct doc {
 	int line, col;
 	unsigned shares; /* reference count, not including the first owner */
 	bool bool_value;
+	bool is_json; /* true for a string from doc_new_json */
 	int64_t int_value;
 	double real_value;
 	char *str;
@@ -87,6 +88,19 @@ struct doc *doc_new_strn(const char *s, size_t n)
 	d->str = xmemdup(s, n);
 	d->len = n;
 	return d;
+}
+
+struct doc *doc_new_json(const char *json)
+{
+	struct doc *d = doc_new_str(json);
+
+	d->is_json = true;
+	return d;
+}
+
+bool doc_is_json(const struct doc *d)
+{
+	return d && d->is_json;
 }
 
 struct doc *doc_new_base64(const void *bytes, size_t n)

@@ -27,6 +27,9 @@ struct doc *doc_new_real(double v);
 struct doc *doc_new_str(const char *s); /* a NULL string becomes a JSON null */
 struct doc *doc_new_strn(const char *s, size_t n);
 struct doc *doc_new_base64(const void *bytes, size_t n);
+/* A string that json_write copies instead of quoting it, so it must be valid JSON on one line. */
+struct doc *doc_new_json(const char *json);
+bool doc_is_json(const struct doc *d);
 struct doc *doc_new_list(void);
 struct doc *doc_new_map(void);
 void doc_free(struct doc *d);

@@ -236,7 +236,10 @@ static void write_value(struct buf *out, const struct doc *d, struct json_style 
 		write_real(out, doc_real(d));
 		return;
 	case DOC_STRING:
-		json_write_str(out, doc_str(d), doc_str_len(d));
+		if (doc_is_json(d))
+			buf_add(out, doc_str(d), doc_str_len(d));
+		else
+			json_write_str(out, doc_str(d), doc_str_len(d));
 		return;
 	case DOC_LIST:
 		write_list(out, d, style, level);

@@ -328,6 +328,11 @@ static int start_process(pid_t *pid, const char *const *argv, const char *const 
 	return failed ? err_sys(e, failed, "cannot run %s", argv[0]) : 0;
 }
 
+static const char *name_of(const struct child_spec *spec)
+{
+	return spec->call ? "a copy of this process" : spec->argv[0];
+}
+
 /* Start a child that is signalled when we die. posix_spawn lacks that feature, so use fork. */
 static int start_tied(
 	pid_t *pid, const struct child_spec *spec, const int ends[END_COUNT], struct err *e)
@@ -338,7 +343,7 @@ static int start_tied(
 	reset_sigchld();
 	*pid = fork();
 	if (*pid)
-		return *pid < 0 ? err_sys(e, errno, "cannot run %s", spec->argv[0]) : 0;
+		return *pid < 0 ? err_sys(e, errno, "cannot run %s", name_of(spec)) : 0;
 	for (int signo = 1; signo < NSIG; signo++)
 		signal(signo, SIG_DFL);
 	sigemptyset(&none);
@@ -347,9 +352,11 @@ static int start_tied(
 		dup2(ends[i], i);
 	closefrom(END_COUNT);
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
-	if (getppid() == parent && setsid() > 0 && (!spec->dir || !chdir(spec->dir)))
-		execve(spec->argv[0], (char *const *)(void *)spec->argv,
-			(char *const *)(void *)spec->env);
+	if (getppid() != parent || setsid() < 0 || (spec->dir && chdir(spec->dir)))
+		_exit(127);
+	if (spec->call)
+		_exit(spec->call(spec->call_arg));
+	execve(spec->argv[0], (char *const *)(void *)spec->argv, (char *const *)(void *)spec->env);
 	_exit(127);
 }
 
@@ -381,7 +388,7 @@ static int start_piped(struct child *c, const struct child_spec *spec, struct er
 		c->pidfd = (int)syscall(SYS_pidfd_open, c->pid, 0);
 		if (c->pidfd >= 0)
 			return 0;
-		err_sys(e, errno, "cannot watch %s", spec->argv[0]);
+		err_sys(e, errno, "cannot watch %s", name_of(spec));
 		signal_all(c, SIGKILL);
 		waitpid(c->pid, NULL, 0);
 	}

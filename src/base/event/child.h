@@ -31,6 +31,10 @@ struct child_spec {
 	 * killed when it exits. Requires `env`. A failed exec gives exit status 127.
 	 */
 	bool tied;
+	/* Instead of `argv` and `env`, for a tied child: run this function in a copy of our
+	 * process. It returns the exit status. */
+	int (*call)(void *arg);
+	void *call_arg;
 };
 
 struct child_result {

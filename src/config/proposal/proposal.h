@@ -95,6 +95,8 @@ int proposal_check(const struct proposal *p, const struct fleet *f, const struct
 /* ERR_LIMIT if the steps' texts and `old_lines`, the lines that they replace, are too many. */
 int proposal_check_lines(const struct proposal *p, size_t old_lines, struct err *e) WARN_UNUSED;
 size_t proposal_count_lines(const char *text, size_t n);
+/* Return the size of the reason, and of the steps' texts and commands. */
+size_t proposal_text_bytes(const struct proposal *p);
 
 /* Return the step, on the same host, that a rollback step undoes. NULL unless exactly one step
  * matches; never NULL after proposal_check. */

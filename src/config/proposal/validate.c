@@ -264,6 +264,19 @@ size_t proposal_count_lines(const char *text, size_t n)
 	return lines;
 }
 
+size_t proposal_text_bytes(const struct proposal *p)
+{
+	size_t bytes = p->reason ? strlen(p->reason) : 0;
+
+	for (const struct step *s = p->steps; s && s < p->steps + p->step_count; s++) {
+		CLEANUP(buf_finish) struct buf data = {};
+
+		step_data(&data, s);
+		bytes += data.len;
+	}
+	return bytes;
+}
+
 int proposal_check_lines(const struct proposal *p, size_t old_lines, struct err *e)
 {
 	size_t lines = old_lines;

@@ -14,6 +14,7 @@
 #include "base/strs.h"
 #include "model/fleet/host.h"
 
+struct aside;
 struct clock;
 struct doc;
 struct estate;
@@ -73,6 +74,7 @@ struct server_config {
 
 struct server_core {
 	struct loop *loop;
+	struct aside *aside; /* for work on long texts */
 	const struct clock *clock;
 	struct log *log;
 	struct store *store;

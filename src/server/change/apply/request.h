@@ -8,6 +8,7 @@
 #include "model/proposal/target.h"
 #include "io/transport.h"
 
+struct aside;
 struct clock;
 struct loop;
 struct refs;
@@ -15,6 +16,7 @@ struct refs;
 /* A plan, and what is needed to carry it out. All borrowed. */
 struct apply_env {
 	struct loop *loop;
+	struct aside *aside;
 	const struct clock *clock;
 	struct transport *const *transports; /* the ways to reach hosts, by enum transport_type */
 	const struct fleet *fleet;

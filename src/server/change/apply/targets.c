@@ -9,12 +9,10 @@
 #include "base/mem.h"
 #include "base/safe.h"
 #include "server/change/apply/file_diffs.h"
+#include "server/change/apply/file_text.h"
 #include "server/change/apply/jobs.h"
 #include "server/change/apply/waves.h"
 #include "base/codec/doc.h"
-#include "base/codec/redact/private_files.h"
-#include "base/codec/redact/refuse_secrets.h"
-#include "config/proposal/job.h"
 #include "config/proposal/proposal.h"
 #include "config/references.h"
 #include "config/runner/boundary.h"
@@ -39,6 +37,7 @@ struct targets_read {
 struct preview {
 	struct targets_read *read;
 	const struct host *host;
+	size_t answer_len;
 	size_t step; /* index of the step whose lines are being parsed */
 	bool in_step;
 	size_t next_key; /* index of the next key allowed in the runner's answer */
@@ -192,111 +191,42 @@ static int take_show(struct preview *l, struct target *t, const struct buf *text
 	return 0;
 }
 
-static bool is_open(const struct preview *l, const struct target *t, const struct buf *text)
+static void on_text(void *arg, size_t step, const struct err *error)
 {
-	const struct host_file f = {l->host, t->object, l->read->references[l->step], l->is_public};
+	struct targets_read *r = arg;
 
-	return target_has(t, "content") && !target_has(t, "hidden") && text->len <= CONTENT_MAX &&
-	       host_file_is_open(&f, &l->read->env.redact, text);
-}
+	if (error) {
+		struct err e = *error;
 
-static int find_secrets(const struct preview *l, struct target *t, const struct step *s,
-	const struct buf *old, struct err *e)
-{
-	CLEANUP(buf_finish) struct buf fill = {0};
-
-	if (!s->content || !secret_has_placeholder(s->content, s->content_len))
-		return 0;
-	if (!t->content || !file_is_text(s->content, s->content_len))
-		return err_set(e, ERR_INPUT,
-			"cannot fill in the [secret-...] tokens from the file on the host, because "
-			"that file is %s",
-			target_has(t, "absent") ? "missing" : "private");
-	if (file_find_secrets(&fill, &l->read->env.redact, t->object, buf_str(old), s->content,
-		    l->read->env.for_operator, e))
-		return -1;
-	str_set(&t->fill, buf_str(&fill));
-	return 0;
-}
-
-/*
- * Store a salted hash of the file's text. Whoever has the read key can forge the text that the
- * review shows, so the runner verifies this hash before it applies the step.
- */
-static void bind_text(const struct preview *l, struct target *t, const struct buf *text)
-{
-	char hex[SHA256_HEX];
-	CLEANUP_FREE char *salted = NULL;
-
-	text_salt(hex, &l->read->env, t->host);
-	salted = xasprintf("%s%s", hex, buf_str(text));
-	sha256_hex(hex, salted, strlen(salted));
-	t->text = xstrdup(hex);
-}
-
-/* Return the lines that the review shows as removed, in base64, or NULL. Caller frees. */
-static char *removed_lines(const struct review *v, const char *old)
-{
-	CLEANUP(strs_finish) struct strs lines = {0};
-	CLEANUP(buf_finish) struct buf text = {0};
-	struct buf encoded = {0};
-
-	strs_split(&lines, old, '\n');
-	for (size_t i = 0; i < v->line_count; i++)
-		if (v->lines[i].type == REVIEW_REMOVED)
-			buf_addf(&text, "%s\n", lines.v[v->lines[i].old_no - 1]);
-	if (!text.len)
-		return NULL;
-	base64_encode(&encoded, text.data, text.len);
-	return buf_take(&encoded);
-}
-
-/*
- * Record which lines of a file change, so that the review may hide the rest. Skip this if the host
- * could not verify those lines: when redaction alters the lines, or an earlier step writes the
- * file.
- */
-static void bind_changed(
-	const struct preview *l, struct target *t, const struct step *s, const struct buf *text)
-{
-	CLEANUP(review_finish) struct review v = {0};
-	CLEANUP(buf_finish) struct buf data = {0};
-
-	for (const struct step *earlier = l->read->env.plan->steps; earlier < s; earlier++)
-		if (str_eq(earlier->host, s->host) && str_eq(earlier->object, s->object))
-			return;
-	if (!str_eq(s->verb, "write") || !step_data(&data, s) ||
-		!file_redacts_exactly(&l->read->env.redact, t->object, buf_str(text)))
-		return;
-	job_review_data(&v, t->content, t->content_len, buf_str(&data), data.len, true);
-	t->changed = job_review_changed(&v, 0);
-	t->removed = t->changed ? removed_lines(&v, t->content) : NULL;
+		err_prefix(&e, "%s:%.300s", r->targets[step].host, r->targets[step].object);
+		set_error(r, step, &e);
+	}
+	end_host(r);
 }
 
 /* Process a file's content as sent by the host. The content of a private file is discarded. */
 static int take_content(const struct preview *l, struct target *t, const struct step *s,
-	const struct buf *text, struct err *e)
+	struct buf *text, struct err *e)
 {
+	struct targets_read *r = l->read;
 	CLEANUP_FREE char *id = target_value(t, "content");
-	struct buf shown = {0};
 
 	if (s->edited && !(id && str_starts(id, s->edited)))
 		return err_set(e, ERR_CONFLICT,
 			"the file has changed since this was proposed: propose it again");
-	if (!t->content && is_open(l, t, text)) {
-		file_redact(&shown, &l->read->env.redact, t->object, buf_str(text), text->len);
-		t->content_len = shown.len;
-		t->content = buf_take(&shown);
-		bind_text(l, t, text);
-		bind_changed(l, t, s, text);
-	}
-	if (str_eq(s->verb, "set") && t->content_len)
-		return err_set(e, ERR_INPUT,
-			"`do: set` is only for private files, and the file is not private: use "
-			"`edit` instead");
 	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
-	return find_secrets(l, t, s, text, e);
+	r->waiting++;
+	file_text_read(&(struct file_text){.env = &r->env,
+			       .step = l->step,
+			       .target = t,
+			       .file = {l->host, t->object, r->references[l->step], l->is_public},
+			       .is_whole = text->len <= CONTENT_MAX,
+			       .answer_len = l->answer_len,
+			       .fn = on_text,
+			       .arg = r},
+		text);
+	return 0;
 }
 
 /* Keys must be unique and in order, or the review could show one value and approve another. */
@@ -389,6 +319,7 @@ static void on_answer(void *arg, struct transport_result *result)
 	CLEANUP_FREE struct preview *l = arg;
 	struct err e = {0};
 
+	l->answer_len = result->out.len;
 	if (read_answer(l, result, &e)) {
 		err_prefix(&e, "%s%s%.300s", l->host->name, l->in_step ? ":" : "",
 			l->in_step ? l->read->env.plan->steps[l->step].object : "");

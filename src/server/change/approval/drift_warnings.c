@@ -36,9 +36,10 @@ static void keep_lasting(struct diff *out, const struct diff *drift, const char 
 	CLEANUP(strs_finish) struct strs lines = {0};
 
 	strs_split(&lines, content, '\n');
+	strs_sort(&lines);
 	for (const struct diff_line *l = drift->lines; l && l < drift->lines + drift->line_count;
 		l++)
-		if (l->type == (strs_has(&lines, l->text) ? DIFF_ADDED : DIFF_REMOVED))
+		if (l->type == (strs_has_sorted(&lines, l->text) ? DIFF_ADDED : DIFF_REMOVED))
 			diff_add(out, l->type, 0, 0, l->text, strlen(l->text));
 }
 

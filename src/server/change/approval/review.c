@@ -10,11 +10,13 @@
 #include "config/roles.h"
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/aside.h"
 #include "base/event/loop.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
+#include "server/change/approval/unprobed.h"
 #include "server/change/approval/untestable.h"
 #include "server/change/inspect/question.h"
 #include "server/change/state/offer_record.h"
@@ -29,10 +31,7 @@
 #include "config/proposal/review.h"
 #include "config/references.h"
 #include "io/git/repo.h"
-#include "model/finding/values.h"
 #include "store/read.h"
-
-#define OWNERS_NAMED 12 /* maximum number of unprobed services that a warning names */
 
 /* ---- the review ---- */
 
@@ -133,173 +132,106 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
-/*
- * True if the preview of a package step changes the package with the owner's name, or lists the
- * owner's unit. An instance, such as postfix@-, also goes by the name of its template.
- */
-static bool preview_touches(const struct step_facts *facts, const char *owner)
-{
-	CLEANUP_FREE char *name = xasprintf("%.*s ", (int)strcspn(owner, "@"), owner);
-	CLEANUP_FREE char *unit = xasprintf("%.*s.service", (int)strcspn(owner, "@"), owner);
-	CLEANUP_FREE char *instance = xasprintf("%s.service", owner);
-
-	for (size_t i = 0; i < facts->n; i++) {
-		CLEANUP(strs_finish) struct strs units = {0};
-
-		strs_split(&units, strmap_get(&facts->v[i].fields, "units"), ' ');
-		if (strs_has(&units, unit) || strs_has(&units, instance) ||
-			(facts->v[i].level == STEP_FACT_ADD && str_starts(facts->v[i].text, name)))
-			return true;
-	}
-	return false;
-}
-
-static bool touches_owner(const struct step *s, const struct target *t,
-	const struct finding_item *item, const char *owner)
-{
-	return step_is(s, TYPE_PACKAGE)
-		       ? preview_touches(&t->facts, owner)
-		       : value_has_word(values_find(item->values, "project"), path_base(s->object));
-}
-
-/* If the item is a service that only has to listen, and the step touches it, add its owner. */
-static void add_silent_owner(struct strs *out, const struct finding_item *item,
-	const struct step *s, const struct target *t)
-{
-	struct value silent;
-	CLEANUP_FREE char *owner = NULL;
-
-	if (!values_get(item->values, "silent", &silent) || !silent.len)
-		return;
-	owner = xstrndup(silent.text, silent.len);
-	if (!touches_owner(s, t, item, owner))
-		return;
-	owner[strcspn(owner, "@")] = '\0';
-	strs_add_once(out, owner);
-}
-
-static void warn_of_owners(
-	struct review *risks, const char *host, const struct strs *owners, const char *advice)
-{
-	CLEANUP_FREE char *names = strs_join_first(owners, OWNERS_NAMED);
-
-	if (!owners->n)
-		return;
-	review_add_risk(risks, FINDING_WARN, "%s: NO PROBE will notice errors of %s; %s", host,
-		names, advice);
-	review_last(risks)->live = true;
-}
-
-/*
- * Warn of the services that an update could break unnoticed. The check services suggests a probe
- * for each possible web application, as "port N of OWNER". For other protocols, such as FTP or
- * SMTP, it reads at most a greeting. A step concerns only the owners that it touches. Add
- * these to `owners`.
- */
-static void warn_of_unprobed(struct review *risks, struct strs *owners, struct server_core *core,
-	const struct step *s, const struct target *t)
-{
-	CLEANUP(finding_finish) struct finding f = {0};
-	CLEANUP(strs_finish) struct strs web = {0}, silent = {0};
-	bool is_package = step_is(s, TYPE_PACKAGE);
-	struct err ignored;
-
-	if (!is_package && !(step_is(s, TYPE_COMPOSE) &&
-				   (str_eq(s->verb, "update") || str_eq(s->verb, "patch"))))
-		return;
-	if (!t->is_shown || reader_finding(core->reader, s->host, SERVICES_CHECK, &f, &ignored))
-		return;
-	for (size_t i = 0; i < f.item_count; i++) {
-		const char *name = f.items[i].name;
-		const char *owner = str_starts(name, "port ") ? strrchr(name, ' ') + 1 : NULL;
-
-		if (owner && touches_owner(s, t, &f.items[i], owner))
-			strs_add_once(&web, owner);
-		add_silent_owner(&silent, &f.items[i], s, t);
-	}
-	warn_of_owners(risks, s->host, &web, "`opsdeck get services` says how to add one");
-	warn_of_owners(risks, s->host, &silent, "no login is tried, so check by hand");
-	strs_merge(owners, &web);
-	strs_merge(owners, &silent);
-}
-
-/* Warn of each host's unprobed services, and keep their names for the change's result. */
-static void find_unprobed(struct review *risks, struct server_core *core, struct change *c,
-	const struct target *targets)
-{
-	for (size_t h = 0; h < c->p.hosts.n; h++) {
-		CLEANUP(strs_finish) struct strs owners = {0};
-		CLEANUP_FREE char *names = NULL;
-
-		for (size_t i = 0; i < c->p.step_count; i++)
-			if (str_eq(c->p.steps[i].host, c->p.hosts.v[h]))
-				warn_of_unprobed(risks, &owners, core, &c->p.steps[i], &targets[i]);
-		names = strs_join_first(&owners, OWNERS_NAMED);
-		if (owners.n)
-			strmap_set(&c->row.binding.unprobed, c->p.hosts.v[h], names);
-	}
-}
-
-/* Build a proposal's review, review hash and verdict, and the state that an approval depends on. */
-static int make_review(
-	struct server_core *core, struct change *c, const struct target *targets, struct err *e)
-{
-	CLEANUP(verdict_finish) struct verdict verdict = {0};
-	CLEANUP(strs_finish)
-	struct strs references = {0}, notes = {0}, rejections = {0}, warnings = {0};
-	CLEANUP(review_finish) struct review review = {0}, risks = {0}, details = {0};
+/* What a review shows besides the plan and its targets. */
+struct review_parts {
+	struct verdict verdict;
+	struct strs references, notes, rejections;
+	struct review risks, details;
+	struct topic topic;
 	const struct snapshot *snap;
-	CLEANUP(topic_finish) struct topic topic = {0};
-	const struct redact redact = core_redact(core);
-	CLEANUP_FREE char *failure = NULL;
-	char hash[SHA256_HEX];
+};
 
-	drift_warn(&warnings, core, &c->p, targets);
+static void parts_finish(struct review_parts *in)
+{
+	verdict_finish(&in->verdict);
+	strs_finish(&in->references);
+	strs_finish(&in->notes);
+	strs_finish(&in->rejections);
+	review_finish(&in->risks);
+	review_finish(&in->details);
+	topic_finish(&in->topic);
+	*in = (struct review_parts){};
+}
+
+/* Read from the store and git what a review shows, and the state that an approval depends on. */
+static int gather_parts(struct review_parts *in, struct server_core *core, struct change *c,
+	const struct target *targets, struct err *e)
+{
+	CLEANUP_FREE char *failure = NULL;
+
 	binding_finish(&c->row.binding);
 	if (check_restores(core, &c->p, e) || targets_check_needs(&c->p, targets, e) ||
-		read_references(&references, core, &c->p, e) ||
-		check_lines(&c->p, targets, &references, e) ||
-		rejections_topic(&topic, core, &c->p, e) ||
-		rejections_for_review(&notes, &rejections, core, &c->p, &topic, e) ||
+		read_references(&in->references, core, &c->p, e) ||
+		check_lines(&c->p, targets, &in->references, e) ||
+		rejections_topic(&in->topic, core, &c->p, e) ||
+		rejections_for_review(&in->notes, &in->rejections, core, &c->p, &in->topic, e) ||
 		binding_make(&c->row.binding, core, c, targets, e) ||
-		judge_for_review(&verdict, &risks, core, c, e))
+		judge_for_review(&in->verdict, &in->risks, core, c, e))
 		return -1;
 	/* This replaces the server's snapshot, so it must come before that is borrowed. */
 	failure = change_find_failed_version(core, &c->row.binding, false);
-	if (!(snap = core_snapshot(core, e)))
+	if (!(in->snap = core_snapshot(core, e)))
 		return -1;
-	change_risks(&risks, core, snap, &c->p);
-	find_unprobed(&risks, core, c, targets);
-	untestable_find(&risks, c, core, snap);
+	change_risks(&in->risks, core, in->snap, &c->p);
+	unprobed_find(&in->risks, core, c, targets);
+	untestable_find(&in->risks, c, core, in->snap);
 	if (failure)
-		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
-	offer_record_describe(&details, core, &c->row.p);
+		review_add_risk(&in->risks, FINDING_CRIT, "%s", failure);
+	offer_record_describe(&in->details, core, &c->row.p);
+	return 0;
+}
+
+/* Append the review's hash with its NUL, and the review as JSON. */
+static void write_review(struct buf *out, const struct review_parts *in,
+	const struct server_core *core, const struct change *c, const struct target *targets)
+{
+	CLEANUP(strs_finish) struct strs warnings = {0};
+	CLEANUP(review_finish) struct review review = {0};
+	CLEANUP(doc_freep) struct doc *lines = NULL;
+	const struct redact redact = core_redact(core);
+	char hash[SHA256_HEX];
+
+	drift_warn(&warnings, core, &c->p, targets);
 	decide_review(&review, &(struct decide_review){.p = &c->p,
 				       .redact = &redact,
 				       .plan = c->row.p.plan,
 				       .proposer = c->row.p.proposer,
 				       .created_ms = c->row.p.created_ms,
 				       .expires_ms = c->row.p.expires_ms,
-				       .verdict = &verdict,
+				       .verdict = &in->verdict,
 				       .targets = targets,
 				       .programs = c->programs,
-				       .references = &references,
+				       .references = &in->references,
 				       .fleet = core->estate->fleet,
 				       .catalogue = core->estate->catalogue,
 				       .waves = &c->row.binding.waves,
-				       .risks = &risks,
-				       .details = &details,
-				       .snap = snap,
-				       .fixes = &topic.findings,
-				       .notes = &notes,
+				       .risks = &in->risks,
+				       .details = &in->details,
+				       .snap = in->snap,
+				       .fixes = &in->topic.findings,
+				       .notes = &in->notes,
 				       .refs = core->refs,
-				       .rejections = &rejections,
+				       .rejections = &in->rejections,
 				       .warnings = &warnings});
 	review_hash(hash, &review);
-	str_set(&c->row.shown, hash);
-	set_json(&c->row.review, review_to_doc(&review));
-	set_json(&c->row.verdict, change_verdict_doc(&verdict));
-	return 0;
+	lines = review_to_doc(&review);
+	buf_add(out, hash, sizeof hash);
+	json_write(out, lines);
+}
+
+/* Return the size of the old and new texts. */
+static size_t text_bytes(
+	struct server_core *core, const struct proposal *p, const struct target *targets)
+{
+	CLEANUP(strs_finish) struct strs references = {0};
+	size_t bytes = proposal_text_bytes(p);
+	struct err later;
+
+	if (read_references(&references, core, p, &later))
+		return 0;
+	for (size_t i = 0; i < p->step_count; i++)
+		bytes += targets[i].content_len + strlen(references.v[i]);
+	return bytes;
 }
 
 /* ---- a review: read the hosts, then make the review ---- */
@@ -310,12 +242,14 @@ struct review_run {
 	const struct estate *estate; /* the configuration when the review started */
 	struct change c;
 	struct target *targets;
+	struct review_parts parts;
 	reviewed_fn *fn;
 	void *arg;
 	int64_t began_ms, read_ms; /* monotonic times before and after the hosts were read, or 0 */
 	bool by_operator;
-	bool trial;	  /* true if the change is not in the store */
-	struct err early; /* an error while starting, which the event loop reports later */
+	bool is_overtaken; /* true if reload_row has found another review */
+	bool trial;	   /* true if the change is not in the store */
+	struct err early;  /* an error while starting, which the event loop reports later */
 };
 
 /*
@@ -418,29 +352,82 @@ static bool restart_if_reloaded(struct review_run *v)
 	return true;
 }
 
+/* Reload the proposal, but keep the state that this review has found. */
+static int refresh_row(struct review_run *v, struct err *e)
+{
+	struct binding binding = v->c.row.binding;
+
+	if (v->estate != v->core->estate)
+		return err_set(e, ERR_CONFLICT, "another commit was accepted");
+	v->c.row.binding = (struct binding){};
+	v->is_overtaken = !v->trial && !reload_row(v);
+	binding_finish(&v->c.row.binding);
+	v->c.row.binding = binding;
+	return v->is_overtaken ? err_set(e, ERR_CONFLICT, "another review was made") : 0;
+}
+
+static int prepare_text(void *arg, struct err *e)
+{
+	struct review_run *v = arg;
+
+	return refresh_row(v, e) ? -1 : gather_parts(&v->parts, v->core, &v->c, v->targets, e);
+}
+
+static int make_text(void *arg, struct buf *out, struct err *)
+{
+	const struct review_run *v = arg;
+
+	write_review(out, &v->parts, v->core, &v->c, v->targets);
+	return 0;
+}
+
+static int store_review(struct review_run *v, struct buf *text, struct err *e)
+{
+	struct proposal_row *row = &v->c.row;
+
+	if (refresh_row(v, e))
+		return -1;
+	str_set(&row->shown, text->data);
+	buf_consume(text, SHA256_HEX);
+	free(row->review);
+	row->review = buf_take(text);
+	set_json(&row->verdict, change_verdict_doc(&v->parts.verdict));
+	if (check_review_size(v, e))
+		return -1;
+	row->p.state = PROPOSAL_PROPOSED;
+	change_note_approvals(&v->c);
+	return v->trial ? 0 : store_put_proposal(v->core->store, row, e);
+}
+
+static void on_text(void *arg, struct buf *text, const struct err *error)
+{
+	struct review_run *v = arg;
+	struct err e = {0};
+
+	if (!error && store_review(v, text, &e))
+		error = &e;
+	parts_finish(&v->parts);
+	if (!restart_if_reloaded(v))
+		end_review(v, v->is_overtaken ? NULL : error);
+}
+
 static void on_targets(void *arg, struct target *targets, const struct err *error)
 {
 	struct review_run *v = arg;
-	struct proposal_row *row = &v->c.row;
-	struct err e = {0};
 
 	v->targets = targets;
 	if (restart_if_reloaded(v))
 		return;
 	v->read_ms = clock_mono(v->core->clock);
-	if (error || (!v->trial && !reload_row(v))) {
+	if (error)
 		end_review(v, error);
-		return;
-	}
-	if (make_review(v->core, &v->c, v->targets, &e) == 0 && check_review_size(v, &e) == 0) {
-		row->p.state = PROPOSAL_PROPOSED;
-		change_note_approvals(&v->c);
-		if (v->trial || store_put_proposal(v->core->store, row, &e) == 0) {
-			end_review(v, NULL);
-			return;
-		}
-	}
-	end_review(v, &e);
+	else
+		aside_run(v->core->aside,
+			&(struct aside_task){.bytes = text_bytes(v->core, &v->c.p, targets),
+				.prepare = prepare_text,
+				.work = make_text,
+				.done = on_text,
+				.arg = v});
 }
 
 static void on_programs(void *arg, struct doc *programs, const struct err *e)
@@ -522,7 +509,7 @@ static void on_reviewed(void *arg, struct change *c, const struct err *e)
 	doc_set_str(result, "plan", c->row.p.plan);
 	doc_set_str(result, "review_hash", c->row.shown);
 	if (!doc_get_bool(r->args, "brief", false))
-		doc_set(result, "review", change_json(c->row.review));
+		doc_set(result, "review", doc_new_json(c->row.review));
 	doc_set(result, "verdict", change_json(c->row.verdict));
 	doc_set_str(result, "reason", c->row.reason);
 	doc_set_str(result, "runbook", c->row.p.runbook);

@@ -91,8 +91,10 @@ static bool moves_secret(const char *old, const char *new)
 
 	strs_split(&was, old, '\n');
 	strs_split(&is, new, '\n');
+	strs_sort(&was);
 	for (size_t i = 0; i < is.n; i++)
-		if (secret_has_placeholder(is.v[i], strlen(is.v[i])) && !strs_has(&was, is.v[i]))
+		if (secret_has_placeholder(is.v[i], strlen(is.v[i])) &&
+			!strs_has_sorted(&was, is.v[i]))
 			return true;
 	return false;
 }

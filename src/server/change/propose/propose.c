@@ -7,6 +7,7 @@
 
 #include "base/buf.h"
 #include "base/clock.h"
+#include "base/event/aside.h"
 #include "base/hash.h"
 #include "base/mem.h"
 #include "server/change/approval/rejections.h"
@@ -362,8 +363,7 @@ static int read_proposal(struct proposal *p, struct req *r, const struct doc *fu
 		return -1;
 	hide_exposed(r, p);
 	if (change_complete(core, p, e) ||
-		proposal_check(p, core->estate->fleet, core->estate->catalogue, e) ||
-		check_secrets(p, e) || check_named_secrets(core, p, e) || check_repo_files(r, p, e))
+		proposal_check(p, core->estate->fleet, core->estate->catalogue, e))
 		return -1;
 	return 0;
 }
@@ -467,7 +467,18 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 struct pending {
 	struct req *r;
 	struct change c;
+	struct err refusal; /* reported only if the proposal has no secret, which it might quote */
 };
+
+static void refuse(struct pending *x, const struct err *e)
+{
+	struct server_core *core = x->r->core;
+
+	req_fail(x->r, e);
+	change_finish(&x->c);
+	free(x);
+	core_return(core);
+}
 
 static void on_read(void *arg)
 {
@@ -489,23 +500,43 @@ static void on_read(void *arg)
 	core_return(core);
 }
 
+static int scan_proposal(void *arg, struct buf *, struct err *e)
+{
+	const struct pending *x = arg;
+
+	return check_secrets(&x->c.p, e);
+}
+
+static void on_scanned(void *arg, struct buf *, const struct err *e)
+{
+	struct pending *x = arg;
+
+	if (e || x->refusal.code)
+		refuse(x, e ? e : &x->refusal);
+	else if (changes_repo(&x->c.p)) /* validating is slow, so serve other clients first */
+		req_defer(x->r, on_read, x);
+	else
+		on_read(x);
+}
+
 static void on_expanded(struct req *r, const struct doc *full)
 {
 	struct pending *x = xcalloc(1, sizeof *x);
+	struct proposal *p = &x->c.p;
 	struct err e = {0};
 
 	x->r = r;
-	if (read_proposal(&x->c.p, r, full, &e)) {
-		req_fail(r, &e);
-		change_finish(&x->c);
-		free(x);
+	core_borrow(r->core); /* keep the configuration, which the steps point into */
+	if (read_proposal(p, r, full, &e)) {
+		refuse(x, &e);
 		return;
 	}
-	core_borrow(r->core);	   /* keep the configuration, which the steps point into */
-	if (changes_repo(&x->c.p)) /* validating is slow, so serve other clients first */
-		req_defer(r, on_read, x);
-	else
-		on_read(x);
+	if (check_named_secrets(r->core, p, &e) || check_repo_files(r, p, &e))
+		x->refusal = e;
+	aside_run(r->core->aside, &(struct aside_task){.bytes = proposal_text_bytes(p),
+					  .work = scan_proposal,
+					  .done = on_scanned,
+					  .arg = x});
 }
 
 /* Replace the shorthand {retry: ID} by the text of that proposal, which must be an update. */

@@ -232,6 +232,7 @@ struct apply_env change_env(struct server_core *core, const struct change *c)
 {
 	return (struct apply_env){
 		.loop = core->loop,
+		.aside = core->aside,
 		.clock = core->clock,
 		.transports = core->transports,
 		.fleet = core->estate->fleet,
