@@ -59,6 +59,15 @@ static void add_own(struct buf *out, const char *s)
 	}
 }
 
+/* Count the bytes at the start of s that are printable ASCII, and cannot open a tag. */
+static size_t plain_words(const char *s, size_t n)
+{
+	size_t plain = safe_plain_run(s, n);
+	const char *tag = memchr(s, '<', plain);
+
+	return tag ? (size_t)(tag - s) : plain;
+}
+
 /* Append text up to a newline or PROVENANCE_LINE_MAX, and return the number of bytes used. */
 static size_t add_quoted(struct buf *out, const char *s, size_t n)
 {
@@ -66,8 +75,15 @@ static size_t add_quoted(struct buf *out, const char *s, size_t n)
 
 	while (at < n && s[at] != '\n' && out->len - start < PROVENANCE_LINE_MAX) {
 		int32_t cp;
-		size_t used = safe_decode(s + at, n - at, &cp);
+		size_t room = PROVENANCE_LINE_MAX - (out->len - start);
+		size_t used = plain_words(s + at, n - at < room ? n - at : room);
 
+		if (used) {
+			buf_add(out, s + at, used);
+			at += used;
+			continue;
+		}
+		used = safe_decode(s + at, n - at, &cp);
 		if (cp == '\t')
 			buf_addc(out, '\t');
 		else if (cp == '<' && opens_tag(s + at + 1, n - at - 1))

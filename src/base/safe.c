@@ -28,8 +28,12 @@ static const struct {
 
 size_t safe_decode(const char *s, size_t n, int32_t *cp)
 {
-	utf8proc_ssize_t used = utf8proc_iterate((const uint8_t *)s, (utf8proc_ssize_t)n, cp);
+	utf8proc_ssize_t used;
 
+	*cp = (unsigned char)*s;
+	if (*cp < 0x80)
+		return 1;
+	used = utf8proc_iterate((const uint8_t *)s, (utf8proc_ssize_t)n, cp);
 	return used > 0 ? (size_t)used : 1;
 }
 
@@ -68,8 +72,7 @@ static size_t add_char(struct buf *out, const char *s, size_t used, int32_t cp, 
 	return out->len - before;
 }
 
-/* Count the printable ASCII bytes at the start of s, which can be copied without decoding. */
-static size_t plain_run(const char *s, size_t n)
+size_t safe_plain_run(const char *s, size_t n)
 {
 	size_t i = 0;
 
@@ -81,7 +84,7 @@ static size_t plain_run(const char *s, size_t n)
 void safe_text(struct buf *out, const char *s, size_t n, enum safe_mode mode)
 {
 	while (n) {
-		size_t used = plain_run(s, n);
+		size_t used = safe_plain_run(s, n);
 		int32_t cp;
 
 		if (used) {
@@ -100,7 +103,7 @@ void safe_lines(struct buf *out, const char *s, size_t n, enum safe_mode mode)
 	size_t column = 0;
 
 	while (n) {
-		size_t used = plain_run(s, n);
+		size_t used = safe_plain_run(s, n);
 		int32_t cp;
 
 		if (used) {
@@ -145,15 +148,13 @@ void safe_raw(struct buf *out, const char *s, size_t n)
 
 size_t safe_cells(const char *s)
 {
-	size_t n = strlen(s), cells = 0;
+	size_t n = strlen(s), cells = safe_plain_run(s, n);
 
-	while (n) {
+	for (size_t at = cells; at < n;) {
 		int32_t cp;
-		size_t used = safe_decode(s, n, &cp);
 
+		at += safe_decode(s + at, n - at, &cp);
 		cells += (size_t)safe_width(cp);
-		s += used;
-		n -= used;
 	}
 	return cells;
 }

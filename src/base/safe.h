@@ -26,6 +26,9 @@ size_t safe_encode(char out[4], int32_t cp);
  * width. The answer follows the Unicode version of utf8proc and ignores the locale. */
 int safe_width(int32_t cp);
 
+/* Count the printable ASCII bytes at the start of s, which can be shown as they are. */
+size_t safe_plain_run(const char *s, size_t n);
+
 /* Append one line of text. Escape unsafe characters, also newline and tab, as <U+202E> and invalid
  * bytes as <0xFF>. */
 void safe_text(struct buf *out, const char *s, size_t n, enum safe_mode mode);

@@ -71,6 +71,7 @@ libcore_a_SOURCES += \
 	src/cli/common/paths.c src/cli/common/paths.h \
 	src/cli/common/script_isolation.c src/cli/common/script_isolation.h \
 	src/cli/console/console.c src/cli/console/console.h \
+	src/cli/console/out_json.c \
 	src/cli/console/out.c src/cli/console/out.h \
 	src/cli/console/tool.c src/cli/console/tool.h \
 	src/cli/demo/clock.c src/cli/demo/clock.h \

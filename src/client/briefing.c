@@ -298,7 +298,7 @@ static int add_deadlines(struct briefing *b, struct err *e)
 	struct fillings *fillings = b->spec->fillings ? b->spec->fillings : &own;
 	int rc;
 
-	while (!(rc = fillings_step(fillings, b->reader, b->spec->now_ms, e)))
+	while (!(rc = fillings_step(fillings, b->reader, b->spec->now_ms, BRIEFING_FORECASTS, e)))
 		;
 	if (rc < 0)
 		return -1;

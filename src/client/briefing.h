@@ -35,10 +35,11 @@ struct fillings {
 	size_t n, cap;
 };
 /*
- * Compute a few more forecasts; zero `f` before the first call. Returns 1 when all are done, else
+ * Compute `most` more forecasts; zero `f` before the first call. Returns 1 when all are done, else
  * 0. Call fillings_finish, also after a failure.
  */
-int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e) WARN_UNUSED;
+int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, size_t most,
+	struct err *e) WARN_UNUSED;
 void fillings_finish(struct fillings *f);
 
 struct briefing_spec {

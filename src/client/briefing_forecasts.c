@@ -10,40 +10,51 @@
 #include "store/findings/briefing.h"
 #include "store/read.h"
 
-#define FORECASTS_A_STEP 4
-
-static int find_filling(struct fillings *f, struct reader *r, char *host_and_check, struct err *e)
+static void add_filling(void *arg, struct series *s)
 {
-	char *check = host_and_check, *host = strsep(&check, " ");
-	struct series *list;
-	size_t n;
+	struct fillings *f = arg;
+	struct forecast full = forecast_of(s);
 
-	if (reader_trends(r, host, check, &list, &n, e))
-		return -1;
-	for (size_t i = 0; i < n; i++) {
-		struct forecast full = forecast_of(&list[i]);
-
-		if (full.type == FORECAST_FULL)
-			*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
-				xstrdup(host), xstrdup(check), xstrdup(list[i].name), full.seconds};
-	}
-	series_list_free(list, n);
-	return 0;
+	if (full.type == FORECAST_FULL)
+		*ARR_ADD(f->v, f->n, f->cap) = (struct filling){
+			TAKE(s->host), TAKE(s->check), TAKE(s->name), full.seconds};
 }
 
-int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, struct err *e)
+static const char *check_of(const char *host_and_check)
 {
+	return strchr(host_and_check, ' ') + 1;
+}
+
+/* Forecast the findings of one check among the n that come next. Their hosts are read together. */
+static int forecast_check(
+	struct fillings *f, struct reader *r, const char *check, size_t n, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs hosts = {0};
+
+	for (size_t i = f->done; i < f->done + n; i++)
+		if (str_eq(check_of(f->rising.v[i]), check))
+			strs_addn(&hosts, f->rising.v[i], strcspn(f->rising.v[i], " "));
+	return reader_each_series(r, &(struct series_query){hosts, check, true, add_filling, f}, e);
+}
+
+int fillings_step(struct fillings *f, struct reader *r, int64_t now_ms, size_t most, struct err *e)
+{
+	CLEANUP(strs_finish) struct strs checks = {0};
+	size_t left, n;
+
 	if (!f->begun &&
 		reader_rising(r, now_ms - BRIEFING_AHEAD_MS, BRIEFING_FORECASTS + 1, &f->rising, e))
 		return -1;
 	f->begun = true;
-	for (int i = 0; i < FORECASTS_A_STEP; i++) {
-		if (f->done == f->rising.n || f->done == BRIEFING_FORECASTS)
-			return 1;
-		if (find_filling(f, r, f->rising.v[f->done++], e))
+	left = (f->rising.n < BRIEFING_FORECASTS ? f->rising.n : BRIEFING_FORECASTS) - f->done;
+	n = left < most ? left : most;
+	for (size_t i = 0; i < n; i++)
+		strs_add_once(&checks, check_of(f->rising.v[f->done + i]));
+	for (size_t i = 0; i < checks.n; i++)
+		if (forecast_check(f, r, checks.v[i], n, e))
 			return -1;
-	}
-	return 0;
+	f->done += n;
+	return left < most;
 }
 
 void fillings_finish(struct fillings *f)

@@ -26,6 +26,7 @@ libcore_a_SOURCES += \
 	src/store/findings/quotes.c \
 	src/store/findings/sample.c \
 	src/store/findings/series.c \
+	src/store/findings/series_list.c \
 	src/store/findings/silence_scope.c src/store/findings/silence_scope.h \
 	src/store/findings/silence_effect.c \
 	src/store/findings/snapshot.c \

@@ -19,6 +19,7 @@
 
 #include "base/cleanup.h"
 #include "base/err.h"
+#include "base/strs.h"
 #include "model/finding/sample.h"
 #include "model/finding/series.h"
 #include "model/snapshot.h"
@@ -57,6 +58,16 @@ int reader_series(struct reader *r, const char *host, const char *check, struct 
 /* The same, but each only as far back as forecast_needs_from says. */
 int reader_trends(struct reader *r, const char *host, const char *check, struct series **out,
 	size_t *n, struct err *e) WARN_UNUSED;
+/* Like these, but without a list: fn gets each series, in no order, and may take its members. */
+struct series_query {
+	struct strs hosts; /* borrowed; none for all */
+	const char *check;
+	bool only_trends;
+	void (*fn)(void *arg, struct series *s);
+	void *arg;
+};
+int reader_each_series(
+	struct reader *r, const struct series_query *wanted, struct err *e) WARN_UNUSED;
 /* Read the history of state changes, newest first. A NULL `host` or `check` matches all. */
 int reader_transitions(struct reader *r, const char *host, const char *check, size_t limit,
 	struct transition **out, size_t *n, struct err *e) WARN_UNUSED;

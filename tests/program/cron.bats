@@ -64,6 +64,9 @@ setup()
 	sweep
 	is "$("$opsdeck" metrics | cut -c 1 | xargs)" "a b"
 	lacks "$("$opsdeck" metrics 2>&1)" "no metrics"
+	"$opsdeck" metrics --json >"$tmp/json"
+	is "$(python3 -m json.tool --no-ensure-ascii --indent 2 "$tmp/json")" "$(cat "$tmp/json")"
+	is "$(sed -n 's/^ *"host": "\(.*\)",$/\1/p' "$tmp/json" | xargs)" "a b"
 }
 
 @test "metrics --prometheus replaces its file with valid text" {

@@ -168,7 +168,7 @@ static int by_key(const void *a, const void *b)
 
 struct json_style {
 	bool sorted;
-	int indent; /* spaces per nesting level; 0 writes the JSON on one line */
+	const char *indent; /* for each nesting level; NULL writes the JSON on one line */
 };
 
 static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level);
@@ -178,32 +178,34 @@ static void break_line(struct buf *out, struct json_style style, int level)
 	if (!style.indent)
 		return;
 	buf_addc(out, '\n');
-	for (int i = 0; i < style.indent * level; i++)
-		buf_addc(out, ' ');
+	for (int i = 0; i < level; i++)
+		buf_adds(out, style.indent);
 }
 
 static void write_map(struct buf *out, const struct doc *d, struct json_style style, int level)
 {
 	size_t n = doc_len(d);
-	const char **keys = xcalloc(n + 1, sizeof *keys);
+	const char **sorted = style.sorted ? xcalloc(n + 1, sizeof *sorted) : NULL;
 
-	for (size_t i = 0; i < n; i++)
-		keys[i] = doc_key(d, i);
-	if (style.sorted)
-		qsort(keys, n, sizeof *keys, by_key);
+	for (size_t i = 0; sorted && i < n; i++)
+		sorted[i] = doc_key(d, i);
+	if (sorted)
+		qsort(sorted, n, sizeof *sorted, by_key);
 	buf_addc(out, '{');
 	for (size_t i = 0; i < n; i++) {
+		const char *key = sorted ? sorted[i] : doc_key(d, i);
+
 		if (i)
 			buf_addc(out, ',');
 		break_line(out, style, level + 1);
-		json_write_str(out, keys[i], strlen(keys[i]));
+		json_write_str(out, key, strlen(key));
 		buf_adds(out, style.indent ? ": " : ":");
-		write_value(out, doc_get(d, keys[i]), style, level + 1);
+		write_value(out, sorted ? doc_get(d, key) : doc_value(d, i), style, level + 1);
 	}
 	if (n)
 		break_line(out, style, level);
 	buf_addc(out, '}');
-	free(keys);
+	free(sorted);
 }
 
 static void write_list(struct buf *out, const struct doc *d, struct json_style style, int level)
@@ -270,8 +272,13 @@ void json_write_canonical(struct buf *out, const struct doc *d)
 	write_value(out, d, (struct json_style){.sorted = true}, 0);
 }
 
+void json_write_nested(struct buf *out, const struct doc *d, int level)
+{
+	write_value(out, d, (struct json_style){.indent = "  "}, level);
+}
+
 void json_write_pretty(struct buf *out, const struct doc *d)
 {
-	write_value(out, d, (struct json_style){.indent = 2}, 0);
+	json_write_nested(out, d, 0);
 	buf_addc(out, '\n');
 }

@@ -26,6 +26,8 @@ void json_write(struct buf *out, const struct doc *d);
 void json_write_canonical(struct buf *out, const struct doc *d);
 /* Write indented JSON, with a final newline. */
 void json_write_pretty(struct buf *out, const struct doc *d);
+/* The same for a value that is nested this deep, without the newline. */
+void json_write_nested(struct buf *out, const struct doc *d, int level);
 void json_write_str(struct buf *out, const char *s, size_t n);
 /* Return the output of json_write, or NULL for a null value. Caller frees. */
 char *json_text(const struct doc *d);

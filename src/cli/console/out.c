@@ -17,7 +17,6 @@
 #include "base/safe.h"
 #include "base/strs.h"
 #include "base/codec/diff.h"
-#include "base/codec/json.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 #include "config/proposal/set_row.h"
@@ -28,6 +27,10 @@ static void put_safe(FILE *to, const char *s, size_t n)
 {
 	CLEANUP(buf_finish) struct buf safe = {.max = (size_t)-1};
 
+	if (safe_plain_run(s, n) == n) {
+		fwrite(s, 1, n, to);
+		return;
+	}
 	safe_lines(&safe, s, n, SAFE_TEXT);
 	fwrite(buf_str(&safe), 1, safe.len, to);
 }
@@ -216,39 +219,6 @@ size_t out_lines(const char *s, size_t n, const char *colours)
 		s = newline ? newline + 1 : end;
 	}
 	return count;
-}
-
-static void put_escaped(struct buf *out, int32_t cp)
-{
-	if (cp >= 0x10000) {
-		cp -= 0x10000;
-		buf_addf(out, "\\u%04x\\u%04x", 0xd800u + ((unsigned)cp >> 10),
-			0xdc00u + ((unsigned)cp & 0x3ff));
-		return;
-	}
-	buf_addf(out, "\\u%04x", (unsigned)cp);
-}
-
-/* Escape non-ASCII characters without parsing the JSON: they can occur only inside strings. */
-void out_json(const struct doc *d)
-{
-	CLEANUP(buf_finish) struct buf json = {0}, out = {0};
-	size_t at = 0;
-
-	json_write_pretty(&json, d);
-	while (at < json.len) {
-		int32_t cp;
-		size_t n = safe_decode(json.data + at, json.len - at, &cp);
-
-		if (cp >= 0x80 && !safe_width(cp))
-			put_escaped(&out, cp);
-		else if (cp == 0x7f)
-			put_escaped(&out, cp);
-		else
-			buf_add(&out, json.data + at, n);
-		at += n;
-	}
-	fwrite(buf_str(&out), 1, out.len, stdout);
 }
 
 void out_last(const char *text)
@@ -485,30 +455,39 @@ void out_review(const struct review *v, bool unfolded)
 	out_lines(buf_str(&text), text.len, buf_str(&colours));
 }
 
+static void add_cell(struct out_table *t, size_t column, const char *s)
+{
+	size_t start = t->text.len, cells;
+
+	safe_text(&t->text, s, strlen(s), SAFE_TEXT);
+	if (!t->is_styled && column && column == t->data_from && *s) {
+		CLEANUP_FREE char *line = xstrdup(t->text.data + start);
+
+		t->text.len = start;
+		provenance_data(&t->text, line, NULL);
+		t->text.len--; /* drop the trailing newline */
+	}
+	buf_addc(&t->text, '\0');
+	cells = safe_cells(t->text.data + start);
+	if (cells > t->widths[column])
+		t->widths[column] = cells;
+}
+
 static void add_row(struct out_table *t, enum finding_state state, const char *const *cells)
 {
-	bool marked = t->data_from && !out_is_styled();
-
 	*ARR_ADD(t->states, t->rows, t->states_cap) = state;
-	for (size_t i = 0; i < t->columns; i++) {
-		struct buf safe = {0};
-		const char *s = cells[i] ? cells[i] : "";
-
-		safe_text(&safe, s, strlen(s), SAFE_TEXT);
-		if (marked && i == t->data_from && safe.len) {
-			char *line = buf_take(&safe);
-
-			provenance_data(&safe, line, NULL);
-			safe.data[--safe.len] = '\0'; /* drop the trailing newline */
-			free(line);
-		}
-		*ARR_ADD(t->cells, t->count, t->cap) = buf_take(&safe);
-	}
+	for (size_t i = 0; i < t->columns; i++)
+		add_cell(t, i, cells[i] ? cells[i] : "");
 }
 
 void out_state_row(struct out_table *t, enum finding_state state, const char *const *cells)
 {
-	if (!t->rows && t->heads && out_is_styled())
+	if (!t->rows) {
+		t->is_styled = out_is_styled();
+		t->text.max = SIZE_MAX;
+		t->widths = xcalloc(t->columns, sizeof *t->widths);
+	}
+	if (!t->rows && t->heads && t->is_styled)
 		add_row(t, FINDING_STATE_COUNT, t->heads);
 	add_row(t, state, cells);
 }
@@ -518,9 +497,11 @@ void out_row(struct out_table *t, const char *const *cells)
 	out_state_row(t, FINDING_STATE_COUNT, cells);
 }
 
-static void put_row(const struct out_table *t, size_t row, const size_t *width, bool styled)
+/* Print the row that begins with this cell, and return the first cell of the next row. */
+static const char *put_row(const struct out_table *t, size_t row, const char *cell)
 {
 	enum finding_state state = t->states[row];
+	bool styled = t->is_styled;
 	bool has_state = state != FINDING_STATE_COUNT, is_head = styled && t->heads && !row;
 	size_t column = has_state || t->state_column ? 2 : 0;
 
@@ -528,39 +509,32 @@ static void put_row(const struct out_table *t, size_t row, const size_t *width, 
 		put_sign(state);
 	else if (styled && t->state_column)
 		fputs("  ", stdout);
-	for (size_t i = 0; i < t->columns; i++) {
-		const char *cell = t->cells[row * t->columns + i];
+	for (size_t i = 0; i < t->columns; i++, cell += strlen(cell) + 1) {
 		enum colour colour = is_head ? BOLD : PLAIN;
 
-		if (has_state && i == t->state_column)
+		if (styled && has_state && i == t->state_column)
 			colour = state_colour[state];
 		if (styled && colour == PLAIN && i + 1 == t->columns)
 			put_words(stdout, cell, column);
 		else
 			put_coloured(colour, cell, strlen(cell));
-		column += width[i] + 2;
-		if (i + 1 < t->columns)
-			printf("%*s", (int)(width[i] - safe_cells(cell) + 2), "");
+		column += t->widths[i] + 2;
+		for (size_t at = safe_cells(cell); i + 1 < t->columns && at < t->widths[i] + 2;
+			at++)
+			putchar_unlocked(' ');
 	}
 	putchar('\n');
+	return cell;
 }
 
 void out_table_end(struct out_table *t)
 {
-	CLEANUP_FREE size_t *width = xcalloc(t->columns + 1, sizeof *width);
-	bool styled = out_is_styled();
+	const char *cell = t->text.data;
 
-	for (size_t i = 0; i < t->count; i++) {
-		size_t cells = safe_cells(t->cells[i]);
-
-		if (cells > width[i % t->columns])
-			width[i % t->columns] = cells;
-	}
 	for (size_t row = 0; row < t->rows; row++)
-		put_row(t, row, width, styled);
-	for (size_t i = 0; i < t->count; i++)
-		free(t->cells[i]);
-	free(t->cells);
+		cell = put_row(t, row, cell);
+	buf_finish(&t->text);
+	free(t->widths);
 	free(t->states);
 	*t = (struct out_table){0};
 }

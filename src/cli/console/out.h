@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/buf.h"
 #include "base/err.h"
 #include "model/finding/finding.h"
 
@@ -29,6 +30,10 @@ void out_printf(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void out_file(const char *text);
 /* Print indented JSON. Characters that are not plainly printable are written as \uXXXX. */
 void out_json(const struct doc *d);
+/* Like out_json, with the value of `key` replaced by a list of n elements. fn makes one at a time
+ * from `v`, so that a long list is never in memory. */
+typedef struct doc *out_element_fn(const void *v, size_t i);
+void out_json_list(struct doc *map, const char *key, const void *v, size_t n, out_element_fn *fn);
 
 /* Print "opsdeck: ..." on stderr. */
 void out_error(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
@@ -66,8 +71,9 @@ struct out_table {
 	size_t state_column;	  /* the column that is coloured by the row's state; 0 = none */
 	enum finding_state *states;
 	size_t rows, states_cap;
-	char **cells;
-	size_t count, cap;
+	bool is_styled;
+	struct buf text; /* the cells, escaped; each ends with a NUL */
+	size_t *widths;	 /* of the columns */
 };
 #define HEADS(...) ((const char *const[]){__VA_ARGS__})
 void out_row(struct out_table *t, const char *const *cells); /* copies t->columns cells */

@@ -8,6 +8,7 @@
 #include "client/report.h"
 #include "model/finding/forecast.h"
 #include "client/briefing.h"
+#include "store/past.h"
 #include "store/read.h"
 
 #define DAY_S 86400
@@ -16,6 +17,7 @@ static int run_briefing(struct call *c, struct err *e)
 {
 	if (call_open_store(c, e))
 		return -1;
+	reader_map(c->reader); /* it is closed after the call */
 	return briefing_write(&c->out, c->reader, clock_wall(c->env->clock), e);
 }
 

@@ -468,6 +468,11 @@ const char *db_col_text(struct db_rows *q, int col)
 	return (const char *)sqlite3_column_text(q->stmt, col);
 }
 
+const void *db_col_blob(struct db_rows *q, int col)
+{
+	return sqlite3_column_blob(q->stmt, col);
+}
+
 size_t db_col_len(struct db_rows *q, int col)
 {
 	return (size_t)sqlite3_column_bytes(q->stmt, col);

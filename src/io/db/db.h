@@ -91,6 +91,7 @@ void db_map(struct db *d);
 int64_t db_col_int(struct db_rows *q, int col);
 double db_col_real(struct db_rows *q, int col);
 const char *db_col_text(struct db_rows *q, int col); /* returns NULL if the column is SQL NULL */
+const void *db_col_blob(struct db_rows *q, int col); /* the same, without a final NUL */
 size_t db_col_len(struct db_rows *q, int col);
 char *db_col_dup(struct db_rows *q, int col); /* caller frees; NULL if the column is SQL NULL */
 bool db_col_null(struct db_rows *q, int col);

@@ -4,7 +4,7 @@
 
 #include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
+#include <string.h>
 
 #include "base/strs.h"
 
@@ -20,20 +20,40 @@
 #define Z_90 1.6449 /* z-score of a two-sided 90% interval */
 #define FARTHEST_S (3.0 * 365 * 86400)
 
-static int by_size(const void *a, const void *b)
+static void swap(double *a, double *b)
 {
-	double x = *(const double *)a, y = *(const double *)b;
+	double was = *a;
 
-	return (x > y) - (x < y);
+	*a = *b;
+	*b = was;
 }
 
-static double at_rank(const double *sorted, size_t n, double rank)
+/* Return the value that sorting would put at this place, and reorder the values (Hoare 1961). */
+static double select_nth(double *v, ptrdiff_t n, ptrdiff_t place)
 {
-	if (rank < 0)
-		return sorted[0];
-	if (rank > (double)(n - 1))
-		return sorted[n - 1];
-	return sorted[(size_t)rank];
+	for (ptrdiff_t low = 0, high = n - 1; low < high;) {
+		double pivot = v[place];
+		ptrdiff_t i = low, k = high;
+
+		while (i <= k) {
+			while (v[i] < pivot)
+				i++;
+			while (pivot < v[k])
+				k--;
+			if (i <= k)
+				swap(&v[i++], &v[k--]);
+		}
+		if (k < place)
+			low = i;
+		if (place < i)
+			high = k;
+	}
+	return v[place];
+}
+
+static double at_rank(double *v, size_t n, double rank)
+{
+	return select_nth(v, (ptrdiff_t)n, (ptrdiff_t)fmin(fmax(rank, 0), (double)(n - 1)));
 }
 
 struct slopes {
@@ -54,11 +74,10 @@ static bool slopes_of(struct slopes *out, const double *v, size_t n, double step
 	}
 	if (m < VALUES_MIN)
 		return false;
-	qsort(all, count, sizeof *all, by_size);
 	width = Z_90 * sqrt(m * (m - 1) * (2 * m + 5) / 18);
-	*out = (struct slopes){at_rank(all, count, (double)(count - 1) / 2),
-		at_rank(all, count, ((double)count - width) / 2),
-		at_rank(all, count, ((double)count + width) / 2)};
+	out->median = at_rank(all, count, (double)(count - 1) / 2);
+	out->low = at_rank(all, count, ((double)count - width) / 2);
+	out->high = at_rank(all, count, ((double)count + width) / 2);
 	return true;
 }
 
@@ -139,7 +158,6 @@ void forecast_spark(char *out, size_t width, const struct series *s, int64_t sec
 	static const char *const blocks[] = {"▁", "▂", "▃", "▄", "▅", "▆"};
 	double low = 0, high = str_eq(s->unit, "ratio") ? 1 : s->full,
 	       step = (double)seconds / (double)width;
-	char *end = out + 4 * width + 1;
 
 	*out = '\0';
 	if (!s->point_count)
@@ -158,8 +176,8 @@ void forecast_spark(char *out, size_t width, const struct series *s, int64_t sec
 			level = high > low && !isnan(v)
 					? (size_t)((v - low) / (high - low) * 5 + 0.5)
 					: 0;
-			out += snprintf(out, (size_t)(end - out), "%s",
-				at < s->points[0].at_s || isnan(v) ? " "
-								   : blocks[level > 5 ? 5 : level]);
+			out = stpcpy(out, at < s->points[0].at_s || isnan(v)
+						  ? " "
+						  : blocks[level > 5 ? 5 : level]);
 		}
 }

@@ -26,6 +26,15 @@ void series_list_free(struct series *list, size_t n)
 	free(list);
 }
 
+int series_by_name(const void *a, const void *b)
+{
+	const struct series *x = a, *y = b;
+	int order = strcmp(x->check, y->check);
+
+	order = order ? order : strcmp(x->name, y->name);
+	return order ? order : strcmp(x->host, y->host);
+}
+
 double series_at(const struct series *s, int64_t at_s)
 {
 	size_t low = 0, high = s->point_count;

@@ -22,6 +22,8 @@ struct series {
 
 void series_finish(struct series *s);
 void series_list_free(struct series *list, size_t n);
+/* Order series by check, name and host, for qsort(3). */
+int series_by_name(const void *a, const void *b);
 /* Format a value in its unit: "1.5 GiB", "83%", "4m". */
 void metric_text(char *out, size_t size, const char *unit, double value);
 /* Return the metric's value at a time. Before the history begins, return the oldest value. */

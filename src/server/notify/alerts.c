@@ -24,6 +24,7 @@
 #include "store/read.h"
 #include "server/sweep/sweep.h"
 
+#define FORECASTS_A_STEP 4
 #define MIN_WAIT_MS 1000  /* minimum interval between two evaluations of the alerts */
 #define SUSPECT_MS 300000 /* how long an unconfirmed bad result keeps being rechecked */
 #define RETRY_MS 10000
@@ -97,7 +98,7 @@ static int add_briefing(struct alerts *a, int64_t since_ms, int64_t now, struct 
 		.arg = a,
 		.fillings = &a->fillings};
 	CLEANUP(message_finish) struct message m = {0};
-	int rc = fillings_step(&a->fillings, a->core->reader, now, e);
+	int rc = fillings_step(&a->fillings, a->core->reader, now, FORECASTS_A_STEP, e);
 
 	if (!rc)
 		return 0;

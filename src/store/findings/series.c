@@ -30,9 +30,11 @@ static const struct tier {
 } tiers[TIERS] = {{60, 6 * 3600}, {3600, 14 * 86400}, {86400, 730 * 86400}};
 
 #define HOST_BITS INT64_C(0xffffff) /* of the id of a reading */
-#define SERIES_MAX 4000 /* maximum time series per host, since metric names may keep changing */
-#define FOLDS_MAX 4	/* maximum hosts downsampled per transaction; after downtime all are due */
-#define STEP 0.01	/* share of a metric's limit by which a change forces a new point */
+#define SERIES_MAX 4000	 /* maximum time series per host, since metric names may keep changing */
+#define FOLDS_MAX 4	 /* maximum hosts downsampled per transaction; after downtime all are due */
+#define USUAL_POINTS 450 /* of a value that changes each minute, for a day */
+#define SKIP_BY_STEPS 8	 /* rows that are quicker to step over than to skip by a search */
+#define STEP 0.01	 /* share of a metric's limit by which a change forces a new point */
 
 /* One value in the `data` of a `reading` row. The row's id is MINUTE << 24 | host number. */
 struct __attribute__((packed)) packed_value {
@@ -54,6 +56,12 @@ struct series_list {
 	size_t n, cap;
 	const char *host;
 	int64_t number, from; /* for read_minutes: the host's number, and its first minute */
+	struct buf readings;  /* from read_minutes: for each row, a reading_head and its data */
+};
+
+struct reading_head {
+	int64_t minute;
+	size_t len;
 };
 
 static void series_list_finish(struct series_list *l)
@@ -61,11 +69,14 @@ static void series_list_finish(struct series_list *l)
 	for (size_t i = 0; i < l->n; i++)
 		series_finish(&l->v[i].s);
 	free(l->v);
+	buf_finish(&l->readings);
 }
 
 static double real_or_nan(struct db_rows *q, int col)
 {
-	return db_col_null(q, col) ? NAN : db_col_real(q, col);
+	double x = db_col_real(q, col);
+
+	return x == 0 && db_col_null(q, col) ? NAN : x;
 }
 
 static int by_id(const void *a, const void *b)
@@ -97,7 +108,7 @@ static int load_series(
 }
 
 /* Append a point to a series, or merge with the last point if both lie in the same period. */
-static void add_point(struct series *s, struct series_point p, size_t tier)
+static inline void add_point(struct series *s, struct series_point p, size_t tier)
 {
 	struct series_point *last = s->point_count ? &s->points[s->point_count - 1] : NULL;
 
@@ -121,9 +132,35 @@ static void add_reading(struct series_list *l, int64_t minute, const char *data,
 		bits = le64toh(v.bits);
 		memcpy(&x, &bits, sizeof x);
 		found = bsearch(&key, l->v, l->n, sizeof key, by_id);
+		if (found != NULL && !found->s.points) {
+			found->s.point_cap = USUAL_POINTS;
+			found->s.points =
+				xreallocarray(NULL, USUAL_POINTS, sizeof *found->s.points);
+		}
 		if (found != NULL)
 			add_point(&found->s, (struct series_point){minute * 60, x, x, x}, MINUTES);
 	}
+}
+
+/* Add the rows that read_minutes has found to the host's series. */
+static void add_minutes(struct series_list *l)
+{
+	struct reading_head head;
+
+	for (size_t at = 0; at < l->readings.len; at += sizeof head + head.len) {
+		memcpy(&head, l->readings.data + at, sizeof head);
+		add_reading(l, head.minute, l->readings.data + at + sizeof head, head.len);
+	}
+}
+
+static void keep_reading(struct series_list *l, int64_t minute, struct db_rows *q)
+{
+	const char *data = db_col_blob(q, 1);
+	const struct reading_head head = {minute, db_col_len(q, 1)};
+
+	l->readings.max = SIZE_MAX;
+	buf_add(&l->readings, &head, sizeof head);
+	buf_add(&l->readings, data, head.len);
 }
 
 static int by_number(const void *a, const void *b)
@@ -142,8 +179,8 @@ static int64_t next_wanted(const struct series_list *hosts, size_t n, int64_t id
 	return ((id | HOST_BITS) + 1) | hosts[0].number;
 }
 
-/* Add the per-minute points to the series of these hosts, which it sorts. The rows of other hosts
- * are skipped by a new search, so that one host is as quick to read as all of them. */
+/* Read the per-minute rows of these hosts, which it sorts. Longer runs of other hosts' rows are
+ * skipped by a new search, so that one host is as quick to read as all of them. */
 static int read_minutes(struct series_list *hosts, size_t n, struct db *d, struct err *e)
 {
 	int64_t id = INT64_MAX;
@@ -161,12 +198,11 @@ static int read_minutes(struct series_list *hosts, size_t n, struct db *d, struc
 			int64_t row = db_col_int(q, 0);
 			struct series_list key = {.number = row & HOST_BITS};
 			struct series_list *l = bsearch(&key, hosts, n, sizeof key, by_number);
-			const char *data = l ? db_col_text(q, 1) : nullptr;
 
-			if (!l)
+			if (!l && next_wanted(hosts, n, row) - row > SKIP_BY_STEPS)
 				id = row;
-			else if (row >> 24 >= l->from)
-				add_reading(l, row >> 24, data, db_col_len(q, 1));
+			else if (l && row >> 24 >= l->from)
+				keep_reading(l, row >> 24, q);
 		}
 		if (db_end(q) != 0)
 			return -1;
@@ -250,6 +286,7 @@ static int fold_host(struct store *s, const char *host, int64_t minute, struct e
 	if (load_host(&l, s->db, host, NULL, FROM_FOLDED, 0, e) != 0 ||
 		read_minutes(&l, 1, s->db, e) != 0)
 		return -1;
+	add_minutes(&l);
 	for (size_t i = 0; i < l.n; i++)
 		if (fold_points(s, l.v[i].id, l.v[i].s.points, l.v[i].s.point_count, e) != 0)
 			return -1;
@@ -390,9 +427,12 @@ int write_series(struct store *s, const struct finding *f, const char *before, s
 	return data.len ? put_reading(s, f->host, f->at_ms / 60000, &data, e) : 0;
 }
 
-/* Prepend to a series the older points of one resolution, until it has a value for `from_s`. */
-static int prepend_tier(
-	struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s, struct err *e)
+#define FROM_TIER " FROM point WHERE series=? AND tier=? AND at<? ORDER BY at DESC"
+
+/* Prepend to a series the older points of one resolution, until it has a value for `from_s`.
+ * Without `ranges`, which take time to read, a point's low and high are its last value. */
+static int prepend_tier(struct db *d, struct series *s, int64_t id, size_t tier, int64_t from_s,
+	bool ranges, struct err *e)
 {
 	int64_t before = s->point_count ? s->points[0].at_s - tiers[tier].seconds + 1 : INT64_MAX;
 	CLEANUP(series_finish) struct series older = {};
@@ -402,18 +442,22 @@ static int prepend_tier(
 	if (s->point_count && s->points[0].at_s <= from_s)
 		return 0;
 	q = db_query(d,
-		"SELECT at, low, high, last FROM point WHERE series=? AND tier=? AND at<?"
-		" ORDER BY at DESC",
+		ranges ? "SELECT at, last, low, high" FROM_TIER : "SELECT at, last" FROM_TIER,
 		DB_ARGS(db_int(id), db_int((int64_t)tier), db_int(before)), e);
 	for (int64_t at = INT64_MAX; at > from_s && db_next(q, e);) {
+		double last = real_or_nan(q, 1);
+
 		at = db_col_int(q, 0);
-		*ARR_ADD(older.points, older.point_count, older.point_cap) = (struct series_point){
-			at, real_or_nan(q, 1), real_or_nan(q, 2), real_or_nan(q, 3)};
+		*ARR_ADD(older.points, older.point_count, older.point_cap) =
+			(struct series_point){at, ranges ? real_or_nan(q, 2) : last,
+				ranges ? real_or_nan(q, 3) : last, last};
 	}
 	n = older.point_count;
-	if (n) {
+	if (s->point_count + n > s->point_cap) {
 		s->point_cap = s->point_count + n;
 		s->points = xreallocarray(s->points, s->point_cap, sizeof *s->points);
+	}
+	if (n) {
 		memmove(s->points + n, s->points, s->point_count * sizeof *s->points);
 		s->point_count += n;
 	}
@@ -433,10 +477,11 @@ int read_hours(struct db *d, const char *host, int64_t from_s, struct series **o
 	if (load_host(&l, d, host, NULL, FROM_KEPT, from_s / 60, e) != 0 ||
 		read_minutes(&l, 1, d, e) != 0)
 		return -1;
+	add_minutes(&l);
 	for (size_t i = 0; i < l.n; i++) {
 		struct series *all = &l.v[i].s, *hours = ARR_ADD(*out, *n, cap);
 
-		if (prepend_tier(d, all, l.v[i].id, HOURS, from_s, e) != 0)
+		if (prepend_tier(d, all, l.v[i].id, HOURS, from_s, true, e) != 0)
 			return -1;
 		*hours = (struct series){.check = TAKE(all->check),
 			.name = TAKE(all->name),
@@ -448,90 +493,58 @@ int read_hours(struct db *d, const char *host, int64_t from_s, struct series **o
 	return 0;
 }
 
-static int by_name(const void *a, const void *b)
+/* Complete a host's series, and pass each on. Their points are freed before the next host's are
+ * made, which is far quicker than having all in memory. */
+static int pass_host_series(
+	const struct series_query *wanted, struct db *d, struct series_list *l, struct err *e)
 {
-	const struct series *x = a, *y = b;
-	int order = strcmp(x->check, y->check);
+	CLEANUP_FREE char *check = nullptr;
+	bool ranges = !wanted->only_trends;
+	int64_t seen_s = 0;
 
-	order = order ? order : strcmp(x->name, y->name);
-	return order ? order : strcmp(x->host, y->host);
-}
-
-/* The series that are read, and how much of each. */
-struct wanted_series {
-	const char *check;
-	bool only_trends;
-	struct series *v;
-	size_t n, cap;
-};
-
-static int append_host_series(
-	struct wanted_series *r, struct db *d, struct series_list *l, struct err *e)
-{
+	add_minutes(l);
 	for (size_t i = 0; i < l->n; i++) {
-		struct series *s = ARR_ADD(r->v, r->n, r->cap);
+		struct series *s = &l->v[i].s;
 		int64_t from_s;
 
-		*s = l->v[i].s;
-		l->v[i].s = (struct series){0};
+		if (!str_eq(check, s->check) &&
+			db_one_int(&seen_s, 0, d,
+				"SELECT at_ms / 1000 FROM finding"
+				" WHERE host=? AND held=0 AND check_name=?",
+				DB_ARGS(db_text(l->host), db_text(s->check)), e) != 0)
+			return -1;
+		str_set(&check, s->check);
 		s->host = xstrdup(l->host);
-		if (db_one_int(&s->seen_s, 0, d,
-			    "SELECT at_ms / 1000 FROM finding"
-			    " WHERE host=? AND held=0 AND check_name=?",
-			    DB_ARGS(db_text(l->host), db_text(s->check)), e) != 0)
+		s->seen_s = seen_s;
+		from_s = wanted->only_trends ? forecast_needs_from(s) : INT64_MIN;
+		if (prepend_tier(d, s, l->v[i].id, HOURS, from_s, ranges, e) != 0 ||
+			prepend_tier(d, s, l->v[i].id, DAYS, from_s, ranges, e) != 0)
 			return -1;
-		from_s = r->only_trends ? forecast_needs_from(s) : INT64_MIN;
-		if (prepend_tier(d, s, l->v[i].id, HOURS, from_s, e) != 0 ||
-			prepend_tier(d, s, l->v[i].id, DAYS, from_s, e) != 0)
-			return -1;
+		wanted->fn(wanted->arg, s);
 	}
 	return 0;
 }
 
-static int read_series(struct wanted_series all, struct db *d, const char *host,
-	struct series **out, size_t *n, struct err *e)
+int reader_each_series(struct reader *r, const struct series_query *wanted, struct err *e)
 {
-	CLEANUP(strs_finish) struct strs hosts = {0};
+	CLEANUP(strs_finish) struct strs all = {0};
 	CLEANUP_FREE struct series_list *lists = nullptr;
+	const struct strs *hosts = wanted->hosts.n ? &wanted->hosts : &all;
+	struct db *d = reader_db(r, e);
 	int rc = 0;
 
-	*out = NULL;
-	*n = 0;
 	if (d == NULL || db_begin(d, e) != 0)
 		return -1;
-	if (host)
-		strs_add(&hosts, host);
-	else
-		rc = read_strs(&hosts, d, "SELECT DISTINCT host FROM series", NULL, 0, e);
-	lists = xcalloc(hosts.n + 1, sizeof *lists);
-	for (size_t i = 0; rc == 0 && i < hosts.n; i++)
-		rc = load_host(&lists[i], d, hosts.v[i], all.check, FROM_KEPT, 0, e);
-	rc = rc ? rc : read_minutes(lists, hosts.n, d, e);
-	for (size_t i = 0; i < hosts.n; i++) {
-		rc = rc ? rc : append_host_series(&all, d, &lists[i], e);
+	if (!hosts->n)
+		rc = read_strs(&all, d, "SELECT DISTINCT host FROM series", NULL, 0, e);
+	lists = xcalloc(hosts->n + 1, sizeof *lists);
+	for (size_t i = 0; rc == 0 && i < hosts->n; i++)
+		rc = load_host(&lists[i], d, hosts->v[i], wanted->check, FROM_KEPT, 0, e);
+	rc = rc ? rc : read_minutes(lists, hosts->n, d, e);
+	for (size_t i = 0; i < hosts->n; i++) {
+		rc = rc ? rc : pass_host_series(wanted, d, &lists[i], e);
 		series_list_finish(&lists[i]);
 	}
 	db_rollback(d);
-	if (rc != 0) {
-		series_list_free(all.v, all.n);
-		return rc;
-	}
-	arr_sort(all.v, all.n, sizeof *all.v, by_name);
-	*out = all.v;
-	*n = all.n;
-	return 0;
-}
-
-int reader_series(struct reader *r, const char *host, const char *check, struct series **out,
-	size_t *n, struct err *e)
-{
-	return read_series(
-		(struct wanted_series){.check = check}, reader_db(r, e), host, out, n, e);
-}
-
-int reader_trends(struct reader *r, const char *host, const char *check, struct series **out,
-	size_t *n, struct err *e)
-{
-	return read_series((struct wanted_series){.check = check, .only_trends = true},
-		reader_db(r, e), host, out, n, e);
+	return rc;
 }

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "cli/common/common.h"
 #include "client/briefing.h"
+#include "store/past.h"
 #include "store/read.h"
 
 static int run_briefing(struct cmd *c, struct err *e)
@@ -14,6 +15,7 @@ static int run_briefing(struct cmd *c, struct err *e)
 
 	if (cmd_reader(c, &r, e))
 		return -1;
+	reader_map(r);
 	rc = briefing_write(&text, r, clock_wall(clock_system()), e);
 	cmd_print_text(c, buf_str(&text));
 	return rc;

@@ -170,13 +170,16 @@ void findings_print(const struct snapshot *s, const struct findings_filter *filt
 	print_advice(list, n);
 }
 
-struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter)
+static struct doc *finding_at(const void *list, size_t i)
+{
+	return finding_to_doc(((const struct finding *const *)list)[i], false);
+}
+
+void findings_print_json(
+	struct doc *map, const struct snapshot *s, const struct findings_filter *filter)
 {
 	size_t n;
 	CLEANUP_FREE const struct finding **list = select_findings(s, filter, &n);
-	struct doc *findings = doc_new_list();
 
-	for (size_t i = 0; i < n; i++)
-		doc_push(findings, finding_to_doc(list[i], false));
-	return findings;
+	out_json_list(map, "findings", list, n, finding_at);
 }

@@ -7,6 +7,7 @@
 #include "cli/console/out.h"
 #include "config/finding_json.h"
 #include "model/snapshot.h"
+#include "store/past.h"
 #include "store/read.h"
 
 #define LIMIT_DEFAULT 50
@@ -33,28 +34,30 @@ static void print_table(const struct transition *t, size_t n)
 	for (size_t i = 0; i < n; i++) {
 		const char *summary = t[i].summary ? t[i].summary : "";
 		CLEANUP_FREE char *text =
-			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : xstrdup(summary);
+			t[i].cause ? xasprintf("%s (%s)", summary, t[i].cause) : NULL;
 		char at[TIME_RFC3339];
 
 		time_format(at, t[i].at_ms);
 		out_state_row(&table, t[i].to,
-			(const char *[]){
-				at, t[i].host, t[i].check, finding_state_name(t[i].to), text});
+			(const char *[]){at, t[i].host, t[i].check, finding_state_name(t[i].to),
+				text ? text : summary});
 	}
 	out_table_end(&table);
+}
+
+static struct doc *transition_at(const void *list, size_t i)
+{
+	return transition_to_doc((const struct transition *)list + i);
 }
 
 static void print_json(const struct transition *t, size_t n, const char *cut)
 {
 	CLEANUP(doc_freep) struct doc *d = doc_new_map();
-	struct doc *list = doc_new_list();
 
-	for (size_t i = 0; i < n; i++)
-		doc_push(list, transition_to_doc(&t[i]));
-	doc_set(d, "transitions", list);
+	doc_set(d, "transitions", doc_new_null());
 	if (cut)
 		doc_set_str(d, "cut", cut);
-	out_json(d);
+	out_json_list(d, "transitions", t, n, transition_at);
 }
 
 static int run_history(struct cmd *c, struct err *e)
@@ -65,9 +68,11 @@ static int run_history(struct cmd *c, struct err *e)
 	size_t limit = LIMIT_DEFAULT;
 	size_t n;
 
-	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e) ||
-		reader_transitions(r, host, check,
-			limit + (cmd_option(c, &opt_sites) ? LATE_MAX : 1), &t, &n, e))
+	if (cmd_limit(c, &limit, e) || cmd_reader(c, &r, e))
+		return -1;
+	reader_map(r);
+	if (reader_transitions(
+		    r, host, check, limit + (cmd_option(c, &opt_sites) ? LATE_MAX : 1), &t, &n, e))
 		return -1;
 	/* A host that has left the fleet may still have a history. */
 	if (!n && cmd_check_names(c, host, check, e))

@@ -1,7 +1,9 @@
 #include "config.h"
 
 #include <math.h>
+#include <stdlib.h>
 
+#include "base/mem.h"
 #include "cli/commands/show/show.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
@@ -19,24 +21,60 @@ static const struct cmd_option opt_prometheus = {
 	.help = "write all findings and metrics for node_exporter",
 };
 
-static void print_table(const struct series *list, size_t n)
+struct metric_row {
+	struct series names; /* first, so that rows sort like series */
+	char now[48], then[48], spark[4 * SPARK + 1], when[96];
+};
+
+struct metric_rows {
+	struct metric_row *v;
+	size_t n, cap;
+};
+
+static void rows_finish(struct metric_rows *rows)
 {
+	for (size_t i = 0; i < rows->n; i++)
+		series_finish(&rows->v[i].names);
+	free(rows->v);
+}
+
+static void add_row(void *arg, struct series *s)
+{
+	struct metric_rows *rows = arg;
+	struct metric_row *r = ARR_ADD(rows->v, rows->n, rows->cap);
+	struct forecast f = forecast_of(s);
+
+	metric_text(r->now, sizeof r->now, s->unit, series_at(s, s->seen_s));
+	metric_text(r->then, sizeof r->then, s->unit, series_at(s, s->seen_s - DAY_S));
+	forecast_spark(r->spark, SPARK, s, forecast_spark_seconds(s));
+	forecast_text(r->when, sizeof r->when, &f);
+	r->names = (struct series){
+		.host = TAKE(s->host), .check = TAKE(s->check), .name = TAKE(s->name)};
+}
+
+static int print_table(struct cmd *c, struct reader *reader, struct err *e)
+{
+	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
+	CLEANUP(rows_finish) struct metric_rows rows = {0};
+	CLEANUP(strs_finish) struct strs hosts = {0};
 	struct out_table t = {.columns = 7,
 		.data_from = 2,
 		.heads = HEADS("HOST", "CHECK", "METRIC", "A DAY AGO", "TREND", "NOW", "FORECAST")};
 
-	for (size_t i = 0; i < n; i++) {
-		const struct series *s = &list[i];
-		struct forecast f = forecast_of(s);
-		char now[48], then[48], spark[4 * SPARK + 1], when[96];
-
-		metric_text(now, sizeof now, s->unit, series_at(s, s->seen_s));
-		metric_text(then, sizeof then, s->unit, series_at(s, s->seen_s - DAY_S));
-		forecast_spark(spark, SPARK, s, forecast_spark_seconds(s));
-		forecast_text(when, sizeof when, &f);
-		out_row(&t, (const char *[]){s->host, s->check, s->name, then, spark, now, when});
-	}
+	if (host)
+		strs_add(&hosts, host);
+	if (reader_each_series(
+		    reader, &(struct series_query){hosts, check, true, add_row, &rows}, e) ||
+		(!rows.n && cmd_check_names(c, host, check, e)))
+		return -1;
+	arr_sort(rows.v, rows.n, sizeof *rows.v, series_by_name);
+	for (const struct metric_row *r = rows.v; r && r < rows.v + rows.n; r++)
+		out_row(&t, (const char *[]){r->names.host, r->names.check, r->names.name, r->then,
+				    r->spark, r->now, r->when});
 	out_table_end(&t);
+	if (!rows.n)
+		out_note("no metrics yet: the checks have not recorded any");
+	return 0;
 }
 
 static struct doc *real_or_null(double v)
@@ -61,8 +99,9 @@ static struct doc *points_doc(const struct series *s)
 	return list;
 }
 
-static struct doc *series_doc(const struct series *s)
+static struct doc *series_doc(const void *list, size_t i)
 {
+	const struct series *s = (const struct series *)list + i;
 	struct forecast f = forecast_of(s);
 	struct doc *d = doc_new_map(), *full;
 
@@ -82,34 +121,29 @@ static struct doc *series_doc(const struct series *s)
 	return d;
 }
 
-static int show_metrics(struct cmd *c, struct err *e)
+static int print_json(struct cmd *c, struct reader *r, struct err *e)
 {
 	const char *host = cmd_host(c), *check = cmd_arg(c, 1);
+	CLEANUP(doc_freep) struct doc *d = doc_new_map();
 	struct series *list;
-	CLEANUP(reader_closep) struct reader *r = NULL;
 	size_t n;
+
+	if (reader_series(r, host, check, &list, &n, e) ||
+		(!n && cmd_check_names(c, host, check, e)))
+		return -1;
+	out_json_list(d, "metrics", list, n, series_doc);
+	series_list_free(list, n);
+	return 0;
+}
+
+static int show_metrics(struct cmd *c, struct err *e)
+{
+	CLEANUP(reader_closep) struct reader *r = NULL;
 
 	if (cmd_reader(c, &r, e))
 		return -1;
 	reader_map(r);
-	if ((cmd_json(c) ? reader_series : reader_trends)(r, host, check, &list, &n, e) ||
-		(!n && cmd_check_names(c, host, check, e)))
-		return -1;
-	if (cmd_json(c)) {
-		CLEANUP(doc_freep) struct doc *d = doc_new_map();
-		struct doc *all = doc_new_list();
-
-		for (size_t i = 0; i < n; i++)
-			doc_push(all, series_doc(&list[i]));
-		doc_set(d, "metrics", all);
-		out_json(d);
-	} else {
-		print_table(list, n);
-		if (!n)
-			out_note("no metrics yet: the checks have not recorded any");
-	}
-	series_list_free(list, n);
-	return 0;
+	return (cmd_json(c) ? print_json : print_table)(c, r, e);
 }
 
 static int run_metrics(struct cmd *c, struct err *e)

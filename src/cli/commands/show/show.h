@@ -15,7 +15,9 @@ struct findings_filter {
 /* Print the findings as a table, worst first, and then what to do about common conditions. */
 void findings_print(const struct snapshot *s, const struct findings_filter *filter);
 /* Return the findings that match the filter as a list. The caller frees it. */
-struct doc *findings_to_doc(const struct snapshot *s, const struct findings_filter *filter);
+/* Print the map, with the findings added under the key "findings". */
+void findings_print_json(
+	struct doc *map, const struct snapshot *s, const struct findings_filter *filter);
 
 /* Print on stderr the name of each site whose mirrored data is out of date. */
 void findings_note_silent_sites(const struct snapshot *s);

@@ -236,8 +236,7 @@ static int run_status(struct cmd *c, struct err *e)
 	if (cmd_json(c)) {
 		CLEANUP(doc_freep) struct doc *d = whole ? status_doc(s) : doc_new_map();
 
-		doc_set(d, "findings", findings_to_doc(s, &filter));
-		out_json(d);
+		findings_print_json(d, s, &filter);
 		return 0;
 	}
 	if (whole && s->mirror)
