@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/clock.h"
 #include "base/event/loop.h"
 #include "base/hash.h"
 #include "base/log.h"
@@ -23,8 +24,10 @@
 #define DEADLINE_DEFAULT_MS 10000
 #define LOAD_DEFAULT_MS 300000 /* time limit for compiling a catalogue */
 #define QUEUE_PER_WORKER 16
+#define BACKLOG 64  /* waiting requests that take about as long as compiling a check */
 #define IN_FLIGHT 4 /* number of requests sent ahead to a worker, to keep it busy */
 #define TRIES 2	    /* number of workers that a request may crash before it is abandoned */
+#define SLOW_MS 500 /* how long one job may keep a worker before others take over its checks */
 #define START_FAILS_MAX 3
 #define JUDGED_MAX 20000 /* requests before a worker is replaced: libjq 1.6 leaks memory */
 
@@ -37,6 +40,8 @@ struct slot {
 	int judged;
 	struct job_list jobs;	    /* jobs sent to the worker, in order */
 	char last_hash[SHA256_HEX]; /* hash of the check definition of the last job sent */
+	struct strs checks;	    /* those that it has been sent, and so has compiled */
+	int64_t since_ms;	    /* when it began the first of its jobs; monotonic */
 };
 
 struct worker_pool {
@@ -47,7 +52,7 @@ struct worker_pool {
 	struct slot slots[2 * WORKERS_MAX];
 	struct job_list waiting, done;
 	struct job_list deferred; /* jobs that wait for the new catalogue to load */
-	struct loop_timer *settle_timer;
+	struct loop_timer *settle_timer, *slow_timer;
 	struct pool_cache *cache;
 	struct pool_cache *adopted; /* inputs whose adoption would change no reference */
 	struct strmap good;	    /* for each check, the last definition that compiled */
@@ -125,6 +130,7 @@ static void close_slot(struct slot *s)
 	process_free(s->process);
 	s->process = NULL;
 	s->loaded = s->retiring = false;
+	strs_finish(&s->checks);
 	generation_drop(s->gen);
 	s->gen = NULL;
 }
@@ -241,6 +247,17 @@ static void on_loaded(struct slot *s, const struct strs *names, const struct str
 	dispatch(p);
 }
 
+static int64_t now_ms(const struct worker_pool *p)
+{
+	return clock_mono(loop_clock(p->spec.loop));
+}
+
+static void begin_job(struct slot *s)
+{
+	s->since_ms = now_ms(s->pool);
+	process_deadline(s->process, s->jobs.n ? s->pool->spec.deadline_ms : 0);
+}
+
 static void on_judged(struct slot *s, struct packet_in *in)
 {
 	struct worker_pool *p = s->pool;
@@ -267,7 +284,7 @@ static void on_judged(struct slot *s, struct packet_in *in)
 		pool_cache_put(p->adopted, j->host, j->check, j->answer.key,
 			j->answer.finding.valid_until_ms);
 	finish_job(p, j);
-	process_deadline(s->process, s->jobs.n ? p->spec.deadline_ms : 0);
+	begin_job(s);
 	s->retiring |= ++s->judged >= JUDGED_MAX;
 	if (s->retiring && !s->jobs.n)
 		close_slot(s);
@@ -359,15 +376,66 @@ static void start_missing(struct worker_pool *p)
 	}
 }
 
+static bool takes_jobs(const struct slot *s)
+{
+	return s->loaded && !s->retiring && s->gen == s->pool->active;
+}
+
+/* The program of the worker's last check is still in the CPU's cache. */
+static bool is_like_last(const struct job *j, const void *slot)
+{
+	return str_eq(j->body_hash, ((const struct slot *)slot)->last_hash);
+}
+
+/* False if this worker would have to compile a check that another one can judge soon. */
+static bool wastes_nothing(const struct job *j, const void *slot)
+{
+	const struct slot *own = slot;
+	const struct worker_pool *p = own->pool;
+
+	if (strs_has(&own->checks, j->check))
+		return true;
+	for (const struct slot *s = p->slots; s < p->slots + sizeof p->slots / sizeof *s; s++)
+		if (takes_jobs(s) && strs_has(&s->checks, j->check) &&
+			(!s->jobs.n || now_ms(p) - s->since_ms < SLOW_MS))
+			return false;
+	return true;
+}
+
+static void on_slow(void *arg)
+{
+	struct worker_pool *p = arg;
+
+	p->slow_timer = NULL;
+	dispatch(p);
+}
+
+/* Choose a worker's next job. Return NULL if the few that wait are better left to others. */
+static struct job *take_job(struct worker_pool *p, const struct slot *s)
+{
+	struct job *j = jobs_take_wanted(&p->waiting, is_like_last, s);
+
+	if (j || (j = jobs_take_wanted(&p->waiting, wastes_nothing, s)))
+		return j;
+	if (p->waiting.n >= BACKLOG)
+		return jobs_pop(&p->waiting);
+	if (!p->slow_timer)
+		p->slow_timer = loop_timer_add(p->spec.loop, SLOW_MS, on_slow, p);
+	return NULL;
+}
+
 static void send_job(struct worker_pool *p, struct slot *s)
 {
-	struct job *j = jobs_take(&p->waiting, s->last_hash);
+	struct job *j = take_job(p, s);
 
+	if (!j)
+		return;
+	strs_add_once(&s->checks, j->check);
 	memcpy(s->last_hash, j->body_hash, sizeof s->last_hash);
 	process_send(s->process, j->frame.data, j->frame.len);
 	jobs_push(&s->jobs, j);
 	if (s->jobs.n == 1)
-		process_deadline(s->process, p->spec.deadline_ms);
+		begin_job(s);
 }
 
 /* Start missing workers and send out waiting jobs. Each worker gets one job in turn, so that a slow
@@ -383,8 +451,8 @@ static void dispatch(struct worker_pool *p)
 			bool suspect = (s->jobs.first && s->jobs.first->tries) ||
 				       (p->waiting.first && p->waiting.first->tries);
 
-			if (p->waiting.n && s->loaded && !s->retiring && s->gen == p->active &&
-				s->jobs.n <= depth && !(suspect && s->jobs.n))
+			if (p->waiting.n && takes_jobs(s) && s->jobs.n <= depth &&
+				!(suspect && s->jobs.n))
 				send_job(p, s);
 		}
 }
@@ -423,6 +491,7 @@ void pool_free(struct worker_pool *p)
 	jobs_finish(&p->deferred);
 	jobs_finish(&p->done);
 	loop_timer_del(p->settle_timer);
+	loop_timer_del(p->slow_timer);
 	generation_drop(p->active);
 	generation_drop(p->loading);
 	pool_cache_free(p->cache);

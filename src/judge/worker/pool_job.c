@@ -42,16 +42,15 @@ struct job *jobs_pop(struct job_list *l)
 	return j;
 }
 
-struct job *jobs_take(struct job_list *l, const char *body_hash)
+struct job *jobs_take_wanted(struct job_list *l, job_test_fn *wants, const void *arg)
 {
 	struct job *before = l->first, *j;
 	size_t looked = 0;
 
-	if (!before || before->tries || before->passed >= PASSED_MAX ||
-		str_eq(before->body_hash, body_hash))
+	if (!before || before->tries || before->passed >= PASSED_MAX || wants(before, arg))
 		return jobs_pop(l);
 	while ((j = before->next) && looked++ < LOOK_AHEAD) {
-		if (!j->tries && str_eq(j->body_hash, body_hash)) {
+		if (!j->tries && wants(j, arg)) {
 			before->next = j->next;
 			if (l->last == j)
 				l->last = before;
@@ -61,7 +60,7 @@ struct job *jobs_take(struct job_list *l, const char *body_hash)
 		}
 		before = j;
 	}
-	return jobs_pop(l);
+	return NULL;
 }
 
 void job_free(struct job *j)

@@ -35,11 +35,11 @@ void jobs_push_front(struct job_list *l, struct job *j);
 /* Dequeue the first job, which the caller then owns. Return NULL if the queue is empty. */
 struct job *jobs_pop(struct job_list *l);
 /*
- * Dequeue a job, preferring a job for the check whose definition has this hash, since that check's
- * program is still in the CPU cache. A job is overtaken only a limited number of times. Return NULL
- * if the queue is empty. The caller owns the job.
+ * Dequeue the first job that is wanted, or return NULL. A job is overtaken only a limited number of
+ * times, and then returned even if it is not wanted. The caller owns the job.
  */
-struct job *jobs_take(struct job_list *l, const char *body_hash);
+typedef bool job_test_fn(const struct job *j, const void *arg);
+struct job *jobs_take_wanted(struct job_list *l, job_test_fn *wants, const void *arg);
 void jobs_finish(struct job_list *l);
 void job_free(struct job *j);
 

@@ -549,6 +549,41 @@ static void waiting_for_the_cpu_is_no_hang(void **state)
 	assert_int_equal(w->last.finding.state, FINDING_OK);
 }
 
+/* Start both workers, and let one compile "plain". */
+static void start_two_workers(struct world *w)
+{
+	put_check(w, "other",
+		HEAD "facts: .c.value\nrules: [{when: 'false', state: warn, say: .}]\n");
+	put_check(w, "plain",
+		HEAD
+		"facts: 'if .c.value[0] == \"x\" then last(repeat(\"x\" * 1000000)) else 1 end'\n"
+		"rules: [{when: 'false', state: warn, say: .}]\n");
+	pool_free(w->pool);
+	w->pool = pool_new(&(struct pool_spec){.loop = w->loop,
+		.self = w->self,
+		.key = "k",
+		.key_len = 1,
+		.deadline_ms = 10 * AWAIT_MS});
+	load(w);
+	w->dry_run = true;
+	for (int i = 0; i < 40; i++)
+		ask(w, "other", "a", i);
+	await(w, 40);
+	judge(w, "plain", "a", 1);
+}
+
+static void a_check_does_not_wait_for_the_worker_that_has_compiled_it(void **state)
+{
+	struct world *w = *state;
+
+	start_two_workers(w);
+	ask(w, "plain", "x", 1);
+	for (int i = 0; i < 4; i++)
+		ask(w, "plain", "a", i);
+	await(w, w->answers + 1);
+	assert_int_equal(pool_stats(w->pool).restarts, 0);
+}
+
 static void has_its_walls(pid_t pid)
 {
 	char path[64], line[256];
@@ -695,9 +730,15 @@ static void push(struct job_list *l, int64_t id, const char *hash)
 	jobs_push(l, j);
 }
 
+static bool has_hash(const struct job *j, const void *hash)
+{
+	return str_eq(j->body_hash, hash);
+}
+
 static int64_t take(struct job_list *l, const char *hash)
 {
-	struct job *j = jobs_take(l, hash);
+	struct job *wanted = jobs_take_wanted(l, has_hash, hash);
+	struct job *j = wanted ? wanted : jobs_pop(l);
 	int64_t id = j ? j->id : 0;
 
 	if (j)
@@ -769,6 +810,7 @@ int main(int argc, char **argv)
 		T(a_memory_bomb_ends_only_its_worker),
 		T(a_worker_that_is_shot_costs_nothing),
 		T(waiting_for_the_cpu_is_no_hang),
+		T(a_check_does_not_wait_for_the_worker_that_has_compiled_it),
 		T(every_worker_stands_behind_its_walls),
 		T(the_libraries_read_behind_the_walls),
 		T(a_program_that_is_no_worker_is_told),
