@@ -20,6 +20,13 @@ bench-fleet: all
 	$(top_srcdir)/tests/bench/fleet .
 bench-past: all
 	$(top_srcdir)/tests/bench/past .
+bench-large: all
+	$(top_srcdir)/tests/bench/large .
+bench-stall: all
+	$(top_srcdir)/tests/bench/stall .
+bench-demo: all
+	$(top_srcdir)/tests/bench/demo .
+.PHONY: bench-large bench-stall bench-demo
 bench-screen: opsdeck tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
