@@ -16,7 +16,6 @@ struct refs;
 /* A plan, and what is needed to carry it out. All borrowed. */
 struct apply_env {
 	struct loop *loop;
-	struct aside *aside;
 	const struct clock *clock;
 	struct transport *const *transports; /* the ways to reach hosts, by enum transport_type */
 	const struct fleet *fleet;
@@ -30,6 +29,7 @@ struct apply_env {
 	const struct decision *decision; /* the approval; may be NULL */
 	bool for_operator;		 /* true on an operator's behalf; see file_find_secrets */
 	bool is_reviewed;		 /* true if the text for a review is not needed */
+	struct aside *aside;		 /* for work on long texts; may be NULL */
 };
 
 struct runner_request {

@@ -467,6 +467,7 @@ int change_propose_rest(char **id, struct server_core *core, const struct change
 struct pending {
 	struct req *r;
 	struct change c;
+	const struct estate *estate; /* the configuration with which it was read */
 	struct err refusal; /* reported only if the proposal has no secret, which it might quote */
 };
 
@@ -510,7 +511,14 @@ static int scan_proposal(void *arg, struct buf *, struct err *e)
 static void on_scanned(void *arg, struct buf *, const struct err *e)
 {
 	struct pending *x = arg;
+	const struct estate *in = x->r->core->estate;
+	struct err unfit;
 
+	/* Another commit may have been accepted meanwhile. */
+	if (!e && in != x->estate &&
+		(core_check_fleet(x->r->core, &unfit) ||
+			proposal_check(&x->c.p, in->fleet, in->catalogue, &unfit)))
+		e = &unfit;
 	if (e || x->refusal.code)
 		refuse(x, e ? e : &x->refusal);
 	else if (changes_repo(&x->c.p)) /* validating is slow, so serve other clients first */
@@ -526,6 +534,7 @@ static void on_expanded(struct req *r, const struct doc *full)
 	struct err e = {0};
 
 	x->r = r;
+	x->estate = r->core->estate;
 	core_borrow(r->core); /* keep the configuration, which the steps point into */
 	if (read_proposal(p, r, full, &e)) {
 		refuse(x, &e);
