@@ -411,9 +411,8 @@ static int adopt_lines(const struct compare_input *in, const struct doc *result,
 	compare_file_fn *fn, void *arg, struct err *e)
 {
 	const struct program_vars vars = compare_vars(in);
-	CLEANUP(doc_freep)
-	struct doc *input = result ? NULL : compare_program_input(in),
-		   *own = NULL;
+	CLEANUP(doc_freep) struct doc *input = result ? NULL : compare_program_input(in);
+	CLEANUP(doc_freep) struct doc *own = NULL;
 	CLEANUP(buf_finish) struct buf text = {0};
 
 	if (!result && program_run(in->program, input, &vars, &own, e))
