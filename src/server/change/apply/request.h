@@ -8,6 +8,7 @@
 #include "model/proposal/target.h"
 #include "io/transport.h"
 
+struct aside;
 struct clock;
 struct loop;
 struct refs;
@@ -28,6 +29,7 @@ struct apply_env {
 	const struct decision *decision; /* the approval; may be NULL */
 	bool for_operator;		 /* true on an operator's behalf; see file_find_secrets */
 	bool is_reviewed;		 /* true if the text for a review is not needed */
+	struct aside *aside;		 /* for work on long texts; may be NULL */
 };
 
 struct runner_request {

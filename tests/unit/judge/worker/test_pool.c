@@ -247,6 +247,54 @@ static void what_looks_at_the_clock_turns_by_itself(void **state)
 	assert_int_equal(w->last.finding.state, FINDING_WARN);
 }
 
+/* Judge the check "set" against a reference. Return true if a worker was spared. */
+static bool is_spared(
+	struct world *w, struct judge_request r, const char *out, const char *reference)
+{
+	struct sample sample = {.check = (char *)"set",
+		.command = (char *)"c",
+		.out = (char *)out,
+		.out_len = strlen(out),
+		.err = (char *)""};
+	struct reference_file file = {(char *)"set", (char *)reference, strlen(reference)};
+
+	r.host = "web1";
+	r.check = "set";
+	r.samples = &sample;
+	r.refs = &file;
+	r.sample_count = r.ref_count = 1;
+	pool_judge(w->pool, &r, on_judged, w);
+	await(w, w->answers + 1);
+	return w->last.unchanged;
+}
+
+static void an_adoption_skips_only_what_a_sweep_found_adopted(void **state)
+{
+	const struct judge_request sweep = {}, changes = {.adopt = true, .only_changes = true};
+	struct judge_request late = changes, named = changes;
+	struct world *w = *state;
+
+	put_check(w, "set",
+		HEAD "facts: .c.value\nvalid_until: '10'\nbaseline: {type: lines, from: .}\n");
+	load(w);
+	assert_false(is_spared(w, sweep, "a\n", "a\n"));
+	assert_int_equal(w->last.adopted_count, 0);
+	assert_true(is_spared(w, changes, "a\n", "a\n"));
+	assert_false(is_spared(w, (struct judge_request){.adopt = true}, "a\n", "a\n"));
+	assert_string_equal(w->last.adopted[0].data, "a\n");
+	assert_false(is_spared(w, changes, "b\n", "a\n"));
+	assert_false(is_spared(w, changes, "b\n", "a\n"));
+	assert_false(is_spared(w, changes, "a\n", "b\n"));
+	late.now_ms = 11000;
+	named.release = "etc/hosts";
+	assert_false(is_spared(w, late, "a\n", "a\n"));
+	assert_false(is_spared(w, named, "a\n", "a\n"));
+	/* There is no drift, but an adoption would end the last line. */
+	assert_false(is_spared(w, sweep, "a\n", "a"));
+	assert_int_equal(w->last.finding.state, FINDING_OK);
+	assert_false(is_spared(w, changes, "a\n", "a"));
+}
+
 /* As the server asks: with the facts that stand. */
 static void judge_on(
 	struct world *w, const char *check, const char *out, char **facts, int64_t now_ms)
@@ -501,6 +549,41 @@ static void waiting_for_the_cpu_is_no_hang(void **state)
 	assert_int_equal(w->last.finding.state, FINDING_OK);
 }
 
+/* Start both workers, and let one compile "plain". */
+static void start_two_workers(struct world *w)
+{
+	put_check(w, "other",
+		HEAD "facts: .c.value\nrules: [{when: 'false', state: warn, say: .}]\n");
+	put_check(w, "plain",
+		HEAD
+		"facts: 'if .c.value[0] == \"x\" then last(repeat(\"x\" * 1000000)) else 1 end'\n"
+		"rules: [{when: 'false', state: warn, say: .}]\n");
+	pool_free(w->pool);
+	w->pool = pool_new(&(struct pool_spec){.loop = w->loop,
+		.self = w->self,
+		.key = "k",
+		.key_len = 1,
+		.deadline_ms = 10 * AWAIT_MS});
+	load(w);
+	w->dry_run = true;
+	for (int i = 0; i < 40; i++)
+		ask(w, "other", "a", i);
+	await(w, 40);
+	judge(w, "plain", "a", 1);
+}
+
+static void a_check_does_not_wait_for_the_worker_that_has_compiled_it(void **state)
+{
+	struct world *w = *state;
+
+	start_two_workers(w);
+	ask(w, "plain", "x", 1);
+	for (int i = 0; i < 4; i++)
+		ask(w, "plain", "a", i);
+	await(w, w->answers + 1);
+	assert_int_equal(pool_stats(w->pool).restarts, 0);
+}
+
 static void has_its_walls(pid_t pid)
 {
 	char path[64], line[256];
@@ -647,9 +730,15 @@ static void push(struct job_list *l, int64_t id, const char *hash)
 	jobs_push(l, j);
 }
 
+static bool has_hash(const struct job *j, const void *hash)
+{
+	return str_eq(j->body_hash, hash);
+}
+
 static int64_t take(struct job_list *l, const char *hash)
 {
-	struct job *j = jobs_take(l, hash);
+	struct job *wanted = jobs_take_wanted(l, has_hash, hash);
+	struct job *j = wanted ? wanted : jobs_pop(l);
 	int64_t id = j ? j->id : 0;
 
 	if (j)
@@ -710,6 +799,7 @@ int main(int argc, char **argv)
 		T(judges_and_remembers),
 		T(remembers_only_what_was_stored),
 		T(what_looks_at_the_clock_turns_by_itself),
+		T(an_adoption_skips_only_what_a_sweep_found_adopted),
 		T(a_rise_is_gone_when_nothing_more_happens),
 		T(a_broken_check_is_named_and_the_others_go_on),
 		T(the_last_good_program_stays_in_force),
@@ -720,6 +810,7 @@ int main(int argc, char **argv)
 		T(a_memory_bomb_ends_only_its_worker),
 		T(a_worker_that_is_shot_costs_nothing),
 		T(waiting_for_the_cpu_is_no_hang),
+		T(a_check_does_not_wait_for_the_worker_that_has_compiled_it),
 		T(every_worker_stands_behind_its_walls),
 		T(the_libraries_read_behind_the_walls),
 		T(a_program_that_is_no_worker_is_told),
