@@ -789,7 +789,7 @@ prepare_data() {
 	elif is_converting; then
 		# The old server must take no row after the copy, not even after a boot.
 		disable_restarts
-		copy_data
+		copy_data stop_old_servers
 		return
 	elif [ -n "$upgraded" ]; then
 		copy_data

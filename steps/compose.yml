@@ -193,6 +193,8 @@ facts:
     changed-during-copy: 'something outside the project has changed its data during the copy: stop that program{advice:fact}'
     cannot-change-restored: 'cannot change {file} in the restored data: remove that difference, or propose the other steps with `data: {data}`, and change that path afterwards'
     postgres-too-old: 'opsdeck dumps and loads only PostgreSQL {major} and later: do that by hand'
+    postgres-not-running: '{container} does not run, so its data cannot be taken to the new version: start it, or remove it'
+    postgres-not-stopped: '{container} has crashed instead of shutting down, which empties unlogged tables: read its log, and try again'
     postgres-unusual-start: '{container} does not start PostgreSQL as the official image does: dump and load its data by hand'
     postgres-scattered: '{container} does not have all of its data and its write-ahead log in one mount, or has tablespaces: move them there, or dump and load by hand'
     postgres-replicates: '{container} is or has a standby, or has a replication slot or a subscription, which a dump does not carry on: remove that first, or dump and load by hand'
@@ -271,5 +273,6 @@ facts:
     postgres-not-started: PostgreSQL {major} does not start with the old settings
     postgres-not-loaded: the dump does not load into PostgreSQL {major}
     postgres-differs: PostgreSQL {major} does not have the same data after the load
+    postgres-extension-rows: 'a table of an extension has rows that a dump leaves out: save them yourself, and empty that table'
     postgres-disk-full: 'the new cluster has filled the disk: make room'
     outside-database: the database in {variable}

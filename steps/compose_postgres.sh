@@ -28,14 +28,19 @@ major_in_tag() {
 		s/.*:([1-9][0-9])([.-][^/]*)?$/\1/p'
 }
 
-# servers_with IMAGE: print the running containers of this image that have a cluster of the version in its tag.
+starts_postgres() {
+	among 'docker-entrypoint.sh */docker-entrypoint.sh postgres' "$(fact_of "$1" '{{.Path}}')" && ! server_options "$1" | head -n 1 | grep -q '^[^-]'
+}
+
+# servers_with IMAGE: print the containers of this image that start a server of the version in its tag, or have its cluster.
 # Such an image may also run as a client.
 servers_with() {
 	local major container
 	major=$(major_in_tag "$1")
 	[ -n "$major" ] || return 0
-	for container in $(containers | awk -v image="$1" '$3 == "running" && $4 == image { print $2 }'); do
-		if [ "$(variable_of container "$container" PG_MAJOR)" = "$major" ] && has_path "$container" "$(pgdata_of "$container")/PG_VERSION"; then
+	for container in $(containers | awk -v image="$1" '$4 == image { print $2 }'); do
+		if [ "$(variable_of container "$container" PG_MAJOR)" = "$major" ] &&
+			{ starts_postgres "$container" || has_path "$container" "$(pgdata_of "$container")/PG_VERSION"; }; then
 			echo "$container"
 		fi
 	done
@@ -129,8 +134,8 @@ check_server() {
 	local pgdata found
 	pgdata=$(pgdata_of "$1")
 	[ "$2" -ge $oldest_major ] || refuse postgres-too-old major="$oldest_major"
-	if ! among 'docker-entrypoint.sh */docker-entrypoint.sh postgres' "$(fact_of "$1" '{{.Path}}')" ||
-		server_options "$1" | head -n 1 | grep -q '^[^-]' || ! echo "$pgdata" | grep -Eqx '(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+' ||
+	containers | awk -v name="$1" '$2 == name && $3 != "running" { exit 1 }' || refuse postgres-not-running container="$1"
+	if ! starts_postgres "$1" || ! echo "$pgdata" | grep -Eqx '(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+' ||
 		[ "$(setting_of "$1" data_directory)" != "$pgdata" ]; then
 		refuse postgres-unusual-start container="$1"
 	fi
@@ -425,6 +430,27 @@ compare_clusters() {
 	return 1
 }
 
+# A dump leaves out the tables of an extension, unless that has marked them. Fail if a transaction other than the extension's own
+# has written to such a table, and the new cluster has other rows there.
+compare_extension_tables() {
+	local databases database queries
+	databases=$(databases_by ask old) || return
+	for database in $databases; do
+		queries=$(ask old "$database" <<-'END'
+			SELECT format('SELECT %L WHERE EXISTS (SELECT FROM ONLY %s WHERE xmin::text <> ALL (%L))',
+				format('SELECT %L, count(*), sum(hashtextextended(t::text COLLATE "C", 0)) FROM ONLY %1$s t;', c.oid::regclass),
+				c.oid::regclass, ARRAY(SELECT xmin::text FROM pg_depend WHERE refobjid = e.oid UNION SELECT e.xmin::text))
+			FROM pg_extension e JOIN pg_depend d ON (refobjid, classid, deptype) = (e.oid, 'pg_class'::regclass, 'e') JOIN pg_class c ON c.oid = objid
+			WHERE relkind = 'r' AND c.oid <> ALL (coalesce(extconfig, '{}')) \gexec
+		END
+		) || return
+		[ -n "$queries" ] || continue
+		printf '%s\n' "$queries" | ask old "$database" >"$dir/extensions.old" || return
+		printf '%s\n' "$queries" | ask new "$database" >"$dir/extensions.new" || return
+		! not_in "$dir/extensions.new" <"$dir/extensions.old" >&2 || return
+	done
+}
+
 # stage FACT COMMAND...: refuse with this fact if the command fails. What it says may quote rows, and so stays on the host.
 stage() {
 	local what="$1"
@@ -449,6 +475,7 @@ load_cluster() {
 	stage "$(fact postgres-not-started major="$to")" start_server new "$pgdata/$new_cluster"
 	stage "$(fact postgres-not-loaded major="$to")" load_dump
 	stage "$(fact postgres-differs major="$to")" compare_clusters
+	stage "$(fact postgres-extension-rows)" compare_extension_tables
 	stage "$(fact postgres-not-loaded major="$to")" run_in new vacuumdb -p "$(port_of new)" -q --all --analyze-only </dev/null
 	stage "$unread" stop_server old "$pgdata"
 	stage "$(fact postgres-not-loaded major="$to")" stop_server new "$pgdata/$new_cluster"
@@ -474,6 +501,16 @@ switch_cluster() {
 		mkdir -p "$direct${new_path%/*}" && mv -T "$direct$path" "$direct$new_path" || return
 	fi
 	sync -f "$direct$new_path"
+}
+
+# Stop the old servers, however long that takes. Compose would kill them after ten seconds, and the recovery would
+# empty their unlogged tables. SIGINT ends the sessions, and lets the server write all that it has.
+stop_old_servers() {
+	local container
+	for container in $(cut -f 1 "$dir/conversions"); do
+		docker kill -s INT "$container" >/dev/null 2>&1 || true
+		[ "$(docker wait "$container")" = 0 ] || refuse postgres-not-stopped container="$container"
+	done
 }
 
 # Call this between the creation of the new containers and their start.

@@ -689,7 +689,7 @@ report_uncopied() {
 	fi
 }
 
-# Stop the project and copy its data, if it has any.
+# copy_data [FUNCTION]: stop the project and copy its data, if it has any. The function may stop some containers in its own way.
 copy_data() {
 	local plan paths sources id started before after step identity advice
 	advice=$(fact back-up-yourself)
@@ -702,6 +702,7 @@ copy_data() {
 	new_set "$dir/copy" incomplete "$paths"
 	read -r id <"$dir/copy"
 	record "$dir/ran" "$(running_ids)"
+	"${1:-true}"
 	stop_project
 	started=$(each '{{.State.StartedAt}}')
 	sources=$(confine_all "$paths")

@@ -70,6 +70,40 @@ in_shop() { as_client "$1" shop <<<"$2"; } # old|new SQL
 		first_role() { echo postgres; }; refuse_quietly() { refuse "$2"; }; pgdata=/; load_cluster')" 'refused: fact postgres-differs'
 }
 
+@test "rows that a dump leaves out of an extension's table are not dropped" {
+	start_servers
+	loads() { call 'for done in start_server stop_server make_cluster; do eval "$done() { :; }"; done
+		first_role() { echo postgres; }; refuse_quietly() { cat "$1"; refuse "$2"; }; pgdata=/; load_cluster'; }
+	in_shop old 'BEGIN; CREATE TABLE seeds AS SELECT 1 AS n; ALTER EXTENSION pg_trgm ADD TABLE seeds; COMMIT'
+	step="the extension's own rows may differ"
+	has "$(loads)" 'fact postgres-same'
+	step="those of a client may not"
+	in_shop new 'CREATE TABLE seeds AS SELECT 1 AS n'
+	in_shop old 'INSERT INTO seeds VALUES (2)'
+	has "$(call 'compare_extension_tables || echo differs' | xargs)" 'public.seeds|2|'
+	has "$(loads)" 'refused: fact postgres-extension-rows'
+	in_shop new 'CREATE TABLE seeds AS SELECT generate_series(1, 2) AS n'
+	is "$(call 'compare_extension_tables && echo same')" same
+}
+
+@test "a server counts even if it is stopped, or its files cannot be seen" {
+	cat >>functions <<-'END'
+		containers() { printf '%s postgres:15\n' 'a hidden running' 'b stopped exited' 'c client running'; }
+		variable_of() { echo 15; }
+		has_path() { [ "$1" = stopped ]; }
+		fact_of() { case $1:$2 in *Path*) echo docker-entrypoint.sh ;; hidden:*) echo postgres ;; *) echo sleep ;; esac; }
+	END
+	is "$(call 'servers_with postgres:15' | xargs)" 'hidden stopped'
+	has "$(call 'check_server stopped 15')" 'refused: fact postgres-not-running'
+}
+
+@test "the old server gets all the time that it needs to stop" {
+	printf 'db\t15\t17\n' >conversions
+	stops() { call "docker() { echo \"\$*\" >>calls; echo $1; }; stop_old_servers; echo stopped"; }
+	is "$(stops 0; xargs <calls)" $'stopped\nkill -s INT db wait db'
+	has "$(stops 137)" 'refused: fact postgres-not-stopped'
+}
+
 @test "a cluster without the database postgres is loaded" {
 	start_servers
 	in_shop old 'DROP DATABASE postgres'
@@ -114,6 +148,7 @@ in_shop() { as_client "$1" shop <<<"$2"; } # old|new SQL
 		fact_of() { case $2 in *Path*) echo "$program" ;; *) echo postgres ;; esac; }
 		setting_of() { eval "echo \$$2"; }
 		timeout() { echo "$found"; }
+		containers() { echo db db running; }
 		ask_running() { echo "${answer-}"; }
 		mounts_of() { printf 'db\tvolume\t%s\ttrue\n' /data "$more"; }
 	END
