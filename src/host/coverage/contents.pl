@@ -191,10 +191,10 @@ sub search_restic {
 		next unless any { is_within($path, $_) } @roots;
 		@{ $index{$path} } = grep { $_->{places}{$path}{is_exact} } @{ $index{$path} };
 	}
-	# Naming the places saves reading, but another account must not learn where the data is.
-	my @only   = $repository->{account} eq 'root' ? sort keys %index : ();
-	my $status = %index ? list_restic($repository, $snapshot, \%index, @only) : 0;
-	my $has_unseen_files = (@only || !%index) && any { !is_known_data($_) } @roots;
+	# Naming the places saves reading, but another account must not learn where the data is. $on_file needs all files.
+	my @only   = $repository->{account} eq 'root' && !$on_file ? sort keys %index : ();
+	my $status = %index || $on_file ? list_restic($repository, $snapshot, \%index, @only) : 0;
+	my $has_unseen_files = !$on_file && (@only || !%index) && any { !is_known_data($_) } @roots;
 	list_restic($repository, $snapshot, {}) if $status == 0 && $has_unseen_files && any { is_absent($_) } @$searches;
 	return $status;
 }
@@ -330,7 +330,7 @@ sub search_snapshot {
 	my $is_too_long = $status == 124 || $status == 137;
 	return if $status != 0 && !$is_too_long;
 	my @taken = map { own_places($_) } grep { $_->{piece}{type} eq 'data' } @searches;
-	return map { new_answer($snapshot, $_->{piece}, result_of($_, $snapshot, @taken), unread => $is_too_long && keys %{ $_->{places} } > 0) } @searches;
+	return map { new_answer($snapshot, $_->{piece}, result_of($_, $snapshot, @taken), unread => $is_too_long && (defined $on_file || keys %{ $_->{places} } > 0)) } @searches;
 }
 
 # Tell whether this is a name or address of this host, without asking a name server.

@@ -40,7 +40,6 @@ sub print_places_in {
 		$on_file = (any { $_->{engine} } @pieces) ? dump_collector($dumps, %origin) : undef;
 		my @answers = search_snapshot($repository, $snapshot, @pieces);
 		return 0 if !@answers || any { $_->{unread} } @answers;
-		return 0 if $on_file && $repository->{program} eq 'restic' && list_restic($repository, $snapshot, {}) != 0;
 		print format_records({ type => 'snapshot', at => $snapshot->{at} }, map { +{ %$_, %origin } }
 			grep { $_->{files} || $_->{unsure} || $_->{elsewhere} } @answers);
 	}

@@ -109,13 +109,14 @@ sub shortfall {
 sub await_copy {
 	my ($live) = @_;
 	$live->{deadline} //= time + $START_SECONDS;
+	my $pause = 0.1;
 	while (($live->{shortfall} = shortfall($live)) && time < $live->{deadline}) {
 		if ($live->{shortfall} eq 'ended') {
 			last if $live->{starts} >= $STARTS_MAX;
 			pause(2**$live->{starts}++);
 			run(qw(docker start), copy_name($live));
 		}
-		pause(0.5);
+		pause($pause *= $pause < 0.5 ? 1.2 : 1);
 	}
 	return !$live->{shortfall};
 }

@@ -2,8 +2,17 @@
 # ---- loading dumps into the copy of a database server ----
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
+my $F_SETPIPE_SZ = 1031;
 # A copy need not outlast a crash.
-my $QUICK_POSTGRESQL = "ALTER SYSTEM SET fsync = off; ALTER SYSTEM SET full_page_writes = off; SELECT pg_reload_conf();\n";
+my $QUICK_POSTGRESQL = join '', (map {"ALTER SYSTEM SET $_ = off;\n"} qw(fsync full_page_writes wal_init_zero)), "SELECT pg_reload_conf();\n";
+
+# Give a pipe room for a megabyte, and take away Perl's small buffer. The unpacker and the server then need not take turns.
+sub widen {
+	my ($pipe) = @_;
+	fcntl $pipe, $F_SETPIPE_SZ, $MB;
+	binmode $pipe, ':pop';
+	return $pipe;
+}
 
 # Return a pipe with the content of a restored dump. It is unpacked without rights.
 sub open_dump {
@@ -12,7 +21,7 @@ sub open_dump {
 	sysread($file, my $start, 4);
 	my $magic = first { index($start // '', $_) == 0 } keys %UNPACKERS;
 	give_up('program', program => $UNPACKERS{$magic}) if $magic && !any { -x "$_/$UNPACKERS{$magic}" } split /:/, $ENV{PATH};
-	return start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat');
+	return widen(start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat'));
 }
 
 # Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump.
@@ -50,11 +59,12 @@ sub pipe_dump {
 	local $SIG{PIPE} = 'IGNORE';
 	open my $client, '|-', qw(sh -c), '"$@" 2>&1 >/dev/null | tail -c 4000 >"$0"', $errors, client_command($header->{engine}, $copy, $database, @program)
 		or die "cannot start the client: $!\n";
+	widen($client);
 	my ($block, $end) = ($start, '');
 	while (length $block) {
 		print {$client} $block;
 		$end = substr $end . $block, -1000;
-		read $dump, $block, $MB or last;
+		read $dump, $block, $MB / 4 or last;
 	}
 	close $client;
 	my $is_unpacked = close $dump;

@@ -78,7 +78,11 @@ sub remove_copy {
 			must_run($firewall, qw(-w -D), @$rule, qw(-j DROP)) while has_rule($firewall, $rule);
 		}
 	}
-	must_run(qw(umount -l), $DISK) if read_file('/proc/self/mounts') =~ / \Q$DISK\E /;
+	if (read_file('/proc/self/mounts') =~ / \Q$DISK\E /) {
+		# Otherwise the kernel would first write the files to the disk.
+		run(qw(rm -rf --one-file-system), "$DISK/data");
+		must_run(qw(umount -l), $DISK);
+	}
 	unlink "$STATE/disk";
 	rmdir $DISK;
 }

@@ -74,6 +74,7 @@ sub quoted_table { return join '.', map {qq("$_")} split /\./, $_[0] }
 # Return the number of rows by table. A table that is missing or unreadable has none.
 sub count_rows {
 	my ($query, $condition, @tables) = @_;
+	return {} unless @tables;
 	my $sql = join "\n", map { "SELECT '$_', count(*) FROM (SELECT 1 FROM " . quoted_table($_) . " $condition LIMIT $ROWS_MAX) AS few;" } @tables;
 	return { $query->($sql) =~ /^(\S+)\t(\d+)$/mg };
 }
