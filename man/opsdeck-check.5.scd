@@ -389,6 +389,9 @@ is_trusted FILE
 	host with *jump*. During a verification the line is empty, since a change reaches one host
 	after another.
 
+	The list [major-updates] is only for _opsdeck-drill_, which confirms each update on the host,
+	and so may have *sudo*; see REHEARSALS in *opsdeck-fleet*(5).
+
 *sudo*
 	If true, it runs as root, and otherwise as opsdeck-check; see THE GATE in
 	*opsdeck-runner*(7). The values of its params must then have no blanks, wildcards or quotes.

@@ -337,6 +337,26 @@ In the last two cases, the drill starts the copy again with the live data in pla
 either, as for an application that needs the internet, the verdict is "not testable". So it is if a dump has no rows for a table
 that has ten now, and no counter shows whether that is right. A table in drill_without is not compared.
 
+# REHEARSALS
+
+With each run of the check drills, the server names the major updates that it has proposed and that wait, or are queued. The host
+rehearses each in the maintenance window, before the monthly drills, and repeats that by their rules. The step *drill* makes a project's
+rehearsals due again. A project has at most three in 20 hours, and none if it shares its directory with another.
+
+A rehearsal begins with a drill, whose result stands by itself. If the copy works, the host pulls the new images by their digests, and
+creates the containers again on the same data. These keep their own settings, and lose those that came from the old image. A cluster of
+PostgreSQL is dumped, loaded and compared as in a real update; see A MAJOR VERSION OF POSTGRESQL in *opsdeck-proposal*(5). If the copy
+came from a dump, it lacks the live server's files with settings, so those are not tested.
+
+The rehearsal fails if the load does, if a container does not get as far as the live one or ends within ten seconds, or if a page is damaged.
+That is no alarm. It has no result unless the drill has restored the project. A result counts only for the same images and digests.
+
+An update that is approved for the window waits for a rehearsal that is due, for at most half of that window. If a rehearsal fails after the
+review, the update does not start, and needs a new review. Other results do not affect an approval.
+
+The host removes the images that it has pulled, unless they have got a tag or a container since. An update that needs such an image
+ends the rehearsal first.
+
 # GUESTS
 
 opsdeck matches a host with a Proxmox guest by its MAC address, or by its configured IP address if the

@@ -367,9 +367,9 @@ _/var/lib/opsdeck-backup-test/UID_, _/var/cache/opsdeck-backup-test/UID_
 	and the temporary files of the running test.
 
 _/var/lib/opsdeck-drill_, _/run/opsdeck-drill_
-	The facts and the log of each project's last drill, and the file system of the running one. _opsdeck-drill_ runs
+	The facts and the log of each project's last drill and rehearsals, and the file system of the running one. _opsdeck-drill_ runs
 	in a transient unit of that name. When that stops, it removes the containers opsdeck-drill-\*, their network, its
-	firewall rules and the file system. After a crash of the host, the check drills does that.
+	firewall rules, the file system and the images that it has pulled. After a crash of the host, the check drills does that.
 
 _/var/lib/opsdeck-data_
 	The copies of Compose projects' data, and the data that was restored or set aside. _index/ID/parts_ says

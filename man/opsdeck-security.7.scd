@@ -495,6 +495,10 @@ copy of the data. The names of other files stay on the host.
 No key chooses what a drill restores or runs, or its limits. The read key lets a drill begin that is due, even outside
 the maintenance window. The apply key can ask for one only with a permit, or a line of the boundary.
 
+For a rehearsal, the read key names the new digests. The host accepts only those that it has found by itself, as major versions
+in the repositories of the project's running images. That includes versions that you have skipped, or that are too new to be proposed.
+Such an image runs with the copy's data and the project's secrets before anybody has approved it, but only in the copy.
+
 The copy runs the live image with data from the backup, so whoever can forge a backup may get code to run in it, with the
 project's secrets. Its network has no address of the host, and firewall rules drop what is sent there. The drill ends if
 they are removed. Its mounts are on a file system of their own, without devices and set-ID programs, and none is

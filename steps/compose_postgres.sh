@@ -273,7 +273,7 @@ plan_conversion() {
 # are those of the higher version, $tools.
 
 helper() {
-	echo "opsdeck-postgres-$1"
+	echo "${helper_prefix:-opsdeck}-postgres-$1"
 }
 
 port_of() {
@@ -485,7 +485,7 @@ load_cluster() {
 
 # Move the new cluster into the place of the old one. Settings, certificates and other files stay. Until PG_VERSION
 # is replaced, the new container refuses to start.
-switch_cluster() {
+replace_files() {
 	# shellcheck disable=SC2016 # for the container's shell
 	run_in new sh -ec 'cd "$0/$1"
 		for name in *; do
@@ -496,7 +496,11 @@ switch_cluster() {
 		sync -f .
 		mv PG_VERSION ..
 		cd ..
-		rm -r "$1"' "$pgdata" $new_cluster </dev/null >&2 || return
+		rm -r "$1"' "$pgdata" $new_cluster </dev/null >&2
+}
+
+switch_cluster() {
+	replace_files || return
 	if [ "$new_path" != "$path" ]; then
 		mkdir -p "$direct${new_path%/*}" && mv -T "$direct$path" "$direct$new_path" || return
 	fi
@@ -534,6 +538,16 @@ convert_databases() {
 		remove_helpers
 	done 3<"$dir/conversions"
 	hold_if_uncopied
+}
+
+# opsdeck-drill calls this for a rehearsal. It has started the two containers on its copy of the data, and keeps $dir/postgres.err.
+do_rehearse() {
+	local container from to pgdata helper_prefix=opsdeck-drill
+	read -r container from to pgdata <"$dir/conversion"
+	# shellcheck disable=SC2317 # stage calls it
+	refuse_quietly() { refuse "$2"; }
+	load_cluster
+	stage "$(fact postgres-not-made major="$to")" replace_files
 }
 
 # Call this before undo_data. Half a cluster is of no use, and may have filled the disk. Once the switch has begun,

@@ -238,10 +238,18 @@ do_foresee() {
 
 # ---- applying
 
+# end_rehearsal_of DIGEST: a rehearsal removes the images that it has pulled, which must not happen under this step.
+end_rehearsal_of() {
+	local mark="/var/lib/opsdeck-drill/pulled/$1"
+	[ ! -e "$mark" ] || systemctl stop opsdeck-drill 2>/dev/null || true
+	[ ! -e "$mark" ] || "$lib/opsdeck-drill" clean
+}
+
 # Pull all images before anything is changed.
 pull_updates() {
 	local new digest id
 	image_changes | while read -r _ new digest; do
+		end_rehearsal_of "$digest" </dev/null
 		id=$(local_id "$(repository_of "$new")" "$digest")
 		if [ -z "$id" ]; then
 			pull_digest "$new" "$digest"

@@ -3,8 +3,8 @@ system: Docker Compose with restic or BorgBackup
 list: 1
 about: >
   Whether each Compose project comes back from its backups. Once a month, the host restores a copy, starts it without any
-  network, and removes it again. The check compares the copy's files, tables and front pages with the live ones. No enrolment
-  turns this check on by itself.
+  network, and removes it again. The check compares the copy's files, tables and front pages with the live ones. A major update
+  that waits is then rehearsed on the copy. No enrolment turns this check on by itself.
 roles: [independent]
 applies: {tags: [drills]}
 every: 5m
@@ -18,12 +18,14 @@ commands:
   projects:
     argv: [/usr/local/lib/opsdeck/opsdeck-drill, report, "{drill_gb}", "{drill_minutes}", "{drill_without}"]
     sudo: true
+    input: [major-updates]
     read: {type: json-lines, empty: true}
     cap: 2M
     timeout: 50s
   start:
     argv: [/usr/local/lib/opsdeck/opsdeck-drill, start, "{drill_gb}", "{drill_minutes}", "{drill_without}"]
     sudo: true
+    input: [major-updates]
     in_window: true
     optional: true
     read: {type: lines, empty: true}
@@ -52,6 +54,8 @@ facts: |
         memory: "\($needs) of memory, but half of what is available is \(.allowed // 0 | bytes_text)",
         full: "its data has outgrown the drill's disk",
         layers: "the copy was filling Docker's own disk",
+        pull: "\(.name) cannot be pulled: \($log)",
+        unchanged: "the update is for a service that needs the host",
         busy: "\(.by) was in use",
         login: "the database server of \(.name) does not show its tables to the login in its container's variables",
         program: "the host lacks the program \(.program): install it",
@@ -151,8 +155,9 @@ facts: |
 
   def duration: if . < 120 then count_text("second"; "seconds") else . / 60 | round | count_text("minute"; "minutes") end;
 
-  def success($saved): ([having("end").at][0] - [having("begin").at][0]) as $seconds
-    | (skipped + [having("omitted").name] | unique | if . == [] then "" else ", and without \(few)" end) as $omitted
+  def omissions: skipped + [having("omitted").name] | unique | if . == [] then "" else ", and without \(few)" end;
+
+  def success($saved): ([having("end").at][0] - [having("begin").at][0]) as $seconds | omissions as $omitted
     | [([having("database").found] | add | values | count_text("table"; "tables")),
        ([having("data") | select(.engine | not) | .files | values] | add | values | count_text("file"; "files")),
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
@@ -170,21 +175,53 @@ facts: |
       elif $saved == null then {verdict: "not testable", text: "none of its data came from a backup"}
       else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3]} end;
 
+  # The codes are those of the step compose, whose load a rehearsal uses.
+  def in_conversions: see_log as $log | having("conversion") | select(.refusal) | .refusal as $code
+    | ("fact \($code) major=\"\(.to)\" container=\"the copy\"" | step_words($params.opsdeck_wording)) as $text
+    | if $code == "postgres-disk-full" then {untestable: "the copy filled its disk"}
+      elif $code | IN("unknown", "postgres-unread") then {untestable: "the copy's database cannot be dumped: \($log)"}
+      else {failed: "\($text): \($log)"} end;
+
+  # The facts of a rehearsal follow those of its drill. A copy that lacks data says nothing about the update.
+  def rehearsal_verdict: (.facts | map(.type) | index("end") + 1) as $cut
+    | (.facts |= .[:$cut]) as $drill | ($drill | verdict) as $restore | [having("end").at][-1] as $at | .facts |= .[$cut:]
+    | [in_obstacles, in_ending, in_conversions, (having("container") | symptoms)] as $seen
+    | def first_of(f): [$seen[] | f | values][0];
+      def untestable($why): {verdict: "not testable", text: "was not possible: \($why)"};
+    (first_of(.failed) // (first_of(.symptom) | values | "\(.): see \($drill.log)") // null) as $failure | ($at // 0 | todate[:10]) as $day
+    | {$at} + if $restore.verdict == "failed" then untestable("the backup has failed its drill")
+      elif $restore.verdict != "restored" then untestable($restore.text)
+      elif .facts == [] then untestable("the copy is not quite like the live project")
+      elif first_of(.limit) and $failure then untestable(first_of(.limit))
+      elif $failure then {verdict: "failed", text: "FAILED on \($day): \($failure)"}
+      elif first_of(.untestable) then untestable(first_of(.untestable))
+      else {verdict: "passed", text: ("passed on \($day): a copy from the backup "
+        + if any(having("conversion"); true) then "has the same rows in the new version, and " else "" end
+        + if any(having("container").pages | front_pages[]; .status == "200") then "serves the same pages" else "stays up" end + ($drill | omissions))} end;
+
+  def rehearsal: {update, stage, waits, images: [.changes[] | "\(.repository | base_name):\(.tag)"]}
+    + if any(having("end"); true) then rehearsal_verdict else {} end;
+
   # A failure stands until a drill has restored the project.
   ($previous.projects // [] | INDEX(.directory)) as $before
   | {projects: [.projects.value[]? | select(any(having("obstacle"); .why == "no-data") | not)
-      | {name, directory, stage} + (if any(having("end"); true) then verdict else {} end)
+      | {name, directory, stage, rehearsals: [.rehearsals[]? | rehearsal]} + (if any(having("end"); true) then verdict else {} end)
       | .failure = if .verdict == "failed" then {at, text} elif .verdict == "restored" then null else $before[.directory].failure end]}
 items: |
+  def stage_text($what): {running: "a \($what) is running; ", wanted: "a \($what) is waiting; "}[.stage // ""] // "";
+  def waiting: .rehearsals[]? | select(.waits);
+  def also: [waiting | select(.verdict == "passed").images[]] | if . == [] then "" else "; it also runs on \(join(", "))" end;
   def judge: if .failure then crit("failed on \(.failure.at | todate[:10]): \(.failure.text)"
       + if .verdict == "not testable" then "; since then not testable: \(.text)" else "" end)
     elif .verdict == "not testable" then suggestion("not testable: \(.text)")
     elif .verdict == null then ok("not drilled yet")
-    elif .notes == [] then ok(.text)
-    else suggestion("\(.text), but \(.notes | join("; "))") end;
-  [.projects[] | {name: "drill of \(.name)", hidden: {project: .name, directory}}
-   + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
-   + (({running: "a drill is running; ", wanted: "a drill is waiting; "}[.stage // ""] // "") as $stage | judge | .text = $stage + .text)]
+    elif .notes == [] then ok(.text + also)
+    else suggestion("\(.text), but \(.notes | join("; "))\(also)") end;
+  [.projects[] | {project: .name, directory} as $hidden
+   | ({name: "drill of \(.name)", $hidden} + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
+      + (stage_text("drill") as $stage | judge | .text = $stage + .text)),
+     (waiting | select(.verdict and .verdict != "passed") | {name: "rehearsal of \(.images | join(", ")) in \($hidden.project)", $hidden}
+      + (if .verdict == "failed" then {tested: .at} else {} end) + suggestion(stage_text("rehearsal") + .text))]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}

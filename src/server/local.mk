@@ -27,6 +27,7 @@ libcore_a_SOURCES += \
 	src/server/change/approval/drift_warnings.c \
 	src/server/change/approval/permits.c \
 	src/server/change/approval/rejections.c src/server/change/approval/rejections.h \
+	src/server/change/approval/rehearsals.c src/server/change/approval/rehearsals.h \
 	src/server/change/approval/untestable.c src/server/change/approval/untestable.h \
 	src/server/change/approval/review.c src/server/change/approval/review.h \
 	src/server/change/approval/schedule.c \

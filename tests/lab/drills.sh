@@ -9,12 +9,14 @@ all_hosts=(bastion docker1) checks=(restic borg backup-coverage drills container
 # shellcheck disable=SC2016 # for the shell of the host
 on_docker() { on docker1 sh -ec '. /opt/drills/functions; eval "$(cat)"'; }
 
-# The lab's Docker copies each layer, which is too slow for real programs. On a directory of this machine it can use overlay2.
+# start_lab [OPTION...]: the options are for the systemd-nspawn of docker1. The lab's Docker copies each layer, which is too slow for real
+# programs. On a directory of this machine it can use overlay2.
+# shellcheck disable=SC2120
 start_lab()
 {
 	[ -n "${OPSDECK_LAB:-}" ] || lab_take
 	mkdir -p "$("$lab" dir)/docker"
-	echo "--bind=$("$lab" dir)/docker:/var/lib/docker" >"$("$lab" dir)/docker1.options"
+	printf '%s\n' "--bind=$("$lab" dir)/docker:/var/lib/docker" "$@" >"$("$lab" dir)/docker1.options"
 	lab_up
 	tar -C "$lab_dir" --owner=0 --group=0 --mode=go=rX -cf - drills | on docker1 tar -C /opt -xf -
 	on_docker <<<add_loop_devices

@@ -5,19 +5,12 @@
 . "$(dirname -- "$0")/step_types.sh" "$@"
 # shellcheck source=tests/lab/registry.sh
 . "$lab_dir/registry.sh"
+# shellcheck source=tests/lab/postgres_images.sh
+. "$lab_dir/postgres_images.sh"
 
 all_hosts=(bastion docker1) checks=(files image-updates saved-data) host=docker1
 host_keys() { [ "$1" != docker1 ] || echo 'tags: [compose], watch: [/srv/shop/compose.yaml], params: {image_wait_days: 0}'; }
 boundary_of() { printf '%s\n' 'inspect command' 'may compose update /srv/* from=* to=* in=* data=* stays=* mounts=* backup=*'; }
-
-programs=${OPSDECK_LAB_DIR:-/var/tmp/opsdeck-lab}/postgres
-(
-	flock 9
-	umask 022
-	for major in 15 17 18; do
-		[ -x "$programs/$major/bin/postgres" ] || micromamba create -qy -p "$programs/$major" -c conda-forge "postgresql=$major" >/dev/null || exit
-	done
-) 9>/run/lock/opsdeck-lab-postgres || skip "this story needs micromamba, to get PostgreSQL from conda-forge"
 
 # The programs are mounted, since the lab's Docker copies each layer.
 start_lab()
@@ -27,28 +20,7 @@ start_lab()
 	echo "--bind-ro=$programs" >"$("$lab" dir)/docker1.options"
 	lab_up
 	address=$("$lab" addr docker1)
-	tar -C "$lab_dir" --owner=0 --group=0 --mode=go=rX -cf - postgres | on docker1 tar -C /opt -xf -
-}
-
-# publish_postgres NAME MAJOR PGDATA VOLUME
-publish_postgres()
-{
-	on docker1 sh -es "$registry/$1:$2" "$2" "$3" "$4" "$programs" >/dev/null <<-'END'
-		umask 022
-		cd "$(mktemp -d)"
-		chmod 755 .
-		mkdir -p bin etc tmp var/lib/postgresql
-		chmod 1777 tmp var/lib/postgresql
-		cp /bin/busybox bin
-		for program in $(bin/busybox --list); do [ -e "bin/$program" ] || ln -s busybox "bin/$program"; done
-		cp -rL --parents /usr/bin/setpriv /usr/lib/locale/C.utf8 $(ldd /usr/bin/setpriv "$5/$2/bin/postgres" | grep -Eo '\s/lib[^ ]*' | sort -u) .
-		install /opt/postgres/docker-entrypoint.sh bin
-		printf '%s\n' root:x:0:0::/:/bin/sh postgres:x:999:999::/:/bin/sh >etc/passwd
-		tar -cf - . | docker import -c 'ENTRYPOINT ["docker-entrypoint.sh"]' -c 'CMD ["postgres"]' -c 'STOPSIGNAL SIGINT' \
-			-c "ENV PATH=$5/$2/bin:/bin LANG=C.UTF-8 PG_MAJOR=$2 PGDATA=$3" -c "VOLUME $4" - "$1"
-		docker push -q "$1"
-		docker rmi "$1"
-	END
+	copy_entrypoint
 }
 
 # start_database PROJECT IMAGE PORT MOUNT: the service `client` has the same image, and no server.

@@ -49,7 +49,7 @@ healthy()
 	sweep_docker
 	has_ended || fail "a drill was repeated within the month"
 	close_window
-	lacks "$(on docker1 /usr/local/lib/opsdeck/opsdeck-drill report 20 60)" 'Handbook|Photo|load.php|querycache' "what leaves the host"
+	lacks "$(on docker1 /usr/local/lib/opsdeck/opsdeck-drill report 20 60 </dev/null)" 'Handbook|Photo|load.php|querycache' "what leaves the host"
 	holds "$(deck max briefing)" 'done on docker1.*drill of wiki: restored' "the briefing"
 	is_on_page shop
 	! was_sent drill || fail "a false alarm"

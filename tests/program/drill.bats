@@ -10,8 +10,8 @@ setup()
 	cd -P "$tmp"
 	mkdir -p bin state disk/data
 	cat "$src"/src/host/{images/common,without_rights,images/projects}.pl \
-		"$src"/src/host/drill/{common,definition,isolation,sources,restore,containers,tables,dumps,sqlite,drill,schedule}.pl |
-		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
+		"$src"/src/host/drill/{common,definition,isolation,sources,restore,containers,tables,dumps,sqlite,drill,rehearsal,schedule}.pl |
+		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|'/usr/local/lib/opsdeck'|'$PWD/bin'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
 	PATH=$PWD/bin:$PATH
 	cat >live.json <<-'END'
 		{"Id": "aa", "Name": "/wiki-app-1", "Image": "sha256:11", "image": {"Config": {"Labels": {"route": "wiki.example"}}},
@@ -221,4 +221,56 @@ copy_has()
 		echo "${step%:*}" >status
 		is "$(call 'sub build_time { 1 } print live_databases("postgresql", $live) ? "listed" : "unknown"')" "${step#*:}"
 	done
+}
+
+digest() { printf 'sha256:%064d' 0 | tr 0 "$1"; }
+
+@test "only a major version that the host has found is rehearsed" {
+	stand_in opsdeck-images "echo /srv/wiki wiki:1 wiki 2 $(digest 2); echo /srv/blog blog:1 blog 2 $(digest 3)"
+	printf '%s\n' "/srv/wiki wiki:1@"{"$(digest 2)","$(digest 9)","$(digest 2),","$(digest 2),evil:1@$(digest 9)"} \
+		"/srv/wiki blog:1@$(digest 3)" "/srv/wiki evil:1@$(digest 2)" '/srv/wiki ,' >input
+	is "$(call 'my $project = { directory => "/srv/wiki" }; read_updates($project);
+		print map { ("$_->{update} is ", $_->{changes}{"wiki:1"}{repository}, ";") } @{ $project->{updates} }' <input)" "wiki:1@$(digest 2) is wiki;"
+}
+
+@test "an update is rehearsed once, and a project only three times a day" {
+	result() { echo "{\"rehearsal\":{\"update\":\"a@$(digest "$1")${4-}\"}}$3" >"state/rehearsal-$(digest "$1" | cut -c 8-19)+a"
+		touch -d "$2 days ago" "state/rehearsal-$(digest "$1" | cut -c 8-19)+a"; }
+	due() { call 'print map { substr $_->{update}, -1 } due_rehearsals({ directory => "/a", updates => [ map { +{ update => "a\@sha256:" . $_ x 64 } } 1 .. 6 ] })'; }
+	result 1 2 '{"outcome":"success"}'
+	result 2 2 '{"outcome":"success"} {"why":"pull"} {"outcome":"success"}'
+	result 3 2 '{"outcome":"success"} {"outcome":"signal"}'
+	result 4 2 '{"outcome":"success"}' ,other
+	result 5 0 '{"outcome":"success"}' ,other
+	is "$(due)" 2346
+	result 7 0 '' && result 8 0 ''
+	is "$(due)" ''
+	call 'request("/a")'
+	is "$(due)" 123456
+}
+
+@test "a new image brings its own settings, and none that a proxy obeys" {
+	is "$(call '$live->{image}{Config} = { Cmd => ["serve"], Env => [qw(PATH=/1 DATA=/data VERSION=1)], Healthcheck => { Test => ["old"] } };
+		@{ $live->{Config} }{qw(Env User Healthcheck)} = ([qw(A=1 DATA=/data PATH=/1 VERSION=1)], "own", { Test => ["old"] });
+		$live->{Mounts} = [];
+		replace_image($live, { Id => "sha256:22", Config => { Labels => { site => "wiki.example" }, Healthcheck => { Test => ["new"] } } });
+		my $d = from_json(copy_definition($live, $live, {}, 1));
+		print to_json([ @$d{qw(Image Env User)}, $d->{Cmd} // "-", $d->{Healthcheck}{Test}, $d->{Labels}{site} // "inherited" ])')" \
+		'["sha256:22",["A=1","DATA=/data"],"own","-",["new"],""]'
+}
+
+@test "a rehearsal pulls by the digest, and removes only the images that nobody else has" {
+	stand_in docker 'echo "$*" >>calls
+		case $1 in
+		pull) touch "has-${3%@*}" ;;
+		image) [ -e "has-${4%@*}" ] && echo "[{\"Id\": \"id-${4%@*}\", \"RepoTags\": [$(cat "has-${4%@*}")]}]" || echo "[]" ;;
+		images) echo id-renamed ;;
+		ps) [ "$4" != ancestor=id-used ] || echo aa ;;
+		esac'
+	touch has-present
+	call 'pull_image({ repository => $_, tag => 2, digest => $_ }) for qw(present new renamed tagged used);
+		write_file(">", "has-tagged", q("tagged:2"));
+		remove_images()'
+	is "$(grep -E '^(pull|rmi)' calls | xargs)" 'pull -q new@new pull -q renamed@renamed pull -q tagged@tagged pull -q used@used rmi new@new'
+	is "$(ls state/pulled)" ''
 }

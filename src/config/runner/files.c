@@ -182,6 +182,7 @@ static const char opsdeck_drill[] =
 #include "host/drill/dumps.pl.inc"
 #include "host/drill/sqlite.pl.inc"
 #include "host/drill/drill.pl.inc"
+#include "host/drill/rehearsal.pl.inc"
 #include "host/drill/schedule.pl.inc"
 #include "host/drill/main.pl.inc"
 	;

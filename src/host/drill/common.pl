@@ -17,7 +17,9 @@ my $DRILL = 'opsdeck-drill';
 my $DISK = "/run/$DRILL";
 # The facts of the present drill. While this file exists, there may be something to clean up.
 my $FACTS = "$STATE/current";
-my $MB    = 1 << 20;
+# For each image that a rehearsal has pulled, a file with its name. steps/image_updates.sh looks here too.
+my $PULLED = "$STATE/pulled";
+my $MB     = 1 << 20;
 # The mounts and tables that the operator has left out.
 my @without;
 

@@ -36,7 +36,7 @@ sub find_server {
 # Return the containers and the pieces of the copy. Nothing is made yet.
 sub plan {
 	my ($project) = @_;
-	my @members = members_of($project);
+	my @members = @{ $project->{members} = [ members_of($project) ] };
 	my @found   = pieces_of(@members);
 	my @files   = map { +{ source => $_, mount => { Type => 'bind', Source => $_, Destination => '/file' } } } definition_files($project, @members);
 	my $records = find_places(@found, @files);
@@ -64,13 +64,20 @@ sub bytes_needed {
 	return $piece->{way} eq 'lent' ? live_bytes($piece) : $saved && $saved + sqlite_bytes($piece);
 }
 
+# Return the arguments for give_up if there is no room for a disk of this size.
+sub lack_of_room {
+	my ($needed, $gigabytes, @pieces) = @_;
+	my ($largest) = sort { bytes_needed($b) <=> bytes_needed($a) } @pieces;
+	return ('size', needed => $needed, name => $largest->{name}) if $needed > $gigabytes * 1e9;
+	my $allowed = int free_bytes($STATE) / 2;
+	return $needed > $allowed ? ('space', needed => $needed, allowed => $allowed, name => $largest->{name}) : ();
+}
+
 sub disk_size {
 	my ($gigabytes, @pieces) = @_;
-	my $needed = int $SPARE_BYTES + 1.15 * sum0 map { bytes_needed($_) } @pieces;
-	my ($largest) = sort { bytes_needed($b) <=> bytes_needed($a) } @pieces;
-	give_up('size', needed => $needed, name => $largest->{name}) if $needed > $gigabytes * 1e9;
-	my $allowed = int free_bytes($STATE) / 2;
-	give_up('space', needed => $needed, allowed => $allowed, name => $largest->{name}) if $needed > $allowed;
+	my $needed   = int $SPARE_BYTES + 1.15 * sum0 map { bytes_needed($_) } @pieces;
+	my @obstacle = lack_of_room($needed, $gigabytes, @pieces);
+	give_up(@obstacle) if @obstacle;
 	return $needed;
 }
 
@@ -141,6 +148,17 @@ sub bring_up {
 	return @$containers;
 }
 
+# Start new containers on the data that is there, the database servers first.
+sub start_again {
+	my ($containers, $data) = @_;
+	delete @$_{qw(starts deadline)} for @$containers;
+	for my $server (grep { $_->{engine} } @$containers) {
+		start_copy($server, $data, @$containers);
+		await_copy($server);
+	}
+	start_copy($_, $data, @$containers) for @$containers;
+}
+
 # A copy can also fail because it has no internet, or lacks a right. So start it again with the live data in place of the
 # backup's. Only if that works is the backup at fault.
 sub run_control {
@@ -152,14 +170,13 @@ sub run_control {
 	mkdir "$DISK/data", 0700 or die "cannot make a directory: $!\n";
 	$_->{way} = 'lent' for grep { $_->{way} eq 'restored' || $_->{way} eq 'dump' } @$pieces;
 	provide($_) for give_paths(@$pieces);
-	delete @$_{qw(starts deadline)} for @$containers;
-	my %data = map { ($_->{source} => $_) } @$pieces;
-	for my $server (grep { $_->{engine} } @$containers) {
-		start_copy($server, \%data, @$containers);
-		await_copy($server);
-	}
-	start_copy($_, \%data, @$containers) for @$containers;
+	start_again($containers, { map { ($_->{source} => $_) } @$pieces });
 	report_container('control', $_) for @$containers;
+}
+
+sub report_done {
+	my $kills = run(qw(docker events --until 0s --since), $now, qw(-f event=oom -f), "label=$DRILL");
+	fact('done', out_of_memory => $kills ? 1 : undef, full => free_bytes($DISK) < 8 * $MB ? 1 : undef);
 }
 
 sub drill {
@@ -174,9 +191,19 @@ sub drill {
 		$container->{ports} = [ live_ports($container) ];
 		$container->{pages} = pages_of($container, $container) unless $container->{engine};
 	}
-	make_disk($bytes);
-	my @worse = grep { !report_container('container', $_) } bring_up($containers, $pieces);
-	my $kills = run(qw(docker events --until 0s --since), $now, qw(-f event=oom -f), "label=$DRILL");
-	fact('done', out_of_memory => $kills ? 1 : undef, full => free_bytes($DISK) < 8 * $MB ? 1 : undef);
-	run_control($containers, $pieces) if @worse;
+	# A rehearsal that cannot be done must not prevent the drill.
+	my $update   = from_json(read_file($FACTS))->{rehearsal};
+	my $more     = $update ? rehearsal_bytes($update, @$pieces) : 0;
+	my @obstacle = lack_of_room($bytes + $more, $gigabytes, @$pieces);
+	make_disk(@obstacle ? $bytes : $bytes + $more);
+	my @started = bring_up($containers, $pieces);
+	my @worse   = grep { !report_container('container', $_) } @started;
+	report_done();
+	return run_control($containers, $pieces) if @worse;
+	return if !$update || @started != @$containers;
+	fact('end', at => time, outcome => 'success');
+	detail('---- the rehearsal');
+	give_up(@obstacle) if @obstacle;
+	give_up('unchanged') if any { $_->{left_out} && change_of($update, $_) } @{ $project->{members} };
+	rehearse($update, $directory, $containers, $pieces);
 }

@@ -69,6 +69,17 @@ sub remove_containers {
 	die "a container of the drill cannot be removed\n" if copy_containers();
 }
 
+# Remove the images that a rehearsal has pulled, unless somebody has given one a tag or a container since.
+sub remove_images {
+	for my $file (files_in($PULLED)) {
+		my $name = read_file($file);
+		my ($image) = inspect('image', $name || ());
+		my $is_taken = $image && (grep({ !/@/ } @{ $image->{RepoTags} // [] }) || ask_docker(qw(ps -aq -f), "ancestor=$image->{Id}"));
+		run(qw(docker rmi), $name) if $image && !$is_taken;
+		unlink $file;
+	}
+}
+
 # Remove the copy, or die. The rules stay as long as a container does.
 sub remove_copy {
 	remove_containers();
@@ -85,4 +96,5 @@ sub remove_copy {
 	}
 	unlink "$STATE/disk";
 	rmdir $DISK;
+	remove_images();
 }

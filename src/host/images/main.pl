@@ -170,6 +170,16 @@ sub print_digest {
 	print "$digest\n" if $digest =~ /^$DIGEST\z/;
 }
 
+# Print "DIRECTORY IMAGE REPOSITORY TAG DIGEST" for each major version that a registry has offered for a running image.
+sub print_majors {
+	for my $project (running_projects()) {
+		for my $image (updatable_images($project)) {
+			print "$project->{directory} $image->{written} $image->{name}{repository} $_\n"
+				for map { /"class":"major","digest":"($DIGEST)".*"tag":"($TAG)"/ ? "$2 $1" : () } answer_about($image) =~ /\{[^{}]*\}/g;
+		}
+	}
+}
+
 # The running image, if its ID is given, reveals a database that has an unusual name.
 sub need_patch {
 	my ($old, $new) = map { parse_name($_) // exit 1 } @_[ 0, 1 ];
@@ -194,12 +204,13 @@ sub print_losses {
 	}
 }
 
-# All but the first four are for the steps.
+# All but the first five are for the steps.
 my %ACTIONS = (
 	report     => \&report,
 	refresh    => \&refresh,
 	drift      => \&report_drift,
 	commits    => \&report_commits,
+	majors     => \&print_majors,
 	changes    => \&print_project_changes,
 	digest     => \&print_digest,
 	edits      => \&print_tag_edits,
@@ -211,7 +222,7 @@ my %ACTIONS = (
 	dependents => \&print_dependents,
 );
 my $action = $ACTIONS{ shift // '' }
-	or die "usage: opsdeck-images report | refresh | drift | commits | changes OLD NEW SERVICE... | digest IMAGE | edits DIRECTORY ENV-FILES [OLD NEW]... | tag-values NAME=VALUE... | is-patch OLD NEW [ID]"
+	or die "usage: opsdeck-images report | refresh | drift | commits | majors | changes OLD NEW SERVICE... | digest IMAGE | edits DIRECTORY ENV-FILES [OLD NEW]... | tag-values NAME=VALUE... | is-patch OLD NEW [ID]"
 	. " | losses CONTAINER... | written DIRECTORY CONTAINER... | compare DIRECTORY CONTAINER... | dependents CONTAINER...\n";
 $action->(@ARGV);
 close STDOUT or exit 1;

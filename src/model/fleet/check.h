@@ -48,6 +48,7 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 
 #define CHECK_INPUT_REFERENCE "reference"
 #define CHECK_INPUT_PEERS "peers"
+#define CHECK_INPUT_MAJORS "major-updates"
 #define SERVICES_CHECK "services"
 
 struct check_command {

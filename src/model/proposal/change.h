@@ -30,7 +30,7 @@ struct binding {
 	struct strmap blobs;	/* path in the ops repo -> git blob id */
 	struct strmap hostkeys; /* maps each host to a hash of its SSH keys, address and login */
 	struct waves waves;
-	struct strs failed;	/* the changes that had failed before the review; not compared */
+	struct strs failed;	/* changes and rehearsals that had failed by then; not compared */
 	struct strmap unprobed; /* host -> the touched services that no probe tests; not compared */
 	struct strs untestable; /* "HOST/CHECK" of the tests that were not promised; not compared */
 };

@@ -24,6 +24,7 @@
 #include "store/read.h"
 #include "store/write.h"
 #include "server/sweep/batch_store.h"
+#include "server/change/approval/rehearsals.h"
 #include "server/sweep/collect.h"
 #include "server/sweep/known_params.h"
 #include "server/sweep/reachable.h"
@@ -376,6 +377,12 @@ static void on_peers(void *arg, struct buf *out, const struct host *h, const str
 	buf_addc(out, '\n');
 }
 
+static void on_majors(void *arg, struct buf *out, const struct host *h, const struct check *,
+	const struct check_command *)
+{
+	rehearsals_list_wanted(out, ((struct check_batch *)arg)->spec.core, h->name);
+}
+
 static void on_collected(void *arg)
 {
 	struct check_batch *g = arg;
@@ -444,6 +451,7 @@ struct check_batch *batch_start(const struct batch_spec *spec)
 		.watch = on_watch,
 		.reference = on_reference,
 		.peers = on_peers,
+		.majors = on_majors,
 		.on_host = on_host,
 		.on_done = on_collected,
 		.arg = g};

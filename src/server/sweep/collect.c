@@ -376,6 +376,8 @@ static char *make_input(const struct collect_job *j, const struct task *t)
 		spec->peers(spec->arg, &text, j->result.host, t->check, t->command);
 	if (spec->reference && strs_has(&t->command->input, CHECK_INPUT_REFERENCE))
 		spec->reference(spec->arg, &text, j->result.host, t->check, t->command);
+	if (spec->majors && strs_has(&t->command->input, CHECK_INPUT_MAJORS))
+		spec->majors(spec->arg, &text, j->result.host, t->check, t->command);
 	/* Behind a proxy, the host's address may belong to another machine on our network. */
 	for (const struct task *other = j->tasks; other < t && !j->is_proxied; other++)
 		if (other->check == t->check && strs_has(&t->command->input, other->command->name))

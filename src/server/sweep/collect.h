@@ -76,6 +76,7 @@ struct collect_spec {
 	collect_watch_fn *watch;     /* builds the request for watched files, if a check has any */
 	collect_input_fn *reference; /* appends the check's reference; may be NULL */
 	collect_input_fn *peers;     /* appends a line with the check's other hosts; may be NULL */
+	collect_input_fn *majors;    /* appends the major updates that wait; may be NULL */
 	collect_host_fn *on_host;
 	collect_done_fn *on_done; /* called after the last host; may be NULL */
 	void *arg;

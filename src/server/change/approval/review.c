@@ -14,6 +14,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "server/change/approval/rehearsals.h"
 #include "server/change/approval/rejections.h"
 #include "server/change/approval/untestable.h"
 #include "server/change/inspect/question.h"
@@ -271,6 +272,7 @@ static int make_review(
 	change_risks(&risks, core, snap, &c->p);
 	find_unprobed(&risks, core, c, targets);
 	untestable_find(&risks, c, core, snap);
+	rehearsals_describe(&risks, core, c);
 	if (failure)
 		review_add_risk(&risks, FINDING_CRIT, "%s", failure);
 	offer_record_describe(&details, core, &c->row.p);

@@ -11,6 +11,7 @@
 #include "server/change/apply/reboots.h"
 #include "server/change/apply/regression_scope.h"
 #include "server/change/apply/waves.h"
+#include "server/change/approval/rehearsals.h"
 #include "server/state/snapshot.h"
 
 /* Share the hosts without which a locked host cannot be reached. The list grows meanwhile. */
@@ -139,7 +140,7 @@ char *order_find_failure(struct server_core *core, const struct change *c, const
 	for (size_t i = 0; !why && i < failed.n; i++)
 		if (!strs_has(&c->row.binding.failed, failed.v[i]))
 			why = explain_failure(core, failed.v[i], l);
-	return why;
+	return why ? why : rehearsals_find_failure(core, c);
 }
 
 /* Return the id of a failed change of the host that waits for an operator, or NULL. */

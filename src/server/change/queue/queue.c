@@ -16,6 +16,7 @@
 #include "io/git/repo.h"
 #include "model/pending_decisions.h"
 #include "config/gate/gate.h"
+#include "server/change/approval/rehearsals.h"
 #include "server/change/approval/review.h"
 #include "server/change/auto_rule/auto_rule.h"
 #include "server/change/queue/order.h"
@@ -238,6 +239,8 @@ static void try_entry(struct pass *p, struct entry *x)
 		change_run_cancel(core, &x->c, x->req, failure);
 		return;
 	}
+	if (must_wait(core, x, rehearsals_explain_wait(core, &x->c)))
+		return;
 	if (must_wait(core, x, explain_turn(p, &x->locks))) {
 		take_locks(p, &x->locks, false);
 		return;

@@ -160,6 +160,8 @@ static void names_every_error(void **state)
 			"c.yml:5:9: detect has no paths"},
 		{COMMAND("script: probe.sh, sudo: true, read: lines"),
 			"c.yml:5:31: command x: a bundled script"},
+		{COMMAND("argv: [/bin/x], read: lines, sudo: true, input: [major-updates]"),
+			"c.yml:5:6: command x: a command with sudo cannot have"},
 		{COMMAND("script: other.sh, read: lines"),
 			"c.yml:5:15: command x: there is no file other.sh"},
 		{COMMAND("script: ../x, read: lines"),
