@@ -209,19 +209,18 @@ facts: |
       | .failure = if .verdict == "failed" then {at, text} elif .verdict == "restored" then null else $before[.directory].failure end]}
 items: |
   def stage_text($what): {running: "a \($what) is running; ", wanted: "a \($what) is waiting; "}[.stage // ""] // "";
-  def waiting: .rehearsals[]? | select(.waits);
-  def also: [waiting | select(.verdict == "passed").images[]] | if . == [] then "" else "; it also runs on \(join(", "))" end;
   def judge: if .failure then crit("failed on \(.failure.at | todate[:10]): \(.failure.text)"
       + if .verdict == "not testable" then "; since then not testable: \(.text)" else "" end)
     elif .verdict == "not testable" then suggestion("not testable: \(.text)")
     elif .verdict == null then ok("not drilled yet")
-    elif .notes == [] then ok(.text + also)
-    else suggestion("\(.text), but \(.notes | join("; "))\(also)") end;
+    elif .notes == [] then ok(.text)
+    else suggestion("\(.text), but \(.notes | join("; "))") end;
   [.projects[] | {project: .name, directory} as $hidden
    | ({name: "drill of \(.name)", $hidden} + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
       + (stage_text("drill") as $stage | judge | .text = $stage + .text)),
-     (waiting | select(.verdict and .verdict != "passed") | {name: "rehearsal of \(.images | join(", ")) in \($hidden.project)", $hidden}
-      + (if .verdict == "failed" then {tested: .at} else {} end) + suggestion(stage_text("rehearsal") + .text))]
+     (.rehearsals[]? | select(.waits and .verdict) | {name: "rehearsal of \($hidden.project) on \(.images | join(", "))", $hidden}
+      + (if .verdict == "not testable" then {} else {tested: .at} end)
+      + ((stage_text("rehearsal") + .text) as $text | if .verdict == "passed" then ok($text) else suggestion($text) end))]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}

@@ -72,15 +72,15 @@ in_the_window()
 	id=$(image_proposal wiki)
 	holds "$(review_of wiki)" 'not yet: in the maintenance window, it is first rehearsed' "the review before"
 	review "$id"
-	deck max proposal approve "$id" --review-hash "$shown" --confirm docker1 --window -m because </dev/null >/dev/null
+	deck max proposal approve "$id" --review-hash "$shown" --confirm 'docker1 as myself' --window -m because </dev/null >/dev/null
 	until_true 600 "the update leaves the queue" has_left_queue
-	holds "$(deck max proposal list --all)" "$id .*its rehearsal FAILED" "the list"
+	holds "$(deck max proposal show "$id" --json | json_field note)" "its rehearsal FAILED" "the note"
 	until_true 300 "the last rehearsal" is_rehearsed shop
 	holds "$(review_of wiki)" 'its rehearsal FAILED on .*: app ends with the status 3' "the review of the broken update"
 	holds "$(review_of blog)" 'its rehearsal passed on .* serves the same pages' "the review of the good update"
 	holds "$(review_of shop)" 'its rehearsal passed on .* has the same rows in the new version' "the review of PostgreSQL"
 	holds "$(row_of wiki)" 'restored in' "the drill before the failed rehearsal"
-	holds "$(deck max briefing)" 'drill of shop: restored in .* also runs on postgres:17' "the briefing"
+	holds "$(deck max briefing)" 'rehearsal of shop on postgres:17: passed' "the briefing"
 	sweep_docker
 	has_ended || fail "a rehearsal was repeated"
 	same "$(live_state)" "$before" "the live applications and the images"
@@ -93,6 +93,10 @@ on_the_screen()
 	screen_wait operator 60
 	keys : && type_text backups && keys Enter
 	screen_wait 'rehearsal of wiki'
+	screen_print
+	screen_close
+	screen_open max max --open "$(image_proposal wiki)"
+	screen_wait 'its rehearsal FAILED' 60
 	screen_print
 	screen_close
 }
@@ -108,7 +112,8 @@ dump_does_not_load()
 	on docker1 sh -c 'grep -q checkpoints_timed /var/lib/opsdeck-drill/log-*+srv+shop' || fail "the log lacks the reason"
 	in_shop 'DROP VIEW watch'
 	back_up
-	drill shop 'also runs on postgres:17'
+	drill shop 'restored in'
+	holds "$(review_of shop)" 'rehearsal passed' "the review after the fix"
 	id=$(image_proposal shop)
 	decide committed 'has the same 5000 rows in 1 tables on PostgreSQL 17'
 }

@@ -3,4 +3,7 @@ summary: "1 of 1 project restored"
 items:
 - name: drill of wiki
   state: ok
-  text: "restored in 4 minutes from the backup of 2027-01-01, with 200 files, 1 page; it also runs on postgres:17"
+  text: "restored in 4 minutes from the backup of 2027-01-01, with 200 files, 1 page"
+- name: "rehearsal of wiki on postgres:17"
+  state: ok
+  text: "passed on 2027-01-01: a copy from the backup has the same rows in the new version, and serves the same pages"

@@ -4,6 +4,6 @@ items:
 - name: drill of wiki
   state: ok
   text: "restored in 4 minutes from the backup of 2027-01-01, with 200 files, 1 page"
-- name: "rehearsal of wiki:2 in wiki"
+- name: "rehearsal of wiki on wiki:2"
   state: suggestion
   text: "was not possible: wiki:2 cannot be pulled: see /var/lib/opsdeck-drill/log-222222222222+srv+wiki"
