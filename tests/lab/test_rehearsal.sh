@@ -95,7 +95,7 @@ on_the_screen()
 	screen_wait 'rehearsal of wiki'
 	screen_print
 	screen_close
-	screen_open max max --open "$(image_proposal wiki)"
+	screen_open max max --open "proposal/$(image_proposal wiki)"
 	screen_wait 'its rehearsal FAILED' 60
 	screen_print
 	screen_close
