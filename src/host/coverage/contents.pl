@@ -192,7 +192,7 @@ sub search_restic {
 		@{ $index{$path} } = grep { $_->{places}{$path}{is_exact} } @{ $index{$path} };
 	}
 	# Naming the places saves reading, but another account must not learn where the data is. $on_file needs all files.
-	my @only   = $repository->{account} eq 'root' && !$on_file ? sort keys %index : ();
+	my @only   = !$on_file && $repository->{account} eq 'root' ? sort keys %index : ();
 	my $status = %index || $on_file ? list_restic($repository, $snapshot, \%index, @only) : 0;
 	my $has_unseen_files = !$on_file && (@only || !%index) && any { !is_known_data($_) } @roots;
 	list_restic($repository, $snapshot, {}) if $status == 0 && $has_unseen_files && any { is_absent($_) } @$searches;
