@@ -511,10 +511,10 @@ switch_cluster() {
 # empty their unlogged tables. SIGINT ends the sessions, and lets the server write all that it has.
 stop_old_servers() {
 	local container
-	for container in $(cut -f 1 "$dir/conversions"); do
+	while read -r container _ <&3; do
 		docker kill -s INT "$container" >/dev/null 2>&1 || true
 		[ "$(docker wait "$container")" = 0 ] || refuse postgres-not-stopped container="$container"
-	done
+	done 3<"$dir/conversions"
 }
 
 # Call this between the creation of the new containers and their start.
