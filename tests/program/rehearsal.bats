@@ -75,11 +75,11 @@ update() { id=$(propose "{title: t, reason: r, steps: [{compose: /srv/wiki, do: 
 	update wiki 1 2 2
 	reports_no_result
 	schedule
-	step="only a failure changes the hash of the review"
 	reports ends
 	set_clock 0
 	wait_for is_in outdated
 	has "$(note)" 'its rehearsal FAILED on 2027-01-01: app ends with the status 3'
+	step="only a failure changes the hash of the review"
 	reports_no_result
 	review "$id" && before=$shown
 	reports memory
