@@ -225,7 +225,7 @@ static int take_content(const struct preview *l, struct target *t, const struct 
 	file_text_read(&(struct file_text){.env = &r->env,
 			       .step = l->step,
 			       .target = t,
-			       .file = {l->host, t->object, r->references[l->step], l->is_public},
+			       .file = {l->host, t->object, r->references[l->step], l->is_public, false},
 			       .is_whole = text->len <= CONTENT_MAX,
 			       .answer_len = l->answer_len,
 			       .fn = on_text,

@@ -15,6 +15,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "server/change/approval/rehearsals.h"
 #include "server/change/approval/rejections.h"
 #include "server/change/approval/unprobed.h"
 #include "server/change/approval/untestable.h"
@@ -175,6 +176,7 @@ static int gather_parts(struct review_parts *in, struct server_core *core, struc
 	change_risks(&in->risks, core, in->snap, &c->p);
 	unprobed_find(&in->risks, core, c, targets);
 	untestable_find(&in->risks, c, core, in->snap);
+	rehearsals_describe(&in->risks, core, c);
 	if (failure)
 		review_add_risk(&in->risks, FINDING_CRIT, "%s", failure);
 	offer_record_describe(&in->details, core, &c->row.p);
