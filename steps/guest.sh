@@ -2,11 +2,15 @@
 # The phases of guest.yml; see opsdeck-step(5). The runner reads this file before each phase,
 # with `set -efu`.
 
-tool=qm configs=qemu-server
-if [ -e "/etc/pve/lxc/$object.conf" ]; then
-	tool=pct configs=lxc
-fi
-config=/etc/pve/$configs/$object.conf
+find_tool() {
+	tool=qm configs=qemu-server
+	if [ -e "/etc/pve/lxc/$object.conf" ]; then
+		tool=pct configs=lxc
+	fi
+	config=/etc/pve/$configs/$object.conf
+}
+
+find_tool
 keys="${p_memory:+memory} ${p_cores:+cores} ${p_onboot:+onboot}"
 
 # Print the guest's settings. Without --current, they include values that are pending until a
@@ -94,6 +98,13 @@ act() {
 	esac
 }
 
+# stop_guest shutdown|reboot
+stop_guest() {
+	process >"$dir/stopping"
+	act "$1"
+	rm "$dir/stopping"
+}
+
 # ---- phases
 
 do_state() {
@@ -102,8 +113,13 @@ do_state() {
 	[ -d /etc/pve/nodes ] || refuse not-a-node
 	if [ ! -e "$config" ]; then
 		node=$(find /etc/pve/nodes -name "$object.conf" | cut -d / -f 5)
-		[ -z "$node" ] || refuse on-other-node node="$node"
-		refuse no-guest
+		case $verb:$node in
+		copy:* | restore:) state_without_guest ;;
+		restore:*) refuse restore-elsewhere node="$node" ;;
+		*:) refuse no-guest ;;
+		*) refuse on-other-node node="$node" ;;
+		esac
+		return
 	fi
 	if [ -n "$p_mac" ] && ! identity | grep -qxF "mac $p_mac"; then
 		refuse other-guest mac="$p_mac"
@@ -118,6 +134,7 @@ do_state() {
 	backup) choose_storage ;;
 	schedule) choose_job ;;
 	resize) choose_disk ;;
+	restore | copy) choose_backup ;;
 	esac
 }
 
@@ -126,12 +143,13 @@ check_params() {
 	case $verb in
 	snapshot | rollback | discard) allowed=name ;;
 	backup) allowed=storage ;;
+	restore | copy) allowed='from storage' ;;
 	schedule) allowed=job ;;
 	resize) allowed='disk size' ;;
 	migrate) allowed=to ;;
 	set) allowed='memory cores onboot' ;;
 	esac
-	for key in $keys ${p_name:+name} ${p_to:+to} ${p_storage:+storage} ${p_job:+job} ${p_disk:+disk} ${p_size:+size}; do
+	for key in $keys ${p_name:+name} ${p_to:+to} ${p_storage:+storage} ${p_job:+job} ${p_disk:+disk} ${p_size:+size} ${p_from:+from}; do
 		among "$allowed" "$key" || refuse extra-param verb="$verb" param="$key"
 	done
 	case $verb:$p_to$p_memory$p_cores$p_onboot in
@@ -177,7 +195,12 @@ do_show() {
 	if [ "$verb" != shutdown ] && grep -qs '"quorate": 0' /etc/pve/.members; then
 		refuse no-quorum
 	fi
-	if [ "$(setting template)" = 1 ] && among 'start snapshot resize' "$verb"; then
+	# A copy needs nothing of the original.
+	if [ "$verb" = copy ] || was 'status absent'; then
+		"show_$verb"
+		return
+	fi
+	if [ "$(setting template)" = 1 ] && among 'start snapshot resize restore' "$verb"; then
 		refuse template
 	fi
 	[ -z "$(old lock)" ] || refuse locked lock="$(old lock)" tool="$tool" guest="$object"
@@ -212,6 +235,10 @@ do_show() {
 }
 
 do_save() {
+	if [ "$verb" = copy ] || was 'status absent'; then
+		echo absent >"$dir/status"
+		return
+	fi
 	need_same_guest
 	if [ -n "$p_name" ] && ! was "taken $(snapshot_time "$p_name")"; then
 		refuse snapshot-changed
@@ -227,6 +254,8 @@ do_apply() {
 	backup) back_up ;;
 	schedule) add_to_job ;;
 	resize) resize_disk ;;
+	restore) restore_guest ;;
+	copy) copy_guest ;;
 	migrate)
 		case $tool:$(status) in
 		qm:running) set -- --online 1 --with-local-disks 1 ;;
@@ -244,11 +273,7 @@ do_apply() {
 			fact needs-reboot
 		fi
 		;;
-	shutdown | reboot)
-		process >"$dir/stopping"
-		act "$verb"
-		rm "$dir/stopping"
-		;;
+	shutdown | reboot) stop_guest "$verb" ;;
 	*) act "$verb" ;;
 	esac
 }
@@ -266,10 +291,11 @@ do_undo() {
 		;;
 	schedule:*)
 		if job_has_guest "$(old job)"; then
-			edit_job remove >/dev/null
+			edit_job remove "$(old job)" "$object" >/dev/null
 			fact out-of-job
 		fi
 		;;
+	restore:* | copy:*) undo_restore ;;
 	start:stopped)
 		need_same_guest
 		act shutdown
@@ -307,7 +333,7 @@ do_settle() {
 		need_same_guest
 		act start
 		;;
-	rollback:running:*)
+	rollback:running:* | restore:running:*)
 		if is running; then
 			return 0
 		fi

@@ -5,8 +5,10 @@ about: >-
   back to a snapshot, and must be proposed by itself. discard removes a snapshot that opsdeck has taken.
   backup makes a backup now, schedule adds the guest to a backup job, and resize enlarges a disk. set
   changes memory, cores or onboot; a running virtual machine may need a reboot step after it.
+  restore gives a guest the disks in its backup and keeps the old ones, or brings back a guest that is gone.
+  copy restores the backup as a new guest, which is stopped and disconnected.
 object: {name: VMID, pattern: '[1-9][0-9]{2,8}', help: 'the number of a guest (or the name of its host, in a step without host)'}
-verbs: [start, shutdown, reboot, snapshot, rollback, discard, backup, schedule, resize, migrate, set]
+verbs: [start, shutdown, reboot, snapshot, rollback, discard, backup, schedule, resize, migrate, set, restore, copy]
 does:
   shutdown: shut down the guest
   set: configure the guest
@@ -16,11 +18,16 @@ does:
   backup: back up the guest
   schedule: schedule backups of the guest
   resize: enlarge a disk of the guest
-destructive: [shutdown, reboot, migrate, rollback, discard]
+  restore: restore the guest
+  copy: restore a copy of the guest
+destructive: [shutdown, reboot, migrate, rollback, discard, restore]
 timer: [start, shutdown, reboot, set]
 params:
   name: {pattern: '[A-Za-z][A-Za-z0-9_-]{1,39}', help: 'the name of a snapshot; a new one with a name does not expire'}
-  storage: {pattern: '[A-Za-z][A-Za-z0-9_.-]*', help: "a storage, for backup; by default that of the guest's job"}
+  storage: {pattern: '[A-Za-z][A-Za-z0-9_.-]*', help: "a storage, for backup (by default that of the guest's job), or for the disks of restore and copy"}
+  from:
+    pattern: '[A-Za-z][A-Za-z0-9_.-]*:backup/[A-Za-z0-9_.:/+-]+|[a-z]+[0-9]*=[A-Za-z0-9_.:/-]+(,[a-z]+[0-9]*=[A-Za-z0-9_.:/-]+)*'
+    help: "a backup's volume ID, for restore and copy; by default the newest. A revert names the old disks here, as KEY=VOLUME,..."
   job: {pattern: '[A-Za-z0-9][A-Za-z0-9_:.-]*', help: 'the ID of a backup job, for schedule; by default the first that fits'}
   disk: {pattern: 'rootfs|(mp|ide|sata|scsi|virtio)[0-9]+|/[^,]+', help: 'a disk such as scsi0, or a mount point, for resize'}
   size: {pattern: '[1-9][0-9]{0,5}G', help: 'the new size in whole GiB, such as 20G, for resize; by default a quarter more, rounded up'}
@@ -31,7 +38,7 @@ params:
   mac: {pattern: '([0-9a-f]{2}:){5}[0-9a-f]{2}', help: 'a MAC address in lower case that the guest must have'}
 timeout: 1h
 interruptible: false
-include: [guest_snapshots, guest_storage]
+include: [guest_snapshots, guest_storage, guest_restore]
 facts:
   note:
     now: '{name} is {status}'
@@ -44,7 +51,22 @@ facts:
     backup-storage: the backup goes to the storage {storage}, and no older one is removed
     paused: on a storage without snapshots, the container is paused for a part of the backup
     other-jobs: '''job'' can be any of {jobs}'
+    source: 'the backup is {backup}, of {time}'
+    copy-made: the copy gets a new number and new MAC addresses; it is stopped, does not start at boot, and its interfaces are disconnected
+    copy-lacks: 'the copy does not get {settings}'
+    copy-excluded: 'the copy is excluded from the backup job {jobs}'
+    guest-returns: 'there is no such guest now: {name} comes back with its number, addresses and settings'
+    then-started: it starts at boot, so it is started
+    down-for-switch: the guest runs during the restore, and is then shut down and started on the other disks
+    drift-after-restore: its settings stay; files that differ on the other disks will show as drift
   warn:
+    data-set-aside: THE GUEST'S PRESENT DATA IS SET ASIDE, as unused disks that stay until you remove them in Proxmox
+    disks-stay: 'the backup lacks {disks}, which the guest keeps as it is'
+    lacks-disks: 'the backup lacks {disks}, so the guest comes back without that'
+    reaches-node: 'these settings in the backup give the guest a part of the node: {settings}'
+    privileged: it is a privileged container
+    of-earlier-guest: 'the backup is of {name}, ANOTHER GUEST that has had this number'
+    newer-unknown: '{storages} cannot be read, and may have a newer backup'
     offline-migration: a container is shut down to be moved
     data-lost: ALL DATA that the guest has written since {time} IS LOST
     foreign-snapshot: opsdeck has not taken this snapshot
@@ -59,7 +81,11 @@ facts:
     joins-job: '{guest} to the backup job {job} ({schedule:fact})'
   estimate:
     storage-free: the storage {storage} has {gib} GiB free
+    space-taken: 'the restored disks take up to {mib} MiB of the {gib} GiB that are free on {storage}'
   rollback:
+    old-disks-back: the guest gets its present disks back
+    copy-removed: the copy is removed
+    guest-stays: a guest that is only partly restored is removed; a whole one stays
     old-values: the old values come back
     reboot-repeated: the reboot is repeated once the earlier steps are undone
     reboot-stays: a reboot cannot be taken back
@@ -127,7 +153,33 @@ facts:
     storage-full: 'the storage {storage} has only {free} MiB free: make room there, or give a smaller ''size'''
     not-grown: 'the disk has not grown: {error}'
     file-system-not-grown: 'the disk has grown, but its file system has not: run resize2fs on the volume ({error})'
+    restore-elsewhere: 'the guest is on {node}: restore it there, or use do: copy if that node is dead'
+    backups-unknown: 'Proxmox does not list its backups: see ''pvesm status'' on the node'
+    no-backup: 'no storage of this node has a backup of the guest: try the node that has made it'
+    backups-unread: 'no backup of the guest was found, but {storages} cannot be read: see ''pvesm status'''
+    unknown-backup: '''from'' must be a backup of the guest, and the newest are {backups}'
+    backup-unreadable: '{backup} cannot be read: see ''pvesm extractconfig {backup}'', or name an older one in ''from'''
+    template-backup: 'the backup is of a template: restore it in Proxmox'
+    earlier-guest: 'the newest backup is of {name}, another guest that has had this number: if you mean it, set ''from'' to {backup}'
+    target-unusable: '{storage} cannot take the disks on this node: name another ''storage'''
+    target-full: 'the disks need {needed} MiB, but {storage} has only {free} MiB free: make room there, or name another ''storage'''
+    old-job: 'a job in /etc/pve/vzdump.cron would back up the copy: create that job again in Proxmox, and remove the old one'
+    copy-of-disks: '''from'' must be a backup for a copy'
+    mac-in-use: 'guest {guest} has the MAC address in the backup: remove that guest, or use do: copy'
+    protected: 'the guest is protected: turn that off in its options, or use do: copy'
+    other-type: 'the backup differs from the guest in its type, its privileges or its map of IDs: use do: copy'
+    other-disks: 'the backup has {disks}, which the guest lacks or mounts elsewhere: add such a disk in Proxmox, or use do: copy'
+    disk-gone: 'the guest no longer has {volume}: restore a backup instead'
+    disks-changed: 'the guest''s disks have changed since the review: propose the step again'
+    restore-failed: '{error}'
   output:
+    copied: 'the copy is guest {guest}: when you are done, remove it in Proxmox, with the option to purge it from jobs'
+    copy-gone: 'the copy {guest} is removed'
+    not-our-guest: 'guest {guest} is not the one that this step has made, so it stays'
+    restored: 'restored {backup}'
+    switched: 'the replaced data stays in {volumes}'
+    switched-back: the guest has its old disks again
+    disks-unused: 'the guest keeps {volumes} as unused disks: remove them in Proxmox if you do not need them'
     needs-reboot: the change takes effect when the guest is rebooted
     snapshot-kept: 'the snapshot {name} stays: to go back to it, press p on the host'
     out-of-job: the guest is out of the job again

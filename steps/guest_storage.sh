@@ -130,17 +130,16 @@ show_schedule() {
 	fact leaves-job
 }
 
-# edit_job add|remove: read the list again, since other steps may have changed it.
+# edit_job add|remove JOB GUEST: read the list again, since other steps may have changed it.
 edit_job() {
-	local name key=vmid before list
-	name=$(old job)
+	local name="$2" key=vmid before list
 	if [ "$(job_setting "$name" all)" = 1 ]; then
 		key=exclude
 	fi
 	before=$(job_setting "$name" $key)
-	list=$(job_guests "$name" $key | grep -vx "$object" | paste -sd ,)
+	list=$(job_guests "$name" $key | grep -vx "$3" | paste -sd ,)
 	case $1:$key in
-	add:vmid | remove:exclude) list=${list:+$list,}$object ;;
+	add:vmid | remove:exclude) list=${list:+$list,}$3 ;;
 	esac
 	if [ -n "$list" ]; then
 		pvesh set "/cluster/backup/$name" "--$key" "$list"
@@ -152,7 +151,7 @@ edit_job() {
 }
 
 add_to_job() {
-	edit_job add
+	edit_job add "$(old job)" "$object"
 	job_has_guest "$(old job)" || refuse not-in-job job="$(old job)"
 }
 

@@ -1,10 +1,10 @@
 title: Drills
-system: Docker Compose with restic or BorgBackup
+system: Docker Compose with restic or BorgBackup, Proxmox VE
 list: 1
 about: >
   Whether each Compose project comes back from its backups. Once a month, the host restores a copy, starts it without any
-  network, and removes it again. The check compares the copy's files, tables and front pages with the live ones. No enrolment
-  turns this check on by itself.
+  network, and removes it again. The check compares the copy's files, tables and front pages with the live ones. On a Proxmox
+  node, it does the same for each running guest, and compares files and services. No enrolment turns this check on by itself.
 roles: [independent]
 applies: {tags: [drills]}
 every: 5m
@@ -13,7 +13,7 @@ view: backups
 params:
   drill_gb: {type: number, unit: count, default: 20, help: how many gigabytes of disk a drill may take}
   drill_minutes: {type: number, unit: minutes, default: 60, help: how long a drill may take}
-  drill_without: {type: list, default: [], help: "the volumes and mounted paths that a drill leaves empty, such as a media library, and the tables that it does not compare"}
+  drill_without: {type: list, default: [], help: "the volumes and mounted paths that a drill leaves empty, such as a media library, and the tables that it does not compare; also a guest's number, or its disks, paths and services"}
 commands:
   projects:
     argv: [/usr/local/lib/opsdeck/opsdeck-drill, report, "{drill_gb}", "{drill_minutes}", "{drill_without}"]
@@ -149,16 +149,54 @@ facts: |
   def likely_cause: [(having("service") | select(.left_out) | "\(.name) needs the host, and was left out"),
     (skipped[] | "\(.) was left empty")][0] // "it may need the internet, another server or a right that a copy lacks";
 
+  # ---- a Proxmox guest; see src/host/guests/drill.pl
+
+  def is_guest: .directory | test("^[0-9]+$");
+
+  def in_guest_obstacles: see_log as $log | "add \(.directory) to drill_without" as $omit | having("obstacle")
+    | "it needs \(.needed // 0 | bytes_text)" as $needs | (.allowed // 0 | bytes_text) as $allowed
+    | if .why == "unrestorable" then {failed: "\(.name) cannot be restored: \($log)"}
+      else {untestable: ({
+        "no-backup": (if .unread then "the storage \(.unread) cannot be read" elif .without_agent then "its guest agent is newer than the last backup"
+          else "no storage of this node has a backup of it: back it up, or \($omit)" end),
+        privileged: "a privileged container is drilled only on request: press p, or \($omit)",
+        "no-agent": "its guest agent does not answer: install and enable qemu-guest-agent, or \($omit)",
+        stopped: "it was not running",
+        busy: "a backup was running",
+        unsized: "\(.name) has no size limit: give it one, or \($omit)",
+        size: "\($needs) of disk: raise drill_gb, or \($omit)",
+        space: "\($needs) of disk, but half of the free space on \(.name) is \($allowed): make room, or \($omit)",
+        memory: "\($needs) of memory, but half of what is available is \($allowed)",
+        network: "the copy had the node's network, and was stopped"}[.why] // "it has ended early: \($log)")} end;
+
+  def in_guest_data: see_log as $log | .directory as $number
+    | (having("gap") | if .is_new then {untestable: "\(.name) is newer than the last backup"}
+        else {failed: "the backup leaves out \(.name): set backup=1 for \(.key), or add \($number):\(.key) to drill_without"} end),
+      (having("data") | select(.missing) | {failed: "the backup lacks \(.missing) of the \(.files | count_text("file"; "files")) in \(.name): \($log)"}),
+      (having("foreign") | {note: "guest \(.number) could not be recognized as the copy, so it was not removed"});
+
+  # The backup is at fault only if the copy has not asked for the network, and has all else that the original has.
+  def in_guest_copy: [having("withheld").name] as $withheld | see_log as $log | having("shortfall")
+    | {boot: "it does not boot", agent: "the guest agent does not answer", service: "\(.name) does not run",
+       ports: "nothing listens on port \(.name // "" | words | few)", mounts: "\(.count | num // 0 | count_text("file system is"; "file systems are")) not mounted"}[.what] as $text
+    | if .minor then {note: "in the copy, \($text)"}
+      elif .networked then {untestable: "in the copy, \($text), but it may need the network: \($log)"}
+      elif $withheld != [] then {untestable: "in the copy, \($text), but it may need \($withheld | few), which a copy does not get: \($log)"}
+      else {symptom: $text} end;
+
   def duration: if . < 120 then count_text("second"; "seconds") else . / 60 | round | count_text("minute"; "minutes") end;
 
   def success($saved): ([having("end").at][0] - [having("begin").at][0]) as $seconds
     | (skipped + [having("omitted").name] | unique | if . == [] then "" else ", and without \(few)" end) as $omitted
     | [([having("database").found] | add | values | count_text("table"; "tables")),
        ([having("data") | select(.engine | not) | .files | values] | add | values | count_text("file"; "files")),
+       (having("running") | (.services | num | select(. > 0) | count_text("service"; "services")),
+         (.mounts | num | values | count_text("file system"; "file systems"))),
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
     | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)" + $omitted;
 
-  def verdict: [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] as $seen
+  def verdict: (if is_guest then [in_guest_obstacles, in_ending, in_guest_data, in_guest_copy]
+      else [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] end) as $seen
     | def first_of(f): [$seen[] | f | values][0];
     ([having("data"), having("database") | .at | values] | min) as $saved
     | {at: [having("end").at][0], $saved, by: ([having("data"), having("dump") | .by | values][0] // "" | words[0])}
@@ -184,7 +222,8 @@ items: |
     else suggestion("\(.text), but \(.notes | join("; "))") end;
   [.projects[] | {name: "drill of \(.name)", hidden: {project: .name, directory}}
    + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
-   + (({running: "a drill is running; ", wanted: "a drill is waiting; "}[.stage // ""] // "") as $stage | judge | .text = $stage + .text)]
+   + (({running: "a drill is running; ", wanted: "a drill is waiting; ",
+        held: "a drill waits until no backup runs, and no job for all guests is due within drill_minutes; "}[.stage // ""] // "") as $stage | judge | .text = $stage + .text)]
 columns:
   - {name: by, position: 35, help: what makes the backups}
   - {name: last, unit: time, position: 20, help: "when the newest backup was made, or a job last ran"}

@@ -11,7 +11,7 @@ list: 2
 applies: {tags: [proxmox]}
 every: 2m
 view: guests
-# A guest must still be running after a reboot, a rollback or a resize.
+# A guest must still be running after a reboot, a rollback, a restore or a resize.
 verify: {within: 5m, stays: 30s, after: guest r*}
 detect: {paths: [/usr/bin/pvesh]}
 params:
@@ -79,7 +79,7 @@ facts: |
       else $start end;
   # `status` only says that the process exists; `qmpstatus` is the state of the virtual machine.
   [(.machines, .containers) | .value[]?
-   | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template}
+   | {id: (.vmid | tostring), name, status: (.qmpstatus // .status), lock, template} + if .copy_of then {copy_of} else {} end
      + if .uptime > 0 then {memory: .mem, uptime, up: started} else {} end] as $all
   | {read: (.machines.status == "ran" and .containers.status == "ran"),
      hidden: {cluster: (.configs.value[0].cluster // $previous.hidden.cluster)},
@@ -120,7 +120,9 @@ items: |
    | {name: "\(.id) \(.name)", id: "guest/\(.id)", vmid: (.id | num), guest: .name, memory, up,
       hidden: (($known[.id] | hidden) + {halted: (if .status == "running" or .busy then null else .status end),
         unfit: (if .status == "stopped" then "shutdown reboot" elif .status == "suspended" then null else "start" end)})}
-   + if .status == "running" and (.name | is_unwatched) and ($known[.id].identity // "" | one_of($params.opsdeck_hosts) | not) then
+   + if .copy_of and (.status | one_of(["running", "stopped"])) then
+       suggestion("\($status); a copy of \(.copy_of), which needs no backup: remove it in Proxmox when you are done")
+     elif .status == "running" and (.name | is_unwatched) and ($known[.id].identity // "" | one_of($params.opsdeck_hosts) | not) then
        suggestion("running, but not in fleet.yml") + {enrol: (.name | short)}
      elif .status == "running" then ok("running")
      elif .status == "io-error" then crit("frozen by an I/O error: is its storage full or missing?")

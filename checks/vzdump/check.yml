@@ -104,7 +104,7 @@ facts: |
   | ([.pools.value[]? | split(":") | select(.[0] == "pool" and length > 3) | {key: .[1], value: .[3]}] | from_entries) as $pools
   | ($params.vzdump_dir | rtrimstr("/") + "/") as $dir
   | (if .machines.value and .containers.value then .machines.value + .containers.value
-       | map({key: (.vmid | tostring), value: {name, template: (.template == 1), unlocked: (.lock == null), uptime}})
+       | map({key: (.vmid | tostring), value: {name, template: (.template == 1), unlocked: (.lock == null), uptime, copy_of}})
        | from_entries
      else null end) as $here
   # The logs and archives of a container say nothing about a virtual machine with the same number, and vice versa.
@@ -134,7 +134,7 @@ facts: |
      unlisted_logs: (($runs | length) > 0 and all(.logs.value[]?; .name // "" | endswith(".log") | not)
        or any(.logs.value[]?; .at | num == null)),
      lost_dir: (is_set($params; "vzdump_dir") and (.dumps | no_dir)),
-     here: (if $here then ($here | with_entries(select(.value.template | not)) | keys)
+     here: (if $here then ($here | with_entries(select(.value.template or .value.copy_of | not)) | keys)
               - ($params.vzdump_ignore | ids) - ($params.proxmox_not_backed_up | ids)
             else null end),
      archives: ($archives | length), bytes: ($archives | map(.size) | add),
@@ -214,6 +214,8 @@ columns:
 steps:
   - {guest: "{item}", do: backup}
   - {guest: "{item}", do: schedule}
+  - {guest: "{item}", do: restore}
+  - {guest: "{item}", do: copy}
 ok: >
   if .guests == [] then "no guest on this node needs a backup"
   else "\(.guests | length | count_text("guest"; "guests")) backed up"

@@ -3,6 +3,7 @@
 #
 # Each call of pvesh costs a Proxmox VE node more than a second. But most of its answers follow from files
 # that cost nothing to read. So an answer is used again while those files say the same, up to a maximum age.
+# The installed program ends with guests/records.pl.
 use strict;
 use warnings;
 use Digest::SHA qw(sha256_hex);
@@ -73,6 +74,21 @@ sub replication {
 	return cluster_files('replication.cfg,.vmlist'), read_file('/var/lib/pve-manager/pve-replication-state.json');
 }
 
+# Leave out the guests that exist only during a drill or a restore. A copy needs no backup, and gets the field copy_of.
+sub without_copies {
+	my ($answer, @temporary) = @_;
+	my %originals = spare_copies();
+	my %is_left_out = map { ($_ => 1) } @temporary, temporary_guests(), $ARGV[0] =~ /not-backed-up/ ? keys %originals : ();
+	return $answer if !%is_left_out && !%originals || $ARGV[0] !~ m{/(?:lxc|qemu|not-backed-up)\z};
+	require JSON::PP;
+	my $json = JSON::PP->new->canonical;
+	return $answer =~ s{^(\[.*\])$}{
+		my @guests = grep { !$is_left_out{ 0 + $_->{vmid} } } @{ $json->decode("$1") };
+		$_->{copy_of} = $originals{ 0 + $_->{vmid} } for grep { $originals{ 0 + $_->{vmid} } } @guests;
+		$json->encode(\@guests)
+	}mer;
+}
+
 # For each path, the maximum age in minutes, and what the answer depends on besides the cluster's members.
 my %paths = (
 	'/cluster/backup'                    => [1440, \&backup_jobs],
@@ -86,8 +102,18 @@ my %paths = (
 );
 my ($minutes, $sources) = @{ $paths{ $ARGV[0] // '' } // die "opsdeck-pvesh does not know this path\n" };
 my @pvesh = ('/usr/bin/pvesh', 'get', @ARGV, '--output-format', 'json');
+my @temporary = temporary_guests();
+
+sub ask {
+	open my $output, '-|', @pvesh or die "cannot run pvesh: $!\n";
+	my $answer = join '', <$output>;
+	close $output or exit($? >> 8 || 1);
+	return $answer;
+}
+
 if (!has_fresh_statistics()) {
-	exec @pvesh or die "cannot run pvesh: $!\n";
+	print without_copies(ask(), @temporary);
+	exit 0;
 }
 
 # The sources are read before the call, so that a change during the call leads to another.
@@ -96,12 +122,10 @@ my $path = "$CACHE/" . sha256_hex("@ARGV");
 my ($answer) = read_file($path) =~ /\A$key(.+)/s;
 if (!defined $answer || abs(time - (stat $path)[9]) >= 60 * $minutes) {
 	unlink $path;
-	open my $output, '-|', @pvesh or die "cannot run pvesh: $!\n";
-	$answer = join '', <$output>;
-	close $output or exit($? >> 8 || 1);
+	$answer = ask();
 	mkdir $CACHE, 0700;
 	if (open my $file, '>', "$path.$$") {
 		print {$file} $key, $answer and close $file and rename "$path.$$", $path or unlink "$path.$$";
 	}
 }
-print $answer;
+print without_copies($answer, @temporary);

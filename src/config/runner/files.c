@@ -85,7 +85,17 @@ static const char opsdeck_pbs_test[] = "#!/bin/sh\n"
 static const char opsdeck_guests[] =
 #include "host/guests/common.pl.inc"
 #include "host/without_rights.pl.inc"
+#include "host/guests/records.pl.inc"
 #include "host/guests/main.pl.inc"
+	;
+
+static const char opsdeck_guest_restore[] =
+#include "host/images/common.pl.inc"
+#include "host/drill/common.pl.inc"
+#include "host/guests/records.pl.inc"
+#include "host/guests/backups.pl.inc"
+#include "host/guests/copies.pl.inc"
+#include "host/guests/restore.pl.inc"
 	;
 
 static const char unprivileged_guests[] =
@@ -94,6 +104,7 @@ static const char unprivileged_guests[] =
 
 static const char opsdeck_pvesh[] =
 #include "host/opsdeck-pvesh.pl.inc"
+#include "host/guests/records.pl.inc"
 	;
 
 static const char backup_test_functions[] =
@@ -173,6 +184,12 @@ static const char opsdeck_drill[] =
 #include "host/without_rights.pl.inc"
 #include "host/images/projects.pl.inc"
 #include "host/drill/common.pl.inc"
+#include "host/guests/records.pl.inc"
+#include "host/guests/backups.pl.inc"
+#include "host/guests/copies.pl.inc"
+#include "host/guests/drill_files.pl.inc"
+#include "host/guests/drill_services.pl.inc"
+#include "host/guests/drill.pl.inc"
 #include "host/drill/definition.pl.inc"
 #include "host/drill/isolation.pl.inc"
 #include "host/drill/sources.pl.inc"
@@ -261,6 +278,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
 	strmap_set(out, "opsdeck-guests", opsdeck_guests);
+	strmap_set(out, "opsdeck-guest-restore", opsdeck_guest_restore);
 	strmap_set(out, "unprivileged-guests.pl", unprivileged_guests);
 	strmap_set(out, "opsdeck-pvesh", opsdeck_pvesh);
 	strmap_set(out, "opsdeck-pbs-test", opsdeck_pbs_test);

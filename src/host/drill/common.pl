@@ -21,6 +21,10 @@ my $MB    = 1 << 20;
 # The mounts and tables that the operator has left out.
 my @without;
 
+# On a Proxmox node, guests are drilled too; see guests/drill.pl. A guest's number stands in place of a project's directory.
+sub is_node  { return -e '/etc/pve/.members' }
+sub is_guest { return $_[0] =~ /\A\d+\z/ }
+
 # Like to_json, for texts that are UTF-8 already.
 sub as_json { return to_json($_[0]) =~ s/\\u00([89a-f][0-9a-f])/chr hex $1/ger }
 

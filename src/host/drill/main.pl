@@ -3,7 +3,8 @@ my %ACTIONS = (
 	start   => \&start_due,
 	report  => \&report,
 	request => \&request,
-	run     => \&drill,
+	run     => sub { is_guest(@_) ? drill_guest(@_) : drill(@_) },
+	allow   => \&allow_privileged,
 	clean   => sub { clean_up($ENV{SERVICE_RESULT} // 'lost') },
 	look    => sub { my @arguments = @_; print without_rights(120, sub { look(@arguments) }) // '' },
 );

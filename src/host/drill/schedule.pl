@@ -15,8 +15,9 @@ sub state_file {
 # Remove the copy, and keep the facts as the project's result. $outcome is systemd's word for how the unit has ended.
 sub clean_up {
 	my ($outcome) = @_;
+	remove_drilled_guests() if is_node();
 	return unless -e $FACTS;
-	remove_copy();
+	remove_copy() if !is_node() || read_file($FACTS) =~ m{"directory":"/};
 	my $begin = eval { from_json(read_file($FACTS)) };
 	return unlink $FACTS unless $begin;
 	eval { fact('end', at => time, outcome => $outcome); 1 } or print STDERR $@;
@@ -48,7 +49,7 @@ sub start_drill {
 	unlink state_file('wanted', $project->{directory}), "$STATE/log";
 	fact('begin', directory => $project->{directory}, at => $now, settings => join ' ', $gigabytes, $minutes, @names);
 	must_run(qw(systemd-run --quiet --collect --unit), $DRILL,
-		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service',
+		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service pve-guests.service pve-cluster.service',
 			"StandardOutput=append:$STATE/log", 'UMask=077', 'Nice=10', 'IOSchedulingPriority=7', 'OOMScoreAdjust=1000', 'Environment=HOME=/root'),
 		$0, 'run', map {s/\$/\$\$/gr} $project->{directory}, $gigabytes, @names);
 }
@@ -64,12 +65,12 @@ sub lock_state {
 sub start_first {
 	my ($test, @settings) = @_;
 	# A question to a Docker that was stopped would start it.
-	die "Docker does not run\n" unless -e '/run/docker.pid';
+	die "Docker does not run\n" unless -e '/run/docker.pid' || is_node();
 	my $lock = lock_state();
 	clean_up('lost') unless is_drilling();
-	my @projects = running_projects();
+	my @projects = (-e '/run/docker.pid' ? running_projects() : (), is_node() ? running_guests() : ());
 	my $next     = (first { -e state_file('wanted', $_->{directory}) } @projects) // first { $test->($_, @settings) } @projects;
-	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling();
+	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling() && !(is_guest($next->{directory}) && must_guest_wait($next, @settings));
 	return @projects;
 }
 
@@ -83,7 +84,7 @@ sub report {
 		my $directory = $project->{directory};
 		my @facts     = map { \"$_" } read_file(state_file('result', $directory)) =~ /^(\{.*"\})$/mg;
 		print to_json({ %$project{qw(name directory)}, facts => \@facts, log => state_file('log', $directory),
-			stage => $directory eq $running ? 'running' : -e state_file('wanted', $directory) ? 'wanted' : undef }), "\n";
+			stage => $directory eq $running ? 'running' : -e state_file('held', $directory) ? 'held' : -e state_file('wanted', $directory) ? 'wanted' : undef }), "\n";
 	}
 }
 

@@ -4,7 +4,7 @@
 # of the API takes over a second. They all belong to root, and none of their secrets is printed.
 #
 # Root only reads them. A child without rights parses them; see unprivileged/guests.pl. The installed
-# program consists of this file, without_rights.pl and main.pl.
+# program consists of this file, without_rights.pl, records.pl and main.pl.
 use strict;
 use warnings;
 use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK SEEK_END);

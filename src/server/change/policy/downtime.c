@@ -25,6 +25,8 @@ static enum downtime guest_downtime(const struct step *s, const struct guest *g)
 			return STAYS_DOWN;
 	if (step_does_to_guest(s, "rollback"))
 		return s->argv.n ? STAYS_DOWN : RESTARTS;
+	if (!s->argv.n && step_does_to_guest(s, "restore"))
+		return RESTARTS;
 	if (step_does_to_guest(s, "migrate"))
 		return str_eq(g->kind, "CT") ? RESTARTS : STAYS_UP;
 	return step_does_to_guest(s, "reboot") || step_does_to_guest(s, "reset") ? RESTARTS
