@@ -88,7 +88,7 @@ nobase_dist_doc_DATA = docs/glossary.md docs/guide.md docs/limits.md docs/measur
 	docs/guide/agent.md docs/guide/applications.md docs/guide/agent-alarms.md docs/guide/auto-repairs.md docs/guide/auto-updates.md \
 	docs/guide/backup-tests.md docs/guide/drills.md docs/guide/change.md docs/guide/checks.md docs/guide/cluster-settings.md \
 	docs/guide/cluster-upgrade.md docs/guide/cockpit.md docs/guide/coverage.md docs/guide/dns.md \
-	docs/guide/drift.md docs/guide/dumps.md docs/guide/guest-backups.md docs/guide/guests.md \
+	docs/guide/drift.md docs/guide/dumps.md docs/guide/guest-backups.md docs/guide/guest-restores.md docs/guide/guests.md \
 	docs/guide/hardening.md docs/guide/hosts.md docs/guide/images.md docs/guide/checkouts.md docs/guide/jobs.md docs/guide/keys.md \
 	docs/guide/late-backups.md docs/guide/notifications.md docs/guide/ops-repo.md docs/guide/packages.md \
 	docs/guide/recovery.md docs/guide/rename.md docs/guide/repositories.md docs/guide/restore.md \

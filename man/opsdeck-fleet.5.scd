@@ -337,6 +337,21 @@ In the last two cases, the drill starts the copy again with the live data in pla
 either, as for an application that needs the internet, the verdict is "not testable". So it is if a dump has no rows for a table
 that has ten now, and no counter shows whether that is right. A table in drill_without is not compared.
 
+## Drills of guests
+
+On a Proxmox node, each running guest is drilled on the same schedule, from its newest backup on the node's storages.
+The copy's disks go to the storages of the original's, and need at most half of their free space. It keeps only
+settings that give it nothing of the node, and has no network interface. A container's copy has the original's
+addresses on its loopback interface.
+
+Each regular file on a container's volumes that has not changed since the backup began must be in the backup with its
+size, perhaps in another directory. /tmp, /var/tmp, /var/log and /var/cache do not count. Each service of systemd that
+runs in the original must run in the copy for five seconds, at the latest after a second start; the system's own
+services and the jobs of timers do not count. A TCP port below 32768 that stays closed is only noted, unless the container has no
+systemd. "101:port 8080" in drill_without leaves one out.
+
+A virtual machine's guest agent has ten minutes to answer. File systems that only the original has mounted are noted.
+
 # GUESTS
 
 opsdeck matches a host with a Proxmox guest by its MAC address, or by its configured IP address if the

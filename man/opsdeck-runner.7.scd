@@ -359,6 +359,9 @@ _/etc/pve/priv/opsdeck-snapshots_
 	the check files starts the removal of those that have expired. To keep a snapshot for
 	good, replace its description in Proxmox.
 
+_/etc/pve/priv/opsdeck-copies_
+	A record of each guest that a drill or a guest step is restoring, or has restored as a copy.
+
 _/var/lib/opsdeck-backup-test/pbs_
 	The results of _opsdeck-pbs-test_, which restores a guest's configuration from each PBS storage.
 

@@ -430,6 +430,18 @@ With a boundary line for *guest rollback*, a stolen apply key can destroy a gues
 data. With one for *guest backup*, it can fill a storage, or make so many backups that a
 job's *keep-last* removes the older ones.
 
+With a line for *guest restore*, it can put a guest back to any backup under its number; the newer
+data stays as unused disks. It can also bring back a removed guest, with the hook script and
+bind mounts in its backup. With that line or one for *guest copy*, it can fill a storage.
+
+opsdeck destroys a guest only if the same step or drill has made it. Its description must have
+the random token of a record in _/etc/pve/priv_. A restore that was cut off has no description
+yet, and must have the ID that Proxmox gave it when the restore began, or the same time of change.
+
+A drill runs the programs in a backup, in a copy without network, bind mounts, devices and hook script. A
+privileged container, or one whose map of IDs includes the node's root, needs an approved step each time.
+Only counts and the names of guests, services and mount points leave the node.
+
 A Proxmox user who may back up a guest can hold up the upgrades and reboots of its node.
 
 # BACKUPS

@@ -133,7 +133,7 @@ facts:
     snapshot-unfinished: 'Proxmox has not finished the snapshot {name}: see the guest''s tasks'
     no-snapshots: '''name'' must be one of the guest''s snapshots, and it has none'
     unknown-snapshot: '''name'' must be one of the guest''s snapshots, and it has {names}'
-    snapshot-incomplete: 'the snapshot is incomplete: choose another, or restore a backup in Proxmox'
+    snapshot-incomplete: 'the snapshot is incomplete: choose another, or use do: restore'
     not-newest: 'its storage can only go back to the newest snapshot: first remove {newer}'
     never-automatic: going back to a snapshot is never automatic
     rollback-unfinished: 'Proxmox has not finished the rollback: see the guest''s tasks'

@@ -50,7 +50,7 @@ read_configs() # NODE
 	# The child without rights must reach its file, and the stand-ins.
 	chmod 711 "$tmp"
 	sed -E "$paths" "$src/src/host/unprivileged/guests.pl" | install -m 644 /dev/stdin "$tmp/unprivileged-guests.pl"
-	cat "$src"/src/host/{guests/common,without_rights,guests/main}.pl | sed -E "$paths" | perl
+	cat "$src"/src/host/{guests/common,without_rights,guests/records,guests/main}.pl | sed -E "$paths" | perl
 }
 
 # Let the nodes answer. The second sweep gives the hosts' checks what the first has learned from the nodes.
@@ -507,7 +507,7 @@ setup()
 	make_pve1_local
 	container pve1 100 deck "$(cat /sys/class/net/lo/address)"
 	look
-	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16' 'rollback, name: before'; do
+	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16' 'rollback, name: before' restore; do
 		forbidden "is the bastion" "{guest: 100, do: $words, host: pve1}"
 	done
 	for words in "pct, stop, '100'" "pct, shutdown, --timeout, '9', '100'" "lxc-stop, -n, '100'" 'pvenode, stopall' \

@@ -19,7 +19,7 @@ setup()
 	start_case
 	cd "$tmp"
 	mkdir -p etc/pve/ha run usr/bin var/log/pve/tasks
-	sed -E "1d; s#/(etc|run|usr|var)/#$tmp/\1/#g" "$src/src/host/opsdeck-pvesh.pl" >helper
+	sed -E "1d; s#/(etc|run|usr|var)/#$tmp/\1/#g" "$src"/src/host/{opsdeck-pvesh,guests/records}.pl >helper
 	printf '#!/bin/sh\necho >>calls; wc -l <calls; test ! -e broken\n' >usr/bin/pvesh
 	chmod +x usr/bin/pvesh
 	echo '{"nodename": "node1", "cluster": { "quorate": 1 }}' >etc/pve/.members

@@ -73,6 +73,8 @@ $VERB{resize} = sub {
 };
 
 $PROGRAM{pvesm} = sub {
+	return print read_file(archive_path($_[1])) if $_[0] eq 'extractconfig';
+	return list_volumes($_[1], $OPTION{vmid}) if $_[0] eq 'list' && !$OPTION{content};
 	if ($_[0] eq 'list') {
 		print "Volid Format Type Size VMID\n";
 		printf "local:backup/%s tar.zst backup %d %d\n", s{.*/}{}r, -s, $OPTION{vmid} for glob "/var/lib/vz/dump/vzdump-*-$OPTION{vmid}-*";

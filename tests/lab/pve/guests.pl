@@ -2,7 +2,7 @@
 use strict;
 use warnings;
 
-our (%PROGRAM, %VERB, %OPTION, $SHARED, $NODE);
+our (%PROGRAM, %VERB, %CREATE, %OPTION, $SHARED, $NODE);
 
 sub all_guests {
 	my @guests;
@@ -13,6 +13,7 @@ sub all_guests {
 		push @guests, {
 			vmid => $id + 0, node => $node, type => $type, path => $path, kind => $type eq 'lxc' ? 'CT' : 'VM',
 			config   => {$current =~ /^(\w+): (.*)/mg},
+			description => join('', $current =~ /^#.*\n/mg),
 			sections => $sections,    # the text of its snapshots
 			host     => $host,        # its host in the lab, if it has one
 			# All files in which that host differs from its image. Change them only while it is stopped.
@@ -31,7 +32,7 @@ sub find_guest {
 }
 
 sub as_lines { return join '', map {"$_: $_[0]{$_}\n"} sort keys %{$_[0]} }
-sub save_config { write_file($_[0]{path}, as_lines($_[0]{config}) . $_[0]{sections}) }
+sub save_config { write_file($_[0]{path}, $_[0]{description} . as_lines($_[0]{config}) . $_[0]{sections}) }
 sub pid_file { return "$SHARED/running/$_[0]{vmid}" }
 sub is_running { return -e pid_file(@_) }
 sub need_unlocked { die "$_[0]{kind} is locked ($_[0]{config}{lock})\n" if $_[0]{config}{lock} }
@@ -81,7 +82,7 @@ $VERB{start} = sub {
 		need_unlocked($guest);
 		die "startup for container '$guest->{vmid}' failed\n" if -e "$SHARED/$guest->{vmid}.broken";
 		machine('start', $guest->{host}) if $guest->{host};
-		write_file(pid_file($guest), $$);
+		write_file(pid_file($guest), start_container($guest) // $$);
 	});
 };
 
@@ -92,6 +93,7 @@ for my $verb (qw(shutdown stop)) {
 		die "$guest->{kind} $guest->{vmid} not running\n" if !is_running($guest);
 		guest_task($guest, $verb, sub {
 			need_unlocked($guest);
+			stop_container($guest) if volume_keys($guest);
 			$guest->{host} ? machine($verb, $guest->{host}) : unlink pid_file($guest);
 			pause() while is_running($guest) && time < $end;
 			die "container did not stop\n" if is_running($guest);
@@ -129,8 +131,12 @@ sub list_guests {
 sub run_verb {
 	my ($type, $verb, $id, @words) = @_;
 	return list_guests($type) if $verb eq 'list';
-	($VERB{$verb} // die "ERROR: unknown command '$verb'\n")->(find_guest($NODE, $type, $id), @words);
-	update_guest_lists() if $verb !~ /^(?:status|config)\z/;
+	if (my $create = $CREATE{"$type $verb"}) {
+		$create->($id, @words);
+	} else {
+		($VERB{$verb} // die "ERROR: unknown command '$verb'\n")->(find_guest($NODE, $type, $id), @words);
+	}
+	update_guest_lists() if $verb !~ /^(?:status|config|exec|guest)\z/;
 }
 
 $PROGRAM{pct} = sub { run_verb('lxc', @_) };

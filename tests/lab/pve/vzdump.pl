@@ -1,4 +1,4 @@
-# Backups and their jobs. An archive has only the guest's configuration.
+# Backups and their jobs. An archive has only the guest's configuration; restore.pl keeps the files of its disks.
 use strict;
 use warnings;
 
@@ -14,6 +14,7 @@ sub back_up {
 	save_config({%$guest, config => {%{$guest->{config}}, lock => 'backup'}});
 	pause() while -e "$SHARED/vzdump.slow";
 	write_file($archive, as_lines($guest->{config}));
+	save_files($guest, $archive);
 	save_config($guest);
 	return map {"INFO: $_\n"} "$guest->{kind} Name: " . summary($guest)->{name},
 		$type eq 'lxc' ? "including mount point rootfs ('/') in backup" : "include disk 'scsi0'",
@@ -38,16 +39,23 @@ $PROGRAM{vzdump} = sub {
 	});
 };
 
-$API{'get /cluster/backup'} = sub { [map { +{%$_, 'next-run' => time + 3600} } sections('jobs.cfg')] };
+$API{'get /cluster/backup'} = sub { [map { +{%$_, 'next-run' => time + 3 * 3600} } sections('jobs.cfg')] };
 
 $API{'set /cluster/backup/([\w-]+)'} = sub {
 	my $jobs = read_file('/etc/pve/jobs.cfg');
-	$jobs =~ s/^vzdump: $_[0]\n(?:\t.*\n)*?\tvmid \K.*/$OPTION{vmid}/m or die "no such vzdump job\n";
+	$jobs =~ s{^vzdump: $_[0]\n\tschedule .*\n\K((?:\t.*\n)*)}{
+		my %job = ($1 =~ /^\t(\S+) (.*)/mg, %OPTION);
+		delete @job{ 'delete', $OPTION{delete} // () };
+		join '', map {"\t$_ $job{$_}\n"} sort keys %job;
+	}me or die "no such vzdump job\n";
 	write_file('/etc/pve/jobs.cfg', $jobs);
 };
 
 $API{'get /cluster/backup-info/not-backed-up'} = sub {
-	my %has_job = map { $_ => 1 } map { split /,/, $_->{vmid} // '' } sections('jobs.cfg');
+	my %has_job = map { $_ => 1 } map {
+		my $job = $_;
+		$job->{all} ? grep { ($job->{exclude} // '') !~ /\b$_\b/ } map { $_->{vmid} } all_guests() : split /,/, $job->{vmid} // '';
+	} sections('jobs.cfg');
 	return [map { +{%{summary($_)}{qw(name type vmid)}} } grep { !$has_job{$_->{vmid}} } all_guests()];
 };
 

@@ -1,0 +1,6 @@
+state: ok
+summary: "0 of 1 project restored; 1 suggestion"
+items:
+- name: drill of guest 101 (shop)
+  state: suggestion
+  text: "not testable: in the copy, redis-server.service does not run, but it may need the network: see /var/lib/opsdeck-drill/log101"

@@ -1,0 +1,6 @@
+state: crit
+summary: "drill of guest 101 (shop): failed on 2027-01-01: in the copy, redis-server.service does not run: see /var/lib/opsdeck-drill/log101"
+items:
+- name: drill of guest 101 (shop)
+  state: crit
+  text: "failed on 2027-01-01: in the copy, redis-server.service does not run: see /var/lib/opsdeck-drill/log101"

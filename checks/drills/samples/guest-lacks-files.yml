@@ -1,0 +1,13 @@
+about: a container's backup lacks its data
+origin: written
+now: '2027-01-01T03:00:00Z'
+samples:
+  projects:
+    exit: 0
+    stdout: >
+      {"name": "guest 101 (shop)", "directory": "101", "log": "/var/lib/opsdeck-drill/log101", "facts": [
+      {"at": "1798768800", "type": "begin"},
+      {"at": "1798761600", "by": "vzdump", "files": "5", "name": "/srv/data", "type": "data", "missing": "5"},
+      {"at": "1798761600", "by": "vzdump", "files": "3553", "name": "/", "type": "data"},
+      {"type": "done"},
+      {"at": "1798768860", "outcome": "success", "type": "end"}]}
