@@ -149,7 +149,7 @@ make_guest() {
 	try_restorer plan "$(owner)" "$1" "$object" "$(old backup)" "$(old settings)" >"$dir/number"
 	if [ "$1" != lost ]; then
 		jobs_for_all >"$dir/jobs"
-		sync
+		sync -f "$dir"
 		while read -r name; do
 			edit_job remove "$name" "$(cat "$dir/number")" >/dev/null
 		done <"$dir/jobs"
@@ -204,7 +204,7 @@ restore_guest() {
 	fi
 	has_old_disks || refuse disks-changed
 	touch "$dir/switching"
-	sync
+	sync -f "$dir"
 	stop_guest shutdown
 	# shellcheck disable=SC2046 # a list of words
 	try_restorer switch "$object" $(cat "$dir/disks")

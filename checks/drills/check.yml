@@ -163,6 +163,7 @@ facts: |
         "no-agent": "its guest agent does not answer: install and enable qemu-guest-agent, or \($omit)",
         stopped: "it was not running",
         busy: "a backup was running",
+        start: "Proxmox does not start the copy: \($log)",
         unsized: "\(.name) has no size limit: give it one, or \($omit)",
         size: "\($needs) of disk: raise drill_gb, or \($omit)",
         space: "\($needs) of disk, but half of the free space on \(.name) is \($allowed): make room, or \($omit)",
@@ -230,4 +231,5 @@ columns:
   - {name: tested, unit: time, position: 25, help: when the backups were last tested}
 steps:
   - {drill: "{hidden.directory}", do: run}
-ok: '"\([.projects[] | select(.verdict == "restored")] | length) of \(.projects | length | count_text("project"; "projects")) restored"'
+ok: '"\([.projects[] | select(.verdict == "restored")] | length) of \(.projects
+  | if any(.directory | test("^[0-9]+$")) then length | count_text("guest"; "guests") else length | count_text("project"; "projects") end) restored"'

@@ -91,7 +91,7 @@ restores()
 	change committed 'replaced data stays in' "$restore"
 	restored=$id
 	same "$(orders)" first "after the restore"
-	id=$(deck max proposal revert "$restored" -m Wrong. | grep -Eo 'P-[0-9]+' | sed -n 1p)
+	id=$(deck max proposal revert "$restored" | grep -Eo 'P-[0-9]+' | sed -n 1p)
 	decide committed .
 	same "$(orders)" second "after the revert"
 

@@ -83,3 +83,16 @@ setup()
 	nine stopped
 	answers "$guests" 2
 }
+
+@test "a drill's guest is left out, and a copy needs no backup" {
+	mkdir -p etc/pve/priv/opsdeck-copies etc/pve/nodes/node1/lxc
+	for copy in 998:copy 999:drill; do
+		printf '%s\n' 'node node1' 'type lxc' "purpose ${copy#*:}" 'original 100' 'token t' >"etc/pve/priv/opsdeck-copies/${copy%:*}"
+		printf '%s\n' '#opsdeck t' 'onboot: 0' >"etc/pve/nodes/node1/lxc/${copy%:*}.conf"
+	done
+	printf '#!/bin/sh\necho %s\n' "'"'[{"vmid":100},{"vmid":998},{"vmid":999}]'"'" >usr/bin/pvesh
+	answers "$guests" '[{"vmid":100},{"copy_of":"100","vmid":998}]'
+	answers /cluster/backup-info/not-backed-up '[{"vmid":100}]'
+	sed -i 's/onboot: 0/onboot: 1/' etc/pve/nodes/node1/lxc/998.conf
+	answers /cluster/backup-info/not-backed-up '[{"vmid":100},{"vmid":998}]'
+}

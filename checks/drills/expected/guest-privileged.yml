@@ -1,5 +1,5 @@
 state: ok
-summary: "0 of 1 project restored; 1 suggestion"
+summary: "0 of 1 guest restored; 1 suggestion"
 items:
 - name: drill of guest 101 (shop)
   state: suggestion

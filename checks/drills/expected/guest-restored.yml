@@ -1,5 +1,5 @@
 state: ok
-summary: "1 of 1 project restored"
+summary: "1 of 1 guest restored"
 items:
 - name: drill of guest 101 (shop)
   state: ok

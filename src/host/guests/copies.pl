@@ -96,7 +96,7 @@ sub restore_command {
 	my @options = (qw(--onboot 0 --protection 0 --description), "opsdeck $record->{token}");
 	push @options, qw(--unique 1 --tags), $record->{purpose} eq 'drill' ? 'opsdeck-drill' : 'opsdeck-copy' if $record->{purpose} ne 'lost';
 	if (!is_container($backup)) {
-		my $is_moved = any { $_->{target} ne ($_->{storage} // '') } @disks;
+		my $is_moved = any { $_->{target} ne ($_->{storage} // 'local') } @disks;
 		return qw(qm create), $record->{number}, '--archive', $backup->{volid}, @options, $is_moved ? ('--storage', $disks[0]{target}) : ();
 	}
 	# With these, pct takes no mount point from the backup.

@@ -141,11 +141,9 @@ sub drill_guest {
 	if (!is_container($guest) || compare_files($guest, $record, $backup, @compared)) {
 		need_recorded_guest($record);
 		detail(proxmox(tool_of($record), 'start', $record->{number}));
-		if ($?) {
-			fact('shortfall', what => 'boot');
-		} else {
-			(is_container($guest) ? \&try_container : \&try_machine)->($record->{number}, $live);
-		}
+		# That is more likely the node's fault than the backup's.
+		give_up('start') if $?;
+		(is_container($guest) ? \&try_container : \&try_machine)->($record->{number}, $live);
 	}
 	fact('done');
 }

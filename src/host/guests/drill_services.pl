@@ -111,7 +111,8 @@ sub retry_service {
 
 sub compare_services {
 	my ($number, $init, @units) = @_;
-	await($BOOT_SECONDS, sub { running_services($number) || !-e "/proc/$init" }) && -e "/proc/$init" or return fact('shortfall', what => 'boot');
+	my $has_answered = await($BOOT_SECONDS, sub { running_services($number) || !-e "/proc/$init" });
+	return fact('shortfall', what => 'boot') if !$has_answered || !-e "/proc/$init";
 	await($BOOT_SECONDS, sub {
 		run_in($number, qw(systemctl stop --no-block), @NETWORK_WAITS);
 		return run_in($number, qw(systemctl is-system-running)) =~ /^(?:running|degraded|maintenance)/;
