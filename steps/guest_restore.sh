@@ -32,9 +32,8 @@ disk_pair() {
 	echo "$1=$(setting "$1" | cut -d , -f 1)"
 }
 
-# The free space changes all the time, so the review asks for that again.
 choose_backup() {
-	local pair found
+	local pair
 	if is_from_disks; then
 		for pair in $(wanted_disks); do
 			sed -n 's/^[a-z]*[0-9]*: \([^,]*\).*/\1/p' "$config" | grep -qxF "${pair#*=}" || refuse disk-gone volume="${pair#*=}"
@@ -42,8 +41,7 @@ choose_backup() {
 		done
 		return
 	fi
-	found=$(restorer describe "$object" "${p_from:-newest}" "$p_storage") || refuse backups-unknown
-	printf '%s\n' "$found" | sed '/^space /d'
+	restorer describe "$object" "${p_from:-newest}" || refuse backups-unknown
 }
 
 # Print the state of a guest that this node does not have.
@@ -68,13 +66,13 @@ need_backup() {
 }
 
 show_backup_source() {
-	local word storage needed free found
+	local storage needed free found
 	need_backup
 	fact source backup="$(old backup)" time="$(date -d "@$(old saved)" '+%F %R %Z')"
 	[ -z "$(old unread)" ] || [ -n "$p_from" ] || fact newer-unknown storages="$(old unread)"
-	found=$(restorer describe "$object" "$(old backup)" "$p_storage") || refuse backups-unknown
-	while read -r word storage needed free; do
-		[ "$word" = space ] || continue
+	found=$(restorer space "$object" "$(old backup)" "$(old settings)" "$p_storage") || refuse backups-unknown
+	while read -r storage needed free; do
+		[ -n "$storage" ] || continue
 		[ "$free" != none ] || refuse target-unusable storage="$storage"
 		[ "$needed" -le "$free" ] || refuse target-full storage="$storage" needed="$needed" free="$free"
 		fact space-taken storage="$storage" mib="$needed" gib="$((free / 1024))"

@@ -22,11 +22,12 @@ commands:
     saved 1799505182
     settings 5e
     called shop
-    space tank 2048 40000
     replaces mp0=tank:101/vm-101-disk-1.raw
     replaces rootfs=tank:101/vm-101-disk-0.raw
     of-node mp2
     unsaved mp1
+  'opsdeck-guest-restore space 101 *': |
+    tank 2048 40000
 review: |
   key copy-removed: Rollback: the copy is removed
   key space-taken: Data: 101 on a: the restored disks take up to 2048 MiB of the 39 GiB that are free on tank

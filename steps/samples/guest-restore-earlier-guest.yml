@@ -22,7 +22,6 @@ commands:
     saved 1799505182
     settings 5e
     called shop
-    space tank 2048 40000
     replaces mp0=tank:101/vm-101-disk-1.raw
     replaces rootfs=tank:101/vm-101-disk-0.raw
     stranger 1

@@ -22,8 +22,9 @@ commands:
     saved 1799505182
     settings 5e
     called shop
-    space tank 2048 900
     replaces mp0=tank:101/vm-101-disk-1.raw
     replaces rootfs=tank:101/vm-101-disk-0.raw
+  'opsdeck-guest-restore space 101 *': |
+    tank 2048 900
 review: |
   opsdeck: a:101: the disks need 2048 MiB, but tank has only 900 MiB free: make room there, or name another 'storage'

@@ -9,10 +9,11 @@ commands:
     saved 1799505182
     settings 5e
     called shop
-    space tank 2048 40000
     of-node hookscript mp2
     was onboot
     privileged 1
+  'opsdeck-guest-restore space 101 *': |
+    tank 2048 40000
 review: |
   key guest-stays: Rollback: a guest that is only partly restored is removed; a whole one stays
   key space-taken: Data: 101 on a: the restored disks take up to 2048 MiB of the 39 GiB that are free on tank

@@ -24,9 +24,9 @@ sub compare_with {
 	say_line('incompatible', 1) if $old ne $new;
 }
 
-# describe NUMBER BACKUP|newest [STORAGE]: print what a review needs, as lines that begin with a word.
+# describe NUMBER BACKUP|newest: print what a review needs, as lines that begin with a word.
 sub describe {
-	my ($number, $volid, $storage) = @_;
+	my ($number, $volid) = @_;
 	require Digest::SHA;
 	my ($entries, $unread) = list_backups($number);
 	say_line('unread', @$unread);
@@ -35,7 +35,6 @@ sub describe {
 	say_line('backup', $entry->{volid});
 	my $backup = open_backup($number, $entry) // return;
 	my $guest  = guest_numbered($number, '*');
-	my @disks  = place_disks($backup, $guest, $storage);
 	my %is_own = map { ($_ => 1) } macs_of($backup);
 	say_line('saved',    $backup->{at});
 	say_line('settings', Digest::SHA::sha256_hex($backup->{text}));
@@ -45,7 +44,6 @@ sub describe {
 	say_line('was',      grep { ($backup->{settings}{$_} // '') eq '1' } qw(onboot template));
 	say_line('privileged', 1) if is_privileged($backup) || $guest && is_privileged($guest);
 	say_line('stranger',   1) if $guest && !is_backup_of($backup, $guest);
-	say_line('space', $_->{name}, int($_->{needed} / $MB), defined $_->{free} ? int $_->{free} / $MB : 'none') for space_for($backup, @disks);
 	return compare_with($backup, $guest) if $guest;
 	say_line('twin', grep { any { $is_own{$_} } macs_of(guest_numbered($_, '*')) } map {m{(\d+)\.conf\z}} config_paths('*', '*'));
 }
@@ -56,6 +54,14 @@ sub reviewed_backup {
 	my $backup = open_backup($number, { volid => $volid }) // die "the backup cannot be read\n";
 	die "the backup is no longer the one that the review showed\n" if Digest::SHA::sha256_hex($backup->{text}) ne $sum;
 	return $backup;
+}
+
+# space NUMBER BACKUP SUM [STORAGE]: print how many MiB each storage needs, and how many are free.
+sub space {
+	my ($number, $volid, $sum, $storage) = @_;
+	my $backup = reviewed_backup($number, $volid, $sum);
+	say_line($_->{name}, int($_->{needed} / $MB), defined $_->{free} ? int $_->{free} / $MB : 'none')
+		for space_for($backup, place_disks($backup, guest_numbered($number, '*'), $storage));
 }
 
 sub record_of { return (records_of(@_))[0] // die "the record of the restore is missing\n" }
@@ -132,6 +138,7 @@ sub switch_disks {
 
 my %ACTIONS = (
 	describe    => \&describe,
+	space       => \&space,
 	plan        => sub { print plan_copy(@_[ 0, 1 ], reviewed_backup(@_[ 2 .. 4 ]))->{number}, "\n" },
 	make        => \&make,
 	'hand-over' => \&hand_over,

@@ -37,9 +37,8 @@ const struct step *follow_own_reference(const struct proposal *plan, const char 
 void follow_hosts(struct strs *out, struct server_core *core, const struct step *s)
 {
 	const struct fleet *fleet = core->estate->fleet;
-	const char *path = step_does_to_guest(s, "schedule") ? JOBS_FILE
-			   : step_changes_path(s)	     ? s->object
-							     : "";
+	bool edits_jobs = step_does_to_guest(s, "schedule") || step_does_to_guest(s, "copy");
+	const char *path = edits_jobs ? JOBS_FILE : step_changes_path(s) ? s->object : "";
 	const struct snapshot *snap =
 		str_starts(path, CLUSTER_DIR) ? core_snapshot(core, NULL) : NULL;
 

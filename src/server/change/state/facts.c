@@ -88,9 +88,10 @@ static void read_steps(struct decide_host *h, const struct estate *in, const str
 
 		if (!str_eq(s->host, h->host))
 			continue;
-		/* A missing backup must not forbid the steps that make one. */
-		if (step_guest(s) && !step_is_precaution(s) && !str_eq(s->verb, "backup") &&
-			!str_eq(s->verb, "schedule"))
+		/* A missing or old backup must not forbid the steps that make or restore one. */
+		if (step_guest(s) && !step_is_precaution(s) &&
+			!str_in(s->verb,
+				(const char *[]){"backup", "schedule", "restore", "copy", NULL}))
 			need_backup(h, guest_backup_age(guest_on_node(snap, s->host, step_guest(s)),
 					       now_ms));
 		if (step_is(s, "guest"))
