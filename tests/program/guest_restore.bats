@@ -44,7 +44,7 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	for text in 'hostname: theirs' '#opsdeck guessed' $'lock: create\nmeta: uid=theirs' $'memory: 1\n[old]\n#opsdeck secret'; do
 		printf '%s\n' "$record" 'stub uid=ours' >etc/pve/priv/opsdeck-copies/999
 		echo "$text" >"$copy"
-		is "$(call 'print remove_copies("drill")') $(<calls) $(<"$copy")" "999  $text"
+		is "$(call 'print remove_copies("drill")') $(<calls) $(cat "$copy")" "999  $text"
 	done
 }
 
