@@ -507,7 +507,8 @@ setup()
 	make_pve1_local
 	container pve1 100 deck "$(cat /sys/class/net/lo/address)"
 	look
-	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16' 'rollback, name: before' restore; do
+	for words in shutdown reboot 'migrate, to: pve2' 'set, onboot: 0' 'set, memory: 16' 'rollback, name: before' \
+		'restore, from: "rootfs=tank:disk"'; do
 		forbidden "is the bastion" "{guest: 100, do: $words, host: pve1}"
 	done
 	for words in "pct, stop, '100'" "pct, shutdown, --timeout, '9', '100'" "lxc-stop, -n, '100'" 'pvenode, stopall' \
