@@ -56,7 +56,7 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 }
 
 @test "a restore that was cut off is removed with its disks, and never starts at boot" {
-	echo 'printf "lock: create\nmeta: uid=ours\n" >etc/pve/lxc/999.conf; echo recovering; echo "tank:999/vm-999-disk-0.raw raw rootdir 1 999" >volumes; exit 1' >restore
+	cat >restore <<<'printf "lock: create\nmeta: uid=ours\n" >etc/pve/lxc/999.conf; echo recovering; echo "tank:999/vm-999-disk-0.raw raw rootdir 1 999" >volumes; exit 1'
 	is "$(call 'print restore_backup($record, { type => "lxc", volid => "v" }, sub { }, { key => "rootfs", target => "tank", bytes => 2**29, options => [] })')" failed
 	has "$(<calls)" '--onboot 0 --protection 0 --description opsdeck secret --unique 1 --tags opsdeck-drill --rootfs tank:0.5'
 	stand_in pct '[ $1 = status ] && cat status || mv etc/pve/lxc/999.conf destroyed'
@@ -66,7 +66,7 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 
 @test "disks that had the number before are not taken for the copy's" {
 	echo 'tank:999/vm-999-disk-0.raw raw rootdir 1 999' >volumes
-	echo 'printf "lock: create\nmeta: uid=ours\n" >etc/pve/lxc/999.conf; echo recovering; exit 1' >restore
+	cat >restore <<<'printf "lock: create\nmeta: uid=ours\n" >etc/pve/lxc/999.conf; echo recovering; exit 1'
 	call 'restore_backup($record, { type => "lxc", volid => "v" }, sub { }, { key => "rootfs", target => "tank", bytes => 1, options => [] })'
 	stand_in pct '[ $1 = status ] && cat status || mv etc/pve/lxc/999.conf destroyed'
 	call 'remove_copies("drill")'
