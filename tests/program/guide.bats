@@ -127,10 +127,10 @@ setup()
 	"$opsdeck" init "$tmp/examples" >/dev/null
 	cd "$tmp/examples"
 	example "$(grep -l '^# fleet.yml$' "$tmp"/blocks/man-opsdeck-fleet*)" >fleet.yml
-	sed -i 's/^hosts:$/&\n  dns1: {address: 192.0.2.53}\n  dns2: {address: 192.0.2.54}/' fleet.yml # the guide's Pi-holes
+	sed -i 's/^hosts:$/&\n  dns1: {address: 192.0.2.53}\n  dns2: {address: 192.0.2.54}\n  pve1: {address: 192.0.2.55}/' fleet.yml # the guide's Pi-holes and its node
 	echo 'rules: [{name: all, action: approve}]' >policy.yml
 	mkdir -p boundary "$tmp/scratch" "$tmp/.config/opsdeck"
-	example "$(grep -l '^# boundary/web1$' "$tmp"/blocks/man-opsdeck-runner*)" | tee boundary/dns1 boundary/dns2 >boundary/web1
+	example "$(grep -l '^# boundary/web1$' "$tmp"/blocks/man-opsdeck-runner*)" | tee boundary/dns1 boundary/dns2 boundary/pve1 >boundary/web1
 	chmod go-w "$tmp/scratch"
 	validate
 	commit_and_accept
