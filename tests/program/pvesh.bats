@@ -19,7 +19,7 @@ setup()
 	start_case
 	cd "$tmp"
 	mkdir -p etc/pve/ha run usr/bin var/log/pve/tasks
-	sed -E "1d; s#/(etc|run|usr|var)/#$tmp/\1/#g" "$src/src/host/opsdeck-pvesh.pl" >helper
+	sed -E "1d; s#/(etc|run|usr|var)/#$tmp/\1/#g" "$src"/src/host/{opsdeck-pvesh,guests/records}.pl >helper
 	printf '#!/bin/sh\necho >>calls; wc -l <calls; test ! -e broken\n' >usr/bin/pvesh
 	chmod +x usr/bin/pvesh
 	echo '{"nodename": "node1", "cluster": { "quorate": 1 }}' >etc/pve/.members
@@ -82,4 +82,17 @@ setup()
 	answers "$guests" 1
 	nine stopped
 	answers "$guests" 2
+}
+
+@test "a drill's guest is left out, and a copy needs no backup" {
+	mkdir -p etc/pve/priv/opsdeck-copies etc/pve/nodes/node1/lxc
+	for copy in 998:copy 999:drill; do
+		printf '%s\n' 'node node1' 'type lxc' "purpose ${copy#*:}" 'original 100' 'token t' >"etc/pve/priv/opsdeck-copies/${copy%:*}"
+		printf '%s\n' '#opsdeck t' 'onboot: 0' >"etc/pve/nodes/node1/lxc/${copy%:*}.conf"
+	done
+	printf '#!/bin/sh\necho %s\n' "'"'[{"vmid":100},{"vmid":998},{"vmid":999}]'"'" >usr/bin/pvesh
+	answers "$guests" '[{"vmid":100},{"copy_of":"100","vmid":998}]'
+	answers /cluster/backup-info/not-backed-up '[{"vmid":100}]'
+	sed -i 's/onboot: 0/onboot: 1/' etc/pve/nodes/node1/lxc/998.conf
+	answers /cluster/backup-info/not-backed-up '[{"vmid":100},{"vmid":998}]'
 }

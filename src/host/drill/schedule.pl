@@ -34,8 +34,9 @@ sub update_in { return eval { from_json(read_file($_[0]))->{rehearsal} } // { up
 # $outcome is systemd's word for how the unit has ended.
 sub clean_up {
 	my ($outcome) = @_;
+	remove_drilled_guests() if is_node();
 	return unless -e $FACTS;
-	remove_copy();
+	remove_copy() if !is_node() || read_file($FACTS) =~ m{"directory":"/};
 	my $begin = eval { from_json(read_file($FACTS)) };
 	return unlink $FACTS unless $begin;
 	eval { fact('end', at => time, outcome => $outcome); 1 } or print STDERR $@;
@@ -118,7 +119,7 @@ sub start_drill {
 	forget_old_rehearsals($project);
 	fact('begin', directory => $project->{directory}, at => $now, rehearsal => $update, settings => join ' ', $gigabytes, $minutes, @names);
 	must_run(qw(systemd-run --quiet --collect --unit), $DRILL,
-		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service',
+		(map { ('-p', $_) } 'RuntimeMaxSec=' . int $minutes * 60, "ExecStopPost=$0 clean", 'TimeoutStopSec=300', 'After=docker.service pve-guests.service pve-cluster.service',
 			"StandardOutput=append:$STATE/log", 'UMask=077', 'Nice=10', 'IOSchedulingPriority=7', 'OOMScoreAdjust=1000', 'Environment=HOME=/root'),
 		$0, 'run', map {s/\$/\$\$/gr} $project->{directory}, $gigabytes, @names);
 }
@@ -134,13 +135,14 @@ sub lock_state {
 sub start_first {
 	my ($choose, @settings) = @_;
 	# A question to a Docker that was stopped would start it.
-	die "Docker does not run\n" unless -e '/run/docker.pid';
-	my @projects = running_projects();
+	die "Docker does not run\n" unless -e '/run/docker.pid' || is_node();
+	my @projects = -e '/run/docker.pid' ? running_projects() : ();
 	read_updates(@projects);
 	my $lock = lock_state();
 	clean_up('lost') unless is_drilling();
+	push @projects, map { +{ %$_, updates => [] } } running_guests() if is_node();
 	my $next = (first { -e state_file('wanted', $_->{directory}) } @projects) // $choose->(@projects);
-	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling();
+	start_drill($next, @settings) if $next && !-e $FACTS && !is_drilling() && !(is_guest($next->{directory}) && must_guest_wait($next, @settings));
 	return @projects;
 }
 
@@ -178,7 +180,7 @@ sub report {
 		my $is_running = $directory eq $begin->{directory};
 		print to_json({ %$project{qw(name directory)}, facts => fact_list(drill_facts($directory)), log => state_file('log', $directory),
 			rehearsals => describe_rehearsals($project, $is_running ? $begin->{rehearsal} : undef, @settings),
-			stage      => $is_running ? 'running' : -e state_file('wanted', $directory) ? 'wanted' : undef }), "\n";
+			stage      => $is_running ? 'running' : scalar first { -e state_file($_, $directory) } qw(held wanted) }), "\n";
 	}
 }
 
