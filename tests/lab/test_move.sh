@@ -50,12 +50,12 @@ refusals()
 	say "the review names what is in the way"
 	on docker2 systemd-run -q --unit squatter busybox httpd -f -p 8081
 	propose_move docker1 docker2
-	refused 1 "a port in use" deck max proposal review "$id"
+	refused 5 "a port in use" deck max proposal review "$id"
 	holds "$said" 'port 8081/tcp is in use' "a port in use"
 	on docker2 systemctl stop squatter
 	deck max proposal reject "$id" -m test >/dev/null
 	on docker1 docker run -d --name other -v '/data/shop uploads:/x' php >/dev/null
-	refused 1 "shared data" propose '{move: shop, host: docker1, to: docker2}'
+	refused 5 "shared data" propose '{move: shop, host: docker1, to: docker2}'
 	holds "$said" 'other can write to /data/shop uploads too' "shared data"
 	on docker1 docker rm -f other >/dev/null
 }
