@@ -159,8 +159,7 @@ static int run_finding(struct call *c, struct err *e)
 const struct agent_tool tool_finding = {
 	.name = "finding",
 	.help = "Show all about one finding: items, diff, notes, runbook, history, earlier "
-		"proposals with the operator's words, the steps that you may propose and how the "
-		"policy judges them. Call it before you propose.",
+		"proposals, and the steps that you may propose. Call it before you propose.",
 	.args =
 		{
 			{.name = "host", .required = true},

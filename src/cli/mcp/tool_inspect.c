@@ -79,8 +79,7 @@ static void add_topics(struct buf *out)
 
 const struct agent_tool tool_inspect = {
 	.name = "inspect",
-	.help = "Look at hosts as they are now. It needs no approval. Equal answers are shown "
-		"once.",
+	.help = "Look at hosts as they are now, without approval.",
 	.args =
 		{
 			{.name = "host",

@@ -64,9 +64,7 @@ static int run_metrics(struct call *c, struct err *e)
 
 const struct agent_tool tool_metrics = {
 	.name = "metrics",
-	.help = "List a host's metrics: the latest value, what it was up to a day earlier, and "
-		"when "
-		"a limit will be reached.",
+	.help = "List a host's metrics, their change in a day, and when a limit will be reached.",
 	.args =
 		{
 			{.name = "host", .required = true},

@@ -392,7 +392,7 @@ static int run_withdraw(struct call *c, struct err *e)
 
 const struct agent_tool tool_withdraw = {
 	.name = "withdraw",
-	.help = "Take back a proposal of yours that is not decided yet.",
+	.help = "Take back your undecided proposal.",
 	.args =
 		{
 			{.name = "id", .required = true},

@@ -226,7 +226,7 @@ static int run_grep(struct call *c, struct err *e)
 
 const struct agent_tool tool_grep = {
 	.name = "grep",
-	.help = "Find lines in the files that read shows: references, runbooks, notes, settings.",
+	.help = "Find lines in the files that read shows.",
 	.args =
 		{
 			{.name = "text",

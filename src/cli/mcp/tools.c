@@ -93,9 +93,10 @@ struct doc *tools_list(void)
 		doc_set_str(d, "name", (*t)->name);
 		doc_set_str(d, "description", (*t)->help);
 		doc_set(d, "inputSchema", input_schema(*t));
-		doc_set_bool(hints, "readOnlyHint", !(*t)->writes);
 		if ((*t)->writes)
 			doc_set_bool(hints, "destructiveHint", false);
+		else
+			doc_set_bool(hints, "readOnlyHint", true);
 		doc_set(d, "annotations", hints);
 		if (*t == &tool_briefing) {
 			doc_set(d, "_meta", meta = doc_new_map());
