@@ -156,7 +156,7 @@ facts: |
 
   # ---- a Proxmox guest; see src/host/guests/drill.pl
 
-  def is_guest: .directory | test("^[0-9]+$");
+  def is_guest: .directory // "" | test("^[0-9]+$");
 
   def in_guest_obstacles: see_log as $log | "add \(.directory) to drill_without" as $omit | having("obstacle")
     | "it needs \(.needed // 0 | bytes_text)" as $needs | (.allowed // 0 | bytes_text) as $allowed
