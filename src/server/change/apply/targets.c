@@ -222,14 +222,15 @@ static int take_content(const struct preview *l, struct target *t, const struct 
 	t->revertible = target_has(t, "absent") || (id && text->len <= CONTENT_MAX);
 	str_set(&t->revert, NULL);
 	r->waiting++;
-	file_text_read(&(struct file_text){.env = &r->env,
-			       .step = l->step,
-			       .target = t,
-			       .file = {l->host, t->object, r->references[l->step], l->is_public, false},
-			       .is_whole = text->len <= CONTENT_MAX,
-			       .answer_len = l->answer_len,
-			       .fn = on_text,
-			       .arg = r},
+	file_text_read(
+		&(struct file_text){.env = &r->env,
+			.step = l->step,
+			.target = t,
+			.file = {l->host, t->object, r->references[l->step], l->is_public, false},
+			.is_whole = text->len <= CONTENT_MAX,
+			.answer_len = l->answer_len,
+			.fn = on_text,
+			.arg = r},
 		text);
 	return 0;
 }
