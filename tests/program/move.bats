@@ -47,7 +47,7 @@ scramble()
 		names=(a b 'c d' a/a a/b b/a a/b/$'e\nf' -r) one=./${names[RANDOM % 8]} other=./${names[RANDOM % 8]}
 		case $((RANDOM % 9)) in
 		0 | 1) mkdir -p "$one" ;;
-		2 | 3) [ -h "$one" ] || echo $RANDOM >"$one" ;;
+		2 | 3) [ -h "$one" ] || echo "$RANDOM" >"$one" ;;
 		4) mv -T "$one" "$other" ;;
 		5) rm -rf "$one" ;;
 		6) ln -sT "$tmp/outside/none" "$one" ;;
