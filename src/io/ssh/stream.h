@@ -17,7 +17,8 @@ bool stream_fill(struct transport_run *r);
 
 /* Append to the run's stdout or stderr. */
 void stream_take(struct transport_run *r, struct buf *into, const void *data, size_t n);
-/* Pass the stdout on. After STEP_WAIT, read no more of it until the session is woken. */
+/* Hand the buffered stdout to its receiver. STEP_WAIT means that the receiver is full: read no more
+ * until the session is woken. */
 enum step_result stream_flush(struct transport_run *r, struct err *e);
 
 #endif

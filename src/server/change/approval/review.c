@@ -133,7 +133,7 @@ struct doc *change_verdict_doc(const struct verdict *v)
 	return d;
 }
 
-/* What a review shows besides the plan and its targets. */
+/* The policy's verdict, and the other findings that a review adds to the plan and its targets. */
 struct review_parts {
 	struct verdict verdict;
 	struct strs references, notes, rejections;
