@@ -143,29 +143,14 @@ jobs_for_all() {
 
 # make_guest copy|disks|lost
 make_guest() {
-	local name
 	try_restorer plan "$(owner)" "$1" "$object" "$(old backup)" "$(old settings)" >"$dir/number"
-	if [ "$1" != lost ]; then
-		jobs_for_all >"$dir/jobs"
-		sync -f "$dir"
-		while read -r name; do
-			edit_job remove "$name" "$(cat "$dir/number")" >/dev/null
-		done <"$dir/jobs"
-	fi
 	try_restorer make "$(owner)" "$(old backup)" "$(old settings)" "$p_storage"
 }
 
 # Remove the guest that this step has made, if there is one, and its number from the jobs.
 remove_guest() {
-	local name
 	try_restorer remove "$(owner)" >"$dir/removal"
 	[ ! -s "$dir/removal" ] || fact not-our-guest guest="$(cat "$dir/number")"
-	[ -e "$dir/jobs" ] || return 0
-	while read -r name; do
-		if job_guests "$name" exclude | grep -qxFf "$dir/number"; then
-			edit_job add "$name" "$(cat "$dir/number")" >/dev/null
-		fi
-	done <"$dir/jobs"
 }
 
 copy_guest() {

@@ -10,6 +10,7 @@ libcore_a_SOURCES += \
 	src/judge/compare/command_status.c \
 	src/judge/compare/drift_in_files.c \
 	src/judge/compare/live_files.c src/judge/compare/live_files.h \
+	src/judge/compare/temporary_guests.c src/judge/compare/temporary_guests.h \
 	src/judge/compare/types.h \
 	src/judge/compare/verdict.c \
 	src/judge/jq/restrict.c \

@@ -125,6 +125,8 @@ restores()
 
 drills()
 {
+	local jobs
+	jobs=$(<"$pve/etc/jobs.cfg")
 	say "good backups come back"
 	back_up 102
 	change committed . '{drill: 102, host: node2}'
@@ -157,9 +159,11 @@ drills()
 	start_drill 102
 	until_true 60 "the copy" copy_runs
 	lacks "$(config_of "$(copies)")" '^(net|dev|hookscript|mp1)' "the copy"
+	holds "$(<"$pve/etc/jobs.cfg")" "exclude .*$(copies)\$" "the job"
 	no_alarm
 	crash_node
 	ends_as 102 'not testable: it was interrupted'
+	same "$(<"$pve/etc/jobs.cfg")" "$jobs" "the jobs"
 
 	say "a privileged container is drilled only on request"
 	on node2 pct set 102 --unprivileged 0

@@ -11,7 +11,7 @@ setup()
 	mkdir -p bin state run/lock etc/pve/{priv/opsdeck-copies,ha,nodes/{a,b}/{lxc,qemu-server}}
 	ln -s nodes/a/lxc nodes/a/qemu-server etc/pve/
 	echo '{"nodename": "a"}' >etc/pve/.members
-	cat "$src"/src/host/{images/common,drill/common,guests/{records,backups,copies,drill_files,drill_services,drill},drill/schedule}.pl >functions
+	cat "$src"/src/host/{images/common,drill/common,guests/{records,backups,jobs,copies,drill_files,drill_services,drill},drill/schedule}.pl >functions
 	sed '/^my %ACTIONS/,$d' "$src/src/host/guests/restore.pl" >>functions
 	sed -Ei "s#/(etc/pve|run/lock|run/vzdump)#$PWD&#g; s#'/var/lib/opsdeck-drill'#'$PWD/state'#" functions
 	PATH=$PWD/bin:$PATH
@@ -105,6 +105,24 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	echo 'pool:p::204::' >etc/pve/user.cfg
 	echo 'ct: 205' >etc/pve/ha/resources.cfg
 	is "$(call 'print uniq map { free_number() } 1 .. 50')" 203
+}
+
+@test "no job for all guests takes a drill's copy, and the jobs are afterwards as they were" {
+	rm etc/pve/priv/opsdeck-copies/999
+	printf '%b\n' '# by hand' 'vzdump: a\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tmode stop\n' 'vzdump: b\n  exclude 100,102\n  all 1\n' \
+		'vzdump: c\n\tall 0\n\tvmid 101\n' 'vzdump: d\n\tall yes\n\texclude-path /srv/1' | tee before >etc/pve/jobs.cfg
+	local one two
+	one=$(call 'print plan_copy("drill", "drill", { type => "lxc", number => 101 })->{number}')
+	two=$(call 'print plan_copy("job", "disks", { type => "lxc", number => 101 })->{number}')
+	is "$(grep -Eo 'vzdump.*|exclude .*' etc/pve/jobs.cfg | xargs)" \
+		"vzdump: a exclude $one,$two vzdump: b exclude 100,102,$one,$two vzdump: c vzdump: d exclude $one,$two"
+	call 'remove_copies("drill")'
+	lacks "$(<etc/pve/jobs.cfg)" "$one"
+	has "$(<etc/pve/jobs.cfg)" "# opsdeck: guest $two is temporary"
+	call 'remove_copies("job")'
+	cmp before etc/pve/jobs.cfg
+	call 'plan_copy("job", "lost", { type => "lxc", number => 102 }); remove_copies("job")'
+	cmp before etc/pve/jobs.cfg
 }
 
 @test "a switch of disks keeps the old ones, and takes only the guest's own" {

@@ -65,6 +65,7 @@ UNIT_TESTS = \
 	tests/unit/judge/test_cut \
 	tests/unit/judge/test_judge \
 	tests/unit/judge/test_steady \
+	tests/unit/judge/test_temporary_guests \
 	tests/unit/judge/updates/test_plan \
 	tests/unit/judge/updates/test_series \
 	tests/unit/judge/worker/test_pool \

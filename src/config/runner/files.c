@@ -94,6 +94,7 @@ static const char opsdeck_guest_restore[] =
 #include "host/drill/common.pl.inc"
 #include "host/guests/records.pl.inc"
 #include "host/guests/backups.pl.inc"
+#include "host/guests/jobs.pl.inc"
 #include "host/guests/copies.pl.inc"
 #include "host/guests/restore.pl.inc"
 	;
@@ -187,6 +188,7 @@ static const char opsdeck_drill[] =
 #include "host/drill/common.pl.inc"
 #include "host/guests/records.pl.inc"
 #include "host/guests/backups.pl.inc"
+#include "host/guests/jobs.pl.inc"
 #include "host/guests/copies.pl.inc"
 #include "host/guests/drill_files.pl.inc"
 #include "host/guests/drill_services.pl.inc"

@@ -87,6 +87,7 @@ sub plan_copy {
 		token  => read_file('/proc/sys/kernel/random/uuid') =~ tr/0-9a-f//cdr,
 	};
 	save_record($record);
+	exclude_from_jobs($record) if $purpose ne 'lost';
 	return $record;
 }
 
@@ -169,6 +170,7 @@ sub remove_copies {
 		} elsif (config_paths($record->{number}, '*')) {
 			push @foreign, $record->{number};
 		}
+		end_exclusion($record) if $record->{purpose} ne 'lost';
 		drop_record($record);
 	}
 	return @foreign;

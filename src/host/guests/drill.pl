@@ -17,7 +17,7 @@ sub is_backing_up {
 	return !flock $lock, LOCK_EX | LOCK_NB;
 }
 
-# A job for all guests would take the copy too, and a drill edits no job. So it waits until none is due within its time.
+# A job for all guests would compete with a drill for the storage. So a drill waits until none is due within its time.
 sub must_guest_wait {
 	my ($project, undef, $minutes) = @_;
 	my $is_booting = run(qw(systemctl show -P ActiveState pve-guests.service)) =~ /^(?:de)?activating$/;

@@ -2,7 +2,7 @@
 # ---- opsdeck-guest-restore ----
 #
 # The part of the verbs restore and copy of the step type guest that reads backups and configurations; see steps/guest_restore.sh.
-# The installed program begins with common.pl of opsdeck-images and of opsdeck-drill, and has records.pl, backups.pl and copies.pl.
+# The installed program begins with common.pl of opsdeck-images and of opsdeck-drill, and has records.pl, backups.pl, jobs.pl and copies.pl.
 
 sub say_line {
 	my ($word, @values) = @_;

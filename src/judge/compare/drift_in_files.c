@@ -18,6 +18,7 @@
 #include "config/sudo/sudoers.h"
 #include "judge/compare/apply_exceptions.h"
 #include "judge/compare/live_files.h"
+#include "judge/compare/temporary_guests.h"
 #include "model/fleet/host.h"
 
 #define CONTEXT_LINES 5
@@ -100,10 +101,19 @@ static char *normalise(
 	struct buf out = {0};
 	struct redact of_file;
 	const struct redact *redact;
+	CLEANUP_FREE char *jobs = NULL;
+	struct side lasting;
 
 	*len = 0;
 	if (!side->data && !(side->live && is_file(side)))
 		return NULL;
+	if (side->live && side->data && str_eq(side->entry->path, "etc/pve/jobs.cfg") &&
+		file_is_text(side->data, side->len)) {
+		lasting = *side;
+		lasting.data = jobs = jobs_without_temporary_guests(side->data);
+		lasting.len = strlen(jobs);
+		side = &lasting;
+	}
 	redact = redact_in_host_file(&of_file, t->in->redact, side->entry->path);
 	if (!side->data)
 		buf_adds(&text, side->sum ? side->sum : side->entry->copy);
