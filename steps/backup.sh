@@ -478,7 +478,6 @@ read_set() {
 		refuse unknown-data
 	fi
 	place=$(places "$p_data" | sed -n 1p)
-	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
 }
 
 # An account other than root has chosen all that it has restored, and can still have those files open.

@@ -60,7 +60,7 @@ facts:
     acls: 'files and directories with ACLs, which can admit more accounts: {count}'
     was-live: it was in use until a rollback, and there is no other copy of what was written to it then
     not-the-restored-data: 'IT IS NOT THE RESTORED DATA: somebody had put this in its place before the rollback, so look at it first'
-    stays-missing: nothing takes its place, since the path was missing on {time}; whoever can write to its directory can take the name
+    stays-missing: nothing takes its place, since the path was missing on {time:time}; whoever can write to its directory can take the name
     container-stopped: the container {container} is stopped, and started again
     unit-stopped: '{unit} is stopped, and started again'
     accepted-risk: 'ACCEPTED RISK: {risk:fact}'
@@ -68,12 +68,12 @@ facts:
     parent-had-acl: 'only its owner can enter {directory}, since it may have had an ACL: if others need to, first make it yourself, or restore it as a whole'
   add:
     restored-data: the data ({rights}, {size}) from {origin}
-    former-data: the data ({rights}, {size}) that was set aside on {time}
+    former-data: the data ({rights}, {size}) that was set aside on {time:time}
     new-parent: the directory {directory}, with the owner {owner} and the mode {mode}
   remove:
-    discard-restored: the data that was restored on {time} ({size})
-    discard-former: the data that was set aside on {time} ({size}); there is no other copy
-    discard-copy: the copy of {time} ({size})
+    discard-restored: the data that was restored on {time:time} ({size})
+    discard-former: the data that was set aside on {time:time} ({size}); there is no other copy
+    discard-copy: the copy of {time:time} ({size})
     set-aside: the present data ({rights}) is set aside as a whole, and not deleted
   estimate:
     recovered-privately: 'its files, data, dumps and images are fetched, and nothing is started: a second proposal shows them; {free} are free for volumes'

@@ -592,7 +592,6 @@ show_data_set() {
 	read -r type time kib <<-END
 		$(old data)
 	END
-	time=$(date -d "@$time" '+%Y-%m-%d %H:%M %Z')
 	case $verb:$type in
 	up:* | update:* | patch:*)
 		fact data-goes-back time="$time"

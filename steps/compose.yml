@@ -63,8 +63,8 @@ facts:
     part-not-sent: '{source} is not copied: the new host must have it'
     left-behind: once the move is verified, the containers are removed, and the data is set aside until you discard it
     started-here: its containers get the images and the data that they had, and must stay up
-    part-restored: '{source} ({size}) is from the backup of {host} at {time}, in {repository}'
-    dump-loaded: '{service} starts empty, and gets the database {database} from {file} of {time}'
+    part-restored: '{source} ({size}) is from the backup of {host} at {time:time}, in {repository}'
+    dump-loaded: '{service} starts empty, and gets the database {database} from {file} of {time:time}'
     database-from-files: '{service} starts on its saved files, since the backup has no whole, recent dump of it with its roles'
     part-stays: '{source} is not restored, and stays as it is on this host'
     saved-env-file: '{file} is from the backup too, and is not shown'
@@ -106,7 +106,7 @@ facts:
     pending-edits: 'its files may have changed since its containers were made: such edits take effect too, and no rollback undoes them'
     tag-moved: '{container} gets another image, since the tag {image} has moved'
     unnamed-volume: '{container} has a volume without a name: if it is removed for good, nothing attaches that data again'
-    data-goes-back: THE DATA GOES BACK TO {time}; what was written since then is set aside
+    data-goes-back: THE DATA GOES BACK TO {time:time}; what was written since then is set aside
     mounts-change: 'its mounts may change: a service can start WITHOUT ITS DATA, which stays where it is'
     unknown-origin: 'UNKNOWN ORIGIN: a local image that is named only by its ID becomes {image}, and it can be ANY program'
     digest-unconfirmed: 'the registry does not confirm that {image} has this digest now: it may be another version'
@@ -133,13 +133,13 @@ facts:
   remove:
     present-set-aside: 'what this host has in {source} is set aside, and not deleted'
     container-removed: '{container}: {status}, {image}'
-    discard-former: the data that was set aside on {time} ({size}); there is no other copy
-    discard-copy: the copy of {time} ({size}); its change can no longer be reverted with the data
+    discard-former: the data that was set aside on {time:time} ({size}); there is no other copy
+    discard-copy: the copy of {time:time} ({size}); its change can no longer be reverted with the data
     orphan: '{container}, whose service the files no longer have'
   estimate:
     sent-size: at least {size} go through the bastion
     received-privately: the copy waits where only root can read it; {free} are free for volumes
-    data-back-size: going back to the data of {time} takes {size}, and restarts the whole project
+    data-back-size: going back to the data of {time:time} takes {size}, and restarts the whole project
     postgres-downtime: the project also stays down while {size} are dumped, loaded and compared
     copy-unmeasured: too many files to measure now; a copy may stop the project for minutes
     copy-size: a copy takes {size} of {free} free, and adds about {seconds} s of downtime to a restart of the whole project

@@ -50,18 +50,14 @@ start_state() {
 	placing_state "$(wanted_names)"
 }
 
-time_text() {
-	date -d "@$1" '+%Y-%m-%d %H:%M %Z'
-}
-
 show_origins() {
 	local name saved time host repository kib database
 	notes part | while IFS=$tab read -r name saved time host repository kib; do
-		fact part-restored source="$name" size="$(size_text "$kib")" time="$(time_text "$time")" host="$host" repository="$repository"
+		fact part-restored source="$name" size="$(size_text "$kib")" time="$time" host="$host" repository="$repository"
 		[ "$saved" = "$name" ] || ! among '/*' "$name" || fact saved-elsewhere source="$name" saved="$saved"
 	done
 	notes dump | while IFS=$tab read -r name _ database _ saved time; do
-		fact dump-loaded service="$name" database="$database" file="$saved" time="$(time_text "$time")"
+		fact dump-loaded service="$name" database="$database" file="$saved" time="$time"
 	done
 	notes cut | facts dump-cut file
 	notes role | facts dump-lacks-role role

@@ -608,7 +608,7 @@ do_show() {
 	fi
 	if [ -n "$p_copy" ]; then
 		check_copy
-		fact old-content time="$(date -ur "$var/copies/$p_copy" '+%F at %R UTC')"
+		fact old-content time="$(stat -c %Y "$var/copies/$p_copy")"
 	fi
 	if was unread; then
 		if [ "$verb" = set ]; then

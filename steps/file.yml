@@ -27,7 +27,7 @@ facts:
     acl: has the ACL {acl}
     cluster-file: all nodes of a cluster share this file
     only-these-lines: only these lines change; the rest of the file stays
-    old-content: it gets the content that it had on {time}, with the secrets of that time
+    old-content: it gets the content that it had on {time:time}, with the secrets of that time
     host-name: the host takes this name at once; /etc/hosts should have it too
     variables: it has the variables {names}
   warn:

@@ -51,7 +51,7 @@ facts:
     backup-storage: the backup goes to the storage {storage}, and no older one is removed
     paused: on a storage without snapshots, the container is paused for a part of the backup
     other-jobs: '''job'' can be any of {jobs}'
-    source: 'the backup is {backup}, of {time}'
+    source: 'the backup is {backup}, of {time:time}'
     copy-made: the copy gets a new number and new MAC addresses; it is stopped, does not start at boot, and its interfaces are disconnected
     copy-lacks: 'the copy does not get {settings}'
     copy-excluded: 'the copy is excluded from the backup job {jobs}'
@@ -68,7 +68,7 @@ facts:
     of-earlier-guest: 'the backup is of {name}, ANOTHER GUEST that has had this number'
     newer-unknown: '{storages} cannot be read, and may have a newer backup'
     offline-migration: a container is shut down to be moved
-    data-lost: ALL DATA that the guest has written since {time} IS LOST
+    data-lost: ALL DATA that the guest has written since {time:time} IS LOST
     foreign-snapshot: opsdeck has not taken this snapshot
     settings-go-back: 'these settings go back too: {settings}'
     only-way-back: its change has not succeeded, so this snapshot may be the only way back

@@ -68,7 +68,7 @@ need_backup() {
 show_backup_source() {
 	local storage needed free found
 	need_backup
-	fact source backup="$(old backup)" time="$(date -u -d "@$(old saved)" '+%F %R %Z')"
+	fact source backup="$(old backup)" time="$(old saved)"
 	[ -z "$(old unread)" ] || [ -n "$p_from" ] || fact newer-unknown storages="$(old unread)"
 	found=$(restorer space "$object" "$(old backup)" "$(old settings)" "$p_storage") || refuse backups-unknown
 	while read -r storage needed free; do

@@ -119,7 +119,7 @@ show_rollback() {
 		newer=${newer:-$(newer_zfs_snapshots | paste -sd ' ')}
 		[ -z "$newer" ] || refuse not-newest newer="$newer"
 	fi
-	fact data-lost time="$(date -d "@$(old taken)" '+%F %R %Z')"
+	fact data-lost time="$(old taken)"
 	is_own_snapshot "$p_name" || fact foreign-snapshot
 	# The values can be secret, so only the keys are shown. Proxmox keeps the identity in `meta`.
 	changed=$({ section && section "$p_name"; } | sort | uniq -u |

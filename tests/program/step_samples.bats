@@ -6,6 +6,7 @@ load ../tools/case.sh
 setup()
 {
 	start_case
+	export TZ=UTC
 	rm "$tmp/data/steps"
 	ln -s "$src/runbooks" "$tmp/data"
 	"$src/tests/tools/step-sample" install "$tmp/data/steps" "$tmp/root"

@@ -3,6 +3,7 @@
 #include "model/fleet/step_fact.h"
 
 #include <string.h>
+#include <time.h>
 
 #include "base/buf.h"
 #include "base/mem.h"
@@ -12,6 +13,7 @@
 #define NAME_MAX_BYTES 40
 #define FACT "fact "
 #define NESTED ":fact"
+#define TIME ":time"
 #define DEPTH_MAX 4
 #define DISTRUST FACT "distrust-"
 #define NO_ROLLBACK "rollback NONE: "
@@ -36,7 +38,7 @@ bool step_fact_is_name(const char *s)
 	return *s && strlen(s) <= NAME_MAX_BYTES && !s[strspn(s, NAME_CHARACTERS)];
 }
 
-/* Return the length of the {NAME}, {NAME:fact}, {{ or }} at `s`, or 0. */
+/* Return the length of the {NAME}, {NAME:fact}, {NAME:time}, {{ or }} at `s`, or 0. */
 static size_t brace_length(const char *s)
 {
 	size_t n = strspn(s + 1, NAME_CHARACTERS);
@@ -45,7 +47,10 @@ static size_t brace_length(const char *s)
 		return 2;
 	if (*s != '{' || !n)
 		return 0;
-	n += str_starts(s + 1 + n, NESTED) ? strlen(NESTED) : 0;
+	if (str_starts(s + 1 + n, NESTED))
+		n += strlen(NESTED);
+	else if (str_starts(s + 1 + n, TIME))
+		n += strlen(TIME);
 	return s[n + 1] == '}' ? n + 2 : 0;
 }
 
@@ -115,6 +120,21 @@ static const char *read_fields(struct strmap *fields, const char *s)
 	}
 }
 
+/* Word seconds since 1970 in the bastion's zone, or return NULL if the text is something else. */
+static char *word_time(const char *seconds)
+{
+	long long number;
+	time_t at;
+	struct tm tm;
+	char text[64];
+
+	if (!str_int(seconds, 0, INT64_MAX, &number))
+		return NULL;
+	at = (time_t)number;
+	return localtime_r(&at, &tm) && strftime(text, sizeof text, "%F %R %Z", &tm) ? xstrdup(text)
+										     : NULL;
+}
+
 static char *word_list(const struct step_facts *declared, const char *text, int depth);
 
 /* Add the fact whose code begins at *at to the list, and move *at behind its fields. */
@@ -136,7 +156,7 @@ static int add_worded(struct step_facts *list, const struct step_facts *declared
 	for (const char *brace; (brace = strpbrk(rest, "{}")); rest = brace + brace_length(brace)) {
 		CLEANUP_FREE char *name = xstrndup(brace + 1, strspn(brace + 1, NAME_CHARACTERS));
 		const char *value = strmap_get(&given, name);
-		CLEANUP_FREE char *nested = NULL;
+		CLEANUP_FREE char *worded = NULL;
 
 		buf_add(&text, rest, (size_t)(brace - rest) + !*name);
 		if (!*name)
@@ -146,9 +166,11 @@ static int add_worded(struct step_facts *list, const struct step_facts *declared
 				"the step type has a bug: its script gave the fact %s no field %s",
 				code, name);
 		if (str_starts(brace + 1 + strlen(name), NESTED) && depth < DEPTH_MAX)
-			nested = word_list(declared, value, depth + 1);
-		buf_adds(&text, nested ? nested : value);
-		strmap_set(&shown, name, nested ? nested : value);
+			worded = word_list(declared, value, depth + 1);
+		else if (str_starts(brace + 1 + strlen(name), TIME))
+			worded = word_time(value);
+		buf_adds(&text, worded ? worded : value);
+		strmap_set(&shown, name, worded ? worded : value);
 	}
 	buf_adds(&text, rest);
 	strmap_copy(&step_facts_add_text(list, found->level, code, buf_str(&text))->fields, &shown);

@@ -40,7 +40,7 @@ const char *step_fact_level_name(enum step_fact_level v);
 bool step_fact_level_parse(const char *s, enum step_fact_level *out);
 /* True for a valid code, or name of a field. */
 bool step_fact_is_name(const char *s);
-/* True if each brace of a declared text is doubled, or belongs to a {NAME} or {NAME:fact}. */
+/* True if each brace of a declared text is doubled, or belongs to a {NAME} or {NAME:KIND}. */
 bool step_fact_is_wording(const char *text);
 
 void step_facts_finish(struct step_facts *list);

@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -19,6 +20,7 @@ static void declare(struct step_facts *out)
 	step_facts_add_text(out, STEP_FACT_WARN, "moved", "{from} becomes {to}");
 	step_facts_add_text(out, STEP_FACT_REFUSAL, "busy", "it is busy");
 	step_facts_add_text(out, STEP_FACT_REFUSAL, "cannot", "{{path: {path}}}: {why:fact}");
+	step_facts_add_text(out, STEP_FACT_REFUSAL, "old", "it is of {at:time}");
 	step_facts_add_text(out, STEP_FACT_PART, "distrust-all", "all can change {path}");
 }
 
@@ -70,6 +72,9 @@ static void refusals(void **state)
 			"{path: }: all can change \""},
 		{"fact cannot path=\"a\" why=\"/b;fact busy\"", "{path: a}: /b;fact busy"},
 		{"no hook: fact distrust-all path=\"/a\"", "no hook: all can change /a"},
+		{"fact old at=\"1799505182\"", "it is of 2027-01-09 20:03 IST"},
+		{"fact old at=\"9223372036854775807\"", "it is of 9223372036854775807"},
+		{"fact old at=\"noon\"", "it is of noon"},
 		/* Sentences, and the facts of another version, stay as they are. */
 		{"busy since noon", NULL},
 		{"moved", NULL},
@@ -83,6 +88,8 @@ static void refusals(void **state)
 	CLEANUP(step_facts_finish) struct step_facts declared = {0};
 
 	(void)state;
+	setenv("TZ", "IST-5:30", 1);
+	tzset();
 	declare(&declared);
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		CLEANUP_FREE char *text = step_facts_word_refusal(&declared, cases[i][0]);
