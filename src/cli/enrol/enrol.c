@@ -161,7 +161,8 @@ static int adopt_references(struct enrol *en, struct err *e)
 	set_key_lines(args, en);
 	set_logins(args, en);
 	if (client_call(en->clone.client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
-		return -1;
+		return err_prefix(e, "the hosts are enrolled, but you must enrol them again to "
+				     "adopt their references");
 	if (!doc_get_int(review, "files", 0))
 		return 0;
 	if (out_add_review(&text, review, e) || summarize_adoption(&summary, review, e))
