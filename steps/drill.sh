@@ -22,6 +22,7 @@ do_state() {
 do_show() {
 	fact drill-waits
 	! was 'privileged 1' || fact privileged
+	fact drill-cancelled
 	echo revert
 }
 
@@ -29,4 +30,8 @@ do_apply() {
 	! was 'privileged 1' || "$lib/opsdeck-drill" allow "$object"
 	"$lib/opsdeck-drill" request "$object"
 	fact drill-requested
+}
+
+do_undo() {
+	"$lib/opsdeck-drill" cancel "$object"
 }

@@ -4,7 +4,10 @@ object: {name: DIRECTORY, pattern: '/.+|[1-9][0-9]{2,8}', help: 'the directory o
 verbs: [run]
 default: run
 does: {run: drill}
+timer: []
 facts:
+  rollback:
+    drill-cancelled: the drill is cancelled, unless it has begun; it changes nothing that lasts
   note:
     drill-waits: the check drills starts it at its next run, also outside the maintenance window; the original is only read
   warn:

@@ -156,6 +156,11 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	lacks "$(<calls)" restore
 }
 
+@test "a cancelled drill is neither wanted nor allowed" {
+	call 'allow_privileged(101); request(101); request(102); cancel(101)'
+	is "$(echo state/*10?)" state/wanted102
+}
+
 @test "a drill waits while a job for all guests is due" {
 	waits() { echo "[{$1, \"next-run\": $(($(date +%s) + $2))}]" >answer && call 'print 0 + must_guest_wait({ directory => 101 }, 20, 60)'; }
 	is "$(waits '"all": 1' 3000) $(waits '"all": 1' 9000) $(waits '"vmid": "101"' 60) $(waits '"all": 1, "node": "b"' 60)" '1 0 0 0'

@@ -191,3 +191,5 @@ sub request {
 	write_file('>', state_file('wanted', $directory), '');
 	utime 0, 0, rehearsal_files($directory);
 }
+
+sub cancel { unlink map { state_file($_, $_[0]) } qw(wanted allowed) }
