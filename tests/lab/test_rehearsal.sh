@@ -135,6 +135,17 @@ other_digest()
 	same "$(live_state)" "$before" "the live applications and the images"
 }
 
+update_meets_rehearsal()
+{
+	say "an update that is applied during its rehearsal ends that, and keeps the image"
+	start_drill blog
+	until_true 120 "the new version runs" on docker1 docker exec opsdeck-drill-blog-app-1 grep three /version
+	on docker1 systemctl kill -s STOP opsdeck-drill
+	id=$(image_proposal blog)
+	decide committed .
+	same "$(on docker1 docker exec blog-app-1 cat /version) $(on_docker <<<leftovers)" 'three ' "the version and the leftovers"
+}
+
 prepare
 back_up
 only_found_images
@@ -142,3 +153,4 @@ in_the_window
 on_the_screen
 dump_does_not_load
 other_digest
+update_meets_rehearsal
