@@ -65,9 +65,9 @@ facts: |
      | $up[] | select(.directory == $move.directory) | {name} + ($move | {to, id})] | if . == [] then null else . end)
   | .missing = (if .read then ($params.compose_projects | list) - $running - .resting else [] end)
 rules:
-  - when: .read and .projects == [] and .resting == []
+  - when: .read and .projects == [] and .lost != null
     state: warn
-    say: '"docker compose has no projects"'
+    say: '"all projects are gone: \(.lost | join(", "))"'
   - when: .missing != []
     state: crit
     say: '"not running: \(.missing | join(", "))"'

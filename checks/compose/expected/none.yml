@@ -1,5 +1,5 @@
-state: warn
-summary: docker compose has no projects
+state: ok
+summary: 0 projects running
 metrics:
   projects: 0.0
   running: 0.0

@@ -1,4 +1,4 @@
-about: docker runs no project
+about: a spare host has never run a project
 origin: written
 now: '2026-11-22T06:30:00Z'
 samples:

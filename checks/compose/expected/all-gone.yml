@@ -1,0 +1,2 @@
+state: warn
+summary: 'all projects are gone: shop'
