@@ -22,7 +22,7 @@
 #define BLIP_MS 10000 /* only the repeated checks of a change see a shorter problem come and go */
 #define EXCEPTION_NOTICE_MS (7 * DAY_MS)
 #define QUOTE_MAX 90	/* maximum bytes of a quoted text */
-#define NOTE_MAX 170	/* the same for the reason why a change has failed */
+#define NOTE_MAX 170	/* the same for what has run unattended, and why a change has failed */
 #define SECTION_MIN 380 /* bytes reserved for each remaining section of the briefing */
 #define SECTION_MAX 1400
 #define TITLE_MAX 200
@@ -454,8 +454,7 @@ static void add_successes(struct briefing *b, const struct groups *g, bool are_n
 	for (size_t i = 0; i < g->n; i++) {
 		CLEANUP_FREE char *hosts = describe_hosts(&g->names[i]);
 
-		provenance_data(&b->entry,
-			shorten_to(b, g->texts.v[i], are_notes ? NOTE_MAX : QUOTE_MAX), "%s on %s",
+		provenance_data(&b->entry, shorten_to(b, g->texts.v[i], NOTE_MAX), "%s on %s",
 			are_notes ? "note" : "done", hosts);
 		end_entry(b, are_notes ? 0 : g->names[i].n);
 	}

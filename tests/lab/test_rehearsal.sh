@@ -80,7 +80,7 @@ in_the_window()
 	holds "$(review_of blog)" 'its rehearsal passed on .* serves the same pages' "the review of the good update"
 	holds "$(review_of shop)" 'its rehearsal passed on .* has the same rows in the new version' "the review of PostgreSQL"
 	holds "$(row_of wiki)" 'restored in' "the drill before the failed rehearsal"
-	holds "$(deck max briefing)" 'rehearsal of shop on postgres:17: passed' "the briefing"
+	holds "$(deck max briefing)" 'rehearsal of shop on postgres:17: passed .* in the new version' "the briefing"
 	sweep_docker
 	has_ended || fail "a rehearsal was repeated"
 	same "$(live_state)" "$before" "the live applications and the images"
