@@ -164,21 +164,24 @@ put_in_place() {
 	for set in "$id" "$(cat "$dir/former")"; do
 		record "$data_index/$set/parts" "$(places "$set" | paste - "$dir/originals")"
 	done
+	[ "$1" = volumes ] || trust_files
 	exchange "$id" "$set"
 }
 
-# The owner's number may belong to an ordinary account here, which must not choose what root starts.
+# The owner's number may belong to an ordinary account here, which must not choose what root starts. So the files get their
+# new owner while that account cannot yet open them.
 trust_files() {
-	local path
+	local path place
 	{ echo "$object" && cat "$index/files"; } | while IFS= read -r path; do
 		while [ -n "$(saved_place "$path")" ]; do
 			printf '%s\n' "$path"
 			path=${path%/*}
 		done
 	done | sort -u | while IFS= read -r path; do
-		if ! may_obey "$path"; then
-			chown root "$direct$path"
-			chmod go-w "$direct$path"
+		place=$(saved_place "$path")
+		if ! may_obey "$place"; then
+			chown root "$direct$place"
+			chmod go-w "$direct$place"
 			fact given-to-root path="$path"
 		fi
 	done
@@ -263,9 +266,8 @@ start_apply() {
 	new_set "$dir/former" $type "$(originals "$id")" "$id"
 	read -r former <"$dir/former"
 	put_in_place paths
-	trust_files
 	cp "$index/options" "$options_file"
-	home=$(usual_home) wanted=$(xargs <"$index/services") scale=$(sed -n 's/^.*=[0-9]*[02-9]$/--scale=&/p' "$index/scales" 2>/dev/null || true)
+	home=$(usual_home) wanted=$(xargs <"$index/services") scale=$(sed -n '/=1$/! s/^/--scale=/p' "$index/scales" 2>/dev/null || true)
 	need_trusted_files
 	lend_tags
 	create_containers

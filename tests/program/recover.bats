@@ -22,12 +22,20 @@ setup()
 }
 
 recover() { perl program "$@" 3>&-; }
-# snapshot ID TIME [ROOT...], saved PATH..., dump PATH TIME: add to the list of a backup.
+# snapshot ID TIME [ROOT...], saved PATH..., dump PATH TIME [SERIES]: add to the list of a backup.
 snapshot() { (IFS=$'\t' && echo "snapshot	repo	$1	$2	web1${3:+	${*:3}}") >>listing; }
 saved() { printf 'file\t10\t%s\n' "$@" >>listing; }
-dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "$1" >>listing; }
+dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "${3-$1}" >>listing; }
 place_of() { recover find listing "$@" | cut -f 2,5 | xargs; }
 dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "dump" { print $8 }' | xargs; }
+
+# in_steps CODE: run it after the scripts of the steps that restore and start a project.
+in_steps()
+{
+	printf '%s\n' '#!/bin/sh' "exec perl '$PWD/program' \"\$@\"" | install /dev/stdin opsdeck-recover
+	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive,compose_start,backup_recover}.sh - <<<"$1" >steps
+	env lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
+}
 
 @test "a project's mounts are paths and volumes of this host" {
 	is "$(recover describe config | grep -v ^image | tr '\t' ' ')" "mount app wiki_files true /files
@@ -72,6 +80,18 @@ network proxy"
 	is "$(dumps)" '/srv/wiki/dumps/all.sql /var/backups/wiki.sql'
 	is "$(dumps /srv/wiki/uploads/wiki.sql)" /srv/wiki/uploads/wiki.sql
 	is "$(dumps none)" ''
+}
+
+@test "the files of a project go to root before their owner can reach them" {
+	[ "$(id -u)" = 0 ] || skip 'it needs root'
+	mkdir -p job sets/{1,2} store/1.1 srv && touch store/1.1/compose.yaml && chown -R 2345 store/1.1
+	printf '%s\t%s\n' "$PWD/store/1.1" "$PWD/srv/wiki" | tee sets/1/parts >sets/2/parts
+	echo "$PWD/srv/wiki" >job/names && echo 2 >job/former && echo "$PWD/srv/wiki/compose.yaml" >files
+	is "$(in_steps 'id=1 data_index=$PWD/sets object=$PWD/srv/wiki
+		fact() { :; }
+		may_obey() { [ "$(stat -c %u "$1")" = 0 ]; }
+		exchange() { stat -c %u store/1.1 store/1.1/compose.yaml; }
+		put_in_place paths' | xargs)" '0 0'
 }
 
 @test "a dump that is cut off or empty is not whole" {
