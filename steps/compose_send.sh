@@ -175,10 +175,11 @@ open_tree() {
 }
 
 # list_part DIRECTORY FORMAT: print an entry for each file below DIRECTORY/data, with what its copy must have, and then this.
-# The path comes last. tar leaves sockets out.
+# The path comes last, and errors go to $dir/messages. tar leaves sockets out. In a Proxmox container, not even root may read lost+found.
 list_part() (
 	cd "$1" || exit
-	{ find data -type f -printf "%y %m %U %G %s:%Ts $2%p\\0" -o ! -type s -printf "%y %m %U %G - $2%p\\0" 2>/dev/null || true; } | sort -z
+	find data -path data/lost+found ! -readable -prune -o -type f -printf "%y %m %U %G %s:%Ts $2%p\\0" \
+		-o ! -type s -printf "%y %m %U %G - $2%p\\0" 2>"$dir/messages" | sort -z
 )
 
 # frame STATUS COMMAND...: print its output as a frame, unless it ends with a higher status.
@@ -216,6 +217,8 @@ describe_move() {
 send_part() {
 	local old="$dir/listed.$1" new="$dir/listed.new"
 	list_part "$tree/$1" "$identity_format" >"$new"
+	# Files vanish only while the project runs. What is not listed in the end would be missing on the new host.
+	[ "$2" != 0 ] || [ ! -s "$dir/messages" ] || refuse cannot-send how="$(how_to_read messages)"
 	touch "$old"
 	{ comm -z -13 "$old" "$new" && { grep -z '^d' "$new" || true; }; } | sort -zu -t ' ' -k 7 >"$dir/listed.changed"
 	frame 0 echo "$(cd "$tree/$1" && grep -z '^f' "$dir/listed.changed" | cut -z -d ' ' -f 7- | du -kc --files0-from=- 2>/dev/null | tail -n 1 | cut -f 1)"

@@ -107,3 +107,18 @@ scramble()
 @test "the new host takes only the parts that the review has shown" {
 	is "$(stand_ins='describe_move() { echo "part /etc"; }' copy)" 'refused: stream-unexpected'
 }
+
+@test "a directory that cannot be listed fails the move" {
+	mkdir old/data/damaged
+	echo one >old/data/damaged/file
+	copy
+	is "$(stand_ins='[ "$1" = new ] || find() { command find "$@" | grep -vz damaged/; echo "find: Input/output error" >&2; false; }' copy_rest)" 'refused: cannot-send'
+}
+
+@test "a lost+found that root may not read does not matter" {
+	install -d -m 700 -o 65534 old/data/lost+found
+	echo one >old/data/file
+	side() { unshare -m setpriv --bounding-set -dac_override,-dac_read_search sh -efu ./functions "$@"; }
+	is "$(copy_rest)" ''
+	cmp {old/data,new/store/1.1}/file
+}
