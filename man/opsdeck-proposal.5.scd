@@ -987,7 +987,9 @@ copied if no registry offers them without a login. The new host's tags stay as t
 System paths, shares of file servers, and what you list under *media* are not copied. The review refuses if the new host lacks one of them, and if:
 
 - a container differs from its files, or has data outside its mounts. "mounts: change" gives that data up; see WHAT A NEW CONTAINER KEEPS;
-- another container can write to the data, or it has a mount point or *media* in it, or a symbolic link in its path;
+- another container can write to the data, or it has a mount point or *media* in it, or a symbolic link in its path. Outside the project's
+  directory, a mount of a directory above the data counts too;
+- several containers of one service each have a volume without a name;
 - the new host has the project already, or uses one of its ports;
 - a path on the new host is used by another project, has a mount point, or is in a directory that an ordinary account can change. Anything else there is set aside.
 

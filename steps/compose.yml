@@ -160,6 +160,7 @@ facts:
     source-has-link: '{source} has a symbolic link or an unusual character in its path: write the real path into the Compose file'
     source-has-mount: '{mount} is to be left out or is a mount point, but lies in {source}, which is copied: give it a path outside that first'
     source-shared: '{containers} can write to {source} too: list it under `media` to leave it out, or stop that'
+    source-twice: 'several containers each have a volume without a name for {source}: list it under `media` to leave that data out, or run only one'
     cannot-send: 'cannot read the data; for the reason, {how:fact}'
     written-while-stopped: 'something has started the project or written to its data during the last copy: stop that, and move it again'
     receive-params: 'the server writes this step: propose {{move: DIR, host: OLD, to: NEW}}'

@@ -8,7 +8,7 @@ need_placeable() {
 	path=$(path_of "$1")
 	# A backup tool may go on reading a project that stays here.
 	[ -z "$(container_ids)" ] || writable=true
-	if users=$(mounted_by "$1" "$2" "$writable"); then
+	if users=$(mounted_by "$1" "$2" "$writable" || { [ -z "$writable" ] && has_content "$1" && mounted_above "$1" "$2" true; }); then
 		why=$(fact used-here containers="$users")
 	elif [ "$path" != "$1" ]; then
 		[ -z "$path" ] || [ "$(docker volume inspect -f '{{.Driver}} {{len .Options}}' -- "$1")" = 'local 0' ] || why=$(fact volume-with-driver)
@@ -20,7 +20,8 @@ need_placeable() {
 		why=$(fact contains-mount)
 	elif has_content "$path" && { is_login_home "$path" || among '/home /opt /srv /usr/local' "$path" || object=/nonexistent is_system_path "$path"; }; then
 		why=$(fact system-path)
-	elif docker ps -a --format '{{.Label "com.docker.compose.project.working_dir"}}/' | grep -vxF "$object/" | grep -qF -- "$path/"; then
+	elif docker ps -a --format '{{.Label "com.docker.compose.project.working_dir"}}/' | grep -vxF "$object/" |
+		path=$path/ awk 'index($0, ENVIRON["path"]) == 1' | grep -q .; then
 		why=$(fact other-project-there)
 	elif ! may_obey "$(nearest_directory "${path%/*}")/" || ! may_obey "$(store_for "$path")"; then
 		why=$(fact parent-untrusted parent="$(nearest_directory "${path%/*}")")

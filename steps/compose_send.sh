@@ -45,6 +45,13 @@ is_on_file_server() {
 	among 'nfs* cifs smb* ceph afs v9fs fuse' "$(timeout 10 stat -fc %T "$1" 2>/dev/null || echo nfs)"
 }
 
+# mounted_above SOURCE MOUNTS true|'': like mounted_by, for those that reach it through a directory above it. That does not count for
+# the project's own directory, since a manager of projects mounts them all.
+mounted_above() {
+	! is_within "$1" "$object" && echo "$2" | source=$1 awk -F '\t' -v writable="$3" '
+		(writable == "" || $4 == writable) && $2 ~ /^\// && index(ENVIRON["source"], $2 "/") == 1 { print $1 }' | sort -u | xargs | grep .
+}
+
 # need_copyable PATH NAME FOREIGN_MOUNTS
 need_copyable() {
 	local writers inner
@@ -55,7 +62,7 @@ need_copyable() {
 		refuse name-barred name="$1"
 	elif [ -n "$inner" ]; then
 		refuse source-has-mount source="$2" mount="$inner"
-	elif writers=$(mounted_by "$2" "$3" true); then
+	elif writers=$(mounted_by "$2" "$3" true || mounted_above "$2" "$3" true); then
 		refuse source-shared source="$2" containers="$writers"
 	fi
 }
@@ -67,7 +74,7 @@ is_missing() {
 
 # Print "part NAME PATH" for what is copied, and "needs NAME" for what the new host must have already.
 move_plan() {
-	local foreign path name copied=/nonexistent
+	local foreign path name copied=/nonexistent names=""
 	foreign=$(foreign_mounts)
 	while IFS=$tab read -r path name; do
 		if [ "$path" = "needs:$name" ]; then
@@ -78,8 +85,9 @@ move_plan() {
 			continue
 		elif [ -e "$path" ] || [ -h "$path" ] || among '*\\*' "$path"; then
 			need_copyable "$path" "$name" "$foreign"
+			! printf '%s\n' "$names" | grep -qxF -- "$name" || refuse source-twice source="$name"
 			echo "part $(encode_path "$name") $(encode_path "$path")"
-			copied=$path
+			copied=$path names=$names$newline$name
 		fi
 	done <<-END
 		$(move_sources)
@@ -274,7 +282,7 @@ leftover_paths() {
 		source=${source%/} path=$(path_of "${source%/}")
 		if is_within "$path" "$last" || is_declared_media "$source" || is_system_path "$source" || [ -S "$path" ] || is_on_file_server "$path"; then
 			continue
-		elif ! mounted_by "$source" "$foreign" '' >/dev/null && [ -z "$(copy_obstacle "$source" "$path")" ]; then
+		elif ! { mounted_by "$source" "$foreign" '' || mounted_above "$source" "$foreign" ''; } >/dev/null && [ -z "$(copy_obstacle "$source" "$path")" ]; then
 			echo "$path"
 			last=$path
 		fi

@@ -108,6 +108,44 @@ scramble()
 	is "$(stand_ins='describe_move() { echo "part /etc"; }' copy)" 'refused: stream-unexpected'
 }
 
+# planning CODE: run it with the scripts of both hosts, for the project /srv/app. The container "other" has the mount in $above.
+planning()
+{
+	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive}.sh - >planning <<-'END'
+		for name in is_barred is_kernel has_mount_point is_system_path is_login_home is_on_file_server; do eval "$name() { false; }"; done
+		for name in mount_points container_ids may_obey store_for copy_obstacle; do eval "$name() { :; }"; done
+		fact() { echo "$1"; }
+		refuse() { echo "refused: $1 ${3-}"; exit; }
+		docker() { echo "${projects-}"; }
+		foreign_mounts() { printf 'other\t%s\t/data\t%s\n' "${above-/nowhere}" "${writes-true}"; }
+		present_mounts() { printf 'app\t%s\t/data\ttrue\n' "$PWD/old/data"; }
+		move_sources() { printf '%s\t%s\n' "$PWD/old/data" "$PWD/old/data"; }
+		eval "$1"
+	END
+	env object="${object-/srv/app}" lib=/lib no_links=/proc/self tab=$'\t' newline=$'\n' p_media= sh -efu planning "$1"
+}
+
+@test "data that another container has through a directory above it is shared" {
+	touch old/data/film
+	is "$(above=$PWD/old planning move_plan)" 'refused: source-shared containers=other'
+	is "$(above=$PWD/old planning 'placing_state "$PWD/old/data"')" 'refused: cannot-place why=used-here'
+	is "$(above=$PWD/old planning 'placing_state "$PWD/old/new"')" ''
+	step='a reader does not prevent the move, but keeps the data'
+	has "$(above=$PWD/old writes=false planning move_plan)" part
+	is "$(above=$PWD/old writes=false planning leftover_paths)" ''
+	step='a manager of projects, or a mount of the whole host, does not count'
+	is "$(above=$PWD object=$PWD/old planning leftover_paths) $(above=/ planning leftover_paths)" "$PWD/old/data $PWD/old/data"
+}
+
+@test "only a project below a path keeps that from being replaced" {
+	is "$(projects=/config/x/ planning 'placing_state /config')" 'refused: cannot-place why=other-project-there'
+	is "$(projects=/opt/config/x/ planning 'placing_state /config')" ''
+}
+
+@test "a review refuses replicas that each have a volume without a name" {
+	is "$(planning 'move_sources() { printf "%s\tapp:/data\n" "$PWD/old/data" "$PWD/old/job"; }; move_plan' | tail -n 1)" 'refused: source-twice '
+}
+
 @test "a directory that cannot be listed fails the move" {
 	mkdir old/data/damaged
 	echo one >old/data/damaged/file

@@ -74,7 +74,7 @@ char *step_encode_word(const struct step *s, const char *key, char *word)
 	/* The runner takes no word that ends with a slash. */
 	if (step_is(s, "guest") && str_eq(key, "disk") && str_eq(word, "/"))
 		str_set(&word, "rootfs");
-	if (str_empty(word) || !step_is(s, TYPE_BACKUP))
+	if (str_empty(word) || !(step_is(s, TYPE_BACKUP) || str_eq(key, "media")))
 		return word;
 
 	for (const char *at = word; *at; at++) {

@@ -10,8 +10,9 @@ void step_normalize_file(struct step *s);
 /* Add ".service" to a name without a type, as systemctl does. The object may be NULL. */
 void step_normalize_unit(struct step *s);
 /*
- * Return the value of the step's `key` as the runner gets it. In a backup step, %XX stands for each
- * byte of a path or URL that a step's words cannot have. Takes `word`, which may be NULL.
+ * Return the value of the step's `key` as the runner gets it. In a backup step and in `media`, %XX
+ * stands for each byte of a path or URL that a step's words cannot have. Takes `word`, which may be
+ * NULL.
  */
 char *step_encode_word(const struct step *s, const char *key, char *word);
 

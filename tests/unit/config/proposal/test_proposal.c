@@ -283,6 +283,9 @@ static void encodes_the_words_of_a_backup_step(void **state)
 	assert_string_equal(
 		strmap_get(&p.steps[0].params, "repository"), "ssh:/%2Fnas/.%2Frepo%2F");
 	proposal_finish(&p);
+	read_ok(&p, "{title: t, reason: r, steps: [{compose: /a, do: up, host: a, media: /b c}]}");
+	assert_string_equal(strmap_get(&p.steps[0].params, "media"), "/b%20c");
+	proposal_finish(&p);
 }
 
 static struct fleet *small_fleet(void)
