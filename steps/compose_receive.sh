@@ -1,10 +1,18 @@
 #!/bin/sh
 # The new host takes a project's data into a data set, for compose.sh. compose_send.sh describes the stream, and parts.sh the data set.
 
-# need_placeable NAME FOREIGN_MOUNTS: refuse unless this host can take such a part, and set aside what it has there.
+# source_of NAME: print the path or volume that a part has on this host. One without a name has none until its container exists.
+source_of() {
+	if among '[!/]*:*' "$1"; then
+		present_mounts | mount=$1 awk -F '\t' '$1 ":" $3 == ENVIRON["mount"] { print $2; exit }'
+	else
+		printf '%s\n' "$1"
+	fi
+}
+
+# need_placeable SOURCE FOREIGN_MOUNTS: refuse unless this host can take such a part, and set aside what it has there.
 need_placeable() {
 	local path users why='' writable=''
-	! among '[!/]*:*' "$1" || return 0
 	path=$(path_of "$1")
 	# A backup tool may go on reading a project that stays here.
 	[ -z "$(container_ids)" ] || writable=true
@@ -31,12 +39,13 @@ need_placeable() {
 
 # placing_state NAMES: print "replaces NAME" for those that have data here.
 placing_state() {
-	local foreign name
+	local foreign name source
 	foreign=$(foreign_mounts)
 	while IFS= read -r name; do
-		[ "${name:--}" != - ] || continue
-		need_placeable "$name" "$foreign"
-		is_missing "$name" || { ! among '/*' "$name" && ! has_content "$name"; } || echo "replaces $(encode_path "$name")"
+		source=$(source_of "$name")
+		[ "${source:--}" != - ] || continue
+		need_placeable "$source" "$foreign"
+		is_missing "$source" || { ! among '/*' "$source" && ! has_content "$source"; } || echo "replaces $(encode_path "$name")"
 	done <<-END
 		$1
 	END

@@ -134,8 +134,8 @@ make_path() {
 
 # volume_path NAME: print the directory of a part that is a volume, or "-" if no container has it.
 volume_path() {
-	local volume="$1"
-	! among '*:*' "$1" || volume=$(present_mounts | mount=$1 awk -F '\t' '$1 ":" $3 == ENVIRON["mount"] { print $2; exit }')
+	local volume
+	volume=$(source_of "$1")
 	if [ -n "$volume" ] && ! grep -qxF -- "$volume" "$dir/old-volumes"; then
 		note_made volume "$volume"
 	fi

@@ -82,6 +82,12 @@ network proxy"
 	is "$(dumps none)" ''
 }
 
+@test "the data in a volume without a name is set aside like any other" {
+	mkdir volume && echo newer >volume/file
+	is "$(in_steps 'path_of() { [ "$1" != 0a1b ] || echo "$PWD/volume"; }; present_mounts() { printf "db\t0a1b\t/data\ttrue\n"; }
+		foreign_mounts() { :; }; need_placeable() { :; }; placing_state db:/data')" 'replaces db:/data'
+}
+
 @test "the files of a project go to root before their owner can reach them" {
 	[ "$(id -u)" = 0 ] || skip 'it needs root'
 	mkdir -p job sets/{1,2} store/1.1 srv && touch store/1.1/compose.yaml && chown -R 2345 store/1.1
