@@ -229,11 +229,12 @@ need_same_mounts() {
 	done
 }
 
-# The servers start alone, or the application would make tables that keep those of the dump out.
+# The servers start alone, or the application would make tables that keep those of the dump out. A dump of the whole server,
+# "*", replaces all databases, and so comes first.
 load_dumps() {
 	local service engine database number container tables
 	[ ! -e "$index/loaded" ] || return 0
-	notes dump | while IFS=$tab read -r service engine database number _; do
+	notes dump | sort -s -t "$tab" -k 3,3 | while IFS=$tab read -r service engine database number _; do
 		container=$(names "$service" | cut -d ' ' -f 1)
 		docker start "$container" >/dev/null
 		tables=$("$lib/opsdeck-recover" load "$(places "$id" | sed -n "${number}p")" "$engine" "$database" "$container" "$dir/errors" 2>"$dir/messages") || {

@@ -37,6 +37,15 @@ in_steps()
 	env lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
 }
 
+# load_with CODE [DATABASE]: load dump.sql with a client that ends in this code. The server has one database and one table.
+load_with()
+{
+	mkdir -p bin && : >queries
+	printf '%s\n' '#!/bin/sh' 'input=$(tee -a queries)' "case \$input in *'SELECT 1;') echo 1 ;; *SELECT*) echo app ;; --*) $1 ;; esac" | install /dev/stdin bin/docker
+	sed "s|^\$ENV{PATH} = '|*is_listening = sub { 1 }; &$PWD/bin:|" program >loader
+	perl loader load dump.sql postgresql "${2-app}" db errors 2>/dev/null 3>&- || echo failed
+}
+
 @test "a project's mounts are paths and volumes of this host" {
 	is "$(recover describe config | grep -v ^image | tr '\t' ' ')" "mount app wiki_files true /files
 mount app /mnt/b false /b
@@ -110,6 +119,20 @@ network proxy"
 	is "$(recover examine whole.gz mysql app)" ''
 	printf '%s\n' '-- PostgreSQL database dump' 'ALTER TABLE public.files OWNER TO oc_admin;' '-- PostgreSQL database dump complete' >owned.sql
 	is "$(recover examine owned.sql postgresql cloud app), $(recover examine owned.sql postgresql cloud oc_admin)" 'whole cloud oc_admin, whole cloud'
+}
+
+@test "a load counts only if the client has loaded all of the dump" {
+	local said
+	chmod 755 .
+	printf '%s\n' '-- PostgreSQL database dump' '-- PostgreSQL database dump complete' >dump.sql
+	is "$(load_with 'echo "ERROR:  role \"max\" does not exist" >&2; exit 1')" 1
+	for said in 'exit 137' 'echo "pg_restore: error: no connection to the server" >&2; exit 1' \
+		'printf "%s\n" "ERROR:  relation \"users\" does not exist" "Command was: COPY users FROM stdin;" >&2; exit 1'; do
+		step=$said
+		is "$(load_with "$said")" failed
+	done
+	step='the tables of an init script do not keep those of a whole server out'
+	is "$(load_with : '*') $(grep -c 'DROP DATABASE IF EXISTS "app"' queries)" '1 1'
 }
 
 @test "frames keep their streams apart, and a frame that is cut short fails" {

@@ -52,13 +52,13 @@ sub clear_database {
 }
 
 # Pass a dump to the client, and return true if it is whole. The client's status proves nothing: it is 0 for a cut dump, and
-# not 0 for a role that exists. So a dump must end as its program ends it.
+# not 0 for a role that exists. So a dump must end as its program ends it. A status above 1 means that the client gave up.
 sub pipe_dump {
 	my ($dump, $start, $header, $copy, $database, $errors) = @_;
 	my @program = $header->{is_archive} ? (qw(pg_restore -d), $database) : ();
 	local $SIG{PIPE} = 'IGNORE';
-	open my $client, '|-', qw(sh -c), '"$@" 2>&1 >/dev/null | tail -c 4000000 >"$0"', $errors, client_command($header->{engine}, $copy, $database, @program)
-		or die "cannot start the client: $!\n";
+	open my $client, '|-', qw(sh -c), '{ "$@" 2>&1 >/dev/null || [ $? = 1 ] || echo "ERROR: the client has ended early"; } | tail -c 4000000 >"$0"',
+		$errors, client_command($header->{engine}, $copy, $database, @program) or die "cannot start the client: $!\n";
 	widen($client);
 	my ($block, $end) = ($start, '');
 	while (length $block) {

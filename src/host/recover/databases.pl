@@ -2,6 +2,8 @@
 # ---- choosing and loading dumps ----
 
 my $START_SECONDS = 300;
+# The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
+my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
 # A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
 my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
 
@@ -84,11 +86,11 @@ sub load_dump {
 	}
 	my $pipe = open_dump($path);
 	read($pipe, my $start, $MB);
-	clear_database($engine, $container, $database) if $database ne '*';
+	my $databases = sub { $database eq '*' ? database_names($engine, $container) : $database };
+	clear_database($engine, $container, $_) for $databases->();
 	pipe_dump($pipe, $start, dump_header($start), $container, $database eq '*' ? '' : $database, $errors) or die "the dump is cut off\n";
-	die "$_\n" for grep { !/$HARMLESS_ERROR/ } read_file($errors) =~ /^.*\bERROR\b.*/mg;
-	my @databases = $database eq '*' ? database_names($engine, $container) : $database;
-	my $tables    = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } @databases;
+	die "$_\n" for grep { !/$HARMLESS_ERROR/ } read_file($errors) =~ /$ERROR/g;
+	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
 	return print "$tables\n";
 }
