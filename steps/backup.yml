@@ -96,6 +96,7 @@ facts:
     repository-closed: 'cannot open {repository}: check the password, and that root can reach it from this host; for the reason, {how:fact}'
     no-saved-host: 'no snapshot is from {host}: if its backups have another host name, give the ID of its newest one as `snapshot`'
     not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'
+    dump-not-saved: 'the backup lacks the dump {file}: give the path that it has there, or an earlier `snapshot`'
     nothing-saved: the backup has none of its data
     saved-link: 'in the backup, {source} is behind a symbolic link: write the project''s files on this host first, with the real path'
     saved-file-unusable: 'in the backup, {file} is no plain file, or too large: write the files of the project on this host first'

@@ -325,9 +325,9 @@ may_replace() {
 	fi
 }
 
-# try_dump SERVICE ENGINE DATABASE NAMED: restore the dump in $found, and keep it if it is whole and its database has none yet.
+# try_dump SERVICE ENGINE DATABASE NAMED: restore the dump in $found, and keep it if it is whole and its database has none yet. Set $verdict.
 try_dump() {
-	local place saved time verdict role database="$3" stem
+	local place saved time role database="$3" stem
 	restore_found -
 	stem=$(echo "${saved##*/}" | sed 's/[.].*//')
 	# The operator has named further dumps, so they are of further databases.
@@ -351,16 +351,16 @@ try_dump() {
 }
 
 # restore_dumps SERVICE ENGINE PART DATABASE USER: as in a drill, a dump that is surely the project's is preferred to the server's
-# files. But not if it is much older.
+# files. But not if it is much older. An older dump of a series is tried only if the newer ones are cut off.
 restore_dumps() {
-	local loaded='' found files_time=0 named time
+	local loaded='' found files_time=0 named series time verdict='' tried=''
 	find_saved_part "$3"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
-	while IFS=$tab read -r named found; do
-		time=$(echo "$found" | cut -f 3)
-		if [ -z "$found" ]; then
-			continue
-		elif [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
+	while IFS=$tab read -r named series found; do
+		[ -n "$found" ] || continue
+		[ "$series" != "$tried" ] || [ "$verdict" = cut ] || continue
+		tried=$series verdict='' time=$(echo "$found" | cut -f 3)
+		if [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
 			try_dump "$1" "$2" "$4" "$named"
 		fi
 	done <<-END
@@ -387,6 +387,9 @@ make_initial() {
 restore_data() {
 	local word service engine name database user login written found place saved time
 	"$lib/opsdeck-recover" dumps "$listing" "$object" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	list_param "${p_dumps#none}" | while IFS= read -r name; do
+		cut -f 3 "$listing" | grep -qxF -- "$name" || refuse dump-not-saved file="$name"
+	done
 	: >"$scratch/initial"
 	while IFS=$tab read -r word service engine name database user login <&4; do
 		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then

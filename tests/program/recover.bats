@@ -27,7 +27,7 @@ snapshot() { (IFS=$'\t' && echo "snapshot	repo	$1	$2	web1${3:+	${*:3}}") >>listi
 saved() { printf 'file\t10\t%s\n' "$@" >>listing; }
 dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "${3-$1}" >>listing; }
 place_of() { recover find listing "$@" | cut -f 2,5 | xargs; }
-dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "dump" { print $8 }' | xargs; }
+dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "dump" { print $9 }' | xargs; }
 
 # in_steps CODE: run it after the scripts of the steps that restore and start a project.
 in_steps()
@@ -35,6 +35,23 @@ in_steps()
 	printf '%s\n' '#!/bin/sh' "exec perl '$PWD/program' \"\$@\"" | install /dev/stdin opsdeck-recover
 	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive,compose_start,backup_recover}.sh - <<<"$1" >steps
 	env lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
+}
+
+# loaded_dumps [PATH]: print what becomes of each dump that is restored. Only wiki-3.sql is cut off.
+loaded_dumps()
+{
+	chmod 755 .
+	mkdir -p job && echo db >services && : >parts && : >notes
+	in_steps 'p_dumps='"${1-}"' service_images=
+		refuse() { echo "refused: $1"; exit; }
+		described() { :; }
+		find_saved_part() { found=; }
+		restore_found() {
+			saved=$(echo "$found" | cut -f 5) time=1 place=$PWD/restored
+			{ echo "-- PostgreSQL database dump" && { among "*-3.sql" "$saved" || echo "-- PostgreSQL database dump complete"; }; } | install -m 644 /dev/stdin restored
+		}
+		restore_data
+		grep -v ^initial notes | cut -f 1,2,6 | sed "s/\tdb//"' | xargs
 }
 
 # load_with CODE [DATABASE]: load dump.sql with a client that ends in this code. The server has one database and one table.
@@ -89,6 +106,15 @@ network proxy"
 	is "$(dumps)" '/srv/wiki/dumps/all.sql /var/backups/wiki.sql'
 	is "$(dumps /srv/wiki/uploads/wiki.sql)" /srv/wiki/uploads/wiki.sql
 	is "$(dumps none)" ''
+}
+
+@test "an older dump stands in for one that is cut off, and any can be named" {
+	snapshot s 1 /var/backups && saved /var/backups/export
+	for day in 1 2 3; do dump /var/backups/wiki-$day.sql $day /var/backups/wiki; done
+	is "$(loaded_dumps)" 'cut /var/backups/wiki-3.sql dump /var/backups/wiki-2.sql'
+	is "$(loaded_dumps /var/backups/wiki-1.sql)" 'dump /var/backups/wiki-1.sql'
+	is "$(loaded_dumps /var/backups/export)" 'dump /var/backups/export'
+	is "$(loaded_dumps /var/backups/typo.sql)" 'refused: dump-not-saved'
 }
 
 @test "the data in a volume without a name is set aside like any other" {

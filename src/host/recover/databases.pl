@@ -29,24 +29,27 @@ sub is_exposed {
 	return $place =~ m{/_data/} || any { lies_in($place, $_) } @directories;
 }
 
-# Print "server SERVICE ENGINE PART DATABASE USER LOGIN" for each database server, and then "dump SERVICE NAMED REPOSITORY ID TIME HOST PLACE KIB"
-# for those that may be its own, the likeliest first. $chosen has the paths that the operator has named, one on each line.
+# Print "server SERVICE ENGINE PART DATABASE USER LOGIN" for each database server, and then "dump SERVICE NAMED SERIES REPOSITORY ID TIME
+# HOST PLACE KIB" for those that may be its own, the likeliest first. $chosen has the paths that the operator has named, one on each line.
 sub list_dumps {
 	my ($listing, $directory, $chosen, $file, @images) = @_;
 	my $project = read_with_images($file, @images);
-	my ($dumps, $directories) = saved_dumps($listing);
+	my ($dumps, $directories) = saved_dumps($listing, split /\n/, $chosen);
 	my @others  = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
 	my @servers = grep { @$_{qw(engine data)} = server_of($_) } services_in($project);
 	my @safe    = grep { !is_exposed($_, $project, map { $_->{directory} } @others) } @$dumps;
+	my %series;
+	my @newest = grep { 1 == push @{ $series{ $_->{series} } }, $_ } @safe;
 	for my $server (@servers) {
 		my @databases = first_database($server->{engine}, $server->{environment});
-		my @own       = dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@safe, @others);
+		my @own       = map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
+			dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@newest, @others);
 		@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } split /\n/, $chosen if length $chosen;
 		# A dump does not say which of two such servers it is from.
 		@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $server->{name}, @databases } @own
 			if 1 < grep { $_->{engine} eq $server->{engine} } @servers;
 		print_fields('server', @$server{qw(name engine)}, part_name($server, $server->{data}), $databases[0], $server->{user}, $server->{environment}{POSTGRES_USER});
-		print_fields('dump', $server->{name}, @$_{qw(named repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
+		print_fields('dump', $server->{name}, @$_{qw(named series repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
 	}
 	return;
 }

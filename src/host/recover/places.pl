@@ -58,15 +58,17 @@ sub is_possible {
 	return any { $_ eq $copy->{place} } spellings_of($copy->{snapshot}, $path, $anchor);
 }
 
-# Return the newest dump of each series, and the directories that have a Compose file.
+# Return the dumps, the newest first, and the directories that have a Compose file. The further paths are dumps whatever their names.
 sub saved_dumps {
-	my ($listing) = @_;
+	my ($listing, @named) = @_;
+	my %is_named = map { ($_ => 1) } @named;
 	my (%dumps, %is_project);
 	each_saved_file($listing, sub {
 		my ($snapshot, $bytes, $file, $made, $series) = @_;
 		$is_project{$1} = 1 if $file =~ m{^(/.+)/(?:docker-)?compose\.ya?ml\z};
-		return if !$series || $dumps{$series} && $dumps{$series}{at} >= $made;
-		$dumps{$series} = { %$snapshot, place => $file, bytes => $bytes, at => $made };
+		($made, $series) = ($made // $snapshot->{at}, $file) if $is_named{$file};
+		return if !$series || $dumps{$file} && $dumps{$file}{at} >= $made;
+		$dumps{$file} = { %$snapshot, place => $file, bytes => $bytes, at => $made, series => $series };
 	});
 	return ([ sort { $b->{at} <=> $a->{at} || $a->{place} cmp $b->{place} } values %dumps ], [ sort keys %is_project ]);
 }
