@@ -88,6 +88,11 @@ network proxy"
 	is "$(place_of /srv/shop/data /shop/data)$(place_of /srv/blog/data /blog/data)" ''
 }
 
+@test "a larger directory with the end of a path is not taken for it" {
+	snapshot borg 1 && saved /opt/stacks/media/compose.yaml /media/{a,b,c,d,e}
+	is "$(place_of /opt/stacks/media /media)" 'borg /opt/stacks/media'
+}
+
 @test "an upload with the name of a volume is not taken for it" {
 	snapshot s 1 /var && saved /var/lib/docker/volumes/cloud/_data/volumes/{wiki_db,unsaved}/_data/{a,b,c,d,e} /var/lib/docker/volumes/wiki_db/_data/file
 	is "$(place_of /var/lib/docker/volumes/wiki_db/_data /wiki_db/_data)" 's /var/lib/docker/volumes/wiki_db/_data'

@@ -33,7 +33,8 @@ sub spellings_of {
 	return $path, map { my $below = substr $path, length; map { "$_$below" || '/' } ends_of($_) } grep { !$snapshot->{is_absolute}{$_} } @roots;
 }
 
-# Print "REPOSITORY ID TIME HOST PLACE KIB" for the best copy of a path, or nothing. A series that has only a small part of it does not count.
+# Print "REPOSITORY ID TIME HOST PLACE KIB" for the best copy of a path, or nothing. In each snapshot, the longest spelling counts.
+# A series that has only a small part of the path does not.
 sub find_copy {
 	my ($listing, $path, $anchor) = @_;
 	my (%copies, %spellings);
@@ -46,7 +47,8 @@ sub find_copy {
 		$copy->{files}++;
 		$copy->{bytes} += $bytes;
 	});
-	my @copies = grep { is_possible($_, $path, $anchor) } values %copies;
+	my %is_taken;
+	my @copies = grep { is_possible($_, $path, $anchor) && !$is_taken{ $_->{snapshot} }++ } sort { length $b->{place} <=> length $a->{place} } values %copies;
 	my $most   = max(0, map { $_->{files} } @copies);
 	my ($best) = sort { $b->{snapshot}{at} <=> $a->{snapshot}{at} || length $b->{place} <=> length $a->{place} } grep { 4 * $_->{files} >= $most } @copies or return;
 	return print_fields(@{ $best->{snapshot} }{qw(repository id at host)}, $best->{place}, int 1 + $best->{bytes} / 1024);
