@@ -170,9 +170,28 @@ has_data() {
 
 # ---- the project's files
 
+# add_saved_link PATH TARGET: a link leads only to another file of the backup.
+add_saved_link() {
+	local target="$2"
+	among '/*' "$2" || target=${1%/*}/$2
+	target=$(realpath -ms -- "$target")
+	mkdir -p "$root${1%/*}"
+	# After a name that is a link too, ".." would lead elsewhere.
+	if among '*[!A-Za-z0-9_.@+/-]* *[!./]*/..* *...*' "$2" || ! ln -sT -- "$2" "$root$1" 2>/dev/null; then
+		refuse saved-file-unusable file="$1"
+	fi
+	add_saved_file "$target"
+	[ -n "$place" ] || refuse not-saved file="$target"
+}
+
 # add_saved_file PATH: put it into the sandbox, and restore it first unless a part has it. Leave $place empty if no backup does.
 add_saved_file() {
 	local found saved time
+	place=$(inner_place "${1%/*}")
+	if [ -n "$place" ] && [ -h "$place/${1##*/}" ]; then
+		add_saved_link "$1" "$(readlink "$place/${1##*/}")"
+		return
+	fi
 	place=$(inner_place "$1")
 	if [ -z "$place" ] || [ ! -e "$place" ]; then
 		find_saved_part "$1"

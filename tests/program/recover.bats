@@ -140,6 +140,18 @@ network proxy"
 		put_in_place paths' | xargs)" '0 0'
 }
 
+@test "a link among the files of a project leads to the saved file, and never to one of this host" {
+	mkdir -p store/1.1 root && ln -s ../.env store/1.1/.env && ln -s /etc/shadow store/1.1/secret.env && ln -s loop store/1.1/loop
+	ln -s /etc/ssh store/1.1/ssh && ln -s ssh/../shadow store/1.1/around
+	printf '%s\t%s\n' "$PWD/store/1.1" /srv/wiki >parts
+	add_file() { in_steps 'root=$PWD/root; refuse() { echo "refused: $1" >&2; exit 3; }; find_saved_part() { found=yes; }
+		restore_found() { place=$PWD/store/1.2; echo "saved $1" >"$place"; }; add_saved_file /srv/wiki/'"$1" 2>&1; }
+	add_file .env
+	is "$(cat root/srv/wiki/.env files | xargs)" 'saved /srv/.env /srv/.env'
+	is "$(add_file secret.env)" 'refused: not-saved'
+	is "$(add_file loop), $(add_file around)" 'refused: saved-file-unusable, refused: saved-file-unusable'
+}
+
 @test "a dump that is cut off or empty is not whole" {
 	chmod 755 .
 	{ echo '-- PostgreSQL database dump' && seq 300000; } >cut.sql
