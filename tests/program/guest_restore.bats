@@ -136,6 +136,13 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	is "$(sed 1,2d etc/pve/lxc/101.conf | xargs)" 'rootfs: tank:101/vm-101-disk-1.raw,size=2G unused0: tank:101/vm-101-disk-0.raw [before] memory: 1'
 }
 
+@test "a switch goes back to a volume with the number of another guest" {
+	printf '%s\n' 'mp0: tank:101/vm-101-disk-1.raw,mp=/data' 'unused0: tank:100/vm-100-disk-1.raw' >>etc/pve/lxc/101.conf
+	echo 'tank:100/vm-100-disk-1.raw raw rootdir 1024 100' >volumes
+	call 'switch_disks(101, "mp0=tank:100/vm-100-disk-1.raw")'
+	has "$(<etc/pve/lxc/101.conf)" 'mp0: tank:100/vm-100-disk-1.raw,mp=/data,size=1K'
+}
+
 @test "a backup that has changed since the review is not restored" {
 	has "$(call 'eval { reviewed_backup(101, "local:backup/vzdump-lxc-101", "0") }; print $@')" 'no longer the one'
 }

@@ -117,8 +117,10 @@ sub size_text {
 sub switch_disks {
 	my ($number, @pairs) = @_;
 	my %wanted = map { split /=/, $_, 2 } @pairs;
-	my %sizes  = map { volumes_on($_, $number) } uniq map {s/:.*//r} values %wanted;
 	my $guest  = guest_numbered($number) // die "guest $number is not on this node\n";
+	# A disk that the guest has had may belong to another number.
+	my %owners = $guest->{text} =~ /^unused\d+: (\S*\b(?:vm|subvol)-(\d+)-\S+)/mg;
+	my %sizes  = map { volumes_on(s/:.*//r, $owners{$_} // $number) } values %wanted;
 	edit_config($guest, sub {
 		my @lines = @_;
 		die "guest $number is running\n" if is_guest_running($guest);
