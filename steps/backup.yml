@@ -31,8 +31,8 @@ params:
   services: {pattern: '[A-Za-z0-9][A-Za-z0-9_.,-]*', help: 'for recover: the services that it had'}
   images: {pattern: '[a-z0-9][A-Za-z0-9._:/@,-]*', help: 'for recover: the images that ran, each with its digest'}
   volumes: {pattern: '.+', help: 'for recover: the directory that had its volumes, and SERVICE:TARGET=ID for those without a name'}
-  media: {pattern: '.+', help: 'for recover: paths and volumes to leave out'}
-  dumps: {pattern: '.+', help: 'for recover: the paths of the dumps to load, or none'}
+  media: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: paths and volumes to leave out'}
+  dumps: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: the paths of the dumps to load, or none'}
 timeout: 15m
 interruptible: false
 include: [containers, datasets, parts, consumers, gains, cross_move, sandbox, backup_recover]

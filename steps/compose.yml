@@ -48,7 +48,7 @@ params:
   backup:
     pattern: partial|none
     help: partial or none, to go on without a complete copy of the data; the change is then never rolled back automatically
-  media: {pattern: '.+', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
+  media: {pattern: '[^,]+(,[^,]+)*', help: 'mounted paths or volumes outside the project that need no copy, since no upgrade changes them'}
   mounts: {pattern: change, help: 'change, if a service is meant to lose a mount that has data, or files that are in no mount'}
   data: {pattern: '[0-9]{8}-[0-9]{6}', help: 'an ID from the check saved-data: the data to go back to, to start, or to discard'}
   parts: {pattern: '.+', help: 'for receive: the paths and volumes that the old host sends'}

@@ -286,6 +286,10 @@ static void encodes_the_words_of_a_backup_step(void **state)
 	read_ok(&p, "{title: t, reason: r, steps: [{compose: /a, do: up, host: a, media: /b c}]}");
 	assert_string_equal(strmap_get(&p.steps[0].params, "media"), "/b%20c");
 	proposal_finish(&p);
+	read_ok(&p, "{title: t, reason: r, steps: [{compose: /a, do: up, host: a, media: [/b, c]}, "
+		    "{backup: /a, do: recover, host: a, media: [/b], dumps: [/d, /e]}]}");
+	assert_string_equal(strmap_get(&p.steps[1].params, "dumps"), "/d,/e");
+	proposal_finish(&p);
 }
 
 static struct fleet *small_fleet(void)
