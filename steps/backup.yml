@@ -40,6 +40,7 @@ facts:
   note:
     files-then-shown: until the project is started, the server can read the Compose files from the backup, and shows them without their secrets
     password-forgotten: the host deletes the passwords when this change ends
+    storage-key-learned: if root does not know the storage's SSH host key, it learns the key; the password proves that the data is genuine
     private-store: into {store}, which only root can enter; the present data is not touched
     owners: its {count} files and directories belong to {owners}
     group-writable: 'files and directories that their group can write to: {count}'
@@ -93,6 +94,8 @@ facts:
   refusal:
     recover-params: 'the server writes this step: propose {{recover: NAME, host: OLD, to: NEW}}'
     recover-needs-perl: 'a recovery needs Perl: install perl-base'
+    storage-refuses-login: 'the storage of {repository} refuses the login: give it an SSH key of root on this host, and try again'
+    storage-key-unknown: 'the storage of {repository} has an SSH host key that root does not trust here: correct /root/.ssh/known_hosts, and try again'
     repository-closed: 'cannot open {repository}: check the password, and that root can reach it from this host; for the reason, {how:fact}'
     no-saved-host: 'no snapshot is from {host}: if its backups have another host name, give the ID of its newest one as `snapshot`'
     not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'

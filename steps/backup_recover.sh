@@ -32,6 +32,29 @@ repository_words() {
 	done
 }
 
+# ssh_destination PROGRAM REPOSITORY: print what ssh logs in to, or fail if the repository is reached in another way.
+ssh_destination() {
+	case $1:$2 in
+	restic:sftp://* | borg:ssh://*) set -- "${2#*://}" && echo "ssh://${1%%/*}" ;;
+	restic:sftp:*) set -- "${2#sftp:}" && echo "${1%%:*}" ;;
+	borg:/* | borg:*://*) return 1 ;;
+	borg:*:*) echo "${2%%:*}" ;;
+	*) return 1 ;;
+	esac
+}
+
+# A new host may never have logged in to the storage. Where ssh would ask about an unknown key, it learns the key, but only for a
+# repository with a password, which proves that the data is genuine. Standard input has the lines of repository_words.
+meet_storages() {
+	local program name destination
+	grep -F " $var/secrets/" | while IFS=' ' read -r program _ name _; do
+		if destination=$(ssh_destination "$program" "$name") && may_obey ~root/.ssh/config &&
+			ssh -G -- "$destination" | grep -qx 'stricthostkeychecking ask'; then
+			timeout 60 ssh -n -o BatchMode=yes -o StrictHostKeyChecking=accept-new -- "$destination" true >/dev/null 2>&1 || true
+		fi
+	done
+}
+
 # The host needs the passwords no longer than the job does.
 forget_repositories() {
 	local name step
@@ -57,6 +80,7 @@ recover_show() {
 	fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
 	fact files-then-shown
 	[ -z "$p_secrets" ] || fact password-forgotten
+	[ -z "$p_secrets" ] || ! among '*sftp:* *ssh:* *@*' "$p_restic$p_borg" || fact storage-key-learned
 	fact delete-restored
 }
 
@@ -69,6 +93,7 @@ list_saved_files() {
 	local words IFS="$newline"
 	[ ! -e "$listing" ] || return 0
 	words=$(IFS=" $newline" repository_words)
+	printf '%s\n' "$words" | IFS=" $newline" meet_storages
 	# shellcheck disable=SC2086 # a list of lines
 	"$lib/opsdeck-coverage" files "${p_from:--}" "${p_snapshot:--}" $words >"$listing"
 	unset IFS
@@ -78,6 +103,8 @@ list_saved_files() {
 	rm "$listing"
 	[ $# != 0 ] || refuse no-saved-host host="${p_from:-$(cat "$lib/name")}"
 	"$lib/opsdeck-as" "$2" "$lib/opsdeck-backup" "$3" "$4" "$5" "$1" describe-snapshot 00000000 >"$dir/messages" 2>&1 || true
+	! grep -q 'Permission denied (' "$dir/messages" || refuse storage-refuses-login repository="$3"
+	! grep -q 'Host key verification failed' "$dir/messages" || refuse storage-key-unknown repository="$3"
 	refuse repository-closed repository="$3" how="$(how_to_read messages)"
 }
 

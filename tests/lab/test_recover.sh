@@ -28,10 +28,14 @@ give_password() { as max sh -ec "mkdir -p ~/.config/opsdeck; printf '%s: [echo, 
 
 dead_host()
 {
-	say "docker1 is destroyed"
+	say "docker1 is destroyed, and docker2 has never logged in to the storage"
 	"$lab" down --now docker1
 	deck max sweep docker1 >/dev/null || true
+	on docker2 sh -c 'cd /root/.ssh; rm known_hosts; mv id_ed25519 spare'
 	give_password wrong
+	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
+	decide rolled-back 'the storage of sftp:store@web1:restic refuses the login'
+	on docker2 sh -c 'cd /root/.ssh; rm known_hosts; mv spare id_ed25519'
 	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
 	decide rolled-back 'cannot open sftp:store@web1:restic: check the password'
 	give_password word

@@ -192,3 +192,13 @@ network proxy"
 		! recover read cat <$file >/dev/null 2>&1 || fail "$file passes"
 	done
 }
+
+@test "ssh learns the key of a storage only for a repository with a password, and only where it would ask" {
+	mkdir bin
+	printf '%s\n' '#!/bin/sh' 'case $1$3 in -Gstrict) echo stricthostkeychecking true ;; -G*) echo stricthostkeychecking ask ;; *) echo "$7" >>met ;; esac' |
+		install /dev/stdin bin/ssh
+	printf '%s root %s - %s\n' restic sftp:a@one:/r /v/secrets/a restic sftp://two:23//r /v/secrets/a borg ssh://b@three:23/./r /v/secrets/a borg four:r /v/secrets/a \
+		borg five:r - restic sftp:strict:r /v/secrets/a restic s3:six/r /v/secrets/a borg /mnt/a:b /v/secrets/a >repositories
+	PATH=$PWD/bin:$PATH in_steps 'var=/v; may_obey() { true; }; meet_storages <repositories'
+	is "$(xargs <met)" 'a@one ssh://two:23 ssh://b@three:23 four'
+}
