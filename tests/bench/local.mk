@@ -26,13 +26,15 @@ bench-stall: all
 	$(top_srcdir)/tests/bench/stall .
 bench-demo: all
 	$(top_srcdir)/tests/bench/demo .
-.PHONY: bench-large bench-stall bench-demo
+.PHONY: bench-large bench-host bench-stall bench-demo
 bench-screen: opsdeck tests/bench/estate tests/bench/terminal tests/screens/screen
 	$(top_srcdir)/tests/bench/screen
 bench-agent: opsdeck tests/bench/estate
 	$(top_srcdir)/tests/bench/agent
 bench-change: all
 	$(top_srcdir)/tests/bench/change .
+bench-host: all
+	$(top_srcdir)/tests/bench/host .
 bench-guest: all
 	$(top_srcdir)/tests/bench/guest .
 bench-drill: all
