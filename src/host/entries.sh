@@ -13,7 +13,7 @@ set -f
 as_root=none
 # Not empty if timeout(1) has the right to kill every command.
 can_kill=''
-index=0 input='' offered_input='' processes='' timeout=unknown
+index=0 input='' offered_input='' processes='' timeout=unknown has_fuse=unknown
 
 # mark TEXT: write a marker on both streams.
 mark() {
@@ -64,6 +64,27 @@ read_stat() {
 	esac
 }
 
+# list_killed /proc/PID/status...: print those of the processes for which SIGKILL (bit 9) is pending.
+# That holds for a command of the gate that outlasts its time, but not for a process of root that
+# others have made to wait with the same arguments.
+list_killed() {
+	grep -lsE '^S(ig|hd)Pnd:.*[13579bdf]..$' "$@"
+}
+
+# Set $processes to the command lines of the processes that may hang, and a dot.
+find_processes() {
+	set +f
+	if [ -n "$can_kill" ] && [ -z "$(list_killed /proc/[0-9]*/status)" ]; then
+		processes=.
+	else
+		processes=$(
+			${timeout:+$timeout 2} grep -as '' /proc/[0-9]*/cmdline 2>&1 | tr '\0' ' '
+			echo .
+		)
+	fi
+	set -f
+}
+
 # print_hung ACCOUNT SECONDS COMMAND: print the ID of a process of the account that runs the command
 # without a terminal, and started more than SECONDS before this shell. Ignore processes older than a
 # day, since the cause of their hang may be over.
@@ -84,9 +105,7 @@ print_hung() {
 		if ! tr '\0' ' ' <"$process/cmdline" | grep -qF -e "$3" || ! read_stat "$process"; then
 			continue
 		fi
-		# Others can make a process of root wait with such arguments. A command of the gate that
-		# outlasts its time has been killed, so SIGKILL (bit 9) is pending for it.
-		if [ -n "$can_kill" ] && ! grep -Eq '^S(ig|hd)Pnd:.*[13579bdf]..$' "$process/status"; then
+		if [ -n "$can_kill" ] && ! list_killed "$process/status" >/dev/null; then
 			continue
 		fi
 		age=$(((now - started) / 100))
@@ -104,11 +123,7 @@ find_hung() {
 	0:* | "$2:/bin/sh -c "* | "$2:/usr/bin/perl -e "*) return 1 ;;
 	esac
 	if [ -z "$processes" ]; then
-		processes=$(
-			set +f
-			${timeout:+$timeout 2} grep -as '' /proc/[0-9]*/cmdline 2>&1 | tr '\0' ' '
-			echo .
-		)
+		find_processes
 	fi
 	case $processes in
 	*"$3 "'
@@ -116,6 +131,52 @@ find_hung() {
 	*) hung='' ;;
 	esac
 	[ -n "$hung" ]
+}
+
+# is_instant FILE: true for a short status file whose reading cannot block.
+is_instant() {
+	case $1 in
+	/proc/loadavg | /proc/meminfo | /proc/stat | /proc/uptime) ;;
+	/proc/pressure/cpu | /proc/pressure/memory | /proc/pressure/io) ;;
+	/sys/fs/cgroup/cpu.pressure | /sys/fs/cgroup/memory.pressure | /sys/fs/cgroup/io.pressure) ;;
+	/sys/devices/system/cpu/online | /run/systemd/container) ;;
+	*) return 1 ;;
+	esac
+	# In a container, lxcfs may answer for the kernel, and that program can hang.
+	if [ $has_fuse = unknown ]; then
+		grep -qsE '^[^ ]* /(proc|sys)[^ ]* fuse[. ]' /proc/self/mounts
+		has_fuse=$(($? != 1))
+	fi
+	[ $has_fuse = 0 ]
+}
+
+# read_here PROGRAM [ARGUMENT...]: do the work of cat or `head -n 1` for such a file, which saves two
+# processes, and end the entry. Otherwise print nothing and fail, so that the program runs.
+read_here() {
+	local file line='' text=''
+	case "$# ${1#/usr} ${2-} ${3-}" in
+	'2 /bin/cat '*) file=$2 ;;
+	'4 /bin/head -n 1') file=$4 ;;
+	*) return 1 ;;
+	esac
+	is_instant "$file" || return
+	if [ ! -e "$file" ]; then
+		printf '%s: No such file or directory\n' "$file" >&2
+		end_entry e 1
+		return
+	fi
+	[ -f "$file" ] || return
+	while IFS= read -r line; do
+		text="$text$line
+" line=''
+		[ $# = 2 ] || break
+	done 2>/dev/null <"$file"
+	# Let the program say why a read fails.
+	if [ -z "$text" ] || [ -n "$line" ]; then
+		return 1
+	fi
+	printf %s "$text"
+	end_entry e 0
 }
 
 # run root|check SECONDS PRESENT PROGRAM [ARGUMENT...]: run the program if the path PRESENT exists.
@@ -144,6 +205,8 @@ run() {
 	elif find_barred "$@"; then
 		printf 'a "never" line of the boundary concerns %s: remove it, or turn this check off\n' "$barred" >&2
 		end_entry e 126
+	elif [ -z "$account" ] && read_here "$@"; then
+		:
 	elif find_hung "$account" "$seconds" "$*"; then
 		end_entry h "$hung"
 	else

@@ -65,10 +65,14 @@ run_line() {
 
 # Hand the $batch_size lines of $batch to the checks' account. Changing the account for each command
 # would cost more than most commands do. Every account can see arguments, so the marker goes through
-# the pipe.
+# the pipe. So does the news that no process hangs.
 run_batch() {
+	local none=''
+	if [ "$processes" = . ]; then
+		none=.
+	fi
 	if [ "$batch_size" != 0 ]; then
-		printf '%s %s\n%s' "$marker" "$index" "$batch" | as_check "$lib/opsdeck-gate" batch || exit 2
+		printf '%s %s %s\n%s' "$marker" "$index" "$none" "$batch" | as_check "$lib/opsdeck-gate" batch || exit 2
 		index=$((index + batch_size)) batch='' batch_size=0
 	fi
 }
@@ -76,7 +80,7 @@ run_batch() {
 # Run the entries that run_batch has sent, as opsdeck-check. Sudo does not allow this mode.
 serve_batch() {
 	local line
-	read -r marker index
+	read -r marker index processes
 	. "$lib/list"
 	while IFS= read -r line; do
 		run_line "$line"
@@ -135,6 +139,8 @@ run_entries() {
 	. "$lib/list-root"
 	greet
 	mark s
+	find_timeout
+	find_processes
 	for line; do
 		if is_listed "$line"; then
 			run_batch
