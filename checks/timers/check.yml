@@ -20,10 +20,7 @@ commands:
     present: /run/systemd/system
     read: {type: table, columns: [unit, load, active, sub, description], empty: true}
   shown:
-    argv: [/usr/bin/systemctl, show, --all, --no-pager, "*.timer", "*.service",
-      -p, "Id,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,InactiveExitTimestamp",
-      -p, "TimersCalendar,TimersMonotonic,LastTriggerUSec,NextElapseUSecRealtime,Type,Restart,Result,ExecMainStatus",
-      -p, "ConditionResult,ConditionTimestamp,AssertResult,AssertTimestamp"]
+    script: show.sh
     present: /run/systemd/system
     optional: true
     cap: 1M

@@ -24,8 +24,7 @@ commands:
     read: {type: table, columns: [unit, load, active, sub, description]}
     cap: 1M
   shown:
-    argv: [/usr/bin/systemctl, show, "*.service", --no-pager, -p,
-      "Id,LoadState,ActiveState,SubState,Result,NRestarts,ExecMainStatus,ExecMainStartTimestamp,UnitFileState,TriggeredBy,Restart"]
+    script: show.sh
     optional: true
     read: {type: fields, separator: "=", blocks: true}
     cap: 1M

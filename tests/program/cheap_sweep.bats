@@ -52,3 +52,42 @@ setup()
 	has_fuse=1 entry /usr/bin/cat /proc/meminfo
 	is "$(sed -n 's|.*/||p' "$tmp/started" | xargs)" 'cat cat head cat'
 }
+
+@test "the details of services are asked for again after any change" {
+	mkdir -p "$tmp"/run/systemd/{units,system} "$tmp/etc/systemd/system/multi-user.target.wants"
+	echo '1.00 1.00' >"$tmp/uptime"
+	answers ActiveState=active
+	is "$(show_units)" ActiveState=active
+	is "$(show_units)" ActiveState=active
+	is "$(wc -l <"$tmp/started")" 1
+
+	for directory in run/systemd{,/units,/system} etc/systemd/system{,/multi-user.target.wants}; do
+		step="a change in /$directory"
+		answers "ActiveState=active $directory"
+		wait_for is_changed_after "$tmp/$directory" "$tmp/shown-services"
+		is "$(show_units)" "ActiveState=active $directory"
+	done
+
+	step='a quarter of an hour later'
+	answers 'ActiveState=active later'
+	echo '901.00 1.00' >"$tmp/uptime"
+	is "$(show_units)" 'ActiveState=active later'
+
+	step='no answer is kept while a unit is not active'
+	rm "$tmp/shown-services"
+	for state in failed activating deactivating reloading inactive; do
+		answers $'ActiveState=active\nActiveState='$state
+		has "$(show_units)" "=$state"
+	done
+
+	step='or in the home of a person'
+	answers ActiveState=active
+	account=max show_units
+	[ ! -e "$tmp/shown-services" ] || fail 'it is'
+}
+
+@test "only the services that timers start are shown" {
+	answers $'Id=a.timer\nUnit=b.service\n\nId=c.timer\nUnit=d.target'
+	has "$(script timers/show.sh)" $'Unit=d.target\n\nId='
+	is "$(sed 's/.* -- //' "$tmp/started" | paste -s)" $'*.timer\tb.service'
+}

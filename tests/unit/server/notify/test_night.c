@@ -778,6 +778,7 @@ static void an_alarm_covers_no_line_about_another_item(void **state)
 
 	show(n, "web", "units", "adopted-stopped");
 	scratch_write(n->dir, "checks/units/list.sh", "true\n");
+	scratch_write(n->dir, "checks/units/show.sh", "true\n");
 	scratch_write(n->dir, "web/units.container.rc", "absent");
 	scratch_write(n->dir, "ops/refs/web/units", "cron.service\nnginx.service\n");
 	scratch_write(n->dir, "web/units.shown.out",
