@@ -9,7 +9,7 @@
 cd /proc || exit
 run=$(awk '$5 == "/run" { device = $3 } END { print device }' self/mountinfo)
 # An account can name the cgroups below its user@UID.service, so that match swallows any id there.
-printf '%s\n' [0-9]*/cgroup [0-9]*/status |
+firsts=$(printf '%s\n' [0-9]*/cgroup [0-9]*/status |
 	xargs grep -sHoE '/user@[1-9].*|(conmon-)?[0-9a-f]{64}|^(Name|NSpid|CapBnd):.*' | awk '
 { pid = $1 + 0 }
 /^[0-9]+\/cgroup:[0-9a-f]+$/ && !(pid in id) { id[pid] = substr($0, length($0) - 63, 12) }
@@ -27,15 +27,17 @@ END {
 	for (pid in capabilities)
 		if (is_init[pid] || (id[pid] != "" && !has_init[id[pid]] && lowest[id[pid]] == pid + 0))
 			print pid, (id[pid] == "" ? "-" : id[pid]), capabilities[pid]
-}' | while read -r pid id rights; do
-	# DEVICE DIR MOUNT-POINT OPTIONS. A mount of / brings that of /run with it.
-	mounts=$(cut -d ' ' -f 3-6 "$pid/mountinfo" 2>/dev/null) || continue
-	case $mounts in
-	*" /sys rw"*) rights="$rights sysfs" ;;
-	esac
-	if printf '%s\n' "$mounts" |
-		grep -Eq "^[^ ]+ [^ ]*/(docker|podman|containerd)[.]sock |^${run:-none} /(podman|containerd)? "; then
-		rights="$rights socket"
-	fi
-	echo "$pid $id $rights"
-done | sort -n
+}')
+
+# One grep reads the mounts of all, as "PID/mountinfo:ID PARENT DEVICE DIR MOUNT-POINT OPTIONS".
+{
+	printf '%s\n' "$firsts"
+	printf %s "$firsts" | sed 's| .*|/mountinfo|' | xargs -r grep -asHoE '^([^ ]+ ){6}'
+} | awk -v run="$run" '
+{ pid = $1 + 0 }
+$1 !~ /:/ { rights[pid] = $0; next }
+{ is_alive[pid] = 1 }
+$5 == "/sys" && $6 ~ /^rw/ { sysfs[pid] = " sysfs" }
+# A mount of / brings that of /run with it.
+$4 ~ /\/(docker|podman|containerd)[.]sock$/ || ($3 "" == run && $4 ~ /^\/(podman|containerd)?$/) { socket[pid] = " socket" }
+END { for (pid in is_alive) print rights[pid] sysfs[pid] socket[pid] }' | sort -n

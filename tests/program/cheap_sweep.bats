@@ -91,3 +91,22 @@ setup()
 	has "$(script timers/show.sh)" $'Unit=d.target\n\nId='
 	is "$(sed 's/.* -- //' "$tmp/started" | paste -s)" $'*.timer\tb.service'
 }
+
+@test "one reading of all mounts gives each container its own rights" {
+	# process PID MOUNT...: the first process of a container. It has ended if it has no mounts.
+	process()
+	{
+		mkdir -p "$tmp/proc/$1"
+		printf 'Name:\tsh\nNSpid:\t%s\t1\nCapBnd:\tff\n' "$1" >"$tmp/proc/$1/status"
+		printf '0::/docker/%012d%052d\n' "$1" 0 >"$tmp/proc/$1/cgroup"
+		[ $# = 1 ] || printf '1 2 %s - type source rw\n' "${@:2}" >"$tmp/proc/$1/mountinfo"
+	}
+	install -D /dev/stdin "$tmp/proc/self/mountinfo" <<<'1 2 0:9 / /run rw - tmpfs tmpfs rw'
+	process 1 '0:1 / /sys ro' '0:8 / /run rw' '0:9 /lock /lock rw'
+	process 2 '0:1 / /sys rw,nosuid'
+	process 3 '0:9 /docker.sock /socket ro'
+	process 10 '0:1 / /sys rw' '0:9 / /host/run ro'
+	process 11
+	is "$(sed "s|^cd /proc|cd $tmp/proc|" "$src/checks/container-rights/rights.sh" | sh)" \
+		"$(printf '%s\n' '1 000000000001 ff' '2 000000000002 ff sysfs' '3 000000000003 ff socket' '10 000000000010 ff sysfs socket')"
+}
