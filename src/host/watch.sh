@@ -77,8 +77,11 @@ describe_content() (
 		exit
 	fi
 	if [ "$size" -gt $content_max_bytes ]; then
+		readable='' keep=''
+	fi
+	if [ -z "$readable$keep" ]; then
 		"$@" test -r "$source" || exit
-		digest=$("$@" head -c $hashed_max_bytes "$source" | sha256sum) readable='' keep=''
+		digest=$("$@" head -c $hashed_max_bytes "$source" | sha256sum)
 	else
 		data=$("$@" head -c $content_max_bytes "$source" | encode)
 		if [ -z "$data" ] && ! "$@" test -r "$source"; then
@@ -104,9 +107,9 @@ describe_content() (
 ) </dev/null 2>/dev/null
 
 # Standard input has "MODE UID GID SIZE DEVICE ./NAME" for each entry, a directory before what is in it.
-# $closed is the outermost directory on the way that is not open to all, or "-".
+# $closed is the outermost directory on the way that is not open to all, or "-". Fail if there is no plain file.
 describe_entries() {
-	local count=0 outer="$closed" device='' line object access
+	local count=0 files=0 outer="$closed" device='' line object access
 	while IFS= read -r line; do
 		if [ "$line" = odd ]; then
 			printf 'blind name %s\n' "$root"
@@ -129,7 +132,7 @@ describe_entries() {
 		count=$((count + 1))
 		if [ $count -gt $entries_max ]; then
 			printf 'blind many %s\n' "$root"
-			return
+			return 0
 		fi
 		access=closed
 		if [ "$closed" = - ] && [ $((0x$1 & 4)) != 0 ]; then
@@ -145,7 +148,9 @@ describe_entries() {
 			printf 'blind mount %s\n' "$object"
 		fi
 		describe_entry $((0x$1)) "$4"
+		files=$((files + (0x$1 >> 12 == 8)))
 	done
+	[ $files != 0 ]
 }
 
 # describe_entry MODE SIZE: describe $object, unless it is a small public file. describe_public
@@ -177,10 +182,10 @@ describe_entry() {
 
 # Hash the small public files without privileges. sha256sum would escape a name with a backslash.
 describe_public() {
-	local line object access prefix
+	local count=0 line object access prefix
 	as_anybody find "$root" -xdev -name '*[[:cntrl:]\\]*' -prune -o -type f -perm -004 \
-		-size -$((content_max_bytes + 1))c -exec sha256sum {} + 2>/dev/null | head -n $entries_max |
-		while IFS= read -r line; do
+		-size -$((content_max_bytes + 1))c -exec sha256sum {} + 2>/dev/null |
+		while [ $((count += 1)) -le $entries_max ] && IFS= read -r line; do
 			object=${line#*  }
 			shorten "${line%% *}"
 			if is_barred "$object"; then
@@ -259,28 +264,40 @@ enter_parent() {
 	return 1
 }
 
+# Test for a link first, since its target may be on a mount that hangs.
+exists() { [ -h "$1" ] || [ -e "$1" ]; }
+
+# stat_tree ./NAME: print the input of describe_entries, and exit. NAME has no control characters.
+stat_tree() {
+	local format='%f %u %g %s %d %n'
+	if [ -h "$1" ] || [ ! -d "$1" ]; then
+		exec stat -c "$format" "$1"
+	fi
+	# A line break in a name must not forge an entry.
+	exec find "$1" -xdev -name '*[[:cntrl:]]*' -prune -exec echo odd ';' -o -exec stat -c "$format" {} +
+}
+
 describe_root() (
 	local root="$1" parent closed
 	enter_parent "$root" || exit 0
-	# A line break in a name must not forge an entry.
-	find "./${root##*/}" -xdev -name '*[[:cntrl:]]*' -prune -exec echo odd ';' -o \
-		-exec stat -c '%f %u %g %s %d %n' {} + 2>/dev/null | describe_entries
-	if [ "$closed" = - ]; then
+	exists "./${root##*/}" || exit 0
+	if stat_tree "./${root##*/}" 2>/dev/null | describe_entries && [ "$closed" = - ]; then
 		describe_public
 	fi
 )
 
 # describe_pattern START REST: describe the paths that begin with the text START, and go on like the
-# pattern REST. Each * is expanded from within its directory.
-describe_pattern() (
-	local plain rest root parent closed step name
+# pattern REST.
+describe_pattern() {
 	case $2 in
-	*\**) ;;
-	*)
-		describe_root "$1$2"
-		exit
-		;;
+	*\**) expand_pattern "$1" "$2" ;;
+	*) describe_root "$1$2" ;;
 	esac
+}
+
+# expand_pattern START REST: expand the first * from within its directory.
+expand_pattern() (
+	local plain rest root parent closed step name
 	plain=${2%%\**}
 	rest=${2#"${plain%/*}"/}
 	root=$1${plain%/*}/-
@@ -300,7 +317,7 @@ describe_pattern() (
 		./. | ./..) ;;
 		*[[:cntrl:]]*) printf 'blind name %s\n' "${parent:-/}" ;;
 		*)
-			if [ -e "$name" ] || [ -h "$name" ]; then
+			if exists "$name"; then
 				describe_pattern "$parent${name#.}" "${rest#"$step"}"
 			fi
 			;;
