@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "model/application.h"
+#include "model/guests.h"
 
 #define COLUMN(name_, unit_, help_)                                                                \
 	{                                                                                          \
@@ -40,6 +41,18 @@ static void add_site(struct buf *values, const struct application *a)
 	values_add(values, "site", NAN, site);
 }
 
+/* The row of a dump or a drill counts only if it has found a fault. Once the host is down, all rows
+ * are unknown, and the last known age of the backup matters most. */
+static bool tells_of_backup(const struct application_part *p)
+{
+	if (p->type != PART_DATA)
+		return false;
+	if (part_value(p, "backed_up").len)
+		return true;
+	return p->item->state != FINDING_OK &&
+	       (p->item->state != FINDING_UNKNOWN || str_eq(p->finding->check, COVERAGE_CHECK));
+}
+
 /* An application is saved as well as its worst piece of data. */
 static void add_backup(struct buf *values, const struct application *a)
 {
@@ -50,7 +63,7 @@ static void add_backup(struct buf *values, const struct application *a)
 	for (const struct application_part *p = a->parts; p < a->parts + a->part_count; p++) {
 		struct value held = part_value(p, "backed_up");
 
-		if (p->type != PART_DATA || (!held.len && p->item->state == FINDING_OK))
+		if (!tells_of_backup(p))
 			continue;
 		pieces++;
 		missing += value_has_word(held, "no");

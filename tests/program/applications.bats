@@ -111,6 +111,23 @@ break_database()
 	has "$("$opsdeck" get apps)" 'its host is down'
 }
 
+@test "an application's backup stays as it was last seen while its host is down" {
+	mkdir checks/copies
+	cp runbooks/compose.md runbooks/copies.md
+	cat >checks/copies/check.yml <<-'END'
+		{title: Copies, about: A row like that of a drill., applies: everywhere, view: backups, commands: {list: {argv: [/usr/bin/true], read: lines}},
+		 facts: '{}', items: '[{name: "a copy", hidden: {project: "shop"}} + ok("restored")]', ok: '"fine"'}
+	END
+	echo one | sample copies.list
+	commit_and_accept
+	sweep
+	has "$("$opsdeck" get apps shop)" 'a copy'
+	echo 'no route' >"$tmp/web1/unreachable"
+	sweep
+	sweep
+	has "$("$opsdeck" get apps --csv)" '"unreachable","web1","shop","shop.example","none"'
+}
+
 @test "no application is ok while its sites cannot be probed" {
 	echo 1 >"$tmp/web1/services.host.rc"
 	sweep
