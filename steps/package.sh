@@ -5,6 +5,7 @@
 DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none
 export DEBIAN_FRONTEND NEEDRESTART_MODE APT_LISTCHANGES_FRONTEND
 names=$(echo "$object" | tr , ' ')
+native=$(dpkg --print-architecture 2>/dev/null) || true
 
 # Pattern-Only keeps apt from reading a name as a regular expression.
 apt() {
@@ -633,7 +634,8 @@ do_save() {
 	local unit
 	need_boot_room "$(old simulation)"
 	if [ -n "$state" ]; then
-		[ "$verb" = revert ] || download_files
+		# For an offer, `state` has downloaded them.
+		[ "$verb" = revert ] || [ -n "$p_offer" ] || download_files
 		keep_step
 	fi
 	# shellcheck disable=SC2046 # a list of words

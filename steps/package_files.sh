@@ -15,7 +15,7 @@ no_archives='-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/nul
 
 # Put the version before each line of standard input, which begins with the name of its file.
 with_versions() {
-	awk -v native="$(dpkg --print-architecture).deb" 'split($1, part, "_") == 3 {
+	awk -v native="$native.deb" 'split($1, part, "_") == 3 {
 		gsub(/%3a/, ":", part[2])
 		foreign = part[3] == native || part[3] == "all.deb" ? "" : ":" substr(part[3], 1, length(part[3]) - 4)
 		print part[1] foreign "=" part[2], $0 }'

@@ -66,7 +66,7 @@ java_services() {
 
 # module_services PACKAGE...
 module_services() {
-	[ $# != 0 ] || return 0
+	files_of "$@" | grep -E '[.](py|pm|rb|jar)$' >/dev/null || return 0
 	{
 		interpreter_services py 'bin/python3[.0-9]*' 'lib/.*/libpython3[^/]*|lib/python3.*[.]so' "$@"
 		interpreter_services pm 'bin/perl[.0-9]*' 'lib/.*/libperl[.]so[^/]*' "$@"

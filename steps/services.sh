@@ -217,11 +217,10 @@ invocation() {
 # scripted_words VERBS PACKAGE...: print the words, as names of units, of the lines in which the packages' scripts do that to
 # services. Only the scripts of the installed versions can be read, so this is a forecast.
 scripted_words() {
-	local name arch verbs="$1"
-	arch=$(dpkg --print-architecture)
+	local name verbs="$1"
 	shift
 	for name; do
-		printf '/var/lib/dpkg/info/%s\n' "$name.preinst" "$name.postinst" "$name:$arch.postinst"
+		printf '/var/lib/dpkg/info/%s\n' "$name.preinst" "$name.postinst" "$name:$native.postinst"
 	done | xargs -r grep -shE "^[^#]*(systemctl|deb-systemd-invoke|invoke-rc[.]d|service) .*($verbs|_dh_action)" |
 		tr -cs 'A-Za-z0-9_.@-' '\n' | sed -E '/[.](service|socket|timer|path)$/!s/$/.service/' | grep '^[A-Za-z0-9]' | sort -u
 }
@@ -255,9 +254,19 @@ startable_units() {
 	} | grep -Ex "$unit_name" || true
 }
 
-# units_that_are STATE,...: print the units whose files are enabled, for example.
+# units_that_are STATE,...: copy the units from standard input whose files are enabled, for example. To ask about all
+# units would take systemd a second.
 units_that_are() {
-	systemctl list-unit-files --no-legend --state="$1" | cut -d ' ' -f 1
+	xargs -r -d '\n' systemctl list-unit-files --no-legend --state="$1" -- | cut -d ' ' -f 1
+}
+
+# Print the units that have settings for being enabled, or a link that enables them.
+# shellcheck disable=SC2046 # a list of words
+installable_units() {
+	{
+		grep -RlsF '[Install]' $(systemctl show -p UnitPath --value) || true
+		find /etc/systemd/system -type l
+	} | sed 's|[.]d/[^/]*$||; s|.*/||' | sort -u
 }
 
 # Print the host's units that are down on purpose: stopped, disabled, or enabled and yet not started. One that runs on
@@ -266,7 +275,7 @@ stopped_units() {
 	local unit why triggers
 	[ -d /run/systemd/system ] || return 0
 	{
-		units_that_are enabled,disabled
+		installable_units | units_that_are enabled,disabled
 		journalctl -qb -o cat --output-fields=UNIT _PID=1 JOB_TYPE=stop 2>/dev/null || true
 	} | grep -Ex "$unit_name" | sort -u |
 		xargs -r systemctl show -p Id,LoadState,ActiveState,UnitFileState,Type,RemainAfterExit,BusName,TriggeredBy -- |
@@ -294,6 +303,12 @@ block_starts() {
 	systemctl daemon-reload
 }
 
+# The wrapper below starts this phase, with the arguments of systemctl.
+do_block() {
+	# shellcheck disable=SC2086 # a list of words
+	block_starts ${starting-}
+}
+
 # A script that is new, runs for a trigger, or computes a name cannot be read beforehand. But Debian's helpers all find
 # systemctl through dpkg's PATH, so one that comes first there learns what is about to be started. It also lets
 # a running job finish.
@@ -301,7 +316,8 @@ install_systemctl_wrapper() {
 	install -D -m 700 /dev/stdin "$dir/bin/systemctl" <<-'END'
 		#!/bin/sh
 		case " $* " in *'start '* | *' --now '*)
-			(set -f; PATH=/usr/bin:/bin dir=${0%/bin/*}; . "$dir/../kinds/package"; block_starts "$@") </dev/null >/dev/null 2>&1
+			dir=${0%/bin/*}
+			dir=$dir kinds=$dir/../kinds starting=$* /bin/sh "$dir/../opsdeck-host" phase block package upgrade all </dev/null >/dev/null 2>&1
 		esac
 		case " $* " in *'restart '* | *' stop '*)
 			words=0 jobs=0
@@ -335,7 +351,7 @@ unblock_starts() {
 	sed 's|.*|/run/systemd/system/&.d/opsdeck.conf|' "$dir/blocked" | xargs rm -f
 	systemctl daemon-reload
 	# Otherwise the next boot would start it.
-	for unit in $(units_that_are enabled | grep -xFf "$dir/blocked" | grep -xFf "$dir/disabled"); do
+	for unit in $(units_that_are enabled <"$dir/blocked" | grep -xFf "$dir/disabled"); do
 		systemctl -q disable -- "$unit"
 		fact service-disabled-again unit="$unit"
 	done
@@ -350,9 +366,9 @@ keeping_stopped() {
 		return
 	fi
 	running_services >"$dir/running"
-	units_that_are disabled >"$dir/disabled"
 	cat "$dir/stopped" "$dir/../stopped" 2>/dev/null |
 		grep -vxFe "$(systemctl list-units --plain --no-legend --state=active | cut -d ' ' -f 1)" >"$dir/down" || true
+	units_that_are disabled <"$dir/down" >"$dir/disabled"
 	printf '[Unit]\nConditionPathExists=!/proc/%s\n' $$ >"$dir/condition"
 	true >"$dir/blocked"
 	# Some scripts call systemctl by its full path.
