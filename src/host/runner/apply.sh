@@ -304,22 +304,15 @@ report() {
 	fi
 	read_clock
 	began=$now
-	while is_busy && [ $((now - began)) -lt 1000 ]; do
-		if [ $((now - began)) -lt 20 ]; then
-			nap 0.02
-		elif [ $((now - began)) -lt 200 ]; then
-			nap 0.1
-		elif [ "$(wc -l <"$job/log")" -gt "$1" ]; then
+	activity=idle
+	while is_busy; do
+		if [ $((now - began)) -ge 1000 ] || { [ $((now - began)) -ge 200 ] && [ "$(wc -l <"$job/log")" -gt "$1" ]; }; then
+			activity=busy
 			break
-		else
-			nap 0.2
 		fi
+		await_workers
 		read_clock
 	done
-	activity=idle
-	if is_busy; then
-		activity=busy
-	fi
 	# Show output only to the job's sender: with a permit, it can come from any command of root.
 	if [ "$request" = start ] || is_sender; then
 		shows_output=yes

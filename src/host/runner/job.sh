@@ -137,6 +137,12 @@ is_busy() {
 	return 1
 }
 
+# Wait for up to a second until no worker runs. Each has a lock on the log, which only saves polling: is_busy decides.
+await_workers() {
+	nap 0.01
+	timeout 1 flock "$job/log" true 2>/dev/null
+}
+
 # spawn work|timer: start it so that it outlives the connection, and a restart of sshd or opsdeck.
 spawn() {
 	set -- /bin/sh "$job/opsdeck-host" ${own_dir:+-C} ${own_dir:+"$own_dir"} "$1" "$id"

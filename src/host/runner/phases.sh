@@ -78,7 +78,7 @@ run_phase() {
 	fi
 	# The phase inherits no variables, and cannot read the rest of the request.
 	$limit env -i HOME="${HOME:-/}" kinds="$kinds" dir="$dir" state="$state" earlier="$earlier" new_directories="${new_directories-}" \
-		PATH="$PATH" /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} phase "$1" $words </dev/null
+		PATH="$PATH" /bin/sh "$self" ${own_dir:+-C} ${own_dir:+"$own_dir"} phase "$1" $words </dev/null 8<&-
 }
 
 # phase PHASE KIND VERB OBJECT [NAME=VALUE...]

@@ -27,7 +27,7 @@ expire() {
 		fi
 	fi
 	while is_busy; do
-		nap 0.1
+		await_workers
 	done
 	if [ "$(readlink "$job/verdict")" = undo ] && ! grep -q '^end ' "$job/log"; then
 		by_timer=yes /bin/sh "$job/opsdeck-host" ${own_dir:+-C} ${own_dir:+"$own_dir"} work "$id"

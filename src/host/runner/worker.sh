@@ -299,6 +299,9 @@ work() {
 	# Use the job's own copies, so that an enrolment cannot change the code between apply and undo.
 	self=$job/opsdeck-host
 	kinds=$job/kinds
+	# A key must not be able to hold up a worker, so do not wait for the lock of await_workers.
+	exec 8<"$job/log"
+	flock -sn 8 2>/dev/null
 	identify $$
 	turn=1
 	until ln -sn "$identity" "$job/worker.$turn" 2>/dev/null; do
