@@ -19,16 +19,26 @@ while read -r file; do
 	esac
 done <tests/lint/exempt.txt
 
+# With its default of 225,000 nodes for each function, the analyzer takes five times as long.
 lint_c() {
 	# shellcheck disable=SC2046 # a list of words
-	clang-tidy-22 --quiet "$1" -- -x c -std=c23 -w -DHAVE_CONFIG_H -D_GNU_SOURCE -DPKGDATADIR='""' \
+	clang-tidy-22 --quiet "$1" -- -Xclang -analyzer-config -Xclang max-nodes=20000 -x c -std=c23 -w -DHAVE_CONFIG_H -D_GNU_SOURCE -DPKGDATADIR='""' \
 		-Isrc -I. -I"$build" -I"$build/src" $(pkg-config --cflags libpq ncursesw)
 }
 
-# A file without #! is appended to one that has `use strict` and `use warnings`.
+# perlcritic takes a second to start, so it gets all files at once. One without #! is appended to one that has `use strict`
+# and `use warnings`.
 lint_perl() {
-	grep -q '^#!' "$1" || set -- --exclude 'RequireUse(Strict|Warnings)' "$1"
-	perlcritic --quiet --profile .perlcriticrc "$@"
+	[ $# != 0 ] || return 0
+	grep -l '^#!' "$@" | xargs -r perlcritic --quiet --profile .perlcriticrc || status=1
+	grep -L '^#!' "$@" | xargs -r perlcritic --quiet --profile .perlcriticrc --exclude 'RequireUse(Strict|Warnings)' || status=1
+}
+
+is_perl() {
+	case $1 in
+	*.p[lm]) ;;
+	*) head -n 1 "$1" | grep -q '^#!.*perl' ;;
+	esac
 }
 
 lint_python() {
@@ -47,15 +57,9 @@ lint_library() {
 lint() {
 	case $1 in
 	*.[ch]) lint_c "$1" ;;
-	*.p[lm]) lint_perl "$1" ;;
 	*.py) lint_python "$1" ;;
 	tests/*.sh) lint_library "$1" ;;
-	*)
-		case $(head -n 1 "$1") in
-		'#!'*perl*) lint_perl "$1" ;;
-		'#!'*python*) lint_python "$1" ;;
-		esac
-		;;
+	*) ! head -n 1 "$1" | grep -q '^#!.*python' || lint_python "$1" ;;
 	esac
 }
 
@@ -69,7 +73,15 @@ all_sources() {
 
 # shellcheck disable=SC2046 # a list of words
 [ $# -gt 0 ] || set -- $(all_sources | grep -vxFf tests/lint/exempt.txt | sort)
+perl_files=''
 for file; do
-	output=$(lint "$file" 2>&1) || { printf '%s\n' "$output" "in $file"; status=1; }
+	if is_perl "$file"; then
+		perl_files="$perl_files $file"
+	elif ! output=$(lint "$file" 2>&1); then
+		printf '%s\n' "$output" "in $file"
+		status=1
+	fi
 done
+# shellcheck disable=SC2086 # a list of words
+lint_perl $perl_files
 exit $status
