@@ -73,6 +73,14 @@ EXTRA_DIST += $(EMBEDDED)
 
 nobase_dist_pkgdata_DATA = data/schemas.yml
 
+# The demo's past; see src/cli/demo/demo.h. An emulator cannot run the sandbox of the workers.
+DEMO_PAST = $(if $(EMULATOR),,demo/past.tar.gz)
+nobase_nodist_pkgdata_DATA = $(DEMO_PAST)
+demo/past.tar.gz: opsdeck$(EXEEXT) $(wildcard $(addprefix $(srcdir)/,demo/*.yml demo/ops/*.yml demo/ops/*/* checks/*/*.* steps/*))
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && : >$@.tmp && TMPDIR= OPSDECK_DATADIR=$(srcdir) OPSDECK_DEMO_RECORD_TO=$(abs_builddir)/$@.tmp \
+		./opsdeck$(EXEEXT) demo --script $@.tmp --size 80x24 && mv $@.tmp $@
+CLEANFILES += demo/past.tar.gz
+
 tmpfilesdir = $(prefix)/lib/tmpfiles.d
 dist_tmpfiles_DATA = data/opsdeck.conf
 bashcompletiondir = $(datadir)/bash-completion/completions

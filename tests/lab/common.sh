@@ -216,7 +216,7 @@ boot()
 
 stage_tree()
 {
-	make -s -C "$build" install DESTDIR="$tmp/stage" >"$tmp/install.log" 2>&1 || {
+	make -s -C "$build" install DEMO_PAST= DESTDIR="$tmp/stage" >"$tmp/install.log" 2>&1 || {
 		tail -n 20 "$tmp/install.log"
 		fail "make install"
 	}

@@ -39,6 +39,14 @@ setup()
 	grep -q 'needs a terminal' out || fail "$(cat out)"
 }
 
+@test "the demo starts from the past that the build has recorded" {
+	start_demo
+	is "$(git -C "$demo/ops" rev-parse HEAD)" "$(tar -xOf "${opsdeck%/*}/demo/past.tar.gz" ops/.git/refs/heads/main)"
+	is "$(mira proposal list --json | grep -c '"P-4[01]"')" 2
+	kill -KILL "$pid"
+	wait_for test ! -e "$demo"
+}
+
 @test "nothing leaves the demo's directory, which is removed after a kill" {
 	start_demo
 	file='{file: /etc/pihole/custom.list, host: dns2, content: changed}'

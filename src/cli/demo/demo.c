@@ -11,12 +11,16 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/event/child.h"
 #include "base/event/sock.h"
 #include "base/file.h"
+#include "base/mem.h"
 #include "cli/demo/clock.h"
 #include "cli/demo/directory.h"
 #include "cli/demo/story.h"
 #include "config/estate.h"
+
+#define DEMO_RECORD_TO "OPSDECK_DEMO_RECORD_TO" /* the build sets this to an absolute path */
 
 /* Create the demo's directory, on tmpfs if possible: startup commits hundreds of transactions. */
 static int make_dir(struct demo *d, struct err *e)
@@ -45,10 +49,26 @@ static void isolate_environment(const char *directory)
 	tzset();
 }
 
+/* The recording is installed with the data. Before that, it is in the build directory. */
+static char *find_recording(const char *data)
+{
+	CLEANUP_FREE char *program = self_path(), *build = path_dir(program);
+
+	for (const char *const *place = (const char *[]){build, data, nullptr}; *place; place++) {
+		CLEANUP_FREE char *path = path_join(*place, "demo/past.tar.gz");
+
+		if (file_exists(path))
+			return TAKE(path);
+	}
+	return nullptr;
+}
+
 /* Run the server in a new session, so that the server can clean up if the cockpit is killed. */
 [[noreturn]] static void run_server(const struct demo *d, int line, bool stopped)
 {
 	CLEANUP_FREE char *data = realpath(estate_datadir(), NULL);
+	const char *record_to = getenv(DEMO_RECORD_TO);
+	CLEANUP_FREE char *recording = record_to ? nullptr : find_recording(data);
 	struct err e = {0};
 	int rc;
 
@@ -60,6 +80,8 @@ static void isolate_environment(const char *directory)
 	else
 		rc = story_play(&(struct story_spec){.directory = d->directory,
 					.data = data,
+					.recording = recording,
+					.record_to = record_to,
 					.clock = d->clock,
 					.stopped = stopped,
 					.line = line},

@@ -1,7 +1,8 @@
 /*
  * `opsdeck demo`: invented hosts behind a real server, in a temporary directory (directory.h). The
- * server plays the events of demo/story.yml (story.h): past ones at startup, and the others when
- * they are due. The hosts are directories (world.h, commands.h). Read story.h next.
+ * server plays the events of demo/story.yml (story.h) when they are due. The past ones take
+ * seconds, so the build plays them and records the result; after a cross build, each start does.
+ * The hosts are directories (world.h, commands.h). Read story.h next.
  */
 #ifndef OPSDECK_CLI_DEMO_DEMO_H
 #define OPSDECK_CLI_DEMO_DEMO_H

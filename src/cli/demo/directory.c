@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/event/child.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strs.h"
@@ -25,7 +26,7 @@ static int link_data(const char *data, const char *below, const char *name, stru
 	return symlink(from, to) ? err_sys(e, errno, "%s", to) : 0;
 }
 
-static int make_repo(const char *data, int64_t at_ms, struct err *e)
+int dir_make_repo(const char *data, int64_t at_ms, struct err *e)
 {
 	CLEANUP_FREE char *ops = path_join(data, "demo/ops"),
 			  *boundaries = path_join(ops, "boundary");
@@ -52,7 +53,7 @@ static int make_repo(const char *data, int64_t at_ms, struct err *e)
 	return repo_init(DIR_REPO, files, paths.n, "init: watch the hosts\n", at_ms, &made, e);
 }
 
-int dir_fill(const char *data, const struct doc *checks, int64_t at_ms, struct err *e)
+int dir_fill(const char *data, const struct doc *checks, struct err *e)
 {
 	if (file_write(".gitconfig", git_config, strlen(git_config), 0600, e) ||
 		dir_make("data/checks", 0700, e) || link_data(data, "", "runbooks", e) ||
@@ -62,5 +63,27 @@ int dir_fill(const char *data, const struct doc *checks, int64_t at_ms, struct e
 		if (link_data(data, "checks/", doc_str(doc_at(checks, i)), e))
 			return -1;
 	setenv("OPSDECK_DATADIR", "data", 1);
-	return make_repo(data, at_ms, e);
+	return 0;
+}
+
+static int run_tar(const char *const *argv, struct err *e)
+{
+	CLEANUP(child_result_finish) struct child_result r = {};
+
+	if (child_run(&r, &(struct child_spec){.argv = argv}, e))
+		return -1;
+	return r.exit_status ? err_set(e, ERR_FAIL, "%s", buf_str(&r.err)) : 0;
+}
+
+int dir_pack(const char *archive, struct err *e)
+{
+	return run_tar((const char *[]){"/bin/tar", "-czf", archive, "--owner=0", "--group=0",
+			       DIR_REPO, DIR_STATE, DIR_VISIT, "hosts", nullptr},
+		e);
+}
+
+int dir_unpack(const char *archive, struct err *e)
+{
+	return run_tar(
+		(const char *[]){"/bin/tar", "-xpzf", archive, "--no-same-owner", nullptr}, e);
 }

@@ -22,8 +22,13 @@
 
 struct doc;
 
-/* Create ops/ and data/ from opsdeck's data directory, and make this process use data/. `checks` is
- * a list of names, at_ms the time of the first commit. A failure leaves what was written so far. */
-int dir_fill(const char *data, const struct doc *checks, int64_t at_ms, struct err *e) WARN_UNUSED;
+/* Create data/ from opsdeck's data directory, and make this process use it. `checks` is a list of
+ * names. A failure of these functions leaves what was written so far. */
+int dir_fill(const char *data, const struct doc *checks, struct err *e) WARN_UNUSED;
+/* Create ops/, with a first commit at that time. */
+int dir_make_repo(const char *data, int64_t at_ms, struct err *e) WARN_UNUSED;
+/* Write or read an archive of all that the story changes. No server may be running. */
+int dir_pack(const char *archive, struct err *e) WARN_UNUSED;
+int dir_unpack(const char *archive, struct err *e) WARN_UNUSED;
 
 #endif

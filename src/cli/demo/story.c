@@ -110,8 +110,11 @@ static int play_events(struct story *s, const struct doc *events, struct err *e)
 {
 	for (size_t i = 0; i < doc_len(events); i++) {
 		const struct doc *event = doc_at(events, i);
+		int64_t at_ms = time_from_doc(event, "at");
 
-		if (!advance_to(s, time_from_doc(event, "at")))
+		if (s->spec->recording && at_ms <= s->now_ms)
+			continue;
+		if (!advance_to(s, at_ms))
 			return 0;
 		/* Ignore errors once the cockpit is open: the user may have cancelled the sweep. */
 		if (play_event(s, event, e) && !s->present)
@@ -175,17 +178,32 @@ static int write_visit(int64_t at_ms, struct err *e)
 	return file_write(DIR_VISIT, text, strlen(text), 0600, e);
 }
 
+static int begin_at_first_event(struct story *s, const struct doc *story, struct err *e)
+{
+	jump_to(s, time_from_doc(doc_at(doc_get(story, "events"), 0), "at"));
+	if (dir_make_repo(s->spec->data, clock_wall(s->clock), e) ||
+		write_visit(time_from_doc(story, "last_visit"), e) || start_server(s, e) ||
+		store_reserve_proposal_ids(
+			s->core->store, doc_get_int(story, "earlier_proposals", 0), e))
+		return -1;
+	return world_create(&s->world, s->core->estate, e);
+}
+
+static int begin_at_present(struct story *s, struct err *e)
+{
+	jump_to(s, s->now_ms);
+	if (dir_unpack(s->spec->recording, e) || world_load(&s->world, e))
+		return -1;
+	return start_server(s, e);
+}
+
 static int run_story(struct story *s, const struct doc *story, struct err *e)
 {
 	const struct doc *events = doc_get(story, "events");
 
 	s->now_ms = time_from_doc(story, "now");
-	jump_to(s, time_from_doc(doc_at(events, 0), "at"));
-	if (dir_fill(s->spec->data, doc_get(s->world.data, "checks"), clock_wall(s->clock), e) ||
-		write_visit(time_from_doc(story, "last_visit"), e) || start_server(s, e) ||
-		store_reserve_proposal_ids(
-			s->core->store, doc_get_int(story, "earlier_proposals", 0), e) ||
-		world_create(&s->world, s->core->estate, e) ||
+	if (dir_fill(s->spec->data, doc_get(s->world.data, "checks"), e) ||
+		(s->spec->recording ? begin_at_present(s, e) : begin_at_first_event(s, story, e)) ||
 		person_init(&s->mira, s->server, DIR_OPERATOR, ROLE_OPERATOR, e) ||
 		person_init(&s->wren, s->server, DIR_AGENT, ROLE_AGENT, e) ||
 		play_events(s, events, e))
@@ -219,6 +237,8 @@ int story_play(const struct story_spec *spec, struct err *e)
 	person_finish(&s.mira);
 	person_finish(&s.wren);
 	server_free(s.server);
+	if (!rc && spec->record_to)
+		rc = world_save(&s.world, e) ? -1 : dir_pack(spec->record_to, e);
 	world_finish(&s.world);
 	return rc;
 }

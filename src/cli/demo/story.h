@@ -11,6 +11,8 @@ struct demo_clock;
 struct story_spec {
 	const char *directory; /* absolute path of the demo's working directory */
 	const char *data;      /* opsdeck's data directory, which has demo/ */
+	const char *recording; /* the archive of the past, or NULL to play its events */
+	const char *record_to; /* where to write such an archive at the end, or NULL */
 	struct demo_clock *clock;
 	bool stopped; /* true to keep the demo's clock stopped after replaying past events */
 	int line;     /* socket that gets one byte when past events are replayed */

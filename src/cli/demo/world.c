@@ -21,6 +21,7 @@
 #define DAY_MS 86400000
 #define STORY_BEGINS_MS INT64_C(1794268800000) /* the demo's events begin on 10 November 2026 */
 #define SUDOERS "/etc/sudoers"
+#define TEMPLATES "hosts/templates.json"
 
 char *world_path(const char *host, const char *path)
 {
@@ -333,6 +334,23 @@ int world_create(struct world *w, const struct estate *in, struct err *e)
 		if (create_host(w, in->catalogue, &in->fleet->hosts[i], e))
 			return -1;
 	return 0;
+}
+
+int world_save(const struct world *w, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {};
+
+	json_write(&text, w->templates);
+	return write_unsynced(TEMPLATES, buf_str(&text), 0600, e);
+}
+
+int world_load(struct world *w, struct err *e)
+{
+	CLEANUP(buf_finish) struct buf text = {};
+
+	if (file_read(&text, TEMPLATES, BUF_MAX_DEFAULT, e))
+		return -1;
+	return json_read(&w->templates, text.data, text.len, TEMPLATES, e);
 }
 
 void world_finish(struct world *w)

@@ -20,6 +20,9 @@ struct world {
 
 /* Create each demo host's directory from the entries in demo/hosts.yml that match name or tags. */
 int world_create(struct world *w, const struct estate *in, struct err *e) WARN_UNUSED;
+/* Keep the templates in hosts/, or read them from there in place of world_create. */
+int world_save(const struct world *w, struct err *e) WARN_UNUSED;
+int world_load(struct world *w, struct err *e) WARN_UNUSED;
 void world_finish(struct world *w);
 
 /* Put a demo host into the state that demo/hosts.yml defines under the name `scene`. */

@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include "cli/common/common.h"
-#include "cli/console/out.h"
 #include "cli/demo/demo.h"
 
 static int run_demo(struct cmd *c, struct err *e)
@@ -14,8 +13,6 @@ static int run_demo(struct cmd *c, struct err *e)
 
 	if (!script && (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)))
 		return err_set(e, ERR_INPUT, "the demo needs a terminal");
-	if (!script)
-		out_printf("Playing the last two weeks of 30 invented hosts ...\n");
 	c->demo = &demo;
 	rc = demo_start(&demo, script, e) ? -1 : c->ui->cockpit(c, e);
 	c->demo = NULL;
