@@ -83,11 +83,11 @@ show_backup_source() {
 
 show_copy() {
 	! is_from_disks || refuse copy-of-disks
-	! grep -Eqs '^[^#].* vzdump .*-all[ =]1' /etc/pve/vzdump.cron || refuse old-job
+	! grep -Eqs '^[^#]*[ /]vzdump .*-(all([ =]+[^ 0]| *$)|exclude[ =])' /etc/pve/vzdump.cron || refuse old-job
 	show_backup_source
 	fact copy-made
 	[ -z "$(old unsaved)$(old of-node)" ] || fact copy-lacks settings="$({ old unsaved && old of-node; } | paste -sd ' ')"
-	[ -z "$(jobs_for_all)" ] || fact copy-excluded jobs="$(jobs_for_all | paste -sd ' ')"
+	[ -z "$(old for-all)" ] || fact copy-excluded jobs="$(old for-all | sed 's/:[^ ]*//g')"
 	fact copy-removed
 }
 
@@ -132,15 +132,6 @@ show_restore() {
 
 # ---- apply and undo
 
-# Print the backup jobs that take every guest, also those that are disabled now.
-jobs_for_all() {
-	local name
-	[ -e /etc/pve/jobs.cfg ] || return 0
-	sed -n 's/^vzdump: *//p' /etc/pve/jobs.cfg | while read -r name; do
-		[ "$(job_setting "$name" all)" != 1 ] || echo "$name"
-	done
-}
-
 # make_guest copy|disks|lost
 make_guest() {
 	try_restorer plan "$(owner)" "$1" "$object" "$(old backup)" "$(old settings)" >"$dir/number"
@@ -156,7 +147,7 @@ remove_guest() {
 copy_guest() {
 	make_guest copy
 	fact copied guest="$(cat "$dir/number")"
-	echo "result excluded $(cat "$dir/number")"
+	echo "result excluded $(cat "$dir/number") $(old for-all)"
 }
 
 has_old_disks() {

@@ -9,9 +9,6 @@ files:
     mp1: tank:101/vm-101-disk-2.raw,mp=/srv/cache,size=1G
     rootfs: tank:101/vm-101-disk-0.raw,size=1G
     unused0: tank:101/vm-101-disk-3.raw
-  /etc/pve/jobs.cfg: |
-    vzdump: nightly
-      all 1
 commands:
   'pct status 101': |
     status: running
@@ -26,6 +23,7 @@ commands:
     replaces rootfs=tank:101/vm-101-disk-0.raw
     of-node mp2
     unsaved mp1
+    for-all nightly:enabled
   'opsdeck-guest-restore space 101 *': |
     tank 2048 40000
 review: |

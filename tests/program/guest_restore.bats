@@ -110,7 +110,7 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 @test "no job for all guests takes a drill's copy, and the jobs are afterwards as they were" {
 	rm etc/pve/priv/opsdeck-copies/999
 	printf '%b\n' '# by hand' 'vzdump: a\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tmode stop\n' 'vzdump: b\n  exclude 100,102\n  all 1\n' \
-		'vzdump: c\n\tall 0\n\tvmid 101\n' 'vzdump: d\n\tall yes\n\texclude-path /srv/1' | tee before >etc/pve/jobs.cfg
+		'vzdump: c\n\tall 0\n\tvmid 101\n' 'vzdump: d\n\tall\n\texclude-path /srv/1' | tee before >etc/pve/jobs.cfg
 	local one two
 	one=$(call 'print plan_copy("drill", "drill", { type => "lxc", number => 101 })->{number}')
 	two=$(call 'print plan_copy("job", "disks", { type => "lxc", number => 101 })->{number}')
@@ -123,6 +123,39 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	cmp before etc/pve/jobs.cfg
 	call 'plan_copy("job", "lost", { type => "lxc", number => 102 }); remove_copies("job")'
 	cmp before etc/pve/jobs.cfg
+}
+
+@test "a copy is excluded from just the jobs that Proxmox reads as jobs for all guests" {
+	local before during places
+	while IFS='|' read -r before during places; do
+		printf '%b' "vzdump: a\n$before" | tee before >etc/pve/jobs.cfg
+		is "$(call 'print jobs_for_all(); exclude_from_jobs({ purpose => "copy", number => 999 })')" "$places"
+		is "$(<etc/pve/jobs.cfg)" "$(printf '%b' "vzdump: a\n${during:-$before}")"
+		call 'end_exclusion($record)'
+		cmp before etc/pve/jobs.cfg
+	done <<-'END'
+		\tall 1|\tall 1\n\texclude 999|a:all
+		\tall 1\r\n|\tall 1\r\n\texclude 999|a:all
+		\tcomment x\n\tschedule 2:00\n\tall 1\n\tmode stop\n|\tcomment x\n\tschedule 2:00\n\tall 1\n\texclude 999\n\tmode stop|a:all
+		  all 1\n#\texclude 100\n  enabled 0\n|  all 1\n#\texclude 100\n  enabled 0\n\texclude 999|a:enabled
+		\texclude 100; 9990,\n|\texclude 100; 9990,999,|a:exclude
+		\tall 1\n\n\texclude 100\n|\tall 1\n\texclude 999\n\n\texclude 100|a:all
+		\tall yes\n\tvmid 101\n||
+		\tpool p\n\nrealm-sync: b\n\tall 1\n||
+	END
+}
+
+@test "a copy leaves a list of exclusions that somebody has edited" {
+	printf '\texclude %s\n' 999,100 '100 999' '999;100' 100,999,101 ' 999,' 1999,9990 >etc/pve/jobs.cfg
+	call 'end_exclusion($record)'
+	is "$(xargs <etc/pve/jobs.cfg)" 'exclude 100 exclude 100 exclude 100 exclude 100,101 exclude 1999,9990'
+}
+
+@test "the jobs are read only under Proxmox's lock, and not written if they cannot be read" {
+	printf 'vzdump: a\n\tall 1\n' | tee before >etc/pve/jobs.cfg
+	call 'no warnings; *read_file = sub { -d "etc/pve/priv/lock/file-jobs_cfg" ? "" : die "read without the lock\n" }; exclude_from_jobs($record)'
+	is "$(<etc/pve/jobs.cfg)" "$(<before)"
+	is "$(ls etc/pve/priv/lock)" ''
 }
 
 @test "a switch of disks keeps the old ones, and takes only the guest's own" {

@@ -4,11 +4,12 @@
 # This edits the text, so that the file is afterwards exactly as it was; Proxmox's API would write all of it anew.
 # A comment marks the number of a temporary guest, and so keeps it from being drift; see judge/compare/temporary_guests.c.
 
+sub jobs_path { return '/etc/pve/jobs.cfg' }
+
 # This holds Proxmox's own lock. The cluster file system frees a lock that is two minutes old when its time is set to 0.
 sub edit_jobs {
 	my ($edit) = @_;
-	my ($path, $lock) = ('/etc/pve/jobs.cfg', '/etc/pve/priv/lock/file-jobs_cfg');
-	return if $edit->(read_file($path)) eq read_file($path);
+	my $lock = '/etc/pve/priv/lock/file-jobs_cfg';
 	mkdir '/etc/pve/priv/lock';
 	my $deadline = time + 130;
 	until (mkdir $lock) {
@@ -16,30 +17,55 @@ sub edit_jobs {
 		utime 0, 0, $lock;
 		sleep 1;
 	}
-	my $error = eval { replace_file($path, $edit->(read_file($path))); 1 } ? '' : $@;
+	my $old = read_file(jobs_path());
+	my $new = $edit->($old);
+	# A file that cannot be read seems empty, and must not be written.
+	my $error = $new eq $old || eval { replace_file(jobs_path(), $new); 1 } ? '' : $@;
 	rmdir $lock;
 	die $error if $error;
 }
 
 sub temporary_mark { return "# opsdeck: guest $_[0] is temporary\n" }
 
-# A job that excludes some guests takes all others. Proxmox sorts a job's keys.
+# Proxmox ends a job at the first empty line.
+sub job_pattern { return qr/^vzdump:\h*\S+.*(?:\n.+)*/m }
+
+# If a job takes all guests, return the key after which Proxmox would write `exclude`. A job that excludes some takes all others,
+# so no other job may get that key. Proxmox ignores "all yes".
+sub key_before_exclude {
+	my ($job) = @_;
+	return undef if $job !~ /^\h+(?:exclude\h.*\d|all(?:\h+1)?\s*$)/m;
+	return (grep { $_ lt 'exclude' } $job =~ /^\h+([a-z]\S*)/mg)[-1] // 'exclude';
+}
+
+# Return JOB:KEY for each such job, also if it is disabled. With these, the bastion makes the same edit in the file's reference.
+sub jobs_for_all {
+	my $pattern = job_pattern();
+	return map { /:\h*(\S+)/ ? "$1:" . key_before_exclude($_) : () } grep { key_before_exclude($_) } read_file(jobs_path()) =~ /$pattern/g;
+}
+
 sub job_without {
 	my ($job, $number) = @_;
-	$job =~ s/^[ \t]+exclude[ \t].*\d\K/,$number/m or $job =~ s/^[ \t]+all(?:[ \t]+(?i:1|on|yes|true))?[ \t]*\n(?:\t(?:[a-d]|en).*\n)*\K/\texclude $number\n/m;
+	my $key = key_before_exclude($job) // return $job;
+	$job =~ s/^\h+exclude\h.*\d\K/,$number/m or $job =~ s/^\h+\Q$key\E(?!\S).*\K/\n\texclude $number/m;
 	return $job;
 }
 
 sub exclude_from_jobs {
 	my ($record) = @_;
-	my $mark = $record->{purpose} eq 'copy' ? '' : temporary_mark($record->{number});
+	my ($number, $pattern) = ($record->{number}, job_pattern());
+	my $mark = $record->{purpose} eq 'copy' ? '' : temporary_mark($number);
 	edit_jobs(sub {
-		my $text = join '', map { job_without($_, $record->{number}) } split /^(?=\w+:)/m, $_[0];
+		my $text = $_[0] =~ s/($pattern)/job_without($1, $number)/ger;
 		return $text eq $_[0] ? $text : $mark . $text;
 	});
 }
 
+# Somebody may have edited the list since. Proxmox separates its numbers by commas, semicolons or blanks.
 sub end_exclusion {
 	my ($number, $mark) = ($_[0]{number}, temporary_mark($_[0]{number}));
-	edit_jobs(sub { $_[0] =~ s/^\Q$mark\E|^\texclude $number\n//mgr =~ s/^[ \t]+exclude[ \t].*?\K(?:,$number\b|\b$number,)//mgr });
+	edit_jobs(sub {
+		my $text = $_[0] =~ s/^\Q$mark\E|\n\h+exclude[\h,;]+$number[\h,;]*$//mgr;
+		return $text =~ s/^\h+exclude(?:\h.*\d\K[\h,;]+$number\b|[\h,;]+\K$number[\h,;]+)//mgr;
+	});
 }

@@ -42,6 +42,7 @@ sub describe {
 	say_line('unsaved',  keys_of(grep { $_->{storage} && !$_->{is_saved} } disks_of($backup)));
 	say_line('of-node',  node_settings($backup));
 	say_line('was',      grep { ($backup->{settings}{$_} // '') eq '1' } qw(onboot template));
+	say_line('for-all',  jobs_for_all());
 	say_line('privileged', 1) if is_privileged($backup) || $guest && is_privileged($guest);
 	say_line('stranger',   1) if $guest && !is_backup_of($backup, $guest);
 	return compare_with($backup, $guest) if $guest;

@@ -49,7 +49,8 @@ static void add_exclusion(struct buf *out, const char *line, const struct strs *
 char *jobs_without_temporary_guests(const char *text)
 {
 	CLEANUP(strs_finish) struct strs guests = {};
-	struct buf out = {};
+	CLEANUP(buf_finish) struct buf out = {};
+	bool has_open_end = *text && !str_ends(text, "\n");
 
 	while (*text) {
 		size_t n = strcspn(text, "\n");
@@ -61,5 +62,6 @@ char *jobs_without_temporary_guests(const char *text)
 		else if (!read_mark(&guests, line))
 			buf_adds(&out, line);
 	}
-	return buf_take(&out);
+	/* If the last line is dropped, the one before it had no line feed either. */
+	return xstrndup(buf_str(&out), out.len - (has_open_end && str_ends(buf_str(&out), "\n")));
 }

@@ -41,8 +41,9 @@ $PROGRAM{vzdump} = sub {
 
 $API{'get /cluster/backup'} = sub { [map { +{%$_, 'next-run' => time + 3 * 3600} } sections('jobs.cfg')] };
 
+# Proxmox writes the whole file again, without its comments.
 $API{'set /cluster/backup/([\w-]+)'} = sub {
-	my $jobs = read_file('/etc/pve/jobs.cfg');
+	my $jobs = read_file('/etc/pve/jobs.cfg') =~ s/^\s*#.*\n//mgr;
 	$jobs =~ s{^vzdump: $_[0]\n\tschedule .*\n\K((?:\t.*\n)*)}{
 		my %job = ($1 =~ /^\t(\S+) (.*)/mg, %OPTION);
 		delete @job{ 'delete', $OPTION{delete} // () };

@@ -24,6 +24,7 @@ static void exclusions(void **state)
 			"\texclude 101\n\tvmid 999\n\texclude-path 999\n"},
 		{MARK("999") "\texclude 100; 101,999 \n\texclude 102",
 			"\texclude 100; 101 \n\texclude 102"},
+		{MARK("999") "\tall 1\n\texclude 999", "\tall 1"},
 		{"\texclude 999\n", nullptr},
 		{"# opsdeck: guest 999 is temporary, or not\n\texclude 999\n", nullptr},
 		{"", nullptr},

@@ -5,33 +5,54 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/buf.h"
 #include "base/mem.h"
 #include "base/strs.h"
 
-/* Add a guest to `exclude` in each job with "all 1". Proxmox sorts the keys from `all` on. */
-static char *exclude_everywhere(const char *text, const char *guest)
+/* Return the line of a job that sets this key, or NULL. */
+static const char *find_setting(const char *text, const char *job, const char *key)
 {
-	struct buf out = {0};
-	bool is_due = false;
+	bool is_in_job = false;
 
-	for (const char *line = text; *line || is_due;) {
-		int n = (int)strcspn(line, "\n");
+	for (size_t n; *text; text += n + (text[n] != '\0')) {
+		CLEANUP_FREE char *line = xstrndup(text, n = strcspn(text, "\n"));
+		char word[100];
 
-		if (is_due && str_starts(line, "\texclude ")) {
-			buf_addf(&out, "%.*s,%s\n", n, line, guest);
-			is_due = false;
-		} else if (is_due && (*line != '\t' || strcmp(line, "\texclude ") > 0)) {
-			buf_addf(&out, "\texclude %s\n", guest);
-			is_due = false;
-			continue;
-		} else {
-			buf_addf(&out, "%.*s", n + (line[n] != '\0'), line);
-			is_due |= str_starts(line, "\tall 1\n");
-		}
-		line += n + (line[n] != '\0');
+		if (!n || sscanf(line, "vzdump:%99s", word) == 1)
+			is_in_job = n && str_eq(word, job);
+		else if (is_in_job && sscanf(line, "%*[ \t]%99s", word) == 1 && str_eq(word, key))
+			return text;
 	}
-	return buf_take(&out);
+	return nullptr;
+}
+
+/* Add a guest to a job's `exclude`. If there is none, it becomes the line after this key. */
+static char *exclude(const char *text, const char *guest, const char *job, const char *key)
+{
+	const char *list = find_setting(text, job, "exclude");
+	const char *line = list ? list : find_setting(text, job, key), *end;
+
+	if (!line)
+		return nullptr;
+	end = line + strcspn(line, "\n");
+	while (list && end > list && !strchr("0123456789", end[-1]))
+		end--;
+	if (end == list)
+		return nullptr;
+	return xasprintf(
+		"%.*s%s%s%s", (int)(end - text), text, list ? "," : "\n\texclude ", guest, end);
+}
+
+/* Do that for each " JOB:KEY" in `places`. */
+static char *exclude_in(const char *text, const char *guest, const char *places)
+{
+	char *out = xstrdup(text), job[100], key[100];
+
+	for (int n; out && sscanf(places, " %99[^:]:%99s%n", job, key, &n) == 2; places += n) {
+		CLEANUP_FREE char *before = out;
+
+		out = exclude(before, guest, job, key);
+	}
+	return out;
 }
 
 char *backup_job_patch(const char *text, const char *result)
@@ -39,11 +60,12 @@ char *backup_job_patch(const char *text, const char *result)
 	const char *start, *at;
 	CLEANUP_FREE char *head = NULL, *old = NULL, *new = NULL;
 	char job[100], key[8], was[2000], is[2000] = "";
+	int n;
 
 	if (!text || !result)
 		return NULL;
-	if (sscanf(result, "excluded %9[0-9]", was) == 1)
-		return exclude_everywhere(text, was);
+	if (sscanf(result, "excluded %9[0-9]%n", was, &n) == 1)
+		return exclude_in(text, was, result + n);
 	if (sscanf(result, "%99s %7s %1999[0-9,] %1999[0-9,]", job, key, was, is) < 3)
 		return NULL;
 	head = xasprintf("vzdump: %s\n", job);

@@ -4,9 +4,9 @@
 
 #define JOBS_FILE "/etc/pve/jobs.cfg"
 
-/* Apply a step's result to the text: "JOB KEY OLD_LIST [NEW_LIST]", or "excluded GUEST" for a copy
- * that the jobs for all guests leave out. Return NULL if either is NULL, or if the job's list had
- * drifted. The caller frees the new text. */
+/* Apply a step's result to the text: "JOB KEY OLD_LIST [NEW_LIST]", or "excluded GUEST JOB:KEY..."
+ * for a copy that these jobs leave out (see host/guests/jobs.pl). Return NULL if either is NULL, or
+ * if a job had drifted. The caller frees the new text. */
 char *backup_job_patch(const char *text, const char *result);
 
 #endif
