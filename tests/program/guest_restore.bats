@@ -204,6 +204,10 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 @test "a drill waits while a job for all guests is due" {
 	waits() { echo "[{$1, \"next-run\": $(($(date +%s) + $2))}]" >answer && call 'print 0 + must_guest_wait({ directory => 101 }, 20, 60)'; }
 	is "$(waits '"all": 1' 3000) $(waits '"all": 1' 9000) $(waits '"vmid": "101"' 60) $(waits '"all": 1, "node": "b"' 60)" '1 0 0 0'
+	is "$(waits '"exclude": "100"' 60)" 1
+	step='a job in vzdump.cron has no next run'
+	old_waits() { echo "[{\"all\": 1, \"schedule\": \"$(LC_ALL=C date -d "$1" "+$2")\"}]" | tr '[:upper:]' '[:lower:]' >answer && call 'print 0 + must_guest_wait({ directory => 101 }, 20, 60)'; }
+	is "$(old_waits '50 min' %R) $(old_waits '50 min' '%a %R') $(old_waits '3 hours' %R) $(old_waits '24 hours 50 min' '%a %R')" '1 1 0 0'
 }
 
 @test "a file counts as missing only if it is older than the backup, and nowhere in it" {

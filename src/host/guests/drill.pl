@@ -17,12 +17,21 @@ sub is_backing_up {
 	return !flock $lock, LOCK_EX | LOCK_NB;
 }
 
-# A job for all guests would compete with a drill for the storage. So a drill waits until none is due within its time.
+# Proxmox gives no next run for the old jobs in vzdump.cron, only a schedule such as "sat,sun 02:00".
+sub is_job_due {
+	my ($job, $minutes) = @_;
+	return $job->{'next-run'} < $now + 60 * $minutes if $job->{'next-run'};
+	my ($days, $time) = ($job->{schedule} // '') =~ /\A([a-z,]*) ?(\d\d:\d\d)\z/ or return 0;
+	return any { /\A(\w+) .* $time:/ && (!$days || index($days, lc $1) >= 0) } map { scalar localtime $now + 60 * $_ } 0 .. $minutes;
+}
+
+# A job for all guests would compete with a drill for the storage, and one in vzdump.cron would take the copy. So a drill
+# waits until none is due within its time.
 sub must_guest_wait {
 	my ($project, undef, $minutes) = @_;
 	my $is_booting = run(qw(systemctl show -P ActiveState pve-guests.service)) =~ /^(?:de)?activating$/;
 	my $must_wait  = $is_booting || is_backing_up() || any {
-		$_->{all} && ($_->{enabled} // 1) && ($_->{node} // this_node()) eq this_node() && ($_->{'next-run'} // 9e99) < $now + 60 * ($minutes + 10)
+		($_->{all} || $_->{exclude}) && ($_->{enabled} // 1) && ($_->{node} // this_node()) eq this_node() && is_job_due($_, $minutes + 10)
 	} @{ ask_api('/cluster/backup') };
 	my $note = state_file('held', $project->{directory});
 	$must_wait ? write_file('>', $note, '') : unlink $note;
