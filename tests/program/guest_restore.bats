@@ -158,6 +158,15 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	is "$(ls etc/pve/priv/lock)" ''
 }
 
+@test "an edit of the jobs that was killed leaves nothing after the next" {
+	printf 'vzdump: a\n\tall 1\n\texclude 999\n' >etc/pve/jobs.cfg
+	call 'no warnings; my $write = \&write_file; *write_file = sub { $write->(@_); kill "KILL", $$ }; end_exclusion($record)' || true
+	# The cluster file system frees the lock after two minutes.
+	rmdir etc/pve/priv/lock/file-jobs_cfg
+	call 'end_exclusion($record)'
+	is "$(cat etc/pve/jobs.cfg*)" $'vzdump: a\n\tall 1'
+}
+
 @test "a switch of disks keeps the old ones, and takes only the guest's own" {
 	printf '%s\n' 'unused0: tank:101/vm-101-disk-1.raw' '' '[before]' 'memory: 1' >>etc/pve/lxc/101.conf
 	echo 'tank:101/vm-101-disk-1.raw raw rootdir 2147483648 101' >volumes

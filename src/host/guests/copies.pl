@@ -27,10 +27,11 @@ sub node_settings {
 	return @sorted;
 }
 
+# Only one process writes each file. So the temporary name is fixed, and the next write takes up what a crash has left.
 sub replace_file {
 	my ($path, $text) = @_;
-	write_file('>', "$path.tmp.$$", $text);
-	rename "$path.tmp.$$", $path or die "cannot write $path: $!\n";
+	write_file('>', "$path.tmp.opsdeck", $text);
+	rename "$path.tmp.opsdeck", $path or die "cannot write $path: $!\n";
 }
 
 # Replace the lines of a guest's present settings by what a function makes of them. This holds Proxmox's own lock.
