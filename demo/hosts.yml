@@ -72,7 +72,6 @@ scenes:
       NEEDRESTART-KEXP: 6.12.48
       NEEDRESTART-KSTA: 1
     restarts.kernel.out: "6.12.48\n"
-    units.failed.out: ""
     units.services.out: |
       cron.service loaded active running cron
       ssh.service loaded active running ssh

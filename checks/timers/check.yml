@@ -23,13 +23,9 @@ commands:
     script: show.sh
     present: /run/systemd/system
     optional: true
+    timeout: 20s
     cap: 1M
     read: {type: fields, separator: "=", blocks: true}
-  backups:
-    argv: [/usr/local/lib/opsdeck/opsdeck-jobs, timer-backups]
-    present: /usr/local/lib/opsdeck/opsdeck-jobs
-    optional: true
-    read: {type: fields, separator: "=", blocks: true, empty: true}
 logs: journal {item} {stem}.service
 facts: |
   def full: if endswith(".timer") then . else "\(.).timer" end;
@@ -50,7 +46,7 @@ facts: |
     | as_backup_job($service + {account: $account}; $params);
   [.units.value | list[] | select(.active == "active") | .unit] as $active
   | [.reference | list[] | select(.except | not) | .entry | words[0]] as $expected
-  | ((.shown.value | list | INDEX(.Id)) * (.backups.value | list | INDEX(.Id))) as $shown
+  | (reduce (.shown.value | list[]) as $block ({}; .[$block.Id | tostring] += $block)) as $shown
   | {timers: [.timers.value | select(.) | timers | select(all(.unit, .activates; is_health_check) | not)
        | {unit, activates: (.activates | if IN(null, "") then "-" else . end), on: (.unit | IN($active[])),
           ran: (.last | if type == "number" and . > 0 then . / 1e6 | floor else null end)}],

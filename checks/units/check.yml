@@ -14,13 +14,8 @@ params:
   units: {type: list, help: services that must run}
   units_ignore: {type: list, help: units that may fail}
 commands:
-  failed:
-    script: list.sh
-    argv: [failed]
-    read: {type: table, columns: [unit, load, active, sub, description], empty: true}
   services:
     script: list.sh
-    argv: [services]
     read: {type: table, columns: [unit, load, active, sub, description]}
     cap: 1M
   shown:
@@ -28,16 +23,6 @@ commands:
     optional: true
     read: {type: fields, separator: "=", blocks: true}
     cap: 1M
-  # `systemctl list-unit-files` would take more CPU time than all other checks together.
-  masked:
-    argv: [/usr/bin/find, /etc/systemd/system, /run/systemd/system, /lib/systemd/system, -maxdepth, "1", -lname, /dev/null]
-    optional: true
-    read: {type: lines, empty: true}
-  system:
-    argv: [/usr/bin/systemctl, is-system-running]
-    exits: [0, 1]
-    optional: true
-    read: lines
   container:
     argv: [/usr/bin/cat, /run/systemd/container]
     present: /run/systemd/container
@@ -57,13 +42,15 @@ facts: |
     "proc-sys-fs-binfmt_misc.mount", "proc-sys-fs-binfmt_misc.automount", "run-rpc_pipefs.mount",
     "var-lib-nfs-rpc_pipefs.mount", "systemd-journald-audit.socket", "systemd-modules-load.service");
   (.container.value != null) as $container
+  | (.services.value | list) as $listed
+  | [$listed[] | select(.active == "failed") | .unit] as $failed
   | [($params.units_ignore | list[] | full),
-     (.failed.value | list[].unit | select(is_health_check or ($container and needs_kernel)))] as $ignored
-  | (.services.value | list) as $services
-  | (.shown.value | list) as $shown
-  | [.masked.value | list[] | split("/")[-1]] as $masked
-  | {services: ($services | length), system: (.system.value | list[0]),
-     failed: ([.failed.value | list[].unit] - $ignored),
+     ($failed[] | select(is_health_check or ($container and needs_kernel)))] as $ignored
+  | [$listed[] | select(.unit | endswith(".service"))] as $services
+  | [.shown.value | list[] | select(.Masked == null)] as $shown
+  | [.shown.value | list[].Masked | values] as $masked
+  | {services: ($services | length), in_rescue: any($listed[]; .unit == "rescue.target" or .unit == "emergency.target"),
+     failed: ($failed - $ignored),
      out_of_memory: [$shown[] | select(.Result == "oom-kill") | .Id],
      flapping: ([$services[] | select(.sub | startswith("auto-restart")) | .unit]
        + [$shown[] | select(.SubState | startswith("auto-restart")) | .Id] - $ignored | unique),
@@ -92,12 +79,9 @@ facts: |
              ($services[] | select(.unit == $name and .load != "not-found") | "\(.active) (\(.sub))"),
              "not installed"] | first)}]}
 rules:
-  - when: .system == "maintenance"
+  - when: .in_rescue
     state: crit
     say: '"the host is in rescue or emergency mode"'
-  - when: .system == "offline" or .system == "unknown"
-    state: unknown
-    say: '"systemd is not running (\(.system))"'
 items: |
   (.failed + .flapping) as $reported | .units as $units | .running as $running | .stopped as $stopped
   | .out_of_memory as $killed

@@ -12,7 +12,8 @@ entry()
 }
 
 # script CHECK/FILE: run it with the stand-in for systemctl, and with systemd's directories below $tmp.
-script() { sed -E "s#/usr/bin/(systemctl)|/((run|etc)/systemd)|/proc/(uptime)#$tmp/\1\2\4#g" "$src/checks/$1" | sh; }
+script() { diverted "$src/checks/$1" | sh; }
+diverted() { sed -E "s#/usr/bin/(systemctl)|/((run|etc|lib)/systemd)|/proc/(uptime)|/usr/local/lib/opsdeck/#$tmp/\1\2\4#g" "$1"; }
 
 # is_changed_after DIRECTORY FILE: change it. The clock of a file system moves in steps.
 is_changed_after() { touch "$1" && [ "$1" -nt "$2" ]; }
@@ -36,6 +37,9 @@ setup()
 		cat $tmp/answer
 	END
 	: >"$tmp/started"
+	diverted "$src/src/host/kept.sh" >"$tmp/kept.sh"
+	mkdir -p "$tmp"/run/systemd/{units,system} "$tmp/etc/systemd/system/multi-user.target.wants" "$tmp/lib/systemd/system"
+	echo '1.00 1.00' >"$tmp/uptime"
 }
 
 @test "a status file of the kernel is read without a program" {
@@ -54,18 +58,32 @@ setup()
 }
 
 @test "the details of services are asked for again after any change" {
-	mkdir -p "$tmp"/run/systemd/{units,system} "$tmp/etc/systemd/system/multi-user.target.wants"
-	echo '1.00 1.00' >"$tmp/uptime"
 	answers ActiveState=active
 	is "$(show_units)" ActiveState=active
 	is "$(show_units)" ActiveState=active
-	is "$(wc -l <"$tmp/started")" 1
+	is "$(grep -c ^show "$tmp/started")" 1
 
-	for directory in run/systemd{,/units,/system} etc/systemd/system{,/multi-user.target.wants}; do
+	step='a job has come and gone'
+	wait_for is_changed_after "$tmp/run/systemd/units" "$tmp/shown-services"
+	is "$(show_units)" ActiveState=active
+	is "$(grep -c ^show "$tmp/started")" 1
+
+	step='a service has started again'
+	ln -s 0123 "$tmp/run/systemd/units/invocation:a.service"
+	wait_for is_changed_after "$tmp/run/systemd/units" "$tmp/shown-services"
+	show_units
+	is "$(grep -c ^show "$tmp/started")" 2
+
+	for directory in run/systemd{,/units,/system} etc/systemd/system{,/multi-user.target.wants} lib/systemd/system; do
 		step="a change in /$directory"
 		answers "ActiveState=active $directory"
 		wait_for is_changed_after "$tmp/$directory" "$tmp/shown-services"
 		is "$(show_units)" "ActiveState=active $directory"
+		# That holds even if the states and starts are the same.
+		: >"$tmp/started"
+		wait_for is_changed_after "$tmp/$directory" "$tmp/shown-services"
+		show_units
+		[ "$directory" = run/systemd/units ] || has "$(cat "$tmp/started")" show
 	done
 
 	step='a quarter of an hour later'
@@ -73,8 +91,13 @@ setup()
 	echo '901.00 1.00' >"$tmp/uptime"
 	is "$(show_units)" 'ActiveState=active later'
 
+	step='a unit is masked'
+	ln -s /dev/null "$tmp/etc/systemd/system/a.service"
+	wait_for is_changed_after "$tmp/etc/systemd/system" "$tmp/shown-services"
+	is "$(show_units)" $'ActiveState=active later\n\nMasked=a.service'
+
 	step='no answer is kept while a unit is not active'
-	rm "$tmp/shown-services"
+	rm "$tmp"/shown-*
 	for state in failed activating deactivating reloading inactive; do
 		answers $'ActiveState=active\nActiveState='$state
 		has "$(show_units)" "=$state"
@@ -84,6 +107,32 @@ setup()
 	answers ActiveState=active
 	account=max show_units
 	[ ! -e "$tmp/shown-services" ] || fail 'it is'
+}
+
+@test "one list has the services, all failed units and the rescue mode" {
+	answers "$(printf '%s\n' 'a.service loaded inactive dead A' 'b.mount loaded failed failed B' 'c.mount loaded active mounted C' \
+		'rescue.target loaded inactive dead Rescue Mode' 'emergency.target loaded inactive dead start Emergency Mode')"
+	is "$(script units/list.sh | cut -d ' ' -f 1 | xargs)" 'a.service b.mount emergency.target'
+	answers 'rescue.target loaded active active Rescue Mode'
+	is "$(script units/list.sh)" 'rescue.target loaded active active -'
+}
+
+@test "the backup tools of timers are looked up again after any change" {
+	# shellcheck disable=SC2016 # code for the other shell
+	printf '#!/bin/sh\necho "backup=$(cat %s/tool)"\n' "$tmp" | install /dev/stdin "$tmp/opsdeck-jobs"
+	# shown_tool TOOL: what is shown while the service runs this tool.
+	shown_tool() { echo "$1" >"$tmp/tool" && USER=opsdeck-check script timers/show.sh | sed -n 's/^backup=//p'; }
+	answers $'Unit=a.service\nInactiveExitTimestamp=1'
+	is "$(shown_tool first)" first
+	is "$(shown_tool unasked)" first
+	answers $'Unit=a.service\nInactiveExitTimestamp=2'
+	is "$(shown_tool restarted)" restarted
+	answers $'Unit=a.service\nInactiveExitTimestamp=2\n\nUnit=b.service'
+	is "$(shown_tool added)" added
+	wait_for is_changed_after "$tmp/run/systemd" "$tmp/timer-backups"
+	is "$(shown_tool reloaded)" reloaded
+	echo '3601.00 1.00' >"$tmp/uptime"
+	is "$(shown_tool later)" later
 }
 
 @test "only the services that timers start are shown" {

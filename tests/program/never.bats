@@ -63,7 +63,7 @@ setup()
 @test "no check prints the command line of a transient unit" {
 	printf '#!/bin/sh\necho "run-u7.service loaded failed failed /bin/login sesame"\n' | install /dev/stdin "$tmp/systemctl"
 	for check in units timers; do
-		is "$(sed "s|/usr/bin/systemctl|$tmp/systemctl|" "$src/checks/$check/list.sh" | sh -s failed)" 'run-u7.service loaded failed failed -'
+		is "$(sed "s|/usr/bin/systemctl|$tmp/systemctl|" "$src/checks/$check/list.sh" | sh)" 'run-u7.service loaded failed failed -'
 	done
 	is "$(grep -l list-units "$src"/checks/*/check.yml)" ''
 }

@@ -540,9 +540,7 @@ samples:
       AssertResult=no
       ConditionTimestamp=
       AssertTimestamp=
-  backups:
-    exit: 0
-    stdout: |
+
       Id=photos.service
       User=
       program=kopia

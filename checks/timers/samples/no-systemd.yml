@@ -3,7 +3,6 @@ origin: written
 now: "2026-11-22T06:16:18Z"
 samples:
   shown: {status: absent}
-  backups: {status: absent}
   timers:
     status: absent
   units:

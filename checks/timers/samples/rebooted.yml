@@ -52,9 +52,7 @@ samples:
       Id=repaired.service
       ActiveState=inactive
       InactiveExitTimestamp=Fri 2026-12-25 06:30:00 UTC
-  backups:
-    exit: 0
-    stdout: |
+
       Id=failed.service
       User=
       backup=restic

@@ -1,2 +1,2 @@
 state: ok
-summary: none of 1 services failed
+summary: none of 3 services failed

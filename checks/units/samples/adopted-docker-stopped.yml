@@ -2,9 +2,6 @@ about: docker was stopped; its socket would start it again, but its containers a
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |
@@ -101,13 +98,6 @@ samples:
       SubState=running
       UnitFileState=static
       TriggeredBy=dbus.socket
-  masked:
-    exit: 0
-    stdout: ''
-  system:
-    exit: 0
-    stdout: |
-      running
 reference:
   units: |
     cron.service

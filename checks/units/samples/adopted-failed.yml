@@ -2,10 +2,6 @@ about: nginx failed
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
-  failed:
-    exit: 0
-    stdout: |
-      nginx.service loaded failed failed A high performance web server
   services:
     exit: 0
     stdout: |
@@ -102,13 +98,6 @@ samples:
       SubState=running
       UnitFileState=static
       TriggeredBy=dbus.socket
-  masked:
-    exit: 0
-    stdout: ''
-  system:
-    exit: 1
-    stdout: |
-      degraded
 reference:
   units: |
     cron.service

@@ -2,9 +2,6 @@ about: 'systemctl show fails: nothing is known about the adopted services'
 origin: written
 now: '2026-12-01T08:00:00Z'
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |
@@ -20,13 +17,6 @@ samples:
     stdout: ''
     stderr: |
       Failed to list units: Connection timed out
-  masked:
-    exit: 0
-    stdout: ''
-  system:
-    exit: 0
-    stdout: |
-      running
 reference:
   units: |
     cron.service

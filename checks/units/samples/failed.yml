@@ -6,10 +6,6 @@ params:
   - cron
   - nginx.service
 samples:
-  failed:
-    exit: 0
-    stdout: |
-      upload.service loaded failed failed upload.service
   services:
     exit: 0
     stdout: |
@@ -259,10 +255,6 @@ samples:
       ActiveState=active
       SubState=exited
       UnitFileState=enabled-runtime
-  system:
-    exit: 1
-    stdout: |
-      degraded
 reference:
   units: |
     nginx.service

@@ -6,9 +6,6 @@ params:
   - cron
   - nginx.service
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |
@@ -236,10 +233,6 @@ samples:
       ActiveState=active
       SubState=exited
       UnitFileState=enabled-runtime
-  system:
-    exit: 0
-    stdout: |
-      running
 reference:
   units: |
     cron.service

@@ -8,10 +8,6 @@ params:
   - upload.service
   - flappy
 samples:
-  failed:
-    exit: 0
-    stdout: |
-      upload.service loaded failed failed upload.service
   services:
     exit: 0
     stdout: |
@@ -261,10 +257,6 @@ samples:
       ActiveState=active
       SubState=exited
       UnitFileState=enabled-runtime
-  system:
-    exit: 1
-    stdout: |
-      degraded
 reference:
   units: |
     nginx.service

@@ -5,21 +5,12 @@ reference:
   units: |
     cron.service
 samples:
-  failed:
-    exit: 0
-    stdout: |
-      sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
   services:
     exit: 0
     stdout: |
       cron.service loaded active running cron
+      sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
   shown:
     status: absent
-  masked:
-    status: absent
-  system:
-    exit: 1
-    stdout: |
-      degraded
   container:
     status: absent

@@ -5,24 +5,15 @@ reference:
   units: |
     cron.service
 samples:
-  failed:
-    exit: 0
-    stdout: |
-      sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
-      systemd-journald-audit.socket loaded failed failed systemd-journald-audit.socket
-      srv-data.mount loaded failed failed srv-data.mount
   services:
     exit: 0
     stdout: |
       cron.service loaded active running cron
+      sys-kernel-debug.mount loaded failed failed sys-kernel-debug.mount
+      systemd-journald-audit.socket loaded failed failed systemd-journald-audit.socket
+      srv-data.mount loaded failed failed srv-data.mount
   shown:
     status: absent
-  masked:
-    status: absent
-  system:
-    exit: 1
-    stdout: |
-      degraded
   container:
     exit: 0
     stdout: |

@@ -6,9 +6,6 @@ params:
   - cron
   - nginx.service
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |
@@ -226,32 +223,44 @@ samples:
       ActiveState=active
       SubState=exited
       UnitFileState=enabled-runtime
-  masked:
-    exit: 0
-    stdout: |
-      /etc/systemd/system/systemd-modules-load.service
-      /etc/systemd/system/apt-daily-upgrade.timer
-      /etc/systemd/system/systemd-timesyncd.service
-      /etc/systemd/system/systemd-resolved.service
-      /etc/systemd/system/console-getty.service
-      /etc/systemd/system/systemd-networkd-wait-online.service
-      /etc/systemd/system/fstrim.timer
-      /etc/systemd/system/e2scrub_all.timer
-      /etc/systemd/system/dpkg-db-backup.timer
-      /etc/systemd/system/apt-daily.timer
-      /etc/systemd/system/getty.target
-      /etc/systemd/system/cron.service
-      /lib/systemd/system/cryptdisks.service
-      /lib/systemd/system/rc.service
-      /lib/systemd/system/x11-common.service
-      /lib/systemd/system/cryptdisks-early.service
-      /lib/systemd/system/sudo.service
-      /lib/systemd/system/rcS.service
-      /lib/systemd/system/hwclock.service
-  system:
-    exit: 0
-    stdout: |
-      running
+
+      Masked=systemd-modules-load.service
+
+      Masked=apt-daily-upgrade.timer
+
+      Masked=systemd-timesyncd.service
+
+      Masked=systemd-resolved.service
+
+      Masked=console-getty.service
+
+      Masked=systemd-networkd-wait-online.service
+
+      Masked=fstrim.timer
+
+      Masked=e2scrub_all.timer
+
+      Masked=dpkg-db-backup.timer
+
+      Masked=apt-daily.timer
+
+      Masked=getty.target
+
+      Masked=cron.service
+
+      Masked=cryptdisks.service
+
+      Masked=rc.service
+
+      Masked=x11-common.service
+
+      Masked=cryptdisks-early.service
+
+      Masked=sudo.service
+
+      Masked=rcS.service
+
+      Masked=hwclock.service
 reference:
   units: |
     nginx.service

@@ -3,12 +3,6 @@ origin: made
 now: "2026-11-22T06:45:47Z"
 params: {units: [cron]}
 samples:
-  failed:
-    exit: 1
-    stdout: ""
-    stderr: |
-      System has not been booted with systemd as init system (PID 1). Can't operate.
-      Failed to connect to bus: Host is down
   services:
     exit: 1
     stdout: ""
@@ -21,9 +15,5 @@ samples:
     stderr: |
       System has not been booted with systemd as init system (PID 1). Can't operate.
       Failed to connect to bus: Host is down
-  masked:
+  container:
     status: absent
-  system:
-    exit: 1
-    stdout: |
-      offline

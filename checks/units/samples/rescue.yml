@@ -2,9 +2,6 @@ about: the host is in emergency mode
 origin: written
 now: '2026-11-22T06:11:16Z'
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |
@@ -70,11 +67,8 @@ samples:
       systemd-update-utmp.service          loaded    active   exited  Record System Boot/Shutdown in UTMP
       systemd-user-sessions.service        loaded    active   exited  Permit User Sessions
       systemd-vconsole-setup.service       not-found inactive dead    systemd-vconsole-setup.service
+      emergency.target loaded active active -
   shown:
     status: absent
-  system:
-    exit: 1
-    stdout: |
-      maintenance
 reference:
   units: ""

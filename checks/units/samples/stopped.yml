@@ -5,9 +5,6 @@ params:
   - cron
   - backup-agent
 samples:
-  failed:
-    exit: 0
-    stdout: ''
   services:
     exit: 0
     stdout: |

@@ -245,6 +245,10 @@ static const char unprivileged_proxy[] =
 #include "host/unprivileged/proxy.pl.inc"
 	;
 
+static const char kept_functions[] =
+#include "host/kept.sh.inc"
+	;
+
 static const char watch_functions[] =
 #include "host/watch.sh.inc"
 	;
@@ -292,6 +296,7 @@ void runner_helpers(struct strmap *out)
 	strmap_set(out, "opsdeck-git", opsdeck_git);
 	strmap_set(out, "opsdeck-checkout", opsdeck_checkout);
 	strmap_set(out, "opsdeck-query", opsdeck_query);
+	strmap_set(out, "kept.sh", kept_functions);
 	strmap_set(out, path_base(RUN_AS), opsdeck_as);
 	strmap_set(out, "opsdeck-backup", opsdeck_backup);
 	strmap_set(out, "opsdeck-backup-test", opsdeck_backup_test);
