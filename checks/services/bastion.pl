@@ -4,6 +4,8 @@
 # Standard input has the reference, and the records that host.pl has printed. The host is not trusted: it
 # can name ports, sites and paths, but every connection goes to its own address.
 
+use Socket qw(:addrinfo SOCK_STREAM);
+
 my ($host, @urls) = @ARGV;
 my @lines = <STDIN>;
 my $reference = parse_reference(@lines);

@@ -31,7 +31,8 @@ commands:
     sudo: true
     read: lines
   host:
-    script: [probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl, pages.pl, links.pl, host.pl]
+    script: [on_demand.pl, probe.pl, sockets.pl, sites.pl, flat_settings.pl, traefik.pl, containers.pl, trials.pl, greetings.pl,
+      pages.pl, links.pl, host.pl]
     argv: ["{urls}", "pages:", "{pages}"]
     input: [reference]
     present: /usr/bin/perl

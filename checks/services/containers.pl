@@ -47,7 +47,7 @@ sub open_ports {
 sub is_on_bridge {
 	my ($address) = @_;
 	CORE::state @routes = map { [split] } split /\n/, read_file('/proc/net/route');
-	my $number = unpack 'L', inet_aton($address);
+	my $number = unpack 'L', ipv4_bytes($address);
 	my ($route) = sort { hex $b->[7] <=> hex $a->[7] } grep { $_->[1] =~ /^\w{8}$/ && ($number & hex $_->[7]) == hex $_->[1] } @routes;
 	return $route && -d "/sys/class/net/$route->[0]/bridge" && !grep { $_->[0] eq $route->[0] && hex $_->[2] } @routes;
 }

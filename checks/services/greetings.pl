@@ -38,7 +38,7 @@ sub is_greeted {
 	my ($service, $url) = @_;
 	my ($greeting, $text) = ($service->{greeting}, '');
 	my $socket = $greeting->{has_tls} ? connect_with_tls($service->{address}, $url, '-quiet')
-		: connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+		: connect_to($service->{address}, $url->{port}, $TCP);
 	while ($text !~ $greeting->{pattern}) {
 		return 0 if $waited >= $GREETING_SECONDS || length $text > $BODY_MAX;
 		my $bytes = receive($socket, $GREETING_SECONDS - $waited);

@@ -7,8 +7,8 @@
 # For a site with TLS, it also returns {starts, ends, issuer} of the certificate. If a proxy may have answered by itself,
 # "indirect" is "login", or "tls" for a redirect to https.
 use strict;
-use Socket qw(:addrinfo AF_UNIX SOCK_STREAM SOCK_DGRAM inet_aton pack_sockaddr_in);
 
+my ($AF_INET, $TCP, $UDP) = (2, 6, 17);
 my ($CONNECT_SECONDS, $PROBE_SECONDS) = (3, 8);
 my $SERVICES_MAX = 150;
 my $BODY_MAX = 262144;
@@ -16,7 +16,7 @@ my $REDIRECTS_MAX = 6;
 my $OWN_NAMES_MAX = 3;
 my $NEEDS_TLS = 'the port needs TLS';
 
-# The time that the current probe has waited for answers. Each probe has a process of its own.
+# The time that the current probe has waited for answers. A process runs one probe at a time.
 my $waited = 0;
 # The sites that a probe may follow a redirect to: SCHEME://NAME:PORT => the address to connect to.
 my %address_of_site;
@@ -61,15 +61,32 @@ sub parse_reference { return {map { /^([^\s#{]\S*) (\S+) (\S+)/ ? ($1 => {normal
 
 # ---- Connections
 
+# Return the four bytes of an IPv4 address in its usual spelling, or else undef.
+sub ipv4_bytes {
+	my $bytes = pack 'C4', split /\./, $_[0];
+	return sprintf('%vd', $bytes) eq $_[0] ? $bytes : undef;
+}
+
+# Return a struct sockaddr, or undef. Loading the module Socket costs more than a probe, and IPv4 can do without it.
+sub socket_address {
+	my ($address, $port) = @_;
+	my $bytes = ipv4_bytes($address);
+	return pack 'S n a4 x8', $AF_INET, $port, $bytes if defined $bytes;
+	require Socket;
+	my (undef, $peer) = Socket::getaddrinfo($address, $port, {socktype => Socket::SOCK_STREAM()});
+	return $peer && $peer->{addr};
+}
+
 sub connect_to {
-	my ($address, $port, $type) = @_;
-	my (undef, $peer) = getaddrinfo($address, $port, {socktype => $type});
-	die {result => 'unreachable', text => "cannot resolve $address"} unless $peer;
+	my ($address, $port, $protocol) = @_;
+	my $peer = socket_address($address, $port) or die {result => 'unreachable', text => "cannot resolve $address"};
 	local $SIG{ALRM} = sub { die {result => 'unreachable', text => 'connection timed out'} };
 	my $seconds_left = alarm $CONNECT_SECONDS;
-	socket(my $socket, $peer->{family}, $type, 0);
-	bind($socket, pack_sockaddr_in(0, inet_aton($source))) if $source;
-	connect($socket, $peer->{addr}) or die {result => 'unreachable', text => lcfirst "$!"};
+	my ($family, $socket) = unpack 'S', $peer;
+	# SOCK_STREAM and SOCK_DGRAM are 1 and 2, but the other way round on MIPS. Linux takes only the one that fits the protocol.
+	socket($socket, $family, 1, $protocol) or socket($socket, $family, 2, $protocol);
+	bind($socket, socket_address($source, 0)) if $source;
+	connect($socket, $peer) or die {result => 'unreachable', text => lcfirst "$!"};
 	alarm $seconds_left;
 	return $socket;
 }
@@ -93,7 +110,8 @@ sub connect_with_tls {
 	push @options, '-servername', $url->{name} if $url->{name} !~ /^[\d.]+$/;
 	push @options, '-verify_hostname', $url->{name} if $url->{name} !~ /^(localhost|[\d.]+)$/;
 	$address = "[$address]" if $address =~ /:/;
-	socketpair(my $ours, my $theirs, AF_UNIX, SOCK_STREAM, 0);
+	require Socket;
+	socketpair(my $ours, my $theirs, Socket::AF_UNIX(), Socket::SOCK_STREAM(), 0);
 	return $ours if fork // die "cannot start openssl: $!\n";
 	open(STDIN, '<&', $theirs);
 	open(STDOUT, '>&', $theirs);
@@ -132,7 +150,7 @@ sub judge_handshake {
 sub http_get {
 	my ($address, $url, $wanted, $seconds) = @_;
 	my $has_tls = $url->{scheme} eq 'https';
-	my $socket = connect_to($address, $url->{port}, SOCK_STREAM);
+	my $socket = connect_to($address, $url->{port}, $TCP);
 	if ($has_tls) {
 		close $socket;
 		$socket = connect_with_tls($address, $url, '-ign_eof');
@@ -261,7 +279,7 @@ sub probe_http {
 
 sub probe_connection {
 	my ($service, $url) = @_;
-	close connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	close connect_to($service->{address}, $url->{port}, $TCP);
 	return 'accepts connections' unless $url->{scheme} eq 'https' && can_use_tls();
 	my ($socket, $report) = (connect_with_tls($service->{address}, $url), '');
 	shutdown $socket, 1;
@@ -274,7 +292,7 @@ sub probe_connection {
 # Ask for an A record, and return {code, answers}, which are RCODE and ANCOUNT of RFC 1035, or undef.
 sub dns_query {
 	my ($service, $url, @labels) = @_;
-	my $socket = connect_to($service->{address}, $url->{port}, SOCK_DGRAM);
+	my $socket = connect_to($service->{address}, $url->{port}, $UDP);
 	for (1, 2) {
 		syswrite $socket, pack('n6 (C/a)*', rand 65536, 0x0100, 1, 0, 0, 0, @labels, '') . pack('nn', 1, 1);
 		my $reply = receive($socket, 1.5);
@@ -307,7 +325,7 @@ sub probe_dns {
 # Send a startup message, and leave when the server asks for a password. PostgreSQL does not log that.
 sub probe_postgresql {
 	my ($service, $url) = @_;
-	my $socket = connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	my $socket = connect_to($service->{address}, $url->{port}, $TCP);
 	my $startup = pack('nn (Z*)*', 3, 0, user => 'postgres', application_name => 'opsdeck', '');
 	syswrite $socket, pack('N', 4 + length $startup) . $startup;
 	my $reply = receive($socket);
@@ -320,7 +338,7 @@ sub probe_postgresql {
 
 sub probe_redis {
 	my ($service, $url) = @_;
-	my $socket = connect_to($service->{address}, $url->{port}, SOCK_STREAM);
+	my $socket = connect_to($service->{address}, $url->{port}, $TCP);
 	syswrite $socket, "PING\r\n";
 	my $reply = receive($socket);
 	return 'answers PING' if $reply =~ /^(\+PONG|-NOAUTH|-NOPERM)/;
@@ -360,21 +378,37 @@ sub allow_redirects_to {
 	}
 }
 
+# Start a process that probes the first service, and the next one for each byte that it gets. It prints a record for each.
+sub start_prober {
+	my @services = @_;
+	pipe(my $orders, my $to_prober) or die "cannot start a probe: $!\n";
+	my $pid = open(my $from_prober, '-|') // die "cannot start a probe: $!\n";
+	return {pid => $pid, orders => $to_prober, results => $from_prober} if $pid;
+	close $to_prober;
+	for my $service (@services) {
+		syswrite STDOUT, format_record(probe($service));
+		sysread($orders, my $order, 1) or last;
+	}
+	kill KILL => $$;    # Perl's own cleanup would cost more than a probe
+}
+
 # Add the result of its probe to each service. The probes run in turn, but none waits for a slow one.
+# A new process costs more than most probes, so one is started only while the others are busy.
 sub probe_all {
-	my @running;
-	for my $service (grep { may_probe($_) } @_) {
-		my $pid = open(my $pipe, '-|') // die "cannot start a probe: $!\n";
-		if (!$pid) {
-			syswrite STDOUT, format_record(probe($service));
-			kill KILL => $$;    # Perl's own cleanup would cost more than the probe
-		}
-		push @running, [$service, $pipe, receive($pipe, 0.05)];
+	my @services = grep { may_probe($_) } @_;
+	my (@running, $prober);
+	for my $n (0 .. $#services) {
+		local $SIG{PIPE} = 'IGNORE';
+		$prober = start_prober(@services[$n .. $#services]) unless $prober && syswrite $prober->{orders}, '.';
+		my $line = receive($prober->{results}, 0.05);
+		push @running, [$services[$n], $prober, $line];
+		undef $prober unless $line;
 	}
 	for (@running) {
-		my ($service, $pipe, $line) = @$_;
+		my ($service, $pipe, $line) = ($_->[0], $_->[1]{results}, $_->[2]);
 		%$service = (%$service, result => 'error', text => 'the probe did not finish', %{parse_record($line || receive($pipe))});
 	}
+	kill KILL => map { $_->[1]{pid} } @running;
 }
 
 # Turn an entry of the param urls, "URL [EXPECTED TEXT]", into a service.

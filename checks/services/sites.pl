@@ -6,8 +6,6 @@
 # This reads the files of nginx and Apache without privileges. "nginx -T" would need root, and it
 # creates and changes the files and directories that the configuration names.
 
-use File::Glob ();
-
 # Maps what cannot be probed to the reason.
 my %not_probed;
 my $files_left = 2000;
@@ -30,7 +28,16 @@ sub is_barred {
 }
 
 # Perl's own glob would look up the account in ~NAME, with the libraries of a container.
-sub paths_like { File::Glob::bsd_glob($_[0], 0) }
+sub paths_like {
+	my ($pattern) = @_;
+	# The usual pattern needs no module, which costs more to load than a configuration does to parse.
+	if (my ($directory, $ending) = $pattern =~ m{^([^*?[]*/)\*([\w.-]*)\z}) {
+		opendir(my $listing, $directory) or return;
+		return map {"$directory$_"} sort grep { /^(?!\.).*\Q$ending\E\z/s } readdir $listing;
+	}
+	require File::Glob;
+	return File::Glob::bsd_glob($pattern, 0);
+}
 
 # Such a path may be all that protects a webhook, and a request could trigger that.
 sub is_secret_path { $_[0] =~ m{/webhooks?/.|(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{12}|[\da-f]{8}-[\da-f]{4}-}i }

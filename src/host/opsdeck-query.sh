@@ -332,14 +332,16 @@ limit_listeners() {
 # Write what only root can find out about the host's services to a file. The check `services` parses
 # it without privileges, and takes the targets of its probes from it, so that no key can choose them.
 write_listeners() {
-	local new sockets
-	new=$(mktemp /run/opsdeck-listeners.XXXXXX) || exit
+	# Only root can write in /run.
+	local new="/run/opsdeck-listeners.$$" sockets
+	umask 022
 	# shellcheck disable=SC2064 # the name is known by now
 	trap "rm -f $new" EXIT
 	trap 'exit 143' TERM
 	sockets=$(ss -tulpnH) || exit
 	list_listeners "$sockets" | limit_listeners >"$new" || exit
-	chmod 0644 "$new" && mv "$new" /run/opsdeck-listeners && echo /run/opsdeck-listeners
+	echo /run/opsdeck-listeners
+	exec mv "$new" /run/opsdeck-listeners
 }
 
 case ${1:-} in

@@ -135,6 +135,22 @@ setup()
 	is "$(shown_tool later)" later
 }
 
+@test "the script of services compiles as a whole, and runs in parts" {
+	cd "$src/checks/services"
+	read -ra files < <(sed -n '/^  host:/,/argv:/p' check.yml | grep -o '[a-z_]*[.]pl' | xargs)
+	is "${files[0]}" on_demand.pl
+	# A function that is compiled late would see the second of two variables with the same name.
+	lacks "$(cat "${files[@]:1}" | perl -wc 2>&1 || echo masks)" masks
+	# No function is left in the main code.
+	# shellcheck disable=SC2016 # Perl
+	is "$(sed 's/^eval $main_code/print $main_code; exit; &/' "${files[@]}" >"$tmp/main" && perl "$tmp/main" | grep -c '^sub ')" 0
+
+	step='as the gate starts it'
+	: >"$tmp/listeners"
+	OPSDECK_LISTENERS=$tmp/listeners perl -e "$(cat "${files[@]}" - <<<'print join " ", "loaded:", keys %INC;')" </dev/null >"$tmp/said"
+	is "$(cat "$tmp/said")" 'loaded: strict.pm'
+}
+
 @test "only the services that timers start are shown" {
 	answers $'Id=a.timer\nUnit=b.service\n\nId=c.timer\nUnit=d.target'
 	has "$(script timers/show.sh)" $'Unit=d.target\n\nId='

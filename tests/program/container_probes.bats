@@ -16,7 +16,7 @@ setup()
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners HOME=$tmp
 	mkdir -p proc/net sys/class/net/{br-1,vmbr0}/bridge
 	printf '%s %s %s 0 0 0 0 %s\n' vmbr0 00000000 010200C0 00000000 vmbr0 000200C0 00000000 00FFFFFF br-1 000012AC 00000000 0000FFFF >proc/net/route
-	cat "$src"/tests/tools/divert.pl "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl |
+	cat "$src"/tests/tools/divert.pl "$src"/checks/services/{on_demand,probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl |
 		sed -E "s#(['\"])/(proc|sys)/#\1$tmp/\2/#g" >host.pl
 }
 
@@ -125,7 +125,7 @@ connected_only_to() { [ "$(sort -u connections | xargs)" = "$*" ]; }
 		  services: {a: {loadBalancer: {servers: [{url: "http://anna:fake,fake@cam:80/?a=1,2&b=fake"}, {url: "http://nas"}]}}}
 	END
 	said=$({
-		sed '/^# Knows the containers/,$d' host.pl
+		sed '/^# Runs the files that follow/,/^__END__$/d; /^# Knows the containers/,$d' host.pl
 		echo 'print join " ", paths_like(q{/none*" "~root}), paths_like("~root"), %{traefik_settings(9, {})};'
 	} | perl)
 	has "$said" http://cam:80,http://nas

@@ -43,7 +43,7 @@ setup()
 	"$src/tests/tools/site_server.py" "$tmp/a/site" "$tmp/requests" >"$tmp/port" 3>&- &
 	read -r port <"$tmp/port"
 	echo 'tcp LISTEN 0 5 127.0.0.1:8000 0.0.0.0:* users:(("gunicorn",pid=9999999,fd=3))' >"$tmp/listeners"
-	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl \
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{on_demand,probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl \
 		>"$tmp/host.pl"
 	sed '/^commands:/,/^logs:/d; /^verify:/d; s/^applies:.*/applies: everywhere/' "$src/checks/services/check.yml" \
 		>checks/services/check.yml

@@ -15,7 +15,7 @@ setup()
 	export SERVER_PORT OPSDECK_LISTENERS=$tmp/listeners
 
 	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,bastion}.pl >bastion.pl
-	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl >host.pl
+	cat "$src/tests/tools/divert.pl" "$src"/checks/services/{on_demand,probe,sockets,sites,flat_settings,traefik,containers,trials,greetings,pages,links,host}.pl >host.pl
 }
 
 # records URL...: print what a hostile host could say about these services.
@@ -241,6 +241,13 @@ greeting_of()
 	sed -i 's/PROBE_SECONDS) = (3, 8)/PROBE_SECONDS) = (1, 1)/' bastion.pl
 	records http://a.example/slow | timeout 20 perl bastion.pl 192.0.2.1 >answers || fail "a slow answer was awaited"
 	has "$(cat answers)" 'no answer within 1 s'
+}
+
+@test "probes that share a process keep their own results" {
+	sed -i 's/PROBE_SECONDS) = (3, 8)/PROBE_SECONDS) = (1, 2)/' bastion.pl
+	from_bastion http://a.example/{listing,next,slow,empty,next/2} >answers
+	is "$(sed -E 's/^.("flaws":"([^"]*)")?.*"name":"[^"]*example([^"]*)".*"result":"([a-z]*).*/\3 \4 \2/' answers | xargs)" \
+		'/listing answered listing,missing-asset /next answered /slow error /empty answered empty /next/2 answered'
 }
 
 @test "a wrong page and a full queue of connections are noticed" {

@@ -685,9 +685,9 @@ static void show_shop(struct night *n, const char *result, const char *const *di
 
 static void show_services(struct night *n)
 {
-	static const char *const scripts[] = {"probe", "sockets", "sites", "flat_settings",
-		"traefik", "containers", "trials", "greetings", "pages", "links", "host", "bastion",
-		NULL};
+	static const char *const scripts[] = {"on_demand", "probe", "sockets", "sites",
+		"flat_settings", "traefik", "containers", "trials", "greetings", "pages", "links",
+		"host", "bastion", NULL};
 
 	show(n, "web", "services", "site-retired");
 	for (const char *const *name = scripts; *name; name++)
