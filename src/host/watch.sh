@@ -18,11 +18,15 @@
 #   blind WHY PATH                          something here cannot be watched
 #
 # This runs in every sweep, so it starts as few processes as it can. The functions share $root (the
-# path being listed), its $parent, $object (the current entry), its $access, and $closed.
+# path being listed), its $parent, $object (the current entry), its $access, and $closed. They change the
+# working directory. Lists of paths have one on each line, since no path has control characters.
 # shellcheck disable=SC3043,SC2046,SC2086,SC2154
 content_max_bytes=1048576
 hashed_max_bytes=67108864
 entries_max=1000
+roots_at_once=100
+line_end='
+'
 
 # is_known PREFIX: true if the server has this hash for $object.
 is_known() {
@@ -107,10 +111,12 @@ describe_content() (
 ) </dev/null 2>/dev/null
 
 # Standard input has "MODE UID GID SIZE DEVICE ./NAME" for each entry, a directory before what is in it.
-# $closed is the outermost directory on the way that is not open to all, or "-". Fail if there is no plain file.
+# $closed is the outermost directory on the way that is not open to all, or "-".
+# The status is 1 if there is no plain file, and 2 if there are many entries, even barred ones.
 describe_entries() {
-	local count=0 files=0 outer="$closed" device='' line object access
+	local lines=0 count=0 files=0 outer="$closed" device='' line object access
 	while IFS= read -r line; do
+		lines=$((lines + 1))
 		if [ "$line" = odd ]; then
 			printf 'blind name %s\n' "$root"
 			continue
@@ -132,7 +138,7 @@ describe_entries() {
 		count=$((count + 1))
 		if [ $count -gt $entries_max ]; then
 			printf 'blind many %s\n' "$root"
-			return 0
+			return 2
 		fi
 		access=closed
 		if [ "$closed" = - ] && [ $((0x$1 & 4)) != 0 ]; then
@@ -150,7 +156,7 @@ describe_entries() {
 		describe_entry $((0x$1)) "$4"
 		files=$((files + (0x$1 >> 12 == 8)))
 	done
-	[ $files != 0 ]
+	return $((files == 0 ? 1 : lines > entries_max ? 2 : 0))
 }
 
 # describe_entry MODE SIZE: describe $object, unless it is a small public file. describe_public
@@ -180,12 +186,14 @@ describe_entry() {
 	esac
 }
 
-# Hash the small public files without privileges. sha256sum would escape a name with a backslash.
+# describe_public ROOT...: hash their small public files without privileges. sha256sum would escape
+# a name with a backslash.
 describe_public() {
 	local count=0 line object access prefix
-	as_anybody find "$root" -xdev -name '*[[:cntrl:]\\]*' -prune -o -type f -perm -004 \
+	cd / || return
+	as_anybody find "$@" -xdev -name '*[[:cntrl:]\\]*' -prune -o -type f -perm -004 \
 		-size -$((content_max_bytes + 1))c -exec sha256sum {} + 2>/dev/null |
-		while [ $((count += 1)) -le $entries_max ] && IFS= read -r line; do
+		while [ $((count += 1)) -le $(($# * entries_max)) ] && IFS= read -r line; do
 			object=${line#*  }
 			shorten "${line%% *}"
 			if is_barred "$object"; then
@@ -200,28 +208,50 @@ describe_public() {
 		done
 }
 
+# Do that for the $waiting_count roots in the list $waiting.
+describe_waiting() {
+	IFS=$line_end
+	set -- $waiting
+	unset IFS
+	waiting='' waiting_count=0
+	[ $# = 0 ] || describe_public "$@"
+}
+
+# note_ways PATH...: add "link PATH", "closed PATH" or "other PATH" to the list $ways. Each path is
+# inside the one before it.
+note_ways() {
+	local mode
+	for mode in $(stat -c %A "$@" 2>/dev/null); do
+		case $own_dir:$mode in
+		*:l*) mode='link' ;;
+		:d*[-T]) mode=closed ;;
+		*) mode=other ;;
+		esac
+		ways="$ways$mode $1$line_end"
+		[ $mode != link ] || return 0
+		shift
+	done
+	for mode; do
+		ways="${ways}other $mode$line_end"
+	done
+}
+
 # Examine the path $parent. Set $closed to its first directory that others cannot enter, and $linked
-# if it contains a symbolic link.
+# if it contains a symbolic link. Most paths share directories, and each is examined once.
 examine_way() {
-	local above="$parent" mode
+	local above="$parent"
 	closed=- linked=''
 	set --
 	while [ -n "$above" ]; do
 		set -- "$above" "$@"
 		above=${above%/*}
 	done
-	[ $# -gt 0 ] || return 0
-	for mode in $(stat -c %A "$@" 2>/dev/null); do
-		case $closed:$mode in
-		*:l*)
-			linked=yes
-			return
-			;;
-		-:d*[-T])
-			if [ -z "$own_dir" ]; then
-				closed=$1
-			fi
-			;;
+	while [ $# -gt 0 ] && [ -z "$linked" ]; do
+		case $ways in
+		*"${line_end}other $1$line_end"*) ;;
+		*"${line_end}closed $1$line_end"*) [ "$closed" != - ] || closed=$1 ;;
+		*"${line_end}link $1$line_end"*) linked=yes ;;
+		*) note_ways "$@" && continue ;;
 		esac
 		shift
 	done
@@ -277,14 +307,17 @@ stat_tree() {
 	exec find "$1" -xdev -name '*[[:cntrl:]]*' -prune -exec echo odd ';' -o -exec stat -c "$format" {} +
 }
 
-describe_root() (
+describe_root() {
 	local root="$1" parent closed
-	enter_parent "$root" || exit 0
-	exists "./${root##*/}" || exit 0
-	if stat_tree "./${root##*/}" 2>/dev/null | describe_entries && [ "$closed" = - ]; then
-		describe_public
-	fi
-)
+	enter_parent "$root" && exists "./${root##*/}" || return 0
+	stat_tree "./${root##*/}" 2>/dev/null | describe_entries
+	case $?:$closed in
+	0:-) waiting=$waiting$root$line_end waiting_count=$((waiting_count + 1)) ;;
+	# It must not use up the share of the others.
+	2:-) describe_public "$root" ;;
+	esac
+	[ $waiting_count -lt $roots_at_once ] || describe_waiting
+}
 
 # describe_pattern START REST: describe the paths that begin with the text START, and go on like the
 # pattern REST.
@@ -296,16 +329,16 @@ describe_pattern() {
 }
 
 # expand_pattern START REST: expand the first * from within its directory.
-expand_pattern() (
-	local plain rest root parent closed step name
+expand_pattern() {
+	local plain rest root parent closed step name found=''
 	plain=${2%%\**}
 	rest=${2#"${plain%/*}"/}
 	root=$1${plain%/*}/-
-	enter_parent "$1$2" || exit 0
+	enter_parent "$1$2" || return 0
 	# Expanding a pattern reveals names, so the directory must be readable or opened by the boundary.
 	if ! may_hash "$1$2" && ! may_hash "$1$2/-" && ! as_anybody test -r "$parent/"; then
 		printf 'blind closed %s\n' "$1$2"
-		exit
+		return
 	fi
 	step=${rest%%/*}
 	set +f
@@ -316,23 +349,23 @@ expand_pattern() (
 		# The pattern .* also matches . and .., which must be skipped.
 		./. | ./..) ;;
 		*[[:cntrl:]]*) printf 'blind name %s\n' "${parent:-/}" ;;
-		*)
-			if exists "$name"; then
-				describe_pattern "$parent${name#.}" "${rest#"$step"}"
-			fi
-			;;
+		*) ! exists "$name" || found=$found$name$line_end ;;
 		esac
 	done
-)
+	IFS=$line_end
+	set -- $found
+	unset IFS
+	for name; do
+		describe_pattern "$parent${name#.}" "${rest#"$step"}"
+	done
+}
 
 list_watched() {
-	local key rest each keep='' wanted='' known='
-'
+	local key rest each keep='' wanted='' known="$line_end" ways="$line_end" waiting='' waiting_count=0
 	while read -r key rest; do
 		case $key in
 		path) wanted="$wanted $rest" ;;
-		known) known="$known$rest
-" ;;
+		known) known=$known$rest$line_end ;;
 		keep) keep=yes ;;
 		*) refuse "invalid request" ;;
 		esac
@@ -346,5 +379,6 @@ list_watched() {
 		esac
 		describe_pattern '' "$each"
 	done
+	describe_waiting
 	echo end
 }

@@ -175,3 +175,18 @@ setup()
 	is "$(sed "s|^cd /proc|cd $tmp/proc|" "$src/checks/container-rights/rights.sh" | sh)" \
 		"$(printf '%s\n' '1 000000000001 ff' '2 000000000002 ff sysfs' '3 000000000003 ff socket' '10 000000000010 ff sysfs socket')"
 }
+
+@test "paths that share a directory or a run of find are each described in full" {
+	mkdir -p "$tmp"/w/{a,b,c,flood,real}
+	ln -s real "$tmp/w/link"
+	for file in a/x b/x b/y c/x real/x real/y flood/{1..9}; do install -m 0644 /dev/null "$tmp/w/$file"; done
+	said=$({
+		cat "$src"/src/host/{no_links,watch_alone,watch}.sh
+		printf 'entries_max=3 roots_at_once=2; watch_arguments'
+		printf " '%s'" "$tmp"/w/{flood,'*/x',b/y,link/y,none/x,none/y}
+		echo ' </dev/null'
+	} | sh | sed "s|$tmp/w/||")
+	is "$(sed -n '/flood/!s/^sum [^ ]* //p' <<<"$said" | xargs)" 'a/x b/x c/x real/x b/y'
+	is "$(sed -n 's/^blind //p' <<<"$said" | xargs)" 'many flood link link/x link link/y'
+	is "$(grep -c '^sum .* flood' <<<"$said")" 3
+}
