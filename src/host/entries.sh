@@ -119,9 +119,9 @@ print_hung() {
 # find_hung ACCOUNT SECONDS COMMAND: true if an earlier run still hangs; $hung is its process.
 # timeout(1) cannot end a process that is stuck in the kernel, and such processes must not pile up.
 find_hung() {
-	case $2:$3 in
-	0:* | "$2:/bin/sh -c "* | "$2:/usr/bin/perl -e "*) return 1 ;;
-	esac
+	if [ "$2" = 0 ]; then
+		return 1
+	fi
 	if [ -z "$processes" ]; then
 		find_processes
 	fi
@@ -179,10 +179,31 @@ read_here() {
 	end_entry e 0
 }
 
+# is_script PROGRAM OPTION: true for the script of a check. Its text can be long, and is costly to pass on.
+is_script() {
+	[ "$1 $2" = '/bin/sh -c' ] || [ "$1 $2" = '/usr/bin/perl -e' ]
+}
+
+# end_early PROGRAM [ARGUMENT...]: end the entry of `run` if the program must not or need not start. Otherwise fail.
+end_early() {
+	local hung barred
+	if find_barred "$@"; then
+		printf 'a "never" line of the boundary concerns %s: remove it, or turn this check off\n' "$barred" >&2
+		end_entry e 126
+	elif [ -z "$account" ] && read_here "$@"; then
+		:
+	elif find_hung "$account" "$seconds" "$*"; then
+		end_entry h "$hung"
+	else
+		return 1
+	fi
+	return 0
+}
+
 # run root|check SECONDS PRESENT PROGRAM [ARGUMENT...]: run the program if the path PRESENT exists.
 # "check" stands for our own account, and 0 seconds mean no time limit.
 run() {
-	local account='' prefix='' seconds="$2" path hung barred
+	local account='' prefix='' seconds="$2" path
 	if [ "$1" = root ]; then
 		account=root prefix=$as_root
 	fi
@@ -202,14 +223,7 @@ run() {
 		# Do not call sudo for a missing program: it would log a failed attempt.
 		printf '%s: command not found\n' "$path" >&2
 		end_entry e 127
-	elif find_barred "$@"; then
-		printf 'a "never" line of the boundary concerns %s: remove it, or turn this check off\n' "$barred" >&2
-		end_entry e 126
-	elif [ -z "$account" ] && read_here "$@"; then
-		:
-	elif find_hung "$account" "$seconds" "$*"; then
-		end_entry h "$hung"
-	else
+	elif is_script "$1" "${2-}" || ! end_early "$@"; then
 		shift
 		if [ "$seconds" != 0 ] && [ -n "$timeout" ]; then
 			prefix="$timeout $seconds $prefix"
