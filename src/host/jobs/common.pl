@@ -11,7 +11,6 @@
 use strict;
 use warnings;
 use Fcntl qw(O_RDONLY O_NOFOLLOW O_NONBLOCK);
-use POSIX ();
 
 my $LIB = '/usr/local/lib/opsdeck';
 my $UNPRIVILEGED = "$LIB/unprivileged-jobs.pl";
@@ -57,4 +56,7 @@ sub print_record {
 }
 
 # Return what a function prints in a child without rights.
-sub ask_child { return without_rights(60, $_[0]) // die "the jobs cannot be examined\n" }
+sub ask_child {
+	require POSIX;    # It is costly to load, and an account without timers needs no child.
+	return without_rights(60, $_[0]) // die "the jobs cannot be examined\n";
+}
