@@ -1013,7 +1013,7 @@ discard_apply() {
 # ---- the phases
 
 do_state() {
-	if [ "$verb" != discard ] && { is_barred "$path" || is_kernel "$path"; }; then
+	if ! among 'discard admit dismiss' "$verb" && { is_barred "$path" || is_kernel "$path"; }; then
 		refuse path-barred
 	fi
 	"${verb}_state"
@@ -1046,13 +1046,15 @@ do_undo() {
 		replace_undo
 	elif [ "$verb" = recover ]; then
 		recover_undo
+	elif [ "$verb" = admit ]; then
+		dismiss_apply
 	elif [ -e "$dir/restored" ]; then
 		restore_undo
 	fi
 }
 
 do_keep() {
-	[ "$verb" != recover ] || forget_repositories
+	[ "$verb" != recover ] || recover_keep
 }
 
 # Nothing may start on the wrong data, so this waits for a successful `undo`.

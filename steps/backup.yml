@@ -3,13 +3,13 @@ about: >-
   private directory on the host, and changes nothing else. The check saved-data then lists it with an
   ID. In a later proposal, replace stops the units and containers that use the path, sets the present
   data aside, renames the restored data into its place, and starts them again. discard deletes data
-  that was restored or set aside. The server writes recover, for the short proposal of that name.
+  that was restored or set aside. The other verbs come from `recover`.
 object: {name: PATH, pattern: '/.+', help: the absolute path of a file or directory}
-verbs: [restore, replace, discard, recover]
+verbs: [restore, replace, discard, recover, admit, dismiss]
 does: {restore: restore a private copy of, replace: put saved data in the place of, discard: delete saved data of,
-  recover: restore a private copy of the project}
+  recover: restore a private copy of the project, admit: let the recovery log in to the repository, dismiss: end that login to}
 destructive: [replace, discard]
-as_root: [replace, discard, recover]
+as_root: [replace, discard, recover, admit]
 timer: [replace]
 params:
   repository: {pattern: '[A-Za-z0-9_./:@+%-]+', help: 'the name of a repository in fleet.yml, for restore'}
@@ -33,13 +33,20 @@ params:
   volumes: {pattern: '.+', help: 'for recover: the directory that had its volumes, and SERVICE:TARGET=ID for those without a name'}
   media: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: paths and volumes to leave out'}
   dumps: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: the paths of the dumps to load, or none'}
+  public: {pattern: '[A-Za-z0-9_-]{68}(,[A-Za-z0-9_,-]+)?', help: 'for recover, admit and dismiss: the public keys that the new host has made'}
+  account: {pattern: '[A-Za-z0-9_][A-Za-z0-9_.@-]*', help: 'for admit and dismiss: the account that has the repository'}
+  program: {pattern: restic|borg, help: 'for admit: restic or borg'}
 timeout: 15m
 interruptible: false
-include: [containers, datasets, parts, consumers, gains, cross_move, sandbox, backup_recover]
+include: [containers, datasets, parts, consumers, gains, cross_move, sandbox, backup_storage, backup_recover]
 facts:
   note:
-    files-then-shown: until the project is started, the server can read the Compose files from the backup, and shows them without their secrets
-    password-forgotten: the host deletes the passwords when this change ends
+    files-then-shown: 'nothing is started: a second proposal shows what was restored; until then, the server can read the Compose files from the backup'
+    password-of: '{secret} is the password of {repository}; the host deletes it when this change ends'
+    public-key: '{line}'
+    key-admitted: 'until the data is restored, {file} has a key of the new host, which gets no shell'
+    admitted-to-borg: that key can read this repository and append to it, and nothing else
+    admitted-to-sftp: that key can read the files that {account} can read, and change none
     storage-key-learned: if root does not know the storage's SSH host key, it learns the key; the password proves that the data is genuine
     private-store: into {store}, which only root can enter; the present data is not touched
     owners: its {count} files and directories belong to {owners}
@@ -52,6 +59,10 @@ facts:
     copied: the data is copied to and from {store}, which is on another file system; that takes longer than a rename
     decoded: the path reads "{path}"
   warn:
+    storage-needs-key: 'unless root can log in to {repository}, give its storage this key BEFORE you approve; the key works only for this recovery:'
+    admitted-to-all: that key can READ ALL FILES of this host, since the repository is root's; it can change none
+    admitted-forced: sshd forces a command on {account}, so that key can do all that this command allows
+    no-storage-account: this host has no account {account} with a file for keys, so nothing is done
     may-not-fit: it does not fit unless its files are sparse or compressed, and is stopped if space runs out
     owner-lost: 'all files will belong to {account}: only a repository that is declared for root restores owners'
     group-limited: the account's group gets only those rights to the restored files that everybody has
@@ -77,7 +88,7 @@ facts:
     discard-copy: the copy of {time:time} ({size})
     set-aside: the present data ({rights}) is set aside as a whole, and not deleted
   estimate:
-    recovered-privately: 'its files, data, dumps and images are fetched, and nothing is started: a second proposal shows them; {free} are free for volumes'
+    recovered-privately: '{free} are free for volumes'
     in-use: the step fails if it is still in use by {users:fact}
     log-in-again: '{users} must log in again afterwards, or would go on working in the data that is set aside'
     newer-files: 'files that are newer than the snapshot, and are set aside too: at least {count}'
@@ -87,6 +98,7 @@ facts:
     present-uncounted: the present data takes more than could be counted in {seconds} seconds
     saved-size: since the rollback, the saved data takes {size}
   rollback:
+    key-removed: the key is removed
     delete-restored: the restored files are deleted, except what can be saved from a damaged backup
     rename-back: the data is renamed back, and what runs now is started again
   no-rollback:
@@ -94,9 +106,8 @@ facts:
   refusal:
     recover-params: 'the server writes this step: propose {{recover: NAME, host: OLD, to: NEW}}'
     recover-needs-perl: 'a recovery needs Perl: install perl-base'
-    storage-refuses-login: 'the storage of {repository} refuses the login: give it an SSH key of root on this host, and try again'
-    storage-key-unknown: 'the storage of {repository} has an SSH host key that root does not trust here: correct /root/.ssh/known_hosts, and try again'
-    repository-closed: 'cannot open {repository}: check the password, and that root can reach it from this host; for the reason, {how:fact}'
+    recover-needs-ssh: 'its storage is reached by SSH: install openssh-client'
+    storage-key-gone: 'this host no longer has the key that the storage would get: propose the recovery again'
     no-saved-host: 'no snapshot is from {host}: if its backups have another host name, give the ID of its newest one as `snapshot`'
     not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'
     dump-not-saved: 'the backup lacks the dump {file}: give the path that it has there, or an earlier `snapshot`'
@@ -149,6 +160,10 @@ facts:
     cannot-control: cannot {verb} {names}; for the reason, {how:fact}
     consumer-fails: '{unit} does not keep running with this data: see its journal'
   output:
+    repository-closed: 'cannot open {repository}: {why:fact}'
+    cannot-admit: 'the key is NOT AUTHORIZED, since {file} cannot be written'
+    key-dismissed: the key is removed from {file}
+    cannot-dismiss: 'the key STAYS in {file}, which cannot be written; it expires within two days'
     recovered: '{size} are restored as {data}'
     not-recovered: 'NOT RESTORED: {why:fact}'
     image-unavailable: 'its data is restored, but the image {image} cannot be pulled: get or build it on this host, and press p on the row in the Backups pane'
@@ -164,6 +179,15 @@ facts:
     transit-stays: 'some files in {directory} cannot be deleted, and are no longer needed: remove that directory by hand'
     path-back: the path is as it was before
   part:
+    storage-refuses-key: 'its storage refuses the login: give it this key, and recover again: {line}'
+    storage-refuses-login: its storage refuses the SSH key of the declared account
+    storage-key-changed: 'its storage has ANOTHER SSH HOST KEY than before: if that is right, correct /root/.ssh/known_hosts on this host'
+    storage-key-unknown: 'ssh may not learn the host key of its storage: add that to /root/.ssh/known_hosts on this host'
+    storage-name-unknown: 'this host cannot resolve the name of its storage: recover again with the address under `restic` or `borg`'
+    storage-unreachable: its storage does not answer, or refuses the connection
+    wrong-password: the password is wrong
+    no-repository-there: 'there is no repository: recover again with its place under `restic` or `borg`'
+    cause-unknown: 'for the reason, {how:fact}'
     used-by-mount: the mount {mount}
     vital-path: 'a rollback could not run without it: restore and replace only a part of it'
     link-in-path: 'its path has a symbolic link, or a file for a directory: remove that'

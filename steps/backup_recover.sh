@@ -11,46 +11,19 @@
 listing=${dir%/*}/listing
 stale_dump_seconds=172800
 
-# Print "PROGRAM ACCOUNT NAME ENV-FILE PASSWORD-FILE" for each repository. One that is not declared here takes the next secret,
-# which is a password, or an env file.
+# Print "PROGRAM ACCOUNT NAME ENV-FILE PASSWORD-FILE" for each repository. Its secret is a password, or an env file.
 repository_words() {
-	local secrets="$p_secrets," program name file
-	for name in $(list_param "$p_restic" | sed 's/^/restic:/') $(list_param "$p_borg" | sed 's/^/borg:/'); do
-		program=${name%%:*} name=$(echo "${name#*:}" | sed 's|%2F|/|g')
-		if find_repository "$name"; then
+	local program name secret file
+	list_sources | while read -r program name secret; do
+		file=$var/secrets/$secret
+		if [ "$secret" = - ] && find_repository "$name"; then
 			echo "$backup_program $backup_user $name $backup_env_file $backup_password_file"
-			continue
-		fi
-		file=$var/secrets/${secrets%%,*} secrets=${secrets#*,}
-		if [ ! -f "$file" ]; then
+		elif [ ! -f "$file" ]; then
 			echo "$program root $name - -"
 		elif grep -Eq '(^|[[:blank:]])(RESTIC_PASSWORD|BORG_PASSPHRASE)=' "$file"; then
 			echo "$program root $name $file -"
 		else
 			echo "$program root $name - $file"
-		fi
-	done
-}
-
-# ssh_destination PROGRAM REPOSITORY: print what ssh logs in to, or fail if the repository is reached in another way.
-ssh_destination() {
-	case $1:$2 in
-	restic:sftp://* | borg:ssh://*) set -- "${2#*://}" && echo "ssh://${1%%/*}" ;;
-	restic:sftp:*) set -- "${2#sftp:}" && echo "${1%%:*}" ;;
-	borg:/* | borg:*://*) return 1 ;;
-	borg:*:*) echo "${2%%:*}" ;;
-	*) return 1 ;;
-	esac
-}
-
-# A new host may never have logged in to the storage. Where ssh would ask about an unknown key, it learns the key, but only for a
-# repository with a password, which proves that the data is genuine. Standard input has the lines of repository_words.
-meet_storages() {
-	local program name destination
-	grep -F " $var/secrets/" | while IFS=' ' read -r program _ name _; do
-		if destination=$(ssh_destination "$program" "$name") && may_obey ~root/.ssh/config &&
-			ssh -G -- "$destination" | grep -qx 'stricthostkeychecking ask'; then
-			timeout 60 ssh -n -o BatchMode=yes -o StrictHostKeyChecking=accept-new -- "$destination" true >/dev/null 2>&1 || true
 		fi
 	done
 }
@@ -74,13 +47,20 @@ recover_state() {
 		refuse recover-params
 	fi
 	command -v perl >/dev/null || refuse recover-needs-perl
+	storages_state
 }
 
+# What holds for all projects is said for the first.
 recover_show() {
-	fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
-	fact files-then-shown
-	[ -z "$p_secrets" ] || fact password-forgotten
-	[ -z "$p_secrets" ] || ! among '*sftp:* *ssh:* *@*' "$p_restic$p_borg" || fact storage-key-learned
+	local name secret
+	if [ -n "$p_public" ] || ! among '*backup*' "$earlier"; then
+		list_sources | while read -r _ name secret; do
+			[ "$secret" = - ] || fact password-of secret="$secret" repository="$name"
+		done
+		show_storages
+		fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
+		fact files-then-shown
+	fi
 	fact delete-restored
 }
 
@@ -88,24 +68,31 @@ add_note() {
 	(IFS=$tab && printf '%s\n' "$*") >>"$index/notes"
 }
 
+# why_unread PROGRAM ACCOUNT NAME ENV-FILE PASSWORD-FILE: print the cause as a fact.
+why_unread() {
+	"$lib/opsdeck-as" "$2" "$lib/opsdeck-backup" "$3" "$4" "$5" "$1" describe-snapshot 00000000 >"$dir/said" 2>&1 || true
+	cat "$dir/said" >>"$dir/messages"
+	fact repository-closed repository="$3" why="$(why_closed "$dir/said" "$3")"
+	rm "$dir/said"
+}
+
 # All projects of the job share one list of the saved files.
+# shellcheck disable=SC2046,SC2086 # lists of lines and of words
 list_saved_files() {
-	local words IFS="$newline"
+	local words causes IFS="$IFS"
 	[ ! -e "$listing" ] || return 0
-	words=$(IFS=" $newline" repository_words)
-	printf '%s\n' "$words" | IFS=" $newline" meet_storages
-	# shellcheck disable=SC2086 # a list of lines
+	meet_storages
+	words=$(repository_words) IFS=$newline
 	"$lib/opsdeck-coverage" files "${p_from:--}" "${p_snapshot:--}" $words >"$listing"
-	unset IFS
-	! grep -q ^snapshot "$listing" || return 0
-	# shellcheck disable=SC2046 # a list of words
-	set -- $(sed -n 's/^unread.//p' "$listing")
+	IFS=" $tab$newline"
+	causes=$(sed -n 's/^unread.//p' "$listing" | while read -r words; do why_unread $words; done)
+	if grep -q ^snapshot "$listing"; then
+		[ -z "$causes" ] || printf '%s\n' "$causes"
+		return 0
+	fi
 	rm "$listing"
-	[ $# != 0 ] || refuse no-saved-host host="${p_from:-$(cat "$lib/name")}"
-	"$lib/opsdeck-as" "$2" "$lib/opsdeck-backup" "$3" "$4" "$5" "$1" describe-snapshot 00000000 >"$dir/messages" 2>&1 || true
-	! grep -q 'Permission denied (' "$dir/messages" || refuse storage-refuses-login repository="$3"
-	! grep -q 'Host key verification failed' "$dir/messages" || refuse storage-key-unknown repository="$3"
-	refuse repository-closed repository="$3" how="$(how_to_read messages)"
+	[ -n "$causes" ] || refuse no-saved-host host="${p_from:-$(cat "$lib/name")}"
+	refuse "$(printf '%s\n' "$causes" | paste -sd ';')"
 }
 
 # find_saved_part NAME: set $found to the answer of find_copy in opsdeck-recover.
@@ -514,7 +501,13 @@ recover_apply() {
 	fi
 }
 
+recover_keep() {
+	forget_keys "$listing"
+	forget_repositories
+}
+
 recover_undo() {
+	forget_keys /nonexistent
 	forget_repositories
 	if [ -e "$dir/fetched" ] && [ ! -e "$data_index/$(cat "$dir/fetched")/in-use" ]; then
 		remove_data "$(cat "$dir/fetched")"

@@ -454,6 +454,13 @@ if [ "$env_file" != - ]; then
 fi
 export_password
 
+# A recovery puts a program there that offers its own key; see offer_key in backup_storage.sh.
+for secret in "$env_file" "$password_file"; do
+	case $secret in
+	/var/lib/opsdeck-host/secrets/*) PATH=/var/lib/opsdeck-host/storage-keys/${secret##*/}:$PATH ;;
+	esac
+done
+
 location=${location#file://}
 case $program:${location%%/*} in
 borg:)

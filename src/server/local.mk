@@ -62,6 +62,7 @@ libcore_a_SOURCES += \
 	src/server/change/policy/rights.c \
 	src/server/change/policy/rollback_lockout.c \
 	src/server/change/policy/step.c \
+	src/server/change/propose/admit.c src/server/change/propose/admit.h \
 	src/server/change/propose/adopt_step.c \
 	src/server/change/propose/add_implied_steps.c \
 	src/server/change/propose/widen_boundary.c src/server/change/propose/widen_boundary.h \

@@ -33,8 +33,8 @@ dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "d
 in_steps()
 {
 	printf '%s\n' '#!/bin/sh' "exec perl '$PWD/program' \"\$@\"" | install /dev/stdin opsdeck-recover
-	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive,compose_start,backup_recover}.sh - <<<"$1" >steps
-	env lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
+	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive,compose_start,backup_storage,backup_recover}.sh - <<<"$1" >steps
+	env var="${var-}" lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
 }
 
 # loaded_dumps [PATH]: print what becomes of each dump that is restored. Only wiki-3.sql is cut off.
@@ -193,12 +193,87 @@ network proxy"
 	done
 }
 
-@test "ssh learns the key of a storage only for a repository with a password, and only where it would ask" {
+# in_storages RESTIC BORG CODE: run it on a new host that has the secrets a to m. The repository "declared:r" is its own.
+in_storages()
+{
+	mkdir -p var/secrets && touch var/secrets/{a..m}
+	p_restic=$1 p_borg=$2 p_secrets=$(echo {a..m} | tr ' ' ,) p_public=${public-} var=$PWD/var PATH=$PWD/bin:$PATH in_steps '
+		may_obey() { true; }; find_repository() { [ "$1" = declared:r ]; }; fact() { echo "$*"; }; refuse() { echo "refused: $1"; exit; }
+		'"$3"
+}
+
+# ssh only says what it would do, by the real program's reading of its arguments.
+mock_ssh()
+{
 	mkdir bin
-	printf '%s\n' '#!/bin/sh' 'case $1$3 in -Gstrict) echo stricthostkeychecking true ;; -G*) echo stricthostkeychecking ask ;; *) echo "$7" >>met ;; esac' |
-		install /dev/stdin bin/ssh
-	printf '%s root %s - %s\n' restic sftp:a@one:/r /v/secrets/a restic sftp://two:23//r /v/secrets/a borg ssh://b@three:23/./r /v/secrets/a borg four:r /v/secrets/a \
-		borg five:r - restic sftp:strict:r /v/secrets/a restic s3:six/r /v/secrets/a borg /mnt/a:b /v/secrets/a >repositories
-	PATH=$PWD/bin:$PATH in_steps 'var=/v; may_obey() { true; }; meet_storages <repositories'
-	is "$(xargs <met)" 'a@one ssh://two:23 ssh://b@three:23 four'
+	printf 'Host strict\nStrictHostKeyChecking yes\n' >ssh_config
+	printf '%s\n' '#!/bin/sh' "real=\"$(command -v ssh) -TF $PWD/ssh_config\"" 'case $* in *" -G "*) exec $real "$@" ;; esac' \
+		"\$real -G \"\$@\" | tee settings | awk '/^(user|hostname|port) / { printf \"%s:\", \$2 } END { print \"\" }' >>met" | install /dev/stdin bin/ssh
+}
+
+@test "ssh learns the key of a storage only for a repository with a password, and only where it would ask" {
+	mock_ssh
+	in_storages sftp:a@one:/r,sftp:strict:r,s3:six/r,rest:http:%2F/seven/r declared:r,/mnt/a:b,b@two:r,c@three:r \
+		'storages_state >/dev/null; rm var/secrets/g; meet_storages'
+	is "$(xargs <met)" 'a:one:22: b:two:22:'
+	has "$(cat settings)" 'stricthostkeychecking accept-new'
+	step="root's usual keys come first"
+	is "$(sed -n 's|^identityfile .*/||p' settings | xargs)" 'id_rsa id_ecdsa id_ed25519 key'
+}
+
+@test "a storage can have a port or an IPv6 address, but no name that is an option" {
+	mock_ssh
+	in_storages sftp:%2F/a@one:23/%2Fr,sftp:%2F/b@_fd00::1_:24/r,sftp:-oProxyCommand:r,sftp:%2F/-oProxyCommand@x/r,sftp:x@-F:r \
+		ssh:%2F/c@three:25/.%2Fr,d@_fd00::2_:r,e@my_nas_:r,-F:r,ssh:%2F/-F/r 'storages_state >/dev/null; meet_storages'
+	is "$(xargs <met)" 'a:one:23: b:fd00::1:24: c:three:25: d:fd00::2:22: e:my_nas_:22:'
+}
+
+@test "the key for a storage lasts until its repository has been read" {
+	local first
+	keys() { in_storages sftp:one:r two:r "$1"; }
+	first=$(keys storages_state)
+	keys 'forget_keys /nonexistent'
+	is "$(keys storages_state)" "$first"
+	step='the review shows only the keys that no step authorizes'
+	is "$(public=${first##* } keys show_storages | grep -c -e 'needs-key repository=sftp:one:r' -e ssh-ed25519)" 2
+	printf 'unread\tborg root two:r - b\n' >listing
+	keys 'forget_keys listing'
+	is "$(ls var/storage-keys)" b
+	has "$(public=$(awk '{ print $3; exit }' <<<"$first") keys storages_state)" 'refused: storage-key-gone'
+}
+
+@test "a repository that cannot be opened is given its cause" {
+	local cause said
+	in_storages sftp:one:r '' storages_state >/dev/null
+	while IFS='|' read -r cause said; do
+		printf '%b\n' "$said" 'Fatal: unable to open config file' 'Is there a repository at the following location?' >said
+		is "$(in_storages sftp:one:r '' 'why_closed said sftp:one:r' | cut -d ' ' -f 1)" "$cause"
+	done <<-'END'
+		storage-refuses-key|subprocess ssh: store@one: Permission denied (publickey).
+		storage-key-changed|@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @\nHost key verification failed.
+		storage-key-unknown|Remote: Host key verification failed.
+		storage-name-unknown|ssh: Could not resolve hostname one: Name or service not known
+		storage-unreachable|ssh: connect to host one port 22: No route to host
+		wrong-password|Fatal: wrong password or no key found
+		wrong-password|passphrase supplied in BORG_PASSPHRASE, by BORG_PASSCOMMAND or via BORG_PASSPHRASE_FD is incorrect.
+		no-repository-there|Fatal: repository does not exist
+	END
+	step='ssh is asked too'
+	printf '%s\n' '#!/bin/sh' 'echo "Host key for one has changed" >&2' | install /dev/stdin var/storage-keys/a/ssh
+	echo 'Connection closed by remote host.' >said
+	is "$(in_storages sftp:one:r '' 'why_closed said sftp:one:r')" storage-key-changed
+}
+
+@test "a storage gives the key of a recovery no shell, and keeps its other keys" {
+	printf '%s\n' '#!/bin/sh' 'shift; exec "$@"' | install /dev/stdin opsdeck-as
+	on_storage() { in_steps 'var=/v p_account=store p_public=AAAA_b-c; fact() { :; }; old() { echo "$PWD/ssh/keys"; }; '"$1"; }
+	on_storage 'p_program=restic admit_apply'
+	is "$(sed 's/"[0-9]*"/T/' ssh/keys)" 'restrict,expiry-time=T,command="internal-sftp -R" ssh-ed25519 AAAA/b+c opsdeck-recovery'
+	on_storage dismiss_apply
+	is "$(ls ssh)" ''
+	printf 'ssh-rsa AAAA max' >ssh/keys
+	on_storage 'object=/~/borg p_program=borg; admit_apply; admit_apply'
+	is "$(grep -c 'command="borg serve --append-only --restrict-to-repository ./borg"' ssh/keys)" 1
+	on_storage dismiss_apply
+	is "$(cat ssh/keys)" 'ssh-rsa AAAA max'
 }

@@ -81,6 +81,7 @@ UNIT_TESTS = \
 	tests/unit/server/change/policy/test_agreement \
 	tests/unit/server/change/policy/test_policy \
 	tests/unit/server/change/run/test_backup_job \
+	tests/unit/server/change/propose/test_admit \
 	tests/unit/server/notify/deliver/test_outbox \
 	tests/unit/server/notify/deliver/test_payload \
 	tests/unit/server/notify/test_alert_cases \

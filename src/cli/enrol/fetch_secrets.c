@@ -46,9 +46,25 @@ static int read_command(struct strs *argv, const char *name, struct err *e)
 	return 0;
 }
 
-static int ask_for_secret(struct doc *secrets, const char *name, struct err *e)
+/* Name the repository that the review has given for the secret, if any. Caller frees. */
+static char *question_for(const char *name, const struct review *v)
 {
-	CLEANUP_FREE char *question = xasprintf("Value of the secret %s (one line):", name);
+	for (size_t i = 0; i < v->line_count; i++) {
+		const struct strmap *fields = &v->lines[i].fields;
+
+		if (str_eq(v->lines[i].code, "password-of") &&
+			str_eq(strmap_get(fields, "secret"), name) &&
+			strmap_get(fields, "repository"))
+			return xasprintf("Password of the repository %.200s:",
+				strmap_get(fields, "repository"));
+	}
+	return xasprintf("Value of the secret %s (one line):", name);
+}
+
+static int ask_for_secret(
+	struct doc *secrets, const char *name, const struct review *v, struct err *e)
+{
+	CLEANUP_FREE char *question = question_for(name, v);
 	char line[TYPED_MAX];
 	bool given =
 		console_ask_secret(question, line, sizeof line) && file_is_text(line, strlen(line));
@@ -63,7 +79,7 @@ static int ask_for_secret(struct doc *secrets, const char *name, struct err *e)
 }
 
 /* Run the command that prints a secret. Strip the final newline, unless there are several lines. */
-static int fetch_one(struct doc *secrets, const char *name, struct err *e)
+static int fetch_one(struct doc *secrets, const char *name, const struct review *v, struct err *e)
 {
 	CLEANUP(strs_finish) struct strs argv = {0};
 	CLEANUP(child_result_finish) struct child_result r = {0};
@@ -73,7 +89,7 @@ static int fetch_one(struct doc *secrets, const char *name, struct err *e)
 	if (read_command(&argv, name, e))
 		return -1;
 	if (!argv.n)
-		return ask_for_secret(secrets, name, e);
+		return ask_for_secret(secrets, name, v, e);
 	if (child_run(&r,
 		    &(struct child_spec){.argv = (const char *const *)argv.v,
 			    .env = (const char *const *)environ,
@@ -113,7 +129,7 @@ int fetch_secrets(struct doc *args, const struct doc *answer, struct err *e)
 			return err_set(e, ERR_REFUSED,
 				"the server asks for a secret that the review did not show: do not "
 				"trust this server");
-		if (fetch_one(secrets, names.v[i], e))
+		if (fetch_one(secrets, names.v[i], &review, e))
 			return -1;
 	}
 	doc_set(args, "secrets", TAKE(secrets));

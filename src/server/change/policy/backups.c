@@ -97,7 +97,8 @@ static bool step_touches(const struct step *s, const struct doc *piece)
 {
 	/* These verbs lose no live data. "replace" and "leave" set it aside. */
 	static const char *const harmless[] = {"reload", "enable", "discard", "restore", "replace",
-		"directory", "mode", "recover", "send", "receive", "leave", NULL};
+		"directory", "mode", "recover", "admit", "dismiss", "send", "receive", "leave",
+		NULL};
 	CLEANUP(strs_finish) struct strs objects = {0};
 
 	if (s->argv.n)

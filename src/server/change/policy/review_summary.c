@@ -119,7 +119,8 @@ static char *object_of(const struct step *s)
 		return xstrdup(str_eq(s->object, "now") ? "now" : "if that is needed");
 	/* These have long lists as params, which the steps below show. */
 	if ((step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "receive")) ||
-		(step_is(s, TYPE_BACKUP) && str_eq(s->verb, "recover")))
+		(step_is(s, TYPE_BACKUP) &&
+			(str_eq(s->verb, "recover") || strmap_get(&s->params, "public"))))
 		return xstrdup(s->object);
 	buf_adds(&text, step_subject(s));
 	for (size_t i = 0; i < s->params.keys.n; i++)

@@ -16,6 +16,7 @@
 #include "config/load.h"
 #include "config/proposal/normalize_step.h"
 #include "config/proposal/proposal.h"
+#include "server/change/propose/admit.h"
 #include "server/change/propose/projects.h"
 
 static const char *const programs[] = {"restic", "borg"};
@@ -29,6 +30,8 @@ struct recovery {
 	struct doc *coverage, *images; /* the old host's last facts; or NULL */
 	struct strs repositories[PROGRAM_COUNT];
 	struct strs secrets;
+	const struct fleet *fleet;
+	struct storages storages;
 };
 
 static void recovery_finish(struct recovery *x)
@@ -39,6 +42,7 @@ static void recovery_finish(struct recovery *x)
 	for (size_t i = 0; i < PROGRAM_COUNT; i++)
 		strs_finish(&x->repositories[i]);
 	strs_finish(&x->secrets);
+	storages_finish(&x->storages);
 }
 
 /* ---- the repositories ---- */
@@ -85,8 +89,11 @@ static void choose_repositories(struct recovery *x, size_t program, const char *
 			continue;
 		strs_take(&x->repositories[program],
 			step_encode_word(&step, "repository", xstrdup(names.v[i])));
-		if (!strs_has(&here, names.v[i]))
-			add_secret(x);
+		if (strs_has(&here, names.v[i]))
+			continue;
+		add_secret(x);
+		storages_add(&x->storages, x->fleet, programs[program], names.v[i],
+			x->secrets.v[x->secrets.n - 1]);
 	}
 }
 
@@ -229,8 +236,8 @@ void change_expand_recover(
 	static const char *const keys[] = {"restic", "borg", "snapshot", "media", "dumps", nullptr};
 	struct err e = {};
 	const struct load l = {.name = name, .e = &e};
-	CLEANUP(recovery_finish) struct recovery x = {};
-	CLEANUP(doc_freep) struct doc *proposal = nullptr;
+	CLEANUP(recovery_finish) struct recovery x = {.fleet = core->estate->fleet};
+	struct doc *proposal = nullptr;
 
 	if (!projects_read(&x.projects, core, step, "recover", keys, &l)) {
 		x.coverage = projects_facts(core, x.projects.from->name, "backup-coverage");
@@ -238,5 +245,8 @@ void change_expand_recover(
 		if (!find_repositories(&x, step, &l))
 			proposal = make_proposal(&x, step);
 	}
-	fn(arg, proposal, proposal ? nullptr : &e);
+	if (proposal)
+		admit_recovery(core, proposal, &x.storages, name, fn, arg);
+	else
+		fn(arg, nullptr, &e);
 }
