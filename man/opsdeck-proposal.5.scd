@@ -1019,7 +1019,7 @@ mount points or have a name like _movies_. *media* lists what to leave out.
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
 data is never chosen, and for one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.
-The start fails if the load breaks off, or cannot fill a table.
+The review names the other databases that the check backup-coverage last saw in that server. The start fails if the load breaks off, or cannot fill a table.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 

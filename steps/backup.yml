@@ -31,6 +31,7 @@ params:
   services: {pattern: '[A-Za-z0-9][A-Za-z0-9_.,-]*', help: 'for recover: the services that it had'}
   images: {pattern: '[a-z0-9][A-Za-z0-9._:/@,-]*', help: 'for recover: the images that ran, each with its digest'}
   volumes: {pattern: '.+', help: 'for recover: the directory that had its volumes, and SERVICE:TARGET=ID for those without a name'}
+  databases: {pattern: '/.+', help: 'for recover: PATH=NAME+NAME for the databases that its servers had'}
   media: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: paths and volumes to leave out'}
   dumps: {pattern: '[^,]+(,[^,]+)*', help: 'for recover: the paths of the dumps to load, or none'}
   public: {pattern: '[A-Za-z0-9_-]{68}(,[A-Za-z0-9_,-]+)?', help: 'for recover, admit and dismiss: the public keys that the new host has made'}

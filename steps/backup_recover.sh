@@ -95,16 +95,22 @@ list_saved_files() {
 	refuse "$(printf '%s\n' "$causes" | paste -sd ';')"
 }
 
-# find_saved_part NAME: set $found to the answer of find_copy in opsdeck-recover.
-find_saved_part() {
+# old_path NAME: print where the old host had this path or volume.
+old_path() {
 	local volume="$1"
 	case $1 in
+	/*) echo "$1" && return ;;
+	*:*) volume=$(list_param "$p_volumes" | mount=$1= awk 'index($0, ENVIRON["mount"]) == 1 { sub(/.*=/, ""); print }') ;;
+	esac
+	echo "$(list_param "$p_volumes" | grep -m 1 '^/' || volumes_directory)/${volume:--}/_data"
+}
+
+# find_saved_part NAME: set $found to the answer of find_copy in opsdeck-recover.
+find_saved_part() {
+	set -- "$(old_path "$1")"
+	case $1 in
 	"$object" | "$object"/*) set -- "$1" "/${object##*/}${1#"$object"}" ;;
-	/*) set -- "$1" "$(printf '%s\n' "$1" | grep -Eo '(/[^/]+){1,2}$')" ;;
-	*)
-		! among '*:*' "$1" || volume=$(list_param "$p_volumes" | mount=$1= awk 'index($0, ENVIRON["mount"]) == 1 { sub(/.*=/, ""); print }')
-		set -- "$(list_param "$p_volumes" | grep -m 1 '^/' || volumes_directory)/$volume/_data" "/${volume:--}/_data"
-		;;
+	*) set -- "$1" "$(printf '%s\n' "$1" | grep -Eo '(/[^/]+){1,2}$')" ;;
 	esac
 	found=$("$lib/opsdeck-recover" find "$listing" "$1" "$2") || exit
 }
@@ -386,7 +392,7 @@ try_dump() {
 # restore_dumps SERVICE ENGINE PART DATABASE USER: as in a drill, a dump that is surely the project's is preferred to the server's
 # files. But not if it is much older. An older dump of a series is tried only if the newer ones are cut off.
 restore_dumps() {
-	local loaded='' found files_time=0 named series time verdict='' tried=''
+	local loaded='' found files_time=0 name named series time verdict='' tried=''
 	find_saved_part "$3"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
 	while IFS=$tab read -r named series found; do
@@ -403,6 +409,9 @@ restore_dumps() {
 		[ "$files_time" = 0 ] || add_note files-only "$1"
 		return
 	fi
+	for name in $(list_param "$p_databases" | path=$(old_path "$3")= awk 'index($0, ENVIRON["path"]) == 1 { sub(/.*=/, ""); gsub(/[+]/, " "); print }'); do
+		echo " $loaded " | grep -qF -e " $name " -e ' * ' || add_note no-database "$1" "$name"
+	done
 	add_note initial "$3"
 	printf '%s\t%s\n' "$3" "$5" >>"$scratch/initial"
 }

@@ -65,6 +65,7 @@ facts:
     started-here: its containers get the images and the data that they had, and must stay up
     part-restored: '{source} ({size}) is from the backup of {host} at {time:time}, in {repository}'
     dump-loaded: '{service} starts empty, and gets the database {database} from {file} of {time:time}'
+    server-loaded: '{service} starts empty, and gets all databases from {file} of {time:time}'
     database-from-files: '{service} starts on its saved files, since the backup has no whole, recent dump of it with its roles'
     part-stays: '{source} is not restored, and stays as it is on this host'
     saved-env-file: '{file} is from the backup too, and is not shown'
@@ -94,6 +95,7 @@ facts:
     dump-cut: '{file} is empty or cut off, and is not loaded'
     dump-unused: '{file} is not loaded: if it is of another database, recover again with both under `dumps`'
     part-absent: 'NOT IN THE BACKUP: {source} starts empty'
+    database-absent: 'NOT RESTORED: {service} also had the database {database}; to get it, recover again with all `dumps`, or with `dumps: none` for the saved files'
     repository-unread: '{repository} could not be read, and may have more or newer data'
     owners-lost: 'the files have lost their owners, since {account} has restored them: they all get that of the present data'
     other-image: 'the registry no longer has the image {image} that ran, so the project gets another of that name'

@@ -57,7 +57,14 @@ show_origins() {
 		[ "$saved" = "$name" ] || ! among '/*' "$name" || fact saved-elsewhere source="$name" saved="$saved"
 	done
 	notes dump | while IFS=$tab read -r name _ database _ saved time; do
-		fact dump-loaded service="$name" database="$database" file="$saved" time="$time"
+		if [ "$database" = '*' ]; then
+			fact server-loaded service="$name" file="$saved" time="$time"
+		else
+			fact dump-loaded service="$name" database="$database" file="$saved" time="$time"
+		fi
+	done
+	notes no-database | while IFS=$tab read -r name database; do
+		fact database-absent service="$name" database="$database"
 	done
 	notes cut | facts dump-cut file
 	notes role | facts dump-lacks-role role

@@ -66,6 +66,7 @@ commands:
     timeout: 30s
     read: {type: fields, separator: "=", blocks: true, empty: true}
 # Reviews read name, paths, steps, backed_up, by, last, newest and text of each entry of `data`; see src/server/change/policy/backups.c.
+# A recovery also reads `databases`.
 facts: |
   # ---- what the host has said ----
 
@@ -318,7 +319,7 @@ facts: |
     | ([(select(.files > 0) | $level), $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
     | ($old.missed // $now) as $missed
     | first_with(.due and .due < $missed and (.due | is_recent)) as $awaited
-    | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held)} + ($held | {by, last})
+    | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held), databases: (if .names then .names | list else null end)} + ($held | {by, last})
     + {in_guest: any($evidence[]; .in_guest), excludes: (.excludes != null), excluded_until: excluded_until}
     + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
     + if .files == 0 then

@@ -34,7 +34,7 @@ in_steps()
 {
 	printf '%s\n' '#!/bin/sh' "exec perl '$PWD/program' \"\$@\"" | install /dev/stdin opsdeck-recover
 	cat "$src"/src/host/runner/boundary.sh "$src"/steps/{datasets,parts,volumes,compose_send,compose_receive,compose_start,backup_storage,backup_recover}.sh - <<<"$1" >steps
-	env var="${var-}" lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= sh -efu steps 3>&-
+	env var="${var-}" lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= p_volumes=/volumes p_databases="${databases-}" sh -efu steps 3>&-
 }
 
 # loaded_dumps [PATH]: print what becomes of each dump that is restored. Only wiki-3.sql is cut off.
@@ -150,6 +150,12 @@ network proxy"
 	is "$(cat root/srv/wiki/.env files | xargs)" 'saved /srv/.env /srv/.env'
 	is "$(add_file secret.env)" 'refused: not-saved'
 	is "$(add_file loop), $(add_file around)" 'refused: saved-file-unusable, refused: saved-file-unusable'
+}
+
+@test "the databases of a server that its dump lacks are named" {
+	snapshot s 1 /var/backups && dump /var/backups/wiki-1.sql 1
+	is "$(databases=/volumes/wiki_db/_data=app+stats,/volumes/other/_data=mail loaded_dumps)" 'dump /var/backups/wiki-1.sql no-database'
+	is "$(grep ^no-database notes | xargs)" 'no-database db stats'
 }
 
 @test "a dump that is cut off or empty is not whole" {

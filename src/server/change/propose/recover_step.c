@@ -157,6 +157,29 @@ static void add_volumes_directory(struct strs *out, const struct recovery *x)
 	}
 }
 
+/* List the databases of the project's servers, as in "/srv/wiki/db=wiki+stats". */
+static void set_databases(struct doc *step, const struct recovery *x, const char *directory)
+{
+	const struct doc *data = doc_get(x->coverage, "data");
+	CLEANUP_FREE char *own = xasprintf(TYPE_COMPOSE " %s", directory);
+	CLEANUP(strs_finish) struct strs servers = {};
+
+	for (size_t i = 0; i < doc_len(data); i++) {
+		const struct doc *piece = doc_at(data, i);
+		const char *path = doc_str(doc_at(doc_get(piece, "paths"), 0));
+		CLEANUP(strs_finish) struct strs names = {};
+		CLEANUP_FREE char *list = nullptr;
+
+		doc_strs(&names, doc_get(piece, "databases"));
+		list = strs_join(&names, "+");
+		for (char *c = list; *c; c++)
+			*c = isalnum((unsigned char)*c) || strchr("+-.", *c) ? *c : '_';
+		if (path && names.n && doc_has_str(doc_get(piece, "steps"), own))
+			strs_addf(&servers, "%s=%.500s", path, list);
+	}
+	projects_set_list(step, "databases", &servers);
+}
+
 static void describe_project(struct doc *step, const struct recovery *x, const char *directory)
 {
 	const struct doc *project = projects_find(&x->projects, directory);
@@ -183,6 +206,7 @@ static void describe_project(struct doc *step, const struct recovery *x, const c
 	projects_set_list(step, "services", &services);
 	projects_set_list(step, "volumes", &volumes);
 	set_images(step, x, directory);
+	set_databases(step, x, directory);
 }
 
 /* ---- the proposal ---- */
