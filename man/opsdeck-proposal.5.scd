@@ -1015,7 +1015,8 @@ If one of those files is a symbolic link, so does its target. Compose then reads
 The images are those that the check image-updates last saw, while the registry has them.
 
 Volumes and writable paths in the project's directory are restored. Other paths are restored if the host lacks them. In place, writable ones are too, unless they are
-mount points or have a name like _movies_. *media* lists what to leave out.
+mount points or have a name like _movies_. *media* lists what to leave out. For a mount behind a symbolic link among the restored files, the link's target
+is restored and named in the review, unless it is a system path or a home.
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
 data is never chosen, and for one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.

@@ -113,7 +113,7 @@ facts:
     not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'
     dump-not-saved: 'the backup lacks the dump {file}: give the path that it has there, or an earlier `snapshot`'
     nothing-saved: the backup has none of its data
-    saved-link: 'in the backup, {source} is behind a symbolic link: write the project''s files on this host first, with the real path'
+    saved-link: 'in the backup, {source} is behind a symbolic link that is unusual, or leads into the system: write the project''s files on this host first, with the real path'
     saved-file-unusable: 'in the backup, {file} is no plain file, or too large: write the files of the project on this host first'
     saved-files-rejected: 'Compose rejects the files in the backup; for the reason, {how:fact}'
     inherits-acl: 'the files would inherit an ACL from the top of their file system: install the package acl'

@@ -190,14 +190,18 @@ has_data() {
 
 # ---- the project's files
 
+# link_target PATH TARGET: print where such a link leads. Fail if it has a name before "..", which may be a link too.
+link_target() {
+	! among '*[!A-Za-z0-9_.@+/-]* *[!./]*/..* *...*' "$2" || return 1
+	among '/*' "$2" || set -- "$1" "${1%/*}/$2"
+	realpath -ms -- "$2"
+}
+
 # add_saved_link PATH TARGET: a link leads only to another file of the backup.
 add_saved_link() {
-	local target="$2"
-	among '/*' "$2" || target=${1%/*}/$2
-	target=$(realpath -ms -- "$target")
+	local target
 	mkdir -p "$root${1%/*}"
-	# After a name that is a link too, ".." would lead elsewhere.
-	if among '*[!A-Za-z0-9_.@+/-]* *[!./]*/..* *...*' "$2" || ! ln -sT -- "$2" "$root$1" 2>/dev/null; then
+	if ! target=$(link_target "$1" "$2") || ! ln -sT -- "$2" "$root$1" 2>/dev/null; then
 		refuse saved-file-unusable file="$1"
 	fi
 	add_saved_file "$target"
@@ -337,6 +341,38 @@ find_images() {
 
 # ---- its data
 
+# behind_links NAME: print where the links among the restored files lead a mount. A container may have made them, so none
+# may lead into the system.
+behind_links() {
+	local above='' rest="${1#/}/" place links=''
+	among '/*' "$1" || above=$1 rest=''
+	while [ -n "$rest" ]; do
+		place=$(inner_place "$above") || exit
+		above=$above/${rest%%/*} rest=${rest#*/}
+		if [ -n "$place" ] && [ -h "$place/${above##*/}" ]; then
+			above=$(link_target "$above" "$(readlink "$place/${above##*/}")") && [ ${#links} -lt 8 ] || refuse saved-link source="$1"
+			rest=${above%/}/$rest rest=${rest#/} above='' links=$links.
+		fi
+	done
+	if [ -n "$links" ] && { is_system_path "${above:-/}" || is_barred "$above" || is_login_home "$above"; }; then
+		refuse saved-link source="$1"
+	fi
+	echo "$above"
+}
+
+# Docker makes a missing directory, but not the one behind a link.
+note_links() {
+	local name target place stage
+	cut -f 1 "$scratch/mounts" | while IFS= read -r name; do
+		name=${name%/}
+		target=$(behind_links "$name")
+		[ "$target" != "$name" ] || continue
+		add_note link "$name" "$target"
+		place=$(inner_place "$target")
+		[ -e "${place:-$target}" ] || make_initial "$target" -
+	done
+}
+
 # is_wanted NAME WRITTEN: false for what belongs to the system or to others, and for what the project only reads and still has.
 is_wanted() {
 	local place
@@ -435,6 +471,7 @@ restore_data() {
 	: >"$scratch/initial"
 	while IFS=$tab read -r word service engine name database user login <&4; do
 		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then
+			name=$(behind_links "$name")
 			restore_dumps "$service" "$engine" "$name" "$database" "$user"
 		fi
 	done 4<"$scratch/dumps"
@@ -442,7 +479,7 @@ restore_data() {
 	described mount | awk -F '\t' '{ written[$2 "/"] += $3 == "true" } END { for (name in written) print name "\t" (written[name] ? "true" : "false") }' |
 		sort >"$scratch/mounts"
 	while IFS=$tab read -r name written <&4; do
-		name=${name%/}
+		name=$(behind_links "${name%/}")
 		user=$(name=$name awk -F '\t' '$1 == ENVIRON["name"] { print $2; exit }' "$scratch/initial")
 		[ -z "$user" ] || make_initial "$name" "$user"
 		if [ -n "$user" ] || ! is_wanted "$name" "$written"; then
@@ -458,6 +495,7 @@ restore_data() {
 			add_note absent "$name"
 		fi
 	done 4<"$scratch/mounts"
+	note_links
 }
 
 fetch_project() {

@@ -90,6 +90,7 @@ facts:
     port-on-address: 'it publishes {port} on the address {address}, which the new host may not have'
     outside-database-stays: the database in {variable} is outside the project, and is not moved
     saved-elsewhere: 'the backup has {source} under the name {saved}'
+    mount-behind-link: '{source} is behind a symbolic link, so its container gets {target}'
     containers-stay: 'the containers keep their present images and settings: to apply the restored files, bring the project up afterwards'
     dump-lacks-role: 'the dump''s tables belong to the role {role}, which it does not make: the application may be unable to log in'
     dump-cut: '{file} is empty or cut off, and is not loaded'

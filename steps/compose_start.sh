@@ -66,6 +66,9 @@ show_origins() {
 	notes no-database | while IFS=$tab read -r name database; do
 		fact database-absent service="$name" database="$database"
 	done
+	notes link | while IFS=$tab read -r name saved; do
+		fact mount-behind-link source="$name" target="$saved"
+	done
 	notes cut | facts dump-cut file
 	notes role | facts dump-lacks-role role
 	notes unused | facts dump-unused file

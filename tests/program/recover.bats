@@ -158,6 +158,16 @@ network proxy"
 	is "$(grep ^no-database notes | xargs)" 'no-database db stats'
 }
 
+@test "a mount behind a restored link gets the link's target, but none of the system" {
+	mkdir -p store/1.1/real && ln -s /mnt/ssd store/1.1/ssd && ln -s real store/1.1/data && ln -s data store/1.1/twice
+	ln -s /etc/ssh store/1.1/keys && ln -s / store/1.1/top && ln -s loop store/1.1/loop && ln -s keys/.. store/1.1/around
+	printf '%s\t%s\n' "$PWD/store/1.1" /srv/wiki >parts
+	behind() { in_steps 'refuse() { echo "$1"; exit; }; is_barred() { false; }; is_login_home() { false; }
+		for name in '"$*"'; do (behind_links "$name"); done' | xargs; }
+	is "$(behind /srv/wiki/{ssd/db,twice/a,real} /data wiki_db db:/data)" '/mnt/ssd/db /srv/wiki/real/a /srv/wiki/real /data wiki_db db:/data'
+	is "$(behind /srv/wiki/{keys,top,top/etc,loop,around})" 'saved-link saved-link saved-link saved-link saved-link'
+}
+
 @test "a dump that is cut off or empty is not whole" {
 	chmod 755 .
 	{ echo '-- PostgreSQL database dump' && seq 300000; } >cut.sql
