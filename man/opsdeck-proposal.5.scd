@@ -1011,7 +1011,7 @@ Where ssh would ask about the storage's host key, root learns it; a key that has
 The backup is the newest snapshot of each series that has the old host's name, or the only name in the repository. With *snapshot*, it is that one's host, and nothing later.
 
 The host's own Compose and env files count if it has them all, unless the project can write to its whole directory. Otherwise the directory comes from the backup.
-If one of those files is a symbolic link, so does its target. Compose then reads them without rights. The second review shows its YAML files with their secrets hidden, and the rights that they give; the start fails if they would give others.
+If one of those files is a symbolic link, so does its target. Compose then reads them without rights. The second review shows its Compose files with their secrets hidden, and the rights that they give; the start fails if they would give others.
 The images are those that the check image-updates last saw, while the registry has them.
 
 Volumes and writable paths in the project's directory are restored. Other paths are restored if the host lacks them. In place, writable ones are too, unless they are

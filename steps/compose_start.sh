@@ -86,11 +86,17 @@ saved_place() {
 	place_in "$id" "$1" | tail -n 1
 }
 
-# The server hides the secrets in the texts.
+# is_definition PATH: true for a Compose file. An env file can have any name, and lines like `NAME: VALUE`.
+is_definition() {
+	among '*/compose.y*ml */docker-compose.y*ml */*compose.override.y*ml' "$1" ||
+		grep -Eaq "(^|[{,]|^$(printf '\357\273\277'))[[:blank:]]*[\"']?(services|include)[\"']?[[:blank:]]*:[[:space:]]*(\$|[[{&#])" "$direct$(saved_place "$1")"
+}
+
+# The server hides the secrets in the texts, but knows where they are only in a Compose file.
 show_definition() {
 	local file word service right
 	while IFS= read -r file; do
-		if among '*.yml *.yaml' "$file" && ! is_barred "$file"; then
+		if among '*.yml *.yaml' "$file" && is_definition "$file" && ! is_barred "$file"; then
 			printf 'text released - =%s %s\n' "$(encode <"$direct$(saved_place "$file")")" "${file#"$object"/}"
 		else
 			fact saved-env-file file="${file#"$object"/}"

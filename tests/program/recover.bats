@@ -168,6 +168,19 @@ network proxy"
 	is "$(behind /srv/wiki/{keys,top,top/etc,loop,around})" 'saved-link saved-link saved-link saved-link saved-link'
 }
 
+@test "an env file is not shown, whatever its name" {
+	mkdir -p sets/1 store/1.1 && printf '%s\t%s\n' "$PWD/store/1.1" /srv/wiki >sets/1/parts
+	echo 'networks: {}' >store/1.1/compose.override.yaml
+	printf 'services:\r\n  db: {}\r\n' >store/1.1/db.yml
+	echo '{"name": "wiki", "include": ["db.yml"]}' >store/1.1/stack.yml
+	echo 'DB_PW=sunshine' >store/1.1/app.yml
+	printf '%s\n' 'DB_PW: sunshine' 'services: mail' >store/1.1/compose-vars.yaml
+	printf '/srv/wiki/%s\n' compose.override.yaml db.yml stack.yml app.yml compose-vars.yaml >files
+	install /dev/null opsdeck-images
+	is "$(in_steps 'id=1 data_index=$PWD/sets; encode() { :; }; fact() { :; }; is_barred() { false; }; show_definition' | cut -d ' ' -f 5 | xargs)" \
+		'compose.override.yaml db.yml stack.yml'
+}
+
 @test "a dump that is cut off or empty is not whole" {
 	chmod 755 .
 	{ echo '-- PostgreSQL database dump' && seq 300000; } >cut.sql
