@@ -33,6 +33,8 @@ check_link_limit
 path=$(decode_path "$object")
 repository=$(echo "$p_repository" | sed 's|%2F|/|g')
 index=$data_index/$p_data
+object_word=$object
+[ "$verb" != recover ] || object=$(echo "$object" | sed 's/%20/ /g')
 
 # ---- the path and the directories above it
 

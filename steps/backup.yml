@@ -106,6 +106,7 @@ facts:
     data-deleted: the data is deleted
   refusal:
     recover-params: 'the server writes this step: propose {{recover: NAME, host: OLD, to: NEW}}'
+    unusual-directory: 'the name of its directory has a character that is not ASCII, or a backslash'
     recover-needs-perl: 'a recovery needs Perl: install perl-base'
     recover-needs-ssh: 'its storage is reached by SSH: install openssh-client'
     storage-key-gone: 'this host no longer has the key that the storage would get: propose the recovery again'

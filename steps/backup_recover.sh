@@ -43,7 +43,7 @@ forget_repositories() {
 recover_state() {
 	p_engine=docker choose_engine
 	docker compose version >/dev/null 2>&1 || refuse no-compose
-	if [ -z "$p_restic$p_borg" ] || [ -n "$repository$p_data$p_stop$p_accept" ] || [ "$path" != "$object" ]; then
+	if [ -z "$p_restic$p_borg" ] || [ -n "$repository$p_data$p_stop$p_accept" ]; then
 		refuse recover-params
 	fi
 	command -v perl >/dev/null || refuse recover-needs-perl
@@ -235,16 +235,35 @@ print_options() {
 	list_param "$p_files" | sed 's/^/--file=/'
 }
 
+# with_options OPTION COMMAND...: run it with the project's options as further arguments, and this one unless it is empty.
+with_options() {
+	local option="$1" line
+	shift
+	while IFS= read -r line; do
+		set -- "$@" "$line"
+	done <"$index/options"
+	"$@" ${option:+"$option"}
+}
+
+# Print the last path that Compose's messages say is missing. Only the project's directory may have a blank.
+missing_file() {
+	decode_path "$(grep -E 'no such file|not found' | directory=$object word=$object_word awk '{
+		for (rest = $0; (at = index(rest, ENVIRON["directory"])); rest = substr(rest, at + length(ENVIRON["directory"])))
+			printf "%s%s", substr(rest, 1, at - 1), ENVIRON["word"]
+		print rest }' |
+		grep -Eo '(/[.]?[A-Za-z0-9_@+-]([A-Za-z0-9_.@+-]|%20)*)+' | tail -n 1)"
+}
+
 # resolve_saved [OPTION]: write the project's JSON. Compose names one missing file at a time.
 # shellcheck disable=SC2034,SC2120 # confined reads $home; find_definition calls this by a variable
 resolve_saved() {
 	local missing home
 	home=$(usual_home)
 	for _ in $(seq 50); do
-		# shellcheck disable=SC2016,SC2046 # a script; a list of words
-		! confined sh -c 'cd "$0" && exec docker compose "$@" config --format json' "$object" $(cat "$index/options") "$@" \
+		# shellcheck disable=SC2016 # a script
+		! with_options "${1-}" confined sh -c 'cd "$0" && exec docker compose "$@" config --format json' "$object" \
 			>"$scratch/config" 2>"$dir/messages" || return 0
-		missing=$(grep -E 'no such file|not found' "$dir/messages" | grep -Eo '(/[A-Za-z0-9_@+-][A-Za-z0-9_.@+-]*|/[.][A-Za-z0-9_@+-][A-Za-z0-9_.@+-]*)+' | tail -n 1)
+		missing=$(missing_file <"$dir/messages")
 		[ ! -e "$root$missing" ] || break
 		add_saved_file "$missing"
 		[ -n "$place" ] || refuse not-saved file="$missing"
@@ -264,7 +283,8 @@ restore_definition() {
 	fi
 	mount_root
 	add_programs
-	for file in $(list_param "$p_files") $(list_param "$p_env"); do
+	for file in $(echo "$p_files,$p_env" | tr , ' '); do
+		file=$(decode_path "$file")
 		add_saved_file "$file"
 		[ -n "$place" ] || refuse not-saved file="$file"
 	done
@@ -277,11 +297,12 @@ restore_definition() {
 }
 
 # resolve_own [OPTION]: the same for the files of this host. Fail if they are incomplete.
-# shellcheck disable=SC2046,SC2120,SC2154 # a list of words; try_compose sets the variables
+# shellcheck disable=SC2034,SC2120,SC2154 # try_compose reads $home, and sets the variables
 resolve_own() {
-	local status=0
+	local status=0 home
 	[ -n "$(find "$object" -maxdepth 1 -name '*.y*ml' 2>/dev/null)$p_files" ] && [ -d "$object" ] || return 1
-	home=$(usual_home) try_compose /dev/null '' "$object" $(cat "$index/options") "$@" || status=$?
+	home=$(usual_home)
+	with_options "${1-}" try_compose /dev/null '' "$object" || status=$?
 	[ $status != 1 ] || refuse "$distrust"
 	printf '%s\n' "$compose_config" >"$scratch/config"
 	[ $status = 0 ] && [ -z "$compose_lacks_variable" ]
@@ -500,6 +521,7 @@ restore_data() {
 
 fetch_project() {
 	local service_images='' place count=0 engine=docker
+	[ "$path" = "$object" ] || refuse unusual-directory
 	[ -z "$p_from" ] || add_note from "$p_from"
 	sed -n 's/^unread.[^ ]* [^ ]* \([^ ]*\).*/unread\t\1/p' "$listing" >>"$index/notes"
 	find_definition

@@ -6,6 +6,9 @@ p_engine=docker
 choose_engine
 services=$(echo "$p_services" | tr , ' ')
 options_file=$dir/options
+# The directory of a move or a recovery has %20 for a blank.
+object_word=$object
+! among 'send receive leave start' "$verb" || object=$(echo "$object" | sed 's/%20/ /g')
 
 # label KEY: print the template for one of Compose's labels.
 label() {
@@ -370,7 +373,7 @@ steps_with() {
 	local number=1 type directory
 	while [ -d "${dir%/*}/$number" ]; do
 		read -r type _ directory _ <"${dir%/*}/$number/words"
-		if [ "$type $directory" = "compose $object" ] && [ -e "${dir%/*}/$number/$1" ]; then
+		if [ "$type $directory" = "compose $object_word" ] && [ -e "${dir%/*}/$number/$1" ]; then
 			echo "${dir%/*}/$number"
 		fi
 		number=$((number + 1))

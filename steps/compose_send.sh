@@ -141,7 +141,7 @@ send_show() {
 	find_unmoved $(names)
 	fact sent-twice
 	while read -r name path && [ -n "$name" ]; do
-		fact part-sent source="$name"
+		fact part-sent source="$(decode_path "$name")"
 		kib=$(size_kib "$(decode_path "$path")" timeout 5)
 		total=$((total + ${kib:-0}))
 	done <<-END

@@ -15,12 +15,12 @@ find_fetched() {
 	id=$p_data
 	[ -n "$id" ] || for step in $(earlier_steps); do
 		read -r _ its_verb its_object _ <"$step/words"
-		[ "$its_verb $its_object" != "receive $object" ] || [ ! -e "$step/complete" ] || read -r id <"$step/fetched"
+		[ "$its_verb $its_object" != "receive $object_word" ] || [ ! -e "$step/complete" ] || read -r id <"$step/fetched"
 	done
 	index=$data_index/$id
 	[ -z "$id" ] || [ ! -e "$index/about" ] || read -r _ type _ _ _ its_object <"$index/about"
 	[ -n "$p_data" ] || [ -n "$id" ] || refuse not-received
-	[ -z "$p_data" ] || [ "$type $its_object" = "fetched $object" ] || refuse unknown-data-set days="$copy_days" advice=''
+	[ -z "$p_data" ] || [ "$type $its_object" = "fetched $object_word" ] || refuse unknown-data-set days="$copy_days" advice=''
 }
 
 # notes WORD: print the rest of these lines.
@@ -86,6 +86,14 @@ saved_place() {
 	place_in "$id" "$1" | tail -n 1
 }
 
+is_own_right() {
+	case $1 in
+	*..*) false ;;
+	volumes?"$object" | volumes?"$object"[/,]* | user?*) true ;;
+	*) false ;;
+	esac
+}
+
 # is_definition PATH: true for a Compose file. An env file can have any name, and lines like `NAME: VALUE`.
 is_definition() {
 	among '*/compose.y*ml */docker-compose.y*ml */*compose.override.y*ml' "$1" ||
@@ -103,10 +111,15 @@ show_definition() {
 		fi
 	done <"$index/files"
 	"$lib/opsdeck-images" changes /dev/null "$index/config" | while read -r word service right; do
-		if [ "$word" = gains ] && { among '*..*' "$right" || ! among "volumes?$object volumes?${object}[/,]* user?*" "$right"; }; then
+		if [ "$word" = gains ] && ! is_own_right "$right"; then
 			fact saved-right service="$service" right="$right"
 		fi
 	done
+}
+
+# The other verbs take no directory with a blank.
+show_revert() {
+	[ "$object" != "$object_word" ] || echo "revert $1 $object"
 }
 
 start_show() {
@@ -124,10 +137,10 @@ start_show() {
 	if [ -n "$(old container)" ]; then
 		fact stopped-meanwhile
 		fact present-data-back
-		if [ -e "$index/config" ]; then fact containers-stay; else echo "revert up $object"; fi
+		if [ -e "$index/config" ]; then fact containers-stay; else show_revert up; fi
 	else
 		fact taken-away
-		echo "revert down $object"
+		show_revert down
 	fi
 }
 
@@ -335,7 +348,7 @@ start_undo() {
 		exchange "$former" "$id"
 		remove_made
 		finish_undo
-		[ ! -e "$dir/served" ] || added="$added rows-aside=${object##*/}"
+		[ ! -e "$dir/served" ] || added="$added rows-aside=${object_word##*/}"
 		[ -z "$added" ] || echo "result$added"
 	fi
 	enable_restarts

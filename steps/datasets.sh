@@ -78,7 +78,7 @@ describe_set() {
 		kib=$(size_kib "$place")
 		total=$((total + ${kib:-0}))
 	done <"$data_index/$1/parts"
-	record "$data_index/$1/about" "$1 $2 $(date +%s) $total ${job##*/} $object"
+	record "$data_index/$1/about" "$1 $2 $(date +%s) $total ${job##*/} ${object_word:-$object}"
 }
 
 # new_set FILE TYPE PATHS [OTHER_ID]: make an empty data set for these paths, and write its ID to the

@@ -181,6 +181,11 @@ network proxy"
 		'compose.override.yaml db.yml stack.yml'
 }
 
+@test "a file that Compose misses is found in a directory with a blank" {
+	is "$(in_steps 'object="/srv/my wiki" object_word=/srv/my%20wiki
+		echo "env file /srv/my wiki/conf/.db.env not found: stat /srv/my wiki/conf/.db.env: no such file or directory" | missing_file')" '/srv/my wiki/conf/.db.env'
+}
+
 @test "a dump that is cut off or empty is not whole" {
 	chmod 755 .
 	{ echo '-- PostgreSQL database dump' && seq 300000; } >cut.sql

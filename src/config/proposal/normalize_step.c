@@ -60,6 +60,12 @@ void step_normalize_unit(struct step *s)
 	s->object = xasprintf("%s.service", name);
 }
 
+void step_decode_blanks(char *path)
+{
+	for (char *at = path; at && (at = strstr(at, "%20")); *at = ' ')
+		memmove(at + 1, at + strlen("%20"), strlen(at + strlen("%20")) + 1);
+}
+
 /* True for a slash that a clean path would not have, as in "ssh://host/./repo/". */
 static bool is_unclean_slash(const char *word, const char *at)
 {

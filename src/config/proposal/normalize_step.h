@@ -9,6 +9,8 @@ struct step;
 void step_normalize_file(struct step *s);
 /* Add ".service" to a name without a type, as systemctl does. The object may be NULL. */
 void step_normalize_unit(struct step *s);
+/* Turn each %20 of a path into a blank, in place. NULL is allowed. */
+void step_decode_blanks(char *path);
 /*
  * Return the value of the step's `key` as the runner gets it. In a backup step and in `media`, %XX
  * stands for each byte of a path or URL that a step's words cannot have. Takes `word`, which may be

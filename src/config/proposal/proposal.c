@@ -250,6 +250,21 @@ static const struct load_text undoes_key = {.key = "undoes",
 	.ok = is_not_number,
 	.want = "a part of the text of a step, not its number"};
 
+static int read_object_and_verb(struct proposal_reader *r, const struct doc *d, const char *what,
+	const struct step_type *k, struct step *s)
+{
+	CLEANUP_FREE char *word = xstrdup(s->object), *verb = xstrdup(doc_get_str(d, "do", NULL));
+
+	if (step_relocates(&(struct step){.type = s->type, .verb = verb})) {
+		step_decode_blanks(s->object);
+		for (char *blank = word; blank && (blank = strchr(blank, ' '));)
+			*blank = '_';
+	}
+	if (check_word(r, d, what, k->name, &k->object, word))
+		return -1;
+	return read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s);
+}
+
 static int read_host_step(struct proposal_reader *r, const struct doc *d, const char *what,
 	const struct step_type *k, struct step *s)
 {
@@ -262,9 +277,7 @@ static int read_host_step(struct proposal_reader *r, const struct doc *d, const 
 	s->object = step_encode_word(s, k->name, s->object);
 	if (step_is(s, "unit"))
 		step_normalize_unit(s);
-	if (check_word(r, d, what, k->name, &k->object, s->object) ||
-		read_verb(r, d, what, (const char *const *)k->verbs.v, k->default_verb, s) ||
-		read_params(r, d, what, k, s) ||
+	if (read_object_and_verb(r, d, what, k, s) || read_params(r, d, what, k, s) ||
 		load_duration(&r->l, d, what, "timeout", 1, TIMEOUT_MAX_S, &s->timeout_ms) ||
 		load_text(&r->l, d, what, &undoes_key, &s->undoes) ||
 		load_name(&r->l, d, what, "guest_of", false, &s->guest_of) ||

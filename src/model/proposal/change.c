@@ -144,8 +144,8 @@ void outcome_finish(struct outcome *o)
 
 const char *outcome_result(const struct outcome *o, const struct step *s)
 {
-	CLEANUP_FREE char *key =
-		s->host ? xasprintf("%s %s:%s", s->type, s->host, s->object) : NULL;
+	CLEANUP_FREE char *object = step_object_word(s);
+	CLEANUP_FREE char *key = s->host ? xasprintf("%s %s:%s", s->type, s->host, object) : NULL;
 
 	return key ? strmap_get(&o->results, key) : NULL;
 }

@@ -137,11 +137,28 @@ const char *step_copy(const struct step *s)
 	return step_is(s, TYPE_FILE) ? strmap_get(&s->params, "copy") : NULL;
 }
 
-char *step_words(const struct step *s)
+bool step_relocates(const struct step *s)
+{
+	static const char *const verbs[] = {"send", "receive", "leave", "start", NULL};
+
+	return step_is(s, TYPE_COMPOSE) && s->verb && str_in(s->verb, verbs);
+}
+
+char *step_object_word(const struct step *s)
 {
 	struct buf b = {0};
 
-	buf_addf(&b, "%s %s %s", s->type, s->verb, s->object);
+	for (const char *at = s->object; at && *at; at++)
+		buf_adds(&b, *at == ' ' && step_relocates(s) ? "%20" : (char[]){*at, '\0'});
+	return b.len ? buf_take(&b) : xstrdup("");
+}
+
+char *step_words(const struct step *s)
+{
+	CLEANUP_FREE char *object = step_object_word(s);
+	struct buf b = {0};
+
+	buf_addf(&b, "%s %s %s", s->type, s->verb, object);
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		buf_addf(&b, " %s=%s", s->params.keys.v[i], s->params.values.v[i]);
 	return buf_take(&b);

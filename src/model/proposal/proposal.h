@@ -70,6 +70,11 @@ const char *step_script(const struct step *s);
 const char *step_copy(const struct step *s);
 /* Format a step as one line: "file write /etc/motd mode=0644". Caller frees. */
 char *step_words(const struct step *s);
+/* True for the compose steps of a move or a recovery. Their directory may have blanks, for which
+ * their words have %20. */
+bool step_relocates(const struct step *s);
+/* Return the object as the step's words have it. Caller frees. */
+char *step_object_word(const struct step *s);
 /* Append a step's data: a file's new content, the expected text of a saved copy to restore, or a
  * shell-quoted command. Return false if the step has no data. */
 bool step_data(struct buf *out, const struct step *s);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "config/proposal/normalize_step.h"
 #include "config/proposal/review.h"
 #include "model/application.h"
 #include "model/proposal/move.h"
@@ -99,10 +100,12 @@ void add_left_behind(struct review *out, const struct decide_input *in)
 
 	for (const struct step *s = p->steps; in->snap && s < p->steps + p->step_count; s++) {
 		const struct step *start = move_step(p, "start", s->object);
+		CLEANUP_FREE char *directory = xstrdup(s->object);
 
+		step_decode_blanks(directory);
 		if (start && s == move_step(p, "leave", s->object))
-			add_project(out, in, s->object, s->host, start->host);
+			add_project(out, in, directory, s->host, start->host);
 		else if (step_is(s, TYPE_BACKUP) && strmap_get(&s->params, "from"))
-			add_project(out, in, s->object, strmap_get(&s->params, "from"), s->host);
+			add_project(out, in, directory, strmap_get(&s->params, "from"), s->host);
 	}
 }

@@ -19,6 +19,7 @@
 #include "server/change/policy/internal.h"
 #include "config/proposal/fold_review.h"
 #include "config/proposal/proposal.h"
+#include "config/proposal/normalize_step.h"
 #include "config/proposal/review.h"
 #include "config/proposal/step_subject.h"
 #include "config/runner/boundary.h"
@@ -120,8 +121,12 @@ static char *object_of(const struct step *s)
 	/* These have long lists as params, which the steps below show. */
 	if ((step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "receive")) ||
 		(step_is(s, TYPE_BACKUP) &&
-			(str_eq(s->verb, "recover") || strmap_get(&s->params, "public"))))
-		return xstrdup(s->object);
+			(str_eq(s->verb, "recover") || strmap_get(&s->params, "public")))) {
+		char *path = xstrdup(s->object);
+
+		step_decode_blanks(path);
+		return path;
+	}
 	buf_adds(&text, step_subject(s));
 	for (size_t i = 0; i < s->params.keys.n; i++)
 		if (!str_eq(s->params.keys.v[i], "copy") &&

@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "config/estate.h"
+#include "config/proposal/normalize_step.h"
 #include "config/proposal/proposal.h"
 #include "model/proposal/move.h"
 #include "server/change/approval/review.h"
@@ -92,10 +93,12 @@ static struct doc *start_proposal(const struct change *c)
 
 	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++) {
 		CLEANUP_FREE char *data = result_value(c, s, "data=");
+		CLEANUP_FREE char *name = xstrdup(s->object ? path_base(s->object) : nullptr);
 
+		step_decode_blanks(name);
 		if (!step_is(s, TYPE_BACKUP) || !str_eq(s->verb, "recover"))
 			continue;
-		strs_addf(data ? &names : &missing, "%.30s", path_base(s->object));
+		strs_addf(data ? &names : &missing, "%.30s", name);
 		if (data) {
 			struct doc *step = projects_step(
 				proposal, TYPE_COMPOSE, s->object, "start", host = s->host);

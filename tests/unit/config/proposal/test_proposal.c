@@ -16,6 +16,7 @@
 #include "base/codec/json.h"
 #include "config/proposal/plan.h"
 #include "config/proposal/proposal.h"
+#include "model/proposal/change.h"
 #include "tests/unit/step_types.h"
 
 #define COUNT(a) (sizeof(a) / sizeof *(a))
@@ -289,6 +290,23 @@ static void encodes_the_words_of_a_backup_step(void **state)
 	read_ok(&p, "{title: t, reason: r, steps: [{compose: /a, do: up, host: a, media: [/b, c]}, "
 		    "{backup: /a, do: recover, host: a, media: [/b], dumps: [/d, /e]}]}");
 	assert_string_equal(strmap_get(&p.steps[1].params, "dumps"), "/d,/e");
+	proposal_finish(&p);
+}
+
+static void moves_a_directory_with_a_blank(void **state)
+{
+	struct outcome outcome = {};
+	struct proposal p;
+	char *words;
+
+	(void)state;
+	read_ok(&p, "{title: t, reason: r, steps: [{compose: /a b%20c, do: send, host: a}]}");
+	assert_string_equal(p.steps[0].object, "/a b c");
+	assert_string_equal(words = step_words(p.steps), "compose send /a%20b%20c");
+	strmap_set(&outcome.results, "compose a:/a%20b%20c", "removed=app");
+	assert_string_equal(outcome_result(&outcome, p.steps), "removed=app");
+	outcome_finish(&outcome);
+	free(words);
 	proposal_finish(&p);
 }
 
@@ -572,6 +590,7 @@ int main(void)
 		cmocka_unit_test(steps_and_contents_are_bounded),
 		cmocka_unit_test(goes_to_a_doc_and_back),
 		cmocka_unit_test(encodes_the_words_of_a_backup_step),
+		cmocka_unit_test(moves_a_directory_with_a_blank),
 		cmocka_unit_test(is_held_against_the_fleet),
 		cmocka_unit_test(the_plan_is_these_bytes),
 		cmocka_unit_test(prose_keeps_the_hash_and_anything_else_changes_it),
