@@ -147,6 +147,7 @@ refuse cannot-edit why="$(fact locked pid="$pid")"
 Under *facts*, each level maps codes to texts. A text names the fields that it shows, as in _edited: 'it keeps {files}'_.
 A field is plain text, unless it is written like _{why:fact}_. It can then hold other facts, with commas or semicolons between them.
 A field like _{made:time}_ holds seconds since 1970, and is shown as a time in the bastion's zone.
+In _{count} table{count:s}_, the second field is an "s" unless its value is 1.
 Write {{ and }} for a brace. The levels are:
 
 *note*, *warn*

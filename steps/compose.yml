@@ -185,7 +185,7 @@ facts:
     name-taken: 'a project of the same name was started from another directory: use that path, or give each a name of its own'
     failed-quietly: '{what:fact}; for more, {how:fact}'
     unknown-home: 'a volume begins with ~ or $HOME, and no container shows whose home that is: write the whole path'
-    unknown-data-set: '`data` must be an ID that the check saved-data lists for this project; copies expire after {days} days{advice:fact}'
+    unknown-data-set: '`data` must be an ID that the check saved-data lists for this project; copies expire after {days} day{days:s}{advice:fact}'
     forged-labels: '{container} or its image has labels that Compose has not made: remove it, or use a command step'
     several-projects: 'several projects were started in this directory ({projects}): give each its own'
     other-project: 'it runs as the project {project}: bring that down first'
@@ -278,10 +278,10 @@ facts:
     received-deleted: the copy is deleted
     given-to-root: '{path} now belongs to root, since an ordinary account could have changed it'
     network-made: 'the network {network} was missing, and is made: no other container is on it'
-    tables-loaded: '{service} has loaded its dump: {count} tables'
+    tables-loaded: '{service} has loaded its dump: {count} table{count:s}'
     fetched-stays: the restored data stays as {data}
     leftover-removed: '{container} is removed'
-    postgres-same: '{container} has the same {rows} rows in {tables} tables on PostgreSQL {major}'
+    postgres-same: '{container} has the same {rows} row{rows:s} in {tables} table{tables:s} on PostgreSQL {major}'
     postgres-rows-aside: 'ROWS THAT CLIENTS HAVE WRITTEN to the new {container} are not in the old one: they are in the data {data}'
     revert-keeps-data: a revert keeps the newer data, since services were only added
     revert-data: a revert of this change can go back to the data {data}

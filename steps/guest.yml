@@ -44,7 +44,7 @@ facts:
     now: '{name} is {status}'
     live-migration: it keeps running, and its local disks are copied
     named-snapshot: a snapshot with a name stays until you discard it
-    snapshot-expires: the snapshot is removed {days} days after this change has succeeded
+    snapshot-expires: the snapshot is removed {days} day{days:s} after this change has succeeded
     snapshot-pins-guest: on LVM-thin, a guest cannot migrate while it has a snapshot
     switched-off: the guest is switched off without a shutdown, and started again
     drift-follows: files that opsdeck has changed since then will show as drift

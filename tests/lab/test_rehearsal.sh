@@ -115,7 +115,7 @@ dump_does_not_load()
 	drill shop 'restored in'
 	holds "$(review_of shop)" 'rehearsal passed' "the review after the fix"
 	id=$(image_proposal shop)
-	decide committed 'has the same 5000 rows in 1 tables on PostgreSQL 17'
+	decide committed 'has the same 5000 rows in 1 table on PostgreSQL 17'
 }
 
 other_digest()

@@ -14,6 +14,7 @@
 #define FACT "fact "
 #define NESTED ":fact"
 #define TIME ":time"
+#define PLURAL ":s"
 #define DEPTH_MAX 4
 #define DISTRUST FACT "distrust-"
 #define NO_ROLLBACK "rollback NONE: "
@@ -38,7 +39,7 @@ bool step_fact_is_name(const char *s)
 	return *s && strlen(s) <= NAME_MAX_BYTES && !s[strspn(s, NAME_CHARACTERS)];
 }
 
-/* Return the length of the {NAME}, {NAME:fact}, {NAME:time}, {{ or }} at `s`, or 0. */
+/* Return the length of the {NAME}, {NAME:KIND}, {{ or }} at `s`, or 0. */
 static size_t brace_length(const char *s)
 {
 	size_t n = strspn(s + 1, NAME_CHARACTERS);
@@ -51,6 +52,8 @@ static size_t brace_length(const char *s)
 		n += strlen(NESTED);
 	else if (str_starts(s + 1 + n, TIME))
 		n += strlen(TIME);
+	else if (str_starts(s + 1 + n, PLURAL))
+		n += strlen(PLURAL);
 	return s[n + 1] == '}' ? n + 2 : 0;
 }
 
@@ -165,6 +168,10 @@ static int add_worded(struct step_facts *list, const struct step_facts *declared
 			return err_set(e, ERR_FAIL,
 				"the step type has a bug: its script gave the fact %s no field %s",
 				code, name);
+		if (str_starts(brace + 1 + strlen(name), PLURAL)) {
+			buf_adds(&text, str_eq(value, "1") ? "" : "s");
+			continue;
+		}
 		if (str_starts(brace + 1 + strlen(name), NESTED) && depth < DEPTH_MAX)
 			worded = word_list(declared, value, depth + 1);
 		else if (str_starts(brace + 1 + strlen(name), TIME))

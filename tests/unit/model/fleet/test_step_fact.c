@@ -21,6 +21,7 @@ static void declare(struct step_facts *out)
 	step_facts_add_text(out, STEP_FACT_REFUSAL, "busy", "it is busy");
 	step_facts_add_text(out, STEP_FACT_REFUSAL, "cannot", "{{path: {path}}}: {why:fact}");
 	step_facts_add_text(out, STEP_FACT_REFUSAL, "old", "it is of {at:time}");
+	step_facts_add_text(out, STEP_FACT_REFUSAL, "has", "it has {n} table{n:s}");
 	step_facts_add_text(out, STEP_FACT_PART, "distrust-all", "all can change {path}");
 }
 
@@ -65,6 +66,7 @@ static void refusals(void **state)
 {
 	static const char *const cases[][2] = {
 		{"busy", "it is busy"},
+		{"fact has n=\"1\";fact has n=\"11\"", "it has 1 table; it has 11 tables"},
 		{"fact busy;fact busy,fact busy", "it is busy; it is busy, it is busy"},
 		{"fact cannot path=\"fact busy\" why=\"fact busy\"",
 			"{path: fact busy}: it is busy"},
