@@ -65,6 +65,7 @@ struct snap_proposal {
 	/* The change was applied, but is not recorded in git yet. Set only in snapshots. */
 	bool unrecorded;
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
+	bool revertible; /* true if a revert would undo anything on a host */
 	char *agent;
 	struct strs findings; /* the findings that a pending proposal is about */
 	struct strs left_out; /* the packages that an operator has left out of an update */

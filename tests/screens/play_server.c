@@ -132,6 +132,7 @@ static int approve(struct play *p, const struct doc *args, struct doc **out, str
 	move(p, id, PROPOSAL_APPLIED, PROPOSAL_VERIFIED);
 	must(store_get_proposal(p->store, id, &row, e), e);
 	row.p.state = PROPOSAL_COMMITTED;
+	row.outcome.revertible = true;
 	row.p.commit = xstrdup("014e889a1b2c3d4e5f60718293a4b5c6d7e8f901");
 	must(store_put_proposal(p->store, &row, e), e);
 	proposal_row_finish(&row);

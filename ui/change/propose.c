@@ -242,9 +242,13 @@ static bool can_revert(const struct call *c)
 						      : change_to_revert(c);
 }
 
+/* A change that no host can undo may still have edits of the ops repo, so the key goes on working.
+ */
 static const char *revert_hint(const struct call *c)
 {
-	return being_reverted(c->app) ? "choose" : "revert";
+	if (being_reverted(c->app))
+		return "choose";
+	return c->proposal && c->proposal->hosts.n && !c->proposal->revertible ? NULL : "revert";
 }
 
 const struct handler do_revert = {
