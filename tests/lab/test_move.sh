@@ -126,9 +126,22 @@ moves_back_with_its_route()
 	holds "$(finding docker1 compose)" '^ok' "the project on its first host"
 }
 
+moves_with_a_blank()
+{
+	say "a directory with a blank"
+	in_docker docker1 <<-'END'
+		mkdir -p '/srv/my list/data' && echo bread >'/srv/my list/data/list'
+		echo '{name: list, services: {app: {image: php, volumes: ["./data:/data"]}}}' | project 'my list'
+	END
+	id=$(propose '{move: /srv/my list, host: docker1, to: docker2}') || fail "$id"
+	decide committed 'old data is set aside'
+	same "$(on docker2 docker exec list-app-1 cat /data/list) $(containers_on docker1 list)" 'bread ' "the moved project"
+}
+
 [ "${BASH_SOURCE[0]}" = "$0" ] || return 0
 prepare_estate
 refusals
 failed_moves
 moves
 moves_back_with_its_route
+moves_with_a_blank

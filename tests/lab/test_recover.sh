@@ -26,25 +26,34 @@ in_place()
 
 give_password() { as max sh -ec "mkdir -p ~/.config/opsdeck; printf '%s: [echo, $1]\\n' backup-docker1 backup-docker1-2 >~/.config/opsdeck/secrets.yml"; }
 
+# recover NAME [KEYS]
+recover() { id=$(propose "{recover: $1, host: docker1, to: docker2, ${2-}}") || fail "$id"; }
+
+leaves_no_login() { same "$(on web1 sh -c 'grep -rl opsdeck-recovery ~store/.ssh' || true)" '' "keys on the storage"; }
+
 dead_host()
 {
-	say "docker1 is destroyed, and docker2 has never logged in to the storage"
+	say "docker1 is destroyed, and root on docker2 has no key"
 	"$lab" down --now docker1
 	deck max sweep docker1 >/dev/null || true
-	on docker2 sh -c 'cd /root/.ssh; rm known_hosts; mv id_ed25519 spare'
+	same "$(on docker2 sh -c 'ls /root/.ssh 2>/dev/null | grep -v authorized' || true)" '' "root's keys on the new host"
 	give_password wrong
-	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
-	decide rolled-back 'the storage of sftp:store@web1:restic refuses the login'
-	on docker2 sh -c 'cd /root/.ssh; rm known_hosts; mv spare id_ed25519'
-	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
-	decide rolled-back 'cannot open sftp:store@web1:restic: check the password'
+	recover notes
+	decide rolled-back 'restic: the password is wrong.*borg: the password is wrong'
+	leaves_no_login
 	give_password word
-	id=$(propose '{recover: all, host: docker1, to: docker2}') || fail "$id"
+	recover all
 	decide committed 'NOT RESTORED: the backup lacks /srv/scratch/compose.yaml'
+	leaves_no_login
+	same "$(on docker2 ls /var/lib/opsdeck-host/storage-keys)" '' "the private keys"
 	same "$(on docker2 docker ps -q)" '' "what runs before the second approval"
 	approve_start 'wiki-app-1: running'
 	holds "$view" 'image: docker2:5000/postgres:17' "the Compose file in the review"
 	lacks "$view" 'PASSWORD: (secret|other)' "the review"
+	lacks "$view" sunshine "the review"
+	holds "$view" 'NOT RESTORED: db also had the database stats' "the review"
+	holds "$view" '/srv/my notes/data is behind a symbolic link' "the review"
+	same "$(on docker2 docker exec notes-app-1 sh -c 'cat /data/note; printenv WORD' | xargs)" 'milk sunshine' "the notes"
 	holds "$(page docker2 8081)" '<p>[0-9a-f]{32}' "the shop"
 	holds "$(page docker2 8082)" '<p>[0-9a-f]{32}' "the forum"
 	for name in wiki handbook; do
@@ -54,6 +63,26 @@ dead_host()
 	same "$(on docker2 docker exec shop-app-1 cat /sessions/max /uploads/first.txt | xargs)" 'basket first' "the shop's files"
 	same "$(on docker2 sh -c 'grep -rlx word /var/lib/opsdeck-host' || true)" '' "copies of the password"
 	lacks "$(ops_git log -p)" '\bword\b' "the ops repo"
+}
+
+# Under another name, web1 stands for a storage box, whose web page takes a key.
+storage_box()
+{
+	local key box='restic: "sftp:store@box:restic"'
+	say "a storage that is not enrolled"
+	on docker2 sh -c "echo $("$lab" addr web1) box >>/etc/hosts"
+	recover forum "$box"
+	review "$id"
+	key=$(grep -Eo 'ssh-ed25519 .* opsdeck-recovery' <<<"$view") || fail "the review has no key: $view"
+	start_approval "docker2 as myself"
+	ends rolled-back 'its storage refuses the login'
+	grep -qF -- "$key" <<<"$said" || fail "the failure has another key: $said"
+	on web1 sh -c 'cat >>~store/.ssh/authorized_keys' <<<"$key"
+	recover forum "$box"
+	decide committed 'proposes'
+	same "$(on docker2 ls /var/lib/opsdeck-host/storage-keys)" '' "the private keys"
+	deck max proposal reject "$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1)" -m test >/dev/null
+	on web1 sh -c 'sed -i /opsdeck-recovery/d ~store/.ssh/authorized_keys'
 }
 
 comes_back()
@@ -71,4 +100,5 @@ comes_back()
 prepare_estate
 in_place
 dead_host
+storage_box
 comes_back

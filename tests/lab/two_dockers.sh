@@ -25,16 +25,13 @@ start_both()
 	in_docker docker1 <<<push_images >/dev/null
 }
 
-# Both hosts reach web1 by SSH, as hosts do that save to the same server.
+# Only docker1 has a login to the storage on web1.
 make_store()
 {
-	local host
 	install_packages web1 borgbackup
-	for host in docker1 docker2; do
-		on $host sh -c '[ -e /root/.ssh/id_ed25519 ] || ssh-keygen -q -t ed25519 -N "" -f /root/.ssh/id_ed25519; cat /root/.ssh/id_ed25519.pub' |
-			on web1 sh -ec 'id store >/dev/null 2>&1 || useradd -m -p "*" store; install -d -o store ~store/.ssh; cat >>~store/.ssh/authorized_keys'
-		on $host sh -c 'ssh-keyscan web1 >/root/.ssh/known_hosts 2>/dev/null'
-	done
+	on docker1 sh -c '[ -e /root/.ssh/id_ed25519 ] || ssh-keygen -q -t ed25519 -N "" -f /root/.ssh/id_ed25519; cat /root/.ssh/id_ed25519.pub' |
+		on web1 sh -ec 'id store >/dev/null 2>&1 || useradd -m -p "*" store; install -d -o store ~store/.ssh; cat >>~store/.ssh/authorized_keys'
+	on docker1 sh -c 'ssh-keyscan web1 >/root/.ssh/known_hosts 2>/dev/null'
 	put_file web1 /etc/nginx/conf.d/shop.conf <<<"server { listen 80; server_name shop.example; location / { proxy_pass http://$("$lab" addr docker1):8081; } }"
 	on web1 systemctl reload nginx
 	serve_package 'restic borgbackup' docker2
