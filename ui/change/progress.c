@@ -178,7 +178,7 @@ static void add_run(struct text *t, const struct step_run *r, const char *output
 	if (str_empty(output))
 		return;
 	t->indent = 12;
-	doctext_plain(t, output, strlen(output));
+	doctext_prose(t, output, strlen(output));
 	t->indent = 0;
 }
 
