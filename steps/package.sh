@@ -5,7 +5,6 @@
 DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none
 export DEBIAN_FRONTEND NEEDRESTART_MODE APT_LISTCHANGES_FRONTEND
 names=$(echo "$object" | tr , ' ')
-native=$(dpkg --print-architecture 2>/dev/null) || true
 
 # Pattern-Only keeps apt from reading a name as a regular expression.
 apt() {

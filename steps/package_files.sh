@@ -11,6 +11,7 @@
 kept=$var/packages
 kept_max_kib=2097152
 dpkg_info=/var/lib/dpkg/info
+native=$(dpkg --print-architecture 2>/dev/null) || true
 no_archives='-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache='
 
 # Put the version before each line of standard input, which begins with the name of its file.
