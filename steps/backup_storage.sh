@@ -156,11 +156,13 @@ why_closed() {
 # ---- the storage
 
 # Print the last file from which sshd takes the account's keys. That is usually authorized_keys2, which nobody else uses.
+# A file that is the same for all accounts would let the key log in as root.
 authorized_file() {
 	local home file
 	home=$(account_entries passwd "$p_account" | awk -F : -v name="$p_account" '$1 == name { print $6; exit }')
-	file=$(sshd_settings | awk '$1 == "authorizedkeysfile" { print $NF }')
-	file=$(echo "${file:-.ssh/authorized_keys}" | sed "s|^%h/||; s|%u|$p_account|g")
+	file=$(sshd_settings | awk '$1 == "authorizedkeysfile" { for (i = 2; i <= NF; i++) print $i }')
+	file=$(echo "${file:-.ssh/authorized_keys}" | grep -vx none | grep -E '^[^/]|%u' | tail -n 1 | sed "s|^%h/||; s|%u|$p_account|g")
+	[ -n "$file" ] || return 0
 	among '/*' "$file" || file=${home%/}/$file
 	[ -z "$home" ] || echo "$file" | grep -Ex '[A-Za-z0-9_./@+-]+' || true
 }
@@ -174,15 +176,17 @@ edit_authorized() {
 	edit_as "$p_account" 077 "${1-}" || { may_obey "$(old file)" && edit_as root 022 "${1-}"; }
 }
 
-# edit_as ACCOUNT UMASK LINE: write in place, because on Proxmox the file is a link.
+# edit_as ACCOUNT UMASK LINE: write in place, because on Proxmox the file is a link. No other key may move, since a write can
+# fail halfway. So the old line becomes a comment of the same length, and such comments are cut off the end.
 # shellcheck disable=SC2016 # a script
 edit_as() {
 	"$lib/opsdeck-as" "$1" sh -ec '
 		umask "$0"
 		[ ! -e "$1" ] || [ -r "$1" ]
 		if grep -qsF -- "$2" "$1"; then
-			others=$(grep -avF -- "$2" "$1") || [ $? = 1 ]
-			if [ -n "$others" ] || [ -h "$1" ]; then printf "%s\n" "$others" >"$1"; else rm "$1"; fi
+			LC_ALL=C sed "\\|$2|s/^.\{9\}/# ended: /" "$1" 1<>"$1"
+			truncate -s "-$(tac "$1" | sed -n "/^# ended: .* ${2##* }\$/!q; p" | wc -c)" "$1"
+			[ -s "$1" ] || [ -h "$1" ] || rm "$1"
 		fi
 		[ -n "$3" ] || exit 0
 		mkdir -p "${1%/*}"

@@ -311,3 +311,30 @@ mock_ssh()
 	on_storage dismiss_apply
 	is "$(cat ssh/keys)" 'ssh-rsa AAAA max'
 }
+
+@test "a storage that cannot write keeps its other keys" {
+	printf '%s\n' '#!/bin/sh' 'shift; ulimit -f "$(cat limit)"; exec "$@"' | install /dev/stdin opsdeck-as
+	on_storage() { in_steps 'var=/v p_account=store p_program=restic; fact() { echo "$1"; }; old() { echo "$PWD/keys"; }; may_obey() { :; }; '"$1"; }
+	seq -f 'ssh-rsa AAAA user%g' 200 | tee keys >before
+	echo unlimited >limit
+	on_storage 'p_public=A admit_apply; p_public=B admit_apply'
+	echo 1 >limit
+	run on_storage 'p_public=A dismiss_apply'
+	is "$(grep -c ^ssh-rsa keys)" 200
+	has "$output" cannot-dismiss
+	step='a key that is not the last one'
+	echo unlimited >limit
+	on_storage 'p_public=A dismiss_apply'
+	is "$(grep ^restrict keys | awk '{ print $(NF - 1) }')" B
+	on_storage 'p_public=B dismiss_apply'
+	cmp before keys
+}
+
+@test "the key of a recovery goes into no file that other accounts share" {
+	file_among() { in_steps 'var=/v p_account=store; account_entries() { echo store:x:9:9::/home/store:; }; sshd() { echo "authorizedkeysfile '"$1"'"; }; authorized_file'; }
+	is "$(file_among '.ssh/authorized_keys /etc/ssh/admin_keys')" /home/store/.ssh/authorized_keys
+	is "$(file_among '.ssh/authorized_keys %h/.ssh/authorized_keys2')" /home/store/.ssh/authorized_keys2
+	is "$(file_among '/etc/ssh/keys/%u /etc/ssh/admin_keys')" /etc/ssh/keys/store
+	is "$(file_among /etc/ssh/admin_keys)" ''
+	is "$(file_among none)" ''
+}
