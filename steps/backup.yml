@@ -46,7 +46,7 @@ facts:
     password-of: '{secret} is the password of {repository}; the host deletes it when this change ends'
     public-key: '{line}'
     key-admitted: 'until the data is restored, {file} has a key of the new host, which gets no shell'
-    admitted-to-borg: that key can read this repository and append to it, and nothing else
+    admitted-to-borg: that key can read this repository, append to it, and mark archives for the next compaction
     admitted-to-sftp: that key can read the files that {account} can read, and change none
     storage-key-learned: if root does not know the storage's SSH host key, it learns the key; the password proves that the data is genuine
     private-store: into {store}, which only root can enter; the present data is not touched

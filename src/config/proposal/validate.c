@@ -167,6 +167,35 @@ static int check_reference(
 		"%s: %.300s is secret: a proposal can only restore or adopt it", what, path);
 }
 
+static bool is_backup_step(const struct step *s, const char *verb)
+{
+	return step_is(s, TYPE_BACKUP) && str_eq(s->verb, verb);
+}
+
+static bool share_param(const struct step *a, const struct step *b, const char *name)
+{
+	return str_eq(strmap_get(&a->params, name), strmap_get(&b->params, name));
+}
+
+/* True if a later step `recover` names the key, and a step after that dismisses it. The host of
+ * the recovery refuses a key that it has not made. */
+static bool admits_for_recovery(const struct proposal *p, const struct step *admit)
+{
+	const char *key = strmap_get(&admit->params, "public");
+	bool is_admitted = false, is_used = false;
+
+	for (const struct step *s = p->steps; key && s < p->steps + p->step_count; s++) {
+		const char *keys = strmap_get(&s->params, "public");
+
+		if (is_used && is_backup_step(s, "dismiss") && str_eq(s->host, admit->host) &&
+			share_param(s, admit, "public") && share_param(s, admit, "account"))
+			return true;
+		is_used |= is_admitted && is_backup_step(s, "recover") && keys && strstr(keys, key);
+		is_admitted |= s == admit;
+	}
+	return false;
+}
+
 static int check_step(const struct proposal *p, struct fleet **then, const struct step *s,
 	const struct fleet *f, const struct catalogue *c, const char *what, struct err *e)
 {
@@ -187,6 +216,11 @@ static int check_step(const struct proposal *p, struct fleet **then, const struc
 		return err_set(e, ERR_INPUT,
 			"%s: %.300s: only `opsdeck host enrol` may change this file", what,
 			s->object);
+	if (is_backup_step(s, "admit") && !admits_for_recovery(p, s))
+		return err_set(e, ERR_INPUT,
+			"%s: admit is only a part of a recovery: propose "
+			"{recover: NAME, host: OLD, to: NEW}",
+			what);
 	if (step_is(s, TYPE_FILE) && check_file(p, s, h, e))
 		return err_prefix(e, "%s: %.300s", what, s->object);
 	return 0;

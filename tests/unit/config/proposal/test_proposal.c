@@ -326,6 +326,11 @@ static struct fleet *small_fleet(void)
 	return f;
 }
 
+#define KEY(end) "AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" end
+#define ON_WEB1(verb, key)                                                                         \
+	"{backup: /r, host: web1, account: a, do: " verb ", public: " KEY(key) "}"
+#define STEPS(list) "title: t\nreason: r\nsteps: [" list "]\n"
+
 static void is_held_against_the_fleet(void **state)
 {
 	static const struct {
@@ -338,6 +343,18 @@ static void is_held_against_the_fleet(void **state)
 			NULL},
 		{STEP("file: /etc/x, host: web2, content: a"), "step 1: there is no host \"web2\""},
 		{STEP("file: /etc/y, host: web1, content: a"), NULL},
+		{STEPS(ON_WEB1("admit", "1") "," ON_WEB1("recover", "1") "," ON_WEB1(
+			 "dismiss", "1")),
+			NULL},
+		{STEPS(ON_WEB1("admit", "1") "," ON_WEB1("recover", "2") "," ON_WEB1(
+			 "dismiss", "1")),
+			"step 1: admit is only a part of a recovery"},
+		{STEPS(ON_WEB1("admit", "1") "," ON_WEB1("recover", "1") "," ON_WEB1(
+			 "dismiss", "2")),
+			"step 1: admit is only a part of a recovery"},
+		{STEPS(ON_WEB1("recover", "1") "," ON_WEB1("dismiss", "1") "," ON_WEB1(
+			 "admit", "1")),
+			"step 3: admit is only a part of a recovery"},
 		{STEP("file: /etc/y, host: watched, content: a"),
 			"step 1: watched is only watched: to allow changes, run"},
 		{STEP("file: /etc/sudoers.d/a, host: web1, do: set, content: a"),
