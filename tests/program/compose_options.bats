@@ -15,7 +15,7 @@ setup()
 # recalled [SETTINGS]
 recalled()
 {
-	sh -efuc 'choose_engine() { :; }; verb=up dir=. p_services= p_project= p_files= p_env= ids=;'"$(cat "$src/steps/compose.sh")"'
+	sh -efuc 'choose_engine() { :; }; among() { false; }; verb=up object=/srv/crm dir=. p_services= p_project= p_files= p_env= ids=;'"$(cat "$src/steps/compose.sh")"'
 		last_mounts_file() { echo last; }
 		container_ids() { echo "$ids"; }
 		'"${1-}"'
