@@ -20,6 +20,7 @@ in_place()
 	lacks "$(page docker1 8082)" '<p>' "the forum before the second approval"
 	approve_start 'forum-app-1: running'
 	holds "$view" 'gets the database app from /var/backups/dumps/forum.sql' "the review"
+	holds "$view" 'NOT RESTORED: db also had the database stats' "the review"
 	holds "$(page docker1 8082)" '<p>[0-9a-f]{32}' "the forum"
 	holds "$(saved_rows docker1)" 'former /srv/forum' "the replaced data"
 }
@@ -51,7 +52,6 @@ dead_host()
 	holds "$view" 'image: docker2:5000/postgres:17' "the Compose file in the review"
 	lacks "$view" 'PASSWORD: (secret|other)' "the review"
 	lacks "$view" sunshine "the review"
-	holds "$view" 'NOT RESTORED: db also had the database stats' "the review"
 	holds "$view" '/srv/my notes/data is behind a symbolic link' "the review"
 	same "$(on docker2 docker exec notes-app-1 sh -c 'cat /data/note; printenv WORD' | xargs)" 'milk sunshine' "the notes"
 	holds "$(page docker2 8081)" '<p>[0-9a-f]{32}' "the shop"

@@ -180,7 +180,7 @@ const struct agent_tool tool_propose = {
 					"Steps on a host, each with timeout?:",
 				.more_help = add_types},
 			{.name = "reason",
-				.help = "why, for the operator and the commit",
+				.help = "for the operator and the commit",
 				.required = true},
 			{.name = "title", .help = "one line; optional for one step"},
 			{.name = "verify",
@@ -191,11 +191,11 @@ const struct agent_tool tool_propose = {
 					"appear or go, and become the reference"},
 			{.name = "rollback",
 				.type = TOOL_MAPS,
-				.help = "steps to run on failure, each only if the step it "
+				.help = "run on failure, each only if the step it "
 					"undoes has begun on its host. With several steps, "
 					"add undoes: WORDS that only that step has"},
 			{.name = "runbook", .help = "the runbook you follow"},
-			{.name = "what_changed", .help = "after a rejection: what has changed"},
+			{.name = "what_changed", .help = "only after a rejection"},
 			{.name = "expires", .help = "such as 12h"},
 			{.name = "try", .type = TOOL_FLAG, .help = "only show review and verdict"},
 			TOOL_ARG_FROM,
@@ -229,8 +229,8 @@ const struct agent_tool tool_question = {
 			{.name = "command",
 				.type = TOOL_WORDS,
 				.help = "program and arguments; runs without root or groups"},
-			{.name = "file", .help = "the path of a private file"},
-			{.name = "output", .help = "the id of a proposal whose commands have run"},
+			{.name = "file", .help = "a private file's path"},
+			{.name = "output", .help = "a proposal whose commands have run"},
 			{.name = "reason", .required = true},
 		},
 	.writes = true,
