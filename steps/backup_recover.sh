@@ -371,7 +371,8 @@ behind_links() {
 		place=$(inner_place "$above") || exit
 		above=$above/${rest%%/*} rest=${rest#*/}
 		if [ -n "$place" ] && [ -h "$place/${above##*/}" ]; then
-			above=$(link_target "$above" "$(readlink "$place/${above##*/}")") && [ ${#links} -lt 8 ] || refuse saved-link source="$1"
+			above=$(link_target "$above" "$(readlink "$place/${above##*/}")") || refuse saved-link source="$1"
+			[ ${#links} -lt 8 ] || refuse saved-link source="$1"
 			rest=${above%/}/$rest rest=${rest#/} above='' links=$links.
 		fi
 	done

@@ -48,7 +48,7 @@ check_story() {
 }
 
 # shellcheck disable=SC2016 # code for shellcheck
-runner=$(printf ' %s="$1"' phase kind verb object state earlier dir lib var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days \
+runner=$(printf ' %s="$1"' phase kind verb object object_word state earlier dir lib var own_dir now risk lockout distrust newline tab view no_links data_dir data_index copy_days \
 	snapshot_index snapshot_days backup_user backup_env_file backup_password_file backup_program)
 set --
 # shellcheck disable=SC2086 # a list of words
