@@ -160,6 +160,8 @@ drills()
 	until_true 60 "the copy" copy_runs
 	lacks "$(config_of "$(copies)")" '^(net|dev|hookscript|mp1)' "the copy"
 	holds "$(<"$pve/etc/jobs.cfg")" "exclude .*$(copies)\$" "the job"
+	echo "$jobs" >"$pve/etc/jobs.cfg"
+	until_true 30 "a job that was written anew excludes the copy" grep -q "exclude .*$(copies)\$" "$pve/etc/jobs.cfg"
 	no_alarm
 	crash_node
 	ends_as 102 'not testable: it was interrupted'

@@ -125,6 +125,17 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	cmp before etc/pve/jobs.cfg
 }
 
+@test "a job that is made or edited during a drill excludes the copy too" {
+	printf 'vzdump: a\n\tall 1\n' >etc/pve/jobs.cfg
+	call 'my $drill = { purpose => "drill", number => 999 };
+		alarm 60;
+		exclude_from_jobs($drill);
+		keep_excluded($drill);
+		edit_jobs(sub { "vzdump: a\n\texclude 999,100\n\nvzdump: b\n\tall 1\n" });
+		select undef, undef, undef, 0.1 until read_file(jobs_path()) =~ /temporary/'
+	is "$(xargs <etc/pve/jobs.cfg)" '# opsdeck: guest 999 is temporary vzdump: a exclude 999,100 vzdump: b all 1 exclude 999'
+}
+
 @test "a copy is excluded from just the jobs that Proxmox reads as jobs for all guests" {
 	local before during places
 	while IFS='|' read -r before during places; do

@@ -118,7 +118,8 @@ sub compare_files {
 sub restore_for_drill {
 	my ($backup, @disks) = @_;
 	give_up('busy') if is_backing_up();
-	my $record  = plan_copy($OWNER, 'drill', $backup);
+	my $record = plan_copy($OWNER, 'drill', $backup);
+	keep_excluded($record);
 	my $outcome = restore_backup($record, $backup, sub { detail(@_) }, @disks);
 	if ($outcome ne 'restored') {
 		my $is_reachable = defined storages_for('backup')->{ $backup->{volid} =~ s/:.*//r } && read_file('/etc/pve/.members') !~ /"quorate": 0/;

@@ -47,6 +47,7 @@ sub jobs_for_all {
 sub job_without {
 	my ($job, $number) = @_;
 	my $key = key_before_exclude($job) // return $job;
+	return $job if $job =~ /^\h+exclude\h.*\b$number\b/m;
 	$job =~ s/^\h+exclude\h.*\d\K/,$number/m or $job =~ s/^\h+\Q$key\E(?!\S).*\K/\n\texclude $number/m;
 	return $job;
 }
@@ -57,8 +58,23 @@ sub exclude_from_jobs {
 	my $mark = $record->{purpose} eq 'copy' ? '' : temporary_mark($number);
 	edit_jobs(sub {
 		my $text = $_[0] =~ s/($pattern)/job_without($1, $number)/ger;
-		return $text eq $_[0] ? $text : $mark . $text;
+		return $text =~ /^\h+exclude\h.*\b$number\b/m && index($text, $mark) < 0 ? $mark . $text : $text;
 	});
+}
+
+# Somebody may create or edit a job while the copy exists, and Proxmox then also drops the mark. So a child repeats the exclusion
+# after each change, until its parent has ended. It finishes an edit first, or the lock would stay.
+sub keep_excluded {
+	my ($record) = @_;
+	my ($parent, $seen, $is_ending) = ($$, '');
+	return if fork // die "cannot fork: $!\n";
+	local $SIG{TERM} = sub { $is_ending = 1 };
+	while (!$is_ending && getppid == $parent) {
+		my $text = read_file(jobs_path());
+		$seen = $text if $text eq $seen || eval { exclude_from_jobs($record); 1 };
+		sleep 1;
+	}
+	POSIX::_exit(0);
 }
 
 # Somebody may have edited the list since. Proxmox separates its numbers by commas, semicolons or blanks.
