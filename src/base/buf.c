@@ -28,7 +28,7 @@ void buf_reset(struct buf *b)
 }
 
 /* Make room for n more bytes and a NUL. Return how many of the n fit below the maximum. */
-static size_t make_room(struct buf *b, size_t n)
+static size_t grow(struct buf *b, size_t n)
 {
 	size_t max = b->max ? b->max : BUF_MAX_DEFAULT;
 	size_t left = b->len < max ? max - b->len : 0;
@@ -49,6 +49,14 @@ static size_t make_room(struct buf *b, size_t n)
 	b->data = xrealloc(b->data, cap);
 	b->cap = cap;
 	return n;
+}
+
+/* The same, but quick if there is room. */
+static inline size_t make_room(struct buf *b, size_t n)
+{
+	size_t max = b->max ? b->max : BUF_MAX_DEFAULT;
+
+	return n < b->cap - b->len && b->len + n <= max ? n : grow(b, n);
 }
 
 void buf_add(struct buf *b, const void *p, size_t n)

@@ -158,13 +158,13 @@ enum finding_state row_state(struct db_rows *q, int col);
 
 /* An SQL condition for a row of `silence` that has not begun yet. */
 #define SQL_BEGINS_LATER "(kind='hosts' AND until_ms>due_ms)"
-/* SQL conditions that test whether a row of `finding j` is silenced. */
-#define SQL_SILENCED                                                                               \
-	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='finding' AND "                  \
-	"check_name=j.check_name)"
-#define SQL_HOST_SILENCED                                                                          \
-	"EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND kind='hosts'"                         \
-	" AND +check_name IN ('', j.check_name))"
+/* SQL conditions that test whether a row of `finding j` is silenced. IN keeps its cursor from row
+ * to row, so it rules out most hosts far quicker than the subquery. */
+#define SQL_SILENCED_BY(condition)                                                                 \
+	"CASE WHEN j.host IN (SELECT host FROM silenced)"                                          \
+	" THEN EXISTS(SELECT 1 FROM silenced WHERE host=j.host AND " condition ") ELSE 0 END"
+#define SQL_SILENCED SQL_SILENCED_BY("kind='finding' AND check_name=j.check_name")
+#define SQL_HOST_SILENCED SQL_SILENCED_BY("kind='hosts' AND +check_name IN ('', j.check_name)")
 
 /* Look up a column of `detail` only for findings that are not ok, to save time. */
 #define SQL_DETAIL_IF_BAD(what)                                                                    \
@@ -178,8 +178,8 @@ enum finding_state row_state(struct db_rows *q, int col);
 	"j.removed,"                                                                               \
 	" j.fingerprint, j.at_ms, j.since_ms, j.valid_until_ms, j.every_ms, "                      \
 	"j.excepted, " SQL_SILENCED ", " SQL_HOST_SILENCED ", " SQL_CAUSES ", " SQL_DIFFERS        \
-	", j.host_values, j.after_change,"                                                         \
-	" (SELECT json_extract(outcome, '$.revertible') FROM proposal WHERE n=j.after_change)"
+	", j.host_values, j.after_change, CASE WHEN j.after_change THEN"                           \
+	" (SELECT json_extract(outcome, '$.revertible') FROM proposal WHERE n=j.after_change) END"
 /* Read a finding from a row, without facts and diff. Free *out with finding_finish. */
 void row_finding(struct db_rows *q, struct finding *out);
 

@@ -30,13 +30,13 @@ struct doc {
 	bool is_json; /* true for a string from doc_new_json */
 	int64_t int_value;
 	double real_value;
-	char *str;
 	size_t len; /* length of the string, or number of elements in the list or map */
 	size_t cap;
 	struct doc **items;
 	struct pair *pairs;
 	uint32_t *index;  /* hash table of key positions + 1 (0 = free); NULL for small maps */
 	size_t index_cap; /* slots in the hash index: a power of two, at least twice the keys */
+	char str[];	  /* only a string has it */
 };
 
 static struct doc *new_type(enum doc_type type)
@@ -83,10 +83,12 @@ struct doc *doc_new_str(const char *s)
 
 struct doc *doc_new_strn(const char *s, size_t n)
 {
-	struct doc *d = new_type(DOC_STRING);
+	struct doc *d = xmalloc(sizeof *d + n + 1);
 
-	d->str = xmemdup(s, n);
-	d->len = n;
+	*d = (struct doc){.type = DOC_STRING, .len = n};
+	if (n)
+		memcpy(d->str, s, n);
+	d->str[n] = '\0';
 	return d;
 }
 
@@ -141,7 +143,6 @@ void doc_free(struct doc *d)
 	free(d->items);
 	free(d->pairs);
 	free(d->index);
-	free(d->str);
 	free(d);
 }
 
@@ -251,7 +252,8 @@ void doc_push_str(struct doc *list, const char *s)
 
 struct doc *doc_copy(const struct doc *d)
 {
-	struct doc *c = new_type(doc_type(d));
+	struct doc *c =
+		doc_type(d) == DOC_STRING ? doc_new_strn(d->str, d->len) : new_type(doc_type(d));
 
 	if (!d)
 		return c;
@@ -260,10 +262,6 @@ struct doc *doc_copy(const struct doc *d)
 	c->bool_value = d->bool_value;
 	c->int_value = d->int_value;
 	c->real_value = d->real_value;
-	if (d->type == DOC_STRING) {
-		c->str = xmemdup(d->str, d->len);
-		c->len = d->len;
-	}
 	for (size_t i = 0; d->type == DOC_LIST && i < d->len; i++)
 		doc_push(c, doc_copy(d->items[i]));
 	for (size_t i = 0; d->type == DOC_MAP && i < d->len; i++) {

@@ -168,7 +168,7 @@ static int by_key(const void *a, const void *b)
 
 struct json_style {
 	bool sorted;
-	const char *indent; /* for each nesting level; NULL writes the JSON on one line */
+	bool indent; /* otherwise the JSON is on one line */
 };
 
 static void write_value(struct buf *out, const struct doc *d, struct json_style style, int level);
@@ -179,7 +179,7 @@ static void break_line(struct buf *out, struct json_style style, int level)
 		return;
 	buf_addc(out, '\n');
 	for (int i = 0; i < level; i++)
-		buf_adds(out, style.indent);
+		buf_add(out, "  ", 2);
 }
 
 static void write_map(struct buf *out, const struct doc *d, struct json_style style, int level)
@@ -274,7 +274,7 @@ void json_write_canonical(struct buf *out, const struct doc *d)
 
 void json_write_nested(struct buf *out, const struct doc *d, int level)
 {
-	write_value(out, d, (struct json_style){.indent = "  "}, level);
+	write_value(out, d, (struct json_style){.indent = true}, level);
 }
 
 void json_write_pretty(struct buf *out, const struct doc *d)

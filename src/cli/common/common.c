@@ -17,6 +17,7 @@
 #include "config/known_names.h"
 #include "model/displayed_state.h"
 #include "cli/site/site.h"
+#include "store/past.h"
 #include "store/read.h"
 
 const char *cmd_option(const struct cmd *c, const struct cmd_option *option)
@@ -182,7 +183,10 @@ int cmd_snapshot(struct cmd *c, struct snapshot **out, struct err *e)
 {
 	CLEANUP(reader_closep) struct reader *r = NULL;
 
-	if (cmd_reader(c, &r, e) || reader_snapshot(r, out, e))
+	if (cmd_reader(c, &r, e))
+		return -1;
+	reader_map(r);
+	if (reader_snapshot(r, out, e))
 		return -1;
 	summary_update(*out, clock_wall(clock_system()));
 	return 0;

@@ -41,6 +41,13 @@ int store_put_topic(struct store *s, const char *id, const struct topic *t, stru
 	return write_end(s, put_topic(s, id, t, e), e);
 }
 
+int store_get_prose(struct store *s, const char *id, char **out, struct err *e)
+{
+	return db_one_text(out, s->db,
+		"SELECT json_remove(source, '$.steps', '$.rollback') FROM proposal_text WHERE n=?",
+		DB_ARGS(db_int(proposal_number(id))), e);
+}
+
 int store_set_announced(struct store *s, const char *id, struct err *e)
 {
 	return write_run(s,

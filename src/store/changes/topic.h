@@ -25,6 +25,8 @@ int store_put_topic(
  * rejection if a proposal with those steps, or for that finding, was committed since. */
 int reader_rejections(
 	struct reader *r, const struct topic *t, struct strs *ids, struct err *e) WARN_UNUSED;
+/* Read the JSON of a proposal without its steps, which can take long to parse. Caller frees. */
+int store_get_prose(struct store *s, const char *id, char **out, struct err *e) WARN_UNUSED;
 /* Record that an operator was notified of the proposal, or has opened it. */
 int store_set_announced(struct store *s, const char *id, struct err *e) WARN_UNUSED;
 /*

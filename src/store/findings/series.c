@@ -517,8 +517,10 @@ static int pass_host_series(
 		s->host = xstrdup(l->host);
 		s->seen_s = seen_s;
 		from_s = wanted->only_trends ? forecast_needs_from(s) : INT64_MIN;
+		/* The hours reach as far back as any trend. */
 		if (prepend_tier(d, s, l->v[i].id, HOURS, from_s, ranges, e) != 0 ||
-			prepend_tier(d, s, l->v[i].id, DAYS, from_s, ranges, e) != 0)
+			(!wanted->only_trends &&
+				prepend_tier(d, s, l->v[i].id, DAYS, from_s, ranges, e) != 0))
 			return -1;
 		wanted->fn(wanted->arg, s);
 	}

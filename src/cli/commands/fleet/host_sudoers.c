@@ -12,6 +12,7 @@
 #include "model/snapshot.h"
 #include "server/repo/load.h"
 #include "io/git/repo.h"
+#include "store/read.h"
 
 static const struct cmd_option opt_installer = {
 	.name = "script",
@@ -21,9 +22,10 @@ static const struct cmd_option opt_installer = {
 /* Return the id of the accepted commit, or NULL on error. Caller frees. */
 static char *accepted_commit(struct cmd *c, struct err *e)
 {
+	CLEANUP(reader_closep) struct reader *r = NULL;
 	CLEANUP(snapshot_freep) struct snapshot *snap = NULL;
 
-	if (cmd_snapshot(c, &snap, e))
+	if (cmd_reader(c, &r, e) || reader_update(r, &snap, 0, e))
 		return NULL;
 	if (!snap->accepted)
 		err_set(e, ERR_MISSING,

@@ -21,6 +21,7 @@
 #include "config/proposal/plan.h"
 #include "config/upgrade.h"
 #include "io/git/repo.h"
+#include "store/changes/topic.h"
 
 #define PLAN_MAX ((size_t)4 << 20)
 #define CLOSED_TEXTS_MAX 20    /* how many withdrawn or expired proposals keep their full text */
@@ -142,12 +143,13 @@ static int read_plan(
 }
 
 /* Load the title, reason and runbook, which the plan file lacks, from the stored proposal. */
-static int add_prose(struct change *c, struct err *e)
+static int add_prose(struct server_core *core, struct change *c, struct err *e)
 {
-	const char *text = c->row.source;
+	CLEANUP_FREE char *text = NULL;
 	CLEANUP(doc_freep) struct doc *source = NULL;
 
-	if (json_read(&source, text, strlen(text), "the stored proposal", e))
+	if (store_get_prose(core->store, c->row.p.id, &text, e) ||
+		json_read(&source, text, text ? strlen(text) : 0, "the stored proposal", e))
 		return -1;
 	c->p.id = xstrdup(c->row.p.id);
 	c->p.title = xstrdup(doc_get_str(source, "title", ""));
@@ -180,7 +182,7 @@ int change_load(struct server_core *core, const char *id, struct change *out, st
 	*out = (struct change){0};
 	if (store_get_proposal(core->store, id, &out->row, e) == 0 &&
 		check_open(&out->row.p, e) == 0 &&
-		read_plan(core, out->row.p.plan, &out->p, e) == 0 && add_prose(out, e) == 0) {
+		read_plan(core, out->row.p.plan, &out->p, e) == 0 && add_prose(core, out, e) == 0) {
 		if (has_old_names(core, out->p.id))
 			upgrade_proposal_names(&out->p);
 		return 0;
