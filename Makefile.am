@@ -125,6 +125,9 @@ SCRIPT_TESTS = $(wildcard $(foreach d,lint screens program,$(srcdir)/tests/$(d)/
 # The fuzz targets are seldom run, but must always compile.
 test-programs: all
 	@$(MAKE) --no-print-directory $(check_PROGRAMS) $(FUZZ_TARGETS:=.$(OBJEXT))
+# The stories need no unit tests.
+test-tools: all
+	@$(MAKE) --no-print-directory $(filter-out $(UNIT_TESTS:=$(EXEEXT)),$(check_PROGRAMS))
 # Many tests wait for a server. The short unit tests come last, so that no long test runs alone.
 check-local:
 	@OPSDECK_SRCDIR=$(abs_top_srcdir) CC="$(CC)" \
@@ -132,4 +135,4 @@ check-local:
 		$(srcdir)/tests/tools/isolated \
 		$(srcdir)/tests/each -t 900 -j $$((2 * $$(nproc))) \
 		$(or $(TESTS),$(filter-out $(SKIPPED_TESTS),$(SCRIPT_TESTS)) $(UNIT_TESTS:%=./%))
-.PHONY: test-programs
+.PHONY: test-programs test-tools
