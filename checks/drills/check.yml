@@ -202,6 +202,10 @@ facts: |
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
     | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)" + $omitted;
 
+  # The repositories, and the directories of dumps, that have given data back.
+  def places: [(having("data"), having("dump") | .by // "" | words[1] | values),
+    (having("dump") | select(.content == "whole") | .file // "" | select(startswith("/")) | sub("/[^/]*$"; ""))] | unique | join(" ");
+
   def verdict: (if is_guest then [in_guest_obstacles, in_ending, in_guest_data, in_guest_copy]
       else [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] end) as $seen
     | def first_of(f): [$seen[] | f | values][0];
@@ -213,7 +217,7 @@ facts: |
       elif first_of(select(.doubt | not).symptom) then {verdict: "failed", text: "in the copy, \(first_of(select(.doubt | not).symptom)): \(see_log)"}
       elif first_of(.symptom) then {verdict: "not testable", text: "\(first_of(.symptom)), but \(first_of(.doubt)): \(likely_cause)"}
       elif $saved == null then {verdict: "not testable", text: "none of its data came from a backup"}
-      else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3]} end;
+      else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3], places: places} end;
 
   # The codes are those of the step compose, whose load a rehearsal uses.
   def in_conversions: see_log as $log | having("conversion") | select(.refusal) | .refusal as $code
@@ -257,7 +261,7 @@ items: |
     elif .notes == [] then ok(.text)
     else suggestion("\(.text), but \(.notes | join("; "))") end;
   [.projects[] | {project: .name, directory} as $hidden
-   | ({name: "drill of \(.name)", $hidden} + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
+   | ({name: "drill of \(.name)", hidden: ($hidden + {places})} + (if .verdict == "restored" then {last: .saved, tested: .at, by} else {} end)
       + (stage_text("drill") as $stage | judge | .text = $stage + .text)),
      (.rehearsals[]? | select(.waits and .verdict) | {name: "rehearsal of \($hidden.project) on \(.images | join(", "))", $hidden}
       + (if .verdict == "not testable" then {} else {tested: .at} end)

@@ -90,3 +90,8 @@ update() { id=$(propose "{title: t, reason: r, steps: [{compose: /srv/wiki, do: 
 	schedule
 	wait_for is_in committed
 }
+
+@test "a drill names the places that have given data back" {
+	reports passed 's|{"type": "done"}|{"file": "/dumps/wiki.sql", "content": "whole", "by": "borg /far", "type": "dump"}, &|'
+	has "$("$opsdeck" check run a drills --json)" '"places": "/dumps /far /srv/restic"'
+}

@@ -97,12 +97,37 @@ static struct table_part alarming(const struct row *r)
 		.item = r->state == FINDING_EXCEPTED ? r->ref.item : &warning};
 }
 
+/* Return the latest drill on the row's host that has got data back from the row's place, or {0}. */
+static struct table_part drilled_from(const struct snapshot *s, const struct row *r)
+{
+	struct value name = value_of(r, "repository");
+	CLEANUP_FREE char *place = name.len ? xstrndup(name.text, name.len) : NULL;
+	const struct finding *f = snapshot_finding(s, r->ref.finding->host, DRILLS_CHECK);
+	struct table_part latest = {};
+	double latest_at = 0;
+
+	for (size_t i = 0; f && i < f->item_count; i++) {
+		const char *values = f->items[i].values;
+		double at = values_find(values, "tested").number;
+
+		if (at > latest_at && value_has_word(values_find(values, "places"), place)) {
+			latest = (struct table_part){
+				.finding = f, .item = &f->items[i], .stale = f->expired};
+			latest_at = at;
+		}
+	}
+	return latest;
+}
+
 static struct table_part when_restored(struct value *out, const struct list *l, const struct row *r)
 {
-	struct table_part test = about_repository(l->input.snap, r, TEST_CHECK);
+	const struct table_part tests[] = {
+		about_repository(l->input.snap, r, TEST_CHECK), drilled_from(l->input.snap, r)};
 
-	if (test.item && values_get(test.item->values, "tested", out) && !isnan(out->number))
-		return test;
+	for (const struct table_part *test = tests; test < tests + 2; test++)
+		if (test->item && values_get(test->item->values, "tested", out) &&
+			!isnan(out->number))
+			return *test;
 	if (!is_saved(r) || str_eq(r->ref.finding->check, DRILLS_CHECK))
 		return is_job(r) ? (struct table_part){0} : find(out, r, "tested");
 	*out = word("untested");
