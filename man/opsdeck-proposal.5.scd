@@ -1004,7 +1004,7 @@ Repositories on the old host's own disks are left out; *restic* or *borg* names 
 
 For each such repository that SSH reaches, the new host makes a key, which ssh offers after root's own. It deletes the key when a recovery that has read the repository is kept.
 If the address has the name or address of an enrolled host, and its SSH port, the backup steps admit and dismiss authorize the key there while the data is restored. They use the last file
-that sshd reads for that account alone, usually _~/.ssh/authorized_keys2_, and the line expires after two days. With restic, the key can read all that the account can, and
+that sshd reads for that account alone, usually _~/.ssh/authorized_keys2_, and the line expires after two days. In a file with other keys, it remains as a comment. With restic, the key can read all that the account can, and
 change nothing. With borg, it can read that repository and append to it, which includes marking archives as deleted. A ForceCommand in _sshd_config_ replaces these limits. For any other storage, the review shows the public key.
 Where ssh would ask about the storage's host key, root learns it; a key that has changed is refused.
 

@@ -61,7 +61,7 @@ facts:
     decoded: the path reads "{path}"
   warn:
     storage-needs-key: 'unless root can log in to {repository}, give its storage this key BEFORE you approve; the key works only for this recovery:'
-    admitted-to-all: that key can READ ALL FILES of this host, since the repository is root's; it can change none
+    admitted-to-all: that key can READ ALL FILES of this host, since it logs in as root; it can change none
     admitted-forced: sshd forces a command on {account}, so that key can do all that this command allows
     no-storage-account: this host has no account {account} with its own file for keys, so nothing is done
     may-not-fit: it does not fit unless its files are sparse or compressed, and is stopped if space runs out

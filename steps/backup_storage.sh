@@ -172,30 +172,32 @@ sshd_settings() {
 }
 
 # edit_authorized [LINE]: replace the line of this key. Root writes only where the account cannot, and no other can put a link.
+# Nor does it follow one, which could lead to the keys of another account.
 edit_authorized() {
-	edit_as "$p_account" 077 "${1-}" || { may_obey "$(old file)" && edit_as root 022 "${1-}"; }
+	edit_as "$p_account" 077 "${1-}" || { [ ! -h "$(old file)" ] && may_obey "$(old file)" && edit_as root 022 "${1-}"; }
 }
 
 # edit_as ACCOUNT UMASK LINE: write in place, because on Proxmox the file is a link. No other key may move, since a write can
-# fail halfway. So the old line becomes a comment of the same length, and such comments are cut off the end.
+# fail halfway, and somebody may be adding one. So the old line becomes a comment of the same length. A file that has nothing else is removed.
 # shellcheck disable=SC2016 # a script
 edit_as() {
 	"$lib/opsdeck-as" "$1" sh -ec '
 		umask "$0"
 		[ ! -e "$1" ] || [ -r "$1" ]
-		if grep -qsF -- "$2" "$1"; then
+		if grep -qs -- "$2" "$1"; then
 			LC_ALL=C sed "\\|$2|s/^.\{9\}/# ended: /" "$1" 1<>"$1"
-			truncate -s "-$(tac "$1" | sed -n "/^# ended: .* ${2##* }\$/!q; p" | wc -c)" "$1"
-			[ -s "$1" ] || [ -h "$1" ] || rm "$1"
+			[ -h "$1" ] || grep -qv "^# ended: " "$1" || rm -f "$1" || true
 		fi
 		[ -n "$3" ] || exit 0
 		mkdir -p "${1%/*}"
 		[ ! -s "$1" ] || [ -z "$(tail -c 1 "$1")" ] || echo >>"$1"
-		printf "%s\n" "$3" >>"$1"' "$2" "$(old file)" "$(admitted_key)" "$3" 2>/dev/null
+		: >>"$1"
+		size=$(wc -c <"$1")
+		(printf "%s\n" "$3" >>"$1") || { truncate -s "$size" "$1"; exit 1; }' "$2" "$(old file)" "^restrict,expiry-time=.* $(admitted_key)" "$3" 2>/dev/null
 }
 
 admitted_key() {
-	echo "ssh-ed25519 $(echo "$p_public" | tr _- /+) $admitted_mark"
+	echo "ssh-ed25519 $(echo "$p_public" | tr _- /+)"
 }
 
 # The object is the repository's path, with /~ for the account's home.
@@ -237,7 +239,7 @@ admit_show() {
 
 admit_apply() {
 	[ -n "$(old file)" ] || return 0
-	edit_authorized "restrict,expiry-time=\"$(date -d '2 days' +%Y%m%d%H%M)\",command=\"$(forced_command)\" $(admitted_key)" ||
+	edit_authorized "restrict,expiry-time=\"$(date -d '2 days' +%Y%m%d%H%M)\",command=\"$(forced_command)\" $(admitted_key) $admitted_mark" ||
 		fact cannot-admit file="$(old file)"
 }
 

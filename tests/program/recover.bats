@@ -307,9 +307,19 @@ mock_ssh()
 	is "$(ls ssh)" ''
 	printf 'ssh-rsa AAAA max' >ssh/keys
 	on_storage 'object=/~/borg p_program=borg; admit_apply; admit_apply'
-	is "$(grep -c 'command="borg serve --append-only --restrict-to-repository ./borg"' ssh/keys)" 1
+	is "$(grep -c '^restrict.*command="borg serve --append-only --restrict-to-repository ./borg"' ssh/keys)" 1
+	sed -i 's/opsdeck-recovery/another comment/' ssh/keys
 	on_storage dismiss_apply
-	is "$(cat ssh/keys)" 'ssh-rsa AAAA max'
+	is "$(grep -v '^# ended: ' ssh/keys)" 'ssh-rsa AAAA max'
+	step='a line that opsdeck has not written'
+	echo 'ssh-ed25519 AAAA/b+c max' >>ssh/keys
+	on_storage dismiss_apply
+	is "$(tail -n 1 ssh/keys)" 'ssh-ed25519 AAAA/b+c max'
+	step='root follows no link for another account'
+	printf '%s\n' '#!/bin/sh' '[ "$1" = root ] && shift && exec "$@"' | install /dev/stdin opsdeck-as
+	mv ssh/keys ssh/root && ln -s root ssh/keys
+	on_storage 'may_obey() { :; }; p_program=restic admit_apply'
+	lacks "$(grep -v '^#' ssh/root)" restrict
 }
 
 @test "a storage that cannot write keeps its other keys" {
@@ -327,7 +337,13 @@ mock_ssh()
 	on_storage 'p_public=A dismiss_apply'
 	is "$(grep ^restrict keys | awk '{ print $(NF - 1) }')" B
 	on_storage 'p_public=B dismiss_apply'
-	cmp before keys
+	grep -v '^# ended: ' keys | cmp - before
+	step='a line that fits only in part'
+	head -c 1000 before | sed '$d' | tee keys >shorter
+	echo 2 >limit
+	run on_storage 'p_public=A admit_apply'
+	has "$output" cannot-admit
+	cmp shorter keys
 }
 
 @test "the key of a recovery goes into no file that other accounts share" {
