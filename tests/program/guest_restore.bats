@@ -157,7 +157,8 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 }
 
 @test "a copy leaves a list of exclusions that somebody has edited" {
-	printf '\texclude %s\n' 999,100 '100 999' '999;100' 100,999,101 ' 999,' 1999,9990 >etc/pve/jobs.cfg
+	printf '# opsdeck: guest 999 is temporary\r\n' >etc/pve/jobs.cfg
+	printf '\texclude %s\n' 999,100 '100 999' '999;100' 100,999,101 ' 999,' $'999\r' 1999,9990 >>etc/pve/jobs.cfg
 	call 'end_exclusion($record)'
 	is "$(xargs <etc/pve/jobs.cfg)" 'exclude 100 exclude 100 exclude 100 exclude 100,101 exclude 1999,9990'
 }

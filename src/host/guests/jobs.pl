@@ -71,7 +71,7 @@ sub keep_excluded {
 	local $SIG{TERM} = sub { $is_ending = 1 };
 	while (!$is_ending && getppid == $parent) {
 		my $text = read_file(jobs_path());
-		$seen = $text if $text eq $seen || eval { exclude_from_jobs($record); 1 };
+		$seen = $text if $text eq $seen || eval { exclude_from_jobs($record); read_file(jobs_path()) eq $text };
 		sleep 1;
 	}
 	POSIX::_exit(0);
@@ -79,9 +79,9 @@ sub keep_excluded {
 
 # Somebody may have edited the list since. Proxmox separates its numbers by commas, semicolons or blanks.
 sub end_exclusion {
-	my ($number, $mark) = ($_[0]{number}, temporary_mark($_[0]{number}));
+	my ($number, $mark) = ($_[0]{number}, temporary_mark($_[0]{number}) =~ s/\n//r);
 	edit_jobs(sub {
-		my $text = $_[0] =~ s/^\Q$mark\E|\n\h+exclude[\h,;]+$number[\h,;]*$//mgr;
+		my $text = $_[0] =~ s/^\Q$mark\E\r?\n|\n\h+exclude[\h,;]+$number[\h,;]*\r?$//mgr;
 		return $text =~ s/^\h+exclude(?:\h.*\d\K[\h,;]+$number\b|[\h,;]+\K$number[\h,;]+)//mgr;
 	});
 }
