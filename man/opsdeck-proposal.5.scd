@@ -606,6 +606,9 @@ A host gets a proposal to refresh its lists, now and every day, in these cases:
 *opsdeck proposal review updates* offers to run the refresh at once, and then shows the updates from
 the new lists. A refresh names the sources that fail, and keeps the lists of the others.
 
+An install needs no refresh. If the host's lists cannot satisfy it, or name files that the archive no longer has, its review fetches
+fresh lists into _/var/cache/opsdeck-lists_, and the step installs the reviewed versions from those. The host's own lists stay as they are.
+
 ## Restarts
 
 opsdeck restarts the services that have loaded an old program, shared library or module. The review names

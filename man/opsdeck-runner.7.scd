@@ -364,6 +364,9 @@ _/etc/pve/priv/opsdeck-snapshots_
 _/etc/pve/priv/opsdeck-copies_
 	A record of each guest that a drill or a guest step is restoring, or has restored as a copy.
 
+_/var/cache/opsdeck-lists_
+	Package lists for an install that the host's own cannot serve. If opsdeck updates the host, they are removed after a day without use.
+
 _/var/lib/opsdeck-backup-test/pbs_
 	The results of _opsdeck-pbs-test_, which restores a guest's configuration from each PBS storage.
 

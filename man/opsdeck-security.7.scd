@@ -207,7 +207,7 @@ but no removal.
 
 - The read key, or an agent, can make a queued upgrade outdated, because the host remembers
   only the last 100 offers that were reviewed. It can make apt ask its own sources whether
-  the files of an upgrade exist.
+  the files of an upgrade or an install exist, and fetch their lists into a directory of opsdeck's.
 - The apply key can omit *except=*, and for a day undo its own upgrade, which brings the old
   versions back.
 - A hostile host can write the title and the reason of its own updates, but not add steps.

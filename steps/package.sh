@@ -18,6 +18,12 @@ with_missing='-o Dpkg::Options::=--force-confmiss'
 daily_file=/etc/apt/apt.conf.d/21opsdeck-refresh
 stale_mark=/run/opsdeck-stale-lists # makes the check updates offer a refresh
 archives=/var/cache/apt/archives
+host_lists=/var/lib/apt/lists
+own_lists=/var/cache/opsdeck-lists # see simulate_current
+
+if was 'lists own' && [ -e $own_lists/apt.conf ]; then
+	export APT_CONFIG=$own_lists/apt.conf
+fi
 
 # Run apt, and print the end of its output only if it fails. After a success, apt removes the files that
 # it has downloaded, but not those that download_files has.
@@ -228,19 +234,43 @@ need_files() {
 	! grep -q '^E: Failed to fetch' "$dir/apt" || refuse cannot-download
 }
 
-# Refuse a review if the archive answers that it lacks one of the files. The wrong size ends each download at its
+# is_outdated SIMULATION: true if the archive answers that it lacks one of the files. The wrong size ends each download at its
 # start. An address with a password is left out, since it would show in the list of processes.
-need_current_lists() {
-	local scratch answers
+is_outdated() {
+	local state scratch answers
+	[ -n "$1" ] || return
+	state=$(echo "$1" | sed 's/^/simulation /')
 	scratch=$(apt_scratch)
 	# shellcheck disable=SC2046 # a list of words
 	answers=$(apt --print-uris install $(exact 3) 2>/dev/null |
 		awk -F "'" -v dir="$scratch/partial" '$1 == "" && $2 ~ /^(http|mirror|copy)[^@]*$/ { print $2 "\n" dir "/" NR "\nChecksum-FileSize:1" }' |
 		xargs -r -d '\n' timeout 15 /usr/lib/apt/apt-helper -o Acquire::Retries=0 download-file 2>&1) || true
 	rm -rf "$scratch"
-	if printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'; then
-		touch $stale_mark
-		refuse stale-lists
+	printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'
+}
+
+# They begin as a copy of the host's, so that a source which does not answer keeps its list. The hooks are for the host's lists.
+fetch_own_lists() (
+	mkdir -p $own_lists/lists
+	exec 9<$own_lists
+	flock 9
+	if [ ! -e $own_lists/apt.conf ]; then
+		find $host_lists/ -maxdepth 1 -type f -exec cp -pt $own_lists/lists {} + 2>/dev/null || true
+		printf '%s;\n' "Dir::State::Lists \"$own_lists/lists\"" 'Dir::Cache::pkgcache ""' "Dir::Cache::srcpkgcache \"$own_lists/cache.bin\"" \
+			'#clear APT::Update' >$own_lists/apt.conf
+	fi
+	touch $own_lists
+	timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update >/dev/null 2>&1 || true
+)
+
+# simulate_current COMMAND...: set $moves by this simulation. If the host's lists are missing or too old for it, the step uses fresh
+# ones. These are kept apart, since a review changes nothing that the host uses.
+simulate_current() {
+	if ! moves=$("$@" 2>/dev/null) || is_outdated "$moves"; then
+		fetch_own_lists
+		export APT_CONFIG=$own_lists/apt.conf
+		moves=$("$@")
+		[ -z "$moves" ] || echo 'lists own'
 	fi
 }
 
@@ -427,6 +457,7 @@ do_state() {
 	need_root
 	command -v apt-get >/dev/null || refuse no-apt
 	check_words
+	unset APT_CONFIG
 	case $verb in
 	refresh) return ;;
 	*upgrade | revert) need_idle_node ;;
@@ -444,8 +475,8 @@ do_state() {
 	upgrade:*:) moves=$(simulate --no-remove --only-upgrade install $names) ;;
 	upgrade:*) moves=$(simulate_version --no-remove --only-upgrade) ;;
 	revert:*) moves=$(simulate_revert) ;;
-	install:*:) moves=$(simulate install $names) ;;
-	install:*) moves=$(simulate_version) ;;
+	install:*:) simulate_current simulate install $names ;;
+	install:*) simulate_current simulate_version ;;
 	remove:*)
 		moves=$(simulate $(removal_options) remove $names)
 		! echo "$moves" | grep -q ' [^-]\S*$' || refuse other-packages
@@ -600,9 +631,11 @@ do_show() {
 		echo "revert"
 		return
 	fi
-	if [ -n "${p_offer-}" ]; then
-		need_current_lists
+	if [ -n "${p_offer-}" ] && is_outdated "$(old simulation)"; then
+		touch $stale_mark
+		refuse stale-lists
 	fi
+	! was 'lists own' || fact own-lists
 	lost=$(old_versions | not_kept | not_offered)
 	# shellcheck disable=SC2046 # a list of words
 	list_fact needs-archive versions $(old_versions | not_kept | grep -xFf "$kept/missed" 2>/dev/null | grep -vxF "$lost")

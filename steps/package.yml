@@ -3,7 +3,7 @@ about: >-
   stands for every package, with upgrade, full-upgrade and refresh; with upgrade, security stands for the security updates.
   An upgrade installs new dependencies, but
   removes nothing; full-upgrade also removes what is in the way. The review shows apt's simulation, and exactly
-  those versions are installed. So a refresh or a new source needs a proposal of its own. Edited
+  those versions are installed. So a new source, or a refresh before an upgrade, needs a proposal of its own. Edited
   configuration files are kept, and a revert leaves those that the packages brought. The host keeps the files of old versions for a rollback.
 object:
   name: NAME
@@ -39,6 +39,7 @@ facts:
     revert-keeps-files: a revert leaves the new configuration files that the packages bring, with any text that this change gives them
     offer-number: the number after offer= only identifies this set of versions
     scripts-restart: the scripts of the new packages may restart other services
+    own-lists: the host's package lists are missing or too old for this, so the step has fetched its own
     daily-refresh: apt will refresh the lists every day, until you remove {file}
   warn:
     may-need-restart: 'services that use it, and may need a restart: {units}'
@@ -66,7 +67,7 @@ facts:
     rollback-needs-operator: 'a failure is rolled back only by your decision, since data may be converted by: {packages}'
   refusal:
     apt-may-not-remove: 'apt: {error}; to allow that, use do: full-upgrade for all, or do: install'
-    apt-unknown-package: 'apt: {error}; if the package lists are old, refresh them first, in a proposal of its own'
+    apt-unknown-package: 'apt: {error}; check the name, and that the host reaches a source that has it'
     apt-downgrade: 'that version is older than the installed one: to go back, revert its update, as in `opsdeck proposal revert P-12 NAME`'
     revert-params: 'update goes only with do: revert, which takes no version: propose {{revert: P-N}} instead'
     unknown-update: 'the host has no record of this update: install the old versions with `apt-get install NAME=VERSION`'

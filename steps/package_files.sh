@@ -233,6 +233,7 @@ do_fetch() {
 	mkdir -p "$kept"
 	exec 9<"$kept"
 	flock 9
+	find "$own_lists" -maxdepth 0 -mtime +0 -exec rm -rf {} + 2>/dev/null || true
 	keep_files installed_versions
 	installed_versions | cut -d ' ' -f 1 | not_kept >"$kept/missed"
 }

@@ -35,7 +35,7 @@ make_store()
 	put_file web1 /etc/nginx/conf.d/shop.conf <<<"server { listen 80; server_name shop.example; location / { proxy_pass http://$("$lab" addr docker1):8081; } }"
 	on web1 systemctl reload nginx
 	serve_package 'restic borgbackup' docker2
-	on docker2 apt-get update >/dev/null
+	on docker2 sh -c 'rm -rf /var/lib/apt/lists/*' # as in a cloud image
 }
 
 watch_both()

@@ -67,7 +67,7 @@ for file in $({
 	steps/parts.sh) check_part "$file" "export$runner"' direct="$1" p_media="$1"' ;;
 	steps/dependents.sh | steps/mounts.sh) check_part "$file" "export$runner"' engine="$1" phase_words="$1"' ;;
 	steps/guest_*) check_part "$file" "export$runner"' tool="$1" configs="$1" config="$1";'" $(context_of steps/guest.sh | sed 's/[.] .*//')" ;;
-	steps/package_*) check_part "$file" "export$runner"' names="$1" kept="$1" archives="$1" no_archives="$1" history_days="$1" p_update="$1"' ;;
+	steps/package_*) check_part "$file" "export$runner"' names="$1" kept="$1" archives="$1" own_lists="$1" no_archives="$1" history_days="$1" p_update="$1"' ;;
 	steps/services.sh) check_part "$file" "export$runner"' native="$1" p_offer="$1" p_update="$1"' ;;
 	steps/consumers.sh) check_part "$file" "export$runner"' path="$1" p_stop="$1"' ;;
 	steps/gains.sh | steps/cross_move.sh) check_part "$file" "export$runner"' path="$1" place="$1" direct="$1"' ;;

@@ -26,7 +26,7 @@
 		     "/multi-user.target.wants/opsdeck-boot.service"                               \
 		     " /var/lib/opsdeck-backup-test /var/cache/opsdeck-backup-test"                \
 		     " /run/opsdeck-listeners* /run/opsdeck-pvesh /run/opsdeck-reboot "            \
-		     "/run/opsdeck-stale-lists"                                                    \
+		     "/run/opsdeck-stale-lists /var/cache/opsdeck-lists"                           \
 		     " /var/lib/opsdeck-coverage /var/lib/opsdeck-images /var/lib/opsdeck-drill"   \
 		     " /etc/apt/apt.conf.d/51opsdeck-reverted /run/opsdeck-old-modules"            \
 		     " /etc/apt/apt.conf.d/21opsdeck-refresh /var/lib/opsdeck-jobs " CRON_DROP_IN
