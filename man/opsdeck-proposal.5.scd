@@ -1001,9 +1001,10 @@ may fail without a rollback. A move has no revert.
 
 # RECOVERING A PROJECT
 
-{recover: wiki, host: web1, to: web2} takes a name, a list, or "all" for the projects that last ran. It installs restic or borg unless the new host has declared a
+{recover: wiki, host: web1, to: web2} takes a name, a list, or "all" for the projects that last ran, and run nowhere else. It installs restic or borg unless the new host has declared a
 repository of that program, fetches a secret for each repository that it has not declared, and restores each project with a backup step.
-Repositories on the old host's own disks are left out; *restic* or *borg* names the only one to use. The server then proposes the compose steps that start the projects.
+Repositories on the old host's own disks are left out; *restic* or *borg* names the only one to use. The server then proposes the compose steps that start the projects,
+with the same proposer and reason.
 
 For each such repository that SSH reaches, the new host makes a key, which ssh offers after root's own. It deletes the key when a recovery that has read the repository is kept.
 If the address has the name or address of an enrolled host, and its SSH port, the backup steps admit and dismiss authorize the key there while the data is restored. They use the last file

@@ -8,6 +8,7 @@ approve_start()
 {
 	id=$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1) || fail "no second proposal: $said"
 	review "$id"
+	lacks "$view" 'max says' "the review of the start"
 	decide committed "$1"
 }
 

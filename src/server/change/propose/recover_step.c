@@ -238,7 +238,7 @@ static struct doc *make_proposal(const struct recovery *x, const struct doc *giv
 		p->from == p->to
 			? xasprintf("recover %s on %s", what, p->to->name)
 			: xasprintf("recover %s of %s on %s", what, p->from->name, p->to->name);
-	struct doc *proposal = projects_proposal(given, title, "saved-data");
+	struct doc *proposal = projects_proposal(given, title, "recover");
 
 	for (size_t i = 0; i < PROGRAM_COUNT; i++) {
 		CLEANUP(strs_finish) struct strs here = {};

@@ -83,12 +83,13 @@ int moved_record(struct server_core *core, const struct change *c, struct err *e
 		       : store_set(core->store, MOVED_PARAM, new_text, e);
 }
 
-/* Return the proposal, or NULL if the change has restored no project. Caller frees. */
+/* Return the proposal, or NULL if the change has restored no project. Caller frees. A review quotes
+ * the reason as the proposer's words, so the server's own go into the title. */
 static struct doc *start_proposal(const struct change *c)
 {
-	CLEANUP(doc_freep) struct doc *proposal = projects_proposal(nullptr, "", "saved-data");
+	CLEANUP(doc_freep) struct doc *proposal = projects_proposal(nullptr, "", "recover");
 	CLEANUP(strs_finish) struct strs names = {}, missing = {};
-	CLEANUP_FREE char *list = nullptr, *others = nullptr, *title = nullptr, *reason = nullptr;
+	CLEANUP_FREE char *list = nullptr, *others = nullptr, *title = nullptr;
 	const char *host = nullptr;
 
 	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++) {
@@ -110,12 +111,11 @@ static struct doc *start_proposal(const struct change *c)
 	if (!host)
 		return nullptr;
 	list = strs_join_first(&names, 3);
-	others = strs_join(&missing, ", ");
-	title = xasprintf("start %s on %s from the backup", list, host);
-	reason = xasprintf("%s has restored the data.%s%s", c->row.p.id,
-		missing.n ? " Its output says why these are NOT STARTED: " : "", others);
+	others = strs_join_first(&missing, 1);
+	title = xasprintf("start %s on %.30s, restored by %s%s%s", list, host, c->row.p.id,
+		missing.n ? ", but NOT " : "", others);
 	doc_set_str(proposal, "title", title);
-	doc_set_str(proposal, "reason", reason);
+	doc_set_str(proposal, "reason", c->p.reason);
 	return TAKE(proposal);
 }
 
