@@ -54,6 +54,8 @@ const char *proposal_status(const struct snap_proposal *p)
 		return "failed (rolled back)";
 	if (p->state == PROPOSAL_OUTDATED && p->cancelled)
 		return "waiting (cancelled)";
+	if (p->state == PROPOSAL_PROPOSED && p->blocked && !p->question)
+		return "waiting (blocked)";
 	return proposal_state_text(p->state);
 }
 

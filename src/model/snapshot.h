@@ -66,6 +66,7 @@ struct snap_proposal {
 	bool unrecorded;
 	/* The remaining members are set only when a snapshot is loaded (store/changes/topic.h). */
 	bool revertible; /* true if a revert would undo anything on a host */
+	bool blocked;	 /* true if its last review has failed, for the reason in `note` */
 	char *agent;
 	struct strs findings; /* the findings that a pending proposal is about */
 	struct strs left_out; /* the packages that an operator has left out of an update */

@@ -199,7 +199,8 @@ void row_snap_proposal(struct db_rows *q, struct snap_proposal *out);
 	" WHEN json_valid(decision) THEN json_extract(decision, '$.cancelled') END,"               \
 	" (SELECT name FROM topic WHERE proposal=n AND kind='agent'),"                             \
 	" CASE WHEN state<>'committed' THEN 0"                                                     \
-	" WHEN json_valid(outcome) THEN json_extract(outcome, '$.revertible') END"
+	" WHEN json_valid(outcome) THEN json_extract(outcome, '$.revertible') END,"                \
+	" shown ISNULL AND note NOTNULL"
 void row_listed_proposal(struct db_rows *q, struct snap_proposal *out);
 
 #define TRANSITION_COLS "at_ms, host, check_name, was, became, summary, cause, id"

@@ -40,6 +40,23 @@ setup()
 	lacks "$screen" refs/a/
 }
 
+@test "enter leads from a change to the proposal that goes on from it" {
+	local id
+	id=$(propose "{title: two hosts, reason: r, steps: [{file: $tmp/box/a, host: a, content: x}, {file: $tmp/box/b, host: b, content: x}],
+		verify: [{command: [/usr/bin/true], host: a}, {command: [/usr/bin/false], host: b}]}")
+	approve "$id" '2 hosts' || true
+	operate "type :proposals;key enter;wait-for Rest of P-1;key down enter;wait-for to review P-2;key enter;wait-for end of change"
+	has "$screen" 'Rest of P-1'
+}
+
+@test "a proposal whose review fails does not wait for approval" {
+	mkdir "$tmp/box/directory"
+	propose "{title: t, reason: r, steps: [{file: $tmp/box/directory, host: a, content: x}]}"
+	operate "type :proposals;key enter;wait-for P-1;key enter;wait-for cannot be approved;wait-for waiting (blocked)"
+	has "$screen" 'a try again'
+	lacks "$screen" 'for approval'
+}
+
 @test "an answer closes the page that asked, and a patch hides secrets" {
 	# All keys of a line are pressed before an answer is read.
 	step="an answer closes the page that asked, not the one on top"

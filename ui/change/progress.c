@@ -289,9 +289,22 @@ static void draw_progress(struct app *a, void *state, struct draw *d, struct rec
 	text_draw_framed(t, d, at, &f);
 }
 
-static void open_commit(const struct call *c)
+/* Return the proposal with which the server goes on after this one, while that waits; or NULL. */
+static char *next_proposal(const struct app *a, const struct progress_page *p)
 {
-	if (c->proposal && c->proposal->commit)
+	const struct snap_proposal *next =
+		p->row.outcome.rest ? snapshot_proposal(a->snap, p->row.outcome.rest) : nullptr;
+
+	return next && proposal_state_waits(next->state) ? p->row.outcome.rest : nullptr;
+}
+
+static void open_next(const struct call *c)
+{
+	char *next = next_proposal(c->app, c->state);
+
+	if (next)
+		change_open_proposal(c->app, &(struct subject){.proposal = next});
+	else if (c->proposal && c->proposal->commit)
 		app_open(c->app, &page_commit,
 			&(struct subject){.type = SUBJECT_COMMIT, .name = c->proposal->commit});
 }
@@ -313,7 +326,7 @@ static void close_unfinished(const struct call *c)
 static const struct page_action actions[] = {
 	{DO_APPROVE, close_unfinished, is_unfinished},
 	{DO_REJECT, close_unfinished, is_unfinished},
-	{DO_OPEN, open_commit, NULL},
+	{DO_OPEN, open_next, NULL},
 	{0},
 };
 
@@ -331,6 +344,8 @@ static void status(struct app *a, void *state, struct buf *out)
 		buf_adds(out, "running; you can leave this review, but do not quit");
 	else if (s && s->state == PROPOSAL_APPROVED)
 		buf_adds(out, "queued; press x to cancel it");
+	else if (next_proposal(a, p))
+		buf_addf(out, "press ⏎ to review %s, which goes on from here", next_proposal(a, p));
 	else if (s && s->commit)
 		buf_addf(out, "%s%s as %.7s; press ⏎ to open it",
 			p->refused ? "another approval came first: " : "",

@@ -524,6 +524,8 @@ static const char *hint(void *state, enum action_id action, const char *usual)
 {
 	if (action == DO_CLOSE)
 		return NULL;
+	if (action == DO_REVIEW && ((const struct review_page *)state)->state == REVIEW_FAILED)
+		return "try again";
 	return action == DO_BACK && is_unwanted(state) ? "withdraw" : usual;
 }
 

@@ -96,6 +96,7 @@ static int read_proposal(struct db *d, const char *id, struct proposal_row *out,
 		from_json(outcome_fields, &out->outcome, db_col_text(q, 17));
 		out->p.rolled_back = out->outcome.undone.n > 0;
 		out->p.cancelled = out->decision.cancelled;
+		out->p.blocked = !out->shown && out->p.note;
 		out->reason = db_col_dup(q, 18);
 		out->source = db_col_dup(q, 19);
 		from_json(binding_fields, &out->binding, db_col_text(q, 20));

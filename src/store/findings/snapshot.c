@@ -325,6 +325,7 @@ void row_listed_proposal(struct db_rows *q, struct snap_proposal *out)
 	out->cancelled = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 2);
 	out->agent = db_col_dup(q, SNAP_PROPOSAL_COL_COUNT + 3);
 	out->revertible = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 4);
+	out->blocked = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 5);
 	out->unrecorded = is_unrecorded(out);
 }
 

@@ -397,6 +397,7 @@ static int store_review(struct review_run *v, struct buf *text, struct err *e)
 	if (check_review_size(v, e))
 		return -1;
 	row->p.state = PROPOSAL_PROPOSED;
+	row->p.blocked = false;
 	change_note_approvals(&v->c);
 	return v->trial ? 0 : store_put_proposal(v->core->store, row, e);
 }
