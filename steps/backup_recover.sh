@@ -58,9 +58,9 @@ recover_show() {
 			[ "$secret" = - ] || fact password-of secret="$secret" repository="$name"
 		done
 		show_storages
-		fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
 		fact files-then-shown
 	fi
+	fact recovered-privately free="$(size_text "$(free_kib "$(volumes_directory)")")"
 	fact delete-restored
 }
 

@@ -86,7 +86,8 @@ bool application_choose_host(struct app *a, const struct doc *choice)
 
 		doc_set_str(step, TO, h->name);
 		if (can_take(a->snap, h, from))
-			offer(a, "123456789abcdefghijklmnoprstuvwxyz", h->name, h->address, step);
+			offer(a, "123456789abcdefghijklmnoprstuvwxyz", h->name,
+				str_eq(h->address, h->name) ? "" : h->address, step);
 	}
 	if (!menu_is_open(a))
 		app_error(a, "no other host has the check compose: install Docker Compose on one, "

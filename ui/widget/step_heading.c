@@ -20,6 +20,20 @@ static const char *const phrases[][2] = {
 	{"reboot host now", "reboot now"},
 };
 
+/* The start of a step, and the words before and after its object. */
+static const char *const verbs[][3] = {
+	{"compose update ", "update", ""},
+	{"compose patch ", "patch", ""},
+	{"compose up ", "bring up the project", ""},
+	{"compose start ", "start the project", ""},
+	{"checkout pull ", "take new commits into", ""},
+	{"checkout reset ", "take", " back"},
+	{"secret fetch ", "get the secret", ""},
+	{"backup recover ", "restore the project", ""},
+	{"backup admit ", "let the recovery log in to", ""},
+	{"backup dismiss ", "end the login to", ""},
+};
+
 /* Append what the first three words say. False if there is no better way to say it. */
 static bool add_action(struct buf *out, char *const *w)
 {
@@ -31,18 +45,14 @@ static bool add_action(struct buf *out, char *const *w)
 			buf_adds(out, phrases[i][1]);
 			return true;
 		}
-	if (str_in(w[TYPE], nouns))
-		buf_addf(out, "%s %s %s", w[VERB], w[TYPE], w[OBJECT]);
-	else if (str_starts(start, "compose update ") || str_starts(start, "compose patch "))
-		buf_addf(out, "%s %s", w[VERB], w[OBJECT]);
-	else if (str_starts(start, "compose up "))
-		buf_addf(out, "bring up the project %s", w[OBJECT]);
-	else if (str_starts(start, "checkout pull "))
-		buf_addf(out, "take new commits into %s", w[OBJECT]);
-	else if (str_starts(start, "checkout reset "))
-		buf_addf(out, "take %s back", w[OBJECT]);
-	else
+	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+		if (str_starts(start, verbs[i][0])) {
+			buf_addf(out, "%s %s%s", verbs[i][1], w[OBJECT], verbs[i][2]);
+			return true;
+		}
+	if (!str_in(w[TYPE], nouns))
 		return false;
+	buf_addf(out, "%s %s %s", w[VERB], w[TYPE], w[OBJECT]);
 	return true;
 }
 
@@ -59,6 +69,10 @@ static bool add_params(struct buf *out, const struct strs *words)
 {
 	/* These only identify the versions that the step's lines show. */
 	static const char *const serial_numbers[] = {"offer", "update", nullptr};
+	/* A recovery's own key, and what the project was. The review of its start shows the result.
+	 */
+	static const char *const of_recovery[] = {"public", "secrets", "project", "files", "env",
+		"services", "volumes", "databases", nullptr};
 	CLEANUP(buf_finish) struct buf rest = {};
 
 	for (size_t i = FIRST_PARAM; i < words->n; i++) {
@@ -74,7 +88,11 @@ static bool add_params(struct buf *out, const struct strs *words)
 			add_images(out, value);
 		} else if (is_end && str_eq(words->v[TYPE], "checkout")) {
 			buf_addf(out, " %s commit %.12s", name, value);
-		} else if (!str_eq(words->v[TYPE], "package") || !str_in(name, serial_numbers)) {
+		} else if (str_eq(name, "images") && str_eq(words->v[TYPE], "backup")) {
+			buf_addf(&rest, "%s%s ", rest.len ? ", " : " (", name);
+			add_images(&rest, value);
+		} else if (!(str_eq(words->v[TYPE], "package") && str_in(name, serial_numbers)) &&
+			   !(str_eq(words->v[TYPE], "backup") && str_in(name, of_recovery))) {
 			buf_addf(&rest, "%s%s %s", rest.len ? ", " : " (", name, value);
 		}
 	}

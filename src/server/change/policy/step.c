@@ -209,6 +209,27 @@ char *scope_mismatch(
 			       : not_among("the host has no tag", &scope->tags);
 }
 
+static const char *why_as_root(const struct step *s)
+{
+	static const char maker[] =
+		"you trust the maker: any new image could gain root on its host";
+	static const char *const reasons[][3] = {
+		{TYPE_COMPOSE, "update", maker},
+		{TYPE_COMPOSE, "patch", maker},
+		{TYPE_COMPOSE, "start",
+			"whoever wrote its Compose files could gain root on this host"},
+		{TYPE_PACKAGE, "install", "a package's scripts run as root"},
+		{TYPE_SECRET, "fetch", "the host gets this secret from you"},
+		{TYPE_BACKUP, "admit", "another host gets a login to this repository"},
+		{TYPE_BACKUP, "recover", "you trust the backup: root unpacks it"},
+	};
+
+	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+		if (step_is(s, reasons[i][0]) && str_eq(s->verb, reasons[i][1]))
+			return reasons[i][2];
+	return "such a step can give root access";
+}
+
 /* Return why a step needs a typed confirmation whatever policy.yml says, or NULL. Set
  * `is_reference` if the step only restores a file to its reference. */
 static const char *demands_typed(
@@ -218,10 +239,7 @@ static const char *demands_typed(
 	const struct step_type *type = catalogue_type(in->catalogue, s->type);
 
 	if (type && strs_has(&type->as_root, s->verb))
-		return step_is(s, TYPE_COMPOSE) &&
-				       (str_eq(s->verb, "update") || str_eq(s->verb, "patch"))
-			       ? "you trust the maker: any new image could gain root on its host"
-			       : "such a step can give root access";
+		return why_as_root(s);
 	if (s->harmless)
 		return "it has something that looks like a secret";
 	if (step_is(s, TYPE_FILE) && !is_reference && s->content &&

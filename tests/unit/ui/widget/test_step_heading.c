@@ -28,6 +28,9 @@ static void a_heading_becomes_words_and_keeps_its_params(void **)
 		{"1. a: checkout reset /w from=f to=0",
 			"1. a: take /w back from commit f to commit 0"},
 		{"1. a: compose up /w", "1. a: bring up the project /w"},
+		{"4. b: backup recover /w from=a restic=/r files=/w/c.yml images=c:1@sha256:0f "
+		 "public=AAAA",
+			"4. b: restore the project /w (from a, restic /r, images c:1)"},
 		{"1. a: command run /bin/echo x=1", nullptr},
 		{"1. a: file write /etc/x and more", nullptr},
 		{"1. a: file write", nullptr},
