@@ -1020,7 +1020,8 @@ The images are those that the check image-updates last saw, while the registry h
 
 Volumes and writable paths in the project's directory are restored. Other paths are restored if the host lacks them. In place, writable ones are too, unless they are
 mount points or have a name like _movies_. *media* lists what to leave out. For a mount behind a symbolic link among the restored files, the link's target
-is restored and named in the review, unless it is a system path or a home.
+is restored and named in the review, unless it is a system path or a home. The same holds for a link on the host, if only root can change it; data behind
+any other link is refused. So is a project whose directory is behind a link, if that directory must come from the backup.
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
 data is never chosen, and for one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.

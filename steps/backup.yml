@@ -115,6 +115,8 @@ facts:
     dump-not-saved: 'the backup lacks the dump {file}: give the path that it has there, or an earlier `snapshot`'
     nothing-saved: the backup has none of its data
     saved-link: 'in the backup, {source} is behind a symbolic link that is unusual, or leads into the system: write the project''s files on this host first, with the real path'
+    link-not-followed: '{source} is behind a symbolic link that another account can change, or that leads into the system: put the real path into the Compose file, or list it under `media` to leave it out'
+    directory-behind-link: 'its directory must come from the backup, but is behind a symbolic link: restore {target} in the Backups pane first, or replace the link by a bind mount'
     saved-file-unusable: 'in the backup, {file} is no plain file, or too large: write the files of the project on this host first'
     saved-files-rejected: 'Compose rejects the files in the backup; for the reason, {how:fact}'
     inherits-acl: 'the files would inherit an ACL from the top of their file system: install the package acl'

@@ -115,6 +115,12 @@ find_saved_part() {
 	found=$("$lib/opsdeck-recover" find "$listing" "$1" "$2") || exit
 }
 
+# find_saved_mount NAME MOUNT: the same for a mount that links lead to NAME. A job that was given the mount's path has saved it there.
+find_saved_mount() {
+	find_saved_part "$1"
+	[ -n "$found" ] || [ "$1" = "$2" ] || find_saved_part "$2"
+}
+
 # inner_place PATH: print where a part has it or would have it, or nothing. A link there would give a container what it leads to.
 inner_place() {
 	local place original
@@ -138,10 +144,19 @@ drop_parts_in() {
 	done
 }
 
+# need_no_link NAME: the start puts nothing behind a link of this host.
+need_no_link() {
+	if among '/*' "$1" && [ "$(readlink -m "$1")" != "$1" ]; then
+		[ "$1" != "$object" ] || refuse directory-behind-link target="$(readlink -m "$1")"
+		refuse link-not-followed source="$1"
+	fi
+}
+
 # choose_place NAME: set $place, in a part or as a new one, and $stage.
 choose_place() {
 	place=$(inner_place "$1")
 	if [ -z "$place" ]; then
+		need_no_link "$1"
 		drop_parts_in "$1"
 		add_part "$1"
 	fi
@@ -362,8 +377,22 @@ find_images() {
 
 # ---- its data
 
-# behind_links NAME: print where the links among the restored files lead a mount. A container may have made them, so none
-# may lead into the system.
+# behind_own_links NAME: print where the links of this host lead a path, if only root can change them and they stay out of the system.
+# The directory at their end may belong to anybody.
+behind_own_links() {
+	local real admin_groups untrusted
+	if among '/*' "$1" && real=$(readlink -m "$1") && [ "$real" != "$1" ] && [ -z "$(inner_place "$1")" ] &&
+		! is_declared_media "$1" && ! is_system_path "$1" && ! is_system_path "$real"; then
+		read_admin_groups
+		if is_trusted "$1" "$admin_groups" || [ "$untrusted" = "$real" ]; then
+			set -- "$real"
+		fi
+	fi
+	echo "$1"
+}
+
+# behind_links NAME: print where the links among the restored files, and then those of this host, lead a mount.
+# A container may have made them, so none may lead into the system.
 behind_links() {
 	local above='' rest="${1#/}/" place links=''
 	among '/*' "$1" || above=$1 rest=''
@@ -379,7 +408,7 @@ behind_links() {
 	if [ -n "$links" ] && { is_system_path "${above:-/}" || is_barred "$above" || is_login_home "$above"; }; then
 		refuse saved-link source="$1"
 	fi
-	echo "$above"
+	behind_own_links "$above"
 }
 
 # Docker makes a missing directory, but not the one behind a link.
@@ -447,11 +476,11 @@ try_dump() {
 	[ "$verdict" != whole ] || add_note unused "$saved"
 }
 
-# restore_dumps SERVICE ENGINE PART DATABASE USER: as in a drill, a dump that is surely the project's is preferred to the server's
+# restore_dumps SERVICE ENGINE PART DATABASE USER MOUNT: as in a drill, a dump that is surely the project's is preferred to the server's
 # files. But not if it is much older. An older dump of a series is tried only if the newer ones are cut off.
 restore_dumps() {
 	local loaded='' found files_time=0 name named series time verdict='' tried=''
-	find_saved_part "$3"
+	find_saved_mount "$3" "$6"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
 	while IFS=$tab read -r named series found; do
 		[ -n "$found" ] || continue
@@ -485,7 +514,7 @@ make_initial() {
 
 # shellcheck disable=SC2086 # a list of words
 restore_data() {
-	local word service engine name database user login written found place saved time
+	local word service engine name mount database user login written found place saved time
 	"$lib/opsdeck-recover" dumps "$listing" "$object" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
 	list_param "${p_dumps#none}" | while IFS= read -r name; do
 		cut -f 3 "$listing" | grep -qxF -- "$name" || refuse dump-not-saved file="$name"
@@ -493,21 +522,22 @@ restore_data() {
 	: >"$scratch/initial"
 	while IFS=$tab read -r word service engine name database user login <&4; do
 		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then
-			name=$(behind_links "$name")
-			restore_dumps "$service" "$engine" "$name" "$database" "$user"
+			mount=$name name=$(behind_links "$name")
+			restore_dumps "$service" "$engine" "$name" "$database" "$user" "$mount"
 		fi
 	done 4<"$scratch/dumps"
 	# A directory comes before what is in it.
 	described mount | awk -F '\t' '{ written[$2 "/"] += $3 == "true" } END { for (name in written) print name "\t" (written[name] ? "true" : "false") }' |
 		sort >"$scratch/mounts"
 	while IFS=$tab read -r name written <&4; do
-		name=$(behind_links "${name%/}")
+		mount=${name%/} name=$(behind_links "${name%/}")
 		user=$(name=$name awk -F '\t' '$1 == ENVIRON["name"] { print $2; exit }' "$scratch/initial")
 		[ -z "$user" ] || make_initial "$name" "$user"
 		if [ -n "$user" ] || ! is_wanted "$name" "$written"; then
 			continue
 		fi
-		find_saved_part "$name"
+		[ "$written" = false ] || [ -n "$(inner_place "$name")" ] || need_no_link "$name"
+		find_saved_mount "$name" "$mount"
 		if [ -n "$found" ]; then
 			restore_found "$name"
 			[ "$written" = true ] || is_within "$name" "$object" || add_note spare "$name"

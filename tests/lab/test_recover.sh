@@ -24,6 +24,13 @@ in_place()
 	holds "$view" 'NOT RESTORED: db also had the database stats' "the review"
 	holds "$(page docker1 8082)" '<p>[0-9a-f]{32}' "the forum"
 	holds "$(saved_rows docker1)" 'former /srv/forum' "the replaced data"
+
+	say "data behind a link is recovered in place"
+	on docker1 sh -c 'echo sour >/data/notes/note'
+	id=$(propose '{recover: notes, host: docker1}')
+	decide committed 'nothing is started yet'
+	approve_start 'notes-app-1: running'
+	same "$(on docker1 docker exec notes-app-1 cat /data/note)" milk "the notes"
 }
 
 give_password() { as max sh -ec "mkdir -p ~/.config/opsdeck; printf '%s: [echo, $1]\\n' backup-docker1 backup-docker1-2 >~/.config/opsdeck/secrets.yml"; }

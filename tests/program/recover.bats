@@ -168,6 +168,17 @@ network proxy"
 	is "$(behind /srv/wiki/{keys,top,top/etc,loop,around})" 'saved-link saved-link saved-link saved-link saved-link'
 }
 
+@test "a link of this host leads to the data only if no other account can change it" {
+	[ "$(id -u)" = 0 ] || skip 'it needs root'
+	chmod 755 . && mkdir -m 755 app disk disk/data home && chown 2345 disk/data home && : >parts
+	ln -s disk linked && ln -s ../disk/data app/data && ln -s ../disk/data home/data && ln -s ../home/data app/twice && ln -s /etc/ssh app/keys
+	behind() { in_steps ". '$src/src/host/is_trusted.sh'"'; read_admin_groups() { admin_groups=; }; is_system_path() { among "/etc/*" "$1"; }
+		refuse() { echo "$1"; exit; }; object=$PWD/linked
+		for name in '"$*"'; do (name=$(behind_links "$PWD/$name"); need_no_link "$name"; echo "${name#"$PWD"/}"); done' | xargs; }
+	is "$(behind app/data linked/data)" 'disk/data disk/data'
+	is "$(behind home/data app/twice app/keys)" 'link-not-followed link-not-followed link-not-followed'
+}
+
 @test "an env file is not shown, whatever its name" {
 	mkdir -p sets/1 store/1.1 && printf '%s\t%s\n' "$PWD/store/1.1" /srv/wiki >sets/1/parts
 	echo 'networks: {}' >store/1.1/compose.override.yaml
