@@ -43,6 +43,7 @@ start_state() {
 	[ -n "$p_data" ] || return 0
 	find_fetched
 	echo "data $(cut -d ' ' -f 2-4 "$index/about")"
+	notes from | sed 's/^/origin /'
 	refuse_shared_name "$(sed -n 's/^--project-name=//p' "$index/options")"
 	notes no-image | while read -r image; do
 		[ -n "$(image_id "$image")" ] || refuse image-missing image="$image"

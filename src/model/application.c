@@ -187,6 +187,7 @@ static void link_proxy(struct applications *all, const struct application_part *
 static void application_finish(struct application *a)
 {
 	free(a->name);
+	free(a->moved_to);
 	strs_finish(&a->members);
 	free(a->parts);
 }
@@ -232,7 +233,10 @@ void applications_of(struct applications *out, const struct snapshot *s, const s
 		for (size_t i = 0; i < n; i++)
 			passes[pass](out, &parts[i]);
 	for (size_t i = 0; i < out->n; i++) {
+		CLEANUP_FREE char *directory = h->down ? application_directory(&out->v[i]) : NULL;
+
 		out->v[i].host = h;
+		out->v[i].moved_to = directory ? snapshot_moved_to(s, h->name, directory) : NULL;
 		out->v[i].blind = blind_finding(s, h);
 		/* Two checks may disagree about the project of a container. */
 		if (!out->v[i].part_count) {
@@ -330,6 +334,8 @@ char *application_summary(const struct application *a)
 	const struct application_part *unsaved = find_unsaved(a);
 	const char *age = lead->finding->expired ? "last seen: " : "";
 
+	if (a->moved_to)
+		return xasprintf("runs on %s now", a->moved_to);
 	if (a->host->down)
 		return xstrdup("its host is down");
 	if (a->blind && !finding_state_is_problem(lead->item->state))

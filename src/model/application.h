@@ -57,6 +57,7 @@ struct application {
 	const struct snap_host *host;
 	char *name; /* unique on its host */
 	enum application_type type;
+	char *moved_to;		     /* where the project runs now, if its host is down; or NULL */
 	const struct finding *blind; /* a check that should have parts of it, but has failed */
 	struct strs members;	     /* the names of its containers, or of its unit */
 	struct application_part *parts;

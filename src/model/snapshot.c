@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "base/mem.h"
 
 #define SILENT_INTERVALS 3
@@ -59,6 +61,17 @@ const char *proposal_status(const struct snap_proposal *p)
 	return proposal_state_text(p->state);
 }
 
+char *snapshot_moved_to(const struct snapshot *s, const char *host, const char *directory)
+{
+	CLEANUP(doc_freep) struct doc *list = json_parse(s->moved);
+
+	for (size_t i = doc_len(list); i-- > 0;)
+		if (str_eq(doc_get_str(doc_at(list, i), "from", ""), host) &&
+			str_eq(doc_get_str(doc_at(list, i), "directory", ""), directory))
+			return xstrdup(doc_get_str(doc_at(list, i), "to", nullptr));
+	return nullptr;
+}
+
 void snap_proposals_free(struct snap_proposal *p, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
@@ -80,6 +93,7 @@ void snapshot_free(struct snapshot *s)
 	free(s->remote_error);
 	free(s->exposed);
 	free(s->channel_error);
+	free(s->moved);
 	for (size_t i = 0; i < s->site_count; i++) {
 		free(s->sites[i].name);
 		free(s->sites[i].problem);

@@ -103,6 +103,8 @@ struct snap_site {
 	char *problem; /* an error reported for that bastion's server; or NULL */
 };
 
+#define MOVED_PARAM "opsdeck_moved" /* also its key in the store; see server/change/run/moved.h */
+
 struct snapshot {
 	int64_t seq;	   /* sequence number of the store's last update */
 	int64_t fleet_seq; /* sequence number of the last change to hosts or checks */
@@ -122,6 +124,7 @@ struct snapshot {
 	char *remote_error;  /* why pushing the ops repo failed; or NULL */
 	char *exposed;	     /* the notice that git's history may have passwords; or NULL */
 	char *channel_error; /* which channels cannot deliver, and why; or NULL */
+	char *moved;	     /* the JSON of MOVED_PARAM; or NULL */
 	struct snap_sweep sweep;
 	bool mirror; /* true if several bastions are shown; names then begin with "SITE/" */
 	struct snap_site *sites; /* the bastions of a multi-site view, sorted by name */
@@ -161,6 +164,8 @@ void snapshot_move_fleet(struct snapshot *to, struct snapshot *from);
 void snapshot_index(struct snapshot *s);
 /* True if the host (may be NULL) is down, and an exception or `usually_off` allows that. */
 bool snapshot_is_off(const struct snapshot *s, const struct snap_host *h);
+/* Return the host to which a change has moved or recovered this project, or NULL. Caller frees. */
+char *snapshot_moved_to(const struct snapshot *s, const char *host, const char *directory);
 /* Recompute the totals of one host's findings, or the totals of the whole fleet. */
 void snapshot_sum_host(const struct snapshot *s, struct snap_host *h);
 void snapshot_sum(struct snapshot *s);

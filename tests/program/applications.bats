@@ -111,6 +111,17 @@ break_database()
 	has "$("$opsdeck" get apps)" 'its host is down'
 }
 
+@test "a dead host's project that runs elsewhere says where, and is not recovered again" {
+	echo 'no route' >"$tmp/web1/unreachable"
+	sweep
+	sweep
+	has "$(screen 'key end p')" 'recover all'
+	/usr/bin/python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], isolation_level=None).execute(sys.argv[2], sys.argv[3:])' "$(find "$tmp" -name store.db)" \
+		'INSERT INTO meta(name, value) VALUES(?, ?)' opsdeck_moved '[{"directory": "/srv/shop", "from": "web1", "to": "web2"}]'
+	has "$("$opsdeck" get apps)" 'runs on web2 now'
+	lacks "$(screen 'key end p')" recover
+}
+
 @test "an application's backup stays as it was last seen while its host is down" {
 	mkdir checks/copies
 	cp runbooks/compose.md runbooks/copies.md

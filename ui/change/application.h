@@ -29,7 +29,7 @@ bool application_can_edit(const struct call *c);
 /* ---- application_move.c ---- */
 
 void application_offer_move(struct app *app, const struct application *a, const char *directory);
-/* True if the host (may be NULL) is down, and had Compose projects. */
+/* True if the host (may be NULL) is down, and had Compose projects that run nowhere else. */
 bool application_can_recover_all(const struct snapshot *s, const struct snap_host *h);
 void application_offer_recover_all(struct app *a, const struct snap_host *h);
 /* If the choice still lacks its new host, open a menu of hosts and return true. */

@@ -38,7 +38,13 @@ static struct doc *short_step(
 
 bool application_can_recover_all(const struct snapshot *s, const struct snap_host *h)
 {
-	return h && h->down && snapshot_finding(s, h->name, COMPOSE_CHECK);
+	CLEANUP(applications_finish) struct applications all = {};
+
+	applications_of(&all, s, h && h->down ? h : nullptr);
+	for (size_t i = 0; i < all.n; i++)
+		if (application_part(&all.v[i], PART_PROJECT) && !all.v[i].moved_to)
+			return true;
+	return false;
 }
 
 void application_offer_recover_all(struct app *a, const struct snap_host *h)
@@ -63,7 +69,8 @@ void application_offer_move(struct app *app, const struct application *a, const 
 
 	if (!a->host->down)
 		offer(app, "m", "move", of_move, move);
-	offer(app, "c", "recover", of_recover, recover);
+	if (!a->moved_to)
+		offer(app, "c", "recover", of_recover, recover);
 	application_offer_recover_all(app, a->host);
 }
 

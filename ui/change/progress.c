@@ -9,6 +9,8 @@
 #include "base/mem.h"
 #include "base/strs.h"
 #include "base/codec/doc.h"
+#include "base/codec/json.h"
+#include "config/proposal/review.h"
 #include "store/read.h"
 #include "ui/app/connection.h"
 #include "ui/app/dispatch.h"
@@ -26,6 +28,7 @@ struct progress_page {
 	bool started; /* true if a step has started since the approval was sent */
 	bool refused; /* true if our approval was refused, so any commit is somebody else's */
 	struct proposal_row row; /* the stored proposal, with its decision and outcome */
+	struct review review;	 /* its review, once it is committed */
 	struct doc *held;	 /* step results with output that only operators may see */
 	struct text text;
 };
@@ -45,6 +48,12 @@ static void refresh(struct app *a, void *state)
 		p->run_count = 0;
 	if (reader_proposal(a->reader, p->about.proposal, &p->row, &e) < 0)
 		proposal_row_finish(&p->row);
+	if (p->row.p.state == PROPOSAL_COMMITTED && !p->review.line_count) {
+		CLEANUP(doc_freep) struct doc *lines = json_parse(p->row.review);
+
+		if (lines && review_from_doc(&p->review, lines, &e))
+			review_finish(&p->review);
+	}
 }
 
 static void on_answer(struct app *a, void *state, const struct doc *result, const struct err *error)
@@ -141,6 +150,7 @@ static void close_progress(void *state)
 
 	step_runs_free(p->runs, p->run_count);
 	proposal_row_finish(&p->row);
+	review_finish(&p->review);
 	free(p->error);
 	doc_free(p->held);
 	text_finish(&p->text);
@@ -221,6 +231,10 @@ static void add_outcome(struct progress_page *p, const struct snap_proposal *s)
 		if (s->note && !(has_failed(p, s) && strstr(p->error, s->note)))
 			detail_pair(t, "note", AS_WARN, s->note);
 	}
+	for (size_t i = 0, shown = 0; i < p->review.line_count; i++)
+		if (str_eq(p->review.lines[i].code, REVIEW_CODE_TO_DO))
+			detail_pair(t, shown++ ? "" : "to do", AS_WARN,
+				review_value(&p->review.lines[i]));
 	add_hosts(t, &p->row.outcome.hosts);
 	if (p->started) /* the operator has just decided, and the status line names the commit */
 		return;

@@ -33,6 +33,7 @@ enum review_type {
 #define REVIEW_CODE_SEE_WARNINGS "see-warnings"
 #define REVIEW_CODE_REST_GOES_ON "rest-goes-on"
 #define REVIEW_CODE_OFFER "offer" /* the server has proposed this update by itself */
+#define REVIEW_CODE_TO_DO "to-do" /* the operator must do this after the change */
 #define REVIEW_CODE_SECURITY "security"
 #define REVIEW_CODE_LEFT_OUT "left-out"
 #define REVIEW_CODE_RESTARTS "restarts"

@@ -3,7 +3,6 @@
 #define OPSDECK_SERVER_SWEEP_KNOWN_PARAMS_H
 
 #define FAILED_PARAM "opsdeck_failed" /* also the key under which the store has its JSON */
-#define MOVED_PARAM "opsdeck_moved"   /* also its key in the store; see change/run/moved.h */
 #define RETIRED_KEY "retired %s"      /* in the store, for a host: the JSON of opsdeck_retired */
 
 struct buf;

@@ -33,6 +33,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "remote_error", .text = &s->remote_error},
 		{.key = "exposed", .text = &s->exposed},
 		{.key = "channel_error", .text = &s->channel_error},
+		{.key = MOVED_PARAM, .text = &s->moved},
 		{.key = "incoming", .number = &s->incoming},
 		{.key = "edits", .number = &s->edits},
 		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},

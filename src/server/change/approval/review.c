@@ -173,7 +173,7 @@ static int gather_parts(struct review_parts *in, struct server_core *core, struc
 	failure = change_find_failed_version(core, &c->row.binding, false);
 	if (!(in->snap = core_snapshot(core, e)))
 		return -1;
-	change_risks(&in->risks, core, in->snap, &c->p);
+	change_risks(&in->risks, core, in->snap, &c->p, targets);
 	unprobed_find(&in->risks, core, c, targets);
 	untestable_find(&in->risks, c, core, in->snap);
 	rehearsals_describe(&in->risks, core, c);

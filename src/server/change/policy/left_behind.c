@@ -3,8 +3,9 @@
 
 #include <string.h>
 
+#include "base/file.h"
+#include "base/groups.h"
 #include "base/mem.h"
-#include "config/proposal/normalize_step.h"
 #include "config/proposal/review.h"
 #include "model/application.h"
 #include "model/proposal/move.h"
@@ -62,50 +63,89 @@ static void add_routes(struct left_behind *l, const struct decide_input *in, con
 	}
 }
 
-static void add_line(struct review *out, const char *before, const struct strs *names,
-	const char *after, const char *host)
+/* Projects that have the same thing left to do share a line. */
+static void add_line(struct groups *out, const char *project, const char *before,
+	const struct strs *names, const char *after, const char *host)
 {
 	CLEANUP_FREE char *list = strs_join_first(names, NAMES_MAX);
+	CLEANUP_FREE char *text = xasprintf("%s %s %s %s", before, list, after, host);
 
-	if (!names->n)
-		return;
-	review_add_risk(out, FINDING_WARN, "%s %s %s %s", before, list, after, host);
-	review_last(out)->live = true;
+	if (names->n)
+		groups_add(out, text, project);
 }
 
-static void add_project(struct review *out, const struct decide_input *in, const char *directory,
+static void add_project(struct groups *out, const struct decide_input *in, const char *directory,
 	const char *old, const char *new)
 {
 	CLEANUP(applications_finish) struct applications all = {};
 	CLEANUP(left_behind_finish) struct left_behind l = {};
+	const char *name = path_base(directory);
+	CLEANUP_FREE char *unknown =
+		xasprintf("any route or DNS name that leads to %s must be pointed at %s", old, new);
 
 	applications_of(&all, in->snap, snapshot_host(in->snap, old));
 	for (size_t i = 0; i < all.n; i++) {
 		CLEANUP_FREE char *own = application_directory(&all.v[i]);
 
-		if (str_eq(own, directory))
+		if (str_eq(own, directory)) {
+			name = all.v[i].name;
 			add_parts(&l, &all.v[i]);
+		}
 	}
 	add_routes(&l, in, old);
-	add_line(out, "DNS and the proxy for", &l.names, "are not changed: point them at", new);
-	add_line(out, "the route of", &l.routes, "is down until you point it at", new);
-	add_line(out, "clients of the port", &l.ports, "must connect to", new);
-	add_line(out, "the backup job for", &l.repositories,
-		"stays behind: add the project to one on", new);
+	add_line(out, name, "DNS and the proxy for", &l.names, "are not changed: point them at",
+		new);
+	add_line(out, name, "the route of", &l.routes, "is down until you point it at", new);
+	add_line(out, name, "clients of the port", &l.ports, "must connect to", new);
+	/* A host that dies during a sweep leaves no rows of the checks that were running. */
+	if (!l.names.n && !l.routes.n && !l.ports.n)
+		groups_add(out, unknown, name);
+	if (!l.repositories.n)
+		strs_add(&l.repositories, "it, if there is one,");
+	add_line(
+		out, name, "the backup job for", &l.repositories, "stays behind: make one on", new);
+}
+
+static void mark_to_do(struct review *out)
+{
+	review_set_code(out, REVIEW_CODE_TO_DO, nullptr);
+	review_last(out)->live = true;
 }
 
 void add_left_behind(struct review *out, const struct decide_input *in)
 {
 	const struct proposal *p = in->p;
+	CLEANUP(groups_finish) struct groups lines = {};
+	CLEANUP(strs_finish) struct strs chores = {};
 
-	for (const struct step *s = p->steps; in->snap && s < p->steps + p->step_count; s++) {
-		const struct step *start = move_step(p, "start", s->object);
-		CLEANUP_FREE char *directory = xstrdup(s->object);
+	for (size_t i = 0; in->snap && in->targets && i < p->step_count; i++) {
+		const struct step *s = &p->steps[i], *leave = move_step(p, "leave", s->object);
+		CLEANUP_FREE char *old = nullptr;
+		const struct snap_host *h;
 
-		step_decode_blanks(directory);
-		if (start && s == move_step(p, "leave", s->object))
-			add_project(out, in, directory, s->host, start->host);
-		else if (step_is(s, TYPE_BACKUP) && strmap_get(&s->params, "from"))
-			add_project(out, in, directory, strmap_get(&s->params, "from"), s->host);
+		if (s != move_step(p, "start", s->object))
+			continue;
+		old = leave ? xstrdup(leave->host) : target_value(&in->targets[i], "origin");
+		if (!old || !(h = snapshot_host(in->snap, old)))
+			continue;
+		add_project(&lines, in, s->object, old, s->host);
+		strs_addf(&chores, "run `opsdeck host enrol %s`, so that the new files are watched",
+			s->host);
+		if (h->down)
+			strs_addf(&chores, "if %s is gone for good, run `opsdeck host remove %s`",
+				old, old);
+	}
+	for (size_t i = 0; i < lines.n; i++) {
+		CLEANUP_FREE char *names = strs_join(&lines.names[i], ", ");
+
+		review_add_risk(out, FINDING_WARN, "%s: %s", names, lines.texts.v[i]);
+		mark_to_do(out);
+	}
+	strs_sort(&chores);
+	for (size_t i = 0; i < chores.n; i++) {
+		if (i && str_eq(chores.v[i], chores.v[i - 1]))
+			continue;
+		review_add_key(out, "Then", SAFE_TEXT, "%s", chores.v[i]);
+		mark_to_do(out);
 	}
 }

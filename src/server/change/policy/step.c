@@ -216,8 +216,7 @@ static const char *why_as_root(const struct step *s)
 	static const char *const reasons[][3] = {
 		{TYPE_COMPOSE, "update", maker},
 		{TYPE_COMPOSE, "patch", maker},
-		{TYPE_COMPOSE, "start",
-			"whoever wrote its Compose files could gain root on this host"},
+		{TYPE_COMPOSE, "start", "a project can gain root through its Compose files"},
 		{TYPE_PACKAGE, "install", "a package's scripts run as root"},
 		{TYPE_SECRET, "fetch", "the host gets this secret from you"},
 		{TYPE_BACKUP, "admit", "another host gets a login to this repository"},

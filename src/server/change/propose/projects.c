@@ -9,6 +9,7 @@
 #include "config/load.h"
 #include "config/proposal/loose_form.h"
 #include "config/proposal/proposal.h"
+#include "server/state/snapshot.h"
 #include "store/read.h"
 
 static const char *const prose_keys[] = {
@@ -32,9 +33,18 @@ const struct doc *projects_find(const struct projects *p, const char *directory)
 	return nullptr;
 }
 
-/* "all" leaves out what had stopped. */
-static int add_named(
-	struct projects *p, const char *name, const struct doc *at, const struct load *l)
+/* "all" leaves out what had stopped, and what runs elsewhere by now. */
+static bool is_in_all(
+	const struct projects *p, const struct snapshot *snap, const struct doc *project)
+{
+	CLEANUP_FREE char *to =
+		snapshot_moved_to(snap, p->from->name, doc_get_str(project, "directory", ""));
+
+	return !to && doc_get(doc_get(project, "counts"), "running");
+}
+
+static int add_named(struct projects *p, const struct snapshot *snap, const char *name,
+	const struct doc *at, const struct load *l)
 {
 	const struct doc *all = doc_get(p->known, "projects");
 	bool found = *name == '/';
@@ -44,7 +54,7 @@ static int add_named(
 	for (size_t i = 0; i < doc_len(all); i++) {
 		const struct doc *project = doc_at(all, i);
 
-		if (str_eq(name, "all") ? doc_get(doc_get(project, "counts"), "running") != nullptr
+		if (str_eq(name, "all") ? is_in_all(p, snap, project)
 					: str_eq(doc_get_str(project, "name", nullptr), name)) {
 			strs_add_once(&p->directories, doc_get_str(project, "directory", ""));
 			found = true;
@@ -80,6 +90,7 @@ int projects_read(struct projects *out, struct server_core *core, const struct d
 	const struct load_text rule = {key, true, 300, .want = "a project's name or directory"};
 	CLEANUP_FREE char *what = xasprintf("the step %s", key);
 	CLEANUP(strs_finish) struct strs keys = {}, names = {};
+	const struct snapshot *snap;
 
 	strs_addf(&keys, "%s", key);
 	strs_split(&keys, "host to", ' ');
@@ -89,11 +100,12 @@ int projects_read(struct projects *out, struct server_core *core, const struct d
 		strs_add(&keys, prose_keys[i]);
 	if (doc_only_keys(step, l->name, what, (const char *const *)keys.v, l->e) ||
 		load_texts(l, step, what, &rule, true, &names) ||
-		read_hosts(out, core->estate->fleet, step, what, l))
+		read_hosts(out, core->estate->fleet, step, what, l) ||
+		!(snap = core_snapshot(core, l->e)))
 		return -1;
 	out->known = projects_facts(core, out->from->name, "compose");
 	for (size_t i = 0; i < names.n; i++)
-		if (add_named(out, names.v[i], doc_get(step, key), l))
+		if (add_named(out, snap, names.v[i], doc_get(step, key), l))
 			return -1;
 	return out->directories.n ? 0 : load_err(l, step, "%s needs a project", what);
 }

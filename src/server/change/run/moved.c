@@ -15,7 +15,6 @@
 #include "model/proposal/move.h"
 #include "server/change/approval/review.h"
 #include "server/change/propose/projects.h"
-#include "server/sweep/known_params.h"
 
 /* Return the value of NAME=VALUE in a step's result, or NULL. The caller frees it. */
 static char *result_value(const struct change *c, const struct step *s, const char *prefix)
@@ -99,7 +98,7 @@ static struct doc *start_proposal(const struct change *c)
 		step_decode_blanks(name);
 		if (!step_is(s, TYPE_BACKUP) || !str_eq(s->verb, "recover"))
 			continue;
-		strs_addf(data ? &names : &missing, "%.30s", name);
+		strs_addf(data ? &names : &missing, "%.24s", name);
 		if (data) {
 			struct doc *step = projects_step(
 				proposal, TYPE_COMPOSE, s->object, "start", host = s->host);

@@ -197,13 +197,14 @@ int change_facts_read(
 }
 
 void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
-	const struct proposal *p)
+	const struct proposal *p, const struct target *targets)
 {
 	struct change_facts facts = {.own_macs = change_own_macs()};
 
 	read_hosts(&facts, core, snap, p);
 	decide_risks(out, &(struct decide_input){.p = p,
 				  .fleet = core->estate->fleet,
+				  .targets = targets,
 				  .snap = snap,
 				  .own_macs = facts.own_macs,
 				  .now_ms = clock_wall(core->clock),

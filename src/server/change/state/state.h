@@ -146,7 +146,7 @@ int change_facts_read(struct change_facts *out, struct server_core *core, const 
 void change_facts_finish(struct change_facts *f);
 /* Append the quorum and backup risks of a proposal, even if the policy has no limits. */
 void change_risks(struct review *out, const struct server_core *core, const struct snapshot *snap,
-	const struct proposal *p);
+	const struct proposal *p, const struct target *targets);
 /* Return the bastion's MAC addresses, separated by blanks. The caller frees the result. */
 char *change_own_macs(void);
 /* Take the votes from a finding of a check with the role voter. */
