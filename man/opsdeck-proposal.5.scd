@@ -606,6 +606,9 @@ A host gets a proposal to refresh its lists, now and every day, in these cases:
 *opsdeck proposal review updates* offers to run the refresh at once, and then shows the updates from
 the new lists. A refresh names the sources that fail, and keeps the lists of the others.
 
+An install needs no refresh. If the host's lists cannot satisfy it, or name files that the archive no longer has, its review fetches
+fresh lists into _/var/cache/opsdeck-lists_, and the step installs the reviewed versions from those. The host's own lists stay as they are.
+
 ## Restarts
 
 opsdeck restarts the services that have loaded an old program, shared library or module. The review names
@@ -998,9 +1001,10 @@ may fail without a rollback. A move has no revert.
 
 # RECOVERING A PROJECT
 
-{recover: wiki, host: web1, to: web2} takes a name, a list, or "all" for the projects that last ran. It installs restic or borg unless the new host has declared a
+{recover: wiki, host: web1, to: web2} takes a name, a list, or "all" for the projects that last ran, and run nowhere else. It installs restic or borg unless the new host has declared a
 repository of that program, fetches a secret for each repository that it has not declared, and restores each project with a backup step.
-Repositories on the old host's own disks are left out; *restic* or *borg* names the only one to use. The server then proposes the compose steps that start the projects.
+Repositories on the old host's own disks are left out; *restic* or *borg* names the only one to use. The server then proposes the compose steps that start the projects,
+with the same proposer and reason.
 
 For each such repository that SSH reaches, the new host makes a key, which ssh offers after root's own. It deletes the key when a recovery that has read the repository is kept.
 If the address has the name or address of an enrolled host, and its SSH port, the backup steps admit and dismiss authorize the key there while the data is restored. They use the last file
@@ -1016,7 +1020,8 @@ The images are those that the check image-updates last saw, while the registry h
 
 Volumes and writable paths in the project's directory are restored. Other paths are restored if the host lacks them. In place, writable ones are too, unless they are
 mount points or have a name like _movies_. *media* lists what to leave out. For a mount behind a symbolic link among the restored files, the link's target
-is restored and named in the review, unless it is a system path or a home.
+is restored and named in the review, unless it is a system path or a home. The same holds for a link on the host, if only root can change it; data behind
+any other link is refused. So is a project whose directory is behind a link, if that directory must come from the backup.
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
 data is never chosen, and for one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.

@@ -8,6 +8,7 @@ approve_start()
 {
 	id=$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1) || fail "no second proposal: $said"
 	review "$id"
+	lacks "$view" 'max says' "the review of the start"
 	decide committed "$1"
 }
 
@@ -23,6 +24,13 @@ in_place()
 	holds "$view" 'NOT RESTORED: db also had the database stats' "the review"
 	holds "$(page docker1 8082)" '<p>[0-9a-f]{32}' "the forum"
 	holds "$(saved_rows docker1)" 'former /srv/forum' "the replaced data"
+
+	say "data behind a link is recovered in place"
+	on docker1 sh -c 'echo sour >/data/notes/note'
+	id=$(propose '{recover: notes, host: docker1}')
+	decide committed 'nothing is started yet'
+	approve_start 'notes-app-1: running'
+	same "$(on docker1 docker exec notes-app-1 cat /data/note)" milk "the notes"
 }
 
 give_password() { as max sh -ec "mkdir -p ~/.config/opsdeck; printf '%s: [echo, $1]\\n' backup-docker1 backup-docker1-2 >~/.config/opsdeck/secrets.yml"; }
@@ -53,6 +61,10 @@ dead_host()
 	lacks "$view" 'PASSWORD: (secret|other)' "the review"
 	lacks "$view" sunshine "the review"
 	holds "$view" '/srv/my notes/data is behind a symbolic link' "the review"
+	holds "$view" 'shop.*: the backup job for .* stays behind: make one on docker2' "the review"
+	holds "$view" 'opsdeck host remove docker1' "the review"
+	holds "$(deck max get apps)" 'shop .*runs on docker2 now' "the dead host's row"
+	same "$(on docker2 sh -c 'find /var/lib/apt/lists -type f; find /etc/apt -name "*opsdeck*"')" '' "the lists and settings of apt"
 	same "$(on docker2 docker exec notes-app-1 sh -c 'cat /data/note; printenv WORD' | xargs)" 'milk sunshine' "the notes"
 	holds "$(page docker2 8081)" '<p>[0-9a-f]{32}' "the shop"
 	holds "$(page docker2 8082)" '<p>[0-9a-f]{32}' "the forum"

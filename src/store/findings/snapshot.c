@@ -33,6 +33,7 @@ static void set_field(struct snapshot *s, const char *key, const char *value)
 		{.key = "remote_error", .text = &s->remote_error},
 		{.key = "exposed", .text = &s->exposed},
 		{.key = "channel_error", .text = &s->channel_error},
+		{.key = MOVED_PARAM, .text = &s->moved},
 		{.key = "incoming", .number = &s->incoming},
 		{.key = "edits", .number = &s->edits},
 		{.key = "incoming_rewritten", .flag = &s->incoming_rewritten},
@@ -325,6 +326,7 @@ void row_listed_proposal(struct db_rows *q, struct snap_proposal *out)
 	out->cancelled = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 2);
 	out->agent = db_col_dup(q, SNAP_PROPOSAL_COL_COUNT + 3);
 	out->revertible = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 4);
+	out->blocked = db_col_int(q, SNAP_PROPOSAL_COL_COUNT + 5);
 	out->unrecorded = is_unrecorded(out);
 }
 
