@@ -20,6 +20,7 @@ stale_mark=/run/opsdeck-stale-lists # makes the check updates offer a refresh
 archives=/var/cache/apt/archives
 host_lists=/var/lib/apt/lists
 own_lists=/var/cache/opsdeck-lists # see simulate_current
+own_lists_room_kib=524288
 
 if was 'lists own' && [ -e $own_lists/apt.conf ]; then
 	export APT_CONFIG=$own_lists/apt.conf
@@ -249,29 +250,34 @@ is_outdated() {
 	printf '%s\n' "$answers" | grep -Eq '^ +(404 |Failed to stat)'
 }
 
-# They begin as a copy of the host's, so that a source which does not answer keeps its list. The hooks are for the host's lists.
+# Fetch the lists, and print apt's first error. They begin as a copy of the host's, so that a source which does not answer keeps
+# its list. The hooks are for the host's lists. The read key gets here too, and must not be able to fill the disk.
 fetch_own_lists() (
+	[ "$(free_kib "${own_lists%/*}")" -ge $own_lists_room_kib ] || refuse no-room-for-lists directory="${own_lists%/*}"
 	mkdir -p $own_lists/lists
 	exec 9<$own_lists
 	flock 9
-	if [ ! -e $own_lists/apt.conf ]; then
-		find $host_lists/ -maxdepth 1 -type f -exec cp -pt $own_lists/lists {} + 2>/dev/null || true
-		printf '%s;\n' "Dir::State::Lists \"$own_lists/lists\"" 'Dir::Cache::pkgcache ""' "Dir::Cache::srcpkgcache \"$own_lists/cache.bin\"" \
-			'#clear APT::Update' >$own_lists/apt.conf
-	fi
-	touch $own_lists
-	timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update >/dev/null 2>&1 || true
+	printf '%s;\n' "Dir::State::Lists \"$own_lists/lists\"" 'Dir::Cache::pkgcache ""' "Dir::Cache::srcpkgcache \"$own_lists/cache.bin\"" \
+		'#clear APT::Update' >$own_lists/new || exit
+	mv $own_lists/new $own_lists/apt.conf || exit
+	find $host_lists/ -maxdepth 1 -type f -exec cp -put $own_lists/lists {} + 2>/dev/null || true
+	timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update 2>&1 | awk '/^(E: |W: Failed)/ && !seen++'
 )
 
 # simulate_current COMMAND...: set $moves by this simulation. If the host's lists are missing or too old for it, the step uses fresh
 # ones. These are kept apart, since a review changes nothing that the host uses.
 simulate_current() {
-	if ! moves=$("$@" 2>/dev/null) || is_outdated "$moves"; then
-		fetch_own_lists
-		export APT_CONFIG=$own_lists/apt.conf
-		moves=$("$@")
-		[ -z "$moves" ] || echo 'lists own'
+	local error
+	if moves=$("$@" 2>/dev/null) && ! is_outdated "$moves"; then
+		return
 	fi
+	error=$(fetch_own_lists) || exit
+	export APT_CONFIG=$own_lists/apt.conf
+	if [ -n "$error" ] && { ! moves=$("$@" 2>/dev/null) || is_outdated "$moves"; }; then
+		refuse lists-not-fetched error="$error"
+	fi
+	moves=$("$@")
+	[ -z "$moves" ] || echo 'lists own'
 }
 
 # Packages from one source must often have the same version, so pin them all.

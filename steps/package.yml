@@ -67,6 +67,8 @@ facts:
     rollback-needs-operator: 'a failure is rolled back only by your decision, since data may be converted by: {packages}'
   refusal:
     apt-may-not-remove: 'apt: {error}; to allow that, use do: full-upgrade for all, or do: install'
+    lists-not-fetched: 'the package lists cannot serve this, and apt cannot fetch new ones: {error}; check the name and that source'
+    no-room-for-lists: 'the package lists cannot serve this, and new ones need 512 MiB free in {directory}: check the name, or make room'
     apt-unknown-package: 'apt: {error}; check the name, and that the host reaches a source that has it'
     apt-downgrade: 'that version is older than the installed one: to go back, revert its update, as in `opsdeck proposal revert P-12 NAME`'
     revert-params: 'update goes only with do: revert, which takes no version: propose {{revert: P-N}} instead'

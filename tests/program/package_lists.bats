@@ -40,6 +40,7 @@ in_step()
 "
 		. ./package.sh
 		for name in need_root check_moves need_boot_room; do eval "$name() { :; }"; done
+		free_kib() { echo "${free-9999999}"; }
 		refuse() { echo "refused: $1" >&2; exit 3; }
 		eval "$code"' 2>&1 3>&-
 }
@@ -60,4 +61,16 @@ in_step()
 	is "$(in_step tool do_state)" 'simulation tool - 1'
 	publish 2
 	is "$(in_step tool do_state | xargs)" 'lists own simulation tool - 2'
+}
+
+@test "lists that cannot be fetched are a refusal with the cause" {
+	is "$(free=1000 in_step tool do_state)" 'refused: no-room-for-lists'
+	[ ! -e root/var/cache/opsdeck-lists ] || fail "the review has used the disk"
+	step='settings that a full disk has left empty'
+	mkdir root/var/cache/opsdeck-lists && : >root/var/cache/opsdeck-lists/apt.conf
+	is "$(in_step tool do_state | xargs)" 'lists own simulation tool - 1'
+	is "$(ls root/var/lib/apt/lists)" ''
+	step='a source that has neither the file nor a list'
+	rm archive/*
+	is "$(in_step tool do_state)" 'refused: lists-not-fetched'
 }
