@@ -115,10 +115,15 @@ find_saved_part() {
 	found=$("$lib/opsdeck-recover" find "$listing" "$1" "$2") || exit
 }
 
-# find_saved_mount NAME MOUNT: the same for a mount that links lead to NAME. A job that was given the mount's path has saved it there.
+# find_saved_mount NAME MOUNT: the same for a mount that links lead to NAME. A job that was given the mount's path has saved it there,
+# so take the newer of the two.
 find_saved_mount() {
+	local real
 	find_saved_part "$1"
-	[ -n "$found" ] || [ "$1" = "$2" ] || find_saved_part "$2"
+	[ "$1" != "$2" ] || return 0
+	real=$found
+	find_saved_part "$2"
+	found=$(printf '%s\n' "$real" "$found" | sort -s -t "$tab" -k 3,3nr | sed 1q)
 }
 
 # inner_place PATH: print where a part has it or would have it, or nothing. A link there would give a container what it leads to.
@@ -380,11 +385,12 @@ find_images() {
 # behind_own_links NAME: print where the links of this host lead a path, if only root can change them and they stay out of the system.
 # The directory at their end may belong to anybody.
 behind_own_links() {
-	local real admin_groups untrusted
+	local real admin_groups untrusted unresolved
 	if among '/*' "$1" && real=$(readlink -m "$1") && [ "$real" != "$1" ] && [ -z "$(inner_place "$1")" ] &&
 		! is_declared_media "$1" && ! is_system_path "$1" && ! is_system_path "$real"; then
 		read_admin_groups
-		if is_trusted "$1" "$admin_groups" || [ "$untrusted" = "$real" ]; then
+		if is_trusted "$1" "$admin_groups" || { [ "$untrusted" = "$real" ] && ! among '*[!/]*' "$unresolved"; }; then
+			add_note own-link "$1" "$real"
 			set -- "$real"
 		fi
 	fi
@@ -446,7 +452,7 @@ is_of_host() {
 may_replace() {
 	if [ "$2" = false ]; then
 		false
-	elif among '/*' "$1" && ! is_within "$1" "$object"; then
+	elif among '/*' "$1" && ! is_within "$1" "$object" && ! is_within "$1" "$(readlink -m "$object")"; then
 		[ ! -e "$index/config" ] && ! has_mount_point "$1" && ! echo "$1" | has_media_name
 	fi
 }
@@ -523,12 +529,14 @@ restore_data() {
 	while IFS=$tab read -r word service engine name database user login <&4; do
 		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then
 			mount=$name name=$(behind_links "$name")
-			restore_dumps "$service" "$engine" "$name" "$database" "$user" "$mount"
+			is_declared_media "$name" || restore_dumps "$service" "$engine" "$name" "$database" "$user" "$mount"
 		fi
 	done 4<"$scratch/dumps"
-	# A directory comes before what is in it.
+	# A directory comes before what is in it, also by way of a link.
 	described mount | awk -F '\t' '{ written[$2 "/"] += $3 == "true" } END { for (name in written) print name "\t" (written[name] ? "true" : "false") }' |
-		sort >"$scratch/mounts"
+		while IFS=$tab read -r name written; do
+			printf '%s/\t%s\t%s\n' "$(behind_own_links "${name%/}")" "$name" "$written"
+		done | sort | cut -f 2- >"$scratch/mounts"
 	while IFS=$tab read -r name written <&4; do
 		mount=${name%/} name=$(behind_links "${name%/}")
 		user=$(name=$name awk -F '\t' '$1 == ENVIRON["name"] { print $2; exit }' "$scratch/initial")

@@ -193,6 +193,7 @@ facts:
     no-project: 'no container was started from this directory; if you have renamed it, move it back and recreate the containers there'
     shared-network: 'these services share a network with the named ones; add them to services: {services}'
     update-only-params: only update and patch take the params from, to, in and push
+    link-changed: 'the data of {source} was restored for {target}, but its link leads elsewhere now: put the link back, or recover again'
     image-missing: 'the host lacks the image {image}: put the step {{image: "{image}"}} before this one'
     down-params: 'down takes no params: to drop a service, take it out of the file, and use up'
     discard-only-data: discard takes only the param data

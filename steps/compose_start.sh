@@ -37,7 +37,7 @@ wanted_names() {
 }
 
 start_state() {
-	local id index image
+	local id index image name target
 	check_project
 	containers | cut -d ' ' -f 1,2,4,5 | sed 's/^/container /'
 	[ -n "$p_data" ] || return 0
@@ -47,6 +47,9 @@ start_state() {
 	refuse_shared_name "$(sed -n 's/^--project-name=//p' "$index/options")"
 	notes no-image | while read -r image; do
 		[ -n "$(image_id "$image")" ] || refuse image-missing image="$image"
+	done
+	notes own-link | while IFS=$tab read -r name target; do
+		[ "$(readlink -m "$name")" = "$target" ] || refuse link-changed source="$name" target="$target"
 	done
 	placing_state "$(wanted_names)"
 }

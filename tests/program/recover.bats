@@ -172,11 +172,24 @@ network proxy"
 	[ "$(id -u)" = 0 ] || skip 'it needs root'
 	chmod 755 . && mkdir -m 755 app disk disk/data home && chown 2345 disk/data home && : >parts
 	ln -s disk linked && ln -s ../disk/data app/data && ln -s ../disk/data home/data && ln -s ../home/data app/twice && ln -s /etc/ssh app/keys
+	ln -s . home/self
 	behind() { in_steps ". '$src/src/host/is_trusted.sh'"'; read_admin_groups() { admin_groups=; }; is_system_path() { among "/etc/*" "$1"; }
-		refuse() { echo "$1"; exit; }; object=$PWD/linked
+		refuse() { echo "$1"; exit; }; object=$PWD/linked index=$PWD
 		for name in '"$*"'; do (name=$(behind_links "$PWD/$name"); need_no_link "$name"; echo "${name#"$PWD"/}"); done' | xargs; }
 	is "$(behind app/data linked/data)" 'disk/data disk/data'
-	is "$(behind home/data app/twice app/keys)" 'link-not-followed link-not-followed link-not-followed'
+	is "$(behind home/data home/self app/twice app/keys)" 'link-not-followed link-not-followed link-not-followed link-not-followed'
+	step='the start checks the link again'
+	start() { in_steps ". '$src/steps/compose_start.sh'"'; p_data=1; refuse() { echo "$1"; exit; }; find_fetched() { index=$PWD; }
+		for name in check_project containers refuse_shared_name placing_state wanted_names; do eval "$name() { :; }"; done; start_state' | sed 1d; }
+	touch about options
+	is "$(start)" ''
+	ln -sfn ../disk app/data
+	is "$(start)" link-changed
+}
+
+@test "of the copies under a link and under its target, the newer is restored" {
+	newer() { in_steps 'find_saved_part() { found=; [ "$1" = - ] || found=$1${tab}x$tab$1; }; find_saved_mount '"$1 $2"'; echo "${found%%"$tab"*}"'; }
+	is "$(newer 9 10) $(newer 10 9) $(newer - 9) $(newer 9 -)" '10 10 9 9'
 }
 
 @test "an env file is not shown, whatever its name" {
