@@ -59,3 +59,32 @@ setup()
 	has "$("$opsdeck" diff web1 files)" "+ | bye"
 	refused 2 "only watched" propose '{restore: files, host: web1}'
 }
+
+@test "a host that dies during a sweep keeps its last findings" {
+	mkdir -p checks/last
+	# The command ends the sshd of its own connection, which is the first among its parents.
+	cat >"$tmp/command" <<-END
+		pid=\$\$
+		[ -e "$tmp/dies" ] || exec echo wiki
+		until grep -q ^sshd /proc/\$pid/comm; do pid=\$(awk '/^PPid/ { print \$2 }' /proc/\$pid/status); done
+		kill -KILL \$pid
+	END
+	cat >checks/last/check.yml <<-END
+		title: Last
+		about: What the host runs.
+		applies: {tags: [last]}
+		fail_after: 1
+		commands: {names: {argv: [/bin/sh, $tmp/command], read: lines}}
+		facts: '{name: .names.value[0]}'
+		items: '[{name} + ok("up")]'
+		ok: '"runs \(.name)"'
+	END
+	echo '    tags: [last]' >>fleet.yml
+	commit_and_accept
+	"$opsdeck" proposal approve key:web1 --fingerprint "$(ssh-keyscan -p "$port" 127.0.0.1 2>/dev/null | ssh-keygen -lf - | cut -d ' ' -f 2 | sed 1q)"
+	"$opsdeck" sweep >/dev/null
+	has "$("$opsdeck" status web1 --all)" 'runs wiki'
+	touch "$tmp/dies"
+	"$opsdeck" sweep >/dev/null
+	has "$("$opsdeck" status web1 --all)" 'runs wiki'
+}

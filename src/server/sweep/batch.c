@@ -254,6 +254,8 @@ static void judge_check(struct host_run *h, size_t index)
 static void take_check(struct host_run *h, size_t index)
 {
 	struct check_result *c = &h->g.checks[index];
+	/* The last findings of a host that has died are needed to recover what it ran. */
+	bool keeps_old = h->is_gone && h->batch->spec.store && was_cut(h, c->check->name);
 
 	if (c->check->builtin) {
 		reachable_judge(&c->answer.finding, h->g.host, c->check,
@@ -262,7 +264,7 @@ static void take_check(struct host_run *h, size_t index)
 			reachable_note_access(&c->answer.finding,
 				h->batch->spec.core->estate->catalogue, h->g.host, &h->access);
 		c->judged = true;
-	} else if (h->g.reachable || c->check->on_bastion) {
+	} else if ((h->g.reachable && !keeps_old) || c->check->on_bastion) {
 		judge_check(h, index);
 	}
 }
@@ -311,6 +313,7 @@ static void on_host(void *arg, struct collect_result *r)
 	log_commands(g->spec.core->log, r);
 	*h = (struct host_run){.batch = g,
 		.routine = item->routine,
+		.is_gone = r->is_gone,
 		.started_ms = r->started_ms,
 		.at_ms = r->at_ms,
 		.connect_ms = r->connect_ms,

@@ -27,6 +27,7 @@ struct host_run {
 	char *params;	/* the host's params as JSON */
 	size_t waiting; /* number of checks that the workers have not evaluated yet */
 	bool routine;	/* true if the commands' raw output need not be stored */
+	bool is_gone;	/* see struct collect_result */
 	bool removed;	/* true if the host is no longer in the fleet */
 };
 

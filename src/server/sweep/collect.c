@@ -311,6 +311,8 @@ static void on_run(void *arg, struct transport_result *r)
 		return;
 	}
 	judge_host(result, p->frame, r);
+	if (p->place == PLACE_HOST && !r->ended)
+		j->result.is_gone |= r->error.code == ERR_UNREACHABLE || !frame_began(p->frame);
 	note_access(&result->access, p);
 	if (!p->unlisted || frame_began(p->frame))
 		take_samples(p, result->error.code ? result->error.msg : "cut");

@@ -36,6 +36,7 @@ struct collect_result {
 	const struct host *host;
 	bool asked;	/* true if a login was tried; false if all due checks run on the bastion */
 	bool reachable; /* true if the login worked and started the script */
+	bool is_gone;	/* true if the connection then broke, or a further login failed */
 	struct collect_access access;
 	struct err error;	/* why the host was unreachable or cut off; else ERR_NONE */
 	struct sample *samples; /* each command's output; set to NULL to take ownership */

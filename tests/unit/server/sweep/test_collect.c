@@ -270,6 +270,8 @@ static void what_came_before_a_cut_counts(void **state)
 		collect_start(&spec);
 		answer(&w.fake, 0, cases[i].text, cases[i].ended, cases[i].code);
 		assert_int_equal(w.seen.last.reachable, cases[i].reachable);
+		assert_int_equal(w.seen.last.is_gone,
+			!cases[i].ended && (!*cases[i].text || cases[i].code == ERR_UNREACHABLE));
 		assert_int_equal(w.seen.last.error.code, cases[i].code);
 		assert_int_equal(w.seen.last.samples[0].status, cases[i].status);
 		if (!strstr(w.seen.last.error.msg, cases[i].says))
