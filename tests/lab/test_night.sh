@@ -63,7 +63,7 @@ sweep # in place of waiting for the next one
 until_true 120 "the second message" was_sent 'waiting: P-1 Take wrokers out'
 said=$(on bastion cat $sent | grep -F nginx)
 holds "$(sed -n 1p <<<"$said")" '"title":"crit: units on web1"' "the first message"
-holds "$(sed -n 2p <<<"$said")" 'It concerns units on web1.*opsdeck proposal review P-1' "the second message"
+holds "$(sed -n 2p <<<"$said")" 'about units on web1.*opsdeck proposal review P-1' "the second message"
 refused 3 "nginx before the approval" on web1 systemctl is-active nginx
 approve P-1 web1 >/dev/null
 until_true 120 "the recovery" was_sent 'resolved: units on web1'

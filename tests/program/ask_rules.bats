@@ -93,7 +93,7 @@ briefing: "07:30"'
 	is "$(starts)" "a lamp"
 	touch "$tmp/go"
 	sent "waiting: P-1 Put the lamp out"
-	has "$(tail -n 1 "$tmp/sent")" 'It concerns lamp on a: a is lit\nTo review it: opsdeck proposal review P-1'
+	has "$(tail -n 1 "$tmp/sent")" ', about lamp on a: opsdeck proposal review P-1'
 	has "$(cat "$tmp/input")" "do not wait for the decision"
 	is "$(proposal_state P-1)" proposed
 	run_cockpit 80x24 "wait-for operator;command;type a;key enter;open;wait-for Somebody has lit the lamp;wait-for by a rule"

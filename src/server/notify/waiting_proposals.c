@@ -28,13 +28,13 @@ struct announcement {
 /* The findings that a proposal would fix. */
 struct fixed {
 	enum urgency urgency; /* highest urgency of the findings; normal if there are none */
-	struct strs channels, lines;
+	struct strs channels, names;
 };
 
 static void fixed_finish(struct fixed *m)
 {
 	strs_finish(&m->channels);
-	strs_finish(&m->lines);
+	strs_finish(&m->names);
 }
 
 static void find_fixed(struct fixed *m, const struct alert_input *in, const struct snap_proposal *p)
@@ -52,10 +52,9 @@ static void find_fixed(struct fixed *m, const struct alert_input *in, const stru
 			in->rules, f, &snapshot_host(in->snap, f->host)->tags, in->minute);
 		m->urgency = rule->urgency > m->urgency ? rule->urgency : m->urgency;
 		notify_rule_channels(&m->channels, rule, in->channels);
-		strs_addf(
-			&m->lines, "%s on %s: %s", f->check, f->host, f->summary ? f->summary : "");
+		strs_addf(&m->names, "%s on %s", f->check, f->host);
 	}
-	if (!m->lines.n) {
+	if (!m->names.n) {
 		m->urgency = URGENCY_NORMAL;
 		strs_copy(&m->channels, in->channels);
 	}
@@ -65,16 +64,18 @@ static void add_proposal(
 	struct announcement *a, const struct snap_proposal *p, const struct fixed *m)
 {
 	CLEANUP_FREE char *hosts = strs_join(&p->hosts, ", ");
+	CLEANUP_FREE char *findings = strs_join_first(&m->names, NAMED_MAX);
 
 	a->first = a->first ? a->first : p;
 	strs_merge(&a->message.channels, &m->channels);
 	if (a->count++ >= NAMED_MAX)
 		return;
-	buf_addf(&a->text, "%s%s%.200s, from %s: %s\n", p->id, *hosts ? " for " : "", hosts,
-		p->proposer, p->title);
-	for (size_t i = 0; i < m->lines.n && i < NAMED_MAX; i++)
-		buf_addf(&a->text, "It concerns %s\n", m->lines.v[i]);
-	buf_addf(&a->text, "To review it: opsdeck proposal review %s\n", p->id);
+	if (a->count > 1)
+		buf_addf(&a->text, "%s %s\n", p->id, p->title);
+	buf_addf(&a->text, "From %s%s%.200s", p->proposer, *hosts ? " for " : "", hosts);
+	if (*findings)
+		buf_addf(&a->text, ", about %s", findings);
+	buf_addf(&a->text, ": opsdeck proposal review %s\n", p->id);
 }
 
 static int send_message(struct announcement *a, struct server_core *core, struct err *e)
@@ -87,7 +88,10 @@ static int send_message(struct announcement *a, struct server_core *core, struct
 	a->message.title = a->count == 1
 				   ? xasprintf("waiting: %s %s", a->first->id, a->first->title)
 				   : xasprintf("waiting: %zu proposals", a->count);
-	a->message.text = buf_take(&a->text);
+	/* The title of a single proposal is that of the message. */
+	a->message.text = a->count == 1 ? buf_take(&a->text)
+					: xasprintf("%s %s\n%s", a->first->id, a->first->title,
+						  buf_str(&a->text));
 	return outbox_add(core, &a->message, e) ? -1 : store_set(core->store, LAST_SENT, now, e);
 }
 
@@ -104,7 +108,7 @@ static int64_t due_time(const struct server_core *core, const struct alert_input
 			      ? in->rules->group_every_ms * QUIET_GAPS
 			      : in->rules->group_every_ms;
 	int64_t due =
-		p->created_ms + (m->lines.n ? in->rules->group_wait_ms : in->rules->confirm_ms);
+		p->created_ms + (m->names.n ? in->rules->group_wait_ms : in->rules->confirm_ms);
 
 	if (p->created_ms > in->now_ms || last > in->now_ms) /* the clock was set back */
 		return in->now_ms;
