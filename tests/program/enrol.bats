@@ -153,7 +153,7 @@ setup()
 	has "$said" "$(ssh-keygen -lf ../sshd/h001/key.pub | cut -d' ' -f2)"
 	has "$said" 'h002: failed: the host key has changed'
 	has "$said" 'Connection refused'
-	has "$said" 'h000: not confined: '
+	is "$(grep -c 'h000: not confined: ' <<<"$said")" 2 # in the plan, and as tested
 	is "$(git status --short; git log --format=%s -1 HEAD^)" 'fleet: enrol h000'
 	has "$(cat fleet.yml)" 'sudo: none'
 	lacks "$(cat fleet.yml)" h001

@@ -24,16 +24,14 @@ static void add_groups(struct buf *out, const char *title, const struct doc *tex
 		buf_addf(out, "  %s: %s\n", doc_str(doc_value(texts, i)), doc_key(texts, i));
 }
 
-/* Describe the server's access to a host: as planned, or after installation as tested. */
-static const char *rights_of(const struct enrol *en, const struct enrol_host *h)
+/* Say why the server's keys are not confined to a host's gate, as planned or, after installation,
+ * as tested. Otherwise return NULL. */
+static const char *why_unconfined(const struct enrol *en, const struct enrol_host *h)
 {
-	const char *login = h->host->user[IDENTITY_READ];
-	bool is_root = str_eq(login, "root");
+	bool is_root = str_eq(h->host->user[IDENTITY_READ], "root");
 
-	if (!h->machine && h->host->sudo == SUDO_NONE)
-		return "the server runs the checks without sudo";
 	if (!h->machine)
-		return "the server's account may start the gate with sudo";
+		return NULL;
 	if (!doc_len(en->server_keys))
 		return is_root ? "not confined: the server has root's shell" UNTIL_SETUP
 			       : "not confined: the server has your shell" UNTIL_SETUP;
@@ -46,14 +44,28 @@ static const char *rights_of(const struct enrol *en, const struct enrol_host *h)
 		return "not confined: a key of the server got a shell; remove its other entries, "
 		       "or "
 		       "if this is Tailscale SSH, run sshd on another port and enrol that";
-	if (is_root)
+	return NULL;
+}
+
+/* Describe the server's access to a host. */
+static const char *rights_of(const struct enrol *en, const struct enrol_host *h)
+{
+	const char *login = h->host->user[IDENTITY_READ], *warning = why_unconfined(en, h);
+
+	if (warning)
+		return warning;
+	if (!h->machine && h->host->sudo == SUDO_NONE)
+		return "the server runs the checks without sudo";
+	if (!h->machine)
+		return "the server's account may start the gate with sudo";
+	if (str_eq(login, "root"))
 		return "the server logs in as root; its keys are confined to the gate";
 	if (str_eq(login, h->login))
 		return "your login, without sudo; the key is confined to a gate in your home";
 	return "two accounts; their keys are confined to the gate";
 }
 
-static void add_rights(struct buf *out, const struct enrol *en, const char *title)
+static void add_rights(struct buf *out, const struct enrol *en)
 {
 	CLEANUP(doc_freep) struct doc *texts = doc_new_map();
 	const struct enrol_host *h;
@@ -63,7 +75,7 @@ static void add_rights(struct buf *out, const struct enrol *en, const char *titl
 		enrol_group(texts, rights_of(en, h), h->name);
 		changes = changes || h->boundary;
 	}
-	add_groups(out, title, texts);
+	add_groups(out, "Rights", texts);
 	if (changes)
 		buf_adds(out,
 			"  After your approval, it can also change what boundary/HOST lists. A "
@@ -134,7 +146,7 @@ void enrol_summarize_plan(struct buf *out, const struct enrol *en)
 				en->hosts[i]->error.msg);
 		else
 			add_host(out, en->hosts[i]);
-	add_rights(out, en, "Rights");
+	add_rights(out, en);
 	for (size_t i = 0; (h = enrol_next(en, &i));)
 		for (size_t k = 0; k < h->notes.n; k++)
 			enrol_group(notes, h->notes.v[k], h->name);
@@ -257,6 +269,18 @@ static size_t add_unwatched(struct buf *out, const struct enrol *en, const struc
 	return failed;
 }
 
+/* The other rights are those that the summary has named. */
+static void add_unconfined(struct buf *out, const struct enrol *en)
+{
+	CLEANUP(doc_freep) struct doc *texts = doc_new_map();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		if (why_unconfined(en, h))
+			enrol_group(texts, why_unconfined(en, h), h->name);
+	add_groups(out, "Rights that were given", texts);
+}
+
 static void add_alarms(struct buf *out, const struct enrol *en)
 {
 	CLEANUP(strs_finish) struct strs channels = {0};
@@ -297,7 +321,7 @@ int enrol_report(struct doc **out, struct enrol *en, struct err *e)
 	out_printf("%s", text.len ? "\nWatched\n" : "");
 	add_problems(&text, en, snap);
 	failed = add_unwatched(&text, en, snap);
-	add_rights(&text, en, "Rights that were given");
+	add_unconfined(&text, en);
 	add_pending(&text, en);
 	add_alarms(&text, en);
 	out_printf("%s\n", buf_str(&text));
