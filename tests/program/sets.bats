@@ -120,6 +120,14 @@ sign_commits()
 	is "$(states 1 2 3)" "approved approved proposed"
 }
 
+@test "a terminal shows the whole reviews in a set without their details" {
+	terminal new-session -d -x 120 -y 200
+	enter "$opsdeck proposal review P-1 $(propose '{note: bulbs, text: They are old.}')"
+	shows "leave all"
+	shows "They are old."
+	lacks "$(terminal capture-pane -p)" "Proposer"
+}
+
 @test "the cockpit reviews marked rows together, schedules and cancels" {
 	upgrade luks
 	run_cockpit 120x50 "wait-for operator;wait-for 2 waiting;pane-6;top;mark;mark;review;wait-for my reason;

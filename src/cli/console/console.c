@@ -17,6 +17,7 @@
 #include "base/strs.h"
 #include "base/codec/doc.h"
 #include "cli/console/out.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 
 bool console_is_terminal(void)
@@ -214,9 +215,7 @@ int console_review(const struct doc *answer, bool unfolded, bool *read, struct e
 
 	if (review_from_answer(&whole, answer, e))
 		return -1;
-	for (size_t i = 0; i < whole.line_count; i++)
-		if (details || whole.lines[i].type != REVIEW_DETAIL)
-			review_copy_line(&v, &whole.lines[i]);
+	review_choose_details(&v, &whole, details);
 	out_format_review(&text, &colours, &v, unfolded);
 	*read = console_page_review(&text, &colours);
 	if (!console_is_terminal())

@@ -97,10 +97,12 @@ static bool shares_password(struct own_sudo *s, const char *name)
 {
 	CLEANUP_FREE char *host = xstrndup(name, strcspn(name, " "));
 	CLEANUP_FREE char *all = strs_join(s->hosts, ", ");
-	CLEANUP_FREE char *question =
-		xasprintf("These hosts can get the password: %s.\n"
-			  "sudo password (for %s first; or Enter to be asked for each host):",
-			all, name);
+	CLEANUP_FREE char *question = s->hosts->n == 1
+					      ? xasprintf("sudo password (for %s only):", name)
+					      : xasprintf("These hosts can get the password: %s.\n"
+							  "sudo password (for %s first; or Enter "
+							  "to be asked for each host):",
+							all, name);
 
 	if (s->ask_each || !strs_has(s->hosts, host) || own_password(s, name, false))
 		return false;

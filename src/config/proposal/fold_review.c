@@ -161,3 +161,10 @@ void review_fold(struct review *out, const struct review *v, int context)
 	fold_lines(&folded, v, context);
 	merge_steps(out, &folded);
 }
+
+void review_choose_details(struct review *out, const struct review *v, bool wanted)
+{
+	for (size_t i = 0; i < v->line_count; i++)
+		if (wanted || v->lines[i].type != REVIEW_DETAIL)
+			review_copy_line(out, &v->lines[i]);
+}

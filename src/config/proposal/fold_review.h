@@ -16,6 +16,10 @@ struct buf;
  * hosts appear once, unless that would reorder the steps of a host. */
 void review_fold(struct review *out, const struct review *v, int context);
 
+/* Append a review to *out, which the caller finishes, without its details unless they are wanted.
+ */
+void review_choose_details(struct review *out, const struct review *v, bool wanted);
+
 /* Append ascending numbers as "1-3, 7". */
 void fold_numbers(struct buf *out, const size_t *numbers, size_t n);
 

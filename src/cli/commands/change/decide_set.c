@@ -14,6 +14,7 @@
 #include "cli/console/console.h"
 #include "cli/console/out.h"
 #include "cli/enrol/permit.h"
+#include "config/proposal/fold_review.h"
 #include "config/proposal/review.h"
 #include "model/pending_decisions.h"
 #include "store/read.h"
@@ -114,9 +115,14 @@ static bool show_set(const struct set *s)
 	for (const struct set_member *m = all->members; m; m = m->next)
 		if (set_is_chosen(m) && cmd_option(s->cmd, &opt_unfold))
 			out_format_review(&text, &colours, &m->review, true);
-	for (size_t i = 0; i < all->text.rows.n; i++)
-		if (all->text.rows.v[i].whole && !cmd_option(s->cmd, &opt_unfold))
-			out_format_review(&text, &colours, all->text.rows.v[i].whole, false);
+	for (size_t i = 0; i < all->text.rows.n; i++) {
+		CLEANUP(review_finish) struct review v = {0};
+
+		if (!all->text.rows.v[i].whole || cmd_option(s->cmd, &opt_unfold))
+			continue;
+		review_choose_details(&v, all->text.rows.v[i].whole, !console_is_terminal());
+		out_format_review(&text, &colours, &v, false);
+	}
 	review_addf(&title, REVIEW_TITLE, SAFE_ASCII, "%zu change%s", all->count,
 		all->count == 1 ? "" : "s, each with its own verification and commit");
 	out_format_review(&text, &colours, &title, true);
