@@ -2,15 +2,11 @@
 # Real proxies in containers on docker1: Debian's nginx, and the Traefik and Caddy of conda-forge. Sourced in place of common.sh.
 # shellcheck source=tests/lab/image_cases.sh
 . "$(dirname -- "$0")/image_cases.sh" "$@"
+# shellcheck source=tests/lab/proxy_programs.sh
+. "$lab_dir/proxy_programs.sh"
 
 checks=(files image-updates services) cases=proxies
 host_keys() { [ "$1" != docker1 ] || echo 'tags: [linux, compose], watch: [/etc/hostname], params: {image_wait_days: 0}'; }
-
-proxies=${OPSDECK_LAB_DIR:-/var/tmp/opsdeck-lab}/proxies
-(
-	flock 9
-	[ -x "$proxies/bin/traefik" ] || micromamba create -qy -p "$proxies" -c conda-forge traefik caddy >/dev/null
-) 9>/run/lock/opsdeck-lab-proxies || skip "this story needs micromamba, to get Traefik and Caddy from conda-forge"
 
 # The programs are mounted, since the lab's Docker copies each layer.
 prepare_hosts()

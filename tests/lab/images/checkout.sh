@@ -79,14 +79,8 @@ publish_all() { # VERSION
 	for name in "${projects[@]/photos/photos/server}" photos/worker; do publish "$name:$1" "$1"; done
 }
 
-start_all() {
-	local name
-	publish_all 1.0.0
-	publish store:1 store
-	mkdir "$top"
-	(cd "$top" && write_projects)
-	mkdir "$top/plain/data"
-	echo first >"$top/plain/data/rows"
+# Make $top a checkout of max, with a remote and a second clone.
+put_under_git() {
 	chown -hR max: "$top"
 	as_max git config --global user.name Max
 	as_max git config --global user.email max@example.org
@@ -97,6 +91,17 @@ start_all() {
 	git_there remote add origin /home/max/remote.git
 	git_there push -qu origin main
 	as_max git clone -q /home/max/remote.git "$laptop"
+}
+
+start_all() {
+	local name
+	publish_all 1.0.0
+	publish store:1 store
+	mkdir "$top"
+	(cd "$top" && write_projects)
+	mkdir "$top/plain/data"
+	echo first >"$top/plain/data/rows"
+	put_under_git
 	for name in "${projects[@]}"; do up "$top/$name"; done
 	echo 'half done' | as_max tee -a "$top"/{README,NOTES,draft} >/dev/null
 	git_there add NOTES
