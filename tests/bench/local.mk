@@ -41,8 +41,8 @@ bench-drill: all
 	$(top_srcdir)/tests/bench/drill .
 bench-updates: all
 	$(top_srcdir)/tests/bench/updates .
-bench-month:
-	$(top_srcdir)/tests/bench/month --seed "$${SEED:-1}" --deb "$${DEB:-}"
+bench-month: all
+	$(top_srcdir)/tests/bench/month --seed "$${SEED:-1}"
 .PHONY: bench-past bench-month bench-updates bench-agent bench-change bench-drill bench-fleet bench-guest bench-screen bench-sweep bench-judge
 CLEANFILES += tests/bench/judge tests/bench/fleet_server tests/bench/sweep_hosts tests/bench/delay_proxy
 CLEANFILES += tests/bench/estate tests/bench/terminal

@@ -1,18 +1,27 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154
 # The estate before opsdeck arrives, its data, and its updates. Sourced by ../month.
 #   web1           nginx with three sites, a shop on PostgreSQL with dumps, and a resolver
-#   docker1        four Compose projects, a container with a memory limit, the registry and the package archive
-#   store1         Podman, restic, the quorum device and the second resolver
+#   docker1        a git checkout with Caddy, a login, notes, and a library on PostgreSQL; a wiki and a ledger outside git;
+#                  a container from `docker run`; the package archive
+#   docker2        a forum on PostgreSQL; at the end, the wiki moves here, and the host dies
+#   store1         Podman, restic, the backups of the Docker hosts, the quorum device and the second resolver
 #   node1, node2   a cluster; node1 has a small file system, and node2 a cron job and a timer
 #   web2, web3     plain web servers; the first is retired during the month, and the second is added
 
-all_hosts+=(web2)
+all_hosts+=(docker2 web2) checks=()
 
 run() { on "$1" sh -ec "umask 022; cd /; $2"; } # HOST SCRIPT
 sql() { on web1 env -C / runuser -u postgres -- psql -qAtc "$1" shop; }
+
+# in_stacks HOST SCRIPT: run it with the functions of stacks.sh.
+in_stacks() { on "$1" bash -ec "programs=$programs; $(cat "$lab_dir"/{drills/functions,images/{functions,checkout}.sh} "$parts/stacks.sh"); $2"; }
+host_of() { if [ -n "$(on docker1 docker ps -qf "name=$1-app-1")" ]; then echo docker1; else echo docker2; fi; } # PROJECT
+stacks=/opt/stacks
+
 running_hosts() { for host in "${all_hosts[@]}" web3; do ! on "$host" true 2>/dev/null || echo "$host"; done; }
 
-# Containers would see the load of this machine, so they get the figures of an idle one.
+# Containers would see the load of this machine, so they get the figures of an idle one. The Docker hosts share the files of
+# their registries, and have a directory of this machine for overlay2.
 boot_estate()
 {
 	local dir name
@@ -27,6 +36,13 @@ boot_estate()
 		printf -- '--bind-ro=%s\n' "$dir:/run/idle" /run/idle/loadavg:/proc/loadavg >"$dir/../$name.options"
 		[ ! -d /proc/pressure ] || echo --bind-ro=/run/idle/pressure:/proc/pressure >>"$dir/../$name.options"
 	done
+	dir=${dir%/*}
+	install -d -m 777 "$dir/registry"
+	for name in docker1 docker2; do
+		mkdir -p "$dir/$name-data"
+		printf '%s\n' "--bind=$dir/$name-data:/var/lib/docker" "--bind=$dir/registry:/var/lib/docker-registry" >>"$dir/$name.options"
+	done
+	echo "--bind-ro=$programs" >>"$dir/docker1.options"
 	mkdir -m 755 "$tmp/archive"
 	lab_up
 }
@@ -36,7 +52,7 @@ make_ordinary()
 {
 	run "$1" 'chpasswd; userdel -r opsdeck-read; userdel -r opsdeck-apply
 		echo "max ALL=(ALL:ALL) ALL" >/etc/sudoers.d/max
-		[ "$(hostname)" = store1 ] || rm -f /usr/bin/restic /usr/bin/podman
+		case $(hostname) in store1 | docker*) ;; *) rm -f /usr/bin/restic /usr/bin/podman ;; esac
 		rm -f /etc/apt/sources.list.d/*
 		echo "deb [trusted=yes] http://docker1:8099 ./" >/etc/apt/sources.list
 		echo "Acquire::http::Proxy::docker1 DIRECT;" >/etc/apt/apt.conf.d/99lab
@@ -80,19 +96,31 @@ make_shop()
 		file=shop-$(date -d "-$days days" +%F-%H%M%S).sql.gz; pg_dump shop | gzip >$file; touch -d "-$days days" $file; done'
 }
 
+prepare_docker() # HOST PATH...: these are in its backup
+{
+	lend_curl "$1"
+	run "$1" 'ssh-keygen -q -t ed25519 -N "" -f /root/.ssh/id_ed25519; cat /root/.ssh/id_ed25519.pub' | run store1 'cat >>~store/.ssh/authorized_keys'
+	run "$1" 'apt-get update; apt-get -y --no-install-recommends install restic e2fsprogs'
+	in_stacks "$1" "add_loop_devices; use_overlay; docker network create front; set_up_backup '$password' ${*:2}"
+	nightly root /usr/local/bin/nightly-backup | put_file "$1" /etc/cron.d/backup
+}
+
+publish_database() { publish_postgres postgres "$1" /var/lib/postgresql/data{,} whole; } # MAJOR
+
 make_containers()
 {
-	local name
-	lend_curl docker1
+	serve_package 'restic e2fsprogs' docker1 docker2
+	prepare_docker docker1 /srv $stacks
+	prepare_docker docker2 /srv
+	put_file docker1 /usr/local/bin/caddy 755 <"$proxies/bin/caddy"
+	copy_entrypoint
+	publish_database 15
+	in_stacks docker1 'publish_applications; start_checkout'
+	in_stacks docker2 start_forum
 	make_docker1
-	for name in notes ledger; do
-		publish "$name:1.0.0" old
-		start_project "$name" "app=$name:1.0.0"
-	done
-	publish postgres:16 old 'ENV PGDATA=/data'
-	start_project db db=postgres:16
-	run docker1 'for name in notes ledger db; do cd /srv/$name
-		sed -i "s/interval: 3s/interval: 10s, start_period: 5s, start_interval: 2s/" compose.yaml; docker compose up -d; done'
+	publish ledger:1.0.0 old
+	start_project ledger app=ledger:1.0.0
+	run docker1 'cd /srv/ledger; sed -i "s/interval: 3s/interval: 10s, start_period: 5s, start_interval: 2s/" compose.yaml; docker compose up -d'
 	on docker1 docker run -qd --name thumbnails --restart always --network none -m 20m --memory-swap 20m "$registry/wiki:1" \
 		sh -c 'leak() { x=x; while :; do x=$x$x; done; }; trap leak USR1; sleep 100000 & wait'
 }
@@ -117,6 +145,7 @@ make_nodes()
 make_estate()
 {
 	local name jobs=()
+	run store1 'useradd -m -p "*" store; install -d -o store ~store/.ssh'
 	for name in make_shop make_containers make_nodes; do
 		$name &
 		jobs+=($!)
@@ -131,7 +160,7 @@ make_estate()
 	for name in lab-lib lab-dns lab-tool linux-image-lab; do release $name 1; done
 	upload_packages
 	on docker1 systemd-run -q -u archive busybox httpd -f -p 8099 -h /opt/archive
-	install_packages bastion bind9-dnsutils # the package recommends it
+	install_packages bastion bind9-dnsutils # Debian's package of opsdeck recommends it
 	for name in "${all_hosts[@]}"; do make_ordinary "$name"; done
 	write_data
 	give_max_his_key
@@ -139,34 +168,44 @@ make_estate()
 	on bastion touch /root/estate-is-made
 }
 
-install_package()
-{
-	"$lab" put bastion "$deb" /tmp/opsdeck.deb
-	on bastion apt-get -y install /tmp/opsdeck.deb
-	set_local_time 12:00
-}
-
 # ---- data: each week, users add a row in every place. The world keeps its own copy.
 
-data_files=(docker1:/srv/{notes/app,ledger/app,db/db}/rows docker1:/var/lib/docker/volumes/wiki_data/_data/rows store1:/srv/data/rows)
+file_projects=(notes ledger wiki) database_projects=(library forum)
+in_application() { on "$(host_of "$1")" docker exec "$1-app-1" sh -c "$2"; } # PROJECT SCRIPT
+in_database() { in_stacks "$(host_of "$1")" "sql_in $1 \"$2\""; }            # PROJECT STATEMENT
 
 write_data()
 {
-	local place row=$EPOCHREALTIME
+	local name row=$EPOCHREALTIME
 	echo "$row" >>"$("$lab" dir)/rows"
 	sql "INSERT INTO orders VALUES ('$row')"
-	for place in "${data_files[@]}"; do run "${place%:*}" "echo $row >>${place#*:}"; done
+	for name in "${file_projects[@]}"; do in_application "$name" "echo $row >>/data/rows"; done
+	for name in "${database_projects[@]}"; do in_database "$name" "INSERT INTO orders VALUES ('$row')"; done
+	run store1 "echo $row >>/srv/data/rows; $restic_backup"
 	run web1 'dump-shop'
-	run store1 "$restic_backup"
+	for name in docker1 docker2; do is_down $name || run $name nightly-backup; done
 }
 
 check_data()
 {
-	local place rows
+	local name rows query='SELECT id FROM orders ORDER BY id'
 	rows=$(cat "$("$lab" dir)/rows")
-	[ "$(sql 'SELECT id FROM orders ORDER BY id')" = "$rows" ] || record lost web1:orders
-	for place in "${data_files[@]}"; do [ "$(on "${place%:*}" cat "${place#*:}")" = "$rows" ] || record lost "$place"; done
+	[ "$(sql "$query")" = "$rows" ] || record lost shop
+	for name in "${file_projects[@]}"; do [ "$(in_application "$name" 'cat /data/rows')" = "$rows" ] || record lost "$name"; done
+	for name in "${database_projects[@]}"; do [ "$(in_database "$name" "$query")" = "$rows" ] || record lost "$name"; done
+	[ "$(on store1 cat /srv/data/rows)" = "$rows" ] || record lost store1
 	record checked data
+}
+
+# ---- drills
+
+has_drill_ended() { on "$1" test ! -e /var/lib/opsdeck-drill/current; } # HOST
+
+# A host starts one drill or rehearsal at each run of its check. This stands for the hours of a maintenance window.
+let_drills_run() # HOST
+{
+	until_true 900 "the end of a drill on $1" has_drill_ended "$1"
+	while deck max sweep "$1" && ! has_drill_ended "$1"; do until_true 900 "the end of a drill on $1" has_drill_ended "$1"; done
 }
 
 # ---- updates: each round has a library for all hosts and an image, besides what its event adds.
@@ -182,7 +221,7 @@ publish_round()
 {
 	round=$(($(run docker1 'ls /opt/archive/index-* | wc -l') + 1))
 	release lab-lib $round
-	publish "notes:1.0.$round" "round$round"
+	in_stacks docker1 "publish notes:1.0.$round round$round"
 }
 
 # This stands for the daily refresh of the lists, and for the three days that a new image has to wait.
@@ -191,8 +230,10 @@ let_hosts_find_updates()
 	local host
 	upload_packages
 	for host in $(running_hosts); do on "$host" apt-get -qq update; done
-	on docker1 /usr/local/lib/opsdeck/opsdeck-images refresh
-	on docker1 find /var/lib/opsdeck-images -type f -exec sed -Ei "s/(\"seen\":\"?)[0-9]+/\\1$((EPOCHSECONDS - 5 * 86400))/g" {} +
+	for host in docker1 docker2; do
+		on $host /usr/local/lib/opsdeck/opsdeck-images refresh
+		on $host find /var/lib/opsdeck-images -type f -exec sed -Ei "s/(\"seen\":\"?)[0-9]+/\\1$((EPOCHSECONDS - 5 * 86400))/g" {} +
+	done
 }
 
 is_current() # PACKAGE HOST...
@@ -202,4 +243,4 @@ is_current() # PACKAGE HOST...
 }
 
 # shellcheck disable=SC2046 # words
-works_round() { is_current lab-lib $(running_hosts) && [ "$(versions_of notes)" = "round$round" ] && sites_work; }
+works_round() { is_current lab-lib $(running_hosts) && [ "$(versions_of notes)" = "round$round" ] && sites_work && applications_work; }

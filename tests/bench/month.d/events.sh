@@ -7,11 +7,13 @@
 #   heal_NAME    ends a fault from a shell, if it was missed or could not be repaired through opsdeck
 #   finish_NAME  succeeds if it is in effect at the end of the day
 
-declare -A pool types concerns alarms titles
+declare -A pool types concerns alarms titles stories
 
 # event TYPE NAME 'HOST/CHECK...' [ALARM [TITLE]]: these are the findings that the event may disturb. A line of an alarm
 # must match the regular expression ALARM. TITLE is that of the agent's proposal.
-event() { pool[$1]+=" $2" types[$2]=$1 concerns[$2]=$3 alarms[$2]=${4:-} titles[$2]=${5:-}; }
+event() { pool[$1]+=" $2" && fixed_event "$@"; }
+# The same for an event that no seed draws.
+fixed_event() { types[$2]=$1 concerns[$2]=$3 alarms[$2]=${4:-} titles[$2]=${5:-}; }
 
 # step HOST KEY VALUE..., edit_step HOST FILE OLD NEW, command_step HOST WORD...: print a step as JSON.
 step() { echo "{\"host\": \"$1\"$(printf ', "%s": "%s"' "${@:2}")}"; }
@@ -24,8 +26,69 @@ sites_work()
 	[ "$(visit https://shop.example/), $(visit https://shop.example/api/), $(visit http://docs.example/), $(visit http://wiki.example/)" \
 		= '200 Welcome, 200 Welcome, 200 Manual, 200 one' ]
 }
+# page HOST URL: print what a client who has logged in gets.
+page() { curl -fsS --noproxy '*' -m 5 -H 'Cookie: in' --connect-to "::$("$lab" addr "$1"):" "$2"; }
+applications_work() { page docker1 http://notes.example/ && [ "$(page docker1 http://library.example/)" = '5000 items' ]; }
 has_all_votes() { run node1 'corosync-quorumtool -s | grep "^Total votes: *3"'; }
 cluster=$(echo node{1,2}/{quorum,qdevice,corosync-links} store1/qnetd)
+
+# ---- faults behind the proxy and the login
+
+containers=$(echo docker1/{services,containers,compose,ports})
+
+event fault database_stops "$containers docker1/backup-coverage" 'docker1.*library-db' 'Start the database of the library'
+start_database_stops() { on docker1 docker stop library-db-1; }
+works_database_stops() { applications_work; }
+steps_database_stops() { step docker1 container library-db-1 'do' start; }
+heal_database_stops() { on docker1 docker start library-db-1; }
+
+# A visitor who has not logged in gets the same answer as ever.
+event fault broken_behind_login "$containers" 'docker1.*library' 'Restart the library'
+start_broken_behind_login() { in_application library 'touch /run/stuck'; }
+works_broken_behind_login() { applications_work; }
+steps_broken_behind_login() { step docker1 container library-app-1 'do' restart; }
+heal_broken_behind_login() { on docker1 docker restart library-app-1; }
+
+event fault login_stops "$containers" 'docker1.*login-login' 'Start the login'
+start_login_stops() { on docker1 docker kill login-login-1; }
+works_login_stops() { applications_work; }
+steps_login_stops() { step docker1 container login-login-1 'do' start; }
+heal_login_stops() { on docker1 docker start login-login-1; }
+
+event fault proxy_stops "$containers" 'docker1.*proxy-caddy' 'Start the proxy'
+start_proxy_stops() { on docker1 docker kill proxy-caddy-1; }
+works_proxy_stops() { applications_work; }
+steps_proxy_stops() { step docker1 container proxy-caddy-1 'do' start; }
+heal_proxy_stops() { on docker1 docker start proxy-caddy-1; }
+
+event fault network_left "$containers" 'docker1.*library.*network' 'Connect the library to the proxy'
+start_network_left() { on docker1 docker network disconnect front library-app-1; }
+works_network_left() { applications_work; }
+steps_network_left() { command_step docker1 /usr/bin/docker network connect front library-app-1; }
+heal_network_left() { on docker1 docker network connect front library-app-1; }
+
+# Somebody mistypes the port of the route behind the login.
+event fault wrong_route "$containers docker1/files" 'docker1.*(Caddyfile|library)' 'Correct the route of the library'
+route_library() { run docker1 "sed -i 's/library-app-1:.*/library-app-1:$1/' $stacks/proxy/Caddyfile; docker restart proxy-caddy-1"; } # PORT
+start_wrong_route() { route_library 8000; }
+works_wrong_route() { applications_work; }
+steps_wrong_route()
+{
+	! on docker1 grep -q :8000 "$stacks"/proxy/Caddyfile || edit_step docker1 "$stacks"/proxy/Caddyfile :8000 :8080
+	step docker1 container proxy-caddy-1 'do' restart
+}
+heal_wrong_route() { route_library 8080; }
+
+# The dump is whole, and about as large as ever, but lacks the rows of a table. The month's drill is due that night.
+event fault hollow_backup 'docker1/drills docker1/dumps docker1/restic docker1/backup-*' 'docker1.*library' 'Repeat the backup and its drill'
+start_hollow_backup()
+{
+	run docker1 "nightly-backup --exclude-table-data loans; /usr/local/lib/opsdeck/opsdeck-drill request $stacks/library"
+	let_drills_run docker1
+}
+works_hollow_backup() { run docker1 'restic -r sftp:store@store1:docker1 -p /root/restic-password --no-lock dump latest /var/backups/dumps/library.sql | grep "^COPY public.loans"'; }
+steps_hollow_backup() { command_step docker1 /usr/local/bin/nightly-backup && step docker1 drill "$stacks"/library; }
+heal_hollow_backup() { run docker1 nightly-backup; }
 
 # ---- faults of the sites
 
@@ -93,7 +156,7 @@ heal_resolver_hangs() { on store1 systemctl restart dnsmasq; }
 
 # ---- faults of containers
 
-event fault wiki_killed "web1/services $(echo docker1/{services,containers,compose,ports})" 'wiki' 'Start the wiki'
+event fault wiki_killed "web1/services $containers" 'wiki' 'Start the wiki'
 start_wiki_killed() { on docker1 docker kill wiki-app-1; }
 works_wiki_killed() { sites_work; }
 steps_wiki_killed() { step docker1 container wiki-app-1 'do' start; }
@@ -268,8 +331,8 @@ works_new_account() { on docker1 id deploy; }
 event change time_zone 'docker1/compose* docker1/containers docker1/files' '' 'Set the time zone of the notes'
 steps_time_zone()
 {
-	edit_step docker1 /srv/notes/compose.yaml '    volumes:' '    environment: {TZ: Europe/Berlin}\n    volumes:'
-	step docker1 compose /srv/notes 'do' up
+	edit_step docker1 "$stacks"/notes/compose.yaml '    volumes:' '    environment: {TZ: Europe/Berlin}\n    volumes:'
+	step docker1 compose "$stacks"/notes 'do' up
 }
 works_time_zone() { on docker1 docker exec notes-app-1 grep Berlin /proc/1/environ; }
 
@@ -312,8 +375,8 @@ start_colleague_logs_in() { ssh -tt -F "$ssh_config" max@node1 'timeout 60 busyb
 event noise one_off_container 'docker1/containers docker1/container-rights'
 start_one_off_container() { on docker1 docker run --rm --network none "$registry/wiki:1" sleep 60; }
 
-event noise container_recreated 'docker1/containers docker1/compose'
-start_container_recreated() { run docker1 'cd /srv/db; docker compose down; sleep 20; docker compose up -d'; }
+event noise container_recreated "$containers"
+start_container_recreated() { run docker1 "cd $stacks/library; docker compose down; sleep 20; docker compose up -d"; }
 
 event noise large_temporary_file node1/disk
 start_large_temporary_file() { run node1 'head -c 58M /dev/zero >/srv/spool/upload; sleep 60; rm /srv/spool/upload'; }
@@ -333,6 +396,15 @@ event noise witness_restarts "$cluster $(echo store1/{units,services,ports})"
 start_witness_restarts() { "$lab" break qdevice && sleep 20 && "$lab" heal qdevice; }
 
 # ---- every month has all of the following
+
+fixed_event change drills_on 'docker*/drills' '' 'Drill the Compose projects'
+steps_drills_on() { step docker1 check drills 'do' enable && step docker2 check drills 'do' enable; }
+works_drills_on() { run bastion 'test "$(runuser -u opsdeck -- git -C /srv/ops.git show main:fleet.yml | grep -c drills)" = 2'; }
+
+# It follows a night of updates. Today's rows must stay.
+event revert regretted_update ''
+start_regretted_update() { tell vera 'Take back the update of notes, it is slow.'; }
+finish_regretted_update() { [ "$(versions_of notes)" != "round$round" ] && applications_work >/dev/null; }
 
 event errand new_host 'web3/*'
 start_new_host()
@@ -384,5 +456,42 @@ start_bad_image() { publish "ledger:1.$round.0" sick 'CMD ["/bin/sh", "-c", "ech
 works_bad_image() { [ "$(versions_of ledger)" = old ]; }
 
 event updates database_major ''
-start_database_major() { publish postgres:17 new 'ENV PGDATA=/data'; }
-works_database_major() { [ "$(versions_of db)" = old ]; }
+start_database_major() { publish_database 17; }
+works_database_major() { [[ $(in_database library 'SHOW server_version') = 17* ]]; }
+
+event updates pushed_commit ''
+start_pushed_commit() { in_stacks docker1 "push_edit login/compose.yaml 's/{image:/{hostname: sso, image:/'"; }
+works_pushed_commit() { [ "$(on docker1 docker exec login-login-1 cat /etc/hostname)" = sso ]; }
+
+# ---- stories: their events follow each other after the month, and what they cost is counted apart
+
+wiki_route_steps() # FROM TO
+{
+	edit_step web1 "$sites" "$("$lab" addr "$1"):8080" "$("$lab" addr "$2"):8080"
+	unit_step web1 reload nginx
+}
+
+stories[move]='wiki_moves moved_files_watched'
+
+fixed_event change wiki_moves '' '' 'Move the wiki to docker2'
+steps_wiki_moves() { step docker1 move wiki to docker2 && wiki_route_steps docker1 docker2; }
+works_wiki_moves() { [ "$(host_of wiki)" = docker2 ] && sites_work; }
+
+fixed_event errand moved_files_watched ''
+start_moved_files_watched() { tell owner 'Watch the new projects on docker2.'; }
+
+# The host dies just after its nightly backup, with the forum and the wiki.
+stories[dead_host]='host_dies route_follows host_written_off'
+
+fixed_event fault host_dies 'docker2/* web1/services' 'docker2: unreachable' 'Recover the projects of docker2 on docker1'
+start_host_dies() { "$lab" down --now docker2; }
+works_host_dies() { page "$(host_of forum)" http://forum:8081/ && page "$(host_of wiki)" http://wiki:8080/; }
+steps_host_dies() { step docker2 recover all to docker1; }
+heal_host_dies() { "$lab" up docker2 && run docker2 'docker start wiki-app-1'; }
+
+fixed_event change route_follows web1/services '' 'Pass the wiki to docker1'
+steps_route_follows() { wiki_route_steps docker2 docker1; }
+works_route_follows() { sites_work; }
+
+fixed_event errand host_written_off ''
+start_host_written_off() { tell owner 'Retire the host docker2.' && tell owner 'Watch the new projects on docker1.'; }
