@@ -462,8 +462,10 @@ try_dump() {
 	local place saved time role database="$3" stem
 	restore_found -
 	stem=$(echo "${saved##*/}" | sed 's/[.].*//')
-	# The operator has named further dumps, so they are of further databases.
-	! among "$loaded" "$3" || [ "$4" != 2 ] || database=$stem
+	# A dump may be named after its database. If the operator has named further dumps, they are of further databases.
+	if among "$known" "$stem" || { among "$loaded" "$3" && [ "$4" = 2 ]; }; then
+		database=$stem
+	fi
 	read -r verdict database role <<-END
 		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" "$login" 2>>"$dir/messages")
 	END
@@ -485,7 +487,10 @@ try_dump() {
 # restore_dumps SERVICE ENGINE PART DATABASE USER MOUNT: as in a drill, a dump that is surely the project's is preferred to the server's
 # files. But not if it is much older. An older dump of a series is tried only if the newer ones are cut off.
 restore_dumps() {
-	local loaded='' found files_time=0 name named series time verdict='' tried=''
+	local loaded='' found files_time=0 name named series time verdict='' tried='' known usual="$4"
+	known=$(list_param "$p_databases" | path=$(old_path "$3")= awk 'index($0, ENVIRON["path"]) == 1 { sub(/.*=/, ""); gsub(/[+]/, " "); print }')
+	# A script may have made the server's only database, under another name than its variables give.
+	[ -z "$known" ] || among '*[[:space:]]*' "$known" || usual=$known
 	find_saved_mount "$3" "$6"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
 	while IFS=$tab read -r named series found; do
@@ -493,7 +498,7 @@ restore_dumps() {
 		[ "$series" != "$tried" ] || [ "$verdict" = cut ] || continue
 		tried=$series verdict='' time=$(echo "$found" | cut -f 3)
 		if [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
-			try_dump "$1" "$2" "$4" "$named"
+			try_dump "$1" "$2" "$usual" "$named"
 		fi
 	done <<-END
 		$(service=$1 awk -F '\t' '$1 == "dump" && $2 == ENVIRON["service"]' "$scratch/dumps" | cut -f 3-)
@@ -502,7 +507,7 @@ restore_dumps() {
 		[ "$files_time" = 0 ] || add_note files-only "$1"
 		return
 	fi
-	for name in $(list_param "$p_databases" | path=$(old_path "$3")= awk 'index($0, ENVIRON["path"]) == 1 { sub(/.*=/, ""); gsub(/[+]/, " "); print }'); do
+	for name in $known; do
 		echo " $loaded " | grep -qF -e " $name " -e ' * ' || add_note no-database "$1" "$name"
 	done
 	add_note initial "$3"

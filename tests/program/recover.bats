@@ -187,6 +187,12 @@ network proxy"
 	is "$(start)" link-changed
 }
 
+@test "a dump that names no database goes into the one that the server had" {
+	snapshot s 1 /var/backups && dump /var/backups/wiki.sql 1
+	target() { databases=/volumes/wiki_db/_data=$1 loaded_dumps >/dev/null && grep ^dump notes | cut -f 4; }
+	is "$(target made) $(target made+wiki) $(target made+app) $(target '')" 'made wiki app app'
+}
+
 @test "of the copies under a link and under its target, the newer is restored" {
 	newer() { in_steps 'find_saved_part() { found=; [ "$1" = - ] || found=$1${tab}x$tab$1; }; find_saved_mount '"$1 $2"'; echo "${found%%"$tab"*}"'; }
 	is "$(newer 9 10) $(newer 10 9) $(newer - 9) $(newer 9 -)" '10 10 9 9'
