@@ -74,6 +74,7 @@ UNIT_TESTS = \
 	tests/unit/model/fleet/test_as_root \
 	tests/unit/model/fleet/test_step_fact \
 	tests/unit/model/test_model \
+	tests/unit/model/test_move \
 	tests/unit/model/test_permissions \
 	tests/unit/model/test_summary \
 	tests/unit/model/test_table \

@@ -29,8 +29,8 @@ static void note_unlisted(struct enrol_host *h, const char *check, const struct 
 				doc_get_str(doc_at(found, k), "name", doc_str(doc_at(found, k)));
 
 			if (name && !check_each_item(list, name))
-				strs_addf(&h->gaps, "%s: %.200s is not in the param %s", check,
-					name, doc_key(answers, i));
+				strs_addf(&h->gaps, "%s: to require %.200s, add it to the param %s",
+					check, name, doc_key(answers, i));
 		}
 	}
 }

@@ -25,10 +25,17 @@ static void left_behind_finish(struct left_behind *l)
 	strs_finish(&l->repositories);
 }
 
+static char *name_of_site(const char *url)
+{
+	const char *scheme_end = strstr(url, "://");
+	const char *name = scheme_end ? scheme_end + strlen("://") : url;
+
+	return xstrndup(name, strcspn(name, "/:"));
+}
+
 static void add_site(struct strs *names, const char *url)
 {
-	const char *name = strstr(url, "://") + strlen("://");
-	CLEANUP_FREE char *bare = xstrndup(name, strcspn(name, "/:"));
+	CLEANUP_FREE char *bare = name_of_site(url);
 
 	if (!str_eq(bare, "localhost"))
 		strs_add_once(names, bare);
@@ -57,9 +64,15 @@ static void add_routes(struct left_behind *l, const struct decide_input *in, con
 		h < in->snap->hosts + in->snap->host_count; h++) {
 		const struct finding *f = snapshot_finding(in->snap, h->name, SERVICES_CHECK);
 
-		for (size_t i = 0; f && !str_eq(h->name, old) && i < f->item_count; i++)
-			if (route_leads_to(f->items[i].values, in->fleet, old, &l->ports))
+		for (size_t i = 0; f && !str_eq(h->name, old) && i < f->item_count; i++) {
+			CLEANUP_FREE char *site = name_of_site(f->items[i].name);
+			CLEANUP_FREE char *upstream =
+				route_upstream_on(f->items[i].values, in->fleet, old, &l->ports);
+
+			if (upstream &&
+				!route_is_edited(in->p, in->targets, h->name, site, upstream))
 				strs_addf(&l->routes, "%s on %s", f->items[i].name, h->name);
+		}
 	}
 }
 
@@ -97,7 +110,6 @@ static void add_project(struct groups *out, const struct decide_input *in, const
 		new);
 	add_line(out, name, "the route of", &l.routes, "is down until you point it at", new);
 	add_line(out, name, "clients of the port", &l.ports, "must connect to", new);
-	/* A host that dies during a sweep leaves no rows of the checks that were running. */
 	if (!l.names.n && !l.routes.n && !l.ports.n)
 		groups_add(out, unknown, name);
 	if (!l.repositories.n)
