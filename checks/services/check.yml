@@ -116,6 +116,8 @@ facts: |
       elif $own and .proxy and $inner.state == "ok" and (.answer | IN("HTTP 502", "HTTP 504") or startswith("no answer")) then
         {at: .proxy, why: "its container \($name) answers, but \(.proxy) does not reach it, and may have its old address"}
       elif $needed and $inner.state != "ok" then {at: $needed.container_name, is_needed: true, why: "its container \($name) is up, and \($lack)"}
+      elif .upstream and .backend == null and (.answer | IN("HTTP 502", "HTTP 504")) then
+        {at: $name, why: (if .fault then null else "its upstream \(.upstream) fails" end), is_elsewhere: true}
       elif $inner.state == "crit" then {at: $name, why: "\(if $own then "its container " else "" end)\($name): \($inner.text)"}
       else {at: $name} end;
 
@@ -135,7 +137,7 @@ facts: |
     | (.upstream != null and .state == "ok" and .indirect != null) as $is_unproven
     | if $is_unproven and .indirect == "login" and ($link.why != null and ($inner.state != null or .has_left or $link.at == .backend))
       then .broken = true | . + crit("only its login answers") else . end
-    | if .state == "crit" then .at = $link.at | . + ($link | {is_orphan, is_needed}) | .text = ([.text, $link.why] | join_nonempty("; "))
+    | if .state == "crit" then .at = $link.at | . + ($link | {is_orphan, is_needed, is_elsewhere}) | .text = ([.text, $link.why] | join_nonempty("; "))
         | .is_stopped = (.is_stopped or $containers[.at // ""].state == "exited")
       elif $is_unproven | not then .
       elif .indirect == "tls" then .ms = null
@@ -211,7 +213,7 @@ facts: |
        | unique_by(.name)),
      services: [$all[] | $before[.name] as $last
        | {name, state, text, broken, unit, container, silent, project, ms: (.ms | steady($last.ms)), bar: next_bar($last; $period - ($previous.period // 0)),
-          backend, was_for, is_orphan, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, is_needed, suggested: $suggestions[.name].suggested,
+          backend, was_for, is_orphan, is_elsewhere, site_file, is_alone, upstream, proxy, connected, scripts, at, is_stopped, is_needed, suggested: $suggestions[.name].suggested,
           in_summary: (.name | IN($repeats[]))}
        | del(.[] | select(. == null or . == false))]}
 items: |
@@ -237,7 +239,7 @@ items: |
   ([.services[] | select(.name | startswith("https://")) | {name: "certificate of \(.name[8:] | split("/")[0])", owner: application}]
    | group_by(.name) | map({name: .[0].name, owners: (map(.owner | values) | unique | join(" "))}) | by_name(.owners)) as $certified
   | [(.services[] | {name, state, text, broken, in_summary, ms, "24h": .bar} + owner
-      + {hidden: (silence + offered_pages + links + site_file + {unfit: (if .is_orphan then "restart start" elif .is_stopped then "restart" else "start" end)})}),
+      + {hidden: (silence + offered_pages + links + site_file + {unfit: (if .is_orphan or .is_elsewhere then "restart start" elif .is_stopped then "restart" else "start" end)})}),
    (.certificates[] | {name, ends, issuer, view: "certs", hidden: {owners: $certified[.name]}} + expiry),
    (.skipped[] | offered_url as $url | {name: .skipped, hidden: {$url, project}} + if $url
       then suggestion("not probed (p in :services adds a probe): \(.text)")
