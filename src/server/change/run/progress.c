@@ -256,11 +256,14 @@ bool run_set_state(struct change_run *run, enum proposal_state to, const char *n
 	return false;
 }
 
-/* True if a result only repeats the review. With several hosts, it shows how far the change is. */
+/* True if a result only repeats the review, or is in the final note. With several hosts, it shows
+ * how far the change is. */
 static bool is_routine(const struct change_run *run, const struct step_run *s)
 {
 	bool is_silent = str_eq(s->phase, "apply") && str_empty(s->output);
 
+	if (run->outcome->still_open && str_eq(s->title, run->outcome->still_open))
+		return true;
 	return str_eq(s->state, "ok") && (s->routine || (is_silent && run->c.p.hosts.n == 1));
 }
 
@@ -317,9 +320,9 @@ static void report_repairs(struct change_run *run)
 		line.title = repairs_judge(
 			&has_ended, run->core, &run->c, key, run->repairs.values.v[i]);
 		line.state = xstrdup(has_ended ? "ok" : "failed");
-		run_on_step(run, &line);
 		if (!has_ended && !run->outcome->still_open)
 			run->outcome->still_open = xstrdup(line.title);
+		run_on_step(run, &line);
 	}
 }
 
