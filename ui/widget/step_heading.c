@@ -65,6 +65,13 @@ static void add_images(struct buf *out, const char *list)
 	}
 }
 
+/* The address of a repository has %2F for the slashes that a clean path would not have. */
+static void decode_slashes(char *at)
+{
+	for (; (at = strstr(at, "%2F")); *at = '/')
+		memmove(at + 1, at + strlen("%2F"), strlen(at + strlen("%2F")) + 1);
+}
+
 static bool add_params(struct buf *out, const struct strs *words)
 {
 	/* These only identify the versions that the step's lines show. */
@@ -82,6 +89,8 @@ static bool add_params(struct buf *out, const struct strs *words)
 		if (!value)
 			return false;
 		*value++ = '\0';
+		if (str_eq(words->v[TYPE], "backup"))
+			decode_slashes(value);
 		is_end = str_eq(name, "from") || str_eq(name, "to");
 		if (is_end && str_eq(words->v[TYPE], "compose")) {
 			buf_addf(out, " %s ", name);

@@ -31,6 +31,8 @@ static void a_heading_becomes_words_and_keeps_its_params(void **)
 		{"4. b: backup recover /w from=a restic=/r files=/w/c.yml images=c:1@sha256:0f "
 		 "public=AAAA",
 			"4. b: restore the project /w (from a, restic /r, images c:1)"},
+		{"4. b: backup recover /w borg=ssh:/%2Fnas/.%2Fr",
+			"4. b: restore the project /w (borg ssh://nas/./r)"},
 		{"1. a: command run /bin/echo x=1", nullptr},
 		{"1. a: file write /etc/x and more", nullptr},
 		{"1. a: file write", nullptr},
