@@ -53,6 +53,7 @@ dead_host()
 	give_password word
 	recover all
 	decide committed 'NOT RESTORED: the backup lacks /srv/scratch/compose.yaml'
+	lacks "$view" 'has FAILED' "the review after a wrong password"
 	leaves_no_login
 	same "$(on docker2 ls /var/lib/opsdeck-host/storage-keys)" '' "the private keys"
 	same "$(on docker2 docker ps -q)" '' "what runs before the second approval"

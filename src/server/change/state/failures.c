@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/codec/doc.h"
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "base/mem.h"
 #include "server/change/state/state.h"
 #include "server/state/snapshot.h"
@@ -135,6 +137,18 @@ static bool is_untried(const struct proposal_row *failed)
 	       (strs_has(results, "untried") || change_was_limited(failed));
 }
 
+/* A recovery installs its backup program on the way, and fails for reasons of its own. */
+static bool is_recovery(const struct proposal_row *failed)
+{
+	CLEANUP(doc_freep) struct doc *source = json_parse(failed->source);
+	const struct doc *steps = doc_get(source, "steps");
+
+	for (size_t i = 0; i < doc_len(steps); i++)
+		if (str_eq(doc_get_str(doc_at(steps, i), "do", NULL), "recover"))
+			return true;
+	return false;
+}
+
 /* List the suspects of a failed change, or else all of its versions. Leave out those that have
  * worked on its hosts since. */
 static void list_suspects(
@@ -145,7 +159,7 @@ static void list_suspects(
 
 	if (failed->outcome.suspects.n)
 		strs_copy(&versions, &failed->outcome.suspects);
-	else if (has_host_failed(&failed->outcome) && !is_untried(failed))
+	else if (has_host_failed(&failed->outcome) && !is_untried(failed) && !is_recovery(failed))
 		change_versions(&versions, &failed->binding);
 	for (size_t i = 0; versions.n && snap && i < snap->proposal_count; i++) {
 		const struct snap_proposal *p = &snap->proposals[i];
