@@ -167,3 +167,16 @@ setup()
 	wait "$watcher"
 	lacks "$(cat "$tmp/screen")" "no server"
 }
+
+@test "a change that was rolled back is proposed again with one key" {
+	propose "{title: write, reason: why, steps: [{file: $conf, host: a, content: \"again\\n\", $owner}],
+		verify: [{command: [/usr/bin/test, -e, $tmp/cure], host: a}]}" >/dev/null
+	review P-1
+	has "$(approve_reviewed P-1 a 2>&1)" "rolled back"
+	touch "$tmp/cure"
+	operate "pane-6;open;wait-for p try again;propose;wait-for Repeats P-1"
+	must_commit P-2 a
+	is "$(cat "$conf")" again
+	operate "pane-6;open;wait-for P-2"
+	lacks "$(cat "$tmp/screen")" "try again"
+}

@@ -27,6 +27,9 @@ void change_show_proposed(struct app *a, void *state, const char *id, bool tenta
 /* Edit the selected proposal or document of the ops repo, and propose the result. */
 void change_edit(const struct call *c);
 bool change_can_edit(const struct call *c);
+/* Propose the selected change again, after it has failed and was rolled back. */
+void change_repeat(const struct call *c);
+bool change_can_repeat(const struct snap_proposal *p);
 /* Let the operator choose a snapshot and a path in a host's backups, and propose to restore it. */
 void change_browse_backups(struct app *a, const char *host);
 /* Send an approval, and open the progress page. Takes ownership of `args`. */

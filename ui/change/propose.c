@@ -294,29 +294,39 @@ static const struct subject *editable_subject(struct app *a)
 	return subject_table[s->type].document ? s : NULL;
 }
 
-static int read_text(char **text, struct app *a, const struct subject *s, struct err *e)
+/* Read a proposal as the operator's own. `origin` begins its reason, as in "Edited from". */
+static int read_proposal(
+	struct doc **out, struct app *a, const char *id, const char *origin, struct err *e)
 {
 	CLEANUP(proposal_row_finish) struct proposal_row row = {0};
-	CLEANUP(doc_freep) struct doc *source = NULL, *editable = NULL;
+	CLEANUP(doc_freep) struct doc *source = NULL;
 	CLEANUP_FREE char *reason = NULL;
+
+	if (reader_proposal(a->reader, id, &row, e))
+		return -1;
+	if (str_empty(row.source))
+		return err_set(e, ERR_MISSING, "the text of %s is no longer stored", id);
+	/* An outdated proposal contains whole files, and would overwrite newer changes. */
+	if (!row.shown && row.p.note && row.p.state == PROPOSAL_PROPOSED)
+		return err_set(e, ERR_CONFLICT, "%s cannot be reviewed: %s", id, row.p.note);
+	if (json_read(&source, row.source, strlen(row.source), id, e) ||
+		proposal_editable(out, source, e))
+		return -1;
+	reason = xasprintf("%s %s, for which %s gave this reason: %s", origin, id, row.p.proposer,
+		doc_get_str(source, "reason", ""));
+	doc_set_str(*out, "reason", reason);
+	return 0;
+}
+
+static int read_text(char **text, struct app *a, const struct subject *s, struct err *e)
+{
+	CLEANUP(doc_freep) struct doc *editable = NULL;
 	struct buf yaml = {0};
 
 	if (subject_table[s->type].document)
 		return reader_doc(a->reader, subject_table[s->type].document, s->name, text, e);
-	if (reader_proposal(a->reader, s->proposal, &row, e))
+	if (read_proposal(&editable, a, s->proposal, "Edited from", e))
 		return -1;
-	if (str_empty(row.source))
-		return err_set(e, ERR_MISSING, "the text of %s is no longer stored", s->proposal);
-	/* An outdated proposal contains whole files, and would overwrite newer changes. */
-	if (!row.shown && row.p.note && row.p.state == PROPOSAL_PROPOSED)
-		return err_set(
-			e, ERR_CONFLICT, "%s cannot be reviewed: %s", s->proposal, row.p.note);
-	if (json_read(&source, row.source, strlen(row.source), s->proposal, e) ||
-		proposal_editable(&editable, source, e))
-		return -1;
-	reason = xasprintf("Edited from %s, for which %s gave this reason: %s", s->proposal,
-		row.p.proposer, doc_get_str(source, "reason", ""));
-	doc_set_str(editable, "reason", reason);
 	buf_addf(&yaml,
 		"# If you change this, it becomes a new proposal of yours, in place of %s.\n"
 		"# You then review it. Keep the title true. See opsdeck-proposal(5).\n",
@@ -324,6 +334,24 @@ static int read_text(char **text, struct app *a, const struct subject *s, struct
 	yaml_write(&yaml, editable);
 	*text = buf_take(&yaml);
 	return 0;
+}
+
+bool change_can_repeat(const struct snap_proposal *p)
+{
+	/* A failed update has its own choices in the table of updates. */
+	return is_editable(p) && p->state == PROPOSAL_ROLLED_BACK &&
+	       !proposer_is_updates(p->proposer);
+}
+
+void change_repeat(const struct call *c)
+{
+	struct doc *proposal;
+	struct err e;
+
+	if (read_proposal(&proposal, c->app, c->proposal->id, "Repeats", &e))
+		app_error(c->app, "propose: %s", e.msg);
+	else
+		change_propose(c->app, proposal);
 }
 
 /* Create a draft for the editor. If a draft exists but is outdated, fail once as a warning. */

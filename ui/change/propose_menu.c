@@ -376,6 +376,11 @@ static bool stands_for_host(const struct call *c)
 	return !c->subject.check || (app_list(c->app) && app_list(c->app)->table.by_host);
 }
 
+static bool is_about_proposal(const struct call *c)
+{
+	return c->proposal && !c->subject.check && !app_has_marks(c->app);
+}
+
 static void open_propose_menu(const struct call *c)
 {
 	const struct snapshot *s = c->app->snap;
@@ -383,6 +388,10 @@ static void open_propose_menu(const struct call *c)
 	bool is_one = !app_has_marks(c->app) && !subject_is_shared(&c->subject);
 	CLEANUP(strs_finish) struct strs offered = {0};
 
+	if (is_about_proposal(c) && change_can_repeat(c->proposal)) {
+		change_repeat(c);
+		return;
+	}
 	if (means_restore(c)) {
 		app_open_for_targets(c, &page_restore);
 		return;
@@ -437,6 +446,8 @@ static bool has_offers(const struct call *c)
 	const struct snap_check *check = snapshot_check(c->app->snap, c->narrowed.check);
 	const struct snap_host *h = snapshot_host(c->app->snap, c->subject.host);
 
+	if (is_about_proposal(c))
+		return change_can_repeat(c->proposal);
 	if (guest_confirmed(h) ||
 		(h && stands_for_host(c) &&
 			(application_can_recover_all(c->app->snap, h) || guest_is_unconfirmed(h) ||
@@ -450,6 +461,8 @@ static bool has_offers(const struct call *c)
 
 static const char *hint(const struct call *c)
 {
+	if (is_about_proposal(c))
+		return "try again";
 	return means_restore(c) ? "restore" : "propose";
 }
 

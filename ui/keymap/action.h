@@ -80,7 +80,8 @@ enum access {
 		"review all routine updates together")                                             \
 	X(RIGHTS, "rights", "P", IN_FINDING, VIEW, do_rights, "agent's rights",                    \
 		"say what the agent may do on this host")                                          \
-	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF, CHANGE, do_propose, "propose",            \
+	X(PROPOSE, "propose", "p", IN_FINDING | IN_DIFF | IN_PROPOSAL, CHANGE, do_propose,         \
+		"propose",                                                                         \
 		"propose to restore a drift, or else a step, an edit or a limit for this row")     \
 	X(ADD, "add", "+", IN_APPLICATIONS, CHANGE, do_add, "add",                                 \
 		"add an application, from a Compose file")                                         \
