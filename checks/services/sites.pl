@@ -17,11 +17,16 @@ my %stream_to;
 my @never = map { quotemeta(s{/$}{}r) =~ s/\\\*/.*/gr =~ s/\\\?|\\\[.+?\\\]/./gr }
 	read_file('/usr/local/lib/opsdeck/boundary') =~ /^\h*never\h+(\S+)/mg;
 
+sub real_path {
+	my ($name) = @_;
+	my $file;
+	return -f $name && open($file, '<', $name) ? readlink('/proc/self/fd/' . fileno $file) : $name;
+}
+
 # True if the boundary bars this file or container. Its sites and their paths must stay out of git then.
 sub is_barred {
 	my ($name) = @_;
-	my $file;
-	my $real = @never && -f $name && open($file, '<', $name) ? readlink('/proc/self/fd/' . fileno $file) : $name;
+	my $real = @never ? real_path($name) : $name;
 	return 0 unless grep { "$name\n$real" =~ m{^$_(/|$)}m } @never;
 	$not_probed{$name} = 'a "never" line of the boundary bars it';
 	return 1;
@@ -296,6 +301,7 @@ sub find_sites {
 	my @sites = eval { $reader->(@_) };
 	alarm 0;
 	$not_probed{$socket->{owner}} = 'its configuration cannot be read' if $@;
+	($_->{site_file}) = real_path($_->{source}{path}) =~ m{^((?:/[\w@+-][\w.@+-]*)+)\z}a for grep { $_->{source} } @sites;
 	return @sites;
 }
 

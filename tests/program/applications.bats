@@ -238,6 +238,15 @@ break_database()
 	lacks "$said" 'remove site'
 }
 
+@test "a site of the host's own nginx is edited, and no restart is offered for a failure elsewhere" {
+	echo '{"name": "http://wiki.example/", "unit": "nginx.service", "upstream": "192.0.2.7:80", "result": "error", "text": "HTTP 502",' \
+		'"site_file": "/etc/nginx/conf.d/wiki.conf"}' | sample services.host
+	sweep
+	said=$(screen 'type /wiki.example' 'key enter p' | tr -s ' ')
+	has "$said" 'w edit site /etc/nginx/conf.d/wiki.conf, and reload'
+	lacks "$said" ' r restart'
+}
+
 @test "bad input for a variable or a new project proposes nothing" {
 	screen 'type /shop.example' 'key enter p v' 'type two words=1' 'key enter' 'wait-for type NAME=VALUE' \
 		'key +' 'type shop' 'key enter' 'wait-for web1 has shop already' \

@@ -36,6 +36,10 @@ setup()
 	lacks "$(find_sites "map { \$_->{text} } read_included('$tmp/enabled/*')")" .example
 }
 
+@test "the file of a site on the host is the one behind its link" {
+	is "$(find_sites "real_path('$tmp/enabled/open')")" "$tmp/available/open"
+}
+
 @test "the labels of a barred container are not read" {
 	sites='map { @{$_->{names}} } traefik_sites({},
 		{1 => {name => "vault", labels => {"traefik.http.routers.a.rule" => "Host(`hidden.example`)"}}})'

@@ -148,12 +148,22 @@ static bool has_other_leftover(const struct application_part *site)
 	return false;
 }
 
-/* Write or remove the file of a site, and restart its proxy. */
+/* A site without a backend on its host belongs to its proxy. Caller frees. */
+static char *proxy_of(const struct application_part *site)
+{
+	return text_of(site, part_value(site, VALUE_PROXY).len ? VALUE_PROXY : VALUE_OWNERS);
+}
+
+static bool is_unit(const char *proxy)
+{
+	return str_ends(proxy, ".service");
+}
+
+/* Write or remove the file of a site, and have its proxy read that. */
 static struct doc *site_change(
 	const struct application *a, const struct application_part *site, bool removes)
 {
-	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE),
-			  *proxy = text_of(site, VALUE_PROXY);
+	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE), *proxy = proxy_of(site);
 	const char *host = a->host->name;
 	struct doc *proposal =
 		application_proposal(xasprintf("%s the site %.100s on %s",
@@ -161,7 +171,9 @@ static struct doc *site_change(
 			SERVICES_CHECK);
 
 	application_step(proposal, host, "file", path, removes ? "remove" : NULL);
-	if (!has_other_leftover(site))
+	if (is_unit(proxy))
+		application_step(proposal, host, "unit", proxy, "reload");
+	else if (!has_other_leftover(site))
 		application_step(proposal, host, "container", proxy, "restart");
 	announce_sites(proposal, a, path);
 	return proposal;
@@ -169,8 +181,9 @@ static struct doc *site_change(
 
 static bool has_site_file(const struct application_part *p)
 {
-	return p->type == PART_SITE && part_value(p, VALUE_SITE_FILE).len &&
-	       part_value(p, VALUE_PROXY).len;
+	CLEANUP_FREE char *proxy = p->type == PART_SITE ? proxy_of(p) : NULL;
+
+	return proxy && part_value(p, VALUE_SITE_FILE).len;
 }
 
 /* The selected site if its file is known, or else the application's first such site; or NULL. */
@@ -310,9 +323,9 @@ static void offer_edits(struct app *app, const struct application *a, const char
 static void offer_site(
 	struct app *app, const struct application *a, const struct application_part *site)
 {
-	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE);
-	CLEANUP_FREE char *help =
-		xasprintf("%s%s", path, has_other_leftover(site) ? "" : ", and restart");
+	CLEANUP_FREE char *path = text_of(site, VALUE_SITE_FILE), *proxy = proxy_of(site);
+	const char *then = is_unit(proxy) ? ", and reload" : ", and restart";
+	CLEANUP_FREE char *help = xasprintf("%s%s", path, has_other_leftover(site) ? "" : then);
 	struct doc *choice = doc_new_map();
 
 	if (part_value(site, VALUE_LEFTOVER).len)
