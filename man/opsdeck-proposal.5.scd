@@ -1025,8 +1025,9 @@ any other link is refused. So is a project whose directory is behind a link, if 
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
 data is never chosen, and for one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.
-The check backup-coverage has last seen which databases the server had. A dump that names none goes into the only one, or the one after which its file is named,
-or else the one that the server's variables give. The review names the others. The start fails if the load breaks off, or cannot fill a table.
+The check backup-coverage has last seen which databases the server had. A dump that names none goes into the only one, or the one whose name is in its file's name,
+or else the one that the server's variables give. A dump of any other single database is loaded only if *dumps* lists it, and one that has only roles is never loaded.
+The review names the databases that get no dump. The start fails if the load breaks off, or cannot fill a table.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 

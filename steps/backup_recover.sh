@@ -457,61 +457,65 @@ may_replace() {
 	fi
 }
 
+# is_open_to_dump DATABASE NAMED: true if it has no dump yet. Only the operator can add one to those that the server had.
+is_open_to_dump() {
+	[ "$1" != - ] && ! echo " $loaded " | grep -qF -e " $1 " && { [ "$2" = 2 ] || among "${known:-*} [*]" "$1"; }
+}
+
 # try_dump SERVICE ENGINE DATABASE NAMED: restore the dump in $found, and keep it if it is whole and its database has none yet. Set $verdict.
 try_dump() {
-	local place saved time role database="$3" stem
+	local place saved time role database="$3" several
 	restore_found -
-	stem=$(echo "${saved##*/}" | sed 's/[.].*//')
-	# A dump may be named after its database. If the operator has named further dumps, they are of further databases.
-	if among "$known" "$stem" || { among "$loaded" "$3" && [ "$4" = 2 ]; }; then
-		database=$stem
+	# If the operator has named further dumps, they are of further databases.
+	if [ "$4" = 2 ] && [ -n "$loaded" ] && ! is_open_to_dump "$3" 2; then
+		database=$(echo "${saved##*/}" | sed 's/[.].*//')
 	fi
-	read -r verdict database role <<-END
+	read -r verdict database role several <<-END
 		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" "$login" 2>>"$dir/messages")
 	END
-	# The application may log in with a role that only the server's files have.
-	if [ -n "$role" ] && [ "$files_time" != 0 ] && [ "$4" != 2 ]; then
+	role=${role#-}
+	if [ "$verdict" = whole ] && ! is_open_to_dump "$database" "$4"; then
+		verdict=unused
+	elif [ -n "$role" ] && [ -z "$loaded" ] && [ "$files_time" != 0 ] && [ "$4" != 2 ]; then
+		# The application may log in with a role that only the server's files have.
 		verdict=incomplete
-	fi
-	if [ "$verdict" = whole ] && ! echo " $loaded " | grep -qF -e " $database " -e ' * '; then
+	elif [ "$verdict" = whole ]; then
 		add_note dump "$1" "$2" "$database" "$(wc -l <"$index/parts")" "$saved" "$time"
 		[ -z "$role" ] || add_note role "$role"
-		loaded="$loaded $database"
+		loaded="$loaded $database $several"
 		return
 	fi
 	rm -f "$direct$place"
-	[ "$verdict" != cut ] || add_note cut "$saved"
-	[ "$verdict" != whole ] || add_note unused "$saved"
+	! among 'cut unused' "$verdict" || add_note "$verdict" "$saved"
 }
 
-# restore_dumps SERVICE ENGINE PART DATABASE USER MOUNT: as in a drill, a dump that is surely the project's is preferred to the server's
+# restore_dumps SERVICE ENGINE PART USER MOUNT: as in a drill, a dump that is surely the project's is preferred to the server's
 # files. But not if it is much older. An older dump of a series is tried only if the newer ones are cut off.
+# shellcheck disable=SC2086 # a list of words
 restore_dumps() {
-	local loaded='' found files_time=0 name named series time verdict='' tried='' known usual="$4"
-	known=$(list_param "$p_databases" | path=$(old_path "$3")= awk 'index($0, ENVIRON["path"]) == 1 { sub(/.*=/, ""); gsub(/[+]/, " "); print }')
-	# A script may have made the server's only database, under another name than its variables give.
-	[ -z "$known" ] || among '*[[:space:]]*' "$known" || usual=$known
-	find_saved_mount "$3" "$6"
+	local loaded='' found files_time=0 name named series database time verdict='' tried='' known
+	known=$(list_param "$p_databases" | path=$(old_path "$3") mount=$5 awk -F = '
+		{ names = $NF; sub(/=[^=]*$/, "") } $0 == ENVIRON["path"] || $0 == ENVIRON["mount"] { print names; exit }' | tr + ' ')
+	"$lib/opsdeck-recover" dumps "$listing" "$object" "$1" "$known" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	find_saved_mount "$3" "$5"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
-	while IFS=$tab read -r named series found; do
-		[ -n "$found" ] || continue
+	while IFS=$tab read -r named series database found <&5; do
 		[ "$series" != "$tried" ] || [ "$verdict" = cut ] || continue
 		tried=$series verdict='' time=$(echo "$found" | cut -f 3)
 		if [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
-			try_dump "$1" "$2" "$usual" "$named"
+			try_dump "$1" "$2" "$database" "$named"
 		fi
-	done <<-END
-		$(service=$1 awk -F '\t' '$1 == "dump" && $2 == ENVIRON["service"]' "$scratch/dumps" | cut -f 3-)
-	END
+		[ "$verdict" != incomplete ] || break
+	done 5<"$scratch/dumps"
 	if [ -z "$loaded" ]; then
 		[ "$files_time" = 0 ] || add_note files-only "$1"
 		return
 	fi
 	for name in $known; do
-		echo " $loaded " | grep -qF -e " $name " -e ' * ' || add_note no-database "$1" "$name"
+		! is_open_to_dump "$name" 2 || add_note no-database "$1" "$name"
 	done
 	add_note initial "$3"
-	printf '%s\t%s\n' "$3" "$5" >>"$scratch/initial"
+	printf '%s\t%s\n' "$3" "$4" >>"$scratch/initial"
 }
 
 # make_initial NAME USER
@@ -523,20 +527,18 @@ make_initial() {
 	! among '[0-9]*' "$2" || chown -- "$2" "$direct$place"
 }
 
-# shellcheck disable=SC2086 # a list of words
 restore_data() {
-	local word service engine name mount database user login written found place saved time
-	"$lib/opsdeck-recover" dumps "$listing" "$object" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	local service engine name mount user login written found place saved time
 	list_param "${p_dumps#none}" | while IFS= read -r name; do
 		cut -f 3 "$listing" | grep -qxF -- "$name" || refuse dump-not-saved file="$name"
 	done
 	: >"$scratch/initial"
-	while IFS=$tab read -r word service engine name database user login <&4; do
-		if [ "$word" = server ] && grep -qxF -- "$service" "$index/services" && ! is_declared_media "$name"; then
-			mount=$name name=$(behind_links "$name")
-			is_declared_media "$name" || restore_dumps "$service" "$engine" "$name" "$database" "$user" "$mount"
-		fi
-	done 4<"$scratch/dumps"
+	described server >"$scratch/servers"
+	while IFS=$tab read -r service engine mount user login <&4; do
+		! is_declared_media "$mount" || continue
+		name=$(behind_links "$mount")
+		is_declared_media "$name" || restore_dumps "$service" "$engine" "$name" "$user" "$mount"
+	done 4<"$scratch/servers"
 	# A directory comes before what is in it, also by way of a link.
 	described mount | awk -F '\t' '{ written[$2 "/"] += $3 == "true" } END { for (name in written) print name "\t" (written[name] ? "true" : "false") }' |
 		while IFS=$tab read -r name written; do

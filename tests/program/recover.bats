@@ -27,7 +27,7 @@ snapshot() { (IFS=$'\t' && echo "snapshot	repo	$1	$2	web1${3:+	${*:3}}") >>listi
 saved() { printf 'file\t10\t%s\n' "$@" >>listing; }
 dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "${3-$1}" >>listing; }
 place_of() { recover find listing "$@" | cut -f 2,5 | xargs; }
-dumps() { recover dumps listing /srv/wiki "${1-}" config | awk -F '\t' '$1 == "dump" { print $9 }' | xargs; }
+dumps() { recover dumps listing /srv/wiki db "${known-}" "${1-}" config | cut -f 8 | xargs; }
 
 # in_steps CODE: run it after the scripts of the steps that restore and start a project.
 in_steps()
@@ -37,21 +37,30 @@ in_steps()
 	env var="${var-}" lib="$PWD" dir="$PWD/job" index="$PWD" scratch="$PWD" object=/srv/wiki no_links=/proc/self tab=$'\t' p_media= p_volumes=/volumes p_databases="${databases-}" sh -efu steps 3>&-
 }
 
-# loaded_dumps [PATH]: print what becomes of each dump that is restored. Only wiki-3.sql is cut off.
+# loaded_dumps [PATH]: print what becomes of each dump that is restored. Only wiki-3.sql is cut off. A file of a dump's name has more of its
+# lines, and $files is the time of the server's saved files.
 loaded_dumps()
 {
 	chmod 755 .
 	mkdir -p job && echo db >services && : >parts && : >notes
-	in_steps 'p_dumps='"${1-}"' service_images=
+	in_steps 'p_dumps='"${1-}"' service_images= files='"${files-}"'
 		refuse() { echo "refused: $1"; exit; }
-		described() { :; }
-		find_saved_part() { found=; }
+		described() { "$lib/opsdeck-recover" describe config | sed -n "/^server/s/^$1.//p"; }
+		find_saved_part() { found=${files:+x${tab}x$tab$files}; }
 		restore_found() {
 			saved=$(echo "$found" | cut -f 5) time=1 place=$PWD/restored
-			{ echo "-- PostgreSQL database dump" && { among "*-3.sql" "$saved" || echo "-- PostgreSQL database dump complete"; }; } | install -m 644 /dev/stdin restored
+			{ echo "-- PostgreSQL database dump" && { cat "${saved##*/}" 2>/dev/null || true; among "*-3.sql" "$saved" || echo "-- PostgreSQL database dump complete"; }; } |
+				install -m 644 /dev/stdin restored
 		}
 		restore_data
 		grep -v ^initial notes | cut -f 1,2,6 | sed "s/\tdb//"' | xargs
+}
+
+# targets NAME+NAME [PATH]: print what becomes of the dumps if the server had these databases.
+targets()
+{
+	databases=/volumes/wiki_db/_data=$1 loaded_dumps "${2-}" >/dev/null
+	awk -F '\t' '{ sub(/\/.*\//, "") } $1 == "dump" { print $4 "=" $6; next } $1 != "initial" { print $1 ":" $NF }' notes | paste -sd ' '
 }
 
 # load_with CODE [DATABASE]: load dump.sql with a client that ends in this code. The server has one database and one table.
@@ -69,6 +78,7 @@ mount app /mnt/b false /b
 mount app /srv/wiki/uploads true /up
 mount db wiki_db true /var/lib/postgresql/data
 mount db /srv/wiki/dumps true /dumps
+server db postgresql wiki_db - app
 network proxy"
 }
 
@@ -189,8 +199,48 @@ network proxy"
 
 @test "a dump that names no database goes into the one that the server had" {
 	snapshot s 1 /var/backups && dump /var/backups/wiki.sql 1
-	target() { databases=/volumes/wiki_db/_data=$1 loaded_dumps >/dev/null && grep ^dump notes | cut -f 4; }
-	is "$(target made) $(target made+wiki) $(target made+app) $(target '')" 'made wiki app app'
+	is "$(targets made), $(targets made+wiki), $(targets stats+app), $(targets '')" \
+		'made=wiki.sql, wiki=wiki.sql no-database:made, app=wiki.sql no-database:stats, app=wiki.sql'
+	step="it goes into none that the server lacked, unless the operator names it"
+	is "$(files=1 targets made+stats)" 'unused:wiki.sql files-only:db'
+	is "$(targets made+stats /var/backups/wiki.sql)" 'app=wiki.sql no-database:made no-database:stats'
+}
+
+@test "each database gets the dump that a drill gives it" {
+	snapshot s 1 /b && dump /b/app-2027.sql 1 && dump /b/stats_2027.sql 2 && dump /b/other.sql 3
+	is "$(targets app+stats)" 'stats=stats_2027.sql app=app-2027.sql'
+	is "$(targets app /b/other.sql,/b/stats_2027.sql)" 'app=other.sql stats_2027=stats_2027.sql'
+	step='a guess does not take its place'
+	dump /b/wiki-app.sql 4 && dump /b/wiki-test.sql 5
+	is "$(targets app+mail)" 'unused:wiki-test.sql app=wiki-app.sql unused:app-2027.sql no-database:mail'
+}
+
+@test "a dump that makes its databases stands only for those" {
+	snapshot s 1 /b && dump /b/wiki-a.sql 3 && dump /b/wiki-b.sql 2
+	printf '%s\r\n' '\connect app' '\connect app' >wiki-a.sql
+	printf '%s\n' "\\connect -reuse-previous=on \"dbname='my-stats'\"" >wiki-b.sql
+	is "$(targets app+my-stats+mail)" 'app=wiki-a.sql my-stats=wiki-b.sql no-database:mail'
+	printf '%s\n' '\connect "Mail"' >>wiki-b.sql
+	is "$(targets app+my-stats+Mail+new)" 'app=wiki-a.sql *=wiki-b.sql no-database:new'
+}
+
+@test "a role that one dump lacks does not cost its database" {
+	snapshot s 1 /b && dump /b/wiki-app.sql 1 && dump /b/wiki-stats.sql 2
+	echo 'ALTER TABLE t OWNER TO max;' >wiki-stats.sql
+	is "$(files=1 targets app+stats)" files-only:db
+	mv wiki-stats.sql wiki-app.sql
+	is "$(files=1 targets app+stats)" 'stats=wiki-stats.sql app=wiki-app.sql role:max'
+}
+
+@test "a dump is not taken for a database that it lacks" {
+	chmod 755 .
+	examined() { printf '%b\n' "${@:3}" >dump.sql && recover examine dump.sql "$1" "$2" app; }
+	is "$(examined postgresql app '-- PostgreSQL database cluster dump' 'CREATE ROLE max;' '-- PostgreSQL database cluster dump complete')" ''
+	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole - -'
+	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole - -'
+	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats -'
+	step='the role of an archive'
+	is "$(examined postgresql app 'PGDMP COPY t FROM stdin;\n\0\06\0\0\0public\01\01\0\0\0\0\03\0\0\0max\0\05\0\0\0false')" 'whole app max'
 }
 
 @test "of the copies under a link and under its target, the newer is restored" {
@@ -222,10 +272,10 @@ network proxy"
 	{ cat cut.sql && echo '-- PostgreSQL database dump complete'; } | gzip >whole.gz
 	head -c 50000 whole.gz >cut.gz
 	: >empty.sql
-	is "$(for file in whole.gz cut.sql cut.gz empty.sql; do recover examine $file postgresql app 2>/dev/null; done | xargs)" 'whole app cut cut cut'
+	is "$(for file in whole.gz cut.sql cut.gz empty.sql; do recover examine $file postgresql app 2>/dev/null; done | xargs)" 'whole app - cut cut cut'
 	is "$(recover examine whole.gz mysql app)" ''
 	printf '%s\n' '-- PostgreSQL database dump' 'ALTER TABLE public.files OWNER TO oc_admin;' '-- PostgreSQL database dump complete' >owned.sql
-	is "$(recover examine owned.sql postgresql cloud app), $(recover examine owned.sql postgresql cloud oc_admin)" 'whole cloud oc_admin, whole cloud'
+	is "$(recover examine owned.sql postgresql cloud app), $(recover examine owned.sql postgresql cloud oc_admin)" 'whole cloud oc_admin, whole cloud -'
 }
 
 @test "a load counts only if the client has loaded all of the dump" {
@@ -239,6 +289,7 @@ network proxy"
 		is "$(load_with "$said")" failed
 	done
 	step='the tables of an init script do not keep those of a whole server out'
+	echo '\connect app' >>dump.sql
 	is "$(load_with : '*') $(grep -c 'DROP DATABASE IF EXISTS "app"' queries)" '1 1'
 }
 

@@ -3,6 +3,7 @@
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
 my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
+my $CLUSTER_DUMP = qr/^-- PostgreSQL database cluster dump/m;
 my $F_SETPIPE_SZ = 1031;
 # A copy need not outlast a crash.
 my $QUICK_POSTGRESQL = join '', (map {"ALTER SYSTEM SET $_ = off;\n"} qw(fsync full_page_writes wal_init_zero)), "SELECT pg_reload_conf();\n";
@@ -25,14 +26,15 @@ sub open_dump {
 	return widen(start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat'));
 }
 
-# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump.
+# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump, or has only roles.
 sub dump_header {
 	my ($start) = @_;
 	return { engine => 'postgresql', is_archive => 1 } if $start =~ /\A(?:PGDMP|toc\.dat)/;
 	my $top = substr $start, 0, 400;
+	return undef if $top =~ $CLUSTER_DUMP && $start =~ $DUMP_END && $start !~ /^\\connect /m;
 	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;
 	return undef if $top !~ /^-- (?:MySQL|MariaDB) dump/m;
-	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (\S+)/m)[0] // undef };
+	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef };
 }
 
 # Return the databases among the live ones that a dump is for.

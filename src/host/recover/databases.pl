@@ -6,6 +6,8 @@ my $START_SECONDS = 300;
 my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
 # A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
 my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
+# The name of a database follows this in a dump that makes its databases.
+my %DATABASE_START = (postgresql => qr/\n\\connect /, mysql => qr/\n-- Current Database: /);
 
 # Return the database that the server's image makes at its first start, or nothing.
 sub first_database {
@@ -29,33 +31,43 @@ sub is_exposed {
 	return $place =~ m{/_data/} || any { lies_in($place, $_) } @directories;
 }
 
-# Print "server SERVICE ENGINE PART DATABASE USER LOGIN" for each database server, and then "dump SERVICE NAMED SERIES REPOSITORY ID TIME
-# HOST PLACE KIB" for those that may be its own, the likeliest first. $chosen has the paths that the operator has named, one on each line.
+# Print "NAMED SERIES DATABASE REPOSITORY ID TIME HOST PLACE KIB" for the dumps that may be of this server, the likeliest first. DATABASE gets
+# the dump unless that names its own. $known has the databases that the server had, and $chosen the paths that the operator has named.
 sub list_dumps {
-	my ($listing, $directory, $chosen, $file, @images) = @_;
-	my $project = read_with_images($file, @images);
+	my ($listing, $directory, $service, $known, $chosen, @definition) = @_;
+	my $project = read_with_images(@definition);
 	my ($dumps, $directories) = saved_dumps($listing, split /\n/, $chosen);
-	my @others  = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
-	my @servers = grep { @$_{qw(engine data)} = server_of($_) } services_in($project);
-	my @safe    = grep { !is_exposed($_, $project, map { $_->{directory} } @others) } @$dumps;
+	my @others = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
+	my @safe   = grep { !is_exposed($_, $project, map { $_->{directory} } @others) } @$dumps;
 	my %series;
-	my @newest = grep { 1 == push @{ $series{ $_->{series} } }, $_ } @safe;
-	for my $server (@servers) {
-		my @databases = first_database($server->{engine}, $server->{environment});
-		my @own       = map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
-			dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@newest, @others);
-		@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } split /\n/, $chosen if length $chosen;
-		# A dump does not say which of two such servers it is from.
-		@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $server->{name}, @databases } @own
-			if 1 < grep { $_->{engine} eq $server->{engine} } @servers;
-		print_fields('server', @$server{qw(name engine)}, part_name($server, $server->{data}), $databases[0], $server->{user}, $server->{environment}{POSTGRES_USER});
-		print_fields('dump', $server->{name}, @$_{qw(named series repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
-	}
+	my @newest    = grep { 1 == push @{ $series{ $_->{series} } }, $_ } @safe;
+	my $server    = $project->{services}{$service};
+	my ($engine)  = server_of($server);
+	my ($usual)   = first_database($engine, $server->{environment});
+	my @databases = length $known ? split ' ', $known : $usual // ();
+	my @own       = map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
+		dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@newest, @others);
+	@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } split /\n/, $chosen if length $chosen;
+	# A dump does not say which of two such servers it is from.
+	@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $service, @databases } @own
+		if 1 < grep { $_->{engine} eq $engine } servers_in($project);
+	($_->{database}) = targets_of($_, {}, @databases) for @own;
+	# A guess must not take the place of a dump that is named after the database.
+	undef $usual if $usual && any { ($_->{database} // '') eq $usual } @own;
+	print_fields(@$_{qw(named series)}, $_->{database} // $usual, @$_{qw(repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
 	return;
 }
 
-# Print "cut", or "whole DATABASE" with "*" for a dump of the whole server. Print nothing if it is no dump of this engine. One
-# that does not name its database is taken for this one. A third word is a role that owns its tables, and that a new server lacks.
+# Return a role that owns tables at this start of a dump, and that a new server lacks. An archive has the owner after the command that fills a table.
+sub missing_role {
+	my ($start, $login) = @_;
+	return if $start =~ $CLUSTER_DUMP;
+	my @owners = $start =~ /^ALTER TABLE .* OWNER TO "?(\w{1,63})|FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w{1,63})\0\x05\0\0\0false/mga;
+	return first { defined && $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } @owners;
+}
+
+# Print "cut", or "whole DATABASE ROLE" with the missing role or "-". Print nothing if it is no dump of this engine. One that does not name
+# its database is taken for this one, and "-" stands for none that can be used. A dump of several has "*", and their names at the end.
 sub examine_dump {
 	my ($path, $engine, $database, $login) = @_;
 	my $pipe = open_dump($path);
@@ -63,12 +75,16 @@ sub examine_dump {
 	my $header = dump_header($block //= '');
 	return print "cut\n" if !length $block;
 	return if !$header || $header->{engine} ne $engine;
-	my ($role) = $header->{has_all} ? () : grep { $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } $block =~ /^ALTER TABLE .* OWNER TO "?(\w{1,63})/mga;
-	my $end = '';
-	do { $end = substr $end . $block, -1000 } while read $pipe, $block, $MB;
+	my ($role, $end, %has) = (scalar missing_role($block, $login), '');
+	do {
+		$block = $end . $block;
+		$has{ tr/"'`\r//dr =~ s/^-reuse-previous=on dbname=//r } = 1 for $header->{has_all} ? $block =~ /$DATABASE_START{$engine}(.*)(?=\n)/g : ();
+		$end = substr $block, -1000;
+	} while (read $pipe, $block, $MB);
 	return print "cut\n" if !close $pipe || !$header->{is_archive} && $end !~ $DUMP_END;
-	($database) = $header->{has_all} ? () : grep {/^\w[\w.-]*\z/a} $header->{database} // (), $database;
-	return print join(' ', 'whole', $database // '*', $role // ()), "\n";
+	my @names = grep {/^\w[\w.-]*\z/a} %has ? sort keys %has : $header->{database} // $database;
+	my @words = %has > 1 || %has && !@names ? ('*', $role // '-', @names) : ($names[0] // '-', $role // '-');
+	return print "whole @words\n";
 }
 
 # While an image makes a new database, its server has only a socket, and is soon stopped again.
@@ -89,9 +105,10 @@ sub load_dump {
 	}
 	my $pipe = open_dump($path);
 	read($pipe, my $start, $MB);
-	my $databases = sub { $database eq '*' ? database_names($engine, $container) : $database };
-	clear_database($engine, $container, $_) for $databases->();
-	pipe_dump($pipe, $start, dump_header($start), $container, $database eq '*' ? '' : $database, $errors) or die "the dump is cut off\n";
+	my $header    = dump_header($start);
+	my $databases = sub { grep { $database eq '*' || $_ eq $database } database_names($engine, $container) };
+	clear_database($engine, $container, $_) for $header->{has_all} ? $databases->() : $database;
+	pipe_dump($pipe, $start, $header, $container, $header->{has_all} ? '' : $database, $errors) or die "the dump is cut off\n";
 	die "$_\n" for grep { !/$HARMLESS_ERROR/ } read_file($errors) =~ /$ERROR/g;
 	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
