@@ -67,7 +67,7 @@ targets()
 load_with()
 {
 	mkdir -p bin && : >queries
-	printf '%s\n' '#!/bin/sh' 'input=$(tee -a queries)' "case \$input in *'SELECT 1;') echo 1 ;; *SELECT*) echo app ;; --*) $1 ;; esac" | install /dev/stdin bin/docker
+	printf '%s\n' '#!/bin/sh' 'input=$(tee -a queries)' "case \$input in *'SELECT 1;') echo 1 ;; *SELECT*) echo app ;; --*) $1 ;; '') echo '${schema-}' ;; esac" | install /dev/stdin bin/docker
 	sed "s|^\$ENV{PATH} = '|*is_listening = sub { 1 }; &$PWD/bin:|" program >loader
 	perl loader load dump.sql postgresql "${2-app}" db errors 2>/dev/null 3>&- || echo failed
 }
@@ -288,6 +288,9 @@ network proxy"
 		step=$said
 		is "$(load_with "$said")" failed
 	done
+	step='a database stays as an init script has made it, but for its tables'
+	schema=$'CREATE DATABASE app WITH LOCALE = C;\nALTER DATABASE app OWNER TO max;\nCREATE EXTENSION x;' load_with : >/dev/null
+	is "$(grep -E '^(CREATE|ALTER)' queries | xargs)" 'CREATE DATABASE app WITH LOCALE = C; ALTER DATABASE app OWNER TO max;'
 	step='the tables of an init script do not keep those of a whole server out'
 	echo '\connect app' >>dump.sql
 	is "$(load_with : '*') $(grep -c 'DROP DATABASE IF EXISTS "app"' queries)" '1 1'

@@ -45,10 +45,19 @@ sub targets_of {
 	return (sort { length $b <=> length $a } grep { mentions($dump->{place} =~ s{.*/}{}sr, $_) } @databases)[0] // ();
 }
 
+# Return the commands that make a database of PostgreSQL as it is, with its owner, locale, settings and grants.
+sub database_definition {
+	my ($copy, $database) = @_;
+	return if !any { $_ eq $database } database_names('postgresql', $copy);
+	my $dump = output_after(with_input(''), client_command('postgresql', $copy, $database, qw(pg_dump --create --schema-only --exclude-schema=*)));
+	return $dump =~ /^(?:CREATE|ALTER|GRANT|REVOKE) .*\bDATABASE .*;\n/mg;
+}
+
 # The scripts that initialise a new server may have made tables, which would keep those of the dump out.
 sub clear_database {
 	my ($engine, $copy, $database, $tuning) = @_;
-	my $sql = qq{DROP DATABASE IF EXISTS "$database";\nCREATE DATABASE "$database";\n};
+	my $definition = join '', $engine eq 'mysql' ? () : database_definition($copy, $database);
+	my $sql        = qq{DROP DATABASE IF EXISTS "$database";\n} . ($definition || qq{CREATE DATABASE "$database";\n});
 	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $tuning // '') . $sql;
 	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
 }
