@@ -136,6 +136,17 @@ record_has() { echo "$1" >>etc/pve/priv/opsdeck-copies/999; }
 	is "$(xargs <etc/pve/jobs.cfg)" '# opsdeck: guest 999 is temporary vzdump: a exclude 999,100 vzdump: b all 1 exclude 999'
 }
 
+@test "a job that is saved again just after its exclusion excludes the copy again" {
+	printf 'vzdump: a\n\tall 1\n' >etc/pve/jobs.cfg
+	call 'my ($edit, $text, $count) = (\&edit_jobs, read_file(jobs_path()));
+		no warnings "redefine";
+		*edit_jobs = sub { $edit->(@_); $count++ ? mkdir "again" : replace_file(jobs_path(), $text) };
+		alarm 60;
+		keep_excluded({ purpose => "drill", number => 999 });
+		pause(0.1) until -e "again"'
+	has "$(<etc/pve/jobs.cfg)" 'exclude 999'
+}
+
 @test "a copy is excluded from just the jobs that Proxmox reads as jobs for all guests" {
 	local before during places
 	while IFS='|' read -r before during places; do

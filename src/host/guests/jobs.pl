@@ -52,26 +52,26 @@ sub job_without {
 	return $job;
 }
 
-sub exclude_from_jobs {
-	my ($record) = @_;
+sub with_exclusion {
+	my ($record, $text) = @_;
 	my ($number, $pattern) = ($record->{number}, job_pattern());
 	my $mark = $record->{purpose} eq 'copy' ? '' : temporary_mark($number);
-	edit_jobs(sub {
-		my $text = $_[0] =~ s/($pattern)/job_without($1, $number)/ger;
-		return $text =~ /^\h+exclude\h.*\b$number\b/m && index($text, $mark) < 0 ? $mark . $text : $text;
-	});
+	$text =~ s/($pattern)/job_without($1, $number)/ge;
+	return $text =~ /^\h+exclude\h.*\b$number\b/m && index($text, $mark) < 0 ? $mark . $text : $text;
 }
 
+sub exclude_from_jobs { my ($record) = @_; edit_jobs(sub { with_exclusion($record, $_[0]) }) }
+
 # Somebody may create or edit a job while the copy exists, and Proxmox then also drops the mark. So a child repeats the exclusion
-# after each change, until its parent has ended. It finishes an edit first, or the lock would stay.
+# whenever it is missing, until its parent has ended. It finishes an edit first, or the lock would stay.
 sub keep_excluded {
 	my ($record) = @_;
-	my ($parent, $seen, $is_ending) = ($$, '');
+	my ($parent, $is_ending) = ($$);
 	return if fork // die "cannot fork: $!\n";
 	local $SIG{TERM} = sub { $is_ending = 1 };
 	while (!$is_ending && getppid == $parent) {
 		my $text = read_file(jobs_path());
-		$seen = $text if $text eq $seen || eval { exclude_from_jobs($record); read_file(jobs_path()) eq $text };
+		eval { exclude_from_jobs($record) } if with_exclusion($record, $text) ne $text;
 		sleep 1;
 	}
 	POSIX::_exit(0);
