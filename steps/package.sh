@@ -22,7 +22,8 @@ host_lists=/var/lib/apt/lists
 own_lists=/var/cache/opsdeck-lists # see simulate_current
 own_lists_room_kib=524288
 
-if was 'lists own' && [ -e $own_lists/apt.conf ]; then
+# The approval binds the versions, and not the lists that they come from. So a file tells the later phases of a job.
+if [ -e "$dir/own-lists" ] && [ -e $own_lists/apt.conf ]; then
 	export APT_CONFIG=$own_lists/apt.conf
 fi
 
@@ -261,7 +262,8 @@ fetch_own_lists() (
 		'#clear APT::Update' >$own_lists/new || exit
 	mv $own_lists/new $own_lists/apt.conf || exit
 	find $host_lists/ -maxdepth 1 -type f -exec cp -put $own_lists/lists {} + 2>/dev/null || true
-	timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update 2>&1 | awk '/^(E: |W: Failed)/ && !seen++'
+	{ timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update 2>&1 || echo 'E: its sources take too long'; } |
+		awk '/^(E: |W: Failed)/ && !seen++'
 )
 
 # simulate_current COMMAND...: set $moves by this simulation. If the host's lists are missing or too old for it, the step uses fresh
@@ -273,11 +275,14 @@ simulate_current() {
 	fi
 	error=$(fetch_own_lists) || exit
 	export APT_CONFIG=$own_lists/apt.conf
-	if [ -n "$error" ] && { ! moves=$("$@" 2>/dev/null) || is_outdated "$moves"; }; then
+	[ "$dir" = /nonexistent ] || touch "$dir/own-lists"
+	# A source that fails may have nothing to do with this step, and must not hide what else apt says.
+	# shellcheck disable=SC2086 # a list of words
+	if [ -n "$error" ] && apt --simulate install $names${p_version:+=$p_version} 2>&1 | grep -Eq 'Unable to locate|no installation candidate|was not found'; then
 		refuse lists-not-fetched error="$error"
 	fi
 	moves=$("$@")
-	[ -z "$moves" ] || echo 'lists own'
+	[ -z "$error" ] || ! is_outdated "$moves" || refuse lists-not-fetched error="$error"
 }
 
 # Packages from one source must often have the same version, so pin them all.
@@ -464,6 +469,7 @@ do_state() {
 	command -v apt-get >/dev/null || refuse no-apt
 	check_words
 	unset APT_CONFIG
+	rm -f "$dir/own-lists"
 	case $verb in
 	refresh) return ;;
 	*upgrade | revert) need_idle_node ;;
@@ -641,7 +647,10 @@ do_show() {
 		touch $stale_mark
 		refuse stale-lists
 	fi
-	! was 'lists own' || fact own-lists
+	if [ "$verb" = install ] && [ -e $own_lists/apt.conf ] && { ! is_possible "$(old simulation)" || is_outdated "$(old simulation)"; }; then
+		export APT_CONFIG=$own_lists/apt.conf
+		fact own-lists
+	fi
 	lost=$(old_versions | not_kept | not_offered)
 	# shellcheck disable=SC2046 # a list of words
 	list_fact needs-archive versions $(old_versions | not_kept | grep -xFf "$kept/missed" 2>/dev/null | grep -vxF "$lost")

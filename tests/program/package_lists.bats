@@ -36,7 +36,7 @@ publish()
 in_step()
 {
 	PATH=$PWD/bin:$PATH object=$1 state=${state-} code=$2 sh -efuc ". '$src/src/host/runner/step_functions.sh'"'
-		verb=install var=/nonexistent dir=$PWD earlier= p_version= p_offer= p_except= p_update= newline="
+		verb=install var=/nonexistent dir=${job-$PWD} earlier= p_version= p_offer= p_except= p_update= newline="
 "
 		. ./package.sh
 		for name in need_root check_moves need_boot_room; do eval "$name() { :; }"; done
@@ -47,7 +47,7 @@ in_step()
 
 @test "a host without lists installs from the step's own, and gets none" {
 	state=$(in_step tool do_state)
-	is "$(xargs <<<"$state")" 'lists own simulation tool - 1'
+	is "$(xargs <<<"$state")" 'simulation tool - 1'
 	in_step tool 'refuse_other_moves; download_files'
 	is "$(ls root/var/cache/apt/archives/*.deb)" root/var/cache/apt/archives/tool_1_all.deb
 	is "$(ls root/var/lib/apt/lists)" ''
@@ -60,7 +60,23 @@ in_step()
 	bin/apt-get -qq update
 	is "$(in_step tool do_state)" 'simulation tool - 1'
 	publish 2
-	is "$(in_step tool do_state | xargs)" 'lists own simulation tool - 2'
+	is "$(in_step tool do_state | xargs)" 'simulation tool - 2'
+}
+
+@test "a refresh of the host's lists does not outdate a review that used the step's own" {
+	show() { job=/nonexistent in_step tool 'fact() { echo "$1"; }; show_extent() { :; }; old_versions() { exit; }; not_offered() { exit 1; }; do_show'; }
+	state=$(job=/nonexistent in_step tool do_state)
+	has "$(show)" own-lists
+	bin/apt-get -qq update
+	is "$(in_step tool do_state)" "$state"
+	lacks "$(show)" own-lists
+}
+
+@test "a source that fails does not hide another cause" {
+	echo "deb [trusted=yes] copy:$PWD/gone ./" >>root/etc/apt/sources.list
+	echo 'Depends: absent' >>archive/Packages
+	is "$(in_step tool do_state)" 'refused: apt-error'
+	is "$(in_step other do_state)" 'refused: lists-not-fetched'
 }
 
 @test "lists that cannot be fetched are a refusal with the cause" {
@@ -68,8 +84,12 @@ in_step()
 	[ ! -e root/var/cache/opsdeck-lists ] || fail "the review has used the disk"
 	step='settings that a full disk has left empty'
 	mkdir root/var/cache/opsdeck-lists && : >root/var/cache/opsdeck-lists/apt.conf
-	is "$(in_step tool do_state | xargs)" 'lists own simulation tool - 1'
+	is "$(in_step tool do_state | xargs)" 'simulation tool - 1'
 	is "$(ls root/var/lib/apt/lists)" ''
+	step='a source that does not answer in time'
+	printf '%s\n' '#!/bin/sh' 'exit 124' | install /dev/stdin bin/timeout
+	is "$(in_step other do_state)" 'refused: lists-not-fetched'
+	rm bin/timeout
 	step='a source that has neither the file nor a list'
 	rm archive/*
 	is "$(in_step tool do_state)" 'refused: lists-not-fetched'
