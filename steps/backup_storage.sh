@@ -174,23 +174,24 @@ sshd_settings() {
 # edit_authorized [LINE]: replace the line of this key. Root writes only where the account cannot, and no other can put a link.
 # Nor does it follow one, which could lead to the keys of another account.
 edit_authorized() {
-	edit_as "$p_account" 077 "${1-}" || { [ ! -h "$(old file)" ] && may_obey "$(old file)" && edit_as root 022 "${1-}"; }
+	edit_as "$p_account" 077 "${1-}" || { [ "$(readlink -m "$(old file)")" = "$(old file)" ] && may_obey "$(old file)" && edit_as root 022 "${1-}"; }
 }
 
 # edit_as ACCOUNT UMASK LINE: write in place, because on Proxmox the file is a link. No other key may move, since a write can
-# fail halfway, and somebody may be adding one. So the old line becomes a comment of the same length. A file that has nothing else is removed.
+# fail halfway, and somebody may be adding one. So the old line becomes a comment of the same length. A file that has nothing else is removed,
+# and one that was there but empty gets an empty line to prevent that.
 # shellcheck disable=SC2016 # a script
 edit_as() {
 	"$lib/opsdeck-as" "$1" sh -ec '
 		umask "$0"
-		[ ! -e "$1" ] || [ -r "$1" ]
+		[ -r "$1" ] || LC_ALL=C ls -L "$1" 2>&1 | grep -q "No such file"
 		if grep -qs -- "$2" "$1"; then
 			LC_ALL=C sed "\\|$2|s/^.\{9\}/# ended: /" "$1" 1<>"$1"
 			[ -h "$1" ] || grep -qv "^# ended: " "$1" || rm -f "$1" || true
 		fi
 		[ -n "$3" ] || exit 0
 		mkdir -p "${1%/*}"
-		[ ! -s "$1" ] || [ -z "$(tail -c 1 "$1")" ] || echo >>"$1"
+		[ ! -e "$1" ] || [ "$(tail -c 1 "$1" | wc -l)" = 1 ] || echo >>"$1"
 		: >>"$1"
 		size=$(wc -c <"$1")
 		(printf "%s\n" "$3" >>"$1") || { truncate -s "$size" "$1"; exit 1; }' "$2" "$(old file)" "^restrict,expiry-time=.* $(admitted_key)" "$3" 2>/dev/null

@@ -243,6 +243,46 @@ network proxy"
 	is "$(examined postgresql app 'PGDMP COPY t FROM stdin;\n\0\06\0\0\0public\01\01\0\0\0\0\03\0\0\0max\0\05\0\0\0false')" 'whole app max'
 }
 
+# recovered MOUNT... DATABASE-MOUNT: print the parts that a recovery of the project in ./wiki makes, and the files in them.
+recovered()
+{
+	local mounts
+	chmod 755 . && rm -rf store && mkdir -p job store && printf '%s\n' app db >services && : >parts && : >names && : >notes
+	mounts=$(for name in "${@:1:$#-1}"; do echo "{\"type\": \"bind\", \"source\": \"$PWD/$name\", \"target\": \"/$name\"}"; done | paste -sd ,)
+	cat >config <<-END
+		{"name": "wiki", "services": {"app": {"volumes": [$mounts]},
+		  "db": {"volumes": [{"type": "bind", "source": "$PWD/${*: -1}", "target": "/var/lib/postgresql/data"}]}}}
+	END
+	in_steps ". '$src/src/host/is_trusted.sh'; p_media=${media-}"'; object=$PWD/wiki id=1 p_dumps= service_images=
+		for name in read_admin_groups open_store need_room; do eval "$name() { admin_groups=; }"; done
+		for name in is_system_path has_mount_point; do eval "$name() { false; }"; done
+		id() { echo 0; }; store_for() { echo "$PWD/store"; }; refuse() { echo "refused: $1"; exit; }
+		extract() {
+			cut -f 3 listing | grep "^$4" | while read -r file; do
+				printf -- "-- PostgreSQL database dump%s\n" "" " complete" | install -D -m 644 /dev/stdin "$1/files$file"
+			done
+		}
+		restore_data
+		grep -vx -- - names; find store -type f -printf "%f\n" | sort' | sed "s|$PWD/||" | xargs
+}
+
+@test "a database behind a link gets its dump or its files, but not both" {
+	[ "$(id -u)" = 0 ] || skip 'it needs root'
+	mkdir wiki && ln -s ../disk/pg wiki/db && ln -s ../disk wiki/files
+	snapshot s 1 "$PWD" && saved "$PWD"/disk/{photo,pg/PG_VERSION} && dump "$PWD/wiki.sql" 1
+	is "$(recovered wiki/files wiki/db)" 'disk 1.1 photo'
+	step='media can name the link or its target'
+	mkdir -p disk/pg
+	is "$(media=$PWD/disk/pg recovered wiki/db), $(media=$PWD/wiki/db recovered wiki/db)" ', '
+}
+
+@test "a project whose directory is a link gets the data in it, whatever its name" {
+	[ "$(id -u)" = 0 ] || skip 'it needs root'
+	mkdir -p disk/wiki/{db,photos} && touch disk/wiki/photos/new && ln -s disk/wiki wiki
+	snapshot s 1 "$PWD" && saved "$PWD"/disk/wiki/{db/PG_VERSION,photos/old}
+	is "$(recovered wiki/photos wiki/db)" 'disk/wiki/db disk/wiki/photos PG_VERSION old'
+}
+
 @test "of the copies under a link and under its target, the newer is restored" {
 	newer() { in_steps 'find_saved_part() { found=; [ "$1" = - ] || found=$1${tab}x$tab$1; }; find_saved_mount '"$1 $2"'; echo "${found%%"$tab"*}"'; }
 	is "$(newer 9 10) $(newer 10 9) $(newer - 9) $(newer 9 -)" '10 10 9 9'
@@ -389,6 +429,11 @@ mock_ssh()
 	is "$(sed 's/"[0-9]*"/T/' ssh/keys)" 'restrict,expiry-time=T,command="internal-sftp -R" ssh-ed25519 AAAA/b+c opsdeck-recovery'
 	on_storage dismiss_apply
 	is "$(ls ssh)" ''
+	step='an empty file that was there stays'
+	: >ssh/keys
+	on_storage 'p_program=restic admit_apply; dismiss_apply'
+	is "$(ls ssh) $(grep -c ^restrict ssh/keys)" 'keys 0'
+	step='a file with other keys'
 	printf 'ssh-rsa AAAA max' >ssh/keys
 	on_storage 'object=/~/borg p_program=borg; admit_apply; admit_apply'
 	is "$(grep -c '^restrict.*command="borg serve --append-only --restrict-to-repository ./borg"' ssh/keys)" 1
@@ -404,6 +449,9 @@ mock_ssh()
 	mv ssh/keys ssh/root && ln -s root ssh/keys
 	on_storage 'may_obey() { :; }; p_program=restic admit_apply'
 	lacks "$(grep -v '^#' ssh/root)" restrict
+	mv ssh root && mv root/root root/keys && ln -s root ssh
+	on_storage 'may_obey() { :; }; p_program=restic admit_apply'
+	lacks "$(grep -v '^#' root/keys)" restrict
 }
 
 @test "a storage that cannot write keeps its other keys" {
@@ -428,6 +476,14 @@ mock_ssh()
 	run on_storage 'p_public=A admit_apply'
 	has "$output" cannot-admit
 	cmp shorter keys
+}
+
+@test "a key that root has written is removed although the account cannot see it" {
+	[ "$(id -u)" = 0 ] || skip 'it needs root'
+	printf '%s\n' '#!/bin/sh' 'uid=2345; [ "$1" != root ] || uid=0; shift; exec setpriv --reuid $uid "$@"' | install /dev/stdin opsdeck-as
+	chmod 755 . && mkdir -m 700 ssh
+	in_steps 'p_account=store p_public=A p_program=restic; fact() { :; }; old() { echo "$PWD/ssh/keys"; }; may_obey() { :; }; admit_apply; dismiss_apply'
+	is "$(ls ssh)" ''
 }
 
 @test "the key of a recovery goes into no file that other accounts share" {
