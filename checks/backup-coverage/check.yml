@@ -310,6 +310,10 @@ facts: |
     + (if $held.is_dump then ", judged by its name, size and tables" else "" end)
     + (if .engine and $held.as_files then " as files, which may be inconsistent if the database was running" else "" end);
 
+  # A dump is of a database that has tables, which may be postgres. One that has lost them still counts.
+  def filled_databases($old): if .engine then [(.tables | list[] | words | select(.[2] and .[0] != "-")[0]),
+    (((.names | list) + ["postgres"])[] | select(IN($old.databases | list[])))] | unique else null end;
+
   # `wanted` is the best level that a piece has had, and at least 1 if it came after the first look. Less than that is a
   # warning. `missed` is when it was first found lacking, so a backup that began earlier has not had its chance.
   def judged: $before[.name] as $old | evidence as $evidence
@@ -319,7 +323,7 @@ facts: |
     | ([(select(.files > 0) | $level), $old.wanted // if is_first_look then 0 else 1 end] | max) as $wanted
     | ($old.missed // $now) as $missed
     | first_with(.due and .due < $missed and (.due | is_recent)) as $awaited
-    | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held), databases: (if .names then .names | list else null end)} + ($held | {by, last})
+    | {name, paths: (.paths | list), steps: steps, wanted: $wanted, was_held: ($old.was_held or $held), databases: filled_databases($old)} + ($held | {by, last})
     + {in_guest: any($evidence[]; .in_guest), excludes: (.excludes != null), excluded_until: excluded_until}
     + {newest: ([$evidence[].last] | max | if . == $held.last then null else . end)}
     + if .files == 0 then

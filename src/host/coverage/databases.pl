@@ -40,6 +40,9 @@ sub postgresql_tables {
 	return %tables;
 }
 
+# The directory of a database has codes for a hyphen and a dot.
+sub mysql_name { return $_[0] =~ s/\@00(2[de])/chr hex $1/ger }
+
 # MySQL has a file for each table or partition, and some for full-text indexes.
 sub mysql_tables {
 	my ($size_of) = @_;
@@ -84,8 +87,8 @@ sub database_in {
 	if ($mark eq 'performance_schema') {
 		my @all = map {m{^\Q$top\E(?!(?:mysql|sys|test|performance_schema|lost\+found)\z)(\w[^/]*)\z}} @directories;
 		my @few = @all > 60 ? () : @all;
-		return (engine => 'mysql', databases => scalar @all, names => [ map {s/\@002d/-/gr} @few ],
-			tables => [ map { describe_database(s/\@002d/-/gr, "$path/$top$_", 1) } @few ]);
+		return (engine => 'mysql', databases => scalar @all, names => [ map { mysql_name($_) } @few ],
+			tables => [ map { describe_database(mysql_name($_), "$path/$top$_", 1) } @few ]);
 	}
 	# The database postgres is there from the start, but can have tables too.
 	my @all  = map {m{^\Q$top\Ebase/(\d+)\z}} @directories;
