@@ -96,6 +96,7 @@ facts: |
 
   def in_dumps: see_log as $log | having("dump")
     | (select(.content == "cut") | blame("the dump \(.file) is cut off or damaged")),
+      (select(.content == "whole" and .errors) | blame("the dump \(.file) loads with errors, which would stop a recovery: \($log)")),
       (select(.content == "empty" and .named == "1") | {note: "the dump \(.file) is empty"}),
       (select(.exposed == "1") | {note: "its dump lies in an application's data, where a visitor could have put it: \($log)"});
 

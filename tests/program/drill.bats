@@ -136,6 +136,20 @@ copy_has()
 	is "$(copy_has 'host["Runtime"]')" runc
 }
 
+@test "an error that would stop a recovery is reported" {
+	chmod 755 .
+	printf '%s\n' '-- PostgreSQL database dump' '-- PostgreSQL database dump complete' >dump
+	errors() {
+		stand_in docker "! grep -q ^-- || echo 'ERROR:  $1' >&2"
+		call 'my $pipe = open_dump("dump"); read($pipe, my $start, 40);
+			load_dumps({ engine => "postgresql", container => $live, databases => { app => {} },
+				dump => { pipe => $pipe, start => $start, header => dump_header($start), targets => ["app"], place => "dump", repository => "a b c" } })' 2>/dev/null
+		tail -n 1 state/current
+	}
+	lacks "$(errors 'role "max" does not exist')" errors
+	has "$(errors 'could not create unique index')" '"errors":"1"'
+}
+
 @test "a dump that a visitor may have uploaded never outranks another" {
 	cat >choose <<-'END'
 		my $tool = { Config => { Image => 'tools/postgres-backup:17' }, Mounts => [ { Type => 'bind', Source => '/b', RW => 1 } ] };

@@ -4,6 +4,10 @@
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
 my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
 my $CLUSTER_DUMP = qr/^-- PostgreSQL database cluster dump/m;
+# The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
+my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
+# A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
+my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
 my $F_SETPIPE_SZ = 1031;
 # A copy need not outlast a crash.
 my $QUICK_POSTGRESQL = join '', (map {"ALTER SYSTEM SET $_ = off;\n"} qw(fsync full_page_writes wal_init_zero)), "SELECT pg_reload_conf();\n";
@@ -84,6 +88,9 @@ sub pipe_dump {
 	return $is_unpacked && $end =~ $DUMP_END;
 }
 
+# Return the lines in this file of a client's messages that make a recovery fail.
+sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR/g }
+
 # The name of an exposed dump is the application's data.
 sub dump_name { return $_[0]{exposed} ? "in an application's data" : $_[0]{place} }
 
@@ -115,7 +122,10 @@ sub load_dumps {
 		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0], "$DISK/data/errors");
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
-		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
+		# A dump of several databases may collide with one that is loaded already.
+		my @errors = $header->{has_all} && %dump_of ? () : load_errors("$DISK/data/errors");
+		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut',
+			errors => @errors || undef);
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.

@@ -2,10 +2,6 @@
 # ---- choosing and loading dumps ----
 
 my $START_SECONDS = 300;
-# The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
-my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
-# A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
-my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
 # The name of a database follows this in a dump that makes its databases.
 my %DATABASE_START = (postgresql => qr/\n\\connect /, mysql => qr/\n-- Current Database: /);
 
@@ -109,7 +105,7 @@ sub load_dump {
 	my $databases = sub { grep { $database eq '*' || $_ eq $database } database_names($engine, $container) };
 	clear_database($engine, $container, $_) for $header->{has_all} ? $databases->() : $database;
 	pipe_dump($pipe, $start, $header, $container, $header->{has_all} ? '' : $database, $errors) or die "the dump is cut off\n";
-	die "$_\n" for grep { !/$HARMLESS_ERROR/ } read_file($errors) =~ /$ERROR/g;
+	die "$_\n" for load_errors($errors);
 	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
 	return print "$tables\n";
