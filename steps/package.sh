@@ -262,8 +262,7 @@ fetch_own_lists() (
 		'#clear APT::Update' >$own_lists/new || exit
 	mv $own_lists/new $own_lists/apt.conf || exit
 	find $host_lists/ -maxdepth 1 -type f -exec cp -put $own_lists/lists {} + 2>/dev/null || true
-	{ timeout 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update 2>&1 || echo 'E: its sources take too long'; } |
-		awk '/^(E: |W: Failed)/ && !seen++'
+	timeout -v 80 apt-get -q -c $own_lists/apt.conf -o Acquire::Languages=none update 2>&1 | awk '/^(E: |W: Failed|timeout: )/ && !seen++'
 )
 
 # simulate_current COMMAND...: set $moves by this simulation. If the host's lists are missing or too old for it, the step uses fresh

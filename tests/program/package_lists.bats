@@ -87,7 +87,7 @@ in_step()
 	is "$(in_step tool do_state | xargs)" 'simulation tool - 1'
 	is "$(ls root/var/lib/apt/lists)" ''
 	step='a source that does not answer in time'
-	printf '%s\n' '#!/bin/sh' 'exit 124' | install /dev/stdin bin/timeout
+	printf '%s\n' '#!/bin/sh' 'PATH=${PATH#*:} exec timeout "$1" 0.1 sleep 60' | install /dev/stdin bin/timeout
 	is "$(in_step other do_state)" 'refused: lists-not-fetched'
 	rm bin/timeout
 	step='a source that has neither the file nor a list'
