@@ -23,7 +23,7 @@ own_lists=/var/cache/opsdeck-lists # see simulate_current
 own_lists_room_kib=524288
 
 # The approval binds the versions, and not the lists that they come from. So a file tells the later phases of a job.
-if [ -e "$dir/own-lists" ] && [ -e $own_lists/apt.conf ]; then
+if [ -e "${dir-}/own-lists" ] && [ -e $own_lists/apt.conf ]; then
 	export APT_CONFIG=$own_lists/apt.conf
 fi
 
