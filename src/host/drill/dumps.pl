@@ -3,6 +3,11 @@
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
 my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
+my $CLUSTER_DUMP = qr/^-- PostgreSQL database cluster dump/m;
+# The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
+my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
+# A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
+my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
 my $F_SETPIPE_SZ = 1031;
 # A copy need not outlast a crash.
 my $QUICK_POSTGRESQL = join '', (map {"ALTER SYSTEM SET $_ = off;\n"} qw(fsync full_page_writes wal_init_zero)), "SELECT pg_reload_conf();\n";
@@ -25,14 +30,15 @@ sub open_dump {
 	return widen(start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat'));
 }
 
-# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump.
+# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump, or has only roles.
 sub dump_header {
 	my ($start) = @_;
 	return { engine => 'postgresql', is_archive => 1 } if $start =~ /\A(?:PGDMP|toc\.dat)/;
 	my $top = substr $start, 0, 400;
+	return undef if $top =~ $CLUSTER_DUMP && $start =~ $DUMP_END && $start !~ /^\\connect /m;
 	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;
 	return undef if $top !~ /^-- (?:MySQL|MariaDB) dump/m;
-	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (\S+)/m)[0] // undef };
+	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef };
 }
 
 # Return the databases among the live ones that a dump is for.
@@ -43,10 +49,19 @@ sub targets_of {
 	return (sort { length $b <=> length $a } grep { mentions($dump->{place} =~ s{.*/}{}sr, $_) } @databases)[0] // ();
 }
 
+# Return the commands that make a database of PostgreSQL as it is, with its owner, locale, settings and grants.
+sub database_definition {
+	my ($copy, $database) = @_;
+	return if !any { $_ eq $database } database_names('postgresql', $copy);
+	my $dump = output_after(with_input(''), client_command('postgresql', $copy, $database, qw(pg_dump --create --schema-only --exclude-schema=*)));
+	return $dump =~ /^(?:CREATE|ALTER|GRANT|REVOKE) .*\bDATABASE .*;\n/mg;
+}
+
 # The scripts that initialise a new server may have made tables, which would keep those of the dump out.
 sub clear_database {
 	my ($engine, $copy, $database, $tuning) = @_;
-	my $sql = qq{DROP DATABASE IF EXISTS "$database";\nCREATE DATABASE "$database";\n};
+	my $definition = join '', $engine eq 'mysql' ? () : database_definition($copy, $database);
+	my $sql        = qq{DROP DATABASE IF EXISTS "$database";\n} . ($definition || qq{CREATE DATABASE "$database";\n});
 	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $tuning // '') . $sql;
 	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
 }
@@ -72,6 +87,9 @@ sub pipe_dump {
 	return $is_unpacked && $said !~ /could not read from input file|could not find (?:header|block)|could not uncompress/ if $header->{is_archive};
 	return $is_unpacked && $end =~ $DUMP_END;
 }
+
+# Return the lines in this file of a client's messages that make a recovery fail.
+sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR/g }
 
 # The name of an exposed dump is the application's data.
 sub dump_name { return $_[0]{exposed} ? "in an application's data" : $_[0]{place} }
@@ -104,7 +122,10 @@ sub load_dumps {
 		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0], "$DISK/data/errors");
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
-		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut');
+		# A dump of several databases may collide with one that is loaded already.
+		my @errors = $header->{has_all} && %dump_of ? () : load_errors("$DISK/data/errors");
+		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut',
+			errors => @errors || undef);
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.
