@@ -186,7 +186,8 @@ The file _boundary/HOST_ says what opsdeck may change; see *opsdeck-runner*(7).
 	through a symbolic link. Directories are watched with all that is in them on the same
 	file system, up to 1000 entries. ACLs and file capabilities are not compared. For a directory that not every account may enter,
 	the boundary needs a *hash* or *read* line. The first enrolment offers the
-	configuration of the programs that it finds, and all _authorized_keys_.
+	configuration of the programs that it finds, and all _authorized_keys_. If you enrol a host again by its name, it also gets the
+	Compose files that it has never watched.
 
 *secret_files*
 	A list of the paths of files that are always private; see *opsdeck-repo*(5). Give the

@@ -9,6 +9,7 @@
 #include "base/codec/doc.h"
 #include "base/codec/redact/private_files.h"
 #include "base/codec/redact/refuse_secrets.h"
+#include "cli/enrol/enrol.h"
 #include "cli/enrol/steps.h"
 #include "config/runner/boundary.h"
 #include "config/upgrade.h"
@@ -147,6 +148,30 @@ void enrol_plan_watch(const struct enrol *en, struct enrol_host *h)
 		if (strstr(boundary, key_files[i]))
 			strs_add(&paths, key_files[i]);
 	if (paths.n)
+		doc_set_strs(h->changes, "watch", &paths);
+}
+
+void enrol_watch_new_projects(const struct enrol *en, struct enrol_host *h, const struct doc *watch)
+{
+	CLEANUP(strs_finish) struct strs paths = {};
+
+	if (!h->host->has_found || h->implied || en->options->all || en->options->keep_sudo)
+		return;
+	for (size_t i = 0; i < h->found_watch.n && i < OFFERED_MAX; i++) {
+		const char *path = h->found_watch.v[i], *name = path_base(path);
+
+		if (!is_plain_path(path) || !(strstr(name, "compose") || str_eq(name, ".env")) ||
+			watch_covers(&h->host->watch, path) || watch_covers(&h->former_watch, path))
+			continue;
+		if (!access_for(path) || !h->boundary || strstr(h->boundary, path))
+			strs_add_once(&h->new_watch, path);
+		else
+			strs_addf(&h->gaps, WATCH_CHECK ": add `%s %.200s` to the boundary",
+				access_for(path), path);
+	}
+	doc_strs(&paths, watch);
+	strs_copy(&paths, &h->new_watch);
+	if (h->new_watch.n)
 		doc_set_strs(h->changes, "watch", &paths);
 }
 

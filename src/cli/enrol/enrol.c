@@ -113,6 +113,16 @@ static void set_logins(struct doc *args, const struct enrol *en)
 	doc_set(args, "logins", logins);
 }
 
+static void set_new_watch(struct doc *args, const struct enrol *en)
+{
+	struct doc *paths = doc_new_map();
+	const struct enrol_host *h;
+
+	for (size_t i = 0; (h = enrol_next(en, &i));)
+		doc_set_strs(paths, h->name, &h->new_watch);
+	doc_set(args, "new_watch", paths);
+}
+
 /* Warn about non-public files whose contents go into git because the boundary allows reading. */
 static void add_closed_files(struct buf *out, const struct enrol *en, const char *details)
 {
@@ -149,8 +159,8 @@ static int summarize_adoption(struct buf *out, const struct doc *answer, struct 
 	return 0;
 }
 
-/* Adopt only missing references, opsdeck's own SSH keys and the operator's login: enrolling again
- * must not hide drift. */
+/* Adopt only missing references, newly watched files, opsdeck's own SSH keys and the operator's
+ * login: enrolling again must not hide drift. */
 static int adopt_references(struct enrol *en, struct err *e)
 {
 	CLEANUP(doc_freep) struct doc *review = NULL, *result = NULL;
@@ -160,6 +170,7 @@ static int adopt_references(struct enrol *en, struct err *e)
 	doc_set_bool(args, "missing", true);
 	set_key_lines(args, en);
 	set_logins(args, en);
+	set_new_watch(args, en);
 	if (client_call(en->clone.client, REQUEST_REVIEW_ADOPT, args, NULL, NULL, &review, e))
 		return err_prefix(e, "the hosts are enrolled, but you must enrol them again to "
 				     "adopt their references");

@@ -65,6 +65,8 @@ void enrol_finish(struct enrol *en)
 		strs_finish(&h->gaps);
 		strs_finish(&h->explained);
 		strs_finish(&h->former_tags);
+		strs_finish(&h->former_watch);
+		strs_finish(&h->new_watch);
 	}
 	free(en->hosts);
 	fleet_free(en->fleet);

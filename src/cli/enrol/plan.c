@@ -60,7 +60,8 @@ static void note_gaps(struct enrol_host *h, const struct catalogue *all, const s
 	}
 }
 
-/* Record each host's tags in an old commit. Hosts absent from the commit are added to `done`. */
+/* Record each host's tags and watched paths in an old commit. Hosts absent from the commit are
+ * added to `done`. */
 static void add_former_tags(const struct enrol *en, const char *commit, struct strs *done)
 {
 	CLEANUP(buf_finish) struct buf text = {0};
@@ -75,10 +76,13 @@ static void add_former_tags(const struct enrol *en, const char *commit, struct s
 
 			if (strs_has(done, h->name))
 				continue;
-			if (then)
-				host_check_tags(&h->former_tags, then);
-			else
+			if (!then) {
 				strs_add(done, h->name);
+				continue;
+			}
+			host_check_tags(&h->former_tags, then);
+			for (size_t k = 0; k < then->watch.n; k++)
+				strs_add_once(&h->former_watch, then->watch.v[k]);
 		}
 		fleet_free(fleet);
 	}
@@ -251,7 +255,8 @@ int enrol_plan(struct enrol *en, struct err *e)
 		yaml_read(&top, buf_str(&en->work_text), en->work_text.len, "fleet.yml", e))
 		return -1;
 	for (size_t i = 0; (h = enrol_next(en, &i));) {
-		bool sudo, has_watch = doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch");
+		const struct doc *watch = doc_get(doc_get(doc_get(top, "hosts"), h->name), "watch");
+		bool sudo, has_watch = watch;
 
 		h->changes = doc_copy(h->route);
 		sudo = plan_sudo(en, h);
@@ -265,6 +270,7 @@ int enrol_plan(struct enrol *en, struct err *e)
 			enrol_plan_boundary(en, h);
 		if (!has_watch)
 			enrol_plan_watch(en, h);
+		enrol_watch_new_projects(en, h, watch);
 		enrol_watch_mounted(en, h, !has_watch && !h->host->has_found);
 	}
 	if (enrol_make_fleet(en, e))

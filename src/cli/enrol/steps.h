@@ -43,11 +43,13 @@ struct enrol_host {
 	struct strs found_private; /* those of their files whose text must stay out of git */
 	/* For each backup program that is installed, a list of suggested entries; or NULL. */
 	struct doc *repositories;
-	struct doc *route;	 /* changes to the address, port and jump hosts in fleet.yml */
-	struct doc *changes;	 /* all changes to the host in fleet.yml; NULL until planned */
-	const struct host *host; /* the host's parsed entry; valid until enrol_make_fleet */
-	struct strs former_tags; /* tags that the host had in earlier commits */
-	bool has_shell;		 /* true if a server key can open a shell, bypassing the gate */
+	struct doc *route;	  /* changes to the address, port and jump hosts in fleet.yml */
+	struct doc *changes;	  /* all changes to the host in fleet.yml; NULL until planned */
+	const struct host *host;  /* the host's parsed entry; valid until enrol_make_fleet */
+	struct strs former_tags;  /* tags that the host had in earlier commits */
+	struct strs former_watch; /* the same for the paths under `watch` */
+	struct strs new_watch;	  /* what this enrolment adds to the paths of an enrolled host */
+	bool has_shell;		  /* true if a server key can open a shell, bypassing the gate */
 	bool logs_cron; /* true if the installation makes cron log the results of its jobs */
 	struct strs notes;
 	struct strs pending;   /* what the installation leaves for the operator to do */
@@ -118,6 +120,10 @@ int enrol_plan(struct enrol *en, struct err *e) WARN_UNUSED;
 void enrol_plan_boundary(const struct enrol *en, struct enrol_host *h);
 /* Plan the watched files of a newly enrolled host. Call this after enrol_plan_boundary. */
 void enrol_plan_watch(const struct enrol *en, struct enrol_host *h);
+/* If the operator enrols this host again by its name, extend its `watch`, which may be NULL, by
+ * the Compose files that it has never watched. */
+void enrol_watch_new_projects(
+	const struct enrol *en, struct enrol_host *h, const struct doc *watch);
 /* watch_mounted.c: then add what proxies mount, if `may_add`. Note what stays unwatched. */
 void enrol_watch_mounted(const struct enrol *en, struct enrol_host *h, bool may_add);
 /* Add fleet.yml and the boundaries that differ from the accepted commit: each path with its text.

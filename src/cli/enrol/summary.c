@@ -95,9 +95,11 @@ static void add_host(struct buf *out, const struct enrol_host *h)
 	host_check_tags(&all, h->host);
 	tags = strs_join(&all, ", ");
 	buf_addf(out, "  %s: %s", h->name, *tags ? tags : "no checks");
-	if (watch)
+	if (watch && !h->new_watch.n)
 		buf_addf(out, "; %zu files and directories", doc_len(watch));
 	buf_addc(out, '\n');
+	for (size_t i = 0; i < h->new_watch.n; i++)
+		buf_addf(out, "    watch: %s\n", h->new_watch.v[i]);
 	for (size_t i = 0; i < doc_len(params); i++) {
 		buf_addf(out, "    %s: ", doc_key(params, i));
 		yaml_write_flow(out, doc_value(params, i));

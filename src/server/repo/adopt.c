@@ -245,10 +245,11 @@ static void add_only(struct adopt *a, const struct host *h, const struct check_r
 static void add_own_changes(struct adopt *a, const char *host, const struct check_result *c)
 {
 	CLEANUP(strmap_finish) struct strmap files = {0};
-	CLEANUP(strs_finish) struct strs keys = {0};
+	CLEANUP(strs_finish) struct strs keys = {0}, new_watch = {0};
 
 	doc_strs(&keys, doc_get(a->r->args, "keys"));
-	own_changes_find(&files, a->core, host, c->check->name, &c->answer, &keys);
+	doc_strs(&new_watch, doc_get(doc_get(a->r->args, "new_watch"), host));
+	own_changes_find(&files, a->core, host, c->check->name, &c->answer, &keys, &new_watch);
 	for (size_t i = 0; i < files.keys.n; i++)
 		add_file(a, host, files.keys.v[i], files.values.v[i],
 			files.values.v[i] ? strlen(files.values.v[i]) : 0);

@@ -79,7 +79,8 @@ static char *hidden_text(const struct server_core *core, const struct reference_
 }
 
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
-	const char *check, const struct judge_answer *answer, const struct strs *key_lines)
+	const char *check, const struct judge_answer *answer, const struct strs *key_lines,
+	const struct strs *new_watch)
 {
 	CLEANUP_FREE char *name = path_join(check, "MANIFEST"), *lost = lost_key_tokens(core, host);
 	const struct reference_file *list =
@@ -99,10 +100,12 @@ void own_changes_find(struct strmap *out, const struct server_core *core, const 
 					    *new = reference_files_find(
 						    answer->adopted, answer->adopted_count, below);
 		CLEANUP_FREE char *hidden = old ? hidden_text(core, old) : NULL;
+		CLEANUP_FREE char *absolute = xasprintf("/%s", e->path);
 
 		if (!new || strlen(new->data) != new->len || (old && str_eq(old->data, new->data)))
 			continue;
-		if (differs_by_keys(e->path, old ? old->data : "", new->data, key_lines) ||
+		if ((!was && strs_has(new_watch, absolute)) ||
+			differs_by_keys(e->path, old ? old->data : "", new->data, key_lines) ||
 			(old && was && str_eq(was->copy, e->copy) &&
 				redact_equal_but(old->data, new->data, lost))) {
 			strmap_set(out, below, new->data);

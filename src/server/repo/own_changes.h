@@ -14,10 +14,11 @@ struct strs;
 /*
  * Map the path (below refs/HOST/) of each file that opsdeck itself changed, and of the MANIFEST, to
  * the new text, or to NULL for a removed file. `key_lines` are the authorized_keys lines that the
- * enrolment writes.
+ * enrolment writes, and `new_watch` the files that it has begun to watch.
  */
 void own_changes_find(struct strmap *out, const struct server_core *core, const char *host,
-	const char *check, const struct judge_answer *answer, const struct strs *key_lines);
+	const char *check, const struct judge_answer *answer, const struct strs *key_lines,
+	const struct strs *new_watch);
 /*
  * Return the reference of the check `logins` with the entry "ACCOUNT ADDRESS" of the operator who
  * enrols the host; NULL if the entry is NULL or malformed, or `answer` is that of another check.
