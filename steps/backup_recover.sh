@@ -502,7 +502,9 @@ restore_dumps() {
 	while IFS=$tab read -r named series database found <&5; do
 		[ "$series" != "$tried" ] || [ "$verdict" = cut ] || continue
 		tried=$series verdict='' time=$(echo "$found" | cut -f 3)
-		if [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
+		if [ "$named" = - ]; then
+			add_note exposed "$(echo "$found" | cut -f 5)"
+		elif [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
 			try_dump "$1" "$2" "$database" "$named"
 		fi
 		[ "$verdict" != incomplete ] || break
@@ -529,7 +531,7 @@ make_initial() {
 
 restore_data() {
 	local service engine name mount user login written found place saved time
-	list_param "${p_dumps#none}" | while IFS= read -r name; do
+	list_param "${p_dumps#none}" | sed '\|/\*$|d' | while IFS= read -r name; do
 		cut -f 3 "$listing" | grep -qxF -- "$name" || refuse dump-not-saved file="$name"
 	done
 	: >"$scratch/initial"

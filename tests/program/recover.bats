@@ -123,6 +123,14 @@ network proxy"
 	is "$(dumps none)" ''
 }
 
+@test "a dump in the application's own data is named, and loaded from a declared directory" {
+	snapshot s 1 /srv /var && saved /srv/{wiki,cloud}/compose.yaml
+	dump /srv/cloud/files/wiki.sql 9
+	dump /srv/wiki/uploads/backups/wiki.sql 8
+	is "$(loaded_dumps)" 'exposed /srv/wiki/uploads/backups/wiki.sql'
+	is "$(loaded_dumps '/srv/wiki/uploads/backups/*,/srv/wiki/lost/*')" 'dump /srv/wiki/uploads/backups/wiki.sql'
+}
+
 @test "an older dump stands in for one that is cut off, and any can be named" {
 	snapshot s 1 /var/backups && saved /var/backups/export
 	for day in 1 2 3; do dump /var/backups/wiki-$day.sql $day /var/backups/wiki; done

@@ -27,14 +27,25 @@ sub is_exposed {
 	return $place =~ m{/_data/} || any { lies_in($place, $_) } @directories;
 }
 
+sub is_in_project {
+	my ($place, $directory, $project) = @_;
+	return any { m{^/} ? lies_in($place, $_) : index($place, "/$_/_data/") >= 0 } $directory, map { $_->{source} // () } map { @{ $_->{mounts} } } services_in($project);
+}
+
 # Print "NAMED SERIES DATABASE REPOSITORY ID TIME HOST PLACE KIB" for the dumps that may be of this server, the likeliest first. DATABASE gets
-# the dump unless that names its own. $known has the databases that the server had, and $chosen the paths that the operator has named.
+# the dump unless that names its own. $known has the databases that the server had, and $chosen the paths that the operator has named,
+# or "DIRECTORY/*" where no visitor can put a file. NAMED is "-" for a dump that a visitor may have put there.
 sub list_dumps {
 	my ($listing, $directory, $service, $known, $chosen, @definition) = @_;
 	my $project = read_with_images(@definition);
-	my ($dumps, $directories) = saved_dumps($listing, split /\n/, $chosen);
+	my @trusted = $chosen =~ m{^(.+)/\*$}mg;
+	my @paths   = grep { !m{/\*\z} } split /\n/, $chosen;
+	my ($dumps, $directories) = saved_dumps($listing, @paths);
 	my @others = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
-	my @safe   = grep { !is_exposed($_, $project, map { $_->{directory} } @others) } @$dumps;
+	for my $dump (@$dumps) {
+		$dump->{is_safe} = (any { lies_in($dump->{place}, $_) } @trusted) || !is_exposed($dump, $project, map { $_->{directory} } @others);
+	}
+	my @safe = grep { $_->{is_safe} } @$dumps;
 	my %series;
 	my @newest    = grep { 1 == push @{ $series{ $_->{series} } }, $_ } @safe;
 	my $server    = $project->{services}{$service};
@@ -43,10 +54,12 @@ sub list_dumps {
 	my @databases = length $known ? split ' ', $known : $usual // ();
 	my @own       = map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
 		dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@newest, @others);
-	@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } split /\n/, $chosen if length $chosen;
+	@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } @paths if @paths;
 	# A dump does not say which of two such servers it is from.
 	@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $service, @databases } @own
 		if 1 < grep { $_->{engine} eq $engine } servers_in($project);
+	my ($exposed) = grep { !$_->{is_safe} && !@paths && is_in_project($_->{place}, $directory, $project) } @$dumps;
+	push @own, { %$exposed, named => '-' } if $exposed && !@own;
 	($_->{database}) = targets_of($_, {}, @databases) for @own;
 	# A guess must not take the place of a dump that is named after the database.
 	undef $usual if $usual && any { ($_->{database} // '') eq $usual } @own;

@@ -47,16 +47,22 @@ static void recovery_finish(struct recovery *x)
 
 /* ---- the repositories ---- */
 
-static void list_declared(struct strs *out, const struct host *h, const char *program)
+static void list_names(struct strs *out, const struct host *h, const char *key)
 {
 	CLEANUP(doc_freep) struct doc *params = json_parse(h->params);
-	CLEANUP_FREE char *key = xasprintf("%s_repos", program);
 	const struct doc *list = doc_get(params, key);
 
 	for (size_t i = 0; i < doc_len(list); i++)
 		strs_add_once(
 			out, doc_get_str(doc_at(list, i), "name",
 				     doc_str(doc_at(list, i)) ? doc_str(doc_at(list, i)) : ""));
+}
+
+static void list_declared(struct strs *out, const struct host *h, const char *program)
+{
+	CLEANUP_FREE char *key = xasprintf("%s_repos", program);
+
+	list_names(out, h, key);
 }
 
 /* Name the secret of the host's next repository, as in backup-web1 and backup-web1-2. */
@@ -180,6 +186,33 @@ static void set_databases(struct doc *step, const struct recovery *x, const char
 	projects_set_list(step, "databases", &servers);
 }
 
+static bool is_in_data(const char *path, const struct recovery *x, const char *directory)
+{
+	const struct doc *data = doc_get(x->coverage, "data");
+	CLEANUP_FREE char *own = xasprintf(TYPE_COMPOSE " %s", directory);
+
+	for (size_t i = 0; i < doc_len(data); i++) {
+		const char *top = doc_str(doc_at(doc_get(doc_at(data, i), "paths"), 0));
+
+		if (top && doc_has_str(doc_get(doc_at(data, i), "steps"), own) &&
+			path_is_within(path, top))
+			return true;
+	}
+	return path_is_within(path, directory);
+}
+
+/* As a drill does, trust the declared directories of dumps within the project's own data. */
+static void set_dump_directories(struct doc *step, const struct recovery *x, const char *directory)
+{
+	CLEANUP(strs_finish) struct strs declared = {}, patterns = {};
+
+	list_names(&declared, x->projects.from, "dump_dirs");
+	for (size_t i = 0; i < declared.n; i++)
+		if (is_in_data(declared.v[i], x, directory))
+			strs_take(&patterns, path_join(declared.v[i], "*"));
+	projects_set_list(step, "dumps", &patterns);
+}
+
 static void describe_project(struct doc *step, const struct recovery *x, const char *directory)
 {
 	const struct doc *project = projects_find(&x->projects, directory);
@@ -207,6 +240,7 @@ static void describe_project(struct doc *step, const struct recovery *x, const c
 	projects_set_list(step, "volumes", &volumes);
 	set_images(step, x, directory);
 	set_databases(step, x, directory);
+	set_dump_directories(step, x, directory);
 }
 
 /* ---- the proposal ---- */
