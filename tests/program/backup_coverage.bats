@@ -143,6 +143,10 @@ shares() { copies | grep -E '^(held|lacking)=' | xargs; }
 	mkdir srv/shop/pg/global
 	perl -e 'print pack "(L a64)*", 1, "template1", 16384, "orders"' >srv/shop/pg/global/1262
 	is "$(helper data | sed -n 's/^names=//p' | sort | xargs)" 'a b orders web1'
+	# As after the load of `pg_dumpall --clean`.
+	mkdir srv/shop/pg/base/{16385,16400}
+	perl -e 'print pack "(L a64)*", 16385, "template1", 16400, "postgres"' >>srv/shop/pg/global/1262
+	is "$(helper data | sed -n 's/^names=//p; s/^databases=//p' | sort | xargs)" '1 2 a b orders web1'
 	echo select >srv/shop/.psql_history
 	(cd srv/shop/pg/base/16384 && seq 20000 22500 | xargs touch)
 	has "$(helper data)" postgresql

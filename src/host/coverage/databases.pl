@@ -90,12 +90,13 @@ sub database_in {
 		return (engine => 'mysql', databases => scalar @all, names => [ map { mysql_name($_) } @few ],
 			tables => [ map { describe_database(mysql_name($_), "$path/$top$_", 1) } @few ]);
 	}
-	# The database postgres is there from the start, but can have tables too.
+	# The database postgres is there from the start, but can have tables too. Loading a dump of a whole server may give it a new number.
 	my @all  = map {m{^\Q$top\Ebase/(\d+)\z}} @directories;
 	my @few  = @all > 63 ? () : @all;
 	my $rows = read_as_owner("$path/${top}global/1262");
 	my ($version) = read_as_owner("$path/${top}PG_VERSION") =~ /^(\d{1,3})\b/;
-	return (engine => 'postgresql', version => $version, databases => scalar(grep { $_ >= 16384 } @all),
-		names  => [ map { postgresql_name($rows, $_) } grep { $_ >= 16384 } @few ],
+	my @own = grep { $_ >= 16384 && (!@few || (postgresql_name($rows, $_), '')[0] !~ /^(?:postgres|template[01])\z/) } @all;
+	return (engine => 'postgresql', version => $version, databases => scalar @own,
+		names  => [ map { postgresql_name($rows, $_) } @few ? @own : () ],
 		tables => [ map { describe_database((postgresql_name($rows, $_), '-')[0], "$path/${top}base/$_", 0) } grep { $_ > 1 } @few ]);
 }
