@@ -503,7 +503,7 @@ restore_dumps() {
 		[ "$series" != "$tried" ] || [ "$verdict" = cut ] || continue
 		tried=$series verdict='' time=$(echo "$found" | cut -f 3)
 		if [ "$named" = - ]; then
-			add_note exposed "$(echo "$found" | cut -f 5)"
+			add_note doubted "$(echo "$found" | cut -f 5)"
 		elif [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
 			try_dump "$1" "$2" "$database" "$named"
 		fi

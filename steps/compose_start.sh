@@ -75,7 +75,7 @@ show_origins() {
 	done
 	notes cut | facts dump-cut file
 	notes role | facts dump-lacks-role role
-	notes exposed | facts dump-exposed file
+	notes doubted | facts dump-doubted file
 	notes unused | facts dump-unused file
 	notes files-only | facts database-from-files service
 	notes absent | facts part-absent source

@@ -127,7 +127,7 @@ network proxy"
 	snapshot s 1 /srv /var && saved /srv/{wiki,cloud}/compose.yaml
 	dump /srv/cloud/files/wiki.sql 9
 	dump /srv/wiki/uploads/backups/wiki.sql 8
-	is "$(loaded_dumps)" 'exposed /srv/wiki/uploads/backups/wiki.sql'
+	is "$(loaded_dumps)" 'doubted /srv/wiki/uploads/backups/wiki.sql'
 	is "$(loaded_dumps '/srv/wiki/uploads/backups/*,/srv/wiki/lost/*')" 'dump /srv/wiki/uploads/backups/wiki.sql'
 }
 
@@ -232,6 +232,14 @@ network proxy"
 	is "$(targets app+my-stats+Mail+new)" 'app=wiki-a.sql *=wiki-b.sql no-database:new'
 }
 
+@test "of several dumps that are named after nothing, none is guessed" {
+	snapshot s 1 /b && dump /b/daily/pages.dump 1 && dump /b/weekly/pages.dump 1
+	has "$(targets '')" app=pages.dump
+	dump /b/household.dump 2
+	is "$(targets '' | tr ' ' '\n' | sort -u | xargs)" 'doubted:household.dump doubted:pages.dump'
+	has "$(targets pages)" pages=pages.dump
+}
+
 @test "a role that one dump lacks does not cost its database" {
 	snapshot s 1 /b && dump /b/wiki-app.sql 1 && dump /b/wiki-stats.sql 2
 	echo 'ALTER TABLE t OWNER TO max;' >wiki-stats.sql
@@ -247,6 +255,10 @@ network proxy"
 	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole - -'
 	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole - -'
 	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats -'
+	step='an archive names its database'
+	time=$(printf '\\0\\01\\0\\0\\0%.0s' {1..7})
+	is "$(examined postgresql app "PGDMP\\01\\016\\0\\04\\010\\01\\01\\01\\0\\0\\0$time\\0\\05\\0\\0\\0pages")" 'whole pages -'
+	is "$(examined postgresql app "PGDMP\\01\\020\\0\\04\\010\\01\\01$time\\0\\05\\0\\0\\0pages")" 'whole pages -'
 	step='the role of an archive'
 	is "$(examined postgresql app 'PGDMP COPY t FROM stdin;\n\0\06\0\0\0public\01\01\0\0\0\0\03\0\0\0max\0\05\0\0\0false')" 'whole app max'
 }

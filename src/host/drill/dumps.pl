@@ -30,10 +30,16 @@ sub open_dump {
 	return widen(start_reading(sub { open STDIN, '<', $path or die "$!\n"; drop_rights() if $> == 0 }, $magic ? ($UNPACKERS{$magic}, '-dc') : 'cat'));
 }
 
+# The header of an archive has its version, the sizes of its numbers, its format, its compression, a time, and the name of its database.
+sub archive_database {
+	my ($minor, $rest) = substr($_[0], 0, 1024) =~ /PGDMP\x01(.).\x04\x08.(.*)/s or return undef;
+	return (unpack((ord $minor < 15 ? 'x41' : 'x37') . ' V/a', $rest . "\0" x 45))[0] || undef;
+}
+
 # Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump, or has only roles.
 sub dump_header {
 	my ($start) = @_;
-	return { engine => 'postgresql', is_archive => 1 } if $start =~ /\A(?:PGDMP|toc\.dat)/;
+	return { engine => 'postgresql', is_archive => 1, database => archive_database($start) } if $start =~ /\A(?:PGDMP|toc\.dat)/;
 	my $top = substr $start, 0, 400;
 	return undef if $top =~ $CLUSTER_DUMP && $start =~ $DUMP_END && $start !~ /^\\connect /m;
 	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;

@@ -34,7 +34,7 @@ sub is_in_project {
 
 # Print "NAMED SERIES DATABASE REPOSITORY ID TIME HOST PLACE KIB" for the dumps that may be of this server, the likeliest first. DATABASE gets
 # the dump unless that names its own. $known has the databases that the server had, and $chosen the paths that the operator has named,
-# or "DIRECTORY/*" where no visitor can put a file. NAMED is "-" for a dump that a visitor may have put there.
+# or "DIRECTORY/*" where no visitor can put a file. NAMED is "-" for a dump that may be a visitor's or another application's.
 sub list_dumps {
 	my ($listing, $directory, $service, $known, $chosen, @definition) = @_;
 	my $project = read_with_images(@definition);
@@ -58,6 +58,9 @@ sub list_dumps {
 	# A dump does not say which of two such servers it is from.
 	@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $service, @databases } @own
 		if 1 < grep { $_->{engine} eq $engine } servers_in($project);
+	my $is_unnamed = sub { my $name = $_[0]{place} =~ s{.*/}{}r; !$_[0]{named} && !any { mentions($name, $_) } @databases };
+	my %unnamed    = map { ($_->{series} =~ s{.*/}{}r => 1) } grep { $is_unnamed->($_) } @own;
+	$_->{named} = '-' for keys %unnamed > 1 ? grep { $is_unnamed->($_) } @own : ();
 	my ($exposed) = grep { !$_->{is_safe} && !@paths && is_in_project($_->{place}, $directory, $project) } @$dumps;
 	push @own, { %$exposed, named => '-' } if $exposed && !@own;
 	($_->{database}) = targets_of($_, {}, @databases) for @own;
