@@ -528,9 +528,10 @@ void enrol_declare_repositories(const struct enrol *en, struct enrol_host *h)
 				!doc_equal(doc_value(before, k), doc_value(declared, k)))
 				watch_presence(h, doc_key(declared, k), doc_value(declared, k));
 		if (!doc_len(declared) && !doc_len(doc_value(h->repositories, i)))
-			strs_addf(&h->notes,
-				"no job seems to use %s; if one does, enrol that host again, alone",
-				program);
+			strs_addf(&h->notes, "no job seems to use %s%s", program,
+				is_enrolled_again(en, h)
+					? ""
+					: "; if one does, enrol that host again, alone");
 		else if (!doc_len(declared))
 			strs_addf(&h->gaps,
 				"%s: no repository is declared; `opsdeck host enrol HOST` asks for "

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/codec/doc.h"
+#include "base/codec/json.h"
 #include "base/mem.h"
 #include "client/client.h"
 #include "cli/repo/rename.h"
@@ -227,6 +229,8 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 	h = fleet_host(en.fleet, name);
 	twin = twin_of(&en, h);
 	if (fleet_host(en.clone.accepted->fleet, name)) {
+		CLEANUP(doc_freep) struct doc *params = json_parse(h->params);
+
 		if (clone_plan_removal(&commit, &note, &en.clone, name, e) ||
 			enrol_check_settled(options, name, true, e))
 			return -1;
@@ -237,6 +241,9 @@ int enrol_remove(struct client *client, const struct enrol_options *options, con
 			"boundary and its metrics are "
 			"removed too.\n%s",
 			name, files, buf_str(&note));
+		if (doc_get(params, "restic_repos") || doc_get(params, "borg_repos"))
+			buf_adds(&text, "Its backups stay, but opsdeck can then recover nothing "
+					"from them.\n");
 		if (h->hop_count)
 			buf_adds(&text, "Afterwards, enrol its jump host again to remove the "
 					"forwarding permission.\n");
