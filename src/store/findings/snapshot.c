@@ -346,7 +346,6 @@ static int read_proposal(struct db *d, struct snap_proposal *p, int64_t n, struc
 		e);
 }
 
-/* Read all open proposals, and at most `most` finished ones of each kind. */
 /* Read from the records of offers (server/change/state/offer_record.h) what was left out of them.
  */
 static int read_left_out(struct db *d, struct snapshot *s, struct err *e)
@@ -370,6 +369,7 @@ static int read_left_out(struct db *d, struct snapshot *s, struct err *e)
 	return db_end(q) != 0 ? -1 : 0;
 }
 
+/* Read all open proposals, and at most `most` finished ones of each kind. */
 static int read_proposals(struct db *d, struct snapshot *s, size_t most, struct err *e)
 {
 	struct db_rows *q;
