@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The life of the package on a bare Debian system: install, setup, Tab, upgrade, remove, purge.
+# The life of the package on a bare Debian system: install, setup, Tab, upgrade, tutorial, remove, purge.
 #   tests/long/package.sh 12|13 [DEB [OLDER_DEB]]
 # Without DEB it is built. Without OLDER_DEB, the upgrade starts from the same files with a lower version.
 # shellcheck disable=SC2016 # the host's shell expands these
@@ -115,6 +115,10 @@ wait_for 60 "the new server" max opsdeck sweep
 must_say 'P-1 +done' max opsdeck proposal list --all
 must_say "$oldest" max opsdeck history --limit 10000
 must_say '"silenced": true' max opsdeck status '*' sudoers --json
+
+say "the tutorial"
+on useradd -m reader
+tests/tools/tutorial | on runuser -u reader -- env -C /home/reader sh -e >"$lab/log" 2>&1 || die "$(tail -n 30 "$lab/log")"
 
 say "remove, then purge"
 repo() { on sh -c 'tar -C /srv --sort=name -cf - ops.git | sha256sum'; }
