@@ -37,7 +37,7 @@ facts:
     nothing-to-remove: it does not exist, so there is nothing to remove; if it is watched, its reference is dropped
     replaced-unseen: if a package brings this file, that text is replaced unseen; by default, it keeps its owner and mode
     other-tool: 'its first lines say that another tool writes it: change it there too, or this change may be lost'
-    tracked-by-git: 'git tracks it in {directory}: commit the change there too, or the next deployment may undo it'
+    tracked-by-git: 'git tracks it in {directory}: a deployment may undo what is not committed there'
     package-may-change: it is replaced even if it changes during the package step
     conffile: 'it is the configuration of a package: apt does not bring it back, and the package may fail to install without it'
     open-secret: 'it gets a secret, and its mode lets EVERYBODY read it: give it mode "0600"'
