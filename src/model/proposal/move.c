@@ -53,10 +53,10 @@ bool route_is_edited(const struct proposal *p, const struct target *targets, con
 	const char *site, const char *upstream)
 {
 	for (size_t i = 0; i < p->step_count; i++) {
-		const char *old = targets[i].content, *new = p->steps[i].content;
+		const char *before = targets[i].content, *after = p->steps[i].content;
 
-		if (str_eq(p->steps[i].host, proxy_host) && old && new &&strstr(new, site) &&
-			strstr(old, upstream) && !strstr(new, upstream))
+		if (str_eq(p->steps[i].host, proxy_host) && before && after &&
+			strstr(after, site) && strstr(before, upstream) && !strstr(after, upstream))
 			return true;
 	}
 	return false;

@@ -216,8 +216,7 @@ static bool is_repeated(const struct step *s, const struct target *old)
 
 bool revert_is_possible(const struct change *c)
 {
-	/* A revert would leave the project where it is, and take away its route or backup program.
-	 */
+	/* A revert would leave the project, and take away its route or backup program. */
 	for (const struct step *s = c->p.steps; s < c->p.steps + c->p.step_count; s++)
 		if (step_relocates(s) || (step_is(s, TYPE_BACKUP) && str_eq(s->verb, "recover")))
 			return false;

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/codec/doc.h"
-#include "base/codec/doc.h"
 #include "base/codec/json.h"
 #include "base/mem.h"
 #include "server/change/state/state.h"
