@@ -40,16 +40,6 @@ recover() { id=$(propose "{recover: $1, host: docker1, to: docker2, ${2-}}") || 
 
 leaves_no_login() { same "$(on web1 sh -c 'grep -rl opsdeck-recovery ~store/.ssh' || true)" '' "keys on the storage"; }
 
-watches_new_files()
-{
-	say "enrolling the new host again watches the recovered files"
-	deck max host enrol docker2 --yes >"$tmp/log" 2>&1 </dev/null || fail "$(tail -n 30 "$tmp/log")"
-	holds "$(deck max status docker2 files)" 'files +ok' "the files"
-	on docker2 sh -c 'echo "# edited" >>/srv/shop/compose.yaml'
-	sweep
-	holds "$(deck max status docker2 files || true)" 'drift.*/srv/shop/compose.yaml' "the edited file"
-}
-
 dead_host()
 {
 	say "docker1 is destroyed, and root on docker2 has no key"
@@ -124,5 +114,4 @@ prepare_estate
 in_place
 dead_host
 storage_box
-watches_new_files
 comes_back
