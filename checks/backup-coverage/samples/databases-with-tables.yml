@@ -1,4 +1,4 @@
-about: a recovery is told of the databases that have or had tables
+about: a database is listed if it has tables, or had some and is still there
 origin: written
 now: '2026-12-25T06:00:00Z'
 previous:
