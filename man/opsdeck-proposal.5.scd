@@ -780,7 +780,7 @@ update dumps and loads the data of a container whose tag and variable PG_MAJOR n
 another. With *data*, it does not. That happens after the copy, and before any container starts, in two containers that have no network and
 run as the owner of the files. The new cluster is made beside the old files, and replaces them only if both servers have the same
 roles, passwords, databases, encodings, locales, extensions, relations, rows, sequences and large objects. Materialized views and generated
-columns are computed anew. The new server gets the old one's configuration files, and the step fails if it rejects a setting there. It also fails
+columns are computed anew. The configuration files are copied as they are. The step fails if the new version rejects a setting in them, or
 if the dump leaves out rows that a client has written to a table of an extension. The old server gets all the time that it needs to shut down.
 
 The review refuses a server that is stopped or does not start like the official image, that replicates or archives its log, or that has tablespaces,
@@ -1023,11 +1023,16 @@ mount points or have a name like _movies_. *media* lists what to leave out. For 
 is restored and named in the review, unless it is a system path or a home. The same holds for a link on the host, if only root can change it; data behind
 any other link is refused. So is a project whose directory is behind a link, if that directory must come from the backup.
 
-A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer, or the dump lacks the role that owns its tables. A dump in an application's own
+A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer. A dump in an application's own
 data is chosen only if *dump_dirs* has its directory, or *dumps* has it as DIRECTORY/\*. Nor is any chosen among several that are named after neither the project nor a database. For one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.
 The check backup-coverage has last seen which databases the server had. A dump that names none goes into the only one, or the one whose name is in its file's name,
-or else the one that the server's variables give. A dump of any other single database is loaded only if *dumps* lists it, and one that has only roles is never loaded.
+or else the one that the server's variables give. A dump of any other single database is loaded only if *dumps* lists it.
 The review names the databases that get no dump. The start fails if the load breaks off, or cannot fill a table.
+
+Recoveries and drills take the roles from a dump by *pg_dumpall -g* or *mariadb-dump --system=users*. It must be smaller than 1 MB, and be listed in *dumps* or have the word globals, roles, users or grants in its name.
+If it is not named after the project, or the project has two such servers, it is loaded only for a role that the server lacks. A role that is still missing is made with the password that the project
+logs in with, and gets the database. opsdeck looks for that login in the containers' variables, in files that are mounted alone or in a directory _/etc/\*_, _conf_ or _config_,
+and in the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 

@@ -4,6 +4,7 @@
 #
 #   part NAME SAVED TIME HOST REPOSITORY KIB       where a part is from
 #   dump SERVICE ENGINE DATABASE NUMBER SAVED TIME the part with this number is loaded
+#   roles SERVICE NAMED NUMBER SAVED TIME          this one has roles for the server
 #   initial NAME                                   the part is empty, and a server makes its files there
 #   spare NAME                                     the part is used only if the host lacks it
 #   WORD TEXT                                      anything else that the review says; see show_origins in compose_start.sh
@@ -473,20 +474,31 @@ try_dump() {
 	read -r verdict database role several <<-END
 		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" "$login" 2>>"$dir/messages")
 	END
-	role=${role#-}
 	if [ "$verdict" = whole ] && ! is_open_to_dump "$database" "$4"; then
 		verdict=unused
-	elif [ -n "$role" ] && [ -z "$loaded" ] && [ "$files_time" != 0 ] && [ "$4" != 2 ]; then
-		# The application may log in with a role that only the server's files have.
-		verdict=incomplete
 	elif [ "$verdict" = whole ]; then
 		add_note dump "$1" "$2" "$database" "$(wc -l <"$index/parts")" "$saved" "$time"
-		[ -z "$role" ] || add_note role "$role"
+		[ "$role" = - ] || add_note role "$role"
 		loaded="$loaded $database $several"
 		return
 	fi
 	rm -f "$direct$place"
 	! among 'cut unused' "$verdict" || add_note "$verdict" "$saved"
+}
+
+# restore_roles SERVICE ENGINE
+# shellcheck disable=SC2086 # a list of words
+restore_roles() {
+	local named found place saved time
+	"$lib/opsdeck-recover" roles "$listing" "$object" "$1" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	while IFS=$tab read -r named _ _ found <&5; do
+		restore_found -
+		if [ "$("$lib/opsdeck-recover" examine "$place" "$2" - 2>>"$dir/messages")" = roles ]; then
+			add_note roles "$1" "$named" "$(wc -l <"$index/parts")" "$saved" "$time"
+		else
+			rm -f "$direct$place"
+		fi
+	done 5<"$scratch/dumps"
 }
 
 # restore_dumps SERVICE ENGINE PART USER MOUNT: as in a drill, a dump that is surely the project's is preferred to the server's
@@ -496,7 +508,7 @@ restore_dumps() {
 	local loaded='' found files_time=0 name named series database time verdict='' tried='' known
 	known=$(list_param "$p_databases" | path=$(old_path "$3") mount=$5 awk -F = '
 		{ names = $NF; sub(/=[^=]*$/, "") } $0 == ENVIRON["path"] || $0 == ENVIRON["mount"] { print names; exit }' | tr + ' ')
-	"$lib/opsdeck-recover" dumps "$listing" "$object" "$1" "$known" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
+	"$lib/opsdeck-recover" dumps "$known" "$listing" "$object" "$1" "$(list_param "$p_dumps")" "$scratch/config" $service_images >"$scratch/dumps"
 	find_saved_mount "$3" "$5"
 	[ -z "$found" ] || files_time=$(echo "$found" | cut -f 3)
 	while IFS=$tab read -r named series database found <&5; do
@@ -507,12 +519,12 @@ restore_dumps() {
 		elif [ "$named" = 2 ] || [ "$files_time" = 0 ] || { [ "$named" = 1 ] && [ $((files_time - time)) -lt $stale_dump_seconds ]; }; then
 			try_dump "$1" "$2" "$database" "$named"
 		fi
-		[ "$verdict" != incomplete ] || break
 	done 5<"$scratch/dumps"
 	if [ -z "$loaded" ]; then
 		[ "$files_time" = 0 ] || add_note files-only "$1"
 		return
 	fi
+	restore_roles "$1" "$2"
 	for name in $known; do
 		! is_open_to_dump "$name" 2 || add_note no-database "$1" "$name"
 	done

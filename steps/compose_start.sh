@@ -55,7 +55,7 @@ start_state() {
 }
 
 show_origins() {
-	local name saved time host repository kib database
+	local name saved time host repository kib database named
 	notes part | while IFS=$tab read -r name saved time host repository kib; do
 		fact part-restored source="$name" size="$(size_text "$kib")" time="$time" host="$host" repository="$repository"
 		[ "$saved" = "$name" ] || ! among '/*' "$name" || fact saved-elsewhere source="$name" saved="$saved"
@@ -67,6 +67,13 @@ show_origins() {
 			fact dump-loaded service="$name" database="$database" file="$saved" time="$time"
 		fi
 	done
+	notes roles | while IFS=$tab read -r name named _ saved time; do
+		if [ "$named" = 0 ]; then
+			fact roles-if-needed service="$name" file="$saved" time="$time"
+		else
+			fact roles-loaded service="$name" file="$saved" time="$time"
+		fi
+	done
 	notes no-database | while IFS=$tab read -r name database; do
 		fact database-absent service="$name" database="$database"
 	done
@@ -74,7 +81,7 @@ show_origins() {
 		fact mount-behind-link source="$name" target="$saved"
 	done
 	notes cut | facts dump-cut file
-	notes role | facts dump-lacks-role role
+	[ -n "$(notes roles)" ] || notes role | sort -u | facts dump-lacks-role role
 	notes doubted | facts dump-doubted file
 	notes unused | facts dump-unused file
 	notes files-only | facts database-from-files service
@@ -263,19 +270,43 @@ need_same_mounts() {
 	done
 }
 
+place_of_part() {
+	places "$id" | sed -n "$1p"
+}
+
+# load_into SERVICE ENGINE DATABASE NUMBER
+# shellcheck disable=SC2046 # a list of words
+load_into() {
+	local service="$1" container name named number word source
+	container=$(names "$service" | cut -d ' ' -f 1)
+	docker start "$container" >/dev/null
+	set -- "$(place_of_part "$4")" "$2" "$3" "$container" "$dir/errors"
+	while IFS=$tab read -r name named number _; do
+		[ "$name" != "$service" ] || set -- "$@" "$named=$(place_of_part "$number")"
+	done <<-END
+		$(notes roles)
+	END
+	docker inspect $(container_ids) | "$lib/opsdeck-recover" load "$@" >"$dir/load" 2>"$dir/messages" || {
+		docker logs --tail 50 "$container" >>"$dir/messages" 2>&1
+		refuse cannot-load-dump service="$service" how="$(how_to_read messages)"
+	}
+	while IFS=$tab read -r word name source; do
+		case $word:$source in
+		tables:) fact tables-loaded service="$service" count="$name" ;;
+		made:-) fact role-without-password service="$service" role="$name" ;;
+		made:*) fact role-made service="$service" role="$name" source="$source" ;;
+		*) fact role-absent service="$service" role="$name" ;;
+		esac
+	done <"$dir/load"
+}
+
 # The servers start alone, or the application would make tables that keep those of the dump out. A dump of the whole server,
 # "*", replaces all databases, and so comes first.
 load_dumps() {
-	local service engine database number container tables
+	local service engine database number
 	[ ! -e "$index/loaded" ] || return 0
 	notes dump | sort -s -t "$tab" -k 3,3 | while IFS=$tab read -r service engine database number _; do
-		container=$(names "$service" | cut -d ' ' -f 1)
-		docker start "$container" >/dev/null
-		tables=$("$lib/opsdeck-recover" load "$(places "$id" | sed -n "${number}p")" "$engine" "$database" "$container" "$dir/errors" 2>"$dir/messages") || {
-			docker logs --tail 50 "$container" >>"$dir/messages" 2>&1
-			refuse cannot-load-dump service="$service" how="$(how_to_read messages)"
-		}
-		fact tables-loaded service="$service" count="$tables"
+		load_into "$service" "$engine" "$database" "$number"
 	done
 	running_ids | xargs -r docker stop -t 120 >/dev/null
 	record "$index/loaded" yes

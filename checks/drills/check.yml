@@ -98,6 +98,7 @@ facts: |
     | (select(.content == "cut") | blame("the dump \(.file) is cut off or damaged")),
       (select(.content == "whole" and .errors) | blame("the dump \(.file) loads with errors, which would stop a recovery: \($log)")),
       (select(.content == "empty" and .named == "1") | {note: "the dump \(.file) is empty"}),
+      (select(.lost_roles) | "no dump has the role that owns its tables: save pg_dumpall -g too" | {note: ., cause: .}),
       (select(.exposed == "1") | {note: "its dump lies in an application's data, where a visitor could have put it: \($log)"});
 
   # A table is settled if it has not changed since its backup began. Making a dump takes about as long as loading it.
@@ -215,7 +216,7 @@ facts: |
     + if first_of(.limit) and (first_of(.failed) or first_of(.symptom)) then {verdict: "not testable", text: first_of(.limit)}
       elif first_of(.failed) then {verdict: "failed", text: first_of(.failed)}
       elif first_of(.untestable) then {verdict: "not testable", text: first_of(.untestable)}
-      elif first_of(select(.doubt | not).symptom) then {verdict: "failed", text: "in the copy, \(first_of(select(.doubt | not).symptom)): \(see_log)"}
+      elif first_of(select(.doubt | not).symptom) then {verdict: "failed", text: "in the copy, \(first_of(select(.doubt | not).symptom)): \(first_of(.cause) // see_log)"}
       elif first_of(.symptom) then {verdict: "not testable", text: "\(first_of(.symptom)), but \(first_of(.doubt)): \(likely_cause)"}
       elif $saved == null then {verdict: "not testable", text: "none of its data came from a backup"}
       else {verdict: "restored", text: success($saved), notes: [$seen[].note | values][:3], places: places} end;

@@ -8,7 +8,7 @@ setup()
 {
 	start_case
 	cd -P "$tmp"
-	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps}.pl \
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,roles}.pl \
 		"$src"/src/host/recover/{project,places,databases,frames,main}.pl >program
 	cat >config <<-'END'
 		{"name": "wiki", "volumes": {"db": {"name": "wiki_db"}, "files": {"name": "wiki_files"}, "share": {"name": "s", "driver_opts": {"type": "nfs"}},
@@ -27,7 +27,7 @@ snapshot() { (IFS=$'\t' && echo "snapshot	repo	$1	$2	web1${3:+	${*:3}}") >>listi
 saved() { printf 'file\t10\t%s\n' "$@" >>listing; }
 dump() { printf 'file\t10\t%s\t%s\t%s\n' "$1" "$2" "${3-$1}" >>listing; }
 place_of() { recover find listing "$@" | cut -f 2,5 | xargs; }
-dumps() { recover dumps listing /srv/wiki db "${known-}" "${1-}" config | cut -f 8 | xargs; }
+dumps() { recover dumps "${known-}" listing /srv/wiki db "${1-}" config | cut -f 8 | xargs; }
 
 # in_steps CODE: run it after the scripts of the steps that restore and start a project.
 in_steps()
@@ -49,7 +49,7 @@ loaded_dumps()
 		find_saved_part() { found=${files:+x${tab}x$tab$files}; }
 		restore_found() {
 			saved=$(echo "$found" | cut -f 5) time=1 place=$PWD/restored
-			{ echo "-- PostgreSQL database dump" && { cat "${saved##*/}" 2>/dev/null || true; among "*-3.sql" "$saved" || echo "-- PostgreSQL database dump complete"; }; } |
+			{ grep -s cluster "${saved##*/}" || echo "-- PostgreSQL database dump" && { cat "${saved##*/}" 2>/dev/null || true; among "*-3.sql" "$saved" || echo "-- PostgreSQL database dump complete"; }; } |
 				install -m 644 /dev/stdin restored
 		}
 		restore_data
@@ -69,7 +69,7 @@ load_with()
 	mkdir -p bin && : >queries
 	printf '%s\n' '#!/bin/sh' 'input=$(tee -a queries)' "case \$input in *'SELECT 1;') echo 1 ;; *SELECT*) echo app ;; --*) $1 ;; '') echo '${schema-}' ;; esac" | install /dev/stdin bin/docker
 	sed "s|^\$ENV{PATH} = '|*is_listening = sub { 1 }; &$PWD/bin:|" program >loader
-	perl loader load dump.sql postgresql "${2-app}" db errors 2>/dev/null 3>&- || echo failed
+	perl loader load dump.sql postgresql "${2-app}" db errors <<<'[]' 2>/dev/null 3>&- | xargs | grep . || echo failed
 }
 
 @test "a project's mounts are paths and volumes of this host" {
@@ -240,18 +240,25 @@ network proxy"
 	has "$(targets pages)" pages=pages.dump
 }
 
-@test "a role that one dump lacks does not cost its database" {
-	snapshot s 1 /b && dump /b/wiki-app.sql 1 && dump /b/wiki-stats.sql 2
-	echo 'ALTER TABLE t OWNER TO max;' >wiki-stats.sql
-	is "$(files=1 targets app+stats)" files-only:db
-	mv wiki-stats.sql wiki-app.sql
-	is "$(files=1 targets app+stats)" 'stats=wiki-stats.sql app=wiki-app.sql role:max'
+@test "a dump of roles goes with the others, and takes the place of none" {
+	snapshot s 1 /b && saved /srv/{wiki,shop}/compose.yaml && dump /b/all.sql 1 && dump /b/globals.sql 2 && dump /b/shop-roles.sql 2
+	echo 'ALTER TABLE t OWNER TO max;' >all.sql
+	echo '-- PostgreSQL database cluster dump' | tee globals.sql shop-roles.sql wiki-roles.sql >accounts.sql
+	roles() { targets app "${1-}" >/dev/null && awk '{ sub(/\/.*\//, "") } /^dump/ { print $6 } /^roles/ { print $5 "=" $3 }' notes | xargs; }
+	is "$(roles)" 'all.sql globals.sql=0'
+	dump /b/wiki-roles.sql 3 && dump /b/accounts.sql 1 && dump /b/app.sql 1
+	is "$(roles)" 'app.sql wiki-roles.sql=1 globals.sql=0'
+	is "$(roles /b/accounts.sql,/b/all.sql)" 'all.sql accounts.sql=2 wiki-roles.sql=1 globals.sql=0'
+	step='no visitor can bring roles'
+	: >listing && snapshot s 1 /b /srv && dump /b/wiki.sql 1 && dump /srv/wiki/uploads/wiki-roles.sql 2
+	is "$(roles)" wiki.sql
 }
 
 @test "a dump is not taken for a database that it lacks" {
 	chmod 755 .
 	examined() { printf '%b\n' "${@:3}" >dump.sql && recover examine dump.sql "$1" "$2" app; }
-	is "$(examined postgresql app '-- PostgreSQL database cluster dump' 'CREATE ROLE max;' '-- PostgreSQL database cluster dump complete')" ''
+	is "$(examined postgresql app '-- PostgreSQL database cluster dump' 'CREATE ROLE max;' '-- PostgreSQL database cluster dump complete')" roles
+	is "$(examined mysql app '-- MariaDB dump' '-- Host: db    Database: ' 'CREATE USER `max`@`%`;' '-- Dump completed')" roles
 	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole - -'
 	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole - -'
 	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats -'
@@ -342,7 +349,7 @@ recovered()
 	local said
 	chmod 755 .
 	printf '%s\n' '-- PostgreSQL database dump' '-- PostgreSQL database dump complete' >dump.sql
-	is "$(load_with 'echo "ERROR:  role \"max\" does not exist" >&2; exit 1')" 1
+	is "$(load_with 'echo "ERROR:  role \"max\" does not exist" >&2; exit 1')" 'tables 1 absent max'
 	for said in 'exit 137' 'echo "pg_restore: error: no connection to the server" >&2; exit 1' \
 		'printf "%s\n" "ERROR:  relation \"users\" does not exist" "Command was: COPY users FROM stdin;" >&2; exit 1'; do
 		step=$said
@@ -353,7 +360,7 @@ recovered()
 	is "$(grep -E '^(CREATE|ALTER)' queries | xargs)" 'CREATE DATABASE app WITH LOCALE = C; ALTER DATABASE app OWNER TO max;'
 	step='the tables of an init script do not keep those of a whole server out'
 	echo '\connect app' >>dump.sql
-	is "$(load_with : '*') $(grep -c 'DROP DATABASE IF EXISTS "app"' queries)" '1 1'
+	is "$(load_with : '*') $(grep -c 'DROP DATABASE IF EXISTS "app"' queries)" 'tables 1 1'
 }
 
 @test "frames keep their streams apart, and a frame that is cut short fails" {

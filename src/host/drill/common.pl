@@ -87,6 +87,15 @@ sub with_input {
 	};
 }
 
+# Return the path of a file or directory beneath $top, or undef if it is something else or a link leads to it.
+sub plain_entry {
+	my ($path, $place) = @_;
+	for my $name (grep {length} split m{/}, $place) {
+		return undef if $name eq '.' || $name eq '..' || !lstat($path .= "/$name") || !(-d _ || -f _);
+	}
+	return $path;
+}
+
 sub free_bytes {
 	my ($blocks, $size) = split ' ', must_run(qw(stat -f -c), '%a %S', $_[0]);
 	return $blocks * $size;

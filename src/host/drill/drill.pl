@@ -53,7 +53,13 @@ sub plan {
 	give_up('left-out') if any { $_->{engine} && $_->{is_written} && !$is_kept{ $_->{source} } && way_of($_) ne 'skipped' } @found;
 	$_->{way} = way_of($_) for @pieces;
 	mark_exposed($records, inspect('container', split ' ', ask_docker(qw(ps -aq)))) if $records->{dump};
-	find_server($_, $project, $records->{dump}, @containers) for grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
+	my @servers = grep { $_->{engine} && $_->{way} ne 'skipped' && $_->{is_written} } @pieces;
+	for my $server (@servers) {
+		find_server($server, $project, $records->{dump}, @containers);
+		my $alike = grep { $_->{engine} eq $server->{engine} } @servers;
+		$server->{role_dumps} = [ role_dumps_for($project, $alike, $records->{dump} // [], @{ $project->{others} }) ];
+		$server->{logins}     = [ logins_of(@members) ];
+	}
 	return (\@containers, \@pieces);
 }
 

@@ -3,7 +3,6 @@
 
 my %UNPACKERS = ("\x1f\x8b" => 'gzip', 'BZh' => 'bzip2', "\xfd7zX" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', "\x04\x22\x4d\x18" => 'lz4');
 my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump completed)/m;
-my $CLUSTER_DUMP = qr/^-- PostgreSQL database cluster dump/m;
 # The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
 my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
 # A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
@@ -36,15 +35,16 @@ sub archive_database {
 	return (unpack((ord $minor < 15 ? 'x41' : 'x37') . ' V/a', $rest . "\0" x 45))[0] || undef;
 }
 
-# Return what the start of a dump says: {engine, is_archive, has_all, database}. Return undef if it is no dump, or has only roles.
+# Return what the start of a dump says: {engine, is_archive, has_all, has_roles, only_roles, database}. Return undef if it is no dump.
 sub dump_header {
 	my ($start) = @_;
 	return { engine => 'postgresql', is_archive => 1, database => archive_database($start) } if $start =~ /\A(?:PGDMP|toc\.dat)/;
-	my $top = substr $start, 0, 400;
-	return undef if $top =~ $CLUSTER_DUMP && $start =~ $DUMP_END && $start !~ /^\\connect /m;
-	return { engine => 'postgresql', has_all => scalar $start =~ /^\\connect /m } if $top =~ /^-- PostgreSQL database (?:cluster )?dump/m;
-	return undef if $top !~ /^-- (?:MySQL|MariaDB) dump/m;
-	return { engine => 'mysql', has_all => scalar $start =~ /^-- Current Database: /m, database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef };
+	my $top    = substr $start, 0, 400;
+	my %header = $top =~ /^-- PostgreSQL database (cluster )?dump/m ? (engine => 'postgresql', has_roles => !!$1, has_all => scalar $start =~ /^\\connect /m)
+		: $top !~ /^-- (?:MySQL|MariaDB) dump/m ? return undef
+		: (engine => 'mysql', has_roles => scalar $top =~ /^-- Host: .*Database: *\r?$/m, has_all => scalar $start =~ /^-- Current Database: /m,
+			database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef);
+	return { %header, only_roles => $header{has_roles} && !$header{has_all} && scalar $start =~ $DUMP_END };
 }
 
 # Return the databases among the live ones that a dump is for.
@@ -63,13 +63,15 @@ sub database_definition {
 	return $dump =~ /^(?:CREATE|ALTER|GRANT|REVOKE) .*\bDATABASE .*;\n/mg;
 }
 
-# The scripts that initialise a new server may have made tables, which would keep those of the dump out.
+# The scripts that initialise a new server may have made tables, which would keep those of the dump out. Return true if the
+# server had no such database.
 sub clear_database {
 	my ($engine, $copy, $database, $tuning) = @_;
 	my $definition = join '', $engine eq 'mysql' ? () : database_definition($copy, $database);
 	my $sql        = qq{DROP DATABASE IF EXISTS "$database";\n} . ($definition || qq{CREATE DATABASE "$database";\n});
 	$sql = ($engine eq 'mysql' ? "SET sql_mode = 'ANSI_QUOTES';\n" : $tuning // '') . $sql;
 	output_after(with_input($sql), client_command($engine, $copy, $engine eq 'mysql' ? '' : 'template1'));
+	return !$definition;
 }
 
 # Pass a dump to the client, and return true if it is whole. The client's status proves nothing: it is 0 for a cut dump, and
@@ -97,6 +99,21 @@ sub pipe_dump {
 # Return the lines in this file of a client's messages that make a recovery fail.
 sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR/g }
 
+# Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made}.
+# PostgreSQL needs them for the load. MariaDB grants rights on databases, which only the load may show.
+sub fill_databases {
+	my ($server, $dump, $errors, $tuning) = @_;
+	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
+	my %is_new    = map { ($_ => clear_database($engine, $copy, $_, $tuning)) } @{ $dump->{targets} };
+	my $database  = $header->{has_all} ? '' : $dump->{targets}[0];
+	my $add_roles = sub { push @{ $server->{made} }, add_roles($server, $dump, $_, $is_new{$_}) for @_ };
+	$add_roles->($database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres') if $engine ne 'mysql';
+	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
+	return $is_whole if $engine ne 'mysql';
+	$add_roles->($database || database_names($engine, $copy));
+	return $is_whole;
+}
+
 # The name of an exposed dump is the application's data.
 sub dump_name { return $_[0]{exposed} ? "in an application's data" : $_[0]{place} }
 
@@ -110,28 +127,42 @@ sub next_dump {
 		unlink $path;
 		my $header = dump_header($start // '');
 		fact('dump', file => dump_name($dump), %$dump{qw(named at)}, content => 'empty') if !length $start;
-		next if !$header || $header->{engine} ne $server->{engine};
+		next if !$header || $header->{only_roles} || $header->{engine} ne $server->{engine};
 		my @targets = grep { my $name = $_; any { $_ eq $name } @wanted } targets_of($dump, $header, sort keys %{ $server->{databases} }) or next;
 		return { %$dump, pipe => $pipe, start => $start, header => $header, targets => \@targets };
 	}
 	return undef;
 }
 
+# Restore the files that may be dumps of the server's roles, and keep those that are.
+sub restore_role_dumps {
+	my ($server) = @_;
+	for my $dump (@{ $server->{role_dumps} }) {
+		my $path = restore($dump, $dump->{place}, new_data_path());
+		$dump->{text} = read_role_dump($path, $server->{engine});
+		unlink $path;
+	}
+	@{ $server->{role_dumps} } = grep { $_->{text} } @{ $server->{role_dumps} };
+}
+
 # Load dumps until each database has one, beginning with that in $server->{dump}. Return the dump of each database.
 sub load_dumps {
 	my ($server) = @_;
-	my ($copy, %dump_of) = (copy_name($server->{container}));
+	my ($copy, %dump_of) = ($server->{copy} = copy_name($server->{container}));
+	restore_role_dumps($server);
 	my @wanted = sort keys %{ $server->{databases} };
 	for (my $dump = delete $server->{dump}; $dump; $dump = @wanted ? next_dump($server, @wanted) : undef) {
 		my ($header, $began) = ($dump->{header}, time);
-		clear_database($server->{engine}, $copy, $_, $QUICK_POSTGRESQL) for @{ $dump->{targets} };
-		my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $header->{has_all} ? '' : $dump->{targets}[0], "$DISK/data/errors");
+		my $is_whole = fill_databases($server, $dump, "$DISK/data/errors", $QUICK_POSTGRESQL);
+		my @made     = splice @{ $server->{made} };
+		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $header->{has_roles} && $server->{engine} eq 'mysql';
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
+		detail("no dump makes the role $_->{name}, which gets " . ($_->{source} ? "the password in $_->{source}" : 'no password')) for @made;
 		# A dump of several databases may collide with one that is loaded already.
 		my @errors = $header->{has_all} && %dump_of ? () : load_errors("$DISK/data/errors");
 		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut',
-			errors => @errors || undef);
+			errors => @errors || undef, lost_roles => (grep { !$_->{source} } @made) || undef);
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.

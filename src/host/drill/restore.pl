@@ -8,15 +8,6 @@ my $data_count = 0;
 
 sub new_data_path { return "$DISK/data/" . ++$data_count }
 
-# Return the path of a file or directory beneath $top, or undef if it is something else or a link leads to it.
-sub plain_entry {
-	my ($path, $place) = @_;
-	for my $name (grep {length} split m{/}, $place) {
-		return undef if $name eq '.' || $name eq '..' || !lstat($path .= "/$name") || !(-d _ || -f _);
-	}
-	return $path;
-}
-
 sub give_live_owner {
 	my ($piece, $path) = @_;
 	my ($mode, $owner, $group) = (stat $piece->{source})[ 2, 4, 5 ];

@@ -4,8 +4,9 @@
 # A piece is the source of one or more live mounts: {source, name, mount, container, is_written}, what opsdeck-coverage
 # has found out about it, and `saved`, its best place in a snapshot.
 
-my $LENT_BYTES_MAX = 100 * $MB;
-my $DUMPS_TRIED    = 12;
+my $LENT_BYTES_MAX   = 100 * $MB;
+my $DUMPS_TRIED      = 12;
+my $ROLE_DUMPS_TRIED = 3;
 
 # Return "PROGRAM ACCOUNT REPOSITORY ENV-FILE PASSWORD-FILE" for each declared repository.
 sub repositories {
@@ -98,6 +99,8 @@ sub mark_exposed {
 	}
 }
 
+sub may_have_roles { return $_[0]{bytes} < $MB && $_[0]{place} =~ m{(?<![a-z])(?:global|role|user|grant)s?(?![a-z])[^/]*\z}i }
+
 # Return the dumps that may be of this database server, the likeliest first. A dump does not say which server it is from, so
 # it belongs to the project with the longest name that its path has. If none is `named` so, those of no project are left.
 # An exposed dump never counts as named, and never stands in for one that is.
@@ -113,6 +116,16 @@ sub dumps_for {
 		next if $dump->{exposed} && !$owner;
 		push @{ $is_named && !$dump->{exposed} ? \@own : \@loose }, { %$dump, named => $owner && !$dump->{exposed} ? 1 : 0 };
 	}
-	my @all = @own ? sort { $b->{named} <=> $a->{named} || $b->{at} <=> $a->{at} } @own : @loose;
+	my @all = sort { $b->{named} <=> $a->{named} || $b->{at} <=> $a->{at} } @own;
+	# A dump of roles is no reason to pass over one of a database.
+	my @plain = grep { !may_have_roles($_) } @loose;
+	push @all, @plain ? @plain : @loose if !any { !may_have_roles($_) } @own;
 	return splice @all, 0, $DUMPS_TRIED + @$databases;
+}
+
+# In the same way, return the files that may be dumps of this server's roles. If the project has several such servers, none is `named`.
+sub role_dumps_for {
+	my ($project, $servers, $dumps, @others) = @_;
+	my @found = dumps_for($project, [], [ grep { !$_->{exposed} && may_have_roles($_) } @$dumps ], @others);
+	return map { +{ %$_, named => $servers == 1 && $_->{named} ? 1 : 0 } } splice @found, 0, $ROLE_DUMPS_TRIED;
 }

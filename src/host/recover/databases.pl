@@ -32,54 +32,89 @@ sub is_in_project {
 	return any { m{^/} ? lies_in($place, $_) : index($place, "/$_/_data/") >= 0 } $directory, map { $_->{source} // () } map { @{ $_->{mounts} } } services_in($project);
 }
 
-# Print "NAMED SERIES DATABASE REPOSITORY ID TIME HOST PLACE KIB" for the dumps that may be of this server, the likeliest first. DATABASE gets
-# the dump unless that names its own. $known has the databases that the server had, and $chosen the paths that the operator has named,
-# or "DIRECTORY/*" where no visitor can put a file. NAMED is "-" for a dump that may be a visitor's or another application's.
-sub list_dumps {
-	my ($listing, $directory, $service, $known, $chosen, @definition) = @_;
+# Return what a backup has for a server: {project, service, engine, paths, dumps, newest, own, others}. $chosen has the `paths` that the
+# operator has named, and "DIRECTORY/*" where no visitor can put a file. `newest` has one dump of each series that is not `exposed`.
+sub saved_for_server {
+	my ($listing, $directory, $service, $chosen, @definition) = @_;
 	my $project = read_with_images(@definition);
 	my @trusted = $chosen =~ m{^(.+)/\*$}mg;
 	my @paths   = grep { !m{/\*\z} } split /\n/, $chosen;
 	my ($dumps, $directories) = saved_dumps($listing, @paths);
 	my @others = map { +{ directory => $_, name => s{.*/}{}r } } grep { $directory !~ /\Q$_\E\z/ && !lies_in($directory, $_) } @$directories;
 	for my $dump (@$dumps) {
-		$dump->{is_safe} = (any { lies_in($dump->{place}, $_) } @trusted) || !is_exposed($dump, $project, map { $_->{directory} } @others);
+		$dump->{exposed} = !(any { lies_in($dump->{place}, $_) } @trusted) && is_exposed($dump, $project, map { $_->{directory} } @others);
 	}
-	my @safe = grep { $_->{is_safe} } @$dumps;
+	my ($engine) = server_of($project->{services}{$service});
+	my %is_seen;
+	return { project => $project, own => { name => $project->{name}, directory => $directory }, others => \@others, service => $service,
+		engine => $engine, servers => scalar(grep { $_->{engine} eq $engine } servers_in($project)), paths => \@paths, dumps => $dumps,
+		newest => [ grep { !$_->{exposed} && !$is_seen{ $_->{series} }++ } @$dumps ] };
+}
+
+sub named_dumps {
+	my ($saved) = @_;
+	return map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @{ $saved->{dumps} } } @{ $saved->{paths} };
+}
+
+sub is_named_after {
+	my ($dump, @names) = @_;
+	return any { mentions($dump->{place} =~ s{.*/}{}r, $_) } @names;
+}
+
+# Return the dumps that a drill would try, each followed by the older ones of its series.
+sub likely_dumps {
+	my ($saved, @databases) = @_;
 	my %series;
-	my @newest    = grep { 1 == push @{ $series{ $_->{series} } }, $_ } @safe;
-	my $server    = $project->{services}{$service};
-	my ($engine)  = server_of($server);
-	my ($usual)   = first_database($engine, $server->{environment});
-	my @databases = length $known ? split ' ', $known : $usual // ();
-	my @own       = map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
-		dumps_for({ name => $project->{name}, directory => $directory }, \@databases, \@newest, @others);
-	@own = map { my $path = $_; map { +{ %$_, named => 2 } } grep { $_->{place} eq $path } @$dumps } @paths if @paths;
+	push @{ $series{ $_->{series} } }, $_ for grep { !$_->{exposed} } @{ $saved->{dumps} };
+	return map { my $named = $_->{named}; map { +{ %$_, named => $named } } @{ $series{ $_->{series} } } }
+		dumps_for($saved->{own}, \@databases, $saved->{newest}, @{ $saved->{others} });
+}
+
+# Return the dumps for a server with these databases. `named` is "-" for one that may be a visitor's or another application's.
+sub choose_dumps {
+	my ($saved, @databases) = @_;
+	my @dumps = @{ $saved->{paths} } ? named_dumps($saved) : likely_dumps($saved, @databases);
 	# A dump does not say which of two such servers it is from.
-	@own = grep { my $name = $_->{place} =~ s{.*/}{}r; any { mentions($name, $_) } $service, @databases } @own
-		if 1 < grep { $_->{engine} eq $engine } servers_in($project);
-	my $is_unnamed = sub { my $name = $_[0]{place} =~ s{.*/}{}r; !$_[0]{named} && !any { mentions($name, $_) } @databases };
-	my %unnamed    = map { ($_->{series} =~ s{.*/}{}r => 1) } grep { $is_unnamed->($_) } @own;
-	$_->{named} = '-' for keys %unnamed > 1 ? grep { $is_unnamed->($_) } @own : ();
-	my ($exposed) = grep { !$_->{is_safe} && !@paths && is_in_project($_->{place}, $directory, $project) } @$dumps;
-	push @own, { %$exposed, named => '-' } if $exposed && !@own;
-	($_->{database}) = targets_of($_, {}, @databases) for @own;
+	@dumps = grep { is_named_after($_, $saved->{service}, @databases) } @dumps if $saved->{servers} > 1;
+	my @unnamed = grep { !$_->{named} && !is_named_after($_, @databases) } @dumps;
+	$_->{named} = '-' for 1 < uniq(map { $_->{series} =~ s{.*/}{}r } @unnamed) ? @unnamed : ();
+	return @dumps if @{ $saved->{paths} } || any { !may_have_roles($_) } @dumps;
+	my $exposed = first { $_->{exposed} && is_in_project($_->{place}, $saved->{own}{directory}, $saved->{project}) } @{ $saved->{dumps} };
+	return @dumps, $exposed ? { %$exposed, named => '-' } : ();
+}
+
+sub print_dump {
+	my ($dump, $database) = @_;
+	return print_fields(@$dump{qw(named series)}, $database, @$dump{qw(repository id at host place)}, int 1 + $dump->{bytes} / 1024);
+}
+
+# Print "NAMED SERIES DATABASE REPOSITORY ID TIME HOST PLACE KIB" for the dumps that may be of this server, the likeliest first. DATABASE gets
+# the dump unless that names its own. $known has the databases that the server had.
+sub list_dumps {
+	my ($known, @arguments) = @_;
+	my $saved     = saved_for_server(@arguments);
+	my ($usual)   = first_database($saved->{engine}, $saved->{project}{services}{ $saved->{service} }{environment});
+	my @databases = length $known ? split ' ', $known : $usual // ();
+	my @dumps     = choose_dumps($saved, @databases);
+	($_->{database}) = targets_of($_, {}, @databases) for @dumps;
 	# A guess must not take the place of a dump that is named after the database.
-	undef $usual if $usual && any { ($_->{database} // '') eq $usual } @own;
-	print_fields(@$_{qw(named series)}, $_->{database} // $usual, @$_{qw(repository id at host place)}, int 1 + $_->{bytes} / 1024) for @own;
+	undef $usual if $usual && any { ($_->{database} // '') eq $usual && !may_have_roles($_) } @dumps;
+	print_dump($_, $_->{database} // $usual) for @dumps;
 	return;
 }
 
-# Return a role that owns tables at this start of a dump, and that a new server lacks. An archive has the owner after the command that fills a table.
-sub missing_role {
-	my ($start, $login) = @_;
-	return if $start =~ $CLUSTER_DUMP;
-	my @owners = $start =~ /^ALTER TABLE .* OWNER TO "?(\w{1,63})|FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w{1,63})\0\x05\0\0\0false/mga;
-	return first { defined && $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } @owners;
+# Print the same for the files that may be dumps of its roles.
+sub list_role_dumps {
+	my $saved = saved_for_server(@_);
+	my %is_seen;
+	print_dump($_) for grep { $_->{bytes} < $MB && !$is_seen{ $_->{place} }++ }
+		(map { +{ %$_, named => $saved->{servers} == 1 ? 2 : 0 } } named_dumps($saved)), role_dumps_for(@$saved{qw(own servers newest)}, @{ $saved->{others} });
+	return;
 }
 
-# Print "cut", or "whole DATABASE ROLE" with the missing role or "-". Print nothing if it is no dump of this engine. One that does not name
-# its database is taken for this one, and "-" stands for none that can be used. A dump of several has "*", and their names at the end.
+# Print "cut", "roles", or "whole DATABASE OWNER", with a role that the dump needs and a new server lacks, or "-". Print nothing if it is no dump
+# of this engine. One that does not name its database is taken for this one, and "-" stands for none that can be used. A dump of several
+# has "*", and their names at the end.
 sub examine_dump {
 	my ($path, $engine, $database, $login) = @_;
 	my $pipe = open_dump($path);
@@ -87,7 +122,9 @@ sub examine_dump {
 	my $header = dump_header($block //= '');
 	return print "cut\n" if !length $block;
 	return if !$header || $header->{engine} ne $engine;
-	my ($role, $end, %has) = (scalar missing_role($block, $login), '');
+	return print "roles\n" if $header->{only_roles};
+	my $role = first { $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } $header->{has_roles} ? () : owners_in($block, $header);
+	my ($end, %has) = ('');
 	do {
 		$block = $end . $block;
 		$has{ tr/"'`\r//dr =~ s/^-reuse-previous=on dbname=//r } = 1 for $header->{has_all} ? $block =~ /$DATABASE_START{$engine}(.*)(?=\n)/g : ();
@@ -107,9 +144,13 @@ sub is_listening {
 	return any { read_file("/proc/$state->{Pid}/net/$_") =~ /^ *\d+: (?!0B00007F)[0-9A-F]+:\w+ \S+ 0A /m } qw(tcp tcp6);
 }
 
-# Load a dump into a server that has just been started, and print how many tables it has then. $errors gets the client's messages.
+# Load a dump into a server that has just been started. $errors gets the client's messages. Each further argument is "NAMED=PATH" for
+# a dump of roles, and the standard input describes the project's containers. Print "tables COUNT", "made ROLE SOURCE" for each role
+# that no dump makes, and "absent ROLE" for those whose rights are lost.
 sub load_dump {
-	my ($path, $engine, $database, $container, $errors) = @_;
+	my ($path, $engine, $database, $container, $errors, @role_dumps) = @_;
+	my $server = { engine => $engine, copy => $container, logins => [ logins_of(@{ from_json(read_all(\*STDIN)) }) ],
+		role_dumps => [ map { +{ named => substr($_, 0, 1), text => read_role_dump(substr($_, 2), $engine) // '' } } @role_dumps ] };
 	my $deadline = time + $START_SECONDS;
 	until (is_listening($container) && lets_in($engine, $container)) {
 		die "the server does not let its own client in\n" if time > $deadline;
@@ -119,10 +160,13 @@ sub load_dump {
 	read($pipe, my $start, $MB);
 	my $header    = dump_header($start);
 	my $databases = sub { grep { $database eq '*' || $_ eq $database } database_names($engine, $container) };
-	clear_database($engine, $container, $_) for $header->{has_all} ? $databases->() : $database;
-	pipe_dump($pipe, $start, $header, $container, $header->{has_all} ? '' : $database, $errors) or die "the dump is cut off\n";
+	my $dump      = { pipe => $pipe, start => $start, header => $header, targets => [ $header->{has_all} ? $databases->() : $database ] };
+	fill_databases($server, $dump, $errors) or die "the dump is cut off\n";
 	die "$_\n" for load_errors($errors);
 	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
-	return print "$tables\n";
+	print_fields('tables', $tables);
+	print_fields('made', @$_{qw(name source)}) for @{ $server->{made} };
+	print_fields('absent', $_) for $header->{has_roles} ? () : uniq read_file($errors) =~ /ERROR: +role "([\w.-]{1,63})" does not exist/ga;
+	return;
 }

@@ -3,6 +3,7 @@ my %ACTIONS = (
 	describe => \&describe,
 	find     => \&find_copy,
 	dumps    => \&list_dumps,
+	roles    => \&list_role_dumps,
 	examine  => \&examine_dump,
 	load     => \&load_dump,
 	write    => \&write_frame,

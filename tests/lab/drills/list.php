@@ -1,6 +1,8 @@
 <?php
 // A small application. It lists the rows of one table, and adds one when it gets a POST request.
-$db = new PDO(getenv('DSN'), 'app', 'secret');
+if (is_file('/config/login.php'))
+	require '/config/login.php';
+$db = new PDO(getenv('DSN'), getenv('DB_USER') ?: $user ?? 'app', getenv('DB_PASSWORD') ?: $password ?? 'secret');
 if ($_SERVER['REQUEST_METHOD'] == 'POST')
 	$db->exec("INSERT INTO visits VALUES ('" . uniqid() . "')");
 echo '<html><title>Items</title>';

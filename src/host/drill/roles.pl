@@ -1,0 +1,109 @@
+
+# ---- the roles that a dump of one database does not make ----
+#
+# They come from a dump of roles. One that is in none is made with the password that the project itself logs in with.
+
+my $SETTINGS_MAX      = 400;
+my $SETTING           = qr/\b(\w++)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|([^\s;]+))/a;
+my $DATABASE_URL      = qr{^(?:postg|pgsql|mysql|maria)[\w+]*://([^:@/]+):(.*)@[^@/]*/([^?/]*)}a;
+my @WEB_CONFIGURATION = map {"/var/www/html/$_"} qw(config/config.php wp-config.php LocalSettings.php);
+
+# Return the files in a mount that configure an application. Whoever can write there controls it, which no uploader does.
+sub configuration_in {
+	my ($source, $target) = @{ $_[0] }{qw(Source Destination)};
+	return $source if -f $source;
+	return grep { !-l } files_in($source) if $target =~ m{^/etc/(?!ssl)|/conf(?:ig)?\z};
+	return grep {defined} map { m{^\Q$target\E(/.+)} ? plain_entry($source, $1) : () } @WEB_CONFIGURATION;
+}
+
+# Return [KEY, VALUE] for each setting in a text: a file in any usual format, or a value such as "user=max password=word".
+sub settings_in {
+	my @words = ($_[0] =~ s{^[ \t]*(?:#|;|//|\*).*}{}mgr) =~ /$SETTING/g;
+	return map { [ $_->[0], $_->[1] =~ s/\\([\\'"\$])/$1/gr ] } List::Util::pairs(@words);
+}
+
+# Return {name, password, database} for each login among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
+sub logins_among {
+	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } map { ($_, settings_in($_->[1])) } @_;
+	splice @settings, $SETTINGS_MAX if @settings > $SETTINGS_MAX;
+	my @logins;
+	for my $at (0 .. $#settings) {
+		my @parts = map {s/%([[:xdigit:]]{2})/chr hex $1/ger} $settings[$at][1] =~ $DATABASE_URL;
+		if (my ($prefix) = $settings[$at][0] =~ /^(.*?)user(?:_?name)?\z/i) {
+			my @near     = @settings[ sort { abs($a - $at) <=> abs($b - $at) || $b <=> $a } 0 .. $#settings ];
+			my $value_of = sub { my ($key) = @_; ((first { $_->[0] =~ /^$key\z/i } @near) // [])->[1] // '' };
+			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db_?name|db|database)")
+				|| $value_of->("${prefix}name") || $prefix =~ /(?<![a-z])(?:db|database)_?\z/i && $value_of->('dbname'));
+		}
+		push @logins, { name => $parts[0], password => $parts[1], database => $parts[2] || '' } if @parts;
+	}
+	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a } @logins;
+}
+
+# Return [NAME, VALUE] for the variables of a container. NAME_FILE stands for NAME, if that file is mounted.
+sub variables_of {
+	my ($container) = @_;
+	my %source_of = map { ($_->{Destination} => $_->{Source}) } mounts_of($container);
+	return map { $_->[0] =~ /^(.+?)_+FILE\z/ && $source_of{ $_->[1] } ? [ "$1", read_file($source_of{ $_->[1] }) =~ s/\r?\n\z//r ] : $_ }
+		map { /^(\w+)=(.*)/s ? [ $1, $2 ] : () } @{ $container->{Config}{Env} // [] };
+}
+
+# Return the logins of these containers, each with its `source`. Those in variables come first.
+sub logins_of {
+	my @containers = @_;
+	my $from       = sub { my $source = shift; map { +{ %$_, source => $source } } logins_among(@_) };
+	my @files      = grep { (-s) && -s _ < $MB / 10 } uniq map { configuration_in($_) } map { mounts_of($_) } @containers;
+	return (map { $from->($_->{Name} =~ s{^/}{}r, variables_of($_)) } @containers), map { $from->($_, settings_in(read_file($_))) } splice @files, 0, 100;
+}
+
+# Return the roles that own something at this start of a dump. Rows can look like commands, but have no NUL.
+# An archive has the owner after the command that fills a table.
+sub owners_in {
+	my ($start, $header) = @_;
+	return if $header->{engine} eq 'mysql';
+	return uniq $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga if $header->{is_archive};
+	return uniq $start =~ s/^(?:COPY|INSERT) .*//msr =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+}
+
+# Return those of the roles that cannot use the database. Without the right to list roles, return none.
+sub lacking_roles {
+	my ($engine, $copy, $database, @names) = @_;
+	my %has = map { ($_ => 1) } @names ? split /\n/, server_query($engine, $copy, '')->($SQL{$engine}{roles} =~ s/\?/'$database'/r) : ();
+	return %has ? grep { !$has{$_} } @names : ();
+}
+
+# A role of MariaDB has no rights but those that it is granted, and the dump does not say which it had.
+sub role_definition {
+	my ($engine, $name, $password, $database) = @_;
+	return qq{CREATE ROLE "$name"} . (defined $password ? " LOGIN PASSWORD '" . $password =~ s/'/''/gr . "';\n" : ";\n") if $engine ne 'mysql';
+	return "CREATE USER IF NOT EXISTS '$name' IDENTIFIED BY '" . $password =~ s/(['\\])/$1$1/gr . "';\nGRANT ALL ON `" . $database =~ s/_/\\_/gr . "`.* TO '$name';\n";
+}
+
+# Give a new server the roles that it lacks for one database of a dump. Return {name, source} for each that no dump of roles has.
+# Without a source it has no password. A dump of roles that is not `named` may be another server's, and counts only if it has such a role.
+sub add_roles {
+	my ($server, $dump, $database, $is_new) = @_;
+	return if $dump->{header}{has_roles};
+	my ($engine, $copy) = @$server{qw(engine copy)};
+	my $execute  = sub { output_after(with_input($_[0]), client_command($engine, $copy, '')) };
+	my @owners   = grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
+	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
+	my @lacking  = lacking_roles($engine, $copy, $database, uniq @owners, map { $_->{name} } @users);
+	my $has_role = sub { my ($text) = @_; any { $text =~ /^CREATE (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$_\E["'`;@]/m } @lacking };
+	$execute->($_->{text}) for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
+	my @made = map { my $name = $_; first { $_->{name} eq $name } @users, @{ $server->{logins} }, { name => $name } }
+		lacking_roles($engine, $copy, $database, @lacking);
+	$execute->(role_definition($engine, @$_{qw(name password)}, $database)) for @made;
+	# Without its database, a role could not make further tables.
+	my $owner = first { $_ ne 'postgres' } @owners;
+	$execute->(qq{ALTER DATABASE "$database" OWNER TO "$owner";\n}) if $owner && ($is_new || any { $_ eq $owner } @lacking);
+	return map { +{ %$_{qw(name source)} } } @made;
+}
+
+# Return the text of a restored file if it is a dump of this engine's roles.
+sub read_role_dump {
+	my ($path, $engine) = @_;
+	read(open_dump($path), my $text, $MB);
+	my $header = dump_header($text // '');
+	return $header && $header->{only_roles} && $header->{engine} eq $engine ? $text : undef;
+}

@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# Roles and databases that were made by hand come back in a drill and in a recovery. All dumps are in one directory, and none is
+# named after its project.
+# shellcheck source=tests/lab/drills.sh
+. "$(dirname -- "$0")/drills.sh" "$@"
+
+checks+=(compose image-updates saved-data)
+
+# The password of the ledger is only in the dump of roles, that of the shelf in a file, and that of the board in a variable.
+prepare()
+{
+	start_lab
+	make_images
+	make_repositories
+	on_docker >"$tmp/log" 2>&1 <<-'END' || fail "$(tail "$tmp/log")"
+		rows='CREATE TABLE visits (id text); CREATE TABLE items AS SELECT md5(n::text) AS name FROM generate_series(1, 500) n'
+		by_hand() {
+			install -D -m 644 /opt/drills/list.php /srv/$1/www/index.php
+			project $1 <<-YAML
+				services:
+				  db: {$2, volumes: ["db:$3"]}
+				  app: {image: php, working_dir: /www, volumes: ["./www:/www:ro", "./config:/config:ro"], environment: {$4}}
+				volumes: {db: {}}
+			YAML
+		}
+		by_hand ledger "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=household"'
+		by_hand shelf "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=books"'
+		by_hand board "$mariadb" /var/lib/mysql 'DSN: "mysql:host=db;dbname=pins", DB_USER: pinner, DB_PASSWORD: "it'\''s"'
+		echo '<?php [$user, $password] = ["keeper", strrev("drow")];' >/srv/ledger/config/login.php
+		echo '<?php $user = "reader"; $password = "word";' >/srv/shelf/config/login.php
+		for words in 'ledger keeper household' 'shelf reader books'; do
+			set -- $words
+			await psql_in $1
+			printf '%s\n' "CREATE USER $2 PASSWORD 'word'; CREATE DATABASE $3 OWNER $2;" "\\connect $3 $2" "$rows" | psql_in $1
+			docker exec $1-db-1 pg_dump -U app -Fc $3 >/var/backups/dumps/$3.dump
+		done
+		docker exec ledger-db-1 pg_dumpall -U app -g >/var/backups/dumps/globals.sql
+		await mariadb_in board
+		docker exec board-db-1 mariadb -uroot -pother -e "CREATE DATABASE pins; GRANT ALL ON pins.* TO pinner IDENTIFIED BY 'it''s'; USE pins;
+			CREATE TABLE visits (id text); CREATE TABLE items SELECT md5(seq) AS name FROM seq_1_to_500"
+		docker exec board-db-1 mariadb-dump -uroot -pother pins >/var/backups/dumps/pins.sql
+		restic -q backup /srv/ledger /srv/shelf /srv/board /var/backups/dumps
+	END
+	watch_hosts
+}
+
+# comes_back PROJECT PATTERN: the pattern is in the output of its start.
+comes_back()
+{
+	say "$1 is drilled, and recovered in place"
+	drill "$1" '"restored in'
+	id=$(propose "{recover: $1, host: docker1}")
+	decide committed 'nothing is started yet'
+	id=$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1)
+	review "$id"
+	decide committed "$2"
+	holds "$(on_docker <<<"visit $1 POST")" '<p>[0-9a-f]{32}' "the page of $1"
+}
+
+prepare
+comes_back ledger 'has loaded its dump'
+holds "$view" 'db gets its roles from /var/backups/dumps/globals.sql' "the review"
+comes_back shelf 'a new role reader .* in /srv/shelf/config/login.php'
+same "$(on docker1 docker exec shelf-db-1 psql -qAtU reader books -c 'CREATE TABLE later ()' -c "SELECT to_regrole('keeper')")" '' "another server's role"
+comes_back board 'a new role pinner .* in board-app-1'

@@ -1,0 +1,96 @@
+#!/usr/bin/env bats
+# The roles that drills and recoveries give a new database server. tests/lab/test_dump_roles.sh has whole projects, and MariaDB.
+# shellcheck disable=SC2016
+
+load ../tools/case.sh
+
+setup()
+{
+	start_case
+	cd -P "$tmp"
+	chmod 755 .
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,roles}.pl \
+		"$src"/src/host/recover/{project,places,databases}.pl >functions
+}
+
+# call CODE [ARGUMENT...]
+call() { { cat functions && echo "no warnings; *is_listening = sub { 1 }; $1"; } >program && perl program "${@:2}" 3>&-; }
+
+# container MOUNT VARIABLE...: print a project with one container, which has ./mounted at this path.
+container()
+{
+	/usr/bin/python3 -c 'import json, sys; print(json.dumps([{"Name": "/app", "Config": {"Env": sys.argv[3:]},
+		"Mounts": [{"Type": "bind", "Source": sys.argv[1], "Destination": sys.argv[2]}]}], ensure_ascii=False))' "$PWD/mounted" "$@"
+}
+
+logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password}/$_->{database}"} logins_of(@{ from_json(read_all(\*STDIN)) })'; }
+
+@test "a login is found in the usual variables" {
+	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog mail:a/"
+	is "$(logins /x 'DATABASE_URL=postgresql+psycopg://max:a%40b@db:5432/shop?sslmode=disable' REDIS=redis://a:b@redis/0)" 'max:a@b/shop'
+	is "$(logins /x 'DB=Host=db;Database=shop;Username=max;Password=word')" max:word/shop
+	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUXDB_USER=flux INFLUXDB_PASSWORD=a)" 'max:word/shop flux:a/'
+	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
+	echo word >mounted
+	is "$(logins /run/secrets/db DB_USERNAME=max DB_PASSWORD_FILE=/run/secrets/db DB_DATABASE=shop)" max:word/shop
+}
+
+@test "a login is found in the usual files, but in none that a visitor can upload" {
+	mkdir -p mounted/config
+	printf '%s\n' '<?php $CONFIG = [' "'dbname' => 'cloud'," "// 'dbuser' => 'old'," "'dbuser' => 'oc_max'," "'dbpassword' => 'a\\'b'," >mounted/config/config.php
+	printf '%s\r\n' "define( 'DB_NAME', 'blog' );" "define( 'DB_USER', 'max' );" "define( 'DB_PASSWORD', 'word' );" >mounted/wp-config.php
+	is "$(logins /var/www/html)" "oc_max:a'b/cloud max:word/blog"
+	is "$(logins /uploads)$(logins /var/www/html/data)" ''
+	rm mounted/wp-config.php
+	printf '%s\n' '[mailer]' 'USER = mail' 'PASSWD = a' '[database]' 'NAME = git' 'USER = git' 'PASSWD = b' >mounted/app.ini
+	has "$(logins /etc/gitea)" git:b/git
+	step='nor behind a link'
+	mv mounted/config mounted/app.ini . && ln -s ../config ../app.ini mounted
+	is "$(logins /var/www/html)$(logins /etc/gitea)" ''
+}
+
+# Start a server, and make its dumps: the role max owns the database shop, and the role guest may read there.
+start_server()
+{
+	[ -x "$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | tail -n 1)" ] || skip "PostgreSQL is not installed"
+	# shellcheck source=tests/tools/postgres.sh
+	. "$src/tests/tools/postgres.sh"
+	postgres_make && postgres_start 3>&-
+	mkdir bin && printf '%s\n' '#!/bin/sh' 'shift 3; exec "$@"' | install /dev/stdin bin/docker
+	export PATH=$PWD/bin:$postgres_bin:$PATH PGHOST=$tmp/pg PGPORT=$postgres_port PGUSER=postgres
+	psql -Xq <<-'END'
+		CREATE USER max PASSWORD 'it''s'; CREATE USER guest PASSWORD 'guest'; CREATE DATABASE shop OWNER max;
+		\connect shop
+		SET ROLE max; CREATE TABLE items AS SELECT 'ALTER TABLE t OWNER TO visitor;' AS name; GRANT SELECT ON items TO guest;
+	END
+	pg_dump shop >shop.sql && pg_dump -Fc shop >shop.dump && pg_dump -C shop >create.sql && pg_dumpall -g >globals.sql
+}
+clean_up() { [ ! -d "$tmp/pg" ] || postgres_kill; }
+
+# loaded DUMP [NAMED=ROLES...] <PROJECT: load it into a server that has lost all, and then runs $init.
+loaded()
+{
+	psql -Xq -c 'DROP DATABASE IF EXISTS shop' -c 'DROP ROLE IF EXISTS max, guest' -c "${init-}" </dev/null
+	call 'load_dump(@ARGV)' "$1" postgresql shop db errors "${@:2}" 2>messages | xargs
+}
+logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*) FROM items' 2>&1; }
+
+@test "a role that was made by hand comes back with its password, and its database" {
+	start_server
+	for file in shop.sql shop.dump create.sql; do
+		step=$file
+		is "$(container /x DB_USER=max "DB_PASSWORD=it's" | loaded $file)" 'tables 1 made max app absent guest'
+		is "$(logs_in max "it's" 'CREATE TABLE later ()')" 1
+	done
+	step='from a dump of roles'
+	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.dump 0=globals.sql)" 'tables 1'
+	is "$(logs_in max "it's" 'CREATE TABLE later ()') $(logs_in guest guest)" '1 1'
+	step='a role without tables, and one without a password'
+	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql)" 'tables 1 made max - made guest app'
+	is "$(logs_in guest guest)" 1
+	step="another server's roles change no password"
+	export init="CREATE USER max PASSWORD 'own'"
+	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.sql 0=globals.sql)" 'tables 1 absent guest'
+	is "$(logs_in max own)" 1
+	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 1'
+}
