@@ -204,7 +204,7 @@ Such a table has the host, the item's name, the columns, and the item's text.
 *steps*
 	What the key p offers for a row: a list of steps as in *opsdeck-proposal*(5), without
 	a host, like {container: "{item}", do: restart}. {item}, {time} and {COLUMN} are
-	filled in, and a step is offered only if the row has these values. With guest: "{item}",
+	filled in, and a step is offered only if the row has these values. The row of a whole finding stands for its failing items. With guest: "{item}",
 	the step goes to the node of the guest whose row has the id guest/VMID, or else to that of
 	the host's confirmed guest. {hidden.KEY} is a value under the item's key hidden, and
 	hidden.unfit names the verbs that do not fit the item's state, as in "stop reload". A step for the

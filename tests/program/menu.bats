@@ -11,7 +11,7 @@ offer()
 	run_cockpit 80x24 "wait-for operator;wait-for HTTP 502;propose;wait-for $1"
 }
 
-@test "a step is offered if all failing items agree on it" {
+@test "a step is offered for all failing items, and once for each object" {
 	start_case
 	export LC_ALL=C.UTF-8 OPSDECK_STATE="$tmp/state"
 	cp -r "$src/themes" "$tmp/data"
@@ -36,5 +36,5 @@ hosts: {web1: {transport: local, tags: [pages]}}' >fleet.yml
 	END
 	git add -A && git commit -qm "an estate"
 	offer "unit shop.service on web1" shop.service shop.service
-	offer "nothing to propose" shop.service api.service
+	offer "unit shop.service on web1, unit api.service on web1" shop.service api.service
 }

@@ -114,23 +114,33 @@ static const char *only_problem(const struct finding *f)
 	return name;
 }
 
-/* Return the step on which all failing items agree, such as a site and its backend, or NULL. */
-static struct doc *common_step(struct app *a, const struct doc *pattern, const struct finding *f)
+/* Add a step unless the list has it, as for a site and its backend. False if `step` is NULL. */
+static bool add_once(struct doc *steps, struct doc *step)
 {
-	CLEANUP(doc_freep) struct doc *common = NULL;
+	for (size_t i = 0; step && i < doc_len(steps); i++)
+		if (doc_equal(doc_at(steps, i), step)) {
+			doc_free(step);
+			return true;
+		}
+	if (step)
+		doc_push(steps, step);
+	return step;
+}
+
+/* Add the step for each failing item. False unless there are some, and all allow it. */
+static bool add_for_problems(
+	struct doc *steps, struct app *a, const struct doc *pattern, const struct finding *f)
+{
+	bool has_problem = false;
 
 	for (size_t i = 0; i < f->item_count; i++) {
-		CLEANUP(doc_freep) struct doc *step = NULL;
-
 		if (!finding_state_is_problem(f->items[i].state))
 			continue;
-		step = fill_template(a, pattern, f, f->items[i].name);
-		if (!step || (common && !doc_equal(common, step)))
-			return NULL;
-		if (!common)
-			common = TAKE(step);
+		if (!add_once(steps, fill_template(a, pattern, f, f->items[i].name)))
+			return false;
+		has_problem = true;
 	}
-	return TAKE(common);
+	return has_problem;
 }
 
 bool row_steps_share_item(struct app *a, const struct finding *f, const struct subject *s)
@@ -146,19 +156,18 @@ bool row_steps_share_item(struct app *a, const struct finding *f, const struct s
 	       !memcmp(ids[0].text, ids[1].text, ids[0].len);
 }
 
-/* Fill in a check's step template for a row; NULL if the step does not apply. Caller frees. */
-static struct doc *step_for(
-	struct app *a, const struct doc *pattern, const char *check, const struct subject *s)
+/* Add a check's step for a row on one host. False if the step does not apply. */
+static bool add_for_row(struct doc *steps, struct app *a, const struct doc *pattern,
+	const char *check, const struct subject *s)
 {
 	const struct finding *f = snapshot_finding(a->snap, s->host, check);
-	struct doc *step;
 
 	if (!f || (s->item && !str_eq(s->check, check) && !row_steps_share_item(a, f, s)))
-		return NULL;
+		return false;
 	if (s->item || f != app_finding(a, s))
-		return fill_template(a, pattern, f, s->item);
-	step = fill_template(a, pattern, f, only_problem(f));
-	return step ? step : common_step(a, pattern, f);
+		return add_once(steps, fill_template(a, pattern, f, s->item));
+	return add_once(steps, fill_template(a, pattern, f, only_problem(f))) ||
+	       add_for_problems(steps, a, pattern, f);
 }
 
 /* Add the step for each host of a row. False unless all of them allow it. */
@@ -169,12 +178,9 @@ static bool add_steps(struct doc *steps, struct app *a, const struct doc *patter
 
 	subject_list_hosts(&hosts, &row);
 	for (size_t i = 0; i < hosts.n; i++) {
-		struct doc *step;
-
 		row.host = hosts.v[i];
-		if (!(step = step_for(a, pattern, check, &row)))
+		if (!add_for_row(steps, a, pattern, check, &row))
 			return false;
-		doc_push(steps, step);
 	}
 	return hosts.n;
 }

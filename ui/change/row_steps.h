@@ -6,7 +6,7 @@
 
 struct doc;
 
-/* Return a step for each host of each row; NULL unless all of them allow it. Caller frees. */
+/* Return the steps for each host of each row; NULL unless all of them allow it. Caller frees. */
 struct doc *row_steps_fill(const struct call *c, const struct doc *pattern, const char *check);
 /* Return one step with a list of hosts if the steps differ only in their host, or else a copy of
  * them. Caller frees. */
