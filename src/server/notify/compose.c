@@ -12,6 +12,7 @@
 #include "model/outage.h"
 
 #define NAMES_MAX 30 /* maximum number of host names in one line of a message */
+#define REVERT " If that is the cause: opsdeck proposal revert "
 #define LINES_MAX 30
 
 static int compare_texts(const char *a, const char *b)
@@ -123,10 +124,7 @@ static void add_earlier_changes(struct buf *out, const struct topic *topics, siz
 
 		if (!t->after)
 			continue;
-		buf_addf(&text, "(%s).", t->after->title);
-		if (t->finding->can_revert)
-			buf_addf(&text, " If that is the cause: opsdeck proposal revert %s",
-				t->after->id);
+		buf_addf(&text, "(%s).%s", t->after->title, t->finding->can_revert ? REVERT : "");
 		buf_adds(&name, t->after->id);
 		if (t->after->hosts.n == 1)
 			buf_addf(&name, " on %s", t->finding->host);
@@ -134,8 +132,10 @@ static void add_earlier_changes(struct buf *out, const struct topic *topics, siz
 	}
 	for (size_t i = 0; i < g.n && i < LINES_MAX; i++) {
 		CLEANUP_FREE char *names = strs_join(&g.names[i], ", ");
+		const char *id = g.names[i].n > 1 ? "ID" : names;
 
-		buf_addf(out, "This came soon after %.500s %s\n", names, g.texts.v[i]);
+		buf_addf(out, "This came soon after %.500s %s%.*s\n", names, g.texts.v[i],
+			str_ends(g.texts.v[i], REVERT) ? (int)strcspn(id, " ") : 0, id);
 	}
 }
 

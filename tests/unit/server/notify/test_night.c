@@ -428,13 +428,18 @@ static void an_emergency_under_an_exception_is_reported_once(void **state)
 }
 
 /* A daily check whose failed jobs are the lines of web/jobs.failed.out. */
-static void start_with_jobs(struct night *n)
+static void write_jobs_check(struct night *n)
 {
 	scratch_write(n->dir, "checks/jobs/check.yml",
 		"title: Jobs\nabout: Jobs.\napplies: everywhere\nevery: 1d\nfail_after: 2\n"
 		"commands: {failed: {argv: [/bin/true], read: {type: lines, empty: true}}}\n"
 		"facts: .failed.value\nitems: '[.[] | {name: .} + crit(\"failed\")]'\n");
 	scratch_write(n->dir, "web/jobs.failed.out", "");
+}
+
+static void start_with_jobs(struct night *n)
+{
+	write_jobs_check(n);
 	START(n, "web: tags: [linux]");
 	run_until(n, AT(1, 1));
 }
@@ -521,6 +526,24 @@ static void only_a_problem_soon_after_a_change_names_it(void **state)
 	run_until(n, AT(1, 46));
 	assert_int_equal(change_before_jobs(n, "sync\n"), 1);
 	assert_int_equal(change_before_jobs(n, "sync\nmail\n"), 0);
+}
+
+static void changes_with_one_title_share_a_line(void **state)
+{
+	struct night *n = *state;
+
+	write_jobs_check(n);
+	scratch_write(n->dir, "db/jobs.failed.out", "");
+	START(n, "web: tags: [linux]", "db: tags: [linux]");
+	run_until(n, AT(1, 1));
+	commit_change(n, "web");
+	commit_change(n, "db");
+	run_until(n, AT(1, 2));
+	scratch_write(n->dir, "db/jobs.failed.out", "dump\n");
+	sweep_jobs(n, "dump\n");
+	run_until(n, AT(1, 9));
+	assert_said(n,
+		"P-2 on db, P-1 on web (Tune). If that is the cause: opsdeck proposal revert ID");
 }
 
 /* The upgrade was at 00:59:30. */
@@ -1015,6 +1038,7 @@ int main(int argc, char **argv)
 		T(a_blip_below_fail_after_is_in_the_briefing),
 		T(each_failed_job_is_reported_soon_and_once),
 		T(only_a_problem_soon_after_a_change_names_it),
+		T(changes_with_one_title_share_a_line),
 		T(an_upgrade_is_an_expected_change),
 		T(an_upgrade_before_the_first_check_explains_nothing),
 		T(an_upgrade_by_a_proposal_delays_nothing_after_its_end),
