@@ -263,3 +263,10 @@ setup()
 	"$opsdeck" server stop
 	refused 1 'took too long' "$opsdeck" proposal review "$(propose "{file: $conf, host: web1, content: x, reason: r}")"
 }
+
+@test "the approval says if it cannot repeat all risks" {
+	propose "{title: many, reason: why, steps: [{command: [/usr/bin/true], host: db1}, {file: /etc/sudoers.d/x, content: '', host: db1},
+		{file: /etc/cron.d/x, content: '', host: db1}]}" >/dev/null
+	operate P-1 "key space;key space;wait-for press A;approve;wait-for Why, in your own"
+	has "$screen" 'the review has more risks'
+}

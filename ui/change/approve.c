@@ -19,6 +19,8 @@
 #include "ui/change/change.h"
 #include "ui/change/review.h"
 
+#define RISK_LINES 4
+
 struct approve {
 	struct approval_form form;
 	struct subject about;
@@ -95,8 +97,8 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	text_init(&risks, d->c, text_wrap_in(at));
 	if (r && at.h > 12)
 		add_risks(&risks, &r->review);
-	panel = rect_cut_bottom(
-		&at, fields + 2 + (risks.line_count < 4 ? (int)risks.line_count : 4));
+	panel = rect_cut_bottom(&at,
+		fields + 2 + (risks.line_count < RISK_LINES ? (int)risks.line_count : RISK_LINES));
 	if (r && at.h > 2) {
 		if (!p->placed)
 			review_show_first_step(a, r, d, at);
@@ -108,6 +110,8 @@ static struct rect draw_frames(struct app *a, struct approve *p, struct draw *d,
 	if (ticked)
 		snprintf(right, sizeof right, "%zu runbook step%s ticked", ticked,
 			ticked == 1 ? "" : "s");
+	else if (risks.line_count > RISK_LINES)
+		snprintf(right, sizeof right, "the review has more risks");
 	panel = frame_draw(
 		d->c, panel, &(struct frame){.title = title, .right = right, .focus = true});
 	room = rect_cut_bottom(&panel, fields);
