@@ -179,7 +179,7 @@ static int start(struct own_login *l, struct err *e)
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends))
 		return err_set(e, ERR_FAIL, "cannot start your login: %s", strerror(errno));
 	rc = pty_start(&l->pty, l->app,
-		&(struct pty_spec){"your own login", serve, on_ended, l, ends[1]}, e);
+		&(struct pty_spec){"the approval", serve, on_ended, l, ends[1]}, e);
 	close(ends[1]);
 	if (rc)
 		close(ends[0]);
