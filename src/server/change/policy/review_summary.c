@@ -118,8 +118,9 @@ static char *object_of(const struct step *s)
 		return xstrdup(step_subject(s));
 	if (step_is(s, TYPE_REBOOT))
 		return xstrdup(str_eq(s->object, "now") ? "now" : "if that is needed");
-	/* These have long lists as params, which the steps below show. */
-	if ((step_is(s, TYPE_COMPOSE) && str_eq(s->verb, "receive")) ||
+	/* These have long lists or IDs as params, which the steps below show. */
+	if ((step_is(s, TYPE_COMPOSE) &&
+		    (str_eq(s->verb, "receive") || str_eq(s->verb, "start"))) ||
 		(step_is(s, TYPE_BACKUP) &&
 			(str_eq(s->verb, "recover") || strmap_get(&s->params, "public")))) {
 		char *path = xstrdup(s->object);
