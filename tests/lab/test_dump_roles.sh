@@ -7,6 +7,7 @@
 checks+=(compose image-updates saved-data)
 
 # The password of the ledger is only in the dump of roles, that of the shelf in a file, and that of the board in a variable.
+# The shelf has had no checkpoint, so only its variables tell which database it has.
 prepare()
 {
 	start_lab
@@ -34,6 +35,7 @@ prepare()
 			printf '%s\n' "CREATE USER $2 PASSWORD 'word'; CREATE DATABASE $3 OWNER $2;" "\\connect $3 $2" "$rows" | psql_in $1
 			docker exec $1-db-1 pg_dump -U app -Fc $3 >/var/backups/dumps/$3.dump
 		done
+		echo CHECKPOINT | psql_in ledger
 		docker exec ledger-db-1 pg_dumpall -U app -g >/var/backups/dumps/globals.sql
 		await mariadb_in board
 		docker exec board-db-1 mariadb -uroot -pother -e "CREATE DATABASE pins; GRANT ALL ON pins.* TO pinner IDENTIFIED BY 'it''s'; USE pins;
