@@ -33,6 +33,15 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
 	echo word >mounted
 	is "$(logins /run/secrets/db DB_USERNAME=max DB_PASSWORD_FILE=/run/secrets/db DB_DATABASE=shop)" max:word/shop
+	is "$(logins /run/secrets/db DB_USER=max DB_PASSWORD=file:///run/secrets/db)" max:word/
+}
+
+@test "a log gives no login" {
+	printf '%s\n' started 'GET /?q= db_user=visitor db_password=word db_name=shop' >mounted
+	is "$(logins /app/access.log LOG_FILE=/app/access.log)$(logins /app/db.json)" ''
+	is "$(logins /app/.env)" visitor:word/shop
+	mv mounted home-assistant.log && mkdir mounted && mv home-assistant.log mounted
+	is "$(logins /config)" ''
 }
 
 @test "a login is found in the usual files, but in none that a visitor can upload" {

@@ -6,13 +6,15 @@
 my $SETTINGS_MAX      = 400;
 my $SETTING           = qr/\b(\w++)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|([^\s;]+))/a;
 my $DATABASE_URL      = qr{^(?:postg|pgsql|mysql|maria)[\w+]*://([^:@/]+):(.*)@[^@/]*/([^?/]*)}a;
+my $CONFIGURATION     = qr{(?:\.(?:cfg|cnf|conf|env|ini|php|properties|py|rb|toml|ya?ml)|/\.env\.\w+|(?:config|settings)[\w.]*\.js(?:on)?)\z};
 my @WEB_CONFIGURATION = map {"/var/www/html/$_"} qw(config/config.php wp-config.php LocalSettings.php);
 
 # Return the files in a mount that configure an application. Whoever can write there controls it, which no uploader does.
+# A log or a database may lie among them, and has what visitors send.
 sub configuration_in {
 	my ($source, $target) = @{ $_[0] }{qw(Source Destination)};
-	return $source if -f $source;
-	return grep { !-l } files_in($source) if $target =~ m{^/etc/(?!ssl)|/conf(?:ig)?\z};
+	return $target =~ $CONFIGURATION ? $source : () if -f $source;
+	return grep { /$CONFIGURATION/ && !-l } files_in($source) if $target =~ m{^/etc/(?!ssl)|/conf(?:ig)?\z};
 	return grep {defined} map { m{^\Q$target\E(/.+)} ? plain_entry($source, $1) : () } @WEB_CONFIGURATION;
 }
 
@@ -40,11 +42,14 @@ sub logins_among {
 	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a } @logins;
 }
 
-# Return [NAME, VALUE] for the variables of a container. NAME_FILE stands for NAME, if that file is mounted.
+# Return the only line of a small file, or "".
+sub secret_in { return (-s $_[0] // 0) < 1000 && read_file($_[0]) =~ /\A([^\r\n]+)\s*\z/a ? $1 : '' }
+
+# Return [NAME, VALUE] for the variables of a container. The path of a mounted secret stands for its text, and NAME_FILE for NAME.
 sub variables_of {
 	my ($container) = @_;
 	my %source_of = map { ($_->{Destination} => $_->{Source}) } mounts_of($container);
-	return map { $_->[0] =~ /^(.+?)_+FILE\z/ && $source_of{ $_->[1] } ? [ "$1", read_file($source_of{ $_->[1] }) =~ s/\r?\n\z//r ] : $_ }
+	return map { my $file = $source_of{ $_->[1] =~ s{^file://}{}r }; $file ? [ $_->[0] =~ s/^FILE__|_+FILE\z//r, secret_in($file) ] : $_ }
 		map { /^(\w+)=(.*)/s ? [ $1, $2 ] : () } @{ $container->{Config}{Env} // [] };
 }
 
