@@ -26,7 +26,9 @@ container()
 logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password}/$_->{database}"} logins_of(@{ from_json(read_all(\*STDIN)) })'; }
 
 @test "a login is found in the usual variables" {
-	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog mail:a/"
+	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog"
+	is "$(logins /x PAPERLESS_ADMIN_USER=max PAPERLESS_ADMIN_PASSWORD=admin PAPERLESS_DBUSER=max PAPERLESS_DBPASS=word)" max:word/
+	is "$(logins /x DB_USERNAME=max DB_PASSWORD=word DB_DATABASE_NAME=immich)" max:word/immich
 	is "$(logins /x 'DATABASE_URL=postgresql+psycopg://max:a%40b@db:5432/shop?sslmode=disable' REDIS=redis://a:b@redis/0)" 'max:a@b/shop'
 	is "$(logins /x 'DB=Host=db;Database=shop;Username=max;Password=word')" max:word/shop
 	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUXDB_USER=flux INFLUXDB_PASSWORD=a)" 'max:word/shop flux:a/'
@@ -51,8 +53,13 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 	is "$(logins /var/www/html)" "oc_max:a'b/cloud max:word/blog"
 	is "$(logins /uploads)$(logins /var/www/html/data)" ''
 	rm mounted/wp-config.php
-	printf '%s\n' '[mailer]' 'USER = mail' 'PASSWD = a' '[database]' 'NAME = git' 'USER = git' 'PASSWD = b' >mounted/app.ini
-	has "$(logins /etc/gitea)" git:b/git
+	printf '%s\n' '[mailer]' 'USER = mail' 'PASSWD = a' '[database]' 'NAME = git' 'USER = git' 'PASSWD = `b;c`' >mounted/app.ini
+	has "$(logins /etc/gitea)" 'git:b;c/git'
+	step='a reference is no password'
+	for value in '${DB_PASSWORD}' '"{{ .Env.WORD }}"' '!secret word' "getenv('WORD')" "<%= ENV['WORD'] %>"; do
+		printf '%s\n' 'user: max' "password: $value" >mounted/app.ini
+		is "$(logins /etc/gitea)" ''
+	done
 	step='nor behind a link'
 	mv mounted/config mounted/app.ini . && ln -s ../config ../app.ini mounted
 	is "$(logins /var/www/html)$(logins /etc/gitea)" ''

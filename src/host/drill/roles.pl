@@ -4,7 +4,9 @@
 # They come from a dump of roles. One that is in none is made with the password that the project itself logs in with.
 
 my $SETTINGS_MAX      = 400;
-my $SETTING           = qr/\b(\w++)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|([^\s;]+))/a;
+my $SETTING           = qr/\b(\w{1,100}+)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|`([^`\n]*)`|([^\s;]+))/a;
+# A file can say where a value is to be found.
+my $REFERENCE         = qr/^(?:\$\{|\$[A-Z_]+\z|\$_|\{\{|<%|%env\(|!(?:secret|env_var|ENV)\z|process\.env|[\w.]{0,9}env[\w.]{0,9}[(\[])/a;
 my $DATABASE_URL      = qr{^(?:postg|pgsql|mysql|maria)[\w+]*://([^:@/]+):(.*)@[^@/]*/([^?/]*)}a;
 my $CONFIGURATION     = qr{(?:\.(?:cfg|cnf|conf|env|ini|php|properties|py|rb|toml|ya?ml)|/\.env\.\w+|(?:config|settings)[\w.]*\.js(?:on)?)\z};
 my @WEB_CONFIGURATION = map {"/var/www/html/$_"} qw(config/config.php wp-config.php LocalSettings.php);
@@ -24,22 +26,22 @@ sub settings_in {
 	return map { [ $_->[0], $_->[1] =~ s/\\([\\'"\$])/$1/gr ] } List::Util::pairs(@words);
 }
 
-# Return {name, password, database} for each login among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
+# Return {name, password, database} for each login to a database among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
 sub logins_among {
 	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } map { ($_, settings_in($_->[1])) } @_;
 	splice @settings, $SETTINGS_MAX if @settings > $SETTINGS_MAX;
 	my @logins;
 	for my $at (0 .. $#settings) {
 		my @parts = map {s/%([[:xdigit:]]{2})/chr hex $1/ger} $settings[$at][1] =~ $DATABASE_URL;
-		if (my ($prefix) = $settings[$at][0] =~ /^(.*?)user(?:_?name)?\z/i) {
+		if (my ($prefix) = $settings[$at][0] =~ /^(|.*(?:db|data|sql|pg|postg).*?)user(?:_?name)?\z/i) {
 			my @near     = @settings[ sort { abs($a - $at) <=> abs($b - $at) || $b <=> $a } 0 .. $#settings ];
 			my $value_of = sub { my ($key) = @_; ((first { $_->[0] =~ /^$key\z/i } @near) // [])->[1] // '' };
-			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db_?name|db|database)")
+			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db|database)(?:_?name)?")
 				|| $value_of->("${prefix}name") || $prefix =~ /(?<![a-z])(?:db|database)_?\z/i && $value_of->('dbname'));
 		}
 		push @logins, { name => $parts[0], password => $parts[1], database => $parts[2] || '' } if @parts;
 	}
-	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a } @logins;
+	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a && $_->{password} !~ $REFERENCE } @logins;
 }
 
 # Return the only line of a small file, or "".
