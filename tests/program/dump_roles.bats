@@ -110,3 +110,15 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(logs_in max own)" 1
 	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 1'
 }
+
+@test "the database goes to the role that owns most of it" {
+	start_server
+	psql -Xq shop <<-'END'
+		CREATE SCHEMA extra AUTHORIZATION guest;
+		SET ROLE max; CREATE FUNCTION add() RETURNS void LANGUAGE plpgsql AS 'BEGIN
+		INSERT INTO items VALUES (1); END';
+	END
+	pg_dump shop >shop.sql
+	is "$(container /x DB_USER=max DB_PASSWORD=word | loaded shop.sql)" 'tables 1 made max app made guest -'
+	is "$(logs_in max word 'CREATE TABLE later ()')" 1
+}

@@ -63,13 +63,16 @@ sub logins_of {
 	return (map { $from->($_->{Name} =~ s{^/}{}r, variables_of($_)) } @containers), map { $from->($_, settings_in(read_file($_))) } splice @files, 0, 100;
 }
 
-# Return the roles that own something at this start of a dump. Rows can look like commands, but have no NUL.
+# Return the roles that own something at this start of a dump, the one with the most first. Rows can look like commands, but have no NUL.
 # An archive has the owner after the command that fills a table.
 sub owners_in {
 	my ($start, $header) = @_;
 	return if $header->{engine} eq 'mysql';
-	return uniq $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga if $header->{is_archive};
-	return uniq $start =~ s/^(?:COPY|INSERT) .*//msr =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+	my %count;
+	$count{$_}++ for $header->{is_archive} ? $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga
+		: $start =~ s/^-- Data for Name: .*//msr =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+	my @owners = sort { $count{$b} <=> $count{$a} || $a cmp $b } keys %count;
+	return @owners;
 }
 
 # Return those of the roles that cannot use the database. Without the right to list roles, return none.
@@ -102,7 +105,7 @@ sub add_roles {
 		lacking_roles($engine, $copy, $database, @lacking);
 	$execute->(role_definition($engine, @$_{qw(name password)}, $database)) for @made;
 	# Without its database, a role could not make further tables.
-	my $owner = first { $_ ne 'postgres' } @owners;
+	my ($owner) = @owners;
 	$execute->(qq{ALTER DATABASE "$database" OWNER TO "$owner";\n}) if $owner && ($is_new || any { $_ eq $owner } @lacking);
 	return map { +{ %$_{qw(name source)} } } @made;
 }
