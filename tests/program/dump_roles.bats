@@ -122,3 +122,19 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(container /x DB_USER=max DB_PASSWORD=word | loaded shop.sql)" 'tables 1 made max app made guest -'
 	is "$(logs_in max word 'CREATE TABLE later ()')" 1
 }
+
+@test "a dump without owners goes to the project's login, but not to one that may only read" {
+	start_server
+	pg_dump -O shop >shop.sql && pg_dump -O -C shop >create.sql
+	for file in shop.sql create.sql; do
+		step=$file
+		is "$(container /x URL=postgres://max:word@db/shop | loaded $file)" 'tables 1 made max app absent guest'
+		is "$(logs_in max word 'CREATE TABLE later (); ALTER TABLE items ADD more int')" 1
+	done
+	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
+	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'
+	step='or to the owner from an init script'
+	psql -Xq -c 'DROP DATABASE shop' -c "CREATE USER max PASSWORD 'own'" -c 'CREATE DATABASE shop OWNER max'
+	container /x | call 'load_dump(@ARGV)' shop.sql postgresql shop db errors
+	is "$(logs_in max own)" 1
+}

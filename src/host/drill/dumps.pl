@@ -107,10 +107,10 @@ sub fill_databases {
 	my %is_new    = map { ($_ => clear_database($engine, $copy, $_, $tuning)) } @{ $dump->{targets} };
 	my $database  = $header->{has_all} ? '' : $dump->{targets}[0];
 	my $add_roles = sub { push @{ $server->{made} }, add_roles($server, $dump, $_, $is_new{$_}) for @_ };
-	$add_roles->($database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres') if $engine ne 'mysql';
+	my $filled    = $database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres';
+	$add_roles->($filled) if $engine ne 'mysql';
 	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
-	return $is_whole if $engine ne 'mysql';
-	$add_roles->($database || database_names($engine, $copy));
+	$engine eq 'mysql' ? $add_roles->($database || database_names($engine, $copy)) : hand_over($server, $dump, $filled);
 	return $is_whole;
 }
 

@@ -110,6 +110,26 @@ sub add_roles {
 	return map { +{ %$_{qw(name source)} } } @made;
 }
 
+# After a dump by pg_dump --no-owner, all belongs to the administrator. Give it to the database's owner or the project's login,
+# unless that role can read a table as it is.
+sub hand_over {
+	my ($server, $dump, $database) = @_;
+	return if $dump->{header}{has_roles} || $dump->{header}{is_archive} || grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
+	my $names = join ',', map { $_->{name} } grep { $_->{database} eq $database } @{ $server->{logins} };
+	output_after(with_input(<<~"END"), client_command(@$server{qw(engine copy)}, $database));
+		WITH heir AS (SELECT r.oid, rolname FROM pg_roles r, pg_database, array_position('{$names}'::name[], rolname) place
+			WHERE datname = current_database() AND NOT rolsuper AND (r.oid = datdba OR place > 0) ORDER BY r.oid <> datdba, place LIMIT 1),
+		own AS (SELECT classid, objid FROM pg_depend WHERE objid >= 16384 AND refclassid = 'pg_namespace'::regclass AND classid <> 'pg_extension'::regclass
+			UNION SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384 AND nspname !~ '^pg_'
+			UNION SELECT tableoid, oid FROM pg_database WHERE datname = current_database()
+			EXCEPT SELECT classid, objid FROM pg_depend WHERE deptype = 'e')
+		SELECT format('ALTER %s %s OWNER TO %I', type, identity, rolname) FROM heir, own, pg_identify_object(classid, objid, 0)
+		WHERE NOT EXISTS (SELECT FROM own WHERE classid = 'pg_class'::regclass AND has_table_privilege(heir.oid, objid, 'SELECT'))
+		ORDER BY type = 'sequence' \\gexec
+		END
+	return;
+}
+
 # Return the text of a restored file if it is a dump of this engine's roles.
 sub read_role_dump {
 	my ($path, $engine) = @_;
