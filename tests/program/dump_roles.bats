@@ -108,6 +108,8 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	export init="CREATE USER max PASSWORD 'own'"
 	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.sql 0=globals.sql)" 'tables 1 absent guest'
 	is "$(logs_in max own)" 1
+	is "$(container /x URL=postgres://guest:stale@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1'
+	is "$(logs_in max own) $(logs_in guest guest)" '1 1'
 	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 1'
 }
 

@@ -89,6 +89,14 @@ sub role_definition {
 	return "CREATE USER IF NOT EXISTS '$name' IDENTIFIED BY '" . $password =~ s/(['\\])/$1$1/gr . "';\nGRANT ALL ON `" . $database =~ s/_/\\_/gr . "`.* TO '$name';\n";
 }
 
+# Return a dump of roles without the lines that would change a role which the server has.
+sub only_new_roles {
+	my ($engine, $copy, $text) = @_;
+	my %has = map { ($_ => 1) } split /\n/, server_query($engine, $copy, '')->($engine eq 'mysql' ? 'SELECT user FROM mysql.user;' : $SQL{$engine}{roles});
+	my $change = qr/^(?:(?:CREATE|ALTER|DROP) .*?(?:ROLE|USER)(?: IF(?: NOT)? EXISTS)?|GRANT .* TO(?=.* IDENTIFIED )) ["'`]?([\w.-]+)/a;
+	return join '', grep { !(/$change/ && $has{$1}) } split /^/, $text;
+}
+
 # Give a new server the roles that it lacks for one database of a dump. Return {name, source} for each that no dump of roles has.
 # Without a source it has no password. A dump of roles that is not `named` may be another server's, and counts only if it has such a role.
 sub add_roles {
@@ -100,7 +108,8 @@ sub add_roles {
 	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
 	my @lacking  = lacking_roles($engine, $copy, $database, uniq @owners, map { $_->{name} } @users);
 	my $has_role = sub { my ($text) = @_; any { $text =~ /^CREATE (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$_\E["'`;@]/m } @lacking };
-	$execute->($_->{text}) for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
+	$execute->($_->{named} ? $_->{text} : only_new_roles($engine, $copy, $_->{text}))
+		for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
 	my @made = map { my $name = $_; first { $_->{name} eq $name } @users, @{ $server->{logins} }, { name => $name } }
 		lacking_roles($engine, $copy, $database, @lacking);
 	$execute->(role_definition($engine, @$_{qw(name password)}, $database)) for @made;
