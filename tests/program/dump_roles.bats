@@ -140,3 +140,10 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	container /x | call 'load_dump(@ARGV)' shop.sql postgresql shop db errors
 	is "$(logs_in max own)" 1
 }
+
+@test "MariaDB's health check keeps the account that its image has made" {
+	mkdir bin && printf '%s\n' '#!/bin/sh' "tee -a '$PWD/sent' | sed -n 's/.*user = .healthcheck.*/REPLACE account;/p'" | install /dev/stdin bin/docker
+	PATH=$PWD/bin:$PATH call 'open my $pipe, "<", "/dev/null"; fill_databases({ engine => "mysql", copy => "db", logins => [] },
+		{ pipe => $pipe, start => "DROP TABLE global_priv;\n", header => { engine => "mysql", has_all => 1, has_roles => 1 }, targets => [] }, "errors")'
+	is "$(grep -E '^(DROP|REPLACE)' sent | xargs)" 'DROP TABLE global_priv; REPLACE account;'
+}

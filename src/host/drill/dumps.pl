@@ -99,6 +99,10 @@ sub pipe_dump {
 # Return the lines in this file of a client's messages that make a recovery fail.
 sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR/g }
 
+# MariaDB's image gives its health check an account with a random password, and keeps that in a file. A dump has the former one.
+my $HEALTH_ACCOUNT = q{/*M!100400 SELECT CONCAT('REPLACE mysql.global_priv VALUES (', QUOTE(host), ', ', QUOTE(user), ', 0x', HEX(priv), ');')
+	FROM mysql.global_priv WHERE user = 'healthcheck' */;};
+
 # Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made}.
 # PostgreSQL needs them for the load. MariaDB grants rights on databases, which only the load may show.
 sub fill_databases {
@@ -108,9 +112,11 @@ sub fill_databases {
 	my $database  = $header->{has_all} ? '' : $dump->{targets}[0];
 	my $add_roles = sub { push @{ $server->{made} }, add_roles($server, $dump, $_, $is_new{$_}) for @_ };
 	my $filled    = $database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres';
+	my $account   = $engine eq 'mysql' && server_query($engine, $copy, '')->($HEALTH_ACCOUNT);
 	$add_roles->($filled) if $engine ne 'mysql';
 	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
 	$engine eq 'mysql' ? $add_roles->($database || database_names($engine, $copy)) : hand_over($server, $dump, $filled);
+	server_query($engine, $copy, '')->($account) if $account;
 	return $is_whole;
 }
 
@@ -155,7 +161,7 @@ sub load_dumps {
 		my ($header, $began) = ($dump->{header}, time);
 		my $is_whole = fill_databases($server, $dump, "$DISK/data/errors", $QUICK_POSTGRESQL);
 		my @made     = splice @{ $server->{made} };
-		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $header->{has_roles} && $server->{engine} eq 'mysql';
+		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $server->{engine} eq 'mysql';
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
 		detail("no dump makes the role $_->{name}, which gets " . ($_->{source} ? "the password in $_->{source}" : 'no password')) for @made;
