@@ -147,3 +147,9 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		{ pipe => $pipe, start => "DROP TABLE global_priv;\n", header => { engine => "mysql", has_all => 1, has_roles => 1 }, targets => [] }, "errors")'
 	is "$(grep -E '^(DROP|REPLACE)' sent | xargs)" 'DROP TABLE global_priv; REPLACE account;'
 }
+
+@test "a row does not choose the database of its dump" {
+	printf '%s\n' '-- PostgreSQL database dump' '-- Data for Name: posts; Type: TABLE DATA' "INSERT INTO posts VALUES ('" '\connect other' "');" \
+		'-- PostgreSQL database dump complete' >shop.sql
+	is "$(call 'examine_dump(@ARGV)' shop.sql postgresql shop)" 'whole shop -'
+}

@@ -35,12 +35,15 @@ sub archive_database {
 	return (unpack((ord $minor < 15 ? 'x41' : 'x37') . ' V/a', $rest . "\0" x 45))[0] || undef;
 }
 
+# Return a dump of PostgreSQL up to its first rows, which can look like commands.
+sub before_rows { return $_[0] =~ s/^-- Data for Name: .*//msr }
+
 # Return what the start of a dump says: {engine, is_archive, has_all, has_roles, only_roles, database}. Return undef if it is no dump.
 sub dump_header {
 	my ($start) = @_;
 	return { engine => 'postgresql', is_archive => 1, database => archive_database($start) } if $start =~ /\A(?:PGDMP|toc\.dat)/;
 	my $top    = substr $start, 0, 400;
-	my %header = $top =~ /^-- PostgreSQL database (cluster )?dump/m ? (engine => 'postgresql', has_roles => !!$1, has_all => scalar $start =~ /^\\connect /m)
+	my %header = $top =~ /^-- PostgreSQL database (cluster )?dump/m ? (engine => 'postgresql', has_roles => !!$1, has_all => scalar before_rows($start) =~ /^\\connect /m)
 		: $top !~ /^-- (?:MySQL|MariaDB) dump/m ? return undef
 		: (engine => 'mysql', has_roles => scalar $top =~ /^-- Host: .*Database: *\r?$/m, has_all => scalar $start =~ /^-- Current Database: /m,
 			database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef);

@@ -70,7 +70,7 @@ sub owners_in {
 	return if $header->{engine} eq 'mysql';
 	my %count;
 	$count{$_}++ for $header->{is_archive} ? $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga
-		: $start =~ s/^-- Data for Name: .*//msr =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+		: before_rows($start) =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
 	my @owners = sort { $count{$b} <=> $count{$a} || $a cmp $b } keys %count;
 	return @owners;
 }
