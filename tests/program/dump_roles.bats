@@ -26,13 +26,24 @@ container()
 logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password}/$_->{database}"} logins_of(@{ from_json(read_all(\*STDIN)) })'; }
 
 @test "a login is found in the usual variables" {
-	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog mail:a/"
+	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog"
+	is "$(logins /x PAPERLESS_ADMIN_USER=max PAPERLESS_ADMIN_PASSWORD=admin PAPERLESS_DBUSER=max PAPERLESS_DBPASS=word)" max:word/
+	is "$(logins /x DB_USERNAME=max DB_PASSWORD=word DB_DATABASE_NAME=immich)" max:word/immich
 	is "$(logins /x 'DATABASE_URL=postgresql+psycopg://max:a%40b@db:5432/shop?sslmode=disable' REDIS=redis://a:b@redis/0)" 'max:a@b/shop'
 	is "$(logins /x 'DB=Host=db;Database=shop;Username=max;Password=word')" max:word/shop
 	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUXDB_USER=flux INFLUXDB_PASSWORD=a)" 'max:word/shop flux:a/'
 	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
 	echo word >mounted
 	is "$(logins /run/secrets/db DB_USERNAME=max DB_PASSWORD_FILE=/run/secrets/db DB_DATABASE=shop)" max:word/shop
+	is "$(logins /run/secrets/db DB_USER=max DB_PASSWORD=file:///run/secrets/db)" max:word/
+}
+
+@test "a log gives no login" {
+	printf '%s\n' started 'GET /?q= db_user=visitor db_password=word db_name=shop' >mounted
+	is "$(logins /app/access.log LOG_FILE=/app/access.log)$(logins /app/db.json)" ''
+	is "$(logins /app/.env)" visitor:word/shop
+	mv mounted home-assistant.log && mkdir mounted && mv home-assistant.log mounted
+	is "$(logins /config)" ''
 }
 
 @test "a login is found in the usual files, but in none that a visitor can upload" {
@@ -42,8 +53,13 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 	is "$(logins /var/www/html)" "oc_max:a'b/cloud max:word/blog"
 	is "$(logins /uploads)$(logins /var/www/html/data)" ''
 	rm mounted/wp-config.php
-	printf '%s\n' '[mailer]' 'USER = mail' 'PASSWD = a' '[database]' 'NAME = git' 'USER = git' 'PASSWD = b' >mounted/app.ini
-	has "$(logins /etc/gitea)" git:b/git
+	printf '%s\n' '[mailer]' 'USER = mail' 'PASSWD = a' '[database]' 'NAME = git' 'USER = git' 'PASSWD = `b;c`' >mounted/app.ini
+	has "$(logins /etc/gitea)" 'git:b;c/git'
+	step='a reference is no password'
+	for value in '${DB_PASSWORD}' '"{{ .Env.WORD }}"' '!secret word' "getenv('WORD')" "<%= ENV['WORD'] %>"; do
+		printf '%s\n' 'user: max' "password: $value" >mounted/app.ini
+		is "$(logins /etc/gitea)" ''
+	done
 	step='nor behind a link'
 	mv mounted/config mounted/app.ini . && ln -s ../config ../app.ini mounted
 	is "$(logins /var/www/html)$(logins /etc/gitea)" ''
@@ -92,5 +108,48 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	export init="CREATE USER max PASSWORD 'own'"
 	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.sql 0=globals.sql)" 'tables 1 absent guest'
 	is "$(logs_in max own)" 1
+	is "$(container /x URL=postgres://guest:stale@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1'
+	is "$(logs_in max own) $(logs_in guest guest)" '1 1'
 	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 1'
+}
+
+@test "the database goes to the role that owns most of it" {
+	start_server
+	psql -Xq shop <<-'END'
+		CREATE SCHEMA extra AUTHORIZATION guest;
+		SET ROLE max; CREATE FUNCTION add() RETURNS void LANGUAGE plpgsql AS 'BEGIN
+		INSERT INTO items VALUES (1); END';
+	END
+	pg_dump shop >shop.sql
+	is "$(container /x DB_USER=max DB_PASSWORD=word | loaded shop.sql)" 'tables 1 made max app made guest -'
+	is "$(logs_in max word 'CREATE TABLE later ()')" 1
+}
+
+@test "a dump without owners goes to the project's login, but not to one that may only read" {
+	start_server
+	pg_dump -O shop >shop.sql && pg_dump -O -C shop >create.sql
+	for file in shop.sql create.sql; do
+		step=$file
+		is "$(container /x URL=postgres://max:word@db/shop | loaded $file)" 'tables 1 made max app absent guest'
+		is "$(logs_in max word 'CREATE TABLE later (); ALTER TABLE items ADD more int')" 1
+	done
+	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
+	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'
+	step='or to the owner from an init script'
+	psql -Xq -c 'DROP DATABASE shop' -c "CREATE USER max PASSWORD 'own'" -c 'CREATE DATABASE shop OWNER max'
+	container /x | call 'load_dump(@ARGV)' shop.sql postgresql shop db errors
+	is "$(logs_in max own)" 1
+}
+
+@test "MariaDB's health check keeps the account that its image has made" {
+	mkdir bin && printf '%s\n' '#!/bin/sh' "tee -a '$PWD/sent' | sed -n 's/.*user = .healthcheck.*/REPLACE account;/p'" | install /dev/stdin bin/docker
+	PATH=$PWD/bin:$PATH call 'open my $pipe, "<", "/dev/null"; fill_databases({ engine => "mysql", copy => "db", logins => [] },
+		{ pipe => $pipe, start => "DROP TABLE global_priv;\n", header => { engine => "mysql", has_all => 1, has_roles => 1 }, targets => [] }, "errors")'
+	is "$(grep -E '^(DROP|REPLACE)' sent | xargs)" 'DROP TABLE global_priv; REPLACE account;'
+}
+
+@test "a row does not choose the database of its dump" {
+	printf '%s\n' '-- PostgreSQL database dump' '-- Data for Name: posts; Type: TABLE DATA' "INSERT INTO posts VALUES ('" '\connect other' "');" \
+		'-- PostgreSQL database dump complete' >shop.sql
+	is "$(call 'examine_dump(@ARGV)' shop.sql postgresql shop)" 'whole shop -'
 }

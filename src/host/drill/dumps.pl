@@ -35,12 +35,15 @@ sub archive_database {
 	return (unpack((ord $minor < 15 ? 'x41' : 'x37') . ' V/a', $rest . "\0" x 45))[0] || undef;
 }
 
+# Return a dump of PostgreSQL up to its first rows, which can look like commands.
+sub before_rows { return $_[0] =~ s/^-- Data for Name: .*//msr }
+
 # Return what the start of a dump says: {engine, is_archive, has_all, has_roles, only_roles, database}. Return undef if it is no dump.
 sub dump_header {
 	my ($start) = @_;
 	return { engine => 'postgresql', is_archive => 1, database => archive_database($start) } if $start =~ /\A(?:PGDMP|toc\.dat)/;
 	my $top    = substr $start, 0, 400;
-	my %header = $top =~ /^-- PostgreSQL database (cluster )?dump/m ? (engine => 'postgresql', has_roles => !!$1, has_all => scalar $start =~ /^\\connect /m)
+	my %header = $top =~ /^-- PostgreSQL database (cluster )?dump/m ? (engine => 'postgresql', has_roles => !!$1, has_all => scalar before_rows($start) =~ /^\\connect /m)
 		: $top !~ /^-- (?:MySQL|MariaDB) dump/m ? return undef
 		: (engine => 'mysql', has_roles => scalar $top =~ /^-- Host: .*Database: *\r?$/m, has_all => scalar $start =~ /^-- Current Database: /m,
 			database => ($top =~ /^-- Host: .*Database: (.*\S)/m)[0] // undef);
@@ -99,6 +102,10 @@ sub pipe_dump {
 # Return the lines in this file of a client's messages that make a recovery fail.
 sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR/g }
 
+# MariaDB's image gives its health check an account with a random password, and keeps that in a file. A dump has the former one.
+my $HEALTH_ACCOUNT = q{/*M!100400 SELECT CONCAT('REPLACE mysql.global_priv VALUES (', QUOTE(host), ', ', QUOTE(user), ', 0x', HEX(priv), ');')
+	FROM mysql.global_priv WHERE user = 'healthcheck' */;};
+
 # Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made}.
 # PostgreSQL needs them for the load. MariaDB grants rights on databases, which only the load may show.
 sub fill_databases {
@@ -107,10 +114,12 @@ sub fill_databases {
 	my %is_new    = map { ($_ => clear_database($engine, $copy, $_, $tuning)) } @{ $dump->{targets} };
 	my $database  = $header->{has_all} ? '' : $dump->{targets}[0];
 	my $add_roles = sub { push @{ $server->{made} }, add_roles($server, $dump, $_, $is_new{$_}) for @_ };
-	$add_roles->($database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres') if $engine ne 'mysql';
+	my $filled    = $database || ($dump->{start} =~ /^CREATE DATABASE "?(\w[\w.-]*)/ma)[0] || 'postgres';
+	my $account   = $engine eq 'mysql' && server_query($engine, $copy, '')->($HEALTH_ACCOUNT);
+	$add_roles->($filled) if $engine ne 'mysql';
 	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
-	return $is_whole if $engine ne 'mysql';
-	$add_roles->($database || database_names($engine, $copy));
+	$engine eq 'mysql' ? $add_roles->($database || database_names($engine, $copy)) : hand_over($server, $dump, $filled);
+	server_query($engine, $copy, '')->($account) if $account;
 	return $is_whole;
 }
 
@@ -155,7 +164,7 @@ sub load_dumps {
 		my ($header, $began) = ($dump->{header}, time);
 		my $is_whole = fill_databases($server, $dump, "$DISK/data/errors", $QUICK_POSTGRESQL);
 		my @made     = splice @{ $server->{made} };
-		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $header->{has_roles} && $server->{engine} eq 'mysql';
+		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $server->{engine} eq 'mysql';
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
 		detail("no dump makes the role $_->{name}, which gets " . ($_->{source} ? "the password in $_->{source}" : 'no password')) for @made;

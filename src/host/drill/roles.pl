@@ -4,15 +4,19 @@
 # They come from a dump of roles. One that is in none is made with the password that the project itself logs in with.
 
 my $SETTINGS_MAX      = 400;
-my $SETTING           = qr/\b(\w++)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|([^\s;]+))/a;
+my $SETTING           = qr/\b(\w{1,100}+)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|`([^`\n]*)`|([^\s;]+))/a;
+# A file can say where a value is to be found.
+my $REFERENCE         = qr/^(?:\$\{|\$[A-Z_]+\z|\$_|\{\{|<%|%env\(|!(?:secret|env_var|ENV)\z|process\.env|[\w.]{0,9}env[\w.]{0,9}[(\[])/a;
 my $DATABASE_URL      = qr{^(?:postg|pgsql|mysql|maria)[\w+]*://([^:@/]+):(.*)@[^@/]*/([^?/]*)}a;
+my $CONFIGURATION     = qr{(?:\.(?:cfg|cnf|conf|env|ini|php|properties|py|rb|toml|ya?ml)|/\.env\.\w+|(?:config|settings)[\w.]*\.js(?:on)?)\z};
 my @WEB_CONFIGURATION = map {"/var/www/html/$_"} qw(config/config.php wp-config.php LocalSettings.php);
 
 # Return the files in a mount that configure an application. Whoever can write there controls it, which no uploader does.
+# A log or a database may lie among them, and has what visitors send.
 sub configuration_in {
 	my ($source, $target) = @{ $_[0] }{qw(Source Destination)};
-	return $source if -f $source;
-	return grep { !-l } files_in($source) if $target =~ m{^/etc/(?!ssl)|/conf(?:ig)?\z};
+	return $target =~ $CONFIGURATION ? $source : () if -f $source;
+	return grep { /$CONFIGURATION/ && !-l } files_in($source) if $target =~ m{^/etc/(?!ssl)|/conf(?:ig)?\z};
 	return grep {defined} map { m{^\Q$target\E(/.+)} ? plain_entry($source, $1) : () } @WEB_CONFIGURATION;
 }
 
@@ -22,29 +26,32 @@ sub settings_in {
 	return map { [ $_->[0], $_->[1] =~ s/\\([\\'"\$])/$1/gr ] } List::Util::pairs(@words);
 }
 
-# Return {name, password, database} for each login among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
+# Return {name, password, database} for each login to a database among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
 sub logins_among {
 	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } map { ($_, settings_in($_->[1])) } @_;
 	splice @settings, $SETTINGS_MAX if @settings > $SETTINGS_MAX;
 	my @logins;
 	for my $at (0 .. $#settings) {
 		my @parts = map {s/%([[:xdigit:]]{2})/chr hex $1/ger} $settings[$at][1] =~ $DATABASE_URL;
-		if (my ($prefix) = $settings[$at][0] =~ /^(.*?)user(?:_?name)?\z/i) {
+		if (my ($prefix) = $settings[$at][0] =~ /^(|.*(?:db|data|sql|pg|postg).*?)user(?:_?name)?\z/i) {
 			my @near     = @settings[ sort { abs($a - $at) <=> abs($b - $at) || $b <=> $a } 0 .. $#settings ];
 			my $value_of = sub { my ($key) = @_; ((first { $_->[0] =~ /^$key\z/i } @near) // [])->[1] // '' };
-			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db_?name|db|database)")
+			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db|database)(?:_?name)?")
 				|| $value_of->("${prefix}name") || $prefix =~ /(?<![a-z])(?:db|database)_?\z/i && $value_of->('dbname'));
 		}
 		push @logins, { name => $parts[0], password => $parts[1], database => $parts[2] || '' } if @parts;
 	}
-	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a } @logins;
+	return grep { $_->{name} =~ /^\w[\w.-]{0,62}\z/a && $_->{password} =~ /^[^[:cntrl:]]+\z/a && $_->{password} !~ $REFERENCE } @logins;
 }
 
-# Return [NAME, VALUE] for the variables of a container. NAME_FILE stands for NAME, if that file is mounted.
+# Return the only line of a small file, or "".
+sub secret_in { return (-s $_[0] // 0) < 1000 && read_file($_[0]) =~ /\A([^\r\n]+)\s*\z/a ? $1 : '' }
+
+# Return [NAME, VALUE] for the variables of a container. The path of a mounted secret stands for its text, and NAME_FILE for NAME.
 sub variables_of {
 	my ($container) = @_;
 	my %source_of = map { ($_->{Destination} => $_->{Source}) } mounts_of($container);
-	return map { $_->[0] =~ /^(.+?)_+FILE\z/ && $source_of{ $_->[1] } ? [ "$1", read_file($source_of{ $_->[1] }) =~ s/\r?\n\z//r ] : $_ }
+	return map { my $file = $source_of{ $_->[1] =~ s{^file://}{}r }; $file ? [ $_->[0] =~ s/^FILE__|_+FILE\z//r, secret_in($file) ] : $_ }
 		map { /^(\w+)=(.*)/s ? [ $1, $2 ] : () } @{ $container->{Config}{Env} // [] };
 }
 
@@ -56,13 +63,16 @@ sub logins_of {
 	return (map { $from->($_->{Name} =~ s{^/}{}r, variables_of($_)) } @containers), map { $from->($_, settings_in(read_file($_))) } splice @files, 0, 100;
 }
 
-# Return the roles that own something at this start of a dump. Rows can look like commands, but have no NUL.
+# Return the roles that own something at this start of a dump, the one with the most first. Rows can look like commands, but have no NUL.
 # An archive has the owner after the command that fills a table.
 sub owners_in {
 	my ($start, $header) = @_;
 	return if $header->{engine} eq 'mysql';
-	return uniq $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga if $header->{is_archive};
-	return uniq $start =~ s/^(?:COPY|INSERT) .*//msr =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+	my %count;
+	$count{$_}++ for $header->{is_archive} ? $start =~ /FROM stdin;\n(?s:.{0,300}?)\0\0\0(\w[\w.-]{0,62})\0\x05\0\0\0false/ga
+		: before_rows($start) =~ /^ALTER .* OWNER TO "?(\w[\w.-]{0,62})"?;/mga;
+	my @owners = sort { $count{$b} <=> $count{$a} || $a cmp $b } keys %count;
+	return @owners;
 }
 
 # Return those of the roles that cannot use the database. Without the right to list roles, return none.
@@ -79,6 +89,14 @@ sub role_definition {
 	return "CREATE USER IF NOT EXISTS '$name' IDENTIFIED BY '" . $password =~ s/(['\\])/$1$1/gr . "';\nGRANT ALL ON `" . $database =~ s/_/\\_/gr . "`.* TO '$name';\n";
 }
 
+# Return a dump of roles without the lines that would change a role which the server has.
+sub only_new_roles {
+	my ($engine, $copy, $text) = @_;
+	my %has = map { ($_ => 1) } split /\n/, server_query($engine, $copy, '')->($engine eq 'mysql' ? 'SELECT user FROM mysql.user;' : $SQL{$engine}{roles});
+	my $change = qr/^(?:(?:CREATE|ALTER|DROP) .*?(?:ROLE|USER)(?: IF(?: NOT)? EXISTS)?|GRANT .* TO(?=.* IDENTIFIED )) ["'`]?([\w.-]+)/a;
+	return join '', grep { !(/$change/ && $has{$1}) } split /^/, $text;
+}
+
 # Give a new server the roles that it lacks for one database of a dump. Return {name, source} for each that no dump of roles has.
 # Without a source it has no password. A dump of roles that is not `named` may be another server's, and counts only if it has such a role.
 sub add_roles {
@@ -90,14 +108,35 @@ sub add_roles {
 	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
 	my @lacking  = lacking_roles($engine, $copy, $database, uniq @owners, map { $_->{name} } @users);
 	my $has_role = sub { my ($text) = @_; any { $text =~ /^CREATE (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$_\E["'`;@]/m } @lacking };
-	$execute->($_->{text}) for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
+	$execute->($_->{named} ? $_->{text} : only_new_roles($engine, $copy, $_->{text}))
+		for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
 	my @made = map { my $name = $_; first { $_->{name} eq $name } @users, @{ $server->{logins} }, { name => $name } }
 		lacking_roles($engine, $copy, $database, @lacking);
 	$execute->(role_definition($engine, @$_{qw(name password)}, $database)) for @made;
 	# Without its database, a role could not make further tables.
-	my $owner = first { $_ ne 'postgres' } @owners;
+	my ($owner) = @owners;
 	$execute->(qq{ALTER DATABASE "$database" OWNER TO "$owner";\n}) if $owner && ($is_new || any { $_ eq $owner } @lacking);
 	return map { +{ %$_{qw(name source)} } } @made;
+}
+
+# After a dump by pg_dump --no-owner, all belongs to the administrator. Give it to the database's owner or the project's login,
+# unless that role can read a table as it is.
+sub hand_over {
+	my ($server, $dump, $database) = @_;
+	return if $dump->{header}{has_roles} || $dump->{header}{is_archive} || grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
+	my $names = join ',', map { $_->{name} } grep { $_->{database} eq $database } @{ $server->{logins} };
+	output_after(with_input(<<~"END"), client_command(@$server{qw(engine copy)}, $database));
+		WITH heir AS (SELECT r.oid, rolname FROM pg_roles r, pg_database, array_position('{$names}'::name[], rolname) place
+			WHERE datname = current_database() AND NOT rolsuper AND (r.oid = datdba OR place > 0) ORDER BY r.oid <> datdba, place LIMIT 1),
+		own AS (SELECT classid, objid FROM pg_depend WHERE objid >= 16384 AND refclassid = 'pg_namespace'::regclass AND classid <> 'pg_extension'::regclass
+			UNION SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384 AND nspname !~ '^pg_'
+			UNION SELECT tableoid, oid FROM pg_database WHERE datname = current_database()
+			EXCEPT SELECT classid, objid FROM pg_depend WHERE deptype = 'e')
+		SELECT format('ALTER %s %s OWNER TO %I', type, identity, rolname) FROM heir, own, pg_identify_object(classid, objid, 0)
+		WHERE NOT EXISTS (SELECT FROM own WHERE classid = 'pg_class'::regclass AND has_table_privilege(heir.oid, objid, 'SELECT'))
+		ORDER BY type = 'sequence' \\gexec
+		END
+	return;
 }
 
 # Return the text of a restored file if it is a dump of this engine's roles.
