@@ -152,17 +152,23 @@ facts: |
        "docker", "pg", "postgres", "postgresql", "mysql", "mariadb", "dumps", "backups", "dumpall", "pgdump", "pgdumpall",
        "mysqldump", "pgsql", "psql", "databases", "dbs", "alldb", "cluster", "full", "nightly", "hourly", "localhost", "tar"];
   def shares_word($words): .words - $words != .words;
+  def spaced: " \([ascii_downcase | scan("[a-z0-9]+")] | join(" ")) ";
+
+  # Return the database that a dump is named after, or null. shop_test.sql is not of the database shop if there are both.
+  def database_in($piece): (.name | split(".") | .[:([length - 1, 1] | max)] | join(".") | spaced) as $name
+    | [$piece.names | list[] | select(spaced as $part | $name | contains($part))] | max_by(length);
+
   ($pieces | map(.words = if $directories == [] then [] else [.name] + (.containers | list) | join(" ") | telling_words end)) as $pieces
 
   | [$directories[] | {name, about} as $place | .dumps[] | .place = $place | .file = "\($place.name)/\(.name)"
      | .words = (.file | telling_words)] as $dumps
 
   # A dump does not say which server it is from. It stays with the one that it belonged to, unless it was made after that had
-  # gone. Otherwise it is of the server that it is named after, or of the host's own if all others have such dumps.
+  # gone. Otherwise it is of the server or the database that it is named after, or of the host's own server if all others have such dumps.
   | def owners: . as $dump | $previous.owners[.file] as $former
     | if $former and $before[$former] and .at < ($before[$former].gone // infinite) then [$former]
       else [$pieces[] | select(.engine == $dump.engine)]
-        | [map(select(shares_word($dump.words))),
+        | [map(select(shares_word($dump.words))), map(select(. as $piece | $dump | database_in($piece))),
            (select(all(.[]; .service or shares_word([$dumps[].words[]]))) | map(select(.service))), .]
         | map(select(. != []))[0] // [] | map(.name) end;
   ($dumps | map(.owners = owners)) as $dumps
@@ -178,12 +184,6 @@ facts: |
 
   def evidence_of_dump($piece): . as $dump | ($piece | level_at($dump.place)) + {by: "dump \(.file)", last: .at}
     | ., (select(.level == 1) | $dump | carried($piece)) | .is_dump = true;
-
-  def spaced: " \([ascii_downcase | scan("[a-z0-9]+")] | join(" ")) ";
-
-  # Return the database that a dump is named after, or null. shop_test.sql is not of the database shop if there are both.
-  def database_in($piece): (.name | split(".") | .[:([length - 1, 1] | max)] | join(".") | spaced) as $name
-    | [$piece.names | list[] | select(spaced as $part | $name | contains($part))] | max_by(length);
 
   # A dump that is named after something else may have come from another host.
   def fits($piece): .database or (.name | telling_words) == []
