@@ -181,6 +181,7 @@ break_database()
 	for entry in 'u bring up the project /srv/shop' 'r restart all containers of shop' 'e edit /srv/shop/compose.yaml' 'v variable' 'x retire shop'; do
 		has "$said" "$entry"
 	done
+	has "$said" 'n drill the projects of web1, once a month'
 }
 
 @test "a drifted file is offered a restore, and a drifted container each step once" {

@@ -18,6 +18,7 @@
 #include "ui/change/application.h"
 #include "ui/change/change.h"
 
+#define DRILLS_CHECK "drills"
 #define SMALL "abcdefghijklmnopqrstuvwxyz"
 #define DIGITS "0123456789"
 #define NAME_CHARACTERS SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS /* of a variable */
@@ -344,6 +345,27 @@ static void offer_restore(struct app *app, const struct finding *f)
 	offer(app, "r", "restore", help, step);
 }
 
+/* The row of a drill has the step of its check. */
+static void offer_drill(const struct call *c, const struct application *a, const char *directory)
+{
+	const char *host = a->host->name;
+	bool is_on = snapshot_finding(c->app->snap, host, DRILLS_CHECK);
+	CLEANUP_FREE char *help = is_on ? xasprintf("%s now: start a copy from its backup", a->name)
+					: xasprintf("the projects of %s, once a month", host);
+	struct doc *proposal;
+
+	if (str_eq(c->subject.check, DRILLS_CHECK))
+		return;
+	proposal = application_proposal(is_on ? xasprintf("drill %.100s on %s", a->name, host)
+					      : xasprintf("turn on drills on %s", host),
+		DRILLS_CHECK);
+	if (is_on)
+		application_step(proposal, host, "drill", directory, "run");
+	else
+		application_step(proposal, host, "check", DRILLS_CHECK, "enable");
+	offer(c->app, "n", "drill", help, proposal);
+}
+
 void application_offer(const struct call *c)
 {
 	CLEANUP(applications_finish) struct applications all = {0};
@@ -367,8 +389,10 @@ void application_offer(const struct call *c)
 		offer_edits(c->app, a, directory);
 	if (site_with_file(a, c))
 		offer_site(c->app, a, site_with_file(a, c));
-	if (directory)
+	if (directory) {
+		offer_drill(c, a, directory);
 		application_offer_move(c->app, a, directory);
+	}
 	retire = xasprintf("%s: stop it for good; its files and data stay", a->name);
 	offer(c->app, "x", "retire", retire, retirement(a, directory));
 }

@@ -96,7 +96,7 @@ static const char *key_of(const char *verb)
 		{"stop", "s"}, {"reboot", "b"}, {"shutdown", "d"}, {"snapshot", "n"},
 		{"upgrade", "u"}, {"up", "u"}, {"refresh", "f"}, {"replace", "r"}, {"discard", "d"},
 		{"rollback", "g"}, {"backup", "k"}, {"schedule", "j"}, {"resize", "z"},
-		{"skip", "s"}, {"stay", "t"}, {"restore", "o"}, {"copy", "y"}};
+		{"skip", "s"}, {"stay", "t"}, {"restore", "o"}, {"copy", "y"}, {"run", "n"}};
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
 		if (str_eq(verb, keys[i][0]))
