@@ -113,6 +113,7 @@ facts:
     no-saved-host: 'no snapshot is from {host}: if its backups have another host name, give the ID of its newest one as `snapshot`'
     not-saved: 'the backup lacks {file}: write the files of the project on this host first, and recover it again'
     dump-not-saved: 'the backup lacks the dump {file}: give the path that it has there, or an earlier `snapshot`'
+    only-doubted-dumps: 'the backup has only dumps that may be a visitor''s or another application''s, such as {file}: recover again with the right one under `dumps`'
     nothing-saved: the backup has none of its data
     saved-link: 'in the backup, {source} is behind a symbolic link that is unusual, or leads into the system: write the project''s files on this host first, with the real path'
     link-not-followed: '{source} is behind a symbolic link that another account can change, or that leads into the system: put the real path into the Compose file, or list it under `media` to leave it out'

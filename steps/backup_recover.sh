@@ -587,6 +587,7 @@ fetch_project() {
 	find_definition
 	find_images
 	restore_data
+	[ -s "$index/names" ] || ! place=$(grep -m 1 ^doubted "$index/notes") || refuse only-doubted-dumps file="${place#*"$tab"}"
 	[ -s "$index/names" ] || refuse nothing-saved
 	for place in $(places "$id"); do
 		! exists "$place" || count=$((count + $(list_privileged 2>/dev/null | wc -l)))

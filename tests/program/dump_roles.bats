@@ -27,11 +27,12 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 
 @test "a login is found in the usual variables" {
 	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog"
-	is "$(logins /x PAPERLESS_ADMIN_USER=max PAPERLESS_ADMIN_PASSWORD=admin PAPERLESS_DBUSER=max PAPERLESS_DBPASS=word)" max:word/
+	is "$(logins /x PAPERLESS_ADMIN_USER=max PAPERLESS_ADMIN_PASSWORD=admin PAPERLESS_DBUSER=max PAPERLESS_DBPASS=word)" max:word/max
 	is "$(logins /x DB_USERNAME=max DB_PASSWORD=word DB_DATABASE_NAME=immich)" max:word/immich
 	is "$(logins /x 'DATABASE_URL=postgresql+psycopg://max:a%40b@db:5432/shop?sslmode=disable' REDIS=redis://a:b@redis/0)" 'max:a@b/shop'
 	is "$(logins /x 'DB=Host=db;Database=shop;Username=max;Password=word')" max:word/shop
 	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUXDB_USER=flux INFLUXDB_PASSWORD=a)" 'max:word/shop flux:a/'
+	is "$(logins /x SPRING_DATASOURCE_{URL=jdbc:mysql://db:3306/shop,USERNAME=max,PASSWORD=word}) $(logins /x DB_{USER=max,PASS=word})" 'max:word/shop max:word/max'
 	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
 	echo word >mounted
 	is "$(logins /run/secrets/db DB_USERNAME=max DB_PASSWORD_FILE=/run/secrets/db DB_DATABASE=shop)" max:word/shop

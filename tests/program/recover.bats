@@ -240,6 +240,20 @@ network proxy"
 	has "$(targets pages)" pages=pages.dump
 }
 
+@test "the project's variables name the database of a server that was never seen" {
+	snapshot s 1 /b && dump /b/pages.dump 1 && dump /b/household.dump 2
+	sed -i 's|"POSTGRES_USER": "app"||; s|"wiki:1",|& "environment": {"DSN": "pgsql:host=db;dbname=pages", "REDIS_DB": "0", "UNSET": null},|' config
+	is "$(targets '')" pages=pages.dump
+	dump /b/wiki.sql 3
+	is "$(targets '')" 'pages=wiki.sql unused:pages.dump'
+}
+
+@test "a recovery that finds only doubtful dumps says how to take one" {
+	printf 'doubted\t/b/%s.dump\n' pages household >notes && : >names
+	is "$(in_steps 'path=$object p_from= listing=/dev/null; refuse() { echo "$@"; exit; }
+		for name in find_definition find_images restore_data; do eval "$name() { :; }"; done; fetch_project')" 'only-doubted-dumps file=/b/pages.dump'
+}
+
 @test "a dump of roles goes with the others, and takes the place of none" {
 	snapshot s 1 /b && saved /srv/{wiki,shop}/compose.yaml && dump /b/all.sql 1 && dump /b/globals.sql 2 && dump /b/shop-roles.sql 2
 	echo 'ALTER TABLE t OWNER TO max;' >all.sql

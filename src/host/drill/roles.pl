@@ -7,7 +7,7 @@ my $SETTINGS_MAX      = 400;
 my $SETTING           = qr/\b(\w{1,100}+)["']?[ \t]*(?:=>|[=:,])[ \t]*(?|'((?:[^'\\\n]|\\.)*)'|"((?:[^"\\\n]|\\.)*)"|`([^`\n]*)`|([^\s;]+))/a;
 # A file can say where a value is to be found.
 my $REFERENCE         = qr/^(?:\$\{|\$[A-Z_]+\z|\$_|\{\{|<%|%env\(|!(?:secret|env_var|ENV)\z|process\.env|[\w.]{0,9}env[\w.]{0,9}[(\[])/a;
-my $DATABASE_URL      = qr{^(?:postg|pgsql|mysql|maria)[\w+]*://([^:@/]+):(.*)@[^@/]*/([^?/]*)}a;
+my $DATABASE_URL      = qr{^(?:jdbc:)?(?:postg|pgsql|mysql|maria)[\w+]*://(?|([^:@/]+):(.*)@|()())[^@/]*/([^?/;]*)}a;
 my $CONFIGURATION     = qr{(?:\.(?:cfg|cnf|conf|env|ini|php|properties|py|rb|toml|ya?ml)|/\.env\.\w+|(?:config|settings)[\w.]*\.js(?:on)?)\z};
 my @WEB_CONFIGURATION = map {"/var/www/html/$_"} qw(config/config.php wp-config.php LocalSettings.php);
 
@@ -26,10 +26,18 @@ sub settings_in {
 	return map { [ $_->[0], $_->[1] =~ s/\\([\\'"\$])/$1/gr ] } List::Util::pairs(@words);
 }
 
-# Return {name, password, database} for each login to a database among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME.
+# Return the databases that these settings name, as DB_NAME, "dbname=" or a URL does.
+sub databases_among {
+	my $key = qr/(?:^|_)(?:(?:db|database)_*(?:name|database)|database|postgres_db)\z/i;
+	return uniq grep {/^[a-z][\w.-]*\z/ai} map { ($_->[0] =~ $key ? $_->[1] : (), ($_->[1] =~ $DATABASE_URL)[2] // ()) } map { ($_, settings_in($_->[1])) } @_;
+}
+
+# Return {name, password, database} for each login to a database among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME,
+# or else with any database that they name, or the one of its own name.
 sub logins_among {
 	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } map { ($_, settings_in($_->[1])) } @_;
 	splice @settings, $SETTINGS_MAX if @settings > $SETTINGS_MAX;
+	my ($named) = databases_among(@settings);
 	my @logins;
 	for my $at (0 .. $#settings) {
 		my @parts = map {s/%([[:xdigit:]]{2})/chr hex $1/ger} $settings[$at][1] =~ $DATABASE_URL;
@@ -37,7 +45,7 @@ sub logins_among {
 			my @near     = @settings[ sort { abs($a - $at) <=> abs($b - $at) || $b <=> $a } 0 .. $#settings ];
 			my $value_of = sub { my ($key) = @_; ((first { $_->[0] =~ /^$key\z/i } @near) // [])->[1] // '' };
 			@parts = ($settings[$at][1], $value_of->("${prefix}(?:pass(?:wd|word)?|pwd)"), $value_of->("${prefix}(?:db|database)(?:_?name)?")
-				|| $value_of->("${prefix}name") || $prefix =~ /(?<![a-z])(?:db|database)_?\z/i && $value_of->('dbname'));
+				|| $value_of->("${prefix}name") || $prefix =~ /(?<![a-z])(?:db|database|datasource)_?\z/i && ($named || $settings[$at][1]));
 		}
 		push @logins, { name => $parts[0], password => $parts[1], database => $parts[2] || '' } if @parts;
 	}

@@ -12,6 +12,13 @@ sub first_database {
 	return grep {/^\w[\w.-]*\z/a} $name // ();
 }
 
+# Return the databases that a server seems to have by the project's variables. The one called postgres is seldom used.
+sub likely_databases {
+	my ($project, $usual) = @_;
+	my @named = databases_among(map { List::Util::pairs(map { $_ // '' } %{ $_->{environment} // {} }) } services_in($project));
+	return uniq sort @named, $usual && ($usual ne 'postgres' || !@named) ? $usual : ();
+}
+
 # A visitor may have uploaded any file in a volume or in another project, and in what this project's application can write to.
 sub is_exposed {
 	my ($dump, $project, @directories) = @_;
@@ -94,7 +101,7 @@ sub list_dumps {
 	my ($known, @arguments) = @_;
 	my $saved     = saved_for_server(@arguments);
 	my ($usual)   = first_database($saved->{engine}, $saved->{project}{services}{ $saved->{service} }{environment});
-	my @databases = length $known ? split ' ', $known : $usual // ();
+	my @databases = length $known ? split ' ', $known : likely_databases($saved->{project}, $usual);
 	my @dumps     = choose_dumps($saved, @databases);
 	($_->{database}) = targets_of($_, {}, @databases) for @dumps;
 	# A guess must not take the place of a dump that is named after the database.
