@@ -36,7 +36,7 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
 	echo word >mounted
 	is "$(logins /run/secrets/db DB_USERNAME=max DB_PASSWORD_FILE=/run/secrets/db DB_DATABASE=shop)" max:word/shop
-	is "$(logins /run/secrets/db DB_USER=max DB_PASSWORD=file:///run/secrets/db)" max:word/
+	is "$(logins /run/secrets/db DB_USER=max DB_PASSWORD=file:///run/secrets/db)" max:word/max
 }
 
 @test "a log gives no login" {
