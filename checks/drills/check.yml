@@ -204,9 +204,10 @@ facts: |
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
     | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)" + $omitted;
 
-  # The repositories, and the directories of dumps, that have given data back.
+  # The repositories and dumps that have given data back, and the data that came from a dump.
   def places: [(having("data"), having("dump") | .by // "" | words[1] | values),
-    (having("dump") | select(.content == "whole") | .file // "" | select(startswith("/")) | sub("/[^/]*$"; ""))] | unique | join(" ");
+    (having("dump") | select(.content == "whole") | .file // "" | select(startswith("/"))),
+    (having("data") | select(.way == "dump").name)] | unique | join(" ");
 
   def verdict: (if is_guest then [in_guest_obstacles, in_ending, in_guest_data, in_guest_copy]
       else [in_obstacles, in_ending, in_data, in_dumps, in_databases, in_containers, in_definition] end) as $seen

@@ -127,17 +127,19 @@ commit_and_sweep() { git add -A && git commit -qm "an estate" && sweep; }
 	now=$(date +%s)
 	stand_in restic '{name: last, unit: time, help: h}, {name: owner, help: h}' "[
 		{\"name\": \"photos\", \"last\": $((now - 7300)), \"owner\": \"kim\", \"hidden\": {\"repository\": \"/one\"}},
-		{\"name\": \"shop\", \"last\": $((now - 7300)), \"hidden\": {\"repository\": \"/dumps\"}},
+		$(printf '{"name": "%s", "last": '$((now - 7300))', "hidden": {"repository": "/dumps"}},' '/dumps/'{shop-\*,blog}.sql 'volume shop_db')
 		{\"name\": \"mail in /two\", \"last\": $((now - 7300)), \"hidden\": {\"repository\": \"/two\"}}]"
 	stand_in backup-test '{name: tested, unit: time, help: h}' "[{\"name\": \"/one\", \"tested\": $((now - 3 * 86400 - 100))},
 		{\"name\": \"/unseen\", \"tested\": $((now - 7300))}, {\"name\": \"/two\", \"state\": \"crit\", \"text\": \"damaged\"}]"
 	stand_in backup-coverage '{name: backed_up, help: h}' \
 		'[{"name": "wiki", "backed_up": "no", "state": "suggestion", "text": "in no backup"}]'
 	stand_in drills '{name: tested, unit: time, help: h}' \
-		"[{\"name\": \"drill of shop\", \"tested\": $((now - 5 * 86400 - 100)), \"hidden\": {\"places\": \"/dumps /two/old\"}}]"
+		"[{\"name\": \"drill of shop\", \"tested\": $((now - 5 * 86400 - 100)), \"hidden\": {\"places\": \"/dumps/shop-1.sql.gz shop_db /two/old\"}}]"
 	commit_and_sweep
 	rows=$(screen backups)
-	has "$rows" "● a shop 2h /dumps 5d"
+	has "$rows" "shop-*.sql 2h /dumps 5d"
+	has "$rows" "shop_db 2h /dumps 5d"
+	has "$rows" "blog.sql 2h /dumps untested"
 	has "$rows" "● a photos 2h /one 3d"
 	has "$rows" "● a mail 2h /two untested"
 	has "$rows" "◇ a wiki no in no backup"

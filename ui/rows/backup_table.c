@@ -5,11 +5,13 @@
  */
 #include "config.h"
 
+#include <fnmatch.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/strs.h"
 #include "ui/rows/rows.h"
 
 #define TEST_CHECK "backup-test"
@@ -97,11 +99,28 @@ static struct table_part alarming(const struct row *r)
 		.item = r->state == FINDING_EXCEPTED ? r->ref.item : &warning};
 }
 
+/* True if a drill's places have the row's repository, its volume, or a dump of its series. */
+static bool is_among(const struct row *r, struct value places)
+{
+	struct value repository = value_of(r, "repository");
+	const char *name = r->ref.item ? r->ref.item->name : "";
+	CLEANUP_FREE char *text = places.len ? xstrndup(places.text, places.len) : xstrdup("");
+	CLEANUP_FREE char *series = xasprintf("%s.*", name);
+	CLEANUP(strs_finish) struct strs words = {};
+
+	strs_split(&words, text, ' ');
+	for (size_t i = 0; i < words.n; i++)
+		if (is_text(repository, words.v[i]) || !fnmatch(name, words.v[i], 0) ||
+			!fnmatch(series, words.v[i], 0) ||
+			(str_starts(name, "volume ") &&
+				str_eq(name + strlen("volume "), words.v[i])))
+			return true;
+	return false;
+}
+
 /* Return the latest drill on the row's host that has got data back from the row's place, or {0}. */
 static struct table_part drilled_from(const struct snapshot *s, const struct row *r)
 {
-	struct value name = value_of(r, "repository");
-	CLEANUP_FREE char *place = name.len ? xstrndup(name.text, name.len) : NULL;
 	const struct finding *f = snapshot_finding(s, r->ref.finding->host, DRILLS_CHECK);
 	struct table_part latest = {};
 	double latest_at = 0;
@@ -110,7 +129,7 @@ static struct table_part drilled_from(const struct snapshot *s, const struct row
 		const char *values = f->items[i].values;
 		double at = values_find(values, "tested").number;
 
-		if (at > latest_at && value_has_word(values_find(values, "places"), place)) {
+		if (at > latest_at && is_among(r, values_find(values, "places"))) {
 			latest = (struct table_part){
 				.finding = f, .item = &f->items[i], .stale = f->expired};
 			latest_at = at;
