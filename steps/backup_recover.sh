@@ -465,20 +465,19 @@ is_open_to_dump() {
 
 # try_dump SERVICE ENGINE DATABASE NAMED: restore the dump in $found, and keep it if it is whole and its database has none yet. Set $verdict.
 try_dump() {
-	local place saved time role database="$3" several
+	local place saved time database="$3" several
 	restore_found -
 	# If the operator has named further dumps, they are of further databases.
 	if [ "$4" = 2 ] && [ -n "$loaded" ] && ! is_open_to_dump "$3" 2; then
 		database=$(echo "${saved##*/}" | sed 's/[.].*//')
 	fi
-	read -r verdict database role several <<-END
-		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" "$login" 2>>"$dir/messages")
+	read -r verdict database several <<-END
+		$("$lib/opsdeck-recover" examine "$place" "$2" "$database" 2>>"$dir/messages")
 	END
 	if [ "$verdict" = whole ] && ! is_open_to_dump "$database" "$4"; then
 		verdict=unused
 	elif [ "$verdict" = whole ]; then
 		add_note dump "$1" "$2" "$database" "$(wc -l <"$index/parts")" "$saved" "$time"
-		[ "$role" = - ] || add_note role "$role"
 		loaded="$loaded $database $several"
 		return
 	fi
@@ -542,13 +541,13 @@ make_initial() {
 }
 
 restore_data() {
-	local service engine name mount user login written found place saved time
+	local service engine name mount user written found place saved time
 	list_param "${p_dumps#none}" | sed '\|/\*$|d' | while IFS= read -r name; do
 		cut -f 3 "$listing" | grep -qxF -- "$name" || refuse dump-not-saved file="$name"
 	done
 	: >"$scratch/initial"
 	described server >"$scratch/servers"
-	while IFS=$tab read -r service engine mount user login <&4; do
+	while IFS=$tab read -r service engine mount user <&4; do
 		! is_declared_media "$mount" || continue
 		name=$(behind_links "$mount")
 		is_declared_media "$name" || restore_dumps "$service" "$engine" "$name" "$user" "$mount"

@@ -68,8 +68,8 @@ facts:
     server-loaded: '{service} starts empty, and gets all databases from {file} of {time:time}'
     database-from-files: '{service} starts on its saved files, since the backup has no whole, recent dump of it'
     roles-loaded: '{service} gets its roles from {file} of {time:time}'
-    roles-if-needed: '{service} gets its roles from {file} of {time:time}, if that has one which it lacks'
-    dump-lacks-role: 'the dump needs the role {role}: unless an init script makes it, it is made with the password that the project logs in with'
+    roles-if-needed: '{file} of {time:time} may have the roles of another server: {service} loads it only for a role that it needs'
+    roles-made: 'if {service} lacks a role that the project logs in with, the role is made with that password, and gets the database'
     part-stays: '{source} is not restored, and stays as it is on this host'
     saved-env-file: '{file} is from the backup too, and is not shown'
     stopped-meanwhile: the project is stopped while its data is exchanged
@@ -283,7 +283,8 @@ facts:
     given-to-root: '{path} now belongs to root, since an ordinary account could have changed it'
     network-made: 'the network {network} was missing, and is made: no other container is on it'
     tables-loaded: '{service} has loaded its dump: {count} table{count:s}'
-    role-made: '{service} has a new role {role} for its database, with the password in {source}'
+    roles-taken: '{service} has loaded the dump of its roles'
+    role-made: '{service} has a new role {role}, whose password is from {source}'
     role-without-password: 'NO PASSWORD for the new role {role} in {service}: if the project logs in with it, keep the change and set one, or recover again with `dumps: none` for the saved files'
     role-absent: '{service} lacks the role {role}, which had rights in its database: make it again if you need it'
     fetched-stays: the restored data stays as {data}

@@ -74,6 +74,7 @@ show_origins() {
 			fact roles-loaded service="$name" file="$saved" time="$time"
 		fi
 	done
+	notes dump | awk -F '\t' '$3 != "*" && !seen[$1]++ { print $1 }' | facts roles-made service
 	notes no-database | while IFS=$tab read -r name database; do
 		fact database-absent service="$name" database="$database"
 	done
@@ -81,7 +82,6 @@ show_origins() {
 		fact mount-behind-link source="$name" target="$saved"
 	done
 	notes cut | facts dump-cut file
-	[ -n "$(notes roles)" ] || notes role | sort -u | facts dump-lacks-role role
 	notes doubted | facts dump-doubted file
 	notes unused | facts dump-unused file
 	notes files-only | facts database-from-files service
@@ -293,6 +293,7 @@ load_into() {
 	while IFS=$tab read -r word name source; do
 		case $word:$source in
 		tables:) fact tables-loaded service="$service" count="$name" ;;
+		taken:) fact roles-taken service="$service" ;;
 		made:-) fact role-without-password service="$service" role="$name" ;;
 		made:*) fact role-made service="$service" role="$name" source="$source" ;;
 		*) fact role-absent service="$service" role="$name" ;;

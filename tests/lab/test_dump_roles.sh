@@ -60,8 +60,8 @@ comes_back()
 }
 
 prepare
-comes_back ledger 'has loaded its dump'
-holds "$view" 'db gets its roles from /var/backups/dumps/globals.sql' "the review"
-comes_back shelf 'a new role reader .* in /srv/shelf/config/login.php'
+comes_back ledger 'has loaded the dump of its roles'
+holds "$view" '/var/backups/dumps/globals.sql of .* may have the roles' "the review"
+comes_back shelf 'a new role reader, .* from /srv/shelf/config/login.php'
 same "$(on docker1 docker exec shelf-db-1 psql -qAtU reader books -c 'CREATE TABLE later ()' -c "SELECT to_regrole('keeper')")" '' "another server's role"
-comes_back board 'a new role pinner .* in board-app-1'
+comes_back board 'a new role pinner, .* from board-app-1'

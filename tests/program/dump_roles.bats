@@ -100,7 +100,7 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		is "$(logs_in max "it's" 'CREATE TABLE later ()')" 1
 	done
 	step='from a dump of roles'
-	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.dump 0=globals.sql)" 'tables 1'
+	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.dump 0=globals.sql)" 'tables 1 taken'
 	is "$(logs_in max "it's" 'CREATE TABLE later ()') $(logs_in guest guest)" '1 1'
 	step='a role without tables, and one without a password'
 	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql)" 'tables 1 made max - made guest app'
@@ -109,9 +109,9 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	export init="CREATE USER max PASSWORD 'own'"
 	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.sql 0=globals.sql)" 'tables 1 absent guest'
 	is "$(logs_in max own)" 1
-	is "$(container /x URL=postgres://guest:stale@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1'
+	is "$(container /x URL=postgres://guest:stale@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1 taken'
 	is "$(logs_in max own) $(logs_in guest guest)" '1 1'
-	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 1'
+	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 taken 1'
 }
 
 @test "the database goes to the role that owns most of it" {
@@ -152,5 +152,5 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 @test "a row does not choose the database of its dump" {
 	printf '%s\n' '-- PostgreSQL database dump' '-- Data for Name: posts; Type: TABLE DATA' "INSERT INTO posts VALUES ('" '\connect other' "');" \
 		'-- PostgreSQL database dump complete' >shop.sql
-	is "$(call 'examine_dump(@ARGV)' shop.sql postgresql shop)" 'whole shop -'
+	is "$(call 'examine_dump(@ARGV)' shop.sql postgresql shop)" 'whole shop'
 }

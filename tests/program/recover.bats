@@ -78,7 +78,7 @@ mount app /mnt/b false /b
 mount app /srv/wiki/uploads true /up
 mount db wiki_db true /var/lib/postgresql/data
 mount db /srv/wiki/dumps true /dumps
-server db postgresql wiki_db - app
+server db postgresql wiki_db -
 network proxy"
 }
 
@@ -256,7 +256,6 @@ network proxy"
 
 @test "a dump of roles goes with the others, and takes the place of none" {
 	snapshot s 1 /b && saved /srv/{wiki,shop}/compose.yaml && dump /b/all.sql 1 && dump /b/globals.sql 2 && dump /b/shop-roles.sql 2
-	echo 'ALTER TABLE t OWNER TO max;' >all.sql
 	echo '-- PostgreSQL database cluster dump' | tee globals.sql shop-roles.sql wiki-roles.sql >accounts.sql
 	roles() { targets app "${1-}" >/dev/null && awk '{ sub(/\/.*\//, "") } /^dump/ { print $6 } /^roles/ { print $5 "=" $3 }' notes | xargs; }
 	is "$(roles)" 'all.sql globals.sql=0'
@@ -270,18 +269,16 @@ network proxy"
 
 @test "a dump is not taken for a database that it lacks" {
 	chmod 755 .
-	examined() { printf '%b\n' "${@:3}" >dump.sql && recover examine dump.sql "$1" "$2" app; }
+	examined() { printf '%b\n' "${@:3}" >dump.sql && recover examine dump.sql "$1" "$2"; }
 	is "$(examined postgresql app '-- PostgreSQL database cluster dump' 'CREATE ROLE max;' '-- PostgreSQL database cluster dump complete')" roles
 	is "$(examined mysql app '-- MariaDB dump' '-- Host: db    Database: ' 'CREATE USER `max`@`%`;' '-- Dump completed')" roles
-	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole - -'
-	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole - -'
-	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats -'
+	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole -'
+	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole -'
+	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats'
 	step='an archive names its database'
 	time=$(printf '\\0\\01\\0\\0\\0%.0s' {1..7})
-	is "$(examined postgresql app "PGDMP\\01\\016\\0\\04\\010\\01\\01\\01\\0\\0\\0$time\\0\\05\\0\\0\\0pages")" 'whole pages -'
-	is "$(examined postgresql app "PGDMP\\01\\020\\0\\04\\010\\01\\01$time\\0\\05\\0\\0\\0pages")" 'whole pages -'
-	step='the role of an archive'
-	is "$(examined postgresql app 'PGDMP COPY t FROM stdin;\n\0\06\0\0\0public\01\01\0\0\0\0\03\0\0\0max\0\05\0\0\0false')" 'whole app max'
+	is "$(examined postgresql app "PGDMP\\01\\016\\0\\04\\010\\01\\01\\01\\0\\0\\0$time\\0\\05\\0\\0\\0pages")" 'whole pages'
+	is "$(examined postgresql app "PGDMP\\01\\020\\0\\04\\010\\01\\01$time\\0\\05\\0\\0\\0pages")" 'whole pages'
 }
 
 # recovered MOUNT... DATABASE-MOUNT: print the parts that a recovery of the project in ./wiki makes, and the files in them.
@@ -353,10 +350,8 @@ recovered()
 	{ cat cut.sql && echo '-- PostgreSQL database dump complete'; } | gzip >whole.gz
 	head -c 50000 whole.gz >cut.gz
 	: >empty.sql
-	is "$(for file in whole.gz cut.sql cut.gz empty.sql; do recover examine $file postgresql app 2>/dev/null; done | xargs)" 'whole app - cut cut cut'
+	is "$(for file in whole.gz cut.sql cut.gz empty.sql; do recover examine $file postgresql app 2>/dev/null; done | xargs)" 'whole app cut cut cut'
 	is "$(recover examine whole.gz mysql app)" ''
-	printf '%s\n' '-- PostgreSQL database dump' 'ALTER TABLE public.files OWNER TO oc_admin;' '-- PostgreSQL database dump complete' >owned.sql
-	is "$(recover examine owned.sql postgresql cloud app), $(recover examine owned.sql postgresql cloud oc_admin)" 'whole cloud oc_admin, whole cloud -'
 }
 
 @test "a load counts only if the client has loaded all of the dump" {

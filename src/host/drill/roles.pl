@@ -116,8 +116,10 @@ sub add_roles {
 	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
 	my @lacking  = lacking_roles($engine, $copy, $database, uniq @owners, map { $_->{name} } @users);
 	my $has_role = sub { my ($text) = @_; any { $text =~ /^CREATE (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$_\E["'`;@]/m } @lacking };
-	$execute->($_->{named} ? $_->{text} : only_new_roles($engine, $copy, $_->{text}))
-		for (first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) // ();
+	if (my $roles = first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) {
+		$execute->($roles->{named} ? $roles->{text} : only_new_roles($engine, $copy, $roles->{text}));
+		$server->{has_taken_roles} = 1;
+	}
 	my @made = map { my $name = $_; first { $_->{name} eq $name } @users, @{ $server->{logins} }, { name => $name } }
 		lacking_roles($engine, $copy, $database, @lacking);
 	$execute->(role_definition($engine, @$_{qw(name password)}, $database)) for @made;

@@ -119,18 +119,16 @@ sub list_role_dumps {
 	return;
 }
 
-# Print "cut", "roles", or "whole DATABASE OWNER", with a role that the dump needs and a new server lacks, or "-". Print nothing if it is no dump
-# of this engine. One that does not name its database is taken for this one, and "-" stands for none that can be used. A dump of several
-# has "*", and their names at the end.
+# Print "cut", "roles", or "whole DATABASE". Print nothing if it is no dump of this engine. One that does not name its database is taken
+# for this one, and "-" stands for none that can be used. A dump of several has "*", and their names at the end.
 sub examine_dump {
-	my ($path, $engine, $database, $login) = @_;
+	my ($path, $engine, $database) = @_;
 	my $pipe = open_dump($path);
 	read($pipe, my $block, $MB);
 	my $header = dump_header($block //= '');
 	return print "cut\n" if !length $block;
 	return if !$header || $header->{engine} ne $engine;
 	return print "roles\n" if $header->{only_roles};
-	my $role = first { $_ ne ($login // '') && !/^(?:postgres|pg_\w+)\z/ } $header->{has_roles} ? () : owners_in($block, $header);
 	my ($end, %has) = ('');
 	do {
 		$block = $end . $block;
@@ -139,7 +137,7 @@ sub examine_dump {
 	} while (read $pipe, $block, $MB);
 	return print "cut\n" if !close $pipe || !$header->{is_archive} && $end !~ $DUMP_END;
 	my @names = grep {/^\w[\w.-]*\z/a} %has ? sort keys %has : $header->{database} // $database;
-	my @words = %has > 1 || %has && !@names ? ('*', $role // '-', @names) : ($names[0] // '-', $role // '-');
+	my @words = %has > 1 || %has && !@names ? ('*', @names) : $names[0] // '-';
 	return print "whole @words\n";
 }
 
@@ -152,8 +150,8 @@ sub is_listening {
 }
 
 # Load a dump into a server that has just been started. $errors gets the client's messages. Each further argument is "NAMED=PATH" for
-# a dump of roles, and the standard input describes the project's containers. Print "tables COUNT", "made ROLE SOURCE" for each role
-# that no dump makes, and "absent ROLE" for those whose rights are lost.
+# a dump of roles, and the standard input describes the project's containers. Print "tables COUNT", "taken" if such a dump was loaded,
+# "made ROLE SOURCE" for each role that no dump makes, and "absent ROLE" for those whose rights are lost.
 sub load_dump {
 	my ($path, $engine, $database, $container, $errors, @role_dumps) = @_;
 	my $server = { engine => $engine, copy => $container, logins => [ logins_of(@{ from_json(read_all(\*STDIN)) }) ],
@@ -173,6 +171,7 @@ sub load_dump {
 	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
 	print_fields('tables', $tables);
+	print_fields('taken') if $server->{has_taken_roles};
 	print_fields('made', @$_{qw(name source)}) for @{ $server->{made} };
 	print_fields('absent', $_) for $header->{has_roles} ? () : uniq read_file($errors) =~ /ERROR: +role "([\w.-]{1,63})" does not exist/ga;
 	return;

@@ -73,7 +73,7 @@ sub server_of {
 
 sub servers_in { my ($project) = @_; return grep { @$_{qw(engine data)} = server_of($_) } services_in($project) }
 
-# Print "image SERVICE NAME", "mount SERVICE PART WRITTEN TARGET", "server SERVICE ENGINE PART USER LOGIN" for a database server, and
+# Print "image SERVICE NAME", "mount SERVICE PART WRITTEN TARGET", "server SERVICE ENGINE PART USER" for a database server, and
 # "network NAME" or "volume NAME" for those that Compose does not make. Each further argument is "SERVICE=IMAGE".
 sub describe {
 	my ($file, @images) = @_;
@@ -82,7 +82,7 @@ sub describe {
 		print_fields('image', $service->{name}, $service->{image} // "$project->{name}-$service->{name}");
 		print_fields('mount', $service->{name}, part_name($service, $_), $_->{is_written} ? 'true' : 'false', $_->{target}) for @{ $service->{mounts} };
 	}
-	print_fields('server', @$_{qw(name engine)}, part_name($_, $_->{data}), $_->{user}, $_->{environment}{POSTGRES_USER}) for servers_in($project);
+	print_fields('server', @$_{qw(name engine)}, part_name($_, $_->{data}), $_->{user}) for servers_in($project);
 	for my $type (qw(network volume)) {
 		print_fields($type, $_) for sort map { $_->{name} } grep { $_->{external} } values %{ $project->{"${type}s"} // {} };
 	}
