@@ -1025,7 +1025,7 @@ any other link is refused. So is a project whose directory is behind a link, if 
 
 A server of PostgreSQL, MariaDB or MySQL starts empty and loads the dump that a drill would choose, unless its saved files are two days newer. A dump in an application's own
 data is chosen only if *dump_dirs* has its directory, or *dumps* has it as DIRECTORY/\*. Nor is any chosen among several that are named after neither the project nor a database. For one that is cut off, the next older one is tried. *dumps* lists the paths to load instead, or "none". The second and later of them go into the database that the dump, or else its file, names.
-The check backup-coverage has last seen which databases the server had; failing that, the project's variables name them. A dump that names none goes into the only one, or the one whose name is in its file's name,
+The check backup-coverage has last seen which databases the server had; failing that, the variables of a project with one server name them. A dump that names none goes into the only one, or the one whose name is in its file's name,
 or else the one that the server's variables give. A dump of any other single database is loaded only if *dumps* lists it.
 The review names the databases that get no dump. The start fails if the load breaks off, or cannot fill a table.
 

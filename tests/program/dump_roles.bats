@@ -31,7 +31,8 @@ logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password
 	is "$(logins /x DB_USERNAME=max DB_PASSWORD=word DB_DATABASE_NAME=immich)" max:word/immich
 	is "$(logins /x 'DATABASE_URL=postgresql+psycopg://max:a%40b@db:5432/shop?sslmode=disable' REDIS=redis://a:b@redis/0)" 'max:a@b/shop'
 	is "$(logins /x 'DB=Host=db;Database=shop;Username=max;Password=word')" max:word/shop
-	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUXDB_USER=flux INFLUXDB_PASSWORD=a)" 'max:word/shop flux:a/'
+	is "$(logins /x 'DSN=mysql:host=db;dbname=shop' DB_USER=max DB_PASS=word INFLUX_DB_USER=flux INFLUX_DB_PASSWORD=a)" max:word/shop
+	is "$(logins /x MONGODB_{USERNAME=mongo,PASSWORD=a,DATABASE=other} DB_{USER=max,PASS=word})" max:word/max
 	is "$(logins /x SPRING_DATASOURCE_{URL=jdbc:mysql://db:3306/shop,USERNAME=max,PASSWORD=word}) $(logins /x DB_{USER=max,PASS=word})" 'max:word/shop max:word/max'
 	is "$(logins /x 'DB_USER=max"; DROP' DB_PASSWORD=word)" ''
 	echo word >mounted

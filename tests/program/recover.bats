@@ -248,6 +248,23 @@ network proxy"
 	is "$(targets '')" 'pages=wiki.sql unused:pages.dump'
 }
 
+@test "the variables of another server, or of a monitor, take no dump from the server's own database" {
+	snapshot s 1 /b && dump /b/wiki-postgres.sql 1
+	cp config plain
+	for variable in '"INFLUXDB_DATABASE": "wiki"' '"MONGO_DB_NAME": "wiki"' '"DSN": "postgresql://monitor:word@db/postgres"' \
+		'"DATABASE": "postgresql"' '"CREATE_DATABASE": "true"'; do
+		step=$variable
+		sed "s|\"wiki:1\",|& \"environment\": {$variable},|" plain >config
+		is "$(targets '')" app=wiki-postgres.sql
+		sed -i 's|"POSTGRES_USER": "app"||' config
+		is "$(targets '')" postgres=wiki-postgres.sql
+	done
+	step='two servers'
+	sed 's|"services": {|& "more": {"image": "postgres:17", "environment": {"POSTGRES_DB": "stats"}, "volumes": [{"type": "volume", "target": "/var/lib/postgresql"}]},|' plain >config
+	dump /b/wiki-app.sql 1 && dump /b/wiki-stats.sql 1
+	is "$(dumps)" /b/wiki-app.sql
+}
+
 @test "a recovery that finds only doubtful dumps says how to take one" {
 	printf 'doubted\t/b/%s.dump\n' pages household >notes && : >names
 	is "$(in_steps 'path=$object p_from= listing=/dev/null; refuse() { echo "$@"; exit; }

@@ -26,16 +26,20 @@ sub settings_in {
 	return map { [ $_->[0], $_->[1] =~ s/\\([\\'"\$])/$1/gr ] } List::Util::pairs(@words);
 }
 
-# Return the databases that these settings name, as DB_NAME, "dbname=" or a URL does.
+# Return these settings and those in their values, unless they are for another kind of database.
+sub sql_settings { return map { ($_, settings_in($_->[1])) } grep { $_->[0] !~ /clickhouse|couch|influx|mongo|redis|sqlite/i } @_ }
+
+# Return the databases that these settings name, as DB_NAME, "dbname=" or a URL does. DATABASE may also be a switch, or choose an engine.
 sub databases_among {
 	my $key = qr/(?:^|_)(?:(?:db|database)_*(?:name|database)|database|postgres_db)\z/i;
-	return uniq grep {/^[a-z][\w.-]*\z/ai} map { ($_->[0] =~ $key ? $_->[1] : (), ($_->[1] =~ $DATABASE_URL)[2] // ()) } map { ($_, settings_in($_->[1])) } @_;
+	return uniq grep { /^[a-z][\w.-]*\z/ai && !/^(?:true|false|yes|no|postgresql|pgsql|mysql|mariadb)\z|sqlite/i }
+		map { ($_->[0] =~ $key ? $_->[1] : (), ($_->[1] =~ $DATABASE_URL)[2] // ()) } sql_settings(@_);
 }
 
 # Return {name, password, database} for each login to a database among these settings. DB_USER goes with the nearest DB_PASSWORD and DB_NAME,
 # or else with any database that they name, or the one of its own name.
 sub logins_among {
-	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } map { ($_, settings_in($_->[1])) } @_;
+	my @settings = grep { $_->[0] =~ /user|pass|pwd|name|db|database/i || $_->[1] =~ $DATABASE_URL } sql_settings(@_);
 	splice @settings, $SETTINGS_MAX if @settings > $SETTINGS_MAX;
 	my ($named) = databases_among(@settings);
 	my @logins;

@@ -12,11 +12,13 @@ sub first_database {
 	return grep {/^\w[\w.-]*\z/a} $name // ();
 }
 
-# Return the databases that a server seems to have by the project's variables. The one called postgres is seldom used.
+# Return the databases that a server seems to have by the project's variables, which do not say which of two servers they mean.
+# The one called postgres is seldom used, except by monitors.
 sub likely_databases {
 	my ($project, $usual) = @_;
-	my @named = databases_among(map { List::Util::pairs(map { $_ // '' } %{ $_->{environment} // {} }) } services_in($project));
-	return uniq sort @named, $usual && ($usual ne 'postgres' || !@named) ? $usual : ();
+	my @named = servers_in($project) > 1 ? () : databases_among(map { List::Util::pairs(map { $_ // '' } %{ $_->{environment} // {} }) } services_in($project));
+	my @all   = ($usual // '') eq 'postgres' && @named ? @named : ((grep { $_ ne 'postgres' } @named), $usual // ());
+	return uniq sort @all;
 }
 
 # A visitor may have uploaded any file in a volume or in another project, and in what this project's application can write to.
