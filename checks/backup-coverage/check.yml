@@ -168,8 +168,9 @@ facts: |
   | def owners: . as $dump | $previous.owners[.file] as $former
     | if $former and $before[$former] and .at < ($before[$former].gone // infinite) then [$former]
       else [$pieces[] | select(.engine == $dump.engine)]
-        | [map(select(shares_word($dump.words))), map(select(. as $piece | $dump | database_in($piece))),
-           (select(all(.[]; .service or shares_word([$dumps[].words[]]))) | map(select(.service))), .]
+        | [map(select(shares_word($dump.words))),
+           ((map(select(. as $piece | $dump | database_in($piece))), .)
+            | (select(all(.[]; .service or shares_word([$dumps[].words[]]))) | map(select(.service))), .)]
         | map(select(. != []))[0] // [] | map(.name) end;
   ($dumps | map(.owners = owners)) as $dumps
 
