@@ -1032,7 +1032,7 @@ The review names the databases that get no dump. The start fails if the load bre
 Recoveries and drills take the roles from a dump by *pg_dumpall -g* or *mariadb-dump --system=users*. It must be smaller than 1 MB, and be listed in *dumps* or have the word globals, roles, users or grants in its name.
 If it is not named after the project, or the project has two such servers, it is loaded only if it has a role that the server lacks, and changes none that the server has.
 A role that is still missing is made with the password that the project logs in with, and gets the database. After *pg_dump --no-owner*, the tables go to the database's owner
-or to that login, unless it can already read one. opsdeck looks for the login in the containers' variables, in files such as _\*.ini_ or _\*.yml_ that are mounted alone or in a directory _/etc/\*_, _conf_ or _config_,
+or to that login, unless it can already read one, or only an exporter or a backup tool has it in its variables. opsdeck looks for the login in the containers' variables, in files such as _\*.ini_ or _\*.yml_ that are mounted alone or in a directory _/etc/\*_, _conf_ or _config_,
 and in the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.

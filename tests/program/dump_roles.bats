@@ -19,7 +19,7 @@ call() { { cat functions && echo "no warnings; *is_listening = sub { 1 }; $1"; }
 # container MOUNT VARIABLE...: print a project with one container, which has ./mounted at this path.
 container()
 {
-	/usr/bin/python3 -c 'import json, sys; print(json.dumps([{"Name": "/app", "Config": {"Env": sys.argv[3:]},
+	/usr/bin/python3 -c 'import json, sys; print(json.dumps([{"Name": "/app", "Config": {"Image": "'"${image-shop}"'", "Env": sys.argv[3:]},
 		"Mounts": [{"Type": "bind", "Source": sys.argv[1], "Destination": sys.argv[2]}]}], ensure_ascii=False))' "$PWD/mounted" "$@"
 }
 
@@ -135,6 +135,10 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		is "$(container /x URL=postgres://max:word@db/shop | loaded $file)" 'tables 1 made max app absent guest'
 		is "$(logs_in max word 'CREATE TABLE later (); ALTER TABLE items ADD more int')" 1
 	done
+	step='not to a monitor'
+	image=prometheuscommunity/postgres-exporter container /x DATA_SOURCE_NAME=postgres://max:word@db/shop | loaded shop.sql
+	has "$(logs_in max word)" 'permission denied'
+	step='nor to a reader'
 	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
 	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'
 	step='or to the owner from an init script'

@@ -67,12 +67,13 @@ sub variables_of {
 		map { /^(\w+)=(.*)/s ? [ $1, $2 ] : () } @{ $container->{Config}{Env} // [] };
 }
 
-# Return the logins of these containers, each with its `source`. Those in variables come first.
+# Return the logins of these containers, each with its `source`. Those in variables come first. `is_tool` is for a server, its exporter or its backup.
 sub logins_of {
 	my @containers = @_;
-	my $from       = sub { my $source = shift; map { +{ %$_, source => $source } } logins_among(@_) };
+	my $from       = sub { my ($source, $is_tool, @settings) = @_; map { +{ %$_, source => $source, is_tool => $is_tool } } logins_among(@settings) };
 	my @files      = grep { (-s) && -s _ < $MB / 10 } uniq map { configuration_in($_) } map { mounts_of($_) } @containers;
-	return (map { $from->($_->{Name} =~ s{^/}{}r, variables_of($_)) } @containers), map { $from->($_, settings_in(read_file($_))) } splice @files, 0, 100;
+	return (map { $from->($_->{Name} =~ s{^/}{}r, !takes_uploads($_), variables_of($_)) } @containers),
+		map { $from->($_, 0, settings_in(read_file($_))) } splice @files, 0, 100;
 }
 
 # Return the roles that own something at this start of a dump, the one with the most first. Rows can look like commands, but have no NUL.
@@ -133,12 +134,12 @@ sub add_roles {
 	return map { +{ %$_{qw(name source)} } } @made;
 }
 
-# After a dump by pg_dump --no-owner, all belongs to the administrator. Give it to the database's owner or the project's login,
+# After a dump by pg_dump --no-owner, all belongs to the administrator. Give it to the database's owner or the application's login,
 # unless that role can read a table as it is.
 sub hand_over {
 	my ($server, $dump, $database) = @_;
 	return if $dump->{header}{has_roles} || $dump->{header}{is_archive} || grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
-	my $names = join ',', map { $_->{name} } grep { $_->{database} eq $database } @{ $server->{logins} };
+	my $names = join ',', map { $_->{name} } grep { $_->{database} eq $database && !$_->{is_tool} } @{ $server->{logins} };
 	output_after(with_input(<<~"END"), client_command(@$server{qw(engine copy)}, $database));
 		WITH heir AS (SELECT r.oid, rolname FROM pg_roles r, pg_database, array_position('{$names}'::name[], rolname) place
 			WHERE datname = current_database() AND NOT rolsuper AND (r.oid = datdba OR place > 0) ORDER BY r.oid <> datdba, place LIMIT 1),
