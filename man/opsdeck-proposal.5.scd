@@ -1030,7 +1030,7 @@ or else the one that the server's variables give. A dump of any other single dat
 The review names the databases that get no dump. The start fails if the load breaks off, or cannot fill a table.
 
 Recoveries and drills take the roles from a dump by *pg_dumpall -g* or *mariadb-dump --system=users*. It must be smaller than 1 MB, and be listed in *dumps* or have the word globals, roles, users or grants in its name.
-If it is not named after the project, or the project has two such servers, it is loaded only if it has a role that the server lacks, and changes none that the server has.
+If it is not named after the project, or the project has two such servers, it is loaded only if it has a role that the server lacks, with the project's password if that is known. It then changes no role that the server has.
 A role that is still missing is made with the password that the project logs in with, and gets the database. After *pg_dump --no-owner*, the tables go to the database's owner
 or to that login, unless it can already read one, or only an exporter or a backup tool has it in its variables. opsdeck looks for the login in the containers' variables, in files such as _\*.ini_ or _\*.yml_ that are mounted alone or in a directory _/etc/\*_, _conf_ or _config_,
 and in the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_.

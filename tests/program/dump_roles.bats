@@ -101,8 +101,15 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		is "$(logs_in max "it's" 'CREATE TABLE later ()')" 1
 	done
 	step='from a dump of roles'
-	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.dump 0=globals.sql)" 'tables 1 taken'
+	is "$(container /x DB_USER=max "DB_PASSWORD=it's" | loaded shop.dump 0=globals.sql)" 'tables 1 taken'
 	is "$(logs_in max "it's" 'CREATE TABLE later ()') $(logs_in guest guest)" '1 1'
+	step='a namesake with another password, and each kind of hash'
+	long=$(printf 'ä%.0s' {1..40})
+	for kind in md5 scram-sha-256; do
+		psql -Xqc "SET password_encryption = '$kind'; ALTER ROLE max PASSWORD '$long'" && pg_dumpall -g >other.sql
+		is "$(container /x DB_USER=max "DB_PASSWORD=$long" | loaded shop.sql 0=other.sql)" 'tables 1 taken'
+	done
+	is "$(container /x DB_USER=max DB_PASSWORD=own | loaded shop.sql 0=other.sql) $(logs_in max own)" 'tables 1 made max app absent guest 1'
 	step='a role without tables, and one without a password'
 	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql)" 'tables 1 made max - made guest app'
 	is "$(logs_in guest guest)" 1
@@ -110,7 +117,7 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	export init="CREATE USER max PASSWORD 'own'"
 	is "$(container /x DB_USER=max DB_PASSWORD=stale | loaded shop.sql 0=globals.sql)" 'tables 1 absent guest'
 	is "$(logs_in max own)" 1
-	is "$(container /x URL=postgres://guest:stale@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1 taken'
+	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql 0=globals.sql)" 'tables 1 taken'
 	is "$(logs_in max own) $(logs_in guest guest)" '1 1'
 	is "$(container /x | loaded shop.sql 1=globals.sql) $(logs_in guest guest)" 'tables 1 taken 1'
 }

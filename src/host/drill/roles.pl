@@ -102,6 +102,32 @@ sub role_definition {
 	return "CREATE USER IF NOT EXISTS '$name' IDENTIFIED BY '" . $password =~ s/(['\\])/$1$1/gr . "';\nGRANT ALL ON `" . $database =~ s/_/\\_/gr . "`.* TO '$name';\n";
 }
 
+# Return true if a hash from a dump of roles is that of this login. The server computes it, since Perl may lack SHA-256.
+sub is_hash_of {
+	my ($query, $hash, $login) = @_;
+	my $ask   = sub { $query->("$_[0];") =~ s/\n\z//r };
+	my $bytes = sub { "decode('" . unpack('H*', $_[0]) . "', 'hex')" };
+	my $hmac  = sub { 'sha256(' . $bytes->($_[0] ^ "\x5c" x 64) . ' || sha256(' . $bytes->($_[0] ^ "\x36" x 64) . " || $_[1]))" };
+	my $key   = $login->{password};
+	return $hash eq $ask->('SELECT PASSWORD(0x' . unpack('H*', $key) . ')') if $hash =~ /^\*/;
+	my ($rounds, $salt, $stored) = $hash =~ m{^SCRAM-SHA-256\$(\d{1,5}):([\w+/=]+)\$([\w+/=]+):}a
+		or return $hash eq $ask->("SELECT 'md5' || md5(" . $bytes->($key . $login->{name}) . ')');
+	$key = pack 'H*', $ask->('SELECT encode(sha256(' . $bytes->($key) . "), 'hex')") if length $key > 64;
+	my $salted = '';
+	$salted ^= pack 'H*', $_ for split /\n/, $ask->('WITH RECURSIVE r(n, u) AS (SELECT 1, ' . $hmac->($key, "decode('$salt', 'base64') || int4send(1)")
+		. ' UNION ALL SELECT n + 1, ' . $hmac->($key, 'u') . " FROM r WHERE n < $rounds) SELECT encode(u, 'hex') FROM r");
+	return $stored eq $ask->('SELECT encode(sha256(' . $hmac->($salted, "'Client Key'::bytea") . "), 'base64')");
+}
+
+# Return true if a dump of roles has this one. With another password than the project's, it is a namesake on another server.
+sub has_role {
+	my ($server, $text, $name) = @_;
+	my $lines  = join '', $text =~ /^(?:CREATE|ALTER) (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$name\E["'`;@ ].*\n/mg or return 0;
+	my @logins = grep { $_->{name} eq $name } @{ $server->{logins} } or return 1;
+	my ($hash) = $lines =~ / PASSWORD '([^']+)'/ or return 0;
+	return any { is_hash_of(server_query(@$server{qw(engine copy)}, ''), $hash, $_) } @logins;
+}
+
 # Return a dump of roles without the lines that would change a role which the server has.
 sub only_new_roles {
 	my ($engine, $copy, $text) = @_;
@@ -120,8 +146,8 @@ sub add_roles {
 	my @owners   = grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
 	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
 	my @lacking  = lacking_roles($engine, $copy, $database, uniq @owners, map { $_->{name} } @users);
-	my $has_role = sub { my ($text) = @_; any { $text =~ /^CREATE (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$_\E["'`;@]/m } @lacking };
-	if (my $roles = first { $_->{named} || $has_role->($_->{text}) } @{ $server->{role_dumps} }) {
+	my $is_own   = sub { my ($text) = @_; any { has_role($server, $text, $_) } @lacking };
+	if (my $roles = first { $_->{named} || $is_own->($_->{text}) } @{ $server->{role_dumps} }) {
 		$execute->($roles->{named} ? $roles->{text} : only_new_roles($engine, $copy, $roles->{text}));
 		$server->{has_taken_roles} = 1;
 	}
