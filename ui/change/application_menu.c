@@ -345,7 +345,7 @@ static void offer_restore(struct app *app, const struct finding *f)
 	offer(app, "r", "restore", help, step);
 }
 
-/* The row of a drill has the step of its check. */
+/* The row of a drill has the step of its check. That step takes no directory with a blank. */
 static void offer_drill(const struct call *c, const struct application *a, const char *directory)
 {
 	const char *host = a->host->name;
@@ -354,7 +354,7 @@ static void offer_drill(const struct call *c, const struct application *a, const
 					: xasprintf("the projects of %s, once a month", host);
 	struct doc *proposal;
 
-	if (str_eq(c->subject.check, DRILLS_CHECK))
+	if (str_eq(c->subject.check, DRILLS_CHECK) || (is_on && strchr(directory, ' ')))
 		return;
 	proposal = application_proposal(is_on ? xasprintf("drill %.100s on %s", a->name, host)
 					      : xasprintf("turn on drills on %s", host),
