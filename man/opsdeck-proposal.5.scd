@@ -1029,11 +1029,15 @@ The check backup-coverage has last seen which databases the server had; failing 
 or else the one that the server's variables give. A dump of any other single database is loaded only if *dumps* lists it.
 The review names the databases that get no dump. The start fails if the load breaks off, or cannot fill a table.
 
-Recoveries and drills take the roles from a dump by *pg_dumpall -g* or *mariadb-dump --system=users*. It must be smaller than 1 MB, and be listed in *dumps* or have the word globals, roles, users or grants in its name.
-If it is not named after the project, or the project has two such servers, it is loaded only if it has a role that the server lacks, with the project's password if that is known. It then changes no role that the server has.
-A role that is still missing is made with the password that the project logs in with, and gets the database. After *pg_dump --no-owner*, the tables go to the database's owner
-or to that login, unless it can already read one, or only an exporter or a backup tool has it in its variables. opsdeck looks for the login in the containers' variables, in files such as _\*.ini_ or _\*.yml_ that are mounted alone or in a directory _/etc/\*_, _conf_ or _config_,
-and in the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_.
+A dump of one database has no roles. Recoveries and drills take them from two places, in this order:
+
+. A dump by *pg_dumpall -g* or *mariadb-dump --system=users*, of less than 1 MB. *dumps* must list it, or its name must have the word globals, roles, users or grants.
+  It may be another server's if it is not named after the project, or if the project has two such servers. Then it changes no role that the server has, and
+  is loaded only if it has a missing role. If the project has a password for that role, the dump must have the same.
+. The project's own login. A role that is still missing is made with that password, and gets the database. opsdeck looks for logins in the containers' variables, and in
+  the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_. It also reads files such as _\*.ini_ that are mounted alone, or in a directory _/etc/\*_, _conf_ or _config_.
+
+After *pg_dump --no-owner*, the tables go to the database's owner or the application's login, unless that role can already read one of them.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 
