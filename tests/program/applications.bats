@@ -181,7 +181,12 @@ break_database()
 	for entry in 'u bring up the project /srv/shop' 'r restart all containers of shop' 'e edit /srv/shop/compose.yaml' 'v variable' 'x retire shop'; do
 		has "$said" "$entry"
 	done
-	has "$said" 'n drill the projects of web1, once a month'
+	step='drills, if the catalogue has them'
+	lacks "$said" drill
+	cp -r --no-preserve=mode "$src/checks/drills" checks && cp "$src/runbooks/drills.md" runbooks
+	commit_and_accept
+	sweep
+	has "$(screen 'type /shop.example' 'key enter p n' 'wait-for turn on drills on web1' 'wait-for Does')" fleet.yml
 }
 
 @test "a drifted file is offered a restore, and a drifted container each step once" {

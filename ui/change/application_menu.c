@@ -354,7 +354,8 @@ static void offer_drill(const struct call *c, const struct application *a, const
 					: xasprintf("the projects of %s, once a month", host);
 	struct doc *proposal;
 
-	if (str_eq(c->subject.check, DRILLS_CHECK) || (is_on && strchr(directory, ' ')))
+	if (!snapshot_check(c->app->snap, DRILLS_CHECK) || str_eq(c->subject.check, DRILLS_CHECK) ||
+		(is_on && strchr(directory, ' ')))
 		return;
 	proposal = application_proposal(is_on ? xasprintf("drill %.100s on %s", a->name, host)
 					      : xasprintf("turn on drills on %s", host),
