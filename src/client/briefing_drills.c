@@ -14,7 +14,7 @@ void briefing_find_drills(
 	for (size_t i = 0; i < s->finding_count; i++) {
 		const struct finding *f = &s->findings[i];
 
-		if (!str_eq(f->check, "drills") || (spec->skip && spec->skip(spec->arg, f)))
+		if (!str_eq(f->check, DRILLS_CHECK) || (spec->skip && spec->skip(spec->arg, f)))
 			continue;
 		for (size_t k = 0; k < f->item_count; k++) {
 			const struct finding_item *item = &f->items[k];

@@ -18,7 +18,6 @@
 #include "ui/change/application.h"
 #include "ui/change/change.h"
 
-#define DRILLS_CHECK "drills"
 #define SMALL "abcdefghijklmnopqrstuvwxyz"
 #define DIGITS "0123456789"
 #define NAME_CHARACTERS SMALL "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS /* of a variable */

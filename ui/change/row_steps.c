@@ -114,19 +114,6 @@ static const char *only_problem(const struct finding *f)
 	return name;
 }
 
-/* Add a step unless the list has it, as for a site and its backend. False if `step` is NULL. */
-static bool add_once(struct doc *steps, struct doc *step)
-{
-	for (size_t i = 0; step && i < doc_len(steps); i++)
-		if (doc_equal(doc_at(steps, i), step)) {
-			doc_free(step);
-			return true;
-		}
-	if (step)
-		doc_push(steps, step);
-	return step;
-}
-
 /* Add the step for each failing item. False unless there are some, and all allow it. */
 static bool add_for_problems(
 	struct doc *steps, struct app *a, const struct doc *pattern, const struct finding *f)
@@ -136,7 +123,7 @@ static bool add_for_problems(
 	for (size_t i = 0; i < f->item_count; i++) {
 		if (!finding_state_is_problem(f->items[i].state))
 			continue;
-		if (!add_once(steps, fill_template(a, pattern, f, f->items[i].name)))
+		if (!doc_push_once(steps, fill_template(a, pattern, f, f->items[i].name)))
 			return false;
 		has_problem = true;
 	}
@@ -165,8 +152,8 @@ static bool add_for_row(struct doc *steps, struct app *a, const struct doc *patt
 	if (!f || (s->item && !str_eq(s->check, check) && !row_steps_share_item(a, f, s)))
 		return false;
 	if (s->item || f != app_finding(a, s))
-		return add_once(steps, fill_template(a, pattern, f, s->item));
-	return add_once(steps, fill_template(a, pattern, f, only_problem(f))) ||
+		return doc_push_once(steps, fill_template(a, pattern, f, s->item));
+	return doc_push_once(steps, fill_template(a, pattern, f, only_problem(f))) ||
 	       add_for_problems(steps, a, pattern, f);
 }
 

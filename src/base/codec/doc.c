@@ -221,6 +221,18 @@ void doc_push(struct doc *list, struct doc *v)
 	*ARR_ADD(list->items, list->len, list->cap) = v;
 }
 
+bool doc_push_once(struct doc *list, struct doc *v)
+{
+	for (size_t i = 0; v && i < doc_len(list); i++)
+		if (doc_equal(doc_at(list, i), v)) {
+			doc_free(v);
+			return true;
+		}
+	if (v)
+		doc_push(list, v);
+	return v;
+}
+
 void doc_set_str(struct doc *map, const char *key, const char *s)
 {
 	doc_set(map, key, doc_new_str(s));

@@ -43,6 +43,8 @@ bool doc_equal(const struct doc *a, const struct doc *b); /* ignores the order o
 /* doc_set and doc_push take ownership of v. doc_set replaces the value of an existing key. */
 void doc_set(struct doc *map, const char *key, struct doc *v);
 void doc_push(struct doc *list, struct doc *v);
+/* Push v unless the list has its equal. False if v is NULL. */
+bool doc_push_once(struct doc *list, struct doc *v);
 void doc_set_str(struct doc *map, const char *key, const char *s);
 void doc_set_int(struct doc *map, const char *key, int64_t v);
 void doc_set_bool(struct doc *map, const char *key, bool v);

@@ -50,6 +50,7 @@ enum baseline_type { BASELINE_NONE, BASELINE_LINES, BASELINE_TREE };
 #define CHECK_INPUT_PEERS "peers"
 #define CHECK_INPUT_MAJORS "major-updates"
 #define SERVICES_CHECK "services"
+#define DRILLS_CHECK "drills"
 
 struct check_command {
 	char *name;

@@ -14,7 +14,6 @@
 #include "server/change/state/state.h"
 #include "store/read.h"
 
-#define DRILLS_CHECK "drills"
 #define IMAGES_CHECK "image-updates"
 
 /* What the check drills knows about the update in a step. The texts are NULL if it has none. */

@@ -43,15 +43,6 @@ static void end_restoring(struct restoring *x, const struct doc *proposal, const
 	core_return(core);
 }
 
-static void push_once(struct doc *list, struct doc *step)
-{
-	for (size_t i = 0; step && i < doc_len(list); i++)
-		if (doc_equal(doc_at(list, i), step))
-			doc_free(TAKE(step));
-	if (step)
-		doc_push(list, step);
-}
-
 /* List the steps, with the reloads that a host's files need after them. `targets` may be NULL. */
 static struct doc *with_reloads(
 	const struct proposal *p, const struct doc *given, const struct target *targets)
@@ -69,7 +60,7 @@ static struct doc *with_reloads(
 		if (i + 1 < p->step_count && str_eq(p->steps[i + 1].host, p->steps[i].host))
 			continue;
 		for (; targets && first <= i; first++)
-			push_once(steps, targets_missing_step(p, targets, first));
+			doc_push_once(steps, targets_missing_step(p, targets, first));
 	}
 	return steps;
 }
