@@ -780,8 +780,8 @@ update dumps and loads the data of a container whose tag and variable PG_MAJOR n
 another. With *data*, it does not. That happens after the copy, and before any container starts, in two containers that have no network and
 run as the owner of the files. The new cluster is made beside the old files, and replaces them only if both servers have the same
 roles, passwords, databases, encodings, locales, extensions, relations, rows, sequences and large objects. Materialized views and generated
-columns are computed anew. The configuration files are copied as they are. The step fails if the new version rejects a setting in them, or
-if the dump leaves out rows that a client has written to a table of an extension. The old server gets all the time that it needs to shut down.
+columns are computed anew. The new server gets the old one's _postgresql.conf_, _pg_hba.conf_ and the like. If it rejects one of their settings, the step
+fails and the old server stays. So it does if the dump lacks rows that a client has written to a table of an extension. The old server gets all the time that it needs to shut down.
 
 The review refuses a server that is stopped or does not start like the official image, that replicates or archives its log, or that has tablespaces,
 TimescaleDB or Citus. It also refuses if the data cannot be copied, if the disk has no room for the copy and the new cluster, or if the new image
@@ -1034,10 +1034,11 @@ A dump of one database has no roles. Recoveries and drills take them from two pl
 . A dump by *pg_dumpall -g* or *mariadb-dump --system=users*, of less than 1 MB. *dumps* must list it, or its name must have the word globals, roles, users or grants.
   It may be another server's if it is not named after the project, or if the project has two such servers. Then it changes no role that the server has, and
   is loaded only if it has a missing role. If the project has a password for that role, the dump must have the same.
-. The project's own login. A role that is still missing is made with that password, and gets the database. opsdeck looks for logins in the containers' variables, and in
+. The project's own login. A role that is still missing is made with that password. opsdeck looks for logins in the containers' variables, and in
   the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_. It also reads files such as _\*.ini_ that are mounted alone, or in a directory _/etc/\*_, _conf_ or _config_.
 
-After *pg_dump --no-owner*, the tables go to the database's owner or the application's login, unless that role can already read one of them.
+A dump by *mariadb-dump* or *pg_dump --no-owner* does not say whose tables they are. They go to the database's owner, or else to the application's login, if it is the only one
+without rights there and no other can write. A login in a container's files hides one in its variables. The recovery names each login that is left without rights.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 

@@ -523,7 +523,7 @@ restore_dumps() {
 		[ "$files_time" = 0 ] || add_note files-only "$1"
 		return
 	fi
-	restore_roles "$1" "$2"
+	if among '*+roles*' "$loaded"; then add_note has-roles "$1"; else restore_roles "$1" "$2"; fi
 	for name in $known; do
 		! is_open_to_dump "$name" 2 || add_note no-database "$1" "$name"
 	done

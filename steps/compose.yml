@@ -69,7 +69,7 @@ facts:
     database-from-files: '{service} starts on its saved files, since the backup has no whole, recent dump of it'
     roles-loaded: '{service} gets its roles from {file} of {time:time}'
     roles-if-needed: '{file} of {time:time} may have the roles of another server: {service} loads it only for a role that it needs'
-    roles-made: 'if {service} lacks a role that the project logs in with, the role is made with that password, and gets the database'
+    roles-made: 'if {service} lacks a role that the project logs in with, the role is made with that password; it gets the database if it is the only login that can have had it'
     part-stays: '{source} is not restored, and stays as it is on this host'
     saved-env-file: '{file} is from the backup too, and is not shown'
     stopped-meanwhile: the project is stopped while its data is exchanged
@@ -286,6 +286,7 @@ facts:
     roles-taken: '{service} has loaded the dump of its roles'
     role-made: '{service} has a new role {role}, whose password is from {source}'
     role-without-password: 'NO PASSWORD for the new role {role} in {service}: if the project logs in with it, keep the change and set one, or recover again with `dumps: none` for the saved files'
+    role-without-rights: 'NO RIGHTS for the role {role} in {service}, since no dump says which it had: keep the change and grant them, or recover again with `dumps: none` for the saved files'
     role-absent: '{service} lacks the role {role}, which had rights in its database: make it again if you need it'
     fetched-stays: the restored data stays as {data}
     leftover-removed: '{container} is removed'

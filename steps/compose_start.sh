@@ -74,7 +74,7 @@ show_origins() {
 			fact roles-loaded service="$name" file="$saved" time="$time"
 		fi
 	done
-	notes dump | awk -F '\t' '$3 != "*" && !seen[$1]++ { print $1 }' | facts roles-made service
+	notes dump | cut -f 1 | uniq | grep -vxF -- "$(notes has-roles)" | facts roles-made service
 	notes no-database | while IFS=$tab read -r name database; do
 		fact database-absent service="$name" database="$database"
 	done
@@ -296,6 +296,7 @@ load_into() {
 		taken:) fact roles-taken service="$service" ;;
 		made:-) fact role-without-password service="$service" role="$name" ;;
 		made:*) fact role-made service="$service" role="$name" source="$source" ;;
+		idle:*) fact role-without-rights service="$service" role="$name" ;;
 		*) fact role-absent service="$service" role="$name" ;;
 		esac
 	done <"$dir/load"

@@ -99,6 +99,7 @@ facts: |
       (select(.content == "whole" and .errors) | blame("the dump \(.file) loads with errors, which would stop a recovery: \($log)")),
       (select(.content == "empty" and .named == "1") | {note: "the dump \(.file) is empty"}),
       (select(.lost_roles) | "no dump has the role that owns its tables: save pg_dumpall -g too" | {note: ., cause: .}),
+      (select(.lost_rights) | "no dump has the rights of one of its logins: save mariadb-dump --system=users too, or pg_dump without --no-owner" | {note: ., cause: .}),
       (select(.exposed == "1") | {note: "its dump lies in an application's data, where a visitor could have put it: \($log)"});
 
   # A table is settled if it has not changed since its backup began. Making a dump takes about as long as loading it.
@@ -204,9 +205,9 @@ facts: |
        ([having("container").pages | front_pages[] | select(.status == "200")] | length | select(. > 0) | count_text("page"; "pages"))]
     | "restored in \($seconds | duration) from the backup of \($saved // 0 | todate[:10])\(if . == [] then "" else ", with \(join(", "))" end)" + $omitted;
 
-  # The repositories and dumps that have given data back, and the data that came from a dump.
+  # The repositories and series of dumps that have given data back, and the data that came from a dump.
   def places: [(having("data"), having("dump") | .by // "" | words[1] | values),
-    (having("dump") | select(.content == "whole") | .file // "" | select(startswith("/"))),
+    (having("dump") | select(.content == "whole") | .series | values),
     (having("data") | select(.way == "dump").name)] | unique | join(" ");
 
   def verdict: (if is_guest then [in_guest_obstacles, in_ending, in_guest_data, in_guest_copy]

@@ -7,7 +7,7 @@
 checks+=(compose image-updates saved-data)
 
 # The password of the ledger is only in the dump of roles, that of the shelf in a file, and that of the board in a variable.
-# The shelf has had no checkpoint, so only its variables tell which database it has.
+# The shelf has had no checkpoint, so only its variables tell which database it has. The panel has a second login, which may only read.
 prepare()
 {
 	start_lab
@@ -27,6 +27,7 @@ prepare()
 		by_hand ledger "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=household"'
 		by_hand shelf "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=books"'
 		by_hand board "$mariadb" /var/lib/mysql 'DSN: "mysql:host=db;dbname=pins", DB_USER: pinner, DB_PASSWORD: "it'\''s"'
+		by_hand panel "$mariadb" /var/lib/mysql 'DSN: "mysql:host=db;dbname=charts", DB_USER: root, DB_PASSWORD: other, GF_DB_USER: guest, GF_DB_PASSWORD: guest'
 		echo '<?php [$user, $password] = ["keeper", strrev("drow")];' >/srv/ledger/config/login.php
 		echo '<?php $user = "reader"; $password = "word";' >/srv/shelf/config/login.php
 		for words in 'ledger keeper household' 'shelf reader books'; do
@@ -37,11 +38,15 @@ prepare()
 		done
 		echo CHECKPOINT | psql_in ledger
 		docker exec ledger-db-1 pg_dumpall -U app -g >/var/backups/dumps/globals.sql
-		await mariadb_in board
-		docker exec board-db-1 mariadb -uroot -pother -e "CREATE DATABASE pins; GRANT ALL ON pins.* TO pinner IDENTIFIED BY 'it''s'; USE pins;
-			CREATE TABLE visits (id text); CREATE TABLE items SELECT md5(seq) AS name FROM seq_1_to_500"
-		docker exec board-db-1 mariadb-dump -uroot -pother pins >/var/backups/dumps/pins.sql
-		restic -q backup /srv/ledger /srv/shelf /srv/board /var/backups/dumps
+		in_mariadb() {
+			await mariadb_in $1
+			docker exec $1-db-1 mariadb -uroot -pother -e "CREATE DATABASE $2; $3; USE $2;
+				CREATE TABLE visits (id text); CREATE TABLE items SELECT md5(seq) AS name FROM seq_1_to_500"
+			docker exec $1-db-1 mariadb-dump -uroot -pother $2 >/var/backups/dumps/$2.sql
+		}
+		in_mariadb board pins "GRANT ALL ON pins.* TO pinner IDENTIFIED BY 'it''s'"
+		in_mariadb panel charts "GRANT SELECT ON charts.* TO guest IDENTIFIED BY 'guest'"
+		restic -q backup /srv/ledger /srv/shelf /srv/board /srv/panel /var/backups/dumps
 	END
 	watch_hosts
 }
@@ -65,3 +70,5 @@ holds "$view" '/var/backups/dumps/globals.sql of .* may have the roles' "the rev
 comes_back shelf 'a new role reader, .* from /srv/shelf/config/login.php'
 same "$(on docker1 docker exec shelf-db-1 psql -qAtU reader books -c 'CREATE TABLE later ()' -c "SELECT to_regrole('keeper')")" '' "another server's role"
 comes_back board 'a new role pinner, .* from board-app-1'
+comes_back panel 'NO RIGHTS for the role guest'
+same "$(on docker1 docker exec panel-db-1 mariadb -Nuguest -pguest -e "SHOW DATABASES LIKE 'charts'" 2>&1)" '' "the rights of the second login"

@@ -10,7 +10,7 @@ setup()
 	cd -P "$tmp"
 	mkdir -p bin state disk/data
 	cat "$src"/src/host/{images/common,without_rights,images/projects}.pl \
-		"$src"/src/host/drill/{common,definition,isolation,sources,restore,containers,tables,dumps,roles,sqlite,drill,rehearsal,schedule}.pl |
+		"$src"/src/host/drill/{common,definition,isolation,sources,restore,containers,tables,dumps,logins,roles,sqlite,drill,rehearsal,schedule}.pl |
 		sed -e "s|'/var/lib/opsdeck-drill'|'$PWD/state'|" -e "s|'/usr/local/lib/opsdeck'|'$PWD/bin'|" -e "s|^my .DISK = .*|my \$DISK = '$PWD/disk';|" >functions
 	PATH=$PWD/bin:$PATH
 	cat >live.json <<-'END'

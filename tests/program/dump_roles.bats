@@ -9,7 +9,7 @@ setup()
 	start_case
 	cd -P "$tmp"
 	chmod 755 .
-	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,roles}.pl \
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,logins,roles}.pl \
 		"$src"/src/host/recover/{project,places,databases}.pl >functions
 }
 
@@ -23,7 +23,7 @@ container()
 		"Mounts": [{"Type": "bind", "Source": sys.argv[1], "Destination": sys.argv[2]}]}], ensure_ascii=False))' "$PWD/mounted" "$@"
 }
 
-logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password}/$_->{database}"} logins_of(@{ from_json(read_all(\*STDIN)) })'; }
+logins() { container "$@" | call 'print join " ", map {"$_->{name}:$_->{password}/$_->{database}"} logins_of(from_json(read_all(\*STDIN))->[0])'; }
 
 @test "a login is found in the usual variables" {
 	is "$(logins /x SMTP_PASSWORD=a WORDPRESS_DB_NAME=blog WORDPRESS_DB_USER=max SMTP_USER=mail "WORDPRESS_DB_PASSWORD=it's ä")" "max:it's ä/blog"
@@ -145,7 +145,19 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	step='not to a monitor'
 	image=prometheuscommunity/postgres-exporter container /x DATA_SOURCE_NAME=postgres://max:word@db/shop | loaded shop.sql
 	has "$(logs_in max word)" 'permission denied'
-	step='nor to a reader'
+	step='nor to a second login, beside the administrator or another that it cannot be told from'
+	pg_dump -O -x shop >bare.sql
+	for user in postgres max; do
+		has "$(container /x DB_{USER=$user,PASSWORD=word,NAME=shop} GF_DB_{USER=guest,PASSWORD=guest,NAME=shop} | loaded bare.sql)" 'idle guest'
+		has "$(logs_in guest guest)" 'permission denied'
+	done
+	step="but to the login beside a reader, and to the one that an installer has made"
+	container /x {URL=postgres://guest:guest,DB=postgres://max:word}@db/shop | loaded shop.sql
+	is "$(logs_in max word 'CREATE TABLE later ()')" 1
+	echo 'db_user=max db_password=word db_name=shop' >mounted
+	container /app/.env URL=postgres://postgres:word@db/shop | loaded bare.sql
+	is "$(logs_in max word 'CREATE TABLE later ()')" 1
+	step='not to a reader'
 	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
 	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'
 	step='or to the owner from an init script'

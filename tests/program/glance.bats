@@ -134,7 +134,7 @@ commit_and_sweep() { git add -A && git commit -qm "an estate" && sweep; }
 	stand_in backup-coverage '{name: backed_up, help: h}' \
 		'[{"name": "wiki", "backed_up": "no", "state": "suggestion", "text": "in no backup"}]'
 	stand_in drills '{name: tested, unit: time, help: h}' \
-		"[{\"name\": \"drill of shop\", \"tested\": $((now - 5 * 86400 - 100)), \"hidden\": {\"places\": \"/dumps/shop-1.sql.gz shop_db /two/old\"}}]"
+		"[{\"name\": \"drill of shop\", \"tested\": $((now - 5 * 86400 - 100)), \"hidden\": {\"places\": \"/dumps/shop-*.sql /dumps/blog.sql.old shop_db /two/old\"}}]"
 	commit_and_sweep
 	rows=$(screen backups)
 	has "$rows" "shop-*.sql 2h /dumps 5d"

@@ -11,7 +11,7 @@ setup()
 	mkdir -p lib old/{job,data} new/{job,index/1,store/1.1.stage} probe
 	unshare -m sh -c 'mount --bind probe probe && mount -o remount,bind,nosymfollow probe' 2>/dev/null || skip 'it needs root, and a mount namespace'
 	umask 022
-	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,roles}.pl \
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,logins,roles}.pl \
 		"$src"/src/host/recover/{project,places,databases,frames,main}.pl | install /dev/stdin lib/opsdeck-recover
 	{
 		echo 'top=$PWD lib=$PWD/lib var=$PWD/var dir=$PWD/$1/job data_index=$PWD/new/index data_reserve_kib=1 p_parts=/srv/app tab="	" LC_ALL=C; export LC_ALL'

@@ -8,7 +8,7 @@ setup()
 {
 	start_case
 	cd -P "$tmp"
-	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,roles}.pl \
+	cat "$src"/src/host/{images/common,without_rights}.pl "$src"/src/host/drill/{common,sources,tables,dumps,logins,roles}.pl \
 		"$src"/src/host/recover/{project,places,databases,frames,main}.pl >program
 	cat >config <<-'END'
 		{"name": "wiki", "volumes": {"db": {"name": "wiki_db"}, "files": {"name": "wiki_files"}, "share": {"name": "s", "driver_opts": {"type": "nfs"}},
@@ -223,6 +223,14 @@ network proxy"
 	is "$(targets app+mail)" 'unused:wiki-test.sql app=wiki-app.sql unused:app-2027.sql no-database:mail'
 }
 
+@test "a dump of the whole server needs no dump of roles" {
+	snapshot s 1 /b && dump /b/wiki-all.sql 3 && dump /b/wiki-globals.sql 2
+	printf '%s\n' '-- PostgreSQL database cluster dump' '-- PostgreSQL database cluster dump complete' >wiki-globals.sql
+	has "$(loaded_dumps)" ' roles '
+	sed '1a\\\connect app' wiki-globals.sql >wiki-all.sql
+	is "$(loaded_dumps)" 'dump /b/wiki-all.sql has-roles'
+}
+
 @test "a dump that makes its databases stands only for those" {
 	snapshot s 1 /b && dump /b/wiki-a.sql 3 && dump /b/wiki-b.sql 2
 	printf '%s\r\n' '\connect app' '\connect app' >wiki-a.sql
@@ -289,6 +297,7 @@ network proxy"
 	examined() { printf '%b\n' "${@:3}" >dump.sql && recover examine dump.sql "$1" "$2"; }
 	is "$(examined postgresql app '-- PostgreSQL database cluster dump' 'CREATE ROLE max;' '-- PostgreSQL database cluster dump complete')" roles
 	is "$(examined mysql app '-- MariaDB dump' '-- Host: db    Database: ' 'CREATE USER `max`@`%`;' '-- Dump completed')" roles
+	is "$(examined postgresql app '-- PostgreSQL database cluster dump' '\\connect a' '\\connect b' '-- PostgreSQL database cluster dump complete')" 'whole * a b +roles'
 	is "$(examined postgresql - '-- PostgreSQL database dump' '-- PostgreSQL database dump complete')" 'whole -'
 	is "$(examined mysql app '-- MySQL dump' '-- Host: db    Database: my app' '-- Dump completed')" 'whole -'
 	is "$(examined mysql app '-- MySQL dump' '-- Current Database: `stats`' '-- Dump completed')" 'whole stats'

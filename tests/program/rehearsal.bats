@@ -92,6 +92,6 @@ update() { id=$(propose "{title: t, reason: r, steps: [{compose: /srv/wiki, do: 
 }
 
 @test "a drill names the places that have given data back" {
-	reports passed 's|{"type": "done"}|{"file": "/dumps/wiki.sql", "content": "whole", "by": "borg /far", "type": "dump"}, &|'
-	has "$("$opsdeck" check run a drills --json)" '"places": "/dumps /far /srv/restic"'
+	reports passed 's|{"type": "done"}|{"file": "/dumps/wiki.sql.1", "series": "/dumps/wiki.sql", "content": "whole", "by": "borg /far", "type": "dump"}, &|'
+	has "$("$opsdeck" check run a drills --json)" '"places": "/dumps/wiki.sql /far /srv/restic"'
 }

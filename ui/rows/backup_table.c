@@ -5,7 +5,6 @@
  */
 #include "config.h"
 
-#include <fnmatch.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +14,6 @@
 #include "ui/rows/rows.h"
 
 #define TEST_CHECK "backup-test"
-#define DRILLS_CHECK "drills"
 
 static char saved[] = "saved", where[] = "where", restored[] = "restored",
 	    restored_help[] = "RESTORED: when a test last got files back from there";
@@ -99,19 +97,17 @@ static struct table_part alarming(const struct row *r)
 		.item = r->state == FINDING_EXCEPTED ? r->ref.item : &warning};
 }
 
-/* True if a drill's places have the row's repository, its volume, or a dump of its series. */
+/* True if a drill's places have the row's repository, its volume, or its series of dumps. */
 static bool is_among(const struct row *r, struct value places)
 {
 	struct value repository = value_of(r, "repository");
 	const char *name = r->ref.item ? r->ref.item->name : "";
 	CLEANUP_FREE char *text = places.len ? xstrndup(places.text, places.len) : xstrdup("");
-	CLEANUP_FREE char *series = xasprintf("%s.*", name);
 	CLEANUP(strs_finish) struct strs words = {};
 
 	strs_split(&words, text, ' ');
 	for (size_t i = 0; i < words.n; i++)
-		if (is_text(repository, words.v[i]) || !fnmatch(name, words.v[i], 0) ||
-			!fnmatch(series, words.v[i], 0) ||
+		if (is_text(repository, words.v[i]) || str_eq(name, words.v[i]) ||
 			(str_starts(name, "volume ") &&
 				str_eq(name + strlen("volume "), words.v[i])))
 			return true;

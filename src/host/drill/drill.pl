@@ -58,7 +58,7 @@ sub plan {
 		find_server($server, $project, $records->{dump}, @containers);
 		my $alike = grep { $_->{engine} eq $server->{engine} } @servers;
 		$server->{role_dumps} = [ role_dumps_for($project, $alike, $records->{dump} // [], @{ $project->{others} }) ];
-		$server->{logins}     = [ logins_of(@members) ];
+		$server->{logins}     = [ map { logins_of($_) } @members ];
 	}
 	return (\@containers, \@pieces);
 }

@@ -106,8 +106,8 @@ sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR
 my $HEALTH_ACCOUNT = q{/*M!100400 SELECT CONCAT('REPLACE mysql.global_priv VALUES (', QUOTE(host), ', ', QUOTE(user), ', 0x', HEX(priv), ');')
 	FROM mysql.global_priv WHERE user = 'healthcheck' */;};
 
-# Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made}.
-# PostgreSQL needs them for the load. MariaDB grants rights on databases, which only the load may show.
+# Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made},
+# and those without rights to $server->{idle}. PostgreSQL needs roles for the load. MariaDB grants rights on databases, which only the load may show.
 sub fill_databases {
 	my ($server, $dump, $errors, $tuning) = @_;
 	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
@@ -118,7 +118,9 @@ sub fill_databases {
 	my $account   = $engine eq 'mysql' && server_query($engine, $copy, '')->($HEALTH_ACCOUNT);
 	$add_roles->($filled) if $engine ne 'mysql';
 	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
-	$engine eq 'mysql' ? $add_roles->($database || database_names($engine, $copy)) : hand_over($server, $dump, $filled);
+	my @filled   = $engine eq 'mysql' ? $database || database_names($engine, $copy) : $filled;
+	$add_roles->(@filled) if $engine eq 'mysql';
+	push @{ $server->{idle} }, map { hand_over($server, $dump, $_) } @filled;
 	server_query($engine, $copy, '')->($account) if $account;
 	return $is_whole;
 }
@@ -164,14 +166,17 @@ sub load_dumps {
 		my ($header, $began) = ($dump->{header}, time);
 		my $is_whole = fill_databases($server, $dump, "$DISK/data/errors", $QUICK_POSTGRESQL);
 		my @made     = splice @{ $server->{made} };
+		my @idle     = splice @{ $server->{idle} };
 		server_query('mysql', $copy, '')->('FLUSH PRIVILEGES;') if $server->{engine} eq 'mysql';
 		$dump->{seconds} = time - $began;
 		detail("loaded the dump $dump->{place}");
 		detail("no dump makes the role $_->{name}, which gets " . ($_->{source} ? "the password in $_->{source}" : 'no password')) for @made;
+		detail("no dump says which rights the role $_ had, so it gets none") for @idle;
 		# A dump of several databases may collide with one that is loaded already.
 		my @errors = $header->{has_all} && %dump_of ? () : load_errors("$DISK/data/errors");
 		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut',
-			errors => @errors || undef, lost_roles => (grep { !$_->{source} } @made) || undef);
+			errors => @errors || undef, lost_roles => (grep { !$_->{source} } @made) || undef, lost_rights => @idle || undef,
+			series => $dump->{exposed} ? undef : $dump->{pattern});
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.

@@ -122,7 +122,7 @@ sub list_role_dumps {
 }
 
 # Print "cut", "roles", or "whole DATABASE". Print nothing if it is no dump of this engine. One that does not name its database is taken
-# for this one, and "-" stands for none that can be used. A dump of several has "*", and their names at the end.
+# for this one, and "-" stands for none that can be used. A dump of several has "*", and their names at the end. The word "+roles" follows if it has those too.
 sub examine_dump {
 	my ($path, $engine, $database) = @_;
 	my $pipe = open_dump($path);
@@ -140,6 +140,7 @@ sub examine_dump {
 	return print "cut\n" if !close $pipe || !$header->{is_archive} && $end !~ $DUMP_END;
 	my @names = grep {/^\w[\w.-]*\z/a} %has ? sort keys %has : $header->{database} // $database;
 	my @words = %has > 1 || %has && !@names ? ('*', @names) : $names[0] // '-';
+	push @words, '+roles' if $header->{has_roles};
 	return print "whole @words\n";
 }
 
@@ -153,10 +154,10 @@ sub is_listening {
 
 # Load a dump into a server that has just been started. $errors gets the client's messages. Each further argument is "NAMED=PATH" for
 # a dump of roles, and the standard input describes the project's containers. Print "tables COUNT", "taken" if such a dump was loaded,
-# "made ROLE SOURCE" for each role that no dump makes, and "absent ROLE" for those whose rights are lost.
+# "made ROLE SOURCE" for each role that no dump makes, "idle ROLE" for a login whose rights no dump has, and "absent ROLE" for other roles that had some.
 sub load_dump {
 	my ($path, $engine, $database, $container, $errors, @role_dumps) = @_;
-	my $server = { engine => $engine, copy => $container, logins => [ logins_of(@{ from_json(read_all(\*STDIN)) }) ],
+	my $server = { engine => $engine, copy => $container, logins => [ map { logins_of($_) } @{ from_json(read_all(\*STDIN)) } ],
 		role_dumps => [ map { +{ named => substr($_, 0, 1), text => read_role_dump(substr($_, 2), $engine) // '' } } @role_dumps ] };
 	my $deadline = time + $START_SECONDS;
 	until (is_listening($container) && lets_in($engine, $container)) {
@@ -173,8 +174,9 @@ sub load_dump {
 	my $tables = map { server_query($engine, $container, $_)->($SQL{$engine}{tables}) =~ /^./mg } $databases->();
 	$tables or die "the database has no table\n";
 	print_fields('tables', $tables);
-	print_fields('taken') if $server->{has_taken_roles};
+	print_fields('taken') if defined $server->{taken};
 	print_fields('made', @$_{qw(name source)}) for @{ $server->{made} };
+	print_fields('idle', $_) for uniq @{ $server->{idle} };
 	print_fields('absent', $_) for $header->{has_roles} ? () : uniq read_file($errors) =~ /ERROR: +role "([\w.-]{1,63})" does not exist/ga;
 	return;
 }
