@@ -3,6 +3,8 @@
 # named after its project.
 # shellcheck source=tests/lab/drills.sh
 . "$(dirname -- "$0")/drills.sh" "$@"
+# shellcheck source=tests/lab/screen.sh
+. "$lab_dir/screen.sh"
 
 checks+=(compose image-updates saved-data)
 
@@ -51,11 +53,28 @@ prepare()
 	watch_hosts
 }
 
+drill_from_cockpit()
+{
+	screen_open cockpit max
+	screen_wait docker1
+	keys : && type_text apps && keys Enter
+	screen_wait Applications
+	keys / && type_text "docker1 $1 " && keys Enter
+	screen_wait " $1 on docker1: " 30
+	keys p n
+	screen_wait "drill $1 on docker1" 60
+	screen_approve docker1 'A test.'
+	screen_wait 'committed as' 180
+	screen_close
+	sweep_docker
+	ends_as "$1" '"restored in'
+}
+
 # comes_back PROJECT PATTERN: the pattern is in the output of its start.
 comes_back()
 {
 	say "$1 is drilled, and recovered in place"
-	drill "$1" '"restored in'
+	drill_from_cockpit "$1"
 	id=$(propose "{recover: $1, host: docker1}")
 	decide committed 'nothing is started yet'
 	id=$(grep -Eo 'P-[0-9]+ proposes' <<<"$said" | cut -d ' ' -f 1)
