@@ -173,6 +173,11 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(grep -E '^(DROP|REPLACE)' sent | xargs)" 'DROP TABLE global_priv; REPLACE account;'
 }
 
+@test "another server's dump grants nothing to a role that is there, since MariaDB would make its account for another host without a password" {
+	printf 'GRANT ALL PRIVILEGES ON `shop`.* TO `%s`@`localhost`;\n' max guest >users.sql
+	is "$(call '*role_names = sub { "max" }; print only_new_roles({ logins => [] }, read_file("users.sql"))')" "$(grep guest users.sql)"
+}
+
 @test "a row does not choose the database of its dump" {
 	printf '%s\n' '-- PostgreSQL database dump' '-- Data for Name: posts; Type: TABLE DATA' "INSERT INTO posts VALUES ('" '\connect other' "');" \
 		'-- PostgreSQL database dump complete' >shop.sql

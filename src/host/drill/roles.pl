@@ -74,7 +74,7 @@ sub has_role {
 sub only_new_roles {
 	my ($server, $text) = @_;
 	my %has    = map { ($_ => 1) } role_names($server);
-	my $change = qr/^(?:(?:CREATE|ALTER|DROP) .*?(?:ROLE|USER)(?: IF(?: NOT)? EXISTS)?|GRANT .* TO(?=.* IDENTIFIED )) ["'`]?([\w.-]+)/a;
+	my $change = qr/^(?:(?:CREATE|ALTER|DROP) .*?(?:ROLE|USER)(?: IF(?: NOT)? EXISTS)?|GRANT .* TO) ["'`]?([\w.-]+)/a;
 	return join '', grep { !(/$change/ && $has{$1}) } split /^/, $text;
 }
 
