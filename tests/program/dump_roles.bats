@@ -110,6 +110,8 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		is "$(container /x DB_USER=max "DB_PASSWORD=$long" | loaded shop.sql 0=other.sql)" 'tables 1 taken'
 	done
 	is "$(container /x DB_USER=max DB_PASSWORD=own | loaded shop.sql 0=other.sql) $(logs_in max own)" 'tables 1 made max app absent guest 1'
+	step='also if another role is the same on both servers'
+	is "$(container /x {DB=postgres://max:own,URL=postgres://guest:guest}@db/shop | loaded shop.sql 0=globals.sql) $(logs_in max own)" 'tables 1 taken made max app 1'
 	step='a role without tables, and one without a password'
 	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql)" 'tables 1 made max - made guest app'
 	is "$(logs_in guest guest)" 1

@@ -70,10 +70,10 @@ sub has_role {
 	return any { is_hash_of(server_query(@$server{qw(engine copy)}, ''), $hash, $_) } @logins;
 }
 
-# Return a dump of roles without the lines that would change a role which the server has.
+# Return a dump of roles without the lines that would change a role which the server has, or make a namesake of a login.
 sub only_new_roles {
 	my ($server, $text) = @_;
-	my %has    = map { ($_ => 1) } role_names($server);
+	my %has    = map { ($_ => 1) } role_names($server), grep { !has_role($server, $text, $_) } uniq map { $_->{name} } @{ $server->{logins} };
 	my $change = qr/^(?:(?:CREATE|ALTER|DROP) .*?(?:ROLE|USER)(?: IF(?: NOT)? EXISTS)?|GRANT .* TO) ["'`]?([\w.-]+)/a;
 	return join '', grep { !(/$change/ && $has{$1}) } split /^/, $text;
 }
