@@ -168,6 +168,14 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(logs_in max own)" 1
 }
 
+@test "a login is named if its rights are lost, and only then" {
+	start_server
+	pg_dump -x shop >bare.sql && pg_dump -O -x shop >ownerless.sql
+	is "$(container /x URL=postgres://guest:guest@db/shop | loaded bare.sql)" 'tables 1 made max - made guest app idle guest'
+	step='a monitor has its rights from the dump of roles'
+	is "$(image=postgres-exporter container /x URL=postgres://guest:guest@db/shop | loaded ownerless.sql 1=globals.sql)" 'tables 1 taken'
+}
+
 @test "MariaDB's health check keeps the account that its image has made" {
 	mkdir bin && printf '%s\n' '#!/bin/sh' "tee -a '$PWD/sent' | sed -n 's/.*user = .healthcheck.*/REPLACE account;/p'" | install /dev/stdin bin/docker
 	PATH=$PWD/bin:$PATH call 'open my $pipe, "<", "/dev/null"; fill_databases({ engine => "mysql", copy => "db", logins => [] },

@@ -109,20 +109,23 @@ sub heir_among {
 }
 
 # A dump by pg_dump --no-owner or mariadb-dump does not say who had the database. Give it to its owner, or else to the application's login.
-# Return the project's roles that are left without rights there.
+# Return the logins that may have lost their rights there: those that no dump makes, and those that may have had the database.
 sub hand_over {
 	my ($server, $dump, $database) = @_;
 	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
-	return if $header->{has_roles} || $header->{is_archive} || grep { !/^pg_/ } owners_in($dump->{start}, $header);
+	return if $header->{has_roles};
 	my $query     = server_query($engine, $copy, $database);
 	my %can_write = $query->($SQL{$engine}{rights}) =~ /^(.+)\t([01])$/mg or return;
 	# MariaDB's dump of roles has all their rights.
 	my @logins = grep { $_->{database} eq $database && !($engine eq 'mysql' && lines_of_role($server->{taken} // '', $_->{name})) } @{ $server->{logins} };
-	my @owner  = $engine eq 'mysql' ? () : $query->($DATABASE_OWNER) =~ /^(\w[\w.-]*)$/a;
-	my $heir   = heir_among(\%can_write, @owner ? @owner : map { $_->{name} } grep { $_->{is_application} } @logins);
-	my $sql    = $heir && ($engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/r);
+	my $is_owned = $header->{is_archive} || grep { !/^pg_/ } owners_in($dump->{start}, $header);
+	my @owner    = $is_owned || $engine eq 'mysql' ? () : $query->($DATABASE_OWNER) =~ /^(\w[\w.-]*)$/a;
+	my @likely   = $is_owned ? () : map { $_->{name} } grep { $_->{is_application} } @logins;
+	my $heir     = heir_among(\%can_write, @owner ? @owner : @likely);
+	my $sql      = $heir && ($engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/r);
 	output_after(with_input($sql), client_command($engine, $copy, $database)) if $heir;
-	return grep { !defined $can_write{$_} && $_ ne ($heir // '') } uniq map { $_->{name} } @logins;
+	my %may_lack = map { ($_ => 1) } @likely, map { $_->{name} } @{ $server->{made} };
+	return grep { $may_lack{$_} && !defined $can_write{$_} && $_ ne ($heir // '') } uniq map { $_->{name} } @logins;
 }
 
 # Return the text of a restored file if it is a dump of this engine's roles.
