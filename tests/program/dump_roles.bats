@@ -188,6 +188,11 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(call '*role_names = sub { "max" }; print only_new_roles({ logins => [] }, read_file("users.sql"))')" "$(grep guest users.sql)"
 }
 
+@test "a dump of MariaDB may make an account that the server has" {
+	echo "ERROR 1396 (HY000) at line 50: Operation CREATE USER failed for 'root'@'localhost'" >errors
+	is "$(call 'print load_errors("errors")')" ''
+}
+
 @test "a row does not choose the database of its dump" {
 	printf '%s\n' '-- PostgreSQL database dump' '-- Data for Name: posts; Type: TABLE DATA' "INSERT INTO posts VALUES ('" '\connect other' "');" \
 		'-- PostgreSQL database dump complete' >shop.sql

@@ -6,7 +6,7 @@ my $DUMP_END  = qr/^-- (?:PostgreSQL database (?:cluster )?dump complete|Dump co
 # The lines that tell of a failure. A table whose type "does not exist" shows only in the command that was to fill it.
 my $ERROR = qr/^(?:.*\b(?:ERROR|FATAL|PANIC)\b|(?:psql|pg_restore): error:|Command was: (?:COPY|INSERT) ).*/m;
 # A sound dump gives these if it drops what a new server lacks, makes what that has, or comes from a newer client.
-my $HARMLESS_ERROR = qr/already exists|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
+my $HARMLESS_ERROR = qr/already exists|Operation CREATE USER failed|does not exist|cannot (?:be )?drop|must be (?:owner|member)|unrecognized configuration parameter/;
 my $F_SETPIPE_SZ = 1031;
 # A copy need not outlast a crash.
 my $QUICK_POSTGRESQL = join '', (map {"ALTER SYSTEM SET $_ = off;\n"} qw(fsync full_page_writes wal_init_zero)), "SELECT pg_reload_conf();\n";
