@@ -110,6 +110,8 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 		is "$(container /x DB_USER=max "DB_PASSWORD=$long" | loaded shop.sql 0=other.sql)" 'tables 1 taken'
 	done
 	is "$(container /x DB_USER=max DB_PASSWORD=own | loaded shop.sql 0=other.sql) $(logs_in max own)" 'tables 1 made max app absent guest 1'
+	step='also if another role is the same on both servers'
+	is "$(container /x {DB=postgres://max:own,URL=postgres://guest:guest}@db/shop | loaded shop.sql 0=globals.sql) $(logs_in max own)" 'tables 1 taken made max app 1'
 	step='a role without tables, and one without a password'
 	is "$(container /x URL=postgres://guest:guest@db/shop | loaded shop.sql)" 'tables 1 made max - made guest app'
 	is "$(logs_in guest guest)" 1
@@ -166,11 +168,29 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(logs_in max own)" 1
 }
 
+@test "a login is named if its rights are lost, and only then" {
+	start_server
+	pg_dump -x shop >bare.sql && pg_dump -O -x shop >ownerless.sql
+	is "$(container /x URL=postgres://guest:guest@db/shop | loaded bare.sql)" 'tables 1 made max - made guest app idle guest'
+	step='a monitor has its rights from the dump of roles'
+	is "$(image=postgres-exporter container /x URL=postgres://guest:guest@db/shop | loaded ownerless.sql 1=globals.sql)" 'tables 1 taken'
+}
+
 @test "MariaDB's health check keeps the account that its image has made" {
 	mkdir bin && printf '%s\n' '#!/bin/sh' "tee -a '$PWD/sent' | sed -n 's/.*user = .healthcheck.*/REPLACE account;/p'" | install /dev/stdin bin/docker
 	PATH=$PWD/bin:$PATH call 'open my $pipe, "<", "/dev/null"; fill_databases({ engine => "mysql", copy => "db", logins => [] },
 		{ pipe => $pipe, start => "DROP TABLE global_priv;\n", header => { engine => "mysql", has_all => 1, has_roles => 1 }, targets => [] }, "errors")'
 	is "$(grep -E '^(DROP|REPLACE)' sent | xargs)" 'DROP TABLE global_priv; REPLACE account;'
+}
+
+@test "another server's dump grants nothing to a role that is there, since MariaDB would make its account for another host without a password" {
+	printf 'GRANT ALL PRIVILEGES ON `shop`.* TO `%s`@`localhost`;\n' max guest >users.sql
+	is "$(call '*role_names = sub { "max" }; print only_new_roles({ logins => [] }, read_file("users.sql"))')" "$(grep guest users.sql)"
+}
+
+@test "a dump of MariaDB may make an account that the server has" {
+	echo "ERROR 1396 (HY000) at line 50: Operation CREATE USER failed for 'root'@'localhost'" >errors
+	is "$(call 'print load_errors("errors")')" ''
 }
 
 @test "a row does not choose the database of its dump" {
