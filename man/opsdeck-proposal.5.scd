@@ -1038,7 +1038,7 @@ A dump of one database has no roles. Recoveries and drills take them from two pl
   the configuration of Nextcloud, WordPress and MediaWiki in _/var/www/html_. It also reads files such as _\*.ini_ that are mounted alone, or in a directory _/etc/\*_, _conf_ or _config_.
 
 A dump by *mariadb-dump* or *pg_dump --no-owner* does not say whose tables they are. They go to the database's owner, or else to the application's login, if it is the only one
-without rights there and no other can write. A login in a container's files hides one in its variables. The recovery names each login that may have lost all its rights.
+without rights there and no other can write. A login in a container's files hides one in its variables. The recovery names who gets them, and each login that may have lost all its rights.
 
 Until a change starts the project on its old host or takes it down on the new one, the check compose raises an alarm if the old host runs it. That also holds after a move.
 

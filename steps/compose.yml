@@ -286,6 +286,7 @@ facts:
     roles-taken: '{service} has loaded the dump of its roles'
     role-made: '{service} has a new role {role}, whose password is from {source}'
     role-without-password: 'NO PASSWORD for the new role {role} in {service}: if the project logs in with it, keep the change and set one, or recover again with `dumps: none` for the saved files'
+    role-gets-database: 'the role {role} gets all rights on {database} in {service}, since no dump says who had them'
     role-without-rights: 'NO RIGHTS for the role {role} in {service}, since no dump says which it had: keep the change and grant them, or recover again with `dumps: none` for the saved files'
     role-absent: '{service} lacks the role {role}, which had rights in its database: make it again if you need it'
     fetched-stays: the restored data stays as {data}

@@ -296,6 +296,7 @@ load_into() {
 		taken:) fact roles-taken service="$service" ;;
 		made:-) fact role-without-password service="$service" role="$name" ;;
 		made:*) fact role-made service="$service" role="$name" source="$source" ;;
+		heir:*) fact role-gets-database service="$service" role="$name" database="$source" ;;
 		idle:*) fact role-without-rights service="$service" role="$name" ;;
 		*) fact role-absent service="$service" role="$name" ;;
 		esac

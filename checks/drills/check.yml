@@ -99,7 +99,7 @@ facts: |
       (select(.content == "whole" and .errors) | blame("the dump \(.file) loads with errors, which would stop a recovery: \($log)")),
       (select(.content == "empty" and .named == "1") | {note: "the dump \(.file) is empty"}),
       (select(.lost_roles) | "no dump has the role that owns its tables: save pg_dumpall -g too" | {note: ., cause: .}),
-      (select(.lost_rights) | "no dump has the rights of one of its logins: save mariadb-dump --system=users too, or pg_dump without --no-owner" | {note: ., cause: .}),
+      (select(.lost_rights) | "no dump has the rights of one of its logins: save a dump of roles too, and use pg_dump without -O and -x" | {note: ., cause: .}),
       (select(.exposed == "1") | {note: "its dump lies in an application's data, where a visitor could have put it: \($log)"});
 
   # A table is settled if it has not changed since its backup began. Making a dump takes about as long as loading it.
@@ -207,7 +207,8 @@ facts: |
 
   # The repositories and series of dumps that have given data back, and the data that came from a dump.
   def places: [(having("data"), having("dump") | .by // "" | words[1] | values),
-    (having("dump") | select(.content == "whole") | .series | values),
+    ([having("dump") | select(.content == "whole") | {path: .file | strings | select(startswith("/"))}]
+     | backup_named(backup_unrotated)[] | .series, (.numbered | values)),
     (having("data") | select(.way == "dump").name)] | unique | join(" ");
 
   def verdict: (if is_guest then [in_guest_obstacles, in_ending, in_guest_data, in_guest_copy]

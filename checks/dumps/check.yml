@@ -29,9 +29,6 @@ commands:
     timeout: 60s
 logs: journal cron *dump* *backup*
 facts: |
-  # "shop-*.sql" for "shop-*.sql.gz". Older files may get a number, or be compressed later.
-  def series_name:
-    sub("([.][0-9]{1,2})?([.](gz|bz2|xz|zst|lz4))?([.][0-9]{1,2})?$"; "") | sub("(?<=[a-z])[.][0-9](?=[./])"; "");
   # "complete 1795312800 52311 ./shop-2026-11-22.sql.gz". An empty compressed file has up to 32 bytes.
   def file: split(" ") | select(length > 3) | {verdict: .[0], at: (.[1] | num), size: (.[2] | num), path: (.[3:] | join(" ")[2:])}
     | .problem = if .verdict == "empty" or .size <= 32 then "\(.path) is empty: see why its job fails"
@@ -60,7 +57,7 @@ facts: |
     | [$params.dump_dirs[] | (objects | .name), strings | . + "/" | select(startswith($directory.name + "/"))
        | ltrimstr($directory.name + "/") | select(. != "")] as $inner
     | ([select($listed) | .value[] | file | select(.verdict != "skipped") | select(any(.path | startswith($inner[]); .) | not)]
-       | backup_named(series_name) | backup_groups($previous)) as $groups
+       | backup_named(backup_unrotated) | backup_groups($previous)) as $groups
     # A job that deletes by age ends by deleting all dumps of a series that has stopped. That must not end the alarm.
     | [select($groups != []) | $known[] | select((.seen | length) >= 3 and (.occasional | not))
        | select(.name | one_of([$groups[] | .name, .backups[0].formerly]) | not)

@@ -89,5 +89,6 @@ holds "$view" '/var/backups/dumps/globals.sql of .* may have the roles' "the rev
 comes_back shelf 'a new role reader, .* from /srv/shelf/config/login.php'
 same "$(on docker1 docker exec shelf-db-1 psql -qAtU reader books -c 'CREATE TABLE later ()' -c "SELECT to_regrole('keeper')")" '' "another server's role"
 comes_back board 'a new role pinner, .* from board-app-1'
+holds "$said" 'pinner gets all rights on pins' "the result"
 comes_back panel 'NO RIGHTS for the role guest'
 same "$(on docker1 docker exec panel-db-1 mariadb -Nuguest -pguest -e "SHOW DATABASES LIKE 'charts'" 2>&1)" '' "the rights of the second login"

@@ -141,7 +141,7 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	pg_dump -O shop >shop.sql && pg_dump -O -C shop >create.sql
 	for file in shop.sql create.sql; do
 		step=$file
-		is "$(container /x URL=postgres://max:word@db/shop | loaded $file)" 'tables 1 made max app absent guest'
+		is "$(container /x URL=postgres://max:word@db/shop | loaded $file)" 'tables 1 made max app heir max shop absent guest'
 		is "$(logs_in max word 'CREATE TABLE later (); ALTER TABLE items ADD more int')" 1
 	done
 	step='not to a monitor'
@@ -159,6 +159,9 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	echo 'db_user=max db_password=word db_name=shop' >mounted
 	container /app/.env URL=postgres://postgres:word@db/shop | loaded bare.sql
 	is "$(logs_in max word 'CREATE TABLE later ()')" 1
+	step='also if everybody may read a view'
+	psql -Xq shop -c 'CREATE VIEW few AS SELECT 1; GRANT SELECT ON few TO PUBLIC' && pg_dump -O shop >public.sql
+	has "$(container /x URL=postgres://max:word@db/shop | loaded public.sql)" 'heir max'
 	step='not to a reader'
 	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
 	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'

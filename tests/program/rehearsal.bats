@@ -92,6 +92,6 @@ update() { id=$(propose "{title: t, reason: r, steps: [{compose: /srv/wiki, do: 
 }
 
 @test "a drill names the places that have given data back" {
-	reports passed 's|{"type": "done"}|{"file": "/dumps/wiki.sql.1", "series": "/dumps/wiki.sql", "content": "whole", "by": "borg /far", "type": "dump"}, &|'
-	has "$("$opsdeck" check run a drills --json)" '"places": "/dumps/wiki.sql /far /srv/restic"'
+	reports passed 's|{"type": "done"}|{"file": "/dumps/daily/wiki_2026-12-25T03:00:00Z.sql.gz", "content": "whole", "by": "borg /far", "type": "dump"}, &|'
+	has "$("$opsdeck" check run a drills --json)" '"places": "/dumps/daily/wiki_*.sql /far /srv/restic"'
 }

@@ -26,7 +26,7 @@ sub dump_collector {
 		return if $path !~ $DUMP_NAME && $path !~ $PIPED_DUMP && !$is_declared;
 		my ($series, $made) = (series_of_dump($path), int min(($details->())[1], $now));
 		return if $made < $now - $LONGEST_PAUSE || $dumps->{$series} && $dumps->{$series}{at} >= $made;
-		$dumps->{$series} = { %origin, type => 'dump', place => $path, pattern => $series, bytes => $size || 0, at => $made, declared => $is_declared ? 1 : 0 };
+		$dumps->{$series} = { %origin, type => 'dump', place => $path, bytes => $size || 0, at => $made, declared => $is_declared ? 1 : 0 };
 	};
 }
 

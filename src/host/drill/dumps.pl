@@ -106,8 +106,8 @@ sub load_errors { return grep { !/$HARMLESS_ERROR/ } read_file($_[0]) =~ /$ERROR
 my $HEALTH_ACCOUNT = q{/*M!100400 SELECT CONCAT('REPLACE mysql.global_priv VALUES (', QUOTE(host), ', ', QUOTE(user), ', 0x', HEX(priv), ');')
 	FROM mysql.global_priv WHERE user = 'healthcheck' */;};
 
-# Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made},
-# and those without rights to $server->{idle}. PostgreSQL needs roles for the load. MariaDB grants rights on databases, which only the load may show.
+# Load a dump into its `targets`, in place of their tables, and return true if it is whole. Add the roles that were made to $server->{made}.
+# PostgreSQL needs them for the load. MariaDB grants rights on databases, which only the load may show.
 sub fill_databases {
 	my ($server, $dump, $errors, $tuning) = @_;
 	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
@@ -120,7 +120,7 @@ sub fill_databases {
 	my $is_whole = pipe_dump(@$dump{qw(pipe start header)}, $copy, $database, $errors);
 	my @filled   = $engine eq 'mysql' ? $database || database_names($engine, $copy) : $filled;
 	$add_roles->(@filled) if $engine eq 'mysql';
-	push @{ $server->{idle} }, map { hand_over($server, $dump, $_) } @filled;
+	hand_over($server, $dump, $_) for @filled;
 	server_query($engine, $copy, '')->($account) if $account;
 	return $is_whole;
 }
@@ -175,8 +175,7 @@ sub load_dumps {
 		# A dump of several databases may collide with one that is loaded already.
 		my @errors = $header->{has_all} && %dump_of ? () : load_errors("$DISK/data/errors");
 		fact('dump', file => dump_name($dump), %$dump{qw(named at exposed)}, by => repository_name($dump), content => $is_whole ? 'whole' : 'cut',
-			errors => @errors || undef, lost_roles => (grep { !$_->{source} } @made) || undef, lost_rights => @idle || undef,
-			series => $dump->{exposed} ? undef : $dump->{pattern});
+			errors => @errors || undef, lost_roles => (grep { !$_->{source} } @made) || undef, lost_rights => @idle || undef);
 		$server->{is_broken} ||= !$is_whole;
 		my $query = sub { server_query($server->{engine}, $copy, $_[0]) };
 		# A dump of several databases may lack some, which can have dumps of their own.

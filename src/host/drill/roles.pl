@@ -41,7 +41,7 @@ sub role_definition {
 
 sub lines_of_role {
 	my ($text, $name) = @_;
-	return join '', $text =~ /^(?:CREATE|ALTER) (?:ROLE|USER(?: IF NOT EXISTS)?) ["'`]?\Q$name\E["'`;@ ].*\n/mg;
+	return join '', $text =~ /^(?:CREATE|ALTER) .*?(?:ROLE|USER)(?: IF NOT EXISTS)? ["'`]?\Q$name\E["'`;@ ].*\n/mg;
 }
 
 # Return true if a hash from a dump of roles is that of this login. The server computes it, since Perl may lack SHA-256.
@@ -101,31 +101,36 @@ sub add_roles {
 }
 
 # Return the one of these roles that must have had the database: the only one without rights there, unless another can write.
-# The dump would say so if it could only read. %$can_write has the roles with any right.
+# The dump would say so if it could only read.
 sub heir_among {
-	my ($can_write, @names) = @_;
-	my @without = grep { !defined $can_write->{$_} } uniq @names;
-	return @without == 1 && !(any { $can_write->{$_} } @names) ? $without[0] : undef;
+	my ($rights, @names) = @_;
+	my @without = grep { !defined $rights->{$_} } uniq @names;
+	return @without == 1 && !(any { $rights->{$_} } @names) ? $without[0] : undef;
 }
 
-# A dump by pg_dump --no-owner or mariadb-dump does not say who had the database. Give it to its owner, or else to the application's login.
-# Return the logins that may have lost their rights there: those that no dump makes, and those that may have had the database.
+# A dump by pg_dump --no-owner or mariadb-dump does not say who had the database. Give it to its owner, or else to the application's login,
+# and add that to $server->{heirs}. Add those that may have lost their rights to $server->{idle}.
 sub hand_over {
 	my ($server, $dump, $database) = @_;
 	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
 	return if $header->{has_roles};
-	my $query     = server_query($engine, $copy, $database);
-	my %can_write = $query->($SQL{$engine}{rights}) =~ /^(.+)\t([01])$/mg or return;
+	my $query  = server_query($engine, $copy, $database);
+	my %rights = $query->($SQL{$engine}{rights}) =~ /^(.+)\t([012])$/mg or return;
 	# MariaDB's dump of roles has all their rights.
-	my @logins = grep { $_->{database} eq $database && !($engine eq 'mysql' && lines_of_role($server->{taken} // '', $_->{name})) } @{ $server->{logins} };
+	my @logins   = grep { $_->{database} eq $database && !($engine eq 'mysql' && lines_of_role($server->{taken} // '', $_->{name})) } @{ $server->{logins} };
 	my $is_owned = $header->{is_archive} || grep { !/^pg_/ } owners_in($dump->{start}, $header);
 	my @owner    = $is_owned || $engine eq 'mysql' ? () : $query->($DATABASE_OWNER) =~ /^(\w[\w.-]*)$/a;
-	my @likely   = $is_owned ? () : map { $_->{name} } grep { $_->{is_application} } @logins;
-	my $heir     = heir_among(\%can_write, @owner ? @owner : @likely);
-	my $sql      = $heir && ($engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/r);
-	output_after(with_input($sql), client_command($engine, $copy, $database)) if $heir;
+	# An ordinary role that the server's image has made is for the application too.
+	my @likely = $is_owned ? () : map { $_->{name} } grep { $_->{is_application} || ($rights{ $_->{name} } // 0) == 1 } @logins;
+	if (my $heir = heir_among(\%rights, @owner ? @owner : @likely)) {
+		my $sql = $engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/r;
+		output_after(with_input($sql), client_command($engine, $copy, $database));
+		push @{ $server->{heirs} }, [ $heir, $database ];
+		$rights{$heir} = 1;
+	}
 	my %may_lack = map { ($_ => 1) } @likely, map { $_->{name} } @{ $server->{made} };
-	return grep { $may_lack{$_} && !defined $can_write{$_} && $_ ne ($heir // '') } uniq map { $_->{name} } @logins;
+	push @{ $server->{idle} }, grep { $may_lack{$_} && !defined $rights{$_} } uniq map { $_->{name} } @logins;
+	return;
 }
 
 # Return the text of a restored file if it is a dump of this engine's roles.

@@ -31,16 +31,17 @@ my %CLIENTS = (
 
 # `tables` lists the tables that outlast a crash, each with the time of its last change, or 0 if that was before the server's start.
 # PostgreSQL's files show a change only after a checkpoint, so later rows of the live server are not `counted`.
-# `rights` lists the roles that may use the database, with 1 if they may write there.
+# `rights` lists the roles with rights of their own in the database: 0 to read, 1 to write, and 2 for an administrator.
 # `counters` lists the tables that number their rows, each with that column and the last number that it has given out.
 my %SQL = (
 	postgresql => {
 		setup     => q{SET default_transaction_read_only = on; SET lock_timeout = '2s';},
 		databases => 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate;',
 		roles     => 'SELECT rolname FROM pg_roles;',
-		rights    => q{SELECT rolname, max(has_table_privilege(r.oid, c.oid, 'INSERT, UPDATE, DELETE')::int) FROM pg_roles r, pg_class c
+		rights    => q{SELECT rolname, max(has_table_privilege(r.oid, c.oid, 'INSERT, UPDATE, DELETE')::int + rolsuper::int) FROM pg_roles r, pg_class c
 			WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm') AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
-			AND has_any_column_privilege(r.oid, c.oid, 'SELECT, INSERT, UPDATE') GROUP BY rolname;},
+			AND has_any_column_privilege(r.oid, c.oid, 'SELECT, INSERT, UPDATE')
+			AND (rolsuper OR NOT has_any_column_privilege('public', c.oid, 'SELECT')) GROUP BY rolname;},
 		tables    => q{\set ON_ERROR_STOP on
 			SELECT nspname || '.' || relname, floor(extract(epoch FROM (pg_stat_file(pg_relation_filepath(c.oid), true)).modification))
 			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND relpersistence = 'p' AND c.oid >= 16384
@@ -55,7 +56,7 @@ my %SQL = (
 		databases => q{SELECT schema_name FROM information_schema.schemata
 			WHERE schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema');},
 		roles  => 'SELECT user FROM mysql.user;',
-		rights => q{SELECT user, MAX(can) FROM (SELECT user, insert_priv = 'Y' AS can FROM mysql.user WHERE select_priv = 'Y'
+		rights => q{SELECT user, MAX(can) FROM (SELECT user, 2 * (insert_priv = 'Y') AS can FROM mysql.user WHERE select_priv = 'Y'
 			UNION SELECT user, insert_priv = 'Y' FROM mysql.db WHERE DATABASE() LIKE db
 			UNION SELECT user, table_priv LIKE '%Insert%' FROM mysql.tables_priv WHERE db = DATABASE()) AS rights GROUP BY user;},
 		tables => q{SELECT table_name, IFNULL(UNIX_TIMESTAMP(GREATEST(create_time, update_time)), 0), UNIX_TIMESTAMP(create_time)

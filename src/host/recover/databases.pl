@@ -154,7 +154,8 @@ sub is_listening {
 
 # Load a dump into a server that has just been started. $errors gets the client's messages. Each further argument is "NAMED=PATH" for
 # a dump of roles, and the standard input describes the project's containers. Print "tables COUNT", "taken" if such a dump was loaded,
-# "made ROLE SOURCE" for each role that no dump makes, "idle ROLE" for a login whose rights no dump has, and "absent ROLE" for other roles that had some.
+# "made ROLE SOURCE" for each role that no dump makes, "heir ROLE DATABASE" for one that gets a database, "idle ROLE" for a login whose rights no dump has,
+# and "absent ROLE" for other roles that had some.
 sub load_dump {
 	my ($path, $engine, $database, $container, $errors, @role_dumps) = @_;
 	my $server = { engine => $engine, copy => $container, logins => [ map { logins_of($_) } @{ from_json(read_all(\*STDIN)) } ],
@@ -176,6 +177,7 @@ sub load_dump {
 	print_fields('tables', $tables);
 	print_fields('taken') if defined $server->{taken};
 	print_fields('made', @$_{qw(name source)}) for @{ $server->{made} };
+	print_fields('heir', @$_) for @{ $server->{heirs} };
 	print_fields('idle', $_) for uniq @{ $server->{idle} };
 	print_fields('absent', $_) for $header->{has_roles} ? () : uniq read_file($errors) =~ /ERROR: +role "([\w.-]{1,63})" does not exist/ga;
 	return;

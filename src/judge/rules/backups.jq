@@ -43,6 +43,10 @@ def backup_named(name): (map(.path) | backup_marked) as $marked
         + if $parts[1] then {number: ($parts[-2][1:] | num), numbered: ($parts | join("") | name)} else {} end) as $names
      | .[] + $names];
 
+# "shop-*.sql" for "shop-*.sql.gz". Older files may get a number, or be compressed later.
+def backup_unrotated:
+  sub("([.][0-9]{1,2})?([.](gz|bz2|xz|zst|lz4))?([.][0-9]{1,2})?$"; "") | sub("(?<=[a-z])[.][0-9](?=[./])"; "");
+
 # The differences between the neighbours in a list of numbers.
 def backup_gaps: [range(1; length) as $i | .[$i] - .[$i - 1]];
 
