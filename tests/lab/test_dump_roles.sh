@@ -63,7 +63,7 @@ drill_from_cockpit()
 	screen_wait " $1 on docker1: " 30
 	keys p n
 	screen_wait "drill $1 on docker1" 60
-	screen_approve docker1 'A test.'
+	screen_approve 'docker1 as myself' 'A test.'
 	screen_wait 'committed as' 180
 	screen_close
 	sweep_docker
