@@ -494,6 +494,7 @@ restore_roles() {
 		restore_found -
 		if [ "$("$lib/opsdeck-recover" examine "$place" "$2" - 2>>"$dir/messages")" = roles ]; then
 			add_note roles "$1" "$named" "$(wc -l <"$index/parts")" "$saved" "$time"
+			[ "$named" = 0 ] || break
 		else
 			rm -f "$direct$place"
 		fi

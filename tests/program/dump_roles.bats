@@ -159,9 +159,10 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	echo 'db_user=max db_password=word db_name=shop' >mounted
 	container /app/.env URL=postgres://postgres:word@db/shop | loaded bare.sql
 	is "$(logs_in max word 'CREATE TABLE later ()')" 1
-	step='also if everybody may read a view'
-	psql -Xq shop -c 'CREATE VIEW few AS SELECT 1; GRANT SELECT ON few TO PUBLIC' && pg_dump -O shop >public.sql
+	step='also if everybody may read a view, and with the large objects'
+	psql -Xq shop -c "CREATE VIEW few AS SELECT 1; GRANT SELECT ON few TO PUBLIC; SELECT lo_from_bytea(7, 'a')" && pg_dump -O shop >public.sql
 	has "$(container /x URL=postgres://max:word@db/shop | loaded public.sql)" 'heir max'
+	is "$(logs_in max word 'SELECT length(lo_get(7))' | xargs)" '1 1'
 	step='not to a reader'
 	container /x URL=postgres://guest:guest@db/shop | loaded shop.sql
 	has "$(logs_in guest guest 'DELETE FROM items')" 'permission denied'
@@ -175,6 +176,10 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	start_server
 	pg_dump -x shop >bare.sql && pg_dump -O -x shop >ownerless.sql
 	is "$(container /x URL=postgres://guest:guest@db/shop | loaded bare.sql)" 'tables 1 made max - made guest app idle guest'
+	is "$(container /x URL=postgres://guest:guest@db/shop | loaded bare.sql 1=globals.sql)" 'tables 1 taken idle guest'
+	step='an owner has its rights, even if everybody may read'
+	psql -Xq shop -c 'GRANT SELECT ON items TO PUBLIC' && pg_dump shop >public.sql
+	is "$(container /x URL=postgres://max:word@db/shop | loaded public.sql)" 'tables 1 made max app'
 	step='a monitor has its rights from the dump of roles'
 	is "$(image=postgres-exporter container /x URL=postgres://guest:guest@db/shop | loaded ownerless.sql 1=globals.sql)" 'tables 1 taken'
 }
@@ -189,6 +194,11 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 @test "another server's dump grants nothing to a role that is there, since MariaDB would make its account for another host without a password" {
 	printf 'GRANT ALL PRIVILEGES ON `shop`.* TO `%s`@`localhost`;\n' max guest >users.sql
 	is "$(call '*role_names = sub { "max" }; print only_new_roles({ logins => [] }, read_file("users.sql"))')" "$(grep guest users.sql)"
+}
+
+@test "no grant in a dump of roles makes an account" {
+	printf '%s\n' '-- MariaDB dump' '-- Host: db    Database: ' "/*!40101 SET SQL_MODE='NO_AUTO_VALUE_ON_ZERO' */;" '-- Dump completed' >users.sql
+	has "$(call 'print read_role_dump("users.sql", "mysql")')" "'NO_AUTO_VALUE_ON_ZERO,NO_AUTO_CREATE_USER'"
 }
 
 @test "a dump of MariaDB may make an account that the server has" {

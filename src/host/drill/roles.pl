@@ -10,6 +10,7 @@ my $NEW_OWNER      = <<~'END';
 		UNION SELECT tableoid, oid FROM pg_database WHERE datname = current_database()
 		EXCEPT SELECT classid, objid FROM pg_depend WHERE deptype = 'e')
 	SELECT format('ALTER %s %s OWNER TO %I', type, identity, ?) FROM own, pg_identify_object(classid, objid, 0) ORDER BY type = 'sequence' \gexec
+	SELECT format('ALTER LARGE OBJECT %s OWNER TO %I', oid, ?) FROM pg_largeobject_metadata \gexec
 	END
 
 # Return the roles that own something at this start of a dump, the one with the most first. Rows can look like commands, but have no NUL.
@@ -82,14 +83,15 @@ sub only_new_roles {
 # Without a source it has no password. A dump of roles that is not `named` may be another server's, and counts only if it has such a role.
 sub add_roles {
 	my ($server, $dump, $database, $is_new) = @_;
-	return if $dump->{header}{has_roles};
-	my ($engine, $copy) = @$server{qw(engine copy)};
+	my ($engine, $copy, $has_roles) = (@$server{qw(engine copy)}, $dump->{header}{has_roles});
+	# MariaDB's header claims them even after --ignore-database=mysql.
+	return if $has_roles && $engine ne 'mysql';
 	my $execute  = sub { output_after(with_input($_[0]), client_command($engine, $copy, '')) };
 	my @owners   = grep { !/^pg_/ } owners_in(@$dump{qw(start header)});
 	my @users    = grep { $_->{database} eq $database } @{ $server->{logins} };
 	my @lacking  = lacking_roles($server, uniq @owners, map { $_->{name} } @users);
 	my $is_own   = sub { my ($text) = @_; any { has_role($server, $text, $_) } @lacking };
-	if (my $roles = first { $_->{named} || $is_own->($_->{text}) } @{ $server->{role_dumps} }) {
+	if (my $roles = first { $_->{named} || $is_own->($_->{text}) } $has_roles ? () : @{ $server->{role_dumps} }) {
 		$execute->($server->{taken} = $roles->{named} ? $roles->{text} : only_new_roles($server, $roles->{text}));
 	}
 	my @made = map { my $name = $_; first { $_->{name} eq $name } @users, @{ $server->{logins} }, { name => $name } } lacking_roles($server, @lacking);
@@ -104,7 +106,7 @@ sub add_roles {
 # The dump would say so if it could only read.
 sub heir_among {
 	my ($rights, @names) = @_;
-	my @without = grep { !defined $rights->{$_} } uniq @names;
+	my @without = grep { !defined $rights->{$_} } @names;
 	return @without == 1 && !(any { $rights->{$_} } @names) ? $without[0] : undef;
 }
 
@@ -113,30 +115,33 @@ sub heir_among {
 sub hand_over {
 	my ($server, $dump, $database) = @_;
 	my ($engine, $copy, $header) = (@$server{qw(engine copy)}, $dump->{header});
-	return if $header->{has_roles};
-	my $query  = server_query($engine, $copy, $database);
-	my %rights = $query->($SQL{$engine}{rights}) =~ /^(.+)\t([012])$/mg or return;
-	# MariaDB's dump of roles has all their rights.
-	my @logins   = grep { $_->{database} eq $database && !($engine eq 'mysql' && lines_of_role($server->{taken} // '', $_->{name})) } @{ $server->{logins} };
-	my $is_owned = $header->{is_archive} || grep { !/^pg_/ } owners_in($dump->{start}, $header);
-	my @owner    = $is_owned || $engine eq 'mysql' ? () : $query->($DATABASE_OWNER) =~ /^(\w[\w.-]*)$/a;
+	my %is_made = map { ($_->{name} => 1) } @{ $server->{made} };
+	# A dump of the whole server has all the rights of its roles, and so has MariaDB's dump of roles.
+	my $is_dumped = sub { $header->{has_roles} || $engine eq 'mysql' && lines_of_role($server->{taken} // '', $_[0]) };
+	my @logins    = grep { $_->{database} eq $database && ($is_made{ $_->{name} } || !$is_dumped->($_->{name})) } @{ $server->{logins} };
+	return if !@logins && $header->{has_roles};
+	my $query       = server_query($engine, $copy, $database);
+	my $read_rights = sub { $query->($SQL{$engine}{rights}) =~ /^(.+)\t([012])$/mg };
+	my %rights      = $read_rights->() or return;
+	my $is_owned    = $header->{is_archive} || grep { !/^pg_/ } owners_in($dump->{start}, $header);
+	my @owner       = $engine eq 'mysql' ? () : $query->($DATABASE_OWNER) =~ /^(\w[\w.-]*)$/a;
 	# An ordinary role that the server's image has made is for the application too.
-	my @likely = $is_owned ? () : map { $_->{name} } grep { $_->{is_application} || ($rights{ $_->{name} } // 0) == 1 } @logins;
-	if (my $heir = heir_among(\%rights, @owner ? @owner : @likely)) {
-		my $sql = $engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/r;
+	my @likely = uniq map { $_->{name} } grep { $_->{is_application} || ($rights{ $_->{name} } // 0) == 1 } @logins;
+	if (my $heir = !$is_owned && heir_among(\%rights, @owner ? @owner : @likely)) {
+		my $sql = $engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/gr;
 		output_after(with_input($sql), client_command($engine, $copy, $database));
 		push @{ $server->{heirs} }, [ $heir, $database ];
-		$rights{$heir} = 1;
+		%rights = $read_rights->();
 	}
-	my %may_lack = map { ($_ => 1) } @likely, map { $_->{name} } @{ $server->{made} };
-	push @{ $server->{idle} }, grep { $may_lack{$_} && !defined $rights{$_} } uniq map { $_->{name} } @logins;
+	push @{ $server->{idle} }, grep { !defined $rights{$_} } uniq @likely, grep { $is_made{$_} } map { $_->{name} } @logins;
 	return;
 }
 
-# Return the text of a restored file if it is a dump of this engine's roles.
+# Return the text of a restored file if it is a dump of this engine's roles. If MariaDB cannot make an account, as without
+# its plugin, its grants must not make one that has no password.
 sub read_role_dump {
 	my ($path, $engine) = @_;
 	read(open_dump($path), my $text, $MB);
 	my $header = dump_header($text // '');
-	return $header && $header->{only_roles} && $header->{engine} eq $engine ? $text : undef;
+	return $header && $header->{only_roles} && $header->{engine} eq $engine ? $text =~ s/SQL_MODE='NO_AUTO_VALUE_ON_ZERO\K'/,NO_AUTO_CREATE_USER'/r : undef;
 }

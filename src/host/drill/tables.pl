@@ -41,7 +41,7 @@ my %SQL = (
 		rights    => q{SELECT rolname, max(has_table_privilege(r.oid, c.oid, 'INSERT, UPDATE, DELETE')::int + rolsuper::int) FROM pg_roles r, pg_class c
 			WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm') AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
 			AND has_any_column_privilege(r.oid, c.oid, 'SELECT, INSERT, UPDATE')
-			AND (rolsuper OR NOT has_any_column_privilege('public', c.oid, 'SELECT')) GROUP BY rolname;},
+			AND (has_table_privilege(r.oid, c.oid, 'INSERT, UPDATE, DELETE') OR NOT has_any_column_privilege('public', c.oid, 'SELECT')) GROUP BY rolname;},
 		tables    => q{\set ON_ERROR_STOP on
 			SELECT nspname || '.' || relname, floor(extract(epoch FROM (pg_stat_file(pg_relation_filepath(c.oid), true)).modification))
 			FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND relpersistence = 'p' AND c.oid >= 16384
@@ -58,7 +58,8 @@ my %SQL = (
 		roles  => 'SELECT user FROM mysql.user;',
 		rights => q{SELECT user, MAX(can) FROM (SELECT user, 2 * (insert_priv = 'Y') AS can FROM mysql.user WHERE select_priv = 'Y'
 			UNION SELECT user, insert_priv = 'Y' FROM mysql.db WHERE DATABASE() LIKE db
-			UNION SELECT user, table_priv LIKE '%Insert%' FROM mysql.tables_priv WHERE db = DATABASE()) AS rights GROUP BY user;},
+			UNION SELECT user, table_priv LIKE '%Insert%' FROM mysql.tables_priv WHERE db = DATABASE()
+			/*M!100005 UNION SELECT m.user, insert_priv = 'Y' FROM mysql.roles_mapping m JOIN mysql.db d ON d.user = role WHERE DATABASE() LIKE db */) AS rights GROUP BY user;},
 		tables => q{SELECT table_name, IFNULL(UNIX_TIMESTAMP(GREATEST(create_time, update_time)), 0), UNIX_TIMESTAMP(create_time)
 			FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' AND engine <> 'MEMORY';},
 		counters => q{SELECT table_name, column_name, auto_increment - 1 FROM information_schema.tables
