@@ -780,8 +780,8 @@ update dumps and loads the data of a container whose tag and variable PG_MAJOR n
 another. With *data*, it does not. That happens after the copy, and before any container starts, in two containers that have no network and
 run as the owner of the files. The new cluster is made beside the old files, and replaces them only if both servers have the same
 roles, passwords, databases, encodings, locales, extensions, relations, rows, sequences and large objects. Materialized views and generated
-columns are computed anew. The new server gets the old one's _postgresql.conf_, _pg_hba.conf_ and the like. If it rejects one of their settings, the step
-fails and the old server stays. So it does if the dump lacks rows that a client has written to a table of an extension. The old server gets all the time that it needs to shut down.
+columns are computed anew. The new server gets the old one's _postgresql.conf_, _pg_hba.conf_ and the like. The step fails, and the old server stays, if the new one
+rejects a setting, or if the dump lacks rows that a client has written to a table of an extension. The old server gets all the time that it needs to shut down.
 
 The review refuses a server that is stopped or does not start like the official image, that replicates or archives its log, or that has tablespaces,
 TimescaleDB or Citus. It also refuses if the data cannot be copied, if the disk has no room for the copy and the new cluster, or if the new image

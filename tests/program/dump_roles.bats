@@ -196,9 +196,10 @@ logs_in() { PGPASSWORD=$2 psql -XqAt -U "$1" shop -c "${3-}" -c 'SELECT count(*)
 	is "$(call '*role_names = sub { "max" }; print only_new_roles({ logins => [] }, read_file("users.sql"))')" "$(grep guest users.sql)"
 }
 
-@test "no grant in a dump of roles makes an account" {
+@test "no grant makes an account" {
 	printf '%s\n' '-- MariaDB dump' '-- Host: db    Database: ' "/*!40101 SET SQL_MODE='NO_AUTO_VALUE_ON_ZERO' */;" '-- Dump completed' >users.sql
 	has "$(call 'print read_role_dump("users.sql", "mysql")')" "'NO_AUTO_VALUE_ON_ZERO,NO_AUTO_CREATE_USER'"
+	has "$(call 'print grant_of(qw(mysql max shop))')" NO_AUTO_CREATE_USER
 }
 
 @test "a dump of MariaDB may make an account that the server has" {

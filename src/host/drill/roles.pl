@@ -110,6 +110,13 @@ sub heir_among {
 	return @without == 1 && !(any { $rights->{$_} } @names) ? $without[0] : undef;
 }
 
+# Return the commands that give a database to a role. In a lax mode, MariaDB would make an account for it that has no password.
+sub grant_of {
+	my ($engine, $name, $database) = @_;
+	return $NEW_OWNER =~ s/\?/'$name'/gr if $engine ne 'mysql';
+	return "/*M!100000 SET sql_mode = 'NO_AUTO_CREATE_USER' */;\nGRANT ALL ON `" . $database =~ s/_/\\_/gr . "`.* TO '$name';\n";
+}
+
 # A dump by pg_dump --no-owner or mariadb-dump does not say who had the database. Give it to its owner, or else to the application's login,
 # and add that to $server->{heirs}. Add those that may have lost their rights to $server->{idle}.
 sub hand_over {
@@ -128,10 +135,9 @@ sub hand_over {
 	# An ordinary role that the server's image has made is for the application too.
 	my @likely = uniq map { $_->{name} } grep { $_->{is_application} || ($rights{ $_->{name} } // 0) == 1 } @logins;
 	if (my $heir = !$is_owned && heir_among(\%rights, @owner ? @owner : @likely)) {
-		my $sql = $engine eq 'mysql' ? 'GRANT ALL ON `' . $database =~ s/_/\\_/gr . "`.* TO '$heir';\n" : $NEW_OWNER =~ s/\?/'$heir'/gr;
-		output_after(with_input($sql), client_command($engine, $copy, $database));
-		push @{ $server->{heirs} }, [ $heir, $database ];
+		output_after(with_input(grant_of($engine, $heir, $database)), client_command($engine, $copy, $database));
 		%rights = $read_rights->();
+		push @{ $server->{heirs} }, [ $heir, $database ] if $rights{$heir};
 	}
 	push @{ $server->{idle} }, grep { !defined $rights{$_} } uniq @likely, grep { $is_made{$_} } map { $_->{name} } @logins;
 	return;
