@@ -9,7 +9,7 @@
 checks+=(compose image-updates saved-data)
 
 # The password of the ledger is only in the dump of roles, that of the shelf in a file, and that of the board in a variable.
-# The shelf has had no checkpoint, so only its variables tell which database it has. The panel has a second login, which may only read.
+# The shelf has had no checkpoint, so only its variables tell which database it has. The panel shows only a second login, which may just read.
 prepare()
 {
 	start_lab
@@ -29,7 +29,7 @@ prepare()
 		by_hand ledger "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=household"'
 		by_hand shelf "$postgres" /var/lib/postgresql/data 'DSN: "pgsql:host=db;dbname=books"'
 		by_hand board "$mariadb" /var/lib/mysql 'DSN: "mysql:host=db;dbname=pins", DB_USER: pinner, DB_PASSWORD: "it'\''s"'
-		by_hand panel "$mariadb" /var/lib/mysql 'DSN: "mysql:host=db;dbname=charts", DB_USER: root, DB_PASSWORD: other, GF_DB_USER: guest, GF_DB_PASSWORD: guest'
+		by_hand panel "${mariadb%app\}}charts}" /var/lib/mysql 'DSN: "mysql:host=db;dbname=charts", GF_DB_USER: guest, GF_DB_PASSWORD: guest'
 		echo '<?php [$user, $password] = ["keeper", strrev("drow")];' >/srv/ledger/config/login.php
 		echo '<?php $user = "reader"; $password = "word";' >/srv/shelf/config/login.php
 		for words in 'ledger keeper household' 'shelf reader books'; do
@@ -41,8 +41,8 @@ prepare()
 		echo CHECKPOINT | psql_in ledger
 		docker exec ledger-db-1 pg_dumpall -U app -g >/var/backups/dumps/globals.sql
 		in_mariadb() {
-			await mariadb_in $1
-			docker exec $1-db-1 mariadb -uroot -pother -e "CREATE DATABASE $2; $3; USE $2;
+			await docker exec $1-db-1 mariadb -h 127.0.0.1 -uapp -psecret
+			docker exec $1-db-1 mariadb -uroot -pother -e "CREATE DATABASE IF NOT EXISTS $2; $3; USE $2;
 				CREATE TABLE visits (id text); CREATE TABLE items SELECT md5(seq) AS name FROM seq_1_to_500"
 			docker exec $1-db-1 mariadb-dump -uroot -pother $2 >/var/backups/dumps/$2.sql
 		}

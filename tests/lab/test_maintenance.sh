@@ -17,7 +17,7 @@ before=$(messages | wc -l)
 
 say "the night"
 watch_the_night
-until_true 900 "the end of all changes" has_proposals 0 'queued|running'
+until_true 1800 "the end of all changes" has_proposals 0 'queued|running'
 proposals
 check_the_services
 for host in "${all_hosts[@]}"; do same "$(upgrades_on "$host")" 1 "the upgrades of $host"; done

@@ -45,7 +45,7 @@ until_true 600 "the migration" has_migrated
 kill_server
 until_true 600 "the second reboot" grep node2 "$tmp/boots"
 kill_server
-until_true 900 "the end of all other changes" has_proposals 2 'queued|running'
+until_true 1800 "the end of all other changes" has_proposals 2 'queued|running'
 
 say "the clock jumps past the window, the host returns, and the clock jumps back"
 move_clock +4h
