@@ -17,7 +17,7 @@ libcore_a_SOURCES += \
 	src/base/strs.c src/base/strs.h \
 	src/base/text.c src/base/text.h \
 	src/base/codec/diff.c src/base/codec/diff.h \
-	src/base/codec/doc.c src/base/codec/doc.h \
+	src/base/codec/doc.c src/base/codec/doc_errors.c src/base/codec/doc.h \
 	src/base/codec/edit_count.c src/base/codec/edit_count.h \
 	src/base/codec/json.c src/base/codec/json.h \
 	src/base/codec/markdown.c src/base/codec/markdown.h \
