@@ -286,8 +286,8 @@ network proxy"
 	roles() { targets app "${1-}" >/dev/null && awk '{ sub(/\/.*\//, "") } /^dump/ { print $6 } /^roles/ { print $5 "=" $3 }' notes | xargs; }
 	is "$(roles)" 'all.sql globals.sql=0'
 	dump /b/wiki-roles.sql 3 && dump /b/accounts.sql 1 && dump /b/app.sql 1
-	is "$(roles)" 'app.sql wiki-roles.sql=1 globals.sql=0'
-	is "$(roles /b/accounts.sql,/b/all.sql)" 'all.sql accounts.sql=2 wiki-roles.sql=1 globals.sql=0'
+	is "$(roles)" 'app.sql wiki-roles.sql=1'
+	is "$(roles /b/accounts.sql,/b/all.sql)" 'all.sql accounts.sql=2'
 	step='no visitor can bring roles'
 	: >listing && snapshot s 1 /b /srv && dump /b/wiki.sql 1 && dump /srv/wiki/uploads/wiki-roles.sql 2
 	is "$(roles)" wiki.sql
